@@ -88,6 +88,8 @@ class Reader:
         """What a reader puts in place of a word in capitals, or of an event."""
         if name == "PORT":
             return re.search(r"redis-cli -p (\d+)", self.run("./orrery status")[1])[1]
+        if name == "LEADER":
+            return re.search(r"^(n\d+) .*leads", self.run("./orrery status")[1], re.M)[1]
         if name == "BROKER":
             return re.search(r"kcat -b (\S+)", self.run("./orrery status")[1])[1]
         if name == "RECORDING":
@@ -98,7 +100,7 @@ class Reader:
         return {"PROTOCOL": "heartbeat", "10.0.0.1": "127.0.0.1"}[name]
 
     def fill(self, line):
-        return re.sub(r"\b(PORT|BROKER|RECORDING|PROTOCOL|e706|10\.0\.0\.1)\b", lambda m: self.stands_for(m[1]), line)
+        return re.sub(r"\b(PORT|LEADER|BROKER|RECORDING|PROTOCOL|e706|10\.0\.0\.1)\b", lambda m: self.stands_for(m[1]), line)
 
     def type(self, line, step):
         """None, or what was wrong."""
