@@ -52,10 +52,9 @@ static struct kafka_config_list configs(const struct words *w, size_t from,
     return (struct kafka_config_list){all, n};
 }
 
-static struct bytes batch(const struct words *w, size_t from)
+static struct bytes batch(const struct words *w, size_t from, struct record_batch b)
 {
     struct record records[WORDS_MAX];
-    struct record_batch b = {.producer_id = -1, .producer_epoch = -1, .base_sequence = -1};
     for (size_t i = from; i < w->n && b.count < WORDS_MAX; i++, b.count++)
         records[b.count] = (struct record){.offset = b.count, .value = word(w, i)};
     b.last_offset_delta = (int32_t)b.count - 1;
@@ -110,7 +109,8 @@ static struct bytes delete (const struct words *w)
 
 static struct bytes produce(const struct words *w)
 {
-    struct kafka_produce_partition p = {.records = batch(w, 3)};
+    struct record_batch head = {.producer_id = -1, .producer_epoch = -1, .base_sequence = -1};
+    struct kafka_produce_partition p = {.records = batch(w, 3, head)};
     struct kafka_produce_topic t = {place(w, 1, &p.index), {&p, 1}};
     struct kafka_produce_request m = {
         .acks = (int16_t)number(w, 2), .timeout_ms = TIMEOUT_MS, .topics = {&t, 1}};
@@ -137,6 +137,67 @@ static struct bytes metadata(const struct words *w)
     return frame(KAFKA_METADATA, 7, &m, w->arena);
 }
 
+static struct bytes list_offset(const struct words *w)
+{
+    struct kafka_list_offsets_partition p = {.current_leader_epoch = -1, .timestamp = number(w, 2)};
+    struct kafka_list_offsets_topic t = {place(w, 1, &p.index), {&p, 1}};
+    struct kafka_list_offsets_request m = {.replica_id = -1, .topics = {&t, 1}};
+    return frame(KAFKA_LIST_OFFSETS, (int16_t)(w->n > 3 ? number(w, 3) : 5), &m, w->arena);
+}
+
+static struct bytes epoch_end(const struct words *w)
+{
+    struct kafka_offset_for_leader_epoch_partition p = {.current_leader_epoch = -1,
+                                                        .leader_epoch = number(w, 2)};
+    struct kafka_offset_for_leader_epoch_topic t = {place(w, 1, &p.index), {&p, 1}};
+    struct kafka_offset_for_leader_epoch_request m = {.topics = {&t, 1}};
+    return frame(KAFKA_OFFSET_FOR_LEADER_EPOCH, 2, &m, w->arena);
+}
+
+static struct bytes delete_records(const struct words *w)
+{
+    struct kafka_delete_records_partition p = {.offset = number(w, 2)};
+    struct kafka_delete_records_topic t = {place(w, 1, &p.index), {&p, 1}};
+    struct kafka_delete_records_request m = {.topics = {&t, 1}, .timeout_ms = TIMEOUT_MS};
+    return frame(KAFKA_DELETE_RECORDS, 1, &m, w->arena);
+}
+
+static struct bytes txn_init(const struct words *w)
+{
+    enum { MINUTE_MS = 60000 };
+    struct kafka_init_producer_id_request m = {word(w, 1), MINUTE_MS, -1, -1};
+    return frame(KAFKA_INIT_PRODUCER_ID, 4, &m, w->arena);
+}
+
+static struct bytes txn_add(const struct words *w)
+{
+    int32_t index;
+    struct kafka_topic_partitions t = {place(w, 4, &index), {&index, 1}};
+    struct kafka_add_partitions_to_txn_request m = {
+        word(w, 1), number(w, 2), (int16_t)number(w, 3), {&t, 1}};
+    return frame(KAFKA_ADD_PARTITIONS_TO_TXN, 1, &m, w->arena);
+}
+
+static struct bytes txn_produce(const struct words *w)
+{
+    struct record_batch head = {.attributes = RECORD_BATCH_TRANSACTIONAL,
+                                .producer_id = number(w, 2),
+                                .producer_epoch = (int16_t)number(w, 3),
+                                .base_sequence = number(w, 5)};
+    struct kafka_produce_partition p = {.records = batch(w, 6, head)};
+    struct kafka_produce_topic t = {place(w, 4, &p.index), {&p, 1}};
+    struct kafka_produce_request m = {
+        .transactional_id = word(w, 1), .acks = -1, .timeout_ms = TIMEOUT_MS, .topics = {&t, 1}};
+    return frame(KAFKA_PRODUCE, 7, &m, w->arena);
+}
+
+static struct bytes txn_end(const struct words *w)
+{
+    struct kafka_end_txn_request m = {word(w, 1), number(w, 2), (int16_t)number(w, 3),
+                                      bytes_equal(word(w, 4), bytes_str("commit"))};
+    return frame(KAFKA_END_TXN, 1, &m, w->arena);
+}
+
 struct bytes kafka_words(const char *const *words, size_t n, struct arena *a, char *why,
                          size_t why_size)
 {
@@ -144,9 +205,20 @@ struct bytes kafka_words(const char *const *words, size_t n, struct arena *a, ch
         const char *name;
         size_t least;
         struct bytes (*write)(const struct words *w);
-    } all[] = {{"create", 4, create},    {"grow", 3, grow},       {"alter", 2, alter},
-               {"delete", 2, delete},    {"produce", 4, produce}, {"fetch", 3, fetch},
-               {"metadata", 1, metadata}};
+    } all[] = {{"create", 4, create},
+               {"grow", 3, grow},
+               {"alter", 2, alter},
+               {"delete", 2, delete},
+               {"produce", 4, produce},
+               {"fetch", 3, fetch},
+               {"metadata", 1, metadata},
+               {"offset", 3, list_offset},
+               {"epoch-end", 3, epoch_end},
+               {"delete-records", 3, delete_records},
+               {"txn-init", 2, txn_init},
+               {"txn-add", 5, txn_add},
+               {"txn-produce", 7, txn_produce},
+               {"txn-end", 5, txn_end}};
     const struct words w = {words, n, a};
     for (size_t i = 0; n > 0 && i < sizeof all / sizeof all[0]; i++)
         if (strcmp(words[0], all[i].name) == 0 && n >= all[i].least)
@@ -278,15 +350,77 @@ static void say_metadata(const void *body, struct buf *into)
     }
 }
 
+static void say_offset(const void *body, struct buf *into)
+{
+    const struct kafka_list_offsets_response *m = body;
+    const struct kafka_listed_offset *p = m->topics.at->partitions.at;
+    say_name("offset", m->topics.at->name, into);
+    say_error(p->error, into);
+    if (!p->error)
+        buf_printf(into, " offset=%" PRId64 " epoch=%" PRId32, p->offset, p->leader_epoch);
+}
+
+static void say_epoch_end(const void *body, struct buf *into)
+{
+    const struct kafka_offset_for_leader_epoch_response *m = body;
+    const struct kafka_epoch_end *p = m->topics.at->partitions.at;
+    say_name("epoch-end", m->topics.at->name, into);
+    say_error(p->error, into);
+    if (!p->error)
+        buf_printf(into, " epoch=%" PRId32 " end=%" PRId64, p->leader_epoch, p->end_offset);
+}
+
+static void say_delete_records(const void *body, struct buf *into)
+{
+    const struct kafka_delete_records_response *m = body;
+    const struct kafka_deleted_records_partition *p = m->topics.at->partitions.at;
+    say_name("delete-records", m->topics.at->name, into);
+    say_error(p->error, into);
+    if (!p->error)
+        buf_printf(into, " start=%" PRId64, p->low_watermark);
+}
+
+static void say_txn_init(const void *body, struct buf *into)
+{
+    const struct kafka_init_producer_id_response *m = body;
+    buf_printf(into, "txn-init");
+    say_error(m->error, into);
+    if (!m->error)
+        buf_printf(into, " producer=%" PRId64 " epoch=%d", m->producer_id, m->producer_epoch);
+}
+
+static void say_txn_add(const void *body, struct buf *into)
+{
+    const struct kafka_add_partitions_to_txn_response *m = body;
+    say_name("txn-add", m->topics.at->name, into);
+    say_error(m->topics.at->partitions.at->error, into);
+}
+
+static void say_txn_end(const void *body, struct buf *into)
+{
+    const struct kafka_end_txn_response *m = body;
+    buf_printf(into, "txn-end");
+    say_error(m->error, into);
+}
+
 void kafka_say(struct bytes answer, struct buf *into)
 {
     static const struct {
         int16_t api;
         void (*say)(const void *body, struct buf *into);
-    } all[] = {{KAFKA_CREATE_TOPICS, say_create}, {KAFKA_CREATE_PARTITIONS, say_grow},
-               {KAFKA_ALTER_CONFIGS, say_alter},  {KAFKA_DELETE_TOPICS, say_delete},
-               {KAFKA_PRODUCE, say_produce},      {KAFKA_FETCH, say_fetch},
-               {KAFKA_METADATA, say_metadata}};
+    } all[] = {{KAFKA_CREATE_TOPICS, say_create},
+               {KAFKA_CREATE_PARTITIONS, say_grow},
+               {KAFKA_ALTER_CONFIGS, say_alter},
+               {KAFKA_DELETE_TOPICS, say_delete},
+               {KAFKA_PRODUCE, say_produce},
+               {KAFKA_FETCH, say_fetch},
+               {KAFKA_METADATA, say_metadata},
+               {KAFKA_LIST_OFFSETS, say_offset},
+               {KAFKA_OFFSET_FOR_LEADER_EPOCH, say_epoch_end},
+               {KAFKA_DELETE_RECORDS, say_delete_records},
+               {KAFKA_INIT_PRODUCER_ID, say_txn_init},
+               {KAFKA_ADD_PARTITIONS_TO_TXN, say_txn_add},
+               {KAFKA_END_TXN, say_txn_end}};
     enum { NUMBER_AT = 4, NUMBER_END = 8 };
     if (answer.len < NUMBER_END) {
         buf_printf(into, "nothing");

@@ -11,6 +11,13 @@
  *   produce TOPIC/PARTITION ACKS VALUE...      one batch
  *   fetch TOPIC/PARTITION OFFSET
  *   metadata [TOPIC]...                        one that is not there is made
+ *   offset TOPIC/PARTITION TIME [VERSION]      ListOffsets; -1 is the end, -2 the start
+ *   epoch-end TOPIC/PARTITION EPOCH            OffsetForLeaderEpoch
+ *   delete-records TOPIC/PARTITION OFFSET
+ *   txn-init ID
+ *   txn-add ID PRODUCER EPOCH TOPIC/PARTITION
+ *   txn-produce ID PRODUCER EPOCH TOPIC/PARTITION SEQUENCE VALUE...
+ *   txn-end ID PRODUCER EPOCH commit|abort
  * In the arena; a base of NULL, and a sentence, when it makes no sense. */
 struct bytes kafka_words(const char *const *words, size_t n, struct arena *a, char *why,
                          size_t why_size);

@@ -141,11 +141,14 @@ struct copies {        /* How a partition that lies here is copied. */
     bool compares;     /* It may have to take something back, */
     uint64_t question; /* and has asked the leader for that, or for records. */
     nsec again;        /* Else it does so then. */
+    bool compared;     /* It has compared epochs with the leader, and not fetched since. */
 };
 
 /* The partition, if this broker leads it; or NULL, and the error that clients are told. */
 struct replica *metadata_replica(struct kafka *n, struct bytes topic, int32_t index,
                                  int16_t *error);
+/* Checks the leader epoch that a request names. A request with -1 accepts any epoch. */
+enum kafka_error replica_check_epoch(const struct replica *r, int32_t epoch);
 /* The settings of a topic; NULL: of those that have none. */
 void metadata_config(const struct kafka *n, const struct metadata_topic *t, struct topic_config *c);
 void replicas_advance(struct kafka *n, struct replica *r, struct out *out); /* What may be read. */

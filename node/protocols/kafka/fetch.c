@@ -32,10 +32,9 @@ struct fetch {
 
 static enum kafka_error judge(const struct replica *r, const struct kafka_fetch_partition *wanted)
 {
-    if (wanted->current_leader_epoch >= 0 && wanted->current_leader_epoch < r->epoch)
-        return KAFKA_FENCED_LEADER_EPOCH;
-    if (wanted->current_leader_epoch > r->epoch)
-        return KAFKA_UNKNOWN_LEADER_EPOCH;
+    enum kafka_error error = replica_check_epoch(r, wanted->current_leader_epoch);
+    if (error)
+        return error;
     if (wanted->fetch_offset < r->log.start || wanted->fetch_offset > r->log.end)
         return KAFKA_OFFSET_OUT_OF_RANGE;
     return KAFKA_NONE;

@@ -71,6 +71,7 @@ static void compare(struct kafka *n, struct replica *r, int32_t epoch, int64_t e
     replica_cut(n, r, own_end, out);
     /* An epoch that is not known here: there may be more to take back below it. */
     r->copies.compares = own >= 0 && own != epoch;
+    r->copies.compared = true;
 }
 
 static void take_epochs(struct kafka *n, uint64_t question, const void *answer, struct out *out)
@@ -121,6 +122,12 @@ static void copy(struct kafka *n, struct replica *r, const struct kafka_fetched_
         later(n, r);
         return;
     }
+    /* The leader has deleted every offset that this log holds, so comparing epochs proved nothing
+     * about these batches. They must not leave producer state behind. */
+    if (r->copies.compared && p->log_start_offset >= r->log.end &&
+        p->log_start_offset > r->log.start)
+        replica_restart(n, r, p->log_start_offset, out);
+    r->copies.compared = false;
     while (left.base && out_has_room(out) && record_batch_read(left, &b) == 1) {
         if (!record_batch_sound(&b) || !replica_append(n, r, &b, bytes_of(NULL, 0), out)) {
             r->copies.compares = true;
@@ -205,16 +212,23 @@ nsec follow_deadline(const struct kafka *n)
 
 /* --- what leaders answer --- */
 
+/* Follows LeaderEpochFileCache.endOffsetFor. The leader's own epoch exists even before it has any
+ * records. Clients reset their position when they get -1, so only an epoch that has not begun gets
+ * that answer. */
 static struct kafka_epoch_end epoch_end(struct kafka *n, struct bytes topic,
                                         const struct kafka_offset_for_leader_epoch_partition *q)
 {
     struct kafka_epoch_end e = {.index = q->index, .leader_epoch = -1, .end_offset = -1};
     const struct replica *r = metadata_replica(n, topic, q->index, &e.error);
-    if (r && q->current_leader_epoch >= 0 && q->current_leader_epoch != r->epoch)
-        e.error = q->current_leader_epoch < r->epoch ? KAFKA_FENCED_LEADER_EPOCH
-                                                     : KAFKA_UNKNOWN_LEADER_EPOCH;
-    if (!e.error)
-        e.leader_epoch = partition_epoch_end(&r->log, q->leader_epoch, &e.end_offset);
+    if (r)
+        e.error = (int16_t)replica_check_epoch(r, q->current_leader_epoch);
+    if (!r || e.error || q->leader_epoch < 0 || q->leader_epoch > r->epoch)
+        return e;
+    e.leader_epoch = partition_epoch_end(&r->log, q->leader_epoch, &e.end_offset);
+    if (q->leader_epoch == r->epoch)
+        e.end_offset = r->log.end;
+    if (q->leader_epoch == r->epoch || e.leader_epoch < 0)
+        e.leader_epoch = q->leader_epoch;
     return e;
 }
 

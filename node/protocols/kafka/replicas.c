@@ -29,6 +29,13 @@ struct replica *metadata_replica(struct kafka *n, struct bytes topic, int32_t in
     return *error ? NULL : r;
 }
 
+enum kafka_error replica_check_epoch(const struct replica *r, int32_t epoch)
+{
+    if (epoch < 0 || epoch == r->epoch)
+        return KAFKA_NONE;
+    return epoch < r->epoch ? KAFKA_FENCED_LEADER_EPOCH : KAFKA_UNKNOWN_LEADER_EPOCH;
+}
+
 /* --- who is in sync --- */
 
 static bool may_join(const struct kafka *n, const struct copy *c)
