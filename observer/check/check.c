@@ -15,6 +15,12 @@ const char *verdict_name(enum verdict v)
     return (unsigned)v < 4 ? names[v] : "unknown";
 }
 
+const char *verdict_word(enum verdict v)
+{
+    static const char *const words[] = {"passed", "not tested", "inconclusive", "failed"};
+    return words[(unsigned)v < 4 ? v : VERDICT_UNKNOWN];
+}
+
 struct check *check_new(void)
 {
     struct check *c = must_alloc(1, sizeof *c);

@@ -19,7 +19,9 @@ enum verdict {
     VERDICT_REFUTED,
 };
 
-const char *verdict_name(enum verdict v); /* "proven" */
+const char *verdict_name(enum verdict v); /* For JSON: "proven". */
+/* For people: "passed", "not tested", "inconclusive" or "failed"; at most 12 characters. */
+const char *verdict_word(enum verdict v);
 
 enum { FINDING_EVENTS_MAX = 8, FINDING_SENTENCE_MAX = 320 };
 

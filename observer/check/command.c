@@ -96,13 +96,13 @@ static void print_text(const struct check *c, uint64_t entries)
     uint32_t n = check_findings(c, &all);
     for (uint32_t i = 0; i < n; i++) {
         const struct finding *f = &all[i];
-        (void)printf("%-10s %s %s: %s\n", verdict_name(f->verdict), f->checker, f->invariant,
+        (void)printf("%-12s %s %s: %s\n", verdict_word(f->verdict), f->checker, f->invariant,
                      f->sentence);
         for (uint32_t k = 0; k < f->n_events; k++)
-            (void)printf("%s e%" PRIu64 "%s", k ? "," : "           shown by", f->events[k],
+            (void)printf("%s e%" PRIu64 "%s", k ? "," : "             shown by", f->events[k],
                          k + 1 == f->n_events ? "\n" : "");
     }
-    (void)printf("%s, from %" PRIu64 " events\n", verdict_name(check_verdict(c)), entries);
+    (void)printf("%s, from %" PRIu64 " events\n", verdict_word(check_verdict(c)), entries);
 }
 
 /* --- histories --- */
@@ -166,9 +166,9 @@ static void json_judgement(const struct history *h, const char *name, const stru
 static void text_judgement(const struct history *h, const char *name, const struct judgement *j,
                            const char *unit, bool first, bool again)
 {
-    (void)printf("%-10s history %s: %s\n", verdict_name(j->verdict), name, j->sentence);
+    (void)printf("%-12s history %s: %s\n", verdict_word(j->verdict), name, j->sentence);
     if (*j->assumed && first)
-        (void)printf("%-10s %s\n", "assumed", j->assumed);
+        (void)printf("%-12s %s\n", "assumed", j->assumed);
     if (!j->example.n || again)
         return;
     struct buf table = {0};
@@ -245,7 +245,7 @@ static int judge_and_print(struct asked *a, struct history *h, enum history_mode
     else
         (void)printf(h->transactional ? "%s, from %u transactions (%s)\n"
                                       : "%s, from %u operations on a %s\n",
-                     verdict_name(verdict), h->operations.n, history_model_name(model));
+                     verdict_word(verdict), h->operations.n, history_model_name(model));
     return exit_code(verdict);
 }
 

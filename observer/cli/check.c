@@ -121,9 +121,9 @@ static void print_json(const char *file, int code, const struct buf *told, struc
 /* What is proven of a file that as a whole is not is left out. */
 static void print_text(const char *file, int code, const struct buf *told, struct bytes why)
 {
-    static const char *const words[CODES] = {"proven", "refuted", "not read", "unknown"};
-    static const char proven[] = "proven ";
-    printf("%-10s %s%s%.*s\n", words[code], cli_clean(file), why.len ? ": " : "", (int)why.len,
+    static const char *const words[CODES] = {"passed", "failed", "not read", "inconclusive"};
+    static const char proven[] = "passed ";
+    printf("%-12s %s%s%.*s\n", words[code], cli_clean(file), why.len ? ": " : "", (int)why.len,
            (const char *)why.base);
     const char *at = (const char *)told->base, *end = at + told->len;
     while (code != EXIT_DONE && at < end) {

@@ -325,7 +325,7 @@ static void tell_worst(struct lab_engine *e, const struct finding *f)
     for (uint32_t i = 0; i < f->n_events && (size_t)n < sizeof events; i++)
         n += snprintf(events + n, sizeof events - (size_t)n, "%s e%llu", i ? "," : "",
                       (unsigned long long)f->events[i]);
-    engine_over(e, LAB_REFUTED, "%s %s is refuted: %s; shown by%s", f->checker, f->invariant,
+    engine_over(e, LAB_REFUTED, "%s %s was violated: %s; shown by%s", f->checker, f->invariant,
                 f->sentence, events);
 }
 
@@ -355,11 +355,12 @@ static bool settle_step(struct lab_engine *e)
     if (verdict == VERDICT_REFUTED)
         tell_worst(e, &worst);
     else if (e->acts == 0)
-        engine_over(e, LAB_FAILED, "nothing was done to the cluster, so nothing is proven");
+        engine_over(e, LAB_FAILED, "the lab ran no command on the cluster, so nothing was tested");
     else if (judge_proven(e))
-        engine_over(e, LAB_PROVEN, "every beat, answer and invariant is proven by events");
+        engine_over(e, LAB_PROVEN, "every step, answer and invariant passed");
     else if (late(e, SETTLE_MS))
-        engine_over(e, LAB_FAILED, "an invariant is not proven: %s", worst.sentence);
+        engine_over(e, LAB_FAILED, "the check of an invariant was inconclusive: %s",
+                    worst.sentence);
     return false;
 }
 
@@ -386,7 +387,7 @@ static bool flaw_step(struct lab_engine *e)
     else if (++e->tries < flaw->tries)
         engine_begin(e, WALK_FLAW);
     else if (late(e, 0))
-        engine_over(e, LAB_FAILED, "%s: it did no damage that was seen: %s is not refuted", name,
+        engine_over(e, LAB_FAILED, "%s: the injected bug caused no violation of %s", name,
                     flaw->refutes);
     return false;
 }

@@ -224,7 +224,7 @@ static void many_files_are_checked_and_the_worst_counts(void **state)
     (void)state;
     copy(OLD "heartbeat.orr", in_home("orrery/recordings/calm-otter.orr"), SIZE_MAX);
     assert_int_equal(LAB_RUN(&student, text, "check", "calm-otter.orr", OLD "kv.orr"), 0);
-    expect("proven     calm-otter.orr\nproven     ");
+    expect("passed       calm-otter.orr\npassed       ");
     expect("\n2 files: 2 proven, 0 refuted, 0 unknown, 0 not read\n");
 
     assert_int_equal(LAB_RUN(&student, text, "check", in_home("gone.orr"), OLD "kv.orr"), 2);
@@ -242,7 +242,7 @@ static void many_files_are_checked_and_the_worst_counts(void **state)
     assert_int_equal(
         LAB_RUN(&student, text, "check", in_home("gone.orr"), in_home("bad.txt"), "--first", "0"),
         1);
-    expect("refuted    ");
+    expect("failed       ");
     expect("nobody had written it");
     assert_int_equal(LAB_RUN(&student, text, "check", "a", "b", "--seconds", "x"), 2);
     assert_int_equal(strncmp(text, "usage:", 6), 0);

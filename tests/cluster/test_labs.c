@@ -88,7 +88,7 @@ static bool is_refuted(const char *text, const char *refutes)
     char *slash = strchr(invariant, '/');
     assert_non_null(slash);
     *slash = ' ';
-    return strstr(text, invariant) && strstr(text, "is refuted") && strstr(text, "shown by e");
+    return strstr(text, invariant) && strstr(text, "was violated") && strstr(text, "shown by e");
 }
 
 /* Whether it ended as its lab says. If not, that fails the test, unless `may_be_late` and a stalled
@@ -98,13 +98,13 @@ static bool end_play(struct lab *l, const struct play *p, bool may_be_late)
     char text[32768];
     int code = lab_run_end(l, text, sizeof text);
     if (p->refutes[0] ? code == 1 && is_refuted(text, p->refutes)
-                      : code == 0 && strstr(text, "every beat, answer and invariant is proven") &&
+                      : code == 0 && strstr(text, "every step, answer and invariant passed") &&
                             !strstr(text, "The lab expects")) { /* Not the answer it explains. */
         lab_leave(l);
         return true;
     }
     fputs(text, stderr); /* Whole: a failure's own message is cut. Its recording stays. */
-    if (!may_be_late || code > 1 || strstr(text, "is refuted"))
+    if (!may_be_late || code > 1 || strstr(text, "was violated"))
         fail_msg("%s %s: exit %d, and not what the lab says", p->lab, p->flaw, code);
     return false;
 }

@@ -286,7 +286,7 @@ static void with_replies_before_the_sync_the_loss_is_seen(void **state)
     close(client);
     assert_int_equal(LAB_RUN(&l, text, "end"), 0);
     assert_int_equal(LAB_RUN(&l, text, "check", l.recording), 1);
-    assert_non_null(strstr(text, "refuted"));
+    assert_non_null(strstr(text, "failed  "));
     assert_int_equal(lab_end(&l), 0);
 }
 

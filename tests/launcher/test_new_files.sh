@@ -57,7 +57,7 @@ cp -r "$root"/tests/launcher/tide/* "$copy/"
 orrery=$copy/build/bin/orrery
 tried "a tree with a protocol that it did not know builds" 0 '' builds
 tried "the protocol is simulated, and judged by its own checker" 0 ' 0 failed' "$orrery" sim tide --seeds 5
-tried "which hears the nodes that ask it" 0 'tide heard: proven' "$orrery" sim tide --seed 1 --verbose
+tried "which hears the nodes that ask it" 0 'tide heard: passed' "$orrery" sim tide --seed 1 --verbose
 tried "which catches its flaw" 1 'tide.rising' "$orrery" sim tide --seeds 5 --flaw ebb
 asked() { until_told 'swimmer.Heard height>0' true --record "$scratch/asked.orr" && "$orrery" replay "$scratch/asked.orr" --all; }
 tried "and are there in a sandbox of real processes, too" 0 'swimmer.Heard height=[1-9]' asked

@@ -105,7 +105,7 @@ static void a_failure_can_be_replayed(void **state)
     assert_int_equal(run(replay), 1);
     (void)snprintf(line, sizeof line, "check %s", recording);
     assert_int_equal(run(line), 1);
-    assert_non_null(strstr(output, "refuted    history durability"));
+    assert_non_null(strstr(output, "failed       history durability"));
     assert_non_null(strstr(output, "shown by"));
     (void)snprintf(line, sizeof line, "replay %s --rerun n1", recording);
     assert_int_equal(run(line), 0);
@@ -196,8 +196,9 @@ static void histories_of_runs_are_judged(void **state)
         (void)snprintf(line, sizeof line, "check %s/history.orr --consistency linearizable",
                        folder);
         assert_int_equal(run(line), runs[i].code);
-        assert_non_null(strstr(output, runs[i].code ? "refuted    history linearizable: no order"
-                                                    : "proven     history linearizable: each of"));
+        assert_non_null(strstr(output, runs[i].code
+                                           ? "failed       history linearizable: no order"
+                                           : "passed       history linearizable: each of"));
         assert_int_equal(strstr(output, "  client  ") != NULL, runs[i].code);
         (void)snprintf(line, sizeof line, "export %s/history.orr --to jepsen -o %s/history.edn",
                        folder, folder);
@@ -234,7 +235,7 @@ static void histories_of_others_are_judged(void **state)
         const char *says;
     } files[] = {
         {"history.txt", "0\t:invoke\t:read\tnil\n0\t:ok\t:read\t5\n", "", 0,
-         "assumed    the register held '5' at first\n"},
+         "assumed      the register held '5' at first\n"},
         {"history.txt", "0\t:invoke\t:read\tnil\n0\t:ok\t:read\t5\n", " --first 0", 1,
          "nobody had written it\n  before: the value is '0'\n"},
         {"lock.edn", "{:process 0, :type :invoke, :f :acquire}", " --model mutex --json", 0,
