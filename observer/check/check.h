@@ -7,23 +7,17 @@
 #ifndef ORRERY_CHECK_CHECK_H
 #define ORRERY_CHECK_CHECK_H
 
+#include "history/verdict.h"
 #include "subjects/subject.h"
 #include "timeline/timeline.h"
 
 #include <stdatomic.h>
 
-enum verdict {
-    VERDICT_PROVEN,
-    VERDICT_NOTHING, /* The run gave no occasion to judge it. */
-    VERDICT_UNKNOWN, /* Events are missing that could have refuted it. */
-    VERDICT_REFUTED,
-};
-
 const char *verdict_name(enum verdict v); /* For JSON: "proven". */
 /* For people: "passed", "not tested", "inconclusive" or "failed"; at most 12 characters. */
 const char *verdict_word(enum verdict v);
 
-enum { FINDING_EVENTS_MAX = 8, FINDING_SENTENCE_MAX = 320 };
+enum { FINDING_EVENTS_MAX = 8 };
 
 struct finding {
     const char *checker;   /* "heartbeat" */
@@ -41,7 +35,7 @@ struct finding {
 const struct invariant *check_invariant(size_t i, const char **checker);
 
 struct check;
-struct history; /* check/history.h */
+struct history; /* history/history.h */
 
 struct check *check_new(void);
 void check_free(struct check *c);

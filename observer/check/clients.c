@@ -8,9 +8,9 @@
 
 #include "base/check.h"
 #include "base/must.h"
-#include "check/consistency.h"
-#include "check/linear.h"
 #include "history.pb-c.h"
+#include "history/consistency.h"
+#include "history/linear.h"
 
 #include <inttypes.h>
 #include <stdarg.h>

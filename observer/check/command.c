@@ -3,10 +3,10 @@
 
 #include "base/now.h"
 
-#include "check/consistency.h"
-#include "check/delivery.h"
-#include "check/history_read.h"
 #include "cluster/units.h"
+#include "history/consistency.h"
+#include "history/delivery.h"
+#include "history/history_read.h"
 #include "timeline/text.h"
 
 #include <errno.h>

@@ -4,9 +4,9 @@
 #include "check/inner.h"
 
 #include "base/must.h"
-#include "check/consistency.h"
+#include "history/consistency.h"
 
-#include "check/transactions.h"
+#include "history/transactions.h"
 
 #include <inttypes.h>
 #include <stdarg.h>

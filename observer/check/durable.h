@@ -12,8 +12,8 @@
 #ifndef ORRERY_CHECK_DURABLE_H
 #define ORRERY_CHECK_DURABLE_H
 
-#include "check/datatype.h"
 #include "check/inner.h"
+#include "history/datatype.h"
 
 enum { STATES_MAX = 4096 };
 

@@ -6,9 +6,9 @@
 #include "check/inner.h"
 
 #include "base/must.h"
-#include "check/words.h"
 #include "cluster/units.h"
 #include "history.pb-c.h"
+#include "history/words.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

@@ -1,5 +1,5 @@
-#include "check/datatype.h"
 #include "check/inner.h"
+#include "history/datatype.h"
 
 #include "base/check.h"
 #include "base/hash.h"

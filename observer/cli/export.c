@@ -5,8 +5,8 @@
 #include "cli/export_html.h"
 
 #include "check/check.h"
-#include "check/history_read.h"
 #include "cluster/units.h"
+#include "history/history_read.h"
 #include "timeline/export.h"
 #include "viewers/filter.h"
 

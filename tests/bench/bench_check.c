@@ -3,9 +3,9 @@
  * time, the least of several: others use the machine too. */
 #include "base/check.h"
 #include "base/random.h"
-#include "check/consistency.h"
-#include "check/history_read.h"
-#include "check/linear.h"
+#include "history/consistency.h"
+#include "history/history_read.h"
+#include "history/linear.h"
 #include "toy/histories.h"
 
 #include <stdio.h>

@@ -1,7 +1,7 @@
 /* Any bytes as a history: reading names a fault or gives a history; that one is judged within its
  * bounds, and what is written of it is read as the same. */
-#include "check/delivery.h"
-#include "check/history_read.h"
+#include "history/delivery.h"
+#include "history/history_read.h"
 
 #include <stdlib.h>
 

@@ -3,8 +3,8 @@
 #include "unit/unit.h"
 
 #include "base/bytes.h"
-#include "check/delivery.h"
-#include "check/history_read.h"
+#include "history/delivery.h"
+#include "history/history_read.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -3,8 +3,8 @@
 #include "unit/unit.h"
 
 #include "base/bytes.h"
-#include "check/consistency.h"
-#include "check/history_read.h"
+#include "history/consistency.h"
+#include "history/history_read.h"
 
 #include <stdio.h>
 #include <stdlib.h>

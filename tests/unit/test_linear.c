@@ -3,10 +3,10 @@
 #include "unit/unit.h"
 
 #include "base/random.h"
-#include "check/consistency.h"
-#include "check/history_read.h"
-#include "check/linear.h"
-#include "check/unwritten.h"
+#include "history/consistency.h"
+#include "history/history_read.h"
+#include "history/linear.h"
+#include "history/unwritten.h"
 #include "toy/histories.h"
 
 #include <stdio.h>

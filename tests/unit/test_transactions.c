@@ -4,8 +4,8 @@
 
 #include "base/bytes.h"
 #include "base/random.h"
-#include "check/consistency.h"
-#include "check/history_read.h"
+#include "history/consistency.h"
+#include "history/history_read.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -3,7 +3,7 @@
 #define ORRERY_SUBJECTS_HASHING_CHECK_INTERNAL_H
 
 #include "check/inner.h"
-#include "check/words.h"
+#include "history/words.h"
 #include "subjects/hashing/check_reads.h"
 
 enum { HASHING_NODES_JUDGED = 256, HASHING_STORE_NODES = 64 };

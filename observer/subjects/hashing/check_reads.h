@@ -3,8 +3,8 @@
 #ifndef ORRERY_SUBJECTS_HASHING_READS_H
 #define ORRERY_SUBJECTS_HASHING_READS_H
 
-#include "check/regular.h"
 #include "hashing.pb-c.h"
+#include "history/regular.h"
 
 struct hashing_question {
     uint32_t node;

@@ -8,7 +8,7 @@
 #include "check/inner.h"
 
 #include "base/must.h"
-#include "check/regular.h"
+#include "history/regular.h"
 #include "quorum.pb-c.h"
 #include "subjects/quorum/quorum.h"
 

@@ -1,0 +1,66 @@
+/* A whole history of clients, however it was told: in a file, or by the events of a run. */
+#ifndef ORRERY_HISTORY_HISTORY_H
+#define ORRERY_HISTORY_HISTORY_H
+
+#include "history/datatype.h"
+#include "history/operation.h"
+
+struct operations {
+    struct operation **all;
+    uint32_t n;
+    uint32_t cap;
+};
+
+void operations_add(struct operations *l, struct operation *o);
+void operations_sort(struct operations *l); /* In the order of their invocations. */
+void operations_free(struct operations *l); /* And what is in it. */
+
+struct transactions; /* history/transactions.h */
+
+/* A record of a partition, as it was sent or polled. */
+struct logged {
+    uint32_t key; /* Its partition. */
+    uint32_t value;
+    int64_t offset;
+};
+#define OFFSET_UNKNOWN INT64_MIN
+
+struct history {
+    struct datatype datatype;
+    struct words keys;
+    struct words clients;         /* Their names; operation.client is a word of them. */
+    struct operations operations; /* In the order of their invocations. Owned. */
+    uint32_t *elements;           /* Of all lists that were read; owned. */
+    size_t n_elements, elements_cap;
+    struct logged *logged; /* All that were sent or polled; owned. */
+    size_t n_logged, logged_cap;
+    bool log;         /* Of partitions: what was sent there, and polled. */
+    uint32_t initial; /* Of each key; VALUE_ANY: not known. */
+    uint32_t *first;  /* By key, where more is known (unwritten.h); may be NULL. */
+    bool going;       /* What was there at first may go by itself (datatype.h). */
+    uint64_t untold;  /* The first event of an operation on more keys than are told; 0: none. */
+    uint32_t unread;  /* So many reads told nothing. */
+    bool typed; /* Words of keys and values are EDN: a string begins with ", a keyword with :. */
+    bool lock;  /* Its register is one: compare-and-set acquires or releases it. */
+    /* A write may have had a condition that is told with its answer alone, by its being refused. */
+    bool conditional;
+    /* From here on nobody did anything to the system, and asked no more than clients do; 0: nobody
+     * ever did, or it is not told. */
+    uint64_t calm, calm_ns;
+    bool numbered;               /* Versions are told: action.number is which it read or made. */
+    bool bank;                   /* Transfers between accounts, and what there is in all of them. */
+    bool transactional;          /* Its operations are transactions; */
+    struct transactions *judged; /* what is known of them. NULL: nothing yet. */
+};
+
+void history_init(struct history *h, bool brief);
+void history_free(struct history *h);
+uint32_t history_first(const struct history *h, uint32_t key);       /* Its value before it all. */
+uint32_t history_first_state(const struct history *h, uint32_t key); /* The same of a datatype. */
+
+/* "write k0 '5'", "read k0: '5'": fit for terminals, and short. */
+void history_print_operation(const struct history *h, const struct operation *o, struct buf *into);
+void history_print_key(const struct history *h, uint32_t key, struct buf *into); /* " k0" */
+void history_print_value(const struct history *h, uint32_t value, struct buf *into);
+
+#endif

@@ -1,0 +1,524 @@
+/* What a client said, in the words of Jepsen, Knossos, Maelstrom and Porcupine, as operations. */
+#include "history/history_inner.h"
+
+#include "base/must.h"
+#include "timeline/text.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { DRAINED_MAX = 1 << 20 };
+
+enum shape {
+    SHAPE_REGISTER, /* The value, or [key value]. */
+    SHAPE_KEYED,    /* Of :key; a value is a string. */
+    SHAPE_QUEUE,
+    SHAPE_LOCK, /* Of a register that holds "held" or nothing. */
+};
+
+struct verb {
+    const char *name;
+    enum action_kind kind;
+    enum shape shape;
+    enum history_model model; /* The least that has it. */
+};
+
+static const struct verb verbs[] = {
+    {"read", ACTION_READ, SHAPE_REGISTER, MODEL_REGISTER},
+    {"write", ACTION_WRITE, SHAPE_REGISTER, MODEL_REGISTER},
+    {"cas", ACTION_CAS, SHAPE_REGISTER, MODEL_CAS},
+    {"r", ACTION_READ, SHAPE_REGISTER, MODEL_REGISTER},
+    {"w", ACTION_WRITE, SHAPE_REGISTER, MODEL_REGISTER},
+    {"get", ACTION_READ, SHAPE_KEYED, MODEL_KV},
+    {"put", ACTION_WRITE, SHAPE_KEYED, MODEL_KV},
+    {"set", ACTION_WRITE, SHAPE_KEYED, MODEL_KV},
+    {"append", ACTION_APPEND, SHAPE_KEYED, MODEL_KV},
+    {"del", ACTION_DELETE, SHAPE_KEYED, MODEL_KV},
+    {"incr", ACTION_ADD, SHAPE_KEYED, MODEL_KV},
+    {"exists", ACTION_EXISTS, SHAPE_KEYED, MODEL_KV},
+    {"length", ACTION_LENGTH, SHAPE_KEYED, MODEL_KV},
+    {"expire", ACTION_EXPIRE, SHAPE_KEYED, MODEL_KV},
+    {"enqueue", ACTION_ENQUEUE, SHAPE_QUEUE, MODEL_QUEUE},
+    {"dequeue", ACTION_DEQUEUE, SHAPE_QUEUE, MODEL_QUEUE},
+    {"drain", ACTION_DEQUEUE, SHAPE_QUEUE, MODEL_QUEUE},
+    {"acquire", ACTION_CAS, SHAPE_LOCK, MODEL_MUTEX},
+    {"release", ACTION_CAS, SHAPE_LOCK, MODEL_MUTEX},
+};
+enum { VERBS = sizeof verbs / sizeof verbs[0] };
+
+const char *quoted(const struct reading *r, uint32_t value, char into[64])
+{
+    struct buf b = {0};
+    struct bytes text = value ? edn_text(&r->edn, value) : bytes_str("nothing");
+    text_put(bytes_of(text.base, text.len < 40 ? text.len : 40), &b);
+    (void)snprintf(into, 64, "%.*s", (int)(b.len < 60 ? b.len : 60), (const char *)b.base);
+    buf_free(&b);
+    return into;
+}
+
+static bool is_text(const struct reading *r, uint32_t value)
+{
+    enum edn_kind k = kind_of(r, value);
+    return k == EDN_NUMBER || k == EDN_STRING || k == EDN_KEYWORD || k == EDN_SYMBOL;
+}
+
+/* Its kind goes in front, for in EDN "1", :1 and 1 are three values. */
+static uint32_t add_word(const struct reading *r, struct words *w, uint32_t value)
+{
+    struct buf b = {0};
+    enum edn_kind k = kind_of(r, value);
+    if (k != EDN_STRING && k != EDN_KEYWORD)
+        return words_add(w, edn_text(&r->edn, value));
+    buf_append(&b, bytes_str(k == EDN_STRING ? "\"" : ":"));
+    buf_append(&b, edn_text(&r->edn, value));
+    uint32_t word = words_add(w, buf_bytes(&b));
+    buf_free(&b);
+    return word;
+}
+
+static uint32_t add_key(const struct reading *r, uint32_t key)
+{
+    struct words *keys = &r->history->keys;
+    return key ? add_word(r, keys, key) : words_add(keys, bytes_str(""));
+}
+
+bool take_word(const struct reading *r, uint32_t value, struct words *words, uint32_t *word)
+{
+    if (!is_text(r, value))
+        return false;
+    *word = add_word(r, words, value);
+    return true;
+}
+
+/* A value that a store holds. */
+static bool take_value(struct reading *r, uint32_t value, uint32_t *word)
+{
+    *word = VALUE_ABSENT;
+    if (kind_of(r, value) == EDN_NIL)
+        return true;
+    return take_word(r, value, &r->history->datatype.words, word) ||
+           refuse(r, "a value is a number, a string or nil here");
+}
+
+bool take_number(struct reading *r, uint32_t value, int64_t *number)
+{
+    char text[32];
+    char *end;
+    struct bytes b = value ? edn_text(&r->edn, value) : bytes_str("");
+    (void)snprintf(text, sizeof text, "%.*s", (int)(b.len < 31 ? b.len : 31),
+                   b.len ? (const char *)b.base : "");
+    errno = 0;
+    *number = strtoll(text, &end, 10);
+    if (kind_of(r, value) != EDN_NUMBER || *end || errno || b.len > 31)
+        return refuse(r, "a whole number is missing");
+    return true;
+}
+
+static const struct verb *find_verb(const struct reading *r, uint32_t f)
+{
+    for (size_t i = 0; i < VERBS; i++)
+        if (edn_says(&r->edn, f, verbs[i].name))
+            return &verbs[i];
+    return NULL;
+}
+
+/* --- what is asked --- */
+
+/* The key and the value of a line, wherever they stand. */
+static bool split(struct reading *r, const struct verb *v, uint32_t *key, uint32_t *value)
+{
+    const struct edn *e = &r->edn;
+    if (*key && !is_text(r, *key))
+        return refuse(r, "a key is a number or a string");
+    if (v->shape == SHAPE_KEYED && !*key)
+        return refuse(r, ":%s needs a :key", v->name);
+    if (v->shape != SHAPE_REGISTER || *key || kind_of(r, *value) != EDN_VECTOR)
+        return true;
+    uint32_t second = edn_child(e, *value, 1);
+    if (e->values[*value].n != 2)
+        return refuse(r, "a vector of two is expected: [key value]");
+    if (v->kind == ACTION_CAS && kind_of(r, second) != EDN_VECTOR)
+        return true; /* [old new] of the one register. */
+    *key = edn_child(e, *value, 0);
+    *value = second;
+    return is_text(r, *key) || refuse(r, "a key is a number or a string");
+}
+
+static bool take_cas(struct reading *r, const struct verb *v, struct action *a, uint32_t value)
+{
+    const struct edn *e = &r->edn;
+    if (v->shape == SHAPE_LOCK) {
+        uint32_t held = words_add(&r->history->datatype.words, bytes_str("held"));
+        bool acquires = strcmp(v->name, "acquire") == 0;
+        a->expected = acquires ? VALUE_ABSENT : held;
+        a->value = acquires ? held : VALUE_ABSENT;
+        return true;
+    }
+    if (kind_of(r, value) != EDN_VECTOR || e->values[value].n != 2)
+        return refuse(r, ":cas needs [old new]");
+    return take_value(r, edn_child(e, value, 0), &a->expected) &&
+           take_value(r, edn_child(e, value, 1), &a->value);
+}
+
+static bool take_written(struct reading *r, const struct verb *v, uint32_t value, struct action *a)
+{
+    if (!take_value(r, value, &a->value))
+        return false;
+    bool put = strcmp(v->name, "put") == 0; /* There nothing and "" are the same. */
+    if (kind_of(r, value) == EDN_STRING && edn_text(&r->edn, value).len == 0) {
+        r->wrote_empty |= !put && v->kind == ACTION_WRITE;
+        a->value = put || v->kind == ACTION_APPEND ? VALUE_ABSENT : a->value;
+    }
+    return true;
+}
+
+static bool take_question(struct reading *r, const struct verb *v, uint32_t key, uint32_t value,
+                          struct action *a)
+{
+    if (!split(r, v, &key, &value))
+        return false;
+    r->bytes |= v->shape == SHAPE_KEYED;
+    *a = (struct action){.kind = v->kind, .key = add_key(r, key)};
+    switch (v->kind) {
+    case ACTION_ENQUEUE:
+        if (r->unordered) /* What gives out what it likes is a queue for each value. */
+            a->key = add_key(r, value);
+        return take_written(r, v, value, a);
+    case ACTION_WRITE:
+    case ACTION_APPEND:
+        return take_written(r, v, value, a);
+    case ACTION_CAS:
+        return take_cas(r, v, a, value);
+    case ACTION_ADD:
+        a->by = 1;
+        return kind_of(r, value) == EDN_NIL || take_number(r, value, &a->by);
+    case ACTION_DEQUEUE:
+        a->value = strcmp(v->name, "drain") == 0 ? VALUE_ANY : VALUE_ABSENT;
+        return true;
+    default:
+        return true;
+    }
+}
+
+/* --- what was answered --- */
+
+static bool take_read(struct reading *r, const struct verb *v, uint32_t key, uint32_t value,
+                      struct action *a)
+{
+    if (!split(r, v, &key, &value))
+        return false;
+    if (v->shape == SHAPE_REGISTER && key) /* Of a read, not all say it before. */
+        a->key = add_key(r, key);
+    if (v->shape == SHAPE_QUEUE && r->unordered)
+        a->key = add_key(r, value);
+    a->told = v->shape != SHAPE_REGISTER || kind_of(r, value) != EDN_NIL;
+    r->history->unread += !a->told; /* To Knossos, too, nil is a read that tells nothing. */
+    return take_value(r, value, &a->value);
+}
+
+static bool take_answer(struct reading *r, const struct verb *v, uint32_t key, uint32_t value,
+                        struct action *a)
+{
+    if (v->shape == SHAPE_KEYED && !key)
+        key = value; /* Only the value is needed. */
+    if (v->kind == ACTION_READ || v->kind == ACTION_DEQUEUE)
+        return take_read(r, v, key, value, a);
+    if (v->kind == ACTION_CAS) {
+        a->told = true;
+        a->number = 1;
+    } else if (v->kind != ACTION_WRITE && v->kind != ACTION_ENQUEUE && v->kind != ACTION_EXPIRE &&
+               kind_of(r, value) == EDN_NUMBER) {
+        a->told = true;
+        return take_number(r, value, &a->number);
+    }
+    return true;
+}
+
+/* [:set "k" "v"] of a txn. */
+static const struct verb *micro(struct reading *r, uint32_t one, uint32_t *key, uint32_t *value)
+{
+    char text[64];
+    const struct edn *e = &r->edn;
+    *key = edn_child(e, one, 1);
+    *value = edn_child(e, one, 2);
+    const struct verb *v = find_verb(r, edn_child(e, one, 0));
+    if (kind_of(r, one) == EDN_VECTOR && v && *key &&
+        (v->shape == SHAPE_KEYED || v->shape == SHAPE_REGISTER))
+        return v;
+    (void)refuse(r, "a txn has no '%s': expected [:get \"k\" nil], [:set \"k\" \"v\"] and such",
+                 quoted(r, kind_of(r, one) == EDN_VECTOR ? edn_child(e, one, 0) : one, text));
+    return NULL;
+}
+
+static bool take_txn(struct reading *r, const struct said *s, struct operation *o, bool answer)
+{
+    for (uint32_t i = 0; i < o->n; i++) {
+        uint32_t key;
+        uint32_t value;
+        const struct verb *v = micro(r, edn_child(&r->edn, s->value, i), &key, &value);
+        if (!v || !(answer ? take_answer(r, v, key, value, &o->actions[i])
+                           : take_question(r, v, key, value, &o->actions[i])))
+            return false;
+    }
+    return true;
+}
+
+/* --- operations --- */
+
+static bool fits_model(struct reading *r, enum history_model least)
+{
+    enum history_model now = r->model;
+    enum history_model odd = least >= MODEL_QUEUE ? least : now;
+    if (now != MODEL_UNKNOWN && !history_model_has(least, now) && !history_model_has(now, least))
+        return refuse(r, "one history is of a %s or of something else, not of both",
+                      history_model_name(odd));
+    r->model = least > now ? least : now;
+    return true;
+}
+
+static struct operation *open_operation(struct reading *r, const struct said *s)
+{
+    char text[64];
+    if (r->form)
+        return r->form->open(r, s);
+    const struct verb *v = r->parts ? NULL : find_verb(r, s->f);
+    bool txn = r->parts || edn_says(&r->edn, s->f, "txn");
+    uint32_t n = txn && kind_of(r, s->value) == EDN_VECTOR ? r->edn.values[s->value].n : 1;
+    if (!v && !txn) {
+        (void)refuse(r,
+                     "':%s' is not known here: read, write, cas, get, put, set, append, del, "
+                     "incr, exists, length, enqueue, dequeue, drain, acquire, release and txn are",
+                     quoted(r, s->f, text));
+        return NULL;
+    }
+    if (!fits_model(r, txn ? MODEL_KV : v->model))
+        return NULL;
+    struct operation *o = operation_new(n);
+    if (n > 0 &&
+        (txn ? take_txn(r, s, o, false) : take_question(r, v, s->key, s->value, &o->actions[0])))
+        return o;
+    if (n == 0)
+        (void)refuse(r, "a txn of nothing");
+    free(o);
+    return NULL;
+}
+
+static bool add_operation(struct reading *r, struct operation *o)
+{
+    operations_add(&r->history->operations, o);
+    return r->history->operations.n <= HISTORY_OPERATIONS_MAX ||
+           refuse(r, "there are more than %d operations", HISTORY_OPERATIONS_MAX);
+}
+
+/* In nanoseconds, as Jepsen tells it; 0: it does not. */
+static uint64_t time_of(const struct reading *r, const struct said *s)
+{
+    struct bytes b = kind_of(r, s->time) == EDN_NUMBER ? edn_text(&r->edn, s->time) : bytes_str("");
+    char text[24];
+    (void)snprintf(text, sizeof text, "%.*s", (int)(b.len < 23 ? b.len : 23),
+                   b.len ? (const char *)b.base : "");
+    return strtoull(text, NULL, 10);
+}
+
+static bool invoke(struct reading *r, const struct said *s, uint32_t client, uint64_t at)
+{
+    if (r->open[client])
+        return refuse(r, "a process asks while line %llu of it is not answered",
+                      (unsigned long long)r->open[client]->invoke_event);
+    struct operation *o = open_operation(r, s);
+    if (!o)
+        return false;
+    o->client = client;
+    o->invoked = at;
+    o->invoke_event = r->line;
+    o->invoke_ns = time_of(r, s);
+    r->open[client] = o;
+    if (edn_says(&r->edn, s->f, "drain"))
+        r->stride = DRAINED_MAX;
+    return add_operation(r, o);
+}
+
+/* What was taken out, one after another, between the question and the answer. */
+static bool take_drained(struct reading *r, const struct verb *v, const struct said *s,
+                         struct operation *o)
+{
+    const struct edn *e = &r->edn;
+    uint32_t one = s->value ? e->values[s->value].first : 0;
+    o->fate = FATE_DROPPED;
+    if (kind_of(r, s->value) != EDN_NIL && kind_of(r, s->value) != EDN_VECTOR)
+        return refuse(r, "a :drain is answered with a list of what it took out");
+    for (uint32_t i = 0; one; one = e->values[one].next, i++) {
+        struct operation *taken = operation_new(1);
+        *taken = *o;
+        taken->fate = FATE_OK;
+        taken->invoked = o->invoked + i;
+        taken->completed = r->moment + i;
+        taken->complete_event = r->line;
+        taken->actions[0] = (struct action){.kind = ACTION_DEQUEUE, .key = o->actions[0].key};
+        if (!add_operation(r, taken) || !take_read(r, v, 0, one, &taken->actions[0]))
+            return false;
+        if (i == DRAINED_MAX - 1)
+            return refuse(r, "a :drain took out more than %d", DRAINED_MAX);
+    }
+    return true;
+}
+
+static bool answer(struct reading *r, const struct said *s, struct operation *o)
+{
+    if (r->form)
+        return r->form->answer(r, s, o);
+    const struct verb *v = r->parts ? NULL : find_verb(r, s->f);
+    bool same = v ? o->n == 1 : r->parts || edn_says(&r->edn, s->f, "txn");
+    for (uint32_t i = 0; i < o->n; i++)
+        same = same && (!v || o->actions[i].kind == v->kind);
+    if (!same)
+        return refuse(r, "the answer is of another kind than the question");
+    if (!v && (kind_of(r, s->value) != EDN_VECTOR || r->edn.values[s->value].n != o->n))
+        return refuse(r, "a txn is answered with as many parts as it has");
+    if (v && strcmp(v->name, "drain") == 0)
+        return take_drained(r, v, s, o);
+    return v ? take_answer(r, v, s->key, s->value, &o->actions[0]) : take_txn(r, s, o, true);
+}
+
+static bool complete(struct reading *r, const struct said *s, uint32_t client)
+{
+    bool info = edn_says(&r->edn, s->type, "info");
+    /* Some only tell what became of their transactions: who knows when they began. But a process
+     * does one after another. */
+    if (!r->open[client] && r->form && r->form->unasked && kind_of(r, s->value) == EDN_VECTOR) {
+        r->unasked = true;
+        if (!invoke(r, s, client, s->process ? r->over[client] + 1 : 0))
+            return false;
+    }
+    struct operation *o = r->open[client];
+    if (!o) /* A client may tell of itself. */
+        return info || refuse(r, "an answer to nothing that this process asked");
+    o->fate = info ? FATE_UNKNOWN : edn_says(&r->edn, s->type, "ok") ? FATE_OK : FATE_DROPPED;
+    o->completed = info ? NEVER : r->moment;
+    o->complete_event = r->line;
+    o->complete_ns = time_of(r, s);
+    r->open[client] = NULL;
+    r->over[client] = r->moment;
+    return (o->fate != FATE_OK && !(r->form && r->form->always)) || answer(r, s, o);
+}
+
+bool take_said(struct reading *r, const struct said *s)
+{
+    char text[64];
+    const struct edn *e = &r->edn;
+    if (kind_of(r, s->process) == EDN_KEYWORD || kind_of(r, s->process) == EDN_SYMBOL ||
+        edn_says(e, s->process, "nemesis")) { /* What was done to the system. */
+        r->history->calm = r->moment + 1;
+        r->history->calm_ns = time_of(r, s);
+        return true;
+    }
+    /* Elle needs no process: then all are of one client. */
+    if ((s->process ? !is_text(r, s->process) : r->form != &transactions_form) || !s->type ||
+        (!s->f && !r->parts))
+        return refuse(r, "it needs :process, :type and :f");
+    uint32_t client =
+        words_add(&r->history->clients, s->process ? edn_text(e, s->process) : bytes_str("-"));
+    if (client >= r->n_open) {
+        r->open = must_grow(r->open, r->n_open, 2 * (size_t)client, sizeof(struct operation *));
+        r->over = must_grow(r->over, r->n_open, 2 * (size_t)client, sizeof *r->over);
+        r->n_open = 2 * client;
+    }
+    r->moment += r->stride;
+    if (edn_says(e, s->type, "invoke"))
+        return invoke(r, s, client, r->moment);
+    if (edn_says(e, s->type, "ok") || edn_says(e, s->type, "fail") || edn_says(e, s->type, "info"))
+        return complete(r, s, client);
+    return refuse(r, "a :type is :invoke, :ok, :fail or :info, not '%s'", quoted(r, s->type, text));
+}
+
+/* --- the end --- */
+
+/* As Redis has them: without their kinds. Returns the number of each in the new words. */
+static uint32_t *strip_words(struct words *w)
+{
+    struct words stripped;
+    uint32_t *as = must_alloc(w->n, sizeof *as);
+    words_init(&stripped);
+    for (uint32_t i = 1; i < w->n; i++) {
+        struct bytes b = w->all[i];
+        bool marked = b.len > 0 && (b.base[0] == '"' || b.base[0] == ':');
+        as[i] = words_add(&stripped, bytes_of(b.base + marked, b.len - marked));
+    }
+    words_free(w);
+    *w = stripped;
+    return as;
+}
+
+static void strip(struct reading *r)
+{
+    struct history *h = r->history;
+    uint32_t *keys = strip_words(&h->keys);
+    uint32_t *values = strip_words(&h->datatype.words);
+    for (uint32_t i = 0; i < h->operations.n; i++)
+        for (uint32_t k = 0; k < h->operations.all[i]->n; k++) {
+            struct action *a = &h->operations.all[i]->actions[k];
+            a->key = keys[a->key];
+            a->value = values[a->value];
+            a->expected = values[a->expected];
+            /* Some stores say "" where there is nothing. */
+            if (a->kind == ACTION_READ && a->value && !r->wrote_empty &&
+                h->datatype.words.all[a->value].len == 0)
+                a->value = VALUE_ABSENT;
+        }
+    free(keys);
+    free(values);
+}
+
+/* Of what an unordered queue gave out only the value is known to be one of its own. */
+static bool tells_nothing(const struct reading *r, const struct operation *o)
+{
+    const struct action *a = &o->actions[0];
+    return r->unordered && a->kind == ACTION_DEQUEUE && (!a->told || a->value == VALUE_ABSENT);
+}
+
+bool take_end(struct reading *r)
+{
+    struct history *h = r->history;
+    if (r->form)
+        return r->form->end(r);
+    h->typed = !r->bytes;
+    h->lock = r->model == MODEL_MUTEX;
+    if (r->bytes)
+        strip(r);
+    /* What a register held before anybody looked, Jepsen's models know from outside. */
+    if (!r->bytes && r->model <= MODEL_KV)
+        h->initial = VALUE_ANY;
+    for (uint32_t i = 0; i < h->operations.n; i++) {
+        struct operation *o = h->operations.all[i];
+        if (o->fate == FATE_OPEN)
+            o->fate = FATE_UNKNOWN;
+        if (tells_nothing(r, o))
+            o->fate = FATE_DROPPED;
+        if (o->fate == FATE_UNKNOWN && o->actions[0].kind == ACTION_DEQUEUE &&
+            o->actions[0].value == VALUE_ANY) {
+            r->line = (uint32_t)o->invoke_event;
+            return refuse(r, "nobody knows what this :drain took out: only --model "
+                             "unordered-queue can bear that");
+        }
+        operation_settle(o);
+    }
+    return true;
+}
+
+bool history_begins(struct history *h, const char *value)
+{
+    struct reading r = {.history = h};
+    edn_init(&r.edn, bytes_str(value));
+    uint32_t read = edn_read(&r.edn);
+    bool one = read && !edn_more(&r.edn) && (is_text(&r, read) || kind_of(&r, read) == EDN_NIL);
+    if (one && kind_of(&r, read) == EDN_NIL)
+        h->initial = VALUE_ABSENT;
+    else if (one && h->typed)
+        h->initial = add_word(&r, &h->datatype.words, read);
+    else if (one)
+        h->initial = words_add(&h->datatype.words, edn_text(&r.edn, read));
+    edn_free(&r.edn);
+    return one;
+}

@@ -1,0 +1,133 @@
+#include "history/source.h"
+
+#include <string.h>
+
+/* What people have beside their histories, by a mark that such files bear. */
+static const struct {
+    size_t at;
+    const char *mark;
+    size_t len;
+    const char *what;
+} others[] = {
+#define BEGINS(text) 0, (text), sizeof(text) - 1
+    {BEGINS("\x89PNG"), "a picture"},
+    {BEGINS("\xff\xd8\xff"), "a picture"},
+    {BEGINS("GIF8"), "a picture"},
+    {BEGINS("RIFF"), "a picture, a film or sound"},
+    {BEGINS("%PDF"), "a PDF document"},
+    {BEGINS("\x1f\x8b"), "packed (gzip): unpack it first"},
+    {BEGINS("BZh"), "packed (bzip2): unpack it first"},
+    {BEGINS("\xfd"
+            "7zXZ"),
+     "packed (xz): unpack it first"},
+    {BEGINS("\x28\xb5\x2f\xfd"), "packed (zstd): unpack it first"},
+    {BEGINS("PK\x03\x04"), "packed (zip): unpack it first"},
+    {BEGINS("7z\xbc\xaf"), "packed (7z): unpack it first"},
+    {BEGINS("JEPSEN"), "a test as Jepsen stores it: give the history.edn beside it"},
+    {BEGINS("\x7f"
+            "ELF"),
+     "a program"},
+    {BEGINS("SQLite format 3"), "a database (SQLite)"},
+    {BEGINS("\xd4\xc3\xb2\xa1"), "a recording of a network (pcap)"},
+    {BEGINS("\xa1\xb2\xc3\xd4"), "a recording of a network (pcap)"},
+    {BEGINS("\x4d\x3c\xb2\xa1"), "a recording of a network (pcap)"},
+    {BEGINS("\x0a\x0d\x0d\x0a"), "a recording of a network (pcapng)"},
+    {BEGINS("PERFILE2"), "a recording of perf"},
+    {BEGINS("OggS"), "sound or a film"},
+    {BEGINS("\x1a\x45\xdf\xa3"), "a film"},
+    {BEGINS("{\"version\": 2, \"width\""), "a recording of a terminal (asciinema)"},
+    {BEGINS("{\"version\":2,\"width\""), "a recording of a terminal (asciinema)"},
+    {BEGINS("{\"displayTimeUnit\""), "a recording for Perfetto: give the one that it was made of"},
+    {BEGINS("{\"traceEvents\""), "a recording for Perfetto: give the one that it was made of"},
+    {BEGINS("<!DOCTYPE"), "a page for browsers"},
+    {BEGINS("<!doctype"), "a page for browsers"},
+    {BEGINS("<html"), "a page for browsers"},
+    {BEGINS("<svg"), "a picture"},
+    {BEGINS("<?xml"), "XML"},
+    {4, "ftyp", 4, "a film"},
+    {257, "ustar", 5, "packed (tar): unpack it first"},
+#undef BEGINS
+};
+
+static const char *other(struct bytes file)
+{
+    for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
+        if (file.len >= others[i].at + others[i].len &&
+            memcmp(file.base + others[i].at, others[i].mark, others[i].len) == 0)
+            return others[i].what;
+    return NULL;
+}
+
+static void put_point(uint32_t p, struct buf *into)
+{
+    uint8_t utf8[4];
+    size_t n = p < 0x80 ? 1 : p < 0x800 ? 2 : p < 0x10000 ? 3 : 4;
+    static const uint8_t first[] = {0, 0, 0xc0, 0xe0, 0xf0};
+    for (size_t i = n; i-- > 1; p >>= 6)
+        utf8[i] = (uint8_t)(0x80 | (p & 0x3f));
+    utf8[0] = (uint8_t)(first[n] | p);
+    buf_append(into, bytes_of(utf8, n));
+}
+
+/* `high`: which byte of two is the higher one. */
+static void from_utf16(struct bytes file, size_t high, struct buf *into)
+{
+    buf_reserve(into, file.len);
+    for (size_t i = 0; i + 1 < file.len; i += 2) {
+        uint32_t p = (uint32_t)file.base[i + high] << 8 | file.base[i + 1 - high];
+        bool pair = p >= 0xd800 && p < 0xdc00 && i + 3 < file.len;
+        if (pair) {
+            i += 2;
+            p = 0x10000 + ((p & 0x3ff) << 10) +
+                (((uint32_t)file.base[i + high] << 8 | file.base[i + 1 - high]) & 0x3ff);
+        }
+        put_point(p, into);
+    }
+}
+
+/* Lines of very old programs end with \r alone, and what a terminal showed has its colours. */
+static void clean(struct bytes text, struct buf *into)
+{
+    bool ended = memchr(text.base, '\n', text.len);
+    buf_reserve(into, text.len);
+    for (size_t i = 0; i < text.len; i++) {
+        uint8_t c = text.base[i];
+        if (c == 0x1b && i + 1 < text.len && text.base[i + 1] == '[') {
+            for (i += 2; i < text.len && (text.base[i] < '@' || text.base[i] > '~');)
+                i++;
+            continue;
+        }
+        c = c == '\r' && !ended ? '\n' : c;
+        buf_append(into, bytes_of(&c, 1));
+    }
+}
+
+bool source_text(struct bytes file, struct buf *into, struct bytes *text, const char **what)
+{
+    static const char mark[] = "\xef\xbb\xbf";
+    const uint8_t *b = file.base;
+    bool two = file.len >= 2 && file.len % 2 == 0;
+    bool little = two && ((b[0] == 0xff && b[1] == 0xfe) || (b[0] && !b[1]));
+    bool big = two && ((b[0] == 0xfe && b[1] == 0xff) || (!b[0] && b[1]));
+    if (little || big) {
+        from_utf16(file, little ? 1 : 0, into);
+        file = buf_bytes(into);
+    }
+    if (file.len >= 3 && memcmp(file.base, mark, 3) == 0)
+        file = bytes_of(file.base + 3, file.len - 3);
+    *what = file.len == 0 ? "empty" : other(file);
+    if (!*what && memchr(file.base, 0, file.len))
+        *what = "no text (it has zero bytes)";
+    if (*what)
+        return false;
+    if (memchr(file.base, 0x1b, file.len) ||
+        (memchr(file.base, '\r', file.len) && !memchr(file.base, '\n', file.len))) {
+        struct buf cleaned = {0};
+        clean(file, &cleaned);
+        buf_free(into);
+        *into = cleaned;
+        file = buf_bytes(into);
+    }
+    *text = file;
+    return true;
+}

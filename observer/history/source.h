@@ -1,0 +1,11 @@
+/* Files that people save: as text, or named as what they are instead. */
+#ifndef ORRERY_HISTORY_SOURCE_H
+#define ORRERY_HISTORY_SOURCE_H
+
+#include "base/bytes.h"
+
+/* The file as UTF-8 whose lines end with \n, without a byte-order mark: in `into`, or the file
+ * itself where that is so already. False: it is no text, and *what says what it is: "a picture". */
+bool source_text(struct bytes file, struct buf *into, struct bytes *text, const char **what);
+
+#endif

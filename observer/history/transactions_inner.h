@@ -1,0 +1,21 @@
+/* The judge of transactions, inside: what it finds, and the words for it. */
+#ifndef ORRERY_HISTORY_TRANSACTIONS_INNER_H
+#define ORRERY_HISTORY_TRANSACTIONS_INNER_H
+
+#include "history/dependencies.h"
+#include "history/transactions.h"
+
+struct transactions {
+    struct versions versions;
+    struct dependencies dependencies;
+    bool depends;                     /* These were found. */
+    bool timed;                       /* Versions were held against real time. */
+    struct circle circles[ANOMALIES]; /* As far as they were sought. */
+    bool sought[ANOMALIES];
+    bool tried[3], serial[3]; /* By enum serial: an order was sought, and found. */
+};
+
+/* transactions_words.c: the verdict with its example and the reasons. */
+void transactions_refute(const struct transactions *t, enum anomaly a, struct judgement *into);
+
+#endif
