@@ -3,6 +3,7 @@
 #include "unit/unit.h"
 
 #include "base/bytes.h"
+#include "check/check.h"
 #include "history/consistency.h"
 #include "history/history_read.h"
 

@@ -4,6 +4,7 @@
 
 #include "base/bytes.h"
 #include "base/random.h"
+#include "check/check.h"
 #include "history/consistency.h"
 #include "history/history_read.h"
 
