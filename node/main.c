@@ -35,22 +35,16 @@ static const struct option long_options[] = {
     {0},
 };
 
-static const char about[] =
-    "orrery-node is one process of a cluster, and is started by orrery: try \"orrery sandbox "
-    "heartbeat\".\n";
+static const char about[] = "orrery-node is one process of a cluster. It is started by orrery: try "
+                            "\"orrery sandbox heartbeat\".\n";
 
 static const char usage[] =
-    "\n"
-    "By hand:\n"
-    "  orrery-node --list         the protocols that it can run\n"
-    "  orrery-node --list NAME    settings of one, with their defaults, and its flaws\n"
-    "  orrery-node --version\n"
-    "\n"
-    "By its agent, with descriptors that it inherits:\n"
-    "  --control FD   stream socket to the agent\n"
-    "  --ring FD      shared memory for its events\n"
-    "  --ledger FD    shared memory for what it has written and not yet synced\n"
-    "  --parent PID   the agent; the node ends when the agent does\n";
+    "\nOptions for users:\n  orrery-node --list         List the available protocols\n  "
+    "orrery-node --list NAME    List a protocol's settings, defaults and injected bugs (flaws)\n  "
+    "orrery-node --version      Print the version\n\nOptions that the agent passes, with inherited "
+    "file descriptors:\n  --control FD   Stream socket to the agent\n  --ring FD      Shared "
+    "memory for the node's events\n  --ledger FD    Shared memory that tracks writes that are not "
+    "yet synced\n  --parent PID   The agent's process ID; the node exits when the agent does\n";
 
 struct arguments {
     struct runtime_options runtime;
@@ -81,7 +75,7 @@ static int list(const char *name)
     }
     if (listing_protocol(stdout, name))
         return 0;
-    fprintf(stderr, "There is no protocol \"%s\"; orrery-node --list shows those there are.\n",
+    fprintf(stderr, "There is no protocol \"%s\"; run orrery-node --list to see the protocols.\n",
             name);
     return EXIT_USAGE;
 }
@@ -104,7 +98,7 @@ static int run(const struct arguments *a)
         a->parent < 0)
         return refuse(about);
     if (!die_with_parent(a->parent))
-        return refuse("The agent that started this node is gone.\n");
+        return refuse("The agent that started this node has exited.\n");
     return runtime_run(&a->runtime);
 }
 

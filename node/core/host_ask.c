@@ -49,7 +49,7 @@ void answer_leave(struct host *h, const struct instance *in, const struct effect
 const char *ask_complain(const struct host *h, const struct envelope *e)
 {
     if (e->ask && !e->asked_in && !serves(h, e->instance))
-        return "a question for a protocol that serves no clients";
+        return "a request to a protocol that has no client interface";
     return NULL;
 }
 

@@ -361,7 +361,7 @@ static void pack_input(struct back *w, const struct happening *what, bool full)
         back_uint(w, 1, in->client.client);
         break;
     default:
-        check_failed(__FILE__, __LINE__, "an input that is packed here");
+        check_failed(__FILE__, __LINE__, "an input of a kind that cannot be packed here");
     }
 }
 

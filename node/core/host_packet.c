@@ -44,13 +44,13 @@ static const char *complain(struct host *h, const struct envelope *e)
     if (e->to != h->config.self)
         return "a frame for another node";
     if (e->from == h->config.self || e->from == NODE_NONE)
-        return "a frame from a node that is no peer";
+        return "a frame from a node that is not a peer";
     if (e->boot == 0)
-        return "a frame without its sender's boot";
+        return "a frame without its sender's incarnation number";
     if (!host_ops(h, e->instance))
         return "a frame for an instance that does not run here";
     if (!stamps_ok(e))
-        return "a frame with a logical time that cannot be";
+        return "a frame with an impossible logical time";
     return ask_complain(h, e);
 }
 
@@ -75,7 +75,7 @@ static void take(struct host *h, enum transport t, struct bytes frame)
         return;
     }
     if (!member_known(h, e.from)) {
-        violation(h, &e, "a frame from one new node too many");
+        violation(h, &e, "a frame from a new node that exceeds the node limit");
         return;
     }
     uint32_t *newest = member_boot(h, e.from);

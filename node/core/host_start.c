@@ -61,7 +61,7 @@ static bool change(struct instance *in, const char *const *key_values, size_t n,
     for (size_t i = 0; i < n; i++) {
         const char *equal = strchr(key_values[i], '=');
         if (!equal) {
-            (void)snprintf(why, why_size, "settings are given as KEY=VALUE, not as '%.60s'",
+            (void)snprintf(why, why_size, "invalid setting '%.60s': expected KEY=VALUE",
                            key_values[i]);
             return false;
         }

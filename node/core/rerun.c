@@ -193,8 +193,8 @@ static bool files_ok(const struct rerun *r, const Orrery__Instance *in, char *wh
         const Orrery__File *told = in->files[i];
         const struct core_file *file = r->life.file ? r->life.file(told->name) : NULL;
         if (!file || file->checksum != told->checksum || file->bytes.len != told->size)
-            return refuse(why, why_size, "it read a file %.60s that is %s here", told->name,
-                          file ? "another one" : "not");
+            return refuse(why, why_size, "the node read the file %.60s, which is %s here",
+                          told->name, file ? "different" : "missing");
     }
     return true;
 }
@@ -208,12 +208,13 @@ static bool instances_ok(const struct rerun *r, const Orrery__Start *s,
         const Orrery__Instance *in = s->instances[i];
         const struct core_ops *ops = find_protocol(r, in->protocol);
         if (!ops)
-            return refuse(why, why_size, "this version knows no protocol '%.60s'", in->protocol);
+            return refuse(why, why_size, "this version has no protocol '%.60s'", in->protocol);
         bool twice = in->number == 0;
         for (size_t j = 0; j < i; j++)
             twice = twice || s->instances[j]->number == in->number;
         if (twice)
-            return refuse(why, why_size, "the recording's start event misnumbers its instances");
+            return refuse(why, why_size,
+                          "the recording's start event has duplicate instance numbers");
         instances[i] = (struct host_instance){
             .number = in->number,
             .ops = ops,
@@ -228,7 +229,7 @@ static bool instances_ok(const struct rerun *r, const Orrery__Start *s,
             return false;
         if (in->n_members && (!members_ok(in->members, in->n_members, s->node) ||
                               !within(in->members, in->n_members, s)))
-            return refuse(why, why_size, "the recording's start event makes no sense");
+            return refuse(why, why_size, "the recording's start event is invalid");
     }
     return true;
 }
@@ -237,9 +238,11 @@ static bool make_host(struct rerun *r, const Orrery__Start *s, char *why, size_t
 {
     struct host_instance instances[INSTANCES_MAX];
     if (s->level != ORRERY__LEVEL__LEVEL_FULL)
-        return refuse(why, why_size, "it was not recorded at level full, so it lacks its inputs");
+        return refuse(
+            why, why_size,
+            "the run was not recorded with --level full, so the node's inputs are missing");
     if (s->boot == 0 || s->node == 0 || !members_ok(s->members, s->n_members, s->node))
-        return refuse(why, why_size, "the recording's start event makes no sense");
+        return refuse(why, why_size, "the recording's start event is invalid");
     if (!instances_ok(r, s, instances, why, why_size))
         return false;
     struct host_config config = {
@@ -272,7 +275,8 @@ struct rerun *rerun_new(const struct rerun_life *life, char *why, size_t why_siz
     Orrery__Event *e = unpack(recorded(r, 1));
     bool ok = e && e->body_case == ORRERY__EVENT__BODY_START;
     if (!ok)
-        (void)refuse(why, why_size, "the recording does not have this life's start event");
+        (void)refuse(why, why_size,
+                     "the recording does not have the start event of this incarnation");
     ok = ok && make_host(r, e->start, why, why_size);
     if (e)
         orrery__event__free_unpacked(e, NULL);
@@ -537,8 +541,8 @@ int rerun_run(struct rerun *r, uint64_t to, char *why, size_t why_size)
         if (e && lacks_body(e)) {
             orrery__event__free_unpacked(e, NULL);
             (void)refuse(why, why_size,
-                         "event %llu brought more than is recorded: what came before it can be "
-                         "executed again",
+                         "the input of event %llu was too large to record in full: only the events "
+                         "before it can be re-executed",
                          (unsigned long long)next);
             return ERROR_TOO_LARGE;
         }
@@ -551,7 +555,7 @@ int rerun_run(struct rerun *r, uint64_t to, char *why, size_t why_size)
             continue;
         (void)refuse(why, why_size,
                      "event %llu does not follow from the inputs before it: the recording has a "
-                     "hole, or was made by another version",
+                     "gap, or was made by a different version",
                      (unsigned long long)r->differs);
         return ERROR_MALFORMED;
     }

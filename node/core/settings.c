@@ -93,7 +93,7 @@ static const ProtobufCFieldDescriptor *find_field(const ProtobufCMessage *m, str
             return &d->fields[i];
         list_add(&names, d->fields[i].name, false);
     }
-    (void)refuse(why, why_size, "there is no setting '%s'; there are: %s", show(key).text,
+    (void)refuse(why, why_size, "there is no setting '%s'; the settings are: %s", show(key).text,
                  names.text);
     return NULL;
 }
@@ -117,7 +117,7 @@ static bool set_unsigned(const ProtobufCFieldDescriptor *f, struct bytes value, 
     if (number_text(value, text) && text[0] != '-')
         *v = strtoull(text, &end, 10);
     if (end == text || *end != '\0' || errno != 0 || *v > max)
-        return refuse(why, why_size, "%s is a whole number from 0 to %llu, not '%s'", f->name,
+        return refuse(why, why_size, "%s must be a whole number from 0 to %llu, not '%s'", f->name,
                       (unsigned long long)max, show(value).text);
     return true;
 }
@@ -131,8 +131,8 @@ static bool set_signed(const ProtobufCFieldDescriptor *f, struct bytes value, in
     if (number_text(value, text))
         *v = strtoll(text, &end, 10);
     if (end == text || *end != '\0' || errno != 0 || *v < min || *v > max)
-        return refuse(why, why_size, "%s is a whole number from %lld to %lld, not '%s'", f->name,
-                      (long long)min, (long long)max, show(value).text);
+        return refuse(why, why_size, "%s must be a whole number from %lld to %lld, not '%s'",
+                      f->name, (long long)min, (long long)max, show(value).text);
     return true;
 }
 
@@ -144,7 +144,7 @@ static bool set_real(const ProtobufCFieldDescriptor *f, struct bytes value, doub
     if (number_text(value, text))
         *v = strtod(text, &end);
     if (end == text || *end != '\0' || !isfinite(*v) || fabs(*v) > max)
-        return refuse(why, why_size, "%s is a number, not '%s'", f->name, show(value).text);
+        return refuse(why, why_size, "%s must be a number, not '%s'", f->name, show(value).text);
     return true;
 }
 
@@ -153,7 +153,8 @@ static bool set_bool(const ProtobufCFieldDescriptor *f, struct bytes value, prot
 {
     bool yes = same_name(value, "true");
     if (!yes && !same_name(value, "false"))
-        return refuse(why, why_size, "%s is true or false, not '%s'", f->name, show(value).text);
+        return refuse(why, why_size, "%s must be true or false, not '%s'", f->name,
+                      show(value).text);
     *v = yes;
     return true;
 }
@@ -179,7 +180,7 @@ static bool set_enum(const ProtobufCFieldDescriptor *f, struct bytes value, int 
     struct list names = {"", 0};
     if (find_enum(f->descriptor, value, true, v, &names))
         return true;
-    return refuse(why, why_size, "%s is one of %s, not '%s'", f->name, names.text,
+    return refuse(why, why_size, "%s must be one of %s, not '%s'", f->name, names.text,
                   show(value).text);
 }
 
@@ -188,7 +189,7 @@ static bool set_text(const ProtobufCFieldDescriptor *f, struct bytes value, void
 {
     char *copy = arena_alloc(arena, value.len + 1);
     if (!copy || memchr(value.base, '\0', value.len))
-        return refuse(why, why_size, "%s: the text is too long, or none", f->name);
+        return refuse(why, why_size, "%s: the text is too long or contains a NUL byte", f->name);
     memcpy(copy, value.base, value.len);
     copy[value.len] = '\0';
     if (f->type == PROTOBUF_C_TYPE_STRING)
@@ -254,7 +255,7 @@ static bool set_value(const ProtobufCFieldDescriptor *f, struct bytes value, voi
     case PROTOBUF_C_TYPE_BYTES:
         return set_text(f, value, at, arena, why, why_size);
     case PROTOBUF_C_TYPE_MESSAGE:
-        return refuse(why, why_size, "%s cannot be set by KEY=VALUE", f->name);
+        return refuse(why, why_size, "%s cannot be set with KEY=VALUE", f->name);
     default:
         return set_number(f, value, at, why, why_size);
     }
@@ -281,12 +282,12 @@ bool settings_flaw(ProtobufCMessage *m, struct bytes flaw, struct arena *arena, 
     const ProtobufCFieldDescriptor *f =
         protobuf_c_message_descriptor_get_field_by_name(m->descriptor, "flaws");
     if (!f || f->type != PROTOBUF_C_TYPE_ENUM || f->label != PROTOBUF_C_LABEL_REPEATED)
-        return refuse(why, why_size, "this protocol has no flaws to switch on");
+        return refuse(why, why_size, "this protocol has no bugs to inject");
     struct list names = {"", 0};
     int v = 0;
     if (!find_enum(f->descriptor, flaw, false, &v, &names))
-        return refuse(why, why_size, "there is no flaw '%s'; there are: %s", show(flaw).text,
-                      names.text);
+        return refuse(why, why_size, "there is no injected bug '%s'; the choices are: %s",
+                      show(flaw).text, names.text);
     uint8_t *base = (uint8_t *)m;
     size_t *n = (size_t *)(void *)(base + f->quantifier_offset);
     int **list = (int **)(void *)(base + f->offset);
@@ -295,7 +296,7 @@ bool settings_flaw(ProtobufCMessage *m, struct bytes flaw, struct arena *arena, 
             return true;
     int *longer = arena_alloc(arena, (*n + 1) * sizeof *longer);
     if (!longer)
-        return refuse(why, why_size, "too many flaws");
+        return refuse(why, why_size, "too many injected bugs");
     if (*n > 0)
         memcpy(longer, *list, *n * sizeof *longer);
     longer[(*n)++] = v;

@@ -90,13 +90,13 @@ static void make_instances(struct node *n, const Orrery__NodeConfig *config,
 {
     char why[WHY_SIZE];
     if (config->n_instances == 0 || config->n_instances > INSTANCES_MAX)
-        node_fail(n, EXIT_USAGE, "a node runs 1 to 8 protocols");
+        node_fail(n, EXIT_USAGE, "a node must run 1 to 8 protocols");
     for (size_t i = 0; i < config->n_instances; i++) {
         const Orrery__Instance *in = config->instances[i];
         const struct core_ops *ops = registry_find(in->protocol);
         if (!ops) {
             snprintf(why, sizeof why,
-                     "there is no protocol \"%.64s\"; orrery-node --list shows those there are",
+                     "there is no protocol \"%.64s\"; run orrery-node --list to see the protocols",
                      in->protocol);
             node_fail(n, EXIT_USAGE, why);
         }
@@ -111,7 +111,7 @@ static void make_instances(struct node *n, const Orrery__NodeConfig *config,
             .n_members = in->n_members,
         };
         if (in->number != i + 1)
-            node_fail(n, EXIT_USAGE, "instances are numbered from 1 on, in order");
+            node_fail(n, EXIT_USAGE, "instances must be numbered consecutively from 1");
     }
 }
 
@@ -122,10 +122,10 @@ static void make_host(struct node *n, const Orrery__NodeConfig *config)
     uint32_t n_members;
     node_id *members = member_list(config, &n_members);
     if (!members_sane(members, n_members, config->node))
-        node_fail(n, EXIT_USAGE, "the node is none of the cluster's");
+        node_fail(n, EXIT_USAGE, "the node is not a member of the cluster");
     for (size_t i = 0; i < config->n_instances; i++)
         if (!sharers_sane(config->instances[i], members, n_members, config->node))
-            node_fail(n, EXIT_USAGE, "an instance has members that the node has not");
+            node_fail(n, EXIT_USAGE, "an instance has members that are not in the node's cluster");
     struct host_config host = {
         .edition = EDITION,
         .self = config->node,
@@ -254,7 +254,7 @@ static void set_faults(struct node *n, const Orrery__NodeConfig *config)
         node_hold(n, config->holds[i]);
     for (size_t i = 0; i < config->n_breaks; i++)
         if (host_break(n->host, config->breaks[i]) < 0)
-            node_warn(n, "a breakpoint makes no sense");
+            node_warn(n, "a breakpoint is invalid");
 }
 
 void node_configure(struct node *n, const Orrery__NodeConfig *config)
@@ -263,9 +263,9 @@ void node_configure(struct node *n, const Orrery__NodeConfig *config)
     n->boot = config->boot;
     snprintf(n->name, sizeof n->name, "%s", config->name);
     if (config->secret.len != SECRET_SIZE)
-        node_fail(n, EXIT_USAGE, "the run's secret must have 16 bytes");
+        node_fail(n, EXIT_USAGE, "the run's secret must be 16 bytes long");
     if (config->key.len != 0 && config->key.len != SEAL_KEY)
-        node_fail(n, EXIT_USAGE, "a key that seals must have 32 bytes");
+        node_fail(n, EXIT_USAGE, "the encryption key must be 32 bytes long");
     set_clock(n, config);
     make_host(n, config);
     node_open_parts(n, config);

@@ -23,7 +23,7 @@ static void learn(struct node *n, const Orrery__Members *members)
         p->known = address_parse(&p->udp, m->address, (uint16_t)m->udp_port) &&
                    address_parse(&p->tcp, m->address, (uint16_t)m->tcp_port);
         if (!p->known)
-            node_warn(n, "a member's address is none");
+            node_warn(n, "a member's address is invalid");
     }
     free(n->peers);
     n->peers = peers;
@@ -90,7 +90,7 @@ static void set_settings(struct node *n, const Orrery__Set *set)
     uint32_t instance = set->has_instance && set->instance ? set->instance : 1;
     char why[WHY_SIZE];
     if (!instance_known(n, instance))
-        node_warn(n, "settings were given to a protocol that it does not run");
+        node_warn(n, "the node received settings for a protocol that it does not run");
     else if (host_settings(n->host, node_moment(n), instance, (const char *const *)set->settings,
                            set->n_settings, why, sizeof why) < 0)
         node_warn(n, why);
@@ -100,7 +100,7 @@ static void give_order(struct node *n, const Orrery__Do *order)
 {
     uint32_t instance = order->has_instance && order->instance ? order->instance : 1;
     if (!instance_known(n, instance) || !order->verb)
-        node_warn(n, "an order was given to a protocol that it does not run");
+        node_warn(n, "the node received a command for a protocol that it does not run");
     else
         host_order_numbered(n->host, node_moment(n), instance, order->number, order->verb,
                             (const char *const *)order->words, order->n_words);
@@ -109,7 +109,7 @@ static void give_order(struct node *n, const Orrery__Do *order)
 static void set_break(struct node *n, const Orrery__Break *b)
 {
     if (host_break(n->host, b) < 0)
-        node_warn(n, "a breakpoint makes no sense, or there are too many");
+        node_warn(n, "a breakpoint is invalid, or there are too many breakpoints");
 }
 
 /* Those that only make sense once it runs. */

@@ -42,7 +42,7 @@ static void hear(struct control *c, int status)
     loop_noticed(c->loop);
     if (n > 0)
         c->in.len += (size_t)n;
-    const char *why = n <= 0 ? "its agent is gone" : "its agent sent what is no message";
+    const char *why = n <= 0 ? "its agent is gone" : "its agent sent a malformed message";
     if (n <= 0 || !take_frames(c)) {
         uv_poll_stop(&c->poll);
         c->gone(c->ctx, why);

@@ -514,7 +514,7 @@ struct disk_posix *disk_posix_open(const char *directory, char *why, size_t why_
     int lock_fd = dir < 0 ? -1 : lock_folder(dir);
     if (lock_fd < 0) {
         if (errno == EWOULDBLOCK)
-            snprintf(why, why_size, "another node uses the folder %s; end that one first",
+            snprintf(why, why_size, "another node is using the folder %s; stop that node first",
                      directory);
         else
             snprintf(why, why_size, "the folder %s cannot be used: %s", directory, strerror(errno));

@@ -23,7 +23,7 @@ bool events_open(struct events *e, int fd, char *why, size_t why_size)
     }
     if (ring_attach(&e->ring, e->memory, e->size) < 0) {
         munmap(e->memory, e->size);
-        snprintf(why, why_size, "what was given as event ring is none");
+        snprintf(why, why_size, "the descriptor passed with --ring is not an event ring");
         return false;
     }
     return true;

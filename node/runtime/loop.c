@@ -57,8 +57,8 @@ static void set_relief(struct loop *l, long ns)
 
 static _Noreturn void no_thread(void)
 {
-    fprintf(stderr, "too many processes for a node's threads: raise the limit (ulimit -u), or "
-                    "start fewer\n");
+    fprintf(stderr, "too many processes to start the node's threads: raise the limit (ulimit -u), "
+                    "or start fewer nodes\n");
     _exit(1);
 }
 

@@ -77,7 +77,7 @@ _Noreturn void node_fail(struct node *n, int code, const char *why)
 void node_quit(struct node *n)
 {
     if (n->phase == NODE_WAITING)
-        node_fail(n, 0, "it was ended before it began");
+        node_fail(n, 0, "the node was stopped before it had started");
     n->phase = NODE_QUITTING;
 }
 
@@ -147,7 +147,7 @@ static struct ledger *map_ledger(int fd, char *why, size_t why_size)
 {
     struct stat st;
     if (fstat(fd, &st) < 0 || (size_t)st.st_size < sizeof(struct ledger)) {
-        snprintf(why, why_size, "what was given as ledger is none");
+        snprintf(why, why_size, "the descriptor passed with --ledger is not a ledger");
         return NULL;
     }
     void *memory = mmap(NULL, sizeof(struct ledger), PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
@@ -200,7 +200,7 @@ static bool open_basics(struct node *n, const struct runtime_options *o, char *w
     if (!error)
         error = control_open(&n->control);
     if (error)
-        snprintf(why, why_size, "the event loop does not start: %s", uv_strerror(error));
+        snprintf(why, why_size, "cannot start the event loop: %s", uv_strerror(error));
     return !error;
 }
 

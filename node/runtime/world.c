@@ -381,7 +381,7 @@ static void open_clients(struct node *n, const Orrery__NodeConfig *config)
     int error = clients_open(&n->clients, config->address, (uint16_t)config->client_port);
     if (error < 0) {
         char why[WHY_SIZE];
-        snprintf(why, sizeof why, "no client port can be opened at %.64s: %s", config->address,
+        snprintf(why, sizeof why, "cannot open a client port at %.64s: %s", config->address,
                  strerror(-error));
         node_fail(n, 1, why);
     }
@@ -410,8 +410,9 @@ void node_open_parts(struct node *n, const Orrery__NodeConfig *config)
         error = streams_open(&n->streams, config->address, (uint16_t)config->tcp_port);
     if (error < 0) {
         char why[WHY_SIZE];
-        snprintf(why, sizeof why, "no port can be opened at \"%.64s\": %s", config->address,
-                 error == -EADDRINUSE ? "all are in use; start fewer nodes" : strerror(-error));
+        snprintf(why, sizeof why, "cannot open a port at \"%.64s\": %s", config->address,
+                 error == -EADDRINUSE ? "all ports are in use; start fewer nodes"
+                                      : strerror(-error));
         node_fail(n, 1, why);
     }
     n->udp.seal = n->sealed ? &n->datagrams : NULL;

@@ -141,8 +141,8 @@ static int load_snapshot(struct recovery *r, lsn at)
     if (record_decode(buf_bytes(&r->window), r->l->options.no_checksum, &found.record, &used) !=
         RECORD_OK) {
         snprintf(r->why, r->why_size,
-                 "the snapshot %s of log %s is damaged; nothing was changed: bring it back from a "
-                 "copy, or move the node's folder away to begin without its data",
+                 "the snapshot %s of log %s is damaged; nothing was changed: restore it from a "
+                 "backup, or move the node's folder away to start without its data",
                  name, r->l->name);
         return ERROR_DAMAGED;
     }
@@ -339,9 +339,9 @@ static int refuse(struct recovery *r, const struct segment *s, lsn by)
     log_file_name(r->l, s->first, "log", name);
     snprintf(r->why, r->why_size,
              "the log %s is damaged: %s, offset %" PRIu64 ": record %" PRIu64
-             " is not intact, though record %" PRIu64
-             " behind it says that it had been synced; nothing was changed: bring the file back "
-             "from a copy, or move the node's folder away to begin without its data",
+             " is corrupt, although the later record %" PRIu64
+             " shows that it had been synced; nothing was changed: restore the file from a backup, "
+             "or move the node's folder away to start without its data",
              r->l->name, name, s->end, r->expected, by);
     return ERROR_DAMAGED;
 }
@@ -491,8 +491,8 @@ static int recover_files(struct recovery *r, struct listing *files)
     if (r->l->snapshot != LSN_NONE && files->segments[0] > r->l->snapshot + 1) {
         snprintf(r->why, r->why_size,
                  "the log %s is damaged: records %" PRIu64 " to %" PRIu64
-                 " behind its snapshot are missing; bring them back from a copy, or move the "
-                 "node's folder away to begin without its data",
+                 " after its snapshot are missing; restore them from a backup, or move the node's "
+                 "folder away to start without its data",
                  r->l->name, r->l->snapshot + 1, files->segments[0] - 1);
         return ERROR_DAMAGED;
     }

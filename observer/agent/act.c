@@ -245,10 +245,11 @@ static int act_deliver(struct act *act)
     while (first < a->n_held && !is_meant(wanted, &a->held[first]))
         first++;
     if (first == a->n_held) {
-        const char *none = faults_still(&a->faults)
-                               ? "no message is held back yet: time goes on to the next"
-                               : "no message is held back";
-        snprintf(act->why, act->why_size, "%s", a->n_held ? "no such message is held back" : none);
+        const char *none =
+            faults_still(&a->faults)
+                ? "no message is being held yet: the run continues until the next one is"
+                : "no message is being held";
+        snprintf(act->why, act->why_size, "%s", a->n_held ? "no such message is being held" : none);
         return ERROR_NOT_FOUND;
     }
     Orrery__Deliver deliver = *wanted;

@@ -67,7 +67,8 @@ int agent_add(struct agent *a, const Orrery__Add *add, uint64_t because, char *w
     size_t group = groups_find(&a->groups, add->group);
     CHECK(group < a->groups.n); /* cluster_check() saw to it. */
     if (a->n_nodes + count > NODES_A_MACHINE) {
-        snprintf(why, why_size, "at most %d nodes fit one machine: use the simulator (--sim)",
+        snprintf(why, why_size,
+                 "one machine can run at most %d nodes: use the simulator (--sim) for more",
                  NODES_A_MACHINE);
         return ERROR_TOO_LARGE;
     }
@@ -276,8 +277,8 @@ char *cluster_node_program(char *why, size_t why_size)
     CHECK(program);
     if (access(program, X_OK) == 0)
         return program;
-    snprintf(why, why_size, "cannot run %s: %s. Build it, or set ORRERY_NODE to where it is",
-             program, strerror(errno));
+    snprintf(why, why_size, "cannot run %s: %s. Build it, or set ORRERY_NODE to its path", program,
+             strerror(errno));
     free(program);
     return NULL;
 }
@@ -337,14 +338,15 @@ struct cluster *cluster_agent_new(struct uv_loop_s *loop, const struct cluster_s
     if (!agent_takes(count, why, why_size))
         return NULL;
     if (sodium_init() < 0) {
-        snprintf(why, why_size, "the system gives no random numbers for the run's secret");
+        snprintf(why, why_size,
+                 "cannot generate the run's secret: the system provides no random numbers");
         return NULL;
     }
     char *program = cluster_node_program(why, why_size);
     if (!program)
         return NULL;
     if (mkdir(spec->directory, 0700) < 0 && errno != EEXIST) {
-        snprintf(why, why_size, "cannot make %s: %s", spec->directory, strerror(errno));
+        snprintf(why, why_size, "cannot create %s: %s", spec->directory, strerror(errno));
         free(program);
         return NULL;
     }

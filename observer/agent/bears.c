@@ -24,7 +24,7 @@ bool agent_takes(uint32_t nodes, char *why, size_t why_size)
 {
     if (nodes >= 1 && nodes <= NODES_A_MACHINE)
         return true;
-    snprintf(why, why_size, "a cluster on one machine has 1 to %d nodes: use --sim for more",
+    snprintf(why, why_size, "a cluster on one machine can have 1 to %d nodes: use --sim for more",
              NODES_A_MACHINE);
     return false;
 }
@@ -36,8 +36,8 @@ bool cluster_agent_bears(uint32_t nodes, char *why, size_t why_size)
         return false;
     if (nodes > borne)
         snprintf(why, why_size,
-                 "%u real nodes may be more than this machine bears: about %u, if all talk to all. "
-                 "Start fewer, or simulate them (--sim)",
+                 "%u real nodes may overload this machine, which can handle about %u if every node "
+                 "talks to every other. Start fewer, or simulate them (--sim)",
                  nodes, borne);
     return nodes <= borne;
 }

@@ -217,7 +217,7 @@ static bool make_folder(struct child *l, const Orrery__Begin *b, char *why, size
     if ((mkdir(run, 0700) == 0 || errno == EEXIST) &&
         (mkdir(l->path, 0700) == 0 || errno == EEXIST))
         return true;
-    snprintf(why, why_size, "cannot make %.200s: %s", l->path, strerror(errno));
+    snprintf(why, why_size, "cannot create %.200s: %s", l->path, strerror(errno));
     return false;
 }
 
@@ -263,9 +263,9 @@ static bool sensible(struct uplink *p, const Orrery__Begin *b, char *why, size_t
     bool ring = b->ring_bytes >= RING_MIN && b->ring_bytes <= RING_MAX &&
                 (b->ring_bytes & (b->ring_bytes - 1)) == 0;
     snprintf(why, why_size, "%s",
-             p->daemon->stopping ? "the agent is ending"
+             p->daemon->stopping ? "the agent is shutting down"
              : !b->config || !is_name(b->run) || !is_name(b->name) || !ring || child_of(p, b->life)
-                 ? "what was asked of the agent makes no sense"
+                 ? "the agent received an invalid request"
                  : "");
     return !*why;
 }

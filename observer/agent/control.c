@@ -52,7 +52,7 @@ void life_heard(struct life *l, struct bytes body)
 
 void life_babbled(struct life *l)
 {
-    agent_words(l->node, "its answers make no sense, so it was killed");
+    agent_words(l->node, "it sent malformed replies, so it was killed");
     if (!l->ended)
         l->ops->signal(l, SIGKILL);
 }

@@ -27,7 +27,7 @@ static bool open_disk(struct daemon *s, char *why, size_t why_size)
     char path[4096];
     const char *directory = s->options.directory;
     if (mkdir(directory, 0700) < 0 && errno != EEXIST) {
-        snprintf(why, why_size, "cannot make %s: %s", directory, strerror(errno));
+        snprintf(why, why_size, "cannot create %s: %s", directory, strerror(errno));
         return false;
     }
     snprintf(path, sizeof path, "%s/agent", directory);
@@ -37,7 +37,8 @@ static bool open_disk(struct daemon *s, char *why, size_t why_size)
         return false;
     }
     if (flock(s->disk_lock, LOCK_EX | LOCK_NB) < 0) {
-        snprintf(why, why_size, "another agent keeps its disks in %s: give --disk another folder",
+        snprintf(why, why_size,
+                 "another agent stores its disks in %s: choose a different folder with --disk",
                  directory);
         return false;
     }
@@ -136,8 +137,8 @@ int daemon_run(const struct daemon_options *options, char *why, size_t why_size)
     s->disk_lock = -1;
     if (!options->key.given && !endpoint_is_loopback(options->observer.host)) {
         snprintf(why, why_size,
-                 "an observer at %.60s has a cluster key: give the same one (--key-file FILE, or "
-                 "ORRERY_CLUSTER_KEY in the environment)",
+                 "connecting to the observer at %.60s requires its cluster key: pass --key-file "
+                 "FILE or set ORRERY_CLUSTER_KEY",
                  options->observer.host);
         return ERROR_REFUSED;
     }

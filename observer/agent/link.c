@@ -80,7 +80,7 @@ static void say(struct saying *s)
     if (error < 0)
         said(&s->request, error);
     else if (l->waiting > LINK_WAITING_MAX)
-        broke(l, "takes nothing any more");
+        broke(l, "stopped accepting data");
 }
 
 static void say_plainly(struct link *l, struct bytes bytes)
@@ -113,7 +113,7 @@ static bool hear_hello(struct link *l)
     if (l->read.len < SEAL_HELLO)
         return false;
     if (!handshake_hear(&l->handshake, l->read.base, &l->out, &l->in)) {
-        broke(l, "was refused: the other end has another cluster key");
+        broke(l, "was refused: the other end has a different cluster key");
         return false;
     }
     buf_consume(&l->read, SEAL_HELLO);
@@ -134,7 +134,7 @@ static void hear_records(struct link *l)
     while (l->up && (got = sealer_next(&l->in, buf_bytes(&l->read), LINK_RECORD_MAX, &l->plain,
                                        &size)) != 0) {
         if (got < 0) {
-            broke(l, "carried what is no message of ours");
+            broke(l, "carried a malformed message");
             return;
         }
         buf_consume(&l->read, size);
@@ -151,7 +151,8 @@ static void read_some(uv_stream_t *stream, ssize_t n, const uv_buf_t *buf)
     if (n < 0) {
         broke(l, n != UV_EOF ? uv_strerror((int)n)
                  : l->up     ? "was closed"
-                         : "was closed before it was up: it knows another cluster key, or none");
+                         : "was closed during the handshake: the other end has a different cluster "
+                           "key, or none");
         return;
     }
     buf_append(&l->read, bytes_of(buf->base, (size_t)n));
@@ -173,7 +174,7 @@ static void look(uv_timer_t *timer)
     if (woke && now - l->heard_ns > most - 3 * second_ns)
         l->heard_ns = now - most + 3 * second_ns;
     if (now - l->heard_ns > most)
-        broke(l, l->up ? "fell silent" : "did not come up in time");
+        broke(l, l->up ? "timed out" : "timed out during the handshake");
 }
 
 static void begin(struct link *l, uv_loop_t *loop, const uint8_t key[SEAL_KEY], bool caller)

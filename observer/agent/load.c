@@ -364,12 +364,12 @@ struct load *load_start(const struct load_plan *plan, char *why, size_t why_size
     int ends[2];
     CHECK(plan->keys > 0);
     if (plan->n_ports * plan->clients > LOAD_CLIENTS_MAX) {
-        snprintf(why, why_size, "%zu clients are too many: at most %d",
+        snprintf(why, why_size, "%zu clients are too many: the limit is %d",
                  plan->n_ports * plan->clients, LOAD_CLIENTS_MAX);
         return NULL;
     }
     if (pipe(ends) < 0) {
-        snprintf(why, why_size, "the clients cannot be started: %s", strerror(errno));
+        snprintf(why, why_size, "cannot start the clients: %s", strerror(errno));
         return NULL;
     }
     pid_t parent = getpid();
@@ -381,7 +381,7 @@ struct load *load_start(const struct load_plan *plan, char *why, size_t why_size
     }
     close(ends[0]);
     if (pid < 0) {
-        snprintf(why, why_size, "the clients cannot be started: %s", strerror(errno));
+        snprintf(why, why_size, "cannot start the clients: %s", strerror(errno));
         close(ends[1]);
         return NULL;
     }

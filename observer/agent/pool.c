@@ -59,7 +59,8 @@ static void vanish(struct caller *c, const char *why)
     char sentence[400];
     while (c->lives) {
         struct remote *r = c->lives;
-        snprintf(sentence, sizeof sentence, "the link to its agent %s (%s) %s: the agent ends it",
+        snprintf(sentence, sizeof sentence,
+                 "the connection to its agent %s (%s) %s, so the agent will stop the node",
                  r->worker->host, r->worker->address, why);
         remote_vanished(r, sentence);
         CHECK(c->lives != r);
@@ -131,19 +132,19 @@ static void is_present(struct caller *c, const Orrery__Present *who)
     struct pool *p = c->pool;
     char why[200];
     if (strcmp(who->version, ORRERY_VERSION) != 0) {
-        snprintf(why, sizeof why, "it is orrery %.40s, and the observer is " ORRERY_VERSION,
+        snprintf(why, sizeof why, "the agent is orrery %.40s, but the observer is " ORRERY_VERSION,
                  who->version);
         welcome(c, why);
         return;
     }
     struct worker *s = who->disk.len == DISK_ID ? worker_of(p, who->disk.data) : NULL;
     if (!s) {
-        welcome(c, "there are too many agents, or it did not say which disk it has");
+        welcome(c, "there are too many agents, or this agent did not identify its disk");
         return;
     }
     if (s->caller) { /* The older link is dead, and that was not noticed yet. */
         struct caller *older = s->caller;
-        vanish(older, "was closed when it called again");
+        vanish(older, "was closed when the agent reconnected");
         link_close(&older->link);
     }
     text_clean(s->host, sizeof s->host, bytes_str(who->host));
@@ -288,7 +289,8 @@ static int listen_at(struct pool *p, const struct endpoint *e, char *why, size_t
         fd = endpoint_listen(strcasecmp(e->host, "localhost") ? e->host : "127.0.0.1", port);
     }
     if (fd == -EINVAL)
-        snprintf(why, why_size, "agents are listened for at an address, not at '%.60s'", e->host);
+        snprintf(why, why_size, "cannot listen for agents at '%.60s': expected an IP address",
+                 e->host);
     else if (fd < 0)
         snprintf(why, why_size, "cannot listen for agents at %.60s, port %u: %s", e->host, port,
                  strerror(-fd));
@@ -301,14 +303,14 @@ struct pool *pool_new(uv_loop_t *loop, const struct pool_options *options, char 
 {
     struct endpoint e;
     if (!endpoint_read(options->where, AGENT_PORT, &e)) {
-        snprintf(why, why_size, "agents are listened for at ADDRESS:PORT, not at '%.60s'",
+        snprintf(why, why_size, "cannot listen for agents at '%.60s': expected ADDRESS:PORT",
                  options->where);
         return NULL;
     }
     if (!options->key.given && !endpoint_is_loopback(e.host)) {
         snprintf(why, why_size,
-                 "whoever reaches %.60s could join: give a cluster key (--key-file FILE, or "
-                 "ORRERY_CLUSTER_KEY in the environment)",
+                 "anyone who can reach %.60s could join, so a cluster key is required: pass "
+                 "--key-file FILE or set ORRERY_CLUSTER_KEY",
                  e.host);
         return NULL;
     }

@@ -70,7 +70,7 @@ void process_power_cut(const struct process *p, const char *directory, enum ledg
         return;
     }
     if (ledger_overflowed(p->ledger))
-        taken_fail(taken, "it wrote to more files at once than can be followed");
+        taken_fail(taken, "the node had too many files with unsynced writes to track");
     random_seed(&random, seed);
     ledger_power_cut(p->ledger, how, &random, lose, &cut);
     close(cut.directory);

@@ -204,15 +204,15 @@ int process_start(struct process *p, struct family *f, const char *program, cons
     else
         error = spawn(program, name, &g, &p->pid);
     if (error == EMFILE || error == ENFILE)
-        snprintf(
-            why, why_size,
-            "too many open files for another node: raise the limit (ulimit -n), or start fewer");
+        snprintf(why, why_size,
+                 "too many open files to start another node: raise the limit (ulimit -n), or start "
+                 "fewer nodes");
     else if (error == EAGAIN)
-        snprintf(
-            why, why_size,
-            "too many processes for another node: raise the limit (ulimit -u), or start fewer");
+        snprintf(why, why_size,
+                 "too many processes to start another node: raise the limit (ulimit -u), or start "
+                 "fewer nodes");
     else if (error == ENOMEM)
-        snprintf(why, why_size, "too little memory for another node: start fewer");
+        snprintf(why, why_size, "not enough memory to start another node: start fewer nodes");
     else if (error)
         snprintf(why, why_size, "cannot start %s: %s", program, strerror(error));
     if (error == 0) {

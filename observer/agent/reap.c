@@ -58,10 +58,10 @@ static void keep_words(struct life *l)
     if (*n->words || n->state != NODE_FAILED)
         return;
     if (WIFSIGNALED(status))
-        snprintf(words, sizeof words, "ended by signal %d (%s)", WTERMSIG(status),
+        snprintf(words, sizeof words, "terminated by signal %d (%s)", WTERMSIG(status),
                  strsignal(WTERMSIG(status)));
     else
-        snprintf(words, sizeof words, "ended with code %d and no word", WEXITSTATUS(status));
+        snprintf(words, sizeof words, "exited with code %d and no message", WEXITSTATUS(status));
     agent_words(n, words);
 }
 
@@ -106,7 +106,7 @@ void life_vanished(struct life *l, const char *why)
     }
     struct taken taken = {0};
     if (l->power)
-        taken_fail(&taken, "its agent is out of reach");
+        taken_fail(&taken, "its agent is unreachable");
     life_settled(l, &taken);
 }
 

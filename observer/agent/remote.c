@@ -99,8 +99,8 @@ static bool clock_of(const struct life *l, struct life_clock *into)
 
 static void abandon(struct life *l)
 {
-    remote_vanished(remote_of(l), "its agent does not answer: it ends the node when it finds that "
-                                  "the observer is gone");
+    remote_vanished(remote_of(l), "its agent is not responding; the agent will stop the node once "
+                                  "it notices that the observer is gone");
 }
 
 static void close_it(struct life *l)
@@ -243,15 +243,15 @@ int remote_start(struct life *l, Orrery__NodeConfig *config, char *why, size_t w
     l->ops = &ops;
     if (!worker) {
         snprintf(why, why_size,
-                 "no agent has come to %s: start some with 'orrery agent --observer HOST:PORT'",
+                 "no agent has connected to %s: start one with 'orrery agent --observer HOST:PORT'",
                  pool_where(l->node->agent->pool));
         return ERROR_NOT_FOUND;
     }
     if (!worker->caller) {
-        snprintf(
-            why, why_size,
-            "its agent %s (%s), which has its disk, is not there: restart it once that is back",
-            worker->host, worker->address);
+        snprintf(why, why_size,
+                 "its disk is on the agent %s (%s), which is not connected: restart the node once "
+                 "the agent is back",
+                 worker->host, worker->address);
         return ERROR_NOT_FOUND;
     }
     struct remote *r = calloc(1, sizeof *r);

@@ -150,7 +150,7 @@ static void looked_up(uv_getaddrinfo_t *request, int status, struct addrinfo *fo
 {
     struct uplink *p = request->data;
     if (status < 0 || !found || p->daemon->closing) {
-        tell_failure(p, status < 0 ? uv_strerror(status) : "there is no such host");
+        tell_failure(p, status < 0 ? uv_strerror(status) : "host not found");
         p->addresses = 0;
         again(p);
     } else {

@@ -167,7 +167,7 @@ void finding_proven(struct finding *f, const char *format, ...)
         return;
     f->verdict = f->judged ? VERDICT_PROVEN : VERDICT_NOTHING;
     if (!f->judged) {
-        (void)snprintf(f->sentence, sizeof f->sentence, "nothing that happened put it to the test");
+        (void)snprintf(f->sentence, sizeof f->sentence, "nothing in this run tested it");
         return;
     }
     va_list args;

@@ -102,8 +102,7 @@ struct history *clients_check_history(struct clients_check *cs, char *why, size_
     CHECK(cs->all);
     if (!cs->stopped && cs->history.operations.n)
         return &cs->history;
-    (void)snprintf(why, why_size, "%s",
-                   cs->stopped ? cs->why : "no client asked its nodes for anything");
+    (void)snprintf(why, why_size, "%s", cs->stopped ? cs->why : "no client sent any request");
     return NULL;
 }
 
@@ -286,7 +285,7 @@ static void take_invoke(struct clients_check *cs, const struct entry *e)
     struct operation *o = operation_new((uint32_t)m->n_ops * (1 + flushes));
     if (m->n_ops == 0 || !take_actions(cs, store, m, o)) {
         free(o);
-        stop(cs, "an operation (e%" PRIu64 ") is not told in full", e->ordinal);
+        stop(cs, "an operation (e%" PRIu64 ") was not recorded in full", e->ordinal);
         history__invoke__free_unpacked(m, NULL);
         return;
     }
@@ -434,7 +433,7 @@ static void take_found(struct clients_check *cs, const struct entry *e)
     cs->history.initial = VALUE_ANY;
     cs->history.going = true;
     if (!cs->whole && cs->history.keys.n > 1)
-        stop(cs, "the disk of n%u holds what clients wrote before this run", e->node);
+        stop(cs, "the disk of n%u holds data that clients wrote before this run", e->node);
 }
 
 /* --- the judge --- */
@@ -454,8 +453,8 @@ static void refute(struct clients_check *cs, const struct operations *least)
         buf_printf(&text, i ? "; " : "");
         history_print_operation(&cs->history, o, &text);
     }
-    finding_refute(f, events, n, "no order of these %u explains what was answered: %.*s", least->n,
-                   (int)text.len, (const char *)text.base);
+    finding_refute(f, events, n, "no order of these %u operations explains their results: %.*s",
+                   least->n, (int)text.len, (const char *)text.base);
     buf_free(&text);
 }
 
@@ -471,7 +470,7 @@ static void judge(struct clients_check *cs, uint64_t steps)
         refute(cs, &least);
         operations_free(&least);
     } else if (cs->linear.progress == PROGRESS_TOO_MANY)
-        stop(cs, "what was asked at once can have happened in too many orders");
+        stop(cs, "the concurrent operations have too many possible orders to check");
 }
 
 static void take_trace(struct clients_check *cs, const struct entry *e, enum kind kind)
@@ -553,7 +552,7 @@ static uint64_t judge_rest(struct clients_check *cs)
 {
     judge(cs, STEPS_END);
     if (!cs->stopped && cs->linear.progress == PROGRESS_MORE)
-        stop(cs, "the search was given up: it has too many orders to try");
+        stop(cs, "the search was abandoned because there are too many orders to try");
     return cs->linear.judged;
 }
 
@@ -572,7 +571,7 @@ void clients_check_end(struct clients_check *cs)
     if (cs->stopped)
         finding_unknown(f, "%s", cs->why);
     finding_proven(f,
-                   "each of %" PRIu64 " operations can have happened at a point between its "
-                   "invocation and its completion",
+                   "each of the %" PRIu64 " operations could have taken effect at one point "
+                   "between its invocation and its completion",
                    f->judged);
 }

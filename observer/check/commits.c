@@ -209,7 +209,7 @@ static void take_invoke(struct commits_check *cs, const struct entry *e)
     take_ops(cs, check_store(cs->check, e), m, o);
     for (size_t i = 0; i < m->n_ops; i++)
         if (m->partial || is(m->ops[i], "flush"))
-            stop(cs, "an operation (e%" PRIu64 ") is not told in full", e->ordinal);
+            stop(cs, "an operation (e%" PRIu64 ") was not recorded in full", e->ordinal);
     history__invoke__free_unpacked(m, NULL);
 }
 
@@ -302,7 +302,7 @@ void commits_check_entry(struct commits_check *cs, const struct entry *e, enum k
         return;
     cs->promise = store;
     if (cs->history.operations.n == KEPT_MAX)
-        stop(cs, "there are more than %d transactions", KEPT_MAX);
+        stop(cs, "the run has more than %d transactions, which is the checker's limit", KEPT_MAX);
     if (!*cs->why)
         (kind == KIND_HISTORY_INVOKE ? take_invoke : take_complete)(cs, e);
 }

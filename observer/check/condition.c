@@ -85,7 +85,9 @@ bool condition_read(const char *text, char *why, size_t why_size)
     bool holds;
     if (condition(text, 0, &holds))
         return true;
-    snprintf(why, why_size, "'%.60s' is no condition: expected \"< 200 ms\", \">= 1 and < 3\"",
+    snprintf(why, why_size,
+             "'%.60s' is not a valid condition: expected something like \"< 200 ms\" or \">= 1 and "
+             "< 3\"",
              text);
     return false;
 }

@@ -159,12 +159,12 @@ static void refute(struct durable_check *h, uint32_t node, const struct step *st
     uint64_t events[] = {c->ordinal, older ? s->crashed : 0, step->ordinal, ordinal};
     if (c->open) {
         finding_refute(f, events, 4,
-                       "n%u read %s under %s: no prefix of what was attempted before its crash, "
-                       "with all that was acknowledged, explains this and what else was read",
+                       "n%u read %s for key %s: no prefix of the writes before its crash that "
+                       "includes all acknowledged writes explains this and the other reads",
                        node, read, name);
     } else {
-        finding_refute(f, events, 4, "n%u read %s under %s, where %s %s", node, read, name, there,
-                       older ? "was acknowledged before its crash" : "must be");
+        finding_refute(f, events, 4, "n%u read %s for key %s, but %s %s", node, read, name, there,
+                       older ? "was acknowledged before its crash" : "was expected");
     }
     store_forget(s);
 }
@@ -273,10 +273,11 @@ void durable_check_end(struct durable_check *h)
     struct finding *reads = check_find(h->check, "history", "reads");
     struct finding *durability = check_find(h->check, "history", "durability");
     durability->judged += h->crashes;
-    finding_proven(reads, "each of %" PRIu64 " reads found what the writes before it had left",
+    finding_proven(reads,
+                   "each of the %" PRIu64 " reads returned the result of the writes before it",
                    reads->judged);
     finding_proven(durability,
-                   "after each of %" PRIu64 " ends all that had been acknowledged was there, and "
-                   "nothing that had not been attempted",
+                   "every acknowledged write survived, and no value appeared that was never "
+                   "written (shutdowns and crashes checked: %" PRIu64 ")",
                    h->crashes);
 }

@@ -47,7 +47,7 @@ void evidence_missing(struct check *c, uint32_t node)
     if (!s)
         return;
     s->holes++;
-    (void)snprintf(why, sizeof why, "events of n%u are missing since %.3f s", node,
+    (void)snprintf(why, sizeof why, "events of n%u are missing after %.3f s", node,
                    (double)s->heard_ns / 1e9);
     withdraw(c, s->heard_ns, why);
     clients_check_hole(c->clients, node);
@@ -67,7 +67,7 @@ void evidence_entry(struct check *c, const struct entry *e)
         (from->boot < h->peer_boot || (from->boot == h->peer_boot && from->last_seq < h->peer_seq)))
         evidence_missing(c, h->peer);
     if (h->mono_ns + LATE_NS < c->now)
-        withdraw(c, h->mono_ns + LATE_NS, "events came too late to judge it");
+        withdraw(c, h->mono_ns + LATE_NS, "events arrived too late to check it");
 }
 
 bool evidence_found(struct check *c, const struct entry *e)
@@ -119,7 +119,7 @@ void evidence_weigh(struct check *c)
         if (c->witnesses[i].alive && c->witnesses[i].heard_ns < heard)
             heard = c->witnesses[i].heard_ns;
     if (*c->cut || c->goes_on)
-        withdraw(c, heard, "what followed may have shown that events are missing");
+        withdraw(c, heard, "the rest of the run might show that events are missing");
     if (*c->cut)
         finding_unknown(check_find(c, "recording", "whole"), "%s", c->cut);
     for (uint32_t i = 0; i < c->n_findings; i++) {
@@ -127,9 +127,9 @@ void evidence_weigh(struct check *c)
         bool told =
             strcmp(f->invariant, "survival") == 0; /* By the observer, who misses nothing. */
         if (*c->cut && f->verdict < VERDICT_UNKNOWN)
-            leave_open(f, "what followed is missing, and could have refuted it");
+            leave_open(f, "the rest of the run is missing and might contain a violation");
         else if (c->holes && f->verdict < VERDICT_UNKNOWN && !told)
-            leave_open(f, "events are missing, one that refutes it perhaps among them");
+            leave_open(f, "events are missing, and they may include a violation");
         else if (*c->spared && f->verdict == VERDICT_PROVEN)
             leave_open(f, c->spared);
     }

@@ -11,18 +11,22 @@
 
 /* What is asked of any protocol, by checkers of this room. */
 static const struct invariant of_lives[] = {
-    {.name = "survival", .asks = "no process ended but as it was told to"}, {0}};
+    {.name = "survival", .asks = "no process exits unless a command or an injected fault ends it"},
+    {0}};
 static const struct invariant of_histories[] = {
-    {.name = "durability", .asks = "what was confirmed is there after a crash"},
-    {.name = "linearizable", .of_silence = true, .asks = "all nodes answer as one store would"},
+    {.name = "durability", .asks = "every acknowledged write survives a crash"},
+    {.name = "linearizable",
+     .of_silence = true,
+     .asks = "all nodes together behave like a single copy of the data"},
     {.name = "strict-serializable",
      .of_silence = true,
-     .asks = "transactions happen one after another, in an order that keeps real time"},
+     .asks = "transactions appear to run one at a time, in an order that respects real time"},
     {.name = "serializable",
      .of_silence = true,
-     .asks = "transactions happen one after another, in some order"},
-    {.name = "lifetimes", .asks = "a key ends in its time, not before and not later"},
-    {.name = "reads", .asks = "a read sees what the writes before it left"},
+     .asks = "transactions appear to run one at a time, in some order"},
+    {.name = "lifetimes",
+     .asks = "a key expires when its time to live is over, neither earlier nor later"},
+    {.name = "reads", .asks = "every read returns the result of the writes before it"},
     {0}};
 static const struct {
     const char *name;

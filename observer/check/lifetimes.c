@@ -172,8 +172,9 @@ static void judge(struct lifetimes_check *l, const struct asked *a, const struct
     seconds_print(lives, sizeof lives, k->for_ns);
     seconds_print(off, sizeof off, early ? least - now : a->at_ns - k->by_ns - k->for_ns);
     const uint64_t events[] = {k->ordinal, e->ordinal};
-    finding_refute(&l->first, events, 2, "%s was to live for %s, and was %s %s %s its time", key,
-                   lives, early ? "gone" : "there", off, early ? "before" : "after");
+    finding_refute(&l->first, events, 2,
+                   "%s had a time to live of %s, but was %s %s %s its expiry time", key, lives,
+                   early ? "gone" : "still there", off, early ? "before" : "after");
 }
 
 static void take_complete(struct lifetimes_check *l, const struct entry *e, enum promise store,
@@ -296,7 +297,7 @@ void lifetimes_check_end(struct lifetimes_check *l)
     f->judged = l->judged;
     if (l->first.failed)
         finding_refute(f, l->first.events, l->first.n_events, "%s", l->first.sentence);
-    finding_proven(f,
-                   "each of %" PRIu64 " reads found a key until its time had come, and not after",
-                   l->judged);
+    finding_proven(
+        f, "each of the %" PRIu64 " reads found a key before its expiry time and not after it",
+        l->judged);
 }

@@ -48,17 +48,16 @@ static void judge(struct lives_check *l, const Orrery__Exit *m, uint64_t ordinal
     uint64_t events[] = {m->node <= l->n ? l->spawned[m->node - 1] : 0, ordinal};
     const char *words = m->n_words ? m->words[m->n_words - 1] : "";
     if (m->unseen)
-        finding_unknown(f, "n%u is out of reach, and nobody can tell how it ended", m->node);
+        finding_unknown(f, "n%u is unreachable, so it is unknown how it exited", m->node);
     else if (m->signal == SIGKILL && s->holes)
-        finding_unknown(f,
-                        "events of n%u are missing, the breakpoint that ended it perhaps among "
-                        "them",
-                        m->node);
+        finding_unknown(
+            f, "events of n%u are missing, and they may include the breakpoint that killed it",
+            m->node);
     else if (m->signal)
-        finding_refute(f, events, 2, "n%u was ended by signal %d, and nobody asked: %s", m->node,
+        finding_refute(f, events, 2, "n%u was unexpectedly terminated by signal %d: %s", m->node,
                        m->signal, words);
     else
-        finding_refute(f, events, 2, "n%u ended by itself with code %d: %s", m->node, m->code,
+        finding_refute(f, events, 2, "n%u exited unexpectedly with code %d: %s", m->node, m->code,
                        words);
 }
 
@@ -86,5 +85,5 @@ void lives_check_end(struct lives_check *l)
     struct finding *f = check_find(l->check, "lives", "survival");
     for (uint32_t i = 0; i < l->check->n; i++)
         f->judged += l->check->witnesses[i].alive ? 1 : 0;
-    finding_proven(f, "no node ended but by what was done to it");
+    finding_proven(f, "no node exited unexpectedly");
 }

@@ -128,7 +128,7 @@ static void between(struct taking *t)
     double ms = ((double)b.head.mono_ns - (double)a_ns) / 1e6;
     taking_shows(t, a_ordinal);
     taking_shows(t, b.ordinal);
-    taking_is(t, ms, "%.0f ms passed between the two", ms);
+    taking_is(t, ms, "%.0f ms passed between the two events", ms);
 }
 
 static uint64_t matching(struct taking *t, const char *pattern, bool show)
@@ -145,7 +145,7 @@ static uint64_t matching(struct taking *t, const char *pattern, bool show)
 static void count(struct taking *t)
 {
     uint64_t n = matching(t, t->args[0], true);
-    taking_is(t, (double)n, "there were %" PRIu64 " of them", n);
+    taking_is(t, (double)n, "matching events: %" PRIu64, n);
 }
 
 static void first(struct taking *t)
@@ -153,13 +153,13 @@ static void first(struct taking *t)
     struct entry e;
     if (matching(t, t->args[0], true) == 0 ||
         !timeline_get(t->source->timeline, t->into->events[0], &e)) {
-        taking_unknown(t, "there was none");
+        taking_unknown(t, "no event matched");
         return;
     }
     uint64_t it = e.head.mono_ns, at = taking_first(t);
     bool began = taking_step(t, &at, &e);
     double ms = began ? ((double)it - (double)e.head.mono_ns) / 1e6 : 0;
-    taking_is(t, ms, "the first came after %.0f ms", ms);
+    taking_is(t, ms, "the first matching event came after %.0f ms", ms);
 }
 
 static void share(struct taking *t)
@@ -167,7 +167,7 @@ static void share(struct taking *t)
     uint64_t n = matching(t, t->args[0], true);
     uint64_t all = matching(t, t->args[1], false);
     if (all == 0)
-        taking_unknown(t, "there was none to be a share of");
+        taking_unknown(t, "no event matched the pattern in 'of'");
     else
         taking_is(t, 100.0 * (double)n / (double)all, "%" PRIu64 " of %" PRIu64, n, all);
 }
@@ -179,7 +179,7 @@ static bool told(struct taking *t, const char *name, const char *path, struct en
     if (!taking_named(t, name, e))
         return false;
     if (!measure_number(t->source->timeline, e, path, value)) {
-        taking_unknown(t, "e%" PRIu64 " has no number '%.60s'", e->ordinal, path);
+        taking_unknown(t, "e%" PRIu64 " has no numeric field '%.60s'", e->ordinal, path);
         return false;
     }
     taking_shows(t, e->ordinal);
@@ -191,7 +191,7 @@ static void field(struct taking *t)
     struct entry e;
     double value;
     if (told(t, t->args[0], t->args[1], &e, &value))
-        taking_is(t, value, "e%" PRIu64 " says %s = %.10g", e.ordinal, t->args[1], value);
+        taking_is(t, value, "e%" PRIu64 " reports %s = %.10g", e.ordinal, t->args[1], value);
 }
 
 static void ratio(struct taking *t)
@@ -203,7 +203,7 @@ static void ratio(struct taking *t)
     if (to < 0 || to > 0)
         taking_is(t, of / to, "%s: %.6g, %.4g times %.6g", t->args[2], of, of / to, to);
     else
-        taking_unknown(t, "%s is 0 to begin with", t->args[2]);
+        taking_unknown(t, "%s is 0 in the 'to' event, so there is no ratio", t->args[2]);
 }
 
 static void reading(struct taking *t)
@@ -244,38 +244,43 @@ static const struct measure measures[] = {
      {{"a", 'e', true, NULL}, {"b", 'e', true, NULL}},
      between,
      OF_WHAT_IS,
-     "from one named event to another; negative: b was first"},
-    {"count", "", {{"event", 'p', true, NULL}}, count, OF_THE_SPAN, "events that match a pattern"},
+     "the time from one named event to another; negative if b came first"},
+    {"count",
+     "",
+     {{"event", 'p', true, NULL}},
+     count,
+     OF_THE_SPAN,
+     "the number of events that match a pattern"},
     {"first",
      "ms",
      {{"event", 'p', true, NULL}},
      first,
      OF_THE_SPAN,
-     "until the first event that matches; nothing where none does"},
+     "the time until the first event that matches; no value if none does"},
     {"share",
      "%",
      {{"event", 'p', true, NULL}, {"of", 'p', true, NULL}},
      share,
      OF_THE_SPAN,
-     "of one kind of event in another"},
+     "the number of events that match 'event', as a percentage of those that match 'of'"},
     {"field",
      "",
      {{"of", 'e', true, NULL}, {"name", 't', true, NULL}},
      field,
      OF_WHAT_IS,
-     "a number that a named event tells"},
+     "the value of a numeric field of a named event"},
     {"ratio",
      "",
      {{"of", 'e', true, NULL}, {"to", 'e', true, NULL}, {"name", 't', true, NULL}},
      ratio,
      OF_WHAT_IS,
-     "of such a number in one event to that in another"},
+     "the ratio between the values of a numeric field in two named events"},
     {"reading",
      "",
      {{"of", 'r', true, NULL}},
      reading,
      OF_WHAT_IS,
-     "what was measured before, by the name that it got"},
+     "an earlier reading, by its name"},
     {0},
 };
 
@@ -308,7 +313,8 @@ void measure_words(const struct subject *of, struct buf *into)
             buf_printf(into, "%s%s", a->words ? "" : kinds[(size_t)a->kind],
                        a->required ? "" : "]");
         }
-        buf_printf(into, "`: %s%s%s\n", m->unit, *m->unit ? " " : "", m->says);
+        buf_printf(into, "`: %s%s%s%s\n", m->says, *m->unit ? " (" : "", m->unit,
+                   *m->unit ? ")" : "");
     }
 }
 
@@ -323,7 +329,7 @@ static const struct measure *find(const char *name, char *why, size_t why_size)
     }
     const char *near = nearest_word(name, names, all);
     int n = snprintf(why, why_size, "there is no measure '%.40s': %s", name,
-                     near ? "did you mean " : "there are");
+                     near ? "did you mean " : "the measures are");
     if (near)
         snprintf(why + n, why_size - (size_t)n, "%s?", near);
     for (size_t i = 0; i < all && !near && (size_t)n < why_size; i++)
@@ -360,14 +366,14 @@ static bool value_ok(const struct arg_rule *rule, const char *value, char *why, 
     char words[80];
     bool a_node = taking_node(value) > 0;
     if (rule->kind == 'n' && !a_node)
-        expected = "a node, as n3";
+        expected = "a node, such as n3";
     else if (rule->kind == 'w' && !a_node && strcmp(value, "first") != 0 &&
              strcmp(value, "all") != 0)
         expected = "a node, first or all";
     else if (rule->kind == 'o' && one_of(rule->words, value, words, sizeof words) < 0)
         expected = words;
     else if (rule->kind == 'l' && !a_list(value))
-        expected = "nodes, as n3 or n3,n4";
+        expected = "a list of nodes, such as n3 or n3,n4";
     else if (!*value)
         expected = "a value";
     if (expected)
@@ -385,7 +391,7 @@ static bool take_arg(const struct measure *m, const char *word, const char **arg
         args[i] = word + n + 1;
         return value_ok(&m->args[i], args[i], why, why_size);
     }
-    int at = snprintf(why, why_size, "'%.60s': %s takes", word, m->name);
+    int at = snprintf(why, why_size, "invalid argument '%.60s': %s takes", word, m->name);
     for (size_t i = 0; i < ARGS_MAX && m->args[i].name && (size_t)at < why_size; i++)
         at += snprintf(why + at, why_size - (size_t)at, " %s=...", m->args[i].name);
     return false;
@@ -400,7 +406,8 @@ static const struct measure *parse(const char *text, struct buf *memory, const c
                 ? -1
                 : words_split(text, memory, words, WORDS_IN_MEASURE_MAX);
     if (n < 1) {
-        snprintf(why, why_size, "expected a measure: its name, and arguments as of=n3");
+        snprintf(why, why_size,
+                 "expected the name of a measure, followed by arguments such as of=n3");
         return NULL;
     }
     const struct measure *m = find(words[0], why, why_size);
@@ -459,7 +466,7 @@ void measure_take(const char *text, const struct measure_source *source, struct 
         into->unit = m->unit;
         m->take(&t);
         if (into->known && missing(&t, m))
-            taking_unknown(&t, "events are missing that would change it");
+            taking_unknown(&t, "events that could change the result are missing");
     }
     buf_free(&memory);
 }

@@ -58,14 +58,14 @@ bool check_walk(struct check *c, struct timeline *t, uint64_t upto, uint64_t end
     *entries = 0;
     c->goes_on = newest < all || timeline_goes_on(t);
     if (oldest > 1)
-        check_cut(c, "what was before e%" PRIu64 " is not kept", oldest);
+        check_cut(c, "the events before e%" PRIu64 " were not kept", oldest);
     for (uint64_t i = oldest; i <= newest; i++) {
         if (stop && atomic_load_explicit(stop, memory_order_relaxed)) {
             take_part(c, now);
             return false;
         }
         if (!timeline_get(t, i, &e)) {
-            check_cut(now, "e%" PRIu64 " cannot be read, and what follows rests on it", i);
+            check_cut(now, "e%" PRIu64 " cannot be read, and later events depend on it", i);
             continue;
         }
         if (*now->cut && c->history_only)

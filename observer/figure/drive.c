@@ -73,7 +73,7 @@ struct drive *drive_new(const struct cluster_spec *spec,
         timeline_follow(session_timeline(d->session), entry, ctx);
     drive_until(d, is_told, d, START_MS);
     if (!d->up) {
-        snprintf(why, why_size, "%s", d->told ? d->sentence : "the nodes did not come up in time");
+        snprintf(why, why_size, "%s", d->told ? d->sentence : "the nodes did not start in time");
         drive_free(d);
         return NULL;
     }

@@ -22,18 +22,17 @@ static const struct figure *figure_at(size_t i)
 
 static void usage(FILE *to)
 {
-    (void)fputs(
-        "usage: orrery figure NAME [--json] [--svg FILE]\n\n"
-        "Measures a figure again, beside what it should be. Exit code 0: within tolerance; 1:\n"
-        "outside; 2: it could not be measured.\n\n",
-        to);
+    (void)fputs("usage: orrery figure NAME [--json] [--svg FILE]\n\nRuns an experiment and "
+                "compares the measurements with the expected values.\nExit codes: 0 within "
+                "tolerance, 1 outside tolerance, 2 could not be measured.\n\n",
+                to);
     const struct figure *f;
     for (size_t i = 0; (f = figure_at(i)) != NULL; i++)
         (void)fprintf(to, "  %-15s %s\n", f->name, f->summary);
-    (void)fputs("\n  --svg FILE   draws it\n  --json       the table as JSON\n"
-                "  --simulated  leaves out what needs real processes\n"
-                "  --trials N   fewer than it wants, where it is made of trials (raft)\n\n"
-                "example:\n  orrery figure heartbeat --svg heartbeat.svg\n",
+    (void)fputs("\n  --svg FILE   Write the plot to FILE as SVG\n  --json       Print the table as "
+                "JSON\n  --simulated  Skip the measurements that need real processes\n  --trials N "
+                "  Number of trials to run, for figures that repeat a measurement\n\nexample:\n  "
+                "orrery figure heartbeat --svg heartbeat.svg\n",
                 to);
 }
 
@@ -50,7 +49,8 @@ int figure_command(int argc, char **argv)
             char *end;
             unsigned long n = strtoul(argv[++i], &end, 10);
             if (*end || n < 1 || n > TRIALS_MAX) {
-                (void)fprintf(stderr, "orrery: --trials wants a number from 1 to %d\n", TRIALS_MAX);
+                (void)fprintf(stderr, "orrery: --trials must be a number from 1 to %d\n",
+                              TRIALS_MAX);
                 return 2;
             }
             options.trials = (uint32_t)n;

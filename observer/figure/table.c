@@ -40,7 +40,7 @@ static void print_row(const struct table *t, const struct table_row *row)
         (void)printf("%s%*s", i ? "  " : "", t->rows[0].cells[i].word ? -width : width,
                      row ? text_of(c, &row->cells[i], text) : c->head);
     }
-    (void)printf("%s\n", !row || row->within ? "" : "  is off");
+    (void)printf("%s\n", !row || row->within ? "" : "  outside tolerance");
 }
 
 static void print_fields(const struct table *t, const struct table_row *row)

@@ -255,7 +255,7 @@ static bool begin_listening(struct listener *l, bool *taken, char *why, size_t w
     *taken = error == 0 && !there;
     if (!there)
         snprintf(why, why_size, "cannot listen at %s: %s", l->path,
-                 error ? uv_strerror(error) : "the name is taken");
+                 error ? uv_strerror(error) : "the name is already in use");
     return there;
 }
 

@@ -95,7 +95,7 @@ struct program *program_run(uv_loop_t *loop, const char *const *words,
     int error = uv_spawn(loop, &p->process, &options);
     if (error != 0) {
         char sentence[200];
-        snprintf(sentence, sizeof sentence, "it cannot begin: %s", uv_strerror(error));
+        snprintf(sentence, sizeof sentence, "cannot start the program: %s", uv_strerror(error));
         p->exited = true;
         ops->said(ctx, bytes_str(sentence));
         uv_close((uv_handle_t *)&p->process, closed);

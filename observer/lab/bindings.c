@@ -142,7 +142,8 @@ bool bindings_fill(const struct bindings *b, const char *text, struct buf *into,
         name[n] = 0;
         const struct binding *found = bindings_find(b, name);
         if (!found || found->is_event) {
-            snprintf(why, why_size, "nothing was caught as $%s", name);
+            snprintf(why, why_size,
+                     "$%s has no value, because no earlier event has a catch with that name", name);
             return false;
         }
         buf_printf(into, "%.15g", found->value);

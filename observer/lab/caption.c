@@ -235,7 +235,7 @@ bool caption_check(const char *text,
     for (const char *at = strstr(text, "**"); at; at = strstr(at + 2, "**"))
         stars++;
     if (stars % 2) {
-        snprintf(why, why_size, "a ** is without its other one");
+        snprintf(why, why_size, "a ** has no closing **");
         return false;
     }
     for (const char *at = strchr(text, '{'); at; at = strchr(at + 1, '{')) {
@@ -243,8 +243,8 @@ bool caption_check(const char *text,
         size_t end = strcspn(at, "}");
         if (!at[end] || !read_expression(at + 1, end - 1, &x)) {
             snprintf(why, why_size,
-                     "'%.30s' cannot be read: expected {name}, {name - name} or {name.field}, and "
-                     "numbers perhaps 'as percent', 'as fraction' or 'as count'",
+                     "cannot parse '%.30s': expected {name}, {name - name} or {name.field}; a "
+                     "number may be followed by 'as percent', 'as fraction' or 'as count'",
                      at);
             return false;
         }

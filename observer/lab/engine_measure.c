@@ -224,11 +224,11 @@ void judge_exercise(struct lab_engine *e, size_t i)
         if (condition_holds(x->when[k], run->value.value))
             said->measured = (int32_t)k;
     if (x->n_choices && !x->n_costs && said->measured < 0) {
-        fail(run, "what was measured is none of the choices");
+        fail(run, "the measured value matches none of the choices");
         return;
     }
     if (run->value.n_events == 0) {
-        fail(run, "no event shows it");
+        fail(run, "no event matches the measurement");
         return;
     }
     said->measured_number = run->value.value;

@@ -86,7 +86,7 @@ static bool act_all(struct lab_engine *e, char *const *lines, size_t n, const ch
             continue;
         }
         snprintf(t.exact, sizeof t.exact, "%s: '%.100s' was refused: %s", what, lines[i], why);
-        snprintf(t.plain, sizeof t.plain, "This could not be done: %.200s. Try again, or go on.",
+        snprintf(t.plain, sizeof t.plain, "The command failed: %.200s. Try again, or continue.",
                  why);
         trip(e, &t);
     }
@@ -156,27 +156,27 @@ void engine_instead(struct lab_engine *e)
 /* A step that waited in vain, and for what. */
 static void ran_out(struct lab_engine *e, const char *what, const struct clues *c)
 {
-    struct trouble t = {.plain = "This did not happen in time. Try again, or go on."};
+    struct trouble t = {.plain = "This did not happen in time. Try again, or continue."};
     uint32_t seen;
     const Orrery__Clue *clue = clues_waiting(c, &seen);
     if (*c->why || !clue)
         snprintf(t.exact, sizeof t.exact, "%s: %s", what, c->why);
     else
-        snprintf(t.exact, sizeof t.exact, "%s: '%.200s' did not come in time%s%.100s", what,
-                 clue->event, *clue->unless ? ", or not without " : "", clue->unless);
+        snprintf(t.exact, sizeof t.exact, "%s: timed out waiting for '%.200s'%s%.100s", what,
+                 clue->event, *clue->unless ? " with no event in between that matches " : "",
+                 clue->unless);
     trip(e, &t);
 }
 
 static void name_beat(const struct lab_engine *e, char *into, size_t size)
 {
-    snprintf(into, size, "beat %zu, \"%s\"", e->beat + 1, lab_beat(e->lab, e->beat)->title);
+    snprintf(into, size, "step %zu, \"%s\"", e->beat + 1, lab_beat(e->lab, e->beat)->title);
 }
 
 void engine_said(struct lab_engine *e, const char *what, const char *missing)
 {
     if (missing && e->options.headless)
-        engine_over(e, LAB_FAILED, "%s: nothing gave a value to all names of '%.300s'", what,
-                    missing);
+        engine_over(e, LAB_FAILED, "%s: some names in '%.300s' never got a value", what, missing);
 }
 
 /* The next exercise that is to be asked now; n_exercises: none. */

@@ -39,7 +39,7 @@ static bool go(struct lab_engine *e, uint32_t beat, char *why, size_t why_size)
         return true;
     bool again = e->step == WALK_STUCK && beat == e->beat + 1; /* Of what the ending offers, too. */
     if (!again && (beat < 1 || beat > e->lab->n_beats)) {
-        snprintf(why, why_size, "there is no beat %u: they go from 1 to %zu", beat,
+        snprintf(why, why_size, "there is no step %u: the steps are numbered 1 to %zu", beat,
                  e->lab->n_beats);
         return false;
     }
@@ -77,16 +77,18 @@ static void seen(struct lab_engine *e, uint32_t beat)
 static bool answer(struct lab_engine *e, const Orrery__Answer *a, char *why, size_t why_size)
 {
     if (e->step != WALK_ASK || a->exercise != e->exercise) {
-        snprintf(why, why_size, "this exercise is not open now");
+        snprintf(why, why_size, "this exercise is not open at the moment");
         return false;
     }
     const Orrery__Exercise *x = e->lab->exercises[e->exercise];
     if (x->n_choices && (a->choice < 0 || (size_t)a->choice >= x->n_choices)) {
-        snprintf(why, why_size, "there is no such choice: they go from 0 to %zu", x->n_choices - 1);
+        snprintf(why, why_size, "there is no such choice: the choices are numbered 0 to %zu",
+                 x->n_choices - 1);
         return false;
     }
     if (x->number && !(a->number >= x->number->min && a->number <= x->number->max)) {
-        snprintf(why, why_size, "the number goes from %g to %g", x->number->min, x->number->max);
+        snprintf(why, why_size, "the number must be between %g and %g", x->number->min,
+                 x->number->max);
         return false;
     }
     engine_lock(e, x->n_choices ? a->choice : -1, a->number);
@@ -118,7 +120,7 @@ bool lab_engine_do(struct lab_engine *e, const Orrery__LabDo *what, char *why, s
     case ORRERY__LAB_DO__VERB_ANSWER:
         return answer(e, what->answer, why, why_size);
     default:
-        snprintf(why, why_size, "the lab cannot do that here");
+        snprintf(why, why_size, "the lab cannot do that at this point");
         return false;
     }
 }

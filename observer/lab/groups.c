@@ -34,10 +34,12 @@ bool lab_nodes_allowed(const Orrery__Lab *lab, uint32_t nodes, char *why, size_t
     if (!nodes || nodes == least)
         return true;
     if (growing(lab) == lab->n_groups)
-        snprintf(why, why_size, "the %u nodes of %s have each their part: there are no more", least,
-                 lab->name);
+        snprintf(
+            why, why_size,
+            "the number of nodes cannot be changed: each of the %u nodes of %s has a fixed role",
+            least, lab->name);
     else if (nodes < least || nodes > LAB_NODES_MAX)
-        snprintf(why, why_size, "the nodes of %s go from %u (it names so many) to %d", lab->name,
+        snprintf(why, why_size, "%s needs at least %u nodes and supports at most %d", lab->name,
                  least, LAB_NODES_MAX);
     else
         return true;

@@ -53,8 +53,8 @@ static bool add_folder(struct labs *s, const char *folder, char *why, size_t why
     if (folder_each(folder, add_found, &adding))
         return true;
     snprintf(why, why_size,
-             "there is no folder of labs at %.400s: ORRERY_LABS names folders "
-             "that hold labs, each in a folder of its own",
+             "the lab folder %.400s does not exist: set ORRERY_LABS to folders that contain one "
+             "subfolder per lab",
              folder);
     return false;
 }
@@ -126,7 +126,7 @@ static void say_unknown(const struct labs *s, const char *name, char *why, size_
         names[i] = s->labs[i].name;
     const char *near = nearest_word(name, names, s->n);
     snprintf(why, why_size, "there is no lab '%.60s': %s%s%s", name,
-             near ? "did you mean " : "'orrery labs' lists those there are", near ? near : "",
+             near ? "did you mean " : "run 'orrery labs' to list the labs", near ? near : "",
              near ? "?" : "");
 }
 
@@ -156,14 +156,16 @@ static void check_name(struct lab_file *f, const struct labs *s, const char *pat
     for (size_t i = 0; i < s->n; i++)
         if (file_resolve(s->labs[i].path, other, sizeof other) && strcmp(real, other) == 0 &&
             strcmp(s->labs[i].name, name) != 0) {
-            lab_fault(f, name, "name is '%.40s': expected %s, as its folder", name,
+            lab_fault(f, name, "name is '%.40s': expected %s, the name of the lab's folder", name,
                       s->labs[i].name);
             return;
         }
     *slash = 0;
     const char *folder = strrchr(real, '/') + 1;
     if (strcmp(folder, name) != 0)
-        lab_warn(f, name, "its folder is %.60s: in a folder of labs both have one name", folder);
+        lab_warn(f, name,
+                 "the lab's folder is called %.60s: give the lab and its folder the same name",
+                 folder);
 }
 
 bool lab_file_load(const char *path, struct lab_file *file, char *why, size_t why_size)
@@ -196,7 +198,8 @@ bool labs_read(const struct labs *s, const char *name, struct lab_file *file, ch
     if (!load(lab->path, file, why, why_size))
         return false;
     if (strcmp(file->lab->name, name) != 0 && file->n_faults == 0)
-        lab_fault(file, file->lab->name, "name is '%.40s': expected %s, as its folder",
-                  file->lab->name, name);
+        lab_fault(file, file->lab->name,
+                  "name is '%.40s': expected %s, the name of the lab's folder", file->lab->name,
+                  name);
     return true;
 }

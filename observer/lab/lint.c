@@ -29,14 +29,14 @@ static void lint_load(struct lint *l)
     if (load->keys < 1 || load->keys > LAB_KEYS_MAX)
         lab_fault(l->file, &load->keys, "keys is %u: expected 1 to %d", load->keys, LAB_KEYS_MAX);
     if (load->value_bytes > LAB_VALUE_MAX)
-        lab_fault(l->file, &load->value_bytes, "value_bytes is %u: at most %d", load->value_bytes,
-                  LAB_VALUE_MAX);
+        lab_fault(l->file, &load->value_bytes, "value_bytes is %u: the limit is %d",
+                  load->value_bytes, LAB_VALUE_MAX);
     for (size_t i = 0; i < load->n_mix; i++) {
         uint32_t mix[LOAD_KINDS];
         if (!load_mix(mix, load->mix[i]))
             lab_fault(l->file, load->mix[i],
-                      "'%.40s': expected set, get, del, incr, exec, append or cas and a weight, as "
-                      "\"set 70\"",
+                      "invalid mix '%.40s': expected set, get, del, incr, exec, append or cas "
+                      "followed by a weight, such as \"set 70\"",
                       load->mix[i]);
     }
 }
@@ -73,8 +73,8 @@ static void lint_checked(struct lint *l, const void *at, const char *name)
         buf_printf(&list, "%s%s", i ? ", " : "", known);
     }
     if (!found)
-        lab_fault(l->file, at, "no checker has '%.80s': there are %.*s", name, (int)list.len,
-                  (const char *)list.base);
+        lab_fault(l->file, at, "there is no invariant '%.80s': the invariants are %.*s", name,
+                  (int)list.len, (const char *)list.base);
     buf_free(&list);
 }
 
@@ -91,7 +91,7 @@ static void lint_flaws(struct lint *l)
         if (*f->refutes)
             lint_checked(l, f->refutes, f->refutes);
         if (f->tries > FLAW_TRIES_MAX)
-            lab_fault(l->file, &f->tries, "tries is %u: at most %d", f->tries, FLAW_TRIES_MAX);
+            lab_fault(l->file, &f->tries, "tries is %u: the limit is %d", f->tries, FLAW_TRIES_MAX);
         lint_lines(l, f->do_, f->n_do_);
         lint_clues(l, f, f->until, f->n_until);
     }
@@ -100,7 +100,8 @@ static void lint_flaws(struct lint *l)
 static void lint_invariants(struct lint *l)
 {
     if (l->lab->n_invariants == 0)
-        lab_fault(l->file, l->lab, "invariants is missing: what must always hold here?");
+        lab_fault(l->file, l->lab,
+                  "invariants is missing: list the properties that must always hold in this lab");
     for (size_t i = 0; i < l->lab->n_invariants; i++) {
         const Orrery__Invariant *v = l->lab->invariants[i];
         char name[200];
@@ -119,9 +120,12 @@ static void lint_goals(struct lint *l)
         lint_needs(l, g, g->ask, "ask");
         for (size_t k = 0; k < g->n_until; k++)
             if (g->until[k]->n_then)
-                lab_fault(l->file, g->until[k], "a goal is the user's to reach: it does nothing");
+                lab_fault(
+                    l->file, g->until[k],
+                    "a goal cannot run commands with 'then', because the user has to reach it");
         if (g->n_until == 0)
-            lab_fault(l->file, g, "until is missing here: which events reach the goal?");
+            lab_fault(l->file, g,
+                      "until is missing: list the events that show that the goal was reached");
         lint_clues(l, g, g->until, g->n_until);
     }
 }
@@ -169,16 +173,16 @@ static void lint_head(struct lint *l)
     lint_needs(l, lab, lab->group, "group");
     if (*lab->name && !lab_name_ok(lab->name))
         lab_fault(l->file, lab->name,
-                  "'%.60s' is no name for a lab: expected lower-case letters, digits and hyphens, "
-                  "at most %d",
+                  "'%.60s' is not a valid lab name: use lowercase letters, digits and hyphens, at "
+                  "most %d characters",
                   lab->name, LAB_NAME_MAX - 1);
     /* Any other word is a group of one's own. */
     const char *near = nearest_word(lab->group, groups, 4);
     if (*lab->group && near && strcmp(near, lab->group) != 0)
-        lab_warn(l->file, lab->group, "'%.40s' is a group of its own: did you mean %s?", lab->group,
-                 near);
+        lab_warn(l->file, lab->group, "'%.40s' would start a new group of labs: did you mean %s?",
+                 lab->group, near);
     if (lab->seconds > LAB_SECONDS_MAX)
-        lab_fault(l->file, &lab->seconds, "seconds is %u: at most %d", lab->seconds,
+        lab_fault(l->file, &lab->seconds, "seconds is %u: the limit is %d", lab->seconds,
                   LAB_SECONDS_MAX);
 }
 

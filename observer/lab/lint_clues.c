@@ -85,8 +85,9 @@ bool lint_field_ok(const struct lint *l, const char *name, const char *field, ch
             type = type_of(l, l->events[i]);
     if (!*field || !type || has_number(type, field))
         return true;
-    int n = snprintf(why, why_size, "{%s.%s}: %s has no such number; it has", name, field,
-                     schema_name(type));
+    int n = snprintf(why, why_size,
+                     "{%s.%s}: %s has no numeric field of that name; its numeric fields are", name,
+                     field, schema_name(type));
     for (uint32_t i = 0; schema_field(type, i, &f) && (size_t)n < why_size; i++)
         n += snprintf(why + n, why_size - (size_t)n, "%s %s", i ? "," : "", f.name);
     return false;
@@ -99,8 +100,8 @@ static bool dollar_known(void *ctx, const char *name)
     struct lint *l = ctx;
     if (lint_knows(l, name, KNOWN_VALUE))
         return true;
-    lab_fault(l->file, l->at,
-              "nothing is caught as $%s before: expected a name from an earlier catch", name);
+    lab_fault(l->file, l->at, "$%s is not defined yet: expected a name from an earlier catch",
+              name);
     return false;
 }
 
@@ -113,8 +114,8 @@ static bool has_braces(struct lint *l, const char *text)
         snprintf(name, sizeof name, "%.*s", (int)n, at + 1);
         if (at[n + 1] != '}' || !lint_knows(l, name, KNOWN_EVENT))
             continue;
-        lab_fault(l->file, text, "{%s} is for captions: in commands and patterns write $%s", name,
-                  name);
+        lab_fault(l->file, text, "{%s} works only in captions: in commands and patterns, write $%s",
+                  name, name);
         return true;
     }
     return false;
@@ -171,7 +172,8 @@ static void lint_clue(struct lint *l, const Orrery__Clue *clue)
 {
     char name[BINDING_NAME_MAX], field[64];
     if (!*clue->event)
-        lab_fault(l->file, clue, "a clue needs an event: a pattern, as \"receive Beat node=n1\"");
+        lab_fault(l->file, clue,
+                  "event is missing: expected a pattern, such as \"receive Beat node=n1\"");
     else
         lint_pattern(l, clue->event, clue->event);
     if (*clue->unless)
@@ -179,22 +181,24 @@ static void lint_clue(struct lint *l, const Orrery__Clue *clue)
     if (*clue->after && strcmp(clue->after, "start") != 0 && strcmp(clue->after, "run") != 0 &&
         !lint_knows(l, clue->after, KNOWN_EVENT))
         lab_fault(l->file, clue->after,
-                  "no clue is named '%.40s' up to here: expected an event's name, start, or run",
+                  "no earlier event is named '%.40s': expected the name of an event, start, or run",
                   clue->after);
     if (*clue->after && *clue->unless)
         lab_fault(l->file, clue->unless,
-                  "unless takes a clue back to the one before it, and after says where it begins: "
-                  "expected one of them");
+                  "unless and after cannot be combined, because unless refers to the previous "
+                  "event in the list: remove one of them");
     if (clue->count > CLUE_COUNT_MAX)
-        lab_fault(l->file, &clue->count, "count is %u: at most %d", clue->count, CLUE_COUNT_MAX);
+        lab_fault(l->file, &clue->count, "count is %u: the limit is %d", clue->count,
+                  CLUE_COUNT_MAX);
     if (*clue->as && !binding_name_ok(clue->as))
-        lab_fault(l->file, clue->as, "'%.40s' is no name: expected letters, digits and _",
+        lab_fault(l->file, clue->as, "'%.40s' is not a valid name: use letters, digits and _",
                   clue->as);
     else if (*clue->as)
         lint_learn(l, clue->as, KNOWN_EVENT, clue->event);
     for (size_t i = 0; i < clue->n_catch_; i++)
         if (!catch_read(clue->catch_[i], name, field))
-            lab_fault(l->file, clue->catch_[i], "'%.60s': expected NAME = FIELD, as \"x = peer\"",
+            lab_fault(l->file, clue->catch_[i],
+                      "invalid catch '%.60s': expected NAME = FIELD, such as \"x = peer\"",
                       clue->catch_[i]);
         else
             lint_learn(l, name, KNOWN_VALUE, NULL);
@@ -204,7 +208,7 @@ static void lint_clue(struct lint *l, const Orrery__Clue *clue)
 void lint_clues(struct lint *l, const void *of, Orrery__Clue *const *clues, size_t n)
 {
     if (n > CLUES_MAX)
-        lab_fault(l->file, of, "there are %zu clues here: at most %d", n, CLUES_MAX);
+        lab_fault(l->file, of, "this list has %zu expected events: the limit is %d", n, CLUES_MAX);
     for (size_t i = 0; i < n; i++)
         lint_clue(l, clues[i]);
 }
@@ -215,8 +219,8 @@ static void lint_nodes(struct lint *l, const char *line, const Orrery__Command *
     const uint32_t *nodes = command_nodes(c, &n);
     for (size_t i = 0; i < n; i++)
         if (nodes[i] > l->nodes) {
-            lab_fault(l->file, line, "'%.60s' names n%u: the lab has %u node%s", line, nodes[i],
-                      l->nodes, l->nodes == 1 ? "" : "s");
+            lab_fault(l->file, line, "'%.60s' refers to n%u, but the lab has %u node%s", line,
+                      nodes[i], l->nodes, l->nodes == 1 ? "" : "s");
             return;
         }
 }
@@ -237,11 +241,14 @@ static void lint_line(struct lint *l, const char *line)
     int n = words_split((const char *)filled.base, &memory, words, WORDS_A_LINE_MAX);
     Orrery__Command *c = n > 0 ? command_parse(words, (size_t)n, why, sizeof why) : NULL;
     if (n <= 0)
-        lab_fault(l->file, line, "'%.60s' is no command line", line);
+        lab_fault(l->file, line, "'%.60s' is not a valid command line", line);
     else if (!c)
         lab_fault(l->file, line, "%s", why);
     else if (!allowed(c))
-        lab_fault(l->file, line, "'%s' is not for labs: nodes and pace are the viewer's", words[0]);
+        lab_fault(
+            l->file, line,
+            "a lab cannot use '%s', because the user controls the number of nodes and the pace",
+            words[0]);
     else
         lint_nodes(l, line, c);
     if (c && c->verb_case == ORRERY__COMMAND__VERB_BREAK && c->break_->pattern)
@@ -261,5 +268,5 @@ void lint_lines(struct lint *l, char *const *lines, size_t n)
 void lint_needs(struct lint *l, const void *of, const char *text, const char *what)
 {
     if (!*text)
-        lab_fault(l->file, of, "%s is missing here", what);
+        lab_fault(l->file, of, "%s is missing", what);
 }

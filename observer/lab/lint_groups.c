@@ -26,14 +26,14 @@ static void lint_name(struct lab_file *f, const Orrery__LabGroup *g)
 {
     const Orrery__Lab *lab = f->lab;
     if (!*g->name && lab->n_groups > 1)
-        lab_fault(f, g, "name is missing here: of several groups each has one");
+        lab_fault(f, g, "name is missing: when a lab has several groups, each needs a name");
     else if (*g->name && !name_ok(g->name))
-        lab_fault(f, g->name,
-                  "'%.40s' is no name for a group: expected 1 to %d lower-case letters, digits and "
-                  "hyphens",
-                  g->name, NAME_MAX_LEN);
+        lab_fault(
+            f, g->name,
+            "'%.40s' is not a valid group name: use 1 to %d lowercase letters, digits and hyphens",
+            g->name, NAME_MAX_LEN);
     else if (*g->name && find(lab, g->name) != g)
-        lab_fault(f, g->name, "a group before this one is named '%s' already", g->name);
+        lab_fault(f, g->name, "an earlier group is already named '%s'", g->name);
 }
 
 static bool has_peer(const Orrery__LabGroup *g, const char *name)
@@ -49,14 +49,16 @@ static bool has_peer(const Orrery__LabGroup *g, const char *name)
 static void lint_peers(struct lab_file *f, const Orrery__LabGroup *g)
 {
     if (g->n_peers && !has_peer(g, g->name))
-        lab_fault(f, g->peers[0], "'%s' is missing among its own peers", g->name);
+        lab_fault(f, g->peers[0], "the group '%s' must list itself among its peers", g->name);
     for (size_t i = 0; i < g->n_peers; i++) {
         const Orrery__LabGroup *peer = find(f->lab, g->peers[i]);
         if (!peer)
-            lab_fault(f, g->peers[i], "there is no group '%.40s': expected the name of one",
-                      g->peers[i]);
+            lab_fault(f, g->peers[i],
+                      "there is no group '%.40s': peers must name groups of this lab", g->peers[i]);
         else if (!has_peer(peer, g->name))
-            lab_fault(f, g->peers[i], "'%s' does not name '%s' among its peers: expected both to",
+            lab_fault(f, g->peers[i],
+                      "'%s' does not list '%s' among its peers: each of the two groups must list "
+                      "the other",
                       peer->name, g->name);
     }
 }
@@ -64,14 +66,15 @@ static void lint_peers(struct lab_file *f, const Orrery__LabGroup *g)
 static void lint_group(struct lab_file *f, const Orrery__LabGroup *g, bool last)
 {
     if (!*g->protocol)
-        lab_fault(f, g, "protocol is missing here");
+        lab_fault(f, g, "protocol is missing");
     for (size_t i = 0; i < g->n_settings; i++)
         if (!strchr(g->settings[i], '='))
-            lab_fault(f, g->settings[i], "'%.60s': expected KEY=VALUE", g->settings[i]);
+            lab_fault(f, g->settings[i], "invalid setting '%.60s': expected KEY=VALUE",
+                      g->settings[i]);
     if (g->grows && !last)
-        lab_fault(f, &g->grows,
-                  "only the last group can grow: the nodes of those behind it would get other "
-                  "numbers");
+        lab_fault(
+            f, &g->grows,
+            "only the last group can grow, because the nodes of later groups would be renumbered");
     lint_name(f, g);
     lint_peers(f, g);
 }
@@ -83,11 +86,11 @@ static void lint_counts(struct lab_file *f)
         const Orrery__LabGroup *g = f->lab->groups[i];
         nodes += g->count ? g->count : 1;
         if (g->count > LAB_NODES_MAX)
-            lab_fault(f, &g->count, "count is %u: at most %d nodes", g->count, LAB_NODES_MAX);
+            lab_fault(f, &g->count, "count is %u: the limit is %d nodes", g->count, LAB_NODES_MAX);
         else if (nodes > LAB_NODES_MAX)
             lab_fault(f, g->count ? (const void *)&g->count : g,
-                      "with this group there are %llu nodes: at most %d", (unsigned long long)nodes,
-                      LAB_NODES_MAX);
+                      "this group brings the total to %llu nodes: the limit is %d",
+                      (unsigned long long)nodes, LAB_NODES_MAX);
     }
 }
 
@@ -96,8 +99,8 @@ void lint_groups(struct lab_file *f, struct vocabulary *words)
     const Orrery__Lab *lab = f->lab;
     char why[400];
     if (lab->n_groups < 1 || lab->n_groups > CLUSTER_GROUPS_MAX) {
-        lab_fault(f, lab, "there are %zu groups: expected 1 to %d, each of nodes that run the same",
-                  lab->n_groups, CLUSTER_GROUPS_MAX);
+        lab_fault(f, lab, "the lab has %zu groups of nodes: expected 1 to %d", lab->n_groups,
+                  CLUSTER_GROUPS_MAX);
         return;
     }
     lint_counts(f);

@@ -16,7 +16,7 @@ static bool caption_name(void *ctx, const char *name, const char *field, char *w
 {
     if (lint_knows(ctx, name, KNOWN_EVENT))
         return lint_field_ok(ctx, name, field, why, why_size);
-    snprintf(why, why_size, "{%s} is bound nowhere up to here: expected a clue's name", name);
+    snprintf(why, why_size, "{%s} is not defined yet: expected the name of an earlier event", name);
     return false;
 }
 
@@ -24,7 +24,8 @@ static void is_listed(void *ctx, const char *term, size_t len)
 {
     struct lint *l = ctx;
     if (l->lab->n_terms && !caption_term(l->lab, term, len))
-        lab_fault(l->file, l->at, "[%.*s] is none of the terms: expected a name or a word of one",
+        lab_fault(l->file, l->at,
+                  "[%.*s] is not listed in terms: expected the name of a term or one of its words",
                   (int)(len < 60 ? len : 60), term);
 }
 
@@ -33,7 +34,8 @@ static bool is_dollar(void *ctx, const char *name)
 {
     struct lint *l = ctx;
     if (*name && lint_knows(l, name, KNOWN_EVENT))
-        lab_warn(l->file, l->at, "$%s is shown as it stands: a caption says {%s}", name, name);
+        lab_warn(l->file, l->at, "$%s will be shown literally: in a caption, write {%s}", name,
+                 name);
     return true;
 }
 
@@ -51,7 +53,7 @@ void lint_caption(struct lint *l, const char *text)
 static void lint_event(struct lint *l, const char *name)
 {
     if (*name && !lint_knows(l, name, KNOWN_EVENT))
-        lab_fault(l->file, name, "no clue is named '%.40s' up to here", name);
+        lab_fault(l->file, name, "no earlier event is named '%.40s'", name);
 }
 
 void lint_tell(struct lint *l, Orrery__Sentence *const *tell, size_t n)
@@ -70,7 +72,7 @@ void lint_shot(struct lint *l, const Orrery__Shot *shot)
     lint_event(l, shot->from);
     lint_event(l, shot->to);
     if (lab_said(l->file, &shot->pace) && !(shot->pace > 0 && shot->pace <= PACE_MAX))
-        lab_fault(l->file, &shot->pace, "pace is %g: expected more than 0, and at most %d",
+        lab_fault(l->file, &shot->pace, "pace is %g: expected more than 0 and at most %d",
                   shot->pace, PACE_MAX);
     if (!shot->ruler)
         return;
@@ -94,13 +96,13 @@ static bool measured_arg(void *ctx, char kind, const char *value, char *why, siz
     uint32_t node;
     bool ok = true;
     if (kind == 'n' && node_parse(value, &node) && node > m->lint->nodes) {
-        snprintf(why, why_size, "it names n%u: the lab has %u nodes", node, m->lint->nodes);
+        snprintf(why, why_size, "it refers to n%u, but the lab has %u nodes", node, m->lint->nodes);
         ok = false;
     } else if (kind == 'e' && !lint_knows(m->lint, value, KNOWN_EVENT)) {
-        snprintf(why, why_size, "no clue is named '%.40s' up to here", value);
+        snprintf(why, why_size, "no earlier event is named '%.40s'", value);
         ok = false;
     } else if (kind == 'r' && !lint_knows(m->lint, value, KNOWN_READING)) {
-        snprintf(why, why_size, "no reading is named '%.40s' up to here", value);
+        snprintf(why, why_size, "no earlier reading is named '%.40s'", value);
         ok = false;
     } else if (kind == 'p') {
         ok = lint_pattern_ok(m->lint, value, why, why_size);
@@ -130,7 +132,8 @@ void lint_readings(struct lint *l, Orrery__Reading *const *readings, size_t n)
         if (*r->measure)
             lint_measure(l, r->measure);
         if (*r->as && !binding_name_ok(r->as))
-            lab_fault(l->file, r->as, "'%.40s' is no name: expected letters, digits and _", r->as);
+            lab_fault(l->file, r->as, "'%.40s' is not a valid name: use letters, digits and _",
+                      r->as);
         else if (*r->as)
             lint_learn(l, r->as, KNOWN_READING, NULL);
     }
@@ -145,7 +148,7 @@ void lint_terms(struct lint *l)
         lint_needs(l, t, t->name, "name");
         lint_needs(l, t, t->say, "say");
         if (*t->name && caption_term(l->lab, t->name, strlen(t->name)) != t)
-            lab_fault(l->file, t->name, "'%.40s' is a term, or a word of one, before this one",
+            lab_fault(l->file, t->name, "'%.40s' is already the name or a word of an earlier term",
                       t->name);
     }
 }
@@ -156,7 +159,7 @@ static void lint_invitation(struct lint *l, const Orrery__Invitation *i, const c
     if (i->beat)
         lint_beat(l, i->beat);
     else if (i->n_do_ == 0 && !*i->lab)
-        lab_fault(l->file, i, "%s is missing here: where does it lead?", way);
+        lab_fault(l->file, i, "%s is missing: give commands to run or a lab to open", way);
     lint_lines(l, i->do_, i->n_do_);
 }
 

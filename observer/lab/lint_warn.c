@@ -36,7 +36,8 @@ static void warn_length(struct lint *l, const void *at, const char *text,
     for (size_t i = 0; i < n; i++)
         words += count_words(tell[i]->say);
     if (words > CAPTION_WORDS_MAX)
-        lab_warn(l->file, at, "the caption has %zu words: %d can be read while one looks", words,
+        lab_warn(l->file, at,
+                 "the caption has %zu words: more than %d are hard to read while watching", words,
                  CAPTION_WORDS_MAX);
 }
 
@@ -59,7 +60,7 @@ static const struct cause {
      "kill, stop, power or restart"},
     {"held", " break hold ", " break hold ", "break"},
     {"drop", " link cut kill stop power pause restart break ",
-     " link cut kill stop power pause break ", "link, cut, or a node that is gone"},
+     " link cut kill stop power pause break ", "link, cut, or a command that takes a node down"},
 };
 
 struct deeds {
@@ -106,8 +107,8 @@ static void warn_cause(struct lint *l, const Orrery__Clue *clue, const struct de
         bool caused = c->now ? any_of(c->now, d->now) : *d->now;
         if (!caused && !(*c->earlier && any_of(c->earlier, d->earlier)))
             lab_warn(l->file, clue->event,
-                     "nothing here brings '%.40s' about: expected %s among its commands",
-                     clue->event, c->expected);
+                     "no command here causes '%.40s': expected %s among the commands", clue->event,
+                     c->expected);
     }
 }
 
@@ -227,10 +228,12 @@ static void warn_term(struct lint *l, const Orrery__Term *term)
             }
     }
     if (!s.introduced)
-        lab_warn(l->file, term->name, "no caption introduces '%.40s': expected [%.40s] in one",
-                 term->name, term->name);
+        lab_warn(l->file, term->name,
+                 "no caption introduces the term '%.40s': write [%.40s] in a caption", term->name,
+                 term->name);
     else if (used)
-        lab_warn(l->file, used, "'%.40s' is used here, and introduced only later", term->name);
+        lab_warn(l->file, used, "the term '%.40s' is used here before it is introduced",
+                 term->name);
 }
 
 void lint_warn(struct lint *l)
@@ -241,7 +244,8 @@ void lint_warn(struct lint *l)
         const Orrery__Beat *b = lab->beats[i];
         warn_length(l, b->n_tell ? (const void *)b->tell[0] : b->say, b->say, b->tell, b->n_tell);
         if (count_words(b->watch) > WATCH_WORDS_MAX)
-            lab_warn(l->file, b->watch, "watch has %zu words: at most %d are read while it happens",
+            lab_warn(l->file, b->watch,
+                     "watch has %zu words: more than %d are hard to read while the step plays",
                      count_words(b->watch), WATCH_WORDS_MAX);
         warn_causes(l, &deeds, b->do_, b->n_do_, b->until, b->n_until);
         for (size_t k = 0; k < lab->n_exercises; k++) {

@@ -41,7 +41,7 @@ static int do_line(struct lab_play *p, const char *line, char *why, size_t why_s
         return session_act(p->session, line, NULL, &seq, why, why_size);
     if (session_act_again(p->session))
         return 0;
-    snprintf(why, why_size, "it was refused");
+    snprintf(why, why_size, "the command was refused");
     return ERROR_REFUSED;
 }
 

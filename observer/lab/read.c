@@ -204,15 +204,15 @@ static char *take_text(struct reading *r, const char *name)
     while (n > 0 && (text[n - 1] == '\n' || text[n - 1] == ' '))
         n--;
     if (n > LAB_TEXT_MAX) {
-        fault(r, "%s is too long: a text has at most %d bytes", name, LAB_TEXT_MAX);
+        fault(r, "%s is too long: the limit is %d bytes", name, LAB_TEXT_MAX);
         return NULL;
     }
     if (has_control(text, n)) {
-        fault(r, "%s holds control characters: expected text", name);
+        fault(r, "%s contains control characters: remove them", name);
         return NULL;
     }
     if (n == 0 && strcmp(name, "wrong") != 0) { /* Of a right answer there is nothing to say. */
-        fault(r, "%s is empty: expected text, or leave it out", name);
+        fault(r, "%s is empty: give it a value or leave it out", name);
         return NULL;
     }
     char *copy = malloc(n + 1);
@@ -223,7 +223,9 @@ static char *take_text(struct reading *r, const char *name)
     saved_straighten(copy, !for_machines(name));
     came_from(r, copy);
     if (r->event.data.scalar.style == YAML_PLAIN_SCALAR_STYLE && saved_in_quotes(copy))
-        lab_warn(r->file, copy, "these quotes are shown: if they are YAML's, write \" instead");
+        lab_warn(r->file, copy,
+                 "these typographic quotes will be shown as text: to quote a YAML string, write \" "
+                 "instead");
     return copy;
 }
 
@@ -285,7 +287,7 @@ static void skip_to_say(struct reading *r, const char *name, bool text)
     r->event.start_mark = began;
     if (!r->over)
         fault(r, "%s cannot be a list or a mapping: expected one value%s", name,
-              text ? "; a text that begins with { or [ stands in quotes" : "");
+              text ? "; put text that begins with { or [ in quotes" : "");
     r->event.start_mark = now;
 }
 
@@ -311,7 +313,7 @@ static void read_scalar(struct reading *r, const ProtobufCFieldDescriptor *field
         take_string(r, field, at);
         break;
     default:
-        fault(r, "%s cannot be said in a file", field->name);
+        fault(r, "%s cannot be set in a lab file", field->name);
         break;
     }
     next(r);
@@ -329,7 +331,7 @@ static void read_element(struct reading *r, const ProtobufCFieldDescriptor *fiel
 {
     void *element = NULL;
     if (*n == LAB_LIST_MAX) {
-        fault(r, "%s has too many elements: at most %d", field->name, LAB_LIST_MAX);
+        fault(r, "%s has too many elements: the limit is %d", field->name, LAB_LIST_MAX);
         skip(r);
     } else if (field->type == PROTOBUF_C_TYPE_MESSAGE) {
         element = read_message(r, field->descriptor, field->name);
@@ -354,7 +356,7 @@ static void read_list(struct reading *r, const ProtobufCFieldDescriptor *field,
             return;
         }
         if (!r->over)
-            fault(r, "%s is a list: expected lines that begin with '- '", field->name);
+            fault(r, "%s must be a list: expected lines that begin with '- '", field->name);
         skip(r);
         return;
     }
@@ -394,7 +396,7 @@ static void read_pair(struct reading *r, const ProtobufCMessageDescriptor *type,
     if (!field)
         unknown_key(r, type, key);
     else if (*seen & bit)
-        fault(r, "%s is said twice here", field->name);
+        fault(r, "%s appears twice", field->name);
     next(r);
     if (!field || *seen & bit)
         skip(r);
@@ -455,14 +457,13 @@ static bool plain(struct reading *r, struct bytes text)
         depth += event.type == YAML_SEQUENCE_START_EVENT || event.type == YAML_MAPPING_START_EVENT;
         depth -= event.type == YAML_SEQUENCE_END_EVENT || event.type == YAML_MAPPING_END_EVENT;
         if (fine && depth > SKIP_DEPTH_MAX) {
-            fault(r, "lists and mappings go too deep here");
+            fault(r, "lists and mappings are nested too deeply");
             yaml_event_delete(&event);
             break;
         }
         if (!fine)
-            fault(r,
-                  "anchors, aliases and tags have no place in a lab: write it out, and put a text "
-                  "that begins with &, * or ! in quotes");
+            fault(r, "labs do not support YAML anchors, aliases or tags: write the value out, and "
+                     "put text that begins with &, * or ! in quotes");
         end = event.type == YAML_STREAM_END_EVENT;
         yaml_event_delete(&event);
     }
@@ -486,7 +487,7 @@ static void read_document(struct reading *r)
     if (is(r, YAML_DOCUMENT_END_EVENT))
         next(r);
     if (!r->over && !is(r, YAML_STREAM_END_EVENT))
-        fault(r, "a second document begins here: a file holds one lab");
+        fault(r, "a second YAML document begins here, but a file can contain only one lab");
 }
 
 void lab_read(struct lab_file *f, const char *shown, struct bytes text)
@@ -499,7 +500,7 @@ void lab_read(struct lab_file *f, const char *shown, struct bytes text)
     buf_append(&plain_text, bytes_of("", 1));
     struct reading r = {.file = f, .text = {plain_text.base, plain_text.len - 1}};
     if (text.len > LAB_FILE_MAX) {
-        lab_fault(f, NULL, "the file is too large: at most %d bytes", LAB_FILE_MAX);
+        lab_fault(f, NULL, "the file is too large: the limit is %d bytes", LAB_FILE_MAX);
     } else if (plain(&r, r.text)) {
         memset(&r.event, 0, sizeof r.event);
         CHECK(yaml_parser_initialize(&r.parser));

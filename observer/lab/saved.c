@@ -136,12 +136,11 @@ static void of_bytes(struct bytes text, const yaml_parser_t *p, struct saved_tro
     place_of_offset(text, at, t);
     if (control)
         snprintf(t->sentence, sizeof t->sentence,
-                 "the control character U+%04X cannot stand in a lab: delete it",
+                 "the control character U+%04X is not allowed in a lab: delete it",
                  (unsigned)p->problem_value);
     else
         snprintf(t->sentence, sizeof t->sentence,
-                 "the byte 0x%02X is no UTF-8: save the file with the encoding UTF-8",
-                 text.base[at]);
+                 "the byte 0x%02X is not valid UTF-8: save the file as UTF-8", text.base[at]);
 }
 
 /* Line `number` from 0, without its end. */
@@ -186,19 +185,19 @@ static const char *cause(const char *line, const char *value, const char *proble
 {
     const char *first = line + strspn(line, " ");
     if (strncmp(first, "```", 3) == 0)
-        return "``` belongs to Markdown: leave this line out";
+        return "``` is Markdown, not YAML: delete this line";
     if (*first == '\t' || strstr(problem, "tab"))
-        return "a tab stands here: indent with spaces";
+        return "this line contains a tab: indent with spaces";
     if (*first == '-' && !strchr(" -", first[1]))
-        return "a space is missing behind the hyphen";
+        return "a space is missing after the hyphen";
     if (is_quote(value))
-        return "this quote is no quote to YAML: write \" or '";
+        return "YAML does not recognize typographic quotes: write \" or '";
     if (not_closed(value))
         return "this quote is not closed";
     if (*value && (strchr("*&!%@`|>", *value) || (strchr("{[\"'", *value) && goes_on(value))))
-        return "put it in quotes: a text cannot begin with { [ * & ! % @ ` | > \" or ' here";
+        return "put the text in quotes, because it begins with one of { [ * & ! % @ ` | > \" '";
     return strstr(problem, "mapping values") && strstr(value, ": ")
-               ? "put it in quotes: there is a colon and a space in this text"
+               ? "put the text in quotes, because it contains a colon followed by a space"
                : NULL;
 }
 
@@ -226,7 +225,7 @@ struct saved_trouble saved_trouble(struct bytes text, const yaml_parser_t *p)
 {
     struct saved_trouble t;
     char line[LINE_BYTES];
-    const char *problem = p->problem ? p->problem : "it cannot be read";
+    const char *problem = p->problem ? p->problem : "the text cannot be parsed";
     if (p->error == YAML_READER_ERROR) {
         of_bytes(text, p, &t);
         return t;
@@ -238,13 +237,12 @@ struct saved_trouble saved_trouble(struct bytes text, const yaml_parser_t *p)
     if (why)
         snprintf(t.sentence, sizeof t.sentence, "%s", why);
     else if (*value == '{' || *value == '[')
-        snprintf(
-            t.sentence, sizeof t.sentence,
-            "this is no YAML: what begins here with %c is not closed, or lacks a comma; a text "
-            "that begins so stands in quotes",
-            *value);
+        snprintf(t.sentence, sizeof t.sentence,
+                 "invalid YAML: the %c here is not closed, or a comma is missing; if this is text, "
+                 "put it in quotes",
+                 *value);
     else
         snprintf(t.sentence, sizeof t.sentence,
-                 "this is no YAML: %s: is this line indented as those beside it?", problem);
+                 "invalid YAML: %s; check that this line is indented like its neighbors", problem);
     return t;
 }

@@ -137,7 +137,8 @@ static bool sensible(const Orrery__Lab *lab, const Orrery__Open *open, char *why
         return false;
     for (size_t i = 0; i < open->n_settings; i++)
         if (!strchr(open->settings[i], '=')) {
-            snprintf(why, why_size, "a setting is KEY=VALUE, not '%.60s'", open->settings[i]);
+            snprintf(why, why_size, "invalid setting '%.60s': expected KEY=VALUE",
+                     open->settings[i]);
             return false;
         }
     return true;
@@ -149,7 +150,8 @@ static bool read_lab(struct served *s, const char *name, char *why, size_t why_s
     if (!labs_open(&labs, why, why_size) || !labs_read(&labs, name, &s->file, why, why_size))
         return false;
     if (s->file.n_faults)
-        snprintf(why, why_size, "%s cannot be played: 'orrery labs check' says why", s->file.shown);
+        snprintf(why, why_size, "%s has errors: run 'orrery labs check' to list them",
+                 s->file.shown);
     return s->file.n_faults == 0;
 }
 

@@ -169,7 +169,7 @@ void pattern_words(const char *pattern, struct buf *into)
     } else if (strcmp(kind, "append") == 0 || strcmp(kind, "durable") == 0) {
         buf_printf(into, "%s to write to its disk", who);
     } else if (strcmp(kind, "held") == 0) {
-        buf_printf(into, "%s to reach the point where it is stopped", who);
+        buf_printf(into, "%s to reach the breakpoint", who);
     } else if (named) {
         buf_printf(into, "what %s does next", node);
     } else {

@@ -89,7 +89,8 @@ void connections_over(struct run *run)
         c->run = NULL;
         if (c->asked)
             connection_refuse(c, c->open_ask,
-                              *run->sentence ? run->sentence : "the run ended before it was up");
+                              *run->sentence ? run->sentence
+                                             : "the run ended before it finished starting");
         else
             tell_ended(c, run);
         c->asked = false;
@@ -119,7 +120,7 @@ static void ask_open(struct connection *c, uint64_t ask, const Orrery__Open *ope
                                          : NULL;
     bool elsewhere = *open->run && !run;
     if (elsewhere && !external_find(c->runs, open->run)) {
-        connection_refuse(c, ask, "that run is not on any more");
+        connection_refuse(c, ask, "that run has ended");
         return;
     }
     if (!run || run != c->run)
@@ -244,7 +245,7 @@ void connection_asks(struct connection *c, const Orrery__Ask *ask)
 {
     if (c->looks_only && !only_looks(ask)) {
         connection_refuse(c, ask->id,
-                          "with this address one looks on: choose a run under 'Running now'");
+                          "this URL is read-only: choose a run under 'Running now' to watch it");
         return;
     }
     switch (ask->kind_case) {
@@ -252,7 +253,7 @@ void connection_asks(struct connection *c, const Orrery__Ask *ask)
         ask_open(c, ask->id, ask->open);
         break;
     case ORRERY__ASK__KIND_HAIL:
-        connection_refuse(c, ask->id, "you are in already");
+        connection_refuse(c, ask->id, "this connection is already authenticated");
         break;
     default:
         if (connection_asks_runs(c, ask))

@@ -72,7 +72,7 @@ static void ask_recordings(struct connection *c, uint64_t ask)
 static void ask_recording(struct connection *c, uint64_t ask, const Orrery__RecordingDo *verb)
 {
     const char *folder = c->runs->recordings;
-    char why[400] = "that is nothing that can be done to a recording";
+    char why[400] = "that action is not supported for recordings";
     int status = -1;
     if (verb->verb_case == ORRERY__RECORDING_DO__VERB_RENAME)
         status = recording_rename(folder, verb->name, verb->rename, why, sizeof why);
@@ -93,7 +93,8 @@ static void incoming_over(struct connection *c)
 
 static void ask_part(struct connection *c, uint64_t ask, const Orrery__RecordingPart *part)
 {
-    char why[400] = "a recording's first part comes first", name[RECORDING_NAME_MAX] = "";
+    char why[400] = "the upload must begin with the first part of the recording",
+         name[RECORDING_NAME_MAX] = "";
     const struct bytes data = bytes_of(part->bytes.data, part->bytes.len);
     if (part->first) {
         incoming_over(c);
@@ -135,13 +136,14 @@ static void ask_judge(struct connection *c, uint64_t ask, const char *name)
                                                                                           : NULL;
     bool ours = open && strncmp(open, runs->recordings, n) == 0 && open[n] == '/';
     if (open && recording_being_written(open)) {
-        snprintf(why, sizeof why, "it is still being written: it is judged once its run has ended");
+        snprintf(why, sizeof why,
+                 "the recording is still being written: it can be checked once its run has ended");
         open = NULL;
     }
     if (!open)
         connection_refuse(c, ask, why);
     else if (!runs->judging || !judging_ask(runs->judging, open, ours, ask, judged, c))
-        connection_refuse(c, ask, "too many recordings wait to be judged: ask again later");
+        connection_refuse(c, ask, "too many recordings are waiting to be checked: try again later");
 }
 
 bool connection_asks_runs(struct connection *c, const Orrery__Ask *ask)

@@ -43,11 +43,12 @@ static void conclude(struct exporting *e, bool well)
         words += sizeof name - 1;
     e->connection->exporting = NULL;
     if (e->bytes > EXPORT_MAX)
-        connection_refuse(e->connection, e->ask,
-                          "it is larger than 256 MB: 'orrery export' writes it into a file");
+        connection_refuse(
+            e->connection, e->ask,
+            "the export is larger than 256 MB: use 'orrery export' to write it to a file");
     else if (!well)
         connection_refuse(e->connection, e->ask,
-                          *words ? words : "the export ended without a word");
+                          *words ? words : "the export failed without an error message");
     else
         tell(e, bytes_of(NULL, 0), true, words);
 }
@@ -104,7 +105,8 @@ void connection_asks_export(struct connection *c, uint64_t ask, const Orrery__Ex
     const char *open = *wanted->recording ? NULL : recording_of(c);
     for (const struct connection *other = c->runs->connections; other; other = other->next)
         if (other->exporting) {
-            connection_refuse(c, ask, "another export is under way: ask again once it has ended");
+            connection_refuse(c, ask,
+                              "another export is in progress: try again when it has finished");
             return;
         }
     if (open)

@@ -67,7 +67,7 @@ static bool of_run(struct fork *f, struct runs *runs, const char *name, struct o
         return of_recording(f, runs, name, elsewhere->recording, o, why, why_size);
     if (!f->of || !f->of->up) {
         f->of = NULL;
-        snprintf(why, why_size, "the run %.60s is not on any more: fork its recording", name);
+        snprintf(why, why_size, "the run %.60s has ended: fork its recording instead", name);
         return false;
     }
     struct session *s = f->of->session;
@@ -88,7 +88,7 @@ static bool find_end(const Orrery__Fork *fork, const struct origin *o, struct pa
     if (!fork->event)
         return true;
     if (!timeline_get(o->timeline, fork->event, &e)) {
-        snprintf(why, why_size, "%s has no e%llu", timeline_info(o->timeline)->name,
+        snprintf(why, why_size, "%s has no event e%llu", timeline_info(o->timeline)->name,
                  (unsigned long long)fork->event);
         return false;
     }

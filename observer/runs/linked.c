@@ -17,7 +17,7 @@ static void begin_lab(struct run *run, const Orrery__LabWish *wish)
     if (runs->labs.begin)
         run->play = runs->labs.begin(runs->labs.ctx, run, &open, &unused, why, sizeof why);
     if (!run->play)
-        snprintf(run->note, sizeof run->note, "The run is here without its lab, %.60s: %.400s.",
+        snprintf(run->note, sizeof run->note, "This run is shown without its lab, %.60s: %.400s.",
                  wish->lab, why);
 }
 

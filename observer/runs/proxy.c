@@ -41,8 +41,8 @@ static void heard(void *ctx, struct bytes told)
     if (c->asked && is_refusal(told)) {
         char why[200];
         snprintf(why, sizeof why,
-                 "another version of Orrery began %s, and this page cannot show it: open it with "
-                 "that version's",
+                 "%s was started by a different version of Orrery, so this page cannot show it: "
+                 "open it with that version",
                  c->proxy->run);
         proxy_end(c);
         connection_refuse(c, c->open_ask, why);
@@ -70,7 +70,8 @@ static void over(void *ctx)
     t.kind_case = ORRERY__TELL__KIND_ENDED;
     t.ended = &told;
     if (c->asked)
-        connection_refuse(c, c->open_ask, ended ? "the run ended before it was up" : sentence);
+        connection_refuse(c, c->open_ask,
+                          ended ? "the run ended before it finished starting" : sentence);
     else
         connection_tell(c, c->open_ask, &t);
     c->asked = false;
@@ -84,7 +85,7 @@ void proxy_open(struct connection *c, uint64_t ask, const char *run)
     const Orrery__Status *status = external_find(c->runs, run);
     struct channel *channel = status ? external_call(c->runs, run, &ops, c) : NULL;
     if (!channel) {
-        connection_refuse(c, ask, "that run is not on any more");
+        connection_refuse(c, ask, "that run has ended");
         return;
     }
     c->proxy = must_alloc(1, sizeof *c->proxy);
@@ -105,7 +106,7 @@ void proxy_open(struct connection *c, uint64_t ask, const char *run)
 void proxy_ask(struct connection *c, const Orrery__Ask *ask)
 {
     if (channel_waiting(c->proxy->channel) > ASKED_MAX)
-        connection_refuse(c, ask->id, "the run does not answer: it may be stopped");
+        connection_refuse(c, ask->id, "the run is not responding: its process may be suspended");
     else
         external_ask(c->proxy->channel, ask);
 }

@@ -164,12 +164,12 @@ static bool sandbox(struct run *run, struct session_options *options, char *why,
 {
     const Orrery__Open *o = run->open;
     if (!*o->sandbox) {
-        snprintf(why, why_size, "nothing was asked for: name a lab, a protocol or a run");
+        snprintf(why, why_size, "nothing to open: name a lab, a protocol or a run");
         return false;
     }
     for (size_t i = 0; i < o->n_settings; i++)
         if (!strchr(o->settings[i], '=')) {
-            snprintf(why, why_size, "a setting is KEY=VALUE, not '%.60s'", o->settings[i]);
+            snprintf(why, why_size, "invalid setting '%.60s': expected KEY=VALUE", o->settings[i]);
             return false;
         }
     run->instance = (struct cluster_instance){
@@ -274,7 +274,8 @@ static struct run *open_run(struct runs *runs, const Orrery__Open *open, const s
 {
     if (runs->ending || !make_room(runs)) {
         snprintf(why, why_size,
-                 runs->ending ? "the observer is ending" : "%d runs are on: end one of them first",
+                 runs->ending ? "the observer is shutting down"
+                              : "%d runs are already active: end one of them first",
                  RUNS_MAX);
         return NULL;
     }
@@ -309,7 +310,7 @@ struct run *runs_open(struct runs *runs, const Orrery__Open *open, const struct 
 int run_again(struct run *run, char *why, size_t why_size)
 {
     if (!run->play) {
-        snprintf(why, why_size, "this run is no lab: there is nothing to play again");
+        snprintf(why, why_size, "this run is not a lab, so there is no walkthrough to restart");
         return ERROR_REFUSED;
     }
     Orrery__Open lab = ORRERY__OPEN__INIT;

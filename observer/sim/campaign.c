@@ -120,8 +120,7 @@ static int reap(pid_t pid, struct outcome *o)
     o->failed = true;
     (void)snprintf(o->invariant, sizeof o->invariant, "assertions hold");
     (void)snprintf(o->why, sizeof o->why,
-                   "the simulation died of signal %d (%s); its words are "
-                   "above",
+                   "the simulation was terminated by signal %d (%s); its output is above",
                    WTERMSIG(status), strsignal(WTERMSIG(status)));
     return -1;
 }

@@ -200,14 +200,16 @@ static int cannot_ask(const struct sim_node *n, char *why, size_t why_size)
     const struct role *r = n->role;
     const char *name = r->port ? r->instances[r->port - 1].ops->name : r->instances[0].ops->name;
     if (!r->port)
-        snprintf(why, why_size, "n%u serves no clients: %s has none", n->id, name);
+        snprintf(why, why_size,
+                 "n%u accepts no client requests, because %s has no client interface", n->id, name);
     else if (r->instances[r->port - 1].ops->clients != CLIENTS_RESP)
         snprintf(why, why_size,
-                 "%s is not asked in words: its clients are nodes, and take orders, as in 'do n4 "
-                 "send KEY VALUE'",
+                 "%s does not accept Redis commands: its clients are nodes, which you control with "
+                 "commands such as 'do n4 send KEY VALUE'",
                  name);
     else if (n->port_cut)
-        snprintf(why, why_size, "n%u is cut off from its clients: 'heal' repairs that", n->id);
+        snprintf(why, why_size, "n%u is partitioned from its clients: run 'heal' to reconnect it",
+                 n->id);
     else
         return 0;
     return ERROR_REFUSED;
@@ -580,8 +582,8 @@ uint32_t world_client_waits(const struct world *w, uint32_t *node, char *why, si
         *node = c->node;
         if (c->phase == CLIENT_WAITING)
             snprintf(why, why_size,
-                     "client %u of n%u still waits for %" PRIu64 " of %" PRIu64 " answers", i + 1,
-                     c->node, c->sent - c->answered, c->sent);
+                     "client %u of n%u is still waiting for %" PRIu64 " of %" PRIu64 " replies",
+                     i + 1, c->node, c->sent - c->answered, c->sent);
         else
             snprintf(why, why_size, "client %u of n%u %s", i + 1, c->node,
                      c->phase == CLIENT_AWAY ? "cannot connect" : "has not read every key");

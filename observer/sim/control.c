@@ -173,7 +173,8 @@ static int breaks(const struct order *o, const Orrery__Break *b)
         if (n->host)
             error = host_break(n->host, b);
         if (error)
-            snprintf(o->why, o->why_size, "n%u takes no such breakpoint: %s", i, error_text(error));
+            snprintf(o->why, o->why_size, "cannot set this breakpoint on n%u: %s", i,
+                     error_text(error));
         else
             faults_break(&o->w->faults, i, b, o->because);
     }
@@ -268,7 +269,7 @@ static int do_order(const struct order *o, const Orrery__Do *d)
     int error = nodes_exist(o, d->nodes, d->n_nodes);
     error = error ? error : instance_exists(o, d->nodes, d->n_nodes, d->instance ? d->instance : 1);
     if (!error && !d->verb) {
-        snprintf(o->why, o->why_size, "do what? The order has no verb");
+        snprintf(o->why, o->why_size, "'do' needs an action, such as 'do n1 snapshot'");
         error = ERROR_MALFORMED;
     }
     for (uint32_t i = 1; !error && i <= o->w->n_nodes; i++) {
@@ -301,7 +302,8 @@ static int add(const struct order *o, const Orrery__Add *add)
     }
     if (o->w->n_nodes + count > o->w->nodes_max) {
         snprintf(o->why, o->why_size,
-                 "with these settings a simulated cluster has at most %u nodes", o->w->nodes_max);
+                 "with these settings, a simulated cluster can have at most %u nodes",
+                 o->w->nodes_max);
         return ERROR_TOO_LARGE;
     }
     uint32_t first = o->w->n_nodes;
@@ -357,7 +359,7 @@ int world_command(struct world *w, const Orrery__Command *c, uint64_t because, c
     case ORRERY__COMMAND__VERB_ASK:
         return ask(&o, c->ask);
     default:
-        snprintf(why, why_size, "the simulator does not know this command");
+        snprintf(why, why_size, "the simulator does not support this command");
         return ERROR_UNSUPPORTED;
     }
 }

@@ -21,7 +21,7 @@ void sim_unknown(const char *name, char *why, size_t why_size)
         buf_printf(&names, " %s", ops->name);
     for (uint32_t i = 0; (ops = module_at(i)); i++)
         buf_printf(&names, " %s", ops->name);
-    (void)snprintf(why, why_size, "there is no protocol called %.60s; there are%.*s", name,
+    (void)snprintf(why, why_size, "there is no protocol called %.60s; the protocols are%.*s", name,
                    (int)names.len, (const char *)names.base);
     buf_free(&names);
 }
@@ -50,8 +50,8 @@ bool sim_unmixed(const struct cluster_group *groups, size_t n, char *why, size_t
     if (count(groups, n, true) == 0 || count(groups, n, false) == 0)
         return true;
     (void)snprintf(why, why_size,
-                   "modules of the observer and protocols of processes do not go "
-                   "together in one cluster");
+                   "a cluster cannot mix AI modules, which run inside the observer, with protocols "
+                   "that run as nodes");
     return false;
 }
 
@@ -75,13 +75,15 @@ int sim_module_refuses(const Orrery__Command *command, char *why, size_t why_siz
     case ORRERY__COMMAND__VERB_KILL:
     case ORRERY__COMMAND__VERB_POWER:
     case ORRERY__COMMAND__VERB_DISK:
-        what = "it is a module of the observer, no process with a disk: 'restart' begins anew";
+        what = "this module runs inside the observer and has no process or disk: use 'restart' to "
+               "start it over";
         break;
     case ORRERY__COMMAND__VERB_CUT:
     case ORRERY__COMMAND__VERB_LINK:
     case ORRERY__COMMAND__VERB_HOLD:
     case ORRERY__COMMAND__VERB_DELIVER:
-        what = "a module sends no messages: 'pace 0' stops it, and 'do n1 VERB' goes on by hand";
+        what = "a module sends no messages: use 'pace 0' to pause it and 'do n1 VERB' to step it "
+               "by hand";
         break;
     default:
         return 0;

@@ -529,11 +529,11 @@ int network_deliver(struct world *w, const Orrery__Deliver *d, char *why, size_t
         oldest = oldest->next;
     bool next = !d->from && !d->event && !d->to && !d->drop && !d->duplicate;
     if (next && !w->held.n && faults_still(&w->faults)) {
-        snprintf(why, why_size, "nothing was sent that is to be held back, for %d s", NEXT_S);
+        snprintf(why, why_size, "no message to hold was sent within %d s", NEXT_S);
         return world_next_held(w) ? 0 : ERROR_NOT_FOUND;
     }
     if (!oldest) {
-        snprintf(why, why_size, "no such message is held");
+        snprintf(why, why_size, "no such message is being held");
         return ERROR_NOT_FOUND;
     }
     which.from = oldest->deliver.from;
@@ -542,7 +542,7 @@ int network_deliver(struct world *w, const Orrery__Deliver *d, char *why, size_t
         which.to = oldest->deliver.to;
     struct sim_node *sender = world_find(w, which.from);
     if (sender->paused) {
-        snprintf(why, why_size, "%s holds it and is paused", sender->name);
+        snprintf(why, why_size, "the message is held by %s, which is paused", sender->name);
         return ERROR_REFUSED;
     }
     struct happenings still = {0};

@@ -96,8 +96,8 @@ static bool whole(const struct life *l, char *why, size_t size)
             while (end < l->to && !l->events[end].base)
                 end++;
             (void)snprintf(why, size,
-                           "events %" PRIu64 " to %" PRIu64 " of n%u's life %u are missing, and "
-                           "what follows depends on them",
+                           "events %" PRIu64 " to %" PRIu64
+                           " of n%u (incarnation %u) are missing, and later events depend on them",
                            i + 1, end, l->node, l->boot);
             return false;
         }
@@ -105,11 +105,13 @@ static bool whole(const struct life *l, char *why, size_t size)
     bool full = e && e->body_case == ORRERY__EVENT__BODY_START &&
                 e->start->level == ORRERY__LEVEL__LEVEL_FULL;
     if (!full && e && e->body_case == ORRERY__EVENT__BODY_START)
-        (void)snprintf(why, size, "n%u was not recorded at level full, so its inputs are not there",
+        (void)snprintf(why, size,
+                       "n%u was not recorded with --level full, so its inputs are missing",
                        l->node);
     else if (!full)
-        (void)snprintf(why, size, "the recording does not begin with the start of n%u's life %u",
-                       l->node, l->boot);
+        (void)snprintf(why, size,
+                       "the recording does not include the start of n%u (incarnation %u)", l->node,
+                       l->boot);
     if (e)
         orrery__event__free_unpacked(e, NULL);
     return full;
@@ -166,7 +168,8 @@ static void report(struct life *l, struct rerun *r, uint64_t asked, bool json)
                      ",\"as_recorded\":true,\"other_digits\":%" PRIu64 ",\"views\":[",
                      l->node, l->boot, at, ordinal, figures);
     else
-        (void)printf("n%u, life %u, at e%" PRIu64 "\n", l->node, l->boot, asked ? asked : ordinal);
+        (void)printf("n%u, incarnation %u, at e%" PRIu64 "\n", l->node, l->boot,
+                     asked ? asked : ordinal);
     for (uint32_t i = 1; i <= host_instances(h); i++) {
         if (json && i > 1)
             putchar(',');
@@ -177,8 +180,8 @@ static void report(struct life *l, struct rerun *r, uint64_t asked, bool json)
     else
         (void)printf("%" PRIu64 " events re-executed, all as recorded\n", at);
     if (!json && figures > 0)
-        (void)printf("but for the last digits of %" PRIu64 " figures: an older version, or its C "
-                     "library, rounded otherwise\n",
+        (void)printf("except for the last digits of %" PRIu64
+                     " numbers, which an older version or its C library rounded differently\n",
                      figures);
 }
 
@@ -192,13 +195,13 @@ static int execute(struct life *l, uint64_t asked, bool json)
 {
     char why[WHY_MAX] = "";
     if (!whole(l, why, sizeof why)) {
-        (void)fprintf(stderr, "orrery: it cannot be executed again: %s\n", why);
+        (void)fprintf(stderr, "orrery: cannot re-execute the node: %s\n", why);
         return EXIT_UNKNOWN;
     }
     struct rerun_life life = {.event = event_at, .protocol = protocol, .ctx = l, .file = sim_file};
     struct rerun *r = rerun_new(&life, why, sizeof why);
     if (!r) {
-        (void)fprintf(stderr, "orrery: it cannot be executed again: %s\n", why);
+        (void)fprintf(stderr, "orrery: cannot re-execute the node: %s\n", why);
         return EXIT_UNKNOWN;
     }
     int error = rerun_run(r, l->to, why, sizeof why);
@@ -206,7 +209,9 @@ static int execute(struct life *l, uint64_t asked, bool json)
         uint64_t at = rerun_at(r);
         uint64_t ordinal = at >= 1 && at <= l->n ? l->ordinals[at - 1] : 0;
         (void)fprintf(stderr, "orrery: %s near e%" PRIu64 ": %s\n",
-                      error == ERROR_TOO_LARGE ? "it ends" : "they part", ordinal, why);
+                      error == ERROR_TOO_LARGE ? "the re-execution ends"
+                                               : "the re-execution diverges from the recording",
+                      ordinal, why);
     } else {
         report(l, r, asked, json);
     }
@@ -228,7 +233,7 @@ int rerun_command(const char *path, uint32_t node, uint32_t boot, uint64_t to, b
     load(&l, until);
     int code = EXIT_USAGE;
     if (node == 0 || l.to == 0)
-        (void)fprintf(stderr, "orrery: the recording has no event of n%u up to there\n", node);
+        (void)fprintf(stderr, "orrery: the recording has no event of n%u up to that point\n", node);
     else
         code = execute(&l, to, json);
     life_free(&l);

@@ -27,7 +27,7 @@ static bool pairs_of(const struct cluster_instance *from, struct host_instance *
         pairs[into->n_settings++] = pair;
         char *equals = strchr(pair->key, '=');
         if (!equals) {
-            snprintf(why, why_size, "a setting is KEY=VALUE, not %s", from->settings[k]);
+            snprintf(why, why_size, "invalid setting '%s': expected KEY=VALUE", from->settings[k]);
             return false;
         }
         *equals = 0;

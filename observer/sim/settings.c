@@ -68,7 +68,7 @@ bool settings_accepted(const Orrery__Start *start, uint32_t instance, char *cons
         char *equal = strchr(key, '=');
         ok = equal != NULL;
         if (!ok)
-            (void)snprintf(why, why_size, "settings are given as KEY=VALUE, not as '%.60s'", key);
+            (void)snprintf(why, why_size, "invalid setting '%.60s': expected KEY=VALUE", key);
         else
             *equal = 0;
         orrery__key_value__init(&pairs[i]);

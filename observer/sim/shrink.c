@@ -74,7 +74,8 @@ void trial_print(const struct trial *t, struct buf *into)
     bool calm = false;
     for (size_t i = 0; i <= n; i++) {
         if (!calm && (i == n || all[i].at >= t->calm)) {
-            buf_printf(into, "  at %10.6f s  all is healed and started\n", (double)t->calm / 1e9);
+            buf_printf(into, "  at %10.6f s  all faults are healed and all nodes are running\n",
+                       (double)t->calm / 1e9);
             calm = true;
         }
         if (i < n)

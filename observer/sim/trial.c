@@ -30,8 +30,8 @@ bool trial_draw(struct trial *t, uint64_t seed, const struct trial_wish *wish, c
 {
     *t = (struct trial){.seed = seed};
     if (!registry_find(wish->protocol)) {
-        int at =
-            snprintf(why, why_size, "there is no protocol called %s; there are", wish->protocol);
+        int at = snprintf(why, why_size, "there is no protocol called %s; the protocols are",
+                          wish->protocol);
         for (uint32_t i = 0; registry_at(i) && at > 0 && (size_t)at < why_size; i++)
             at += snprintf(why + at, why_size - (size_t)at, " %s", registry_at(i)->name);
         return false;
@@ -319,7 +319,7 @@ static void judge(struct run *run)
     char why[256];
     uint32_t node;
     if (run->violations)
-        fail(o, "peers honest", "a node called a peer's or client's bytes bad");
+        fail(o, "peers honest", "a node rejected a message from a peer or client as invalid");
     if (run->t->audit && world_client_waits(run->world, &node, why, sizeof why))
         fail(o, "clients answered", why);
     if (run->watch && run->watch->findings)

@@ -127,7 +127,7 @@ struct world *world_new(const struct world_options *options, const struct cluste
     w->nodes_max = WORLD_NODES_MAX;
     bool ok = roles_init(w, why, why_size);
     if (ok && (nodes < 1 || nodes > w->nodes_max)) {
-        snprintf(why, why_size, "with these settings a simulated cluster has 1 to %u nodes",
+        snprintf(why, why_size, "with these settings, a simulated cluster can have 1 to %u nodes",
                  w->nodes_max);
         ok = false;
     }

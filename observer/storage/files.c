@@ -30,7 +30,7 @@ bool file_read(const char *path, size_t max, struct buf *into, char *why, size_t
     int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
     if (fd < 0 || fstat(fd, &st) < 0 || !S_ISREG(st.st_mode)) {
         snprintf(why, why_size, "cannot read %.400s: %s", path,
-                 fd < 0 ? strerror(errno) : "it is no file");
+                 fd < 0 ? strerror(errno) : "it is not a regular file");
         if (fd >= 0)
             close(fd);
         return false;

@@ -62,7 +62,7 @@ static void judge(void *ctx)
     if (c)
         w->found = judgement_of(c, entries);
     else if (t)
-        snprintf(w->why, sizeof w->why, "the observer is ending");
+        snprintf(w->why, sizeof w->why, "the observer is shutting down");
     if (c && w->keep)
         judgement_keep(w->path, w->found, timeline_damage(t));
     check_free(c);

@@ -98,7 +98,7 @@ bool notebook_add(const char *path, const Orrery__NotebookEntry *entry, char *wh
     size_t room = sodium_base64_encoded_len(size, BASE64); /* With its terminator. */
     struct buf packed = {0}, line = {0};
     if (room + CRC_DIGITS + 2 > NOTEBOOK_LINE_MAX) {
-        snprintf(why, why_size, "that is too much for one entry of the notebook");
+        snprintf(why, why_size, "the entry is too large for the notebook");
         return false;
     }
     orrery__notebook_entry__pack(entry, buf_extend(&packed, size));

@@ -25,23 +25,23 @@ static bool private_folder(const char *path, char *why, size_t why_size)
 {
     struct stat st;
     if (mkdir(path, 0700) < 0 && errno != EEXIST) {
-        snprintf(why, why_size, "cannot make the folder %s: %s", path, strerror(errno));
+        snprintf(why, why_size, "cannot create the folder %s: %s", path, strerror(errno));
         return false;
     }
     if (lstat(path, &st) < 0 || !S_ISDIR(st.st_mode)) {
-        snprintf(why, why_size, "%s is no folder: move it away", path);
+        snprintf(why, why_size, "%s is not a folder: move or delete it", path);
         return false;
     }
     if (st.st_uid != geteuid()) {
-        snprintf(why, why_size, "the folder %s belongs to somebody else", path);
+        snprintf(why, why_size, "the folder %s belongs to another user", path);
         return false;
     }
     if ((st.st_mode & 077) && chmod(path, 0700) < 0) {
-        snprintf(why, why_size, "others can look into %s: do 'chmod 700 %s'", path, path);
+        snprintf(why, why_size, "other users can access %s: run 'chmod 700 %s'", path, path);
         return false;
     }
     if (access(path, W_OK | X_OK) < 0) {
-        snprintf(why, why_size, "cannot write into %s: %s", path, strerror(errno));
+        snprintf(why, why_size, "cannot write to %s: %s", path, strerror(errno));
         return false;
     }
     return true;
@@ -73,7 +73,7 @@ static bool state_path(char *into, char *why, size_t why_size)
         n = home ? snprintf(into, PATH_ROOM, "%s/.local/state/orrery", home) : -1;
     if (n > 0 && n < PATH_ROOM - 64)
         return true;
-    snprintf(why, why_size, "there is no folder to keep things in: set XDG_STATE_HOME to one");
+    snprintf(why, why_size, "there is no folder for Orrery's data: set XDG_STATE_HOME to one");
     return false;
 }
 
@@ -85,7 +85,7 @@ bool paths_make(struct paths *p, char *why, size_t why_size)
     make_parents(p->state);
     if (!private_folder(p->state, why, why_size)) {
         size_t n = strlen(why);
-        snprintf(why + n, why_size - n, " (set XDG_STATE_HOME to keep things elsewhere)");
+        snprintf(why + n, why_size - n, " (set XDG_STATE_HOME to use a different folder)");
         return false;
     }
     if (!joined(p->recordings, p->state, "recordings") || !joined(p->runs, p->state, "runs") ||

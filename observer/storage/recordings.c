@@ -46,7 +46,7 @@ bool recording_path(const char *folder, const char *name, char *into, size_t siz
     struct stat st;
     if (path_of(folder, name, into, size) && lstat(into, &st) == 0 && S_ISREG(st.st_mode))
         return true;
-    (void)refuse(why, why_size, name, "is no recording in the state folder");
+    (void)refuse(why, why_size, name, "is not a recording in the state folder");
     return false;
 }
 
@@ -262,13 +262,13 @@ int recording_rename(const char *folder, const char *name, const char *to, char 
         return ERROR_REFUSED;
     if (!path_of(folder, to, to_path, sizeof to_path))
         return refuse(why, why_size, to,
-                      "is no name for a recording: letters, digits, '-', '_' and '.', with .orr "
-                      "at its end");
+                      "is not a valid recording name: use letters, digits, '-', '_' and '.', and "
+                      "end it with .orr");
     if (move(from_path, to_path)) {
         judgement_follow(from_path, to_path);
         return 0;
     }
-    return refuse(why, why_size, to, errno == EEXIST ? "is there already" : strerror(errno));
+    return refuse(why, why_size, to, errno == EEXIST ? "already exists" : strerror(errno));
 }
 
 int recording_remove(const char *folder, const char *name, char *why, size_t why_size)
@@ -296,8 +296,8 @@ struct incoming *incoming_new(const char *folder, const char *name, char *why, s
 {
     if (!recording_name_ok(name)) {
         (void)refuse(why, why_size, name,
-                     "is no name for a recording: letters, digits, '-', '_' and '.', with .orr at "
-                     "its end");
+                     "is not a valid recording name: use letters, digits, '-', '_' and '.', and "
+                     "end it with .orr");
         return NULL;
     }
     struct incoming *in = must_alloc(1, sizeof *in);
@@ -317,7 +317,7 @@ int incoming_part(struct incoming *in, struct bytes part, char *why, size_t why_
 {
     if (part.len > RECORDING_INCOMING_MAX - in->bytes)
         return refuse(why, why_size, in->name,
-                      "is larger than 512 MiB: 'orrery replay FILE --page' opens it where it lies");
+                      "is larger than 512 MiB: open it in place with 'orrery replay FILE --page'");
     in->bytes += part.len;
     while (part.len > 0) {
         ssize_t n = write(in->fd, part.base, part.len);
@@ -359,8 +359,7 @@ int incoming_end(struct incoming *in, char name[RECORDING_NAME_MAX], char *why, 
     if (r)
         reading_free(r);
     if (!ok) {
-        char *what =
-            r ? must_copy("it does not say which run it is of") : trouble_of(in->path, sentence);
+        char *what = r ? must_copy("it does not identify its run") : trouble_of(in->path, sentence);
         (void)snprintf(why, why_size, "%s: %s", in->name, what);
         free(what);
         return ERROR_MALFORMED;

@@ -67,7 +67,7 @@ bool run_files_make(struct run_files *f, const struct paths *paths, const char *
     run_files_end(f); /* Left by a run of that name that was killed. */
     /* Old data on the disks of a new run would be taken for its own. */
     if (mkdir(f->disks, 0700) < 0 && (errno != EEXIST || !f->kept)) {
-        snprintf(why, why_size, "cannot make the folder %s: %s", f->disks, strerror(errno));
+        snprintf(why, why_size, "cannot create the folder %s: %s", f->disks, strerror(errno));
         return false;
     }
     return true;

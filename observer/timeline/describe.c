@@ -145,7 +145,7 @@ static void tell_receive(const struct telling *w)
     }
     buf_printf(w->into, " from %s", timeline_lane(w->t, r->from));
     if (!copy.cause) {
-        buf_append(w->into, bytes_str(", its sending was not recorded"));
+        buf_append(w->into, bytes_str(", but the send was not recorded"));
     } else if (sent_at > 0 && sent_at <= copy.head.mono_ns) {
         uint64_t latency = copy.head.mono_ns - sent_at;
         uint64_t bound = timeline_uncertain(w->t, r->from, copy.node, sent_at, latency);
@@ -179,12 +179,12 @@ static const char *drop_words(Orrery__DropReason reason)
 {
     static const char *const words[] = {
         [ORRERY__DROP_REASON__DROP_CUT] = "the link is cut",
-        [ORRERY__DROP_REASON__DROP_LOSS] = "the link loses messages",
+        [ORRERY__DROP_REASON__DROP_LOSS] = "packet loss on the link",
         [ORRERY__DROP_REASON__DROP_QUEUE] = "a queue was full",
-        [ORRERY__DROP_REASON__DROP_STALE] = "it came from an earlier life of the sender",
+        [ORRERY__DROP_REASON__DROP_STALE] = "it came from an earlier incarnation of the sender",
         [ORRERY__DROP_REASON__DROP_CRC] = "its checksum was wrong",
         [ORRERY__DROP_REASON__DROP_STRANGER] = "it belongs to another run",
-        [ORRERY__DROP_REASON__DROP_MALFORMED] = "it made no sense",
+        [ORRERY__DROP_REASON__DROP_MALFORMED] = "it was malformed",
         [ORRERY__DROP_REASON__DROP_NO_LINK] = "there was no connection",
         [ORRERY__DROP_REASON__DROP_UNSENT] = "the socket refused it",
     };
@@ -271,7 +271,7 @@ static void tell_exit(const struct telling *w)
     const char *signal = x->signal > 0 ? sigabbrev_np(x->signal) : NULL;
     if (x->unseen) {
         const char *why = x->n_words ? x->words[x->n_words - 1] : "its agent is gone";
-        buf_printf(w->into, "%s is out of reach: %s", name, why);
+        buf_printf(w->into, "%s is unreachable: %s", name, why);
         return;
     }
     if (signal)
@@ -280,11 +280,11 @@ static void tell_exit(const struct telling *w)
         buf_printf(w->into, "%s exited: signal %" PRId32, name, x->signal);
     else
         buf_printf(w->into, "%s exited with code %" PRId32, name, x->code);
-    buf_append(w->into, bytes_str(x->because ? ", asked by you" : ", and nobody asked it to"));
+    buf_append(w->into, bytes_str(x->because ? ", as you requested" : ", unexpectedly"));
     if (x->lost_bytes > 0) {
         buf_append(w->into, bytes_str("; "));
         bytes_count(x->lost_bytes, w->into);
-        buf_append(w->into, bytes_str(" that were not synced are gone"));
+        buf_append(w->into, bytes_str(" of unsynced data were lost"));
     }
     if (*x->spared) {
         buf_append(w->into, bytes_str("; "));
@@ -303,15 +303,15 @@ static void tell_spawn(const struct telling *w)
     if (s->pid > 0)
         buf_printf(w->into, " as process %" PRId32, s->pid);
     if (s->boot > 1)
-        buf_printf(w->into, ", life %" PRIu32, s->boot);
+        buf_printf(w->into, ", incarnation %" PRIu32, s->boot);
 }
 
 static void tell_start(const struct telling *w)
 {
     const Orrery__Start *s = w->event->start;
-    buf_printf(w->into, "%s began", w->lane);
+    buf_printf(w->into, "%s started", w->lane);
     if (s->boot > 1)
-        buf_printf(w->into, " life %" PRIu32, s->boot);
+        buf_printf(w->into, " incarnation %" PRIu32, s->boot);
     for (size_t i = 0; i < s->n_instances; i++) {
         buf_append(w->into, bytes_str(i == 0 ? " with " : ", "));
         text_put(bytes_str(s->instances[i]->protocol), w->into);
@@ -327,7 +327,7 @@ static void tell_recovered(const struct telling *w)
     }
     buf_printf(w->into, "%s read back %s %" PRIu64 " of ", w->lane,
                r->snapshot ? "the snapshot up to record"
-               : r->empty  ? "nothing behind record"
+               : r->empty  ? "nothing after record"
                            : "record",
                r->lsn);
     log_name(w, r->log);
@@ -369,7 +369,7 @@ static void tell_link(const struct telling *w)
     if (l->up)
         buf_append(w->into, bytes_str("is up"));
     else if (l->reason == ORRERY__LINK_REASON__LINK_REMOVED)
-        buf_append(w->into, bytes_str("is over: it was removed from the cluster"));
+        buf_append(w->into, bytes_str("is closed: that node was removed from the cluster"));
     else
         buf_printf(w->into, "is down: %s", link_words(l->reason));
 }
@@ -418,7 +418,7 @@ static void tell_append(const struct telling *w)
 static void tell_request(const struct telling *w)
 {
     const Orrery__Request *r = w->event->request;
-    buf_printf(w->into, "%s: client %" PRIu64 " asks (request %" PRIu64 "): ", w->lane, r->client,
+    buf_printf(w->into, "%s: client %" PRIu64 " sent request %" PRIu64 ": ", w->lane, r->client,
                r->request);
     if (r->body.len > 0)
         text_put(bytes_of(r->body.data, r->body.len < 80 ? r->body.len : 80), w->into);
@@ -429,7 +429,7 @@ static void tell_request(const struct telling *w)
 static void tell_reply(const struct telling *w)
 {
     const Orrery__Reply *r = w->event->reply;
-    buf_printf(w->into, "%s answers client %" PRIu64 " (request %" PRIu64 "%s): ", w->lane,
+    buf_printf(w->into, "%s replied to client %" PRIu64 " (request %" PRIu64 "%s): ", w->lane,
                r->client, r->request, r->more ? ", more follows" : "");
     if (r->body.len > 0)
         text_put(bytes_of(r->body.data, r->body.len < 80 ? r->body.len : 80), w->into);
@@ -439,7 +439,7 @@ static void tell_reply(const struct telling *w)
 
 static void tell_setting(const struct telling *w)
 {
-    buf_printf(w->into, "%s was set:", w->lane);
+    buf_printf(w->into, "%s changed settings:", w->lane);
     for (size_t i = 0; i < w->event->setting->n_settings; i++) {
         const Orrery__KeyValue *s = w->event->setting->settings[i];
         buf_append(w->into, bytes_str(i == 0 ? " " : ", "));
@@ -451,7 +451,7 @@ static void tell_setting(const struct telling *w)
 
 static void tell_order(const struct telling *w)
 {
-    buf_printf(w->into, "%s was told: ", w->lane);
+    buf_printf(w->into, "%s received the command: ", w->lane);
     text_put(bytes_str(w->event->order->verb), w->into);
     for (size_t i = 0; i < w->event->order->n_words; i++) {
         buf_append(w->into, bytes_str(" "));
@@ -462,7 +462,7 @@ static void tell_order(const struct telling *w)
 static void tell_violation(const struct telling *w)
 {
     const Orrery__Violation *v = w->event->violation;
-    buf_printf(w->into, "%s refused what came from %s: ", w->lane,
+    buf_printf(w->into, "%s rejected a message from %s: ", w->lane,
                v->from ? timeline_lane(w->t, v->from) : "a client");
     text_put(bytes_str(v->why), w->into);
 }
@@ -470,7 +470,7 @@ static void tell_violation(const struct telling *w)
 static void tell_halt(const struct telling *w)
 {
     buf_printf(w->into,
-               "%s stopped at breakpoint %" PRIu32 ", before the step's effects left: ", w->lane,
+               "%s stopped at breakpoint %" PRIu32 ", before the step took effect: ", w->lane,
                w->event->halt->breakpoint);
     text_put(bytes_str(w->event->halt->action), w->into);
 }
@@ -478,17 +478,17 @@ static void tell_halt(const struct telling *w)
 static void tell_hole(const struct telling *w)
 {
     const Orrery__Hole *h = w->event->hole;
-    buf_printf(w->into, "%" PRIu64 " events of %s are missing: its ring was full",
+    buf_printf(w->into, "%" PRIu64 " events of %s are missing, because its event buffer was full",
                h->to - h->from + 1, timeline_lane(w->t, h->node));
 }
 
 static void tell_offset(const struct telling *w)
 {
     const Orrery__Offset *o = w->event->offset;
-    buf_printf(w->into, "the clock of %s is no further off than ", timeline_lane(w->t, o->node));
+    buf_printf(w->into, "the clock of %s is accurate to within ", timeline_lane(w->t, o->node));
     duration(o->bound_ns, w->into);
     if (o->raw)
-        buf_append(w->into, bytes_str(": its wall clock is believed, as it was asked for"));
+        buf_append(w->into, bytes_str(": its wall clock is used uncorrected, as requested"));
 }
 
 static void tell_truncate(const struct telling *w)
@@ -498,7 +498,7 @@ static void tell_truncate(const struct telling *w)
     log_name(w, x->log);
     if (x->removed)
         return;
-    buf_printf(w->into, x->suffix ? " from record %" PRIu64 " on" : " below record %" PRIu64,
+    buf_printf(w->into, x->suffix ? " from record %" PRIu64 " onward" : " below record %" PRIu64,
                x->lsn);
 }
 
@@ -517,27 +517,27 @@ static void tell_short(const struct telling *w)
         tell_record(w, "asked to read from record", v->read->log, v->read->lsn, "");
         break;
     case ORRERY__EVENT__BODY_DATA:
-        buf_printf(w->into, "%s was given what it asked of ", w->lane);
+        buf_printf(w->into, "%s received the data it had requested from ", w->lane);
         log_name(w, v->data->log);
         break;
     case ORRERY__EVENT__BODY_CREDIT:
-        buf_printf(w->into, "%s: client %" PRIu64 " takes replies again", w->lane,
+        buf_printf(w->into, "%s: client %" PRIu64 " is accepting replies again", w->lane,
                    v->credit->client);
         break;
     case ORRERY__EVENT__BODY_DISCONNECT:
-        buf_printf(w->into, "%s: client %" PRIu64 " is gone", w->lane, v->disconnect->client);
+        buf_printf(w->into, "%s: client %" PRIu64 " disconnected", w->lane, v->disconnect->client);
         break;
     case ORRERY__EVENT__BODY_VIEW:
-        buf_printf(w->into, "%s told its whole state, ", w->lane);
+        buf_printf(w->into, "%s reported its full state, ", w->lane);
         bytes_count(v->view->body.len, w->into);
         break;
     case ORRERY__EVENT__BODY_HELD:
-        buf_printf(w->into, "%s holds ", w->lane);
+        buf_printf(w->into, "%s is holding back ", w->lane);
         text_put(bytes_str(*v->held->kind ? v->held->kind : "a message"), w->into);
-        buf_printf(w->into, " to %s back", timeline_lane(w->t, v->held->to));
+        buf_printf(w->into, " to %s", timeline_lane(w->t, v->held->to));
         break;
     case ORRERY__EVENT__BODY_STOP:
-        buf_printf(w->into, "%s ends: ", w->lane);
+        buf_printf(w->into, "%s is stopping: ", w->lane);
         text_put(bytes_str(v->stop->why), w->into);
         break;
     case ORRERY__EVENT__BODY_OPERATOR:
@@ -545,7 +545,7 @@ static void tell_short(const struct telling *w)
         text_put(bytes_str(v->operator_->line), w->into);
         break;
     default:
-        buf_printf(w->into, "%s: an event of a kind that this version does not know", w->lane);
+        buf_printf(w->into, "%s: an event of a kind that this version does not recognize", w->lane);
         break;
     }
 }

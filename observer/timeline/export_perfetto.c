@@ -286,7 +286,7 @@ static void put_life(struct perfetto *p, const struct entry *e)
     if (e->node == 0 || p->lanes[e->node].alive)
         return;
     char name[32];
-    (void)snprintf(name, sizeof name, "life %" PRIu32, e->boot);
+    (void)snprintf(name, sizeof name, "incarnation %" PRIu32, e->boot);
     p->lanes[e->node].alive = true;
     put_simple(p, track_id(e->node, TRACK_LIVES), PERFETTO__TRACK_EVENT__TYPE__SLICE_BEGIN,
                e->head.mono_ns, name);

@@ -44,7 +44,7 @@ int export_some(const struct export_done *done, char *why, size_t why_size)
 {
     if (done->events > 0)
         return 0;
-    (void)snprintf(why, why_size, "there is no event to export: is the range right?");
+    (void)snprintf(why, why_size, "there are no events to export: check the range");
     return ERROR_NOT_FOUND;
 }
 

@@ -76,12 +76,13 @@ bool message_kinds(const char *text, const struct schema *s, const Orrery__Start
         size_t len = strcspn(at, ", ");
         ok = take(at, len, names, kinds);
         if (!ok)
-            snprintf(why, why_size, "no message here is called '%.*s'; there are: %s", (int)len, at,
+            snprintf(why, why_size,
+                     "there is no message type '%.*s' in this run; the types are: %s", (int)len, at,
                      *names ? names : "none");
         at += len;
     }
     if (ok && kinds->len == 0)
-        snprintf(why, why_size, "which messages? There are: %s", *names ? names : "none");
+        snprintf(why, why_size, "name at least one message type: %s", *names ? names : "none");
     buf_free(&known);
     return ok && kinds->len > 0;
 }

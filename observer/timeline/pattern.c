@@ -84,8 +84,8 @@ static const char *read_word(struct compiling *c, const char *at, struct word *w
     }
     if (n > 0 && rest && (*rest == ' ' || *rest == 0))
         return rest;
-    pattern_why(c->why, c->why_size, "'%.40s' cannot be read: say NAME, NAME=VALUE or NAME>=VALUE",
-                at);
+    pattern_why(c->why, c->why_size,
+                "cannot parse '%.40s': expected NAME, NAME=VALUE or NAME>=VALUE", at);
     return NULL;
 }
 
@@ -100,7 +100,7 @@ static void list_kinds(struct compiling *c, const char *name)
             buf_printf(&list, "%s%s", list.len ? ", " : "", f.name);
     for (size_t i = 0; i < c->start->n_types; i++)
         buf_printf(&list, ", %s", c->start->types[i]);
-    pattern_why(c->why, c->why_size, "there is no kind of event '%s'; there are %.*s", name,
+    pattern_why(c->why, c->why_size, "there is no kind of event '%s'; the kinds are %.*s", name,
                 (int)list.len, (const char *)list.base);
     buf_free(&list);
 }
@@ -243,15 +243,16 @@ static void list_fields(struct compiling *c, const char *name)
                                   : c->scope.body       ? c->scope.body
                                                         : NULL;
     if (!t) {
-        pattern_why(
-            c->why, c->why_size,
-            "'%s' is no field of every event: say the kind first, as in \"receive from=n2\"", name);
+        pattern_why(c->why, c->why_size,
+                    "not every event has the field '%s': name the kind of event first, as in "
+                    "\"receive from=n2\"",
+                    name);
         return;
     }
     struct buf list = {0};
     for (uint32_t i = 0; i < t->n; i++)
         buf_printf(&list, "%s%s", i ? ", " : "", t->fields[i].name);
-    pattern_why(c->why, c->why_size, "%s has no field '%s'; it has %.*s", t->name, name,
+    pattern_why(c->why, c->why_size, "%s has no field '%s'; its fields are %.*s", t->name, name,
                 (int)list.len, list.len ? (const char *)list.base : "");
     buf_free(&list);
 }
@@ -263,7 +264,8 @@ static bool add_term(struct compiling *c, const struct word *w)
     struct place place;
     size_t i = c->pattern.n_terms;
     if (i == PATTERN_TERMS_MAX) {
-        pattern_why(c->why, c->why_size, "a pattern has at most %d conditions", PATTERN_TERMS_MAX);
+        pattern_why(c->why, c->why_size, "a pattern can have at most %d conditions",
+                    PATTERN_TERMS_MAX);
         return false;
     }
     if (!find_field(c, w->name, &place)) {
@@ -297,7 +299,8 @@ static bool set_instance(struct compiling *c, const struct pattern_text *value)
             return true;
         }
     }
-    pattern_why(c->why, c->why_size, "there is no instance '%s': say its number or its protocol",
+    pattern_why(c->why, c->why_size,
+                "there is no instance '%s': give an instance number or a protocol name",
                 value->text);
     return false;
 }
@@ -306,7 +309,7 @@ static bool set_node(struct compiling *c, const struct pattern_text *value)
 {
     if (pattern_node(value->text, &c->pattern.node) && c->pattern.node > 0)
         return true;
-    pattern_why(c->why, c->why_size, "'%s' is no node: say n3 or 3", value->text);
+    pattern_why(c->why, c->why_size, "'%s' is not a node: write a node as n3 or 3", value->text);
     return false;
 }
 
@@ -315,7 +318,7 @@ static bool set_group(struct compiling *c, const struct pattern_text *value)
 {
     if (strcmp(c->start->group, value->text) == 0)
         return true;
-    pattern_why(c->why, c->why_size, "there is no group '%s' here", value->text);
+    pattern_why(c->why, c->why_size, "there is no group '%s' in this run", value->text);
     return false;
 }
 
@@ -362,7 +365,7 @@ bool pattern_compile(const char *text, const struct schema *s, const Orrery__Sta
                      struct buf *packed, char *why, size_t why_size)
 {
     if (strlen(text) > PATTERN_TEXT_MAX) {
-        pattern_why(why, why_size, "a pattern has at most %d characters", PATTERN_TEXT_MAX);
+        pattern_why(why, why_size, "a pattern can have at most %d characters", PATTERN_TEXT_MAX);
         return false;
     }
     struct compiling *c = calloc(1, sizeof *c);

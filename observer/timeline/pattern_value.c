@@ -238,8 +238,8 @@ static bool enum_value(const struct type_field *field, const char *text, int64_t
     struct buf list = {0};
     for (uint32_t i = 0; t && t->is_enum && i < t->n; i++)
         buf_printf(&list, "%s%s", i ? ", " : "", t->values[i].name);
-    pattern_why(why, why_size, "'%s' is no value of %s; there are %.*s", text, field->name,
-                (int)list.len, list.len ? (const char *)list.base : "");
+    pattern_why(why, why_size, "'%s' is not a valid value for %s; the values are %.*s", text,
+                field->name, (int)list.len, list.len ? (const char *)list.base : "");
     buf_free(&list);
     return false;
 }
@@ -251,7 +251,7 @@ static bool real_value(const struct type_field *field, const char *text, double 
     *value = strtod(text, &end);
     if (end != text && *end == 0)
         return true;
-    pattern_why(why, why_size, "%s is compared with a number, not with '%s'", field->name, text);
+    pattern_why(why, why_size, "%s must be compared with a number, not '%s'", field->name, text);
     return false;
 }
 
@@ -263,7 +263,7 @@ static bool whole_value(struct pattern_scope *scope, const Orrery__Start *start,
         *value = strcmp(text, "true") == 0 || strcmp(text, "1") == 0;
         if (*value || strcmp(text, "false") == 0 || strcmp(text, "0") == 0)
             return true;
-        pattern_why(why, why_size, "%s is true or false, not '%s'", field->name, text);
+        pattern_why(why, why_size, "%s must be true or false, not '%s'", field->name, text);
         return false;
     }
     if (field->type == FIELD_TYPE(ENUM))
@@ -278,14 +278,14 @@ static bool whole_value(struct pattern_scope *scope, const Orrery__Start *start,
     struct names names = {.wanted = text};
     const char *thing = named_thing(scope, start, body, field, &names);
     if (names.has)
-        pattern_why(why, why_size, "'%s' is a state of several machines: say machine=NAME first",
-                    text);
+        pattern_why(why, why_size,
+                    "'%s' is a state of several state machines: add machine=NAME before it", text);
     else if (thing)
-        pattern_why(why, why_size, "'%s' is no %s; there are %.*s", text, thing,
+        pattern_why(why, why_size, "'%s' is not a known %s; the choices are %.*s", text, thing,
                     names.list.len ? (int)names.list.len : 4,
                     names.list.len ? (const char *)names.list.base : "none");
     else
-        pattern_why(why, why_size, "%s is compared with a whole number, not with '%s'", field->name,
+        pattern_why(why, why_size, "%s must be compared with a whole number, not '%s'", field->name,
                     text);
     buf_free(&names.list);
     return false;
@@ -300,7 +300,7 @@ bool pattern_value(struct pattern_scope *scope, const Orrery__Start *start, uint
         return true;
     switch (field->type) {
     case FIELD_TYPE(MESSAGE):
-        pattern_why(why, why_size, "%s has fields of its own: compare one of them, as %s.NAME",
+        pattern_why(why, why_size, "%s has nested fields: compare one of them, as in %s.NAME",
                     field->name, field->name);
         return false;
     case FIELD_TYPE(STRING):

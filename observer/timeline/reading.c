@@ -185,8 +185,8 @@ const char *reading_damage(struct reading *r)
         }
     if (lost)
         (void)snprintf(r->damage, sizeof r->damage,
-                       "it is damaged: %" PRIu64
-                       " of its events cannot be read, the first is e%" PRIu64,
+                       "the recording is damaged: %" PRIu64
+                       " of its events cannot be read, starting with e%" PRIu64,
                        lost, first);
     r->looked_through = true;
     return *r->damage ? r->damage : NULL;

@@ -133,13 +133,13 @@ static bool check_header(struct reading *r, const char *path, char *why, size_t 
         status = orr_file_check(header, &version);
     if (status == ERROR_UNSUPPORTED) {
         (void)snprintf(why, why_size,
-                       "%s is a recording of format %u, and this program reads format %d: open it "
-                       "with a newer orrery",
+                       "%s uses recording format %u, but this version reads format %d: open it "
+                       "with a newer version of Orrery",
                        path, (unsigned)version, ORR_VERSION);
         reading_free(r);
         return false;
     }
-    return status == 0 || refuse(r, why, why_size, path, "this is no recording of orrery");
+    return status == 0 || refuse(r, why, why_size, path, "this is not an Orrery recording");
 }
 
 /* Its writer holds its lock. */
@@ -162,7 +162,7 @@ struct reading *reading_open(const char *path, char *torn, char *why, size_t why
     struct reading *r = reading_new(fd, true);
     struct stat stat;
     if (fstat(fd, &stat) < 0 || !S_ISREG(stat.st_mode)) {
-        refuse(r, why, why_size, path, "this is not a file");
+        refuse(r, why, why_size, path, "it is not a regular file");
         return NULL;
     }
     if (!check_header(r, path, why, why_size))
@@ -174,7 +174,7 @@ struct reading *reading_open(const char *path, char *torn, char *why, size_t why
         return r;
     uint64_t left = walk(r, size);
     if (r->others.n == 0 || r->others.all[0].type != ORR_RUN) {
-        refuse(r, why, why_size, path, "nothing whole was recorded in it");
+        refuse(r, why, why_size, path, "the recording contains no complete data");
         return NULL;
     }
     r->goes_on = written;
@@ -184,7 +184,8 @@ struct reading *reading_open(const char *path, char *torn, char *why, size_t why
                      (unsigned long long)reading_newest(r));
     if (left > 0)
         (void)snprintf(torn + n, TIMELINE_WHY_MAX - (size_t)n,
-                       ", and %llu bytes behind that could not be read", (unsigned long long)left);
+                       ", and the following %llu bytes could not be read",
+                       (unsigned long long)left);
     return r;
 }
 

@@ -82,7 +82,7 @@ static void stop(struct recorder *r, const char *reason)
 {
     if (!r->stopped)
         (void)snprintf(r->trouble, sizeof r->trouble,
-                       "recording stopped after e%llu: %s; what was recorded until then is in %s",
+                       "recording stopped after e%llu: %s; the events up to that point are in %s",
                        (unsigned long long)reading_newest(r->reading), reason, r->path);
     r->stopped = true;
 }
@@ -346,7 +346,7 @@ const char *recorder_trouble(struct recorder *r)
 
 static int refuse(int fd, char *why, size_t why_size, const char *path, const char *what)
 {
-    (void)snprintf(why, why_size, "cannot record into %s: %s", path, what);
+    (void)snprintf(why, why_size, "cannot record to %s: %s", path, what);
     if (fd >= 0)
         (void)close(fd);
     return -1;
@@ -360,16 +360,16 @@ static int open_file(const char *path, char *why, size_t why_size)
         return refuse(fd, why, why_size, path, strerror(errno));
     struct stat stat;
     if (fstat(fd, &stat) < 0 || !S_ISREG(stat.st_mode))
-        return refuse(fd, why, why_size, path, "it is not a file");
+        return refuse(fd, why, why_size, path, "it is not a regular file");
     if (flock(fd, LOCK_EX | LOCK_NB) < 0)
-        return refuse(fd, why, why_size, path, "another run is recording into it");
+        return refuse(fd, why, why_size, path, "another run is recording to it");
     uint8_t header[ORR_FILE_HEADER];
     uint32_t version;
     ssize_t n = pread(fd, header, sizeof header, 0);
     bool ours = n == (ssize_t)sizeof header && orr_file_check(header, &version) != ERROR_MALFORMED;
     if (stat.st_size > 0 && !ours)
         return refuse(fd, why, why_size, path,
-                      "it exists and is no recording; choose another name");
+                      "it exists and is not a recording; choose another name");
     if (ftruncate(fd, 0) < 0)
         return refuse(fd, why, why_size, path, strerror(errno));
     return fd;
@@ -439,14 +439,15 @@ struct recorder *recorder_new(const struct recorder_options *options, char *why,
     CHECK(pthread_cond_init(&r->work, NULL) == 0 && pthread_cond_init(&r->room, NULL) == 0);
     int status = put_beginning(r, options->info);
     if (status != 0) {
-        (void)snprintf(why, why_size, "cannot record into %s: %s", options->path,
+        (void)snprintf(why, why_size, "cannot record to %s: %s", options->path,
                        status == AT_CAP ? "the size limit is too small" : strerror(-status));
         recorder_free(r);
         return NULL;
     }
     if (!start_thread(r)) {
-        (void)snprintf(why, why_size,
-                       "too many processes for a run: raise the limit (ulimit -u), or end others");
+        (void)snprintf(
+            why, why_size,
+            "too many processes to start a run: raise the limit (ulimit -u), or end other runs");
         (void)unlink(options->path);
         recorder_free(r);
         return NULL;

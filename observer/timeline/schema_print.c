@@ -172,7 +172,7 @@ static void print_repeated(struct printer *p, const struct type_field *f,
         print_value(p, f, &o[i].wire, depth);
     }
     if (shown < n)
-        buf_printf(p->into, " ...(%u of them)", (unsigned)n);
+        buf_printf(p->into, " ...(%u in total)", (unsigned)n);
     put(p, "]");
 }
 

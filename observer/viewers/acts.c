@@ -106,6 +106,6 @@ void acts_look(struct viewers *all)
     for (size_t i = all->n_waiting; i > 0; i--) {
         const struct act_waiting *w = &all->waiting[i - 1];
         if (now - w->since_ns > (w->asks ? answer_patience_ns : patience_ns))
-            answer(all, i - 1, w->asks ? "no answer so far" : NULL, w->ordinal);
+            answer(all, i - 1, w->asks ? "no reply yet" : NULL, w->ordinal);
     }
 }

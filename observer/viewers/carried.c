@@ -155,15 +155,15 @@ static bool fits(struct carrying *c, uint64_t until, char *why, size_t why_size)
     if (until && until < c->to)
         c->to = until;
     if (c->to < c->from) {
-        snprintf(why, why_size, "there is no event up to e%llu in it",
+        snprintf(why, why_size, "the recording has no events up to e%llu",
                  (unsigned long long)(until ? until : 1));
         return false;
     }
     if (c->to - c->from < CARRIED_ENTRIES_MAX)
         return true;
     snprintf(why, why_size,
-             "its %llu events are too many for one page, which carries %d: cut its end with "
-             "'--until e%llu', or look at it with 'orrery replay FILE --page'",
+             "its %llu events exceed the limit of %d for one page: shorten it with '--until "
+             "e%llu', or view it with 'orrery replay FILE --page'",
              (unsigned long long)(c->to - c->from + 1), CARRIED_ENTRIES_MAX,
              (unsigned long long)(c->from + CARRIED_ENTRIES_MAX - 1));
     return false;

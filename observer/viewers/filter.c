@@ -61,7 +61,7 @@ static bool compile(struct filter *f, char *why, size_t why_size)
             add_kind(f, node);
     }
     if (!f->n_kinds) {
-        snprintf(why, why_size, "no node has begun yet, so there is nothing to match");
+        snprintf(why, why_size, "no node has started yet, so there is nothing to match");
         return false;
     }
     const Orrery__Start **starts = calloc(f->n_kinds, sizeof *starts);

@@ -89,7 +89,7 @@ void viewer_pump(struct viewer *v)
 static struct job *new_job(struct viewer *v, uint64_t ask)
 {
     if (v->n_jobs == JOBS_MAX) {
-        viewer_refuse(v, ask, "too many questions at once");
+        viewer_refuse(v, ask, "too many requests at once");
         return NULL;
     }
     struct job *job = &v->jobs[v->n_jobs++];
@@ -146,7 +146,7 @@ static void ask_watch(struct viewer *v, uint64_t ask, const Orrery__Watch *asked
         if (v->jobs[i - 1].watch && glance == (v->jobs[i - 1].to != UINT64_MAX))
             job_end(v, i - 1);
     if (asked->off) {
-        viewer_done(v, ask, "nothing is watched any more", 0);
+        viewer_done(v, ask, "no longer watching", 0);
         return;
     }
     struct job *job = new_job(v, ask);
@@ -408,11 +408,12 @@ void viewer_asks(struct viewer *v, const Orrery__Ask *ask)
         viewer_done(v, ask->id, "", 0);
         break;
     case ORRERY__ASK__KIND_END:
-        viewer_done(v, ask->id, "the run ends", 0);
+        viewer_done(v, ask->id, "the run is ending", 0);
         v->of->ops->end(v->of->run);
         break;
     default:
         viewer_refuse(v, ask->id,
-                      "this run does not know that question: is it of another version?");
+                      "this run does not support that request: it may have been started by a "
+                      "different version of Orrery");
     }
 }

@@ -101,7 +101,7 @@ describe.runIf(bin !== '')('recordings', () => {
         await visit(page, address, '#/recordings');
         await page.locator('.tapes li', { hasText: 'cut.orr' }).getByText('was cut short').waitFor();
         await drop(page, 'notes.txt', Buffer.from('no recording at all, though it is long enough to be read'));
-        await page.getByRole('alert').filter({ hasText: 'no recording' }).waitFor();
+        await page.getByRole('alert').filter({ hasText: 'not an Orrery recording' }).waitFor();
         expect(existsSync(join(folder, 'notes.txt.orr'))).toBe(false);
         expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
         await picture(page, `recordings-${width}-${theme}`, true);

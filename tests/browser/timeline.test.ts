@@ -212,6 +212,6 @@ describe.runIf(bin !== '')('a recording in the page', () => {
         writeFileSync(bad, 'no recording at all, though it is long enough to be looked at');
         const tried = spawnSync(join(bin, 'orrery'), ['replay', bad, '--page', '--no-open', '--port', '0'], { env: { ...process.env, XDG_RUNTIME_DIR: folder, XDG_STATE_HOME: folder } });
         expect(tried.status).toBe(2);
-        expect(tried.stderr.toString()).toContain('no recording of orrery');
+        expect(tried.stderr.toString()).toContain('not an Orrery recording');
     });
 });

@@ -98,7 +98,7 @@ describe.runIf(bin !== '')('clients', () => {
         // The needle back to the request that has no answer: the table is of what is around it.
         await page.keyboard.press('/');
         const field = page.getByRole('searchbox', { name: 'Find events' });
-        await field.fill('client 1 asks (request 3)');
+        await field.fill('client 1 sent request 3:');
         await field.press('Enter');
         await page.getByRole('status').filter({ hasText: '1 of 1' }).waitFor();
         await field.press('Escape');

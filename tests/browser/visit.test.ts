@@ -78,7 +78,7 @@ describe.runIf(bin !== '')('a visitor', () => {
         await student.page.getByRole('article', { name: /n2: phi .*trusted/ }).waitFor();
         await student.page.keyboard.press('2');
         await student.page.keyboard.press('k');
-        await student.page.getByText('with this address one looks on').waitFor();
+        await student.page.getByText('this URL is read-only').waitFor();
         await student.page.getByRole('button', { name: 'End this run' }).click();
         expect(observer.orrery('status', '--json')).not.toContain('killed');
         await teacher.page.keyboard.press('2');

@@ -502,7 +502,7 @@ static void a_folder_has_one_node(void **state)
         .node = 1, .nodes = 1, .boot = 2, .protocol = "kv", .directory = w->folder};
     life_begin(&other, &plan);
     assert_false(life_ready(&other));
-    assert_non_null(strstr(other.why, "another node uses the folder"));
+    assert_non_null(strstr(other.why, "another node is using the folder"));
     life_end(&other);
 }
 

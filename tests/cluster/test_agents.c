@@ -270,11 +270,11 @@ static void a_lost_link_is_told_as_what_it_is(void **state)
     assert_true(gone_in_time(l->pids[1]));
     uint64_t exit = lab_wait(l, 1, "exit unseen=true", line, sizeof line);
     assert_int_equal(json_number(strstr(line, "\"body\""), "node"), 2);
-    assert_non_null(strstr(line, "out of reach"));
+    assert_non_null(strstr(line, "unreachable"));
     lab_wait(l, exit, "move node=n1 of=2 to=2", NULL, 0);
     assert_int_equal(LAB_RUN(l, line, "status"), 0);
     assert_non_null(strstr(line, "n2     failed"));
-    assert_non_null(strstr(line, "the link to its agent"));
+    assert_non_null(strstr(line, "the connection to its agent"));
 
     LAB_DO(l, "restart", "n2"); /* Nobody is there to do it, and that is said. */
     y->agents[lost] = start_agent(y, lost, y->key);
@@ -325,7 +325,7 @@ static void who_has_another_key_is_not_let_in(void **state)
     for (int node = 1; node <= 3; node++)
         assert_int_equal(agent_of_node(y, node), 0);
     snprintf(log, sizeof log, "%s/agent1.log", y->lab.home);
-    while (!strstr(text, "knows another cluster key")) /* Or the test's time is over. */
+    while (!strstr(text, "has a different cluster key")) /* Or the test's time is over. */
         reads_file(log, text, sizeof text);
     assert_int_equal(lab_end(&y->lab), 0);
 }
@@ -444,9 +444,9 @@ static void beyond_loopback_there_must_be_a_key(void **state)
     char text[2048];
     unsetenv("ORRERY_CLUSTER_KEY_FILE");
     assert_int_equal(LAB_RUN(&y->lab, text, "agent", "--observer", "0.0.0.0:7500"), 2);
-    assert_non_null(strstr(text, "give the same one"));
+    assert_non_null(strstr(text, "requires its cluster key"));
     assert_int_equal(LAB_RUN(&y->lab, text, "sandbox", "kv", "--agents", "0.0.0.0:7500"), 2);
-    assert_non_null(strstr(text, "could join: give a cluster key"));
+    assert_non_null(strstr(text, "could join, so a cluster key is required"));
     setenv("ORRERY_CLUSTER_KEY", "short", 1);
     assert_int_equal(LAB_RUN(&y->lab, text, "sandbox", "kv", "--agents", "0.0.0.0:7500"), 2);
     assert_non_null(strstr(text, "20 characters"));

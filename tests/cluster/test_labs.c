@@ -234,7 +234,7 @@ static void stripped_labs_fail(void **state)
         strip(all_labs[i].lab, folder);
         begin(&l);
         int code = LAB_RUN(&l, text, "run", all_labs[i].lab, "--headless", "--sim");
-        if (code != 1 || !strstr(text, "did not come in time"))
+        if (code != 1 || !strstr(text, "timed out waiting for"))
             fail_msg("%s: exit %d: %s", all_labs[i].lab, code, text);
         lab_leave(&l);
     }

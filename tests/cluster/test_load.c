@@ -16,10 +16,10 @@ static void more_than_the_machine_bears_is_told(void **state)
     setenv("ORRERY_BEARS", "2", 1);
     assert_int_equal(
         LAB_RUN(&l, text, "sandbox", "heartbeat", "--nodes", "3", "--headless", "--for", "1ms"), 0);
-    assert_non_null(strstr(text, "about 2, if all talk to all"));
+    assert_non_null(strstr(text, "about 2 if every node talks to every other"));
     assert_int_equal(
         LAB_RUN(&l, text, "sandbox", "heartbeat", "--nodes", "2", "--headless", "--for", "1ms"), 0);
-    assert_null(strstr(text, "bears"));
+    assert_null(strstr(text, "may overload"));
     unsetenv("ORRERY_BEARS");
     lab_leave(&l);
 }

@@ -87,7 +87,7 @@ static void held_messages_are_delivered_one_by_one(void **state)
     assert_true(send == (double)cause); /* The held one's own event names it, too. */
     snprintf(event, sizeof event, "e%llu", (unsigned long long)cause);
     assert_int_equal(LAB_RUN(l, text, "deliver", event), 1);
-    assert_string_equal(text, "orrery: no such message is held back\n");
+    assert_string_equal(text, "orrery: no such message is being held\n");
     /* By the event that sent it: the second one. */
     lab_wait(l, cause + 1, "send node=n1", line, sizeof line);
     snprintf(event, sizeof event, "e%.0f", json_number(line, "ordinal"));
@@ -210,7 +210,7 @@ static void a_setting_changes_while_it_runs(void **state)
     assert_int_equal(strncmp(text, "orrery: there is no setting 'intervall_ms'", 42), 0);
     assert_non_null(strstr(text, " interval_ms,"));
     assert_int_equal(LAB_RUN(l, text, "set", "n1", "interval_ms=often"), 1);
-    assert_non_null(strstr(text, "interval_ms is a whole number"));
+    assert_non_null(strstr(text, "interval_ms must be a whole number"));
     assert_int_equal(LAB_RUN(l, text, "set", "n1", "timeout_ms=10"), 1);
     assert_non_null(strstr(text, "timeout_ms=10 must be longer"));
 }

@@ -145,7 +145,7 @@ static void nonsense_is_refused_in_a_sentence(void **state)
     expect_refusal(&plan, "nonsense");
     plan = alone();
     plan.nodes = 0;
-    expect_refusal(&plan, "none of the cluster's");
+    expect_refusal(&plan, "not a member of the cluster");
 }
 
 static void a_taken_port_gives_way_to_another(void **state)

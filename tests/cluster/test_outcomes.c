@@ -46,7 +46,7 @@ static void an_order_says_what_became_of_it(void **state)
     assert_int_equal(LAB_RUN(l, text, "do", "n2", "transfer", "n9"), 1);
     says(text, "refused it: who is to lead does not vote");
     assert_int_equal(LAB_RUN(l, text, "do", "n1", "members", "some"), 1);
-    says(text, "orrery: n1 refused it: nodes are told as: n1 n2 n3 learners n4");
+    says(text, "orrery: n1 refused it: expected a list of nodes, such as: n1 n2 n3 learners n4");
     if (LAB_RUN(l, text, "do", "n1", "transfer", "n2") != 0)
         fail_msg("%s", text);
     assert_int_equal(LAB_RUN(l, text, "status"), 0);
@@ -143,12 +143,12 @@ static void labs_are_played_from_where_they_lie(void **state)
     says(text, "second-week cannot be played: orrery labs check ");
     snprintf(path, sizeof path, "%s/second-week/lab.yaml", course);
     assert_int_equal(LAB_RUN(l, text, "labs", "check", path), 1);
-    says(text, "name is 'third-week': expected second-week, as its folder");
+    says(text, "name is 'third-week': expected second-week, the name of the lab's folder");
     assert_int_equal(LAB_RUN(l, text, "run", "second-week", "--headless"), 2);
-    says(text, "name is 'third-week': expected second-week, as its folder");
+    says(text, "name is 'third-week': expected second-week, the name of the lab's folder");
     setenv("ORRERY_LABS", "/nowhere", 1);
     assert_int_equal(LAB_RUN(l, text, "labs"), 2);
-    says(text, "there is no folder of labs at /nowhere");
+    says(text, "the lab folder /nowhere does not exist");
     unsetenv("ORRERY_LABS");
 }
 

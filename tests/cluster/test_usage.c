@@ -61,7 +61,7 @@ static void misuse_is_told_in_a_sentence(void **state)
     SAYS(l, "sandbox needs a protocol: for example 'orrery sandbox heartbeat'", "sandbox");
     SAYS(l, "there is no protocol 'hartbeat': did you mean heartbeat?", "sandbox", "hartbeat");
     SAYS(l, "'many' is no whole number for --nodes", "sandbox", "heartbeat", "--nodes", "many");
-    SAYS(l, "a cluster on one machine has 1 to 4096 nodes: use --sim for more", "sandbox",
+    SAYS(l, "a cluster on one machine can have 1 to 4096 nodes: use --sim for more", "sandbox",
          "heartbeat", "--nodes", "5000");
     SAYS(l, "--level takes full, summary or off, not 'loud'", "sandbox", "heartbeat", "--level",
          "loud");

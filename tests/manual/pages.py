@@ -217,7 +217,7 @@ PAGES = {
         Step("./orrery gallery handed-in-site handed-in/*", "index.html", before=handed_in),
         Step("./orrery check handed-in/*.orr", "2 files: 2 proven"),
         Step("./orrery check RECORDING", "passed"),
-        Step("./orrery check RECORDING --consistency sequential", "no client asked its nodes", 3),
+        Step("./orrery check RECORDING --consistency sequential", "no client sent any request", 3),
         Step("./orrery check history.edn", "passed", before=a_history),
     ],
     "docs/simulator.md": [

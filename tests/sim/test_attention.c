@@ -199,7 +199,7 @@ static void orders_do_what_they_say(void **state)
     assert_non_null(strstr(why, "two words"));
     assert_true(act("set n1 heads=3", why, sizeof why) < 0);
     assert_true(act("set n1 source=short", why, sizeof why) < 0);
-    assert_non_null(strstr(why, "source has 100"));
+    assert_non_null(strstr(why, "source must be empty or have 100"));
     order("set n1 'source=In the beginning was a text that somebody wanted to be read letter by "
           "letter, and it was long enough for that.'");
     order("do n1 read the end");

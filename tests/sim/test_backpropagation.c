@@ -292,7 +292,7 @@ static void what_has_no_meaning_is_refused(void **state)
         assert_true(strlen(why) > 20);
     }
     assert_true(act(&one, "set n1 hidden=99", why, sizeof why) < 0);
-    assert_non_null(strstr(why, "hidden lists"));
+    assert_non_null(strstr(why, "hidden must list"));
     assert_int_equal(act(&one, "restart n1", why, sizeof why), 0);
     end(&one);
 }

@@ -166,7 +166,7 @@ static void a_life_goes_the_same_way_again(void **state)
     if (sim_file("king-james.txt")) {
         life.file = other_file;
         assert_null(rerun_new(&life, why, sizeof why));
-        assert_non_null(strstr(why, "another one here"));
+        assert_non_null(strstr(why, "different here"));
     }
     end(s);
 }

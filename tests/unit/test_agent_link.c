@@ -147,7 +147,7 @@ static void another_key_is_refused_by_who_is_called(void **state)
     run_until(&caller.closed);
     assert_false(called.up);
     assert_false(caller.up);
-    assert_non_null(strstr(called.why, "another cluster key"));
+    assert_non_null(strstr(called.why, "a different cluster key"));
 }
 
 /* A stranger's end of a connection. */
@@ -195,7 +195,7 @@ static void a_record_that_claims_too_much_ends_it(void **state)
     put_u32(head, LINK_RECORD_MAX + SEAL_TAG + 1);
     assert_int_equal(send(fd, head, sizeof head, MSG_NOSIGNAL), sizeof head);
     run_until(&called.closed);
-    assert_non_null(strstr(called.why, "no message of ours"));
+    assert_non_null(strstr(called.why, "a malformed message"));
     assert_true(called.link.plain.cap < 1 << 20);
     close(fd);
 }
@@ -226,7 +226,7 @@ static void who_says_nothing_is_shown_out(void **state)
     (void)state;
     int fd = connect_raw();
     run_until(&called.closed); /* By its own deadline. */
-    assert_string_equal(called.why, "did not come up in time");
+    assert_string_equal(called.why, "timed out during the handshake");
     close(fd);
 }
 

@@ -212,7 +212,7 @@ static void a_path_has_one_listener(void **state)
     struct listener *l = begin();
     assert_null(listener_open(loop, path, came, NULL, why, sizeof why, &taken));
     assert_true(taken);
-    assert_non_null(strstr(why, "the name is taken"));
+    assert_non_null(strstr(why, "the name is already in use"));
     channel_close(client.channel, closed);
     finish(l);
 }

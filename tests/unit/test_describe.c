@@ -97,7 +97,7 @@ static void messages(void **state)
     (void)state;
     for (uint32_t node = 1; node <= 3; node++)
         begin(node);
-    says("n3 began with heartbeat, kv");
+    says("n3 started with heartbeat, kv");
     uint64_t sent = send_beat(10 * ms);
     says("n1 sent Beat 41 to n2 and n3");
     Orrery__Receive receive = ORRERY__RECEIVE__INIT;
@@ -112,7 +112,7 @@ static void messages(void **state)
     says("n2 received Beat 41 from n1, 0.06 ms after it was sent");
     receive.event = 0;
     put(2, 11 * ms, &event);
-    says("n2 received a message from n1, its sending was not recorded");
+    says("n2 received a message from n1, but the send was not recorded");
     Orrery__Drop drop = ORRERY__DROP__INIT;
     drop.from = 1;
     drop.to = 3;
@@ -251,7 +251,7 @@ static void logs(void **state)
     request.body.data = (uint8_t *)(uintptr_t) "GET a\r\n\x1b[2J";
     request.body.len = 11;
     put(1, 5 * ms, &event);
-    says("n1: client 4 asks (request 2): GET a\\r\\n\\x1b[2J");
+    says("n1: client 4 sent request 2: GET a\\r\\n\\x1b[2J");
 }
 
 static void the_outside(void **state)
@@ -277,7 +277,7 @@ static void the_outside(void **state)
     ended.lost_bytes = 512;
     timeline_operator(t, 3 * ms, 0, &event);
     timeline_flush(t);
-    says("n3 exited: SIGKILL, asked by you; 512 bytes that were not synced are gone");
+    says("n3 exited: SIGKILL, as you requested; 512 bytes of unsynced data were lost");
     struct entry e;
     assert_true(timeline_get(t, timeline_newest(t), &e));
     assert_int_equal(e.cause, command);
@@ -289,7 +289,7 @@ static void the_outside(void **state)
     ended.words = words;
     timeline_operator(t, 4 * ms, 0, &event);
     timeline_flush(t);
-    says("n3 exited with code 1, and nobody asked it to: main.c:3: CHECK(x) failed\\x1b]0;");
+    says("n3 exited with code 1, unexpectedly: main.c:3: CHECK(x) failed\\x1b]0;");
     Orrery__Spawn spawn = ORRERY__SPAWN__INIT;
     event.body_case = ORRERY__EVENT__BODY_SPAWN;
     event.spawn = &spawn;
@@ -298,14 +298,15 @@ static void the_outside(void **state)
     spawn.pid = 4711;
     timeline_operator(t, 5 * ms, 0, &event);
     timeline_flush(t);
-    says("n3 was started as process 4711, life 2");
+    says("n3 was started as process 4711, incarnation 2");
     seqs[1] = 12;
     begin(1);
     assert_true(timeline_get(t, timeline_newest(t) - 1, &e));
     struct buf b = {0};
     timeline_describe(t, &e, &b);
     assert_true(
-        bytes_equal(buf_bytes(&b), bytes_str("12 events of n1 are missing: its ring was full")));
+        bytes_equal(buf_bytes(&b),
+                    bytes_str("12 events of n1 are missing, because its event buffer was full")));
     buf_free(&b);
 }
 

@@ -139,7 +139,7 @@ static void two_nodes_cannot_share_a_folder(void **state)
     struct world *w = *state;
     char why[256] = "";
     assert_null(disk_posix_open(w->folder, why, sizeof why));
-    assert_non_null(strstr(why, "another node uses the folder"));
+    assert_non_null(strstr(why, "another node is using the folder"));
     assert_null(disk_posix_open("/proc/nonsense/deep", why, sizeof why));
     assert_non_null(strstr(why, "cannot be used"));
 }

@@ -125,7 +125,7 @@ static void an_answer_is_locked_before_anything_is_done(void **state)
     run(s, 30000); /* However long one thinks. */
     assert_int_equal(s->acts, 0);
     assert_false(answer(s, 0, 2, 0, why));
-    assert_string_equal(why, "there is no such choice: they go from 0 to 1");
+    assert_string_equal(why, "there is no such choice: the choices are numbered 0 to 1");
     assert_false(answer(s, 1, 0, 0, why)); /* It is another one's turn. */
     uint64_t newest = timeline_newest(s->timeline);
     assert_true(answer(s, 0, 1, 0, why));
@@ -133,7 +133,7 @@ static void an_answer_is_locked_before_anything_is_done(void **state)
     assert_int_equal(state_of(s)->exercises[0]->locked_at, newest);
     assert_int_equal(s->acts, 0);          /* Locked first; the command comes with the next tick. */
     assert_false(answer(s, 0, 0, 0, why)); /* There is no second answer. */
-    assert_string_equal(why, "this exercise is not open now");
+    assert_string_equal(why, "this exercise is not open at the moment");
     assert_true(answer_is(s, 0, ORRERY__ANSWER_STATE__ANSWER_MEASURED));
     const Orrery__ExerciseState *x = state_of(s)->exercises[0];
     assert_int_equal(x->mine, 1);
@@ -167,7 +167,7 @@ static void numbers_are_met_within_their_tolerance(void **state)
         assert_true(answer(s, 0, 0, 0, why));
         assert_true(answer_is(s, 1, ORRERY__ANSWER_STATE__ANSWER_OPEN));
         assert_false(answer(s, 1, 0, 65, why));
-        assert_string_equal(why, "the number goes from 0 to 64");
+        assert_string_equal(why, "the number must be between 0 and 64");
         assert_true(answer(s, 1, 0, tries[i].number, why));
         assert_true(answer_is(s, 1, ORRERY__ANSWER_STATE__ANSWER_MEASURED));
         assert_int_equal(state_of(s)->exercises[1]->measured_number, 9);
@@ -284,7 +284,8 @@ static void a_beat_that_runs_out_says_so_and_is_gone_on_from(void **state)
     struct scene *s = *state;
     assert_true(go(s, 3));
     assert_true(until_phase(s, 3, ORRERY__BEAT_PHASE__BEAT_FAILED));
-    assert_string_equal(state_of(s)->failed, "This did not happen in time. Try again, or go on.");
+    assert_string_equal(state_of(s)->failed,
+                        "This did not happen in time. Try again, or continue.");
     assert_string_equal(state_of(s)->waiting, "n1 to stop");
     assert_false(state_of(s)->beats[2]->done);
     assert_true(go(s, 3)); /* Once more. */
@@ -317,7 +318,7 @@ static void a_refused_command_does_not_end_the_walk(void **state)
     assert_true(go(s, 2));
     assert_true(until_phase(s, 2, ORRERY__BEAT_PHASE__BEAT_FAILED));
     assert_string_equal(state_of(s)->failed,
-                        "This could not be done: n3 is killed. Try again, or go on.");
+                        "The command failed: n3 is killed. Try again, or continue.");
     user(s, "restart n3");
     run(s, 100);
     assert_true(go(s, 2)); /* Now it can. */

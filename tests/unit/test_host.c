@@ -397,7 +397,8 @@ static void settings_change_while_it_runs(void **state)
     assert_string_equal(e->setting->settings[0]->value, "300");
     size_t events = t->n_events;
     const char *bad[] = {"interval_ms=901", "interval_ms", "nothing=1", "interval_ms=-1"};
-    const char *says[] = {"must not be less", "KEY=VALUE", "there are: interval_ms", "0 to 4294"};
+    const char *says[] = {"must not be less", "KEY=VALUE", "the settings are: interval_ms",
+                          "0 to 4294"};
     for (int i = 0; i < 4; i++) {
         assert_int_equal(host_settings(t->host, toy_tick(t), 1, bad + i, 1, why, sizeof why),
                          ERROR_REFUSED);

@@ -88,25 +88,28 @@ static void faults_have_their_place(void **state)
 {
     (void)state;
     faulty("  - name: store\n    protocol", "  - protocol",
-           "toy.yaml:10:5: name is missing here: of several groups each has one");
+           "toy.yaml:10:5: name is missing: when a lab has several groups, each needs a name");
     faulty("name: store\n", "name: watch\n",
-           "toy.yaml:10:11: a group before this one is named 'watch' already");
+           "toy.yaml:10:11: an earlier group is already named 'watch'");
     faulty("name: store\n", "name: The Store\n",
-           "toy.yaml:10:11: 'The Store' is no name for a group: expected 1 to 24 lower-case");
+           "toy.yaml:10:11: 'The Store' is not a valid group name: use 1 to 24 lowercase");
     faulty("peers: store\n", "peers: [store, stoer]\n",
-           "toy.yaml:13:20: there is no group 'stoer': expected the name of one");
+           "toy.yaml:13:20: there is no group 'stoer': peers must name groups of this lab");
     faulty("peers: store\n", "peers: [store, watch]\n",
-           "toy.yaml:13:20: 'watch' does not name 'store' among its peers: expected both to");
+           "toy.yaml:13:20: 'watch' does not list 'store' among its peers: each of the two groups "
+           "must list the other");
     faulty("peers: store\n", "peers: [store, spare]\n",
-           "toy.yaml:13:20: 'spare' does not name 'store' among its peers: expected both to");
-    faulty("peers: store\n", "peers: spare\n", "toy.yaml:13:12: 'store' is missing among its own");
+           "toy.yaml:13:20: 'spare' does not list 'store' among its peers: each of the two groups "
+           "must list the other");
+    faulty("peers: store\n", "peers: spare\n",
+           "toy.yaml:13:12: the group 'store' must list itself");
     faulty("    count: 3\n", "    count: 3\n    grows: true\n",
            "toy.yaml:9:12: only the last group can grow");
     faulty("    peers: store\n", "    count: 125\n",
-           "toy.yaml:14:5: with this group there are 129 nodes: at most 128");
-    faulty("sync=each", "sync=sometimes", "toy.yaml:10:5: sync is one of");
+           "toy.yaml:14:5: this group brings the total to 129 nodes: the limit is 128");
+    faulty("sync=each", "sync=sometimes", "toy.yaml:10:5: sync must be one of");
     faulty("sync=each", "interval_ms=3", "toy.yaml:10:5: there is no setting 'interval_ms'");
-    faulty("group=spare", "group=spar", "toy.yaml:25:16: there is no group 'spar' here");
+    faulty("group=spare", "group=spar", "toy.yaml:25:16: there is no group 'spar' in this run");
     faulty("ops.f=set", "ops.g=set", "toy.yaml:25:16: history.Complete has no field 'ops.g'");
     faulty("history.Complete", "history.Compleet", "toy.yaml:25:16: there is no kind of event");
     faulty("flaw: ack-before-sync", "flaw: ack-after", "toy.yaml:27:11: ");
@@ -161,9 +164,9 @@ static void what_nobody_knows_is_refused(void **state)
     assert_false(make(&g, f.lab, &(struct lab_wish){.settings = &setting, .n_settings = 1}, why));
     assert_non_null(strstr(why, "there is no setting 'colour'"));
     assert_false(make(&g, f.lab, &(struct lab_wish){.flaws = &flaw, .n_flaws = 1}, why));
-    assert_non_null(strstr(why, "there is no flaw 'forgetful'"));
+    assert_non_null(strstr(why, "there is no injected bug 'forgetful'"));
     assert_false(make(&g, f.lab, &(struct lab_wish){.settings = &wrong, .n_settings = 1}, why));
-    assert_non_null(strstr(why, "sync is one of"));
+    assert_non_null(strstr(why, "sync must be one of"));
     lab_file_free(&f);
 }
 
@@ -179,10 +182,11 @@ static void only_one_group_grows(void **state)
     assert_int_equal(g.all[2].nodes, 4);
     lab_groups_free(&g);
     assert_false(make(&g, f.lab, &(struct lab_wish){.nodes = 4}, why));
-    assert_string_equal(why, "the nodes of toy go from 5 (it names so many) to 128");
+    assert_string_equal(why, "toy needs at least 5 nodes and supports at most 128");
     f.lab->groups[2]->grows = false;
     assert_false(make(&g, f.lab, &(struct lab_wish){.nodes = 8}, why));
-    assert_string_equal(why, "the 5 nodes of toy have each their part: there are no more");
+    assert_string_equal(
+        why, "the number of nodes cannot be changed: each of the 5 nodes of toy has a fixed role");
     lab_file_free(&f);
 }
 

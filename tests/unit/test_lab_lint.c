@@ -195,15 +195,15 @@ static void what_is_right_is_taken(void **state)
 static void the_head(void **state)
 {
     (void)state;
-    TOLD({"name: toy\n", "", "1:1: name is missing here"},
-         {"title: A toy\n", "", "1:1: title is missing here"},
-         {"promise: Shows what can be wrong.\n", "", "1:1: promise is missing here"},
-         {"seconds: 100", "seconds: 1801", "5:10: seconds is 1801: at most 1800"},
+    TOLD({"name: toy\n", "", "1:1: name is missing"},
+         {"title: A toy\n", "", "1:1: title is missing"},
+         {"promise: Shows what can be wrong.\n", "", "1:1: promise is missing"},
+         {"seconds: 100", "seconds: 1801", "5:10: seconds is 1801: the limit is 1800"},
          {"seconds: 100", "seconds: -1", "5:10: seconds is '-1': expected a whole number"},
          {"group: system-design", "group: Summer course", NULL},
          {"group: system-design", "group: Kafka",
-          "3:8: warning: 'Kafka' is a group of its own: did you mean kafka?"},
-         {"group: system-design\n", "", "1:1: group is missing here"});
+          "3:8: warning: 'Kafka' would start a new group of labs: did you mean kafka?"},
+         {"group: system-design\n", "", "1:1: group is missing"});
 }
 
 static void the_load(void **state)
@@ -215,94 +215,107 @@ static void the_load(void **state)
          {"rate: 50", "rate: -1", "11:9: rate is -1: expected 0 to 2000"},
          {"rate: 50", "rate: .nan", "11:9: rate"},
          {"keys: 8", "keys: 0", "12:9: keys is 0: expected 1 to 4096"},
-         {"value_bytes: 100", "value_bytes: 5000", "13:16: value_bytes is 5000: at most 4096"},
+         {"value_bytes: 100", "value_bytes: 5000", "13:16: value_bytes is 5000: the limit is 4096"},
          {"get 40", "got 40",
-          "14:17: 'got 40': expected set, get, del, incr, exec, append or cas and a weight"},
+          "14:17: invalid mix 'got 40': expected set, get, del, incr, exec, append or cas followed "
+          "by a weight"},
          {"get 40", "get",
-          "14:17: 'get': expected set, get, del, incr, exec, append or cas and a weight"});
+          "14:17: invalid mix 'get': expected set, get, del, incr, exec, append or cas followed by "
+          "a weight"});
 }
 
 static void beats_and_clues(void **state)
 {
     (void)state;
-    TOLD({"  - title: One\n    say", "  - say", "16:5: title is missing here"},
-         {"exercises:\n", "  - title: Two\nexercises:\n", "29:5: say is missing here"},
+    TOLD({"  - title: One\n    say", "  - say", "16:5: title is missing"},
+         {"exercises:\n", "  - title: Two\nexercises:\n", "29:5: say is missing"},
          {"    seconds: 10\n", "    seconds: 301\n",
-          "18:14: seconds is 301: at most 300 for a beat"},
+          "18:14: seconds is 301: the limit for a step is 300"},
          {"{killed}.", "{whom}",
-          "17:10: {whom} is bound nowhere up to here: expected a clue's name"},
-         {"event: exit node=2\n        as", "as", "21:9: a clue needs an event: a pattern, as"},
-         {"exit node=2", "exit nod=2", "21:16: orrery.Exit has no field 'nod'; it has node, boot"},
+          "17:10: {whom} is not defined yet: expected the name of an earlier event"},
+         {"event: exit node=2\n        as", "as",
+          "21:9: event is missing: expected a pattern, such as"},
+         {"exit node=2", "exit nod=2",
+          "21:16: orrery.Exit has no field 'nod'; its fields are node, boot"},
          {"exit node=2", "exit node=two",
-          "21:16: node is compared with a whole number, not with 'two'"},
+          "21:16: node must be compared with a whole number, not 'two'"},
          {"as: killed", "as: kill ed",
-          "22:13: 'kill ed' is no name: expected letters, digits and _"},
-         {"who = node", "who: node", "23:17: 'who: node': expected NAME = FIELD, as \"x = peer\""},
+          "22:13: 'kill ed' is not a valid name: use letters, digits and _"},
+         {"who = node", "who: node",
+          "23:17: invalid catch 'who: node': expected NAME = FIELD, such as \"x = peer\""},
          {"then: restart n2", "then: restart n3",
-          "24:15: 'restart n3' names n3: the lab has 2 nodes"},
-         {"then: restart n2", "then: pace 9", "24:15: 'pace' is not for labs: nodes and pace are"},
-         {"n$who", "n$whom", "25:16: nothing is caught as $whom before"},
+          "24:15: 'restart n3' refers to n3, but the lab has 2 nodes"},
+         {"then: restart n2", "then: pace 9",
+          "24:15: a lab cannot use 'pace', because the user controls"},
+         {"n$who", "n$whom", "25:16: $whom is not defined yet"},
          {"unless: exit node=1", "unless: exits", "26:17: there is no kind of event 'exits'"},
-         {"count: 1\n", "count: 100001\n", "27:16: count is 100001: at most 100000"},
-         {"within_ms: 9000", "within_ms: 9000000", "28:16: within_ms is 9000000: at most 1800000"});
+         {"count: 1\n", "count: 100001\n", "27:16: count is 100001: the limit is 100000"},
+         {"within_ms: 9000", "within_ms: 9000000",
+          "28:16: within_ms is 9000000: the limit is 1800000"});
 }
 
 static void exercises(void **state)
 {
     (void)state;
-    TOLD({"  - name: first\n    after_beat", "  - after_beat", "30:5: name is missing here"},
+    TOLD({"  - name: first\n    after_beat", "  - after_beat", "30:5: name is missing"},
          {"after_beat: 1\n    ask: How many?", "after_beat: 2\n    ask: How many?",
           "31:17: after_beat is 2: expected 1 to 1"},
-         {"    ask: How many?\n", "", "30:5: ask is missing here"},
-         {"[None, Some]", "[None]", "30:5: an exercise has 2 to 8 choices"},
+         {"    ask: How many?\n", "", "30:5: ask is missing"},
+         {"[None, Some]", "[None]", "30:5: an exercise must have 2 to 8 choices"},
          {"[None, Some]", "[None, One, More]",
-          "30:5: there are 3 choices and 2 conditions: expected a when for each"},
+          "30:5: there are 3 choices but 2 conditions: when needs one condition for each choice"},
          {"when: [\"= 0\", \"> 0\"]", "costs: [Time]",
-          "39:13: costs has 1 texts: expected one for each choice, and neither when nor wrong"},
+          "39:13: costs has 1 entries: it needs one for each choice, and cannot be combined with "
+          "when or wrong"},
          {"    choices: [None, Some]\n", "",
-          "30:5: an exercise asks for one of its choices, or for a number"},
-         {"written log=wal", "written log=wall", "34:9: 'wall' is no log; there are pages, wal"},
+          "30:5: an exercise needs either choices or number, but not both"},
+         {"written log=wal", "written log=wall",
+          "34:9: 'wall' is not a known log; the choices are pages, wal"},
          {"--then power", "--then sleep", "34:9: --then takes kill|pause|power, not 'sleep'"},
          {"measure: field of=cut", "measure: feild of=cut",
           "38:14: there is no measure 'feild': did you mean field?"},
          {"measure: field of=cut", "measure: field of=cutt",
-          "38:14: no clue is named 'cutt' up to here"},
+          "38:14: no earlier event is named 'cutt'"},
          {"name=lost_bytes", "nam=lost_bytes",
-          "38:14: 'nam=lost_bytes': field takes of=... name=..."},
-         {"\"= 0\"", "\"about 0\"", "39:12: 'about 0' is no condition: expected \"< 200 ms\""},
-         {"prove: [cut]", "prove: [cat]", "40:13: no clue is named 'cat' up to here"},
-         {"because: At {cut}", "because: At {cat}", "41:14: {cat} is bound nowhere up to here"},
+          "38:14: invalid argument 'nam=lost_bytes': field takes of=... name=..."},
+         {"\"= 0\"", "\"about 0\"",
+          "39:12: 'about 0' is not a valid condition: expected something like \"< 200 ms\""},
+         {"prove: [cut]", "prove: [cat]", "40:13: no earlier event is named 'cat'"},
+         {"because: At {cut}", "because: At {cat}", "41:14: {cat} is not defined yet"},
          {"because: At {cut}", "wrong: [\"At {cat}.\", \"\"]\n    because: At {cut}",
-          "41:13: {cat} is bound nowhere up to here"},
+          "41:13: {cat} is not defined yet"},
          {"because: At {cut}", "wrong: [One.]\n    because: At {cut}",
           "41:13: wrong has 1 sentences: expected one for each choice"},
          {"because: At {cut}", "wrong: [\"\", \"\"]\n    because: At {cut}",
-          "41:13: a wrong answer has no sentence: only the right choice can do without"},
+          "41:13: a wrong choice has no explanation: only the correct choice's entry may be empty"},
          {"measure: lost on=n1", "yours: {instead: Do it}\n    measure: lost on=n1",
-          "48:12: say is missing here"},
+          "48:12: say is missing"},
          {"measure: lost on=n1", "wrong: [Low., \"\"]\n    measure: lost on=n1",
-          "48:13: a wrong answer has no sentence"},
+          "48:13: a wrong choice has no explanation"},
          {"measure: lost on=n1", "wrong: [Low., High., \"\"]\n    measure: lost on=n1",
-          "48:13: wrong has 3 sentences: expected one for too low, and one for too high"},
+          "48:13: wrong has 3 sentences: expected one for too low and one for too high"},
          {"max: 9000", "max: -1", "45:13: max must be larger than min"},
-         {"tolerance: 0.2", "tolerance: 2", "45:44: tolerance is a share, from 0 to 1"},
-         {"measure: lost on=n1", "measure: lost on=n9", "48:14: it names n9: the lab has 2 nodes"},
+         {"tolerance: 0.2", "tolerance: 2", "45:44: tolerance must be a fraction from 0 to 1"},
+         {"measure: lost on=n1", "measure: lost on=n9",
+          "48:14: it refers to n9, but the lab has 2 nodes"},
          {"    until:\n      - event: exit node=1\n        as: cut\n", "",
-          "30:5: until is missing here: what must the measurement have seen?"});
+          "30:5: until is missing: list the events to wait for before measuring"});
 }
 
 static void goals_flaws_and_invariants(void **state)
 {
     (void)state;
-    TOLD({"  - ask: Lose one.\n    until", "  - until", "50:5: ask is missing here"},
+    TOLD({"  - ask: Lose one.\n    until", "  - until", "50:5: ask is missing"},
          {"exit lost_bytes>0", "exit lost_bytes>0\n        then: kill n1",
-          "52:9: a goal is the user's to reach: it does nothing"},
+          "52:9: a goal cannot run commands with 'then', because the user has to reach it"},
          {"lost_bytes>0", "lost_bits>0", "52:16: orrery.Exit has no field 'lost_bits'"},
-         {"checker: history", "checker: histories", "54:5: no checker has 'histories/durability'"},
-         {"flaw: no-checksum", "flaw: no-check", "58:11: there is no flaw 'no-check'; there are: "},
+         {"checker: history", "checker: histories",
+          "54:5: there is no invariant 'histories/durability'"},
+         {"flaw: no-checksum", "flaw: no-check",
+          "58:11: there is no injected bug 'no-check'; the choices are: "},
          {"refutes: history/durability", "refutes: durability",
-          "61:14: no checker has 'durability': there are "},
-         {"tries: 9", "tries: 101", "62:12: tries is 101: at most 100"},
+          "61:14: there is no invariant 'durability': the invariants are "},
+         {"tries: 9", "tries: 101", "62:12: tries is 101: the limit is 100"},
          {"kv.RecoveryDone", "kv.Recovered", "64:16: there is no kind of event 'kv.Recovered'"},
          {"kind: kill, title", "kind: nuke, title",
           "66:5: there is no control 'nuke': expected kill, pause, resume"},
@@ -313,75 +326,79 @@ static void what_is_told(void **state)
 {
     (void)state;
     TOLD_OF(
-        walk, {"of: late", "of: later", "29:13: no clue is named 'later' up to here"},
+        walk, {"of: late", "of: later", "29:13: no earlier event is named 'later'"},
         {"to=suspected", "to=suspicious",
-         "19:16: 'suspicious' is no state; there are unknown, trusted, suspected"},
-        {"to=suspected", "machine=peers", "19:16: 'peers' is no machine; there are peer"},
-        {"        say: n3 is gone.\n", "", "27:9: say is missing here"},
-        {"after {silence}", "after {silnce}", "30:14: {silnce} is bound nowhere up to here"},
+         "19:16: 'suspicious' is not a known state; the choices are unknown, trusted, suspected"},
+        {"to=suspected", "machine=peers",
+         "19:16: 'peers' is not a known machine; the choices are peer"},
+        {"        say: n3 is gone.\n", "", "27:9: say is missing"},
+        {"after {silence}", "after {silnce}", "30:14: {silnce} is not defined yet"},
         {"after {silence}", "after {killed.signl}",
-         "30:14: {killed.signl}: orrery.Exit has no such number; it has node, boot, pid"},
+         "30:14: {killed.signl}: orrery.Exit has no numeric field of that name; its numeric fields "
+         "are node, boot, pid"},
         {"after {silence}", "after {killed.signal}", NULL},
         {"after {silence}", "after {killed.words.0}", "30:14: {killed.words.0}: orrery.Exit has"},
         {"[time-out]", "[timeout]",
-         "30:14: [timeout] is none of the terms: expected a name or a word of one"},
+         "30:14: [timeout] is not listed in terms: expected the name of a term or one of its "
+         "words"},
         {"{silence}, its", "{silence as promille}, its",
-         "30:14: '{silence as promille}, its [ti' cannot be read: expected {name}"},
+         "30:14: cannot parse '{silence as promille}, its [ti': expected {name}"},
         {"    tell:\n", "    say: It is gone.\n    tell:\n",
-         "26:10: there are say and tell: expected one of them"},
+         "26:10: say and tell cannot be combined: remove one of them"},
         {"after: killed", "after: killing",
-         "21:16: no clue is named 'killing' up to here: expected an event's name, start, or run"},
+         "21:16: no earlier event is named 'killing': expected the name of an event, start, or "
+         "run"},
         {"after: killed", "after: killed\n        unless: exit",
-         "22:17: unless takes a clue back to the one before it, and after says where"},
-        {"why: Why does n1", "why: Why does {nobody}", "35:10: {nobody} is bound nowhere"},
+         "22:17: unless and after cannot be combined"},
+        {"why: Why does n1", "why: Why does {nobody}", "35:10: {nobody} is not defined yet"},
         {"name: verdict", "name: time-out",
-         "8:12: 'time-out' is a term, or a word of one, before this one"},
-        {"say: Break it, do: kill n1", "say: Break it", "11:8: do is missing here"},
+         "8:12: 'time-out' is already the name or a word of an earlier term"},
+        {"say: Break it, do: kill n1", "say: Break it", "11:8: do is missing"},
         {"say: Break it, do: kill n1", "say: Break it, beat: {say: It is broken.}",
-         "11:30: title is missing here"},
-        {"do: kill n1", "do: kill n4", "11:28: 'kill n4' names n4: the lab has 3 nodes"},
-        {"what: It is a toy.", "otherwise: Nothing.", "10:3: what is missing here"});
+         "11:30: title is missing"},
+        {"do: kill n1", "do: kill n4", "11:28: 'kill n4' refers to n4, but the lab has 3 nodes"},
+        {"what: It is a toy.", "otherwise: Nothing.", "10:3: what is missing"});
 }
 
 static void shots_and_readings(void **state)
 {
     (void)state;
-    TOLD_OF(walk,
-            {"      from: killed\n      pace", "      from: kill\n      pace",
-             "32:13: no clue is named 'kill' up to here"},
-            {"pace: 0.1", "pace: 0", "33:13: pace is 0: expected more than 0, and at most 10"},
-            {"pace: 0.1", "pace: 11", "33:13: pace is 11: expected more than 0, and at most 10"},
-            {"to: late, say: alone", "say: alone", "34:14: to is missing here"},
-            {"to: late, say: alone", "to: last, say: alone",
-             "34:33: no clue is named 'last' up to here"},
-            {"between a=killed b=late", "between a=killed", "24:18: between needs b=..."},
-            {"        from: killed\n", "        from: kill\n",
-             "25:15: no clue is named 'kill' up to here"},
-            {"as: silence", "as: si lence", "23:13: 'si lence' is no name"},
-            {"reading of=silence", "reading of=killed",
-             "42:14: no reading is named 'killed' up to here"},
-            {"It took {silence}", "It took {time}", "39:16: {time} is bound nowhere up to here"},
-            {"Yes, {silence}", "Yes, {time}", "41:19: {time} is bound nowhere up to here"});
+    TOLD_OF(
+        walk,
+        {"      from: killed\n      pace", "      from: kill\n      pace",
+         "32:13: no earlier event is named 'kill'"},
+        {"pace: 0.1", "pace: 0", "33:13: pace is 0: expected more than 0 and at most 10"},
+        {"pace: 0.1", "pace: 11", "33:13: pace is 11: expected more than 0 and at most 10"},
+        {"to: late, say: alone", "say: alone", "34:14: to is missing"},
+        {"to: late, say: alone", "to: last, say: alone", "34:33: no earlier event is named 'last'"},
+        {"between a=killed b=late", "between a=killed", "24:18: between needs b=..."},
+        {"        from: killed\n", "        from: kill\n",
+         "25:15: no earlier event is named 'kill'"},
+        {"as: silence", "as: si lence", "23:13: 'si lence' is not a valid name"},
+        {"reading of=silence", "reading of=killed", "42:14: no earlier reading is named 'killed'"},
+        {"It took {silence}", "It took {time}", "39:16: {time} is not defined yet"},
+        {"Yes, {silence}", "Yes, {time}", "41:19: {time} is not defined yet"});
 }
 
 static void what_is_only_warned_of(void **state)
 {
     (void)state;
-    TOLD_OF(walk,
-            {"n3 is gone.",
-             "n3 is gone, and nobody has said a word of it to n1 or to n2 or to anybody else who "
-             "could have told them that it is not there any more.",
-             "27:9: warning: the caption has 38 words: 30 can be read while one looks"},
-            {"watch: Watch n1.", "watch: Watch n1 and n2 and then n3 and the rest.",
-             "15:12: warning: watch has 10 words: at most 8"},
-            {"    do: kill n3\n", "    do: pause n3\n",
-             "18:17: warning: nothing here brings 'exit node=3' about: expected kill, stop"},
-            {"exit node=3,", "operator line='kill n3',", NULL},
-            {"exit node=3,", "drop reason=loss,", NULL},
-            {"exit node=3,", "start node=3,",
-             "18:17: warning: nothing here brings 'start node=3' about: expected restart"},
-            {"n1 [judges]", "n1 judges",
-             "8:12: warning: no caption introduces 'verdict': expected [verdict] in one"});
+    TOLD_OF(
+        walk,
+        {"n3 is gone.",
+         "n3 is gone, and nobody has said a word of it to n1 or to n2 or to anybody else who "
+         "could have told them that it is not there any more.",
+         "27:9: warning: the caption has 38 words: more than 30 are hard to read while watching"},
+        {"watch: Watch n1.", "watch: Watch n1 and n2 and then n3 and the rest.",
+         "15:12: warning: watch has 10 words: more than 8"},
+        {"    do: kill n3\n", "    do: pause n3\n",
+         "18:17: warning: no command here causes 'exit node=3': expected kill, stop"},
+        {"exit node=3,", "operator line='kill n3',", NULL},
+        {"exit node=3,", "drop reason=loss,", NULL},
+        {"exit node=3,", "start node=3,",
+         "18:17: warning: no command here causes 'start node=3': expected restart"},
+        {"n1 [judges]", "n1 judges",
+         "8:12: warning: no caption introduces the term 'verdict': write [verdict] in a caption"});
 }
 
 static void scenes_before(void **state)
@@ -398,11 +415,12 @@ static void scenes_before(void **state)
                               "  - {title: Two, say: \"Its [time-out].\", until: [{event: exit}]}\n"
                               "invariants:\n"
                               "  - {text: Ok, checker: heartbeat, invariant: accuracy}\n";
-    TOLD_OF(two, {"event: exit", "event: receive", NULL},
-            {"It begins.", "Its Time-out begins.", "8:23: warning: 'time-out' is used here"});
+    TOLD_OF(
+        two, {"event: exit", "event: receive", NULL},
+        {"It begins.", "Its Time-out begins.", "8:23: warning: the term 'time-out' is used here"});
     /* A kill is over; a disk that is broken goes on acting. */
     TOLD_OF(
-        two, {"title: Two", "title: Too", "9:58: warning: nothing here brings 'exit' about"},
+        two, {"title: Two", "title: Too", "9:58: warning: no command here causes 'exit'"},
         {"do: kill n3}\n  - {title: Two, say: \"Its [time-out].\", until: [{event: exit}]}",
          "do: disk n3 --full}\n  - {title: Two, say: \"Its [time-out].\", until: [{event: exit}]}",
          NULL});
@@ -420,7 +438,7 @@ static void a_lab_that_does_nothing(void **state)
                     "beats: [{title: One, say: So.}]\n");
     buf_append(&f.faults, bytes_of("", 1));
     assert_int_equal(f.n_faults, 2);
-    assert_non_null(strstr((const char *)f.faults.base, "nothing is done in this lab"));
+    assert_non_null(strstr((const char *)f.faults.base, "this lab never acts on the cluster"));
     assert_non_null(strstr((const char *)f.faults.base, "invariants is missing"));
     lab_file_free(&f);
 }

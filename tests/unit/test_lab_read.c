@@ -83,33 +83,35 @@ static void faults_of_the_file_have_their_place(void **state)
            "toy.yaml:7:12: count is 'three': expected a whole number");
     faulty("    count: 3", "    count: 99999999999", "toy.yaml:7:12:");
     faulty("    count: 3", "    count: [3]", "toy.yaml:7:12: count cannot be a list");
-    faulty("title: A toy", "name: other", "toy.yaml:2:1: name is said twice here");
-    faulty("title: A toy", "title: \"a\\e[31mb\"", "toy.yaml:2:8: title holds control characters");
-    faulty("title: A toy", "title: &x A toy", "toy.yaml:2:8: anchors, aliases and tags");
-    faulty("title: A toy", "title: [", "this is no YAML");
+    faulty("title: A toy", "name: other", "toy.yaml:2:1: name appears twice");
+    faulty("title: A toy", "title: \"a\\e[31mb\"",
+           "toy.yaml:2:8: title contains control characters");
+    faulty("title: A toy", "title: &x A toy",
+           "toy.yaml:2:8: labs do not support YAML anchors, aliases or tags");
+    faulty("title: A toy", "title: [", "invalid YAML");
     faulty("title: A toy", "title:", "title is empty");
-    faulty("groups:\n", "groups: none\nflaws:\n", "groups is a list");
-    faulty("name: toy\n", "name: toy\n---\n", "toy.yaml:2:1: a second document begins here");
+    faulty("groups:\n", "groups: none\nflaws:\n", "groups must be a list");
+    faulty("name: toy\n", "name: toy\n---\n", "toy.yaml:2:1: a second YAML document begins here");
 }
 
 static void faults_of_the_words_have_their_place(void **state)
 {
     (void)state;
     faulty("kill n2", "kil n2", "toy.yaml:14:9:");
-    faulty("kill n2", "kill n7", "toy.yaml:14:9: 'kill n7' names n7: the lab has 3 nodes");
-    faulty("kill n2", "add 100", "toy.yaml:14:9: 'add' is not for labs");
-    faulty("kill n2", "kill n$who", "toy.yaml:14:9: nothing is caught as $who before");
+    faulty("kill n2", "kill n7", "toy.yaml:14:9: 'kill n7' refers to n7, but the lab has 3 nodes");
+    faulty("kill n2", "add 100", "toy.yaml:14:9: a lab cannot use 'add'");
+    faulty("kill n2", "kill n$who", "toy.yaml:14:9: $who is not defined yet");
     faulty("kill n2", "sh -c true", "toy.yaml:14:9:");
     faulty("receive Beat", "receive Bea", "toy.yaml:16:16:");
     faulty("receive Beat", "heartbeat.Opinio", "toy.yaml:16:16: there is no kind of event");
-    faulty("{heard}", "{herd}", "toy.yaml:11:10: {herd} is bound nowhere up to here");
-    faulty("**nothing**", "**nothing", "toy.yaml:11:10: a ** is without its other one");
+    faulty("{heard}", "{herd}", "toy.yaml:11:10: {herd} is not defined yet");
+    faulty("**nothing**", "**nothing", "toy.yaml:11:10: a ** has no closing **");
     faulty("who = from", "who from", "toy.yaml:18:17:");
     faulty("protocol: heartbeat", "protocol: hartbeat", "toy.yaml:6:5: ");
     faulty("interval_ms=100", "interval=100", "toy.yaml:6:5: ");
-    faulty("count: 3", "count: 129", "toy.yaml:7:12: count is 129: at most 128 nodes");
-    faulty("invariant: accuracy", "invariant: perfection", "toy.yaml:20:5: no checker has");
-    faulty("name: toy", "name: A toy", "toy.yaml:1:7: 'A toy' is no name for a lab");
+    faulty("count: 3", "count: 129", "toy.yaml:7:12: count is 129: the limit is 128 nodes");
+    faulty("invariant: accuracy", "invariant: perfection", "toy.yaml:20:5: there is no invariant");
+    faulty("name: toy", "name: A toy", "toy.yaml:1:7: 'A toy' is not a valid lab name");
 }
 
 /* --- as people save it --- */
@@ -181,7 +183,7 @@ static void editors_save_the_same_lab(void **state)
 static void what_yaml_cannot_read_has_its_cause(void **state)
 {
     (void)state;
-    static const char quotes[] = "put it in quotes: a text cannot begin with {";
+    static const char quotes[] = "put the text in quotes, because it begins with one of {";
     static const char *const begins[] = {"{who} is gone", "[beat] is gone", "**Gone** it is",
                                          "@n2 is gone",   "%n2 is gone",    "`n2` is gone",
                                          "'n2' is gone",  "\"n2\" is gone", "> 3 are gone"};
@@ -192,15 +194,17 @@ static void what_yaml_cannot_read_has_its_cause(void **state)
         faulty("title: A toy", line, said);
     }
     faulty("title: A toy", "title: {who}",
-           "2:8: title cannot be a list or a mapping: expected one "
-           "value; a text that begins with { or [ stands in quotes");
-    faulty("title: A toy", "title: Gone: n2", "2:8: put it in quotes: there is a colon");
-    faulty("title: A toy", "title: \u201cGone: n2\u201d", "2:8: this quote is no quote to YAML");
+           "2:8: title cannot be a list or a mapping: expected one value; put text that begins "
+           "with { or [ in quotes");
+    faulty("title: A toy", "title: Gone: n2",
+           "2:8: put the text in quotes, because it contains a colon");
+    faulty("title: A toy", "title: \u201cGone: n2\u201d",
+           "2:8: YAML does not recognize typographic quotes");
     faulty("title: A toy", "title: \"A toy", "2:8: this quote is not closed");
-    faulty("title: A toy", "title: n2 \x92 gone", "2:11: the byte 0x92 is no UTF-8");
-    faulty("title: A toy", "title: A\atoy", "2:9: the control character U+0007 cannot stand");
-    faulty("    count: 3", "\tcount: 3", "7:1: a tab stands here: indent with spaces");
-    faulty("name: toy", "```yaml\nname: toy", "1:1: ``` belongs to Markdown");
+    faulty("title: A toy", "title: n2 \x92 gone", "2:11: the byte 0x92 is not valid UTF-8");
+    faulty("title: A toy", "title: A\atoy", "2:9: the control character U+0007 is not allowed");
+    faulty("    count: 3", "\tcount: 3", "7:1: this line contains a tab: indent with spaces");
+    faulty("name: toy", "```yaml\nname: toy", "1:1: ``` is Markdown");
 }
 
 static void names_are_written_as_where_they_stand(void **state)
@@ -210,7 +214,7 @@ static void names_are_written_as_where_they_stand(void **state)
     struct buf text = {0};
     faulty("        catch: [\"who = from\"]",
            "        catch: [\"who = from\"]\n        then: kill n{who}",
-           "toy.yaml:19:15: {who} is for captions: in commands and patterns write $who");
+           "toy.yaml:19:15: {who} works only in captions: in commands and patterns, write $who");
     buf_append(&text, bytes_str(good));
     char *braces = memmem(text.base, text.len, "{heard},", 8);
     assert_non_null(braces);
@@ -218,9 +222,9 @@ static void names_are_written_as_where_they_stand(void **state)
     lab_read(&f, "toy.yaml", buf_bytes(&text));
     lab_lint(&f);
     buf_append(&f.warnings, bytes_of("", 1));
-    assert_non_null(strstr((const char *)f.warnings.base,
-                           "toy.yaml:11:10: warning: $heard is shown as it stands: a caption says "
-                           "{heard}"));
+    assert_non_null(strstr(
+        (const char *)f.warnings.base,
+        "toy.yaml:11:10: warning: $heard will be shown literally: in a caption, write {heard}"));
     lab_file_free(&f);
     buf_free(&text);
 }

@@ -252,8 +252,7 @@ static void every_flipped_bit_is_reported_or_cut(void **state)
             disk_memory_copy(&copy, &m);
             flip(&copy, &places[at - 1], bit);
             struct log *l = open_log(&copy, &small, &f, why, sizeof why);
-            snprintf(expected, sizeof expected, "record %llu is not intact",
-                     (unsigned long long)at);
+            snprintf(expected, sizeof expected, "record %llu is corrupt", (unsigned long long)at);
             if (at <= claimed) {
                 assert_null(l);
                 assert_non_null(strstr(why, expected));

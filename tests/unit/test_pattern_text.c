@@ -192,26 +192,27 @@ static void refused(const char *text, const char *says)
 static void sentences(void **state)
 {
     (void)state;
-    refused("recieve", "there is no kind of event 'recieve'; there are start, recovered, receive");
+    refused("recieve",
+            "there is no kind of event 'recieve'; the kinds are start, recovered, receive");
     refused("recieve", "heartbeat.Opinion");
     refused("", "empty pattern");
-    refused("receive frm=2", "orrery.Receive has no field 'frm'; it has from, boot");
-    refused("heartbeat.Opinion foo=1", "heartbeat.Opinion has no field 'foo'; it has peer");
-    refused("heartbeat.Opinion suspected=maybe", "suspected is true or false");
-    refused("heartbeat.Opinion detector=psi", "there are FIXED, PHI_ACCRUAL, ADAPTIVE");
-    refused("heartbeat.Opinion level=high", "level is compared with a number");
+    refused("receive frm=2", "orrery.Receive has no field 'frm'; its fields are from, boot");
+    refused("heartbeat.Opinion foo=1", "heartbeat.Opinion has no field 'foo'; its fields are peer");
+    refused("heartbeat.Opinion suspected=maybe", "suspected must be true or false");
+    refused("heartbeat.Opinion detector=psi", "the values are FIXED, PHI_ACCRUAL, ADAPTIVE");
+    refused("heartbeat.Opinion level=high", "level must be compared with a number");
     refused("receive from=", "whole number");
     refused("receive from=99999999999999999999", "whole number");
     refused("receive from=2\x1b[31m", "\\x1b"); /* Nothing that a terminal obeys. */
-    refused("send beat=1", "compare one of them, as beat.NAME");
-    refused("durable log=foo", "'foo' is no log; there are wal, pages, shelf0");
-    refused("move machine=leader", "'leader' is no machine; there are ");
-    refused("move machine=peer to=gone", "'gone' is no state; there are ");
-    refused("peer=3", "say the kind first");
+    refused("send beat=1", "compare one of them, as in beat.NAME");
+    refused("durable log=foo", "'foo' is not a known log; the choices are wal, pages, shelf0");
+    refused("move machine=leader", "'leader' is not a known machine; the choices are ");
+    refused("move machine=peer to=gone", "'gone' is not a known state; the choices are ");
+    refused("peer=3", "name the kind of event first");
     refused("instance=raft", "there is no instance 'raft'");
-    refused("node=x", "is no node");
-    refused("receive %%", "cannot be read");
-    refused("violation why=\"open", "cannot be read");
+    refused("node=x", "is not a node");
+    refused("receive %%", "cannot parse");
+    refused("violation why=\"open", "cannot parse");
     refused("receive from=1 from=1 from=1 from=1 from=1 from=1 from=1 from=1 from=1 from=1 from=1 "
             "from=1 from=1 from=1 from=1 from=1 from=1",
             "at most 16");

@@ -91,7 +91,7 @@ static void what_cannot_be_taken_is_told(void **state)
         assert_int_equal(ledger_open(&ledger, name) == NULL, i == LEDGER_FILES_MAX);
     }
     cut();
-    assert_non_null(strstr(taken.spared, "more files"));
+    assert_non_null(strstr(taken.spared, "too many files"));
 }
 
 int main(void)

@@ -314,19 +314,19 @@ static void says_what_it_cannot_open(void **state)
     assert_int_equal(pwrite(fd, header, 16, 0), 16);
     (void)close(fd);
     assert_null(timeline_open(path, why, sizeof why));
-    assert_non_null(strstr(why, "newer orrery"));
+    assert_non_null(strstr(why, "newer version of Orrery"));
     fd = open(path, O_WRONLY | O_TRUNC | O_CLOEXEC);
     assert_int_equal(write(fd, "important notes\n", 16), 16);
     (void)close(fd);
     assert_null(timeline_open(path, why, sizeof why));
-    assert_non_null(strstr(why, "no recording"));
+    assert_non_null(strstr(why, "not an Orrery recording"));
     assert_null(timeline_open("/tmp", why, sizeof why));
     assert_null(timeline_open("/nowhere/x.orr", why, sizeof why));
     assert_non_null(strstr(why, "No such file"));
     /* And does not write over what is no recording, or where another is at work. */
     struct timeline_options options = {.recording = path};
     assert_null(timeline_new(&options, why, sizeof why));
-    assert_non_null(strstr(why, "no recording"));
+    assert_non_null(strstr(why, "not a recording"));
     assert_int_equal(unlink(path), 0);
     t = recording(path, 0, false);
     assert_null(timeline_new(&options, why, sizeof why));

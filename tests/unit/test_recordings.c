@@ -127,8 +127,8 @@ static void what_is_not_whole_says_so(void **state)
     put_u32(newer + 12, crc32c(0, newer, 12));
     put("newer.orr", newer, sizeof newer);
     expect_trouble("cut.orr", "cut short", true);
-    expect_trouble("none.orr", "no recording", false);
-    expect_trouble("newer.orr", "newer orrery", false);
+    expect_trouble("none.orr", "not an Orrery recording", false);
+    expect_trouble("newer.orr", "newer version of Orrery", false);
     Orrery__Recordings *list = recordings_list(folder);
     assert_int_equal(list->n_recordings, 5);
     orrery__recordings__free_unpacked(list, NULL);
@@ -147,7 +147,7 @@ static void one_wrong_byte_is_told(void **state)
     all.base[at + ORR_CHUNK_HEADER + 3] ^= 1;
     put("damaged.orr", all.base, all.len);
     for (int again = 0; again < 2; again++) { /* The second time as it was kept. */
-        expect_trouble("damaged.orr", "damaged: 1 of its events cannot be read, the first is e1",
+        expect_trouble("damaged.orr", "damaged: 1 of its events cannot be read, starting with e1",
                        true);
         expect_trouble("whole.orr", "", true);
     }
@@ -176,7 +176,7 @@ static void one_is_renamed_and_deleted(void **state)
     make("a.orr");
     make("b.orr");
     assert_true(recording_rename(folder, "a.orr", "b.orr", why, sizeof why) < 0);
-    assert_non_null(strstr(why, "there already"));
+    assert_non_null(strstr(why, "already exists"));
     assert_true(recording_rename(folder, "a.orr", "../c.orr", why, sizeof why) < 0);
     assert_true(recording_rename(folder, "none.orr", "c.orr", why, sizeof why) < 0);
     assert_int_equal(recording_rename(folder, "a.orr", "c.orr", why, sizeof why), 0);

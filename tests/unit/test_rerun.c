@@ -271,7 +271,8 @@ static void useless_recordings_are_refused(void **state)
     start.members = members;
     start.n_instances = 1;
     start.instances = list;
-    const char *says[] = {"makes no sense", "no protocol 'chess'", "misnumbers", "level full"};
+    const char *says[] = {"is invalid", "no protocol 'chess'", "duplicate instance numbers",
+                          "level full"};
     for (int i = 0; i < 4; i++) {
         if (i == 1)
             start.node = 2;
@@ -312,7 +313,7 @@ static void request_of(size_t size, void (*change)(struct host_config *), bool t
     char why[200] = "";
     assert_int_equal(rerun_run(r, 0, why, sizeof why), told ? 0 : ERROR_TOO_LARGE);
     if (!told)
-        assert_non_null(strstr(why, "brought more than is recorded"));
+        assert_non_null(strstr(why, "too large to record in full"));
     assert_int_equal(rerun_at(r), told ? t->n_events : before);
     rerun_free(r);
     free(tape);

@@ -40,7 +40,7 @@ static void numbers_with_bounds(void **state)
                          "99999999999999999999999999999999999999999999999999999999999999999999"};
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
         assert_false(set(&s.base, "interval_ms", bad[i]));
-        says("interval_ms is a whole number from 0 to 4294967295, not '");
+        says("interval_ms must be a whole number from 0 to 4294967295, not '");
     }
     assert_true(set(&s.base, "phi", "8.5"));
     assert_true(s.phi > 8.4 && s.phi < 8.6);
@@ -48,7 +48,7 @@ static void numbers_with_bounds(void **state)
     const char *unreal[] = {"nan", "inf", "1e999", "eight", ""};
     for (size_t i = 0; i < sizeof unreal / sizeof unreal[0]; i++) {
         assert_false(set(&s.base, "phi", unreal[i]));
-        says("phi is a number, not");
+        says("phi must be a number, not");
     }
     Orrery__Stop stop = ORRERY__STOP__INIT; /* Any message will do. */
     assert_true(set(&stop.base, "code", "-2147483648"));
@@ -73,7 +73,7 @@ static void words_of_other_kinds(void **state)
     assert_true(set(&s.base, "watch", "ALL"));
     assert_int_equal(s.watch, HEARTBEAT__WATCH__ALL);
     assert_false(set(&s.base, "detector", "guess"));
-    says("detector is one of fixed, phi-accrual, adaptive");
+    says("detector must be one of fixed, phi-accrual, adaptive");
     says(", not 'guess'");
     Orrery__Violation v = ORRERY__VIOLATION__INIT;
     assert_true(set(&v.base, "body", "raw"));
@@ -95,7 +95,7 @@ static void unknown_names_are_told_what_there_is(void **state)
     (void)state;
     Heartbeat__Settings s = HEARTBEAT__SETTINGS__INIT;
     assert_false(set(&s.base, "intervall", "5"));
-    says("there is no setting 'intervall'; there are: interval_ms, detector, timeout_ms");
+    says("there is no setting 'intervall'; the settings are: interval_ms, detector, timeout_ms");
     assert_null(strstr(why, "flaws"));
     assert_false(set(&s.base, "flaws", "1"));
     assert_false(set(&s.base, "", "1"));
@@ -120,11 +120,12 @@ static void flaws_by_name(void **state)
     const char *bad[] = {"none", "laziness", ""};
     for (int i = 0; i < 3; i++) {
         assert_false(settings_flaw(&s.base, bytes_str(bad[i]), &arena, why, sizeof why));
-        says("there are: ack-before-sync, no-checksum, pages-before-log, trust-cache, wall-clock");
+        says("the choices are: ack-before-sync, no-checksum, pages-before-log, trust-cache, "
+             "wall-clock");
     }
     Orrery__Stop stop = ORRERY__STOP__INIT;
     assert_false(settings_flaw(&stop.base, bytes_str("x"), &arena, why, sizeof why));
-    says("no flaws");
+    says("no bugs to inject");
 }
 
 static int begin(void **state)

@@ -225,9 +225,9 @@ static void what_has_a_hole_is_left_out(void **state)
     for (int i = 0; i < 4000 && lab_engine_outcome(s->engine) == LAB_RUNNING; i++)
         run(s, 5);
     assert_int_equal(lab_engine_outcome(s->engine), LAB_FAILED);
-    assert_string_equal(lab_engine_sentence(s->engine),
-                        "beat 1, \"One\": nothing gave a value to all names of '{noticed} later it "
-                        "is missed.'");
+    assert_string_equal(
+        lab_engine_sentence(s->engine),
+        "step 1, \"One\": some names in '{noticed} later it is missed.' never got a value");
     scene_end(s);
 }
 
@@ -466,7 +466,7 @@ static void an_answer_that_was_not_measured_can_be_tried_again(void **state)
     assert_true(answer(s, 0, 1, 0, why));
     assert_true(answer_is(s, 0, ORRERY__ANSWER_STATE__ANSWER_FAILED));
     const Orrery__ExerciseState *x = state_of(s)->exercises[0];
-    assert_non_null(strstr(line_of(x->text, x->n_text), "Try again, or go on."));
+    assert_non_null(strstr(line_of(x->text, x->n_text), "Try again, or continue."));
     run(s, 60000);
     assert_int_equal(state_of(s)->beat, 2);
     user(s, "restart n3");

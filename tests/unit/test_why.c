@@ -336,11 +336,11 @@ static void a_refusal_goes_back_to_who_took_the_last_place(void **state)
     uint64_t at = act(s, "do n1 burst 20");
     run(s, 500);
     struct why why = why_of(s, find(s, at, "outcome=REFUSED", NULL));
-    goes(&why, "command, burst, last place, refused");
+    goes(&why, "command, burst, last slot, rejected");
     says(&why, 0, "n1 was told: burst 20");
-    says(&why, 1, "20 requests came at once");
-    says(&why, 3, "The token bucket in n2 refused a request");
-    says(&why, 3, "the next place comes free in ");
+    says(&why, 1, "20 requests arrived at once");
+    says(&why, 3, "The token bucket in n2 rejected a request");
+    says(&why, 3, "it can admit the next request in ");
     end(s);
 }
 

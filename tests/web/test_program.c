@@ -404,7 +404,7 @@ static void answer_as_of_old(int run, Orrery__Tell *answer)
 static void a_run_of_another_version_is_told_to_be_one(void **state)
 {
     struct lab *l = *state;
-    char line[600], name[] = "calm-otter", sentence[] = "this run does not know that question";
+    char line[600], name[] = "calm-otter", sentence[] = "this run does not support that request";
     struct sockaddr_un at = {.sun_family = AF_UNIX};
     pid_t pid = START(l, line, "--no-open", "--json", "--port", "0");
     struct observed o = read_line(line);
@@ -433,7 +433,8 @@ static void a_run_of_another_version_is_told_to_be_one(void **state)
     int second = accept(listener, NULL, NULL);
     answer_as_of_old(second, &refused);
     Orrery__Tell *tell = hear(&c, ORRERY__TELL__KIND_REFUSED);
-    assert_non_null(strstr(tell->refused->sentence, "another version of Orrery began calm-otter"));
+    assert_non_null(
+        strstr(tell->refused->sentence, "calm-otter was started by a different version of Orrery"));
     orrery__tell__free_unpacked(tell, NULL);
     close(first);
     close(second);

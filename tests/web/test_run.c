@@ -297,11 +297,11 @@ static void what_cannot_be_opened_is_refused(void **state)
     (void)state;
     page_enter(&c, &observer, "");
     Orrery__Open open = ORRERY__OPEN__INIT;
-    refused(&c, &open, "nothing was asked for");
+    refused(&c, &open, "nothing to open");
     open.run = away;
-    refused(&c, &open, "not on any more");
+    refused(&c, &open, "has ended");
     open.run = path;
-    refused(&c, &open, "not on any more");
+    refused(&c, &open, "has ended");
     open = (Orrery__Open)ORRERY__OPEN__INIT;
     open.lab = heartbeat;
     refused(&c, &open, "no labs");
@@ -315,7 +315,7 @@ static void what_cannot_be_opened_is_refused(void **state)
     open.nodes = 1000000;
     refused(&c, &open, "1 to 4096 nodes");
     open.nodes = 4096;
-    refused(&c, &open, "more than this machine bears: about ");
+    refused(&c, &open, "may overload this machine, which can handle about ");
     open.nodes = 3;
     open.settings = settings;
     open.n_settings = 1;

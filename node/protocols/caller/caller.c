@@ -87,7 +87,7 @@ static bool accept(const ProtobufCMessage *settings, char *why, size_t size)
     const Caller__Settings *s = (const Caller__Settings *)settings;
     struct nodes nodes;
     if (!read_nodes(bytes_str(s->nodes), &nodes)) {
-        (void)snprintf(why, size, "nodes names up to 16 of them, as 'n5,n10', not '%.40s'",
+        (void)snprintf(why, size, "nodes must list at most 16 nodes, such as 'n5,n10', not '%.40s'",
                        s->nodes);
         return false;
     }
@@ -230,7 +230,7 @@ static void on_order(struct caller *c, const struct input *in, struct out *out)
         return;
     }
     Caller__OrderRefused m = CALLER__ORDER_REFUSED__INIT;
-    m.why = (char *)(uintptr_t) "who is asked, and what? For example: ask n3,n8 SET x 2";
+    m.why = (char *)(uintptr_t) "expected nodes and a command, such as: ask n3,n8 SET x 2";
     m.number = in->order.number;
     out_trace(out, &m.base);
 }
@@ -311,7 +311,7 @@ static const char *const orders[] = {"ask", NULL};
 
 const struct core_ops caller_ops = {
     .name = "caller",
-    .summary = "clients of a replicated register, who ask several replicas at once",
+    .summary = "clients of a replicated register that send each request to several replicas",
     .usual_nodes = 1,
     .size = sizeof(struct caller),
     .message = &caller__message__descriptor,

@@ -149,7 +149,7 @@ static void take_order(struct cap *c, const struct input *in, struct out *out)
         return;
     }
     Cap__OrderRefused m = CAP__ORDER_REFUSED__INIT;
-    m.why = (char *)(uintptr_t) "what is to be asked? For example: ask SET x 1";
+    m.why = (char *)(uintptr_t) "expected a command, such as: ask SET x 1";
     m.number = in->order.number;
     out_trace(out, &m.base);
 }
@@ -170,7 +170,7 @@ static void step(void *core, const struct input *in, struct out *out)
         copies_found(c, out);
     } else if (in->kind == INPUT_MESSAGE && replica_bit(c, in->message.from)) {
         if (!take_message(c, in, out))
-            out_violation(out, in->message.from, "a message that makes no sense", in->message.body);
+            out_violation(out, in->message.from, "a malformed message", in->message.body);
     } else if (in->kind == INPUT_REQUEST) {
         call_request(c, in, out);
     } else if (in->kind == INPUT_DISCONNECT) {
@@ -238,7 +238,7 @@ static void log_options(const ProtobufCMessage *settings, uint32_t log, struct l
 
 const struct core_ops cap_ops = {
     .name = "cap",
-    .summary = "one replicated register: it always answers, or only if it is sure",
+    .summary = "a replicated register that chooses availability or consistency during a partition",
     .usual_nodes = 5,
     .size = sizeof(struct cap),
     .message = &cap__message__descriptor,

@@ -113,7 +113,7 @@ void boards_take(struct eventual *e, const Eventual__Board *m, node_id from, str
     struct dots seen;
     struct bytes *keys;
     if (!read_board(m, &all, &seen, out)) {
-        out_violation(out, from, "a board that makes no sense", bytes_of(NULL, 0));
+        out_violation(out, from, "a malformed state message", bytes_of(NULL, 0));
         return;
     }
     uint32_t n = store_keys(e, m->leaves, m->n_leaves, &keys, out);

@@ -208,7 +208,7 @@ const char *deal_order(struct eventual *e, const struct input *in)
     const struct bytes *words = in->order.words;
     int64_t orders;
     if (in->order.n != 2 || !resp_number(words[1], &orders) || orders < 1 || orders > ORDERS_MAX)
-        return "of which key, and in how many orders? For example: deal likes 200";
+        return "expected a key and a number of merge orders, such as: deal likes 200";
     if (!kept_of(e, words[0]))
         return "nothing was merged of that key";
     memory_drop(e->memory, &e->deal.key);

@@ -107,7 +107,7 @@ static void on_message(struct eventual *e, const struct input *in, struct out *o
     const Eventual__Message *m = (const Eventual__Message *)out_unpack(
         out, &eventual__message__descriptor, in->message.body);
     if (!m || m->kind_case == EVENTUAL__MESSAGE__KIND__NOT_SET) {
-        out_violation(out, from, "a message that makes no sense", in->message.body);
+        out_violation(out, from, "a malformed message", in->message.body);
         return;
     }
     if (!eventual_has_room(e) || !eventual_peer(e, from))
@@ -227,7 +227,8 @@ static void log_options(const ProtobufCMessage *settings, uint32_t log, struct l
 
 const struct core_ops eventual_ops = {
     .name = "eventual",
-    .summary = "each replica writes at once, alone; merged in any order, all end up the same",
+    .summary =
+        "eventual consistency with CRDTs: every replica accepts writes, and all replicas converge",
     .usual_nodes = 3,
     .size = sizeof(struct eventual),
     .message = &eventual__message__descriptor,

@@ -95,7 +95,7 @@ void merge_change(struct eventual *e, const Eventual__Change *m, node_id from, s
     for (size_t i = 0; ok && i < m->n_states; i++)
         ok = read_state(m->states[i], &all[i], out);
     if (!ok) {
-        out_violation(out, from, "a change that makes no sense", bytes_of(NULL, 0));
+        out_violation(out, from, "a malformed update", bytes_of(NULL, 0));
         return;
     }
     if (comes_early(e, m, &seen, out))

@@ -241,7 +241,7 @@ const char *port_order(struct eventual *e, const struct input *in, struct out *o
 {
     struct input request;
     if (!order_request(in, e->asked + 1, &request, out))
-        return "what is to be asked? For example: ask INCR likes";
+        return "expected a command, such as: ask INCR likes";
     e->asked++;
     port_request(e, &request, out);
     return NULL;

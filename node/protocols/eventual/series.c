@@ -12,8 +12,8 @@ const char *series_order(struct eventual *e, const struct input *in)
     if (in->order.n != 4 || !resp_number(words[2], &times) || !resp_number(words[3], &every) ||
         times < 1 || times > TIMES_MAX || every < 0 || every > HOUR_MS ||
         words[0].len > sizeof e->series.verb || words[1].len > sizeof e->series.keys)
-        return "which command, which keys, how often, and how many ms apart? For example: series "
-               "INCR likes 3 400";
+        return "expected a command, keys, a count and an interval in ms, such as: series INCR "
+               "likes 3 400";
     e->series = (struct series){.left = (uint32_t)times,
                                 .every = (nsec)every * NSEC_PER_MS,
                                 .due = e->now,

@@ -73,7 +73,8 @@ void tree_look(struct eventual *e, const Eventual__Look *m, node_id from, struct
     for (size_t i = 0; i < m->n_nodes && ok; i++)
         ok = m->nodes[i] < merkle_leaves(m->level);
     if (!ok) {
-        out_violation(out, from, "a question for nodes that no tree has", bytes_of(NULL, 0));
+        out_violation(out, from, "a request for Merkle tree nodes that do not exist",
+                      bytes_of(NULL, 0));
         return;
     }
     s.round = m->round;
@@ -233,7 +234,8 @@ void tree_fetch(struct eventual *e, const Eventual__Fetch *m, node_id from, stru
     for (size_t i = 0; i < m->n_leaves && ok; i++)
         ok = m->leaves[i] < merkle_leaves(HEIGHT);
     if (!ok) {
-        out_violation(out, from, "a question for leaves that no tree has", bytes_of(NULL, 0));
+        out_violation(out, from, "a request for Merkle tree leaves that do not exist",
+                      bytes_of(NULL, 0));
         return;
     }
     if (m->n_have > 0)

@@ -117,7 +117,7 @@ static void on_message(struct gossip *n, const struct input *in, struct out *out
     Gossip__Message *m =
         (Gossip__Message *)out_unpack(out, &gossip__message__descriptor, in->message.body);
     if (!sane(m, from)) {
-        out_violation(out, from, "not a message of gossip", in->message.body);
+        out_violation(out, from, "not a gossip message", in->message.body);
         return;
     }
     n->owed = NODE_NONE;
@@ -330,7 +330,7 @@ static const struct fsm_table *const machines[] = {&gossip_member_machine, NULL}
 
 const struct core_ops gossip_ops = {
     .name = "gossip",
-    .summary = "news that reaches everybody though nobody is in charge, and who is there",
+    .summary = "epidemic broadcast and SWIM membership, without a coordinator",
     .usual_nodes = 16,
     .size = sizeof(struct gossip),
     .message = &gossip__message__descriptor,

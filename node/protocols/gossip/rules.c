@@ -43,7 +43,7 @@ bool gossip_accept(const ProtobufCMessage *settings, char *why, size_t size)
         return false;
     if (s->ping_ms < 3 * s->ping_timeout_ms) {
         (void)snprintf(why, size,
-                       "ping_ms=%u leaves helpers no time to answer: it must be at least three "
+                       "ping_ms=%u leaves no time for indirect probes: it must be at least three "
                        "times ping_timeout_ms=%u",
                        s->ping_ms, s->ping_timeout_ms);
         return false;

@@ -131,7 +131,7 @@ static const char *name(struct gossip *n, const struct bytes *words, uint32_t n_
     struct member *m = me(n);
     if (n_words != 1 || words[0].len == 0 || words[0].len > NAME_SIZE ||
         memchr(words[0].base, '\0', words[0].len))
-        return "a name is one word of at most 8 bytes: name web";
+        return "expected a name of one word and at most 8 bytes, such as: name web";
     if (self_silent(n))
         return "it is no member now";
     raise(n);
@@ -165,7 +165,7 @@ static const char *forget(struct gossip *n, const struct bytes *words, uint32_t 
     uint32_t s = n_words > 1 ? number(words[1], BAN_S_MAX) : BAN_S;
     struct member *m = member_find(n, id);
     if (id == NODE_NONE || s == 0)
-        return "whom, and for how many seconds? For example: forget n6 60s";
+        return "expected a node and a number of seconds, such as: forget n6 60s";
     if (!m || id == n->self || m->state == MEMBER_UNKNOWN || m->removed)
         return "it knows no such member beside itself";
     Gossip__Statement ban = member_statement(n, m);
@@ -185,7 +185,7 @@ static const char *tell(struct gossip *n, const struct bytes *words, uint32_t n_
     size_t len = 0;
     for (uint32_t i = 0; i < n_words; i++) {
         if (words[i].len + (i > 0) > TEXT_SIZE - len)
-            return "a piece of news has at most 64 bytes";
+            return "an update can have at most 64 bytes";
         if (i > 0)
             text[len++] = ' ';
         if (words[i].len > 0)

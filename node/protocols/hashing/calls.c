@@ -343,8 +343,8 @@ static const char *read_fill(struct hashing *h, const struct bytes *words, uint3
     if (n < 2 || n > 3 || words[0].len > sizeof h->series.name || !resp_number(words[1], &keys) ||
         (n == 3 && !resp_number(words[2], &bytes)) || keys < 1 || keys > SERIES_MAX || bytes < 0 ||
         bytes > SERIES_BYTES)
-        return "which keys, how many of them, and how large? For example: fill photo 60, or fill "
-               "photo 60 1000 for values of 1000 bytes";
+        return "expected a key prefix, a count and an optional size, such as: fill photo 60, or "
+               "fill photo 60 1000 for values of 1000 bytes";
     h->series = (struct series){.verb = HASHING__VERB__SET,
                                 .left = (uint32_t)keys,
                                 .keys = (uint32_t)keys,
@@ -358,8 +358,8 @@ static const char *read_reads(struct hashing *h, const struct bytes *words, uint
     if (n != 4 || words[0].len > sizeof h->series.name || !resp_number(words[1], &keys) ||
         !resp_number(words[2], &every) || !resp_number(words[3], &times) || keys < 1 ||
         keys > SERIES_MAX || every < 0 || every > MINUTE_MS || times < 1 || times > SERIES_MAX)
-        return "which keys, how many of them, how many ms apart, and how often? For example: reads "
-               "photo 60 5 400";
+        return "expected a key prefix, a number of keys, an interval in ms and a number of reads, "
+               "such as: reads photo 60 5 400";
     h->series = (struct series){.verb = HASHING__VERB__GET,
                                 .left = (uint32_t)times,
                                 .keys = (uint32_t)keys,
@@ -384,7 +384,7 @@ static const char *ask(struct hashing *h, const struct input *in, struct out *ou
 {
     struct input request;
     if (!order_request(in, h->ordered + 1, &request, out))
-        return "what is to be asked? For example: ask GET photo:14";
+        return "expected a command, such as: ask GET photo:14";
     h->ordered++;
     call_request(h, &request, out);
     return NULL;
@@ -397,7 +397,7 @@ const char *call_order(struct hashing *h, const struct input *in, struct out *ou
     if (!resp_word_is(in->order.verb, "where"))
         return read_series(h, in);
     if (in->order.n != 1 || in->order.words[0].len > KEY_MAX)
-        return "where is what? For example: where photo:14";
+        return "expected a key, such as: where photo:14";
     told_where(h, in->order.words[0], out);
     return NULL;
 }

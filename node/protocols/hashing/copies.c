@@ -53,7 +53,7 @@ void copies_store(struct hashing *h, const Hashing__Store *m, node_id from, stru
     Hashing__Message answer = HASHING__MESSAGE__INIT;
     Hashing__Value *v = m->value;
     if (!v || v->key.len > KEY_MAX || v->value.len > VALUE_MAX) {
-        out_violation(out, from, "a value that makes no sense", bytes_of(NULL, 0));
+        out_violation(out, from, "a malformed value", bytes_of(NULL, 0));
         return;
     }
     if (!rings_same(h, from, m->number, out) ||

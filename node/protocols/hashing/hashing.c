@@ -164,7 +164,7 @@ static void on_message(struct hashing *h, const struct input *in, struct out *ou
     const Hashing__Message *m =
         (const Hashing__Message *)out_unpack(out, &hashing__message__descriptor, in->message.body);
     if (!take_message(h, m, from, out))
-        out_violation(out, from, "a message that makes no sense", in->message.body);
+        out_violation(out, from, "a malformed message", in->message.body);
 }
 
 /* Those who only ask have links, too. */
@@ -325,7 +325,8 @@ static void log_options(const ProtobufCMessage *settings, uint32_t log, struct l
 
 const struct core_ops hashing_ops = {
     .name = "hashing",
-    .summary = "a key's name says which node keeps it, and few move when nodes come and go",
+    .summary = "consistent hashing: a key's hash picks its node, so few keys move when nodes join "
+               "or leave",
     .usual_nodes = 5,
     .size = sizeof(struct hashing),
     .message = &hashing__message__descriptor,

@@ -123,7 +123,7 @@ void owner_ask(struct hashing *h, const Hashing__Ask *m, node_id from, struct ou
                      .until = h->now + h->settings->timeout_ms * NSEC_PER_MS / 2};
     if (m->key.len > KEY_MAX || m->value.len > VALUE_MAX ||
         (unsigned)m->verb > HASHING__VERB__DEL) {
-        out_violation(out, from, "a request that makes no sense", bytes_of(NULL, 0));
+        out_violation(out, from, "a malformed request", bytes_of(NULL, 0));
         return;
     }
     if (!rings_same(h, from, m->number, out)) {
@@ -149,7 +149,7 @@ void owner_found(struct hashing *h, const Hashing__Found *m, node_id from, struc
     if (!rings_same(h, from, m->number, out) || !h->ring.moving)
         return;
     if (v && (v->key.len > KEY_MAX || v->value.len > VALUE_MAX)) {
-        out_violation(out, from, "a value that makes no sense", bytes_of(NULL, 0));
+        out_violation(out, from, "a malformed value", bytes_of(NULL, 0));
         return;
     }
     /* Who should have had it, too, lacked a copy. */

@@ -231,7 +231,8 @@ static void on_message(struct heartbeat *h, const struct input *in, struct out *
     }
     if (m->beat->number == 0 || m->beat->interval_ns == 0 ||
         m->beat->interval_ns > INTERVAL_NS_MAX) {
-        out_violation(out, from, "a beat without sensible number and interval", in->message.body);
+        out_violation(out, from, "a heartbeat with an invalid number or interval",
+                      in->message.body);
         return;
     }
     if (from == h->self || from == NODE_NONE)
@@ -373,7 +374,7 @@ static const struct fsm_table *const machines[] = {&peer_machine, NULL};
 
 const struct core_ops heartbeat_ops = {
     .name = "heartbeat",
-    .summary = "who is alive: beats, silence, and three opinions about it",
+    .summary = "failure detection with heartbeats, comparing three kinds of detector",
     .usual_nodes = 5,
     .size = sizeof(struct heartbeat),
     .message = &heartbeat__message__descriptor,

@@ -39,15 +39,15 @@ bool rules_accept(const ProtobufCMessage *settings, char *why, size_t size)
         return false;
     }
     if (s->timeout_ms <= s->interval_ms) {
-        (void)snprintf(
-            why, size,
-            "timeout_ms=%u must be longer than interval_ms=%u, or every beat would come too "
-            "late: four intervals are usual, timeout_ms=%u",
-            s->timeout_ms, s->interval_ms, 4 * s->interval_ms);
+        (void)snprintf(why, size,
+                       "timeout_ms=%u must be longer than interval_ms=%u, or every heartbeat would "
+                       "arrive too late: a common choice is four intervals, timeout_ms=%u",
+                       s->timeout_ms, s->interval_ms, 4 * s->interval_ms);
         return false;
     }
     if (s->detector == HEARTBEAT__DETECTOR__LINK && s->transport != HEARTBEAT__TRANSPORT__TCP) {
-        (void)snprintf(why, size, "detector=link judges by connections: set transport=tcp too");
+        (void)snprintf(why, size,
+                       "detector=link relies on TCP connections: also set transport=tcp");
         return false;
     }
     return true;

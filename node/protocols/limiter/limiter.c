@@ -30,7 +30,7 @@ static void on_request(struct limiter_node *n, const struct input *in, const Lim
     struct request r = {
         .from = in->message.from, .number = m->number, .quantity = m->quantity, .since = in->now};
     if (m->number == 0 || m->key.len > KEY_MAX || m->quantity == 0 || m->quantity > QUANTITY_MAX) {
-        out_violation(out, r.from, "a request without sensible number, key and quantity",
+        out_violation(out, r.from, "a request with an invalid number, key or quantity",
                       in->message.body);
         return;
     }
@@ -191,7 +191,7 @@ static const char *const orders[] = {"burst", "straddle", "behind", NULL};
 
 const struct core_ops limiter_ops = {
     .name = "limiter",
-    .summary = "how much is too much: five rate limiters under the very same traffic",
+    .summary = "five rate-limiting algorithms under identical traffic",
     .usual_nodes = 5,
     .size = sizeof(struct limiter_node),
     .message = &limiter__message__descriptor,

@@ -44,7 +44,8 @@ bool limiter_accept(const ProtobufCMessage *settings, char *why, size_t size)
         !settings_within("gap_ms", s->gap_ms, 0, HOUR_MS, why, size))
         return false;
     if (!(s->load > 0 && s->load <= 100000)) {
-        (void)snprintf(why, size, "load=%g is not between 0 and 100000 requests a second", s->load);
+        (void)snprintf(why, size, "load=%g is not between 0 and 100000 requests per second",
+                       s->load);
         return false;
     }
     return true;

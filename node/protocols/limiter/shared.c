@@ -270,7 +270,7 @@ static void on_ask(struct limiter_node *n, const struct input *in, const Limiter
     struct bytes key = bytes_of(m->key.data, m->key.len);
     if (!read_rule(m->rule, &n->rules.rule, &rule) || key.len > KEY_MAX ||
         m->quantity > QUANTITY_MAX) {
-        out_violation(out, in->message.from, "asks for what no rule allows", in->message.body);
+        out_violation(out, in->message.from, "a request with an invalid rule", in->message.body);
         return;
     }
     if (m->read) {

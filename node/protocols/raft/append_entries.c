@@ -155,7 +155,7 @@ void receive_append_entries(struct raft *r, node_id from, const Raft__AppendEntr
                             struct out *out)
 {
     if (!sound(m)) {
-        out_violation(out, from, "its entries make no sense", bytes_of(NULL, 0));
+        out_violation(out, from, "its entries are malformed", bytes_of(NULL, 0));
         return;
     }
     if (!hear_leader(r, from, m->term, out)) {

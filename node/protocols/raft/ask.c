@@ -8,7 +8,7 @@ void ask_order(struct raft *r, const struct input *in, struct out *out)
 {
     struct input request;
     if (!order_request(in, r->asked + 1, &request, out)) {
-        refuse_order(r, "what is to be asked? For example: ask SET x 7", out);
+        refuse_order(r, "expected a command, such as: ask SET x 7", out);
         return;
     }
     r->asked++;

@@ -72,7 +72,7 @@ void receive_forward(struct raft *r, node_id from, const Raft__Forward *m, struc
     } else {
         bool next = p->session == m->session && m->first == p->sequence + 1;
         if (m->n_commands > FORWARD_MAX || m->session == 0 || m->first == 0) {
-            out_violation(out, from, "it forwards what makes no sense", bytes_of(NULL, 0));
+            out_violation(out, from, "it forwarded a malformed request", bytes_of(NULL, 0));
             return;
         }
         if (!next && !m->oldest) {

@@ -117,7 +117,7 @@ static void whole(struct raft *r, node_id from, struct out *out)
     if (read)
         machine_restart(r);
     image_free(r, &r->incoming);
-    out_violation(out, from, "its snapshot makes no sense", bytes_of(NULL, 0));
+    out_violation(out, from, "its snapshot is malformed", bytes_of(NULL, 0));
 }
 
 static bool begin(struct raft *r, const Raft__InstallSnapshot *m)
@@ -151,8 +151,7 @@ void receive_install_snapshot(struct raft *r, node_id from, const Raft__InstallS
     }
     if (r->incoming.index != m->index || r->incoming.cap != m->size)
         if (!begin(r, m)) {
-            out_violation(out, from, "its snapshot is larger than there is memory for",
-                          bytes_of(NULL, 0));
+            out_violation(out, from, "its snapshot does not fit in memory", bytes_of(NULL, 0));
             return;
         }
     struct image *i = &r->incoming;

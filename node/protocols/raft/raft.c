@@ -48,7 +48,7 @@ static void receive(struct raft *r, const struct input *in, struct out *out)
         out, &raft__message__descriptor, in->message.body);
     know(r, from);
     if (m && term_of(m) > TERM_MAX) {
-        out_violation(out, from, "its term is beyond all bounds", in->message.body);
+        out_violation(out, from, "its term is out of range", in->message.body);
         return;
     }
     switch (m ? m->kind_case : RAFT__MESSAGE__KIND__NOT_SET) {
@@ -89,7 +89,7 @@ static void receive(struct raft *r, const struct input *in, struct out *out)
         receive_leader_order(r, m->leader_order, out);
         break;
     default:
-        out_violation(out, from, "its message is none of raft's", in->message.body);
+        out_violation(out, from, "not a Raft message", in->message.body);
         break;
     }
 }
@@ -162,7 +162,7 @@ static void order(struct raft *r, const struct input *in, struct out *out)
     } else if (bytes_equal(verb, bytes_str("ask"))) {
         ask_order(r, in, out);
     } else if (!parse_members_order(in->order.words, in->order.n, &wanted)) {
-        refuse_order(r, "nodes are told as: n1 n2 n3 learners n4", out);
+        refuse_order(r, "expected a list of nodes, such as: n1 n2 n3 learners n4", out);
     } else if (bytes_equal(verb, bytes_str("members"))) {
         members_order(r, &wanted, out);
     } else if (bytes_equal(verb, bytes_str("transfer"))) {
@@ -309,7 +309,7 @@ static const struct fsm_table *const machines[] = {&raft_role_table, &raft_progr
 
 const struct core_ops raft_ops = {
     .name = "raft",
-    .summary = "one log on several nodes, and a key-value store over it for Redis clients",
+    .summary = "Raft consensus: a replicated log with a key-value store for Redis clients",
     .usual_nodes = 5,
     .size = sizeof(struct raft),
     .message = &raft__message__descriptor,

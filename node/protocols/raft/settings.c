@@ -31,16 +31,18 @@ static bool times_wrong(const Raft__Settings *s, const char **wrong)
     if (s->heartbeat_ms < 1 || s->heartbeat_ms > 60000)
         *wrong = "heartbeat_ms must be from 1 to 60000";
     else if (s->election_ms_min <= s->heartbeat_ms)
-        *wrong = "election_ms_min must be more than heartbeat_ms, or followers never hear in time";
+        *wrong = "election_ms_min must be greater than heartbeat_ms, or followers would time out "
+                 "between heartbeats";
     else if (s->election_ms_max < s->election_ms_min || s->election_ms_max > 600000)
         *wrong = "election_ms_max must be from election_ms_min to 600000";
     else if (s->patience_ms < 1)
         *wrong = "patience_ms must be at least 1";
     else if (s->trust_resets && !s->pre_vote)
         *wrong =
-            "trust_resets needs pre_vote: without it a broken link alone would depose a leader";
+            "trust_resets requires pre_vote: otherwise a single broken link could depose a leader";
     else if (s->reads == RAFT__READS__LEASE && !s->check_quorum)
-        *wrong = "reads=lease needs check_quorum: without it nobody protects the leader";
+        *wrong = "reads=lease requires check_quorum: otherwise a new leader could be elected "
+                 "during the lease";
     return *wrong != NULL;
 }
 

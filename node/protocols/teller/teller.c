@@ -74,7 +74,7 @@ static bool accept(const ProtobufCMessage *settings, char *why, size_t size)
     for (uint32_t i = 0; i < n; i++)
         fits = fits && all[i].len <= TEXT_MAX / 2;
     if (!fits)
-        (void)snprintf(why, size, "accounts names two or more, as 'a b c', and none at length");
+        (void)snprintf(why, size, "accounts must list at least two short names, such as 'a b c'");
     return fits && settings_within("every_ms", s->every_ms, 0, HOUR_MS, why, size) &&
            settings_within("think_ms", s->think_ms, 0, HOUR_MS, why, size) &&
            settings_within("most", s->most, 1, 1000000, why, size) &&
@@ -222,7 +222,7 @@ static const char *pay(struct teller *t, const struct input *in, struct out *out
         if (!(fits = read_part(words[i], &to, &amount)))
             break;
     if (!fits)
-        return "who pays, and how much to whom? For example: pay a b=20 c=10";
+        return "expected a payer and the amount for each payee, such as: pay a b=20 c=10";
     add(t, "BEGIN");
     add(t, "DECRBY %.*s %" PRId64, (int)words[0].len, (const char *)words[0].base, sum);
     for (uint32_t i = 1; i < in->order.n && read_part(words[i], &to, &amount); i++)
@@ -245,7 +245,7 @@ static const char *ask_one(struct teller *t, const struct input *in, struct out 
         len += (size_t)snprintf(line + len, sizeof line - len, "%s%.*s", i > 1 ? " " : "",
                                 (int)words[i].len, (const char *)words[i].base);
     if (!named || node < 1 || node > UINT32_MAX || len >= sizeof line)
-        return "who is asked, and what? For example: ask n2 GET a";
+        return "expected a node and a command, such as: ask n2 GET a";
     add(t, "%s", line);
     begin(t, (node_id)node, out);
     return NULL;
@@ -349,7 +349,7 @@ static const char *const orders[] = {"pay", "ask", NULL};
 
 const struct core_ops teller_ops = {
     .name = "teller",
-    .summary = "clients of a bank, who think between BEGIN and COMMIT",
+    .summary = "bank clients that run interactive transactions, pausing between BEGIN and COMMIT",
     .usual_nodes = 1,
     .size = sizeof(struct teller),
     .message = &teller__message__descriptor,

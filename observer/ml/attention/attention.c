@@ -58,7 +58,7 @@ static bool within(const char *name, double value, double least, double most, ch
 {
     if (value >= least && value <= most)
         return true;
-    (void)snprintf(why, size, "%s goes from %g to %g", name, least, most);
+    (void)snprintf(why, size, "%s must be between %g and %g", name, least, most);
     return false;
 }
 
@@ -76,16 +76,17 @@ static bool module_accept(const ProtobufCMessage *settings, char *why, size_t si
     const Attention__Settings *s = (const Attention__Settings *)settings;
     struct text text;
     if (strlen(s->text) >= TEXT_BYTES || text_read(&text, bytes_str(s->text)) < 2) {
-        (void)snprintf(why, size, "text has at least two words, and less than %d bytes",
+        (void)snprintf(why, size, "text must have at least two words and fewer than %d bytes",
                        TEXT_BYTES);
         return false;
     }
     if (*s->source && !accept_source(bytes_str(s->source))) {
-        (void)snprintf(why, size, "source has %d to %d bytes, or none", SOURCE_MIN, SOURCE_MAX);
+        (void)snprintf(why, size, "source must be empty or have %d to %d bytes", SOURCE_MIN,
+                       SOURCE_MAX);
         return false;
     }
     if (s->heads == 3) {
-        (void)snprintf(why, size, "heads is 1, 2 or 4");
+        (void)snprintf(why, size, "heads must be 1, 2 or 4");
         return false;
     }
     return within("layers", s->layers, 1, LAYERS_MAX, why, size) &&
@@ -447,7 +448,7 @@ static const ProtobufCMessageDescriptor *const traces[] = {
 
 const struct core_ops attention_ops = {
     .name = "attention",
-    .summary = "a small transformer that learns to look back",
+    .summary = "a small transformer that learns to attend to earlier tokens",
     .usual_nodes = 1,
     .size = sizeof(struct module),
     .settings = &attention__settings__descriptor,

@@ -55,7 +55,7 @@ static bool within(const char *name, double value, double least, double most, ch
 {
     if (value >= least && value <= most)
         return true;
-    (void)snprintf(why, size, "%s goes from %g to %g", name, least, most);
+    (void)snprintf(why, size, "%s must be between %g and %g", name, least, most);
     return false;
 }
 
@@ -65,7 +65,8 @@ static bool module_accept(const ProtobufCMessage *settings, char *why, size_t si
     uint32_t sizes[NET_LAYERS_MAX];
     if (strlen(s->hidden) >= HIDDEN_TEXT_MAX || net_hidden(s->hidden, sizes) < 0) {
         (void)snprintf(why, size,
-                       "hidden lists the units of at most %d layers, 1 to %d each: \"4,4\"",
+                       "hidden must list the sizes of at most %d layers with 1 to %d units each, "
+                       "such as \"4,4\"",
                        NET_LAYERS_MAX - 1, NET_HIDDEN_MAX);
         return false;
     }
@@ -344,7 +345,7 @@ static const ProtobufCMessageDescriptor *const traces[] = {
 
 const struct core_ops backpropagation_ops = {
     .name = "backpropagation",
-    .summary = "a small network that learns: values forward, gradients back",
+    .summary = "a small neural network trained with backpropagation and gradient descent",
     .usual_nodes = 1,
     .size = sizeof(struct module),
     .settings = &backpropagation__settings__descriptor,

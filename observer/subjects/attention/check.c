@@ -88,19 +88,20 @@ static void judge_look(struct check *c, const Attention__Look *l, const struct e
     sum->judged++;
     if (fabs(total - 1) > slack)
         finding_refute(sum, (uint64_t[]){e->ordinal}, 1,
-                       "n%u: the shares of word %u add up to %.9g", e->node, l->from, total);
+                       "n%u: the attention weights of token %u add up to %.9g instead of 1",
+                       e->node, l->from, total);
     mask->judged += l->mask ? 1 : 0;
     if (l->mask && later > 0)
         finding_refute(mask, (uint64_t[]){e->ordinal}, 1,
-                       "n%u: word %u gives %.3g of its look to words that come after it", e->node,
+                       "n%u: token %u gives %.3g of its attention to later tokens", e->node,
                        l->from, later);
     shares_of(matches, sees, shares);
     formula->judged++;
     for (uint32_t i = 0; i < n; i++)
         if (fabs(shares[i] - l->shares[i]) > slack) {
             finding_refute(formula, (uint64_t[]){e->ordinal}, 1,
-                           "n%u: word %u gives word %u a share of %.4f; query, key and distance "
-                           "make it %.4f",
+                           "n%u: token %u gives token %u an attention weight of %.4f, but the "
+                           "query, key and distance give %.4f",
                            e->node, l->from, i + 1, l->shares[i], shares[i]);
             break;
         }
@@ -218,8 +219,8 @@ static void judge_gradient(struct check *c, const gradient *g, const struct entr
         /* Weights are told in single precision. */
         if (fabs(slope - g->gradient[i]) > 1e-5 * (1 + fabs(slope)))
             finding_refute(f, (uint64_t[]){e->ordinal}, 1,
-                           "n%u, step %" PRIu64 ": weight %u has the gradient %.6g; the loss says "
-                           "%.6g",
+                           "n%u, step %" PRIu64
+                           ": the gradient of weight %u is %.6g, but its finite difference is %.6g",
                            e->node, g->step, g->which[i] + 1, g->gradient[i], slope);
     }
     free(w);
@@ -257,10 +258,11 @@ static void take_entry(void *state, const struct entry *e, int trace)
 }
 
 static const struct invariant invariants[] = {
-    {.name = "shares", .holds = "the shares of every word that looked add up to one"},
-    {.name = "mask", .holds = "no word looked at one that comes after it"},
-    {.name = "formula", .holds = "every share is what its query, key and distance make it"},
-    {.name = "gradient", .holds = "every gradient that was looked at equals its finite difference"},
+    {.name = "shares", .holds = "the attention weights of every token added up to 1"},
+    {.name = "mask", .holds = "no token attended to a later token (causal mask)"},
+    {.name = "formula",
+     .holds = "every attention weight matched the value computed from its query, key and distance"},
+    {.name = "gradient", .holds = "every gradient that was checked matched its finite difference"},
     {0},
 };
 

@@ -59,12 +59,12 @@ static void print_table(const struct training *t, bool ok)
 {
     for (int r = 0; r < RUNS; r++) {
         (void)printf("%s%s\n %6s %12s %12s %12s %12s\n", r ? "\n" : "", references[r].name, "step",
-                     "right again", "induction", "surprise", "PyTorch");
+                     "accuracy", "induction", "loss", "PyTorch");
         for (uint32_t i = 3; i < REFERENCE_POINTS; i += 4)
             (void)printf(" %6u %11.0f%% %12.3f %12.6f %12.6f\n", (i + 1) * REFERENCE_EVERY,
                          100 * t[r].points[i].right, t[r].points[i].induction, t[r].points[i].loss,
                          references[r].points[i][0]);
-        (void)printf(" at most %.1e from PyTorch's\n", farthest(&references[r], &t[r]));
+        (void)printf(" largest difference from PyTorch: %.1e\n", farthest(&references[r], &t[r]));
     }
     (void)printf("\n%s: %.0e\n", ok ? "within tolerance" : "outside of its tolerance", tolerance);
 }
@@ -89,14 +89,14 @@ static void print_json(const struct training *t, bool ok)
 static int draw(const struct training *t, const char *path)
 {
     static struct plot p;
-    static const char *const names[][2] = {{"right, two layers", "induction score"},
+    static const char *const names[][2] = {{"accuracy, two layers", "induction, two layers"},
                                            {"", ""},
-                                           {"right, one layer", "its induction score"}};
+                                           {"accuracy, one layer", "induction, one layer"}};
     p = (struct plot){
-        .title = "Words that come again while a network learns: guessed right, and looked up where "
-                 "they stood (dashed: by PyTorch)",
+        .title =
+            "Accuracy on repeated tokens and induction score during training (dashed: PyTorch)",
         .x_name = "steps",
-        .y_name = "share",
+        .y_name = "fraction",
     };
     for (int r = 0; r < RUNS; r += 2) {
         struct plot_series *right = &p.series[p.n++], *score = &p.series[p.n++];

@@ -3,7 +3,7 @@
 #include "figure/inner.h"
 
 static const struct figure figures[] = {
-    {"attention", "right guesses and the induction score while one and two layers learn",
+    {"attention", "accuracy and induction score during training, with one and two layers",
      figure_attention},
     {0}};
 

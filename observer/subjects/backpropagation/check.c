@@ -198,8 +198,8 @@ static void judge_gradient(struct learning_check *l, const batch *b, uint64_t tu
         f->judged += how != CORNER;
         if (how == DIFFERENT)
             finding_refute(f, (uint64_t[]){e->ordinal}, 1,
-                           "n%u, step %" PRIu64 ": weight %zu, in layer %zu, has the gradient %.6g;"
-                           " the loss says %.6g",
+                           "n%u, step %" PRIu64 ": the gradient of weight %zu in layer %zu is "
+                           "%.6g, but its finite difference is %.6g",
                            e->node, b->step, i + 1, layer_of(b, i), b->gradient[i], slope);
     }
     free(weights);
@@ -213,8 +213,9 @@ static void judge_loss(struct learning_check *l, const batch *b, const struct en
     f->judged++;
     if (fabs(loss - b->loss) > 1e-9 * (1 + loss))
         finding_refute(f, (uint64_t[]){e->ordinal}, 1,
-                       "n%u, step %" PRIu64 ": the loss is told as %.9g, and is %.9g", e->node,
-                       b->step, b->loss, loss);
+                       "n%u, step %" PRIu64
+                       ": the reported loss is %.9g, but the actual loss is %.9g",
+                       e->node, b->step, b->loss, loss);
 }
 
 /* Whether all units of a layer weigh what comes in alike, and are weighed alike above. */
@@ -245,8 +246,9 @@ static void judge_symmetry(struct learning_check *l, const batch *b, const struc
         f->judged++;
         if (alike(b, layer))
             finding_refute(f, (uint64_t[]){who->first, e->ordinal}, 2,
-                           "n%u: after %" PRIu64 " steps the %u units of layer %zu still have the "
-                           "very same weights: they learn as one",
+                           "n%u: after %" PRIu64
+                           " steps, the %u units of layer %zu still have identical weights, so "
+                           "they all learn the same thing",
                            e->node, b->step - 1, b->sizes[layer], layer);
     }
 }
@@ -284,9 +286,10 @@ static void take_entry(void *state, const struct entry *e, int trace)
 }
 
 static const struct invariant invariants[] = {
-    {.name = "gradient", .holds = "every gradient that was looked at equals its finite difference"},
-    {.name = "loss", .holds = "every loss is that of its weights and examples"},
-    {.name = "symmetry", .holds = "the units of every hidden layer became different ones"},
+    {.name = "gradient", .holds = "every gradient that was checked matched its finite difference"},
+    {.name = "loss",
+     .holds = "every reported loss matched the loss recomputed from the weights and examples"},
+    {.name = "symmetry", .holds = "the units of every hidden layer learned different weights"},
     {0},
 };
 static const char *const traces[] = {"backpropagation.Batch", NULL};

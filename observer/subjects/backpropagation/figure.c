@@ -57,11 +57,11 @@ static void print_table(const struct training *t, bool ok)
         for (uint32_t i = 0; i < REFERENCE_POINTS; i += i + 7 < REFERENCE_POINTS ? 7 : 1)
             (void)printf(" %6u %20.15f %20.15f\n", 1 + i * REFERENCE_EVERY, t[r].losses[i],
                          references[r].losses[i]);
-        (void)printf(" the farthest of %d is %.1e of its loss away\n", REFERENCE_POINTS,
+        (void)printf(" largest relative difference over %d points: %.1e\n", REFERENCE_POINTS,
                      farthest(&references[r], &t[r]));
     }
-    (void)printf("\n%s: %.0e of the loss\n", ok ? "within tolerance" : "outside of its tolerance",
-                 tolerance);
+    (void)printf("\n%s: relative difference of at most %.0e allowed\n",
+                 ok ? "within tolerance" : "outside of its tolerance", tolerance);
 }
 
 static void print_json(const struct training *t, bool ok)
@@ -82,7 +82,7 @@ static int draw(const struct training *t, const char *path)
 {
     static struct plot p;
     p = (struct plot){
-        .title = "Loss of the whole set while it is learnt (dashed: by PyTorch)",
+        .title = "Loss on the whole data set during training (dashed: PyTorch)",
         .x_name = "steps",
         .y_name = "loss",
         .n = 2 * (size_t)RUNS,

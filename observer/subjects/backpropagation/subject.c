@@ -3,7 +3,8 @@
 #include "figure/inner.h"
 
 static const struct figure figures[] = {
-    {"backpropagation", "loss against steps, beside that of PyTorch", figure_backpropagation}, {0}};
+    {"backpropagation", "loss during training, compared with PyTorch", figure_backpropagation},
+    {0}};
 
 const struct subject subject_backpropagation = {
     .name = "backpropagation",

@@ -145,11 +145,14 @@ static void judge_time(struct breaker_check *b, uint32_t node, uint64_t now)
         if (c->number == 0 || !w->alive || w->paused || now < from + PATIENCE)
             continue;
         finding_refute(find(b, "seats"), (uint64_t[]){c->since}, 1,
-                       "n%u still keeps seat %u for call %" PRIu64 ", whose time was over long ago",
+                       "n%u still holds pool slot %u for call %" PRIu64
+                       ", which timed out long ago",
                        node, i + 1, c->number);
         if (c->permission)
             finding_refute(find(b, "permissions"), (uint64_t[]){c->permitted}, 1,
-                           "permission %" PRIu64 " of n%u never ended", c->permission, node);
+                           "the call that got permit %" PRIu64
+                           " from the breaker of n%u never finished",
+                           c->permission, node);
         c->number = 0;
     }
 }
@@ -164,7 +167,7 @@ static void take_seated(struct breaker_check *b, const struct entry *e, struct b
         f->judged++;
         if (m->seat > s->rules.seats || c->number)
             finding_refute(f, (uint64_t[]){c->number ? c->since : e->ordinal, e->ordinal}, 2,
-                           "n%u gave call %" PRIu64 " seat %u, which is not free", e->node,
+                           "n%u gave call %" PRIu64 " pool slot %u, which was not free", e->node,
                            m->number, m->seat);
         *c = (struct sitting){.number = m->number, .until = m->until_ns, .since = e->ordinal};
         if (m->kind == BREAKER__KIND__BUY)
@@ -191,7 +194,7 @@ static void take_tried(struct breaker_check *b, const struct entry *e)
     f->judged++;
     if (s->credit < 100)
         finding_refute(f, (uint64_t[]){e->ordinal}, 1,
-                       "n%u tries again though its budget of %u %% is used up", e->node,
+                       "n%u retried although its retry budget of %u%% was used up", e->node,
                        s->rules.retry_budget);
     s->credit -= s->credit < 100 ? s->credit : 100;
 }
@@ -212,8 +215,8 @@ static void judge_due(struct breaker_check *b, const struct entry *e, int state)
     struct service_judged *s = b->services[e->node];
     if (s->due != STATE_UNKNOWN && s->due != state)
         finding_refute(find(b, "threshold"), (uint64_t[]){s->due_by, e->ordinal}, 2,
-                       "the results say that the breaker of n%u must be %s by now", e->node,
-                       state_names[s->due]);
+                       "given the results of its calls, the breaker of n%u should be %s by now",
+                       e->node, state_names[s->due]);
     s->due = STATE_UNKNOWN;
 }
 
@@ -234,7 +237,8 @@ static void take_permitted(struct breaker_check *b, const struct entry *e, struc
         f->judged++;
         if (++s->trials > s->rules.permitted)
             finding_refute(f, (uint64_t[]){s->turned, e->ordinal}, 2,
-                           "half-open, n%u let call %" PRIu64 " try, the %uth, where %u may",
+                           "the half-open breaker of n%u let call %" PRIu64
+                           " through as trial call %u, but only %u are permitted",
                            e->node, m->number, s->trials, s->rules.permitted);
     }
     if (m)
@@ -302,12 +306,13 @@ static void take_turned(struct breaker_check *b, const struct entry *e, struct b
         if (s->state != STATE_UNKNOWN && m->why != BREAKER__WHY__ORDERED &&
             !may_follow(s->state, m->state))
             finding_refute(moves, (uint64_t[]){e->ordinal}, 1,
-                           "the breaker of n%u went from %s to %s by itself", e->node,
+                           "the breaker of n%u made an invalid transition from %s to %s", e->node,
                            state_names[s->state], state_names[m->state]);
         if (m->why == BREAKER__WHY__RATE && s->state != STATE_UNKNOWN && s->due == STATE_UNKNOWN)
             finding_refute(find(b, "threshold"), (uint64_t[]){e->ordinal}, 1,
-                           "the breaker of n%u is %s, which the results do not demand", e->node,
-                           state_names[m->state]);
+                           "the breaker of n%u became %s, although the results of its calls did "
+                           "not require that",
+                           e->node, state_names[m->state]);
         judge_due(b, e, (int)m->state);
         s->state = (int)m->state;
         s->period++;
@@ -333,17 +338,17 @@ static const char *const traces[] = {[SEATED] = "breaker.Seated",
                                      NULL};
 
 static const struct invariant invariants[] = {
-    {.name = "moves", .holds = "each breaker moved only as it may"},
+    {.name = "moves", .holds = "every breaker made only valid state transitions"},
     {.name = "threshold",
-     .holds = "each breaker turned when its results demanded it, and only then"},
-    {.name = "trials", .holds = "half-open, no more calls passed than permitted"},
+     .holds = "every breaker changed state exactly when its thresholds required it"},
+    {.name = "trials", .holds = "no half-open breaker let through more trial calls than permitted"},
     {.name = "permissions",
-     .holds = "each call that a breaker permitted came to an end",
+     .holds = "every call that a breaker permitted eventually finished",
      .of_silence = true},
     {.name = "seats",
-     .holds = "no service kept more calls than it has seats, or longer than their time",
+     .holds = "no service held more calls than its pool size, or held a call past its timeout",
      .of_silence = true},
-    {.name = "retries", .holds = "no service tried again more often than its budget allows"},
+    {.name = "retries", .holds = "no service exceeded its retry budget"},
     {0},
 };
 
@@ -404,7 +409,7 @@ static void judge_rest(void *judge)
     for (int i = 0; b->seen && invariants[i].name; i++) {
         struct finding *f = find(b, invariants[i].name);
         if (b->too_many)
-            finding_unknown(f, "there are more than %d nodes", SERVICES_JUDGED);
+            finding_unknown(f, "the checker supports at most %d nodes", SERVICES_JUDGED);
     }
 }
 

@@ -83,13 +83,13 @@ static void measure(struct point *p, struct stall *s, uint32_t trials)
                           {"count-based", 50},
                           {"time-based", 4},
                           {"time-based", 8}};
-    progress("a stall of ten seconds");
+    progress("simulating a ten-second stall");
     *s = stall_run(1, STALL_MS, NULL, 0);
     p[0] = (struct point){"looks answered, without", looks_answered(s, 0),
                           seats / (rate * timeout + rate * look), 0.15};
     p[1] = (struct point){"looks answered, with", looks_answered(s, 1), 1, 0.02};
     for (int i = 0; i < WINDOWS; i++) {
-        progress("openings, %.0f %s", windows[i].window, windows[i].type);
+        progress("opening times, window of %.0f (%s)", windows[i].window, windows[i].type);
         p[2 + i] = opening(windows[i].type, windows[i].window, trials);
     }
     progress("closings");
@@ -99,17 +99,20 @@ static void measure(struct point *p, struct stall *s, uint32_t trials)
 
 static void print_table(const struct stall *s, const struct point *p)
 {
-    (void)printf("answered calls in each second; both databases stand still from second %d to %d\n"
-                 "%8s %16s %16s\n%8s %8s %7s %8s %7s\n",
+    (void)printf("calls answered per second; both databases stall from second %d to %d\n%8s %16s "
+                 "%16s\n%8s %8s %7s %8s %7s\n",
                  STALL_AT, STALL_AT + STALL_MS / 1000, "", "without breaker", "with breaker",
-                 "second", "buys", "looks", "buys", "looks");
+                 "second", "buys", "views", "buys", "views");
     for (int i = 1; i < STALL_SECONDS; i++)
         (void)printf("%8d %8u %7u %8u %7u\n", i, s->answered[i][0][0], s->answered[i][1][0],
                      s->answered[i][0][1], s->answered[i][1][1]);
+    /* `of` is a JSON value, so the first two rows have labels of their own. */
+    static const char *const labels[] = {"views answered, no breaker",
+                                         "views answered, with breaker"};
     (void)printf("\n%-28s %10s %10s\n", "", "measured", "expected");
     for (int i = 0; i < POINTS; i++)
-        (void)printf("%-28s %10.2f %10.2f%s%s\n", p[i].of, p[i].measured, p[i].expected,
-                     i < 2 ? "" : " s", within(&p[i]) ? "" : "  is off");
+        (void)printf("%-28s %10.2f %10.2f%s%s\n", i < 2 ? labels[i] : p[i].of, p[i].measured,
+                     p[i].expected, i < 2 ? "" : " s", within(&p[i]) ? "" : "  outside tolerance");
 }
 
 static void print_json(const struct stall *s, const struct point *p, bool ok)
@@ -133,10 +136,10 @@ static int draw(const struct stall *s, const char *path)
 {
     static struct plot p;
     p = (struct plot){
-        .title = "Answered calls through a stall of ten seconds",
+        .title = "Calls answered during a ten-second stall",
         .x_name = "seconds",
-        .y_name = "answered a second",
-        .series = {{.name = "without a breaker"}, {.name = "with one"}},
+        .y_name = "calls answered per second",
+        .series = {{.name = "without a breaker"}, {.name = "with a breaker"}},
         .n = 2,
     };
     for (int chain = 0; chain < 2; chain++)

@@ -29,7 +29,8 @@ static bool takes_last_seat(const struct taking *t, const struct entry *e, uint3
 
 static void first_full(struct taking *t)
 {
-    static const char *const names[] = {"", "the edge", "orders", "stock", "the database"};
+    static const char *const names[] = {"", "the edge service", "the order service",
+                                        "the stock service", "the database"};
     uint32_t of = taking_node(t->args[0]);
     double seats = t->args[1] ? strtod(t->args[1], NULL) : 8;
     struct entry e;
@@ -38,10 +39,10 @@ static void first_full(struct taking *t)
         if (!same || place_of(e.node) == 0 || !takes_last_seat(t, &e, (uint32_t)seats))
             continue;
         taking_shows(t, e.ordinal);
-        taking_is(t, place_of(e.node), "%s ran out of seats first", names[place_of(e.node)]);
+        taking_is(t, place_of(e.node), "%s exhausted its pool first", names[place_of(e.node)]);
         return;
     }
-    taking_unknown(t, "no service ran out of seats");
+    taking_unknown(t, "no service exhausted its pool");
 }
 
 struct sum {
@@ -78,7 +79,7 @@ static void answered(struct taking *t)
 {
     struct sum s = read_ends(t, t->args[0], t->args[1]);
     if (s.n == 0)
-        taking_unknown(t, "no call ended");
+        taking_unknown(t, "no call finished");
     else
         taking_is(t, 100 * (double)s.answered / (double)s.n, "%.0f of %.0f calls were answered",
                   (double)s.answered, (double)s.n);
@@ -90,7 +91,7 @@ static void latency(struct taking *t)
     if (s.answered == 0)
         taking_unknown(t, "no call was answered");
     else
-        taking_is(t, s.took_ms / (double)s.answered, "an answer took %.0f ms on average",
+        taking_is(t, s.took_ms / (double)s.answered, "a reply took %.0f ms on average",
                   s.took_ms / (double)s.answered);
 }
 
@@ -102,20 +103,19 @@ const struct measure breaker_measures[] = {
      {{"chain", 'n', false, NULL}, {"seats", 't', false, NULL}},
      first_full,
      OF_THE_SPAN,
-     "the service whose last seat (of 8) was taken first: 1 edge, 2 orders, 3 stock, 4 database; "
-     "of "
-     "the chain that a node belongs to, or of any"},
+     "the service that exhausted its pool (8 slots by default) first: 1 edge, 2 orders, 3 stock, 4 "
+     "database; in the given node's chain, or in any chain"},
     {"answered",
      "%",
      {{"edge", 'n', false, NULL}, {"kind", 'o', false, kinds}},
      answered,
      OF_THE_SPAN,
-     "calls that were answered, of those that ended; of one chain, or of all"},
+     "the percentage of finished calls that were answered, in one chain or in all"},
     {"latency",
      "ms",
      {{"edge", 'n', false, NULL}, {"kind", 'o', false, kinds}},
      latency,
      OF_THE_SPAN,
-     "how long an answer took, on average"},
+     "the average time until a call was answered"},
     {0},
 };

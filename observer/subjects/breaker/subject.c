@@ -2,11 +2,11 @@
 
 #include "figure/inner.h"
 
-static const struct figure figures[] = {
-    {"circuit-breaker",
-     "what a stall of ten seconds costs with and without a breaker, and when it turns",
-     figure_breaker},
-    {0}};
+static const struct figure figures[] = {{"circuit-breaker",
+                                         "the cost of a ten-second stall with and without a "
+                                         "breaker, and when the breaker changes state",
+                                         figure_breaker},
+                                        {0}};
 
 const struct subject subject_breaker = {
     .name = "breaker",

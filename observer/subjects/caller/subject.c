@@ -5,20 +5,22 @@
 #include <stddef.h>
 
 static const struct reason reasons[] = {
-    {.of = "caller.Asks saves=true", .mark = "saves", .say = "{node} wanted to save {value}"},
-    {.of = "caller.Asks", .mark = "asks", .say = "{node} asked for the value"},
+    {.of = "caller.Asks saves=true",
+     .mark = "write",
+     .say = "{node} sent a request to write {value}"},
+    {.of = "caller.Asks", .mark = "read", .say = "{node} sent a request to read the value"},
     {.of = "caller.Told outcome=REFUSED",
      .because = "cap.Refused node=$replica saves=$saves | silence of anybody",
-     .mark = "not now",
-     .say = "{node} was told: not now"},
+     .mark = "rejected",
+     .say = "The request of {node} was rejected"},
     {.of = "caller.Told saves=false",
      .because = "cap.Answered node=$replica value=$value | raft.Committed node=$replica",
-     .mark = "the answer",
-     .say = "{node} was told: {value}"},
+     .mark = "reply",
+     .say = "{node} read {value}"},
     {.of = "caller.Told",
      .because = "cap.Answered node=$replica value=$value | raft.Committed node=$replica",
-     .mark = "saved",
-     .say = "{node} was told that {value} is saved"},
+     .mark = "acknowledged",
+     .say = "{node} got an acknowledgment for its write of {value}"},
     {.of = NULL},
 };
 

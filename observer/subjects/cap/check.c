@@ -118,7 +118,7 @@ static void judge_answer(struct cap_check *c, const struct entry *e, uint64_t ca
     f->judged++;
     if (refused)
         finding_refute(f, (uint64_t[]){asked.event, e->ordinal}, 2,
-                       "n%u ran, was asked, and said: not now", e->node);
+                       "n%u was running but rejected a request", e->node);
 }
 
 static void judge_open(struct cap_check *c, uint32_t node)
@@ -132,7 +132,7 @@ static void judge_open(struct cap_check *c, uint32_t node)
             continue;
         struct finding *f = check_find(c->check, "cap", "available");
         f->judged++;
-        finding_refute(f, &q->event, 1, "n%u ran, was asked, and never answered", node);
+        finding_refute(f, &q->event, 1, "n%u was running but never answered a request", node);
     }
 }
 
@@ -206,8 +206,9 @@ static void refute_equal(struct cap_check *c, uint32_t node, uint32_t other, uin
     if (check_witness(c->check, node)->holes || check_witness(c->check, other)->holes)
         finding_unknown(f, "events of n%u or n%u are missing", node, other);
     else
-        finding_refute(f, &event, 1, "n%u never heard what n%u holds, though nothing was wrong",
-                       other, node);
+        finding_refute(f, &event, 1,
+                       "n%u never received the data of n%u, although no fault prevented it", other,
+                       node);
 }
 
 static void judge_equal(struct cap_check *c)
@@ -294,10 +295,10 @@ static void judge_rest(void *judge)
 
 static const struct invariant invariants[] = {
     {.name = "available",
-     .holds = "every running replica did what clients asked",
+     .holds = "every running replica served every client request",
      .of_silence = true},
     {.name = "equal",
-     .holds = "once they heard each other again, all replicas held the same",
+     .holds = "all replicas converged once they could communicate again",
      .of_silence = true},
     {0},
 };

@@ -168,7 +168,7 @@ static void cut_in_two(struct rig *r, uint32_t rounds)
     memset(r->tally, 0, sizeof r->tally);
     figure_give(r->cluster, "cut n1,n2,n3,n6,n7,n8,n11,n12,n13,n16/n4,n5,n9,n10,n14,n15,n17");
     for (uint32_t i = 1; i <= rounds; i++) {
-        progress("cut in two: %u of %u rounds", i, rounds);
+        progress("partitioned: %u of %u rounds", i, rounds);
         (void)snprintf(r->newest, sizeof r->newest, "%u", i);
         (void)snprintf(line, sizeof line, "do n16 ask n3,n8,n13 SET x %u", i);
         ask(r, line);
@@ -222,21 +222,23 @@ static bool is_read(int store, int delay, double ms)
 
 static void print_table(const struct rig *r, double reads[DELAYS][STORES])
 {
-    (void)printf("%-10s %-7s %8s %8s %12s\n", "store", "cut", "reads", "saves", "old answers");
+    (void)printf("%-10s %-7s %8s %8s %12s\n", "store", "side", "reads", "writes", "stale reads");
     for (int i = 0; i < STORES; i++)
         for (int k = 0; k < SIDES; k++) {
             const struct tally *t = &r->tally[i][k];
             (void)printf("%-10s %-7s %6.0f %% %6.0f %% %10.0f %%%s\n", ways[i], sides[k],
                          100 * share(t->reads, t->asked), 100 * share(t->saves, t->asked),
-                         100 * share(t->old, t->reads), is_tally(i, k, t) ? "" : "  is off");
+                         100 * share(t->old, t->reads),
+                         is_tally(i, k, t) ? "" : "  outside tolerance");
         }
-    (void)printf("\nno cut, a read takes (ms)\n%-18s", "a message takes");
+    (void)printf("\nread latency without a partition (ms)\n%-18s", "message delay");
     for (int i = 0; i < STORES; i++)
         (void)printf("%10s", ways[i]);
     for (int d = 0; d < DELAYS; d++) {
         (void)printf("\n%-18u", delays[d]);
         for (int i = 0; i < STORES; i++)
-            (void)printf("%10.1f%s", reads[d][i], is_read(i, d, reads[d][i]) ? "" : " is off");
+            (void)printf("%10.1f%s", reads[d][i],
+                         is_read(i, d, reads[d][i]) ? "" : " (outside tolerance)");
     }
     (void)printf("\n");
 }
@@ -265,12 +267,12 @@ static void print_json(const struct rig *r, double reads[DELAYS][STORES], bool o
 static int draw(const char *path, double reads[DELAYS][STORES])
 {
     static struct plot p;
-    p = (struct plot){.title = "What it costs to be sure, without any cut",
-                      .x_name = "a message takes (ms)",
-                      .y_name = "a read takes (ms)"};
+    p = (struct plot){.title = "The latency cost of consistency without a partition",
+                      .x_name = "message delay (ms)",
+                      .y_name = "read latency (ms)"};
     for (int i = 0; i < 2; i++) {
         struct plot_series *s = &p.series[p.n++];
-        *s = (struct plot_series){.name = i ? "answers only if sure" : "always answers"};
+        *s = (struct plot_series){.name = i ? "consistent (CP)" : "available (AP)"};
         for (int d = 0; d < DELAYS; d++)
             s->points[s->n++] = (struct plot_point){delays[d], reads[d][i]};
     }
@@ -299,7 +301,7 @@ int figure_cap(const struct figure_options *o)
     else
         print_table(&r, reads);
     if (!o->json)
-        (void)printf("\n%s\n", ok ? "as it must be" : "not as it must be");
+        (void)printf("\n%s\n", ok ? "within tolerance" : "outside of its tolerance");
     if (o->svg && draw(o->svg, reads) != 0)
         return 2;
     return ok ? 0 : 1;

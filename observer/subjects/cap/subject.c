@@ -3,7 +3,8 @@
 #include "figure/inner.h"
 
 static const struct figure figures[] = {
-    {"cap", "what three stores answer on both sides of a cut, and what it costs to be sure",
+    {"cap",
+     "how three stores respond on both sides of a partition, and the latency cost of consistency",
      figure_cap},
     {0}};
 

@@ -81,7 +81,7 @@ static uint32_t key_of(struct eventual_check *c, ProtobufCBinaryData key)
         if (c->keys[i].name == name)
             return i;
     if (c->n_keys == KEYS_JUDGED) {
-        check_blind(c->check, &eventual_checker, "there are more keys than are judged");
+        check_blind(c->check, &eventual_checker, "the run has more keys than the checker supports");
         return KEYS_JUDGED;
     }
     if (c->n_keys + 1 >= c->keys_room) {
@@ -204,9 +204,10 @@ static void judge_lost(struct eventual_check *c, const struct entry *e, const Ev
         return;
     struct finding *f = eventual_find(c, "replaced");
     if (m->n_lost > 0)
-        finding_refute(f, (uint64_t[]){eventual_says(k, e->node)->event, e->ordinal}, 2,
-                       "n%u held a value of %s and then wrote another: that one was dropped",
-                       e->node, k->text);
+        finding_refute(
+            f, (uint64_t[]){eventual_says(k, e->node)->event, e->ordinal}, 2,
+            "n%u held a value of %s and then wrote a new one, but the new value was dropped",
+            e->node, k->text);
 }
 
 static void take_changed(struct eventual_check *c, const struct entry *e,
@@ -336,7 +337,8 @@ static void take_began(struct eventual_check *c, const struct entry *e, const Ev
         c->keys[key_of(c, m->holds[i]->key)].older |= first;
     }
     if (m->n_holds >= PLACES_TOLD)
-        check_blind(c->check, &eventual_checker, "a replica began with more keys than it tells");
+        check_blind(c->check, &eventual_checker,
+                    "a replica started with more keys than it can report");
     for (uint32_t i = 0; i < c->n_writers; i++) {
         struct writer *w = &c->writers[i];
         if (w->node != e->node || w->life == m->life)
@@ -346,7 +348,7 @@ static void take_began(struct eventual_check *c, const struct entry *e, const Ev
             struct finding *f = eventual_find(c, "counted");
             if (left < w->confirmed)
                 finding_refute(f, (uint64_t[]){w->event, e->ordinal}, 2,
-                               "n%u had confirmed a change, and began anew without it", e->node);
+                               "n%u acknowledged an update but lost it in a restart", e->node);
         }
         settle(c, i, left);
         undo(c, i, left);
@@ -371,7 +373,8 @@ static void take_heard(struct eventual_check *c, const struct entry *e, const Ev
 {
     see_all(c, e->node, m->seen);
     if (m->untold > 0)
-        check_blind(c->check, &eventual_checker, "more keys changed at once than a replica tells");
+        check_blind(c->check, &eventual_checker,
+                    "more keys changed at once than a replica can report");
 }
 
 static void take_trace(struct eventual_check *c, const struct entry *e, int trace)
@@ -417,7 +420,8 @@ static void take_entry(void *judge, const struct entry *e, int trace)
     if (c->seen && c->judged_at != c->quiet_at)
         eventual_judge_quiet(c);
     if (e->node > REPLICAS_JUDGED)
-        check_blind(c->check, &eventual_checker, "there are more replicas than are judged");
+        check_blind(c->check, &eventual_checker,
+                    "the run has more replicas than the checker supports");
     else if (e->node && e->head.body == ORRERY__EVENT__BODY_START)
         take_start(c, e->node);
     else if (e->node && trace >= 0 && c->replicas[e->node].told &&
@@ -436,16 +440,20 @@ static void take_path(void *judge, uint32_t from, uint32_t to)
 }
 
 static const struct invariant invariants[] = {
-    {.name = "converged", .holds = "all that had heard of all changes said the same"},
-    {.name = "counted", .holds = "counters said how many changes were confirmed"},
-    {.name = "replaced", .holds = "who had heard a value, and then wrote, replaced it"},
-    {.name = "removed", .holds = "removes took what they had seen, and nothing else"},
-    {.name = "read-your-writes", .holds = "sessions read what they had written, at any replica"},
-    {.name = "monotonic-reads", .holds = "sessions read nothing older than before"},
-    {.name = "monotonic-writes", .holds = "writes of a session came after those before"},
-    {.name = "writes-follow-reads", .holds = "writes of a session came after what it had read"},
+    {.name = "converged",
+     .holds = "replicas that had received all updates held the same state (convergence)"},
+    {.name = "counted", .holds = "every counter equaled the sum of its acknowledged updates"},
+    {.name = "replaced",
+     .holds = "every write replaced the values that its replica had already seen"},
+    {.name = "removed", .holds = "every remove deleted exactly the elements that it had observed"},
+    {.name = "read-your-writes", .holds = "every session read its own writes, at any replica"},
+    {.name = "monotonic-reads",
+     .holds = "no session read a value older than one it had already read"},
+    {.name = "monotonic-writes", .holds = "the writes of each session were applied in order"},
+    {.name = "writes-follow-reads",
+     .holds = "the writes of each session were ordered after the values it had read"},
     {.name = "heard",
-     .holds = "soon after the last fault all had heard of all changes",
+     .holds = "every replica received every update soon after the last fault",
      .of_silence = true},
     {0},
 };

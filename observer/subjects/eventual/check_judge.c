@@ -66,8 +66,8 @@ static void judge_counted(struct eventual_check *c, const struct key_judged *k, 
         events[n++] = k->counts[i % SHOWN];
     events[n++] = s->event;
     finding_refute(f, events, n,
-                   "n%u has heard of all changes of %s, which add up to %lld, and says %lld", node,
-                   k->text, (long long)k->sum, (long long)s->number);
+                   "n%u has received all updates of %s, which add up to %lld, but reports %lld",
+                   node, k->text, (long long)k->sum, (long long)s->number);
 }
 
 /* What it holds beyond what stands, and what stands that it does not hold. */
@@ -81,9 +81,10 @@ static void judge_places(struct eventual_check *c, const struct key_judged *k, u
             continue;
         any = true;
         if (!says(s, f->dot))
-            finding_refute(eventual_find(c, "removed"), (uint64_t[]){f->event, s->event}, 2,
-                           "n%u has heard of all changes of %s, and lacks one that nobody removed",
-                           node, k->text);
+            finding_refute(
+                eventual_find(c, "removed"), (uint64_t[]){f->event, s->event}, 2,
+                "n%u has received all updates of %s but lacks an element that was never removed",
+                node, k->text);
     }
     for (uint32_t i = 0; i < s->n_places; i++) {
         const struct filled *f = standing(k, s->places[i].dot);
@@ -92,9 +93,10 @@ static void judge_places(struct eventual_check *c, const struct key_judged *k, u
         bool was_latest = s->places[i].latest;
         finding_refute(
             eventual_find(c, was_latest ? "replaced" : "removed"), (uint64_t[]){s->event}, 1,
-            was_latest ? "n%u has heard of all changes of %s, and holds a value that "
-                         "was replaced by who had heard it"
-                       : "n%u has heard of all changes of %s, and holds what was removed",
+            was_latest
+                ? "n%u has received all updates of %s but still holds a value that a later write "
+                  "replaced"
+                : "n%u has received all updates of %s but still holds an element that was removed",
             node, k->text);
     }
     if (any)
@@ -108,7 +110,7 @@ static void judge_same(struct eventual_check *c, const struct key_judged *k, uin
     struct finding *f = eventual_find(c, "converged");
     if (a->digest != b->digest)
         finding_refute(f, (uint64_t[]){b->event, a->event}, 2,
-                       "n%u and n%u have heard of all changes of %s, and do not hold the same",
+                       "n%u and n%u have both received all updates of %s but hold different values",
                        other, node, k->text);
 }
 
@@ -172,8 +174,8 @@ static void judge_heard(struct eventual_check *c, uint32_t node, uint32_t n)
         for (uint32_t i = 1; i <= n; i++)
             if (lives(c, i) && seen_by(&c->replicas[i], w) > seen_by(&c->replicas[node], w)) {
                 finding_refute(f, (uint64_t[]){c->writers[w].event}, 1,
-                               "long after the last change and the last fault n%u has not heard "
-                               "of changes by n%u, which n%u knows",
+                               "long after the last update and the last fault, n%u still lacks "
+                               "updates from n%u that n%u has",
                                node, c->writers[w].node, i);
                 return;
             }

@@ -86,7 +86,8 @@ static void judge(struct eventual_check *c, const struct entry *e, const char *i
     struct finding *f = eventual_find(c, invariant);
     if (!eventual_covers(seen, needed))
         finding_refute(f, (uint64_t[]){since, e->ordinal}, 2,
-                       "n%u answered a session that had seen more than n%u had", e->node, e->node);
+                       "n%u served a session that had already seen updates that n%u did not have",
+                       e->node, e->node);
 }
 
 static struct session copy_session(const struct session *s)

@@ -218,9 +218,9 @@ static void print(const struct point *all, double everything, bool json, bool ok
     if (json)
         (void)printf("{\"figure\":\"eventual\",\"within\":%s,\"points\":[", ok ? "true" : "false");
     else
-        (void)printf("bytes until two copies are the same, against sending everything\n"
-                     "%-10s %10s %12s %12s %10s\n",
-                     "differ", "", "measured", "expected", "of all");
+        (void)printf("bytes exchanged to synchronize two replicas, compared with sending "
+                     "everything\n%-10s %10s %12s %12s %10s\n",
+                     "differ", "", "measured", "expected", "of total");
     for (int i = 0; i < 2 * SHARES; i++) {
         const struct point *p = &all[i];
         const char *how = p->clustered ? "clustered" : "scattered";
@@ -231,7 +231,8 @@ static void print(const struct point *all, double everything, bool json, bool ok
                          within(p) ? "true" : "false");
         else
             (void)printf("%8g %% %10s %12.0f %12.0f %8.2f %%%s\n", 100 * p->share, how, p->measured,
-                         p->expected, 100 * p->measured / everything, within(p) ? "" : "  is off");
+                         p->expected, 100 * p->measured / everything,
+                         within(p) ? "" : "  outside tolerance");
     }
     (void)printf(json ? "]}\n" : "\n%s\n", ok ? "within tolerance" : "outside of its tolerance");
 }
@@ -239,9 +240,9 @@ static void print(const struct point *all, double everything, bool json, bool ok
 static int draw(const struct point *all, double everything, const char *path)
 {
     static struct plot plot;
-    plot = (struct plot){.title = "Finding what differs (hollow: expected)",
-                         .x_name = "keys that differ, %",
-                         .y_name = "bytes, % of all",
+    plot = (struct plot){.title = "Cost of finding the keys that differ (hollow: expected)",
+                         .x_name = "keys that differ (%)",
+                         .y_name = "bytes sent (% of total)",
                          .x_log = true,
                          .y_log = true};
     for (int series = 0; series < 4; series++) {

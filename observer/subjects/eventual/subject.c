@@ -3,7 +3,7 @@
 #include "figure/inner.h"
 
 static const struct figure figures[] = {
-    {"eventual", "what it costs two copies to find what differs", figure_eventual}, {0}};
+    {"eventual", "the cost for two replicas to find the keys that differ", figure_eventual}, {0}};
 
 const struct subject subject_eventual = {
     .name = "eventual",

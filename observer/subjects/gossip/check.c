@@ -254,14 +254,18 @@ static void take_trace(struct gossip_check *g, const struct entry *e, int trace)
 }
 
 static const struct invariant invariants[] = {
-    {.name = "own-word", .holds = "what was held of a member it had said itself"},
-    {.name = "new-numbers", .holds = "no life used a number of an earlier one"},
+    {.name = "own-word",
+     .holds = "every incarnation number attributed to a member was issued by that member"},
+    {.name = "new-numbers",
+     .holds = "no restarted node reused an earlier generation and incarnation number"},
     {.name = "time-to-answer",
-     .holds = "nobody who ran was declared dead before it could contradict"},
+     .holds = "no running node was declared dead before it had time to refute the suspicion"},
     {.name = "agreement",
-     .holds = "in the end all held the same of everybody, and it was true",
+     .holds = "all nodes eventually agreed on the correct state of every member",
      .of_silence = true},
-    {.name = "news", .holds = "in the end all knew what one of them had heard", .of_silence = true},
+    {.name = "news",
+     .holds = "every update that reached one node eventually reached all nodes",
+     .of_silence = true},
     {0},
 };
 
@@ -304,7 +308,7 @@ static void judge_rest(void *judge)
     for (int i = 0; invariants[i].name; i++) {
         struct finding *f = check_find(g->check, "gossip", invariants[i].name);
         if (g->too_many)
-            finding_unknown(f, "there are more than %d nodes", NODES_JUDGED);
+            finding_unknown(f, "the checker supports at most %d nodes", NODES_JUDGED);
     }
 }
 

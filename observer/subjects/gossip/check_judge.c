@@ -30,11 +30,10 @@ void gossip_judge_said(struct gossip_check *g, uint32_t node, const struct word 
     f->judged++;
     for (uint32_t i = 0; i < n->n_said; i++)
         if (order(w, &n->said[i]) <= 0) {
-            finding_refute(
-                f, (uint64_t[]){n->said[i].ordinal, w->ordinal}, 2,
-                "n%u began anew with generation %u, incarnation %u, which it had used in "
-                "an earlier life: others cannot tell its words apart",
-                node, w->generation, w->incarnation);
+            finding_refute(f, (uint64_t[]){n->said[i].ordinal, w->ordinal}, 2,
+                           "n%u restarted with generation %u, incarnation %u, which it had already "
+                           "used, so other nodes cannot tell its old messages from its new ones",
+                           node, w->generation, w->incarnation);
             return;
         }
 }
@@ -56,12 +55,13 @@ static void judge_source(struct gossip_check *g, uint32_t node, const Gossip__Be
     if (had_said(&g->nodes[b->about], w))
         return;
     if (b->about > g->check->n || missing(g, node, b->about))
-        finding_unknown(f, "events of n%u are missing, its own words perhaps among them", b->about);
+        finding_unknown(f, "events of n%u are missing, and they may include its own announcements",
+                        b->about);
     else
         finding_refute(
             f, (uint64_t[]){w->ordinal}, 1,
-            "n%u holds generation %u, incarnation %u of n%u, which n%u never gave itself", node,
-            w->generation, w->incarnation, b->about, b->about);
+            "n%u holds generation %u, incarnation %u for n%u, but n%u never issued that number",
+            node, w->generation, w->incarnation, b->about, b->about);
 }
 
 static void judge_death(struct gossip_check *g, uint32_t node, const Gossip__Belief *b,
@@ -80,16 +80,14 @@ static void judge_death(struct gossip_check *g, uint32_t node, const Gossip__Bel
     if (!dead || !dead->alive || stood >= least * 0.999)
         return;
     if (check_witness(g->check, node)->holes)
-        finding_unknown(f,
-                        "events of n%u are missing, when it began to suspect n%u perhaps among "
-                        "them",
-                        node, b->about);
+        finding_unknown(
+            f, "events of n%u are missing, and they may include the start of its suspicion of n%u",
+            node, b->about);
     else
-        finding_refute(
-            f, (uint64_t[]){before->ordinal, w->ordinal}, 2,
-            "n%u declared n%u dead, which ran: it had %.3f s to contradict, and a suspicion "
-            "stands for %.3f s at least",
-            node, b->about, stood, least);
+        finding_refute(f, (uint64_t[]){before->ordinal, w->ordinal}, 2,
+                       "n%u declared n%u dead while it was running: it had %.3f s to refute the "
+                       "suspicion, but the suspicion timeout is at least %.3f s",
+                       node, b->about, stood, least);
 }
 
 void gossip_judge_belief(struct gossip_check *g, uint32_t node, const Gossip__Belief *b,
@@ -155,19 +153,18 @@ static void judge_pair(struct gossip_check *g, uint32_t i, uint32_t k, const str
     if (missing(g, i, k)) {
         finding_unknown(f, "events of n%u or n%u are missing", i, k);
     } else if (w->alive && !same(held, own)) {
-        finding_refute(
-            f, (uint64_t[]){own->ordinal, held->ordinal}, 2,
-            "long after the last change n%u holds n%u %s, incarnation %u, while n%u says "
-            "%s, incarnation %u",
-            i, k, rank, held->incarnation, k, ranks[own->rank + 1], own->incarnation);
+        finding_refute(f, (uint64_t[]){own->ordinal, held->ordinal}, 2,
+                       "long after the last change, n%u considers n%u %s (incarnation %u), but n%u "
+                       "reports itself %s (incarnation %u)",
+                       i, k, rank, held->incarnation, k, ranks[own->rank + 1], own->incarnation);
     } else if (!w->alive &&
                (held->rank == GOSSIP__RANK__ALIVE || held->rank == GOSSIP__RANK__SUSPECTED)) {
         finding_refute(f, (uint64_t[]){w->down_ordinal, held->ordinal}, 2,
-                       "n%u is gone, and long after that n%u holds it %s", k, i, rank);
+                       "n%u went down long ago, but n%u still considers it %s", k, i, rank);
     } else if (!w->alive && *first && !same(held, *first)) {
         finding_refute(f, (uint64_t[]){(*first)->ordinal, held->ordinal}, 2,
-                       "long after the last change n%u holds n%u %s, and others do not", i, k,
-                       rank);
+                       "long after the last change, n%u considers n%u %s, but other nodes disagree",
+                       i, k, rank);
     }
     *first = held;
 }
@@ -213,11 +210,10 @@ static void judge_piece(struct gossip_check *g, const struct piece *p, uint32_t 
         if (missing(g, i, i))
             finding_unknown(f, "events of n%u are missing", i);
         else
-            finding_refute(
-                f, (uint64_t[]){p->ordinal}, 1,
-                "n%u never heard what n%u told, though n%u knows it and nothing was wrong "
-                "for long",
-                i, p->origin, knows);
+            finding_refute(f, (uint64_t[]){p->ordinal}, 1,
+                           "n%u never received the update from n%u, although n%u has it and there "
+                           "has been no fault for a long time",
+                           i, p->origin, knows);
     }
 }
 

@@ -69,7 +69,7 @@ static double error_of(const struct rounds *r)
 
 static void measure_spread(struct point *p, int way, uint32_t nodes, uint32_t pieces)
 {
-    progress("%s among %u nodes", ways[way], nodes);
+    progress("%s with %u nodes", ways[way], nodes);
     *p = (struct point){ways[way], nodes, spread_expected(way, nodes), 0,
                         rounds_to_spread(ways[way], nodes, pieces)};
     p->tolerance = error_of(&p->measured) + (nodes < 50 ? 0.8 : 0.2);
@@ -88,7 +88,7 @@ static size_t measure(struct point *into, uint32_t trials)
         measure_spread(&into[n++], 0, MANY, PIECES / 100);
     static const uint32_t groups[] = {5, 16, 50};
     for (int i = 0; i < 3; i++) {
-        progress("deaths among %u nodes", groups[i]);
+        progress("crashes with %u nodes", groups[i]);
         struct point *p = &into[n++];
         *p = (struct point){"death", groups[i], found_expected(groups[i] - 1), 0,
                             rounds_to_find(groups[i], trials ? trials : DEATHS)};
@@ -118,12 +118,12 @@ static void print_table(const struct point *all, size_t n)
     static const struct {
         const char *of, *title, *x;
     } parts[] = {
-        {"push", "rounds until all know, by push", "nodes"},
-        {"pull", "by pull", "nodes"},
-        {"push-pull", "by both", "nodes"},
+        {"push", "rounds to reach all nodes, with push", "nodes"},
+        {"pull", "with pull", "nodes"},
+        {"push-pull", "with push-pull", "nodes"},
         {"death", "rounds until a dead node is pinged", "nodes"},
-        {"vain", "share of pings in vain", "loss"},
-        {"vain-helped", "the same, with three helpers", "loss"},
+        {"vain", "fraction of probes that fail", "loss"},
+        {"vain-helped", "the same, with three indirect probes", "loss"},
     };
     for (size_t k = 0; k < sizeof parts / sizeof parts[0]; k++) {
         (void)printf("%s%s\n%10s %10s %10s\n", k ? "\n" : "", parts[k].title, parts[k].x,
@@ -131,7 +131,7 @@ static void print_table(const struct point *all, size_t n)
         for (size_t i = 0; i < n; i++)
             if (strcmp(all[i].of, parts[k].of) == 0)
                 (void)printf("%10g %10.4g %10.4g%s\n", all[i].x, all[i].measured.mean,
-                             all[i].expected, within(&all[i]) ? "" : "  is off");
+                             all[i].expected, within(&all[i]) ? "" : "  outside tolerance");
     }
 }
 
@@ -151,7 +151,7 @@ static int draw(const struct point *all, size_t n, const char *path)
 {
     static struct plot p;
     p = (struct plot){
-        .title = "Rounds until all know (hollow: expected)",
+        .title = "Rounds until an update reaches all nodes (hollow: expected)",
         .x_name = "nodes",
         .y_name = "rounds",
         .x_log = true,

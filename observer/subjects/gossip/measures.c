@@ -110,11 +110,11 @@ static void spread(struct taking *t)
             longest = w;
     }
     if (!longest) {
-        taking_unknown(t, "no news was told and heard");
+        taking_unknown(t, "no update was published and received");
     } else {
         taking_shows(t, longest->told);
         taking_shows(t, longest->last);
-        taking_is(t, sum / n, "the last heard after %.0f ms%s", sum / n,
+        taking_is(t, sum / n, "the last node received the update after %.0f ms%s", sum / n,
                   n > 1 ? " on average" : "");
     }
     free(p.all);
@@ -151,7 +151,7 @@ static void unheard(struct taking *t)
     struct lives l = read_lives(t);
     uint32_t n = 0;
     if (p.n == 0) {
-        taking_unknown(t, "no news was told");
+        taking_unknown(t, "no update was published");
         return;
     }
     const struct piece *w = &p.all[p.n - 1];
@@ -159,8 +159,8 @@ static void unheard(struct taking *t)
         n += lives(&l, i) && i != w->origin && !w->by[i];
     taking_shows(t, w->told);
     taking_shows(t, w->last);
-    taking_is(t, n, "%u who live have not heard what n%u told, and %u have", n, w->origin,
-              w->heard);
+    taking_is(t, n, "%u running nodes have not received the update from n%u, and %u have", n,
+              w->origin, w->heard);
     free(p.all);
 }
 
@@ -193,10 +193,11 @@ static void redundant(struct taking *t)
         heard += taking_trace_is(t, &e, "gossip.Heard");
     }
     if (told == 0)
-        taking_unknown(t, "nobody was told anything");
+        taking_unknown(t, "no update was sent to any node");
     else
         taking_is(t, 100 * (1 - (double)(heard < told ? heard : told) / (double)told),
-                  "%" PRIu64 " of %" PRIu64 " tellings came to somebody who knew",
+                  "%" PRIu64 " of %" PRIu64
+                  " transmissions reached a node that already had the update",
                   told - (heard < told ? heard : told), told);
 }
 
@@ -244,7 +245,7 @@ static void doubts(struct taking *t)
             taking_shows(t, since);
         }
     free(cells);
-    taking_is(t, n, "%u suspicions and worse stand at the end", n);
+    taking_is(t, n, "%u suspected or dead verdicts remain at the end", n);
 }
 
 const struct measure gossip_measures[] = {
@@ -253,24 +254,24 @@ const struct measure gossip_measures[] = {
      {{"from", 'l', false, NULL}},
      spread,
      OF_THE_SPAN,
-     "from news to the last who heard it, on average over all that these nodes told"},
+     "the time until an update reaches the last node, averaged over all updates from these nodes"},
     {"unheard",
      "",
      {{"from", 'l', false, NULL}},
      unheard,
      OF_THE_SPAN,
-     "nodes that live, and have not heard the newest piece of news that one of these told"},
+     "the number of running nodes that have not received the latest update from these nodes"},
     {"redundant",
      "%",
      {{0}},
      redundant,
      OF_THE_SPAN,
-     "tellings that came to somebody who knew already"},
+     "the percentage of transmissions that reached a node that already had the update"},
     {"doubts",
      "",
      {{"of", 'n', false, NULL}, {"by", 'n', false, NULL}},
      doubts,
      OF_WHAT_IS,
-     "suspicions and worse that stand at the end, of anybody by anybody who lives"},
+     "the number of suspected or dead verdicts that running nodes hold at the end"},
     {0},
 };

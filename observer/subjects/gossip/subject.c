@@ -3,7 +3,9 @@
 #include "figure/inner.h"
 
 static const struct figure figures[] = {
-    {"gossip", "rounds until all know, until a death is found, and pings in vain", figure_gossip},
+    {"gossip",
+     "rounds to spread an update and to detect a crash, and the fraction of probes that fail",
+     figure_gossip},
     {0}};
 
 const struct subject subject_gossip = {

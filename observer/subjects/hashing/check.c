@@ -48,7 +48,7 @@ static void take_answered(struct hashing_check *c, const struct entry *e,
     f->judged++;
     if (v.missed && !(m->absent && hashing_taken_away(c, e->node, m->key)))
         finding_refute(f, (uint64_t[]){v.event, e->ordinal}, 2,
-                       "n%u read %s of %.*s, older than %s before", e->node,
+                       "n%u read %s for %.*s, although a newer value had already been %s", e->node,
                        m->absent ? "nothing" : "a value", (int)(m->key.len < 40 ? m->key.len : 40),
                        (const char *)m->key.data, v.missed);
 }
@@ -145,7 +145,7 @@ static void take_entry(void *judge, const struct entry *e, int trace)
     bool ends =
         e->head.body == ORRERY__EVENT__BODY_EXIT || e->head.body == ORRERY__EVENT__BODY_SPAWN;
     if (e->node > HASHING_NODES_JUDGED)
-        blind(c, "there are more nodes than are judged");
+        blind(c, "the run has more nodes than the checker supports");
     else if (e->node == 0)
         c->quiet_at = ends ? c->check->now : c->quiet_at;
     else if (e->head.body == ORRERY__EVENT__BODY_START)
@@ -170,11 +170,13 @@ static void take_missing(void *judge, uint32_t node)
 }
 
 static const struct invariant invariants[] = {
-    {.name = "reads", .holds = "no read missed what was confirmed before it"},
-    {.name = "copies", .holds = "once all had settled, each key was on as many nodes as it should"},
+    {.name = "reads", .holds = "no read missed a write that was acknowledged before it"},
+    {.name = "copies",
+     .holds = "after rebalancing, every key had the configured number of replicas"},
     {.name = "lost", .holds = "no key was lost"},
-    {.name = "moves", .holds = "who joined or left changed what it had itself, and no more"},
-    {.name = "even", .holds = "nobody kept far more than its share"},
+    {.name = "moves",
+     .holds = "a join or leave moved only the keys that the joining or leaving node owns"},
+    {.name = "even", .holds = "no node held far more than its share of the keys"},
     {0},
 };
 

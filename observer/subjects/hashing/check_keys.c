@@ -91,9 +91,11 @@ static void judge_move(struct hashing_check *c, const struct entry *e, const str
     struct finding *f = check_find(c->check, "hashing", "moves");
     f->judged++;
     if ((hashing_bit(c, e->node) & n->before) && !(k->had & n->before & ~n->now))
-        finding_refute(
-            f, &e->ordinal, 1, "%.*s came to n%u, though neither it nor who kept it joined or left",
-            (int)(held->key.len < 40 ? held->key.len : 40), (const char *)held->key.data, e->node);
+        finding_refute(f, &e->ordinal, 1,
+                       "%.*s moved to n%u, although neither that node nor the key's previous owner "
+                       "joined or left",
+                       (int)(held->key.len < 40 ? held->key.len : 40), (const char *)held->key.data,
+                       e->node);
 }
 
 void hashing_kept(struct hashing_check *c, const struct entry *e, const Hashing__Kept *m)
@@ -191,14 +193,15 @@ static void judge_key(struct hashing_check *c, const struct store_judged *s, uin
     struct finding *f = check_find(c->check, "hashing", "lost");
     f->judged++;
     if (n == 0) {
-        finding_refute(f, &k->event, 1, "nobody keeps %.*s any more, and nobody deleted it", len,
+        finding_refute(f, &k->event, 1,
+                       "no node stores %.*s anymore, although it was never deleted", len,
                        (const char *)name.base);
         return;
     }
     f = check_find(c->check, "hashing", "copies");
     f->judged++;
     if (n != copies)
-        finding_refute(f, &k->event, 1, "%u nodes keep %.*s, not %u", n, len,
+        finding_refute(f, &k->event, 1, "%u nodes store %.*s instead of %u", n, len,
                        (const char *)name.base, copies);
 }
 
@@ -224,7 +227,7 @@ static void judge_even(struct hashing_check *c, const struct store_judged *s,
     f->judged++;
     if (loads[fullest] > mean * (1 + far_off * deviation))
         finding_refute(f, &c->nodes[s->first + fullest].told_settled, 1,
-                       "n%u keeps %u of %u keys, far more than its share", s->first + fullest,
+                       "n%u stores %u of %u keys, far more than its share", s->first + fullest,
                        loads[fullest], keys);
 }
 

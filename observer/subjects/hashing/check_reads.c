@@ -81,8 +81,8 @@ struct hashing_verdict hashing_reads_answered(struct hashing_reads *r, uint32_t 
     }
     struct regular_verdict v = regular_answer(r->regular, &q.reading, &value, 1, single, event);
     if (v.old)
-        return (struct hashing_verdict){true, "what had been confirmed", q.reading.written.event};
+        return (struct hashing_verdict){true, "acknowledged", q.reading.written.event};
     if (v.back)
-        return (struct hashing_verdict){true, "what had been read", q.reading.read.event};
+        return (struct hashing_verdict){true, "read", q.reading.read.event};
     return (struct hashing_verdict){.judged = true};
 }

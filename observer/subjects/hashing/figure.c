@@ -199,7 +199,7 @@ static struct result join(struct rig *r, bool remainder, uint32_t n, uint32_t ri
     uint32_t moved = 0;
     set(r, remainder ? HASHING__WAY__REMAINDER : HASHING__WAY__RING, POINTS_JOIN);
     for (uint32_t i = 0; i < rings; i++) {
-        progress("%s: %u of %u nodes that join %u others", way, i + 1, rings, n);
+        progress("%s: %u of %u joins to a cluster of %u nodes", way, i + 1, rings, n);
         uint32_t next = pick(r, n);
         r->moved = 0;
         change(r, next, true);
@@ -218,7 +218,7 @@ static struct result spread(struct rig *r, uint32_t v, uint32_t rings)
     double sum = 0, mean = (double)KEYS / ON;
     set(r, HASHING__WAY__RING, v);
     for (uint32_t i = 0; i < rings; i++) {
-        progress("%u points a node: %u of %u rings", v, i + 1, rings);
+        progress("%u virtual nodes per node: %u of %u rings", v, i + 1, rings);
         (void)pick(r, ON);
         for (uint32_t node = 1; node <= NODES; node++)
             sum += r->on[node] ? pow(r->keys[node] / mean - 1, 2) : 0;
@@ -240,11 +240,12 @@ static void print_table(const struct result *all, size_t n)
     (void)printf("%-10s %6s %10s %10s %10s\n", "", "", "measured", "expected", "+-");
     for (size_t i = 0; i < n; i++) {
         if (i == 0)
-            (void)printf("share that moves when a node joins so many others\n");
+            (void)printf("fraction of keys that move when a node joins, by cluster size\n");
         else if (i == 2 * (size_t)JOINS)
-            (void)printf("deviation of ten nodes' loads, with so many points each\n");
+            (void)printf("deviation of the load across ten nodes, by virtual nodes per node\n");
         (void)printf("%-10s %6g %10.4f %10.4f %10.4f%s\n", all[i].of, all[i].x, all[i].measured,
-                     all[i].expected, all[i].tolerance, within(&all[i]) ? "" : "  is off");
+                     all[i].expected, all[i].tolerance,
+                     within(&all[i]) ? "" : "  outside tolerance");
     }
 }
 
@@ -263,9 +264,9 @@ static void print_json(const struct result *all, size_t n, bool ok)
 static int draw(const struct result *all, const char *path)
 {
     static struct plot p;
-    p = (struct plot){.title = "What moves when a node joins (hollow: expected)",
-                      .x_name = "nodes before",
-                      .y_name = "share of all values"};
+    p = (struct plot){.title = "Keys that move when a node joins (hollow: expected)",
+                      .x_name = "nodes before the join",
+                      .y_name = "fraction of all keys"};
     for (size_t i = 0; i < 2 * (size_t)JOINS; i += JOINS)
         for (int reference = 0; reference < 2; reference++) {
             struct plot_series *to = &p.series[p.n++];

@@ -64,7 +64,7 @@ static void moved(struct taking *t)
     }
     if (last)
         taking_shows(t, last);
-    taking_is(t, n, "%u values moved%s", n, others ? " between nodes that were there before" : "");
+    taking_is(t, n, "%u keys moved%s", n, others ? " between existing nodes" : "");
     node_list_free(&list);
 }
 
@@ -85,7 +85,7 @@ static void heirs(struct taking *t)
         if (m)
             protobuf_c_message_free_unpacked(m, NULL);
     }
-    taking_is(t, n, "n%u's values went to %u %s", of, n, n == 1 ? "node" : "nodes");
+    taking_is(t, n, "n%u's keys moved to %u %s", of, n, n == 1 ? "node" : "nodes");
 }
 
 /* --- loads --- */
@@ -129,11 +129,11 @@ static void load(struct taking *t, bool most)
         if (l->in[i] && (!best || (most ? l->keys[i] > l->keys[best] : l->keys[i] < l->keys[best])))
             best = i;
     if (!best) {
-        taking_unknown(t, "nobody is on the ring");
+        taking_unknown(t, "no node is on the ring");
     } else {
         if (l->told[best])
             taking_shows(t, l->told[best]);
-        taking_is(t, l->keys[best], "n%u keeps %u values, the %s", best, l->keys[best],
+        taking_is(t, l->keys[best], "n%u stores %u keys, the %s", best, l->keys[best],
                   most ? "most" : "fewest");
     }
     free(l);
@@ -178,7 +178,7 @@ static void count_reads(struct taking *t, bool wrong)
         if (m)
             protobuf_c_message_free_unpacked(m, NULL);
     }
-    taking_is(t, n, wrong ? "%u reads were wrong" : "%u reads were answered", n);
+    taking_is(t, n, wrong ? "%u reads were stale" : "%u reads were answered", n);
     hashing_reads_free(&reads);
     node_list_free(&list);
 }
@@ -201,31 +201,37 @@ const struct measure hashing_measures[] = {
      {{"nodes", 'l', false, NULL}, {"between", 'o', false, between}},
      moved,
      OF_THE_SPAN,
-     "values that moved to these nodes; between=others: to those that were on the ring before"},
+     "the number of keys that moved to these nodes; with between=others, only to nodes that were "
+     "already on the ring"},
     {"heirs",
      "",
      {{"of", 'n', true, NULL}},
      heirs,
      OF_THE_SPAN,
-     "to how many nodes a node's values went"},
+     "the number of nodes that took over a node's keys"},
     {"fullest",
      "",
      {{"nodes", 'l', false, NULL}},
      fullest,
      OF_THE_LIFE,
-     "the most values that one of these nodes keeps"},
-    {"emptiest", "", {{"nodes", 'l', false, NULL}}, emptiest, OF_THE_LIFE, "the fewest"},
+     "the largest number of keys on any of these nodes"},
+    {"emptiest",
+     "",
+     {{"nodes", 'l', false, NULL}},
+     emptiest,
+     OF_THE_LIFE,
+     "the smallest number of keys on any of these nodes"},
     {"reads",
      "",
      {{"nodes", 'l', false, NULL}},
      all_reads,
      OF_THE_SPAN,
-     "reads that were answered"},
+     "the number of reads that were answered"},
     {"wrong-reads",
      "",
      {{"nodes", 'l', false, NULL}},
      wrong_reads,
      OF_THE_LIFE,
-     "those that missed what had been confirmed before"},
+     "the number of reads that missed a write acknowledged before them"},
     {0},
 };

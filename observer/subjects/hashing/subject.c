@@ -3,7 +3,8 @@
 #include "figure/inner.h"
 
 static const struct figure figures[] = {
-    {"consistent-hashing", "how much moves when a node joins, and how evenly many points share",
+    {"consistent-hashing",
+     "how many keys move when a node joins, and how evenly virtual nodes spread the load",
      figure_hashing},
     {0}};
 

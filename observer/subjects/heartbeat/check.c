@@ -239,13 +239,13 @@ static void take_entry(void *judge, const struct entry *e, int trace)
 
 static const struct invariant invariants[] = {
     {.name = "completeness",
-     .holds = "every crashed node was suspected in time by all who watched it",
+     .holds = "every crashed node was suspected in time by every node that monitored it",
      .of_silence = true},
     {.name = "accuracy",
-     .holds = "nobody suspected a node while nothing was wrong",
+     .holds = "no node was suspected unless a fault explained it",
      .of_silence = true},
     {.name = "agreement",
-     .holds = "in the end nobody suspected a node that lives and can be heard",
+     .holds = "in the end, no running and reachable node was still suspected",
      .of_silence = true},
     {0},
 };

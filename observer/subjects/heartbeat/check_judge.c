@@ -127,10 +127,9 @@ void heartbeat_judge_due(struct heartbeat_check *h)
             const struct witness *dead = check_witness(h->check, k + 1);
             f->judged++;
             if (!p->suspected && h->check->witnesses[i].holes) {
-                finding_unknown(f,
-                                "events of n%u are missing, its suspicion of n%u perhaps among "
-                                "them",
-                                i + 1, k + 1);
+                finding_unknown(
+                    f, "events of n%u are missing, and they may include its suspicion of n%u",
+                    i + 1, k + 1);
             } else if (!p->suspected) {
                 char after[32];
                 seconds_print(after, sizeof after, p->due - dead->down_at);
@@ -206,13 +205,13 @@ void heartbeat_judge_suspicion(struct heartbeat_check *h, uint32_t node, uint32_
                         node, at);
     else if (s->start->level == ORRERY__LEVEL__LEVEL_OFF)
         finding_unknown(f,
-                        "n%u suspected n%u at %s, and at this level nobody tells whether the "
-                        "machine held them up",
+                        "n%u suspected n%u at %s, but at this event level it is unknown whether "
+                        "the machine stalled them",
                         node, peer, at);
     else
         finding_refute(f, (uint64_t[]){heartbeat_pair(h, node, peer)->last_beat, ordinal}, 2,
-                       "n%u suspected n%u at %s, though both ran and nothing was wrong between "
-                       "them for %s",
+                       "n%u suspected n%u at %s, although both had been running with no fault "
+                       "between them for %s",
                        node, peer, at, quiet);
 }
 
@@ -239,8 +238,8 @@ void heartbeat_judge_agreement(struct heartbeat_check *h)
                 finding_unknown(f, "events of n%u or n%u are missing", i, k);
             else
                 finding_refute(f, (uint64_t[]){p->last_beat, p->suspected_by}, 2,
-                               "in the end n%u has suspected n%u for %s, which lives and can be "
-                               "heard",
+                               "at the end, n%u has suspected n%u for %s, although that node is "
+                               "running and reachable",
                                i, k, lasted);
         }
     }

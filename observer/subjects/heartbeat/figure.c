@@ -102,12 +102,11 @@ static double rate(const struct row *r)
 
 static void print_table(const struct row *rows, size_t n)
 {
-    (void)printf(
-        "detection time and mistaken suspicions: beats every %d ms, %d ms +- %d ms on the way,"
-        " %.0f %% lost\n\n",
-        INTERVAL_MS, DELAY_MS, JITTER_MS, 100 * LOSS);
-    (void)printf("%-12s %9s %8s %7s %20s %27s\n", "detector", "threshold", "crashes", "seen",
-                 "detection s (expect)", "mistakes an hour (expect)");
+    (void)printf("detection time and false suspicions: heartbeats every %d ms, delay %d ms +- %d "
+                 "ms, %.0f %% loss\n\n",
+                 INTERVAL_MS, DELAY_MS, JITTER_MS, 100 * LOSS);
+    (void)printf("%-12s %9s %8s %7s %20s %27s\n", "detector", "threshold", "crashes", "found",
+                 "detection s (exp.)", "false per hour (expected)");
     for (int d = 0; d < DETECTORS; d++)
         for (size_t i = 0; i < n; i++) {
             const struct row *r = &rows[i];
@@ -120,8 +119,8 @@ static void print_table(const struct row *rows, size_t n)
                 (void)printf(" %27s", "real processes");
             else
                 (void)printf(" %13.3f (%11.3f)", hourly(rate(r)), hourly(r->expected.mistakes));
-            (void)printf("%s%s\n", r->detection_ok ? "" : "  detection is off",
-                         r->mistakes_ok ? "" : "  mistakes are off");
+            (void)printf("%s%s\n", r->detection_ok ? "" : "  detection time outside tolerance",
+                         r->mistakes_ok ? "" : "  false suspicions outside tolerance");
         }
 }
 
@@ -150,9 +149,9 @@ static int draw(const struct row *rows, size_t n, const char *path)
 {
     static struct plot p;
     p = (struct plot){
-        .title = "Failure detectors: how late, against how often wrong (dashed: derived)",
-        .x_name = "detection time, s",
-        .y_name = "mistaken suspicions an hour and watched node",
+        .title = "Failure detectors: detection time versus false suspicions (dashed: theory)",
+        .x_name = "detection time (s)",
+        .y_name = "false suspicions per hour and monitored node",
         .y_log = true,
         .n = 2 * (size_t)DETECTORS,
     };

@@ -91,7 +91,7 @@ static void detection(struct taking *t)
     if (t->args[1] && !all && strcmp(t->args[1], "first") != 0)
         by = taking_node(t->args[1]);
     if (!taking_last_end(t, of, &end, &boot)) {
-        taking_unknown(t, "n%u's process did not end", of);
+        taking_unknown(t, "n%u's process did not exit", of);
         return;
     }
     uint64_t crashed = end.head.mono_ns, noticed = 0, ordinal = 0;
@@ -106,17 +106,17 @@ static void detection(struct taking *t)
         watchers++;
     }
     if (!ordinal) {
-        taking_unknown(t, "nobody came to suspect n%u after its end", of);
+        taking_unknown(t, "no node suspected n%u after it exited", of);
         return;
     }
     double ms = noticed > crashed ? (double)(noticed - crashed) / 1e6 : 0;
     taking_shows(t, end.ordinal);
     taking_shows(t, ordinal);
     if (all)
-        taking_is(t, ms, "the last of %u watchers, n%u, suspected n%u %.0f ms after its end",
+        taking_is(t, ms, "the last of %u monitors, n%u, suspected n%u %.0f ms after it exited",
                   watchers, who, of, ms);
     else
-        taking_is(t, ms, "n%u suspected n%u %.0f ms after its end", who, of, ms);
+        taking_is(t, ms, "n%u suspected n%u %.0f ms after it exited", who, of, ms);
 }
 
 /* --- how often wrongly --- */
@@ -176,10 +176,10 @@ static void mistakes(struct taking *t)
     }
     const char *times = n == 1 ? "" : "s";
     if (of)
-        taking_is(t, (double)n, "n%u was suspected %" PRIu64 " time%s while its process lived", of,
-                  n, times);
+        taking_is(t, (double)n, "n%u was suspected %" PRIu64 " time%s while its process was alive",
+                  of, n, times);
     else
-        taking_is(t, (double)n, "processes that lived were suspected %" PRIu64 " time%s", n, times);
+        taking_is(t, (double)n, "live processes were suspected %" PRIu64 " time%s", n, times);
 }
 
 /* --- how long it was quiet --- */
@@ -202,12 +202,13 @@ static void silence(struct taking *t)
             heartbeat__gap__free_unpacked(g, NULL);
     }
     if (!ordinal) {
-        taking_unknown(t, "n%u heard no two beats of n%u", by, of);
+        taking_unknown(t, "n%u received fewer than two heartbeats from n%u", by, of);
         return;
     }
     double ms = (double)longest / 1e6;
     taking_shows(t, ordinal);
-    taking_is(t, ms, "n%u heard nothing of n%u for %.0f ms at most", by, of, ms);
+    taking_is(t, ms, "the longest that n%u waited for a heartbeat from n%u was %.0f ms", by, of,
+              ms);
 }
 
 const struct measure heartbeat_measures[] = {
@@ -216,20 +217,21 @@ const struct measure heartbeat_measures[] = {
      {{"of", 'n', true, NULL}, {"by", 'w', false, NULL}, {"detector", 'o', false, detectors}},
      detection,
      OF_THE_SPAN,
-     "from the end of a process to a suspicion of it: the first, the last (by=all) or that of a "
-     "node; with detector, as that one of them saw it"},
+     "the time from a process's exit until it is suspected: by the first node, by the last "
+     "(by=all) or by a given node; with detector, according to that detector"},
     {"mistakes",
      "",
      {{"of", 'n', false, NULL}, {"by", 'n', false, NULL}, {"detector", 'o', false, detectors}},
      mistakes,
      OF_THE_SPAN,
-     "suspicions of a node while its process lived, of silences that began in the span; without of "
-     "or by, anybody; with detector, whether or not it decided"},
+     "the number of times that a live node was suspected, for silences that began in the span; of "
+     "and by default to any node; with detector, according to that detector even if it was not the "
+     "deciding one"},
     {"silence",
      "ms",
      {{"of", 'n', true, NULL}, {"by", 'n', true, NULL}},
      silence,
      OF_THE_SPAN,
-     "the longest that one waited for a beat of the other that came"},
+     "the longest gap between two heartbeats that one node received from the other"},
     {0},
 };

@@ -3,7 +3,7 @@
 #include "figure/inner.h"
 
 static const struct figure figures[] = {
-    {"heartbeat", "detection time against mistaken suspicions, for three detectors",
+    {"heartbeat", "detection time versus false suspicions, for three failure detectors",
      figure_heartbeat},
     {0}};
 

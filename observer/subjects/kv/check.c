@@ -85,8 +85,8 @@ static void judge(struct write_ahead_check *w, const struct wal *wal, const stru
     f->judged++;
     if (lsn > wal->durable)
         finding_refute(f, (uint64_t[]){wal->told_by, e->ordinal}, 2,
-                       "n%u gave page %" PRIu64 " with record %" PRIu64
-                       " of its log to the disk, when the log was durable up to %" PRIu64,
+                       "n%u flushed page %" PRIu64 ", which depends on log record %" PRIu64
+                       ", when the log was durable only up to record %" PRIu64,
                        e->node, wire_number(flush, 1), lsn, wal->durable);
 }
 
@@ -116,7 +116,7 @@ static void take_hole(void *state, uint32_t node)
 }
 
 static const struct invariant invariants[] = {
-    {.name = "write-ahead", .holds = "no page went to disk before the records that changed it"},
+    {.name = "write-ahead", .holds = "no page was flushed before the log records that changed it"},
     {0},
 };
 static const char *const traces[] = {"kv.PageFlush", NULL};

@@ -146,15 +146,16 @@ static struct row medians(const struct row rows[ROUNDS])
 
 static void print_table(const struct row *rows, bool ok)
 {
-    (void)printf("commits a second against group size, on this machine's disk\n\n");
+    (void)printf("commits per second by group size, on this machine's disk\n\n");
     (void)printf("%7s %10s %6s %8s %12s %8s %11s %9s %6s %8s\n", "clients", "commits/s", "group",
-                 "syncs/s", "disk syncs/s", "(probe)", "unsynced/s", "expected", "share", "ms");
+                 "syncs/s", "disk syncs/s", "(probe)", "unsynced/s", "expected", "ratio", "ms");
     for (int i = 0; i < POINTS; i++)
         (void)printf("%7u %10.0f %6.1f %8.0f %12.0f %8.0f %11.0f %9.0f %5.0f%% %8.2f\n",
                      rows[i].clients, rows[i].commits, rows[i].group, rows[i].syncs, rows[i].disk,
                      rows[i].probe, rows[i].bare, rows[i].limit, 100 * rows[i].share,
                      1e3 * rows[i].latency_s);
-    (void)printf("\n%s: with 64 clients at least %.0f %% of what disk and handling allow\n",
+    (void)printf("\n%s: 64 clients must reach at least %.0f %% of the limit set by the disk and "
+                 "the processor\n",
                  ok ? "within tolerance" : "outside of its tolerance", 100 * share_least);
 }
 
@@ -176,10 +177,10 @@ static int draw(const struct row *rows, const char *path)
 {
     static struct plot p;
     p = (struct plot){
-        .title =
-            "Group commit: commits a second over the group (dashed: what disk and handling allow)",
-        .x_name = "commits a sync",
-        .y_name = "commits a second",
+        .title = "Group commit: throughput by group size (dashed: limit set by the disk and the "
+                 "processor)",
+        .x_name = "commits per sync",
+        .y_name = "commits per second",
         .x_log = true,
         .y_log = true,
         .n = 2,
@@ -204,7 +205,7 @@ static bool rig_begin(struct rig *rig, const char *sync, struct counter *counter
         .level = ORRERY__LEVEL__LEVEL_SUMMARY,
     };
     struct cluster_node node;
-    char why[300] = "the node is not there";
+    char why[300] = "the node is not running";
     rig->drive = drive_new(&spec, count_entry, counter, why, sizeof why);
     struct cluster *c = rig->drive ? drive_cluster(rig->drive) : NULL;
     if (c && c->ops->node(c, 1, &node)) {
@@ -224,9 +225,9 @@ static bool measure_all(struct rig *synced, struct rig *bare, struct counter *co
             progress("%u clients: %d of %d rounds", clients[i], k, ROUNDS);
             if (!measure(synced, bare, counter, probe, clients[i], &rounds[k])) {
                 progress_end();
-                (void)fputs("orrery: the measurement broke off: a node or its disk did not "
-                            "answer\n",
-                            stderr);
+                (void)fputs(
+                    "orrery: the measurement was aborted: a node or its disk did not respond\n",
+                    stderr);
                 return false;
             }
         }
@@ -244,7 +245,8 @@ int figure_wal(const struct figure_options *o)
     struct rig bare = {0};
     struct row rows[POINTS];
     if (o->simulated) {
-        (void)fputs("orrery: this figure is about a real disk: it cannot be simulated\n", stderr);
+        (void)fputs("orrery: this figure measures a real disk, so it cannot be simulated\n",
+                    stderr);
         return 2;
     }
     struct probe probe;

@@ -130,12 +130,12 @@ static void writes_of(struct taking *t, enum fate fate)
     struct entry end;
     struct writes w;
     if (!taking_last_end(t, node, &end, &boot)) {
-        taking_unknown(t, "n%u's process did not end", node);
+        taking_unknown(t, "n%u's process did not exit", node);
         return;
     }
     uint64_t ended = end.ordinal;
     if (!recovered(t, node, ended, &newest, &done)) {
-        taking_unknown(t, "n%u did not recover after its end", node);
+        taking_unknown(t, "n%u did not recover after it exited", node);
         return;
     }
     read_writes(t, node, boot, ended, &w);
@@ -156,7 +156,7 @@ static void writes_of(struct taking *t, enum fate fate)
         taking_shows(t, last);
     taking_shows(t, ended);
     taking_shows(t, done);
-    static const char *const words[] = {"were acknowledged", "came back", "were lost"};
+    static const char *const words[] = {"were acknowledged", "were recovered", "were lost"};
     taking_is(t, (double)n, "of %" PRIu64 " acknowledged writes of n%u, %" PRIu64 " %s", told, node,
               n, words[fate]);
 }
@@ -182,18 +182,18 @@ const struct measure kv_measures[] = {
      {{"on", 'n', true, NULL}},
      acknowledged,
      OF_THE_LIFE,
-     "writes that clients of a node were told of in its life that ended last"},
+     "the number of writes that a node acknowledged in its most recently ended incarnation"},
     {"survivors",
      "",
      {{"on", 'n', true, NULL}},
      survivors,
      OF_THE_LIFE,
-     "those of them that it recovered"},
+     "the number of acknowledged writes that the node recovered"},
     {"lost",
      "",
      {{"on", 'n', true, NULL}},
      lost,
      OF_THE_LIFE,
-     "those of them that it did not recover"},
+     "the number of acknowledged writes that the node did not recover"},
     {0},
 };

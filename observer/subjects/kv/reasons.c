@@ -5,13 +5,13 @@
 
 const struct reason kv_reasons[] = {
     {.of = "kv.Checkpoint done=false",
-     .mark = "begun",
-     .say = "{node} began to copy its changed pages to the disk",
-     .detail = "changed pages: {dirty}"},
+     .mark = "started",
+     .say = "{node} started to flush its dirty pages to disk",
+     .detail = "dirty pages: {dirty}"},
     {.of = "kv.Checkpoint",
      .because = "kv.Checkpoint node=$node done=false",
      .mark = "checkpoint",
-     .say = "All pages of {node} are on its disk",
-     .detail = "its log is needed from record {replay_from} on"},
+     .say = "All pages of {node} are on disk",
+     .detail = "recovery needs the log only from record {replay_from} onward"},
     {.of = NULL},
 };

@@ -3,7 +3,8 @@
 #include "figure/inner.h"
 
 static const struct figure figures[] = {
-    {"wal", "commits a second against group size, beside the disk's own syncs", figure_wal}, {0}};
+    {"wal", "commits per second by group size, compared with the disk's sync rate", figure_wal},
+    {0}};
 
 const struct subject subject_kv = {
     .name = "kv",

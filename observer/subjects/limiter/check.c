@@ -97,11 +97,12 @@ static const char *rule_text(const struct limiter_lane *lane, char *into, size_t
     const struct limiter_lane_rule *r = &lane->rule;
     double s = (double)r->period_ns / 1e9;
     if (limiter_lane_is_queue(lane))
-        (void)snprintf(into, size, "one each %.4g s", s / (double)r->count);
+        (void)snprintf(into, size, "one every %.4g s", s / (double)r->count);
     else if (lane->algorithm <= LIMITER__ALGORITHM__LEAKY_BUCKET)
-        (void)snprintf(into, size, "%" PRIu64 " and %.4g a second", r->burst, (double)r->count / s);
+        (void)snprintf(into, size, "a burst of %" PRIu64 ", then %.4g per second", r->burst,
+                       (double)r->count / s);
     else
-        (void)snprintf(into, size, "%" PRIu64 " in %.4g s", r->count, s);
+        (void)snprintf(into, size, "%" PRIu64 " per %.4g s", r->count, s);
     return into;
 }
 
@@ -124,7 +125,8 @@ static void pass(struct limiter_check *l, struct limiter_lane *lane, const struc
     char key[KEY_SHOWN + 1], rule[64];
     (void)shown(lane, key);
     finding_refute(f, (uint64_t[]){e.since, p->ordinal}, 2,
-                   "%" PRIu64 " requests of '%s' passed %s%u within %.3f s, where the rule is %s",
+                   "%" PRIu64
+                   " requests for '%s' were admitted by %s%u within %.3f s, but the limit is %s",
                    e.passed, key, lane->exact ? "the gateways of owner n" : "n", lane->node,
                    (double)e.within_ns / 1e9, rule_text(lane, rule, sizeof rule));
 }
@@ -137,14 +139,14 @@ static void refused(struct limiter_check *l, struct limiter_lane *lane,
     if (!limiter_lane_allows(lane, p))
         return;
     if (l->check->holes) {
-        finding_unknown(f, "events are missing, requests that passed perhaps among them");
+        finding_unknown(f, "events are missing, and they may include admitted requests");
         return;
     }
     char key[KEY_SHOWN + 1], rule[64];
     (void)shown(lane, key);
     finding_refute(f, (uint64_t[]){lane->newest, p->ordinal}, 2,
-                   "n%u refused a request of '%s' that its rule lets pass: %s", lane->node, key,
-                   rule_text(lane, rule, sizeof rule));
+                   "n%u rejected a request for '%s' that was within its limit of %s", lane->node,
+                   key, rule_text(lane, rule, sizeof rule));
 }
 
 static bool read_rule(const Limiter__Rule *m, struct limiter_lane_rule *r)
@@ -222,15 +224,17 @@ static const char *const traces[] = {
 
 static const struct invariant invariants[] = {
     {.name = "token-bucket",
-     .holds = "in no interval passed more than the burst and the rate allow"},
-    {.name = "leaky-bucket", .holds = "what passed kept the distance of the rate"},
-    {.name = "fixed-window", .holds = "no window let more than its limit pass"},
+     .holds = "no interval admitted more requests than the burst size and the rate allow"},
+    {.name = "leaky-bucket",
+     .holds = "admitted requests were spaced at least as far apart as the rate requires"},
+    {.name = "fixed-window", .holds = "no window admitted more requests than its limit"},
     {.name = "sliding-log",
-     .holds = "no interval of the window's length let more than the limit pass"},
-    {.name = "sliding-counter", .holds = "nothing passed that the weighted count forbids"},
-    {.name = "shared-limit", .holds = "all gateways together let pass what one would have"},
+     .holds = "no interval as long as the window admitted more requests than the limit"},
+    {.name = "sliding-counter", .holds = "no request was admitted that the weighted count forbids"},
+    {.name = "shared-limit",
+     .holds = "the gateways together admitted no more than a single gateway would have"},
     {.name = "no-needless-refusal",
-     .holds = "every refusal was needed to keep the limit",
+     .holds = "every rejection was necessary to stay within the limit",
      .of_silence = true},
     {0},
 };
@@ -253,7 +257,7 @@ static void judge_rest(void *judge)
     const struct limiter_check *l = judge;
     for (int i = 0; l->too_many && invariants[i].name; i++)
         finding_unknown(check_find(l->check, "limiter", invariants[i].name),
-                        "there were more than %d keys", LANES_MAX);
+                        "the checker supports at most %d keys", LANES_MAX);
 }
 
 const struct checker limiter_checker = {

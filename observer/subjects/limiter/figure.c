@@ -36,6 +36,9 @@ static const char *const names[GATEWAYS] = {"token bucket", "leaky bucket", "fix
                                             "sliding log", "sliding counter"};
 static const char *const traffics[TRAFFICS] = {"evenly, half too much", "bursts around a boundary",
                                                "a burst, then pressed on"};
+/* The table's column heads; `traffics` are JSON values. */
+static const char *const headings[TRAFFICS] = {
+    "steady, 50 % over limit", "bursts around a boundary", "a burst, then overload"};
 /* A request more or less, and the time that it is on its way. */
 static const double tolerance = 1.5 / LIMIT;
 
@@ -185,12 +188,12 @@ static bool measure(int traffic, struct result *into)
 
 static void print_table(const struct result *r)
 {
-    (void)printf("passed in the worst second, as a share of the limit of %d (expected, +- %.3f);"
-                 " buckets hold %d\n\n%-16s",
+    (void)printf("requests admitted in the worst second, relative to the limit of %d (expected in "
+                 "parentheses, +- %.3f); bucket size %d\n\n%-16s",
                  LIMIT, tolerance, BURST, "");
     for (int t = 0; t < TRAFFICS; t++)
-        (void)printf(" %26s", traffics[t]);
-    (void)printf(" %12s\n", "bytes a key");
+        (void)printf(" %26s", headings[t]);
+    (void)printf(" %12s\n", "bytes/key");
     for (int g = 0; g < GATEWAYS; g++) {
         (void)printf("%-16s", names[g]);
         for (int t = 0; t < TRAFFICS; t++) {
@@ -199,7 +202,7 @@ static void print_table(const struct result *r)
         }
         (void)printf(" %12u\n", r->bytes[g]);
     }
-    (void)printf("\nrequests that the counter judges unlike the log:");
+    (void)printf("\nrequests that the sliding counter decides differently from the sliding log:");
     for (int t = 0; t < TRAFFICS; t++)
         (void)printf(" %.1f %%%s", 100 * r->otherwise[t], t + 1 < TRAFFICS ? "," : "\n");
 }
@@ -225,10 +228,10 @@ static int draw(const struct result *r, const char *path)
     static const char *const brief[TRAFFICS] = {"evenly", "boundary", "pressed"};
     static struct plot p;
     p = (struct plot){
-        .title = "What passed in the worst window (dashed: derived)",
+        .title = "Requests admitted in the worst window (dashed: theory)",
         .x_name =
             "1 token bucket, 2 leaky bucket, 3 fixed window, 4 sliding log, 5 sliding counter",
-        .y_name = "passed, as a share of the limit",
+        .y_name = "admitted, relative to the limit",
         .n = 2 * (size_t)TRAFFICS,
     };
     for (size_t i = 0; i < p.n; i++) {
@@ -250,7 +253,7 @@ int figure_rate_limiting(const struct figure_options *o)
     bool ok = true;
     for (int t = 0; t < TRAFFICS; t++)
         if (!measure(t, &r)) {
-            (void)fprintf(stderr, "orrery: a gateway let nothing pass\n");
+            (void)fprintf(stderr, "orrery: a gateway admitted no requests\n");
             return 2;
         }
     for (int g = 0; g < GATEWAYS; g++)

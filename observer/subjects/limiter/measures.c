@@ -34,7 +34,7 @@ static bool volley_of(struct taking *t, const char *name, Limiter__Volley **voll
                   ? limiter__volley__unpack(NULL, body.len, body.base)
                   : NULL;
     if (!*volley)
-        taking_unknown(t, "'%.60s' is no burst of requests", name);
+        taking_unknown(t, "'%.60s' is not a burst of requests", name);
     else
         taking_shows(t, e.ordinal);
     return *volley != NULL;
@@ -67,9 +67,10 @@ static void at_once(struct taking *t)
     }
     taking_shows(t, last);
     if (judged < v->requests)
-        taking_unknown(t, "n%u judged %" PRIu64 " of %u requests so far", on, judged, v->requests);
+        taking_unknown(t, "n%u has decided only %" PRIu64 " of %u requests so far", on, judged,
+                       v->requests);
     else
-        taking_is(t, (double)n, "n%u let %" PRIu64 " of %u requests pass at once", on, n,
+        taking_is(t, (double)n, "n%u admitted %" PRIu64 " of %u requests immediately", on, n,
                   v->requests);
     limiter__volley__free_unpacked(v, NULL);
 }
@@ -143,7 +144,7 @@ static void worst_window(struct taking *t)
             take_pass(t, &e, &p);
     node_list_free(&on);
     if (p.n == 0) {
-        taking_unknown(t, "%.60s let nothing pass", t->args[0]);
+        taking_unknown(t, "%.60s admitted no requests", t->args[0]);
         return;
     }
     qsort(p.all, p.n, sizeof *p.all, by_time);
@@ -162,8 +163,8 @@ static void worst_window(struct taking *t)
     taking_shows(t, p.all[from].ordinal);
     taking_shows(t, p.all[to].ordinal);
     taking_is(t, (double)worst,
-              "%.60s let %" PRIu64 " pass within %.0f ms, with a limit of %" PRIu64, t->args[0],
-              worst, (double)(p.all[to].at_ns - p.all[from].at_ns) / 1e6, p.limit);
+              "%.60s admitted %" PRIu64 " requests within %.0f ms, with a limit of %" PRIu64,
+              t->args[0], worst, (double)(p.all[to].at_ns - p.all[from].at_ns) / 1e6, p.limit);
     free(p.all);
 }
 
@@ -204,14 +205,15 @@ static void first_admitted(struct taking *t)
         if (found) {
             double ms = ((double)e.head.mono_ns - (double)began) / 1e6;
             taking_shows(t, e.ordinal);
-            taking_is(t, e.node, "n%u, the %s, was the first to let one pass again, %.0f ms later",
-                      e.node, (unsigned)d->algorithm < 5 ? names[d->algorithm] : "gateway", ms);
+            taking_is(t, e.node,
+                      "n%u, the %s, was the first to admit a request again, %.0f ms later", e.node,
+                      (unsigned)d->algorithm < 5 ? names[d->algorithm] : "gateway", ms);
         }
         if (d)
             limiter__decision__free_unpacked(d, NULL);
     }
     if (!found)
-        taking_unknown(t, "nobody has let a request pass since");
+        taking_unknown(t, "no gateway has admitted a request since then");
     limiter__volley__free_unpacked(v, NULL);
 }
 
@@ -221,18 +223,18 @@ const struct measure limiter_measures[] = {
      {{"of", 'e', true, NULL}, {"on", 'n', true, NULL}},
      at_once,
      OF_THE_SPAN,
-     "requests of a burst that a gateway let pass without waiting"},
+     "the number of requests in a burst that a gateway admitted immediately"},
     {"worst-window",
      "",
      {{"on", 'l', true, NULL}},
      worst_window,
      OF_THE_SPAN,
-     "the most that these gateways let pass within one window"},
+     "the largest number of requests that these gateways admitted within one window"},
     {"first-admitted",
      "",
      {{"after", 'e', true, NULL}},
      first_admitted,
      OF_THE_SPAN,
-     "of the gateways that refused one of a burst, the first that let one pass again"},
+     "among the gateways that rejected part of a burst, the first to admit a request again"},
     {0},
 };

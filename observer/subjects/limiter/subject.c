@@ -3,7 +3,8 @@
 #include "figure/inner.h"
 
 static const struct figure figures[] = {
-    {"rate-limiting", "what five limiters let pass in the worst window, as a share of the limit",
+    {"rate-limiting",
+     "how many requests five rate limiters admit in the worst window, relative to the limit",
      figure_rate_limiting},
     {0}};
 

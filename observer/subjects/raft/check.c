@@ -28,19 +28,23 @@
 
 static const struct invariant invariants[] = {
     {.name = "election-safety", .holds = "no term had two leaders"},
-    {.name = "leader-append-only", .holds = "no leader cut off or replaced an entry of its own"},
+    {.name = "leader-append-only",
+     .holds = "no leader deleted or overwrote an entry in its own log"},
     {.name = "log-matching",
-     .holds = "logs that agree in an entry's index and term agree in all before it"},
+     .holds =
+         "logs that had an entry with the same index and term were identical up to that entry"},
     {.name = "leader-completeness",
-     .holds = "every leader had all that was committed before its term"},
+     .holds = "every leader had all entries that were committed in earlier terms"},
     {.name = "state-machine-safety",
-     .holds = "no two nodes applied different entries, or differ in what they made of them"},
+     .holds =
+         "no two nodes applied different entries at the same index or reached different states"},
     {.name = "one-vote", .holds = "no node voted twice in a term"},
     {.name = "commit-majority",
-     .holds = "all that was counted as committed was on the disks of a majority",
+     .holds = "every committed entry was on the disks of a majority",
      .of_silence = true},
-    {.name = "commit-own-term", .holds = "leaders counted only entries of their own term"},
-    {.name = "durable-log", .holds = "no node lost what it had said is on its disk"},
+    {.name = "commit-own-term",
+     .holds = "leaders committed entries by counting replicas only in their own term"},
+    {.name = "durable-log", .holds = "no node lost an entry that it had reported as durable"},
     {0},
 };
 enum { INVARIANTS = sizeof invariants / sizeof invariants[0] - 1 };
@@ -173,8 +177,8 @@ static void counted(struct raft_check *r, const struct raft_node *n, const struc
     own->judged += term != 0;
     if (term && term != n->term)
         finding_refute(own, (uint64_t[]){n->elected, e->ordinal}, 2,
-                       "n%u leads term %" PRIu64 " and counts entry %" PRIu64 " of term %" PRIu64
-                       " as committed",
+                       "n%u, the leader of term %" PRIu64 ", committed entry %" PRIu64
+                       " of term %" PRIu64 " by counting replicas",
                        e->node, n->term, index, term);
     struct finding *f = raft_finding(r, "commit-majority");
     f->judged++;
@@ -183,10 +187,10 @@ static void counted(struct raft_check *r, const struct raft_node *n, const struc
         return;
     if (all_whole(r, n->cluster))
         finding_refute(f, (uint64_t[]){n->elected, e->ordinal}, 2,
-                       "n%u counts entry %" PRIu64 " as committed, which no majority has on disk",
+                       "n%u committed entry %" PRIu64 ", which is not on the disks of a majority",
                        e->node, index);
     else
-        finding_unknown(f, "events are missing, syncs perhaps among them");
+        finding_unknown(f, "events are missing, and they may include disk syncs");
 }
 
 /* Leaders of later terms than that in which it was committed have it. */
@@ -204,7 +208,7 @@ static void complete(struct raft_check *r, const struct raft_node *by, const str
              raft_logs_differ(r, n->cluster, &n->chain, &by->chain, index)))
             finding_refute(f, (uint64_t[]){n->elected, e->ordinal}, 2,
                            "n%u committed entry %" PRIu64 " in term %" PRIu64
-                           ", and n%u, which leads term %" PRIu64 ", lacks it",
+                           ", but n%u, the leader of term %" PRIu64 ", does not have it",
                            e->node, index, by->term, i + 1, n->term);
     }
 }
@@ -235,8 +239,8 @@ static void take_committed(struct raft_check *r, struct raft_node *n, const stru
         f->judged++;
         if (raft_logs_differ(r, n->cluster, &n->chain, &c->committed, both))
             finding_refute(f, (uint64_t[]){c->told, e->ordinal}, 2,
-                           "n%u takes another entry %" PRIu64 " (or one before it) as committed "
-                           "than n%u did",
+                           "n%u committed a different entry at or before index %" PRIu64
+                           " than n%u did",
                            e->node, both, c->by);
     }
     if (index <= last)
@@ -258,8 +262,8 @@ static void take_applied(struct raft_check *r, const struct raft_node *n, const 
     f->judged++;
     if (raft_logs_differ(r, n->cluster, &n->chain, &c->committed, index))
         finding_refute(f, (uint64_t[]){c->told, e->ordinal}, 2,
-                       "n%u applied another entry %" PRIu64 " (or one before it) than the one that "
-                       "was committed",
+                       "n%u applied an entry at or before index %" PRIu64
+                       " that differs from the committed one",
                        e->node, index);
 }
 
@@ -292,8 +296,8 @@ static void take_elected(struct raft_check *r, struct raft_node *n, const struct
         (chain_at(&n->chain, index) &&
          raft_logs_differ(r, n->cluster, &n->chain, &c->committed, index)))
         finding_refute(complete, (uint64_t[]){c->told, e->ordinal}, 2,
-                       "n%u leads term %" PRIu64 " and lacks entry %" PRIu64 " of term %" PRIu64
-                       ", which was committed",
+                       "n%u, the leader of term %" PRIu64
+                       ", does not have the committed entry %" PRIu64 " of term %" PRIu64,
                        e->node, n->term, index, known.term);
 }
 
@@ -313,8 +317,8 @@ static void take_ballot(struct raft_check *r, struct raft_node *n, const struct 
                        candidate, term);
     else if (term < n->voted_term)
         finding_refute(f, (uint64_t[]){n->voted_told, e->ordinal}, 2,
-                       "n%u voted in term %" PRIu64 " after it had in term %" PRIu64, e->node, term,
-                       n->voted_term);
+                       "n%u voted in term %" PRIu64 " after it had already voted in term %" PRIu64,
+                       e->node, term, n->voted_term);
     n->voted_term = term;
     n->voted_for = candidate;
     n->voted_told = e->ordinal;
@@ -352,8 +356,8 @@ static void compare_digests(struct raft_check *r, struct raft_cluster *c,
         f->judged++;
         if (old->digest != new->digest)
             finding_refute(f, (uint64_t[]){old->ordinal, new->ordinal}, 2,
-                           "n%u and n%u differ in their state after entry %" PRIu64, old->node,
-                           new->node, new->index);
+                           "n%u and n%u have different states after applying entry %" PRIu64,
+                           old->node, new->node, new->index);
     }
     c->saved[c->n_saved++ % DIGESTS_MAX] = *new;
 }
@@ -465,7 +469,7 @@ static void raft_check_end(void *judge)
     for (size_t i = 0; any && i < INVARIANTS; i++) {
         struct finding *f = raft_finding(r, invariants[i].name);
         if (of_entries(&invariants[i]) ? !whole : !told)
-            finding_unknown(f, "events are missing, or were told without what they carried");
+            finding_unknown(f, "events are missing or were recorded without their payloads");
     }
 }
 

@@ -75,8 +75,8 @@ static void match(struct raft_check *r, const struct raft_node *n, const struct 
         f->judged++;
         if (raft_logs_differ(r, n->cluster, &n->chain, &other->chain, index))
             finding_refute(f, &e->ordinal, 1,
-                           "n%u and n%u both have an entry %" PRIu64 " of term %" PRIu64
-                           ", and their logs differ in it or before it",
+                           "n%u and n%u both have entry %" PRIu64 " with term %" PRIu64
+                           ", but their logs differ at or before that entry",
                            e->node, i + 1, index, term);
     }
 }
@@ -124,7 +124,8 @@ void raft_log_truncate(struct raft_check *r, struct raft_node *n, const struct e
     if (n->term && !n->lost && from <= chain_last(&n->chain))
         finding_refute(raft_finding(r, "leader-append-only"), (uint64_t[]){n->elected, e->ordinal},
                        2,
-                       "n%u leads term %" PRIu64 " and cut its own log from entry %" PRIu64 " on",
+                       "n%u, the leader of term %" PRIu64
+                       ", truncated its own log from entry %" PRIu64 " onward",
                        e->node, n->term, from);
     if (n->lost || from <= n->chain.base)
         raft_log_begin(r, n, from - 1);
@@ -143,8 +144,8 @@ void raft_log_recovered(struct raft_check *r, struct raft_node *n, const struct 
         f->judged += n->durable > 0;
         if (raft_log_known(n) && chain_last(&n->chain) < n->durable)
             finding_refute(f, (uint64_t[]){n->durable_told, e->ordinal}, 2,
-                           "n%u had said that its log is on disk up to entry %" PRIu64
-                           ", and found it up to %" PRIu64 " as it started again",
+                           "n%u had reported its log as durable up to entry %" PRIu64
+                           ", but recovered it only up to entry %" PRIu64 " after a restart",
                            e->node, n->durable, chain_last(&n->chain));
         n->durable = n->lost ? 0 : chain_last(&n->chain);
     } else if (wire_number(m, 1) == n->log && wire_number(m, 5)) {

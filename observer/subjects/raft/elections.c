@@ -81,7 +81,7 @@ static void sim_took(void *ctx, struct succession *succession, double ms)
 
 static void show_progress(const struct elections *e)
 {
-    progress("time-outs up to %u ms: %u of %u simulated crashes", e->max_ms, e->n, e->trials);
+    progress("timeouts up to %u ms: %u of %u simulated crashes", e->max_ms, e->n, e->trials);
 }
 
 void elections_simulate(struct elections *e, uint64_t seed)
@@ -223,6 +223,6 @@ int elections_real(struct elections *all, size_t n, char *why, size_t why_size)
     bool over = drive_until(r.drive, real_over, &r, longest_ms(all, n));
     drive_free(r.drive);
     if (!over)
-        (void)snprintf(why, why_size, "the processes took too long: is this machine very busy?");
+        (void)snprintf(why, why_size, "the processes took too long; the machine may be overloaded");
     return r.failed || !over ? ERROR_REFUSED : 0;
 }

@@ -105,10 +105,9 @@ static void print_times(const double at[QUANTILES], double give_up_ms)
 
 static void print_table(const struct row *rows, size_t n)
 {
-    (void)printf(
-        "time until a crashed leader is replaced, ms: five servers, two of the four that are"
-        " left not\neligible, heartbeats every %d ms, a broadcast takes about %d ms\n\n",
-        HEARTBEAT_MS, BROADCAST_MS);
+    (void)printf("time to replace a crashed leader (ms): five servers, two of the four survivors "
+                 "are not\neligible, heartbeats every %d ms, a broadcast takes about %d ms\n\n",
+                 HEARTBEAT_MS, BROADCAST_MS);
     (void)printf("%-9s %-14s %6s %11s%11s%11s%11s\n", "time-outs", "", "trials", "10 %", "median",
                  "90 %", "worst");
     for (int i = 0; i < SPREADS; i++) {
@@ -117,18 +116,18 @@ static void print_table(const struct row *rows, size_t n)
                      i == 0 ? REAL : SIMULATED);
         print_times(s->paper, 0);
         if (s->least_ms > 0)
-            (void)printf("  to hold: all > %.0f s\n", s->least_ms / 1e3);
+            (void)printf("  required: all > %.0f s\n", s->least_ms / 1e3);
         else
-            (void)printf("  to hold: median within x %g\n", s->factor);
+            (void)printf("  required: median within a factor of %g\n", s->factor);
         for (size_t k = 0; k < n; k++) {
             if (rows[k].spread != s)
                 continue;
             (void)printf("          %-14s %6u", rows[k].real ? "processes" : "simulated",
                          rows[k].n);
             print_times(rows[k].at, rows[k].give_up_ms);
-            (void)printf("%s\n", !judged(&rows[k]) ? "  not judged"
+            (void)printf("%s\n", !judged(&rows[k]) ? "  not checked"
                                  : rows[k].within  ? ""
-                                                   : "  off");
+                                                   : "  outside tolerance");
         }
     }
 }
@@ -164,10 +163,10 @@ static int draw(const struct row *rows, size_t n, const char *path)
     static const char *const names[SPREADS] = {"150-150", "150-151", "150-155",
                                                "150-175", "150-200", "150-300"};
     p = (struct plot){
-        .title = "Time until a crashed leader is replaced, by election time-outs (dashed: the "
-                 "paper; uppermost: 150-150)",
-        .x_name = "share of the trials",
-        .y_name = "over after, ms",
+        .title = "Time to replace a crashed leader, by election timeout (dashed: the paper; top: "
+                 "150-150)",
+        .x_name = "fraction of trials",
+        .y_name = "time without a leader (ms)",
         .y_log = true,
     };
     for (size_t k = 0; k < n; k++) {

@@ -7,7 +7,7 @@ const struct reason raft_reasons[] = {
     {.of = "receive AppendEntries",
      .because = "raft.Elected node=$from",
      .mark = "heard",
-     .say = "{node} heard from {from as node}, who leads",
-     .detail = "a leader is never silent for long"},
+     .say = "{node} got a message from the leader, {from as node}",
+     .detail = "a leader sends heartbeats even when it has nothing to replicate"},
     {.of = NULL},
 };

@@ -3,7 +3,7 @@
 #include "figure/inner.h"
 
 static const struct figure figures[] = {
-    {"raft", "how long a crashed leader is missed, over the spread of election time-outs",
+    {"raft", "the time to replace a crashed leader, for different ranges of election timeouts",
      figure_raft},
     {0}};
 

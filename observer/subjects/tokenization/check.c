@@ -97,8 +97,8 @@ static void judge_encoded(struct cutting_check *l, const struct entry *e, struct
         while (to < m->text.len && m->text.data[to] != ' ')
             to++;
         finding_refute(f, (uint64_t[]){e->ordinal}, 1,
-                       "n%u: \"%.*s\" did not come back from its numbers", e->node,
-                       shown(to - from), (const char *)m->text.data + from);
+                       "n%u: decoding the tokens of \"%.*s\" did not give the same text back",
+                       e->node, shown(to - from), (const char *)m->text.data + from);
     }
     tokenization__encoded__free_unpacked(m, NULL);
 }
@@ -114,7 +114,7 @@ static void judge_merge(struct cutting_check *l, struct told *t, const struct en
         for (size_t i = 0; i < p->n_numbers; i++)
             if (p->numbers[i] >= 0 && (uint32_t)p->numbers[i] < m->number)
                 finding_refute(f, (uint64_t[]){t->pairs_at[m->row], e->ordinal}, 2,
-                               "n%u joined the pair with number %u before that with %d", e->node,
+                               "n%u merged the pair of rank %u before the pair of rank %d", e->node,
                                m->number, p->numbers[i]);
     }
     if (m)
@@ -131,8 +131,8 @@ static void judge_join(struct cutting_check *l, const struct told *t, const stru
         for (size_t i = 0; i < t->count->n_pairs; i++)
             if (t->count->pairs[i]->count > m->count)
                 finding_refute(f, (uint64_t[]){t->count_at, e->ordinal}, 2,
-                               "n%u joined neighbours that stood together %" PRIu64
-                               " times; others did %" PRIu64 " times",
+                               "n%u merged a pair that occurs %" PRIu64
+                               " times, although another pair occurs %" PRIu64 " times",
                                e->node, m->count, t->count->pairs[i]->count);
     }
     if (m)
@@ -194,9 +194,9 @@ static void miss(void *state, uint32_t node)
 }
 
 static const struct invariant invariants[] = {
-    {.name = "whole", .holds = "every text came back from its numbers, byte by byte"},
-    {.name = "lowest", .holds = "of all neighbours those with the lowest number joined first"},
-    {.name = "frequent", .holds = "what joined for the list was the most frequent pair"},
+    {.name = "whole", .holds = "every text was decoded from its tokens byte for byte"},
+    {.name = "lowest", .holds = "the adjacent pair with the lowest rank was always merged first"},
+    {.name = "frequent", .holds = "training always added the most frequent pair to the vocabulary"},
     {0},
 };
 static const char *const traces[] = {"tokenization.Encoded", "tokenization.Pair",

@@ -64,8 +64,8 @@ static void print(const struct cutting *all, const struct figure_options *o, boo
         (void)printf("{\"figure\":\"tokenization\",\"within\":%s,\"cuts\":[",
                      ok ? "true" : "false");
     else
-        (void)printf(" %-10s %-10s %8s %10s %14s\n", "list", "language", "pieces", "tiktoken",
-                     "bytes a piece");
+        (void)printf(" %-10s %-10s %8s %10s %14s\n", "vocabulary", "language", "tokens", "tiktoken",
+                     "bytes/token");
     for (int l = 0; l < LISTS; l++)
         for (int i = 0; i < LANGUAGES; i++) {
             const struct cutting *c = &all[l];
@@ -75,16 +75,17 @@ static void print(const struct cutting *all, const struct figure_options *o, boo
                          o->json && l + i ? "," : "", references[l].name, c->names[i], c->counts[i],
                          references[l].counts[i], (double)c->bytes[i] / c->counts[i]);
         }
-    (void)printf(o->json ? "]}\n" : "\n%s\n", ok ? "all are the same" : "they differ");
+    (void)printf(o->json ? "]}\n" : "\n%s\n",
+                 ok ? "all token counts match tiktoken" : "some token counts differ from tiktoken");
 }
 
 static int draw(const struct cutting *all, const char *path)
 {
     static struct plot p;
     p = (struct plot){
-        .title = "Bytes a piece, of one sentence",
-        .x_name = "pieces in the list",
-        .y_name = "bytes",
+        .title = "Bytes per token for the same sentence",
+        .x_name = "vocabulary size",
+        .y_name = "bytes per token",
         .x_log = true,
         .n = LANGUAGES,
     };
@@ -105,7 +106,7 @@ int figure_tokens(const struct figure_options *o)
     for (int l = 0; l < LISTS; l++) {
         if (!cut(references[l].setting, &all[l])) {
             (void)fprintf(stderr,
-                          "orrery: the list %s is not installed: build Orrery with its page "
+                          "orrery: the vocabulary %s is not installed: build Orrery with its page "
                           "(ORRERY_PAGE=ON)\n",
                           references[l].name);
             return 2;

@@ -3,7 +3,7 @@
 #include "figure/inner.h"
 
 static const struct figure figures[] = {
-    {"tokenization", "bytes a piece, over languages and lists", figure_tokens}, {0}};
+    {"tokenization", "bytes per token, by language and vocabulary", figure_tokens}, {0}};
 
 const struct subject subject_tokenization = {
     .name = "tokenization",

@@ -38,7 +38,7 @@ export function nameFor(name: string): string {
 
 /** Part by part, each once the one before has been taken. The name that it got. */
 export async function send(ask: Ask, file: Blob & { name: string }, progress: (share: number) => void): Promise<string> {
-    if (file.size > sizeMost) throw new Error(`${file.name} is larger than 512 MB: orrery replay FILE --page opens it where it lies.`);
+    if (file.size > sizeMost) throw new Error(`${file.name} is larger than 512 MB: open it in place with orrery replay FILE --page.`);
     for (let at = 0; ; at += partSize) {
         const bytes = new Uint8Array(await file.slice(at, at + partSize).arrayBuffer());
         const last = at + partSize >= file.size;

@@ -183,7 +183,7 @@
                 {#if asked}<Why title={whyWords} {turns} at={walker.at} ongo={t => walker.look(t.atNs)} />
                 {:else if phase === 'lost'}
                     <h1>{beat.title}</h1>
-                    <p class="watch">{(exercise && answer?.text.map(p => p.text).join('')) || its?.failed || 'This did not happen in time. Try again, or go on.'}</p>
+                    <p class="watch">{(exercise && answer?.text.map(p => p.text).join('')) || its?.failed || 'This did not happen in time. Try again, or continue.'}</p>
                 {:else if exercise}
                     <Question {exercise} state={answer} mine={walker.mine} {asking} {playing} {measured} {covers} onanswer={(c, n) => walker.answer(c, n)} />
                     {#if playing}<Told {told} count={walker.told} {all} {term} onterm={touch} ongo={n => walker.goToSentence(n)} />{/if}
