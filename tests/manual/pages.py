@@ -1,21 +1,18 @@
-"""What each command of the manual does, in the words that it then shows."""
+"""The commands of each page of the manual, in order, and the effect that each must have."""
 
 import os
 import shutil
-from dataclasses import dataclass
-from typing import Callable, Optional
 
+from effects import (agent_runs_nodes, all_of, believed, clock_ahead, cluster, down, ended, event, holding, leader,
+                     lists, new_leader, no_faults, node, note_leader, note_oldest, old_leader_down, oldest_delivered,
+                     prints, private_key, recorded, serves, spectator_url, status, suspected, verdict, written)
+from reader import OTHER_ADDRESS, Step
 
-@dataclass
-class Step:
-    line: str
-    shows: str = ""
-    code: int = 0
-    soon: bool = False    # Right a little later, when a node is up again or somebody leads.
-    stays: bool = False   # Goes on in a terminal of its own, until the next one does.
-    beside: bool = False  # Beside those that are there.
-    skip: str = ""
-    before: Optional[Callable] = None
+DOCKER = "needs a Docker engine"
+MINUTES = "takes minutes"
+URL = r"http://127\S+#\S+\s"
+HASH = r"hash [0-9a-f]{16}"
+NOT_OK = r"^(?!OK)[A-Z]+ "  # A Redis error.
 
 
 def stays(line, shows, **more):
@@ -26,215 +23,236 @@ def soon(line, shows, **more):
     return Step(line, shows, soon=True, **more)
 
 
-def a_suspicion(reader):
-    """A cluster of one's own, in which something has happened."""
-    wrong = reader.type("./orrery sandbox heartbeat --nodes 5 --headless", stays("", "Ctrl-C ends it"))
-    assert not wrong, wrong
-    reader.run("./orrery kill n2")
-    found = "./orrery timeline --from 1 --pattern 'heartbeat.Opinion suspected=true'"
-    wrong = reader.type(found, soon("", r"e\d+"))
-    assert not wrong, wrong
+def starts(line, protocol, size, *conditions):
+    return stays(line, "n1", then=all_of(cluster(protocol, size), *conditions))
 
 
-def six_nodes(reader):
-    wrong = reader.type("./orrery sandbox heartbeat --nodes 5 --headless", stays("", "Ctrl-C ends it"))
-    assert not wrong, wrong
+def opens(line, *conditions):
+    return stays(line, URL, then=all_of(serves(), *conditions))
 
 
-def three_replicas(reader):
-    wrong = reader.type("./orrery sandbox raft --nodes 3 --headless", stays("", "Ctrl-C ends it"))
-    assert not wrong, wrong
-    wrong = reader.type("./orrery status", soon("", "leads"))
-    assert not wrong, wrong
+def does(line, *conditions, **more):
+    return Step(line, then=all_of(*conditions), **more)
 
 
-def all_brokers(reader):
-    """A topic gets no more copies than there are brokers at its making."""
-    wrong = reader.type("kcat -b BROKER -L", soon("", " 3 brokers:"))
-    assert not wrong, wrong
-
-
-def a_download(reader):
-    reader.run("./orrery sandbox heartbeat --nodes 3 --for 1s --headless --record Downloads/two-leaders.orr")
-
-
-def a_history(reader):
-    shutil.copy(f"{reader.root}/tests/histories/cas.edn", f"{reader.folder}/history.edn")
-
-
-def handed_in(reader):
+def collect_submissions(reader):
     os.mkdir(f"{reader.folder}/handed-in")
-    for name in ("anna.html", "calm.orr", "heartbeat.orr"):
-        shutil.copy(f"{reader.folder}/{name}", f"{reader.folder}/handed-in")
+    for name, copy in (("anna.html", "anna.html"), ("anna.orr", "ben.orr"), ("anna.orr", "cleo.orr")):
+        shutil.copy(f"{reader.folder}/{name}", f"{reader.folder}/handed-in/{copy}")
 
 
-DOCKER = "needs a Docker engine: the kind 'container' does it"
-MINUTES = "takes minutes"
+END = does("./orrery end", ended)
+KEY = does("(umask 077; head -c 32 /dev/urandom | base64 > cluster.key)", private_key)
+CALM = does("./orrery sandbox heartbeat --sim --seed 7 --for 10s --headless --record calm.orr",
+            verdict("calm.orr", "proven"))
+KILL_N2 = does("./orrery kill n2", node("n2", state="killed"), suspected("n2"), when=believed("n2", "trusted"))
+KILLED_N3 = event("exit node=n3 signal=9")
+PONG = prints("redis-cli -p PORT ping", "PONG")
 
+# The slowest pages come first, so that they start first.
 PAGES = {
-    "README.md": [
-        stays("./orrery", "Orrery is at http://127"),
-        Step("./orrery test", skip="it is what runs this"),
-        stays("./orrery --terminal", "n5"),
-        Step("./orrery kill n2", "kill n2"),
-        soon("./orrery status", "suspected by"),
-        Step("./orrery end"),
-        stays("./orrery sandbox kv", "n1"),
-        soon("redis-cli -p PORT set greeting hello", "OK"),
-        Step("./orrery power n1", "power n1"),
-        Step("./orrery restart n1", "restart n1"),
-        soon("redis-cli -p PORT get greeting", "hello"),
-        Step("./orrery end"),
-        stays("./orrery sandbox raft --nodes 5", "n5"),
-        Step("./orrery kill LEADER", "kill n", before=lambda reader: reader.type("./orrery status", soon("", "leads"))),
-        soon("./orrery status", "running.*leads"),
-        Step("./orrery end"),
-        Step("./orrery run wal --headless --sim --seed 7 --flaw ack-before-sync", r" e\d+", 1),
-        Step("./orrery sandbox heartbeat --sim --seed 7 --for 10s --headless --record calm.orr", "orrery replay calm.orr"),
-        stays("./orrery fork calm.orr --at 2.5s --act 'kill n3'", "is at http://127"),
-    ],
-    "docs/clusters.md": [
-        stays("./orrery --terminal", "n5"),
-        stays("./orrery sandbox PROTOCOL --nodes 5", "n5"),
-        stays("./orrery sandbox heartbeat --set detector=phi-accrual --pace 0.2", "n5"),
-        Step("./orrery end"),
-        stays("./orrery --watch", "Who only looks on opens http://127"),
-        stays("./orrery --watch --port 7400 --host 0.0.0.0 --url http://10.0.0.1:7400", "looks on opens http://127.0.0.1:7400/#"),
-        stays("./orrery --watch --port 7400 --url https://lab.example.org", "looks on opens https://lab.example.org/#"),
-        Step("./orrery kill n2", "kill n2", before=six_nodes),
-        Step("./orrery pause n3", "pause n3"),
-        Step("./orrery resume n3", "resume n3"),
-        Step("./orrery restart n2", "restart n2"),
-        Step("./orrery power n1", "power n1"),
-        Step("./orrery cut n1/n4", "cut n1/n4"),
-        Step("./orrery heal", "heal"),
-        Step("./orrery link n1 n5 --delay 200ms --jitter 50ms --loss 20%", "link n1 n5"),
-        Step("./orrery disk n1 --slow 5s", "disk n1"),
-        Step("--full", skip="a flag of the command before it"),
-        Step("--eio", skip="a flag of the command before it"),
-        Step("--well", skip="a flag of the command before it"),
-        Step("./orrery disk n1 --fail-sync", "disk n1"),
-        Step("./orrery clock n2 --skew 5s", "clock n2"),
-        soon("./orrery break n1 --at 'receive from=2' --then pause", "break n1"),
-        Step("./orrery pace 0.1", "pace 0.1"),
-        Step("./orrery hold", "hold"),
-        soon("./orrery deliver", "deliver"),
-        Step("./orrery hold --off", "hold --off"),
-        Step("./orrery link n1 clients --delay 50ms", "link n1 clients"),
-        Step("./orrery cut n1/clients", "cut n1/clients"),
-        Step("./orrery hold n1 clients", "hold n1 clients"),
-        Step("./orrery add", "add"),
-        Step("./orrery remove n6", "remove n6"),
-        Step("./orrery set all interval-ms=200", "interval-ms=200"),
-        Step("./orrery do n1 transfer n2", "do n1 transfer n2", before=three_replicas),
-        soon("./orrery status", "suspected by", before=a_suspicion),
-        stays("./orrery timeline --follow", "n5", beside=True),
-        Step("./orrery timeline --from 1 --pattern 'heartbeat.Opinion suspected=true'", "suspected=true"),
-        Step("./orrery why e706", "n2 was killed"),
-        Step("./orrery show e706 --causes", r"led to it(.|\n)*n2 was killed"),
-        Step("(umask 077; head -c 32 /dev/urandom | base64 > cluster.key)"),
-        stays("./orrery run heartbeat --agents 10.0.0.1:7500 --key-file cluster.key", "agents may come to"),
-        stays("./orrery agent --observer 10.0.0.1:7500 --key-file cluster.key", 'link="up"', beside=True),
-        Step("(umask 077; head -c 32 /dev/urandom | base64 > cluster.key)"),
-        Step("docker-compose up --build --scale node=5", skip=DOCKER),
-        Step("docker-compose exec observer orrery run heartbeat --headless", skip=DOCKER),
-        Step("docker-compose exec observer orrery status", skip=DOCKER),
-        Step('docker kill "$(docker-compose ps -q node | head -n 1)"', skip=DOCKER),
-    ],
-    "docs/brokers.md": [
-        stays("./orrery sandbox kafka", "n3"),
-        soon("seq 1 100 | kcat -b BROKER -P -t numbers -X acks=all", "", before=all_brokers),
-        soon("kcat -b BROKER -L -t numbers", "partition 0, leader"),
-        Step("./orrery kill n3", "kill n3"),
-        soon("kcat -b BROKER -C -t numbers -e -q", r"\b100\b"),
-        Step("kcat -b BROKER -G sums -X auto.offset.reset=earliest -e -q numbers", r"\b100\b"),
-        Step("./orrery do n2 topic prices 1 cleanup.policy=compact", "topic prices"),
-        Step("./orrery soak kafka --minutes 5", skip=MINUTES),
-        soon("seq 1 5 | kcat -b BROKER -P -t numbers -X transactional.id=writer", ""),
-        soon("kcat -b BROKER -C -t numbers -e -q -X isolation.level=read_uncommitted", r"\b100\b"),
+    "docs/teaching.md": [
+        opens("./orrery --watch", spectator_url("http://127.0.0.1:")),
+        opens("./orrery --watch --port 7400 --host 10.0.0.1 --url http://10.0.0.1:7400",
+              spectator_url(f"http://{OTHER_ADDRESS}:")),
+        opens("./orrery --watch --port 7400 --url https://lab.example.org",
+              serves("lab.example.org"), spectator_url("https://lab.example.org/#")),
+        does("./orrery run heartbeat --headless --sim --seed 7 --record anna.orr", verdict("anna.orr", "proven")),
+        does("./orrery notebook --export anna.html --name Anna --recording anna.orr", written("anna.html")),
+        does("./orrery gallery results handed-in/*", written("results/index.html", "Anna"), before=collect_submissions),
+        Step("./orrery check handed-in/*.orr", r"(?s)ben\.orr.*cleo\.orr.*2 files"),
+        does("./orrery gallery site --seed 7", written("site/index.html", "raft"), written("site/raft.html")),
     ],
     "docs/stores.md": [
-        stays("./orrery sandbox kv --nodes 1 --flaw ack-before-sync", "n1"),
-        Step("./orrery disk n1 --slow 5s", "disk n1"),
-        soon("redis-cli -p PORT set greeting hello", "OK"),
-        Step("./orrery power n1", "power n1"),
-        Step("./orrery restart n1", "restart n1"),
-        Step("./orrery disk n1 --well", "disk n1"),
-        soon("redis-cli -p PORT get greeting", r"^\s*$"),
-        Step("./orrery end"),
-        Step("./orrery check RECORDING", "failed", 1),
-        stays("./orrery sandbox raft --nodes 5", "n5"),
-        soon("redis-cli -p PORT set x 1", "OK"),
-        Step("redis-cli -p PORT info raft", "raft_term:"),
-        Step("./orrery kill n3", "kill n3"),
-        soon("./orrery do n1 transfer n2", "do n1 transfer n2"),
-        Step("./orrery add", "add"),
-        Step("./orrery do n1 members n1 n2 n6 learners n4", "members n1 n2 n6"),
-        Step("./orrery do n1 snapshot", "snapshot"),
+        starts("./orrery sandbox kv --nodes 1 --flaw ack-before-sync", "kv", 1, PONG),
+        does("./orrery disk n1 --slow 5s", lists("n1", "faults", "slow")),
+        Step("redis-cli -p PORT set greeting hello", "^OK"),
+        does("./orrery power n1", node("n1", pid=0)),
+        does("./orrery restart n1", node("n1", state="running", boot=2)),
+        does("./orrery disk n1 --well", no_faults("n1")),
+        Step("redis-cli -p PORT get greeting", r"^\s*$", when=PONG),
+        END,
+        Step("./orrery check RECORDING", code=1, then=recorded("refuted")),
+        starts("./orrery sandbox raft --nodes 5", "raft", 5, leader),
+        Step("redis-cli -p PORT set x 1", "^OK"),
+        Step("redis-cli -p PORT info raft", "raft_term:[1-9]"),
+        does("./orrery kill n3", node("n3", state="killed"), leader, prints("redis-cli -p PORT get x", "^1")),
+        does("./orrery do n1 transfer n2", node("n2", leads=True)),
+        does("./orrery add", node("n6", state="running")),
+        does("./orrery do n1 members n1 n2 n6 learners n4", node("n6", votes=True), node("n4", learns=True),
+             node("n5", votes=False)),
+        does("./orrery do n1 snapshot", event("raft.Compacted node=n1")),
         Step("./orrery soak --minutes 5", skip=MINUTES),
-        stays("./orrery sandbox quorum --nodes 5", "n5"),
-        soon("redis-cli -p PORT set x 1", "OK"),
-        Step("redis-cli -p PORT set x 2 w 3", "OK"),
-        Step("redis-cli -p PORT get x r 1", "2"),
-        Step("redis-cli -p PORT set x 3 context 0", "OK"),
+        starts("./orrery sandbox quorum --nodes 5", "quorum", 5, prints("redis-cli -p PORT get x r 3", r"^\s*$")),
+        Step("redis-cli -p PORT set x 1", "^OK"),
+        Step("redis-cli -p PORT set x 2 w 3", "^OK"),
+        Step("redis-cli -p PORT get x r 1", "^2"),
+        Step("redis-cli -p PORT set x 3 context 0", "^OK"),
         Step("redis-cli -p PORT siblings x", r"(?s)~.*\b[23]\b.*\b[23]\b"),
-        Step("./orrery do n4 race 20 n5 0 25", "do n4 race 20 n5 0 25"),
-        stays("./orrery sandbox eventual", "n3"),
-        Step("./orrery cut n1/n2,n3", "cut n1"),
-        soon("redis-cli -p PORT incr likes", "1"),
-        Step("redis-cli -p PORT sadd tags cat", "1"),
-        Step("./orrery heal", "heal"),
-        Step("redis-cli -p PORT get likes", "1"),
+        does("./orrery do n4 race 20 n5 0 25", event("quorum.Raced")),
+        starts("./orrery sandbox eventual", "eventual", 3, PONG),
+        does("./orrery cut n1/n2,n3", lists("n1", "faults", "n3")),
+        Step("redis-cli -p PORT incr likes", "^1"),
+        Step("redis-cli -p PORT sadd tags cat", "^1"),
+        does("./orrery heal", no_faults("n1")),
+        Step("redis-cli -p PORT get likes", "^1"),
         Step("redis-cli -p PORT session", r"\d\.[0-9a-f]+\.\d"),
-        Step("./orrery do n1 deal likes 200", "do n1 deal likes 200"),
-        stays("./orrery sandbox hashing --set points=32", "n5"),
-        soon("./orrery do n1 fill photo 1000", "do n1 fill photo 1000"),
-        Step("./orrery add", "add"),
-        soon("redis-cli -p PORT where photo:14", r"^n[1-6]$"),
-        Step("./orrery do n3 leave", "do n3 leave"),
-        Step("./orrery set all copies=2", "copies=2"),
+        does("./orrery do n1 deal likes 200", event("eventual.Dealt")),
+        starts("./orrery sandbox hashing --set points=32", "hashing", 5, PONG),
+        does("./orrery do n1 fill photo 1000", prints("redis-cli -p PORT get photo:1000", r"^(?![A-Z]+ )\S")),
+        does("./orrery add", node("n6", state="running")),
+        Step("redis-cli -p PORT where photo:14", r"^n[1-6]$"),
+        does("./orrery do n3 leave", prints("for k in {1..20}; do echo where photo:$k; done | redis-cli -p PORT",
+                                            r"^(n[12456]\n){20}$")),
+        does("./orrery set all copies=2", event("setting", 6)),
+    ],
+    "docs/brokers.md": [
+        # A topic gets no more replicas than there are brokers when it is created.
+        starts("./orrery sandbox kafka", "kafka", 3, prints("kcat -b BROKER -L", " 3 brokers:")),
+        does("seq 1 100 | kcat -b BROKER -P -t numbers -X acks=all",
+             prints("kcat -b BROKER -C -t numbers -e -q | wc -l", "^100$")),
+        Step("kcat -b BROKER -L -t numbers", "partition 0, leader [1-3]"),
+        does("./orrery kill n3", node("n3", state="killed"),
+             prints("kcat -b BROKER -L -t numbers", r"(?s)^(?!.*leader (3|-1)).*partition 0, leader")),
+        soon("kcat -b BROKER -C -t numbers -e -q", r"\b100\b"),
+        Step("kcat -b BROKER -G sums -X auto.offset.reset=earliest -e -q numbers", r"\b100\b"),
+        does("./orrery do n2 topic prices 1 cleanup.policy=compact",
+             prints("kcat -b BROKER -L", '"prices" with 1 partitions')),
+        Step("./orrery soak kafka --minutes 5", skip=MINUTES),
+        does("seq 1 5 | kcat -b BROKER -P -t numbers -X transactional.id=writer",
+             prints("kcat -b BROKER -C -t numbers -e -q | wc -l", "^105$")),
+        Step("kcat -b BROKER -C -t numbers -e -q -X isolation.level=read_uncommitted", r"^(\d+\n){105}$"),
+    ],
+    "README.md": [
+        opens("./orrery"),
+        Step("./orrery test", skip="it runs this test"),
+        starts("./orrery --terminal", "heartbeat", 5),
+        KILL_N2,
+        Step("./orrery status", r"(?m)^n2 .*(suspected|dead)"),
+        END,
+        starts("./orrery sandbox kv", "kv", 1, PONG),
+        Step("redis-cli -p PORT set greeting hello", "^OK"),
+        does("./orrery power n1", node("n1", pid=0)),
+        does("./orrery restart n1", node("n1", state="running", boot=2), PONG),
+        Step("redis-cli -p PORT get greeting", "^hello"),
+        END,
+        starts("./orrery sandbox raft --nodes 5", "raft", 5, leader),
+        does("./orrery kill LEADER", old_leader_down, new_leader, before=note_leader),
+        soon("./orrery status", r"running.*lead"),
+        END,
+        Step("./orrery run wal --headless --sim --seed 7 --flaw ack-before-sync", r" e\d+", 1, then=recorded("refuted")),
+        CALM,
+        opens("./orrery fork calm.orr --at 2.5s --act 'kill n3'", KILLED_N3),
+    ],
+    "docs/labs.md": [
+        Step("./orrery labs check labs/stopped/lab.yaml", r"(?s)^(?!.*warning).*stopped"),
+        opens("./orrery run stopped", cluster("heartbeat", 3)),
+        does("./orrery run stopped --headless", recorded("proven"), before=lambda reader: reader.close_terminals()),
+        does("./orrery run stopped --headless --sim --seed 7", recorded("proven")),
+        Step("./orrery run stopped --headless --sim --seed 7 --flaw short-timeout", r" e\d+", 1, then=recorded("refuted")),
+    ],
+    "docs/faults.md": [
+        starts("./orrery sandbox heartbeat --nodes 5", "heartbeat", 5),
+        does("./orrery kill n2", node("n2", state="killed"), event("exit node=n2 signal=9")),
+        does("./orrery restart n2", node("n2", state="running", boot=2)),
+        does("./orrery pause n3", node("n3", state="paused"), suspected("n3"), when=believed("n3", "trusted")),
+        does("./orrery resume n3", believed("n3", "trusted")),
+        does("./orrery power n4", down("n4")),
+        does("./orrery restart n4", node("n4", state="running", boot=2)),
+        does("./orrery break n5 --at 'receive from=2' --then pause", node("n5", state="paused")),
+        does("./orrery cut n1/n4", event("drop reason=DROP_CUT from=1 to=4"), event("drop reason=DROP_CUT from=4 to=1")),
+        does("./orrery link n1 n3 --delay 200ms --jitter 50ms --loss 20%", event("drop reason=DROP_LOSS")),
+        does("./orrery link n1 clients --delay 50ms", lists("n1", "faults", "clients.*50")),
+        does("./orrery cut n1/clients", lists("n1", "faults", "clients.*(cut|partition)")),
+        does("./orrery heal", no_faults("n1"), no_faults("n4")),
+        does("./orrery disk n1 --slow 5s", lists("n1", "faults", "slow")),
+        does("./orrery disk n1 --full", lists("n1", "faults", "full")),
+        does("./orrery disk n1 --eio", lists("n1", "faults", "eio")),
+        does("./orrery disk n1 --fail-sync", lists("n1", "faults", "sync")),
+        does("./orrery disk n1 --well", no_faults("n1")),
+        does("./orrery clock n2 --skew 5s", clock_ahead("n2", 5)),
+        does("./orrery hold", holding(), status(still=True)),
+        does("./orrery deliver", oldest_delivered, before=note_oldest),
+        does("./orrery hold --off", status(held=0, still=False)),
+        does("./orrery hold n1", holding("n1"), status(still=False)),
+        does("./orrery hold n1 clients", lists("n1", "faults", "clients")),
+        does("./orrery add", node("n6", state="running")),
+        does("./orrery remove n6", down("n6")),
+        does("./orrery set all interval-ms=200", event("setting", 4), lists("n1", "settings", "=200")),
+        does("./orrery pace 0.1", status(pace=0.1)),
+        END,
+        starts("./orrery sandbox raft --nodes 3", "raft", 3, leader),
+        does("./orrery do n1 transfer n2", node("n2", leads=True)),
+    ],
+    "docs/simulator.md": [
+        Step("./orrery sim heartbeat --seeds 50", "50 seeds, 0 failed"),
+        Step("./orrery sim raft --seeds 20", "20 seeds, 0 failed"),
+        Step("./orrery sim kv --seed 7", HASH, then=lambda reader: reader.run("./orrery sim kv --seed 7")[1] == reader.output),
+        Step("./orrery sim kv --seeds 50 --first --flaw no-checksum", r"orrery sim kv --seed \d+", 1),
+        Step("./orrery sim heartbeat --seed 7 --nodes 10 --seconds 200 --record long.orr", HASH, then=written("long.orr")),
+        opens("./orrery replay long.orr --page"),
+    ],
+    "docs/clusters.md": [
+        starts("./orrery --terminal", "heartbeat", 5),
+        starts("./orrery sandbox raft --nodes 5", "raft", 5, leader),
+        starts("./orrery sandbox heartbeat --set detector=phi-accrual --pace 0.2", "heartbeat", 5, status(pace=0.2)),
+        END,
+    ],
+    "docs/events.md": [
+        starts("./orrery sandbox heartbeat --nodes 5", "heartbeat", 5),
+        KILL_N2,
+        Step("./orrery status", r"(?m)^n2 .*(suspected|dead)"),
+        Step("./orrery timeline --from 1 --pattern 'heartbeat.Opinion suspected=true'", r"^(e\d+ .*suspected=true.*\n)+$"),
+        stays("./orrery timeline --follow", "n5", beside=True),
+        Step("./orrery why EVENT", "n2 was killed"),
+        Step("./orrery show EVENT --causes", r"(?s)silent_ns.*n2 was killed"),
+    ],
+    "docs/machines.md": [
+        KEY,
+        stays("./orrery run heartbeat --agents 10.0.0.1:7500 --key-file cluster.key", OTHER_ADDRESS),
+        stays("./orrery agent --observer 10.0.0.1:7500 --key-file cluster.key", 'link="up"', beside=True,
+              then=agent_runs_nodes),
+        Step(KEY.line, then=private_key, before=lambda reader: reader.close_terminals()),
+        Step("docker compose up --build --scale node=5", skip=DOCKER),
+        Step("docker compose exec observer orrery sandbox heartbeat", skip=DOCKER),
+        Step("docker compose exec observer orrery status", skip=DOCKER),
+        Step('docker kill "$(docker compose ps -q node | head -n 1)"', skip=DOCKER),
+    ],
+    "docs/recordings.md": [
+        CALM,
+        does("./orrery recordings add calm.orr", written("state/orrery/recordings/calm.orr")),
+        Step("./orrery recordings", r"calm\.orr"),
+        stays("./orrery replay calm.orr", "n5"),
+        opens("./orrery replay calm.orr --page"),
+        Step("./orrery replay calm.orr --rerun n2", r"[1-9]\d* events"),
+        opens("./orrery fork calm.orr --at 2.5s --act 'kill n3'", KILLED_N3),
+        Step("./orrery fork calm.orr --at 2.5s --act 'kill n3' --headless", r"e\d+.* 2\.50* s"),
+        Step("./orrery share calm.orr", r"^[12][\w-]+z$"),
+        opens('./orrery open "$(./orrery share calm.orr)"', status(seed=7, simulated=True)),
+        Step('./orrery open "$(./orrery share calm.orr)" --headless', "[0-9a-f]{16}"),
+        does("./orrery export calm.orr --to html -o calm.html", written("calm.html", "<html")),
+    ],
+    "docs/verdicts.md": [
+        does("./orrery run wal --headless --sim --seed 7 --record good.orr", written("good.orr")),
+        Step("./orrery run wal --headless --sim --seed 7 --record bad.orr --flaw ack-before-sync", code=1,
+             then=written("bad.orr")),
+        Step("./orrery check good.orr", "passed"),
+        Step("./orrery check bad.orr", r"(?s)failed.* e\d+", 1),
+        Step("./orrery check good.orr bad.orr --json",
+             r'"file":"good.orr","code":0,"result":{"verdict":"proven".*\n.*"code":1,"result":{"verdict":"refuted"', 1),
+        Step("./orrery sim raft --seed 7 --record raft.orr", HASH, then=written("raft.orr")),
+        Step("./orrery check raft.orr --consistency sequential", "passed.*sequential"),
+    ],
+    "docs/explainers.md": [
+        Step("./orrery labs", r"(?s)\bheartbeat\b.*\bwal\b"),
+        opens("./orrery run heartbeat", cluster("heartbeat", 5)),
+    ],
+    "docs/install.md": [
+        Step("./orrery package", skip=MINUTES),
+        Step("sudo apt install ./build/packages/orrery_*.deb", skip="it changes the machine"),
     ],
     "docs/site.md": [
         Step("./orrery site lab", skip=MINUTES),
-        Step("python3 -m http.server --directory lab", skip="serves what the line before makes"),
-    ],
-    "docs/recordings.md": [
-        Step("./orrery recordings", "no recordings yet"),
-        Step("./orrery recordings add ~/Downloads/two-leaders.orr", "is among the recordings", before=a_download),
-        stays("./orrery replay two-leaders.orr", "n3"),
-        stays("./orrery replay two-leaders.orr --page", "is at http://127"),
-        Step("./orrery replay two-leaders.orr --rerun n2", "heartbeat"),
-        Step("./orrery sandbox heartbeat --sim --seed 7 --for 10s --headless --record calm.orr", "orrery replay calm.orr"),
-        stays("./orrery fork calm.orr --at 2.5s --act 'kill n3'", "is at http://127"),
-        Step("./orrery fork calm.orr --at 2.5s --act 'kill n3' --headless", "They part with e"),
-        Step("./orrery share calm.orr", r"^[12][\w-]+z$"),
-        stays('./orrery open "$(./orrery share calm.orr)"', "is at http://127"),
-        Step('./orrery open "$(./orrery share calm.orr)" --headless', "events, hash [0-9a-f]{16}"),
-        Step("./orrery run heartbeat --headless --record heartbeat.orr", "invariant passed"),
-        Step("./orrery export heartbeat.orr --to html -o heartbeat.html", "for any browser"),
-        Step("./orrery gallery site", "index.html"),
-        Step("./orrery notebook --export anna.html --name Anna", "any browser opens it"),
-        Step("./orrery gallery handed-in-site handed-in/*", "index.html", before=handed_in),
-        Step("./orrery check handed-in/*.orr", "2 files: 2 proven"),
-        Step("./orrery check RECORDING", "passed"),
-        Step("./orrery check RECORDING --consistency sequential", "no client sent any request", 3),
-        Step("./orrery check history.edn", "passed", before=a_history),
-    ],
-    "docs/simulator.md": [
-        Step("./orrery sim heartbeat --seeds 200", "200 seeds, 0 failed"),
-        Step("./orrery sim kv --seed 7", "hash "),
-        Step("./orrery sim kv --seeds 50 --flaw no-checksum", "replay: orrery sim kv", 1),
-        Step("./orrery sim limiter --seeds 200", "200 seeds, 0 failed"),
-        Step("./orrery sim raft --seeds 1000", skip=f"{MINUTES}: the kind 'sim' does it"),
-        Step("./orrery sim raft --seeds 1000 --first --flaw commit-old-terms", skip=f"{MINUTES}: the kind 'sim' does it"),
-        Step("./orrery sim heartbeat --seed 7 --nodes 10 --seconds 2000 --record long.orr", "hash "),
-        stays("./orrery replay long.orr --page", "is at http://127"),
-    ],
-    "docs/labs.md": [
-        Step("./orrery labs check labs/stopped/lab.yaml", "is right"),
-        stays("./orrery run stopped", "is at http://127"),
-        Step("./orrery run stopped --headless", "invariant passed"),
-        Step("./orrery run stopped --headless --sim --seed 7", "invariant passed"),
-        Step("./orrery run stopped --headless --flaw short-timeout", "was violated", 1),
+        Step("python3 -m http.server --directory lab", skip="it serves the result of the previous command"),
     ],
 }

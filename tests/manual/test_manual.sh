@@ -1,3 +1,5 @@
-# Every command of README.md and docs/*.md, typed as it stands there.
+#!/usr/bin/env bash
+# test_manual.sh [PAGE...]: types every command in README.md and docs/*.md, or in the given pages.
 set -u
-exec python3 "${ORRERY_ROOT:?}/tests/manual/manual.py" "$ORRERY_ROOT" "${ORRERY_BIN:?}/orrery" 2>&1
+root=${ORRERY_ROOT:-$(cd "$(dirname "$0")/../.." && pwd)}
+exec python3 -B "$root/tests/manual/manual.py" "$root" "${ORRERY_BIN:-$root/build/bin}/orrery" "$@" 2>&1
