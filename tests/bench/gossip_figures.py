@@ -3,6 +3,9 @@ default: by the documentation of memberlist, on which it is built, a ping a seco
 it, news to 3 members every 200 ms, all compared every 30 s, and suspicions of 4 pings times log10 of the
 members, up to 6 times longer while nobody confirms them. Ours runs with the same times, and with its own.
 
+Our defaults give up on a suspected member sooner, so only the rows with Serf's times compare the two
+implementations. Both configurations are also reported as a ratio to Serf.
+
 Serf and ours take turns. In its turn each has several clusters at once, as long as they have few members."""
 
 import json
@@ -73,6 +76,10 @@ def say(nodes, results):
             if kind == OURS and bar is not None:
                 line |= {"aim": f"<= {bar:.4g}", "met": round(value, 2) <= round(bar, 2)}
             print(json.dumps(line), flush=True)
+        if key == "all":
+            for kind, timeouts in ((SAME, "Serf's timeouts"), (OURS, "our default timeouts")):
+                print(json.dumps({"what": f"{nodes} nodes, {what}: ratio to Serf with {timeouts}",
+                                  "value": round(medians[kind] / medians[SERF], 2), "unit": "x"}), flush=True)
 
 
 def stop(*_):
