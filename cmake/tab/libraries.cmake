@@ -50,7 +50,7 @@ target_include_directories(from_libsodium PUBLIC ${sodium} ${PROJECT_BINARY_DIR}
 # What hangs on a system that a tab has not: see observer/tab/system.
 add_library(tab_system INTERFACE)
 target_include_directories(tab_system INTERFACE ${PROJECT_SOURCE_DIR}/observer/tab/system)
-target_compile_options(tab_system INTERFACE -include missing.h -Wno-cast-align)
+target_compile_options(tab_system INTERFACE -include missing.h)
 target_compile_definitions(tab_system INTERFACE
     _WASI_EMULATED_MMAN _WASI_EMULATED_SIGNAL CLOCK_BOOTTIME=CLOCK_MONOTONIC)
 target_link_libraries(tab_system INTERFACE wasi-emulated-mman wasi-emulated-signal)

@@ -243,7 +243,9 @@ static void give(struct recovery *r, const struct segment *s, const struct recor
 {
     if (record->at <= r->l->snapshot)
         return;
-    struct log_recovered found = {.record = *record, .place = {s->first, s->end, (uint32_t)size}};
+    struct log_recovered found = {
+        .record = *record,
+        .place = {.segment = s->first, .offset = s->end, .size = (uint32_t)size}};
     r->each(r->ctx, &found);
 }
 

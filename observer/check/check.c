@@ -129,7 +129,8 @@ struct finding *check_find(struct check *c, const char *checker, const char *inv
     return f;
 }
 
-static void say(struct finding *f, const char *format, va_list args)
+__attribute__((format(printf, 2, 0))) static void say(struct finding *f, const char *format,
+                                                      va_list args)
 {
     (void)vsnprintf(f->sentence, sizeof f->sentence, format, args);
 }

@@ -37,8 +37,8 @@ static void put_sentence(const struct lab_file *f, struct buf *into, uint32_t li
     buf_printf(into, " %s%s\n", kind, clean);
 }
 
-static void fault_at(struct lab_file *f, uint32_t line, uint32_t column, const char *format,
-                     va_list args)
+__attribute__((format(printf, 4, 0))) static void
+fault_at(struct lab_file *f, uint32_t line, uint32_t column, const char *format, va_list args)
 {
     if (f->n_faults++ < LAB_FAULTS_MAX)
         put_sentence(f, &f->faults, line, column, "", format, args);

@@ -12,6 +12,10 @@ target_sources(orrery.wasm PRIVATE ../cli/export.c ../cli/export_html.c ../cli/o
                                    ../web/unzip.c)
 target_link_options(orrery.wasm PRIVATE -mexec-model=reactor ${link_options})
 
+# wasi-libc defines lseek() as a macro that uses this extension.
+set_source_files_properties(../storage/notebook.c TARGET_DIRECTORY observer_storage
+                            PROPERTIES COMPILE_OPTIONS -Wno-gnu-statement-expression)
+
 # The tables of subjects name their figures.
 file(GLOB headers ${PROJECT_SOURCE_DIR}/observer/subjects/*/*.h)
 set(figures "struct figure_options;\n")
@@ -19,7 +23,7 @@ foreach(header ${headers})
     file(READ ${header} text)
     string(REGEX MATCHALL "int figure_[a-z_]+[(]const struct figure_options [*]options[)]" found "${text}")
     foreach(head ${found})
-        string(APPEND figures "${head}\n{\n    (void)options;\n    return 1;\n}\n")
+        string(APPEND figures "${head};\n${head}\n{\n    (void)options;\n    return 1;\n}\n")
     endforeach()
 endforeach()
 file(GENERATE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/no_figures.c CONTENT "${figures}")

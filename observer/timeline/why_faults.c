@@ -233,7 +233,7 @@ uint32_t why_last_in_charge(const struct why_search *w, uint32_t but, uint64_t n
 
 static struct past past_of(uint32_t from, uint32_t at, uint64_t silent_ns, uint64_t ns)
 {
-    return (struct past){.ear = {from, at, silent_ns},
+    return (struct past){.ear = {from, at, silent_ns, false},
                          .since_ns = ns > silent_ns ? ns - silent_ns : 0};
 }
 

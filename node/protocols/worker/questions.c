@@ -374,7 +374,7 @@ static void fail(struct worker *w, const struct kafka_told *t, int error, struct
 {
     Worker__Failed m = WORKER__FAILED__INIT;
     const char *why = t->answer ? kafka_error_name(error) : "no answer came";
-    m.what = (char *)(uintptr_t)kafka_api_name(t->api);
+    m.what = (char *)(uintptr_t)kafka_api_name((int)t->api);
     m.why = (char *)(uintptr_t)why;
     out_trace(out, &m.base);
     w->again = kafka_client_after(&w->client, w->settings->retry_backoff_ms);

@@ -13,7 +13,7 @@ static const uint64_t at_once = 10;
 static const uint64_t heartbeat = HEARTBEAT_MS * UINT64_C(1000000);
 static const uint64_t delay = LINK_DELAY_US * UINT64_C(1000);
 
-static void wait_until(struct succession *s, int state, uint64_t due)
+static void wait_until(struct succession *s, enum succession_state state, uint64_t due)
 {
     s->state = state;
     s->due = due;

@@ -16,7 +16,7 @@ struct succession {
     uint64_t slack;      /* How well time is kept, in ns: "at once" means within ten of these. */
     uint32_t give_up_ms; /* Without a leader. */
     struct random random;
-    enum {
+    enum succession_state {
         SUCCESSION_IDLE, /* It is only looked at. */
         SUCCESSION_LEADERLESS,
         SUCCESSION_LED,
