@@ -9,7 +9,6 @@
 #include "timeline/message_kinds.h"
 #include "timeline/pattern.h"
 
-#include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -215,7 +214,7 @@ static bool complete(struct session *s, Orrery__Command *c, const struct why *wh
 {
     if (c->verb_case == ORRERY__COMMAND__VERB_POWER && c->power->seed == 0) {
         c->power->has_seed = 1;
-        c->power->seed = 1 + randombytes_uniform(999999);
+        c->power->seed = 1 + (uint32_t)random_below(&s->power_seeds, 999999);
         if (c->power->lose == ORRERY__LOSE__LOSE_ALL)
             c->power->has_seed = 0; /* Decides nothing. */
     }

@@ -193,6 +193,26 @@ static void tick(void *ctx)
 static const struct cluster_sink sink = {on_event, on_outside, on_stream_end, on_watermark,
                                          on_changed};
 
+/* ORRERY_SEED replaces the random default, so that a script or a test run can be repeated. */
+static bool choose_seed(struct session *s, char *why, size_t why_size)
+{
+    const char *fixed = getenv("ORRERY_SEED");
+    s->seed = s->options.seed;
+    if (s->seed == 0 && fixed && *fixed) {
+        size_t digits = strspn(fixed, "0123456789");
+        s->seed = digits < 20 && !fixed[digits] ? strtoull(fixed, NULL, 10) : 0;
+        if (s->seed == 0) {
+            snprintf(why, why_size, "ORRERY_SEED must be a whole number of 1 or more, not '%.40s'",
+                     fixed);
+            return false;
+        }
+    }
+    while (s->seed == 0)
+        s->seed = randombytes_random();
+    s->power_seeds = random_split(s->seed, UINT64_C(0x706f776572));
+    return true;
+}
+
 static bool choose_name(struct session *s, char *why, size_t why_size)
 {
     static char names[RUNS_LISTED_MAX][RUN_NAME_MAX];
@@ -376,13 +396,10 @@ struct session *session_new(struct uv_loop_s *loop, const struct session_options
     else
         s->options.simulated =
             options->simulated || sim_has_modules(options->groups, options->n_groups);
-    s->seed = s->options.seed;
-    while (s->seed == 0)
-        s->seed = randombytes_random();
     name_protocols(s);
-    if (!paths_make(&s->paths, why, why_size) || !choose_name(s, why, why_size) ||
-        !make_files(s, why, why_size) || !make_timeline(s, why, why_size) ||
-        !make_cluster(s, why, why_size)) {
+    if (!choose_seed(s, why, why_size) || !paths_make(&s->paths, why, why_size) ||
+        !choose_name(s, why, why_size) || !make_files(s, why, why_size) ||
+        !make_timeline(s, why, why_size) || !make_cluster(s, why, why_size)) {
         undo(s);
         return NULL;
     }

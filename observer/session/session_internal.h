@@ -2,6 +2,7 @@
 #ifndef ORRERY_SESSION_SESSION_INTERNAL_H
 #define ORRERY_SESSION_SESSION_INTERNAL_H
 
+#include "base/random.h"
 #include "session/session.h"
 #include "storage/run_files.h"
 #include "viewers/viewers.h"
@@ -32,6 +33,7 @@ struct session {
     char trouble[300]; /* Of the recording, once all ended. */
     char protocol[64];
     uint64_t seed;
+    struct random power_seeds; /* For power cuts whose command gives no seed. */
     struct timeline *timeline;
     struct cluster *cluster;
     struct viewers viewers;

@@ -28,11 +28,6 @@ uint32_t randombytes_random(void)
     return number;
 }
 
-uint32_t randombytes_uniform(uint32_t below)
-{
-    return below ? randombytes_random() % below : 0;
-}
-
 const char *sigabbrev_np(int signal)
 {
     static const struct {
