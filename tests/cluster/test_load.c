@@ -1,4 +1,5 @@
 /* More than a machine bears. */
+#include "unit/speed.h"
 #include "unit/unit.h"
 
 #include "base/now.h"
@@ -35,8 +36,9 @@ static void an_end_works_under_any_load(void **state)
     assert_int_equal(LAB_RUN(&l, text, "sandbox", "heartbeat", "--nodes", "24", "--no-record",
                              "--headless", "--set", "interval_ms=1", "--for", "2s"),
                      0);
-    assert_in_range((now_awake() - began) / 1000000, 2000,
-                    12000); /* 4 s, on a machine of its own. */
+    uint64_t took_ms = (now_awake() - began) / 1000000;
+    assert_true(took_ms >= 2000);
+    report_speed("a 2 s run of 24 overloaded nodes, until it has ended", (double)took_ms, 12000);
     lab_leave(&l);
 }
 

@@ -1,4 +1,5 @@
 /* What the command line says when it is misused, and what a run bears on its socket. */
+#include "unit/speed.h"
 #include "unit/unit.h"
 
 #include "lab.h"
@@ -213,7 +214,10 @@ static void a_run_that_computes_still_answers(void **state)
     for (int i = 0; i < 3; i++)
         assert_int_equal(LAB_RUN(l, text, "status"), 0);
     clock_gettime(CLOCK_MONOTONIC, &answered);
-    assert_true(answered.tv_sec - asked.tv_sec < 10 * SLOWNESS); /* Held, it takes longer. */
+    report_speed("three status requests to a run that computes",
+                 (double)(answered.tv_sec - asked.tv_sec) * 1e3 +
+                     (double)(answered.tv_nsec - asked.tv_nsec) / 1e6,
+                 10000);
     assert_int_equal(lab_end(l), 0);
 }
 

@@ -1,5 +1,6 @@
 /* Recordings are judged off the loop, once, and what is kept of it holds for that file and this
  * program alone. */
+#include "unit/speed.h"
 #include "unit/unit.h"
 
 #include "recordings_folder.h"
@@ -198,8 +199,9 @@ static void the_loop_has_no_work_with_it(void **state)
     judging_begin(&t);
     double before = spent();
     assert_true(judging_ask(t.judging, path_of("large.orr"), true, 7, told_of, &t));
+    assert_int_equal(t.n, 0);
     uv_run(&t.loop, UV_RUN_DEFAULT);
-    assert_true(spent() - before < 5);
+    report_speed("work of the event loop while a recording is checked", spent() - before, 5);
     assert_int_equal(t.events, MANY + 3);
     judging_finish(&t);
 }

@@ -1,5 +1,6 @@
 /* Our producers and consumers of Kafka's. */
 #include "unit/kafka_client_rig.h"
+#include "unit/speed.h"
 
 #include <stdlib.h>
 #include <time.h>
@@ -135,7 +136,8 @@ static void a_hundred_thousand_may_wait(void **state)
         told += s.client->n_events;
     }
     assert_int_equal(n_sent, refused);
-    assert_true((double)(clock() - began) / CLOCKS_PER_SEC < 5 * SLOWNESS);
+    report_speed("a producer queues 100,000 unanswered records",
+                 (double)(clock() - began) * 1e3 / CLOCKS_PER_SEC, 5000);
     end(&s);
 }
 

@@ -1,5 +1,6 @@
 /* Why something happened: chains of turning points, over clusters of real protocols in the
  * simulator, over holes, and over what nobody would record. */
+#include "unit/speed.h"
 #include "unit/unit.h"
 
 #include "story.h"
@@ -384,8 +385,8 @@ static void no_tale_is_too_long_or_too_wild(void **state)
             is_fit_to_be_shown(why.turns[i].mark, WHY_MARK_MAX);
         }
     }
-    /* Some 140 questions, each of which may take 50 ms. */
-    assert_true((double)(clock() - began) / CLOCKS_PER_SEC < 7);
+    report_speed("140 answers to why in a chain of 40,000 events",
+                 (double)(clock() - began) * 1e3 / CLOCKS_PER_SEC, 7000);
     assert_false(timeline_why(s.timeline, newest + 1, &why));
     assert_false(timeline_why(s.timeline, 0, &why));
     story_end(&s);
