@@ -1,5 +1,17 @@
 # The compose file, with a real engine: five nodes in five containers under the observer of a sixth.
 set -u
+if [ "${1-}" != --isolated ]; then
+    if [ "$(id -u)" != 0 ] || ! unshare --net --mount true 2>/dev/null; then
+        echo "skip containers: only root can start a Docker engine in private namespaces"
+        exit
+    fi
+    network() { ip -o link | cut -d: -f2; iptables-save 2>/dev/null | grep -v '^#' | sed 's/\[[0-9:]*\]//'; cat /proc/sys/net/ipv4/ip_forward; }
+    before=$(network)
+    unshare --net --mount bash "$0" --isolated || exit
+    diff <(echo "$before") <(network) || printf 'not '
+    echo "ok the machine's interfaces and firewall are unchanged"
+    exit
+fi
 . "$ORRERY_ROOT/tests/container/engine.sh"
 
 nodes=5
@@ -82,9 +94,8 @@ no_key_in_sight() {
 
 # The first process passes the signal on, and ends as its child does.
 ends_when_asked() { # CONTAINER
-    local began=$SECONDS
     docker stop -t 30 "$1" >/dev/null
-    [ "$(docker inspect -f '{{.State.ExitCode}}' "$1")" = 0 ] && [ $((SECONDS - began)) -lt 25 ]
+    [ "$(docker inspect -f '{{.State.ExitCode}}' "$1")" = 0 ] # It is 137 if the engine had to kill it.
 }
 
 # While its agent is not back, a restart fails at once.
@@ -125,10 +136,8 @@ brokers_are_reached() {
     [ "$(timeout 30 kcat -b "$broker" -C -t far -e -q | sort | paste -sd' ')" = "p0 p1 p2" ]
 }
 
-engine_needs
 trap finish EXIT
 engine_start
-base_make
 try "an image is made" image_make "$ORRERY_IMAGE"
 head -c 32 /dev/urandom | base64 >"$ORRERY_KEY"
 
