@@ -76,7 +76,7 @@ def check_python(root):
 def check_types(root):
     """Of what is used; tests need none."""
     sources = [path for path in newer(root, ".py") if not path.startswith("tests/")]
-    yield from lint(root, sources, "mypy", "--no-error-summary", "--cache-dir=/dev/null")
+    yield from lint(root, sources, "mypy", "--no-error-summary", "--disallow-untyped-defs", "--cache-dir=/dev/null")
 
 
 @functools.cache
@@ -123,10 +123,27 @@ def check_c(root, build):
     yield from sorted({finding for _, found in looked for finding in found})
 
 
-def check_page(root, build):
-    """By the packages that the page is built with, from where these are."""
+def page_folder(build):
+    """Where the page is built, and so where npm's packages are."""
     with open(os.path.join(build, "CMakeCache.txt"), encoding="utf-8") as text:
-        page = re.search(r"^ORRERY_PAGE_DIR:PATH=(.+)$", text.read(), re.M).group(1)
+        return re.search(r"^ORRERY_PAGE_DIR:PATH=(.+)$", text.read(), re.M).group(1)
+
+
+def check_prettier(root, build):
+    modules = os.path.join(page_folder(build), "node_modules")
+    command = ["node", f"{modules}/prettier/bin/prettier.cjs", f"--plugin={modules}/prettier-plugin-svelte/plugin.js"]
+    paths = newer(root, ".ts", ".svelte")
+    mode = "--write" if os.environ.get("REWRITE") == "1" else "--list-different"
+    done = subprocess.run([*command, mode, *paths], cwd=root, capture_output=True, text=True, check=False)
+    if done.stderr:
+        yield f"prettier failed: {done.stderr.strip()[-300:]}"
+    elif done.returncode:
+        for path in done.stdout.splitlines():
+            yield f"{path}:1: not formatted by Prettier. To format it, run: REWRITE=1 ./orrery test tidy/prettier"
+
+
+def check_page(root, build):
+    page = page_folder(build)
     eslint = os.path.join(page, "node_modules/eslint/bin/eslint.js")
     if not os.path.exists(eslint):
         yield "eslint is not here: it comes with the page, which this build is without (-DORRERY_PAGE=ON)"
@@ -145,4 +162,4 @@ def check_page(root, build):
 
 
 ON_SOURCES = {"older": check_older, "shell": check_shell, "python": check_python, "types": check_types}
-ON_BUILDS = {"c": check_c, "page": check_page}
+ON_BUILDS = {"c": check_c, "page": check_page, "prettier": check_prettier}

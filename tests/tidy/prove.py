@@ -90,7 +90,7 @@ def compare(name, expected, findings):
 
 def lend_rules(tree, build):
     """The tree's own rules, and a build that knows nothing but where the page's packages are."""
-    for name in (".clang-tidy", "tests/.clang-tidy", "observer/ui/eslint.config.js"):
+    for name in (".clang-tidy", "tests/.clang-tidy", "observer/ui/eslint.config.js", ".prettierrc.json"):
         os.makedirs(os.path.dirname(os.path.join(tree, name)), exist_ok=True)
         shutil.copy(os.path.join(HERE, "../..", name), os.path.join(tree, name))
     own = os.path.join(tree, "build")

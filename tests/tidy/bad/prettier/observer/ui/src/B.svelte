@@ -1,0 +1,2 @@
+<script lang="ts">let a=1</script>
+<p>{a}</p>
