@@ -11,6 +11,9 @@ add_compile_options(${sanitizers})
 add_link_options(${sanitizers})
 
 if(ORRERY_FUZZ)
-    # The fuzzer steers by which branches of the code under test were taken.
-    add_compile_options(-fsanitize=fuzzer-no-link)
+    # A fuzzer steers by the branches that were taken. Recording them is slow, and the sanitized
+    # tests share this build, so it is left out of targets that no fuzzer drives.
+    set(not_fuzzed "^(unit_|script_test|observer_(figure|terminal|sim|ml)$|core_(attention|backpropagation|tokenization)$)")
+    set(fuzzed "$<FILTER:$<TARGET_PROPERTY:NAME>,EXCLUDE,${not_fuzzed}>")
+    add_compile_options("$<$<BOOL:${fuzzed}>:-fsanitize=fuzzer-no-link>")
 endif()

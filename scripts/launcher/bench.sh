@@ -33,7 +33,7 @@ run_bench() { # NAME: its lines on stdout
         ORRERY_BIN=$build/bench/bin "$program" || return
     fi
     if [ -e "$script" ]; then
-        ORRERY_ROOT=$root ORRERY_BIN=$build/bench/bin ORRERY_PAGE=$build/page ORRERY_TAB=$build/tab ORRERY_CHROMIUM="${ORRERY_CHROMIUM:-$(find_browser)}" bash "$script" || return
+        ORRERY_ROOT=$root ORRERY_BUILD=$build ORRERY_BIN=$build/bench/bin ORRERY_PAGE=$build/page ORRERY_TAB=$build/tab ORRERY_CHROMIUM="${ORRERY_CHROMIUM:-$(find_browser)}" bash "$script" || return
     fi
 }
 
@@ -43,15 +43,15 @@ run_benches() {
     while [ $# -gt 0 ]; do
         case $1 in
         --json)
-            [ $# -ge 2 ] || refuse "--json wants the name of a file to write"
+            [ $# -ge 2 ] || refuse "--json needs the name of an output file"
             json=$2
             shift
             ;;
-        -*) refuse "bench knows --json FILE and names; not '$1'" ;;
+        -*) refuse "unknown option '$1'. Usage: ./orrery bench [NAME...] [--json FILE]" ;;
         *)
             case " $all" in
             *" $1 "*) names+=("$1") ;;
-            *) refuse "there is no benchmark called '$1'. There are: ${all% }" ;;
+            *) refuse "there is no benchmark called '$1'. The benchmarks are: ${all% }" ;;
             esac
             ;;
         esac
@@ -66,6 +66,10 @@ run_benches() {
     if [[ " ${names[*]} " == *" site "* ]]; then
         need_packages_of_site
         { build_site && build_for_tab seeds.wasm; } || exit 1
+    fi
+    if [[ " ${names[*]} " == *" limits "* ]]; then
+        need_packages "be tested" "$packages_to_test"
+        build_with_tests 'unit_tests cluster_tests' || exit 1
     fi
     lines=$(mktemp)
     for name in "${names[@]}"; do

@@ -1,5 +1,5 @@
 # Where and how it is built. Ninja decides what is to do; cmake runs only for a folder without a
-# build, or when ninja says so.
+# build, when an option changes, or when ninja says so.
 
 # Sets `build`: build/ here, or where this folder is read-only, one in the user's cache.
 choose_build_folder() {
@@ -12,23 +12,23 @@ choose_build_folder() {
     local cache=${XDG_CACHE_HOME:-${HOME:-}/.cache}
     build=$cache/orrery/build-$(printf '%s' "$root" | cksum | cut -d' ' -f1)
     if ! mkdir -p "$build" 2>/dev/null || [ ! -w "$build" ]; then
-        refuse "neither $root nor $cache can be written to. Copy the folder to where you may write, or set XDG_CACHE_HOME."
+        refuse "neither $root nor $cache is writable. Copy the folder to a writable place, or set XDG_CACHE_HOME."
     fi
-    [ -x "$build/bin/orrery" ] || say "$root is read-only: building in $build"
+    [ -x "$build/bin/orrery" ] || say "$root is read-only, so Orrery is built in $build"
 }
 
 need_room() {
     local free
     free=$(df -Pk "$1" 2>/dev/null | awk 'NR == 2 { print $4 }')
     [ "${free:-1000000}" -ge 200000 ] ||
-        refuse "only $((free / 1024)) MB are free for $1, and a build takes up to 200 MB: make room first."
+        refuse "only $((free / 1024)) MB are free for $1, but a build needs up to 200 MB. Free some space first."
 }
 
 # One build at a time in one folder. The lock is file 9, and ends with end_of_build().
 begin_build() {
     exec 9>"$1/.lock"
     if ! flock -n 9; then
-        say "another build is under way in $1: waiting for it."
+        say "Another build is running in $1; waiting for it to finish."
         flock 9
     fi
 }
@@ -40,17 +40,27 @@ end_of_build() {
 # Says why a build failed. explain_failure FOLDER LOG
 explain_failure() {
     if grep -q 'No space left on device' "$2"; then
-        refuse "the disk is full: make room for $1, then start again."
+        refuse "the disk is full. Free some space for $1, then try again."
     fi
     if grep -qE 'No CMAKE_C_COMPILER could be found|Could not find compiler set in|is not a full path to an existing compiler|C compiler .* is not able to compile' "$2"; then
-        refuse "there is no C compiler that works here. On Debian and Ubuntu: apt-get install gcc libc6-dev"
+        refuse "no working C compiler was found. On Debian and Ubuntu, run: apt-get install gcc libc6-dev"
     fi
     if grep -qE 'npm (error|ERR!) (code )?(network|ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ETIMEDOUT)' "$2"; then
-        refuse "npm could not fetch the packages that the browser page is built with: it needs a network, this once."
+        refuse "npm could not download the packages that build the page. The first build needs a network connection."
     fi
     # From the first error on, without the commands' own lines.
     { grep -nE 'error|Error|FAILED|undefined reference' "$2" || tail -n 20 "$2"; } | head -n 40 >&2
-    say "The build failed; all of its output is in $2"
+    say "The build failed. Its full output is in $2"
+}
+
+# Whether the build in FOLDER already has these options. is_configured FOLDER CMAKE-OPTION...
+is_configured() {
+    local folder=$1 option
+    shift
+    [ -f "$folder/build.ninja" ] || return 1
+    for option in "$@"; do
+        sed -E 's/^([A-Z_]+):[A-Z]+=/-D\1=/' "$folder/CMakeCache.txt" | grep -xF -- "$option" >/dev/null || return 1
+    done
 }
 
 # configure_and_build FOLDER TARGETS CMAKE-OPTION...: 0, or 1 with the reason said.
@@ -58,14 +68,14 @@ configure_and_build() {
     local folder=$1 targets=$2 status=0
     shift 2
     mkdir -p "$folder"
-    set -- "$@" "-DORRERY_PAGE_DIR=$build/page"
+    set -- "$@" "-DORRERY_PAGE_DIR=$build/page" ${ORRERY_WERROR:+"-DORRERY_WERROR=$ORRERY_WERROR"}
     begin_build "$folder"
     # A build that was made for a folder of another name (this one was moved or copied) is no use.
     if [ -f "$folder/CMakeCache.txt" ] &&
         ! grep -qxF "CMAKE_HOME_DIRECTORY:INTERNAL=$root" "$folder/CMakeCache.txt"; then
         rm -rf "$folder/CMakeCache.txt" "$folder/CMakeFiles" "$folder/build.ninja"
     fi
-    if [ ! -f "$folder/build.ninja" ]; then
+    if ! is_configured "$folder" "$@"; then
         need_room "$folder"
         cmake -S "$root" -B "$folder" -G Ninja "$@" >"$folder/configure.log" 2>&1 9>&- || {
             explain_failure "$folder" "$folder/configure.log"
@@ -86,9 +96,9 @@ build_program() {
     if [ ! -x "$build/bin/orrery" ]; then
         need_packages "be built" "$packages_to_run"
         first=yes
-        say "Building Orrery in $build: the first time takes a minute or two."
+        say "Building Orrery in $build. The first build takes a minute or two."
     fi
-    if ! configure_and_build "$build" all -DCMAKE_BUILD_TYPE=Release; then
+    if ! configure_and_build "$build" programs -DCMAKE_BUILD_TYPE=Release; then
         # A package may have gone since.
         need_packages "be built" "$packages_to_run"
         exit 2

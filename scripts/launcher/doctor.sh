@@ -66,7 +66,7 @@ report_folder() { # WHAT PATH
     if [ -w "$dir" ]; then
         report ok "$1" "$2, $(df -Ph "$dir" | awk 'NR == 2 { print $4 }') free"
     else
-        report missing "$1" "$2 cannot be written to"
+        report missing "$1" "$2 is not writable"
     fi
 }
 
@@ -76,14 +76,14 @@ report_ports() {
     if ! read -r low high 2>/dev/null </proc/sys/net/ipv4/ip_local_port_range; then
         report note "ports" "the range of free ports cannot be read"
     elif [ $((high - low)) -lt 3000 ]; then
-        report note "ports" "$((high - low)) for programs to take: too few for a thousand nodes"
+        report note "ports" "$((high - low)) are available, which is too few for a thousand nodes"
     else
-        report ok "ports" "$low to $high for nodes to take, three each"
+        report ok "ports" "$low to $high; each node uses three"
     fi
 }
 
 run_doctor() {
-    [ $# = 0 ] || refuse "doctor takes no words; try ./orrery doctor"
+    [ $# = 0 ] || refuse "doctor takes no arguments. Run ./orrery doctor"
     echo "To run:"
     report_compiler
     report_packages "$packages_to_run" missing
@@ -94,15 +94,17 @@ run_doctor() {
     report_folder "state folder" "${XDG_STATE_HOME:-${HOME:-/}/.local/state}/orrery"
     report_folder "temporary files" "${TMPDIR:-/tmp}"
     echo
-    echo "To test and to measure:"
-    report_packages "$packages_to_test$(browser_package)
-$(fuzz_runtime_package)" absent
+    echo "For the default tests:"
+    report_packages "$packages_to_test$(browser_package)" absent
     echo
-    echo "To make a site:"
+    echo "For the extended tests:"
+    report_packages "$packages_to_lint$packages_to_sanitize$(fuzz_runtime_package)$packages_of_containers" absent
+    echo
+    echo "To build the static site:"
     report_packages "$packages_of_site" absent
     echo
     if [ "$trouble" = yes ]; then
-        say "orrery: something is missing above; './orrery --yes' installs packages by itself on Debian and Ubuntu."
+        say "orrery: the items marked 'missing' above are required. On Debian and Ubuntu, './orrery --yes' installs the packages."
         exit 2
     fi
     echo "Orrery can run."

@@ -7,7 +7,7 @@ file                command:file
 '
 
 run_package() {
-    [ $# = 0 ] || refuse "package takes no words; try ./orrery package"
+    [ $# = 0 ] || refuse "package takes no arguments. Run ./orrery package"
     choose_build_folder
     need_packages "be packaged" "$packages_to_package"
     build_program
@@ -20,5 +20,5 @@ run_package() {
     }
     rm -rf "$out/_CPack_Packages"
     (cd "$out" && printf '%s\n' *)
-    echo "are in $out"
+    echo "These packages are in $out"
 }

@@ -29,14 +29,7 @@ bible-kjv           command:bible
 packages_to_test='
 libcmocka-dev       module:cmocka
 libhiredis-dev      module:hiredis
-clang               command:clang
-llvm                command:llvm-symbolizer
 lld                 command:ld.lld
-clang-format        command:clang-format
-clang-tidy          command:clang-tidy
-shellcheck          command:shellcheck
-flake8              command:flake8
-mypy                command:mypy
 redis-server        command:redis-server
 redis-tools         command:redis-benchmark
 tmux                command:tmux
@@ -48,12 +41,25 @@ kcat                command:kcat
 binutils            command:nm
 '
 
-# An engine that tests start by hand, and what makes an image for it without anybody's registry.
+packages_to_lint='
+clang-format        command:clang-format
+clang-tidy          command:clang-tidy
+shellcheck          command:shellcheck
+flake8              command:flake8
+mypy                command:mypy
+'
+
+packages_to_sanitize='
+clang               command:clang
+llvm                command:llvm-symbolizer
+'
+
+# The container test starts its own Docker engine, in a private network namespace.
 packages_of_containers='
 docker.io           command:dockerd
 docker-compose      command:docker-compose
 iptables            command:iptables
-debootstrap         command:debootstrap
+iproute2            command:ip
 curl                command:curl
 '
 
@@ -134,20 +140,20 @@ need_packages() {
     missing=$(missing_of "$2" | tr '\n' ' ')
     missing=${missing% }
     [ -n "$missing" ] || return 0
-    say "To $what, Orrery needs packages that are not here: $missing"
-    debian_like || refuse "this is not Debian or Ubuntu: install what these packages hold in your system's way (${missing// /, }), then start again."
+    say "To $what, Orrery needs these missing packages: $missing"
+    debian_like || refuse "this is not Debian or Ubuntu. Install your system's equivalents of these packages (${missing// /, }), then try again."
     local install="apt-get install $missing"
     if [ "$(id -u)" != 0 ]; then
-        have sudo || refuse "ask somebody who may: $install"
+        have sudo || refuse "sudo is not available. Ask an administrator to run: $install"
         install="sudo $install"
     fi
     if [ "$yes" != yes ]; then
-        [ -t 0 ] || refuse "run '$install', or start again with --yes to have that done."
+        [ -t 0 ] || refuse "run '$install', or add --yes to let Orrery install them."
         local answer
         read -r -p "Install them now? [Y/n] " answer
         case $answer in
         '' | y | Y | yes) ;;
-        *) refuse "then nothing can be built. When you want to: $install" ;;
+        *) refuse "Orrery cannot continue without these packages. To install them later, run: $install" ;;
         esac
     fi
     install_packages "$missing" "$install"
@@ -161,5 +167,5 @@ install_packages() {
     {
         "${apt[@]}" update -q >&2 &&
             "${apt[@]}" install -q -y --no-install-recommends $1 >&2
-    } || refuse "the packages could not be fetched or installed (see above). Is there a network? To try again by hand: $2"
+    } || refuse "the packages could not be fetched or installed (see above). Check your network connection. To install them yourself, run: $2"
 }

@@ -16,8 +16,8 @@ sources_of_site='protobuf-c libyaml libzstd zlib libsodium'
 
 # Then there is a clang, by whose version the compiler's own arithmetic for WebAssembly is called.
 need_packages_of_site() {
-    need_packages "make a site" "$packages_of_site"
-    need_packages "make a site" "libclang-rt-$(clang_version)-dev-wasm32 clang-runtime:wasm32"
+    need_packages "build the site" "$packages_of_site"
+    need_packages "build the site" "libclang-rt-$(clang_version)-dev-wasm32 clang-runtime:wasm32"
 }
 
 # A site is tried in Firefox, too, where the distribution has a package of it: Debian does.
@@ -25,8 +25,7 @@ need_firefox() {
     if have apt-cache && apt-cache show firefox-esr 2>/dev/null | grep -q '^Package:'; then
         need_packages "be tested in Firefox" 'firefox-esr command:firefox-esr'
     elif ! have firefox-esr; then
-        say "  SKIP  the site in Firefox: there is no firefox-esr here"
-        skipped=$((skipped + 1))
+        say "The site will not be tested in Firefox, because this system has no firefox-esr package."
     fi
 }
 
@@ -45,7 +44,7 @@ fetch_sources() { # FOLDER
     local -a missing=()
     for name in $sources_of_site; do [ -d "$folder/$name" ] || missing+=("$name"); done
     [ ${#missing[@]} != 0 ] || return 0
-    debian_like || refuse "the module is built from Debian's source packages, and this is not Debian or Ubuntu: make the folder on such a machine, it can be served from any."
+    debian_like || refuse "the site is built from Debian's source packages, but this is not Debian or Ubuntu. Build it on one of those systems; any web server can then serve it."
     say "Fetching the sources of ${missing[*]}."
     mkdir -p "$own/lists/partial" "$own/cache/archives/partial"
     # shellcheck disable=SC2016 # apt's own variables.
@@ -56,7 +55,7 @@ fetch_sources() { # FOLDER
             (cd "$own" && apt_for_sources "$own" source --download-only "${missing[@]}")
     } >"$log" 2>&1 || {
         tail -n 5 "$log" >&2
-        refuse "the sources could not be fetched. Is there a network? All that was said is in $log"
+        refuse "the sources could not be fetched. Check your network connection. The full output is in $log"
     }
     for name in "${missing[@]}"; do
         (cd "$own" && dpkg-source --no-check -x "$name"_*.dsc "$name") >>"$log" 2>&1 ||
@@ -77,9 +76,9 @@ build_for_tab() {
 # Whoever names a folder of their own by mistake must not lose it.
 may_hold_a_site() { # FOLDER
     [ ! -e "$1" ] && return
-    [ -d "$1" ] || refuse "$1 is a file: name a folder that is new, empty, or holds an older site."
+    [ -d "$1" ] || refuse "$1 is a file. Choose a folder that is new, is empty, or contains an older site."
     [ -z "$(ls -A "$1")" ] || [ -f "$1/orrery.packed" ] ||
-        refuse "$1 holds other things: name a folder that is new, empty, or holds an older site."
+        refuse "$1 contains other files. Choose a folder that is new, is empty, or contains an older site."
 }
 
 # The site itself, beside the page that was built before. 0, or 1 with the reason said.
@@ -92,17 +91,17 @@ build_site() {
 }
 
 run_site() {
-    if [ $# != 1 ] || [[ $1 =~ ^(-|$) ]]; then refuse "site takes the folder to write into: ./orrery site FOLDER"; fi
+    if [ $# != 1 ] || [[ $1 =~ ^(-|$) ]]; then refuse "site needs an output folder. Usage: ./orrery site FOLDER"; fi
     local folder=$1 made
     may_hold_a_site "$folder"
     choose_build_folder
     need_packages_of_site
     build_program
-    say "Building the observer for a browser's tab."
+    say "Compiling the observer to WebAssembly."
     build_site || exit 2
     made=$build/page/site
     # What else lies in an older site, such as a domain's name, stays.
     { mkdir -p "$folder" && rm -rf "$folder/assets" "$folder/data" && cp -r "$made/." "$folder/"; } ||
-        refuse "$folder could not be written: the site is in $made"
-    echo "The lab is in $folder ($(du -sh "$folder" | cut -f1)): for any web server, under any address."
+        refuse "$folder could not be written. The finished site is in $made"
+    echo "The site is in $folder ($(du -sh "$folder" | cut -f1)). Any web server can serve it, under any URL."
 }

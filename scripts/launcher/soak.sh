@@ -8,22 +8,22 @@ run_soak() {
         case $1 in
         raft | kafka) what=$1 ;;
         --minutes | --seed)
-            [[ ${2-} =~ ^[0-9]+$ ]] && [ "$2" -ge 1 ] || refuse "$1 wants a whole number from 1 on"
+            [[ ${2-} =~ ^[0-9]+$ ]] && [ "$2" -ge 1 ] || refuse "$1 needs a whole number of 1 or more, not '${2-}'"
             if [ "$1" = --minutes ]; then minutes=$2; else seed=$2; fi
             shift
             ;;
-        *) refuse "soak knows raft, kafka, --minutes N and --seed S; not '$1'" ;;
+        *) refuse "unknown argument '$1'. Usage: ./orrery soak [raft|kafka] [--minutes N] [--seed S]" ;;
         esac
         shift
     done
     choose_build_folder
     need_packages "be tested" "$packages_to_run$packages_to_test"
-    configure_and_build "$build/test" all -DCMAKE_BUILD_TYPE=Release -DORRERY_TESTS=ON || exit 1
+    build_with_tests cluster_test_soak || exit 1
     export ORRERY_SOAK_MINUTES=$minutes ORRERY_SOAK_SEED=$seed
     if [ "$what" = raft ]; then
-        "$build/test/tests/cluster_test_soak" || status=1
+        "$build/tests/cluster_test_soak" || status=1
     else
-        ORRERY_ROOT=$root ORRERY_BIN=$build/test/bin ORRERY_BUILD=$build bash "$root/tests/client/test_kafka_soak.sh" || status=1
+        ORRERY_ROOT=$root ORRERY_BIN=$build/bin ORRERY_BUILD=$build bash "$root/tests/client/test_kafka_soak.sh" || status=1
     fi
     if [ "$status" = 0 ]; then echo "$what held for $minutes minutes"; else echo "$what did not hold: see above"; fi
     exit "$status"

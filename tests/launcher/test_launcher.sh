@@ -27,7 +27,7 @@ expect() {
     verdict $? "$what"
 }
 
-# A house at DIR whose program prints its words, with one test that passes and one that does not.
+# A house at DIR whose program prints its arguments.
 house() {
     mkdir -p "$1/proto" "$1/tests"
     cp -r "$root/orrery" "$root/scripts" "$1/"
@@ -36,22 +36,13 @@ cmake_minimum_required(VERSION 3.25)
 project(small LANGUAGES C)
 add_executable(orrery main.c)
 set_target_properties(orrery PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
-if(ORRERY_TESTS)
-    enable_testing()
-    add_test(NAME unit/passes COMMAND orrery)
-    add_test(NAME unit/fails COMMAND orrery fail)
-    add_test(NAME script/passes COMMAND orrery)
-    # Each waits for the other.
-    execute_process(COMMAND mkfifo ${PROJECT_BINARY_DIR}/meeting)
-    add_test(NAME sim/computes COMMAND sh -c "echo >${PROJECT_BINARY_DIR}/meeting")
-    add_test(NAME cluster/waits COMMAND cat ${PROJECT_BINARY_DIR}/meeting)
-    set_tests_properties(sim/computes PROPERTIES LABELS sim TIMEOUT 20)
-    set_tests_properties(cluster/waits PROPERTIES LABELS cluster TIMEOUT 20)
-    add_test(NAME web/leaves COMMAND sh -c "sleep 61 >/dev/null 2>&1 &")
-    set_tests_properties(web/leaves PROPERTIES LABELS web)
-    set_tests_properties(unit/passes unit/fails PROPERTIES LABELS unit)
-    set_tests_properties(script/passes PROPERTIES LABELS script)
-endif()
+add_custom_target(programs DEPENDS orrery)
+file(GLOB tests tests/unit/test_*.c)
+foreach(test ${tests})
+    get_filename_component(name ${test} NAME_WE)
+    add_executable(unit_${name} EXCLUDE_FROM_ALL ${test})
+    set_target_properties(unit_${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tests)
+endforeach()
 CMAKE
     cat >"$1/main.c" <<'C'
 #include <stdio.h>
@@ -131,9 +122,9 @@ test_broken_source() {
     house "$dir"
     echo 'int main(void) { return nothing; }' >"$dir/main.c"
     expect "a source that does not compile: exit 2, with the compiler's word" 2 'nothing. undeclared' "$dir/orrery"
-    expect "no compiler: a sentence, exit 2" 2 'no C compiler' env CC=/nonexistent/cc bash -c "rm -rf '$dir/build'; '$dir/orrery'"
+    expect "no compiler: a sentence, exit 2" 2 'no working C compiler' env CC=/nonexistent/cc bash -c "rm -rf '$dir/build'; '$dir/orrery'"
     stub "$scratch/full-disk" ninja <<STUB
-[ "\$1 \$3" = "-C all" ] || exec $(command -v ninja) "\$@"
+[ "\$1 \$3" = "-C programs" ] || exec $(command -v ninja) "\$@"
 echo "fatal error: error writing to a.o: No space left on device"
 exit 1
 STUB
@@ -145,11 +136,13 @@ test_packages() {
     local dir=$scratch/missing stubs=$scratch/without-sodium
     house "$dir"
     stub_packages "$stubs" libsodium-dev
+    mkdir "$dir/tests/unit"
+    touch "$dir/tests/unit/test_any.c"
     expect "a missing package is named, with the command; exit 2" 2 'libsodium-dev' env PATH="$stubs:$PATH" "$dir/orrery"
     grep -q "apt-get install libsodium-dev" "$err" && ! grep -q libuv1-dev "$err"
     verdict $? "and no other package"
-    expect "packages that cannot be fetched: a sentence, exit 2" 2 'Is there a network' env PATH="$stubs:$PATH" "$dir/orrery" --yes
-    expect "a missing package stops the tests too" 2 'libsodium-dev' env PATH="$stubs:$PATH" "$dir/orrery" test unit
+    expect "packages that cannot be fetched: a sentence, exit 2" 2 'Check your network' env PATH="$stubs:$PATH" "$dir/orrery" --yes
+    expect "a missing package stops the tests too" 2 'libsodium-dev' env PATH="$stubs:$PATH" "$dir/orrery" test
     stub "$stubs" apt-get <<STUB
 echo "apt-get \$*" >>"$scratch/asked"
 if [ "\$1" = install ]; then printf '#!/bin/sh\necho -n installed\n' >"$stubs/dpkg-query"; fi
@@ -176,10 +169,10 @@ test_read_only() {
     chmod -R a+rX,a-w "$dir"
     mkdir -p "$cache"
     chmod 777 "$cache"
-    expect "a read-only folder is built in the cache" 0 'is read-only: building in .*/cache/orrery/' as_user env XDG_CACHE_HOME="$cache" "$dir/orrery" a
+    expect "a read-only folder is built in the cache" 0 'is read-only, so Orrery is built in .*/cache/orrery/' as_user env XDG_CACHE_HOME="$cache" "$dir/orrery" a
     [ "$(cat "$out")" = '[a]' ] && [ ! -e "$dir/build" ]
     verdict $? "and runs from there"
-    expect "nowhere to write: a sentence, exit 2" 2 'can be written to' as_user env XDG_CACHE_HOME=/nonexistent "$dir/orrery" a
+    expect "nowhere to write: a sentence, exit 2" 2 'is writable' as_user env XDG_CACHE_HOME=/nonexistent "$dir/orrery" a
 }
 
 test_two_at_once() {
@@ -199,26 +192,65 @@ test_two_at_once() {
     done <"$scratch/words"
     wait "$pid"
     verdict $? "a second build waits for the first"
-    grep -q 'another build is under way' "$err" && [ "$(cat "$out")" = '[a]' ]
+    grep -q 'Another build is running' "$err" && [ "$(cat "$out")" = '[a]' ]
     verdict $? "says so, and goes on"
 }
 
-test_kinds() {
-    local dir=$scratch/kinds
+# Tests in the house: each prints what its name says.
+test_runner() {
+    local dir=$scratch/runner
+    local -a run=(env PATH="$all_there:$PATH" "$dir/orrery" test)
     house "$dir"
-    expect "an unknown kind of tests: what there is, exit 2" 2 "no kind of tests called 'nonsense'.*unit script sim" "$dir/orrery" test nonsense
-    expect "a failed test: exit 1" 1 'unit took [0-9]+ s of [0-9]+' env PATH="$all_there:$PATH" "$dir/orrery" test unit
-    [ "$(tail -n 1 "$out")" = '1 passed, 1 failed' ]
-    verdict $? "the closing line counts"
-    expect "tests that pass: exit 0" 0 'script: .*budget' env PATH="$all_there:$PATH" "$dir/orrery" test script
-    [ "$(tail -n 1 "$out")" = '1 passed, 0 failed' ]
-    verdict $? "and the closing line stands alone"
-    expect "what computes goes on behind what waits: exit 0" 0 'sim took' env PATH="$all_there:$PATH" "$dir/orrery" test sim cluster
-    [ "$(grep -oE '^(sim|cluster)(:| took)' "$err" | xargs)" = 'cluster: cluster took sim: sim took' ] && [ "$(tail -n 1 "$out")" = '2 passed, 0 failed' ]
-    verdict $? "each is told in one piece, and counted"
-    expect "a process that tests leave behind is named: exit 1" 1 'sleep 61' env PATH="$all_there:$PATH" "$dir/orrery" test web
+    mkdir -p "$dir"/tests/{unit,client,manual}
+    echo 'int main(void) { return 0; }' >"$dir/tests/unit/test_passes.c"
+    echo 'echo "ok one"; echo "ok seed $ORRERY_SEED"; echo "skip three: no reason"' >"$dir/tests/client/test_cases.sh"
+    echo 'echo "ok slow"' >"$dir/tests/manual/test_slow.sh"
+    closes_with() { # LINE WHAT
+        [ "$(tail -n 1 "$out")" = "$1" ]
+        verdict $? "$2"
+    }
+    prints() { # PATTERN WHAT
+        grep -qE -- "$1" "$out"
+        verdict $? "$2"
+    }
+
+    expect "tests that pass: exit 0" 0 '' "${run[@]}"
+    closes_with '3 passed, 0 failed, 1 skipped' "the default suite counts each case, and leaves out the extended tests"
+    prints "test extended' adds" "and says what those add"
+    prints 'with seed 1\.' "the seed is printed"
+    expect "the extended suite: exit 0" 0 '' "${run[@]}" extended
+    closes_with '1 passed, 0 failed' "it runs only the rest"
+    expect "another seed: exit 0" 0 '' "${run[@]}" client --seed 7
+    grep -q 'passed client/test_cases.sh: seed 7' "$dir/build/tests.log"
+    verdict $? "the seed reaches the tests"
+    expect "a misspelled name gets a suggestion: exit 2" 2 "no test called 'extnded'. Did you mean extended" "${run[@]}" extnded
+
+    echo 'int main(void) { return 3; }' >"$dir/tests/unit/test_fails.c"
+    expect "a failed test: exit 1" 1 '' "${run[@]}" unit --seed 7
+    closes_with '1 passed, 1 failed' "the closing line counts it"
+    prints 'Rerun it with: ./orrery test unit/test_fails --seed 7$' "the failure names the command that reruns it"
+    expect "that command: exit 1" 1 '' "${run[@]}" unit/test_fails --seed 7
+    closes_with '0 passed, 1 failed' "it runs that test alone"
+
+    echo "echo try >>'$scratch/tries'; echo 'not ok flaky'" >"$dir/tests/client/test_flaky.sh"
+    expect "a failed case fails although its script exits with 0" 1 '' "${run[@]}" client/test_flaky.sh
+    [ "$(cat "$scratch/tries")" = try ]
+    verdict $? "and is not tried again"
+    echo 'echo "ok first"; exit 5' >"$dir/tests/client/test_stops.sh"
+    expect "a script that stops early: exit 1" 1 '' "${run[@]}" client/test_stops.sh
+    echo true >"$dir/tests/client/test_silent.sh"
+    expect "a script that reports no case: exit 1" 1 '' "${run[@]}" client/test_silent.sh
+    echo 'tail -f /dev/null & echo "ok started"' >"$dir/tests/client/test_leaves.sh"
+    expect "a test that leaves a process running: exit 1" 1 '' "${run[@]}" client/test_leaves.sh
+    prints 'left a process running: tail' "the process is named"
+    echo 'broken' >"$dir/tests/unit/test_passes.c"
+    expect "a test that does not compile: exit 1" 1 'The build failed' "${run[@]}" unit
+
+    expect "ORRERY_WERROR reconfigures an existing build" 0 '' env ORRERY_WERROR=ON "$dir/orrery"
+    grep -q '^ORRERY_WERROR.*=ON' "$dir/build/CMakeCache.txt"
+    verdict $? "and reaches CMake"
     expect "an unknown benchmark: exit 2" 2 "no benchmark called 'nonsense'" "$dir/orrery" bench nonsense
-    expect "doctor takes no words" 2 'takes no words' "$dir/orrery" doctor now
+    expect "doctor takes no arguments" 2 'takes no arguments' "$dir/orrery" doctor now
 }
 
 test_package() {
@@ -229,10 +261,10 @@ install(TARGETS orrery RUNTIME DESTINATION bin)
 set(CPACK_GENERATOR TGZ)
 include(CPack)
 CMAKE
-    expect "package takes no words" 2 'takes no words' "$dir/orrery" package now
+    expect "package takes no arguments" 2 'takes no arguments' "$dir/orrery" package now
     expect "package says which tools are missing" 2 'not Debian.*dpkg-dev, file' env PATH="$scratch/elsewhere" bash "$dir/orrery" package
     expect "package makes packages" 0 '' env PATH="$all_there:$PATH" "$dir/orrery" package
-    tail -n 1 "$out" | grep -qxF "are in $dir/build/packages" && [ -s "$dir/build/packages/$(head -n 1 "$out")" ]
+    tail -n 1 "$out" | grep -qxF "These packages are in $dir/build/packages" && [ -s "$dir/build/packages/$(head -n 1 "$out")" ]
     verdict $? "and names their folder last"
     stub "$scratch/no-cpack" cpack <<'STUB'
 echo "CPack Error: Problem compressing the directory: No space left on device"
@@ -246,8 +278,8 @@ test_site() {
     house "$dir"
     mkdir "$held"
     echo mine >"$held/thesis.txt"
-    expect "site wants a folder" 2 'site takes the folder to write into' "$dir/orrery" site
-    expect "and one that holds other things stays as it is: exit 2" 2 'holds other things' "$dir/orrery" site "$held"
+    expect "site wants a folder" 2 'site needs an output folder' "$dir/orrery" site
+    expect "and one that holds other things stays as it is: exit 2" 2 'contains other files' "$dir/orrery" site "$held"
     expect "so does a file" 2 'is a file' "$dir/orrery" site "$held/thesis.txt"
     [ "$(cat "$held/thesis.txt")" = mine ]
     verdict $? "nothing of them is lost"
@@ -261,6 +293,6 @@ test_broken_source
 test_packages
 test_read_only
 test_two_at_once
-test_kinds
+test_runner
 test_package
 test_site

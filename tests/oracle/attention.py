@@ -4,7 +4,7 @@ It takes the first weights from a recorded run of ours, draws the same training 
 transformer with PyTorch's autograd and its Adam in double precision, and writes as a C header how surprised it
 was by what came again, and how much its last layer looked at what followed last time:
 
-    ORRERY=build/test/bin/orrery python3 tests/oracle/attention.py >observer/subjects/attention/reference.h
+    ORRERY=build/bin/orrery python3 tests/oracle/attention.py >observer/subjects/attention/reference.h
 
 Needs PyTorch (the numbers in the tree are from Debian 12's python3-torch) and nothing else."""
 

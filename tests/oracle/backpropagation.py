@@ -3,7 +3,7 @@
 It takes the first weights and the examples from a recorded run of ours, trains the same network with
 PyTorch's autograd and its optimizers in double precision, and writes the losses as a C header:
 
-    ORRERY=build/test/bin/orrery python3 tests/oracle/backpropagation.py \\
+    ORRERY=build/bin/orrery python3 tests/oracle/backpropagation.py \\
         >observer/subjects/backpropagation/reference.h
 
 Needs PyTorch (the numbers in the tree are from Debian 12's python3-torch) and nothing else."""

@@ -1,0 +1,275 @@
+"""Lists every test. Tests are found by their file names, so a new test needs no entry here."""
+
+import dataclasses
+import enum
+import os
+import re
+import shutil
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+
+KINDS = {
+    "tidy": "layering, file sizes, formatting and linters",
+    "unit": "single modules",
+    "script": "protocol transcripts",
+    "sim": "simulated clusters, injected bugs and published figures",
+    "labs": "every lab and its injected bugs",
+    "cluster": "real processes under kill, pause and power loss",
+    "web": "the web server",
+    "client": "real Redis and Kafka clients",
+    "browser": "the page's types and modules, and the page in Chromium",
+    "tab": "the simulator compiled to WebAssembly",
+    "manual": "every command in the README and the manual",
+    "container": "the compose file under a private Docker engine",
+    "launcher": "set-up, packages and the test runner",
+    "sanitize": "tests under the address and undefined-behavior sanitizers",
+    "thread": "threaded code under the thread sanitizer",
+    "fuzz": "fuzzers for every decoder",
+}
+
+EXTENDED_ADDS = (
+    "sanitizers, fuzzers, linters, WebAssembly, containers, packages, the manual,\n"
+    "ten times as many simulation seeds, soak tests, and every lab on real processes and in the browser"
+)
+
+# Tests that take too long for the default suite, although the rest of their kind runs there.
+SLOW = {
+    "client/test_kafka_soak.sh",
+    "cluster/test_load",
+    "cluster/test_soak",
+}
+
+QUICK_TIDY_CHECKS = "walls loop words clocks lengths waits protos docs older symbols tables maths"
+SLOW_TIDY_CHECKS = "c page prettier headers format shell python types"
+THREADED_UNITS = re.compile(r"test_(loop|ring|disk)(_|$)")
+SIM_SEEDS = 500  # Unless tests/sim/PROTOCOL.txt has a `seeds` line.
+SIM_SEEDS_TO_CATCH_A_BUG = 1000
+SIM_SEEDS_SANITIZED = 25
+
+
+class Suite(enum.Enum):
+    DEFAULT = "default"
+    EXTENDED = "extended"
+    BY_NAME = "by name"  # A part of another test, listed so that it can be rerun alone.
+
+
+class Load(enum.Enum):
+    """How a test uses the machine, which decides what may run beside it."""
+
+    COMPILES = enum.auto()
+    COMPUTES = enum.auto()  # Its result does not depend on real time.
+    WAITS = enum.auto()  # Real processes that mostly wait for each other.
+    HEAVY = enum.auto()  # Real time too, but it fills the processors, so only one runs at a time.
+    TIMED_SCENES = enum.auto()  # A lab on real processes, whose scenes leave little margin.
+
+
+class Report(enum.Enum):
+    EXIT_CODE = enum.auto()
+    LINES = enum.auto()  # One line per case: "ok WHAT", "not ok WHAT" or "skip WHAT: WHY".
+    VITEST = enum.auto()
+
+
+@dataclasses.dataclass(frozen=True)
+class Test:
+    name: str  # KIND/NAME
+    command: list[str | Path]
+    suite: Suite
+    load: Load = Load.COMPUTES
+    needs: tuple[str, ...] = ()  # For test.sh to prepare: "BUILD:TARGET", or a group of packages.
+    report: Report = Report.EXIT_CODE
+    exit_code: int = 0
+    same_lines_as: list[str | Path] | None = None  # Another command, which must print the same lines.
+    folder: Path | None = None
+    environment: dict[str, str] = dataclasses.field(default_factory=dict)
+
+    @property
+    def kind(self) -> str:
+        return self.name.split("/")[0]
+
+
+def suite_of(name: str) -> Suite:
+    return Suite.EXTENDED if name in SLOW else Suite.DEFAULT
+
+
+class Catalog:
+    def __init__(self, root: Path, build: Path) -> None:
+        self.root = root
+        self.build = build
+        self.orrery = build / "bin/orrery"
+        self.protocols = [path.name for path in self.find("node/protocols/*")]
+
+    def find(self, pattern: str) -> list[Path]:
+        return sorted(self.root.glob(pattern))
+
+    def pinned(self, protocol: str, key: str) -> list[str]:
+        """Returns the rest of each line of tests/sim/PROTOCOL.txt that starts with the key."""
+        files = self.find(f"tests/sim/{protocol}.txt")
+        return [rest for file in files for rest in re.findall(rf"^{key} (.*)", file.read_text(), re.M)]
+
+    def seeds(self, protocol: str) -> int:
+        pinned = self.pinned(protocol, "seeds")
+        return int(os.environ.get("ORRERY_SIM_SEEDS") or (pinned[0] if pinned else SIM_SEEDS))
+
+    def tests(self) -> list[Test]:
+        """Longer tests come first, so that no processor is idle at the end."""
+        return [
+            *self.tidy(),
+            *self.scripts("launcher", Load.HEAVY, Suite.EXTENDED, ("packages",)),
+            *self.scripts("container", Load.WAITS, Suite.EXTENDED, ("containers",)),
+            *self.scripts("manual", Load.WAITS, Suite.EXTENDED),
+            *self.scripts("client", Load.WAITS),
+            *self.programs("cluster", Load.WAITS),
+            *self.programs("web", Load.WAITS),
+            *self.programs("client", Load.WAITS),
+            *self.browser(),
+            *self.labs(),
+            *self.programs("sim"),
+            *self.simulations(),
+            *self.webassembly(),
+            *self.fuzzers(),
+            *self.sanitized(),
+            *self.programs("unit"),
+            *self.programs("script"),
+            *self.transcripts(),
+        ]
+
+    def programs(self, kind: str, load: Load = Load.COMPUTES) -> Iterator[Test]:
+        for source in self.find(f"tests/{kind}/test_*.c"):
+            name, target = f"{kind}/{source.stem}", f"{kind}_{source.stem}"
+            yield Test(name, [self.build / "tests" / target], suite_of(name), load, (f"release:{target}",))
+
+    def scripts(self, kind: str, load: Load, suite: Suite | None = None, needs: tuple[str, ...] = ()) -> Iterator[Test]:
+        for script in self.find(f"tests/{kind}/test_*.sh"):
+            name = f"{kind}/{script.name}"
+            yield Test(name, ["bash", script], suite or suite_of(name), load, needs, Report.LINES)
+
+    def transcripts(self) -> Iterator[Test]:
+        for file in self.find("tests/script/*/*.txt"):
+            command: list[str | Path] = [self.build / "tests/script_runner", file]
+            yield Test(f"script/{file.parent.name}/{file.stem}", command, Suite.DEFAULT, needs=("release:script_runner",))
+
+    def tidy(self) -> Iterator[Test]:
+        for tidy in self.find("tests/tidy/tidy.py"):
+            command: list[str | Path] = [sys.executable, "-B", tidy, "--build", self.build, self.root, "--only"]
+            for check in SLOW_TIDY_CHECKS.split():
+                # Building `all` also keeps the benchmarks compiling, and tells clang-tidy what each file includes.
+                yield Test(f"tidy/{check}", [*command, check], Suite.EXTENDED, Load.COMPILES, ("linters", "release:all"))
+            for check in QUICK_TIDY_CHECKS.split():
+                yield Test(f"tidy/{check}", [*command, check], Suite.DEFAULT)
+            command = [sys.executable, "-B", tidy.with_name("prove.py"), self.build]
+            yield Test("tidy/bad-examples", command, Suite.EXTENDED, Load.COMPILES, ("linters",))
+
+    def simulations(self) -> Iterator[Test]:
+        for protocol in self.protocols:
+            sim: list[str | Path] = [self.orrery, "sim", protocol, "--jobs", "1"]
+            total = self.seeds(protocol)
+            first = max(1, total // 10)
+            yield Test(f"sim/{protocol}/first-seeds", [*sim, "--seeds", str(first)], Suite.DEFAULT)
+            if total > first:
+                rest = ["--from", str(first + 1), "--seeds", str(total - first)]
+                yield Test(f"sim/{protocol}/more-seeds", [*sim, *rest], Suite.EXTENDED)
+            for words in map(str.split, self.pinned(protocol, "figure")):
+                yield Test(f"sim/figure/{words[0]}", [self.orrery, "figure", *words], Suite.EXTENDED)
+            for bug in self.unpinned_bugs(protocol):
+                command = [*sim, "--seeds", str(SIM_SEEDS_TO_CATCH_A_BUG), "--first", "--flaw", bug]
+                yield Test(f"sim/{protocol}/{bug}", command, Suite.DEFAULT, exit_code=1)
+
+    def unpinned_bugs(self, protocol: str) -> list[str]:
+        """Returns the injected bugs that sim/test_flaws does not cover, because no `flaw` line names them."""
+        schema = "".join(file.read_text() for file in self.find(f"proto/{protocol}.proto"))
+        values = "".join(re.findall(r"^enum Flaw \{(.*?)^\}", schema, re.M | re.S))
+        bugs = [name.lower().replace("_", "-") for name in re.findall(r"^ *([A-Z_]+) = [1-9]", values, re.M)]
+        own = {line.split()[0] for line in self.pinned(protocol, "flaw")}
+        elsewhere = {line.split()[0] for line in self.pinned("*", "flaw")}
+        return [bug for bug in bugs if bug not in own and f"{protocol}.{bug}" not in elsewhere]
+
+    def labs(self) -> Iterator[Test]:
+        def play(name: str, *words: str) -> Iterator[Test]:
+            command: list[str | Path] = [sys.executable, self.root / "tests/labs/play.py", *words]
+            yield Test(f"labs/{name}/sim", [*command, "--sim"], Suite.DEFAULT)
+            yield Test(f"labs/{name}/real", command, Suite.EXTENDED, Load.TIMED_SCENES)
+
+        for file in self.find("labs/*/lab.yaml"):
+            lab = file.parent.name
+            yield from play(lab, lab)
+            for bug in re.findall(r"^  - flaw: (\S+)", file.read_text(), re.M):
+                yield from play(f"{lab}/{bug}", lab, bug)
+        for page in self.find("docs/labs.md"):
+            for lab, text in re.findall(r"^```yaml\nname: (\S+)\n(.*?)^```", page.read_text(), re.M | re.S):
+                yield from play(f"docs/{lab}", "--documented", lab)
+                for bug in re.findall(r"^  - flaw: (\S+)", text, re.M):
+                    yield from play(f"docs/{lab}/{bug}", "--documented", lab, bug)
+
+    def browser(self) -> Iterator[Test]:
+        if not self.find("observer/ui/package.json"):
+            return
+        page = self.build / "page"
+        tools = page / "node_modules/.bin"
+
+        def vitest(name: str, suite: Suite, in_browser: bool, *files: str) -> Test:
+            config = ["--config", "vitest.browser.config.ts"] if in_browser else []
+            return Test(
+                f"browser/{name}",
+                [tools / "vitest", "run", *config, *files],
+                suite,
+                Load.HEAVY if in_browser else Load.COMPUTES,
+                ("page", "site") if in_browser and suite != Suite.DEFAULT else ("page",),
+                Report.VITEST,
+                folder=page,
+                environment={
+                    "ORRERY_SITE": str(page / "site"),
+                    "ORRERY_FIREFOX": shutil.which("firefox-esr") or "",
+                    **({} if suite == Suite.BY_NAME else {"ORRERY_SUITE": suite.value}),
+                },
+            )
+
+        types: list[str | Path] = [tools / "svelte-check", "--fail-on-warnings", "--tsconfig", "./tsconfig.json"]
+        yield Test("browser/types", types, Suite.DEFAULT, needs=("page",), folder=page)
+        for suite in (Suite.DEFAULT, Suite.EXTENDED):
+            yield vitest(f"units-{suite.value}", suite, False)
+            yield vitest(f"chromium-{suite.value}", suite, True)
+        for file in self.find("observer/ui/tests/*.test.ts"):
+            yield vitest(f"units/{file.name}", Suite.BY_NAME, False, f"tests/{file.name}")
+        for file in self.find("tests/browser/*.test.ts"):
+            yield vitest(file.name, Suite.BY_NAME, True, f"browser/{file.name}")
+
+    def webassembly(self) -> Iterator[Test]:
+        # Node can crash if it collects garbage inside a fast WASI call, so fast calls are off.
+        node: list[str | Path] = ["node", "--no-warnings", "--no-turbo-fast-api-calls", self.root / "tests/tab/run.mjs"]
+        for protocol in self.protocols:
+            count = str(len(self.pinned(protocol, "seed")))
+            yield Test(
+                f"tab/{protocol}",
+                [*node, self.build / "tab/observer/tab/seeds.wasm", protocol, count],
+                Suite.EXTENDED,
+                needs=("tab",),
+                same_lines_as=["sed", "-n", "s/^seed //p", self.root / f"tests/sim/{protocol}.txt"],
+            )
+
+    def fuzzers(self) -> Iterator[Test]:
+        for source in self.find("tests/fuzz/fuzz_*.c"):
+            name = source.stem.removeprefix("fuzz_")
+            command: list[str | Path] = ["bash", source.with_name("run.sh"), name]
+            yield Test(f"fuzz/{name}", command, Suite.EXTENDED, needs=(f"sanitize:{source.stem}",))
+
+    def sanitized(self) -> Iterator[Test]:
+        def rebuilt(test: Test, build: str, name: str) -> Test:
+            target = Path(test.command[0]).name
+            command = [self.build / build / "tests" / target, *test.command[1:]]
+            return Test(f"{build}/{name}", command, Suite.EXTENDED, needs=(f"{build}:{target}",))
+
+        for protocol in self.protocols:
+            seeds = min(self.seeds(protocol) // 20 + 1, SIM_SEEDS_SANITIZED)
+            sim = ["sim", protocol, "--jobs", "1", "--seeds", str(seeds), "--verbose"]
+            yield Test(
+                f"sanitize/sim/{protocol}",
+                [self.build / "sanitize/bin/orrery", *sim],
+                Suite.EXTENDED,
+                needs=("sanitize:programs",),
+                same_lines_as=[self.orrery, *sim],  # A seed must give the same run under either compiler.
+            )
+        for test in (*self.programs("unit"), *self.programs("script"), *self.transcripts()):
+            yield rebuilt(test, "sanitize", test.name)
+            if THREADED_UNITS.match(test.name.removeprefix("unit/")):
+                yield rebuilt(test, "thread", test.name.removeprefix("unit/"))

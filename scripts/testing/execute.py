@@ -1,0 +1,159 @@
+"""Runs one test, exactly once, and reads which of its cases passed."""
+
+import contextlib
+import dataclasses
+import difflib
+import json
+import os
+import re
+import shlex
+import shutil
+import signal
+import subprocess
+import tempfile
+import threading
+import time
+from pathlib import Path
+
+from catalog import Load, Report, Test
+
+HANG_SECONDS = 1200  # Only ends a test that hangs. No test is expected to come near it.
+MARK = "ORRERY_TEST_RUN"
+
+
+@dataclasses.dataclass
+class Case:
+    name: str
+    status: str  # "passed", "failed" or "skipped"
+    rerun: list[str]  # Arguments of `./orrery test`.
+    details: str = ""
+
+
+@dataclasses.dataclass
+class Result:
+    test: Test
+    cases: list[Case]
+    started: float
+    seconds: float
+    cpu_seconds: float
+    scratch: Path  # Kept only if the test failed.
+
+
+def cases_from_lines(test: Test, output: str) -> list[Case]:
+    statuses = {"ok": "passed", "not ok": "failed", "skip": "skipped"}
+    found = re.findall(r"^(ok|not ok|skip) (.*)", output, re.M)
+    return [Case(f"{test.name}: {what}", statuses[word], [test.name], output) for word, what in found]
+
+
+def cases_from_vitest(report: Path) -> list[Case]:
+    cases = []
+    for file in json.loads(report.read_text())["testResults"] if report.exists() else []:
+        path = Path(file["name"])
+        name = f"browser/{path.name}" if path.parent.name == "browser" else f"browser/units/{path.name}"
+        for case in file["assertionResults"]:
+            title = case["fullName"].strip()
+            status = case["status"] if case["status"] in ("passed", "failed") else "skipped"
+            details = "\n".join(case["failureMessages"] or [])
+            cases.append(Case(f"{name}: {title}", status, [name, "--case", title], details))
+        if file["status"] == "failed" and all(case["status"] != "failed" for case in file["assertionResults"]):
+            cases.append(Case(name, "failed", [name], file["message"]))
+    return cases
+
+
+class Executor:
+    def __init__(self, environment: dict[str, str], only_case: str | None) -> None:
+        self.mark = f"{os.getpid()}:"
+        self.environment = environment
+        self.only_case = only_case
+        self.running: set[int] = set()
+        self.stopped = False
+
+    def stop(self) -> None:
+        self.stopped = True
+        for group in list(self.running):
+            self.signal_group(group, signal.SIGTERM)
+
+    @staticmethod
+    def signal_group(group: int, number: signal.Signals) -> None:
+        with contextlib.suppress(ProcessLookupError):
+            os.killpg(group, number)
+
+    def spawn(self, test: Test, command: list[str | Path], scratch: Path) -> tuple[int, str, float]:
+        """Returns the exit code, the output and the processor time."""
+        private = {name: str(scratch) for name in ("TMPDIR", "XDG_STATE_HOME", "XDG_RUNTIME_DIR")}
+        environment = {**self.environment, **test.environment, **private, MARK: self.mark + test.name}
+        # Tests in real time run beside those that only compute, and must get a processor first.
+        priority = ["nice", "-n", "15"] if test.load == Load.COMPUTES else ["env"]
+        with open(scratch / "output", "w+", errors="replace") as output:
+            process = subprocess.Popen(
+                [*priority, *command],
+                cwd=test.folder or scratch,
+                env=environment,
+                stdin=subprocess.DEVNULL,
+                stdout=output,
+                stderr=output,
+                process_group=0,
+            )
+            self.running.add(process.pid)
+            watchdog = threading.Timer(HANG_SECONDS, self.signal_group, [process.pid, signal.SIGKILL])
+            watchdog.start()
+            _, status, usage = os.wait4(process.pid, 0)
+            process.returncode = os.waitstatus_to_exitcode(status)
+            watchdog.cancel()
+            self.running.discard(process.pid)
+            output.seek(0)
+            return process.returncode, output.read(), usage.ru_utime + usage.ru_stime
+
+    def run(self, test: Test) -> Result:
+        scratch = Path(tempfile.mkdtemp(prefix="orrery-"))
+        scratch.chmod(0o755)  # Some tests continue as another user.
+        command = list(test.command)
+        if test.report == Report.VITEST:
+            command += ["--reporter=default", "--reporter=json", f"--outputFile.json={scratch}/vitest.json"]
+            if self.only_case:
+                command += ["--testNamePattern", re.sub(r"[][\\^$.*+?(){}|]", r"\\\g<0>", self.only_case)]
+        started = time.monotonic()
+        code, output, cpu_seconds = self.spawn(test, command, scratch)
+        problem = "" if code == test.exit_code else f"exited with {code} instead of {test.exit_code}"
+        if test.same_lines_as and not problem:
+            expected = self.spawn(test, test.same_lines_as, scratch)[1]
+            if not expected or sorted(expected.splitlines()) != sorted(output.splitlines()):
+                problem = f"printed other lines than {shlex.join(map(str, test.same_lines_as))}"
+                output = "\n".join(difflib.unified_diff(expected.splitlines(), output.splitlines(), lineterm=""))
+
+        if test.report == Report.LINES:
+            cases = cases_from_lines(test, output)
+        elif test.report == Report.VITEST:
+            cases = cases_from_vitest(scratch / "vitest.json")
+            cases = [case for case in cases if not self.only_case or case.status != "skipped"]
+        else:
+            cases = [] if problem else [Case(test.name, "passed", [test.name])]
+        failed = any(case.status == "failed" for case in cases)
+        if not failed and (problem or not cases):
+            details = f"{output}\n{shlex.join(map(str, command))}\n{problem or 'reported no test case'}"
+            cases.append(Case(test.name, "failed", [test.name], details))
+        elif not failed:
+            shutil.rmtree(scratch, ignore_errors=True)
+        return Result(test, cases, started, time.monotonic() - started, cpu_seconds, scratch)
+
+    def marked_processes(self) -> dict[int, str]:
+        """Finds the tests' processes by their environment, because an orphan has a new parent."""
+        found = {}
+        for folder in Path("/proc").glob("[0-9]*"):
+            with contextlib.suppress(OSError):
+                mark = re.search(rf"(?:^|\0){MARK}={self.mark}([^\0]*)", (folder / "environ").read_text("latin-1"))
+                if mark:
+                    found[int(folder.name)] = mark[1]
+        return found
+
+    def end_leftover_processes(self) -> list[Case]:
+        deadline = time.monotonic() + 5  # A process that was just told to end may need a moment.
+        while self.marked_processes() and time.monotonic() < deadline:
+            time.sleep(0.1)
+        cases = []
+        for pid, name in self.marked_processes().items():
+            with contextlib.suppress(OSError):
+                command = Path(f"/proc/{pid}/cmdline").read_text(errors="replace").replace("\0", " ")
+                os.kill(pid, signal.SIGKILL)
+                cases.append(Case(name, "failed", [name], f"The test left a process running: {command}"))
+        return cases
