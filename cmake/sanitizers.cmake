@@ -10,6 +10,12 @@ endif()
 add_compile_options(${sanitizers})
 add_link_options(${sanitizers})
 
+if(ORRERY_SANITIZE)
+    # Optimizing instrumented code triples its compile time, which pays only where tests spend their time.
+    set(hot "$<FILTER:$<TARGET_PROPERTY:NAME>,INCLUDE,^(node_(base|core|modules|store)|observer_history|core_(attention|backpropagation|tokenization))$>")
+    add_compile_options("$<IF:$<BOOL:${hot}>,-O1,-O0>")
+endif()
+
 if(ORRERY_FUZZ)
     # A fuzzer steers by the branches that were taken. Recording them is slow, and the sanitized
     # tests share this build, so it is left out of targets that no fuzzer drives.

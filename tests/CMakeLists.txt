@@ -68,7 +68,9 @@ function(orrery_tests kind)
         target_compile_definitions(${kind}_${name} PRIVATE
             ORRERY_NODE="$<TARGET_FILE:orrery-node>" ORRERY="$<TARGET_FILE:orrery-observer>"
             ORRERY_TOY_NODE="$<TARGET_FILE:toy_node>" ORRERY_SOURCE="${PROJECT_SOURCE_DIR}")
-        target_compile_options(${kind}_${name} PRIVATE -O1) # They are compiled more often than they run.
+        if(NOT ORRERY_SANITIZE)
+            target_compile_options(${kind}_${name} PRIVATE -O1) # They are compiled more often than they run.
+        endif()
         target_link_libraries(${kind}_${name} PRIVATE ${ARGN} PkgConfig::CMOCKA)
         orrery_look_inside(${kind}_${name})
         add_test(NAME ${kind}/${name} COMMAND ${kind}_${name})

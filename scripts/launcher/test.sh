@@ -3,7 +3,7 @@
 # shellcheck disable=SC2154 # choose_build_folder sets `build`.
 
 # Line numbers would make these builds a fifth slower. `cmake --preset address` includes them.
-sanitized=(-DCMAKE_BUILD_TYPE=Release '-DCMAKE_C_FLAGS_RELEASE=-O1 -DNDEBUG' -DORRERY_TESTS=ON -DORRERY_PAGE=OFF)
+sanitized=(-DCMAKE_BUILD_TYPE=Release -DORRERY_TESTS=ON -DORRERY_PAGE=OFF)
 
 needed() { # PATTERN: whether a line of `needs` matches
     grep -qxE "$1" <<<"$needs"

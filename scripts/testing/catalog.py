@@ -36,8 +36,11 @@ EXTENDED_ADDS = (
 # Tests that take too long for the default suite, although the rest of their kind runs there.
 SLOW = {
     "client/test_kafka_soak.sh",
+    "client/test_replicas.sh",
     "cluster/test_load",
     "cluster/test_soak",
+    "sim/test_attention",
+    "sim/test_damage",
 }
 
 QUICK_TIDY_CHECKS = "walls loop words clocks lengths waits protos docs older symbols tables maths"

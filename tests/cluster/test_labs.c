@@ -133,13 +133,13 @@ static void the_environment_can_fix_the_default_seed(void **state)
     snprintf(before, sizeof before, "%s", getenv("ORRERY_SEED") ? getenv("ORRERY_SEED") : "");
     begin(&l);
     setenv("ORRERY_SEED", "4242", 1);
-    assert_int_equal(LAB_RUN(&l, text, "sandbox", "kv", "--sim", "--for", "1ms", "--json"), 0);
+    assert_int_equal(LAB_RUN(&l, text, "sandbox", "kv", "--sim", "--for", "1s", "--json"), 0);
     assert_true(json_number(text, "seed") == 4242);
     assert_int_equal(
-        LAB_RUN(&l, text, "sandbox", "kv", "--sim", "--for", "1ms", "--json", "--seed", "5"), 0);
+        LAB_RUN(&l, text, "sandbox", "kv", "--sim", "--for", "1s", "--json", "--seed", "5"), 0);
     assert_true(json_number(text, "seed") == 5);
     setenv("ORRERY_SEED", "12x", 1);
-    assert_int_not_equal(LAB_RUN(&l, text, "sandbox", "kv", "--sim", "--for", "1ms", "--json"), 0);
+    assert_int_not_equal(LAB_RUN(&l, text, "sandbox", "kv", "--sim", "--for", "1s", "--json"), 0);
     assert_non_null(strstr(text, "not '12x'"));
     setenv("ORRERY_SEED", before, 1);
     lab_leave(&l);
