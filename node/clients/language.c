@@ -66,11 +66,17 @@ static enum heard kafka_hear(struct hearing *h, struct bytes in, size_t *used, s
     return HEARD_REQUEST;
 }
 
+/* DescribeGroups reports the host of each member. */
+static bool kafka_needs_address(struct bytes frame)
+{
+    return kafka_frame_api(frame) == KAFKA_JOIN_GROUP;
+}
+
 const struct language *language_of(enum client_language language)
 {
     static const struct language all[] = {
-        [CLIENTS_RESP] = {resp_hear, "-ERR max number of clients reached\r\n"},
-        [CLIENTS_KAFKA] = {kafka_hear, ""},
+        [CLIENTS_RESP] = {resp_hear, "-ERR max number of clients reached\r\n", NULL},
+        [CLIENTS_KAFKA] = {kafka_hear, "", kafka_needs_address},
     };
     CHECK(language > CLIENTS_NONE && language < sizeof all / sizeof *all);
     return &all[language];

@@ -25,6 +25,9 @@ struct language {
      * whole. `frame` is valid until the next call, and as long as `in`. */
     enum heard (*hear)(struct hearing *h, struct bytes in, size_t *used, struct bytes *frame);
     const char *too_many; /* Said to a client for whom there is no room. */
+    /* Whether the protocol needs to know where this request came from. The client's IP address is
+     * then appended to the request as text, so recordings keep it too. NULL means never. */
+    bool (*needs_address)(struct bytes frame);
 };
 
 const struct language *language_of(enum client_language language); /* Not of CLIENTS_NONE. */

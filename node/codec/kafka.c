@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum kind { BOOL, I8, I16, I32, I64, STRING, BYTES, I32S, STRINGS, STRUCTS };
+enum kind { BOOL, I8, I16, I32, I64, UUID, STRING, BYTES, I32S, I64S, STRINGS, STRUCTS };
 
 struct field {
     const char *name; /* NULL behind the last. */
@@ -136,7 +136,7 @@ static bool wrong(struct reader *r, int result, const char *why)
 
 static bool cut(struct reader *r)
 {
-    return wrong(r, ERROR_MALFORMED, "goes on behind the end of the message");
+    return wrong(r, ERROR_MALFORMED, "extends past the end of the message");
 }
 
 static bool read_number(struct reader *r, size_t width, int64_t *v)
@@ -169,7 +169,7 @@ static bool read_length(struct reader *r, bool compact, enum kind kind, int64_t 
     } else if (!read_number(r, kind == STRING ? 2 : 4, n))
         return false;
     if (*n < -1 || (kind == STRING && *n > INT16_MAX))
-        return wrong(r, ERROR_MALFORMED, "has a length that cannot be");
+        return wrong(r, ERROR_MALFORMED, "has an invalid length");
     return *n <= r->end - r->at || cut(r);
 }
 
@@ -198,6 +198,12 @@ static bool skip_tags(struct reader *r)
     return true;
 }
 
+/* Of a list of numbers. */
+static enum kind element_kind(const struct field *list)
+{
+    return list->kind == I64S ? I64 : I32;
+}
+
 static bool read_fields(struct reader *r, const struct field *f, uint8_t *into);
 
 static bool read_element(struct reader *r, const struct field *list, uint8_t *into)
@@ -207,9 +213,9 @@ static bool read_element(struct reader *r, const struct field *list, uint8_t *in
         return read_fields(r, list->element(), into);
     if (list->kind == STRINGS)
         return read_bytes(r, r->compact, STRING, (void *)into);
-    if (!read_number(r, width_of(I32), &v))
+    if (!read_number(r, width_of(element_kind(list)), &v))
         return false;
-    store(I32, into, v);
+    store(element_kind(list), into, v);
     return true;
 }
 
@@ -217,7 +223,7 @@ static size_t element_size(const struct field *list)
 {
     if (list->kind == STRUCTS)
         return list->element_size;
-    return list->kind == STRINGS ? sizeof(struct bytes) : sizeof(int32_t);
+    return list->kind == STRINGS ? sizeof(struct bytes) : width_of(element_kind(list));
 }
 
 static bool read_list(struct reader *r, const struct field *f, void *into)
@@ -230,7 +236,7 @@ static bool read_list(struct reader *r, const struct field *f, void *into)
     size_t size = element_size(f), all = (size_t)n * size;
     uint8_t *elements = arena_alloc(r->arena, all);
     if (!elements)
-        return wrong(r, ERROR_TOO_LARGE, "has more elements than there is memory for");
+        return wrong(r, ERROR_TOO_LARGE, "has too many elements");
     memset(elements, 0, all);
     for (size_t i = 0; i < (size_t)n; i++)
         if (!read_element(r, f, elements + i * size))
@@ -243,6 +249,11 @@ static bool read_list(struct reader *r, const struct field *f, void *into)
 static bool read_field(struct reader *r, const struct field *f, void *into)
 {
     int64_t v = f->otherwise;
+    if (f->kind == UUID) {
+        struct kafka_uuid *id = into;
+        return read_number(r, sizeof id->high, &id->high) &&
+               read_number(r, sizeof id->low, &id->low);
+    }
     if (f->kind == STRING || f->kind == BYTES)
         return read_bytes(r, r->compact, f->kind, into);
     if (f->kind > BYTES)
@@ -284,6 +295,13 @@ int kafka_frame_api(struct bytes frame)
     return frame.len < SIZE_BYTES + 2 ? -1 : (int)get_big(frame.base + SIZE_BYTES, 2);
 }
 
+struct bytes kafka_frame_trailer(struct bytes frame)
+{
+    size_t size = 0;
+    CHECK(kafka_frame(frame, &size) == 1);
+    return bytes_of(frame.base + size, frame.len - size);
+}
+
 /* Up to the body. */
 static bool read_head(struct reader *r, enum kafka_side side, struct kafka_message *m)
 {
@@ -297,7 +315,7 @@ static bool read_head(struct reader *r, enum kafka_side side, struct kafka_messa
     m->correlation = (int32_t)correlation;
     const struct api *known = find_api(m->api);
     if (!has(known, m->version))
-        return wrong(r, ERROR_UNSUPPORTED, "is of a version that is not known here");
+        return wrong(r, ERROR_UNSUPPORTED, "names an API key or a version that is not supported");
     if (side == KAFKA_REQUEST && !read_bytes(r, false, STRING, &m->client))
         return false;
     r->version = m->version;
@@ -310,7 +328,7 @@ static bool read_body(struct reader *r, enum kafka_side side, struct kafka_messa
     const struct api *api = find_api(m->api);
     void *body = arena_alloc(r->arena, api->size[side]);
     if (!body)
-        return wrong(r, ERROR_TOO_LARGE, "has more than there is memory for");
+        return wrong(r, ERROR_TOO_LARGE, "is too large");
     memset(body, 0, api->size[side]);
     m->body = body;
     return read_fields(r, api->fields[side](), body);
@@ -330,9 +348,9 @@ int kafka_read(enum kafka_side side, struct bytes frame, struct arena *a, struct
     if (read_head(&r, side, m) && read_body(&r, side, m))
         return 0;
     const char *name = kafka_api_name(m->api);
-    (void)snprintf(error, KAFKA_ERROR_MAX, "%s of Kafka's %s (%d), version %d: its %s %s",
-                   sides[side], name ? name : "unknown api", m->api, m->version,
-                   r.where ? r.where : "head", r.why);
+    (void)snprintf(error, KAFKA_ERROR_MAX, "Kafka %s %s (API key %d, version %d): the %s%s %s",
+                   name ? name : "unknown", sides[side], m->api, m->version,
+                   r.where ? "field " : "header", r.where ? r.where : "", r.why);
     return r.result;
 }
 
@@ -389,6 +407,12 @@ static void write_bytes(struct writer *w, bool compact, enum kind kind, bool or_
         *w->gaps++ = w->len;
 }
 
+static void write_uuid(struct writer *w, const struct kafka_uuid *id)
+{
+    write_number(w, sizeof id->high, id->high);
+    write_number(w, sizeof id->low, id->low);
+}
+
 static void write_fields(struct writer *w, const struct field *f, const uint8_t *from);
 
 static void write_list(struct writer *w, const struct field *f, const void *from)
@@ -404,7 +428,7 @@ static void write_list(struct writer *w, const struct field *f, const void *from
         else if (f->kind == STRINGS)
             write_bytes(w, w->compact, STRING, false, *(const struct bytes *)element);
         else
-            write_number(w, width_of(I32), load(I32, element));
+            write_number(w, width_of(element_kind(f)), load(element_kind(f), element));
     }
 }
 
@@ -416,6 +440,8 @@ static void write_fields(struct writer *w, const struct field *f, const uint8_t 
             continue;
         if (f->kind == STRING || f->kind == BYTES)
             write_bytes(w, w->compact, f->kind, f->or_null, *(const struct bytes *)member);
+        else if (f->kind == UUID)
+            write_uuid(w, member);
         else if (f->kind > BYTES)
             write_list(w, f, member);
         else

@@ -19,13 +19,22 @@ enum kafka_api {
 enum {
     KAFKA_FRAME_MAX = 64 << 20,  /* Bytes of a message, with the size in front of it. */
     KAFKA_FETCHED_MAX = 2 << 20, /* Our brokers answer a fetch with so much, or one batch. */
-    KAFKA_ERROR_MAX = 128,
+    KAFKA_ERROR_MAX = 192,
     TOPIC_NAME_MAX = 249,
 };
 
 struct kafka_i32s {
     const int32_t *at;
     uint32_t n;
+};
+
+struct kafka_i64s {
+    const int64_t *at;
+    uint32_t n;
+};
+
+struct kafka_uuid { /* All zero means that there is none. */
+    int64_t high, low;
 };
 
 struct kafka_strings {
@@ -38,9 +47,11 @@ struct kafka_strings {
 #define KAFKA_TYPE_I16     int16_t
 #define KAFKA_TYPE_I32     int32_t
 #define KAFKA_TYPE_I64     int64_t
+#define KAFKA_TYPE_UUID    struct kafka_uuid
 #define KAFKA_TYPE_STRING  struct bytes
 #define KAFKA_TYPE_BYTES   struct bytes
 #define KAFKA_TYPE_I32S    struct kafka_i32s
+#define KAFKA_TYPE_I64S    struct kafka_i64s
 #define KAFKA_TYPE_STRINGS struct kafka_strings
 
 /* Each has a type for lists of it: `struct kafka_fetch_topic_list`. */
@@ -81,6 +92,8 @@ extern const uint8_t kafka_elsewhere[1];
  * needed; ERROR_TOO_LARGE for what is no message that anybody should wait for. */
 int kafka_frame(struct bytes in, size_t *size);
 int kafka_frame_api(struct bytes frame); /* Of a whole request; -1: it says none. */
+/* What follows the first message. The client port puts the client's address behind a JoinGroup. */
+struct bytes kafka_frame_trailer(struct bytes frame);
 
 /* Reads a whole message, its size in front. Of a response, `m` tells api and version beforehand.
  * Otherwise ERROR_MALFORMED or ERROR_TOO_LARGE (for the arena), with a sentence in `error`; or

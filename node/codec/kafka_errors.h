@@ -26,6 +26,7 @@
     X(UNKNOWN_MEMBER_ID, 25)                                                                       \
     X(INVALID_SESSION_TIMEOUT, 26)                                                                 \
     X(REBALANCE_IN_PROGRESS, 27)                                                                   \
+    X(INVALID_TIMESTAMP, 32)                                                                       \
     X(UNSUPPORTED_VERSION, 35)                                                                     \
     X(TOPIC_ALREADY_EXISTS, 36)                                                                    \
     X(INVALID_PARTITIONS, 37)                                                                      \
@@ -51,11 +52,17 @@
     X(UNKNOWN_LEADER_EPOCH, 75)                                                                    \
     X(OFFSET_NOT_AVAILABLE, 78)                                                                    \
     X(MEMBER_ID_REQUIRED, 79)                                                                      \
+    X(PREFERRED_LEADER_NOT_AVAILABLE, 80)                                                          \
     X(GROUP_MAX_SIZE_REACHED, 81)                                                                  \
     X(FENCED_INSTANCE_ID, 82)                                                                      \
+    X(ELIGIBLE_LEADERS_NOT_AVAILABLE, 83)                                                          \
+    X(ELECTION_NOT_NEEDED, 84)                                                                     \
+    X(GROUP_SUBSCRIBED_TO_TOPIC, 86)                                                               \
     X(INVALID_RECORD, 87)                                                                          \
     X(UNSTABLE_OFFSET_COMMIT, 88)                                                                  \
-    X(INVALID_UPDATE_VERSION, 95) /* What it was to change has changed meanwhile. */
+    X(INVALID_UPDATE_VERSION, 95) /* What it was to change has changed meanwhile. */               \
+    X(UNKNOWN_TOPIC_ID, 100)                                                                       \
+    X(TRANSACTIONAL_ID_NOT_FOUND, 105)
 
 enum kafka_error {
 #define X(name, number) KAFKA_##name = (number),

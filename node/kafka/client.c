@@ -20,6 +20,13 @@ static const struct {
 
 static int16_t version_of(enum kafka_api api)
 {
+    enum { METADATA_VERSION = 8, LIST_OFFSETS_VERSION = 5 };
+    /* These clients need nothing from later versions, and a seed must keep producing the same
+     * bytes. */
+    if (api == KAFKA_METADATA)
+        return METADATA_VERSION;
+    if (api == KAFKA_LIST_OFFSETS)
+        return LIST_OFFSETS_VERSION;
     size_t i = 0;
     while (versions[i].api != api)
         i++;
@@ -95,7 +102,7 @@ void kafka_client_go_on(struct kafka_client *c, struct out *out)
 {
     if (c->asks || c->now < c->learns)
         return;
-    struct kafka_metadata_wanted topic = {bytes_str(c->topic)};
+    struct kafka_metadata_wanted topic = {.name = bytes_str(c->topic)};
     struct kafka_metadata_request q = {.topics = {&topic, 1}, .allow_auto_topic_creation = true};
     c->asks = kafka_client_ask(c, kafka_client_any(c), KAFKA_METADATA, &q, 0, 0, out);
     c->learns = kafka_client_after(c, c->settings.metadata_max_age_ms);

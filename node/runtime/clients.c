@@ -96,6 +96,20 @@ static void watch(struct client *c)
     CHECK(uv_poll_start(&c->poll, events, on_event) == 0);
 }
 
+static void pass_with_address(struct client *c, uint64_t request, struct bytes frame)
+{
+    struct sockaddr_storage peer;
+    socklen_t size = sizeof peer;
+    char address[INET6_ADDRSTRLEN];
+    struct buf whole = {0};
+    buf_append(&whole, frame);
+    if (getpeername(c->fd, (struct sockaddr *)&peer, &size) == 0 &&
+        uv_ip_name((struct sockaddr *)&peer, address, sizeof address) == 0)
+        buf_append(&whole, bytes_str(address));
+    c->all->io->request(c->all->ctx, c->id, request, buf_bytes(&whole));
+    buf_free(&whole);
+}
+
 /* True when something came of it: requests, or an error reply of the connection's own. */
 static bool take_requests(struct client *c)
 {
@@ -105,7 +119,10 @@ static bool take_requests(struct client *c)
     uint64_t request;
     struct bytes frame;
     while (turns_next(&c->turns, &request, &frame))
-        all->io->request(all->ctx, c->id, request, frame);
+        if (all->language->needs_address && all->language->needs_address(frame))
+            pass_with_address(c, request, frame);
+        else
+            all->io->request(all->ctx, c->id, request, frame);
     return c->turns.next != first || turns_output(&c->turns).len != output;
 }
 

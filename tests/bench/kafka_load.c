@@ -91,7 +91,7 @@ static int find_leader(const char *port)
 {
     char asked[16];
     (void)snprintf(asked, sizeof asked, "%s", port);
-    struct kafka_metadata_wanted wanted = {bytes_str("bench")};
+    struct kafka_metadata_wanted wanted = {.name = bytes_str("bench")};
     struct kafka_metadata_request q = {{&wanted, 1}, true, false, false};
     for (int fd = open_client(port);; usleep(1000)) { /* polls */
         say(fd, question(KAFKA_METADATA, 8, &q));

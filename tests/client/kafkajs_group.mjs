@@ -23,6 +23,7 @@ const tries = {
         const { groups } = await admin.describeGroups(['js']);
         assert.equal(groups[0].state, 'Stable');
         assert.deepEqual(groups[0].members.map((m) => m.clientId), ['js']);
+        assert.equal(groups[0].members[0].clientHost, '/127.0.0.1');
         await consumer.disconnect(); // Which leaves, and says before how far it came.
     },
     'sees how far a group has read': async () => {

@@ -127,9 +127,17 @@ static struct bytes fetch(const struct words *w)
     return frame(KAFKA_FETCH, 11, &m, w->arena);
 }
 
+static struct bytes elect(const struct words *w)
+{
+    int32_t partition;
+    struct kafka_topic_partitions t = {place(w, 1, &partition), {&partition, 1}};
+    struct kafka_elect_leaders_request m = {.topics = {w->n > 1 ? &t : NULL, w->n > 1}};
+    return frame(KAFKA_ELECT_LEADERS, 2, &m, w->arena);
+}
+
 static struct bytes metadata(const struct words *w)
 {
-    struct kafka_metadata_wanted all[WORDS_MAX];
+    struct kafka_metadata_wanted all[WORDS_MAX] = {0};
     struct kafka_metadata_request m = {.allow_auto_topic_creation = true};
     for (size_t i = 1; i < w->n && m.topics.n < WORDS_MAX; i++)
         all[m.topics.n++].name = word(w, i);
@@ -207,6 +215,7 @@ struct bytes kafka_words(const char *const *words, size_t n, struct arena *a, ch
         struct bytes (*write)(const struct words *w);
     } all[] = {{"create", 4, create},
                {"grow", 3, grow},
+               {"elect", 1, elect},
                {"alter", 2, alter},
                {"delete", 2, delete},
                {"produce", 4, produce},
@@ -253,6 +262,19 @@ static void say_create(const void *body, struct buf *into)
         say_name("create", m->topics.at[i].name, into);
         say_error(m->topics.at[i].error, into);
     }
+}
+
+static void say_elect(const void *body, struct buf *into)
+{
+    const struct kafka_elect_leaders_response *m = body;
+    buf_printf(into, "elect");
+    for (uint32_t t = 0; t < m->topics.n; t++)
+        for (uint32_t i = 0; i < m->topics.at[t].partitions.n; i++) {
+            const struct kafka_election_result *p = &m->topics.at[t].partitions.at[i];
+            say_name("", m->topics.at[t].name, into);
+            buf_printf(into, "/%" PRId32, p->index);
+            say_error(p->error, into);
+        }
 }
 
 static void say_grow(const void *body, struct buf *into)
@@ -410,6 +432,7 @@ void kafka_say(struct bytes answer, struct buf *into)
         void (*say)(const void *body, struct buf *into);
     } all[] = {{KAFKA_CREATE_TOPICS, say_create},
                {KAFKA_CREATE_PARTITIONS, say_grow},
+               {KAFKA_ELECT_LEADERS, say_elect},
                {KAFKA_ALTER_CONFIGS, say_alter},
                {KAFKA_DELETE_TOPICS, say_delete},
                {KAFKA_PRODUCE, say_produce},

@@ -6,6 +6,7 @@
 
 /*   create TOPIC PARTITIONS REPLICAS [NAME=VALUE]...
  *   grow TOPIC PARTITIONS
+ *   elect [TOPIC/PARTITION]                    the preferred leader of one partition, or of all
  *   alter TOPIC [NAME=VALUE]...
  *   delete TOPIC
  *   produce TOPIC/PARTITION ACKS VALUE...      one batch

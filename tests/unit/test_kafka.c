@@ -173,7 +173,7 @@ static void what_is_cut_is_refused_with_a_sentence(void **state)
             char error[KAFKA_ERROR_MAX];
             assert_int_equal(kafka_read(e->side, bytes_of(shorter, n), *state, &m, error),
                              ERROR_MALFORMED);
-            assert_non_null(strstr(error, "goes on behind the end of the message"));
+            assert_non_null(strstr(error, "extends past the end of the message"));
             free(shorter);
             arena_clear(*state);
         }
@@ -188,23 +188,23 @@ static void lengths_are_bounded_before_they_are_believed(void **state)
         int result;
     } wrong[] = {
         {"0003 0001 00000005 0000 7fffffff",
-         "request of Kafka's metadata (3), version 1: its topics goes on behind the end of the "
-         "message",
+         "Kafka metadata request (API key 3, version 1): the field topics extends past the end of "
+         "the message",
          ERROR_MALFORMED},
         {"0003 0001 00000005 0000 fffffffe",
-         "request of Kafka's metadata (3), version 1: its topics has a length that cannot be",
+         "Kafka metadata request (API key 3, version 1): the field topics has an invalid length",
          ERROR_MALFORMED},
         {"0009 0007 00000003 0000 00 ffffffffffffffffff01",
-         "request of Kafka's offset_fetch (9), version 7: its group_id has a length that cannot be",
+         "Kafka offset_fetch request (API key 9, version 7): the field group_id has an invalid "
+         "length",
          ERROR_MALFORMED},
-        {"0003 0009 00000005 0000 ffffffff",
-         "request of Kafka's metadata (3), version 9: its head is of a version that is not known "
-         "here",
+        {"0003 0063 00000005 0000 ffffffff",
+         "Kafka metadata request (API key 3, version 99): the header names an API key or a version "
+         "that is not supported",
          ERROR_UNSUPPORTED},
         {"03e7 0000 00000005 0000",
-         "request of Kafka's unknown api (999), version 0: its head is of a version that is not "
-         "known "
-         "here",
+         "Kafka unknown request (API key 999, version 0): the header names an API key or a version "
+         "that is not supported",
          ERROR_UNSUPPORTED},
     };
     for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++) {
@@ -234,7 +234,7 @@ static void few_bytes_take_no_more_memory_than_there_is(void **state)
     char error[KAFKA_ERROR_MAX];
     assert_int_equal(kafka_read(KAFKA_REQUEST, bytes_of(b, SIZE), &small, &m, error),
                      ERROR_TOO_LARGE);
-    assert_non_null(strstr(error, "its topics has more elements than there is memory for"));
+    assert_non_null(strstr(error, "the field topics has too many elements"));
     free(b);
     arena_free(&small);
 }

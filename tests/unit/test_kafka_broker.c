@@ -10,7 +10,7 @@ enum { LATEST = -1, EARLIEST = -2, PRODUCE = 7, FETCH = 11, TEXT = 512 };
 
 static void ask_for_topic(struct rig *r, const char *name)
 {
-    struct kafka_metadata_wanted wanted = {bytes_str(name)};
+    struct kafka_metadata_wanted wanted = {.name = bytes_str(name)};
     struct kafka_metadata_request q = {.topics = {&wanted, 1}, .allow_auto_topic_creation = true};
     for (int tries = 0; tries < 100; tries++, rig_pass(r, 10)) {
         const struct kafka_metadata_response *m = rig_ask(r, KAFKA_METADATA, 8, &q);
@@ -562,7 +562,7 @@ static void test_who_repeats_himself(void **state)
 static void test_a_name_with_a_zero(void **state)
 {
     struct rig *r = *state;
-    struct kafka_metadata_wanted wanted = {bytes_of("t\0x", 3)};
+    struct kafka_metadata_wanted wanted = {.name = bytes_of("t\0x", 3)};
     struct kafka_metadata_request q = {.topics = {&wanted, 1}, .allow_auto_topic_creation = true};
     rig_pass(r, 1000);
     const struct kafka_metadata_response *m = rig_ask(r, KAFKA_METADATA, 8, &q);

@@ -9,7 +9,7 @@ enum { PRODUCE = 7, FETCH = 11, LATEST = -1, TEXT = 256 };
 
 static void ask_for_topic(struct rig *r)
 {
-    struct kafka_metadata_wanted wanted = {bytes_str("t")};
+    struct kafka_metadata_wanted wanted = {.name = bytes_str("t")};
     struct kafka_metadata_request q = {.topics = {&wanted, 1}, .allow_auto_topic_creation = true};
     for (int tries = 0; tries < 100; tries++, rig_pass(r, 10)) {
         const struct kafka_metadata_response *m = rig_answer(r, KAFKA_METADATA, 8, &q);

@@ -22,7 +22,7 @@ static void find_coordinator(struct rig *r)
 
 static void make_topic(struct rig *r)
 {
-    struct kafka_metadata_wanted wanted = {bytes_str("t")};
+    struct kafka_metadata_wanted wanted = {.name = bytes_str("t")};
     struct kafka_metadata_request q = {.topics = {&wanted, 1}, .allow_auto_topic_creation = true};
     const struct kafka_metadata_response *m = rig_answer(r, KAFKA_METADATA, 8, &q);
     for (int i = 0; i < TRIES && m->topics.at->partitions.n == 0; i++, rig_pass(r, 10))

@@ -147,6 +147,68 @@ static void next_in_sync_leads(void **state)
     metadata_free(&m);
 }
 
+static enum kafka_error elect(struct metadata *m, bool unclean)
+{
+    KafkaMetadata__Elect e = KAFKA_METADATA__ELECT__INIT;
+    e.topic = m->topics->id;
+    e.unclean = unclean;
+    KafkaMetadata__Change c = CHANGE(ELECT, elect, &e);
+    return apply(m, &c);
+}
+
+static void elections_on_request(void **state)
+{
+    (void)state;
+    struct metadata m;
+    three(&m);
+    assert_int_equal(create(&m, "t", 1, 2), KAFKA_NONE);
+    assert_int_equal(elect(&m, false), KAFKA_ELECTION_NOT_NEEDED);
+    assert_int_equal(leaves(&m, 1, false), KAFKA_NONE);
+    assert_int_equal(elect(&m, true), KAFKA_ELECTION_NOT_NEEDED);
+    assert_int_equal(joins(&m, 1), KAFKA_NONE);
+    assert_int_equal(elect(&m, false), KAFKA_PREFERRED_LEADER_NOT_AVAILABLE);
+    assert_int_equal(in_sync(&m, m.topics->partitions, "12"), KAFKA_NONE);
+    assert_int_equal(elect(&m, false), KAFKA_NONE);
+    assert_string_equal(show(&m, "t", 0), "1/2 1,2");
+
+    assert_int_equal(leaves(&m, 2, false), KAFKA_NONE);
+    assert_int_equal(leaves(&m, 1, false), KAFKA_NONE);
+    assert_int_equal(elect(&m, false), KAFKA_PREFERRED_LEADER_NOT_AVAILABLE);
+    assert_int_equal(elect(&m, true), KAFKA_ELIGIBLE_LEADERS_NOT_AVAILABLE);
+    assert_int_equal(joins(&m, 2), KAFKA_NONE);
+    assert_int_equal(elect(&m, true), KAFKA_NONE);
+    assert_string_equal(show(&m, "t", 0), "2/4 2");
+    assert_true(m.topics->partitions->unclean);
+    metadata_free(&m);
+}
+
+/* A broker that knew fewer settings stored these records and rejected them. If a replay accepted
+ * one, it would create a topic that never existed and move the replicas of later topics. */
+static void stored_rejections_stay_rejected(void **state)
+{
+    static const char *const settings[][2] = {{"message.timestamp.type", "CreateTime"},
+                                              {"cleanup.policy", ""},
+                                              {"cleanup.policy", "compact, delete"},
+                                              {"retention.ms", "00000000000000000000000000000001"},
+                                              {"unclean.leader.election.enable", "TRUE"}};
+    (void)state;
+    struct metadata m;
+    three(&m);
+    for (size_t i = 0; i < sizeof settings / sizeof settings[0]; i++) {
+        KafkaMetadata__Config config = KAFKA_METADATA__CONFIG__INIT, *list = &config;
+        KafkaMetadata__Topic t = KAFKA_METADATA__TOPIC__INIT;
+        KafkaMetadata__Change c = CHANGE(CREATE, create, &t);
+        config.name = (char *)(uintptr_t)settings[i][0];
+        config.value = (char *)(uintptr_t)settings[i][1];
+        t.name = (char *)(uintptr_t) "t";
+        t.partitions = t.replication_factor = 1;
+        t.configs = &list;
+        t.n_configs = 1;
+        assert_int_equal(apply(&m, &c), KAFKA_INVALID_CONFIG);
+    }
+    metadata_free(&m);
+}
+
 static void unclean_where_it_may_be(void **state)
 {
     (void)state;
@@ -466,6 +528,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(leaders_go_round),
         cmocka_unit_test(next_in_sync_leads),
+        cmocka_unit_test(elections_on_request),
+        cmocka_unit_test(stored_rejections_stay_rejected),
         cmocka_unit_test(unclean_where_it_may_be),
         cmocka_unit_test(new_life_steps_back),
         cmocka_unit_test(best_log_leads),

@@ -1,10 +1,9 @@
 /* What clients learn of the cluster, as this broker knows it: where the others are, who leads what,
- * which settings hold. */
+ * and how large the logs are. */
 #include "base/check.h"
 #include "core/step_memory.h"
 #include "protocols/kafka/state.h"
 
-#include <stdio.h>
 #include <string.h>
 
 /* --- addresses --- */
@@ -34,6 +33,24 @@ void about_learn(struct kafka *n, const struct input *in)
 
 /* --- Metadata --- */
 
+/* The high half of every topic id: "orrery" in ASCII. The low half is the topic's own id. */
+static const int64_t TOPIC_ID_HIGH = INT64_C(0x6f72726572790000);
+
+static bool is_by_id(const struct kafka_metadata_wanted *w)
+{
+    return w->topic_id.high != 0 || w->topic_id.low != 0;
+}
+
+static const struct metadata_topic *wanted_topic(const struct kafka *n,
+                                                 const struct kafka_metadata_wanted *w)
+{
+    if (!is_by_id(w))
+        return metadata_topic(&n->metadata, w->name);
+    return w->topic_id.high == TOPIC_ID_HIGH
+               ? metadata_topic_by_id(&n->metadata, (uint64_t)w->topic_id.low)
+               : NULL;
+}
+
 static struct kafka_i32s nodes(const struct kafka *n, const struct metadata_partition *p,
                                uint32_t among, bool dead, struct out *out)
 {
@@ -62,6 +79,7 @@ static struct kafka_metadata_topic topic(const struct kafka *n, const struct met
                                                    .offline = nodes(n, p, UINT32_MAX, true, out)};
     }
     return (struct kafka_metadata_topic){.name = bytes_str(t->name),
+                                         .topic_id = {TOPIC_ID_HIGH, (int64_t)t->id},
                                          .is_internal = internal_is(bytes_str(t->name)),
                                          .partitions = {all, t->n_partitions},
                                          .authorized_operations = INT32_MIN};
@@ -87,21 +105,33 @@ static int16_t missing(const struct kafka *n, int16_t error)
                : (int16_t)KAFKA_LEADER_NOT_AVAILABLE;
 }
 
-static struct kafka_metadata_topic_list some_topics(const struct kafka *n,
+static struct kafka_metadata_topic unknown_topic(const struct kafka *n, int16_t version,
+                                                 const struct kafka_metadata_wanted *w,
+                                                 int16_t error)
+{
+    enum { NULL_NAMES_FROM = 12 };
+    struct kafka_metadata_topic t = {.error = missing(n, error),
+                                     .name = w->name,
+                                     .topic_id = w->topic_id,
+                                     .authorized_operations = INT32_MIN};
+    if (is_by_id(w) && t.error == KAFKA_UNKNOWN_TOPIC_OR_PARTITION)
+        t.error = KAFKA_UNKNOWN_TOPIC_ID;
+    if (!t.name.base && version < NULL_NAMES_FROM)
+        t.name = bytes_str("");
+    return t;
+}
+
+static struct kafka_metadata_topic_list some_topics(const struct kafka *n, int16_t version,
                                                     const struct kafka_metadata_request *q,
                                                     const int16_t *errors, struct out *out)
 {
     struct kafka_metadata_topic *all = step_alloc(out, q->topics.n * sizeof *all);
     uint32_t partitions = 0; /* All have not more than that: who asks for more repeats himself. */
     for (uint32_t i = 0; i < q->topics.n; i++) {
-        const struct metadata_topic *t = partitions <= PARTITIONS_MAX
-                                             ? metadata_topic(&n->metadata, q->topics.at[i].name)
-                                             : NULL;
+        const struct metadata_topic *t =
+            partitions <= PARTITIONS_MAX ? wanted_topic(n, &q->topics.at[i]) : NULL;
         partitions += t ? t->n_partitions : 0;
-        all[i] = t ? topic(n, t, out)
-                   : (struct kafka_metadata_topic){.error = missing(n, errors[i]),
-                                                   .name = q->topics.at[i].name,
-                                                   .authorized_operations = INT32_MIN};
+        all[i] = t ? topic(n, t, out) : unknown_topic(n, version, &q->topics.at[i], errors[i]);
     }
     return (struct kafka_metadata_topic_list){all, q->topics.n};
 }
@@ -132,7 +162,7 @@ static enum kafka_error build_metadata(struct kafka *n, const void *request, uin
     const struct kafka_metadata_request *q = request;
     struct bytes name = q->topics.at[i].name;
     if (!q->allow_auto_topic_creation || !n->settings->auto_create_topics_enable ||
-        metadata_topic(&n->metadata, name) || internal_is(name))
+        is_by_id(&q->topics.at[i]) || metadata_topic(&n->metadata, name) || internal_is(name))
         return KAFKA_NONE;
     /* While the cluster begins it would get fewer copies, and keep those for ever. */
     if (n->metadata.n_brokers < n->n_members &&
@@ -155,7 +185,7 @@ static void answer_metadata(struct kafka *n, const struct call *c, const void *r
         .brokers = brokers(n, out),
         .cluster_id = bytes_str("orrery"),
         .controller_id = n->metadata.controller ? (int32_t)n->metadata.controller : -1,
-        .topics = all ? all_topics(n, out) : some_topics(n, q, errors, out),
+        .topics = all ? all_topics(n, out) : some_topics(n, c->version, q, errors, out),
         .authorized_operations = INT32_MIN};
     port_answer(n, c, &m, out);
 }
@@ -163,66 +193,40 @@ static void answer_metadata(struct kafka *n, const struct call *c, const void *r
 const struct change_kind about_metadata = {KAFKA_METADATA, look_metadata, build_metadata,
                                            answer_metadata};
 
-/* --- DescribeConfigs --- */
+/* --- DescribeLogDirs --- */
 
-enum { SOURCE_TOPIC = 1, SOURCE_BROKER = 4 };
-
-static bool is_wanted(const struct kafka_describe_configs_resource *q, const char *name)
+static bool is_listed(struct kafka_topic_partitions_list topics, const struct replica *r)
 {
-    for (uint32_t i = 0; q->keys.at && i < q->keys.n; i++)
-        if (bytes_equal(q->keys.at[i], bytes_str(name)))
-            return true;
-    return !q->keys.at;
-}
-
-static bool has(const struct metadata_topic *t, const char *name)
-{
-    for (uint32_t i = 0; t && i < t->n_configs; i++)
-        if (strcmp(t->configs[i].name, name) == 0)
-            return true;
-    return false;
-}
-
-static struct kafka_described_config_list configs(struct kafka *n, const struct metadata_topic *t,
-                                                  const struct kafka_describe_configs_resource *q,
-                                                  struct out *out)
-{
-    struct topic_config c;
-    uint32_t kinds = 0, many = 0;
-    metadata_config(n, t, &c);
-    while (config_kinds[kinds].name)
-        kinds++;
-    struct kafka_described_config *all = step_alloc(out, kinds * sizeof *all);
-    for (const struct config_kind *kind = config_kinds; kind->name; kind++) {
-        if (!is_wanted(q, kind->name))
+    for (uint32_t t = 0; t < topics.n; t++) {
+        if (!bytes_equal(topics.at[t].name, bytes_str(r->topic)))
             continue;
-        char *value = step_alloc(out, CONFIG_VALUE_MAX);
-        bool own = has(t, kind->name);
-        config_write(&c, kind, value);
-        all[many++] = (struct kafka_described_config){.name = bytes_str(kind->name),
-                                                      .value = bytes_str(value),
-                                                      .read_only = !t,
-                                                      .is_default = !own,
-                                                      .source = own ? SOURCE_TOPIC : SOURCE_BROKER};
+        for (uint32_t i = 0; i < topics.at[t].partitions.n; i++)
+            if (topics.at[t].partitions.at[i] == r->index)
+                return true;
     }
-    return (struct kafka_described_config_list){all, many};
+    return !topics.at;
 }
 
-void take_describe_configs(struct kafka *n, const struct call *c, const void *request,
-                           struct out *out)
+/* A broker has one log directory. The protocol knows neither its path nor the size of the disk. */
+void take_describe_log_dirs(struct kafka *n, const struct call *c, const void *request,
+                            struct out *out)
 {
-    const struct kafka_describe_configs_request *q = request;
-    struct kafka_described_configs *all = step_alloc(out, q->resources.n * sizeof *all);
-    struct kafka_describe_configs_response m = {.resources = {all, q->resources.n}};
-    for (uint32_t i = 0; i < q->resources.n; i++) {
-        const struct kafka_describe_configs_resource *r = &q->resources.at[i];
-        const struct metadata_topic *t = metadata_topic(&n->metadata, r->name);
-        all[i] = (struct kafka_described_configs){.type = r->type, .name = r->name};
-        if (r->type == RESOURCE_BROKER || (r->type == RESOURCE_TOPIC && t))
-            all[i].configs = configs(n, r->type == RESOURCE_TOPIC ? t : NULL, r, out);
-        else
-            all[i].error = r->type == RESOURCE_TOPIC ? KAFKA_UNKNOWN_TOPIC_OR_PARTITION
-                                                     : KAFKA_INVALID_REQUEST;
+    const struct kafka_describe_log_dirs_request *q = request;
+    struct kafka_log_dir_topic *topics = step_alloc(out, n->metadata.n_logs * sizeof *topics);
+    struct kafka_log_dir dir = {
+        .path = bytes_str("data"), .topics = {topics, 0}, .total_bytes = -1, .usable_bytes = -1};
+    struct kafka_describe_log_dirs_response m = {.dirs = {&dir, 1}};
+    for (const struct metadata_topic *t = n->metadata.topics; t; t = t->next) {
+        struct kafka_log_dir_partition *all = step_alloc(out, t->n_partitions * sizeof *all);
+        uint32_t many = 0;
+        for (uint32_t i = 0; i < t->n_partitions; i++) {
+            const struct replica *r = n->by_number[t->partitions[i].log];
+            if (r && r->id == t->id && is_listed(q->topics, r))
+                all[many++] = (struct kafka_log_dir_partition){.index = r->index,
+                                                               .size = (int64_t)r->log.bytes};
+        }
+        if (many > 0)
+            topics[dir.topics.n++] = (struct kafka_log_dir_topic){bytes_str(t->name), {all, many}};
     }
     port_answer(n, c, &m, out);
 }

@@ -17,14 +17,49 @@ char *admin_text(struct bytes b, struct out *out)
     return at;
 }
 
+/* No setting accepts the word "null", or the '?' that replaces an unprintable byte. */
+static char *value_text(struct bytes value, struct out *out)
+{
+    return told_text(value.base ? value : bytes_str("null"), out);
+}
+
+static bool canonicalize(const char *name, char **value, struct out *out)
+{
+    char text[CONFIG_VALUE_MAX];
+    const struct config_kind *kind = config_kind(bytes_str(name));
+    if (!kind || !config_canonical(kind, *value, text))
+        return false;
+    *value = admin_text(bytes_str(text), out);
+    return true;
+}
+
+static enum kafka_error check_configs(KafkaMetadata__Config *const *all, size_t n, struct out *out)
+{
+    for (size_t i = 0; i < n; i++) {
+        if (!canonicalize(all[i]->name, &all[i]->value, out))
+            return KAFKA_INVALID_CONFIG;
+        all[i]->extended = !config_is_original(all[i]->name, all[i]->value);
+    }
+    return KAFKA_NONE;
+}
+
+enum kafka_error admin_check_configs(KafkaMetadata__Change *c, struct out *out)
+{
+    if (c->kind_case == KAFKA_METADATA__CHANGE__KIND_CREATE)
+        return check_configs(c->create->configs, c->create->n_configs, out);
+    if (c->kind_case == KAFKA_METADATA__CHANGE__KIND_CONFIGURE)
+        return check_configs(c->configure->configs, c->configure->n_configs, out);
+    return KAFKA_NONE;
+}
+
 static KafkaMetadata__Config **configs(struct kafka_config_list from, struct out *out)
 {
     KafkaMetadata__Config **all = step_alloc(out, from.n * sizeof(void *));
     for (uint32_t i = 0; i < from.n; i++) {
         all[i] = step_alloc(out, sizeof *all[i]);
         kafka_metadata__config__init(all[i]);
-        all[i]->name = admin_text(from.at[i].name, out);
-        all[i]->value = admin_text(from.at[i].value, out);
+        all[i]->name = told_text(from.at[i].name, out);
+        all[i]->value = value_text(from.at[i].value, out);
     }
     return all;
 }
@@ -39,35 +74,16 @@ static KafkaMetadata__Replicas *replicas(struct kafka_i32s from, struct out *out
     return r;
 }
 
-/* What an error's number does not say. */
-static const char *sentence(int16_t error)
+/* The message for item `i` of a request. The change is built again, because only the request and
+ * its error codes are kept while the request waits. */
+static struct bytes message(struct kafka *n, const struct change_kind *kind, const void *request,
+                            uint32_t i, int16_t error, struct out *out)
 {
-    switch (error) {
-    case KAFKA_TOPIC_ALREADY_EXISTS:
-        return "There is a topic of this name.";
-    case KAFKA_INVALID_TOPIC:
-        return "A name has letters, digits, '.', '_' and '-', at most 249.";
-    case KAFKA_INVALID_PARTITIONS:
-        return "So many partitions it cannot have: more than it has, at most 1024 in all.";
-    case KAFKA_INVALID_REPLICATION_FACTOR:
-        return "There are not so many brokers that live.";
-    case KAFKA_INVALID_REPLICA_ASSIGNMENT:
-        return "Each partition needs as many brokers, each once, and one that lives.";
-    case KAFKA_INVALID_CONFIG:
-        return "There is no such setting here, or it cannot have this value.";
-    default:
-        return NULL;
-    }
-}
-
-static struct bytes message(int16_t error)
-{
-    return sentence(error) ? bytes_str(sentence(error)) : bytes_of(NULL, 0);
-}
-
-const char *admin_why(int16_t error)
-{
-    return sentence(error) ? sentence(error) : kafka_error_name(error);
+    KafkaMetadata__Change c = KAFKA_METADATA__CHANGE__INIT;
+    if (!error || !port_has_room(out))
+        return bytes_of(NULL, 0);
+    (void)kind->build(n, request, i, &c, out);
+    return bytes_str(admin_why(n, &c, error, out));
 }
 
 /* --- create --- */
@@ -98,6 +114,8 @@ static enum kafka_error build_create(struct kafka *n, const void *request, uint3
     t->configs = configs(from->configs, out);
     t->n_configs = from->configs.n;
     admin_topic(n, t, from->partitions, from->replication_factor);
+    c->kind_case = KAFKA_METADATA__CHANGE__KIND_CREATE;
+    c->create = t;
     t->n_places = from->assignments.n;
     t->places = step_alloc(out, t->n_places * sizeof(void *));
     memset(t->places, 0, t->n_places * sizeof(void *));
@@ -107,9 +125,7 @@ static enum kafka_error build_create(struct kafka *n, const void *request, uint3
             return KAFKA_INVALID_REPLICA_ASSIGNMENT;
         t->places[a->index] = replicas(a->brokers, out);
     }
-    c->kind_case = KAFKA_METADATA__CHANGE__KIND_CREATE;
-    c->create = t;
-    return KAFKA_NONE;
+    return admin_check_configs(c, out);
 }
 
 static void answer_create(struct kafka *n, const struct call *c, const void *request,
@@ -119,8 +135,8 @@ static void answer_create(struct kafka *n, const struct call *c, const void *req
     struct kafka_created_topic *topics = step_alloc(out, q->topics.n * sizeof *topics);
     struct kafka_create_topics_response m = {.topics = {topics, q->topics.n}};
     for (uint32_t i = 0; i < q->topics.n; i++)
-        topics[i] =
-            (struct kafka_created_topic){q->topics.at[i].name, errors[i], message(errors[i])};
+        topics[i] = (struct kafka_created_topic){q->topics.at[i].name, errors[i],
+                                                 message(n, &admin_create, q, i, errors[i], out)};
     port_answer(n, c, &m, out);
 }
 
@@ -184,7 +200,8 @@ static enum kafka_error build_grow(struct kafka *n, const void *request, uint32_
         g->places[g->n_places++] = replicas(from->assignments.at[k].brokers, out);
     c->kind_case = KAFKA_METADATA__CHANGE__KIND_GROW;
     c->grow = g;
-    return KAFKA_NONE;
+    /* More partitions would move groups away from the partitions that hold their offsets. */
+    return internal_is(from->name) ? KAFKA_INVALID_TOPIC : KAFKA_NONE;
 }
 
 static void answer_grow(struct kafka *n, const struct call *c, const void *request,
@@ -194,8 +211,8 @@ static void answer_grow(struct kafka *n, const struct call *c, const void *reque
     struct kafka_created_partitions *topics = step_alloc(out, q->topics.n * sizeof *topics);
     struct kafka_create_partitions_response m = {.topics = {topics, q->topics.n}};
     for (uint32_t i = 0; i < q->topics.n; i++)
-        topics[i] =
-            (struct kafka_created_partitions){q->topics.at[i].name, errors[i], message(errors[i])};
+        topics[i] = (struct kafka_created_partitions){
+            q->topics.at[i].name, errors[i], message(n, &admin_grow, q, i, errors[i], out)};
     port_answer(n, c, &m, out);
 }
 
@@ -223,7 +240,7 @@ static enum kafka_error build_alter(struct kafka *n, const void *request, uint32
     c->configure->topic = admin_text(from->name, out);
     c->configure->configs = configs(from->configs, out);
     c->configure->n_configs = from->configs.n;
-    return KAFKA_NONE;
+    return admin_check_configs(c, out);
 }
 
 static void answer_alter(struct kafka *n, const struct call *c, const void *request,
@@ -234,9 +251,94 @@ static void answer_alter(struct kafka *n, const struct call *c, const void *requ
     struct kafka_alter_configs_response m = {.resources = {all, q->resources.n}};
     for (uint32_t i = 0; i < q->resources.n; i++) {
         const struct kafka_alter_configs_resource *r = &q->resources.at[i];
-        all[i] = (struct kafka_altered_configs){errors[i], message(errors[i]), r->type, r->name};
+        all[i] = (struct kafka_altered_configs){
+            errors[i], message(n, &admin_alter, q, i, errors[i], out), r->type, r->name};
     }
     port_answer(n, c, &m, out);
 }
 
 const struct change_kind admin_alter = {KAFKA_ALTER_CONFIGS, look_alter, build_alter, answer_alter};
+
+/* --- some settings at a time --- */
+
+static struct change_request look_amend(const void *request)
+{
+    const struct kafka_incremental_alter_configs_request *q = request;
+    return (struct change_request){q->resources.n, 0, q->validate_only};
+}
+
+static enum kafka_error check_edit(const struct kafka *n, KafkaMetadata__Amend__Edit *e,
+                                   struct out *out)
+{
+    const struct config_kind *kind = config_kind(bytes_str(e->name));
+    if (!kind)
+        return KAFKA_INVALID_CONFIG;
+    if (e->operation == KAFKA_METADATA__AMEND__OPERATION__DELETE)
+        return KAFKA_NONE;
+    if (e->operation != KAFKA_METADATA__AMEND__OPERATION__SET) {
+        struct topic_config defaults;
+        if (!config_is_list(kind))
+            return KAFKA_INVALID_CONFIG;
+        config_defaults(n->settings, &defaults);
+        e->fallback = step_alloc(out, CONFIG_VALUE_MAX);
+        config_write(&defaults, kind, e->fallback);
+    }
+    return canonicalize(e->name, &e->value, out) ? KAFKA_NONE : KAFKA_INVALID_CONFIG;
+}
+
+/* On an error, the change ends with the edit that caused it. */
+static enum kafka_error add_edit(const struct kafka *n, KafkaMetadata__Amend *a,
+                                 const struct kafka_config_edit *from, struct out *out)
+{
+    KafkaMetadata__Amend__Edit *e = step_alloc(out, sizeof *e);
+    kafka_metadata__amend__edit__init(e);
+    a->edits[a->n_edits++] = e;
+    e->name = told_text(from->name, out);
+    if (from->operation < 0 || from->operation > KAFKA_METADATA__AMEND__OPERATION__SUBTRACT)
+        return KAFKA_INVALID_REQUEST;
+    e->operation = (KafkaMetadata__Amend__Operation)(uint8_t)from->operation;
+    if (e->operation != KAFKA_METADATA__AMEND__OPERATION__DELETE) {
+        if (!from->value.base)
+            return KAFKA_INVALID_REQUEST;
+        e->value = told_text(from->value, out);
+    }
+    for (size_t i = 0; i + 1 < a->n_edits; i++)
+        if (strcmp(a->edits[i]->name, e->name) == 0)
+            return KAFKA_INVALID_REQUEST;
+    return check_edit(n, e, out);
+}
+
+static enum kafka_error build_amend(struct kafka *n, const void *request, uint32_t i,
+                                    KafkaMetadata__Change *c, struct out *out)
+{
+    const struct kafka_config_edits *from =
+        &((const struct kafka_incremental_alter_configs_request *)request)->resources.at[i];
+    enum kafka_error error = KAFKA_NONE;
+    if (from->type != RESOURCE_TOPIC)
+        return KAFKA_INVALID_REQUEST;
+    c->kind_case = KAFKA_METADATA__CHANGE__KIND_AMEND;
+    c->amend = step_alloc(out, sizeof *c->amend);
+    kafka_metadata__amend__init(c->amend);
+    c->amend->topic = admin_text(from->name, out);
+    c->amend->edits = step_alloc(out, from->configs.n * sizeof(void *));
+    for (uint32_t k = 0; !error && k < from->configs.n; k++)
+        error = add_edit(n, c->amend, &from->configs.at[k], out);
+    return error;
+}
+
+static void answer_amend(struct kafka *n, const struct call *c, const void *request,
+                         const int16_t *errors, struct out *out)
+{
+    const struct kafka_incremental_alter_configs_request *q = request;
+    struct kafka_altered_configs *all = step_alloc(out, q->resources.n * sizeof *all);
+    struct kafka_incremental_alter_configs_response m = {.resources = {all, q->resources.n}};
+    for (uint32_t i = 0; i < q->resources.n; i++) {
+        const struct kafka_config_edits *r = &q->resources.at[i];
+        all[i] = (struct kafka_altered_configs){
+            errors[i], message(n, &admin_amend, q, i, errors[i], out), r->type, r->name};
+    }
+    port_answer(n, c, &m, out);
+}
+
+const struct change_kind admin_amend = {KAFKA_INCREMENTAL_ALTER_CONFIGS, look_amend, build_amend,
+                                        answer_amend};

@@ -39,7 +39,7 @@ void bookmark_drop(struct group *g, struct bytes topic, int32_t partition)
     if (!is_at(b, topic, partition))
         return;
     *at = b->next;
-    memory_free(g->memory, b->metadata);
+    memory_free(g->memory, (void *)(uintptr_t)b->metadata.base);
     memory_free(g->memory, b);
 }
 
@@ -50,7 +50,7 @@ void bookmarks_free(struct group *g)
 }
 
 void bookmark_set(struct group *g, const char *topic, int32_t partition,
-                  const KafkaGroups__Bookmark *as)
+                  const KafkaGroups__Bookmark *as, int64_t committed_ms)
 {
     struct bytes name = bytes_str(topic);
     struct bookmark **at = place(g, name, partition), *b = *at;
@@ -62,11 +62,23 @@ void bookmark_set(struct group *g, const char *topic, int32_t partition,
         b->next = *at;
         *at = b;
     }
-    memory_free(g->memory, b->metadata);
-    b->metadata = group_text(g->memory, bytes_str(as->metadata));
+    memory_free(g->memory, (void *)(uintptr_t)b->metadata.base);
+    b->metadata = bytes_of(group_text(g->memory, bytes_of(as->metadata.data, as->metadata.len)),
+                           as->metadata.len);
+    b->committed_ms = committed_ms;
     b->offset = as->offset;
     b->leader_epoch = as->leader_epoch;
     b->topic_id = as->topic_id;
+}
+
+struct record bookmark_tombstone(const struct group *g, const char *topic, int32_t partition,
+                                 struct out *out)
+{
+    KafkaGroups__Key key = KAFKA_GROUPS__KEY__INIT;
+    key.group = g->name;
+    key.topic = (char *)(uintptr_t)topic;
+    key.partition = partition;
+    return groups_record(&key, NULL, out);
 }
 
 enum kafka_error bookmark_judge(const struct kafka *n, struct bytes topic, int32_t partition,
@@ -92,7 +104,7 @@ enum kafka_error bookmark_record(struct kafka *n, struct bytes group, struct byt
     key.partition = p->index;
     m.offset = p->offset;
     m.leader_epoch = p->leader_epoch;
-    m.metadata = admin_text(p->metadata, out);
+    m.metadata = (ProtobufCBinaryData){p->metadata.len, (uint8_t *)(uintptr_t)p->metadata.base};
     m.topic_id = at->topic->id;
     *record = groups_record(&key, &m.base, out);
     return KAFKA_NONE;
@@ -141,15 +153,30 @@ static bool go_on_commit(struct kafka *n, struct parked *p, struct out *out)
     return true;
 }
 
+/* At the limit, a group can still move the offsets that it already has. */
+static bool has_room(const struct kafka *n, const struct group *g,
+                     const struct kafka_offset_commit_request *q, uint32_t many)
+{
+    uint32_t stored = groups_count_bookmarks(n);
+    if (g && stored + many > BOOKMARKS_MAX && many <= BOOKMARKS_MAX)
+        for (uint32_t t = 0; t < q->topics.n; t++)
+            for (uint32_t i = 0; i < q->topics.at[t].partitions.n; i++)
+                many -= bookmark_find(g, q->topics.at[t].name,
+                                      q->topics.at[t].partitions.at[i].index) != NULL;
+    return many == 0 || stored + many <= BOOKMARKS_MAX;
+}
+
 /* Who is in no group may keep its bookmarks under a name, as long as no group has it. */
 static enum kafka_error judge_commit(struct kafka *n, const struct kafka_offset_commit_request *q,
-                                     struct out *out)
+                                     uint32_t many, struct out *out)
 {
     struct group *g;
     struct group_member *m;
     enum kafka_error error = groups_named(n, q->group_id, &g, out);
     if (error)
         return error;
+    if (!has_room(n, g, q, many))
+        return KAFKA_GROUP_MAX_SIZE_REACHED;
     if (q->generation_id < 0 && q->member_id.len == 0)
         return g && group_count(g) > 0 ? KAFKA_UNKNOWN_MEMBER_ID : KAFKA_NONE;
     if (!g)
@@ -167,9 +194,7 @@ void take_offset_commit(struct kafka *n, const struct call *c, const void *reque
         many += q->topics.at[t].partitions.n;
     struct record *records = step_alloc(out, many * sizeof *records);
     int16_t *errors = step_alloc(out, many * sizeof *errors);
-    enum kafka_error error = judge_commit(n, q, out);
-    if (!error && groups_count_bookmarks(n) + many > BOOKMARKS_MAX)
-        error = KAFKA_GROUP_MAX_SIZE_REACHED;
+    enum kafka_error error = judge_commit(n, q, many, out);
     for (uint32_t t = 0; !error && t < q->topics.n; t++)
         for (uint32_t i = 0; i < q->topics.at[t].partitions.n; i++, next++) {
             errors[next] =
@@ -199,38 +224,10 @@ void take_offset_commit(struct kafka *n, const struct call *c, const void *reque
 
 /* --- OffsetFetch --- */
 
-static struct kafka_offset_fetched_partition fetched(const struct kafka *n, const struct group *g,
-                                                     struct bytes topic, int32_t partition)
+/* An offset of a deleted topic is hidden at once, before its tombstone is written. */
+static bool is_current(const struct kafka *n, const struct bookmark *b)
 {
-    const struct bookmark *b = g ? bookmark_find(g, topic, partition) : NULL;
-    const struct metadata_topic *t = metadata_topic(&n->metadata, topic);
-    if (!b || !t || t->id != b->topic_id)
-        return (struct kafka_offset_fetched_partition){
-            .index = partition, .offset = -1, .leader_epoch = -1, .metadata = bytes_str("")};
-    return (struct kafka_offset_fetched_partition){.index = partition,
-                                                   .offset = b->offset,
-                                                   .leader_epoch = b->leader_epoch,
-                                                   .metadata = bytes_str(b->metadata)};
-}
-
-/* Who names no topic gets all; bookmarks lie by topic. */
-static struct kafka_offset_fetched_topic_list all_of(const struct kafka *n, const struct group *g,
-                                                     struct out *out)
-{
-    uint32_t many = 0;
-    for (const struct bookmark *b = g ? g->bookmarks : NULL; b; b = b->next)
-        many++;
-    struct kafka_offset_fetched_topic *topics = step_alloc(out, many * sizeof *topics);
-    struct kafka_offset_fetched_partition *all = step_alloc(out, many * sizeof *all);
-    struct kafka_offset_fetched_topic_list list = {topics, 0};
-    for (const struct bookmark *b = g ? g->bookmarks : NULL; b; b = b->next) {
-        struct bytes topic = bytes_str(b->topic);
-        if (list.n == 0 || !bytes_equal(topics[list.n - 1].name, topic))
-            topics[list.n++] = (struct kafka_offset_fetched_topic){topic, {all, 0}};
-        *all++ = fetched(n, g, topic, b->partition);
-        topics[list.n - 1].partitions.n++;
-    }
-    return list;
+    return metadata_topic_by_id(&n->metadata, b->topic_id) != NULL;
 }
 
 /* A transaction that is under way moves it: who reads on from here now might do again what that has
@@ -245,6 +242,43 @@ static bool is_moving(struct kafka *n, struct bytes group, struct bytes topic, i
     return n->undecided && undecided_has(n, groups_record(&key, NULL, out).key);
 }
 
+static struct kafka_offset_fetched_partition fetched(const struct kafka *n,
+                                                     const struct bookmark *b, int32_t partition)
+{
+    if (!b || !is_current(n, b))
+        return (struct kafka_offset_fetched_partition){
+            .index = partition, .offset = -1, .leader_epoch = -1, .metadata = bytes_str("")};
+    return (struct kafka_offset_fetched_partition){.index = partition,
+                                                   .offset = b->offset,
+                                                   .leader_epoch = b->leader_epoch,
+                                                   .metadata = b->metadata};
+}
+
+/* Who names no topic gets all; bookmarks lie by topic. */
+static struct kafka_offset_fetched_topic_list all_of(struct kafka *n, const struct group *g,
+                                                     bool require_stable, struct out *out)
+{
+    uint32_t many = 0;
+    for (const struct bookmark *b = g ? g->bookmarks : NULL; b; b = b->next)
+        many++;
+    struct kafka_offset_fetched_topic *topics = step_alloc(out, many * sizeof *topics);
+    struct kafka_offset_fetched_partition *all = step_alloc(out, many * sizeof *all);
+    struct kafka_offset_fetched_topic_list list = {topics, 0};
+    for (const struct bookmark *b = g ? g->bookmarks : NULL; b; b = b->next) {
+        struct bytes topic = bytes_str(b->topic);
+        if (!is_current(n, b))
+            continue;
+        if (list.n == 0 || !bytes_equal(topics[list.n - 1].name, topic))
+            topics[list.n++] = (struct kafka_offset_fetched_topic){topic, {all, 0}};
+        *all = fetched(n, b, b->partition);
+        if (require_stable && is_moving(n, bytes_str(g->name), topic, b->partition, out))
+            all->error = KAFKA_UNSTABLE_OFFSET_COMMIT;
+        all++;
+        topics[list.n - 1].partitions.n++;
+    }
+    return list;
+}
+
 void take_offset_fetch(struct kafka *n, const struct call *c, const void *request, struct out *out)
 {
     const struct kafka_offset_fetch_request *q = request;
@@ -252,7 +286,7 @@ void take_offset_fetch(struct kafka *n, const struct call *c, const void *reques
     enum kafka_error error = groups_named(n, q->group_id, &g, out);
     struct kafka_offset_fetch_response r = {.error = (int16_t)error};
     if (!q->topics.at) {
-        r.topics = all_of(n, error ? NULL : g, out);
+        r.topics = all_of(n, error ? NULL : g, q->require_stable, out);
         port_answer(n, c, &r, out);
         return;
     }
@@ -262,7 +296,8 @@ void take_offset_fetch(struct kafka *n, const struct call *c, const void *reques
         struct kafka_offset_fetched_partition *all =
             step_alloc(out, wanted->partitions.n * sizeof *all);
         for (uint32_t i = 0; i < wanted->partitions.n; i++) {
-            all[i] = fetched(n, error ? NULL : g, wanted->name, wanted->partitions.at[i]);
+            int32_t index = wanted->partitions.at[i];
+            all[i] = fetched(n, error || !g ? NULL : bookmark_find(g, wanted->name, index), index);
             all[i].error = (int16_t)error;
             if (!error && q->require_stable &&
                 is_moving(n, q->group_id, wanted->name, all[i].index, out))

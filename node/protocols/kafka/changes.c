@@ -9,7 +9,8 @@
 enum { WAIT_LEAST_MS = 5000, WAIT_MOST_MS = 60000 };
 
 static const struct change_kind *const kinds[] = {
-    &admin_create, &admin_delete, &admin_grow, &admin_alter, &about_metadata, NULL,
+    &admin_create, &admin_delete,    &admin_grow,     &admin_alter,
+    &admin_amend,  &elections_elect, &about_metadata, NULL,
 };
 
 struct waiting {

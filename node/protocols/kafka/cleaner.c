@@ -30,9 +30,12 @@ static uint32_t find_limit(const struct kafka *n, const struct replica *r)
     return limit;
 }
 
-static bool is_due(const struct replica *r, uint32_t limit)
+static bool is_due(const struct kafka *n, const struct replica *r, uint32_t limit)
 {
     uint64_t dirty = 0, clean = 0;
+    if (limit > r->cleaned.n &&
+        batch_age(&r->log.places[r->cleaned.n], n->wall_ms) > r->config.max_compaction_lag_ms)
+        return true;
     for (uint32_t i = 0; i < limit; i++)
         *(i < r->cleaned.n ? &clean : &dirty) += r->log.places[i].bytes;
     return dirty > 0 && dirty * 1000 >= (dirty + clean) * (uint64_t)r->config.dirty_ratio;
@@ -64,10 +67,10 @@ static void look(struct kafka *n)
     for (struct replica *r = n->replicas; r; r = r->next) {
         if (!r->config.compacts)
             continue;
-        if (r->config.min_compaction_lag_ms > 0)
+        if (r->config.min_compaction_lag_ms > 0 || r->config.max_compaction_lag_ms != INT64_MAX)
             n->cleaner.due = n->now + LOOK_MS * NSEC_PER_MS;
         uint32_t limit = find_limit(n, r);
-        if (is_due(r, limit)) {
+        if (is_due(n, r, limit)) {
             begin(n, r, limit);
             return;
         }

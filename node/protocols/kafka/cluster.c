@@ -37,6 +37,7 @@ void cluster_go_on(struct kafka *n, struct out *out)
         return;
     ask_go_on(n, out);
     members_go_on(n, out);
+    elections_go_on(n, out);
     replicas_go_on(n, out);
     agree_go_on(n, out);
     learn(n, out);

@@ -9,8 +9,11 @@
  *   follow.c       what a follower copies, and what it takes back before
  *   changes.c      requests that need a record placed
  *   admin.c        topics, their partitions and settings, as clients change them
+ *   admin_errors.c why a change was rejected, in words
+ *   elect_leaders.c leader elections that a client requests, or that restore the balance
  *   orders.c       the same, by a user's words
  *   about.c        what clients learn of the cluster
+ *   describe_configs.c  the settings of topics and brokers, as clients see them
  *   cluster.c      which of them hears what */
 #ifndef ORRERY_KAFKA_CLUSTER_H
 #define ORRERY_KAFKA_CLUSTER_H
@@ -86,6 +89,7 @@ struct lives {
     bool joined;       /* In this life; */
     nsec joined_at;    /* since then. */
     nsec beat;         /* When it says the next time that it lives. */
+    nsec balance_at;   /* When the controller next looks for partitions to give back. */
     nsec grow_at;      /* With GROW_UNDER_KEYS. */
 };
 
@@ -187,7 +191,8 @@ struct change_kind {
     void (*answer)(struct kafka *n, const struct call *c, const void *request,
                    const int16_t *errors, struct out *out);
 };
-extern const struct change_kind admin_create, admin_delete, admin_grow, admin_alter, about_metadata;
+extern const struct change_kind admin_create, admin_delete, admin_grow, admin_alter, admin_amend,
+    elections_elect, about_metadata;
 
 void take_changes(struct kafka *n, const struct call *c, const void *request, struct out *out);
 void changes_placed(struct kafka *n, uint64_t mark, enum kafka_error error);
@@ -195,7 +200,13 @@ void changes_placed(struct kafka *n, uint64_t mark, enum kafka_error error);
 char *admin_text(struct bytes b, struct out *out);
 void admin_topic(const struct kafka *n, KafkaMetadata__Topic *t, int32_t partitions,
                  int32_t factor);
-const char *admin_why(int16_t error); /* In words, or Kafka's name for it. */
+/* Checks the settings in a change before it is proposed, and puts their values in canonical form.
+ */
+enum kafka_error admin_check_configs(KafkaMetadata__Change *c, struct out *out);
+/* Explains why a change was rejected. The text lasts until the end of the step. */
+const char *admin_why(const struct kafka *n, const KafkaMetadata__Change *c, int16_t error,
+                      struct out *out);
+void elections_go_on(struct kafka *n, struct out *out);
 void take_order(struct kafka *n, const struct input *in, struct out *out);
 
 struct address { /* Where clients reach a broker. */
@@ -206,6 +217,8 @@ struct address { /* Where clients reach a broker. */
 };
 struct address *about_address(struct kafka *n, node_id node); /* NULL: nobody said. */
 void about_learn(struct kafka *n, const struct input *in);
+void take_describe_log_dirs(struct kafka *n, const struct call *c, const void *request,
+                            struct out *out);
 void take_describe_configs(struct kafka *n, const struct call *c, const void *request,
                            struct out *out);
 

@@ -3,6 +3,7 @@
 #include "protocols/kafka/state.h"
 
 #include <string.h>
+#include <strings.h>
 
 /* --- FindCoordinator --- */
 
@@ -38,9 +39,25 @@ void take_find_coordinator(struct kafka *n, const struct call *c, const void *re
 
 /* --- DescribeGroups, ListGroups --- */
 
+static const char *const states[GROUP_STATES] = {
+    [GROUP_EMPTY] = "Empty",   [GROUP_PREPARING] = "PreparingRebalance",
+    [GROUP_STABLE] = "Stable", [GROUP_COMPLETING] = "CompletingRebalance",
+    [GROUP_DEAD] = "Dead",
+};
+
 static struct bytes text(const char *text)
 {
     return bytes_str(text ? text : "");
+}
+
+/* Kafka prints an address as Java does, with a slash in front. */
+static struct bytes host(const struct group_member *m, struct out *out)
+{
+    size_t len = strlen(m->host);
+    char *at = step_alloc(out, len + 1);
+    at[0] = '/';
+    memcpy(at + 1, m->host, len + 1);
+    return bytes_of(at, len > 0 ? len + 1 : 0);
 }
 
 static struct kafka_described_member_list members(const struct group *g, struct out *out)
@@ -53,7 +70,7 @@ static struct kafka_described_member_list members(const struct group *g, struct 
                 .member_id = text(m->id),
                 .group_instance_id = m->instance ? text(m->instance) : bytes_of(NULL, 0),
                 .client_id = text(m->client),
-                .client_host = text(NULL),
+                .client_host = host(m, out),
                 .metadata = group_subscription(g, m),
                 .assignment = m->assignment.base ? m->assignment : text(NULL)};
     return list;
@@ -62,11 +79,6 @@ static struct kafka_described_member_list members(const struct group *g, struct 
 void take_describe_groups(struct kafka *n, const struct call *c, const void *request,
                           struct out *out)
 {
-    static const char *const states[GROUP_STATES] = {
-        [GROUP_EMPTY] = "Empty",   [GROUP_PREPARING] = "PreparingRebalance",
-        [GROUP_STABLE] = "Stable", [GROUP_COMPLETING] = "CompletingRebalance",
-        [GROUP_DEAD] = "Dead",
-    };
     const struct kafka_describe_groups_request *q = request;
     struct kafka_described_group *all = step_alloc(out, q->groups.n * sizeof *all);
     struct kafka_describe_groups_response r = {.groups = {all, q->groups.n}};
@@ -86,59 +98,30 @@ void take_describe_groups(struct kafka *n, const struct call *c, const void *req
     port_answer(n, c, &r, out);
 }
 
+/* An empty filter matches everything, and case is ignored. */
+static bool matches(struct kafka_strings filter, const char *word)
+{
+    for (uint32_t i = 0; i < filter.n; i++)
+        if (filter.at[i].len == strlen(word) &&
+            strncasecmp((const char *)filter.at[i].base, word, filter.at[i].len) == 0)
+            return true;
+    return filter.n == 0;
+}
+
 void take_list_groups(struct kafka *n, const struct call *c, const void *request, struct out *out)
 {
-    struct kafka_listed_group *all = step_alloc(out, GROUPS_MAX * sizeof *all);
-    struct kafka_list_groups_response r = {.groups = {all, 0}};
-    (void)request;
-    for (const struct group *g = n->groups.all; g; g = g->next)
-        all[r.groups.n++] = (struct kafka_listed_group){text(g->name), text(g->type)};
-    port_answer(n, c, &r, out);
-}
-
-/* --- DeleteGroups --- */
-
-static enum kafka_error delete_group(struct kafka *n, struct bytes name, struct out *out)
-{
-    struct group *g;
-    struct internal_mark mark;
-    enum kafka_error error = groups_named(n, name, &g, out);
-    if (error)
-        return error;
-    if (!g)
-        return KAFKA_GROUP_ID_NOT_FOUND;
-    if (g->state != GROUP_EMPTY || g->members)
-        return KAFKA_NON_EMPTY_GROUP;
+    static const char type[] = "classic"; /* The only group protocol that the brokers speak. */
+    const struct kafka_list_groups_request *q = request;
     uint32_t many = 0;
-    for (const struct bookmark *b = g->bookmarks; b; b = b->next)
+    for (const struct group *g = n->groups.all; g; g = g->next)
         many++;
-    struct record *records = step_alloc(out, (many + 1) * sizeof *records);
-    KafkaGroups__Key key = KAFKA_GROUPS__KEY__INIT;
-    key.group = g->name;
-    records[many] = groups_record(&key, NULL, out);
-    many = 0;
-    for (const struct bookmark *b = g->bookmarks; b; b = b->next) {
-        key.topic = (char *)(uintptr_t)b->topic;
-        key.partition = b->partition;
-        records[many++] = groups_record(&key, NULL, out);
-    }
-    error = internal_append(n, &groups_topic, g->partition, NULL, records, many + 1, &mark, out);
-    if (!error) {
-        group_delete(g, n->now, out);
-        groups_drop(n, g);
-    }
-    return error;
-}
-
-void take_delete_groups(struct kafka *n, const struct call *c, const void *request, struct out *out)
-{
-    const struct kafka_delete_groups_request *q = request;
-    struct kafka_deleted_group *all = step_alloc(out, q->groups.n * sizeof *all);
-    struct kafka_delete_groups_response r = {.groups = {all, q->groups.n}};
-    for (uint32_t i = 0; i < q->groups.n; i++) {
-        enum kafka_error error = port_has_room(out) ? delete_group(n, q->groups.at[i], out)
-                                                    : KAFKA_COORDINATOR_NOT_AVAILABLE;
-        all[i] = (struct kafka_deleted_group){q->groups.at[i], (int16_t)error};
-    }
+    struct kafka_listed_group *all = step_alloc(out, many * sizeof *all);
+    struct kafka_list_groups_response r = {.groups = {all, 0}};
+    if (internal_is_loading(n, &groups_topic))
+        r.error = KAFKA_COORDINATOR_LOADING;
+    for (const struct group *g = n->groups.all; g && !r.error; g = g->next)
+        if (matches(q->states, states[g->state]) && matches(q->types, type))
+            all[r.groups.n++] = (struct kafka_listed_group){text(g->name), text(g->type),
+                                                            text(states[g->state]), text(type)};
     port_answer(n, c, &r, out);
 }

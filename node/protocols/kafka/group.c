@@ -93,6 +93,7 @@ static void drop(struct group *g, struct group_member *m)
     memory_free(g->memory, m->id);
     memory_free(g->memory, m->instance);
     memory_free(g->memory, m->client);
+    memory_free(g->memory, m->host);
     memory_free(g->memory, m->protocols);
     memory_free(g->memory, (void *)(uintptr_t)m->assignment.base);
     memory_free(g->memory, m);
@@ -311,6 +312,8 @@ static void listen(struct group *g, struct group_member *m, const struct group_j
 {
     memory_free(g->memory, m->protocols);
     m->protocols = copy(g->memory, q->protocols);
+    memory_free(g->memory, m->host);
+    m->host = group_text(g->memory, q->host);
     m->session = q->session;
     m->rebalance = q->rebalance;
     m->heard = now;
@@ -522,6 +525,11 @@ void group_restore(struct group *g, nsec now, struct out *out)
 void group_delete(struct group *g, nsec now, struct out *out)
 {
     move(g, GROUP_DEAD, now, "somebody deleted it", out);
+}
+
+void group_expire(struct group *g, nsec now, struct out *out)
+{
+    move(g, GROUP_DEAD, now, "it has no members and no committed offsets", out);
 }
 
 void group_check(const struct group *g)

@@ -32,6 +32,7 @@ struct group_member {
     char *id;
     char *instance; /* Keeps its place over a restart; NULL: it does not. */
     char *client;
+    char *host; /* The address that it connected from; empty if that is not known. */
     struct group_protocols *protocols; /* The first it likes best. */
     struct bytes assignment;           /* Its part of the plan. */
     nsec session;                      /* So long it may be silent, */
@@ -47,8 +48,9 @@ struct bookmark {
     int64_t offset;
     int32_t partition;
     int32_t leader_epoch;
-    uint64_t topic_id; /* Another one may have its name later. */
-    char *metadata;
+    uint64_t topic_id;    /* Another one may have its name later. */
+    int64_t committed_ms; /* By the wall clock of the coordinator. */
+    struct bytes metadata;
     char topic[];
 };
 
@@ -63,12 +65,13 @@ struct group {
     char *protocol;
     struct group_member *members;
     struct group_member *leader;
-    bool fresh;    /* PREPARING: nobody reads yet, so there is time for more to come. */
-    bool planned;  /* COMPLETING: the leader has made it. */
-    bool kept;     /* This generation is on its way into the log. */
-    nsec began;    /* This state. */
-    nsec due;      /* With `fresh`. */
-    bool restored; /* As the coordinator before left it: it is not known to the end yet. */
+    bool fresh;             /* PREPARING: nobody reads yet, so there is time for more to come. */
+    bool planned;           /* COMPLETING: the leader has made it. */
+    bool kept;              /* This generation is on its way into the log. */
+    nsec began;             /* This state. */
+    nsec due;               /* With `fresh`. */
+    bool restored;          /* As the coordinator before left it: it is not known to the end yet. */
+    int64_t empty_since_ms; /* When its last member left, by the wall clock. */
     uint64_t numbers;
     struct bookmark *bookmarks;
     char *name;
@@ -83,6 +86,7 @@ struct group_joins {
     struct bytes member;   /* Its id; empty: it has none. */
     struct bytes instance; /* A base of NULL: none. */
     struct bytes client;
+    struct bytes host;
     struct bytes type;
     struct kafka_join_group_protocol_list protocols;
     nsec session;
@@ -112,6 +116,7 @@ void group_leave(struct group *g, struct group_member *m, nsec now, struct out *
 void group_keep(struct group *g, nsec now,
                 struct out *out); /* The plan is in the log: all get it. */
 void group_delete(struct group *g, nsec now, struct out *out);
+void group_expire(struct group *g, nsec now, struct out *out);
 void group_tick(struct group *g, nsec now, struct out *out);
 nsec group_deadline(const struct group *g);
 

@@ -37,12 +37,9 @@ enum kafka_error groups_named(struct kafka *n, struct bytes name, struct group *
 
 struct group *groups_add(struct kafka *n, const char *name, int32_t partition)
 {
-    uint32_t many = 0;
     struct group **end = &n->groups.all;
-    for (; *end; end = &(*end)->next)
-        many++;
-    if (many >= GROUPS_MAX)
-        return NULL;
+    while (*end)
+        end = &(*end)->next;
     *end = group_new(n->memory, name);
     (*end)->number = ++n->groups.numbers;
     (*end)->partition = partition;
@@ -76,6 +73,27 @@ uint32_t groups_count_bookmarks(const struct kafka *n)
     return many;
 }
 
+static bool member_subscribes(const struct group *g, const struct group_member *m,
+                              struct bytes topic, struct out *out)
+{
+    struct arena scratch = scratch_lend(out);
+    const struct kafka_subscription *s =
+        kafka_read_letter(KAFKA_SUBSCRIPTION, group_subscription(g, m), &scratch);
+    bool found = !s;
+    for (uint32_t i = 0; !found && i < s->topics.n; i++)
+        found = bytes_equal(s->topics.at[i], topic);
+    scratch_return(&scratch, out);
+    return found;
+}
+
+bool groups_subscribes(const struct group *g, struct bytes topic, struct out *out)
+{
+    for (const struct group_member *m = g->members; m; m = m->next)
+        if (!m->named && (strcmp(g->type, "consumer") != 0 || member_subscribes(g, m, topic, out)))
+            return true;
+    return false;
+}
+
 /* --- what is stored --- */
 
 static struct bytes pack(const ProtobufCMessage *m, struct out *out)
@@ -89,6 +107,21 @@ struct record groups_record(const KafkaGroups__Key *key, const ProtobufCMessage 
 {
     return (struct record){.key = pack(&key->base, out),
                            .value = value ? pack(value, out) : bytes_of(NULL, 0)};
+}
+
+enum kafka_error groups_erase(struct kafka *n, const struct group *g, struct internal_mark *mark,
+                              struct out *out)
+{
+    KafkaGroups__Key key = KAFKA_GROUPS__KEY__INIT;
+    uint32_t many = 0;
+    for (const struct bookmark *b = g->bookmarks; b; b = b->next)
+        many++;
+    struct record *records = step_alloc(out, (many + 1) * sizeof *records), *next = records;
+    for (const struct bookmark *b = g->bookmarks; b; b = b->next)
+        *next++ = bookmark_tombstone(g, b->topic, b->partition, out);
+    key.group = g->name;
+    *next = groups_record(&key, NULL, out);
+    return internal_append(n, &groups_topic, g->partition, NULL, records, many + 1, mark, out);
 }
 
 static ProtobufCBinaryData binary(struct bytes b)
@@ -109,6 +142,7 @@ static void list_members(const struct group *g, KafkaGroups__Group *m, struct ou
         to->id = from->id;
         to->instance = from->instance ? from->instance : to->instance;
         to->client = from->client;
+        to->host = from->host;
         to->session_ns = from->session;
         to->rebalance_ns = from->rebalance;
         to->subscription = binary(group_subscription(g, from));
@@ -138,6 +172,7 @@ static void restore(struct kafka *n, struct group *g, const KafkaGroups__Group *
     g->restored = true;
     g->generation = from->generation;
     g->protocol = group_text(n->memory, bytes_str(from->protocol));
+    g->type = group_text(n->memory, bytes_str(from->protocol_type));
     for (size_t i = 0; i < from->n_members; i++) {
         const KafkaGroups__Group__Member *m = from->members[i];
         struct kafka_join_group_protocol protocol = {
@@ -145,6 +180,7 @@ static void restore(struct kafka *n, struct group *g, const KafkaGroups__Group *
         struct group_joins q = {.instance =
                                     m->instance[0] ? bytes_str(m->instance) : bytes_of(NULL, 0),
                                 .client = bytes_str(m->client),
+                                .host = bytes_str(m->host),
                                 .type = bytes_str(from->protocol_type),
                                 .protocols = {&protocol, 1},
                                 .session = m->session_ns,
@@ -158,25 +194,28 @@ static void restore(struct kafka *n, struct group *g, const KafkaGroups__Group *
 
 /* Of the group itself. Before this broker coordinated it, it was as the newest record says; now it
  * is as its members have it here, who wait for their plan until that is stored. */
-static void learn_group(struct kafka *n, struct group *g, int32_t partition, const char *name,
-                        const KafkaGroups__Group *m, bool old, struct out *out)
+static struct group *learn_group(struct kafka *n, struct group *g, int32_t partition,
+                                 const char *name, const KafkaGroups__Group *m, bool old,
+                                 struct out *out)
 {
-    if (old) {
-        struct bookmark *kept = NULL;
-        if (g && m) {
-            kept = g->bookmarks;
-            g->bookmarks = NULL;
-        }
-        if (g)
-            groups_drop(n, g);
-        g = m ? groups_add(n, name, partition) : NULL;
-        if (g) {
-            g->bookmarks = kept;
-            restore(n, g, m);
-        }
-    } else if (g && m && g->generation == m->generation) {
-        group_keep(g, n->now, out);
+    if (!old) {
+        if (g && m && g->generation == m->generation)
+            group_keep(g, n->now, out);
+        return g;
     }
+    /* Offsets have tombstones of their own, so they outlive the tombstone of their group. */
+    struct bookmark *kept = g ? g->bookmarks : NULL;
+    if (g) {
+        g->bookmarks = NULL;
+        groups_drop(n, g);
+    }
+    if (!m && !kept)
+        return NULL;
+    g = groups_add(n, name, partition);
+    g->bookmarks = kept;
+    if (m)
+        restore(n, g, m);
+    return g;
 }
 
 static void learn_record(struct kafka *n, int32_t partition, const struct record *r, bool old,
@@ -195,13 +234,17 @@ static void learn_record(struct kafka *n, int32_t partition, const struct record
         return;
     struct group *g = find(n, bytes_str(key->group));
     if (about_group) {
-        learn_group(n, g, partition, key->group, (const KafkaGroups__Group *)value, old, out);
+        g = learn_group(n, g, partition, key->group, (const KafkaGroups__Group *)value, old, out);
+        if (g && value)
+            g->empty_since_ms =
+                r->timestamp; /* An empty group's last record is the one that says so. */
         return;
     }
     if (!g && value)
         g = groups_add(n, key->group, partition);
     if (g && value)
-        bookmark_set(g, key->topic, key->partition, (const KafkaGroups__Bookmark *)value);
+        bookmark_set(g, key->topic, key->partition, (const KafkaGroups__Bookmark *)value,
+                     r->timestamp);
     else if (g)
         bookmark_drop(g, bytes_str(key->topic), key->partition);
     if (g && value && !old)

@@ -98,6 +98,19 @@ enum kafka_error internal_judge(struct kafka *n, const struct internal_topic *t,
     return i->learnt < i->began ? KAFKA_COORDINATOR_LOADING : KAFKA_NONE;
 }
 
+bool internal_is_loading(const struct kafka *n, const struct internal_topic *t)
+{
+    for (const struct internal *i = n->internals.all; i; i = i->next)
+        if (i->topic == t && i->learnt < i->began)
+            return true;
+    return false;
+}
+
+bool internal_is_caught_up(const struct kafka *n, const struct internal *i)
+{
+    return holds(n, i) && i->learnt >= n->by_number[i->number]->log.end;
+}
+
 /* --- writing --- */
 
 enum kafka_error internal_append(struct kafka *n, const struct internal_topic *t, int32_t partition,
@@ -159,7 +172,8 @@ static void begin(struct kafka *n, const struct internal_topic *t, const struct 
                            .number = r->number,
                            .epoch = r->epoch,
                            .began = r->log.end,
-                           .learnt = r->log.start};
+                           .learnt = r->log.start,
+                           .checked_at = n->now};
     n->internals.all = i;
 }
 

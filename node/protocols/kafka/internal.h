@@ -36,6 +36,9 @@ struct internal {
     int64_t began;   /* What is before this offset is old. */
     int64_t learnt;  /* It knows what is before this one. */
     uint64_t tag;    /* Of the batches that it waits for; 0: of none. */
+    /* For group_expiry.c: */
+    uint64_t swept;  /* The metadata record at the last search for offsets of deleted topics. */
+    nsec checked_at; /* The last search for expired offsets. */
 };
 
 struct internals {
@@ -53,6 +56,11 @@ node_id internal_leader(struct kafka *n, const struct internal_topic *t, struct 
  * that clients are told, who then ask again, or elsewhere. */
 enum kafka_error internal_judge(struct kafka *n, const struct internal_topic *t, struct bytes key,
                                 int32_t *partition, struct out *out);
+
+/* Whether this broker is still loading one of the partitions that it leads. */
+bool internal_is_loading(const struct kafka *n, const struct internal_topic *t);
+/* Whether every record that was appended to the partition has been learned. */
+bool internal_is_caught_up(const struct kafka *n, const struct internal *i);
 
 /* Until when a batch is not yet, or never, on all that are in sync. */
 struct internal_mark {

@@ -148,7 +148,7 @@ static enum kafka_error judge_join(struct kafka *n, const struct kafka_join_grou
     if (*g)
         return KAFKA_NONE;
     (void)internal_leader(n, &groups_topic, q->group_id, &partition, out);
-    *g = groups_add(n, admin_text(q->group_id, out), partition);
+    *g = groups_make_room(n, out) ? groups_add(n, admin_text(q->group_id, out), partition) : NULL;
     return *g ? KAFKA_NONE : KAFKA_GROUP_MAX_SIZE_REACHED;
 }
 
@@ -162,6 +162,7 @@ void take_join_group(struct kafka *n, const struct call *c, const void *request,
     struct group_joins joins = {.member = q->member_id,
                                 .instance = q->group_instance_id,
                                 .client = bytes_str(told_text(c->who, out)),
+                                .host = kafka_frame_trailer(c->frame),
                                 .type = q->protocol_type,
                                 .protocols = q->protocols,
                                 .session = (nsec)q->session_timeout_ms * NSEC_PER_MS,

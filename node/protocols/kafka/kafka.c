@@ -79,6 +79,7 @@ static void step(void *core, const struct input *in, struct out *out)
     cluster_go_on(n, out);
     internal_go_on(n, out);
     groups_go_on(n, out);
+    groups_expire(n, out);
     transactions_go_on(n, out);
     retention_go_on(n, out);
     cleaner_go_on(n, out);

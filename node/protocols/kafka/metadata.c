@@ -1,7 +1,6 @@
 #include "protocols/kafka/metadata.h"
 
 #include "base/check.h"
-#include "protocols/kafka/configs.h"
 
 #include <string.h>
 
@@ -112,20 +111,25 @@ static node_id first_alive(const struct metadata *m, const struct metadata_parti
     return NODE_NONE;
 }
 
-/* The first in sync that lives. An unclean one knows no better than itself, so it is alone in sync,
- * and what it lacks is lost. */
+/* An unclean leader is the only in-sync replica afterward, and the records that it lacks are lost.
+ */
+static void elect_unclean(const struct metadata *m, struct metadata_partition *p)
+{
+    p->leader = first_alive(m, p, UINT32_MAX);
+    p->unclean = p->leader != NODE_NONE;
+    if (p->unclean) {
+        p->in_sync = 1U << metadata_place(p, p->leader);
+        p->left = 0;
+    }
+}
+
+/* Elects the first live in-sync replica. */
 static void elect(const struct metadata *m, struct metadata_partition *p, bool unclean)
 {
     p->leader = first_alive(m, p, p->in_sync);
     p->unclean = false;
-    if (p->leader == NODE_NONE && may_be_unclean(p->topic, unclean)) {
-        p->leader = first_alive(m, p, UINT32_MAX);
-        p->unclean = p->leader != NODE_NONE;
-        if (p->unclean) {
-            p->in_sync = 1U << metadata_place(p, p->leader);
-            p->left = 0;
-        }
-    }
+    if (p->leader == NODE_NONE && may_be_unclean(p->topic, unclean))
+        elect_unclean(m, p);
 }
 
 static bool is_longer(struct log_position a, struct log_position b)
@@ -325,6 +329,35 @@ static void reconfigure(struct metadata *m, const KafkaMetadata__Configure *c)
         }
 }
 
+static void amend(struct metadata *m, const KafkaMetadata__Amend *c)
+{
+    struct config_overrides o;
+    KafkaMetadata__Config all[CONFIG_KINDS], *list[CONFIG_KINDS];
+    KafkaMetadata__Configure whole = KAFKA_METADATA__CONFIGURE__INIT;
+    CHECK(metadata_amended(metadata_topic(m, bytes_str(c->topic)), c, &o));
+    whole.topic = c->topic;
+    whole.configs = list;
+    for (size_t i = 0; i < CONFIG_KINDS; i++) {
+        if (!o.has[i])
+            continue;
+        kafka_metadata__config__init(&all[i]);
+        all[i].name = (char *)(uintptr_t)config_kinds[i].name;
+        all[i].value = o.value[i];
+        list[whole.n_configs++] = &all[i];
+    }
+    reconfigure(m, &whole);
+}
+
+static void elect_on_request(struct metadata *m, const KafkaMetadata__Elect *c)
+{
+    struct metadata_partition *p = &metadata_topic_by_id(m, c->topic)->partitions[c->partition];
+    elect(m, p, false);
+    if (p->leader == NODE_NONE)
+        elect_unclean(m, p);
+    p->epoch++;
+    p->version++;
+}
+
 static void set_in_sync(struct metadata *m, const KafkaMetadata__InSync *c)
 {
     struct metadata_partition *p = &metadata_topic_by_id(m, c->topic)->partitions[c->partition];
@@ -363,6 +396,12 @@ static void change(struct metadata *m, const KafkaMetadata__Change *c)
         break;
     case KAFKA_METADATA__CHANGE__KIND_CONFIGURE:
         reconfigure(m, c->configure);
+        break;
+    case KAFKA_METADATA__CHANGE__KIND_AMEND:
+        amend(m, c->amend);
+        break;
+    case KAFKA_METADATA__CHANGE__KIND_ELECT:
+        elect_on_request(m, c->elect);
         break;
     case KAFKA_METADATA__CHANGE__KIND_IN_SYNC:
         set_in_sync(m, c->in_sync);

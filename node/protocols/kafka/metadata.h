@@ -10,6 +10,7 @@
 #include "codec/kafka_errors.h"
 #include "core/core.h"
 #include "kafka_metadata.pb-c.h"
+#include "protocols/kafka/configs.h"
 
 enum {
     REPLICATION_MAX = 16,  /* Of a partition. */
@@ -80,6 +81,9 @@ enum kafka_error metadata_apply(struct metadata *m, uint64_t number,
                                 const KafkaMetadata__Change *c);
 /* What metadata_apply() would return if this were the next record. */
 enum kafka_error metadata_judge(const struct metadata *m, const KafkaMetadata__Change *c);
+/* The settings that a topic has after these edits. Returns false if they are not valid. */
+bool metadata_amended(const struct metadata_topic *t, const KafkaMetadata__Amend *c,
+                      struct config_overrides *o);
 
 /* All of it, as one record; in the arena, which must have room. */
 KafkaMetadata__Snapshot *metadata_snapshot(const struct metadata *m, struct arena *a);

@@ -14,11 +14,46 @@ static bool is_name(const char *name)
 
 static bool are_configs(KafkaMetadata__Config *const *all, size_t n)
 {
-    struct topic_config c = {0};
+    struct topic_config c = {.max_compaction_lag_ms = INT64_MAX};
     for (size_t i = 0; i < n; i++)
-        if (!config_read(&c, bytes_str(all[i]->name), bytes_str(all[i]->value)))
+        if (!(all[i]->extended || config_is_original(all[i]->name, all[i]->value)) ||
+            !config_read(&c, bytes_str(all[i]->name), bytes_str(all[i]->value)))
             return false;
-    return true;
+    return c.min_compaction_lag_ms <= c.max_compaction_lag_ms;
+}
+
+static bool apply_edit(struct config_overrides *o, const KafkaMetadata__Amend__Edit *e)
+{
+    const struct config_kind *kind = config_kind(bytes_str(e->name));
+    if (!kind)
+        return false;
+    size_t i = (size_t)(kind - config_kinds);
+    if (e->operation == KAFKA_METADATA__AMEND__OPERATION__SET)
+        return config_override(o, e->name, e->value);
+    if (e->operation == KAFKA_METADATA__AMEND__OPERATION__DELETE) {
+        o->has[i] = false;
+        return true;
+    }
+    return (o->has[i] || config_override(o, e->name, e->fallback)) &&
+           config_edit_list(o->value[i], e->value,
+                            e->operation == KAFKA_METADATA__AMEND__OPERATION__APPEND);
+}
+
+bool metadata_amended(const struct metadata_topic *t, const KafkaMetadata__Amend *c,
+                      struct config_overrides *o)
+{
+    struct topic_config all = {.max_compaction_lag_ms = INT64_MAX};
+    memset(o->has, 0, sizeof o->has);
+    for (uint32_t i = 0; i < t->n_configs; i++)
+        (void)config_override(o, t->configs[i].name, t->configs[i].value);
+    for (size_t i = 0; i < c->n_edits; i++)
+        if (!apply_edit(o, c->edits[i]))
+            return false;
+    for (size_t i = 0; i < CONFIG_KINDS; i++)
+        if (o->has[i] &&
+            !config_read(&all, bytes_str(config_kinds[i].name), bytes_str(o->value[i])))
+            return false;
+    return all.min_compaction_lag_ms <= all.max_compaction_lag_ms;
 }
 
 /* Each broker at most once, and one of them lives. */
@@ -81,6 +116,33 @@ static enum kafka_error judge_configure(const struct metadata *m, const KafkaMet
     return are_configs(c->configs, c->n_configs) ? KAFKA_NONE : KAFKA_INVALID_CONFIG;
 }
 
+static enum kafka_error judge_amend(const struct metadata *m, const KafkaMetadata__Amend *c)
+{
+    struct config_overrides o;
+    const struct metadata_topic *t = metadata_topic(m, bytes_str(c->topic));
+    if (!t)
+        return KAFKA_UNKNOWN_TOPIC_OR_PARTITION;
+    return metadata_amended(t, c, &o) ? KAFKA_NONE : KAFKA_INVALID_CONFIG;
+}
+
+static enum kafka_error judge_elect(const struct metadata *m, const KafkaMetadata__Elect *c)
+{
+    const struct metadata_topic *t = metadata_topic_by_id(m, c->topic);
+    if (!t || c->partition >= t->n_partitions)
+        return KAFKA_UNKNOWN_TOPIC_OR_PARTITION;
+    const struct metadata_partition *p = &t->partitions[c->partition];
+    if (c->unclean ? p->leader != NODE_NONE : p->leader == p->replicas[0])
+        return KAFKA_ELECTION_NOT_NEEDED;
+    if (!c->unclean)
+        return metadata_in_sync(p, p->replicas[0]) && metadata_alive(m, p->replicas[0])
+                   ? KAFKA_NONE
+                   : KAFKA_PREFERRED_LEADER_NOT_AVAILABLE;
+    for (uint32_t i = 0; i < p->n_replicas; i++)
+        if (metadata_alive(m, p->replicas[i]))
+            return KAFKA_NONE;
+    return KAFKA_ELIGIBLE_LEADERS_NOT_AVAILABLE;
+}
+
 static enum kafka_error judge_in_sync(const struct metadata *m, node_id by,
                                       const KafkaMetadata__InSync *c)
 {
@@ -126,6 +188,10 @@ enum kafka_error metadata_judge(const struct metadata *m, const KafkaMetadata__C
                                                                : KAFKA_UNKNOWN_TOPIC_OR_PARTITION;
     case KAFKA_METADATA__CHANGE__KIND_CONFIGURE:
         return judge_configure(m, c->configure);
+    case KAFKA_METADATA__CHANGE__KIND_AMEND:
+        return judge_amend(m, c->amend);
+    case KAFKA_METADATA__CHANGE__KIND_ELECT:
+        return judge_elect(m, c->elect);
     case KAFKA_METADATA__CHANGE__KIND_IN_SYNC:
         return judge_in_sync(m, c->by, c->in_sync);
     case KAFKA_METADATA__CHANGE__KIND_SNAPSHOT:

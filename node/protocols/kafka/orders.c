@@ -5,8 +5,9 @@
 
 #include <string.h>
 
-static const char usage[] = "what is to change? For example: topic orders 3, partitions orders 4, "
-                            "config orders retention.ms=1000, forget orders";
+static const char usage[] =
+    "expected one of: topic NAME PARTITIONS [REPLICAS] [SETTING=VALUE ...], "
+    "partitions NAME COUNT, config NAME SETTING=VALUE ..., forget NAME";
 
 static bool number_of(struct bytes word, uint32_t *n)
 {
@@ -132,11 +133,13 @@ void take_order(struct kafka *n, const struct input *in, struct out *out)
 {
     KafkaMetadata__Change c = KAFKA_METADATA__CHANGE__INIT;
     const char *why = read_order(n, in, &c, out) ? NULL : usage;
-    enum kafka_error error = why ? KAFKA_NONE : metadata_judge(&n->metadata, &c);
+    enum kafka_error error = why ? KAFKA_NONE : admin_check_configs(&c, out);
+    if (!why && !error)
+        error = metadata_judge(&n->metadata, &c);
     if (error)
-        why = admin_why((int16_t)error);
+        why = admin_why(n, &c, (int16_t)error, out);
     else if (!why && !agree_wish(n, &c, out))
-        why = "too many changes wait already";
+        why = "too many metadata changes are pending; try again later";
     if (!why)
         return;
     Kafka__OrderRefused m = KAFKA__ORDER_REFUSED__INIT;

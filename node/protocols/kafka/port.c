@@ -37,7 +37,13 @@ static const struct handler {
     {KAFKA_OFFSET_FOR_LEADER_EPOCH, take_offset_for_leader_epoch},
     {KAFKA_DESCRIBE_CONFIGS, take_describe_configs},
     {KAFKA_ALTER_CONFIGS, take_changes},
+    {KAFKA_INCREMENTAL_ALTER_CONFIGS, take_changes},
     {KAFKA_CREATE_PARTITIONS, take_changes},
+    {KAFKA_ELECT_LEADERS, take_changes},
+    {KAFKA_OFFSET_DELETE, take_offset_delete},
+    {KAFKA_DESCRIBE_LOG_DIRS, take_describe_log_dirs},
+    {KAFKA_LIST_TRANSACTIONS, take_list_transactions},
+    {KAFKA_DESCRIBE_TRANSACTIONS, take_describe_transactions},
 };
 
 static void reply(struct out *out, const struct call *c, struct bytes answer)
@@ -74,7 +80,7 @@ void port_answer(struct kafka *n, const struct call *c, const void *response, st
     if (answer.base)
         reply(out, c, answer);
     else
-        port_end(c, "its answer is too large", out);
+        port_end(c, "the response to this request would be too large", out);
 }
 
 static bool is_answered(int api)
@@ -110,7 +116,7 @@ void port_request(struct kafka *n, const struct input *in, struct out *out)
             handlers[i].take(n, &c, q.body, out);
             return;
         }
-    port_end(&c, result ? error : "nobody here answers this", out);
+    port_end(&c, result ? error : "the broker does not support this request", out);
 }
 
 /* --- who waits --- */

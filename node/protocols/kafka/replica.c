@@ -242,10 +242,25 @@ void replica_restart(struct kafka *n, struct replica *r, int64_t offset, struct 
 
 /* --- batches --- */
 
+/* A batch that is synced at once also satisfies any flush.ms. */
+static bool must_sync(const struct topic_config *c, const struct record_batch *b)
+{
+    int64_t end = b->base_offset + b->last_offset_delta + 1;
+    return c->flush_ms != INT64_MAX ||
+           b->base_offset / c->flush_messages != end / c->flush_messages;
+}
+
+/* The cleaner skips the active segment, so that segment must not outlast max.compaction.lag.ms. */
+static int64_t segment_ms(const struct topic_config *c)
+{
+    return c->compacts && c->max_compaction_lag_ms < c->segment_ms ? c->max_compaction_lag_ms
+                                                                   : c->segment_ms;
+}
+
 bool replica_append(struct kafka *n, struct replica *r, const struct record_batch *b,
                     struct bytes who, struct out *out)
 {
-    bool rolls = partition_rolls(&r->log, b, r->config.segment_bytes, r->config.segment_ms);
+    bool rolls = partition_rolls(&r->log, b, r->config.segment_bytes, segment_ms(&r->config));
     if (!partition_append(&r->log, b, rolls))
         return false;
     uint8_t *place = step_alloc(out, RECORD_BATCH_PLACE);
@@ -258,7 +273,8 @@ bool replica_append(struct kafka *n, struct replica *r, const struct record_batc
          .summed = true, /* Whoever took it has compared its checksum. */
          .checksum = b->checksum},
     };
-    lsn at = out_append(out, log_of(r), rolls ? ROLLED : BATCH, (struct body){slices, 2});
+    lsn at = (must_sync(&r->config, b) ? out_append_synced : out_append)(
+        out, log_of(r), rolls ? ROLLED : BATCH, (struct body){slices, 2});
     CHECK(at == replica_batch(r, r->log.n_places - 1).at);
     if (rolls)
         told_rolled(r, b->base_offset, out);

@@ -133,18 +133,7 @@ static void leave_behind(struct kafka *n, struct replica *r, struct out *out)
 
 void metadata_config(const struct kafka *n, const struct metadata_topic *t, struct topic_config *c)
 {
-    const Kafka__Settings *s = n->settings;
-    *c = (struct topic_config){.min_insync_replicas = s->min_insync_replicas,
-                               .max_message_bytes = s->message_max_bytes,
-                               .segment_bytes = s->segment_bytes,
-                               .segment_ms = INT64_C(7) * 24 * 3600 * 1000,
-                               .retention_ms = s->retention_ms,
-                               .retention_bytes = s->retention_bytes,
-                               .delete_retention_ms = s->delete_retention_ms,
-                               .dirty_ratio = (int64_t)(s->min_cleanable_dirty_ratio * 1000),
-                               .deletes = s->cleanup_policy != KAFKA__CLEANUP_POLICY__COMPACT,
-                               .compacts = s->cleanup_policy != KAFKA__CLEANUP_POLICY__DELETE,
-                               .unclean = s->unclean_leader_election_enable};
+    config_defaults(n->settings, c);
     for (uint32_t i = 0; t && i < t->n_configs; i++)
         (void)config_read(c, bytes_str(t->configs[i].name), bytes_str(t->configs[i].value));
 }

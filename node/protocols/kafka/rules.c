@@ -23,6 +23,8 @@ void kafka_defaults(ProtobufCMessage *settings)
     s->group_min_session_timeout_ms = 100;
     s->group_max_session_timeout_ms = 30 * 60 * 1000;
     s->transaction_max_timeout_ms = 15 * 60 * 1000;
+    s->offsets_retention_minutes = 7 * 24 * 60;
+    s->offsets_retention_check_interval_ms = 10 * 60 * 1000;
 }
 
 bool kafka_accept(const ProtobufCMessage *settings, char *why, size_t size)
@@ -36,7 +38,7 @@ bool kafka_accept(const ProtobufCMessage *settings, char *why, size_t size)
     };
     const Kafka__Settings *s = (const Kafka__Settings *)settings;
     if (!(s->min_cleanable_dirty_ratio >= 0 && s->min_cleanable_dirty_ratio <= 1)) {
-        (void)snprintf(why, size, "min_cleanable_dirty_ratio is a share, from 0 to 1");
+        (void)snprintf(why, size, "min_cleanable_dirty_ratio must be between 0 and 1");
         return false;
     }
     return settings_within("num_partitions", s->num_partitions, 1, EACH_MAX, why, size) &&
@@ -46,6 +48,10 @@ bool kafka_accept(const ProtobufCMessage *settings, char *why, size_t size)
                            size) &&
            settings_within("message_max_bytes", s->message_max_bytes, BYTES_LEAST, 16 << 20, why,
                            size) &&
+           settings_within("offsets_retention_minutes", s->offsets_retention_minutes, 1, INT32_MAX,
+                           why, size) &&
+           settings_within("offsets_retention_check_interval_ms",
+                           s->offsets_retention_check_interval_ms, 1, INT32_MAX, why, size) &&
            settings_within("segment_bytes", s->segment_bytes, SEGMENT_LEAST, BYTES_MOST, why, size);
 }
 

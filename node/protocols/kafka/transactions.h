@@ -2,6 +2,7 @@
  *
  *   transaction.c        one of them, as a value
  *   transactions.c       those that are coordinated here, and what their clients ask
+ *   transaction_admin.c  how admin clients list and describe them
  *   markers.c            how partitions learn what was decided
  *   txn_offsets.c        how far a group has read, as a part of one
  *   open_transactions.c  what a partition knows of them
@@ -53,6 +54,11 @@ void take_transactional(struct kafka *n, const struct call *c, const void *reque
 
 void take_txn_offset_commit(struct kafka *n, const struct call *c, const void *request,
                             struct out *out);
+
+void take_list_transactions(struct kafka *n, const struct call *c, const void *request,
+                            struct out *out);
+void take_describe_transactions(struct kafka *n, const struct call *c, const void *request,
+                                struct out *out);
 
 /* Tells the partitions of one that is decided. True: all of them know. */
 bool markers_tell(struct kafka *n, struct coordinated *c, struct out *out);

@@ -155,7 +155,7 @@ static void tell_sent(const struct worker *w, struct out *out)
 
 static void ask_leader(struct worker *w, struct out *out)
 {
-    struct kafka_metadata_wanted topic = {bytes_str(w->settings->results)};
+    struct kafka_metadata_wanted topic = {.name = bytes_str(w->settings->results)};
     struct kafka_metadata_request q = {.topics = {&topic, 1}, .allow_auto_topic_creation = true};
     ask(w, kafka_client_any(&w->client), KAFKA_METADATA, &q, 0, out);
 }
