@@ -174,7 +174,9 @@ static int breaks(const struct order *o, const Orrery__Break *b)
             error = host_break(n->host, b);
         if (error)
             snprintf(o->why, o->why_size, "cannot set this breakpoint on n%u: %s", i,
-                     error_text(error));
+                     error == ERROR_TOO_LARGE
+                         ? "it has too many breakpoints; remove them with --clear"
+                         : "the pattern or the action is invalid");
         else
             faults_break(&o->w->faults, i, b, o->because);
     }
