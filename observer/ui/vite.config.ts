@@ -1,10 +1,24 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vitest/config';
 
+// ORRERY_SUITE selects the default or the extended tests. Both run if it is not set.
+const all = 'tests/**/*.test.ts';
+const needSite = ['tests/labs-alone.test.ts'];
+const suite = process.env.ORRERY_SUITE;
+
 export default defineConfig({
     plugins: [svelte()],
     base: './',
     // Everything comes as files of our own: the policy that the observer sends allows nothing inline.
     build: { target: 'es2022', assetsInlineLimit: 0, cssCodeSplit: false, modulePreload: false, sourcemap: false },
-    test: { include: ['tests/**/*.test.ts'], environment: 'node', testTimeout: 60_000 },
+    test: {
+        include: suite === 'extended' ? needSite : [all],
+        exclude: suite === 'default' ? needSite : [],
+        environment: 'node',
+        testTimeout: 60_000,
+        // Loading the modules costs more than running the tests, so all files share one process and its modules.
+        isolate: false,
+        maxWorkers: 1,
+        minWorkers: 1,
+    },
 });

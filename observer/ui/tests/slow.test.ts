@@ -3,8 +3,8 @@ import { create } from '@bufbuild/protobuf';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { Session } from '../src/model/session.svelte';
 import type { Given } from '../src/tab/given';
-import type { begin } from '../src/tab/module';
-import { simulate, type FromPage } from '../src/tab/simulation';
+import * as module from '../src/tab/module';
+import { simulate, type FromPage, type Simulation } from '../src/tab/simulation';
 import { Took } from '../src/tab/turns';
 import { Paper } from '../src/timeline/paper';
 import { eachMessage } from '../src/timeline/scene';
@@ -12,31 +12,48 @@ import { Looking } from '../src/timeline/view.svelte';
 import { WindowSchema } from '../src/wire/gen/session_pb';
 
 /* An observer whose run tells something in each turn in which time has passed. */
-const run = vi.hoisted(() => ({ ms: 0 }));
-vi.mock('../src/tab/module', async whole => ({
-    ...await whole<object>(),
-    begin: (...[, machine, hearer]: Parameters<typeof begin>) => {
-        const began = machine.awake();
-        const nothing = (): void => undefined;
-        return {
-            boot: nothing, taken: nothing, gone: nothing,
-            turn() {
-                const now = machine.awake() - began;
-                if (now > run.ms) hearer.tell(0, new Uint8Array(1));
-                run.ms = now;
-                return 8;
-            },
-        };
-    },
-}));
+const run = { ms: 0 };
+function begin(...[, machine, hearer]: Parameters<typeof module.begin>): Promise<module.Observer> {
+    const began = machine.awake();
+    const nothing = (): void => undefined;
+    const turn = (): number => {
+        const now = machine.awake() - began;
+        if (now > run.ms) hearer.tell(0, new Uint8Array(1));
+        run.ms = now;
+        return 8;
+    };
+    return Promise.resolve({ boot: nothing, taken: nothing, gone: nothing, turn } as unknown as module.Observer);
+}
+
+function startOnFakeClock(): Promise<Simulation> {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'performance'] });
+    vi.spyOn(module, 'begin').mockImplementation(begin); // vi.mock would leak into the other test files.
+    run.ms = 0;
+    const given = { labs: {}, data: {}, base: 'http://nowhere' } as Given;
+    return simulate(given, () => ({}) as Worker, { trouble: () => undefined, over: error => expect.fail(String(error)) }, new Took());
+}
 
 describe('a run in a tab', () => {
-    afterEach(() => void vi.useRealTimers());
+    afterEach(() => {
+        vi.useRealTimers();
+        vi.restoreAllMocks();
+    });
+
+    it('stops while its tab is hidden, and continues from there', async () => {
+        const simulation = await startOnFakeClock();
+        await vi.advanceTimersByTimeAsync(1000);
+        simulation.hidden();
+        await vi.advanceTimersByTimeAsync(60_000);
+        const stood = run.ms;
+        expect(stood).toBeGreaterThanOrEqual(1000);
+        expect(stood).toBeLessThan(1300);
+        simulation.seen();
+        await vi.advanceTimersByTimeAsync(2000);
+        expect(run.ms).toBe(stood + 2000);
+    });
 
     it('waits for a page that does not take what it is told, and goes on where it was', async () => {
-        vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'performance'] });
-        const given = { labs: {}, data: {}, base: 'http://nowhere' } as Given;
-        const simulation = await simulate(given, () => ({}) as Worker, { trouble: () => undefined, over: error => expect.fail(String(error)) }, new Took());
+        const simulation = await startOnFakeClock();
         const untaken: Uint8Array[] = [];
         const port = { postMessage: (bytes: Uint8Array) => untaken.push(bytes), close: () => undefined } as unknown as MessagePort;
         const say = (data: FromPage): unknown => port.onmessage?.({ data } as MessageEvent);
