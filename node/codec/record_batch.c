@@ -147,6 +147,37 @@ int record_batch_unpack(const struct record_batch *batch, struct arena *a, struc
     return w.at == w.end ? 0 : ERROR_MALFORMED;
 }
 
+bool record_batch_summarize(const struct record_batch *batch, struct arena *a,
+                            struct record_summary *summary)
+{
+    enum compression by = batch->attributes & RECORD_BATCH_COMPRESSION;
+    struct wire w = wire_of(compression_unpack(by, batch->packed, a));
+    int64_t previous = -1;
+    *summary = (struct record_summary){.max_timestamp = INT64_MIN, .all_have_keys = true};
+    for (uint32_t i = 0; i < batch->count; i++) {
+        struct record r = {0};
+        if (!take_record(&w, batch, &r) || r.offset <= previous)
+            return false;
+        previous = r.offset;
+        summary->all_have_keys = summary->all_have_keys && r.key.base;
+        if (r.timestamp > summary->max_timestamp)
+            summary->max_timestamp = r.timestamp;
+    }
+    return w.at && w.at == w.end;
+}
+
+bool record_batch_set_max_timestamp(struct record_batch *batch, int64_t timestamp, struct arena *a)
+{
+    size_t size = batch->whole.len;
+    uint8_t *at = arena_alloc(a, size);
+    if (!at)
+        return false;
+    memcpy(at, batch->whole.base, size);
+    put_big(at + MAX_TIMESTAMP, 8, timestamp);
+    put_big(at + CHECKSUM, 4, crc32c(0, at + ATTRIBUTES, size - ATTRIBUTES));
+    return record_batch_read(bytes_of(at, size), batch) == 1;
+}
+
 void record_batch_place(uint8_t *batch, int64_t base_offset, int32_t leader_epoch)
 {
     put_big(batch + BASE_OFFSET, 8, base_offset);

@@ -1,5 +1,6 @@
 /* Kafka's record batches, format 2: what producers send, partitions keep and consumers get, byte
- * for byte. A broker writes only where a batch stands in its log, which the checksum leaves out.
+ * for byte. A broker fills in the batch's position in its log, which the checksum leaves out, and
+ * corrects a wrong maximum timestamp.
  * Source: https://kafka.apache.org/documentation/#recordbatch */
 #ifndef ORRERY_CODEC_RECORD_BATCH_H
 #define ORRERY_CODEC_RECORD_BATCH_H
@@ -56,6 +57,20 @@ bool record_batch_sound(const struct record_batch *batch);
  * ERROR_TOO_LARGE for the arena, or ERROR_MALFORMED, also for what unpacks to more than that has.
  */
 int record_batch_unpack(const struct record_batch *batch, struct arena *a, struct record **records);
+
+struct record_summary {
+    int64_t max_timestamp;
+    bool all_have_keys;
+};
+
+/* Parses every record without keeping any. The arena is needed only for a compressed batch. Returns
+ * false if the records are malformed, or if they decompress to more than the arena holds. */
+bool record_batch_summarize(const struct record_batch *batch, struct arena *a,
+                            struct record_summary *summary);
+
+/* Replaces *batch with a copy in the arena whose header has this maximum timestamp and a matching
+ * checksum. Returns false, and changes nothing, if the arena is too small. */
+bool record_batch_set_max_timestamp(struct record_batch *batch, int64_t timestamp, struct arena *a);
 
 /* Moves *headers behind the next one; false: there is none. */
 bool record_header(struct bytes *headers, struct bytes *key, struct bytes *value);

@@ -208,7 +208,8 @@ static void job_done(struct loop_job *job)
         list(one);
     sync_full(one);
     lsn durable = log_durable(one->log);
-    if (durable > before)
+    /* As in the simulator, a numbered log also reports a job that only wrote a snapshot. */
+    if (durable > before || (one->number >= LOGS_MAX && durable != LSN_NONE))
         l->io->durable(l->ctx, one->instance, one->number, durable, one->took);
     else
         forget(one);

@@ -3,6 +3,7 @@
 #include "base/check.h"
 #include "base/crc32c.h"
 #include "base/must.h"
+#include "core/stored.h"
 #include "envelope.pb-c.h"
 #include "kafka_words.h"
 #include "print.h"
@@ -161,8 +162,13 @@ static void on_fetch(void *ctx, uint32_t instance, const struct slice *slice, st
 static void on_read(void *ctx, uint32_t instance, uint32_t log, lsn at, uint32_t count,
                     uint64_t tag)
 {
-    (void)ctx, (void)instance, (void)log, (void)at, (void)count, (void)tag;
-    /* It is in the events; answers are not played here. */
+    (void)instance;
+    if (log < LOGS_MAX)
+        return; /* It is in the events; answers are not played here. */
+    struct world_log *l = log_of(node_of(ctx), log);
+    l->read.tag = tag;
+    l->read.at = at;
+    l->read.count = count;
 }
 
 static void on_reply(void *ctx, uint32_t instance, client_id client, uint64_t request,
@@ -330,6 +336,24 @@ void world_wipe(struct world_node *n)
     n->n_logs = 0;
 }
 
+static void answer_read(struct world_node *n, uint32_t log)
+{
+    struct world_log *l = log_of(n, log);
+    struct buf data = {0};
+    uint64_t tag = l->read.tag;
+    l->read.tag = 0;
+    for (size_t i = 0; i < l->n; i++) {
+        const struct world_record *r = &l->records[i];
+        if (r->at < l->read.at || r->at - l->read.at >= l->read.count)
+            continue;
+        uint8_t *header = memset(buf_extend(&data, STORED_HEADER), 0, STORED_HEADER);
+        put_u32(header + STORED_LENGTH_AT, (uint32_t)r->body.len);
+        buf_append(&data, buf_bytes(&r->body));
+    }
+    host_data(n->host, world_moment(n), 1, log, tag, buf_bytes(&data));
+    buf_free(&data);
+}
+
 static void sync_log(struct world_node *n, uint32_t log)
 {
     struct world_log *l = log_of(n, log);
@@ -337,6 +361,8 @@ static void sync_log(struct world_node *n, uint32_t log)
     l->durable_snapshot = l->snapshot_at > 0;
     if (l->n == 0 && !whole) /* It replaced all that was there. */
         host_durable(n->host, world_moment(n), 1, log, l->snapshot_at, 0);
+    else if (!whole && log >= LOGS_MAX && l->records[l->n - 1].durable)
+        host_durable(n->host, world_moment(n), 1, log, l->records[l->n - 1].at, 0);
     if (l->n == 0 || l->records[l->n - 1].durable)
         return;
     for (size_t i = 0; i < l->n; i++)
@@ -356,6 +382,8 @@ void world_sync(struct world_node *n, const char *only)
         core_log_name(n->world->ops, log, name);
         if (!only || strcmp(only, name) == 0)
             sync_log(n, log);
+        if (n->host && n->logs[log].read.tag)
+            answer_read(n, log);
     }
 }
 

@@ -22,6 +22,11 @@ struct world_log {
     lsn snapshot_at;
     struct buf snapshot;
     bool durable_snapshot;
+    struct { /* The newest read of a numbered log. It is answered with the next sync. */
+        uint64_t tag;
+        lsn at;
+        uint32_t count;
+    } read;
 };
 
 struct world;

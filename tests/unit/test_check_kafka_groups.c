@@ -143,6 +143,19 @@ static void a_bookmark_that_goes_back(void **state)
     end(&t, "bookmarks", VERDICT_REFUTED);
 }
 
+static void a_tool_resets_a_group_without_members(void **state)
+{
+    (void)state;
+    for (int64_t offset = 0; offset <= 4; offset += 4) {
+        struct tale t = begin_all();
+        member(&t, "a", "n2", KAFKA__MEMBER__WHAT__LEFT);
+        bookmark(&t, offset);
+        plan(&t, 2, "b");
+        began(&t, SECOND_READER, offset, true);
+        assert_int_equal(end(&t, "left-out", VERDICT_PROVEN), VERDICT_PROVEN);
+    }
+}
+
 static void a_record_that_nobody_finished(void **state)
 {
     (void)state;
@@ -167,6 +180,7 @@ int main(void)
         cmocka_unit_test(the_next_reader_goes_on_at_the_bookmark),
         cmocka_unit_test(a_partition_with_two_readers),
         cmocka_unit_test(a_bookmark_that_goes_back),
+        cmocka_unit_test(a_tool_resets_a_group_without_members),
         cmocka_unit_test(a_record_that_nobody_finished),
         cmocka_unit_test(a_record_that_is_done_for_ever),
     };

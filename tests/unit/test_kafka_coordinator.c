@@ -177,7 +177,17 @@ static void test_too_long(void **state)
     assert_int_equal(finish(r, &w, true), KAFKA_INVALID_PRODUCER_EPOCH);
 }
 
-static int16_t set_bookmark(struct rig *r, const struct writer *w, int64_t offset)
+static int16_t add_offsets(struct rig *r, const struct writer *w)
+{
+    struct kafka_add_offsets_to_txn_request a = {bytes_str("x"), w->id, w->epoch, bytes_str("g")};
+    const struct kafka_add_offsets_to_txn_response *added =
+        rig_answer(r, KAFKA_ADD_OFFSETS_TO_TXN, 1, &a);
+    return added->error;
+}
+
+/* As a member of the group if `member` is not NULL. */
+static int16_t commit_offset(struct rig *r, const struct writer *w, int64_t offset,
+                             const char *member, int32_t generation)
 {
     struct kafka_txn_offset_partition partition = {.offset = offset, .leader_epoch = -1};
     struct kafka_txn_offset_topic topic = {bytes_str("t"), {&partition, 1}};
@@ -185,16 +195,18 @@ static int16_t set_bookmark(struct rig *r, const struct writer *w, int64_t offse
                                                 .group_id = bytes_str("g"),
                                                 .producer_id = w->id,
                                                 .producer_epoch = w->epoch,
-                                                .generation_id = -1,
+                                                .generation_id = generation,
+                                                .member_id = bytes_str(member ? member : ""),
                                                 .topics = {&topic, 1}};
-    struct kafka_add_offsets_to_txn_request a = {bytes_str("x"), w->id, w->epoch, bytes_str("g")};
-    const struct kafka_add_offsets_to_txn_response *added =
-        rig_answer(r, KAFKA_ADD_OFFSETS_TO_TXN, 1, &a);
-    if (added->error)
-        return added->error;
     const struct kafka_txn_offset_commit_response *said =
         rig_answer(r, KAFKA_TXN_OFFSET_COMMIT, 3, &q);
     return said->topics.at->partitions.at->error;
+}
+
+static int16_t set_bookmark(struct rig *r, const struct writer *w, int64_t offset)
+{
+    assert_int_equal(add_offsets(r, w), KAFKA_NONE);
+    return commit_offset(r, w, offset, NULL, -1);
 }
 
 /* Or the error, below 0. */
@@ -229,11 +241,83 @@ static void test_a_bookmark(void **state)
     assert_int_equal(bookmark(r), 8);
 }
 
-/* One that came late began something that its writer does not know of. */
+static void test_writes_need_an_open_transaction(void **state)
+{
+    struct rig *r = *state;
+    struct writer w;
+    ask_for_topic(r);
+    assert_int_equal(init(r, &w, 60000), KAFKA_NONE);
+    assert_int_equal(send(r, &w, "before the first"), KAFKA_INVALID_TXN_STATE);
+    assert_int_equal(add_offsets(r, &w), KAFKA_NONE);
+    assert_int_equal(send(r, &w, "to another partition"), KAFKA_INVALID_TXN_STATE);
+    for (int committed = 0; committed < 2; committed++) {
+        assert_int_equal(add(r, &w), KAFKA_NONE);
+        assert_int_equal(send(r, &w, "a"), KAFKA_NONE);
+        assert_int_equal(finish(r, &w, committed), KAFKA_NONE);
+        assert_int_equal(send(r, &w, "late"), KAFKA_INVALID_TXN_STATE);
+    }
+    assert_int_equal(add(r, &w), KAFKA_NONE);
+    struct writer unknown = {.id = w.id + 1}, future = {.id = w.id, .epoch = 1};
+    assert_int_equal(send(r, &unknown, "b"), KAFKA_INVALID_PRODUCER_ID_MAPPING);
+    assert_int_equal(send(r, &future, "b"), KAFKA_INVALID_TXN_STATE);
+    assert_int_equal(finish(r, &w, true), KAFKA_NONE);
+    assert_string_equal(careful(r), "(a) A a C C");
+
+    struct writer old = w; /* No transaction is open, so no marker tells the partition. */
+    assert_int_equal(init(r, &w, 60000), KAFKA_NONE);
+    assert_int_equal(send(r, &old, "fenced"), KAFKA_INVALID_PRODUCER_EPOCH);
+}
+
+static void test_offsets_need_an_open_transaction(void **state)
+{
+    struct rig *r = *state;
+    struct writer w;
+    ask_for_topic(r);
+    assert_int_equal(init(r, &w, 60000), KAFKA_NONE);
+    assert_int_equal(set_bookmark(r, &w, 5), KAFKA_NONE);
+    assert_int_equal(finish(r, &w, false), KAFKA_NONE);
+    assert_int_equal(commit_offset(r, &w, 6, NULL, -1), KAFKA_INVALID_TXN_STATE);
+    assert_int_equal(add(r, &w), KAFKA_NONE);
+    assert_int_equal(commit_offset(r, &w, 7, NULL, -1), KAFKA_INVALID_TXN_STATE);
+    assert_int_equal(add_offsets(r, &w), KAFKA_NONE);
+    assert_int_equal(finish(r, &w, true), KAFKA_NONE);
+    assert_int_equal(bookmark(r), -1);
+}
+
+static void test_offsets_during_a_rebalance(void **state)
+{
+    struct rig *r = *state;
+    struct writer w;
+    char member[TEXT];
+    struct kafka_join_group_protocol protocol = {bytes_str("range"), bytes_str("")};
+    struct kafka_join_group_request join = {.group_id = bytes_str("g"),
+                                            .session_timeout_ms = 30000,
+                                            .rebalance_timeout_ms = 30000,
+                                            .member_id = bytes_str(""),
+                                            .protocol_type = bytes_str("consumer"),
+                                            .protocols = {&protocol, 1}};
+    ask_for_topic(r);
+    assert_int_equal(init(r, &w, 60000), KAFKA_NONE);
+    assert_int_equal(add_offsets(r, &w), KAFKA_NONE);
+    const struct kafka_join_group_response *joined = rig_answer(r, KAFKA_JOIN_GROUP, 2, &join);
+    assert_int_equal(joined->error, KAFKA_NONE); /* The group now waits for its assignment. */
+    int32_t generation = joined->generation_id;
+    (void)snprintf(member, sizeof member, "%.*s", (int)joined->member_id.len,
+                   (const char *)joined->member_id.base);
+    assert_int_equal(commit_offset(r, &w, 4, member, generation - 1), KAFKA_ILLEGAL_GENERATION);
+    assert_int_equal(commit_offset(r, &w, 5, member, generation), KAFKA_NONE);
+    assert_int_equal(finish(r, &w, true), KAFKA_NONE);
+    assert_int_equal(bookmark(r), 5);
+}
+
+/* Without verification, a late batch opens a transaction that its producer does not know about.
+ * Disks from earlier versions can hold such a batch. */
 static void test_a_leftover(void **state)
 {
     struct rig *r = *state;
     struct writer w, late;
+    r->flaw = "skip-transaction-verification";
+    rig_restart(r);
     ask_for_topic(r);
     assert_int_equal(init(r, &w, 60000), KAFKA_NONE);
     assert_int_equal(add(r, &w), KAFKA_NONE);
@@ -241,6 +325,9 @@ static void test_a_leftover(void **state)
     assert_int_equal(finish(r, &w, false), KAFKA_NONE);
     late = w;
     assert_int_equal(send(r, &late, "b"), KAFKA_NONE);
+    r->flaw = NULL;
+    rig_restart(r);
+    ask_for_topic(r);
     assert_int_equal(init(r, &w, 60000), KAFKA_NONE);
     assert_int_equal(add(r, &w), KAFKA_NONE);
     assert_int_equal(send(r, &w, "c"), KAFKA_NONE);
@@ -295,6 +382,11 @@ int main(void)
         cmocka_unit_test_setup_teardown(test_a_newer_writer, rig_set_up, rig_tear_down),
         cmocka_unit_test_setup_teardown(test_too_long, rig_set_up, rig_tear_down),
         cmocka_unit_test_setup_teardown(test_a_bookmark, rig_set_up, rig_tear_down),
+        cmocka_unit_test_setup_teardown(test_writes_need_an_open_transaction, rig_set_up,
+                                        rig_tear_down),
+        cmocka_unit_test_setup_teardown(test_offsets_need_an_open_transaction, rig_set_up,
+                                        rig_tear_down),
+        cmocka_unit_test_setup_teardown(test_offsets_during_a_rebalance, rig_set_up, rig_tear_down),
         cmocka_unit_test_setup_teardown(test_a_leftover, rig_set_up, rig_tear_down),
         cmocka_unit_test_setup_teardown(test_cleaning, rig_set_up, rig_tear_down),
     };

@@ -11,6 +11,8 @@ enum { MODEL_MAX = 400, PRODUCERS = 4, EPOCHS = 12 };
 struct model {
     struct record_batch batches[MODEL_MAX];
     uint32_t n;
+    struct record_batch deleted[MODEL_MAX]; /* Their producers are still known. */
+    uint32_t n_deleted;
     int64_t start, end;
     int32_t epoch; /* Of the leader. */
 };
@@ -37,8 +39,9 @@ static struct record_batch batch(int64_t offset, int32_t epoch, uint32_t count)
 static const struct record_batch *newest_of(const struct model *m, int64_t producer, uint32_t nth)
 {
     int16_t epoch = -1;
-    for (uint32_t i = m->n; i > 0; i--) {
-        const struct record_batch *b = &m->batches[i - 1];
+    for (uint32_t i = m->n_deleted + m->n; i > 0; i--) {
+        const struct record_batch *b =
+            i > m->n_deleted ? &m->batches[i - 1 - m->n_deleted] : &m->deleted[i - 1];
         if (b->producer_id != producer || (epoch >= 0 && b->producer_epoch != epoch))
             continue;
         epoch = b->producer_epoch;
@@ -154,6 +157,8 @@ static void begin_at(struct partition *p, struct model *m, int64_t offset)
     while (gone + 1 < m->n && behind(&m->batches[gone]) <= offset)
         gone++;
     assert_int_equal(partition_begin_at(p, offset), gone);
+    for (uint32_t i = 0; i < gone; i++)
+        m->deleted[m->n_deleted++] = m->batches[i];
     memmove(m->batches, m->batches + gone, (m->n - gone) * sizeof m->batches[0]);
     m->n -= gone;
     m->start = offset;
@@ -164,6 +169,7 @@ static void restart(struct partition *p, const struct model *m)
 {
     struct partition again;
     partition_init(&again, p->memory, m->start);
+    assert_true(partition_inherit(&again, p->inherited, p->n_inherited));
     for (uint32_t i = 0; i < p->n_epochs; i++)
         assert_true(partition_begin_epoch(&again, p->epochs[i].epoch, p->epochs[i].start));
     for (uint32_t i = 0; i < m->n; i++)

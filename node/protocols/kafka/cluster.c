@@ -11,6 +11,10 @@ void cluster_message(struct kafka *n, const struct input *in, struct out *out)
         agree_placed(n, m->placed, out);
     else if (m && m->kind_case == KAFKA__MESSAGE__KIND_WANTED)
         agree_wanted(n, in->message.from, m->wanted, out);
+    else if (m && m->kind_case == KAFKA__MESSAGE__KIND_VERIFY)
+        verification_take_request(n, in->message.from, m->verify, out);
+    else if (m && m->kind_case == KAFKA__MESSAGE__KIND_VERIFIED)
+        verification_take_reply(n, m->verified);
     else
         out_violation(out, in->message.from, "it is no message", in->message.body);
 }

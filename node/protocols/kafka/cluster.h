@@ -127,6 +127,7 @@ nsec ask_deadline(const struct kafka *n);
 struct copy { /* One of the replicas, as the leader knows it. */
     node_id node;
     int64_t end;        /* -1: it did not say yet. */
+    int64_t start;      /* The log start offset on its disk, as of its latest fetch. */
     int64_t leader_end; /* When it asked last, */
     nsec asked;         /* which was then. */
     nsec caught_up;     /* When it had all that there was. */
@@ -140,7 +141,8 @@ struct copies {        /* How a partition that lies here is copied. */
     uint64_t wish;     /* By this mark. */
     struct copy all[REPLICATION_MAX];
     uint32_t n;
-    int64_t began; /* A leader: here its epoch does. */
+    int64_t began;          /* A leader: here its epoch does. */
+    int64_t required_start; /* A follower must have deleted all earlier records to join the ISR. */
     /* A follower: */
     bool compares;     /* It may have to take something back, */
     uint64_t question; /* and has asked the leader for that, or for records. */
@@ -156,9 +158,9 @@ enum kafka_error replica_check_epoch(const struct replica *r, int32_t epoch);
 /* The settings of a topic; NULL: of those that have none. */
 void metadata_config(const struct kafka *n, const struct metadata_topic *t, struct topic_config *c);
 void replicas_advance(struct kafka *n, struct replica *r, struct out *out); /* What may be read. */
-/* A follower wants what comes from `offset` on. `joined`: the session that it names. */
+/* A follower has sent a fetch request. `joined`: the session that it names. */
 void replicas_fetched(struct kafka *n, struct replica *r, node_id node, uint64_t joined,
-                      int64_t offset, struct out *out);
+                      const struct kafka_fetch_partition *q, struct out *out);
 void replicas_placed(struct kafka *n, uint64_t mark);
 /* What is new in the metadata. False: there is more, for the next step. */
 bool replicas_learn(struct kafka *n, struct out *out);

@@ -23,7 +23,9 @@ struct fetch {
     size_t left; /* Of bytes, */
     uint32_t slices;
     size_t bytes;
-    bool failed; /* It has something to say at once. */
+    size_t unused; /* Room left in partitions whose next batch did not fit into their limit. */
+    bool full;     /* The response has reached its own limit, so waiting would add nothing. */
+    bool failed;   /* It has something to say at once. */
     struct kafka_fetched_topic *topics;
     struct kafka_fetched_partition *all;
     struct cutout *cutouts;
@@ -49,8 +51,14 @@ static void cut_out(struct fetch *f, struct replica *r, const struct kafka_fetch
     *c = (struct cutout){r, wanted->fetch_offset, partition_find(p, wanted->fetch_offset), 0};
     for (uint32_t i = c->from; i < p->n_places && batch_end(&p->places[i]) <= limit; i++, c->n++) {
         size_t bytes = p->places[i].bytes;
-        if (f->slices == SLICES_MAX || (f->bytes > 0 && (bytes > left || bytes > f->left)))
+        if (f->bytes > 0 && bytes > left) {
+            f->unused += left;
             break;
+        }
+        if (f->slices == SLICES_MAX || (f->bytes > 0 && bytes > f->left)) {
+            f->full = true;
+            break;
+        }
         left -= bytes < left ? bytes : left;
         f->left -= bytes < f->left ? bytes : f->left;
         f->bytes += bytes;
@@ -182,7 +190,8 @@ static bool answer_if_enough(struct kafka *n, const struct call *c,
                              struct out *out)
 {
     struct fetch f = plan(n, q, who, out);
-    if (!late && !f.failed && (int64_t)f.bytes < q->min_bytes)
+    /* As in Kafka's DelayedFetch, a partition counts with what is available, up to its limit. */
+    if (!late && !f.failed && !f.full && (int64_t)(f.bytes + f.unused) < q->min_bytes)
         return false;
     answer(c, &f, out);
     return true;
@@ -211,8 +220,7 @@ static void hear_of_copies(struct kafka *n, const struct kafka_fetch_request *q,
             const struct kafka_fetch_partition *p = &q->topics.at[t].partitions.at[i];
             struct replica *r = metadata_replica(n, q->topics.at[t].name, p->index, &error);
             if (r && judge(r, p) == KAFKA_NONE)
-                replicas_fetched(n, r, (node_id)q->replica_id, (uint64_t)q->session_id,
-                                 p->fetch_offset, out);
+                replicas_fetched(n, r, (node_id)q->replica_id, (uint64_t)q->session_id, p, out);
         }
 }
 

@@ -69,6 +69,12 @@ static void compare(struct kafka *n, struct replica *r, int32_t epoch, int64_t e
     else if (own == epoch && end < own_end)
         own_end = end;
     replica_cut(n, r, own_end, out);
+    /* The leader has lost records that were already deleted here, and it will reuse their offsets.
+     */
+    if (epoch >= 0 && end < r->log.start) {
+        replica_restart(n, r, end, out);
+        own = -1;
+    }
     /* An epoch that is not known here: there may be more to take back below it. */
     r->copies.compares = own >= 0 && own != epoch;
     r->copies.compared = true;
@@ -114,19 +120,21 @@ static void copy(struct kafka *n, struct replica *r, const struct kafka_fetched_
 {
     struct bytes left = p->records;
     struct record_batch b;
-    if (p->error == KAFKA_OFFSET_OUT_OF_RANGE && p->log_start_offset > r->log.end)
+    bool out_of_range = p->error == KAFKA_OFFSET_OUT_OF_RANGE;
+    /* If the leader has deleted every offset that this log holds, comparing epochs proved nothing
+     * about these batches. They must not leave producer state behind. */
+    bool unproven = r->copies.compared && p->log_start_offset >= r->log.end &&
+                    p->log_start_offset > r->log.start;
+    if (unproven)
+        replica_cut(n, r, r->log.start, out);
+    if (unproven || (out_of_range && p->log_start_offset > r->log.end))
         replica_restart(n, r, p->log_start_offset, out);
-    else if (p->error == KAFKA_OFFSET_OUT_OF_RANGE)
+    else if (out_of_range)
         r->copies.compares = true;
     if (p->error) {
         later(n, r);
         return;
     }
-    /* The leader has deleted every offset that this log holds, so comparing epochs proved nothing
-     * about these batches. They must not leave producer state behind. */
-    if (r->copies.compared && p->log_start_offset >= r->log.end &&
-        p->log_start_offset > r->log.start)
-        replica_restart(n, r, p->log_start_offset, out);
     r->copies.compared = false;
     while (left.base && out_has_room(out) && record_batch_read(left, &b) == 1) {
         if (!record_batch_sound(&b) || !replica_append(n, r, &b, bytes_of(NULL, 0), out)) {
@@ -172,7 +180,7 @@ static uint64_t fetch(struct kafka *n, node_id leader, struct replica *const *al
         partitions[i] = (struct kafka_fetch_partition){.index = all[i]->index,
                                                        .current_leader_epoch = all[i]->epoch,
                                                        .fetch_offset = all[i]->log.end,
-                                                       .log_start_offset = all[i]->log.start,
+                                                       .log_start_offset = all[i]->saved_start,
                                                        .max_bytes = PARTITION_MAX};
         topics[i] = (struct kafka_fetch_topic){bytes_str(all[i]->topic), {&partitions[i], 1}};
     }

@@ -149,8 +149,6 @@ static int16_t append(struct kafka *n, struct replica *r, const struct record_ma
                       struct out *out)
 {
     switch (partition_judge_marker(&r->log, m)) {
-    case BATCH_AGAIN:
-        return KAFKA_NONE;
     case BATCH_LATE:
         return KAFKA_TRANSACTION_COORDINATOR_FENCED;
     case BATCH_FENCED:
@@ -158,6 +156,7 @@ static int16_t append(struct kafka *n, struct replica *r, const struct record_ma
     default:
         break;
     }
+    verification_revoke(n, r, m->producer_id);
     int16_t error = KAFKA_NONE;
     if (m->committed)
         error = markers_end_leftover(n, r, m->producer_id, m->producer_epoch, out);

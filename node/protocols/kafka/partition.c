@@ -18,6 +18,7 @@ void partition_free(struct partition *p)
     memory_free(p->memory, p->places);
     memory_free(p->memory, p->epochs);
     memory_free(p->memory, p->producers);
+    memory_free(p->memory, p->inherited);
     open_transactions_free(&p->transactions);
 }
 
@@ -71,10 +72,8 @@ static enum verdict judge(const struct partition *p, const struct record_batch *
     const struct producer *known = &p->producers[i];
     if (b->producer_epoch < known->epoch)
         return BATCH_FENCED;
-    if (b->producer_epoch > known->epoch)
+    if (b->producer_epoch > known->epoch || known->n == 0)
         return b->base_sequence == 0 ? BATCH_NEW : BATCH_OUT_OF_ORDER;
-    if (known->n == 0)
-        return BATCH_NEW;
     for (uint32_t j = 0; j < known->n; j++) {
         const struct producer_batch *was = &known->batches[j];
         if (was->sequence == b->base_sequence && was->count == (uint32_t)b->last_offset_delta + 1) {
@@ -107,11 +106,13 @@ enum verdict partition_judge_marker(const struct partition *p, const struct reco
     const struct producer *known = &p->producers[i];
     if (m->coordinator_epoch < known->coordinator_epoch)
         return BATCH_LATE;
-    if (m->producer_epoch < known->epoch)
-        return BATCH_FENCED;
-    bool tells =
-        m->producer_epoch > known->epoch || open_transactions_has(&p->transactions, m->producer_id);
-    return tells ? BATCH_NEW : BATCH_AGAIN;
+    return m->producer_epoch < known->epoch ? BATCH_FENCED : BATCH_NEW;
+}
+
+int32_t partition_coordinator_epoch(const struct partition *p, int64_t producer)
+{
+    uint32_t i = find_producer(p, producer);
+    return is_at(p, i, producer) ? p->producers[i].coordinator_epoch : -1;
 }
 
 int16_t partition_producer_epoch(const struct partition *p, int64_t producer)
@@ -166,6 +167,8 @@ static void remember_producer(struct partition *p, const struct batch_place *b)
                 (p->n_producers - i) * sizeof *p->producers);
         p->producers[i] = (struct producer){.id = b->producer, .coordinator_epoch = -1};
         p->n_producers++;
+    } else if (b->first <= p->producers[i].newest) {
+        return; /* The inherited state includes this batch already. */
     }
     struct producer *known = &p->producers[i];
     if (known->epoch != b->producer_epoch)
@@ -201,10 +204,44 @@ static void remember_segment(struct partition *p, uint32_t i)
     p->newest_bytes += p->places[i].bytes;
 }
 
+static void reset_producers(struct partition *p)
+{
+    for (p->n_producers = 0; p->n_producers < p->n_inherited; p->n_producers++)
+        p->producers[p->n_producers] = p->inherited[p->n_producers];
+}
+
+bool partition_inherit(struct partition *p, const struct producer *producers, uint32_t n)
+{
+    if (n == 0)
+        return true;
+    while (p->producers_cap <= n)
+        if (!grow(p->memory, (void **)&p->producers, p->producers_cap, &p->producers_cap,
+                  sizeof *p->producers))
+            return false;
+    struct producer *copy = memory_resize(p->memory, p->inherited, n * sizeof *copy);
+    if (!copy)
+        return false;
+    memcpy(copy, producers, n * sizeof *copy);
+    p->inherited = copy;
+    p->n_inherited = n;
+    reset_producers(p);
+    return true;
+}
+
+/* The first n batches are about to be removed. Without memory, their producers are forgotten. */
+static void inherit_from(struct partition *p, uint32_t n)
+{
+    reset_producers(p);
+    for (uint32_t i = 0; i < n; i++)
+        remember_producer(p, &p->places[i]);
+    (void)partition_inherit(p, p->producers, p->n_producers);
+}
+
 /* What follows from the batches that are left. */
 static void remember_all(struct partition *p)
 {
-    p->n_producers = p->newest = 0;
+    reset_producers(p);
+    p->newest = 0;
     p->newest_bytes = 0;
     open_transactions_clear(&p->transactions);
     for (uint32_t i = 0; i < p->n_places; i++) {
@@ -225,8 +262,7 @@ static bool has_room(struct partition *p)
            open_transactions_reserve(&p->transactions, NULL);
 }
 
-/* Whose leader wrote at this offset, as far as that is known. */
-static int32_t epoch_at(const struct partition *p, int64_t offset)
+int32_t partition_epoch_at(const struct partition *p, int64_t offset)
 {
     uint32_t i = p->n_epochs;
     while (i > 0 && p->epochs[i - 1].start > offset)
@@ -257,7 +293,7 @@ bool partition_append(struct partition *p, const struct record_batch *b, bool ro
 {
     /* The first may reach over the start. */
     if ((p->n_places > 0 && b->base_offset < p->end) ||
-        b->leader_epoch < epoch_at(p, b->base_offset) || !has_room(p))
+        b->leader_epoch < partition_epoch_at(p, b->base_offset) || !has_room(p))
         return false;
     struct batch_place place = {.first = b->base_offset,
                                 .newest = b->count > 0 ? b->max_timestamp : INT64_MIN,
@@ -313,7 +349,12 @@ void partition_cut(struct partition *p, int64_t offset)
         p->watermark = p->end;
     while (p->n_epochs > 0 && (from == 0 || p->epochs[p->n_epochs - 1].start >= p->end))
         p->n_epochs--;
-    if (from < p->n_places) {
+    uint32_t inherited = p->n_inherited;
+    p->n_inherited = 0;
+    for (uint32_t i = 0; i < inherited; i++)
+        if (p->inherited[i].newest < p->end)
+            p->inherited[p->n_inherited++] = p->inherited[i];
+    if (from < p->n_places || p->n_inherited < inherited) {
         p->n_places = from;
         remember_all(p);
     }
@@ -331,6 +372,7 @@ uint32_t partition_begin_at(struct partition *p, int64_t offset)
     p->watermark = p->watermark > p->start ? p->watermark : p->start;
     if (gone == 0)
         return 0;
+    inherit_from(p, gone);
     p->n_places -= gone;
     memmove(p->places, p->places + gone, p->n_places * sizeof *p->places);
     while (old + 1 < p->n_epochs && p->epochs[old + 1].start <= p->places[0].first)
@@ -360,6 +402,7 @@ bool partition_replace(struct partition *p, uint32_t n, struct partition *front)
     struct batch_place *all = memory_alloc(p->memory, (cap + 1) * sizeof *all);
     if (!all)
         return false;
+    inherit_from(p, n);
     for (uint32_t i = 0; i < front->n_places; i++)
         all[i] = front->places[i];
     for (uint32_t i = 0; i < kept; i++)

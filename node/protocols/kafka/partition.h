@@ -20,7 +20,8 @@ enum batch_part { PART_OF_NONE, PART_OF_TRANSACTION, MARKER_COMMITTED, MARKER_AB
 
 struct batch_place {
     int64_t first;
-    int64_t newest; /* Timestamp of its records, at most. */
+    int64_t newest;  /* Timestamp of its records, at most. */
+    int64_t arrived; /* When this process first had the batch, in ms on the wall clock. */
     int64_t producer;
     uint32_t count; /* Of offsets, those without a record too. */
     uint32_t bytes;
@@ -57,6 +58,10 @@ struct partition {
     uint32_t n_epochs, epochs_cap;
     struct producer *producers; /* By id. */
     uint32_t n_producers, producers_cap;
+    /* The producer state that deleted and compacted batches left behind, sorted by id. Without it,
+     * a retry of such a batch would be appended again (KIP-360). */
+    struct producer *inherited;
+    uint32_t n_inherited;
     struct open_transactions transactions;
     int64_t start; /* Offsets below are gone; */
     int64_t end;   /* the next record gets this one. */
@@ -72,7 +77,7 @@ void partition_free(struct partition *p);
 enum verdict {
     BATCH_NEW,
     BATCH_AGAIN,        /* It is in the log, at *first. */
-    BATCH_OLD,          /* It was there, and nobody remembers where. */
+    BATCH_OLD,          /* Its sequence is too low. It may or may not have been written. */
     BATCH_OUT_OF_ORDER, /* One before it is missing. */
     BATCH_FENCED,       /* Somebody newer uses this producer's id. */
     BATCH_OUTSIDE,      /* Its producer is in a transaction, and this is not. */
@@ -83,10 +88,15 @@ bool partition_ends_with(const struct partition *p, const struct record_batch *b
 /* What a leader has to say of what a producer sent. */
 enum verdict partition_judge(const struct partition *p, const struct record_batch *b,
                              int64_t *first);
-/* The same of a marker: BATCH_AGAIN means that there is nothing for it to say. */
+/* The same for a marker. A repeated marker is BATCH_NEW: only by replicating it does a leader prove
+ * that no newer leader has records of the transaction. */
 enum verdict partition_judge_marker(const struct partition *p, const struct record_marker *m);
 /* The newest in which this producer wrote; -1: nobody remembers it. */
 int16_t partition_producer_epoch(const struct partition *p, int64_t producer);
+/* The highest coordinator epoch among this producer's markers, or -1. */
+int32_t partition_coordinator_epoch(const struct partition *p, int64_t producer);
+/* Restores `inherited` in a partition that has no batches yet. Returns false without memory. */
+bool partition_inherit(struct partition *p, const struct producer *producers, uint32_t n);
 
 /* Kafka cuts logs into segments, and deletes and cleans by them. Whether the newest is full, or too
  * old, so that this batch begins another one. */
@@ -114,6 +124,7 @@ uint32_t partition_segment(const struct partition *p, uint32_t from);
 uint32_t partition_find(const struct partition *p, int64_t offset);
 
 int32_t partition_epoch(const struct partition *p); /* Of its newest batch; -1: there is none. */
+int32_t partition_epoch_at(const struct partition *p, int64_t offset); /* -1 if it is unknown. */
 /* For those of which compaction left no batch, or not the first. False: there is no memory. */
 bool partition_begin_epoch(struct partition *p, int32_t epoch, int64_t start);
 /* The newest epoch not above `epoch`, and in *end where it ends (KIP-101); -1 and the start of the
@@ -123,7 +134,8 @@ int32_t partition_epoch_end(const struct partition *p, int32_t epoch, int64_t *e
 /* All below is decided, and may be read by those who want nothing else. */
 static inline int64_t partition_stable(const struct partition *p)
 {
-    return open_transactions_stable(&p->transactions, p->watermark);
+    int64_t stable = open_transactions_stable(&p->transactions, p->watermark);
+    return stable > p->start ? stable : p->start;
 }
 
 void partition_check(const struct partition *p);
@@ -133,12 +145,19 @@ static inline int64_t batch_end(const struct batch_place *b)
     return b->first + b->count;
 }
 
+/* The time from which a batch ages. Records without a timestamp age from their arrival, as Kafka
+ * falls back on a segment file's modification time. */
+static inline int64_t batch_time(const struct batch_place *b)
+{
+    return b->newest >= 0 || b->newest == INT64_MIN ? b->newest : b->arrived;
+}
+
 /* In ms. Clients write any time that they like, and an emptied batch is older than all. */
 static inline int64_t batch_age(const struct batch_place *b, int64_t at_ms)
 {
     int64_t age;
-    if (__builtin_sub_overflow(at_ms, b->newest, &age))
-        return at_ms > b->newest ? INT64_MAX : INT64_MIN;
+    if (__builtin_sub_overflow(at_ms, batch_time(b), &age))
+        return at_ms > batch_time(b) ? INT64_MAX : INT64_MIN;
     return age;
 }
 

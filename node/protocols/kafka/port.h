@@ -4,7 +4,8 @@
  *   produce.c    batches into logs
  *   producers.c  numbers for who sends them
  *   fetch.c      batches out of logs
- *   offsets.c    where logs begin and end, or shall begin */
+ *   offsets.c    where logs begin and end
+ *   delete_records.c  moves the start of a log forward */
 #ifndef ORRERY_KAFKA_PORT_H
 #define ORRERY_KAFKA_PORT_H
 

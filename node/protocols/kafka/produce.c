@@ -1,5 +1,6 @@
 /* Produce: batches into logs, and when their producer is told so. It chooses: acks=0 at once and
  * without a word, 1 once they are in the leader's log, all once every copy in sync has them. */
+#include "base/check.h"
 #include "core/step_memory.h"
 #include "protocols/kafka/state.h"
 
@@ -12,7 +13,9 @@ struct outcome {
     uint32_t topic; /* Its place in the request. */
     int32_t index;
     uint32_t number;
-    int32_t epoch; /* Under which the leader took it. */
+    uint64_t topic_id;
+    uint64_t verification; /* The ticket, while the batch waits for the transaction coordinator. */
+    int32_t epoch;         /* Under which the leader took it. */
     int16_t error;
     bool again;
     bool waits;
@@ -26,24 +29,35 @@ struct produce {
     uint32_t n;
     struct bytes *topics;
     struct outcome *all;
+    nsec due;           /* The client's timeout. */
+    struct bytes frame; /* The request, if a batch had to wait for verification. */
 };
 
 /* --- taking --- */
 
-/* In a compacted log a record without a key would stay for ever. */
-static bool all_have_keys(const struct record_batch *b, struct out *out)
+/* As Kafka's LogValidator does, this reads every record. A batch that consumers cannot parse would
+ * block its partition, and retention and searches by time depend on the header's timestamp. */
+static enum kafka_error validate_records(const struct kafka *n, const struct replica *r,
+                                         struct record_batch *b, struct out *out)
 {
-    struct record *records;
+    struct record_summary summary;
     struct arena scratch = scratch_lend(out);
-    bool all = record_batch_unpack(b, &scratch, &records) == 0;
-    for (uint32_t i = 0; all && i < b->count; i++)
-        all = records[i].key.base != NULL;
+    bool readable = record_batch_summarize(b, &scratch, &summary);
     scratch_return(&scratch, out);
-    return all;
+    if (!readable || (r->config.compacts && !summary.all_have_keys))
+        return KAFKA_INVALID_RECORD;
+    if (b->attributes & RECORD_BATCH_LOG_APPEND_TIME)
+        return KAFKA_INVALID_TIMESTAMP;
+    if (b->max_timestamp == summary.max_timestamp ||
+        kafka_has_flaw(n, KAFKA__FLAW__TRUST_MAX_TIMESTAMP))
+        return KAFKA_NONE;
+    return record_batch_set_max_timestamp(b, summary.max_timestamp, out->arena)
+               ? KAFKA_NONE
+               : KAFKA_REQUEST_TIMED_OUT;
 }
 
-static enum kafka_error judge_batch(const struct replica *r, struct bytes records,
-                                    struct record_batch *b, struct out *out)
+static enum kafka_error judge_batch(const struct kafka *n, const struct replica *r,
+                                    struct bytes records, struct record_batch *b, struct out *out)
 {
     int result = records.base ? record_batch_read(records, b) : ERROR_UNSUPPORTED;
     if (result == ERROR_UNSUPPORTED)
@@ -53,22 +67,46 @@ static enum kafka_error judge_batch(const struct replica *r, struct bytes record
     if ((int64_t)b->whole.len > r->config.max_message_bytes)
         return KAFKA_MESSAGE_TOO_LARGE;
     if (b->whole.len != records.len || b->count != (uint32_t)b->last_offset_delta + 1 ||
-        b->attributes & RECORD_BATCH_CONTROL || (r->config.compacts && !all_have_keys(b, out)))
+        b->attributes & RECORD_BATCH_CONTROL || (b->producer_id >= 0 && b->base_sequence < 0))
         return KAFKA_INVALID_RECORD;
-    return KAFKA_NONE;
+    return validate_records(n, r, b, out);
+}
+
+/* `ticket` is that of an earlier attempt to append this batch, or 0. */
+static enum kafka_error verify(struct kafka *n, const struct replica *r,
+                               const struct transactional_writer *w, uint64_t ticket,
+                               struct outcome *o, struct out *out)
+{
+    enum kafka_error error =
+        ticket ? verification_end(n, ticket) : verification_begin(n, r, w, &o->verification, out);
+    /* Kafka uses this error because every producer retries after it. */
+    return error == KAFKA_COORDINATOR_NOT_AVAILABLE ? KAFKA_NOT_ENOUGH_REPLICAS : error;
 }
 
 static enum kafka_error append(struct kafka *n, struct replica *r, struct record_batch *b,
-                               const struct call *c, struct bytes transactional_id,
+                               const struct call *c, struct bytes transactional_id, uint64_t ticket,
                                struct outcome *o, struct out *out)
 {
-    if (b->attributes & RECORD_BATCH_TRANSACTIONAL && !transactional_id.base)
+    bool transactional = b->attributes & RECORD_BATCH_TRANSACTIONAL;
+    if (transactional && !transactional_id.base)
         return KAFKA_INVALID_TXN_STATE; /* Nobody would ever end it. */
-    switch (partition_judge(&r->log, b, &o->offset)) {
+    enum verdict verdict = partition_judge(&r->log, b, &o->offset);
+    if (transactional && verdict != BATCH_AGAIN && verdict != BATCH_FENCED) {
+        struct transactional_writer w = {transactional_id, b->producer_id, b->producer_epoch};
+        enum kafka_error error = verify(n, r, &w, ticket, o, out);
+        if (error || o->verification)
+            return error;
+    }
+    switch (verdict) {
     case BATCH_AGAIN:
         o->again = true;
         return KAFKA_NONE;
     case BATCH_OLD:
+        /* Clients treat DUPLICATE_SEQUENCE as success, but this batch may never have been written:
+         * a producer's first stored batch can have any sequence number. */
+        if (!kafka_has_flaw(n, KAFKA__FLAW__ACKNOWLEDGE_OLD_SEQUENCES))
+            return KAFKA_OUT_OF_ORDER_SEQUENCE;
+        told_duplicate_sequence(r, b, out);
         return KAFKA_DUPLICATE_SEQUENCE;
     case BATCH_OUT_OF_ORDER:
         return KAFKA_OUT_OF_ORDER_SEQUENCE;
@@ -96,6 +134,8 @@ static enum kafka_error take(struct kafka *n, const struct call *c,
 {
     int16_t acks = q->acks;
     struct record_batch b = {0};
+    uint64_t ticket = o->verification;
+    o->verification = 0;
     struct replica *r = metadata_replica(n, topic, o->index, &o->error);
     if (!r)
         return o->error;
@@ -107,14 +147,15 @@ static enum kafka_error take(struct kafka *n, const struct call *c,
         return KAFKA_NOT_ENOUGH_REPLICAS;
     if (!port_has_room(out))
         return KAFKA_REQUEST_TIMED_OUT; /* It is sent again, with fewer. */
-    enum kafka_error error = judge_batch(r, records, &b, out);
+    enum kafka_error error = judge_batch(n, r, records, &b, out);
     if (error)
         return error;
     o->number = r->number;
+    o->topic_id = r->id;
     o->epoch = r->epoch;
     o->count = b.count;
     o->waits = true; /* With acks=0 too: or who sends faster than the disk takes it fills memory. */
-    return append(n, r, &b, c, q->transactional_id, o, out);
+    return append(n, r, &b, c, q->transactional_id, ticket, o, out);
 }
 
 /* --- answering --- */
@@ -123,7 +164,8 @@ static void tell(const struct kafka *n, const struct produce *p, const struct ou
                  struct out *out)
 {
     struct bytes topic = p->topics[o->topic];
-    if (!out_has_room(out))
+    if (!out_has_room(out) ||
+        o->error == KAFKA_DUPLICATE_SEQUENCE) /* That one has been reported. */
         return;
     if (o->error)
         told_refused(KAFKA_PRODUCE, o->error, topic, o->index, out);
@@ -169,8 +211,10 @@ static void look(const struct kafka *n, struct outcome *o, int16_t acks, bool la
     const struct replica *r = n->by_number[o->number];
     if (!o->waits || o->error)
         return;
-    if (!r || r->leader != n->self || r->epoch != o->epoch)
+    if (!r || r->id != o->topic_id || r->leader != n->self || r->epoch != o->epoch)
         o->error = KAFKA_NOT_LEADER;
+    else if (o->verification)
+        o->error = late ? KAFKA_NOT_ENOUGH_REPLICAS : KAFKA_NONE;
     else if (acks == ACKS_ALL && r->in_sync < r->config.min_insync_replicas)
         o->error = KAFKA_NOT_ENOUGH_REPLICAS_AFTER_APPEND; /* Now the watermark stands still. */
     else if ((acks == ACKS_ALL ? r->log.watermark : r->written) < o->offset + o->count)
@@ -190,23 +234,58 @@ static bool look_at_all(const struct kafka *n, struct produce *p, bool late)
     return known;
 }
 
+static bool awaits_verification(const struct produce *p)
+{
+    for (uint32_t i = 0; i < p->n; i++)
+        if (p->all[i].verification && !p->all[i].error)
+            return true;
+    return false;
+}
+
+/* Takes the batches again whose verification has finished. */
+static void take_verified(struct kafka *n, struct call call, struct produce *p, struct out *out)
+{
+    const struct kafka_produce_request *q = NULL;
+    for (uint32_t i = 0, in_topic = 0; i < p->n; i++, in_topic++) {
+        struct outcome *o = &p->all[i];
+        if (i > 0 && o->topic != o[-1].topic)
+            in_topic = 0;
+        if (!o->verification || o->error || verification_is_pending(n, o->verification))
+            continue;
+        if (!q) {
+            char why[KAFKA_ERROR_MAX];
+            struct kafka_message m;
+            CHECK(kafka_read(KAFKA_REQUEST, p->frame, out->arena, &m, why) == 0);
+            q = m.body;
+            call.who = m.client;
+        }
+        const struct kafka_produce_topic *topic = &q->topics.at[o->topic];
+        struct bytes records = topic->partitions.at[in_topic].records;
+        o->error = (int16_t)take(n, &call, q, topic->name, records, o, out);
+    }
+}
+
 static bool go_on(struct kafka *n, struct parked *parked, struct out *out)
 {
     struct produce *p = (struct produce *)parked->state;
+    if (p->frame.base)
+        take_verified(n, parked->call, p, out);
+    if (!p->frame.base || !awaits_verification(p))
+        parked->due = p->due;
     if (!look_at_all(n, p, n->now >= parked->due))
         return false;
     answer(n, &parked->call, p, out);
     return true;
 }
 
-static bool park(struct kafka *n, const struct call *c, nsec due, const struct produce *p)
+static bool park(struct kafka *n, const struct call *c, const struct produce *p)
 {
-    size_t names = 0;
+    bool verifies = awaits_verification(p);
+    nsec due = verifies ? n->now + VERIFICATION_TIMEOUT_MS * NSEC_PER_MS : p->due;
+    size_t size = sizeof *p + p->n * sizeof *p->all + p->n_topics * sizeof *p->topics;
     for (uint32_t i = 0; i < p->n_topics; i++)
-        names += p->topics[i].len;
-    struct produce *kept = port_park(
-        n, c, due, sizeof *p + p->n * sizeof *p->all + p->n_topics * sizeof *p->topics + names,
-        go_on);
+        size += p->topics[i].len;
+    struct produce *kept = port_park(n, c, due, size + (verifies ? c->frame.len : 0), go_on);
     if (!kept)
         return false;
     *kept = *p;
@@ -218,6 +297,8 @@ static bool park(struct kafka *n, const struct call *c, nsec due, const struct p
         memcpy(at, p->topics[i].base, p->topics[i].len);
         kept->topics[i] = bytes_of(at, p->topics[i].len);
     }
+    if (verifies)
+        kept->frame = bytes_of(memcpy(at, c->frame.base, c->frame.len), c->frame.len);
     return true;
 }
 
@@ -239,10 +320,10 @@ void take_produce(struct kafka *n, const struct call *c, const void *request, st
             o->error = (int16_t)take(n, c, q, topic->name, to->records, o, out);
         }
     }
-    nsec due = NSEC_NEVER; /* Its own disk is not a matter of time. */
+    p.due = NSEC_NEVER; /* Its own disk is not a matter of time. */
     if (q->acks == ACKS_ALL)
-        due = n->now + (nsec)(q->timeout_ms > 0 ? q->timeout_ms : 0) * NSEC_PER_MS;
-    if (look_at_all(n, &p, false) || !park(n, c, due, &p)) {
+        p.due = n->now + (nsec)(q->timeout_ms > 0 ? q->timeout_ms : 0) * NSEC_PER_MS;
+    if (look_at_all(n, &p, false) || !park(n, c, &p)) {
         (void)look_at_all(n, &p, true);
         answer(n, c, &p, out);
     }

@@ -68,6 +68,24 @@ static void drop(struct kafka *n, struct replica *r)
 
 /* --- a life begins --- */
 
+static void read_producers(struct partition *p, const Kafka__Head *head, struct out *out)
+{
+    struct producer *all = step_alloc(out, head->n_producers * sizeof *all);
+    for (size_t i = 0; i < head->n_producers; i++) {
+        const Kafka__Head__Producer *m = head->producers[i];
+        CHECK(m->n_batches <= PRODUCER_BATCHES);
+        all[i] = (struct producer){.id = m->id,
+                                   .newest = m->newest,
+                                   .coordinator_epoch = m->coordinator_epoch,
+                                   .epoch = (int16_t)m->epoch,
+                                   .n = (uint32_t)m->n_batches};
+        for (size_t k = 0; k < m->n_batches; k++)
+            all[i].batches[k] = (struct producer_batch){
+                m->batches[k]->offset, m->batches[k]->sequence, m->batches[k]->count};
+    }
+    CHECK(partition_inherit(p, all, (uint32_t)head->n_producers));
+}
+
 static void read_head(struct kafka *n, const struct input *in, struct out *out)
 {
     const Kafka__Head *head =
@@ -81,6 +99,7 @@ static void read_head(struct kafka *n, const struct input *in, struct out *out)
     partition_init(&r->log, n->memory, head->start);
     for (size_t i = 0; i < head->n_epochs; i++)
         CHECK(partition_begin_epoch(&r->log, head->epochs[i]->epoch, head->epochs[i]->start));
+    read_producers(&r->log, head, out);
 }
 
 /* They come after those that they lie before. */
@@ -131,6 +150,23 @@ void replica_recover(struct kafka *n, const struct input *in, struct out *out)
     }
 }
 
+/* Drops the batches below `offset` from memory. Returns how many were in the cleaner's log. */
+static uint32_t drop_below(struct replica *r, int64_t offset)
+{
+    uint32_t gone = partition_begin_at(&r->log, offset);
+    uint32_t from_cleaned = gone < r->cleaned.n ? gone : r->cleaned.n;
+    r->cleaned.n -= from_cleaned;
+    r->cleaned.base += from_cleaned;
+    r->base += gone - from_cleaned;
+    return from_cleaned;
+}
+
+static void stamp_arrival(const struct kafka *n, struct partition *p, uint32_t from)
+{
+    for (uint32_t i = from; i < p->n_places; i++)
+        p->places[i].arrived = n->wall_ms;
+}
+
 /* The newer one counts that the cleaner was through with. */
 static void choose_cleaned(struct kafka *n, struct replica *r, struct out *out)
 {
@@ -144,6 +180,7 @@ static void choose_cleaned(struct kafka *n, struct replica *r, struct out *out)
         CHECK(partition_replace(&r->log, old, &best->log));
         r->base += old;
         r->cleaned = best->as;
+        (void)drop_below(r, r->log.start); /* Its files may still hold deleted batches. */
     } else if (best->as.log) {
         out_remove_log(out, best->as.log);
         partition_free(&best->log);
@@ -163,10 +200,32 @@ void replicas_recovered(struct kafka *n, struct out *out)
         if (r->read)
             choose_cleaned(n, r, out);
         r->written = r->log.end;
+        r->saved_start = r->log.start;
+        stamp_arrival(n, &r->log, 0);
     }
 }
 
 /* --- it comes and goes --- */
+
+static Kafka__Head__Producer *pack_producer(const struct producer *p, struct out *out)
+{
+    Kafka__Head__Producer *m = step_alloc(out, sizeof *m);
+    Kafka__Head__Batch *batches = step_alloc(out, p->n * sizeof *batches);
+    kafka__head__producer__init(m);
+    m->id = p->id;
+    m->epoch = p->epoch;
+    m->coordinator_epoch = p->coordinator_epoch;
+    m->newest = p->newest;
+    m->batches = step_alloc(out, p->n * sizeof(void *));
+    for (uint32_t i = 0; i < p->n; i++) {
+        kafka__head__batch__init(&batches[i]);
+        batches[i].offset = p->batches[i].first;
+        batches[i].sequence = p->batches[i].sequence;
+        batches[i].count = p->batches[i].count;
+        m->batches[m->n_batches++] = &batches[i];
+    }
+    return m;
+}
 
 static struct body pack_head(const struct replica *r, struct out *out)
 {
@@ -185,6 +244,12 @@ static struct body pack_head(const struct replica *r, struct out *out)
         epochs[i].epoch = p->epochs[i].epoch;
         epochs[i].start = p->epochs[i].start;
     }
+    /* A partition without followers acknowledges a batch long before the cleaner reaches it, so it
+     * does not store the state of batches that were only compacted. */
+    uint32_t n_producers = p->start > 0 || r->copies.n > 1 ? p->n_inherited : 0;
+    m.producers = step_alloc(out, n_producers * sizeof(void *));
+    for (uint32_t i = 0; i < n_producers; i++)
+        m.producers[m.n_producers++] = pack_producer(&p->inherited[i], out);
     return out_pack(out, &m.base);
 }
 
@@ -202,6 +267,27 @@ static void change_head(const struct replica *r, struct out *out)
 {
     out_snapshot(out, log_of(r), r->base - 1, pack_head(r, out));
     out_truncate_before(out, log_of(r), r->base);
+}
+
+/* The store reports each completed write, but not which one held the head. One write may be in
+ * progress already, and each truncation queues up to two more; the next one includes the head. */
+static void await_start(struct replica *r)
+{
+    r->saving_start = r->log.start;
+    r->saving_writes = r->extra_writes + 2;
+}
+
+static void count_write(struct kafka *n, struct replica *r, struct out *out)
+{
+    r->extra_writes -= r->extra_writes > 0;
+    if (r->saving_writes > 0 && --r->saving_writes == 0) {
+        r->saved_start = r->saving_start;
+        n->stirred = true;
+        if (r->saved_start < r->log.start)
+            await_start(r);
+    }
+    if (r->saving_writes > 0) /* An idle log has no other write that could be counted. */
+        change_head(r, out);
 }
 
 static void remove_logs(const struct replica *r, struct out *out)
@@ -238,6 +324,8 @@ void replica_restart(struct kafka *n, struct replica *r, int64_t offset, struct 
     remove_logs(r, out);
     partition_free(&r->log);
     begin(n, r, offset, out);
+    r->extra_writes += 2;
+    await_start(r);
 }
 
 /* --- batches --- */
@@ -263,6 +351,7 @@ bool replica_append(struct kafka *n, struct replica *r, const struct record_batc
     bool rolls = partition_rolls(&r->log, b, r->config.segment_bytes, segment_ms(&r->config));
     if (!partition_append(&r->log, b, rolls))
         return false;
+    stamp_arrival(n, &r->log, r->log.n_places - 1);
     uint8_t *place = step_alloc(out, RECORD_BATCH_PLACE);
     memcpy(place, b->whole.base, RECORD_BATCH_PLACE);
     record_batch_place(place, b->base_offset, b->leader_epoch);
@@ -291,6 +380,8 @@ void replicas_written(struct kafka *n, const struct input *in, struct out *out)
 {
     uint32_t number = in->durable.log - LOGS_MAX;
     struct replica *r = number < PARTITIONS_MAX ? n->by_number[number] : NULL;
+    if (r)
+        count_write(n, r, out);
     if (!r || in->durable.at < r->base)
         return;
     uint64_t i = in->durable.at - r->base + r->cleaned.n;
@@ -308,8 +399,10 @@ void replica_cut(struct kafka *n, struct replica *r, int64_t offset, struct out 
     cleaner_stop(n, r, out);
     partition_cut(&r->log, offset);
     kept = r->log.n_places;
-    if (kept < had)
+    if (kept < had) {
         out_truncate_from(out, log_of(r), r->base + (kept > cleaned ? kept - cleaned : 0));
+        r->extra_writes += 2;
+    }
     if (kept < had && kept <= cleaned)
         change_head(r, out); /* It may tell of leaders whose batches went. */
     if (kept < cleaned) {
@@ -327,12 +420,10 @@ void replica_cut(struct kafka *n, struct replica *r, int64_t offset, struct out 
 void replica_begin_at(struct kafka *n, struct replica *r, int64_t offset, struct out *out)
 {
     cleaner_stop(n, r, out);
-    uint32_t gone = partition_begin_at(&r->log, offset), old = r->cleaned.n;
-    uint32_t from_cleaned = gone < old ? gone : old;
-    r->cleaned.n -= from_cleaned;
-    r->cleaned.base += from_cleaned;
-    r->base += gone - from_cleaned;
+    uint32_t from_cleaned = drop_below(r, offset);
     change_head(r, out);
+    if (r->saving_writes == 0)
+        await_start(r);
     if (from_cleaned > 0)
         out_truncate_before(out, r->cleaned.log, r->cleaned.base);
     n->stirred = true;
@@ -355,6 +446,7 @@ lsn replica_end_pass(uint32_t log, uint64_t pass, int64_t end, struct out *out)
 void replica_cleaned(struct kafka *n, struct replica *r, uint32_t n_old, struct partition *front,
                      const struct cleaned *as, struct out *out)
 {
+    stamp_arrival(n, front, 0);
     if (!partition_replace(&r->log, n_old, front)) {
         partition_free(front);
         out_remove_log(out, as->log);

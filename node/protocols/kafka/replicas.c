@@ -91,8 +91,9 @@ void replicas_placed(struct kafka *n, uint64_t mark)
 
 /* `joined` tells its life: what an older one had, this one may lack (KIP-903). */
 void replicas_fetched(struct kafka *n, struct replica *r, node_id node, uint64_t joined,
-                      int64_t offset, struct out *out)
+                      const struct kafka_fetch_partition *q, struct out *out)
 {
+    int64_t offset = q->fetch_offset;
     const struct metadata_broker *b = metadata_broker(&n->metadata, node);
     struct copies *copies = &r->copies;
     struct copy *c = copies->all;
@@ -101,6 +102,8 @@ void replicas_fetched(struct kafka *n, struct replica *r, node_id node, uint64_t
     if (c == copies->all + copies->n || !b || b->joined != joined || r->leader != n->self)
         return;
     c->end = offset;
+    n->stirred = n->stirred || q->log_start_offset > c->start;
+    c->start = q->log_start_offset;
     if (offset >= r->log.end)
         c->caught_up = n->now;
     else if (offset >= c->leader_end && c->asked > c->caught_up)
@@ -109,7 +112,7 @@ void replicas_fetched(struct kafka *n, struct replica *r, node_id node, uint64_t
     c->asked = n->now;
     uint32_t bit = 1U << (c - copies->all);
     if (!(copies->in_sync & bit) && !copies->wish && b->alive && offset >= r->log.watermark &&
-        offset >= copies->began)
+        offset >= copies->began && c->start >= copies->required_start)
         propose(n, r, copies->in_sync | bit, out);
     replicas_advance(n, r, out);
 }
@@ -142,6 +145,7 @@ static void lead(struct kafka *n, struct replica *r)
 {
     struct copies *c = &r->copies;
     c->began = r->log.end;
+    c->required_start = r->log.start;
     for (uint32_t i = 0; i < c->n; i++) {
         node_id node = place_of(n, r)->replicas[i];
         c->all[i] = (struct copy){.node = node, .end = -1, .caught_up = n->now};

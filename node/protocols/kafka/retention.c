@@ -7,6 +7,11 @@ static bool has_limits(const struct replica *r)
     return r->config.deletes && (r->config.retention_ms >= 0 || r->config.retention_bytes >= 0);
 }
 
+static int64_t time_of(const struct kafka *n, const struct batch_place *b)
+{
+    return kafka_has_flaw(n, KAFKA__FLAW__TRUST_MAX_TIMESTAMP) ? b->newest : batch_time(b);
+}
+
 /* Up to which offset they may go. */
 static int64_t find_end(struct kafka *n, const struct replica *r, struct out *out)
 {
@@ -20,15 +25,18 @@ static int64_t find_end(struct kafka *n, const struct replica *r, struct out *ou
         end = batch_end(&p->places[next - 1]);
         for (uint32_t i = from; i < next; i++) {
             bytes += p->places[i].bytes;
-            newest = p->places[i].newest > newest ? p->places[i].newest : newest;
+            newest = time_of(n, &p->places[i]) > newest ? time_of(n, &p->places[i]) : newest;
         }
-        bool old = r->config.retention_ms >= 0 && newest < n->wall_ms - r->config.retention_ms;
+        int64_t cutoff = n->wall_ms - r->config.retention_ms;
+        bool old = r->config.retention_ms >= 0 && newest < cutoff;
         bool much = r->config.retention_bytes >= 0 && next < p->n_places &&
                     left - bytes >= (uint64_t)r->config.retention_bytes;
         if (end > p->watermark || !(old || much) || !out_has_room(out))
             break;
-        told_cleaned(r, gone, (uint32_t)(end - gone),
-                     old ? KAFKA__CLEANED__WHY__TOO_OLD : KAFKA__CLEANED__WHY__TOO_MUCH, 0, out);
+        if (old)
+            told_expired(r, gone, (uint32_t)(end - gone), cutoff, out);
+        else
+            told_cleaned(r, gone, (uint32_t)(end - gone), KAFKA__CLEANED__WHY__TOO_MUCH, 0, out);
         left -= bytes;
         gone = end;
     }

@@ -17,6 +17,7 @@
 #include "protocols/kafka/port.h"
 #include "protocols/kafka/transactions.h"
 #include "protocols/kafka/undecided.h"
+#include "protocols/kafka/verification.h"
 
 enum {
     SELF = 1, /* Our instance, here and on other nodes, and */
@@ -36,6 +37,10 @@ struct replica {
     struct cleaned_log *read; /* Two of them, while a life begins. */
     int64_t written;          /* Offsets below outlive this process. */
     int64_t stable;           /* As told last. */
+    int64_t saved_start;      /* The log start offset that is known to be on the disk. */
+    int64_t saving_start;     /* The one that will be after `saving_writes` more disk writes. */
+    uint32_t saving_writes;
+    uint32_t extra_writes; /* An upper bound on the queued disk writes that truncations added. */
     /* As the metadata says: */
     node_id leader;
     int32_t epoch;
@@ -130,6 +135,10 @@ void told_confirmed(const struct replica *r, int64_t offset, uint32_t count, int
 void told_fetched(const struct replica *r, int64_t offset, int64_t end, struct bytes who,
                   int32_t node, struct out *out);
 void told_refused(int api, int error, struct bytes topic, int32_t index, struct out *out);
+void told_duplicate_sequence(const struct replica *r, const struct record_batch *b,
+                             struct out *out);
+void told_expired(const struct replica *r, int64_t offset, uint32_t count, int64_t cutoff_ms,
+                  struct out *out);
 void told_rolled(const struct replica *r, int64_t offset, struct out *out);
 void told_watermark(const struct replica *r, struct out *out);
 void told_cut(const struct replica *r, int64_t end, struct out *out); /* Where it ended before. */

@@ -38,6 +38,7 @@ void told_appended(const struct replica *r, const struct record_batch *b, bool f
     m.bytes = (uint32_t)b->whole.len;
     m.leader_epoch = b->leader_epoch;
     m.follower = follower;
+    m.log_start = r->log.n_places == 1 ? r->log.start : 0;
     out_trace(out, &m.base);
 }
 
@@ -56,6 +57,8 @@ static void told_record(const struct replica *r, const struct record *record, st
         m.crc32 = partitioner_crc32(record->key, 0);
     }
     m.client = told_text(who, out);
+    if (r->config.deletes && r->config.retention_ms >= 0)
+        m.timestamp_ms = record->timestamp;
     out_detail(out, &m.base);
 }
 
@@ -109,6 +112,18 @@ void told_cleaned(const struct replica *r, int64_t offset, uint32_t count, Kafka
     out_trace(out, &m.base);
 }
 
+void told_expired(const struct replica *r, int64_t offset, uint32_t count, int64_t cutoff_ms,
+                  struct out *out)
+{
+    Kafka__Cleaned m = KAFKA__CLEANED__INIT;
+    OF(m, r);
+    m.offset = offset;
+    m.count = count;
+    m.why = KAFKA__CLEANED__WHY__TOO_OLD;
+    m.cutoff_ms = cutoff_ms;
+    out_trace(out, &m.base);
+}
+
 void told_noted(const struct replica *r, const struct record *record, struct out *out)
 {
     Kafka__Noted m = KAFKA__NOTED__INIT;
@@ -153,6 +168,20 @@ void told_refused(int api, int error, struct bytes topic, int32_t index, struct 
     m.name = (char *)(uintptr_t)kafka_error_name(error);
     m.topic = told_text(topic, out);
     m.partition = index;
+    out_trace(out, &m.base);
+}
+
+void told_duplicate_sequence(const struct replica *r, const struct record_batch *b, struct out *out)
+{
+    Kafka__Refused m = KAFKA__REFUSED__INIT;
+    OF(m, r);
+    m.api = (char *)(uintptr_t)kafka_api_name(KAFKA_PRODUCE);
+    m.error = KAFKA_DUPLICATE_SEQUENCE;
+    m.name = (char *)(uintptr_t)kafka_error_name(m.error);
+    m.producer = b->producer_id;
+    m.epoch = b->producer_epoch;
+    m.sequence = b->base_sequence;
+    m.count = b->count;
     out_trace(out, &m.base);
 }
 
@@ -233,6 +262,7 @@ void told_led(const struct replica *r, const struct metadata_partition *p, struc
     m.in_sync = nodes;
     m.n_in_sync = in_sync(p, nodes);
     m.clean = !p->unclean;
+    m.start = r->log.start;
     out_trace(out, &m.base);
 }
 

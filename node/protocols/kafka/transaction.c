@@ -119,6 +119,17 @@ enum kafka_error transaction_end(struct transaction *t, int64_t producer, int16_
                                                                        : KAFKA_INVALID_TXN_STATE;
 }
 
+enum kafka_error transaction_verify(const struct transaction *t, int64_t producer, int32_t epoch,
+                                    const struct transaction_part *part)
+{
+    if (t->producer < 0 || producer != t->producer)
+        return KAFKA_INVALID_PRODUCER_ID_MAPPING;
+    if (epoch < t->epoch)
+        return KAFKA_INVALID_PRODUCER_EPOCH;
+    bool open = epoch == t->epoch && t->state == STATE(ONGOING) && has(t, part);
+    return open ? KAFKA_NONE : KAFKA_INVALID_TXN_STATE;
+}
+
 void transaction_expire(struct transaction *t)
 {
     fence(t, t->epoch);

@@ -46,6 +46,10 @@ enum kafka_error transaction_add(struct transaction *t, int64_t producer, int16_
 enum kafka_error transaction_end(struct transaction *t, int64_t producer, int16_t epoch,
                                  bool committed, bool *changed);
 
+/* NONE if the transaction is open for this producer and epoch, and includes the partition. */
+enum kafka_error transaction_verify(const struct transaction *t, int64_t producer, int32_t epoch,
+                                    const struct transaction_part *part);
+
 /* It took too long: it is aborted, and its writer may not go on with it. */
 void transaction_expire(struct transaction *t);
 /* All partitions have been told. */

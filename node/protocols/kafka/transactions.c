@@ -183,6 +183,27 @@ void transactions_go_on(struct kafka *n, struct out *out)
     }
 }
 
+Kafka__Verified transactions_verify(struct kafka *n, const Kafka__Verify *m, struct out *out)
+{
+    Kafka__Verified reply = KAFKA__VERIFIED__INIT;
+    struct bytes id = bytes_of(m->transactional_id.data, m->transactional_id.len);
+    int32_t partition;
+    int16_t error;
+    reply.error = KAFKA_COORDINATOR_NOT_AVAILABLE;
+    if (internal_judge(n, &transactions_topic, id, &partition, out) != KAFKA_NONE)
+        return reply;
+    const struct replica *r =
+        metadata_replica(n, bytes_str(transactions_topic.name), partition, &error);
+    const struct coordinated *c = *find(n, id);
+    const struct transaction_part part = {.topic = m->topic, .partition = m->partition};
+    if (r) {
+        reply.coordinator_epoch = r->epoch;
+        reply.error =
+            transaction_verify(c ? &c->t : &transaction_new, m->producer, m->epoch, &part);
+    }
+    return reply;
+}
+
 /* --- what clients ask --- */
 
 /* What a request says of who asks, and what it wants of the transaction. */

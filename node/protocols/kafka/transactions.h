@@ -5,6 +5,7 @@
  *   transaction_admin.c  how admin clients list and describe them
  *   markers.c            how partitions learn what was decided
  *   txn_offsets.c        how far a group has read, as a part of one
+ *   verification.c       whether a batch belongs to an open transaction
  *   open_transactions.c  what a partition knows of them
  *   undecided.c          what internal topics hold of them
  *
@@ -42,7 +43,9 @@ struct coordinated {
 struct transactions {
     struct coordinated *all;
     uint32_t n;
-    nsec due; /* At most the least of theirs. */
+    nsec due;                           /* At most the least of theirs. */
+    struct verification *verifications; /* Those that this broker waits for as a leader. */
+    uint64_t tickets;
 };
 
 void transactions_go_on(struct kafka *n, struct out *out);
@@ -51,6 +54,9 @@ void transactions_wake(struct kafka *n, struct coordinated *c, nsec due);
 /* InitProducerId with a transactional id, AddPartitionsToTxn, AddOffsetsToTxn, EndTxn. */
 void take_transactional(struct kafka *n, const struct call *c, const void *request,
                         struct out *out);
+
+/* The coordinator's side of verification.h. */
+Kafka__Verified transactions_verify(struct kafka *n, const Kafka__Verify *m, struct out *out);
 
 void take_txn_offset_commit(struct kafka *n, const struct call *c, const void *request,
                             struct out *out);

@@ -10,6 +10,7 @@ enum { PATIENCE_MS = 5000 };
 
 /* In the memory of a call that waits: the request follows. */
 struct waiting {
+    uint64_t verification; /* The ticket, until the offsets are appended. */
     struct internal_mark mark;
     uint8_t frame[];
 };
@@ -46,21 +47,8 @@ static void answer(struct kafka *n, const struct call *c,
     port_answer(n, c, &r, out);
 }
 
-static bool go_on(struct kafka *n, struct parked *p, struct out *out)
-{
-    const struct waiting *w = (const struct waiting *)p->state;
-    int16_t error;
-    char why[KAFKA_ERROR_MAX];
-    struct kafka_message m;
-    if (!internal_settled_by(n, &w->mark, p->due, &error))
-        return false;
-    CHECK(kafka_read(KAFKA_REQUEST, bytes_of(w->frame, p->size - sizeof *w), out->arena, &m, why) ==
-          0);
-    answer(n, &p->call, m.body, error, out);
-    return true;
-}
-
-/* A member of a generation that is over reads no more what it says it has read. */
+/* Fences members of earlier generations (KIP-447). Unlike OffsetCommit, this request is accepted
+ * during a rebalance, because producers treat REBALANCE_IN_PROGRESS as fatal. */
 static enum kafka_error judge(struct kafka *n, const struct kafka_txn_offset_commit_request *q,
                               struct out *out)
 {
@@ -74,21 +62,17 @@ static enum kafka_error judge(struct kafka *n, const struct kafka_txn_offset_com
     error = group_find(g, q->member_id, q->group_instance_id, &m);
     if (!error)
         error = group_heartbeat(g, m, q->generation_id, n->now);
-    if (!error && g->state == GROUP_COMPLETING)
-        return KAFKA_REBALANCE_IN_PROGRESS; /* It reads nothing yet by the new plan. */
     return error == KAFKA_REBALANCE_IN_PROGRESS ? KAFKA_NONE : error;
 }
 
 static enum kafka_error append(struct kafka *n, const struct kafka_txn_offset_commit_request *q,
-                               struct internal_mark *mark, struct out *out)
+                               struct replica *r, struct internal_mark *mark, struct out *out)
 {
     const struct record_batch as = {.attributes = RECORD_BATCH_TRANSACTIONAL,
                                     .producer_id = q->producer_id,
                                     .producer_epoch = q->producer_epoch,
                                     .base_sequence = -1};
     uint32_t many = 0, good = 0;
-    int32_t partition;
-    int16_t error;
     for (uint32_t t = 0; t < q->topics.n; t++)
         many += q->topics.at[t].partitions.n;
     struct record *records = step_alloc(out, many * sizeof *records);
@@ -96,34 +80,84 @@ static enum kafka_error append(struct kafka *n, const struct kafka_txn_offset_co
         for (uint32_t i = 0; i < q->topics.at[t].partitions.n; i++)
             good += record_of(n, q, q->topics.at[t].name, &q->topics.at[t].partitions.at[i],
                               &records[good], out) == KAFKA_NONE;
+    if (good == 0)
+        return KAFKA_NONE;
+    if (markers_end_leftover(n, r, q->producer_id, q->producer_epoch, out) != KAFKA_NONE)
+        return KAFKA_COORDINATOR_NOT_AVAILABLE;
+    return internal_append(n, &groups_topic, r->index, &as, records, good, mark, out);
+}
+
+/* Appends the offsets, or starts the verification that has to come first. When that has finished,
+ * the request is checked again, because the group may have changed in the meantime. */
+static enum kafka_error commit(struct kafka *n, const struct kafka_txn_offset_commit_request *q,
+                               struct waiting *w, struct out *out)
+{
+    const struct transactional_writer writer = {q->transactional_id, q->producer_id,
+                                                q->producer_epoch};
+    bool asked = w->verification != 0;
+    enum kafka_error verified = asked ? verification_end(n, w->verification) : KAFKA_NONE;
+    enum kafka_error error = judge(n, q, out);
+    int32_t partition;
+    int16_t ignored;
+    w->verification = 0;
+    if (error)
+        return error;
     (void)internal_leader(n, &groups_topic, q->group_id, &partition, out);
-    const struct replica *r = metadata_replica(n, bytes_str(groups_topic.name), partition, &error);
-    int16_t needed = r ? partition_producer_epoch(&r->log, q->producer_id) : -1;
+    struct replica *r = metadata_replica(n, bytes_str(groups_topic.name), partition, &ignored);
+    if (!r)
+        return KAFKA_COORDINATOR_NOT_AVAILABLE;
+    int16_t needed = partition_producer_epoch(&r->log, q->producer_id);
     if (needed > q->producer_epoch) {
         told_fenced(q->transactional_id, q->producer_id, q->producer_epoch, needed, out);
         return KAFKA_INVALID_PRODUCER_EPOCH;
     }
-    return good == 0 ? KAFKA_NONE
-                     : internal_append(n, &groups_topic, partition, &as, records, good, mark, out);
+    if (!asked)
+        verified = verification_begin(n, r, &writer, &w->verification, out);
+    if (verified == KAFKA_COORDINATOR_NOT_AVAILABLE)
+        return KAFKA_COORDINATOR_LOADING; /* The client retries with the same group coordinator. */
+    return verified || w->verification ? verified : append(n, q, r, &w->mark, out);
+}
+
+static nsec due_of(const struct kafka *n, const struct waiting *w)
+{
+    return n->now + (w->verification ? (nsec)VERIFICATION_TIMEOUT_MS : PATIENCE_MS) * NSEC_PER_MS;
+}
+
+static bool go_on(struct kafka *n, struct parked *p, struct out *out)
+{
+    struct waiting *w = (struct waiting *)p->state;
+    int16_t error = KAFKA_NONE;
+    char why[KAFKA_ERROR_MAX];
+    struct kafka_message m;
+    if (w->verification ? verification_is_pending(n, w->verification)
+                        : !internal_settled_by(n, &w->mark, p->due, &error))
+        return false;
+    CHECK(kafka_read(KAFKA_REQUEST, bytes_of(w->frame, p->size - sizeof *w), out->arena, &m, why) ==
+          0);
+    if (w->verification) {
+        error = (int16_t)commit(n, m.body, w, out);
+        p->due = due_of(n, w);
+        if (!error && w->mark.end > 0)
+            return false;
+    }
+    answer(n, &p->call, m.body, error, out);
+    return true;
 }
 
 void take_txn_offset_commit(struct kafka *n, const struct call *c, const void *request,
                             struct out *out)
 {
-    const struct kafka_txn_offset_commit_request *q = request;
-    struct internal_mark mark = {0};
+    struct waiting state = {0};
     struct waiting *w = NULL;
-    enum kafka_error error = judge(n, q, out);
-    if (!error)
-        error = append(n, q, &mark, out);
-    if (!error && mark.end > 0) {
-        w = port_park(n, c, n->now + PATIENCE_MS * NSEC_PER_MS, sizeof *w + c->frame.len, go_on);
+    enum kafka_error error = commit(n, request, &state, out);
+    if (!error && (state.verification || state.mark.end > 0)) {
+        w = port_park(n, c, due_of(n, &state), sizeof *w + c->frame.len, go_on);
         error = KAFKA_COORDINATOR_NOT_AVAILABLE;
     }
     if (!w) {
-        answer(n, c, q, (int16_t)error, out);
+        answer(n, c, request, (int16_t)error, out);
         return;
     }
-    w->mark = mark;
+    *w = state;
     memcpy(w->frame, c->frame.base, c->frame.len);
 }

@@ -35,7 +35,8 @@ enum act next_act(const struct producer *p)
         return act;
     enum writer_state needs = act == ACT_BEGIN ? WRITER_READY : WRITER_OPEN;
     bool ends = act == ACT_COMMIT || act == ACT_ABORT;
-    return p->writer.state != needs || (ends && p->waiting > 0) ? ACT_REST : act;
+    bool waits = ends && p->waiting > 0 && !(p->hasty && sender_has_sent_all(p));
+    return p->writer.state != needs || waits ? ACT_REST : act;
 }
 
 bool is_open_then(const struct producer *p)
@@ -51,11 +52,17 @@ void do_act(struct producer *p, enum act act, struct out *out)
     bool by_order = p->ordered;
     memory_free(p->memory, take_ordered(p));
     if (act == ACT_BEGIN) {
+        uint32_t hasty = by_order ? 0 : p->settings->hasty_aborts;
+        p->hasty = hasty > 0 && out_random(out, 100) < hasty;
         p->in_it = 0;
         kafka_writer_begin(&p->writer, p->now, out);
         return;
     }
     if (!by_order && p->settings->aborts > 0 && out_random(out, 100) < p->settings->aborts)
         act = ACT_ABORT;
+    if (p->hasty) {
+        sender_abandon(p, out);
+        act = ACT_ABORT;
+    }
     kafka_writer_end(&p->writer, act == ACT_COMMIT, p->renews, out);
 }

@@ -101,5 +101,8 @@ bool producer_accept(const ProtobufCMessage *settings, char *why, size_t size)
            settings_within("transaction_timeout_ms", s->transaction_timeout_ms, 1, 900000, why,
                            size) &&
            settings_within("transaction_records", s->transaction_records, 1, 10000, why, size) &&
+           settings_within("hasty_aborts", s->hasty_aborts, 0, 100, why, size) &&
+           settings_within("delete_records_interval_ms", s->delete_records_interval_ms, 0, HOUR_MS,
+                           why, size) &&
            settings_within("aborts", s->aborts, 0, 100, why, size);
 }

@@ -11,7 +11,10 @@
 
 #include <string.h>
 
-enum { ITEM_BYTES = 20 /* Of a record, beside its key and value; about. */ };
+enum {
+    ITEM_BYTES = 20, /* Of a record, beside its key and value; about. */
+    WINDOW = 5,      /* A broker recognizes a retry only among a producer's latest five batches. */
+};
 
 /* --- a batch --- */
 
@@ -92,6 +95,27 @@ static void give_up(struct producer *p, uint32_t partition, struct batch **at, s
     forget(p, &p->lanes[partition], at);
 }
 
+bool sender_has_sent_all(const struct producer *p)
+{
+    for (uint32_t i = 0; i < p->client.n_partitions; i++)
+        for (const struct batch *b = p->lanes[i].first; b; b = b->next)
+            if (!b->sent)
+                return false;
+    return true;
+}
+
+/* The producer keeps its epoch, so the brokers cannot tell these batches by their epoch. */
+void sender_abandon(struct producer *p, struct out *out)
+{
+    bool renews = p->renews;
+    for (uint32_t i = 0; i < p->client.n_partitions; i++)
+        while (p->lanes[i].first) {
+            p->lanes[i].first->why = "its transaction was aborted";
+            give_up(p, i, &p->lanes[i].first, out);
+        }
+    p->renews = renews;
+}
+
 /* --- sending --- */
 
 static struct bytes write_batch(const struct producer *p, const struct batch *b, struct out *out)
@@ -100,7 +124,8 @@ static struct bytes write_batch(const struct producer *p, const struct batch *b,
     bool transacts = producer_transacts(p);
     struct record_batch head = {.attributes = transacts ? RECORD_BATCH_TRANSACTIONAL : 0,
                                 .base_timestamp = b->first->at_ms,
-                                .max_timestamp = b->last->at_ms,
+                                .max_timestamp =
+                                    p->settings->omit_max_timestamp ? -1 : b->last->at_ms,
                                 .leader_epoch = -1,
                                 .producer_id = b->sequence < 0 ? -1 : p->id,
                                 .producer_epoch = b->sequence < 0 ? -1 : p->epoch,
@@ -168,6 +193,9 @@ static bool number(struct producer *p, uint32_t partition, struct batch *b)
     if (p->id < 0 || p->renews ||
         (producer_transacts(p) && !kafka_writer_covers(&p->writer, partition)))
         return false;
+    if (lane->first->sequence >= 0 && lane->numbered - lane->first->ordinal >= WINDOW)
+        return false;
+    b->ordinal = lane->numbered++;
     b->sequence = lane->sequence;
     lane->sequence += (int32_t)b->n;
     return true;
@@ -301,6 +329,8 @@ static void confirm(struct producer *p, uint32_t partition, struct batch **at, i
     m.took_ns = p->now - (*at)->since;
     out_trace(out, &m.base);
     p->confirmed += (*at)->n;
+    if (offset >= 0)
+        p->lanes[partition].acknowledged = offset + (*at)->n;
     forget(p, &p->lanes[partition], at);
 }
 
@@ -309,7 +339,7 @@ static bool is_final(int error)
 {
     return error == KAFKA_MESSAGE_TOO_LARGE || error == KAFKA_INVALID_RECORD ||
            error == KAFKA_INVALID_TOPIC || error == KAFKA_INVALID_REQUIRED_ACKS ||
-           error == KAFKA_INVALID_TXN_STATE;
+           error == KAFKA_INVALID_TXN_STATE || error == KAFKA_INVALID_PRODUCER_ID_MAPPING;
 }
 
 /* Its numbers are of no use any more. */
@@ -374,6 +404,25 @@ static void forget_unasked(struct producer *p, uint32_t partition)
         forget(p, lane, &lane->first);
 }
 
+/* Kafka Streams trims its repartition topics in this way. The replies are not needed. */
+static void delete_records(struct producer *p, struct out *out)
+{
+    uint32_t interval_ms = p->settings->delete_records_interval_ms;
+    if (interval_ms == 0)
+        return;
+    for (uint32_t i = 0; p->now >= p->delete_at && i < p->client.n_partitions; i++) {
+        struct kafka_delete_records_partition part = {(int32_t)i, p->lanes[i].acknowledged};
+        struct kafka_delete_records_topic topic = {bytes_str(p->client.topic), {&part, 1}};
+        struct kafka_delete_records_request q = {{&topic, 1},
+                                                 (int32_t)p->settings->request_timeout_ms};
+        if (part.offset > 0 && p->client.leaders[i] != NODE_NONE && out_has_room(out))
+            kafka_client_say(&p->client, p->client.leaders[i], KAFKA_DELETE_RECORDS, &q, out);
+    }
+    if (p->now >= p->delete_at)
+        p->delete_at = kafka_client_after(&p->client, interval_ms);
+    note(p, p->delete_at);
+}
+
 void sender_go_on(struct producer *p, struct out *out)
 {
     p->due = NSEC_NEVER;
@@ -383,4 +432,5 @@ void sender_go_on(struct producer *p, struct out *out)
             forget_unasked(p, i);
     }
     identify(p, out);
+    delete_records(p, out);
 }

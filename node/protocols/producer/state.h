@@ -43,13 +43,16 @@ struct batch {
     nsec again;       /* When it may be sent once more. */
     int32_t sequence; /* Of its first record; -1: it has none. */
     uint64_t tag;
-    const char *why; /* It failed; NULL: it did not. */
+    uint32_t ordinal; /* Among the batches of its partition that were given sequence numbers. */
+    const char *why;  /* It failed; NULL: it did not. */
 };
 
 struct lane {            /* A partition. */
     struct batch *first; /* Those that were sent come before those that were not. */
     struct batch *last;
-    int32_t sequence; /* Of the next record. */
+    int32_t sequence;     /* Of the next record. */
+    uint32_t numbered;    /* How many batches were given sequence numbers. */
+    int64_t acknowledged; /* The offset after the latest acknowledged record. */
 };
 
 struct producer {
@@ -85,6 +88,9 @@ struct producer {
     struct kafka_writer writer;
     char name[TRANSACTIONAL_ID_MAX + 16];
     uint32_t in_it; /* Records of the open transaction. */
+    bool hasty;     /* The open transaction will be aborted without waiting for its batches. */
+
+    nsec delete_at; /* When the next DeleteRecords requests are due. */
 };
 
 static inline bool producer_transacts(const struct producer *p)
@@ -121,6 +127,8 @@ uint32_t choose_partition(struct producer *p, const struct item *item, struct ou
 void sender_take(struct producer *p, struct item *item, struct out *out);
 void sender_told(struct producer *p, const struct kafka_told *t, struct out *out);
 void sender_go_on(struct producer *p, struct out *out);
+bool sender_has_sent_all(const struct producer *p);       /* Every waiting batch is in flight. */
+void sender_abandon(struct producer *p, struct out *out); /* Stops waiting for them. */
 bool sender_gathers(const struct producer *p, uint32_t partition); /* A batch takes more records. */
 
 #endif

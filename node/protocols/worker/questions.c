@@ -29,8 +29,11 @@ void ask_name(struct worker *w, struct out *out)
         .transaction_timeout_ms = INT32_MAX, .producer_id = -1, .producer_epoch = -1};
     w->did =
         worker_transacts(w) ? w->writer.state == WRITER_READY : !w->settings->enable_idempotence;
-    w->sequence = 0;
+    /* Reusing sequence numbers within an epoch would make new results look like duplicates. */
+    if (!worker_transacts(w) || w->sequence_of != w->writer.producer || w->epoch != w->writer.epoch)
+        w->sequence = 0;
     if (w->did) {
+        w->sequence_of = w->writer.producer;
         w->producer = worker_transacts(w) ? w->writer.producer : -1;
         w->epoch = w->writer.epoch;
     } else if (!worker_transacts(w)) {
@@ -367,7 +370,8 @@ static bool is_gone(const struct kafka_told *t, int error)
 static bool is_final(const struct kafka_told *t, int error)
 {
     return error == KAFKA_OUT_OF_ORDER_SEQUENCE || error == KAFKA_UNKNOWN_PRODUCER_ID ||
-           error == KAFKA_INVALID_TXN_STATE || is_gone(t, error);
+           error == KAFKA_INVALID_TXN_STATE || error == KAFKA_INVALID_PRODUCER_ID_MAPPING ||
+           is_gone(t, error);
 }
 
 static void fail(struct worker *w, const struct kafka_told *t, int error, struct out *out)

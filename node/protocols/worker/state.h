@@ -62,6 +62,7 @@ struct worker {
     int64_t producer; /* -1: its results have no numbers. */
     int16_t epoch;
     int32_t sequence;
+    int64_t sequence_of; /* The transactional producer id that `sequence` counts for. */
     uint32_t attempts;
     int64_t at_ms; /* When the results were made: the same with each attempt. */
     uint32_t done;

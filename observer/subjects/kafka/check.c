@@ -10,7 +10,11 @@
  * - deletions: a record that deletes a key outlives the records that it deletes
  * - table: the cleaner takes no record that is the newest of its key: see check_table.c
  * - owners, bookmarks, left-out, progress: see check_groups.c
- * - committed, fenced, results: see check_exactly.c and check_effects.c */
+ * - committed, fenced, results: see check_exactly.c and check_effects.c
+ * - transactions, retention, delete-records: see check_losses.c
+ *
+ * All checks but `deletions` rely on a model of the logs and groups that is built from every event.
+ * They stop once events are missing, because a gap in the events would look like a gap in a log. */
 #include "subjects/kafka/check_internal.h"
 
 #include "base/must.h"
@@ -55,6 +59,8 @@ static void end_all(void *judge)
         free(c->clients[i].results);
     }
     kafka_free_groups(c);
+    kafka_free_topics(c);
+    free(c->endings);
     kafka_free_works(c);
     kafka_forget_effects(c);
     free(c->sections);
@@ -79,6 +85,7 @@ struct section *kafka_section(struct kafka_check *c, const char *topic, uint32_t
     struct section *s = must_alloc(1, sizeof *s);
     s->topic = must_copy(topic);
     s->index = index;
+    s->recreated = kafka_was_deleted(c, topic);
     c->sections = must_grow(c->sections, c->n_sections, c->n_sections + 1, sizeof(void *));
     c->sections[c->n_sections++] = s;
     return s;
@@ -87,6 +94,7 @@ struct section *kafka_section(struct kafka_check *c, const char *topic, uint32_t
 /* Another one may have its name later. */
 static void take_topic(struct kafka_check *c, const Kafka__Topic *m)
 {
+    kafka_note_topic(c, m);
     for (uint32_t i = 0; m->gone && i < c->n_sections; i++)
         if (strcmp(c->sections[i]->topic, m->name) == 0) {
             kafka_forget_shares(c, c->sections[i]);
@@ -134,8 +142,10 @@ static void take_client(struct kafka_check *c, uint32_t node, const Orrery__Inst
         (struct client_of){.numbers = !few && !is_set(i, "enable_idempotence", "false"),
                            .careful = is_set(i, "isolation_level", "read-committed"),
                            .whole = true};
-    if (strcmp(i->protocol, "worker") == 0)
+    if (strcmp(i->protocol, "worker") == 0) {
         take_worker(&c->clients[node], i);
+        group = group ? group : "workers";
+    }
     c->clients[node].group = must_copy(group ? group : "");
     c->clients[node].topic = must_copy(topic ? topic : "lamps");
     c->clients[node].name = must_copy(name && name[0] ? name : own);
@@ -154,7 +164,7 @@ static void take_start(struct kafka_check *c, uint32_t node)
         return;
     uint32_t cluster = broker->n_members > 0 ? broker->members[0] : w->start->members[0];
     if (c->cluster && c->cluster != cluster)
-        check_blind(c->check, &kafka_checker, "there are two clusters of brokers");
+        check_blind(c->check, &kafka_checker, "the run has more than one cluster of brokers");
     c->cluster = cluster;
 }
 
@@ -170,6 +180,8 @@ enum {
     IN_SYNC,
     RECORD,
     TOPIC,
+    REFUSED,
+    TRANSACTION,
     GROUP,
     MEMBER,
     PLAN,
@@ -192,6 +204,8 @@ static const char *const traces[] = {[APPENDED] = "kafka.Appended",
                                      [IN_SYNC] = "kafka.InSync",
                                      [RECORD] = "kafka.Record",
                                      [TOPIC] = "kafka.Topic",
+                                     [REFUSED] = "kafka.Refused",
+                                     [TRANSACTION] = "kafka.Transaction",
                                      [GROUP] = "kafka.Group",
                                      [MEMBER] = "kafka.Member",
                                      [PLAN] = "kafka.Plan",
@@ -215,6 +229,8 @@ static const ProtobufCMessageDescriptor *const types[] = {
     [IN_SYNC] = &kafka__in_sync__descriptor,
     [RECORD] = &kafka__record__descriptor,
     [TOPIC] = &kafka__topic__descriptor,
+    [REFUSED] = &kafka__refused__descriptor,
+    [TRANSACTION] = &kafka__transaction__descriptor,
     [GROUP] = &kafka__group__descriptor,
     [MEMBER] = &kafka__member__descriptor,
     [PLAN] = &kafka__plan__descriptor,
@@ -234,21 +250,34 @@ static void take_in_sync(struct kafka_check *c, const Kafka__InSync *m)
                        m->n_in_sync, true);
 }
 
-static void take_cleaned(struct kafka_check *c, const struct entry *e, const Kafka__Cleaned *m)
+static void judge_tombstone(struct kafka_check *c, const struct entry *e, const Kafka__Cleaned *m)
 {
-    if (m->why == KAFKA__CLEANED__WHY__SUPERSEDED || m->why == KAFKA__CLEANED__WHY__DELETED) {
-        struct section *s = kafka_section(c, m->topic, (uint32_t)m->partition);
-        s->compacted = true;
-        kafka_judge_table(c, e, s, m);
-    }
     if (m->why != KAFKA__CLEANED__WHY__DELETED)
         return;
     struct finding *f = kafka_find(c, "deletions");
     if (m->stayed_ms == 0)
         finding_refute(f, &e->ordinal, 1,
-                       "n%u took the deletion at offset %" PRId64 " of %s/%d together with what it "
-                       "deletes: who had read that never learns of it",
+                       "n%u removed the tombstone at offset %" PRId64 " of %s/%d together with the "
+                       "records that it deletes, so a consumer can miss the deletion",
                        e->node, m->offset, m->topic, m->partition);
+}
+
+static void take_cleaned(struct kafka_check *c, const struct entry *e, const Kafka__Cleaned *m)
+{
+    struct section *s = kafka_section(c, m->topic, (uint32_t)m->partition);
+    bool by_key =
+        m->why == KAFKA__CLEANED__WHY__SUPERSEDED || m->why == KAFKA__CLEANED__WHY__DELETED;
+    if (by_key || m->why == KAFKA__CLEANED__WHY__ABORTED)
+        s->compacted = true;
+    else
+        s->trimmed = true;
+    if (by_key)
+        kafka_judge_table(c, e, s, m);
+    else if (m->why == KAFKA__CLEANED__WHY__TOO_OLD)
+        kafka_judge_expired(c, e, m);
+    else if (m->why == KAFKA__CLEANED__WHY__REQUESTED)
+        kafka_note_deleted(c, e, m);
+    judge_tombstone(c, e, m);
 }
 
 static void take_confirmed(struct kafka_check *c, const struct entry *e,
@@ -296,6 +325,10 @@ static void take_broker(struct kafka_check *c, const struct entry *e, int trace,
         kafka_judge_led(c, e, m);
     else if (trace == IN_SYNC)
         take_in_sync(c, m);
+    else if (trace == REFUSED)
+        kafka_judge_refused(c, e, m);
+    else if (trace == TRANSACTION)
+        kafka_note_transaction(c, e, m);
     else if (trace == RECORD) {
         kafka_judge_record(c, e, m);
         kafka_note_record(c, e, m);
@@ -323,7 +356,10 @@ static void take_trace(struct kafka_check *c, const struct entry *e, int trace)
     ProtobufCMessage *m = protobuf_c_message_unpack(types[trace], NULL, body.len, body.base);
     if (!m)
         return;
-    if (trace < GROUP)
+    if (check_is_blind(c->check, &kafka_checker)) {
+        if (trace == CLEANED)
+            judge_tombstone(c, e, (const Kafka__Cleaned *)m);
+    } else if (trace < GROUP)
         take_broker(c, e, trace, m);
     else if (trace < PRODUCER_CHOSE)
         take_group(c, e, trace, m);
@@ -351,21 +387,54 @@ static void take_entry(void *judge, const struct entry *e, int trace)
         take_trace(c, e, trace);
 }
 
+static void finish(void *judge)
+{
+    kafka_judge_external_keys(judge);
+}
+
 static const struct invariant invariants[] = {
-    {.name = "log-matching", .holds = "all copies of a partition had the same records"},
-    {.name = "confirmed", .holds = "what all in sync had was never lost"},
-    {.name = "once", .holds = "what an idempotent producer sent is there once, in its order"},
-    {.name = "readers", .holds = "all readers found the same records in the same places"},
-    {.name = "keys", .holds = "all records of a key went to one partition"},
-    {.name = "deletions", .holds = "deletions stayed until those who read on had seen them"},
-    {.name = "table", .holds = "a compacted log made the same table as the whole one"},
-    {.name = "owners", .holds = "a partition had one reader in each plan of its group"},
-    {.name = "bookmarks", .holds = "bookmarks of groups never went back"},
-    {.name = "left-out", .holds = "groups left out no record"},
-    {.name = "progress", .holds = "no group did the same record again and again"},
-    {.name = "committed", .holds = "who reads only what is committed was given nothing else"},
-    {.name = "fenced", .holds = "no producer wrote once another one had replaced it"},
-    {.name = "results", .holds = "workers lost no record and did none twice, as they were set to"},
+    {.name = "log-matching",
+     .holds = "all replicas of a partition held the same records",
+     .of_silence = true},
+    {.name = "confirmed",
+     .holds = "no record acknowledged with acks=all was lost",
+     .of_silence = true},
+    {.name = "once",
+     .holds = "each idempotent producer's records were written once and in order",
+     .of_silence = true},
+    {.name = "readers",
+     .holds = "all consumers read the same record at each offset",
+     .of_silence = true},
+    {.name = "keys",
+     .holds = "all records with the same key went to the same partition",
+     .of_silence = true},
+    {.name = "deletions",
+     .holds = "compaction kept each tombstone longer than the records that it deletes"},
+    {.name = "table", .holds = "compaction kept the latest value of every key", .of_silence = true},
+    {.name = "owners",
+     .holds = "no assignment gave a partition to two members of a consumer group",
+     .of_silence = true},
+    {.name = "bookmarks",
+     .holds = "no consumer group moved its committed offsets backward",
+     .of_silence = true},
+    {.name = "left-out", .holds = "no consumer group skipped a record", .of_silence = true},
+    {.name = "progress",
+     .holds = "no consumer group got stuck reprocessing the same record",
+     .of_silence = true},
+    {.name = "committed",
+     .holds = "read_committed consumers received only committed records",
+     .of_silence = true},
+    {.name = "fenced", .holds = "no producer wrote after it had been fenced", .of_silence = true},
+    {.name = "results", .holds = "the workers kept their processing guarantee", .of_silence = true},
+    {.name = "transactions",
+     .holds = "no transactional record was written after its transaction had ended",
+     .of_silence = true},
+    {.name = "retention",
+     .holds = "no record was deleted before its retention time had passed",
+     .of_silence = true},
+    {.name = "delete-records",
+     .holds = "no record removed by DeleteRecords came back",
+     .of_silence = true},
     {0},
 };
 
@@ -375,5 +444,6 @@ const struct checker kafka_checker = {
     .begin = begin,
     .entry = take_entry,
     .needs_all = true,
+    .end = finish,
     .free = end_all,
 };

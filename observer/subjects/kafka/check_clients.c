@@ -4,6 +4,8 @@
 #include "base/must.h"
 
 #include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 static struct bytes bytes_in(ProtobufCBinaryData b)
@@ -13,35 +15,88 @@ static struct bytes bytes_in(ProtobufCBinaryData b)
 
 /* --- where keys go --- */
 
-static void judge_key(struct kafka_check *c, const struct entry *e, const char *topic,
-                      ProtobufCBinaryData key, struct key now)
+static struct keyed_topic *find_topic(struct kafka_check *c, const char *name)
+{
+    struct keyed_topic *t = c->topics;
+    while (t && strcmp(t->name, name) != 0)
+        t = t->next;
+    if (t)
+        return t;
+    t = must_alloc(1, sizeof *t);
+    *t = (struct keyed_topic){.next = c->topics, .name = must_copy(name)};
+    return c->topics = t;
+}
+
+void kafka_note_topic(struct kafka_check *c, const Kafka__Topic *m)
+{
+    struct keyed_topic *t = find_topic(c, m->name);
+    t->partitions = m->gone ? 0 : m->partitions;
+    t->deletions += m->gone ? 1 : 0;
+}
+
+bool kafka_was_deleted(struct kafka_check *c, const char *topic)
+{
+    return find_topic(c, topic)->deletions > 0;
+}
+
+void kafka_free_topics(struct kafka_check *c)
+{
+    for (struct keyed_topic *t = c->topics, *next; t; t = next) {
+        next = t->next;
+        free(t->name);
+        free(t);
+    }
+}
+
+/* Where this key went first. Returns NULL, and remembers `now`, if this is its first record. */
+static const struct key *first_use(struct kafka_check *c, const struct key *now)
 {
     if (!c->keys)
         c->keys = must_alloc(KEYS_MAX, sizeof *c->keys);
-    now.hash = hash_bytes(hash_text(bytes_str(topic)), bytes_in(key));
-    now.ordinal = e->ordinal;
-    uint32_t at = (uint32_t)(now.hash % KEYS_MAX);
-    while (c->keys[at].ordinal && c->keys[at].hash != now.hash)
+    uint32_t at = (uint32_t)(now->hash % KEYS_MAX);
+    while (c->keys[at].ordinal && c->keys[at].hash != now->hash)
         at = (at + 1) % KEYS_MAX;
     struct key *first = &c->keys[at];
-    if (!first->ordinal && c->n_keys < KEYS_MAX / 2) {
-        *first = now;
-        c->n_keys++;
+    /* A client may still use the partition count of a deleted topic with the same name. */
+    bool outdated = first->deletions != now->deletions ||
+                    (now->deletions > 0 && first->partitions != now->partitions);
+    if (first->ordinal && !outdated)
+        return first;
+    if (first->ordinal || c->n_keys < KEYS_MAX / 2) {
+        c->n_keys += !first->ordinal;
+        *first = *now;
     }
-    if (first->ordinal == now.ordinal || !first->ordinal)
+    return NULL;
+}
+
+static void judge_key(struct kafka_check *c, const struct entry *e, struct keyed_topic *topic,
+                      ProtobufCBinaryData key, struct key now)
+{
+    now.hash = hash_bytes(hash_text(bytes_str(topic->name)), bytes_in(key));
+    now.ordinal = e->ordinal;
+    now.deletions = topic->deletions;
+    const struct key *first = first_use(c, &now);
+    if (!first)
         return;
     struct finding *f = kafka_find(c, "keys");
     int shown = key.len < 40 ? (int)key.len : 40;
-    if (first->partition != now.partition && now.partitions != first->partitions)
+    if (first->partition == now.partition)
+        return;
+    if (first->external || now.external)
+        (void)snprintf(topic->moved, sizeof topic->moved,
+                       "the key %.*s went to partitions %u and %u", shown, (const char *)key.data,
+                       first->partition, now.partition);
+    else if (now.partitions != first->partitions)
         finding_refute(f, (uint64_t[]){first->ordinal, e->ordinal}, 2,
-                       "%.*s went to partition %u, its number being divided by %u, and now by %u, "
-                       "to partition %u",
+                       "the key %.*s went to partition %u when the topic had %u partitions, but to "
+                       "partition %u when it had %u",
                        shown, (const char *)key.data, first->partition, first->partitions,
-                       now.partitions, now.partition);
-    else if (first->partition != now.partition)
+                       now.partition, now.partitions);
+    else
         finding_refute(f, (uint64_t[]){first->ordinal, e->ordinal}, 2,
-                       "%.*s went to partition %u, and by another client to partition %u", shown,
-                       (const char *)key.data, first->partition, now.partition);
+                       "one producer sent the key %.*s to partition %u, and another sent it to "
+                       "partition %u",
+                       shown, (const char *)key.data, first->partition, now.partition);
 }
 
 void kafka_judge_chose(struct kafka_check *c, const struct entry *e, const Producer__Chose *m)
@@ -49,18 +104,38 @@ void kafka_judge_chose(struct kafka_check *c, const struct entry *e, const Produ
     bool by_key =
         m->how == PRODUCER__CHOSE__HOW__BY_MURMUR2 || m->how == PRODUCER__CHOSE__HOW__BY_CRC32;
     if (by_key && e->node < c->n_clients && c->clients[e->node].topic)
-        judge_key(c, e, c->clients[e->node].topic, m->key,
+        judge_key(c, e, find_topic(c, c->clients[e->node].topic), m->key,
                   (struct key){.partition = m->partition, .partitions = m->partitions});
 }
 
-/* Of foreign clients nobody tells how they choose: by the key, if there is one. */
+/* External clients do not report how they choose a partition, and they may choose any. Only a
+ * choice that matches one of the usual hash functions can have been made by the key. */
 void kafka_judge_record(struct kafka_check *c, const struct entry *e, const Kafka__Record *m)
 {
-    bool ours = !m->client[0] || m->no_key;
+    bool ours = !m->client[0] || m->no_key || strncmp(m->topic, "__", 2) == 0;
     for (uint32_t i = 0; i < c->n_clients && !ours; i++)
         ours = c->clients[i].name && strcmp(c->clients[i].name, m->client) == 0;
-    if (!ours)
-        judge_key(c, e, m->topic, m->key, (struct key){.partition = (uint32_t)m->partition});
+    if (ours)
+        return;
+    struct keyed_topic *topic = find_topic(c, m->topic);
+    struct key now = {
+        .partition = (uint32_t)m->partition, .partitions = topic->partitions, .external = true};
+    if (now.partitions == 0)
+        return;
+    if (m->murmur2 % now.partitions == now.partition || m->crc32 % now.partitions == now.partition)
+        judge_key(c, e, topic, m->key, now);
+    else
+        topic->manual = true;
+}
+
+void kafka_judge_external_keys(struct kafka_check *c)
+{
+    for (const struct keyed_topic *t = c->topics; t; t = t->next)
+        if (t->moved[0] && !t->manual)
+            finding_unknown(kafka_find(c, "keys"),
+                            "%s of %s; either the partitioner or the partition count changed, or "
+                            "an external client chose the partition itself",
+                            t->moved, t->name);
 }
 
 /* --- what readers find --- */
@@ -86,7 +161,8 @@ void kafka_judge_read(struct kafka_check *c, const struct entry *e, const Consum
     }
     struct finding *f = kafka_find(c, "readers");
     if (first->hash != hash)
-        finding_refute(f, (uint64_t[]){first->ordinal, e->ordinal}, 2,
-                       "n%u read record %u of %s/%u, and n%u found another one there", first->node,
-                       offset, s->topic, s->index, e->node);
+        finding_refute(
+            f, (uint64_t[]){first->ordinal, e->ordinal}, 2,
+            "n%u read a record at offset %u of %s/%u, but n%u read a different one there",
+            first->node, offset, s->topic, s->index, e->node);
 }

@@ -151,17 +151,18 @@ static void judge_committed(struct kafka_check *c, const struct open_result *r)
     struct finding *f = kafka_find(c, "results");
     if (w->effects[r->of].done)
         finding_refute(f, (uint64_t[]){w->effects[r->of].done, r->ordinal}, 2,
-                       "record %u of %s/%u has two results in %s that are committed", r->of,
-                       from->topic, from->index, w->to);
+                       "record %u of %s/%u has two committed results in %s", r->of, from->topic,
+                       from->index, w->to);
     w->effects[r->of].done = r->ordinal;
     if (w->whole >= r->of || !is_all_known(c, w))
         return;
     for (uint32_t i = w->whole; i < r->of; i++) {
         if (!w->effects[i].done && !w->effects[i].open)
-            finding_refute(f, &r->ordinal, 1,
-                           "record %u of %s/%u has no result in %s, and that of record %u is "
-                           "committed",
-                           i, from->topic, from->index, w->to, r->of);
+            finding_refute(
+                f, &r->ordinal, 1,
+                "record %u of %s/%u has no result in %s, although the result of record %u is "
+                "committed",
+                i, from->topic, from->index, w->to, r->of);
         w->whole += i == w->whole && (w->effects[i].done || !w->effects[i].open);
     }
 }

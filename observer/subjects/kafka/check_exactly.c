@@ -32,11 +32,13 @@ void kafka_judge_epoch(struct kafka_check *c, const struct entry *e, struct sect
     const struct mark *newest = mark_before(s, m->producer, m->offset);
     if (m->sequence < 0 || !newest)
         return;
+    if (newest->epoch <= m->epoch)
+        kafka_judge_in_transaction(c, e, s, m, newest);
     struct finding *f = kafka_find(c, "fenced");
     if (newest->epoch > m->epoch)
         finding_refute(f, (uint64_t[]){newest->ordinal, e->ordinal}, 2,
                        "producer %" PRId64 " wrote record %" PRId64
-                       " of %s/%u by epoch %d, which epoch %d had replaced",
+                       " of %s/%u with epoch %d, after epoch %d had fenced it",
                        m->producer, m->offset, s->topic, s->index, m->epoch, newest->epoch);
 }
 
@@ -52,8 +54,9 @@ void kafka_judge_marker(struct kafka_check *c, const struct entry *e, const Kafk
         if (s->sent[i - 1].producer == m->producer && s->sent[i - 1].offset < s->careful &&
             !s->powerless) {
             finding_refute(kafka_find(c, "committed"), &e->ordinal, 1,
-                           "record %" PRId64 " of %s/%u was given to somebody who reads only what "
-                           "is committed, and its transaction ended later",
+                           "a read_committed consumer received record %" PRId64
+                           " of %s/%u while its "
+                           "transaction was still open",
                            s->sent[i - 1].offset, s->topic, s->index);
             break;
         }
@@ -87,7 +90,7 @@ static void judge_careful(struct kafka_check *c, const struct entry *e, struct s
     struct finding *f = kafka_find(c, "committed");
     if (mark)
         finding_refute(f, (uint64_t[]){mark->ordinal, e->ordinal}, 2,
-                       "n%u reads only what is committed, and was given record %" PRId64
+                       "the read_committed consumer n%u received record %" PRId64
                        " of %s/%u, whose transaction was aborted",
                        e->node, m->offset, s->topic, s->index);
     s->careful = m->offset >= s->careful ? m->offset + 1 : s->careful;
@@ -113,8 +116,8 @@ void kafka_judge_bare(struct kafka_check *c, const struct entry *e, struct secti
         if (m->producer < 0 && b->ordinal && b->ordinal < s->again && b->checksum == m->checksum &&
             b->bytes == m->bytes)
             finding_refute(kafka_find(c, "once"), (uint64_t[]){b->ordinal, e->ordinal}, 2,
-                           "what a producer sent again stands twice in %s/%u, at %" PRId64
-                           " and at %" PRId64,
+                           "a retried batch appears twice in %s/%u, at offsets %" PRId64
+                           " and %" PRId64,
                            s->topic, s->index, b->offset, m->offset);
     }
     if (m->producer < 0)
@@ -192,7 +195,7 @@ struct promise_of {
 /* By what all who write these results were set to. */
 static struct promise_of promise_of(const struct kafka_check *c, const char *topic)
 {
-    struct promise_of p = {true, true, false};
+    struct promise_of p = {!c->rewound, true, false};
     for (uint32_t i = 0; i < c->n_clients; i++) {
         const struct client_of *by = &c->clients[i];
         if (!by->results || strcmp(by->results, topic) != 0)
@@ -213,10 +216,11 @@ static void judge_lost(struct kafka_check *c, const struct entry *e, struct work
     for (; w->whole < offset; w->whole++) {
         const struct result *r = &w->results[w->whole];
         if (r->taken && !r->place)
-            finding_refute(f, (uint64_t[]){r->taken, e->ordinal}, 2,
-                           "record %u of partition %u was taken by a worker, and later ones have "
-                           "their result in %s, but it has none",
-                           w->whole, w->partition, w->topic);
+            finding_refute(
+                f, (uint64_t[]){r->taken, e->ordinal}, 2,
+                "a worker read record %u of partition %u, but its result is missing from %s "
+                "although later records have results",
+                w->whole, w->partition, w->topic);
     }
 }
 
@@ -240,7 +244,7 @@ static void judge_result(struct kafka_check *c, const struct entry *e, const str
     struct finding *f = kafka_find(c, "results");
     if (promise.once && r->place && r->place != place)
         finding_refute(f, (uint64_t[]){r->read, e->ordinal}, 2,
-                       "the result of record %" PRId64 " of partition %u stands twice in %s",
+                       "the result of record %" PRId64 " of partition %u appears twice in %s",
                        offset, partition, s->topic);
     if (!r->place) {
         r->place = place;

@@ -129,7 +129,7 @@ void kafka_judge_plan(struct kafka_check *c, const struct entry *e, const Kafka_
         if (s->reader && s->generation == m->generation && strcmp(s->reader, m->member) != 0 &&
             !may_forget(c))
             finding_refute(f, (uint64_t[]){s->planned, e->ordinal}, 2,
-                           "plan %d of group %s gives %s/%d to two members", m->generation,
+                           "generation %d of group %s assigns %s/%d to two members", m->generation,
                            m->group, m->topic, m->partitions[i]);
         free(s->reader);
         s->reader = must_copy(m->member);
@@ -140,15 +140,55 @@ void kafka_judge_plan(struct kafka_check *c, const struct entry *e, const Kafka_
 
 /* --- bookmarks --- */
 
+static bool has_assignments(const struct group *g)
+{
+    for (uint32_t i = 0; i < g->n; i++)
+        if (g->shares[i].reader)
+            return true;
+    return false;
+}
+
+static bool is_of_our_workers(const struct kafka_check *c, const struct group *g)
+{
+    for (uint32_t i = 0; i < c->n_clients; i++)
+        if (c->clients[i].results && strcmp(c->clients[i].group, g->name) == 0)
+            return true;
+    return false;
+}
+
+/* Anyone may reset the offsets of a group without members, and the group then skips or repeats
+ * records on purpose. Our workers commit without joining, so their commits look the same. */
+static void take_reset(struct kafka_check *c, struct share *s, const Kafka__Bookmark *m,
+                       bool judged)
+{
+    bool backward = m->offset < s->bookmark;
+    s->done = m->offset > s->done ? m->offset : s->done;
+    s->newest = -1;
+    if (backward)
+        kafka_forget_effects(c);
+    if (!judged || !is_of_our_workers(c, s->group))
+        return;
+    struct finding *f = kafka_find(c, "bookmarks");
+    c->rewound = c->rewound || backward;
+    if (backward)
+        finding_unknown(f,
+                        "the committed offset of group %s in %s/%d went back from %" PRId64
+                        " to %" PRId64 ", which is correct only if a user reset it",
+                        m->group, m->topic, m->partition, s->bookmark, m->offset);
+}
+
 void kafka_judge_bookmark(struct kafka_check *c, const struct entry *e, const Kafka__Bookmark *m)
 {
     struct group *g = find_group(c, m->group);
     struct share *s = find_share(c, g, m->topic, (uint32_t)m->partition);
-    if (!g->foreign && !s->of->powerless && !may_forget(c)) {
+    bool judged = !g->foreign && !s->of->powerless && !may_forget(c);
+    if (!has_assignments(g)) {
+        take_reset(c, s, m, judged);
+    } else if (judged) {
         struct finding *f = kafka_find(c, "bookmarks");
         if (m->offset < s->bookmark)
             finding_refute(f, (uint64_t[]){s->marked, e->ordinal}, 2,
-                           "the bookmark of group %s in %s/%d went back from %" PRId64
+                           "the committed offset of group %s in %s/%d went back from %" PRId64
                            " to %" PRId64,
                            m->group, m->topic, m->partition, s->bookmark, m->offset);
     }
@@ -201,8 +241,8 @@ void kafka_judge_began(struct kafka_check *c, const struct entry *e, const Consu
         uint64_t record = left_out(s, m->offset, &offset);
         if (record)
             finding_refute(f, (uint64_t[]){record, e->ordinal}, 2,
-                           "n%u goes on at %" PRId64 " of %s/%u, but nobody in group %s was "
-                           "through with record %" PRId64,
+                           "n%u resumed at offset %" PRId64 " of %s/%u, but no member of group %s "
+                           "had finished processing record %" PRId64,
                            e->node, m->offset, s->of->topic, m->partition, s->group->name, offset);
     }
     s->done = m->offset > s->done ? m->offset : s->done;
@@ -219,6 +259,6 @@ void kafka_judge_done(struct kafka_check *c, const struct entry *e, const Consum
     s->done = m->offset >= s->done ? m->offset + 1 : s->done;
     if (s->again == AGAIN_MAX)
         finding_refute(f, &e->ordinal, 1,
-                       "group %s did record %" PRId64 " of %s/%u %d times, and nothing else there",
+                       "group %s processed record %" PRId64 " of %s/%u %d times in a row",
                        s->group->name, m->offset, s->of->topic, m->partition, AGAIN_MAX);
 }

@@ -18,6 +18,8 @@ struct copy {
     uint32_t node;
     bool lost;         /* Events are missing, and nothing says yet where it ends. */
     bool lacks;        /* Something of what it had, perhaps: its disk did not. */
+    bool announced;    /* The broker has reported who leads the partition. */
+    bool leads;        /* As far as this broker knows, it is the leader. */
     uint64_t whole_at; /* Then it had everything. */
     struct chain chain;
 };
@@ -64,6 +66,7 @@ struct table_record { /* As the leader told it that wrote it. */
     uint64_t key;     /* Its hash. */
     uint64_t ordinal; /* 0: nobody told. */
     bool no_key, tombstone;
+    int64_t timestamp_ms; /* 0: it was not reported. */
 };
 
 struct table_log {             /* A partition as it would be without the cleaner. */
@@ -98,16 +101,33 @@ struct section { /* A partition. */
     uint32_t n_marks;
     struct bare bare[BARE_MAX]; /* The newest. */
     uint32_t n_bare;
-    uint64_t again;   /* When a producer that numbers its records sent some once more. */
-    int64_t careful;  /* So far somebody has read who reads only what is committed. */
-    int64_t untold;   /* Numbered records of which nobody told the key. */
-    int64_t open_end; /* No result from this offset on is open. */
+    uint64_t again;        /* When a producer that numbers its records sent some once more. */
+    int64_t careful;       /* So far somebody has read who reads only what is committed. */
+    int64_t untold;        /* Numbered records of which nobody told the key. */
+    int64_t open_end;      /* No result from this offset on is open. */
+    bool trimmed;          /* Some replica has deleted its oldest records. */
+    bool recreated;        /* An earlier topic had the same name. */
+    bool seen_from_start;  /* The events include the batch at offset 0. */
+    int64_t elected_start; /* The leader's log start offset when it was elected. */
+    int64_t deleted_below; /* The highest offset that DeleteRecords has acknowledged. */
+    uint64_t deleted;      /* The event that reported it, or 0. */
 };
 
 struct key { /* Where records of a key went first. */
     uint64_t hash;
     uint32_t partition, partitions;
-    uint64_t ordinal; /* 0: there is no such key. */
+    uint64_t ordinal;   /* 0: there is no such key. */
+    uint32_t deletions; /* How often its topic had been deleted by then. */
+    bool external;      /* An external client wrote the record. */
+};
+
+struct keyed_topic {
+    struct keyed_topic *next;
+    char *name;
+    uint32_t partitions;
+    uint32_t deletions;
+    bool manual;     /* An external client has chosen a partition by no hash function we know. */
+    char moved[120]; /* Describes a key that an external client has moved, or is empty. */
 };
 
 struct client_of { /* A producer, consumer or worker. */
@@ -137,6 +157,10 @@ struct kafka_check {
     struct chore *chores;
     struct open_result *open;
     uint32_t n_open;
+    struct keyed_topic *topics;
+    struct ending *endings;
+    uint32_t n_endings;
+    bool rewound; /* The offsets of our workers were reset, so they process records again. */
 };
 
 struct finding *kafka_find(struct kafka_check *c, const char *invariant);
@@ -162,7 +186,24 @@ void kafka_table_record(struct kafka_check *c, const struct entry *e, const Kafk
 void kafka_judge_table(struct kafka_check *c, const struct entry *e, const struct section *s,
                        const Kafka__Cleaned *m);
 
+/* check_losses.c: records that are lost or come back */
+void kafka_judge_refused(struct kafka_check *c, const struct entry *e, const Kafka__Refused *m);
+void kafka_note_transaction(struct kafka_check *c, const struct entry *e,
+                            const Kafka__Transaction *m);
+/* `marker` is the producer's latest marker in this partition. */
+void kafka_judge_in_transaction(struct kafka_check *c, const struct entry *e,
+                                const struct section *s, const Kafka__Appended *m,
+                                const struct mark *marker);
+void kafka_judge_expired(struct kafka_check *c, const struct entry *e, const Kafka__Cleaned *m);
+void kafka_note_deleted(struct kafka_check *c, const struct entry *e, const Kafka__Cleaned *m);
+void kafka_judge_elected(struct kafka_check *c, const struct entry *e, const struct section *s,
+                         bool lost_power);
+
 /* check_clients.c: what producers and consumers see */
+void kafka_note_topic(struct kafka_check *c, const Kafka__Topic *m);
+void kafka_judge_external_keys(struct kafka_check *c); /* At the end of the run. */
+bool kafka_was_deleted(struct kafka_check *c, const char *topic);
+void kafka_free_topics(struct kafka_check *c);
 void kafka_judge_chose(struct kafka_check *c, const struct entry *e, const Producer__Chose *m);
 void kafka_judge_record(struct kafka_check *c, const struct entry *e, const Kafka__Record *m);
 void kafka_judge_read(struct kafka_check *c, const struct entry *e, const Consumer__Read *m);

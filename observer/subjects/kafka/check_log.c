@@ -21,11 +21,12 @@ static struct copy *copy_of(struct section *s, uint32_t node)
 }
 
 /* Its log goes on at an offset: what it had from there on is gone, also where no event said so, as
- * after a crash. */
-static void go_on_at(struct section *s, struct copy *log, uint64_t offset)
+ * after a crash. After a gap, it has none of the earlier records either. */
+static void go_on_at(struct section *s, struct copy *log, uint64_t offset, bool after_gap)
 {
     const struct copy *leader = copy_of(s, s->leader);
-    if (!log->lost && offset <= chain_last(&log->chain) && offset >= log->chain.base) {
+    if (!log->lost && !after_gap && offset <= chain_last(&log->chain) &&
+        offset >= log->chain.base) {
         chain_cut(&log->chain, offset + 1);
         return;
     }
@@ -38,6 +39,8 @@ static void go_on_at(struct section *s, struct copy *log, uint64_t offset)
 static void judge_matching(struct kafka_check *c, const struct entry *e, struct section *s,
                            const struct copy *log)
 {
+    if (s->trimmed && (s->powerless || s->forked))
+        return; /* The replicas may have deleted different records at the same offsets. */
     uint64_t last = chain_last(&log->chain);
     const struct chain_link *ours = chain_at(&log->chain, last);
     for (const struct copy *other = s->copies; other && !s->compacted && !log->lost;
@@ -45,11 +48,13 @@ static void judge_matching(struct kafka_check *c, const struct entry *e, struct 
         const struct chain_link *theirs = chain_at(&other->chain, last);
         if (other == log || other->lost || !theirs || theirs->term != ours->term || !ours->term)
             continue;
+        if (s->recreated && !(log->announced && other->announced))
+            continue; /* A slow broker may still be writing to the deleted topic. */
         struct finding *f = kafka_find(c, "log-matching");
         if (theirs->value != ours->value)
             finding_refute(f, &e->ordinal, 1,
-                           "n%u and n%u both have record %" PRIu64 " of %s/%u, of the same leader, "
-                           "and their logs differ there or before",
+                           "n%u and n%u both have offset %" PRIu64 " of %s/%u from the same leader "
+                           "epoch, but their logs differ at or before that offset",
                            log->node, other->node, last - 1, s->topic, s->index);
     }
 }
@@ -62,7 +67,7 @@ static void judge_promise(struct kafka_check *c, const struct entry *e, struct s
 {
     const struct copy *leader = copy_of(s, s->leader);
     const struct vow p = s->vow;
-    if (p.end == 0 || s->leader == 0 || leader->lost)
+    if (p.end <= s->elected_start || s->leader == 0 || leader->lost)
         return;
     struct finding *f = kafka_find(c, "confirmed");
     const struct chain_link *there = chain_at(&leader->chain, (uint64_t)p.end);
@@ -77,8 +82,8 @@ static void judge_promise(struct kafka_check *c, const struct entry *e, struct s
     else
         (void)snprintf(which, sizeof which, "record %" PRId64, p.end - 1);
     finding_refute(f, (uint64_t[]){p.ordinal, e->ordinal}, 2,
-                   "n%u leads %s/%u without %s, confirmed by all in sync", s->leader, s->topic,
-                   s->index, which);
+                   "n%u leads %s/%u but lacks %s, which had been acknowledged with acks=all",
+                   s->leader, s->topic, s->index, which);
     s->vow = (struct vow){0};
     s->forked = true;
 }
@@ -210,14 +215,14 @@ static void judge_once(struct kafka_check *c, const struct entry *e, struct sect
     while (i > 0 && (s->sent[i - 1].producer != m->producer || s->sent[i - 1].epoch != m->epoch))
         i--;
     const struct sent *last = i > 0 ? &s->sent[i - 1] : NULL;
-    if (last && m->producer >= 0) {
+    /* A leader that was elected after the batch had been deleted may never have seen it. */
+    if (last && m->producer >= 0 && last->offset >= s->elected_start) {
         struct finding *f = kafka_find(c, "once");
-        int64_t next = (int64_t)last->sequence + last->count;
+        int64_t next = ((int64_t)last->sequence + last->count) & INT32_MAX; /* They wrap around. */
         if (m->sequence != next)
             finding_refute(f, (uint64_t[]){last->ordinal, e->ordinal}, 2,
-                           "record %d of producer %" PRId64 " stands at %" PRId64
-                           " of %s/%u, where "
-                           "its record %" PRId64 " should follow",
+                           "sequence number %d of producer %" PRId64 " is at offset %" PRId64
+                           " of %s/%u, where sequence number %" PRId64 " was expected",
                            m->sequence, m->producer, m->offset, s->topic, s->index, next);
     }
     if (s->n_sent == s->sent_cap) {
@@ -236,13 +241,14 @@ void kafka_judge_appended(struct kafka_check *c, const struct entry *e, const Ka
     struct section *s = kafka_section(c, m->topic, (uint32_t)m->partition);
     uint64_t offset = (uint64_t)m->offset;
     struct copy *log = copy_of(s, e->node);
-    if (log->lost || offset != chain_last(&log->chain))
-        go_on_at(s, log, offset);
+    if (log->lost || m->log_start > 0 || offset != chain_last(&log->chain))
+        go_on_at(s, log, offset, m->log_start > 0);
     for (uint32_t i = 0; i < m->count; i++)
         chain_push(&log->chain, (uint64_t)m->leader_epoch + 1, m->checksum);
     judge_matching(c, e, s, log);
     if (m->follower || m->leader_epoch < s->epoch)
         return;
+    s->seen_from_start = s->seen_from_start || m->offset == 0;
     kafka_table_appended(s, e->node, m);
     judge_once(c, e, s, m);
     kafka_judge_epoch(c, e, s, m);
@@ -264,15 +270,21 @@ void kafka_judge_cut(struct kafka_check *c, const struct entry *e, const Kafka__
 void kafka_judge_led(struct kafka_check *c, const struct entry *e, const Kafka__Led *m)
 {
     struct section *s = kafka_section(c, m->topic, (uint32_t)m->partition);
+    struct copy *log = copy_of(s, e->node);
+    log->announced = true;
+    s->trimmed = s->trimmed || m->start > 0;
+    log->leads = m->leader == e->node;
     if (m->epoch < s->epoch || m->leader != e->node)
         return;
+    s->elected_start = m->start;
     bool first = s->leader == 0;
     s->epoch = m->epoch;
     s->leader = m->leader;
     s->forked = s->forked || !m->clean;
     if (led_alone(c, s))
         release(s);
+    kafka_judge_elected(c, e, s, lacks(c, log));
     judge_promise(c, e, s, INT64_MAX);
     kafka_take_in_sync(c, s, m->in_sync, m->n_in_sync, first);
-    make_whole(c, copy_of(s, s->leader)); /* From now on, what it has is all there is. */
+    make_whole(c, log); /* From now on, what it has is all there is. */
 }

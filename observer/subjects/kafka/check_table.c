@@ -35,7 +35,8 @@ void kafka_table_record(struct kafka_check *c, const struct entry *e, const Kafk
     /* Only the beginning of a key is told, but its two hashes are of all of it. */
     uint64_t key =
         hash_bytes((uint64_t)m->murmur2 << 32 | m->crc32, bytes_of(m->key.data, m->key.len));
-    t->rows[offset] = (struct table_record){key, e->ordinal, m->no_key, m->tombstone};
+    t->rows[offset] =
+        (struct table_record){key, e->ordinal, m->no_key, m->tombstone, m->timestamp_ms};
 }
 
 enum later { LATER_NONE, LATER_THERE, LATER_UNKNOWN };
@@ -68,6 +69,7 @@ void kafka_judge_table(struct kafka_check *c, const struct entry *e, const struc
     struct finding *f = kafka_find(c, "table");
     if (later == LATER_NONE)
         finding_refute(f, (uint64_t[]){gone->ordinal, e->ordinal}, 2,
-                       "the cleaner of n%u took record %" PRId64 " of %s/%u, the newest of its key",
+                       "compaction on n%u removed record %" PRId64
+                       " of %s/%u, the latest one for its key",
                        e->node, m->offset, s->topic, s->index);
 }

@@ -110,6 +110,7 @@ void kafka_draw(struct trial *t, struct random *r)
     /* Another flaw is to be caught by what it is about. */
     bool group = groups_flawed(t) || (random_chance(r, 0.4) && t->n_flaws == 0);
     t->nodes = random_chance(r, 0.7) ? 3 : (uint32_t)trial_between(r, 4, 5);
+    kafka_draw_late_leader(t);
     trial_set(t, "raft.heartbeat_ms=%s", heartbeats[random_below(r, 3)]);
     trial_set(t, "raft.segment_bytes=%s", segments[random_below(r, 3)]);
     trial_set(t, "alive_ms=%u", (unsigned)trial_between(r, 20, 80));
@@ -121,7 +122,9 @@ void kafka_draw(struct trial *t, struct random *r)
     if (group)
         draw_group(t, r);
     draw_clients(t, r);
-    if (random_chance(r, 0.3) || trial_flawed(t, "forget-tombstones-early"))
+    bool deletes =
+        trial_flawed(t, "trust-max-timestamp") || trial_flawed(t, "delete-on-leader-only");
+    if ((random_chance(r, 0.3) && !deletes) || trial_flawed(t, "forget-tombstones-early"))
         draw_compaction(t, r);
     t->world.sync_ns = trial_between(r, 100, 5000) * 1000;
     t->world.sync_spread = t->world.sync_ns / 2;
@@ -134,5 +137,6 @@ void kafka_draw(struct trial *t, struct random *r)
         draw_absences(t, r);
     else if (!trial_has(t, "cleanup_policy=compact"))
         kafka_draw_workers(t, r);
+    kafka_draw_losses(t);
     t->end = t->calm + 5 * NSEC_PER_S;
 }

@@ -16,6 +16,8 @@ void kafka_measure_paused(struct taking *t); /* measures_groups.c */
 void kafka_measure_twice(struct taking *t);
 
 void kafka_draw(struct trial *t, struct random *r);
+void kafka_draw_late_leader(struct trial *t);
+void kafka_draw_losses(struct trial *t);
 void kafka_draw_workers(struct trial *t, struct random *r); /* After all else. */
 int figure_kafka_partitions(const struct figure_options *options);
 int figure_kafka_acks(const struct figure_options *options);

@@ -1,0 +1,40 @@
+/* Before a leader appends a producer's first transactional batch to a partition, it asks the
+ * transaction coordinator whether the partition belongs to an open transaction. Otherwise a batch
+ * that arrives after its abort marker would open a transaction that no coordinator ever ends, and
+ * the producer's next commit would make its records visible.
+ * Source: KIP-890, part 1. */
+#ifndef ORRERY_KAFKA_VERIFICATION_H
+#define ORRERY_KAFKA_VERIFICATION_H
+
+#include "codec/kafka_errors.h"
+#include "core/core.h"
+#include "kafka.pb-c.h"
+
+struct kafka;
+struct replica;
+
+enum { VERIFICATION_TIMEOUT_MS = 1000 };
+
+struct transactional_writer {
+    struct bytes id;
+    int64_t producer;
+    int16_t epoch;
+};
+
+/* Returns the result, or sets *ticket (otherwise 0) if another broker has to be asked. The result
+ * COORDINATOR_NOT_AVAILABLE means that the client should retry. */
+enum kafka_error verification_begin(struct kafka *n, const struct replica *r,
+                                    const struct transactional_writer *w, uint64_t *ticket,
+                                    struct out *out);
+bool verification_is_pending(struct kafka *n, uint64_t ticket);
+/* Returns the result and releases the ticket. The batch must be appended in the same step. */
+enum kafka_error verification_end(struct kafka *n, uint64_t ticket);
+
+/* A marker ends this producer's transaction, so replies that are on their way are out of date. */
+void verification_revoke(struct kafka *n, const struct replica *r, int64_t producer);
+
+void verification_take_request(struct kafka *n, node_id from, const Kafka__Verify *m,
+                               struct out *out);
+void verification_take_reply(struct kafka *n, const Kafka__Verified *m);
+
+#endif

@@ -1,0 +1,189 @@
+/* Ways to lose records, or to bring them back, that a comparison of the logs does not show:
+ *
+ * - confirmed: a broker calls a batch a duplicate, which clients treat as success, but the batch
+ *   was never written
+ * - transactions: a record is appended after the marker that ended its transaction
+ * - retention: a record is deleted before its retention time has passed
+ * - delete-records: a new leader still has records that DeleteRecords had removed */
+#include "subjects/kafka/check_internal.h"
+
+#include "base/must.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum {
+    DUPLICATE_SEQUENCE = 46,
+    REMEMBERED_BATCHES = 5, /* A broker recognizes a retry of this many batches per producer. */
+};
+
+static bool lost_records(const struct section *s)
+{
+    return s->powerless || s->forked;
+}
+
+/* --- batches that were acknowledged as duplicates --- */
+
+static bool has_sequence(const struct section *s, const Kafka__Refused *m, int64_t sequence)
+{
+    for (uint32_t i = s->n_sent; i > 0; i--) {
+        const struct sent *b = &s->sent[i - 1];
+        if (b->producer == m->producer && b->epoch == m->epoch && b->sequence <= sequence &&
+            sequence < (int64_t)b->sequence + b->count)
+            return true;
+    }
+    return false;
+}
+
+/* Older recordings do not say which batch was called a duplicate. It is certainly missing if a
+ * producer's first records are missing and no producer has written so many batches that the broker
+ * could have forgotten one. */
+static void judge_unnamed_duplicate(struct finding *f, const struct entry *e,
+                                    const struct section *s)
+{
+    const struct sent *late_start = NULL;
+    bool forgot = false;
+    for (uint32_t i = 0; i < s->n_sent && !(late_start && forgot); i++) {
+        const struct sent *b = &s->sent[i];
+        uint32_t earlier = 0;
+        for (uint32_t k = i; k > 0 && earlier < REMEMBERED_BATCHES; k--)
+            earlier += s->sent[k - 1].producer == b->producer && s->sent[k - 1].epoch == b->epoch;
+        if (earlier == 0 && b->sequence > 0)
+            late_start = b;
+        forgot = forgot || earlier == REMEMBERED_BATCHES;
+    }
+    if (late_start && forgot)
+        finding_unknown(f,
+                        "n%u acknowledged a batch for %s/%u as a duplicate, but the recording does "
+                        "not show whether that batch was ever written",
+                        e->node, s->topic, s->index);
+    else if (late_start)
+        finding_refute(f, (uint64_t[]){late_start->ordinal, e->ordinal}, 2,
+                       "n%u acknowledged a batch for %s/%u as a duplicate, but the first %d "
+                       "records of producer %" PRId64 " were never written",
+                       e->node, s->topic, s->index, late_start->sequence, late_start->producer);
+}
+
+void kafka_judge_refused(struct kafka_check *c, const struct entry *e, const Kafka__Refused *m)
+{
+    if (m->error != DUPLICATE_SEQUENCE)
+        return;
+    const struct section *s = kafka_section(c, m->topic, (uint32_t)m->partition);
+    if (e->node != s->leader || !s->seen_from_start || lost_records(s))
+        return;
+    struct finding *f = kafka_find(c, "confirmed");
+    if (m->count == 0)
+        judge_unnamed_duplicate(f, e, s);
+    else if (!has_sequence(s, m, m->sequence))
+        finding_refute(f, &e->ordinal, 1,
+                       "n%u acknowledged the batch with sequence number %d of producer %" PRId64
+                       " as a duplicate, but it was never written to %s/%u",
+                       e->node, m->sequence, m->producer, s->topic, s->index);
+}
+
+/* --- records outside their transaction --- */
+
+/* A producer whose coordinator has decided a transaction and not opened another one. */
+struct ending {
+    int64_t producer;
+    uint64_t decided; /* The event. */
+};
+
+static bool is_transaction_log(const struct section *s)
+{
+    return strcmp(s->topic, "__transaction_state") == 0;
+}
+
+/* A deposed coordinator reports states that its successor may already have left. */
+static bool is_deposed(const struct kafka_check *c, uint32_t node)
+{
+    for (uint32_t i = 0; i < c->n_sections; i++) {
+        const struct section *s = c->sections[i];
+        for (const struct copy *log = s->copies; log; log = log->next)
+            if (log->node == node && log->leads && s->leader != node && is_transaction_log(s))
+                return true;
+    }
+    return false;
+}
+
+static struct ending *find_ending(const struct kafka_check *c, int64_t producer)
+{
+    for (uint32_t i = 0; i < c->n_endings; i++)
+        if (c->endings[i].producer == producer)
+            return &c->endings[i];
+    return NULL;
+}
+
+void kafka_note_transaction(struct kafka_check *c, const struct entry *e,
+                            const Kafka__Transaction *m)
+{
+    struct ending *known = find_ending(c, m->producer);
+    bool decided = m->state == KAFKA__TRANSACTION__STATE__PREPARE_COMMIT ||
+                   m->state == KAFKA__TRANSACTION__STATE__PREPARE_ABORT;
+    if (known && m->state == KAFKA__TRANSACTION__STATE__ONGOING)
+        *known = c->endings[--c->n_endings];
+    if (known || !decided || is_deposed(c, e->node))
+        return;
+    c->endings = must_grow(c->endings, c->n_endings, c->n_endings + 1, sizeof *c->endings);
+    c->endings[c->n_endings++] = (struct ending){m->producer, e->ordinal};
+}
+
+void kafka_judge_in_transaction(struct kafka_check *c, const struct entry *e,
+                                const struct section *s, const Kafka__Appended *m,
+                                const struct mark *marker)
+{
+    const struct ending *ending = find_ending(c, m->producer);
+    struct finding *f = kafka_find(c, "transactions");
+    if (ending && marker->ordinal > ending->decided)
+        finding_refute(f, (uint64_t[]){marker->ordinal, e->ordinal}, 2,
+                       "n%u appended record %" PRId64 " to %s/%u after the transaction of producer "
+                       "%" PRId64 " had been %s, and before another one began",
+                       e->node, m->offset, s->topic, s->index, m->producer,
+                       marker->committed ? "committed" : "aborted");
+}
+
+/* --- deleted records --- */
+
+void kafka_judge_expired(struct kafka_check *c, const struct entry *e, const Kafka__Cleaned *m)
+{
+    const struct section *s = kafka_section(c, m->topic, (uint32_t)m->partition);
+    if (m->cutoff_ms == 0 || m->offset < 0 || lost_records(s))
+        return;
+    for (int64_t i = m->offset; i < s->table.cap && i - m->offset < m->count; i++) {
+        const struct table_record *record = &s->table.rows[i];
+        if (record->timestamp_ms <= 0)
+            continue;
+        struct finding *f = kafka_find(c, "retention");
+        if (record->timestamp_ms >= m->cutoff_ms)
+            finding_refute(f, (uint64_t[]){record->ordinal, e->ordinal}, 2,
+                           "n%u deleted record %" PRId64 " of %s/%u %" PRIu64
+                           " ms before its retention time had passed",
+                           e->node, i, s->topic, s->index,
+                           (uint64_t)record->timestamp_ms - (uint64_t)m->cutoff_ms);
+    }
+}
+
+void kafka_note_deleted(struct kafka_check *c, const struct entry *e, const Kafka__Cleaned *m)
+{
+    struct section *s = kafka_section(c, m->topic, (uint32_t)m->partition);
+    if (m->offset > INT64_MAX - m->count || m->offset + m->count <= s->deleted_below)
+        return;
+    s->deleted_below = m->offset + m->count;
+    s->deleted = e->ordinal;
+}
+
+void kafka_judge_elected(struct kafka_check *c, const struct entry *e, const struct section *s,
+                         bool lost_power)
+{
+    if (is_transaction_log(s))
+        c->n_endings = 0; /* A new coordinator does not report the states that it loads. */
+    if (!s->deleted || lost_power || lost_records(s))
+        return;
+    struct finding *f = kafka_find(c, "delete-records");
+    if (s->elected_start < s->deleted_below)
+        finding_refute(f, (uint64_t[]){s->deleted, e->ordinal}, 2,
+                       "n%u became the leader of %s/%u with a log that starts at offset %" PRId64
+                       ", although the records below offset %" PRId64 " had been deleted",
+                       e->node, s->topic, s->index, s->elected_start, s->deleted_below);
+}

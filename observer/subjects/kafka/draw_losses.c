@@ -1,0 +1,77 @@
+/* Trials with clients that differ from our usual ones, and with logs that lose their oldest
+ * records. They use random streams of their own, so the rest of a seed's trial stays the same. */
+#include "base/random.h"
+#include "sim/trial.h"
+#include "subjects/kafka/kafka.h"
+
+#include <stdio.h>
+
+enum { START_STREAM = 7, CLIENTS_STREAM = 8 };
+
+static void plan_delay(struct trial *t, nsec until, unsigned from, unsigned to, unsigned ms)
+{
+    struct planned *p = trial_plan(t, 0, until);
+    (void)snprintf(p->begin, sizeof p->begin, "link n%u n%u --delay %ums --one-way", from, to, ms);
+    (void)snprintf(p->end[0], sizeof p->end[0], "link n%u n%u --delay 0ms --one-way", from, to);
+}
+
+/* One broker learns of the new topic late. It refuses a producer's first batch and accepts the next
+ * one, which the producer has sent before the refusal reached it. */
+void kafka_draw_late_leader(struct trial *t)
+{
+    struct random r = random_split(t->seed, START_STREAM);
+    if (!trial_flawed(t, "acknowledge-old-sequences") &&
+        (t->n_flaws > 0 || !random_chance(&r, 0.1)))
+        return;
+    unsigned late = 2 + (unsigned)random_below(&r, 2);
+    unsigned ms = (unsigned)trial_between(&r, 40, 90);
+    nsec until = 2 * NSEC_PER_S;
+    trial_set(t, "num_partitions=3");
+    trial_set(t, "producer.rate=50");
+    trial_set(t, "producer.linger_ms=0");
+    trial_set(t, "producer.max_in_flight_requests_per_connection=5");
+    for (unsigned broker = 1; broker <= t->nodes; broker++)
+        if (broker != late)
+            plan_delay(t, until, broker, late, ms);
+    for (unsigned producer = t->nodes + 1; producer <= t->nodes + 2; producer++)
+        plan_delay(t, until, late, producer, 2 * ms);
+}
+
+/* A producer aborts while a batch is on a slow link, so the batch arrives after the marker. */
+static void draw_hasty_aborts(struct trial *t, struct random *r)
+{
+    trial_set(t, "producer.transactional_id=till-");
+    trial_set(t, "producer.hasty_aborts=%u", (unsigned)trial_between(r, 10, 50));
+    trial_set(t, "consumer.isolation_level=read-committed");
+    for (unsigned producer = t->nodes + 1; producer <= t->nodes + 2; producer++)
+        plan_delay(t, t->calm, producer, 1 + (unsigned)random_below(r, 3),
+                   (unsigned)trial_between(r, 20, 80));
+}
+
+static void draw_retention(struct trial *t, struct random *r, bool omits_timestamp)
+{
+    trial_set(t, "retention_ms=%u", (unsigned)trial_between(r, 500, 3000));
+    trial_set(t, "segment_bytes=%u", (unsigned)trial_between(r, 300, 3000));
+    trial_set(t, "producer.omit_max_timestamp=%s", omits_timestamp ? "true" : "false");
+}
+
+void kafka_draw_losses(struct trial *t)
+{
+    struct random r = random_split(t->seed, CLIENTS_STREAM);
+    bool no_bug = t->n_flaws == 0;
+    /* The checks of groups and workers expect every record to stay until it has been read. */
+    bool may_delete = no_bug && !trial_has(t, "cleanup_policy=compact") &&
+                      !trial_has(t, "consumer.group_id=readers") &&
+                      !trial_has(t, "consumer.topic=results");
+    bool transacts = trial_has(t, "producer.transactional_id=till-");
+    if (trial_flawed(t, "skip-transaction-verification") ||
+        (no_bug && random_chance(&r, transacts ? 0.5 : 0.1)))
+        draw_hasty_aborts(t, &r);
+    if (trial_flawed(t, "trust-max-timestamp"))
+        draw_retention(t, &r, true);
+    else if (may_delete && random_chance(&r, 0.25))
+        draw_retention(t, &r, random_chance(&r, 0.5));
+    if (trial_flawed(t, "delete-on-leader-only") || (may_delete && random_chance(&r, 0.25)))
+        trial_set(t, "producer.delete_records_interval_ms=%u",
+                  (unsigned)trial_between(&r, 20, 300));
+}
