@@ -2,6 +2,7 @@
 #include "sim/session_run.h"
 
 #include "session/past.h"
+#include "sim/state_folder.h"
 #include "sim/trial.h"
 
 #include <stdio.h>
@@ -295,9 +296,7 @@ static void test_strange(void **state)
 
 int main(void)
 {
-    char folder[] = "/tmp/orrery-fork-XXXXXX";
-    if (!mkdtemp(folder) || setenv("XDG_STATE_HOME", folder, 1) ||
-        setenv("XDG_RUNTIME_DIR", folder, 1))
+    if (!make_state_folder())
         return 1;
     (void)uv_loop_init(&loop);
     const struct CMUnitTest tests[] = {

@@ -3,6 +3,7 @@
 #include "sim/session_run.h"
 
 #include "session/shared.h"
+#include "sim/state_folder.h"
 #include "sim/trial.h"
 
 #include <string.h>
@@ -262,9 +263,7 @@ static void test_refused(void **state)
 
 int main(void)
 {
-    char folder[] = "/tmp/orrery-shared-XXXXXX";
-    if (!mkdtemp(folder) || setenv("XDG_STATE_HOME", folder, 1) ||
-        setenv("XDG_RUNTIME_DIR", folder, 1))
+    if (!make_state_folder())
         return 1;
     (void)uv_loop_init(&loop);
     const struct CMUnitTest tests[] = {

@@ -5,6 +5,7 @@
 #include "lab/serve.h"
 #include "runs/runs.h"
 #include "session/shared.h"
+#include "sim/state_folder.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -245,9 +246,7 @@ static void ended(void *ctx)
 
 int main(void)
 {
-    char folder[] = "/tmp/orrery-again-XXXXXX";
-    if (!mkdtemp(folder) || setenv("XDG_STATE_HOME", folder, 1) ||
-        setenv("XDG_RUNTIME_DIR", folder, 1))
+    if (!make_state_folder())
         return 1;
     (void)uv_loop_init(&loop);
     runs = runs_new(&loop);
