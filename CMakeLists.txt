@@ -23,6 +23,10 @@ if(NOT ORRERY_TAB)
     set(CMAKE_C_LINK_EXECUTABLE
         "<CMAKE_C_COMPILER> <FLAGS> <CMAKE_C_LINK_FLAGS> <LINK_FLAGS> <OBJECTS> -o <TARGET> -Wl,--start-group <LINK_LIBRARIES> -Wl,--end-group")
 endif()
+# CMake otherwise pads the RUNPATH of a built program with an empty entry, and the loader takes that
+# for the current directory. This matters when a library is outside the system's folders.
+set(CMAKE_BUILD_WITH_INSTALL_RPATH ON)
+set(CMAKE_INSTALL_RPATH_USE_LINK_PATH ON)
 include(GNUInstallDirs)
 include(cmake/warnings.cmake)
 include(cmake/sanitizers.cmake)

@@ -272,7 +272,7 @@ char *cluster_node_program(char *why, size_t why_size)
         n = 0;
     path[n] = '\0';
     char *slash = strrchr(path, '/');
-    snprintf(slash ? slash + 1 : path, 32, "orrery-node");
+    snprintf(slash ? slash : path, 32, "/orrery-node"); /* Never relative, even without /proc. */
     char *program = strdup(given && *given ? given : path);
     CHECK(program);
     if (access(program, X_OK) == 0)

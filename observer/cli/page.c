@@ -58,7 +58,8 @@ static void open_browser(const char *url)
     int nothing = open("/dev/null", O_RDWR);
     for (int fd = 0; fd < 3 && nothing >= 0; fd++)
         dup2(nothing, fd);
-    execlp("xdg-open", "xdg-open", url, (char *)NULL);
+    if (chdir("/") == 0) /* An empty or relative entry of PATH must not find a program here. */
+        execlp("xdg-open", "xdg-open", url, (char *)NULL);
     _exit(127);
 }
 

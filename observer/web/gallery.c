@@ -66,7 +66,7 @@ static void put_card(const struct buf *page, const struct gallery_card *c, struc
     put_text(c->name ? c->title : c->promise, into);
     buf_printf(into, "</p><div class=\"ft\">");
     if (c->checks)
-        buf_printf(into, "<span class=\"pg\">%u of %u checks proven</span>", c->proven, c->checks);
+        buf_printf(into, "<span class=\"pg\">%u of %u checks passed</span>", c->proven, c->checks);
     if (c->seconds)
         buf_printf(into, "<span>~%u s</span>", c->seconds);
     buf_printf(into, "<span>%.1f MB</span></div></a>", (double)c->bytes / 1e6);
@@ -131,11 +131,11 @@ static void put_row(const struct gallery_card *c, struct buf *into)
 static void put_table(const struct gallery_card *cards, size_t n, struct buf *into)
 {
     static const char head[] =
-        "<div class=\"given\" tabindex=\"0\" role=\"region\" aria-label=\"All of them\"><table>"
+        "<div class=\"given\" tabindex=\"0\" role=\"region\" aria-label=\"All recordings\"><table>"
         "<thead><tr><th scope=\"col\">File</th><th scope=\"col\">By</th><th scope=\"col\">Lab</th>"
-        "<th scope=\"col\">When</th><th scope=\"col\">Predictions met</th>"
-        "<th scope=\"col\">Promises held</th><th scope=\"col\">refuted</th>"
-        "<th scope=\"col\">unknown</th><th scope=\"col\">What is missing</th></tr></thead>"
+        "<th scope=\"col\">When</th><th scope=\"col\">Correct predictions</th>"
+        "<th scope=\"col\">Checks passed</th><th scope=\"col\">Failed</th>"
+        "<th scope=\"col\">Inconclusive</th><th scope=\"col\">What is missing</th></tr></thead>"
         "<tbody>\n";
     size_t rows = 0;
     for (size_t i = 0; i < n; i++) {
@@ -154,7 +154,7 @@ bool gallery_page_make(const struct gallery_card *cards, size_t n, struct buf *i
 {
     struct buf page = {0};
     if (gallery_page.len == 0) {
-        snprintf(why, why_size, "this observer was built without its page (ORRERY_PAGE=OFF)");
+        snprintf(why, why_size, "this program was built without the web UI (ORRERY_PAGE=OFF)");
         return false;
     }
     unzip(gallery_page, &page);

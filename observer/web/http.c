@@ -1,14 +1,13 @@
 /* The page's files, and sentences where there is none. */
 #include "web/inside.h"
 
-#include "base/check.h"
 #include "base/must.h"
 
 #include <sodium.h>
 #include <stdio.h>
 #include <string.h>
 
-enum { HEADERS_MAX = 2048, SENTENCE_MAX = 256, HOST_MAX = 160, ORIGIN_MAX = 168 };
+enum { HEADERS_MAX = 2048, HOST_MAX = 160, ORIGIN_MAX = 168 };
 
 struct answer {
     unsigned status;
@@ -60,9 +59,18 @@ static bool is_head(struct lws *wsi)
     return lws_hdr_total_length(wsi, WSI_TOKEN_HEAD_URI) > 0;
 }
 
-static int completed(struct lws *wsi)
+static bool announces_body(struct lws *wsi)
 {
-    return lws_http_transaction_completed(wsi) ? -1 : 0;
+    char length[2];
+    if (lws_hdr_total_length(wsi, WSI_TOKEN_HTTP_CONTENT_LENGTH) == 0)
+        return !is_head(wsi) && lws_hdr_total_length(wsi, WSI_TOKEN_GET_URI) == 0;
+    return lws_hdr_copy(wsi, length, sizeof length, WSI_TOKEN_HTTP_CONTENT_LENGTH) != 1 ||
+           length[0] != '0';
+}
+
+static int completed(struct lws *wsi, const struct socket *c)
+{
+    return c->close || lws_http_transaction_completed(wsi) ? -1 : 0;
 }
 
 static int head(struct lws *wsi, struct socket *c, const struct answer *a)
@@ -90,6 +98,7 @@ static int head(struct lws *wsi, struct socket *c, const struct answer *a)
         lws_finalize_write_http_header(wsi, start, &h.at, h.end) != 0)
         return -1;
     c->left = a->body;
+    c->close = a->close;
     return 0;
 }
 
@@ -98,29 +107,25 @@ static int answer(struct lws *wsi, struct socket *c, const struct answer *a)
     if (head(wsi, c, a) < 0)
         return -1;
     if (a->body.len == 0 || is_head(wsi))
-        return completed(wsi);
+        return completed(wsi, c);
     lws_callback_on_writable(wsi);
     return 0;
 }
 
-/* Short, so that it leaves in one piece; whoever is told one has come the wrong way, and is shown
- * out. What it sends besides is not read. */
-static int sentence(struct lws *wsi, unsigned status, const char *text)
+/* libwebsockets wants the headers and the body written in separate callbacks. It grants no second
+ * callback to a refused upgrade (`c` is NULL), nor while a request's own body is unread, so these
+ * get the status alone. `text` must outlive the connection, which closes after the reply. */
+static int sentence(struct lws *wsi, struct socket *c, unsigned status, const char *text)
 {
     struct socket none = {0};
-    uint8_t memory[LWS_PRE + SENTENCE_MAX];
-    size_t n = strlen(text);
-    CHECK(n <= SENTENCE_MAX);
-    memcpy(memory + LWS_PRE, text, n);
+    bool with_text = c && !announces_body(wsi);
     const struct answer a = {.status = status,
                              .type = "text/plain; charset=utf-8",
-                             .body = bytes_of(text, n),
+                             .body = bytes_str(with_text ? text : ""),
                              .cache = "no-store",
                              .allow = status == 405 ? "GET, HEAD" : NULL,
                              .close = true};
-    if (head(wsi, &none, &a) == 0 && !is_head(wsi))
-        lws_write(wsi, memory + LWS_PRE, n, LWS_WRITE_HTTP_FINAL);
-    return -1;
+    return answer(wsi, with_text ? c : &none, &a);
 }
 
 int http_more(struct lws *wsi, struct socket *c)
@@ -135,7 +140,7 @@ int http_more(struct lws *wsi, struct socket *c)
     if (lws_write(wsi, memory + LWS_PRE, n, last ? LWS_WRITE_HTTP_FINAL : LWS_WRITE_HTTP) < (int)n)
         return -1;
     if (last)
-        return completed(wsi);
+        return completed(wsi, c);
     lws_callback_on_writable(wsi);
     return 0;
 }
@@ -153,9 +158,8 @@ static bool host_is_ours(struct web *w, struct lws *wsi, char host[HOST_MAX])
     return header_of(wsi, WSI_TOKEN_HOST, host, HOST_MAX) && place_is_host(&w->place, host);
 }
 
-static const char not_here[] = "This is Orrery's observer, and the address that was used is not "
-                               "its own. Open the address that "
-                               "it printed when it was started.\n";
+static const char not_here[] =
+    "Orrery does not serve this host name. Open the address that Orrery printed when it started.\n";
 
 /* --- files --- */
 
@@ -195,7 +199,7 @@ static int file(struct web *w, struct lws *wsi, struct socket *c, size_t i, cons
                        .host = host,
                        .front = w->place.front};
     if (asset->gzip && !takes_gzip(wsi))
-        return sentence(wsi, 406, "This file comes compressed by gzip only.\n");
+        return sentence(wsi, c, 406, "This file is only available with gzip encoding.\n");
     if (header_of(wsi, WSI_TOKEN_HTTP_IF_NONE_MATCH, known, sizeof known) &&
         strcmp(known, w->etags[i]) == 0) {
         a.status = 304;
@@ -210,37 +214,26 @@ int http_request(struct web *w, struct lws *wsi, struct socket *c, const char *p
     char host[HOST_MAX];
     bool get = lws_hdr_total_length(wsi, WSI_TOKEN_GET_URI) > 0;
     if (!host_is_ours(w, wsi, host))
-        return sentence(wsi, 403, not_here);
+        return sentence(wsi, c, 403, not_here);
     if (!get && !is_head(wsi))
-        return sentence(wsi, 405, "Files can be read here, and nothing else.\n");
+        return sentence(wsi, c, 405, "Only GET and HEAD requests are allowed.\n");
     if (strcmp(path, "/") == 0)
         path = "/index.html";
     for (size_t i = 0; i < w->n_assets; i++)
         if (strcmp(w->assets[i].path, path) == 0)
             return file(w, wsi, c, i, host);
     if (strcmp(path, "/ws") == 0)
-        return sentence(wsi, 426, "This is for the page's WebSocket.\n");
-    return sentence(wsi, 404, "There is no such file. The page is at /.\n");
+        return sentence(wsi, c, 426, "This address only accepts WebSocket connections.\n");
+    return sentence(wsi, c, 404, "There is no such file. The page is at /.\n");
 }
 
 int http_upgrade(struct web *w, struct lws *wsi)
 {
     char path[16], host[HOST_MAX], origin[ORIGIN_MAX];
-    const char *why = NULL;
-    unsigned status = 403;
-    if (!host_is_ours(w, wsi, host)) {
-        why = not_here;
-    } else if (!header_of(wsi, WSI_TOKEN_ORIGIN, origin, sizeof origin) ||
-               !place_is_origin(&w->place, host, origin)) {
-        why = "Only the observer's own page may connect.\n";
-    } else if (!header_of(wsi, WSI_TOKEN_GET_URI, path, sizeof path) || strcmp(path, "/ws") != 0) {
-        why = "There is no WebSocket here but at /ws.\n";
-        status = 404;
-    } else if (w->n_pages >= WEB_PAGES_MAX) {
-        why = "Too many pages are open.\n";
-        status = 503;
-    }
-    if (!why)
-        return 0;
-    return sentence(wsi, status, why);
+    if (!host_is_ours(w, wsi, host) || !header_of(wsi, WSI_TOKEN_ORIGIN, origin, sizeof origin) ||
+        !place_is_origin(&w->place, host, origin))
+        return sentence(wsi, NULL, 403, "");
+    if (!header_of(wsi, WSI_TOKEN_GET_URI, path, sizeof path) || strcmp(path, "/ws") != 0)
+        return sentence(wsi, NULL, 404, "");
+    return w->n_pages < WEB_PAGES_MAX ? 0 : sentence(wsi, NULL, 503, "");
 }

@@ -46,6 +46,7 @@ struct web {
 struct socket {
     struct page *page; /* Of a WebSocket. */
     struct bytes left; /* Of an HTTP answer's body. */
+    bool close;        /* The connection ends after that body. */
 };
 
 /* http.c: what libwebsockets' callback is to return. */

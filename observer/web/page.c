@@ -172,7 +172,7 @@ int page_timer(struct page *p)
     if (p->close)
         return refuse(p, p->close, p->reason);
     /* That of a page on a busy machine: it tries again, which it would not after a wrong token. */
-    return refuse(p, LWS_CLOSE_STATUS_GOINGAWAY, "The token did not come in time.");
+    return refuse(p, LWS_CLOSE_STATUS_GOINGAWAY, "The token did not arrive in time.");
 }
 
 void pages_look(struct web *w)
@@ -194,10 +194,11 @@ static void greet(struct page *p, const Orrery__Ask *ask)
 {
     const struct web *w = p->web;
     if (ask->kind_case != ORRERY__ASK__KIND_HAIL) {
-        show_out(p, ask->id, "The first message must bring the token.");
+        show_out(p, ask->id, "The first message must contain the token.");
     } else if (!is_token(ask->hail->token, w->token) &&
                !is_token(ask->hail->token, w->looking_token)) {
-        show_out(p, ask->id, "The token is not this observer's: open the address that it printed.");
+        show_out(p, ask->id,
+                 "The token is wrong. Open the address that Orrery printed when it started.");
     } else {
         p->let_in = true;
         if (is_token(ask->hail->token, w->looking_token))
@@ -212,7 +213,7 @@ static int hear(struct page *p)
     Orrery__Ask *ask = orrery__ask__unpack(NULL, p->in.len, p->in.base);
     buf_clear(&p->in);
     if (!ask)
-        return refuse(p, LWS_CLOSE_STATUS_INVALID_PAYLOAD, "That is no question.");
+        return refuse(p, LWS_CLOSE_STATUS_INVALID_PAYLOAD, "The message is not a valid request.");
     if (p->let_in)
         connection_asks(p->connection, ask);
     else
@@ -228,11 +229,11 @@ int page_heard(struct page *p, struct bytes part, bool first, bool last)
     if (p->close || p->given_up)
         return 0;
     if (!lws_frame_is_binary(p->wsi))
-        return refuse(p, LWS_CLOSE_STATUS_UNACCEPTABLE_OPCODE, "Questions are binary.");
+        return refuse(p, LWS_CLOSE_STATUS_UNACCEPTABLE_OPCODE, "Requests must be binary.");
     if (first)
         buf_clear(&p->in);
     if (part.len > max || p->in.len + part.len > max)
-        return refuse(p, LWS_CLOSE_STATUS_MESSAGE_TOO_LARGE, "A question has at most 1 MiB.");
+        return refuse(p, LWS_CLOSE_STATUS_MESSAGE_TOO_LARGE, "A request can have at most 1 MiB.");
     buf_append(&p->in, part);
     int kept = last ? hear(p) : 0;
     if (p->in.cap > CHUNK && p->in.len == 0)

@@ -47,11 +47,11 @@ bool single_page_make(struct bytes carried, struct buf *into, char *why, size_t 
     struct buf page = {0}, packed = {0};
     if (carried.len > INT_MAX) {
         snprintf(why, why_size,
-                 "the run is too large for one page: cut its end with '--until EVENT'");
+                 "the run is too large for one page: shorten it with '--until EVENT'");
         return false;
     }
     if (!blank_page(&page)) {
-        snprintf(why, why_size, "this observer was built without its page (ORRERY_PAGE=OFF)");
+        snprintf(why, why_size, "this program was built without the web UI (ORRERY_PAGE=OFF)");
         return false;
     }
     const uint8_t *hole = memmem(page.base, page.len, place, sizeof place - 1);
@@ -113,6 +113,6 @@ bool single_page_read(struct bytes file, struct buf *carried, char *why, size_t 
         inflate_all(bytes_of(packed.base, size), carried);
     buf_free(&packed);
     if (!whole)
-        snprintf(why, why_size, "the run in this page is damaged: ask for the file again");
+        snprintf(why, why_size, "the run in this page is damaged: get a new copy of the file");
     return whole;
 }

@@ -5,6 +5,7 @@
 #include "base/must.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <sodium.h>
@@ -32,6 +33,8 @@ static int connection_event(struct web *w, struct lws *wsi, enum lws_callback_re
         return http_request(w, wsi, c, (const char *)in.base);
     case LWS_CALLBACK_HTTP_WRITEABLE:
         return http_more(wsi, c);
+    case LWS_CALLBACK_HTTP_BODY_COMPLETION:
+        return 0; /* The default would end the transaction before our reply's body is written. */
     case LWS_CALLBACK_ESTABLISHED:
         page_new(w, wsi, c);
         return 0;
@@ -79,13 +82,13 @@ static bool listen_somewhere(struct web *w, const struct web_options *o, char *w
     const char *host = o->host ? o->host : "127.0.0.1";
     uint16_t port = o->port_given ? o->port : WEB_PORT;
     if (!place_read(&w->place, host, port)) {
-        snprintf(why, why_size, "--host takes an address of this machine, not '%.60s'", host);
+        snprintf(why, why_size, "--host must be an address of this machine, not '%.60s'", host);
         return false;
     }
     if (o->url && !place_read_front(&w->place, o->url)) {
         snprintf(why, why_size,
-                 "--url takes the address in front of the page, like https://lab.example.org, and "
-                 "no path: not '%.100s'",
+                 "--url must be the public address of the page without a path, such as "
+                 "https://lab.example.org, not '%.100s'",
                  o->url);
         return false;
     }
@@ -95,9 +98,9 @@ static bool listen_somewhere(struct web *w, const struct web_options *o, char *w
         w->listener = endpoint_listen(w->place.host, w->place.port);
     }
     if (w->listener < 0) {
-        snprintf(why, why_size, "cannot listen at %s, port %u: %s%s", host, w->place.port,
+        snprintf(why, why_size, "cannot listen on %s, port %u: %s%s", host, w->place.port,
                  strerror(-w->listener),
-                 w->listener == -EADDRINUSE ? ". Leave out --port, and a free one is taken" : "");
+                 w->listener == -EADDRINUSE ? ". Omit --port to use a free port" : "");
         return false;
     }
     w->place.port = endpoint_port(w->listener);
@@ -138,6 +141,20 @@ static void look(uv_timer_t *timer)
 
 /* --- the whole --- */
 
+/* libwebsockets 4.3 looks for its event-loop plugin in the current directory first, and that
+ * directory may hold anybody's files. No run exists yet, so no other thread uses a relative path.
+ */
+static struct lws_context *create_context_in_root(const struct lws_context_creation_info *info)
+{
+    int here = open(".", O_PATH | O_DIRECTORY | O_CLOEXEC); /* Fails if we may not enter it. */
+    struct lws_context *context = chdir("/") == 0 ? lws_create_context(info) : NULL;
+    if (here < 0)
+        return context;
+    CHECK(fchdir(here) == 0);
+    close(here);
+    return context;
+}
+
 static bool join_loop(struct web *w, char *why, size_t why_size)
 {
     void *loops[1] = {w->loop};
@@ -146,8 +163,8 @@ static bool join_loop(struct web *w, char *why, size_t why_size)
     info.port = CONTEXT_PORT_NO_LISTEN;
     info.protocols = protocols;
     info.user = w;
-    info.gid = -1;
-    info.uid = -1;
+    info.gid = (__typeof__(info.gid))-1; /* Signed in libwebsockets 4.1, unsigned in 4.3. */
+    info.uid = (__typeof__(info.uid))-1;
     info.options = LWS_SERVER_OPTION_LIBUV | LWS_SERVER_OPTION_EXPLICIT_VHOSTS |
                    LWS_SERVER_OPTION_DISABLE_OS_CA_CERTS;
     info.foreign_loops = loops;
@@ -158,11 +175,11 @@ static bool join_loop(struct web *w, char *why, size_t why_size)
     info.max_http_header_data = 4096;
     info.timeout_secs = 10;
     info.keepalive_timeout = 15;
-    w->context = lws_create_context(&info);
+    w->context = create_context_in_root(&info);
     w->vhost = w->context ? lws_create_vhost(w->context, &info) : NULL;
     if (!w->vhost)
         snprintf(why, why_size,
-                 "the web server cannot begin (%s): is the package libwebsockets-evlib-uv there?",
+                 "cannot start the web server (%s). Check that libwebsockets-evlib-uv is installed",
                  last_words);
     return w->vhost != NULL;
 }

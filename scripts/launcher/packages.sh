@@ -112,7 +112,7 @@ there_without_debian() {
     command) have "$name" ;;
     module) have pkg-config && pkg-config --exists "$name" ;;
     header) [ -e "/usr/include/$name" ] || [ -e "/usr/local/include/$name" ] ;;
-    python) /usr/bin/python3 -c "import $name" 2>/dev/null ;;
+    python) (cd / && /usr/bin/python3 -c "import $name" 2>/dev/null) ;; # Python searches the current directory first.
     plugin) [ -n "$(find /usr/lib /usr/local/lib -name "$name" -print -quit 2>/dev/null)" ] ;;
     browser) [ -n "$(find_browser)" ] ;;
     clang-runtime) have clang && [ -n "$(find "$(clang -print-resource-dir)/" -name "*$name*" -print -quit)" ] ;;

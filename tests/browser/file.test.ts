@@ -142,7 +142,7 @@ describe.runIf(bin !== '')('a page that carries its run', () => {
         const { context, page, complaints, asked } = await opened(join(site, 'index.html'));
         expect(await page.locator('.card').count()).toBe(2);
         expect(await page.locator('.given tbody th').allInnerTexts()).toEqual(['heartbeat.orr', 'wal.orr']);
-        expect(await page.locator('.card').first().innerText()).toMatch(/\d+ of \d+ checks proven/);
+        expect(await page.locator('.card').first().innerText()).toMatch(/\d+ of \d+ checks passed/);
         expect(await axe(page)).toEqual([]);
         await picture(page, 'gallery');
         await page.getByRole('link', { name: /Heartbeat/ }).click();

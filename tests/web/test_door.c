@@ -107,7 +107,7 @@ static void a_late_token_is_too_late(void **state)
     assert_int_equal(page_shake(&c, impatient.port, "/ws", of_host, of_origin), 101);
     assert_null(page_hear(&c));
     assert_int_equal(c.closed_with, 1001);
-    assert_string_equal(c.reason, "The token did not come in time.");
+    assert_string_equal(c.reason, "The token did not arrive in time.");
     page_leave(&c);
     assert_int_equal(observed_end(&impatient), 0);
 }
@@ -265,7 +265,9 @@ static void nothing_else_is(void **state)
     has(answer, "There is no such file. The page is at /.\n");
     assert_int_equal(http("POST /", "Content-Length: 0\r\n", answer, sizeof answer), 405);
     has(answer, "allow: GET, HEAD\r\n");
-    has(answer, "Files can be read here, and nothing else.\n");
+    has(answer, "Only GET and HEAD requests are allowed.\n");
+    /* A refusal does not wait for a body that never comes. */
+    assert_int_equal(http("POST /", "Content-Length: 500\r\n", answer, sizeof answer), 405);
     assert_int_equal(http("GET /ws", "", answer, sizeof answer), 426);
 }
 

@@ -135,8 +135,8 @@ static void ports_that_are_taken(void **state)
     snprintf(port, sizeof port, "%u", taken);
     assert_int_equal(LAB_RUN(l, text, "--no-open", "--json", "--port", port), 2);
     snprintf(expected, sizeof expected,
-             "orrery: cannot listen at 127.0.0.1, port %u: Address already in use. Leave out "
-             "--port, and a free one is taken\n",
+             "orrery: cannot listen on 127.0.0.1, port %u: Address already in use. Omit "
+             "--port to use a free port\n",
              taken);
     assert_string_equal(text, expected);
     assert_int_equal(ended(one, SIGTERM), 0);
@@ -153,7 +153,7 @@ static void misuse_is_told(void **state)
     assert_string_equal(text, "orrery: orrery has no flag --prt: did you mean --port?\n");
     assert_int_equal(LAB_RUN(l, text, "--no-open", "--host", "example.org"), 2);
     assert_string_equal(text,
-                        "orrery: --host takes an address of this machine, not 'example.org'\n");
+                        "orrery: --host must be an address of this machine, not 'example.org'\n");
     assert_int_equal(LAB_RUN(l, text, "--no-open", "--url", "lab.example.org"), 2);
     assert_non_null(strstr(text, "like https://lab.example.org, and no path: not 'lab.ex"));
 }
@@ -274,7 +274,7 @@ static void a_lab_whose_port_is_taken_starts_no_node(void **state)
     pid_t pid = START(l, line, "--no-open", "--json", "--port", "0");
     snprintf(port, sizeof port, "%u", read_line(line).port);
     assert_int_equal(LAB_RUN(l, text, "run", "heartbeat", "--no-open", "--port", port), 2);
-    assert_non_null(strstr(text, "Address already in use. Leave out --port, and a free one"));
+    assert_non_null(strstr(text, "Address already in use. Omit --port to use a free port"));
     assert_int_equal(LAB_RUN(l, text, "run", "heartbeat", "--port", "70000"), 2);
     assert_non_null(strstr(text, "--port goes from 0 to 65535"));
     assert_int_equal(LAB_RUN(l, text, "runs"), 0);
