@@ -1,23 +1,20 @@
 #include "agent/agent.h"
 
+#include "agent/capacity.h"
+
 #include <stdio.h>
 #include <stdlib.h>
-
-/* What all tell all grows by the square of their number. At ten beats a second a processor carries
- * some 50, and the events of it. */
-enum { SQUARE_A_PROCESSOR = 50 * 50, NODE_BYTES = 10 << 20, A_FEW = 10 };
 
 static uint32_t bears(void)
 {
     const char *told = getenv("ORRERY_BEARS");
     if (told && atoi(told) > 0)
         return (uint32_t)atoi(told);
-    uint32_t nodes = 1, carried = uv_available_parallelism() * SQUARE_A_PROCESSOR;
-    while ((nodes + 1) * (nodes + 1) <= carried)
-        nodes++;
-    uint64_t fit = uv_get_free_memory() / NODE_BYTES;
-    fit = fit < A_FEW ? A_FEW : fit;
-    return fit < nodes ? (uint32_t)fit : nodes;
+    uint64_t limit = uv_get_constrained_memory(); /* 0 if unknown. */
+    struct capacity c = {uv_available_parallelism(), uv_get_free_memory(),
+                         limit ? limit : UINT64_MAX};
+    capacity_limit(&c, "/sys/fs/cgroup");
+    return capacity_nodes(&c);
 }
 
 bool agent_takes(uint32_t nodes, char *why, size_t why_size)

@@ -1,0 +1,57 @@
+#include "agent/capacity.h"
+
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+/* All-to-all traffic grows with the square of the number of nodes. At ten heartbeats a second, one
+ * processor carries about 50 nodes and their events. */
+enum { SQUARE_A_PROCESSOR = 50 * 50, NODE_BYTES = 10 << 20, A_FEW = 10 };
+
+/* The first or second number in a file. Not positive if it is missing, "max" or -1. */
+static double number_in(const char *folder, const char *name, int place)
+{
+    char path[PATH_MAX], line[64] = "";
+    (void)snprintf(path, sizeof path, "%s/%s", folder, name);
+    FILE *file = fopen(path, "re");
+    if (!file)
+        return 0;
+    if (!fgets(line, sizeof line, file))
+        line[0] = 0;
+    (void)fclose(file);
+    char *rest;
+    double first = strtod(line, &rest);
+    return place == 0 ? first : strtod(rest, NULL);
+}
+
+static void limit_processors(struct capacity *c, double quota, double period)
+{
+    if (quota > 0 && period > 0 && quota / period < c->processors)
+        c->processors = quota / period;
+}
+
+static void limit_memory(struct capacity *c, double bytes)
+{
+    if (bytes > 0 && bytes < (double)c->limit_bytes)
+        c->limit_bytes = (uint64_t)bytes;
+}
+
+void capacity_limit(struct capacity *c, const char *folder)
+{
+    limit_processors(c, number_in(folder, "cpu.max", 0), number_in(folder, "cpu.max", 1));
+    limit_processors(c, number_in(folder, "cpu/cpu.cfs_quota_us", 0),
+                     number_in(folder, "cpu/cpu.cfs_period_us", 0));
+    limit_memory(c, number_in(folder, "memory.max", 0));
+    limit_memory(c, number_in(folder, "memory/memory.limit_in_bytes", 0));
+}
+
+uint32_t capacity_nodes(const struct capacity *c)
+{
+    uint64_t nodes = 1, fit = c->free_bytes / NODE_BYTES;
+    while ((double)((nodes + 1) * (nodes + 1)) <= c->processors * SQUARE_A_PROCESSOR)
+        nodes++;
+    fit = fit < A_FEW ? A_FEW : fit; /* The kernel can free some memory, but a limit is final. */
+    fit = c->limit_bytes / NODE_BYTES < fit ? c->limit_bytes / NODE_BYTES : fit;
+    nodes = fit < nodes ? fit : nodes;
+    return nodes > 0 ? (uint32_t)nodes : 1;
+}
