@@ -10,7 +10,8 @@ target_link_libraries(orrery.wasm PRIVATE observer_lab PkgConfig::ZLIB)
 # Of the command line and of what serves the page: how a recording is exported.
 target_sources(orrery.wasm PRIVATE ../cli/export.c ../cli/export_html.c ../cli/options.c ../web/single.c
                                    ../web/unzip.c)
-target_link_options(orrery.wasm PRIVATE -mexec-model=reactor ${link_options})
+# With a limit of 512 MiB an allocation fails, and the page says so, before a phone ends the whole tab.
+target_link_options(orrery.wasm PRIVATE -mexec-model=reactor -Wl,--max-memory=536870912 ${link_options})
 
 # wasi-libc defines lseek() as a macro that uses this extension.
 set_source_files_properties(../storage/notebook.c TARGET_DIRECTORY observer_storage

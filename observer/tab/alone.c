@@ -12,7 +12,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-static const char no_processes[] = "a page has no processes: runs are simulated here";
+static const char no_processes[] =
+    "a browser cannot start processes, so every run here is simulated";
 
 struct cluster *cluster_agent_new(struct uv_loop_s *loop, const struct cluster_spec *spec,
                                   const struct cluster_sink *sink, void *ctx, char *why,
@@ -33,7 +34,8 @@ bool cluster_agent_bears(uint32_t nodes, char *why, size_t why_size)
 struct load *load_start(const struct load_plan *plan, char *why, size_t why_size)
 {
     (void)plan;
-    (void)snprintf(why, why_size, "a page has no processes: its clients are simulated");
+    (void)snprintf(why, why_size,
+                   "a browser cannot start client processes, so clients here are simulated");
     return NULL;
 }
 

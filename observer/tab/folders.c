@@ -12,7 +12,7 @@ static bool folder(char path[PATH_ROOM], const char *name, char *why, size_t why
     (void)snprintf(path, PATH_ROOM, "/state%s", name);
     if (mkdir(path, 0700) == 0 || errno == EEXIST)
         return true;
-    (void)snprintf(why, why_size, "cannot make the folder %s: %s", path, strerror(errno));
+    (void)snprintf(why, why_size, "cannot create the folder %s: %s", path, strerror(errno));
     return false;
 }
 

@@ -89,7 +89,7 @@ static void ended(void *ctx, bool well)
         finish(w, kept->judgement, "");
     } else {
         const char *words = (const char *)w->words.base;
-        finish(w, NULL, *words ? words : "it could not be judged here");
+        finish(w, NULL, *words ? words : "the recording could not be checked in this browser");
     }
     if (kept)
         orrery__judgement_kept__free_unpacked(kept, NULL);

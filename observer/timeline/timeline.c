@@ -10,11 +10,14 @@
 
 #ifdef __wasm__ /* A tab has to find all of it at once, and reads from a recording as quickly. */
 static const size_t window_bytes_usual = (size_t)32 << 20;
+/* A recording in progress is in memory too, and a phone ends a tab that uses about 600 MB. */
+static const size_t queued_bytes_max = (size_t)64 << 20;
+static const uint64_t recording_bytes_usual = UINT64_C(128) << 20;
 #else
 static const size_t window_bytes_usual = (size_t)256 << 20;
-#endif
 static const size_t queued_bytes_max = (size_t)512 << 20;
 static const uint64_t recording_bytes_usual = UINT64_C(4) << 30;
+#endif
 
 static void leave(void *ctx, struct stream *stream, const struct event_head *head,
                   struct bytes event, struct stream *cause);

@@ -29,7 +29,7 @@ describe.runIf(site !== '' && executablePath !== '')('a site in Firefox', () => 
         const scene = await question.getAttribute('data-scene');
 
         await page.reload();
-        await page.getByText('Your run goes on where it was').waitFor();
+        await page.getByText('Your run continues where you left it').waitFor();
         expect(await question.getAttribute('data-scene')).toBe(scene);
         await page.locator('.answer, .ask .pri').first().click();
         await page.locator('.told li').first().waitFor();

@@ -73,7 +73,7 @@ describe.runIf(bin !== '')('fork here', () => {
         await page.getByRole('article', silent('n2')).waitFor();
         await page.getByRole('article', { name: /n3: .*trusted/ }).waitFor();
         await page.evaluate(() => void (location.hash = '#/link/calm-otter'));
-        await page.getByText('this is no link to a run').waitFor();
+        await page.getByText('this is not a complete link to a run').waitFor();
         expect(complaints).toEqual([]);
         await context.close();
     });

@@ -102,7 +102,7 @@ describe.runIf(site !== '')('a site of plain files', () => {
 
         const before = await clock(page);
         await page.reload();
-        const resumed = await page.getByText('Your run goes on where it was').innerText();
+        const resumed = await page.getByText('Your run continues where you left it').innerText();
         expect(parseFloat(/at ([\d.]+) s/.exec(resumed)?.[1] ?? '')).toBeGreaterThan(before - 1);
         await page.getByRole('article', silent('n3')).waitFor();
         await picture(page, 'site-killed');
@@ -137,7 +137,7 @@ describe.runIf(site !== '')('a site of plain files', () => {
         const { context, page, complaints } = await visitor();
         await forgetful(context);
         await page.goto(`${served.address}#/recordings`);
-        await page.getByText('This browser keeps nothing for this page').waitFor();
+        await page.getByText('This browser does not let this page store data').waitFor();
         const made = join(own?.folder ?? '', 'made.orr');
         own?.orrery('run', 'heartbeat', '--headless', '--sim', '--record', made);
         await page.locator('input[type=file]').setInputFiles(made);

@@ -4,6 +4,7 @@ import { File, Files, plain, type Source } from '../src/tab/files';
 import type { Given } from '../src/tab/given';
 import { Jobs, type Answer, type Work } from '../src/tab/jobs';
 import { full, Keeper, refused } from '../src/tab/keeper';
+import { askToPersist } from '../src/tab/persist';
 import { another, type KeptFile, type Store } from '../src/tab/store';
 import { Awake, Took } from '../src/tab/turns';
 import { Ended, errors, wasi } from '../src/tab/wasi';
@@ -41,6 +42,31 @@ describe('a file', () => {
         file.write(all.length, letters('b'));
         expect(file.size).toBe(all.length + 1);
         expect(text(file.slice(all.length - 1))).toBe('ab');
+    });
+
+    it('keeps its bytes across pages, and holds little more than its size', () => {
+        const file = new File();
+        const model = new Uint8Array(5 << 20);
+        const steps: [number, number][] = [[0, 10], [(1 << 20) - 3, 7], [5, 3 << 20], [(4 << 20) + 1, 9], [2 << 20, 1 << 20]];
+        for (const [at, length] of steps) {
+            const bytes = Uint8Array.from({ length }, (_, i) => (at + i) % 251);
+            file.write(at, bytes);
+            model.set(bytes, at);
+            expect(Buffer.compare(file.slice(), model.subarray(0, file.size))).toBe(0);
+            expect(file.held).toBeLessThan(file.size + (1 << 20));
+        }
+        expect(file.blob().size).toBe((4 << 20) + 10);
+        file.resize(100);
+        file.resize(3 << 20);
+        expect(Buffer.compare(file.slice(), model.fill(0, 100).subarray(0, 3 << 20))).toBe(0);
+    });
+
+    it('does not move its earlier bytes when it grows', () => {
+        const file = new File();
+        file.resize(2 << 20);
+        const { buffer } = file.slice(0, 10);
+        file.write(40 << 20, letters('end'));
+        expect(file.slice(0, 10).buffer === buffer).toBe(true);
     });
 
     it('goes by a plain path', () => {
@@ -373,5 +399,16 @@ describe('the helper', () => {
         helpers[1]?.onerror?.({} as ErrorEvent);
         expect(told).toEqual([[2, expect.stringContaining('memory'), 2]]);
         expect(helpers[2]?.work.map(w => w.job.path)).toEqual(['4.orr']);
+    });
+});
+
+describe('persistent storage', () => {
+    it('is requested once, and a refusal is no error', () => {
+        const persist = vi.fn(() => Promise.reject(new Error('refused')));
+        vi.stubGlobal('navigator', { storage: { persist } });
+        askToPersist();
+        askToPersist();
+        vi.unstubAllGlobals();
+        expect(persist).toHaveBeenCalledTimes(1);
     });
 });

@@ -104,7 +104,8 @@
 <main id="main" class="wrap shelf" class:over>
     <div class="shelfhead">
         <div><h1>Recordings</h1>
-            <p class="say">Every run leaves one: all that happened, to look at again.{#if known && known.recordings.length > 0}{' '}{many(known.recordings.length + known.more, 'recording')} in {#if session.simulatesOnly}this browser{:else}<code>{known.folder}</code>{/if}{/if}</p></div>
+            <p class="say">Every run leaves one: all that happened, to look at again.{#if known && known.recordings.length > 0}{' '}{many(known.recordings.length + known.more, 'recording')} in {#if session.simulatesOnly}this browser{:else}<code>{known.folder}</code>{/if}{/if}</p>
+            {#if session.simulatesOnly}<p class="say">A browser may delete its stored data without warning. Export the recordings that you want to keep.</p>{/if}</div>
         <label class="b adder"><Icon name="plus" /> Add a file <input bind:this={chooser} class="sr" type="file" accept=".orr" onchange={e => void take(e.currentTarget.files)} /></label>
     </div>
     {#if over}<p class="dropping" role="status">Let go to add it to the recordings.</p>{/if}

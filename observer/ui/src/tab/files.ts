@@ -9,9 +9,20 @@ export interface Source {
 
 const ahead = 1 << 20; // read at a time: a recording is looked through in small pieces
 const roomAtFirst = 1 << 12;
-const roomAtOnceMost = 16 << 20;
+const pageSize = 1 << 20; // a file grows page by page, so a long recording is never copied whole
 
 let files = 0;
+
+function joined(parts: Uint8Array[]): Uint8Array {
+    if (parts.length === 1 && parts[0]) return parts[0];
+    const all = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
+    let at = 0;
+    for (const part of parts) {
+        all.set(part, at);
+        at += part.length;
+    }
+    return all;
+}
 
 export class File {
     /** Its own, whatever it is called. */
@@ -21,7 +32,7 @@ export class File {
     version = 0;
     /** All below that is as it was when somebody last called `settled`. */
     changedFrom = Infinity;
-    private data: Uint8Array | undefined; // with room behind its end
+    private pages: Uint8Array<ArrayBuffer>[] | undefined; // only the last one may be shorter than pageSize
     private near: { from: number; bytes: Uint8Array } | undefined;
 
     constructor(private source?: Source, public changed: number = Date.now()) {
@@ -30,7 +41,7 @@ export class File {
 
     /** Bytes of memory that it takes. */
     get held(): number {
-        return (this.data?.length ?? 0) + (this.near?.bytes.length ?? 0);
+        return (this.pages ?? []).reduce((sum, page) => sum + page.length, 0) + (this.near?.bytes.length ?? 0);
     }
 
     /** Copies what there is from `at` on, and returns how much that was. */
@@ -41,26 +52,27 @@ export class File {
     }
 
     write(at: number, bytes: Uint8Array): void {
-        const data = this.make(at + bytes.length);
+        this.reserve(at + bytes.length);
         const from = Math.min(at, this.size);
-        data.fill(0, from, at);
-        data.set(bytes, at);
+        for (const part of this.parts(from, at)) part.fill(0);
+        let done = 0;
+        for (const part of this.parts(at, at + bytes.length)) part.set(bytes.subarray(done, (done += part.length)));
         this.size = Math.max(this.size, at + bytes.length);
         this.touch(from);
     }
 
     resize(size: number): void {
         if (size === this.size) return;
-        const data = this.make(size);
+        this.reserve(size);
         const least = Math.min(size, this.size);
-        data.fill(0, least, size);
+        for (const part of this.parts(least, size)) part.fill(0);
         this.size = size;
         this.touch(least);
     }
 
     /** Only to be looked at, and only until the next write. */
     slice(from = 0, to = this.size): Uint8Array {
-        if (this.data) return this.data.subarray(from, Math.min(to, this.size));
+        if (this.pages) return joined(this.parts(from, Math.min(to, this.size)));
         if (!this.source) return new Uint8Array();
         const near = this.near;
         if (near && from >= near.from && to <= near.from + near.bytes.length) return near.bytes.subarray(from - near.from, to - near.from);
@@ -76,12 +88,12 @@ export class File {
 
     /** All of it, as it is now. */
     blob(): Blob {
-        return (!this.data && this.source?.blob) || new Blob([this.slice() as Uint8Array<ArrayBuffer>]);
+        return this.source?.blob ?? new Blob(this.pages ? this.parts(0, this.size) : [this.slice() as Uint8Array<ArrayBuffer>]);
     }
 
     /** Its bytes, all of them, are there now: memory is not needed for them any more. */
     layOff(source: Source): void {
-        [this.data, this.near, this.source, this.size] = [undefined, undefined, source, source.size];
+        [this.pages, this.near, this.source, this.size] = [undefined, undefined, source, source.size];
         this.settled();
     }
 
@@ -95,14 +107,31 @@ export class File {
         this.changedFrom = Math.min(this.changedFrom, from);
     }
 
-    private make(size: number): Uint8Array {
-        const had = this.data ?? this.slice(0, this.size);
-        if (this.data && size <= this.data.length) return this.data;
-        const room = Math.max(size, had.length + Math.min(had.length, roomAtOnceMost), roomAtFirst);
-        this.data = new Uint8Array(room);
-        this.data.set(had.subarray(0, this.size));
+    /** Views of the pages that hold this range. */
+    private parts(from: number, to: number): Uint8Array<ArrayBuffer>[] {
+        if (from >= to) return [];
+        const first = Math.floor(from / pageSize);
+        return (this.pages ?? []).slice(first, Math.ceil(to / pageSize)).map((page, i) => {
+            const start = (first + i) * pageSize;
+            return page.subarray(Math.max(0, from - start), to - start);
+        });
+    }
+
+    /** Brings the file into memory, with room for `size` bytes. */
+    private reserve(size: number): void {
+        const pages = (this.pages ??= Array.from(
+            { length: Math.ceil(this.size / pageSize) },
+            (_, i) => new Uint8Array(this.slice(i * pageSize, Math.min(this.size, (i + 1) * pageSize))),
+        ));
         [this.near, this.source] = [undefined, undefined];
-        return this.data;
+        for (let i = Math.max(0, pages.length - 1); i * pageSize < size; i++) {
+            const old = pages[i] ?? new Uint8Array();
+            const needed = Math.min(pageSize, size - i * pageSize);
+            if (needed <= old.length) continue;
+            const page = new Uint8Array(Math.min(pageSize, Math.max(needed, 2 * old.length, roomAtFirst)));
+            page.set(old);
+            pages[i] = page;
+        }
     }
 }
 

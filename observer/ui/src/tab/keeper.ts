@@ -9,8 +9,8 @@ const worthKeeping = /^(notebook|recordings\/[^./][^/]*\.(orr|verdict))$/; // no
 const patienceMs = 10_000; // until it is tried again
 const wholeMs = 10_000; // what nothing was added to for so long
 
-export const refused = 'This browser keeps nothing for this page, as in a private window: recordings and notebook last until the tab is closed. Export what you want to have later.';
-export const full = 'This browser has no more room for this page: what is new lasts until the tab is closed. Export it, or delete other recordings.';
+export const refused = 'This browser does not let this page store data, as in a private window. Recordings and the notebook will be lost when you close the tab, so save what you want to keep.';
+export const full = 'The browser’s storage for this page is full. New data will be lost when you close the tab. Export it, or delete older recordings.';
 
 interface Known {
     file: File;
@@ -27,8 +27,14 @@ export class Keeper {
     private trouble = '';
     private notBefore = 0;
 
-    /** `lying` makes the bytes of a Blob readable at once; `say` is told what is wrong, and "" once it is right again. */
-    constructor(private readonly files: Files, private readonly lying: (blob: Blob) => Source, private readonly say: (trouble: string) => void) {}
+    /** `lying` makes the bytes of a Blob readable at once; `say` is told what is wrong, and "" once it is right again.
+     *  `noted` is called after something was added to the notebook. */
+    constructor(
+        private readonly files: Files,
+        private readonly lying: (blob: Blob) => Source,
+        private readonly say: (trouble: string) => void,
+        private readonly noted?: () => void,
+    ) {}
 
     async begin(open: () => Promise<Store>): Promise<void> {
         try {
@@ -133,6 +139,7 @@ export class Keeper {
         const known = this.now(notebook, file, notebook);
         await store.append(notebook, undefined, file.copy(from), file.changed);
         this.known.set(notebook, known);
+        if (known.size > from) this.noted?.();
         const all = await store.one(notebook);
         if (file.version !== known.version) return; // more was written meanwhile: the next time
         file.layOff(this.lying(all));

@@ -47,10 +47,10 @@ export async function resume(session: Session): Promise<Shown | undefined> {
         const link = await linkTo(shown, session.another());
         if (location.hash !== here) return shown; // one went elsewhere meanwhile
         if (!(await session.open({ link })) && session.failed) throw new Error(session.failed);
-        if (session.run) session.say(`Your run goes on where it was, at ${instant(Number(session.run.linkedNs))} s.`);
+        if (session.run) session.say(`Your run continues where you left it, at ${instant(Number(session.run.linkedNs))} s.`);
         return shown;
     } catch (error) {
-        session.say(`The run ${shown.run} cannot go on: ${error instanceof Error ? error.message : String(error)}.`, true);
+        session.say(`The run ${shown.run} cannot be resumed: ${error instanceof Error ? error.message : String(error)}.`, true);
         return undefined;
     }
 }

@@ -14,6 +14,8 @@ const saveMs = 250; // a tab may be gone at any time
    get them ever later. */
 const behindMs = 250;
 const lingerMs = 200; // behind other tabs: until what was done last is in its recording
+const nearlyFull = 384 << 20; // of the 512 MiB that observer/tab/CMakeLists.txt allows
+const outOfMemory = 'The simulation stopped because it ran out of memory; a tab may use 512 MiB. Use fewer nodes or less load, or install Orrery.';
 
 /** What a page sends over its port: a question, the size of a message that it has taken, or that it hangs up. */
 export type FromPage = Uint8Array | number | null;
@@ -27,13 +29,14 @@ export interface Simulation {
 
 export interface Told {
     trouble: (sentence: string) => void; // with what is kept; "" once it is over
+    noted?: () => void; // the notebook has a new entry
     over: (error: unknown) => void; // it cannot go on
 }
 
 export async function simulate(given: Given, hire: ConstructorParameters<typeof Jobs>[1], told: Told, took: Took): Promise<Simulation> {
     const awake = new Awake();
     const files = layOut(given, what => awake.without(what));
-    const keeper = new Keeper(files, lying, told.trouble);
+    const keeper = new Keeper(files, lying, told.trouble, told.noted);
     await keeper.begin(openStore);
     const ports: (MessagePort | undefined)[] = [];
     const untaken = new Map<number, number[]>(); // by page: when each message was told that it has yet to take
@@ -72,6 +75,7 @@ export async function simulate(given: Given, hire: ConstructorParameters<typeof 
             else atOnce.port2.postMessage(0);
         } catch (error) {
             ended = true;
+            if (observer.size() > nearlyFull) told.trouble(outOfMemory);
             void keeper.save().then(() => told.over(error)); // what was recorded until then
         }
     }

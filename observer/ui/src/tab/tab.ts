@@ -3,6 +3,7 @@
 import type { Socket } from '../wire/socket';
 import type { Given } from './given';
 import type { Joined } from './notebook';
+import { askToPersist } from './persist';
 import type { FromPage } from './simulation';
 import type { FromWorker, ToWorker } from './worker';
 
@@ -11,7 +12,7 @@ const refused = 1008; // and that it is no use to try again
 
 export class Missing extends Error {
     constructor(what: string) {
-        super(`${what} could not be fetched: is the site whole, and the network there? Load the page again.`);
+        super(`${what} could not be downloaded. Check your connection and reload the page.`);
     }
 }
 
@@ -24,7 +25,7 @@ async function fetched(id: string, type: string): Promise<Response> {
 }
 
 async function compiled(): Promise<WebAssembly.Module> {
-    if (typeof WebAssembly === 'undefined') throw new Error('This browser runs no WebAssembly, which the simulation is made of.');
+    if (typeof WebAssembly === 'undefined') throw new Error('The simulation needs WebAssembly, which this browser does not support.');
     return WebAssembly.compileStreaming(fetched('module', 'application/wasm'));
 }
 
@@ -82,6 +83,7 @@ export class Tab {
         worker.onerror = over;
         worker.onmessage = ({ data }: MessageEvent<FromWorker>) => {
             if (data.kind === 'trouble') this.trouble(data.sentence);
+            else if (data.kind === 'noted') askToPersist();
             else if (data.kind === 'over') over();
         };
         this.ready = (this.given ??= given()).then(all => {

@@ -6,7 +6,7 @@ import { Took } from './turns';
 
 export type ToWorker = Work | { kind: 'begin'; given: Given } | { kind: 'join'; port: MessagePort } | { kind: 'hidden' } | { kind: 'seen' }
     | { kind: 'notebook'; joining: string; port: MessagePort };
-export type FromWorker = Answer | { kind: 'trouble'; sentence: string } | { kind: 'over' };
+export type FromWorker = Answer | { kind: 'trouble'; sentence: string } | { kind: 'noted' } | { kind: 'over' };
 
 interface Scope {
     onmessage: ((event: MessageEvent<ToWorker>) => void) | null;
@@ -17,6 +17,7 @@ interface Scope {
 const scope = self as unknown as Scope;
 const told: Told = {
     trouble: sentence => scope.postMessage({ kind: 'trouble', sentence }),
+    noted: () => scope.postMessage({ kind: 'noted' }),
     over(error) {
         console.error(error);
         scope.postMessage({ kind: 'over' });
