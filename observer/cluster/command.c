@@ -3,6 +3,7 @@
 #include "base/check.h"
 #include "cluster/units.h"
 #include "cluster/verbs.h"
+#include "timeline/text.h"
 
 #include <ctype.h>
 #include <math.h>
@@ -448,15 +449,33 @@ static bool any_flag(const struct verb *v, ProtobufCMessage *m)
     return false;
 }
 
+/* Where the user's own data starts, which may be long and contain line breaks and tabs. */
+static size_t first_data_word(const char *const *words, size_t n)
+{
+    const struct verb *v = n ? verb_find(words[0]) : NULL;
+    if (v && strcmp(v->name, "do") == 0)
+        return 3;
+    return v && (strcmp(v->name, "set") == 0 || strcmp(v->name, "ask") == 0) ? 2 : n;
+}
+
 static bool printable_words(const char *const *words, size_t n, const struct sentence *why)
 {
+    enum { WORD_BYTES_MAX = 1023, DATA_BYTES_MAX = (64 << 10) + 64 }; /* With a setting's name. */
+    size_t first_data = first_data_word(words, n);
     for (size_t i = 0; i < n; i++) {
-        char clean[1024];
-        if (strlen(words[i]) >= sizeof clean)
-            return refuse(why, "word %zu is longer than %zu bytes", i + 1, sizeof clean - 1);
-        text_clean(clean, sizeof clean, bytes_str(words[i]));
-        if (strcmp(clean, words[i]) != 0)
+        const char *spaces = i >= first_data ? "\t\n\v\f\r" : "";
+        size_t most = i >= first_data ? DATA_BYTES_MAX : WORD_BYTES_MAX;
+        if (strlen(words[i]) > most)
+            return refuse(why, "word %zu is longer than %zu bytes", i + 1, most);
+        for (const char *at = words[i]; *at; at += strspn(at, spaces)) {
+            struct bytes part = bytes_of(at, strcspn(at, spaces));
+            at += part.len;
+            if (part.len == 0 || text_printable(part))
+                continue;
+            char clean[80];
+            text_clean(clean, sizeof clean, bytes_str(words[i]));
             return refuse(why, "'%s' has control characters in it", clean);
+        }
     }
     return true;
 }

@@ -315,12 +315,34 @@ const char *nearest_word(const char *typed, const char *const *words, size_t n)
     return best && best_distance <= near ? best : NULL;
 }
 
+/* The inside of $'...', as word_quote() writes it and as shells read it. */
+static const char *escaped_copy(const char *at, struct buf *memory)
+{
+    for (; *at && *at != '\''; at++) {
+        unsigned byte = (unsigned char)*at;
+        if (byte == '\\' && strspn(at + 1, "01234567") >= 3 && strncmp(at + 1, "000", 3) != 0 &&
+            at[1] <= '3') {
+            byte = (unsigned)((at[1] - '0') * 64 + (at[2] - '0') * 8 + (at[3] - '0'));
+            at += 3;
+        } else if (byte == '\\' && at[1] && strchr("ntr'\\", at[1])) {
+            at++;
+            byte = *at == 'n' ? '\n' : *at == 't' ? '\t' : *at == 'r' ? '\r' : (unsigned char)*at;
+        }
+        buf_append(memory, bytes_of(&(uint8_t){(uint8_t)byte}, 1));
+    }
+    return *at ? at : NULL;
+}
+
 /* Copies one word without its quotes; NULL when a quote is not closed. */
 static const char *word_copy(const char *at, struct buf *memory)
 {
     char quote = '\0';
     for (; *at && (quote || !isspace((unsigned char)*at)); at++) {
-        if (quote ? *at == quote : *at == '\'' || *at == '"')
+        if (!quote && at[0] == '$' && at[1] == '\'') {
+            at = escaped_copy(at + 2, memory);
+            if (!at)
+                return NULL;
+        } else if (quote ? *at == quote : *at == '\'' || *at == '"')
             quote = quote ? '\0' : *at;
         else if (*at == '\\' && quote != '\'' && at[1])
             buf_append(memory, bytes_of(++at, 1));

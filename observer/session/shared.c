@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <zlib.h>
 
 enum {
@@ -204,6 +205,20 @@ static bool grow(struct bytes body, struct buf *packed)
     return whole;
 }
 
+/* Commands keep the line breaks in their data; can_be_given() refuses other control characters. */
+static void clean_run(Orrery__SharedRun *m)
+{
+    Orrery__Command **commands = must_alloc(m->n_deeds, sizeof(Orrery__Command *));
+    for (size_t i = 0; i < m->n_deeds; i++) {
+        commands[i] = m->deeds[i]->command;
+        m->deeds[i]->command = NULL;
+    }
+    clean_message(&m->base);
+    for (size_t i = 0; i < m->n_deeds; i++)
+        m->deeds[i]->command = commands[i];
+    free(commands);
+}
+
 static Orrery__SharedRun *unpack(char format, struct bytes body)
 {
     struct buf packed = {0};
@@ -217,17 +232,60 @@ static Orrery__SharedRun *unpack(char format, struct bytes body)
         m = orrery__shared_run__unpack(NULL, packed.len, packed.base);
     buf_free(&packed);
     if (m)
-        clean_message(&m->base);
+        clean_run(m);
     return m;
 }
 
-Orrery__SharedRun *shared_read(const char *text, char *why, size_t why_size)
+/* The length of the white space at `at`. Mail programs wrap long links and insert no-break or
+ * zero-width spaces, and a browser percent-encodes what is pasted into its address bar. */
+static size_t space_at(const char *at)
+{
+    static const char *const spaces[] = {"\xc2\xa0", "\xe2\x80\x8b", "%20",    "%09",
+                                         "%0A",      "%0D",          "%C2%A0", "%E2%80%8B"};
+    for (size_t i = 0; i < sizeof spaces / sizeof spaces[0]; i++)
+        if (strncasecmp(at, spaces[i], strlen(spaces[i])) == 0)
+            return strlen(spaces[i]);
+    return strspn(at, " \t\r\n");
+}
+
+/* Of the first `n` letters. NULL if they are no whole link. */
+static Orrery__SharedRun *decode(const char *text, size_t n)
 {
     uint8_t body[SHARED_TEXT_MAX];
+    size_t size = 0;
+    /* Of bytes that are no letters sodium makes what it likes. */
+    if (n > 2 && n <= SHARED_TEXT_MAX && (*text == plain || *text == deflated) &&
+        text[n - 1] == last && strspn(text, letters) >= n &&
+        sodium_base642bin(body, sizeof body, text + 1, n - 2, NULL, &size, NULL, BASE64) == 0)
+        return unpack(*text, bytes_of(body, size));
+    return NULL;
+}
+
+static const char *link_in(const char *text)
+{
     const char *behind = strstr(text, address);
-    text = behind ? behind + sizeof address - 1 : text;
-    size_t n = strcspn(text, "?&# \t\r\n"), size = 0; /* Behind it may stand where one looked. */
+    return behind ? behind + sizeof address - 1 : text;
+}
+
+/* Copies `text` without its white space. Other words may follow a link, so each gap may be its end:
+ * returns the run if one is, and otherwise NULL. */
+static Orrery__SharedRun *join_parts(const char *text, char *joined)
+{
     Orrery__SharedRun *m = NULL;
+    for (size_t n = 0; *text && !m && n <= 2 * (size_t)SHARED_TEXT_MAX;) {
+        size_t gap = space_at(text);
+        if (gap == 0)
+            joined[n++] = *text++;
+        text += gap;
+        if (gap == 0 && n > 0 && joined[n - 1] == last && space_at(text) > 0)
+            m = decode(link_in(joined), strlen(link_in(joined)));
+    }
+    return m;
+}
+
+static Orrery__SharedRun *read_joined(const char *text, char *why, size_t why_size)
+{
+    size_t n = strcspn(text, "?&#"); /* Behind it may stand where one looked. */
     if (n > SHARED_TEXT_MAX) {
         refuse(why, why_size, "letters", n, SHARED_TEXT_MAX);
         return NULL;
@@ -237,18 +295,21 @@ Orrery__SharedRun *shared_read(const char *text, char *why, size_t why_size)
                  ORRERY_VERSION);
         return NULL;
     }
-    /* Of bytes that are no letters sodium makes what it likes. */
-    if (n > 2 && (*text == plain || *text == deflated) && text[n - 1] == last &&
-        strspn(text, letters) >= n &&
-        sodium_base642bin(body, sizeof body, text + 1, n - 2, NULL, &size, NULL, BASE64) == 0)
-        m = unpack(*text, bytes_of(body, size));
-    if (!m) {
+    Orrery__SharedRun *m = decode(text, n);
+    if (!m)
         snprintf(why, why_size,
-                 "this is no link to a run, or not all of it: copy it from its first letter to its "
-                 "last");
-        return NULL;
-    }
-    if (is_sound(m, why, why_size))
+                 "this is not a complete link to a run; copy the whole link and try again");
+    return m;
+}
+
+Orrery__SharedRun *shared_read(const char *text, char *why, size_t why_size)
+{
+    char *joined = must_alloc(strlen(text) + 1, 1);
+    Orrery__SharedRun *m = join_parts(text, joined);
+    if (!m)
+        m = read_joined(link_in(joined), why, why_size);
+    free(joined);
+    if (!m || is_sound(m, why, why_size))
         return m;
     orrery__shared_run__free_unpacked(m, NULL);
     return NULL;

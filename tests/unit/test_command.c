@@ -42,6 +42,23 @@ static void line_becomes(const char *line, const char *expected)
     orrery__command__free_unpacked(twice, NULL);
 }
 
+static void data_may_be_long_and_have_line_breaks(void **state)
+{
+    static char text[(64 << 10) + 200];
+    const char *words[] = {"do", "n1", "encode", text};
+    char why[300];
+    (void)state;
+    line_becomes("do n1 encode 'a\n\tb'", "do n1 encode $'a\\012\\011b'");
+    line_becomes("set n1 $'text=it\\'s\\r\\n\\\\'", "set n1 $'text=it\\'s\\015\\012\\\\'");
+    assert_null(parse("do n1 encode $'\\033[2J'", why, sizeof why));
+    memset(text, 'a', 64 << 10);
+    Orrery__Command *command = command_parse(words, 4, why, sizeof why);
+    assert_non_null(command);
+    orrery__command__free_unpacked(command, NULL);
+    memset(text, 'a', sizeof text - 1);
+    assert_null(command_parse(words, 4, why, sizeof why));
+}
+
 static void lines_are_normalized(void **state)
 {
     (void)state;
@@ -317,6 +334,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(lines_are_normalized),
+        cmocka_unit_test(data_may_be_long_and_have_line_breaks),
         cmocka_unit_test(refusals_say_what_is_possible),
         cmocka_unit_test(durations_read_and_print),
         cmocka_unit_test(durations_round_trip),

@@ -96,6 +96,48 @@ static void comes_back_as_it_was(void **state)
 }
 
 /* Of each letter, and of each length. */
+static void assert_opens(const char *text)
+{
+    char why[400];
+    Orrery__SharedRun *read = shared_read(text, why, sizeof why);
+    if (!read)
+        fail_msg("%s: %s", text, why);
+    assert_true(read->hash == run.hash);
+    orrery__shared_run__free_unpacked(read, NULL);
+}
+
+static void white_space_is_skipped_anywhere(void **state)
+{
+    static const char *const gaps[] = {" ", "\r\n  ", "\t", "\xc2\xa0", "%20", "%0a"};
+    char *link = text_of(), address[400], pasted[500];
+    (void)state;
+    (void)snprintf(address, sizeof address, "https://example.org/#/link/%s?at=2", link);
+    for (size_t g = 0; g < sizeof gaps / sizeof gaps[0]; g++)
+        for (size_t at = 0; at <= strlen(address); at++) {
+            (void)snprintf(pasted, sizeof pasted, "%.*s%s%s", (int)at, address, gaps[g],
+                           address + at);
+            assert_opens(pasted);
+        }
+    (void)snprintf(pasted, sizeof pasted, " %.9s\n%s and some words", link, link + 9);
+    assert_opens(pasted);
+    free(link);
+}
+
+static void commands_keep_their_line_breaks(void **state)
+{
+    static const char *const words[] = {"do", "n1", "encode", "a\n\tb"};
+    char why[400];
+    (void)state;
+    deeds[0].command = command_parse(words, 4, why, sizeof why);
+    char *link = text_of();
+    Orrery__SharedRun *read = shared_read(link, why, sizeof why);
+    assert_non_null(read);
+    assert_string_equal(read->deeds[0]->command->do_->words[0], words[3]);
+    orrery__shared_run__free_unpacked(read, NULL);
+    orrery__command__free_unpacked(deeds[0].command, NULL);
+    free(link);
+}
+
 static void damage_is_seen(void **state)
 {
     (void)state;
@@ -109,10 +151,10 @@ static void damage_is_seen(void **state)
             for (const char *other = letters; *other; other++) {
                 text[i] = *other;
                 if (*other != was)
-                    assert_refused(text, "this is no link to a run, or not all of it");
+                    assert_refused(text, "this is not a complete link to a run");
             }
             text[i] = 0;
-            assert_refused(text, "this is no link to a run, or not all of it");
+            assert_refused(text, "this is not a complete link to a run");
             text[i] = was;
         }
         free(text);
@@ -128,7 +170,7 @@ static void foreign_text_is_refused(void **state)
                                          "../../etc",  "https://example.org/",
                                          "#/link/",    "#/lab/heartbeat"};
     for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
-        assert_refused(others[i], "this is no link to a run");
+        assert_refused(others[i], "this is not a complete link to a run");
     char *text = text_of();
     text[0] = '3';
     assert_refused(text, "newer Orrery");
@@ -248,6 +290,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup(comes_back_as_it_was, begin),
+        cmocka_unit_test_setup(white_space_is_skipped_anywhere, begin),
+        cmocka_unit_test_setup(commands_keep_their_line_breaks, begin),
         cmocka_unit_test_setup(damage_is_seen, begin),
         cmocka_unit_test_setup(foreign_text_is_refused, begin),
         cmocka_unit_test_setup(newer_fields_are_refused, begin),
