@@ -103,9 +103,10 @@ static uint32_t count_logs(const struct core_ops *ops)
 static uint32_t count_types(const struct core_ops *ops)
 {
     uint32_t n = 0;
-    while (ops->traces && ops->traces[n])
-        n++;
-    return n + (ops->clients ? 2 : 0);
+    bool adds_history = ops->clients; /* Unless the protocol lists these two types itself. */
+    for (; ops->traces && ops->traces[n]; n++)
+        adds_history = adds_history && ops->traces[n] != &history__invoke__descriptor;
+    return n + (adds_history ? 2 : 0);
 }
 
 /* Of the members those that run this instance come first, then the others. */

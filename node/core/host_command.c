@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 static void *lend(struct host *h, size_t n)
 {
@@ -80,6 +81,9 @@ void host_order_numbered(struct host *h, struct moment at, uint32_t instance, ui
         list[i] = bytes_str(words[i]);
     struct input input = {.kind = INPUT_ORDER, .now = at.now, .wall_ns = at.wall_ns};
     input.order.verb = bytes_str(verb);
+    for (const char *const *known = in->ops->orders; known && *known; known++)
+        if (strcasecmp(*known, verb) == 0) /* Users may type it in any case. */
+            input.order.verb = bytes_str(*known);
     input.order.words = list;
     input.order.n = (uint32_t)n;
     input.order.number = number;

@@ -195,7 +195,8 @@ static void describe_types(struct host *h, Orrery__Start *start)
         CHECK(in->trace_base == start->n_types);
         for (size_t t = 0; in->ops->traces && in->ops->traces[t]; t++)
             start->types[start->n_types++] = text(in->ops->traces[t]->name);
-        if (!in->ops->clients)
+        if (!in->ops->clients ||
+            host_trace_type(h, in->number, &history__invoke__descriptor) < start->n_types)
             continue;
         start->types[start->n_types++] = text(history__invoke__descriptor.name);
         start->types[start->n_types++] = text(history__complete__descriptor.name);

@@ -6,6 +6,7 @@
 #include "base/must.h"
 #include "core/host_internal.h"
 #include "core/registry.h"
+#include "history.pb-c.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -403,9 +404,7 @@ static bool is_history(const struct host *h, const Orrery__Event *e)
     const struct core_ops *ops = host_ops(h, e->instance);
     if (!ops || !ops->clients)
         return false;
-    uint32_t base = host_instance((struct host *)(uintptr_t)h, e->instance)->trace_base;
-    for (uint32_t i = 0; ops->traces && ops->traces[i]; i++)
-        base++;
+    uint32_t base = host_trace_type(h, e->instance, &history__invoke__descriptor);
     return e->trace->type == base || e->trace->type == base + 1;
 }
 

@@ -155,7 +155,7 @@ static void run_config_get(struct run *r)
 
 static void run_config_set(struct run *r)
 {
-    reply_error(r, "ERR only CONFIG GET is there: settings are given when a node starts");
+    reply_error(r, "ERR only CONFIG GET is supported: change settings with 'orrery set'");
 }
 
 const struct subcommand config_subs[] = {

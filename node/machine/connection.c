@@ -262,7 +262,7 @@ static void unknown_command(struct run *r)
 static void queue(struct run *r, struct bytes frame)
 {
     if (r->connection->queued == MACHINE_CALLS_MAX)
-        reply_error(r, "ERR a transaction has no more than 65536 commands");
+        reply_error(r, "ERR a transaction can have at most 65536 commands");
     else if (add_queued(r, frame))
         reply_simple(r, "QUEUED");
     else
@@ -440,6 +440,8 @@ void connections_ask(struct connections *all, struct machine *m, client_id clien
         return;
     to->reply = reply_body(&r);
     to->reply_size = r.reply.size;
+    to->failed = r.failed;
+    to->reset = !r.failed && r.kind && r.kind->run == connection_run_reset;
 }
 
 bool connections_request(struct connections *all, struct machine *m, const struct input *in,

@@ -69,6 +69,9 @@ enum asked_kind {
 struct asked {
     enum asked_kind kind;
     bool malformed; /* The request was no array of strings: worth a violation. */
+    /* Of ASKED_NOTHING, for a protocol that keeps state of its own for each connection: */
+    bool failed; /* The reply is an error. */
+    bool reset;  /* The request was RESET, so that state must be dropped too. */
     struct body reply;
     size_t reply_size;
     struct machine_command command; /* Its ticket is the caller's to fill. */

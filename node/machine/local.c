@@ -131,7 +131,7 @@ static void run_client_tracking(struct run *r)
     if (resp_word_is(r->args[2], "off"))
         reply_simple(r, "OK");
     else if (resp_word_is(r->args[2], "on"))
-        reply_error(r, "ERR a client cannot cache here: no node tells it which keys have changed");
+        reply_error(r, "ERR client-side caching is not supported");
     else
         reply_error(r, "ERR syntax error");
 }
@@ -232,28 +232,29 @@ static void run_hello(struct run *r)
 const struct call_kind exec_calls[] = {
     AT_ONCE("multi", 1, connection_run_multi, 0, 0, 0, "Begins a transaction."),
     AT_ONCE("exec", 1, connection_run_exec, 0, 0, 0, "Runs the transaction, all or nothing."),
-    AT_ONCE("discard", 1, connection_run_discard, 0, 0, 0, "Drops the transaction."),
+    AT_ONCE("discard", 1, connection_run_discard, 0, 0, 0, "Discards the transaction."),
     {0},
 };
 
 const struct call_kind watch_calls[] = {
     AT_ONCE("watch", -2, connection_run_watch, 1, -1, 1,
-            "Has EXEC refuse if a key has changed until then."),
-    LOCAL("unwatch", 1, connection_run_unwatch, NULL, "Watches no key any more."),
+            "Makes EXEC fail if one of the keys changes first."),
+    LOCAL("unwatch", 1, connection_run_unwatch, NULL, "Stops watching all keys."),
     {0},
 };
 
 const struct call_kind port_calls[] = {
-    LOCAL("ping", -1, run_ping, NULL, "Answers PONG."),
-    LOCAL("echo", 2, run_echo, NULL, "Answers what it is given."),
-    AT_ONCE("quit", -1, run_quit, 0, 0, 0, "Ends the connection."),
-    LOCAL("select", 2, run_select, NULL, "Chooses a database: there is one, 0."),
-    AT_ONCE("reset", 1, connection_run_reset, 0, 0, 0, "Makes the connection as if new."),
-    LOCAL("command", -1, about_run_command, command_subs, "Tells about commands."),
-    LOCAL("client", -2, local_run_sub, client_subs, "Tells about the connection, and names it."),
-    LOCAL("config", -2, local_run_sub, config_subs, "Tells the settings."),
-    LOCAL("info", -1, about_run_info, NULL, "Tells about the node."),
-    LOCAL("auth", -2, run_auth, NULL, "Says who asks: no password is set."),
-    LOCAL("hello", -1, run_hello, NULL, "Chooses the version of the protocol."),
+    LOCAL("ping", -1, run_ping, NULL, "Returns PONG."),
+    LOCAL("echo", 2, run_echo, NULL, "Returns its argument."),
+    AT_ONCE("quit", -1, run_quit, 0, 0, 0, "Closes the connection."),
+    LOCAL("select", 2, run_select, NULL, "Selects a database; only database 0 exists."),
+    AT_ONCE("reset", 1, connection_run_reset, 0, 0, 0,
+            "Resets the connection to its initial state."),
+    LOCAL("command", -1, about_run_command, command_subs, "Describes the commands."),
+    LOCAL("client", -2, local_run_sub, client_subs, "Describes or names the connection."),
+    LOCAL("config", -2, local_run_sub, config_subs, "Returns the settings."),
+    LOCAL("info", -1, about_run_info, NULL, "Describes the node."),
+    LOCAL("auth", -2, run_auth, NULL, "Authenticates; no password is set."),
+    LOCAL("hello", -1, run_hello, NULL, "Selects the protocol version."),
     {0},
 };

@@ -231,10 +231,10 @@ void run_refuse(struct run *r, int error)
     if (error == ERROR_NO_MEMORY)
         reply_error(r, "OOM command not allowed when used memory > 'maxmemory'.");
     else if (error == ERROR_REFUSED)
-        reply_error(r, "ERR the page of this key is full: a store with more pages takes more");
+        reply_error(r, "ERR the page for this key is full: start the store with more pages");
     else
-        reply_error(r, "ERR too large: a value or MSET takes up to 32 MiB, a reply 40, the changes "
-                       "of a transaction 48");
+        reply_error(r, "ERR too large: the limits are 32 MiB for a value or MSET, 40 MiB for a "
+                       "reply and 48 MiB for a transaction");
 }
 
 struct history_op *run_op(struct run *r, uint32_t i)

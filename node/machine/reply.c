@@ -193,8 +193,8 @@ void reply_raw(struct run *r, struct bytes b)
 /* What is said when the reply has no room: the text's slice needs none of the arena's bound. */
 struct body reply_body(struct run *r)
 {
-    static const char kept[] = "-ERR it happened, but the reply is larger than is allowed\r\n";
-    static const char read[] = "-ERR the reply is larger than is allowed\r\n";
+    static const char kept[] = "-ERR the command took effect, but its reply is too large\r\n";
+    static const char read[] = "-ERR the reply is too large\r\n";
     static const struct slice texts[] = {
         {.kind = SLICE_MEMORY, .memory = {(const uint8_t *)kept, sizeof kept - 1}},
         {.kind = SLICE_MEMORY, .memory = {(const uint8_t *)read, sizeof read - 1}},

@@ -187,9 +187,9 @@ static void run_flush(struct run *r)
 
 const struct call_kind scan_calls[] = {
     {"dbsize", 1, CALL_READ, run_dbsize, NULL, NULL, 0, 0, 0, "Counts the keys.", NULL},
-    {"keys", 2, CALL_READ, run_keys, NULL, NULL, 0, 0, 0, "Lists the keys that fit a pattern.",
+    {"keys", 2, CALL_READ, run_keys, NULL, NULL, 0, 0, 0, "Lists the keys that match a pattern.",
      NULL},
-    {"scan", -2, CALL_READ, run_scan, NULL, NULL, 0, 0, 0, "Lists keys, some at a time.", NULL},
+    {"scan", -2, CALL_READ, run_scan, NULL, NULL, 0, 0, 0, "Iterates over the keys.", NULL},
     {"flushall", -1, CALL_WRITE, run_flush, tell_flush, NULL, 0, 0, 0, "Deletes every key.", NULL},
     {"flushdb", -1, CALL_WRITE, run_flush, tell_flush, NULL, 0, 0, 0, "Deletes every key.", NULL},
     {0},

@@ -215,7 +215,9 @@ bool words_of_protocol(const char *name, struct buf *into)
     put_machines(ops, into);
     buf_printf(into, "\n## Events\n\n");
     for (uint32_t i = 0; ops->traces[i]; i++)
-        put_type(all, ops->traces[i]->name, ops->traces[i]->name, into);
+        if (strcmp(ops->traces[i]->package_name, "history") !=
+            0) /* Listed with the common events. */
+            put_type(all, ops->traces[i]->name, ops->traces[i]->name, into);
     if (ops->message) {
         buf_printf(into, "\n## Messages\n\n");
         put_cases(all, ops->message, false, into);

@@ -242,7 +242,6 @@ static void a_text_of_ones_own_is_learnt(void **state)
     assert_int_equal(company->n_words, 3); /* The first "la", and the rest of "land". */
     tokenization__company__free_unpacked(company, NULL);
     assert_missed(s, "set n1 read=false watch=sea", "try another");
-    assert_missed(s, "do n1 like la", "three words");
     if (sim_file("r50k_base.json"))
         assert_cut(s, "set n1 list=r50k", TOKENIZATION__LIST__R50K, 3); /* The same text again. */
 

@@ -168,6 +168,22 @@ static void a_new_life(void **state)
     }
 }
 
+static void the_hybrid_clock_survives_a_restart(void **state)
+{
+    static const struct step fallen = {1, LAMPORT__WHAT__DO, 101, {101, 0}, 30, 0, 0},
+                             kept = {1, LAMPORT__WHAT__DO, 101, {101, 0}, 30, 430, 1};
+    (void)state;
+    for (int keeps = 0; keeps < 2; keeps++) {
+        struct tale t = begin();
+        begin_counting(&t, 1);
+        begin_counting(&t, 2);
+        tell_step(&t, &right[0]);
+        begin_counting(&t, 1);
+        tell_step(&t, keeps ? &kept : &fallen);
+        assert_string_equal(refuted(&t), keeps ? "" : "hybrid");
+    }
+}
+
 static void ask_or_enter(struct tale *t, uint32_t node, uint32_t type)
 {
     static const Lamport__Asked asked = LAMPORT__ASKED__INIT;
@@ -196,9 +212,8 @@ static void the_one_thing(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(right_numbers),
-        cmocka_unit_test(one_wrong_number),
-        cmocka_unit_test(a_new_life),
+        cmocka_unit_test(right_numbers), cmocka_unit_test(one_wrong_number),
+        cmocka_unit_test(a_new_life),    cmocka_unit_test(the_hybrid_clock_survives_a_restart),
         cmocka_unit_test(the_one_thing),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -457,7 +457,7 @@ static void hostile_requests_cost_only_their_connection(void **state)
     bench_request(&b, 9, 102, buf_bytes(&frame));
     bench_settle(&b);
     const struct bench_reply *r = &b.replies[(b.n_replies - 1) % BENCH_REPLIES];
-    assert_memory_equal(r->body.base, "-ERR the reply is larger", 24);
+    assert_memory_equal(r->body.base, "-ERR the reply is too large", 27);
     bench_send(&b, 9, 103, "MULTI");
     for (int i = 0; i < 60; i++)
         bench_send(&b, 9, (uint64_t)(104 + i), "APPEND b x");

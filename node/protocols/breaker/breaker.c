@@ -39,7 +39,7 @@ static void on_call(struct service *s, const struct input *in, const Breaker__Ca
 {
     if (c->id == 0 || c->number == 0 || (unsigned)c->kind > BREAKER__KIND__LOOK ||
         (c->until_ns > s->now && c->until_ns - s->now > MOST_HOURS * (3600 * NSEC_PER_S)))
-        out_violation(out, in->message.from, "a call without sensible number, kind and end",
+        out_violation(out, in->message.from, "a call with an invalid number, kind or deadline",
                       in->message.body);
     else if (s->role != BREAKER__ROLE__LOAD)
         seats_call(s, in, c, out);
@@ -49,7 +49,7 @@ static void on_result(struct service *s, const struct input *in, const Breaker__
                       struct out *out)
 {
     if (r->id == 0 || (unsigned)r->outcome > BREAKER__OUTCOME__STOPPED)
-        out_violation(out, in->message.from, "a result without sensible call and outcome",
+        out_violation(out, in->message.from, "a result with an invalid call or outcome",
                       in->message.body);
     else if (s->role == BREAKER__ROLE__LOAD)
         load_result(s, in->message.from, r, out);
@@ -80,10 +80,14 @@ static void on_link(struct service *s, const struct input *in, struct out *out)
 
 static void on_order(struct service *s, const struct input *in, struct out *out)
 {
-    if (resp_word_is(in->order.verb, "breaker"))
-        guard_order(s, in, out);
-    else
-        load_order(s, in, out);
+    const char *why =
+        resp_word_is(in->order.verb, "breaker") ? guard_order(s, in, out) : load_order(s, in, out);
+    if (!why)
+        return;
+    Breaker__OrderRefused m = BREAKER__ORDER_REFUSED__INIT;
+    m.why = (char *)(uintptr_t)why;
+    m.number = in->order.number;
+    out_trace(out, &m.base);
 }
 
 static void on_settings(struct service *s, const struct input *in, struct out *out)
@@ -185,12 +189,19 @@ static void check(const void *core)
 }
 
 static const ProtobufCMessageDescriptor *const traces[] = {
-    &breaker__seated__descriptor,      &breaker__left__descriptor,
-    &breaker__turned_away__descriptor, &breaker__tries_again__descriptor,
-    &breaker__permitted__descriptor,   &breaker__stopped__descriptor,
-    &breaker__counted__descriptor,     &breaker__released__descriptor,
-    &breaker__turned__descriptor,      &breaker__asked__descriptor,
-    &breaker__ended__descriptor,       NULL,
+    &breaker__seated__descriptor,
+    &breaker__left__descriptor,
+    &breaker__turned_away__descriptor,
+    &breaker__tries_again__descriptor,
+    &breaker__permitted__descriptor,
+    &breaker__stopped__descriptor,
+    &breaker__counted__descriptor,
+    &breaker__released__descriptor,
+    &breaker__turned__descriptor,
+    &breaker__asked__descriptor,
+    &breaker__ended__descriptor,
+    &breaker__order_refused__descriptor,
+    NULL,
 };
 
 static const char *const orders[] = {"buy", "look", "breaker", NULL};

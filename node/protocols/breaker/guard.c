@@ -2,7 +2,8 @@
 #include "state.h"
 
 #include "base/check.h"
-#include "codec/resp.h"
+
+#include <ctype.h>
 
 #define TO(state) (1u << BREAKER_##state)
 
@@ -105,13 +106,32 @@ void guard_wake(struct service *s, struct out *out)
     tell_state(s, BREAKER__WHY__WAITED, out);
 }
 
-/* "breaker open" */
-void guard_order(struct service *s, const struct input *in, struct out *out)
+/* Also accepts resilience4j's spelling, such as FORCED_OPEN. */
+static bool names_state(struct bytes word, const char *name)
 {
-    for (uint32_t i = 0; s->rules.guarded && in->order.n > 0 && i < breaker_machine.n; i++)
-        if (resp_word_is(in->order.words[0], states[i].name))
-            (void)breaker_turn(&s->breaker, &s->rules.breaker, s->now, (enum breaker_state)i);
+    size_t i = 0;
+    while (i < word.len && name[i] &&
+           (word.base[i] == '_' ? '-' : tolower(word.base[i])) == name[i])
+        i++;
+    return i == word.len && !name[i];
+}
+
+/* "breaker open" */
+const char *guard_order(struct service *s, const struct input *in, struct out *out)
+{
+    uint32_t i = 0;
+    while (in->order.n == 1 && i < breaker_machine.n &&
+           !names_state(in->order.words[0], states[i].name))
+        i++;
+    if (in->order.n != 1 || i == breaker_machine.n)
+        return "breaker takes one state: closed, open, half-open, disabled, metrics-only or "
+               "forced-open";
+    if (!s->rules.guarded)
+        return "this node has no circuit breaker; the setting 'breaker' says which nodes have one";
+    if (!breaker_turn(&s->breaker, &s->rules.breaker, s->now, (enum breaker_state)i))
+        return "a closed circuit breaker cannot become half-open; open it first";
     tell_state(s, BREAKER__WHY__ORDERED, out);
+    return NULL;
 }
 
 static void view_last(const struct breaker *b, Breaker__BreakerView *v, struct out *out)

@@ -121,16 +121,19 @@ void load_wake(struct service *s, struct out *out)
 }
 
 /* "buy", "look", or "buy 10" at once. */
-void load_order(struct service *s, const struct input *in, struct out *out)
+const char *load_order(struct service *s, const struct input *in, struct out *out)
 {
     int64_t n = 1;
-    if (s->role != BREAKER__ROLE__LOAD ||
-        (in->order.n > 0 && (!resp_number(in->order.words[0], &n) || n < 1)))
-        return;
+    if (s->role != BREAKER__ROLE__LOAD)
+        return "only the load generator, which is the first node, sends requests";
+    if (in->order.n > 1 ||
+        (in->order.n == 1 && (!resp_number(in->order.words[0], &n) || n < 1 || n > VOLLEY_MAX)))
+        return "buy and look take a number of requests from 1 to 50, for example: buy 10";
     Breaker__Kind kind =
         resp_word_is(in->order.verb, "look") ? BREAKER__KIND__LOOK : BREAKER__KIND__BUY;
-    for (int64_t i = 0; i < n && i < VOLLEY_MAX; i++)
+    for (int64_t i = 0; i < n; i++)
         send_call(s, kind, out);
+    return NULL;
 }
 
 nsec load_deadline(const struct service *s)

@@ -32,7 +32,7 @@ static bool rate_within(const char *name, double rate, char *why, size_t size)
 {
     if (rate >= 0 && rate <= 1000)
         return true;
-    (void)snprintf(why, size, "%s=%g is not between 0 and 1000 a second", name, rate);
+    (void)snprintf(why, size, "%s=%g is not between 0 and 1000 per second", name, rate);
     return false;
 }
 
@@ -40,7 +40,7 @@ static bool accept_breaker(const Breaker__Settings *s, char *why, size_t size)
 {
     if (s->transition_to_state_after_wait_duration != BREAKER__STATE__OPEN &&
         s->transition_to_state_after_wait_duration != BREAKER__STATE__CLOSED) {
-        (void)snprintf(why, size, "transition_to_state_after_wait_duration is open or closed");
+        (void)snprintf(why, size, "transition_to_state_after_wait_duration must be open or closed");
         return false;
     }
     return settings_within("sliding_window_size", s->sliding_window_size, 1, BREAKER_WINDOW_MAX,

@@ -112,14 +112,16 @@ extern const struct fsm_table breaker_machine;
 bool guard_permits(struct service *s, struct seat *seat, struct out *out);
 void guard_hears(struct service *s, struct seat *seat, Breaker__Outcome outcome, struct out *out);
 void guard_wake(struct service *s, struct out *out);
-void guard_order(struct service *s, const struct input *in, struct out *out);
+/* Returns why the command is refused, or NULL. */
+const char *guard_order(struct service *s, const struct input *in, struct out *out);
 Breaker__BreakerView *guard_view(const struct service *s, struct out *out);
 
 /* load.c */
 void load_plan(struct service *s, struct out *out); /* As the settings say, from now on. */
 void load_wake(struct service *s, struct out *out);
 void load_result(struct service *s, node_id from, const Breaker__Result *result, struct out *out);
-void load_order(struct service *s, const struct input *in, struct out *out);
+/* Returns why the command is refused, or NULL. */
+const char *load_order(struct service *s, const struct input *in, struct out *out);
 nsec load_deadline(const struct service *s);
 
 static inline nsec earlier(nsec a, nsec b)

@@ -104,12 +104,18 @@ static void seek(struct consumer *c, const struct input *in, struct out *out)
 
 static void take_order(struct consumer *c, const struct input *in, struct out *out)
 {
-    if (resp_word_is(in->order.verb, "join"))
-        member_join(&c->member);
-    else if (resp_word_is(in->order.verb, "leave"))
-        member_leave(&c->member);
-    else
+    if (resp_word_is(in->order.verb, "seek")) {
         seek(c, in, out);
+    } else if (in->order.n > 0) {
+        Consumer__OrderRefused m = CONSUMER__ORDER_REFUSED__INIT;
+        m.why = (char *)(uintptr_t) "join and leave take no arguments";
+        m.number = in->order.number;
+        out_trace(out, &m.base);
+    } else if (resp_word_is(in->order.verb, "join")) {
+        member_join(&c->member);
+    } else {
+        member_leave(&c->member);
+    }
 }
 
 /* --- the step --- */

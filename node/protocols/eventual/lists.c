@@ -1,6 +1,8 @@
 /* The commands on sets, on fields, and on values that stand beside each other. */
 #include "protocols/eventual/state.h"
 
+#include "machine/context_tag.h"
+
 static bool is_standing(const struct place *p, enum crdt_kind kind)
 {
     return p->kind == kind && !p->deleted;
@@ -215,8 +217,12 @@ void run_set_beside(struct ask *a)
     struct dot *context;
     uint32_t n;
     bool wrong;
-    if (!read_dots_text(a->args[4], &context, &n, a->out)) {
-        reply_error(a, "ERR this is no context: SIBLINGS tells it");
+    struct bytes text = a->args[4];
+    /* Older versions gave out contexts without a tag. Another key's tag stays, and fails to parse.
+     */
+    (void)context_untag(a->args[1], &text);
+    if (!read_dots_text(text, &context, &n, a->out)) {
+        reply_error(a, "ERR invalid context for this key: get one with SIBLINGS");
         return;
     }
     struct edit edit = edit_begin(a->e, a->args[1], n + 1, a->out);
@@ -239,6 +245,8 @@ void run_siblings(struct ask *a)
     for (uint32_t i = 0; i < c.n; i++)
         dots[i] = c.places[i].dot;
     struct bytes context = text_of_dots(dots, c.n, a->out);
+    if (c.n > 0)
+        context = context_tagged(a->args[1], context, a->out);
     struct resp_writer w = ask_writer(a, size_of(&c) + context.len, (size_t)c.n + 1);
     resp_array(&w, (size_t)c.n + 1);
     resp_bulk(&w, context);

@@ -174,8 +174,11 @@ static bool begin(struct eventual *e, const struct input *in, struct asked *aske
                   struct out *out)
 {
     const struct key_time any = {0}; /* There are no keys that end. */
-    if (!connections_request(&e->connections, NULL, in, any, out, asked))
+    if (!connections_request(&e->connections, NULL, in, any, out, asked)) {
+        if (asked->reset)
+            sessions_reset(e, in->request.client);
         return false;
+    }
     *a = (struct ask){.e = e,
                       .out = out,
                       .client = in->request.client,

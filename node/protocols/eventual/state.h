@@ -308,6 +308,7 @@ bool sessions_wait(const struct ask *a, struct bytes frame);     /* False: it ne
 void sessions_tell_late(const struct ask *a);
 void sessions_wake(struct eventual *e, struct out *out);
 nsec sessions_deadline(const struct eventual *e);
+void sessions_reset(struct eventual *e, client_id client);
 void sessions_close(struct eventual *e, client_id client);
 
 /* series.c */

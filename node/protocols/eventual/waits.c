@@ -13,6 +13,7 @@ struct waiting {
     client_id client;
     uint64_t request;
     nsec since;
+    bool then_reset; /* RESET came after this request, which still belongs to the session. */
     uint32_t len;
     uint8_t frame[];
 };
@@ -109,9 +110,12 @@ void sessions_wake(struct eventual *e, struct out *out)
         in.request.id = w->request;
         in.request.body = frame;
         nsec waited = e->now - w->since;
+        bool then_reset = w->then_reset;
         *at = w->next;
         memory_free(e->memory, w);
         port_go_on(e, &in, waited, late, out);
+        if (then_reset)
+            (void)table_remove(&e->sessions, name_of(&in.request.client));
     }
 }
 
@@ -121,6 +125,17 @@ nsec sessions_deadline(const struct eventual *e)
     for (const struct waiting *w = e->waiting; w; w = w->next)
         due = w->since + e->rules.wait_ns < due ? w->since + e->rules.wait_ns : due;
     return due;
+}
+
+void sessions_reset(struct eventual *e, client_id client)
+{
+    struct waiting *last = NULL;
+    for (struct waiting *w = e->waiting; w; w = w->next)
+        last = w->client == client ? w : last;
+    if (last)
+        last->then_reset = true;
+    else
+        (void)table_remove(&e->sessions, name_of(&client));
 }
 
 void sessions_close(struct eventual *e, client_id client)
@@ -150,6 +165,8 @@ void run_session(struct ask *a)
     }
     struct bytes text = text_of_seen(&seen, a->out);
     set(a->e, a->client, &seen, a->out);
+    for (struct waiting *w = a->e->waiting; w; w = w->next) /* This session follows that RESET. */
+        w->then_reset = w->then_reset && w->client != a->client;
     Eventual__Told t = EVENTUAL__TOLD__INIT;
     Eventual__Holds now = EVENTUAL__HOLDS__INIT;
     now.value = binary(text);

@@ -206,9 +206,9 @@ void self_order(struct gossip *n, const struct input *in, struct out *out)
     else if (!n->rules.membership)
         why = "with membership=false nobody joins or leaves";
     else if (bytes_equal(verb, bytes_str("leave")))
-        why = leave(n, out);
+        why = in->order.n > 0 ? "leave takes no arguments" : leave(n, out);
     else if (bytes_equal(verb, bytes_str("join")))
-        why = join(n, out);
+        why = in->order.n > 0 ? "join takes no arguments" : join(n, out);
     else if (bytes_equal(verb, bytes_str("name")))
         why = name(n, in->order.words, in->order.n, out);
     else if (bytes_equal(verb, bytes_str("forget")))

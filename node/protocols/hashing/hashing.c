@@ -199,8 +199,9 @@ static const char *wish(struct hashing *h, bool inside, struct out *out)
 static void on_order(struct hashing *h, const struct input *in, struct out *out)
 {
     bool join = resp_word_is(in->order.verb, "join");
-    const char *why =
-        join || resp_word_is(in->order.verb, "leave") ? wish(h, join, out) : call_order(h, in, out);
+    const char *why = !join && !resp_word_is(in->order.verb, "leave") ? call_order(h, in, out)
+                      : in->order.n > 0 ? "join and leave take no arguments"
+                                        : wish(h, join, out);
     if (!why)
         return;
     Hashing__OrderRefused m = HASHING__ORDER_REFUSED__INIT;

@@ -1,6 +1,7 @@
 #include "kv.h"
 
 #include "base/check.h"
+#include "history.pb-c.h"
 #include "kv_impl.h"
 #include "schema_kv.h"
 
@@ -91,8 +92,14 @@ static void release(struct kv *kv)
 
 static void order(struct kv *kv, const struct input *in, struct out *out)
 {
-    if (bytes_equal(in->order.verb, bytes_str("checkpoint")))
+    if (bytes_equal(in->order.verb, bytes_str("checkpoint")) && in->order.n == 0) {
         checkpoint_begin(kv, out);
+        return;
+    }
+    Kv__OrderRefused m = KV__ORDER_REFUSED__INIT;
+    m.why = (char *)(uintptr_t) "the only command is checkpoint, and it takes no arguments";
+    m.number = in->order.number;
+    out_trace(out, &m.base);
 }
 
 static void step(void *core, const struct input *in, struct out *out)
@@ -220,6 +227,11 @@ static const ProtobufCMessageDescriptor *const traces[] = {
     &kv__checkpoint__descriptor,
     &kv__page_flush__descriptor,
     &kv__recovery_done__descriptor,
+    /* Events hold their type's position, and share links hold a hash of the events. Listing these
+     * two keeps them in place when a type is added below. */
+    &history__invoke__descriptor,
+    &history__complete__descriptor,
+    &kv__order_refused__descriptor,
     NULL,
 };
 

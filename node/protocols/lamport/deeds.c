@@ -11,7 +11,7 @@ enum { HOUR_MS = 3600 * 1000 };
 /* An order of books goes through three hands, and back. */
 static const char *const steps[] = {"ordered", "paid", "shipped"};
 enum { STEPS = sizeof steps / sizeof steps[0] };
-static const char too_much[] = "it has too much to do already";
+static const char too_much[] = "this process has too many pending commands";
 
 /* --- done --- */
 
@@ -133,29 +133,30 @@ static const char *read_order(const struct lamport *l, const struct input *in, s
     const struct bytes verb = in->order.verb, *words = in->order.words;
     uint32_t n = in->order.n;
     if (!read_delay(in, &n, d))
-        return "after how many ms? For example: note price after 30";
+        return "after takes a delay in ms, for example: note price after 30";
     memcpy(d->word, "note", sizeof "note");
     bool named = n < 2 || read_word(words[1], d);
     if (resp_word_is(verb, "note")) {
         d->verb = VERB_NOTE;
-        return n == 1 && read_word(words[0], d) ? NULL : "which word? For example: note price";
+        return n == 1 && read_word(words[0], d) ? NULL
+                                                : "note takes one word, for example: note price";
     }
     if (resp_word_is(verb, "send")) {
         d->verb = VERB_SEND;
         return n >= 1 && n <= 2 && named && read_nodes(l, words[0], d)
                    ? NULL
-                   : "to whom, and which word? For example: send n2 hello";
+                   : "send takes the receivers and a word, for example: send n2 hello";
     }
     if (resp_word_is(verb, "call")) {
         d->verb = VERB_CALL;
         return n >= 1 && n <= 2 && named && read_nodes(l, words[0], d)
                    ? NULL
-                   : "whose news is it, and which? For example: call n1 price";
+                   : "call takes the calling node and a word, for example: call n1 price";
     }
     d->verb = resp_word_is(verb, "order")     ? VERB_ORDER
               : resp_word_is(verb, "request") ? VERB_REQUEST
                                               : VERB_RELEASE;
-    return n == 0 ? NULL : "no words are needed here, but perhaps: after 30";
+    return n == 0 ? NULL : "this command takes only an optional delay, for example: after 30";
 }
 
 static bool add(struct lamport *l, const struct deed *d)

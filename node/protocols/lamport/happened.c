@@ -6,17 +6,42 @@
 enum { RESERVED_AT_ONCE = 100 };
 static const uint64_t number_max = UINT64_C(1) << 62; /* A peer must not make ours wrap. */
 
-/* A life that begins anew goes on above what any older one may have said: numbers are reserved on
- * the disk before they are used, by the hundred, so that hardly an event waits for it. What is sent
- * waits until its number is. */
+/* Enough for ordinary clock skew, and less than what peers accept by default (ahead_ms_max). */
+static const int64_t usual_lead_ns = 400 * (int64_t)NSEC_PER_MS;
+
+/* Nobody can set this clock, and it keeps counting while the process is down. */
+static int64_t monotonic_ns(const struct lamport *l)
+{
+    return l->epoch_ns + (int64_t)l->now;
+}
+
+/* The lead to have on the disk. It changes only when the hybrid clock passes it or falls far behind
+ * it, and then with room to spare. */
+static int64_t lead_to_reserve(const struct lamport *l)
+{
+    int64_t lead = l->stamp.hybrid.time_ns - monotonic_ns(l);
+    int64_t reserved = l->lead_ns ? l->lead_ns : usual_lead_ns;
+    if (l->stale_hybrid || (lead <= reserved && lead >= reserved - 2 * usual_lead_ns))
+        return l->lead_ns;
+    return lead > 0 ? lead + usual_lead_ns : 0;
+}
+
+/* A restarted process must continue above everything that it may have sent. So the disk holds an
+ * upper bound for each clock, and a message waits until the bound for its stamp is durable. Numbers
+ * are reserved by the hundred. The hybrid clock is bounded by its lead over the monotonic clock; a
+ * bound on its time would have to be rewritten every moment. */
 void events_reserve(struct lamport *l, struct out *out)
 {
     uint64_t needed = l->stamp.number + RESERVED_AT_ONCE / 2;
-    if (needed <= l->reserved)
+    int64_t lead_ns = lead_to_reserve(l);
+    if (needed <= l->reserved && lead_ns == l->lead_ns)
         return;
+    if (needed > l->reserved)
+        l->reserved = (needed + RESERVED_AT_ONCE - 1) / RESERVED_AT_ONCE * RESERVED_AT_ONCE;
     Lamport__Reserved m = LAMPORT__RESERVED__INIT;
-    m.number = l->reserved = (needed + RESERVED_AT_ONCE - 1) / RESERVED_AT_ONCE * RESERVED_AT_ONCE;
+    m.number = l->reserved;
     m.hybrid_ns = l->stamp.hybrid.time_ns;
+    m.lead_ns = l->lead_ns = lead_ns;
     lsn at = out_append(out, 0, 1, out_pack(out, &m.base));
     out_truncate_before(out, 0, at);
 }
@@ -32,6 +57,16 @@ void events_recover(struct lamport *l, struct bytes record, struct out *out)
     if (m->hybrid_ns > l->stamp.hybrid.time_ns)
         l->stamp.hybrid.time_ns = m->hybrid_ns;
     l->stamp.number = l->stamp.vector.of[place_of(l, l->self)] = l->reserved;
+    l->lead_ns = m->lead_ns;
+    l->recovered = true;
+}
+
+void events_start(struct lamport *l, struct out *out)
+{
+    int64_t bound = monotonic_ns(l) + (l->lead_ns ? l->lead_ns : usual_lead_ns);
+    if (l->recovered && !l->stale_hybrid && bound > l->stamp.hybrid.time_ns)
+        l->stamp.hybrid.time_ns = bound;
+    events_reserve(l, out);
 }
 
 void event_stamp(const struct lamport *l, Lamport__Stamp *into)

@@ -39,10 +39,11 @@ static uint32_t nodes_max(const ProtobufCMessage *settings)
 static void use_settings(struct lamport *l, const ProtobufCMessage *settings)
 {
     const Lamport__Settings *s = l->settings = (const Lamport__Settings *)settings;
-    l->without_max = l->reordering = false;
+    l->without_max = l->reordering = l->stale_hybrid = false;
     for (size_t i = 0; i < s->n_flaws; i++) {
         l->without_max |= s->flaws[i] == LAMPORT__FLAW__RECEIVE_WITHOUT_MAX;
         l->reordering |= s->flaws[i] == LAMPORT__FLAW__REORDERING_LINKS;
+        l->stale_hybrid |= s->flaws[i] == LAMPORT__FLAW__STALE_HYBRID_CLOCK;
     }
 }
 
@@ -105,7 +106,8 @@ static void step(void *core, const struct input *in, struct out *out)
     l->wall_ns = in->wall_ns;
     if (!bit_of(l, l->self)) { /* There is no room for it in vectors. */
         if (in->kind == INPUT_ORDER)
-            deeds_refuse("only the first 16 processes of a group can count", in->order.number, out);
+            deeds_refuse("a vector clock has room for only the first 16 processes of a group",
+                         in->order.number, out);
         return;
     }
     if (in->kind == INPUT_SNAPSHOT || in->kind == INPUT_RECORD) {
@@ -113,9 +115,9 @@ static void step(void *core, const struct input *in, struct out *out)
         return;
     }
     if (in->kind == INPUT_START)
-        events_reserve(l, out);
+        events_start(l, out);
     else if (in->kind == INPUT_MESSAGE && !take_message(l, in, out))
-        out_violation(out, in->message.from, "a message that makes no sense", in->message.body);
+        out_violation(out, in->message.from, "malformed message", in->message.body);
     else if (in->kind == INPUT_SETTINGS)
         use_settings(l, in->settings);
     else if (in->kind == INPUT_ORDER)

@@ -45,7 +45,7 @@ struct process { /* What is known of another one. */
 
 struct lamport {
     const Lamport__Settings *settings;
-    bool without_max, reordering; /* Flaws. */
+    bool without_max, reordering, stale_hybrid; /* Flaws. */
     const struct way *way;
     node_id self;
     node_id first; /* Of its group: process 0. */
@@ -55,7 +55,9 @@ struct lamport {
 
     struct stamp stamp; /* Of the newest event. */
     uint64_t reserved;  /* On its way to the disk: no event has a greater number. */
-    uint32_t rounds;    /* Orders that began here. */
+    int64_t lead_ns;    /* Likewise: see events_reserve(). 0 means the usual lead. */
+    bool recovered;
+    uint32_t rounds; /* Orders that began here. */
     struct deed deeds[DEEDS_MAX];
     uint32_t n_deeds;
     nsec talks; /* When it does something by itself. */
@@ -95,6 +97,7 @@ bool event_receive(struct lamport *l, const struct input *in, const char *word,
                    const Lamport__Message *m, struct out *out);
 void event_stamp(const struct lamport *l, Lamport__Stamp *into); /* Points into the state. */
 void events_recover(struct lamport *l, struct bytes record, struct out *out);
+void events_start(struct lamport *l, struct out *out);
 void events_reserve(struct lamport *l, struct out *out);
 
 /* deeds.c */

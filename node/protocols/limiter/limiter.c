@@ -61,6 +61,17 @@ static void forget_member(struct limiter_node *n, const struct input *in)
     n->n_members = kept;
 }
 
+static void on_order(struct limiter_node *n, const struct input *in, struct out *out)
+{
+    const char *why = traffic_order(n, in, out);
+    if (!why)
+        return;
+    Limiter__OrderRefused m = LIMITER__ORDER_REFUSED__INIT;
+    m.why = (char *)(uintptr_t)why;
+    m.number = in->order.number;
+    out_trace(out, &m.base);
+}
+
 static void step(void *core, const struct input *in, struct out *out)
 {
     struct limiter_node *n = core;
@@ -96,7 +107,7 @@ static void step(void *core, const struct input *in, struct out *out)
             traffic_plan(n, out);
         break;
     case INPUT_ORDER:
-        traffic_order(n, in, out);
+        on_order(n, in, out);
         break;
     default:
         break; /* It has no log. */
@@ -184,6 +195,7 @@ static const ProtobufCMessageDescriptor *const traces[] = {
     &limiter__decision__descriptor,
     &limiter__release__descriptor,
     &limiter__volley__descriptor,
+    &limiter__order_refused__descriptor,
     NULL,
 };
 

@@ -183,7 +183,8 @@ void client_verdict(const struct request *r, const struct limit_rule *rule, enum
 /* traffic.c */
 void traffic_plan(struct limiter_node *n, struct out *out); /* As the settings say, from now on. */
 void traffic_wake(struct limiter_node *n, struct out *out);
-void traffic_order(struct limiter_node *n, const struct input *in, struct out *out);
+/* Returns why the command is refused, or NULL. */
+const char *traffic_order(struct limiter_node *n, const struct input *in, struct out *out);
 nsec traffic_deadline(const struct limiter_node *n);
 
 #endif

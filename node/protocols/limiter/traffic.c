@@ -168,17 +168,18 @@ void traffic_wake(struct limiter_node *n, struct out *out)
 
 /* "burst [N [KEY]]" at once, "straddle [N [KEY]]" half before and half behind a window's boundary,
  * "behind [N [KEY]]" all behind one. KEY is one letter: a. */
-void traffic_order(struct limiter_node *n, const struct input *in, struct out *out)
+const char *traffic_order(struct limiter_node *n, const struct input *in, struct out *out)
 {
+    const struct bytes *words = in->order.words;
     int64_t requests = n->rules.volley;
-    uint8_t tenant = 'a';
     if (n->rules.role != LIMITER__ROLE__TRAFFIC)
-        return;
-    if (in->order.n > 0 && (!resp_number(in->order.words[0], &requests) || requests < 1))
-        return;
-    if (in->order.n > 1 && in->order.words[1].len == 1)
-        tenant = in->order.words[1].base[0];
-    requests = requests < VOLLEY_MAX ? requests : VOLLEY_MAX;
+        return "only the node that generates the traffic can send requests";
+    if (in->order.n > 2 || (in->order.n == 2 && words[1].len != 1) ||
+        (in->order.n > 0 &&
+         (!resp_number(words[0], &requests) || requests < 1 || requests > VOLLEY_MAX)))
+        return "give a number of requests from 1 to 10000 and an optional one-letter tenant, for "
+               "example: burst 8 b";
+    uint8_t tenant = in->order.n == 2 ? words[1].base[0] : 'a';
     uint32_t all = (uint32_t)requests;
     if (resp_word_is(in->order.verb, "straddle"))
         add_at_boundary(n, all / 2, all - all / 2, tenant);
@@ -187,6 +188,7 @@ void traffic_order(struct limiter_node *n, const struct input *in, struct out *o
     else
         add_burst(n, all, tenant);
     traffic_wake(n, out);
+    return NULL;
 }
 
 nsec traffic_deadline(const struct limiter_node *n)

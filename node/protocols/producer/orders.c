@@ -76,7 +76,7 @@ void take_order(struct producer *p, const struct input *in, struct out *out)
     if (p->writer.state == WRITER_FENCED)
         why = "another one has its transactional_id now: it writes again once it is restarted";
     else if (act != ACT_SEND)
-        why = add_act(p, act);
+        why = n > 0 ? "begin, commit and abort take no arguments" : add_act(p, act);
     else if (producer_transacts(p) && !p->settings->by_itself && !is_open_then(p))
         why = "it writes in transactions: begin one first";
     else if (resp_word_is(in->order.verb, "delete"))

@@ -131,7 +131,7 @@ void answers_found(struct quorum *q, const Quorum__Found *m, node_id from, struc
     if (!t || t->answered || c->phase == PHASE_WRITE)
         return;
     if (!versions_read(m->versions, m->n_versions, &found, out)) {
-        out_violation(out, from, "versions that make no sense", c->key);
+        out_violation(out, from, "malformed version vector", c->key);
         return;
     }
     struct dvv was = versions_unpack(c->versions, out), is = versions_sync(&was, &found, out);

@@ -2,8 +2,6 @@
  * say is taken in answers.c. */
 #include "protocols/quorum/state.h"
 
-#include "base/check.h"
-
 #include <string.h>
 
 static const nsec together = 10 * NSEC_PER_MS;
@@ -306,35 +304,6 @@ static void keep_rest(struct quorum *q, struct call *c, struct out *out)
 
 /* --- reads and writes --- */
 
-static struct dvv without(const struct dvv *d, uint64_t actor, struct out *out)
-{
-    struct dvv_entry *all = out_alloc(out, (d->n + 1) * sizeof *all);
-    uint32_t n = 0;
-    CHECK(all);
-    for (uint32_t i = 0; i < d->n; i++)
-        if (d->entries[i].actor != actor)
-            all[n++] = d->entries[i];
-    return (struct dvv){all, n};
-}
-
-/* Of what this node wrote, all that stands goes with each write: a replica that missed some must
- * not take it for replaced. What is forgotten here is counted by a new actor. */
-static void keep_own(struct quorum *q, struct bytes key, const struct dvv *written, struct out *out)
-{
-    struct dvv own = *written;
-    for (uint32_t i = 0; i < written->n; i++)
-        if (written->entries[i].actor == actor_of(q))
-            own = (struct dvv){&written->entries[i], 1};
-    struct bytes packed = versions_pack(&own, out);
-    if (q->own.bytes + key.len + packed.len > OWN_BYTES_MAX) {
-        for (uint32_t i = 0; i < q->own.n; i++)
-            table_empty_page(&q->own, &q->own.pages[i]);
-        quorum_new_life(q, (int64_t)q->now, out);
-    } else {
-        CHECK(table_put(&q->own, table_hash(key), key, packed, 0, 0));
-    }
-}
-
 static void fail(struct quorum *q, struct call *c, const char *why, struct out *out)
 {
     told_failed(q, c, why, out);
@@ -342,27 +311,18 @@ static void fail(struct quorum *q, struct call *c, const char *why, struct out *
     call_told(q, c, out);
 }
 
-/* Without a context it replaces what this node wrote last. */
 void call_write(struct quorum *q, struct call *c, const struct dvv *context, struct out *out)
 {
-    const struct entry *e = table_find(&q->own, c->key);
-    struct dvv own = e ? versions_unpack(entry_value(e), out) : (struct dvv){NULL, 0};
-    const struct dvv given = context ? *context : own;
-    struct dvv seen = given, written;
-    uint64_t counted = dvv_counter(&own, actor_of(q)), saw = dvv_counter(&seen, actor_of(q));
-    if ((q->rules.plain_vectors && saw < counted) || (q->rules.reuse_actor && saw > counted))
-        seen = without(&seen, actor_of(q), out);
-    struct dvv_value value = {c->value, c->verb == QUORUM__VERB__DELETE};
-    CHECK(dvv_put(&own, &seen, actor_of(q), value, out->arena, &written));
-    call_set(q, c, &written, out);
+    const struct version v = own_write(q, c, context, out);
+    call_set(q, c, &v.written, out);
     begin_phase(q, c, PHASE_WRITE);
     if (c->versions.len > STATE_MAX) {
-        fail(q, c, "too much stands beside each other: write with the context of SIBLINGS", out);
+        fail(q, c, "the siblings are too large: write with the context from SIBLINGS", out);
         c->n_targets = 0;
         return;
     }
-    told_writes(q, c, &written, &given, out);
-    keep_own(q, c->key, &written, out);
+    told_writes(c, v.actor, &v.written, &v.given, out);
+    own_keep(q, c->key, &v, out);
     call_store(c, QUORUM__PURPOSE__WRITE, out);
     replace_missing(q, c, true, out);
 }

@@ -20,8 +20,8 @@ enum { REPLY_EXTRA = 64 };
 static const struct call_kind own_calls[] = {
     CALL("get", -2, CALL_READ, "Reads one value. [N n] [R r]"),
     CALL("siblings", -2, CALL_READ, "Reads the context and all values. [N n] [R r]"),
-    CALL("set", -3, CALL_WRITE, "Writes. [CONTEXT c] [N n] [W w]"),
-    CALL("del", -2, CALL_WRITE, "Deletes. [CONTEXT c] [N n] [W w]"),
+    CALL("set", -3, CALL_WRITE, "Writes a value. [CONTEXT c] [N n] [W w]"),
+    CALL("del", -2, CALL_WRITE, "Deletes a key. [CONTEXT c] [N n] [W w]"),
     {0},
 };
 const struct call_kind *const quorum_calls[] = {own_calls, NULL};
@@ -76,7 +76,7 @@ static const char *read_sizes(const struct quorum *q, const struct sizes *s)
     (void)q;
     bool fit =
         s->n >= 1 && s->n <= REPLICAS_MAX && s->r >= 1 && s->r <= s->n && s->w >= 1 && s->w <= s->n;
-    return fit ? NULL : "R and W are from 1 to N, and N is at most 15";
+    return fit ? NULL : "R and W must be between 1 and N, and N can be at most 15";
 }
 
 /* Pairs of a name and a value behind the words that are always there. */
@@ -88,8 +88,8 @@ static const char *read_options(struct quorum *q, struct call *c, const struct b
         struct dvv context;
         int64_t v = 0;
         if (!reads && resp_word_is(args[i], "context")) {
-            if (!context_read(args[i + 1], &context, out))
-                return "this is no context: SIBLINGS tells it";
+            if (!context_read(c->key, args[i + 1], &context, out))
+                return "invalid context for this key: get one with SIBLINGS";
             memory_drop(q->memory, &c->context);
             c->has_context = true;
             c->context = memory_keep(q->memory, versions_pack(&context, out));
@@ -114,9 +114,9 @@ static const char *read_call(struct quorum *q, const struct asked *asked, struct
     bool sets = strcmp(name, "set") == 0;
     uint32_t words = sets ? 3 : 2;
     if (call->args[1].len > KEY_MAX || (sets && call->args[2].len > VALUE_MAX))
-        return "a key has at most 512 bytes, and a value 65536";
+        return "a key can have at most 512 bytes, and a value at most 65536";
     if (q->n_calls >= CALLS_MAX || !quorum_has_room(q))
-        return "too much is under way, try again";
+        return "too many requests are in progress, try again";
     Quorum__Verb verb = sets                       ? QUORUM__VERB__SET
                         : strcmp(name, "del") == 0 ? QUORUM__VERB__DELETE
                                                    : QUORUM__VERB__READ;
@@ -154,7 +154,7 @@ const char *port_order(struct quorum *q, const struct input *in, struct out *out
 {
     struct input request;
     if (!order_request(in, q->asked + 1, &request, out))
-        return "what is to be asked? For example: ask SET x 1 W 2";
+        return "ask takes a Redis command, for example: ask SET x 1 W 2";
     q->asked++;
     port_request(q, &request, out);
     return NULL;
@@ -176,7 +176,8 @@ static const struct dvv_value *pick(const struct dvv *d)
     return best;
 }
 
-static void write_siblings(const struct dvv *d, struct resp_writer *w, struct out *out)
+static void write_siblings(struct bytes key, const struct dvv *d, struct resp_writer *w,
+                           struct out *out)
 {
     uint32_t alive = 0;
     for (int pass = 0; pass < 2; pass++) {
@@ -189,7 +190,7 @@ static void write_siblings(const struct dvv *d, struct resp_writer *w, struct ou
             }
         if (!pass) {
             resp_array(w, alive + 1);
-            resp_bulk(w, context_text(d, out));
+            resp_bulk(w, context_text(key, d, out));
         }
     }
 }
@@ -204,7 +205,7 @@ void port_answer(struct quorum *q, const struct call *c, const struct dvv *found
     size_t size = c->versions.len + ((size_t)found->n + dvv_siblings(found) + 1) * REPLY_EXTRA;
     struct resp_writer w = writer(size, out);
     if (c->siblings)
-        write_siblings(found, &w, out);
+        write_siblings(c->key, found, &w, out);
     else if (v)
         resp_bulk(&w, v->bytes);
     else if (c->resp3)

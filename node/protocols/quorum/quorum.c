@@ -44,6 +44,14 @@ uint8_t quorum_sets(const struct quorum *q, node_id node, uint32_t n)
     return (uint8_t)((in ? SET_NOW : 0) | (is_named(&q->rules.former, node) ? SET_FORMER : 0));
 }
 
+/* A tombstone may have expired under an earlier, shorter window, so `resend_ns` never grows. */
+static void use_settings(struct quorum *q, const ProtobufCMessage *settings)
+{
+    quorum_rules_read(&q->rules, settings);
+    if (q->resend_ns == 0 || q->rules.window_ns / 2 < q->resend_ns)
+        q->resend_ns = q->rules.window_ns / 2;
+}
+
 static void init(void *core, const struct core_config *config)
 {
     struct quorum *q = core;
@@ -54,12 +62,12 @@ static void init(void *core, const struct core_config *config)
     q->connections = (struct connections){.memory = config->memory,
                                           .limit = CLIENTS_MAX,
                                           .calls = quorum_calls,
-                                          .hint = "there are GET, SET, DEL and SIBLINGS"};
+                                          .hint = "this store supports GET, SET, DEL and SIBLINGS"};
     q->calls_due = NSEC_NEVER;
     table_init(&q->kept, config->memory, PAGES);
     table_init(&q->own, config->memory, PAGES);
     table_init(&q->hints, config->memory, 1);
-    quorum_rules_read(&q->rules, config->settings);
+    use_settings(q, config->settings);
 }
 
 void quorum_take(struct quorum *q, const Quorum__Message *m, node_id from, nsec came,
@@ -94,11 +102,11 @@ static void on_message(struct quorum *q, const struct input *in, struct out *out
         (const Quorum__Message *)out_unpack(out, &quorum__message__descriptor, in->message.body);
     nsec delay = 0;
     if (!m || m->kind_case == QUORUM__MESSAGE__KIND__NOT_SET) {
-        out_violation(out, from, "a message that makes no sense", in->message.body);
+        out_violation(out, from, "malformed message", in->message.body);
         return;
     }
     if (m->kind_case == QUORUM__MESSAGE__KIND_FORGET)
-        delay = q->rules.window_ns;
+        delay = q->rules.window_ns + q->rules.window_ns / 2; /* See own.c. */
     else if (m->kind_case == QUORUM__MESSAGE__KIND_STORE ||
              m->kind_case == QUORUM__MESSAGE__KIND_FETCH)
         delay = later_delay(q, m->kind_case == QUORUM__MESSAGE__KIND_STORE, out);
@@ -132,10 +140,10 @@ static void on_link(struct quorum *q, node_id peer, bool up)
 }
 
 /* A name that no other life of this node has, not even one under the same seed on the same disk. */
-void quorum_new_life(struct quorum *q, int64_t wall_ns, struct out *out)
+uint32_t quorum_draw_life(const struct quorum *q, int64_t wall_ns, struct out *out)
 {
     uint64_t drawn = hash_word(out_random(out, UINT32_MAX), (uint64_t)wall_ns);
-    q->life = q->rules.reuse_actor ? 1 : 1 + (uint32_t)(hash_word(drawn, q->last) % UINT32_MAX);
+    return q->rules.reuse_actor ? 1 : 1 + (uint32_t)(hash_word(drawn, q->last) % UINT32_MAX);
 }
 
 static void take(struct quorum *q, const struct input *in, struct out *out)
@@ -143,7 +151,7 @@ static void take(struct quorum *q, const struct input *in, struct out *out)
     switch (in->kind) {
     case INPUT_START:
         q->started = true;
-        quorum_new_life(q, in->wall_ns, out);
+        q->life = quorum_draw_life(q, in->wall_ns, out);
         break;
     case INPUT_MESSAGE:
         on_message(q, in, out);
@@ -158,7 +166,7 @@ static void take(struct quorum *q, const struct input *in, struct out *out)
         connections_close(&q->connections, in->client.client);
         break;
     case INPUT_SETTINGS:
-        quorum_rules_read(&q->rules, in->settings);
+        use_settings(q, in->settings);
         break;
     case INPUT_ORDER:
         on_order(q, in, out);

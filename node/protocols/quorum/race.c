@@ -78,9 +78,10 @@ const char *race_order(struct quorum *q, const struct input *in)
 {
     struct race r;
     if (!read_race(q, in->order.words, in->order.n, &r))
-        return "how many pairs, who reads, and how long do they wait? For example: race 20 n5 0 25";
+        return "race takes a number of write-read pairs, a reader and delays in ms, for example: "
+               "race 20 n5 0 25";
     if (r.each * r.n > PAIRS_MAX || !quorum_has_room(q))
-        return "these are too many pairs at once";
+        return "at most 20000 pairs can race at once";
     for (uint32_t i = 0; i < r.n; i++)
         for (int64_t k = 0; k < r.each; k++)
             wait_until(q, new_pair(q, r.reader, r.waits[i], STEP_FIRST), q->now);
@@ -92,7 +93,8 @@ const char *race_series(struct quorum *q, const struct input *in)
     struct race r;
     if (in->order.n < 2 || in->order.words[0].len > KEY_RACED ||
         !read_race(q, in->order.words + 1, in->order.n - 1, &r) || r.n > 1)
-        return "which key, how many pairs, and who reads? For example: series x 20 n5";
+        return "series takes a key, a number of write-read pairs and a reader, for example: series "
+               "x 20 n5";
     q->series = (struct series){.left = (uint32_t)r.each,
                                 .reader = r.reader,
                                 .wait = r.waits[0],

@@ -82,7 +82,7 @@ void replica_store(struct quorum *q, const Quorum__Store *m, node_id from, nsec 
 {
     struct dvv d;
     if (m->key.len > KEY_MAX || !versions_read(m->versions, m->n_versions, &d, out)) {
-        out_violation(out, from, "versions that make no sense", bytes_of(m->key.data, m->key.len));
+        out_violation(out, from, "malformed version vector", bytes_of(m->key.data, m->key.len));
         return;
     }
     Quorum__Done done = QUORUM__DONE__INIT;

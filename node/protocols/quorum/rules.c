@@ -44,8 +44,8 @@ static bool accept_named(const char *name, const char *text, uint32_t n, char *w
     struct named named;
     if (read_named(text, &named) && (named.n == 0 || named.n == n))
         return true;
-    (void)snprintf(why, size, "%s names N replicas, such as 'n1,n2,n4' with n=3, not '%.40s'", name,
-                   text);
+    (void)snprintf(why, size, "%s must list N replicas, such as 'n1,n2,n4' for n=3, not '%.40s'",
+                   name, text);
     return false;
 }
 
@@ -93,5 +93,7 @@ void quorum_rules_read(struct quorum_rules *r, const ProtobufCMessage *settings)
         r->reuse_actor |= flaw == QUORUM__FLAW__REUSE_ACTOR;
         r->confirm_early |= flaw == QUORUM__FLAW__CONFIRM_EARLY;
         r->no_read_repair |= flaw == QUORUM__FLAW__NO_READ_REPAIR;
+        r->resend_old_values |= flaw == QUORUM__FLAW__RESEND_OLD_VALUES;
+        r->shared_context |= flaw == QUORUM__FLAW__SHARED_CONTEXT;
     }
 }

@@ -41,6 +41,8 @@ struct quorum_rules {
     bool reuse_actor;
     bool no_read_repair;
     bool confirm_early;
+    bool resend_old_values;
+    bool shared_context;
 };
 
 void quorum_defaults(ProtobufCMessage *settings);

@@ -8,6 +8,7 @@
  *   port.c      clients: requests and replies
  * the coordinator:
  *   call.c      one read or write: who is asked, who counts, and what follows
+ *   own.c       the versions that it wrote itself
  *   answers.c   what its replicas say
  *   told.c      what it tells of it
  *   race.c      a write and then a read, many times
@@ -137,8 +138,11 @@ struct quorum {
     bool started;
     nsec now;
 
-    uint32_t life;    /* With the node, the actor that its writes count for. */
-    struct table own; /* By key: its own entry of the vector. */
+    uint32_t life; /* With the node, the actor that its writes count for. */
+    /* By key: its own entry of the vector. The lsn is the time of the oldest value in it. */
+    struct table own;
+    nsec resend_ns;            /* How long a value in `own` may go along with later writes. */
+    struct bytes last_written; /* Owned. Only the injected bug shared-context uses it. */
     struct connections connections;
     uint64_t asked; /* By orders. */
     struct call *calls[CALL_BUCKETS];
@@ -180,8 +184,9 @@ struct dvv versions_unpack(struct bytes packed, struct out *out); /* Our own. */
 struct bytes versions_pack(const struct dvv *d, struct out *out);
 struct dvv versions_sync(const struct dvv *a, const struct dvv *b, struct out *out);
 bool versions_alive(const struct dvv *d); /* Some value is none that says "deleted". */
-struct bytes context_text(const struct dvv *d, struct out *out);
-bool context_read(struct bytes text, struct dvv *into, struct out *out); /* "0" is the empty one. */
+struct bytes context_text(struct bytes key, const struct dvv *d, struct out *out);
+/* False unless `text` is a context of this key. "0" is the empty context. */
+bool context_read(struct bytes key, struct bytes text, struct dvv *into, struct out *out);
 uint64_t actor_of(const struct quorum *q);
 
 /* port.c */
@@ -191,6 +196,18 @@ const char *port_order(struct quorum *q, const struct input *in, struct out *out
 void port_answer(struct quorum *q, const struct call *c, const struct dvv *found, struct out *out);
 void port_confirm(struct quorum *q, const struct call *c, int64_t count, struct out *out);
 void port_fail(struct quorum *q, const struct call *c, const char *why, struct out *out);
+
+/* own.c */
+struct version {
+    uint64_t actor;
+    struct dvv written; /* What is sent to the replicas. */
+    struct dvv given;   /* The context that it replaces. */
+    nsec oldest;        /* When the oldest value in `written` was written. */
+};
+/* Without a context, the new version replaces what this node wrote last. */
+struct version own_write(struct quorum *q, const struct call *c, const struct dvv *context,
+                         struct out *out);
+void own_keep(struct quorum *q, struct bytes key, const struct version *v, struct out *out);
 
 /* call.c */
 struct call *call_new(struct quorum *q, Quorum__Verb verb, struct bytes key, struct bytes value);
@@ -220,7 +237,7 @@ void answers_look(struct quorum *q, struct call *c, struct out *out); /* Is it e
 
 /* told.c */
 void told_asked(const struct quorum *q, const struct call *c, struct out *out);
-void told_writes(const struct quorum *q, const struct call *c, const struct dvv *written,
+void told_writes(const struct call *c, uint64_t actor, const struct dvv *written,
                  const struct dvv *context, struct out *out);
 void told_confirmed(const struct quorum *q, const struct call *c, struct out *out);
 void told_answered(const struct quorum *q, const struct call *c, const struct dvv *found,
@@ -271,7 +288,7 @@ void later_add(struct quorum *q, nsec due, node_id peer, bool leaves, struct byt
 void later_wake(struct quorum *q, struct out *out);
 
 /* quorum.c */
-void quorum_new_life(struct quorum *q, int64_t wall_ns, struct out *out);
+uint32_t quorum_draw_life(const struct quorum *q, int64_t wall_ns, struct out *out);
 void quorum_take(struct quorum *q, const Quorum__Message *m, node_id from, nsec came,
                  struct out *out);
 

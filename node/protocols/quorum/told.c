@@ -36,7 +36,7 @@ void told_asked(const struct quorum *q, const struct call *c, struct out *out)
     out_trace_packed(out, m.base.descriptor, packed_asked(&m, out), false);
 }
 
-void told_writes(const struct quorum *q, const struct call *c, const struct dvv *written,
+void told_writes(const struct call *c, uint64_t actor, const struct dvv *written,
                  const struct dvv *context, struct out *out)
 {
     Quorum__Writes m = QUORUM__WRITES__INIT;
@@ -44,9 +44,9 @@ void told_writes(const struct quorum *q, const struct call *c, const struct dvv 
     struct nodes nodes;
     struct dvv seen;
     nodes.n = 0;
-    v.node = q->self;
-    v.life = q->life;
-    v.counter = dvv_counter(written, actor_of(q));
+    v.node = (uint32_t)(actor >> 32);
+    v.life = (uint32_t)actor;
+    v.counter = dvv_counter(written, actor);
     v.value = quorum_binary(c->value);
     v.deleted = c->verb == QUORUM__VERB__DELETE;
     m.call = c->number;

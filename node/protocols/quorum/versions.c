@@ -4,13 +4,14 @@
 
 #include "base/check.h"
 #include "base/crc32c.h"
+#include "machine/context_tag.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-enum { ENTRIES_MAX = 4096, VALUES_MAX = 1024, ENTRY_TEXT = 48, SUM_DIGITS = 8 };
+enum { ENTRIES_MAX = 4096, VALUES_MAX = 1024, ENTRY_TEXT = 48 };
 
 uint64_t actor_of(const struct quorum *q)
 {
@@ -126,11 +127,10 @@ bool versions_alive(const struct dvv *d)
     return false;
 }
 
-/* "4.1f3a.2,5.77.1~3c2e9a01": node, life and counter of each actor, and a sum that catches what was
- * mistyped. */
-struct bytes context_text(const struct dvv *d, struct out *out)
+/* "4.1f3a.2,5.77.1~3c2e9a01": node, life and counter of each actor, and the tag of the key. */
+struct bytes context_text(struct bytes key, const struct dvv *d, struct out *out)
 {
-    size_t size = (size_t)d->n * ENTRY_TEXT + SUM_DIGITS + 2, at = 0;
+    size_t size = (size_t)d->n * ENTRY_TEXT + 1, at = 0;
     char *text = room(out, size, 1);
     if (d->n == 0)
         return bytes_str("0");
@@ -138,8 +138,7 @@ struct bytes context_text(const struct dvv *d, struct out *out)
         at += (size_t)snprintf(text + at, size - at, "%s%u.%x.%" PRIu64, i ? "," : "",
                                (uint32_t)(d->entries[i].actor >> 32), (uint32_t)d->entries[i].actor,
                                d->entries[i].counter);
-    at += (size_t)snprintf(text + at, size - at, "~%08x", crc32c(0, text, at));
-    return bytes_of(text, at);
+    return context_tagged(key, bytes_of(text, at), out);
 }
 
 static bool read_part(char **at, struct dvv_entry *into)
@@ -156,18 +155,20 @@ static bool read_part(char **at, struct dvv_entry *into)
     return into->counter > 0;
 }
 
-bool context_read(struct bytes text, struct dvv *into, struct out *out)
+bool context_read(struct bytes key, struct bytes text, struct dvv *into, struct out *out)
 {
     *into = (struct dvv){NULL, 0};
     if (bytes_equal(text, bytes_str("0")))
         return true;
-    if (text.len <= SUM_DIGITS + 1 || text.len > (size_t)ENTRIES_MAX * ENTRY_TEXT)
+    if (text.len <= CONTEXT_TAG_SIZE || text.len > (size_t)ENTRIES_MAX * ENTRY_TEXT)
         return false;
     char *copy = room(out, text.len + 1, 1);
     memcpy(copy, text.base, text.len);
     copy[text.len] = '\0';
-    size_t len = text.len - SUM_DIGITS - 1;
-    if (copy[len] != '~' || strtoul(copy + len + 1, NULL, 16) != crc32c(0, copy, len))
+    size_t len = text.len - CONTEXT_TAG_SIZE;
+    /* Clients may still hold contexts from older versions, whose checksum ignores the key. */
+    bool older = copy[len] == '~' && strtoul(copy + len + 1, NULL, 16) == crc32c(0, copy, len);
+    if (!older && !context_untag(key, &text))
         return false;
     copy[len] = '\0';
     struct dvv_entry *all = room(out, len / 5 + 1, sizeof *all);

@@ -155,7 +155,11 @@ static void order(struct raft *r, const struct input *in, struct out *out)
     struct bytes verb = in->order.verb;
     struct members wanted;
     r->order = in->order.number;
-    if (bytes_equal(verb, bytes_str("snapshot"))) {
+    bool bare =
+        bytes_equal(verb, bytes_str("snapshot")) || bytes_equal(verb, bytes_str("campaign"));
+    if (bare && in->order.n > 0) {
+        refuse_order(r, "snapshot and campaign take no arguments", out);
+    } else if (bytes_equal(verb, bytes_str("snapshot"))) {
         snapshot_begin(r, out);
     } else if (bytes_equal(verb, bytes_str("campaign"))) {
         campaign(r, false, out);
@@ -165,6 +169,8 @@ static void order(struct raft *r, const struct input *in, struct out *out)
         refuse_order(r, "expected a list of nodes, such as: n1 n2 n3 learners n4", out);
     } else if (bytes_equal(verb, bytes_str("members"))) {
         members_order(r, &wanted, out);
+    } else if (in->order.n != 1) {
+        refuse_order(r, "transfer takes one node, for example: transfer n2", out);
     } else if (bytes_equal(verb, bytes_str("transfer"))) {
         transfer_order(r, wanted.voters[0], out);
     }

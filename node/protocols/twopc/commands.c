@@ -40,9 +40,9 @@ static const char *add(struct operations *to, Twopc__Verb verb, struct bytes key
                        struct bytes value, int64_t number)
 {
     if (key.len > KEY_MAX || value.len > VALUE_MAX)
-        return "ERR a key has at most 64 bytes, and a value 1024";
+        return "ERR a key can have at most 64 bytes, and a value at most 1024";
     if (to->n == OPERATIONS_MAX)
-        return "ERR one request is for at most 128 keys";
+        return "ERR a request can use at most 128 keys";
     Twopc__Operation *o = &to->all[to->n++];
     twopc__operation__init(o);
     o->verb = verb;
@@ -88,7 +88,7 @@ const char *command_read(const struct bytes *args, uint32_t n, struct operations
     if (is == COMMAND_GET || is == COMMAND_MGET)
         why = add_each(into, TWOPC__VERB__GET, args, n);
     else if (is == COMMAND_SET && n != 3)
-        why = "ERR syntax error: SET takes a key and a value here";
+        why = "ERR syntax error: SET takes only a key and a value in this store";
     else if (is == COMMAND_SET || is == COMMAND_MSET)
         why = add_pairs(into, args, n);
     else if (is == COMMAND_ADD || is == COMMAND_SUBTRACT)
@@ -97,7 +97,7 @@ const char *command_read(const struct bytes *args, uint32_t n, struct operations
         why = add_each(into, is == COMMAND_DELETE ? TWOPC__VERB__DELETE : TWOPC__VERB__EXISTS, args,
                        n);
     else
-        why = "ERR this cannot be a part of a transaction";
+        why = "ERR this command is not allowed inside MULTI";
     if (why)
         into->n = before;
     return why;

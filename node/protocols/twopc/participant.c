@@ -423,7 +423,7 @@ static const char *decide_by_hand(struct twopc *n, const struct input *in, struc
     if (in->order.n != 2 || !resp_number(words[0], &transaction) ||
         transaction != (uint32_t)transaction ||
         (!resp_word_is(words[1], "commit") && !resp_word_is(words[1], "abort")))
-        return "which transaction, and how does it end? For example: decide 3 abort";
+        return "decide takes a transaction number and an outcome, for example: decide 3 abort";
     struct part *p = part_find(n, (uint32_t)transaction);
     if (!p || p->state != PART_PREPARED)
         return "this node is not in doubt about that transaction";
@@ -435,6 +435,8 @@ const char *part_order(struct twopc *n, const struct input *in, struct out *out)
 {
     if (resp_word_is(in->order.verb, "decide"))
         return decide_by_hand(n, in, out);
+    if (in->order.n > 0)
+        return "veto takes no arguments";
     n->veto = true;
     return NULL;
 }

@@ -1,5 +1,6 @@
 /* Clients. Each has one request under way, the others wait for it. A command alone is a transaction
- * of its own, MULTI ... EXEC too; BEGIN opens one that goes on until COMMIT or ROLLBACK. */
+ * of its own, MULTI ... EXEC too; BEGIN opens one that goes on until COMMIT or ROLLBACK. Any
+ * error aborts the whole transaction, as in PostgreSQL; Redis would commit the other commands. */
 #include "protocols/twopc/state.h"
 
 #include "base/check.h"
@@ -15,6 +16,7 @@ enum { REPLY_EXTRA = 64 }; /* At most, of a result, beside its value. */
 struct request {
     struct request *next;
     struct told told;
+    enum interruption then; /* Takes effect when this request is done. */
     bool exec;
     bool resp3;
     uint32_t n_calls;
@@ -31,18 +33,19 @@ struct request {
 
 static const struct call_kind own_calls[] = {
     CALL("get", 2, CALL_READ, 1, 1, 1, "Reads an account."),
-    CALL("mget", -2, CALL_READ, 1, -1, 1, "Reads several, all at one moment."),
+    CALL("mget", -2, CALL_READ, 1, -1, 1, "Reads several accounts atomically."),
     CALL("set", -3, CALL_WRITE, 1, 1, 1, "Writes an account."),
-    CALL("mset", -3, CALL_WRITE, 1, -1, 2, "Writes several, all or none."),
+    CALL("mset", -3, CALL_WRITE, 1, -1, 2, "Writes several accounts atomically."),
     CALL("incr", 2, CALL_WRITE, 1, 1, 1, "Adds 1."),
     CALL("incrby", 3, CALL_WRITE, 1, 1, 1, "Adds a number."),
-    CALL("decr", 2, CALL_WRITE, 1, 1, 1, "Takes 1 away."),
-    CALL("decrby", 3, CALL_WRITE, 1, 1, 1, "Takes a number away."),
+    CALL("decr", 2, CALL_WRITE, 1, 1, 1, "Subtracts 1."),
+    CALL("decrby", 3, CALL_WRITE, 1, 1, 1, "Subtracts a number."),
     CALL("del", -2, CALL_WRITE, 1, -1, 1, "Deletes accounts."),
-    CALL("exists", -2, CALL_READ, 1, -1, 1, "Counts those that there are."),
+    CALL("exists", -2, CALL_READ, 1, -1, 1, "Counts how many of the accounts exist."),
     CALL("begin", 1, CALL_WRITE, 0, 0, 0, "Begins a transaction."),
-    CALL("commit", 1, CALL_WRITE, 0, 0, 0, "Has all that takes part keep it, or nobody."),
-    CALL("rollback", 1, CALL_WRITE, 0, 0, 0, "Undoes it."),
+    CALL("commit", 1, CALL_WRITE, 0, 0, 0,
+         "Commits the transaction on all participants or on none."),
+    CALL("rollback", 1, CALL_WRITE, 0, 0, 0, "Aborts the transaction."),
     {0},
 };
 const struct call_kind *const twopc_calls[] = {own_calls, exec_calls, NULL};
@@ -73,6 +76,7 @@ static void drop_first(struct twopc *n, struct client *s)
     s->last = s->first ? s->last : NULL;
     s->n--;
     s->busy = false;
+    s->due = r->then;
     n->turns = true;
     memory_free(n->memory, r);
 }
@@ -88,7 +92,7 @@ static const char *read_call(struct bytes frame, struct operations *into, struct
     struct bytes args[ARGS_MAX];
     uint32_t n = words_of(frame, args);
     *name = n ? args[0] : bytes_of(NULL, 0);
-    return n ? command_read(args, n, into) : "ERR one request is for at most 128 keys";
+    return n ? command_read(args, n, into) : "ERR a request can use at most 128 keys";
 }
 
 static void read_calls(const struct request *r, struct operations *into)
@@ -211,10 +215,68 @@ static void answer_results(struct twopc *n, struct client *s, const struct trans
     drop_first(n, s);
 }
 
-/* All operations of a request; false: some are not for this node, which is answered. */
+/* --- errors --- */
+
+/* Aborts the open transaction because of `error`, a reply such as "ERR ...". */
+static void abort_for(struct twopc *n, struct client *s, const char *error, struct out *out)
+{
+    char why[WHY_MAX];
+    (void)snprintf(why, sizeof why, "a command failed: %s", error);
+    if (s->transaction && !n->rules.commit_after_error)
+        transaction_abort(n, s->transaction, TWOPC__REASON__WORK_FAILED, NODE_NONE, why, out);
+}
+
+/* Answers the request under way with `error`, and aborts its transaction. */
+static void fail_request(struct twopc *n, struct client *s, const char *error, struct out *out)
+{
+    const char *text = strchr(error, ' ');
+    char code[WHY_MAX];
+    (void)snprintf(code, sizeof code, "%.*s", text ? (int)(text - error) : 0, error);
+    if (s->first->exec)
+        answer_error(n, s, "EXECABORT Transaction discarded because of:", error, out);
+    else
+        answer_error(n, s, text ? code : "ERR", text ? text + 1 : error, out);
+    abort_for(n, s, error, out);
+}
+
+/* The first call that is invalid, or that was already answered with an error; or NULL. */
+static const char *invalid_call(const struct request *r, char text[WHY_MAX])
+{
+    struct operations ops = {.n = 0};
+    for (uint32_t i = 0; i < r->n_calls; i++) {
+        struct bytes name, frame = r->calls[i].frame;
+        const char *why = r->calls[i].answered ? NULL : read_call(frame, &ops, &name);
+        if (why)
+            return why;
+        if (r->calls[i].answered && frame.len > 3 && frame.base[0] == '-') {
+            (void)snprintf(text, WHY_MAX, "%.*s", (int)frame.len - 3, frame.base + 1);
+            return text;
+        }
+    }
+    return NULL;
+}
+
+/* The first error that a participant reported for the request under way; or NULL. Errors of earlier
+ * requests need no thought, because they aborted the transaction. */
+static const char *failed_operation(const struct transaction *t, struct out *out)
+{
+    const struct results *all = read_results(t, out);
+    for (uint32_t i = 0; i < t->n_members; i++)
+        for (size_t k = 0; all[i].done && k < all[i].done->n_results; k++)
+            if (all[i].done->results[k]->error[0])
+                return all[i].done->results[k]->error;
+    return NULL;
+}
+
+/* All operations of a request; false: it is invalid here, and was answered. */
 static bool read_request(struct twopc *n, struct client *s, struct operations *ops, struct out *out)
 {
     char text[WHY_MAX];
+    const char *error = n->rules.commit_after_error ? NULL : invalid_call(s->first, text);
+    if (error) {
+        fail_request(n, s, error, out);
+        return false;
+    }
     read_calls(s->first, ops);
     bool others = n->place == 0 && !n->rules.standalone;
     for (uint32_t i = 0; i < ops->n && !others; i++) {
@@ -222,9 +284,9 @@ static bool read_request(struct twopc *n, struct client *s, struct operations *o
         node_id keeper = twopc_keeper(n, key);
         if (keeper == n->self)
             continue;
-        (void)snprintf(text, sizeof text, "n%u keeps this account: ask n%u", keeper,
+        (void)snprintf(text, sizeof text, "ERR n%u keeps this account: ask n%u", keeper,
                        n->rules.standalone ? keeper : n->members[0]);
-        answer_error(n, s, "ERR", text, out);
+        fail_request(n, s, text, out);
         return false;
     }
     return true;
@@ -281,6 +343,19 @@ static void work(struct twopc *n, struct client *s, struct out *out)
     }
 }
 
+static void interrupt(struct twopc *n, struct client *s, struct out *out)
+{
+    enum interruption due = s->due;
+    s->due = INTERRUPT_NONE;
+    if (due == INTERRUPT_ERROR) {
+        abort_for(n, s, "it was rejected before it could run", out);
+        return;
+    }
+    if (s->transaction)
+        transaction_abort(n, s->transaction, TWOPC__REASON__ROLLED_BACK, NODE_NONE, "", out);
+    leave(s);
+}
+
 /* One more transaction than there may be waits until one is over. */
 static bool may_start(const struct twopc *n, const struct client *s)
 {
@@ -292,11 +367,16 @@ void port_go_on(struct twopc *n, struct out *out)
     while (n->turns && out_has_room(out)) {
         n->turns = false;
         for (struct client *s = n->clients; s; s = s->next) {
-            if (!may_start(n, s))
+            if (!s->due && !may_start(n, s))
                 continue;
             if (!out_has_room(out)) {
                 n->turns = true;
                 break;
+            }
+            if (s->due) {
+                interrupt(n, s, out);
+                n->turns = true;
+                continue;
             }
             s->busy = true;
             if (s->first->told.verb == VERB_BEGIN)
@@ -311,7 +391,10 @@ void port_go_on(struct twopc *n, struct out *out)
 
 void port_worked(struct twopc *n, struct transaction *t, struct out *out)
 {
-    if (t->client->explicit)
+    const char *error = n->rules.commit_after_error ? NULL : failed_operation(t, out);
+    if (error)
+        fail_request(n, t->client, error, out);
+    else if (t->client->explicit)
         answer_results(n, t->client, t, out);
     else
         transaction_commit(n, t, out);
@@ -404,19 +487,36 @@ static void enqueue(struct twopc *n, struct client *s, const struct asked *asked
     n->turns = true;
 }
 
+/* Needs no memory, so it also works when the client's queue is full. */
+static void interrupt_in_turn(struct twopc *n, struct client *s, enum interruption how)
+{
+    enum interruption *at = s->last ? &s->last->then : &s->due;
+    *at = how > *at ? how : *at;
+    s->since = how == INTERRUPT_RESET ? 0 : s->since;
+    n->turns = true;
+}
+
 void port_request(struct twopc *n, const struct input *in, struct out *out)
 {
-    static const char full[] = "-ERR too many requests wait, try again\r\n";
+    static const char full[] = "-ERR too many requests are waiting, try again\r\n";
     const struct key_time any = {0}; /* There are no keys that end. */
     client_id client = in->request.client;
     struct asked asked;
-    if (!connections_request(&n->connections, NULL, in, any, out, &asked))
+    if (!connections_request(&n->connections, NULL, in, any, out, &asked)) {
+        struct client *known = find_client(n, client);
+        if (known && asked.failed)
+            interrupt_in_turn(n, known, INTERRUPT_ERROR);
+        else if (known && asked.reset && !n->rules.reset_keeps_transaction)
+            interrupt_in_turn(n, known, INTERRUPT_RESET);
         return;
+    }
     struct client *s = get_client(n, client);
-    if (s->n == REQUESTS_MAX || !twopc_has_room(n))
-        out_reply_now(out, client, in->request.id, out_bytes(out, bytes_str(full)));
-    else
+    if (s->n < REQUESTS_MAX && twopc_has_room(n)) {
         enqueue(n, s, &asked, in->request.id, out);
+        return;
+    }
+    out_reply_now(out, client, in->request.id, out_bytes(out, bytes_str(full)));
+    interrupt_in_turn(n, s, INTERRUPT_ERROR);
 }
 
 void port_disconnect(struct twopc *n, client_id client, struct out *out)
@@ -443,7 +543,7 @@ const char *port_order(struct twopc *n, const struct input *in, struct out *out)
 {
     struct input request;
     if (!order_request(in, n->asked + 1, &request, out))
-        return "what is to be asked? For example: ask INCRBY a 7";
+        return "ask takes a Redis command, for example: ask INCRBY a 7";
     n->asked++;
     port_request(n, &request, out);
     return NULL;

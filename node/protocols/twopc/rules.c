@@ -46,12 +46,13 @@ bool twopc_accept(const ProtobufCMessage *settings, char *why, size_t size)
     for (struct opening o; n <= ACCOUNTS_OPENED_MAX && twopc_next_opening(&rest, &o); n++)
         ;
     if (*rest) {
-        (void)snprintf(why, size, "accounts are given as 'a:100 b:100', at most %d, not '%.40s'",
+        (void)snprintf(why, size,
+                       "accounts must list at most %d balances, such as 'a:100 b:100', not '%.40s'",
                        ACCOUNTS_OPENED_MAX, rest);
         return false;
     }
     if (s->keeper == TWOPC__KEEPER__RAFT && s->way != TWOPC__WAY__PRESUMED_ABORT) {
-        (void)snprintf(why, size, "keeper=raft goes with way=presumed-abort only");
+        (void)snprintf(why, size, "keeper=raft requires way=presumed-abort");
         return false;
     }
     return settings_within("vote_timeout_ms", s->vote_timeout_ms, 1, HOUR_MS, why, size) &&
@@ -85,5 +86,7 @@ void twopc_rules_read(struct twopc_rules *r, const ProtobufCMessage *settings)
         r->commit_alone |= flaw == TWOPC__FLAW__COMMIT_ALONE;
         r->prepare_before_log |= flaw == TWOPC__FLAW__PREPARE_BEFORE_LOG;
         r->never_ask |= flaw == TWOPC__FLAW__NEVER_ASK;
+        r->commit_after_error |= flaw == TWOPC__FLAW__COMMIT_AFTER_ERROR;
+        r->reset_keeps_transaction |= flaw == TWOPC__FLAW__RESET_KEEPS_TRANSACTION;
     }
 }

@@ -24,6 +24,8 @@ struct twopc_rules {
     bool commit_alone;
     bool prepare_before_log;
     bool never_ask;
+    bool commit_after_error;
+    bool reset_keeps_transaction;
 };
 
 void twopc_defaults(ProtobufCMessage *settings);

@@ -95,6 +95,10 @@ struct transaction {
     struct member *members; /* As many as there are participants. */
 };
 
+/* What a request that was answered on arrival does to the transaction, once the requests that came
+ * before it are done. A later value includes the earlier ones. */
+enum interruption { INTERRUPT_NONE, INTERRUPT_ERROR, INTERRUPT_RESET };
+
 struct client {
     struct client *next;
     client_id id;
@@ -107,6 +111,7 @@ struct client {
     struct request *last;
     uint32_t n;
     bool busy;
+    enum interruption due; /* Takes effect before `first` starts. */
 };
 
 /* --- a participant --- */

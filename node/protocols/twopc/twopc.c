@@ -52,12 +52,12 @@ static void init(void *core, const struct core_config *config)
     n->n_members = config->n_members < MEMBERS_MAX ? config->n_members : MEMBERS_MAX;
     while (n->place + 1 < n->n_members && n->members[n->place] != n->self)
         n->place++;
-    n->connections =
-        (struct connections){.memory = config->memory,
-                             .limit = CLIENTS_MAX,
-                             .calls = twopc_calls,
-                             .hint = "there are GET, SET, MGET, MSET, INCRBY, DECRBY, DEL, EXISTS, "
-                                     "MULTI, EXEC, BEGIN, COMMIT and ROLLBACK"};
+    n->connections = (struct connections){
+        .memory = config->memory,
+        .limit = CLIENTS_MAX,
+        .calls = twopc_calls,
+        .hint = "this store supports GET, SET, MGET, MSET, INCRBY, DECRBY, DEL, EXISTS, "
+                "MULTI, EXEC, BEGIN, COMMIT and ROLLBACK"};
     table_init(&n->accounts, config->memory, 1);
     twopc_rules_read(&n->rules, config->settings);
 }
@@ -91,7 +91,7 @@ static void on_message(struct twopc *n, const struct input *in, struct out *out)
     const Twopc__Message *m =
         (const Twopc__Message *)out_unpack(out, &twopc__message__descriptor, in->message.body);
     if (!m || m->kind_case == TWOPC__MESSAGE__KIND__NOT_SET) {
-        out_violation(out, from, "a message that makes no sense", in->message.body);
+        out_violation(out, from, "malformed message", in->message.body);
         return;
     }
     parts_ended(n, from, m->ended);

@@ -46,7 +46,8 @@ static void write(struct twopc *n, struct part *p, const Twopc__Operation *o, st
     a.absent = o->verb == TWOPC__VERB__DELETE;
     a.version = r->version = seen.version + 1;
     if (!twopc_has_room(n) || p->n_changes == CHANGES_MAX)
-        r->error = (char *)(uintptr_t) "ERR there is no room for more changes";
+        r->error = (char *)(uintptr_t) "ERR the transaction has too many changes, or the "
+                                       "participant is out of memory";
     else if (o->verb == TWOPC__VERB__ADD)
         r->error = (char *)(uintptr_t)add(seen.value, o->number, sum, &r->number);
     if (r->error[0])

@@ -1,6 +1,7 @@
 #include "ml/attention/attention.h"
 
 #include "base/check.h"
+#include "ml/arguments.h"
 #include "ml/attention/alphabet.h"
 #include "ml/attention/tell.h"
 #include "schema_attention.h"
@@ -298,26 +299,17 @@ static void take_settings(struct module *m, const Attention__Settings *s, nsec n
     go_on(m, now);
 }
 
-static uint32_t word_number(const struct input *in, uint32_t i, uint32_t otherwise)
-{
-    char text[12];
-    if (i >= in->order.n || in->order.words[i].len >= sizeof text)
-        return otherwise;
-    memcpy(text, in->order.words[i].base, in->order.words[i].len);
-    text[in->order.words[i].len] = 0;
-    char *end;
-    unsigned long v = strtoul(text, &end, 10);
-    return end == text || *end || v > UINT32_MAX ? otherwise : (uint32_t)v;
-}
-
 /* 'read': the text from its first word on; with words: these, or as many of the last as fit. */
-static void order_read(struct module *m, const struct input *in, struct out *out)
+static const char *order_read(struct module *m, const struct input *in, struct out *out)
 {
-    char said[2 * TEXT_BYTES]; /* A command's longest word fits. */
+    char said[2 * TEXT_BYTES];
     size_t n = 0, room = sizeof said;
     uint32_t first = in->order.n;
     while (first > 0 && in->order.words[first - 1].len < room)
         room -= in->order.words[--first].len + 1;
+    if (first > 0 && first == in->order.n)
+        return "read accepts words of at most 1999 bytes; put spaces between the words, not quotes "
+               "around them";
     for (uint32_t i = first; i < in->order.n; i++) {
         memcpy(said + n, in->order.words[i].base, in->order.words[i].len);
         n += in->order.words[i].len;
@@ -325,57 +317,76 @@ static void order_read(struct module *m, const struct input *in, struct out *out
     }
     (void)take_text(m, n ? bytes_of(said, n - 1) : bytes_str(m->said), out);
     begin(m, JOB_READ, 0, in->now);
+    return NULL;
 }
 
 /* 'look [WORD [LAYER [HEAD]]]': the last word, in the last layer, unless others are named. */
-static void order_look(struct module *m, const struct input *in)
+static const char *order_look(struct module *m, const struct input *in)
 {
-    uint32_t from = word_number(in, 0, m->text.n), layer = word_number(in, 1, m->settings.layers);
-    uint32_t head = word_number(in, 2, 1);
-    if (from < 1 || from > m->text.n || layer < 1 || layer > m->settings.layers || head < 1 ||
-        head > m->settings.heads)
-        return; /* The order itself is told. */
-    m->from = from - 1;
-    m->layer = layer - 1;
-    m->head = head - 1;
+    uint32_t at[] = {m->text.n, m->settings.layers, 1};
+    if (!arguments_numbers(in, at, 3) || at[0] < 1 || at[0] > m->text.n || at[1] < 1 ||
+        at[1] > m->settings.layers || at[2] < 1 || at[2] > m->settings.heads)
+        return "look takes the numbers of an existing word, layer and head, for example: look 4 1 "
+               "1";
+    m->from = at[0] - 1;
+    m->layer = at[1] - 1;
+    m->head = at[2] - 1;
     begin(m, JOB_LOOK, 0, in->now);
+    return NULL;
 }
 
 enum { ORDER_READ, ORDER_LOOK, ORDER_GUESS, ORDER_LEARN, ORDER_WRITE, ORDER_TEST };
 static const char *const orders[] = {"read", "look", "guess", "learn", "write", "test", NULL};
 
-static void take_order(struct module *m, const struct input *in, struct out *out)
+/* Returns why the command is refused, or NULL. */
+static const char *take_order(struct module *m, const struct input *in, struct out *out)
 {
-    uint32_t i = 0, count = word_number(in, 0, 1);
+    uint32_t i = 0, count = 1;
     struct reading r = reading(m);
     while (orders[i] && !bytes_equal(in->order.verb, bytes_str(orders[i])))
         i++;
     switch (i) {
     case ORDER_READ:
-        order_read(m, in, out);
-        break;
+        return order_read(m, in, out);
     case ORDER_LOOK:
-        order_look(m, in);
-        break;
+        return order_look(m, in);
     case ORDER_GUESS:
+        if (in->order.n > 0)
+            return "guess takes no arguments";
         (void)tell_guess(&r, out);
-        break;
+        return NULL;
     case ORDER_LEARN: /* So many steps more; 0: no more. */
+        if (!arguments_numbers(in, &count, 1))
+            return "learn takes a number of training steps, for example: learn 200";
         m->until = m->trainer.steps + count;
         go_on(m, in->now);
-        break;
+        return NULL;
     case ORDER_WRITE:
-        if (count)
-            begin(m, JOB_WRITE, count, in->now);
-        break;
+        if (!arguments_numbers(in, &count, 1) || count == 0)
+            return "write takes a positive number of words, for example: write 5";
+        begin(m, JOB_WRITE, count, in->now);
+        return NULL;
     case ORDER_TEST: {
+        if (in->order.n > 0)
+            return "test takes no arguments";
         struct score score = trainer_test(&m->trainer);
         tell_test(&score, out);
-        break;
+        return NULL;
     }
     default:
-        break;
+        return "unknown command";
     }
+}
+
+static void on_order(struct module *m, const struct input *in, struct out *out)
+{
+    const char *why = take_order(m, in, out);
+    if (!why)
+        return;
+    Attention__OrderRefused refused = ATTENTION__ORDER_REFUSED__INIT;
+    refused.why = (char *)(uintptr_t)why;
+    refused.number = in->order.number;
+    out_trace(out, &refused.base);
 }
 
 static void wake(struct module *m, nsec now, struct out *out)
@@ -410,7 +421,7 @@ static void module_step(void *core, const struct input *in, struct out *out)
         take_settings(m, (const Attention__Settings *)in->settings, in->now, out);
         break;
     case INPUT_ORDER:
-        take_order(m, in, out);
+        on_order(m, in, out);
         break;
     default:
         break; /* It has no peers, disk or clients. */
@@ -439,11 +450,17 @@ static void module_check(const void *core)
 }
 
 static const ProtobufCMessageDescriptor *const traces[] = {
-    &attention__text__descriptor,     &attention__word__descriptor,
-    &attention__match__descriptor,    &attention__look__descriptor,
-    &attention__guess__descriptor,    &attention__written__descriptor,
-    &attention__step__descriptor,     &attention__test__descriptor,
-    &attention__gradient__descriptor, NULL,
+    &attention__text__descriptor,
+    &attention__word__descriptor,
+    &attention__match__descriptor,
+    &attention__look__descriptor,
+    &attention__guess__descriptor,
+    &attention__written__descriptor,
+    &attention__step__descriptor,
+    &attention__test__descriptor,
+    &attention__gradient__descriptor,
+    &attention__order_refused__descriptor,
+    NULL,
 };
 
 const struct core_ops attention_ops = {

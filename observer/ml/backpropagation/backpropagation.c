@@ -1,6 +1,7 @@
 #include "ml/backpropagation/backpropagation.h"
 
 #include "base/check.h"
+#include "ml/arguments.h"
 #include "ml/backpropagation/tell.h"
 #include "schema_backpropagation.h"
 
@@ -225,37 +226,27 @@ static void take_settings(struct module *m, const Backpropagation__Settings *s, 
     go_on(m, now);
 }
 
-static uint32_t word_number(const struct input *in, uint32_t i, uint32_t otherwise)
-{
-    char text[12];
-    if (i >= in->order.n || in->order.words[i].len >= sizeof text)
-        return otherwise;
-    memcpy(text, in->order.words[i].base, in->order.words[i].len);
-    text[in->order.words[i].len] = 0;
-    char *end;
-    unsigned long v = strtoul(text, &end, 10);
-    return end == text || *end || v > UINT32_MAX ? otherwise : (uint32_t)v;
-}
-
-static void nudge(struct module *m, const struct input *in, struct out *out)
+static const char *nudge(struct module *m, const struct input *in, struct out *out)
 {
     const struct net *n = &m->trainer.net;
-    uint32_t layer = word_number(in, 0, 1), to = word_number(in, 1, 1);
-    uint32_t from = word_number(in, 2, 1);
-    /* What names no weight is not worth an event; the order itself is one. */
-    if (layer >= 1 && layer <= n->n_layers && to >= 1 && to <= n->sizes[layer] &&
-        from <= n->sizes[layer - 1])
-        tell_nudge(&m->trainer, &m->scratch, layer, to, from, out);
+    uint32_t at[] = {1, 1, 1};
+    if (!arguments_numbers(in, at, 3) || at[0] < 1 || at[0] > n->n_layers || at[1] < 1 ||
+        at[1] > n->sizes[at[0]] || at[2] > n->sizes[at[0] - 1])
+        return "nudge takes the layer, unit and input of an existing weight, for example: nudge 3 "
+               "1 1";
+    tell_nudge(&m->trainer, &m->scratch, at[0], at[1], at[2], out);
+    return NULL;
 }
 
-static void lead(struct module *m, enum goal goal, const struct input *in)
+static const char *lead(struct module *m, enum goal goal, const struct input *in)
 {
-    const struct trainer *t = &m->trainer;
+    uint32_t number = goal == GOAL_FORWARD ? UINT32_MAX : goal == GOAL_BACK ? 0 : 1;
+    if (!arguments_numbers(in, &number, 1))
+        return "forward and back take an optional layer number, and update a number of steps";
     m->goal = goal;
-    m->goal_at = goal == GOAL_FORWARD ? word_number(in, 0, UINT32_MAX)
-                 : goal == GOAL_BACK  ? word_number(in, 0, 0)
-                                      : t->step + word_number(in, 0, 1);
+    m->goal_at = goal == GOAL_FORWARD || goal == GOAL_BACK ? number : m->trainer.step + number;
     go_on(m, in->now);
+    return NULL;
 }
 
 /* The first four as their grains, at once; the last three tick by tick. */
@@ -263,30 +254,42 @@ static const char *const orders[] = {"multiply", "phase", "example", "step", "nu
                                      "forward",  "back",  "update",  NULL};
 enum { ORDER_NUDGE = 4, ORDER_FORWARD };
 
-static void take_order(struct module *m, const struct input *in, struct out *out)
+/* Returns why the command is refused, or NULL. */
+static const char *take_order(struct module *m, const struct input *in, struct out *out)
 {
-    uint32_t i = 0;
+    uint32_t i = 0, count = 1;
     while (orders[i] && !bytes_equal(in->order.verb, bytes_str(orders[i])))
         i++;
-    if (i >= ORDER_FORWARD) {
-        if (orders[i])
-            lead(m, (enum goal)(GOAL_FORWARD + i - ORDER_FORWARD), in);
-        return;
-    }
-    if (i == ORDER_NUDGE) {
-        nudge(m, in, out);
-        return;
-    }
-    if (m->goal != GOAL_NONE) { /* Who steps by hand is led no further. */
-        m->goal = GOAL_NONE;
-        go_on(m, in->now);
-    }
+    if (!orders[i])
+        return "unknown command";
+    if (i >= ORDER_FORWARD)
+        return lead(m, (enum goal)(GOAL_FORWARD + i - ORDER_FORWARD), in);
+    if (i == ORDER_NUDGE)
+        return nudge(m, in, out);
     Backpropagation__Grain grain = (Backpropagation__Grain)i;
     uint32_t most = grain == BACKPROPAGATION__GRAIN__MULTIPLY ? HAND_MAX
                     : grain == BACKPROPAGATION__GRAIN__STEP   ? BURST_MAX
                                                               : FINE_BURST_MAX;
-    uint32_t count = word_number(in, 0, 1);
-    go(m, grain, count < most ? count : most, true, out);
+    if (!arguments_numbers(in, &count, 1) || count > most)
+        return "give one count: at most 250 for multiply, 32 for phase and example, and 2000 for "
+               "step";
+    if (m->goal != GOAL_NONE) { /* Who steps by hand is led no further. */
+        m->goal = GOAL_NONE;
+        go_on(m, in->now);
+    }
+    go(m, grain, count, true, out);
+    return NULL;
+}
+
+static void on_order(struct module *m, const struct input *in, struct out *out)
+{
+    const char *why = take_order(m, in, out);
+    if (!why)
+        return;
+    Backpropagation__OrderRefused refused = BACKPROPAGATION__ORDER_REFUSED__INIT;
+    refused.why = (char *)(uintptr_t)why;
+    refused.number = in->order.number;
+    out_trace(out, &refused.base);
 }
 
 static void module_step(void *core, const struct input *in, struct out *out)
@@ -306,7 +309,7 @@ static void module_step(void *core, const struct input *in, struct out *out)
         take_settings(m, (const Backpropagation__Settings *)in->settings, in->now, out);
         break;
     case INPUT_ORDER:
-        take_order(m, in, out);
+        on_order(m, in, out);
         break;
     default:
         break; /* It has no peers, disk or clients. */
@@ -336,11 +339,17 @@ static void module_check(const void *core)
 }
 
 static const ProtobufCMessageDescriptor *const traces[] = {
-    &backpropagation__network__descriptor, &backpropagation__multiply__descriptor,
-    &backpropagation__example__descriptor, &backpropagation__layer__descriptor,
-    &backpropagation__loss__descriptor,    &backpropagation__step__descriptor,
-    &backpropagation__nudge__descriptor,   &backpropagation__batch__descriptor,
-    &backpropagation__broken__descriptor,  NULL,
+    &backpropagation__network__descriptor,
+    &backpropagation__multiply__descriptor,
+    &backpropagation__example__descriptor,
+    &backpropagation__layer__descriptor,
+    &backpropagation__loss__descriptor,
+    &backpropagation__step__descriptor,
+    &backpropagation__nudge__descriptor,
+    &backpropagation__batch__descriptor,
+    &backpropagation__broken__descriptor,
+    &backpropagation__order_refused__descriptor,
+    NULL,
 };
 
 const struct core_ops backpropagation_ops = {

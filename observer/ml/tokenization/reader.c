@@ -103,7 +103,8 @@ static bool known(const struct reader *r, struct bytes word, uint32_t *row, stru
 {
     *row = reader_row(r, word);
     if (*row == r->words.n)
-        tell_missing(lend_text(out, word), "it is rare here, or more than one piece: try another",
+        tell_missing(lend_text(out, word),
+                     "this word is rare in the text or is more than one token: try another word",
                      out);
     return *row < r->words.n;
 }

@@ -1,4 +1,5 @@
 #include "base/check.h"
+#include "ml/arguments.h"
 #include "ml/tokenization/flaws.h"
 #include "ml/tokenization/joins.h"
 #include "ml/tokenization/reader.h"
@@ -90,11 +91,12 @@ static bool module_accept(const ProtobufCMessage *settings, char *why, size_t si
 {
     const Tokenization__Settings *s = (const Tokenization__Settings *)settings;
     const char *wrong = strlen(s->watch) >= WATCH_MAX || strlen(s->beside) >= WATCH_MAX
-                            ? "watch and beside have 99 letters at most"
-                        : strlen(s->text) > TEXT_MAX             ? "text has 64 KB at most"
-                        : s->every_ms < 1 || s->every_ms > 60000 ? "every_ms goes from 1 to 60000"
-                        : s->burst < 1 || s->burst > BURST_MAX   ? "burst goes from 1 to 20"
-                                                                 : NULL;
+                            ? "watch and beside can have at most 99 bytes"
+                        : strlen(s->text) > TEXT_MAX ? "text can have at most 65536 bytes"
+                        : s->every_ms < 1 || s->every_ms > 60000
+                            ? "every_ms must be between 1 and 60000"
+                        : s->burst < 1 || s->burst > BURST_MAX ? "burst must be between 1 and 20"
+                                                               : NULL;
     if (wrong)
         (void)snprintf(why, size, "%s", wrong);
     return !wrong;
@@ -135,7 +137,8 @@ static void begin_text(struct module *m, const char *text, nsec now, struct out 
     m->due[JOB_TEXT] = now;
     m->due[JOB_JOIN] = NSEC_NEVER;
     if (!*text && !m->config->files[FILE_BIBLE])
-        tell_missing("king-james.txt", "some of its lines are read; apt-get install bible-kjv",
+        tell_missing("king-james.txt",
+                     "only a few sample lines are used; install it with: apt-get install bible-kjv",
                      out);
 }
 
@@ -171,8 +174,9 @@ static void want_list(struct module *m, nsec now, struct out *out)
 {
     Tokenization__List list = list_of(m);
     if (list != m->settings.list)
-        tell_missing(files[m->settings.list], "joins are learnt here; it comes with npm's packages",
-                     out);
+        tell_missing(
+            files[m->settings.list],
+            "merges are learned locally instead; the file comes with the page's npm packages", out);
     if (list == TOKENIZATION__LIST__OWN) {
         if (m->goal == 0)
             learn(m, JOINS_INSTEAD, now);
@@ -414,82 +418,112 @@ static struct bytes text_of(const struct input *in, struct out *out)
     return bytes_of(text, len);
 }
 
-static uint32_t number_of(const struct input *in, uint32_t otherwise)
+static const char *order_learn(struct module *m, const struct input *in)
 {
-    char text[12] = "";
-    if (in->order.n != 1 || in->order.words[0].len >= sizeof text)
-        return otherwise;
-    memcpy(text, in->order.words[0].base, in->order.words[0].len);
-    char *end;
-    unsigned long v = strtoul(text, &end, 10);
-    return end == text || *end || v > JOINS_MAX ? otherwise : (uint32_t)v;
+    uint32_t joins = 1;
+    if (!arguments_numbers(in, &joins, 1) || joins > JOINS_MAX)
+        return "learn takes a number of merges up to 20000, for example: learn 100";
+    learn(m, joins, in->now);
+    return NULL;
 }
 
-/* Words that an order names; where it names too few, some that have much in common. */
-static void take_pull(struct module *m, const struct input *in)
+/* Without arguments it uses three words that have much in common. */
+static const char *order_pull(struct module *m, const struct input *in, struct out *out)
 {
     static const char *const usual[] = {"silver", "gold", "vessels"};
-    bool named = in->order.n >= 3;
-    m->n_pulled = !named ? 3 : in->order.n < PULL_WORDS_MAX ? in->order.n : PULL_WORDS_MAX;
+    bool named = in->order.n > 0,
+         valid = !named || (in->order.n >= 3 && in->order.n <= PULL_WORDS_MAX);
+    for (uint32_t i = 0; i < in->order.n; i++)
+        valid = valid && in->order.words[i].len < WATCH_MAX;
+    if (!valid)
+        return "pull takes 3 to 10 words of at most 99 bytes, for example: pull silver gold "
+               "vessels";
+    m->n_pulled = named ? in->order.n : 3;
     for (uint32_t i = 0; i < m->n_pulled; i++) {
         struct bytes w = named ? in->order.words[i] : bytes_str(usual[i % 3]);
         (void)snprintf(m->pulled[i], WATCH_MAX, "%.*s", (int)w.len, (const char *)w.base);
     }
     m->pulls = 0;
+    want_vectors(m, JOB_PULL, in->now, out);
+    return NULL;
 }
 
-static void order_like(const struct module *m, const struct input *in, struct out *out)
+static const char *order_like(const struct module *m, const struct input *in, struct out *out)
 {
     if (in->order.n != 3)
-        tell_missing("like", "it takes three words: like father man woman", out);
-    else if (m->reader.step != READER_READS)
-        tell_missing("like", "no vectors are learnt yet: set read=true", out);
+        return "like takes three words, for example: like father man woman";
+    if (m->reader.step != READER_READS)
+        tell_missing("like", "no embeddings have been trained yet: set read=true", out);
     else
         reader_tell_like(&m->reader, in->order.words, out);
+    return NULL;
+}
+
+static void clear_rows(struct module *m)
+{
+    m->n_rows = 0;
+    m->open = false;
+    drop_whole(m);
+}
+
+static const char *order_encode(struct module *m, const struct input *in, struct out *out)
+{
+    struct bytes text = in->order.n ? text_of(in, out) : bytes_str(m->text);
+    if (text.len > TEXT_MAX)
+        return "encode accepts at most 65536 bytes of text";
+    clear_rows(m);
+    if (text.len > ROW_BYTES_MAX)
+        m->whole = memory_keep(m->config->memory, text);
+    else
+        add_row(m, "", text);
+    want_list(m, in->now, out);
+    return NULL;
 }
 
 static const char *const orders[] = {"learn", "encode", "languages", "pull",
                                      "near",  "like",   "company",   NULL};
 
-static void take_order(struct module *m, const struct input *in, struct out *out)
+static bool verb_is(const struct input *in, const char *verb)
 {
-    if (bytes_equal(in->order.verb, bytes_str("learn"))) {
-        learn(m, number_of(in, 1), in->now);
-        return;
-    }
-    if (bytes_equal(in->order.verb, bytes_str("pull"))) {
-        take_pull(m, in);
-        want_vectors(m, JOB_PULL, in->now, out);
-        return;
-    }
-    if (bytes_equal(in->order.verb, bytes_str("near"))) {
+    return bytes_equal(in->order.verb, bytes_str(verb));
+}
+
+/* Returns why the command is refused, or NULL. */
+static const char *take_order(struct module *m, const struct input *in, struct out *out)
+{
+    if (verb_is(in, "learn"))
+        return order_learn(m, in);
+    if (verb_is(in, "encode"))
+        return order_encode(m, in, out);
+    if (verb_is(in, "pull"))
+        return order_pull(m, in, out);
+    if (verb_is(in, "like"))
+        return order_like(m, in, out);
+    if (in->order.n > 0)
+        return "languages, near and company take no arguments; choose a word with: set watch=WORD";
+    if (verb_is(in, "near")) {
         want_vectors(m, JOB_READ, in->now, out);
-        return;
-    }
-    if (bytes_equal(in->order.verb, bytes_str("company"))) {
+    } else if (verb_is(in, "company")) {
         m->companies = 0;
         want_vectors(m, JOB_COMPANY, in->now, out);
-        return;
-    }
-    if (bytes_equal(in->order.verb, bytes_str("like"))) {
-        order_like(m, in, out);
-        return;
-    }
-    m->n_rows = 0;
-    m->open = false;
-    drop_whole(m);
-    if (bytes_equal(in->order.verb, bytes_str("languages"))) {
+    } else {
+        clear_rows(m);
         for (const struct sample *s = samples; s->text; s++)
             add_row(m, s->language, bytes_str(s->text));
-    } else {
-        struct bytes text = in->order.n ? text_of(in, out) : bytes_str(m->text);
-        uint8_t *copy = text.len > ROW_BYTES_MAX ? memory_alloc(m->config->memory, text.len) : NULL;
-        if (copy)
-            m->whole = bytes_of(memcpy(copy, text.base, text.len), text.len);
-        else if (text.len <= ROW_BYTES_MAX)
-            add_row(m, "", text);
+        want_list(m, in->now, out);
     }
-    want_list(m, in->now, out);
+    return NULL;
+}
+
+static void on_order(struct module *m, const struct input *in, struct out *out)
+{
+    const char *why = take_order(m, in, out);
+    if (!why)
+        return;
+    Tokenization__OrderRefused refused = TOKENIZATION__ORDER_REFUSED__INIT;
+    refused.why = (char *)(uintptr_t)why;
+    refused.number = in->order.number;
+    out_trace(out, &refused.base);
 }
 
 /* What was learnt of a text goes with it, and so do vectors with the list that cut it. */
@@ -542,7 +576,7 @@ static void module_step(void *core, const struct input *in, struct out *out)
         take_settings(m, (const Tokenization__Settings *)in->settings, in->now, out);
         break;
     case INPUT_ORDER:
-        take_order(m, in, out);
+        on_order(m, in, out);
         break;
     default:
         break; /* It has no peers, disk or clients. */
@@ -576,21 +610,14 @@ static void module_check(const void *core)
 }
 
 static const ProtobufCMessageDescriptor *const traces[] = {
-    &tokenization__ready__descriptor,
-    &tokenization__missing__descriptor,
-    &tokenization__text__descriptor,
-    &tokenization__count__descriptor,
-    &tokenization__join__descriptor,
-    &tokenization__open__descriptor,
-    &tokenization__pair__descriptor,
-    &tokenization__merge__descriptor,
-    &tokenization__encoded__descriptor,
-    &tokenization__vector__descriptor,
-    &tokenization__pull__descriptor,
-    &tokenization__near__descriptor,
-    &tokenization__like__descriptor,
-    &tokenization__company__descriptor,
-    NULL,
+    &tokenization__ready__descriptor,         &tokenization__missing__descriptor,
+    &tokenization__text__descriptor,          &tokenization__count__descriptor,
+    &tokenization__join__descriptor,          &tokenization__open__descriptor,
+    &tokenization__pair__descriptor,          &tokenization__merge__descriptor,
+    &tokenization__encoded__descriptor,       &tokenization__vector__descriptor,
+    &tokenization__pull__descriptor,          &tokenization__near__descriptor,
+    &tokenization__like__descriptor,          &tokenization__company__descriptor,
+    &tokenization__order_refused__descriptor, NULL,
 };
 
 const struct core_ops tokenization_ops = {

@@ -4,13 +4,15 @@
  * - clock-condition: an event has a greater number than each that was before it; a process that
  *   began anew, than all that anybody may have heard of
  * - vectors: a vector is smaller than another exactly if its event was before
- * - hybrid: hybrid times rise likewise, and none is ahead of all wall clocks that it goes by
+ * - hybrid: hybrid times rise likewise, also across a restart, and none is ahead of all wall clocks
+ * that it goes by
  * - exclusion: never two have the one thing
  * - request-order: whose request was before another's gets it first
  * - entry: and everybody who asks gets it, once links are whole and all run */
 #include "subjects/lamport/check_internal.h"
 
 #include "base/must.h"
+#include "base/wire.h"
 #include "subjects/lamport/lamport.h"
 
 #include <stdlib.h>
@@ -51,6 +53,7 @@ static void take_start(struct lamport_check *c, uint32_t node)
     if (!i)
         return;
     size_t n = i->n_members ? i->n_members : w->start->n_members;
+    l->restarted = l->told || w->kept || !w->first;
     l->told = true;
     l->instance = i->number;
     l->first = !n ? node : i->n_members ? i->members[0] : w->start->members[0];
@@ -59,6 +62,7 @@ static void take_start(struct lamport_check *c, uint32_t node)
         l->moments = must_alloc(MOMENTS_KEPT, sizeof *l->moments);
     l->lost = l->n;
     l->life = l->n + 1;
+    l->unsynced = UINT64_MAX; /* Until it has reserved its first numbers. */
     l->claim = (struct claim){0};
     c->moved_at = c->check->now;
 }
@@ -119,8 +123,8 @@ static void take_happened(struct lamport_check *c, const struct entry *e,
     read_numbers(told, &m);
     if (last && l->n >= l->life)
         take_past(&m, last, true);
-    else if (last && last->latest_ns > m.latest_ns)
-        m.latest_ns = last->latest_ns; /* Its number is on the disk, and so is its hybrid time. */
+    else if (l->restarted) /* It resumes from an upper bound, which counts as a clock reading. */
+        m.latest_ns = m.hybrid_ns;
     if (from)
         take_past(&m, from, !l->not_followed);
     c->blind |= receives && !from;
@@ -130,6 +134,7 @@ static void take_happened(struct lamport_check *c, const struct entry *e,
     l->moments[l->n % MOMENTS_KEPT] = m;
     lamport_judge_clocks(c, e->node, from);
     lamport_judge_vectors(c, e->node);
+    l->saved = l->unsynced ? l->saved : l->n;
     l->from = NULL;
     l->not_followed = false;
     if (l->claim.event && !l->claim.entered) /* It asks again. */
@@ -146,6 +151,18 @@ static void take_asked(struct lamport_check *c, const struct entry *e)
         return;
     l->claim = (struct claim){.event = m->ordinal, .at_ns = c->check->now};
     memcpy(l->claim.past, m->past, sizeof m->past);
+}
+
+static void take_disk(struct line *l, const struct entry *e)
+{
+    enum { LSN = 2 }; /* The field of orrery.Append and of orrery.Durable. */
+    uint64_t at = wire_number(e->head.payload, LSN);
+    if (e->head.body == ORRERY__EVENT__BODY_APPEND) {
+        l->unsynced = at;
+    } else if (l->unsynced && at >= l->unsynced) {
+        l->unsynced = 0;
+        l->saved = l->n >= l->life ? l->n : l->saved;
+    }
 }
 
 static void disturbed(struct lamport_check *c)
@@ -201,6 +218,9 @@ static void take_entry(void *judge, const struct entry *e, int trace)
         take_send(l, e);
     else if (e->head.instance == l->instance && e->head.body == ORRERY__EVENT__BODY_RECEIVE)
         l->from = find_sender(c, &e->head);
+    else if (e->head.instance == l->instance && (e->head.body == ORRERY__EVENT__BODY_APPEND ||
+                                                 e->head.body == ORRERY__EVENT__BODY_DURABLE))
+        take_disk(l, e);
 }
 
 static void take_path(void *judge, uint32_t from, uint32_t to)
@@ -225,14 +245,18 @@ static void judge_rest(void *judge)
 }
 
 static const struct invariant invariants[] = {
-    {.name = "clock-condition", .holds = "each event had a greater number than all before it"},
+    {.name = "clock-condition",
+     .holds =
+         "every event had a greater Lamport timestamp than the events that happened before it"},
     {.name = "vectors",
-     .holds = "a vector was smaller than another exactly if its event was before"},
+     .holds = "one vector timestamp was smaller than another exactly when its event happened "
+              "before the other"},
     {.name = "hybrid",
-     .holds = "hybrid times rose with each message, and none was ahead of all clocks it goes by"},
-    {.name = "exclusion", .holds = "never two had the one thing"},
-    {.name = "request-order", .holds = "whose request was before another's got it first"},
-    {.name = "entry", .holds = "everybody who asked got it", .of_silence = true},
+     .holds = "hybrid timestamps respected causality, even across restarts, and followed the wall "
+              "clocks"},
+    {.name = "exclusion", .holds = "no two processes held the lock at the same time"},
+    {.name = "request-order", .holds = "a request that happened before another was granted first"},
+    {.name = "entry", .holds = "every process that requested the lock got it", .of_silence = true},
     {0},
 };
 

@@ -34,14 +34,17 @@ struct claim {      /* Somebody asks for the one thing. */
 
 struct line { /* A process. */
     bool told;
+    bool restarted; /* It may have found a record on its disk. */
     uint32_t instance;
     uint32_t first; /* Of its group. */
     double again_ms;
     struct moment *moments; /* Number i, from 1, at i % MOMENTS_KEPT. */
     uint64_t n;
-    uint64_t life; /* Its first event of this life. */
-    uint64_t left; /* The newest whose message has left; one may wait for the disk, or */
-    uint64_t lost; /* was lost with an older life, as all up to here that did not leave. */
+    uint64_t life;     /* Its first event of this life. */
+    uint64_t left;     /* The newest whose message has left; one may wait for the disk, or */
+    uint64_t lost;     /* was lost with an older life, as all up to here that did not leave. */
+    uint64_t unsynced; /* The newest record that is not durable yet; 0: there is none. */
+    uint64_t saved;    /* The newest event that had all records before it on the disk. */
     const struct moment *from; /* Who sent the message that just came; NULL: it is not known. */
     bool not_followed;         /* Its clock was too far ahead. */
     struct claim claim;

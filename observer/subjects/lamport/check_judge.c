@@ -26,8 +26,9 @@ static void judge_number(struct lamport_check *c, const struct moment *a, const 
     struct finding *f = lamport_find(c, "clock-condition");
     if (a->number >= b->number)
         finding_refute(f, (uint64_t[]){a->ordinal, b->ordinal}, 2,
-                       "an event with %" PRIu64 " was before one with %" PRIu64, a->number,
-                       b->number);
+                       "an event with timestamp %" PRIu64
+                       " happened before one with timestamp %" PRIu64,
+                       a->number, b->number);
 }
 
 /* One step of "before": within a process, or along a message. What holds of each holds of all. */
@@ -38,28 +39,44 @@ static void judge_step(struct lamport_check *c, const struct moment *a, const st
     struct finding *f = lamport_find(c, "vectors");
     if (!vector_before(a, b))
         finding_refute(f, (uint64_t[]){a->ordinal, b->ordinal}, 2,
-                       "an event was before another, and its vector is not smaller");
+                       "an event happened before another, but its vector timestamp is not smaller");
     f = lamport_find(c, "hybrid");
     if (followed && !hybrid_before(a, b))
         finding_refute(f, (uint64_t[]){a->ordinal, b->ordinal}, 2,
-                       "an event was before another, and its hybrid time is not smaller");
+                       "an event happened before another, but its hybrid timestamp is not smaller");
+}
+
+/* An event may be forgotten only if nobody heard of it and the disk had not caught up with it. */
+static void judge_restart(struct lamport_check *c, uint32_t node, const struct moment *now)
+{
+    const struct line *l = &c->lines[node];
+    const struct moment *before =
+        line_moment(l, l->saved > l->left && !c->blind ? l->saved : l->left);
+    if (!before)
+        return;
+    judge_number(c, before, now);
+    struct finding *f = lamport_find(c, "hybrid");
+    if (!hybrid_before(before, now))
+        finding_refute(f, (uint64_t[]){before->ordinal, now->ordinal}, 2,
+                       "n%u's hybrid clock went back by %.6f s when it restarted", node,
+                       (double)(before->hybrid_ns - now->hybrid_ns) / 1e9);
 }
 
 void lamport_judge_clocks(struct lamport_check *c, uint32_t node, const struct moment *from)
 {
     const struct line *l = &c->lines[node];
     const struct moment *now = line_moment(l, l->n), *last = line_moment(l, l->n - 1);
-    const struct moment *heard = line_moment(l, l->left);
     if (last && l->n > l->life)
         judge_step(c, last, now, true);
-    else if (heard) /* What nobody heard may be forgotten. */
-        judge_number(c, heard, now);
+    else
+        judge_restart(c, node, now);
     if (from)
         judge_step(c, from, now, !l->not_followed);
     if (now->hybrid_ns > now->latest_ns && !c->blind)
-        finding_refute(lamport_find(c, "hybrid"), &now->ordinal, 1,
-                       "n%u's hybrid time is %.3f s ahead of all clocks that it goes by", node,
-                       (double)(now->hybrid_ns - now->latest_ns) / 1e9);
+        finding_refute(
+            lamport_find(c, "hybrid"), &now->ordinal, 1,
+            "n%u's hybrid clock is %.3f s ahead of every wall clock that it has followed", node,
+            (double)(now->hybrid_ns - now->latest_ns) / 1e9);
 }
 
 static void judge_apart(struct lamport_check *c, const struct moment *a, const struct moment *b)
@@ -67,7 +84,8 @@ static void judge_apart(struct lamport_check *c, const struct moment *a, const s
     struct finding *f = lamport_find(c, "vectors");
     if (vector_before(a, b))
         finding_refute(f, (uint64_t[]){a->ordinal, b->ordinal}, 2,
-                       "a vector is smaller than another, and its event was not before");
+                       "one vector timestamp is smaller than another, but its event did not happen "
+                       "before the other");
 }
 
 /* Of each other process the first event that was not before this one, and the newest: vectors grow
@@ -108,11 +126,11 @@ void lamport_judge_entry(struct lamport_check *c, uint32_t node, uint64_t event)
             continue;
         if (other->entered)
             finding_refute(lamport_find(c, "exclusion"), (uint64_t[]){other->entered, event}, 2,
-                           "n%u got in while n%u was inside", node, i);
+                           "n%u acquired the lock while n%u held it", node, i);
         else if (!c->blind && l->claim.event && l->claim.past[place] >= other->past[place])
-            finding_refute(lamport_find(c, "request-order"),
-                           (uint64_t[]){other->event, l->claim.event, event}, 3,
-                           "n%u got in before n%u, whose request was before its own", node, i);
+            finding_refute(
+                lamport_find(c, "request-order"), (uint64_t[]){other->event, l->claim.event, event},
+                3, "n%u acquired the lock before n%u, whose request happened first", node, i);
     }
     (void)lamport_find(c, "exclusion");
     (void)lamport_find(c, "request-order");
@@ -154,6 +172,6 @@ void lamport_judge_waiting(struct lamport_check *c)
     uint64_t since = oldest && oldest->at_ns > c->moved_at ? oldest->at_ns : c->moved_at;
     if (oldest && (double)(c->check->now - since) / 1e9 > patience(c))
         finding_refute(lamport_find(c, "entry"), &oldest->event, 1,
-                       "n%u asked, nobody is inside, nothing is wrong, and it does not get in",
+                       "n%u never got the lock, although the lock was free and no fault was active",
                        who);
 }

@@ -53,16 +53,16 @@ static bool is_within(const struct skewed *s, bool real)
 
 static void print_table(const struct skewed *s, bool real)
 {
-    (void)printf("%s, messages of %u to %u ms\n%10s %28s %28s\n",
+    (void)printf("%s, message delays of %u to %u ms\n%10s %28s %28s\n",
                  real ? "real processes" : "simulated", s->shortest_ms, s->longest_ms,
-                 "clock ahead", "came before they were sent", "hybrid clock runs ahead");
+                 "clock ahead", "received before sent", "hybrid clock runs ahead");
     for (int i = 0; i < SKEWS; i++)
         (void)printf("%8u ms %8.1f %% (expected %5.1f %%) %8.1f ms (expected %5.1f ms)%s\n",
                      s->skews_ms[i], 100.0 * s->back[i] / s->n[i],
                      100 * expected_share(s->skews_ms[i]), s->ahead_ms[i],
                      expected_ahead(s->skews_ms[i]),
-                     share_is(s, i, real) && ahead_is(s, i, real) ? "" : "  is off");
-    (void)printf("by number, by vector and by hybrid time: %u of %u\n\n", s->falls,
+                     share_is(s, i, real) && ahead_is(s, i, real) ? "" : "  differs");
+    (void)printf("by Lamport, vector and hybrid timestamps: %u of %u\n\n", s->falls,
                  3 * SKEWS * s->rounds);
 }
 
@@ -97,9 +97,10 @@ static int draw(const struct skewed *s, const char *path)
     static const char *const names[] = {"by wall clock", "by wall clock", "hybrid clock ahead",
                                         "by number"};
     static struct plot p;
-    p = (struct plot){.title = "Messages that came before they were sent (hollow: expected)",
-                      .x_name = "the sender's clock is ahead (ms)",
-                      .y_name = "share of the messages, and of the skew"};
+    p = (struct plot){.title =
+                          "Messages that seem to arrive before they were sent (hollow: expected)",
+                      .x_name = "how far the sender's clock is ahead (ms)",
+                      .y_name = "fraction of the messages, and of the skew"};
     for (int line = 0; line < (int)(sizeof names / sizeof names[0]); line++) {
         struct plot_series *to = &p.series[p.n++];
         *to = (struct plot_series){.name = names[line], .reference = line == 1};

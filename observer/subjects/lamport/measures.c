@@ -25,12 +25,12 @@ static void gained(struct taking *t)
         return;
     Lamport__Happened *m = read_happened(t, &e);
     if (!m) {
-        taking_unknown(t, "'%.60s' is no event that was counted", t->args[0]);
+        taking_unknown(t, "'%.60s' is not an event with a Lamport timestamp", t->args[0]);
         return;
     }
     taking_shows(t, e.ordinal);
-    taking_is(t, (double)m->number - (double)m->own, "it went on from %" PRIu64 " to %" PRIu64,
-              m->own, m->number);
+    taking_is(t, (double)m->number - (double)m->own,
+              "the clock advanced from %" PRIu64 " to %" PRIu64, m->own, m->number);
     lamport__happened__free_unpacked(m, NULL);
 }
 
@@ -84,9 +84,10 @@ static void falls(struct taking *t)
     }
     free(sent.all);
     if (n == 0)
-        taking_unknown(t, "no message came");
+        taking_unknown(t, "no message arrived");
     else
-        taking_is(t, (double)back, "%" PRIu64 " of %" PRIu64 " messages came before they were sent",
+        taking_is(t, (double)back,
+                  "%" PRIu64 " of %" PRIu64 " messages seemed to arrive before they were sent",
                   back, n);
 }
 
@@ -123,7 +124,9 @@ static void smaller_first(struct taking *t)
         taking_unknown(t, "there was no such pair");
     else
         taking_is(t, 100.0 * (double)first / (double)n,
-                  "in %" PRIu64 " of %" PRIu64 " pairs the smaller number was first", first, n);
+                  "in %" PRIu64 " of %" PRIu64
+                  " pairs, the event with the smaller timestamp came first",
+                  first, n);
 }
 
 static const char *const clocks[] = {"number", "wall", NULL};
@@ -134,18 +137,20 @@ const struct measure lamport_measures[] = {
      {{"of", 'e', true, NULL}},
      gained,
      OF_WHAT_IS,
-     "by how much an event's number is greater than its process' last one"},
+     "how far an event advanced its process's Lamport clock"},
     {"falls",
      "",
      {{"by", 'o', false, clocks}},
      falls,
      OF_THE_SPAN,
-     "messages that came before they were sent: by their numbers, or by wall clocks"},
+     "messages that seemed to arrive before they were sent, by Lamport timestamps or by wall "
+     "clocks"},
     {"smaller-first",
      "%",
      {{"a", 'p', true, NULL}, {"b", 'p', true, NULL}},
      smaller_first,
      OF_THE_SPAN,
-     "of pairs, each the nth of two patterns, those whose smaller number was really first"},
+     "among pairs of the nth matches of two patterns, those where the smaller timestamp really "
+     "came first"},
     {0},
 };

@@ -129,8 +129,8 @@ static void wait(struct rig *r, char *why, size_t why_size)
         cluster_sim_run(r->simulated, r->now);
         CHECK(all_came(r));
     } else if (r->error == 0 && !drive_until(r->real, all_came, r, REAL_MS)) {
-        (void)snprintf(why, why_size, "a message came to %u processes in time, and not to %d",
-                       r->came, SKEWS);
+        (void)snprintf(why, why_size, "a message reached only %u of %d processes in time", r->came,
+                       SKEWS);
         r->error = -1;
     }
 }

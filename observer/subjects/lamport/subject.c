@@ -3,7 +3,8 @@
 #include "figure/inner.h"
 
 static const struct figure figures[] = {
-    {"lamport-clock", "messages that come before they were sent, by wall clock and by number",
+    {"lamport-clock",
+     "messages that seem to arrive before they were sent, by wall clocks and by logical clocks",
      figure_lamport_clock},
     {0}};
 

@@ -4,12 +4,14 @@
  *   groups must meet: R + W > N, and only replicas count
  * - forward: nor is it older than what somebody had read before, where reads write back
  * - confirmed: as many replicas as were asked for had stored a write when it was confirmed
- * - siblings: what a confirmed write had seen and replaced is not read any more */
+ * - siblings: what a confirmed write had seen and replaced is not read any more
+ * - context: a write replaces only versions that were written to its own key */
 #include "check/inner.h"
 
 #include "base/must.h"
 #include "history/regular.h"
 #include "quorum.pb-c.h"
+#include "subjects/quorum/check_dots.h"
 #include "subjects/quorum/quorum.h"
 
 #include <stdlib.h>
@@ -59,6 +61,7 @@ struct replaced {
 struct quorum_check {
     struct check *check;
     struct regular *regular;
+    struct written_dots *written;
     struct coordinator *nodes; /* By number. */
     struct replaced *replaced;
     uint32_t n_replaced;
@@ -85,6 +88,7 @@ static void *begin(struct check *check)
     struct quorum_check *c = must_alloc(1, sizeof *c);
     c->check = check;
     c->regular = regular_new(meets);
+    c->written = written_dots_new();
     c->nodes = must_alloc(COORDINATORS_MAX + 1, sizeof *c->nodes);
     return c;
 }
@@ -104,6 +108,7 @@ static void end_all(void *judge)
         free(c->nodes[i].all);
     }
     regular_free(c->regular);
+    written_dots_free(c->written);
     free(c->nodes);
     free(c->replaced);
     free(c);
@@ -162,9 +167,25 @@ static void take_asked(struct quorum_check *c, const struct entry *e, const Quor
                                  c->check->now);
 }
 
+static void judge_context(struct quorum_check *c, const struct entry *e, const Quorum__Writes *m)
+{
+    uint64_t key = name_of(m->key);
+    for (size_t i = 0; i < m->n_seen && !check_is_blind(c->check, &quorum_checker); i++) {
+        struct finding *f = find(c, "context");
+        if (written_dots_lack(c->written, key, m->seen[i]))
+            finding_refute(
+                f, &e->ordinal, 1,
+                "n%u wrote with a context that names a write by n%u which this key never had",
+                e->node, m->seen[i]->node);
+    }
+    if (m->version)
+        written_dots_add(c->written, key, m->version);
+}
+
 static void take_writes(struct quorum_check *c, const struct entry *e, const Quorum__Writes *m)
 {
     struct request_judged *r = request_of(c, e->node, m->call);
+    judge_context(c, e, m);
     if (!r || r->seen)
         return;
     r->seen = must_alloc(m->n_seen, sizeof *r->seen);
@@ -219,20 +240,21 @@ static void replace(struct quorum_check *c, const struct request_judged *r, uint
 static void judge_siblings(struct quorum_check *c, const struct entry *e,
                            const struct request_judged *r, const Quorum__Answered *m)
 {
-    if (m->n_versions < 2)
+    if (m->n_versions == 0)
         return;
     struct finding *f = find(c, "siblings");
     for (size_t i = 0; i < m->n_versions; i++)
         for (uint32_t k = 0; k < c->n_replaced; k++) {
             const struct replaced *was = &c->replaced[k];
             const Quorum__Version *v = m->versions[i];
-            if (was->key == r->key && was->dot.node == v->node && was->dot.life == v->life &&
-                was->dot.counter >= v->counter && was->since < r->began &&
-                meets(r->class, was->class))
-                finding_refute(f, (uint64_t[]){was->event, e->ordinal}, 2,
-                               "n%u read %.*s, which a confirmed write had seen and replaced",
-                               e->node, (int)(v->value.len < 40 ? v->value.len : 40),
-                               (const char *)v->value.data);
+            if (!v->deleted && was->key == r->key && was->dot.node == v->node &&
+                was->dot.life == v->life && was->dot.counter >= v->counter &&
+                was->since < r->began && meets(r->class, was->class))
+                finding_refute(
+                    f, (uint64_t[]){was->event, e->ordinal}, 2,
+                    "n%u read the value %.*s, which an acknowledged write had replaced or deleted",
+                    e->node, (int)(v->value.len < 40 ? v->value.len : 40),
+                    (const char *)v->value.data);
         }
 }
 
@@ -248,8 +270,8 @@ static void take_confirmed(struct quorum_check *c, const struct entry *e,
         struct finding *f = find(c, "confirmed");
         if (r->n_stored < r->needed)
             finding_refute(f, (uint64_t[]){r->asked, e->ordinal}, 2,
-                           "n%u confirmed a write that %u had stored, not %u%s", e->node,
-                           r->n_stored, r->needed, r->strict ? " replicas" : "");
+                           "n%u acknowledged a write that only %u of the required %u %s had stored",
+                           e->node, r->n_stored, r->needed, r->strict ? "replicas" : "nodes");
     }
     regular_confirm(c->regular, r->write, r->class, c->check->now, e->ordinal);
     replace(c, r, e->ordinal);
@@ -277,11 +299,12 @@ static void judge_read(struct quorum_check *c, const struct entry *e,
     struct finding *f = r->reading.written.write ? find(c, "regular") : NULL;
     if (v.old)
         finding_refute(f, (uint64_t[]){r->reading.written.event, e->ordinal}, 2,
-                       "n%u read something older than what was confirmed before", e->node);
+                       "n%u returned a stale read: a newer write had already been acknowledged",
+                       e->node);
     f = r->reading.read.write ? find(c, "forward") : NULL;
     if (v.back)
         finding_refute(f, (uint64_t[]){r->reading.read.event, e->ordinal}, 2,
-                       "n%u read something older than what had been read before", e->node);
+                       "n%u returned an older value than an earlier read had returned", e->node);
 }
 
 static void take_answered(struct quorum_check *c, const struct entry *e, const Quorum__Answered *m)
@@ -341,7 +364,7 @@ static void take_entry(void *judge, const struct entry *e, int trace)
 {
     struct quorum_check *c = judge;
     if (e->node > COORDINATORS_MAX) {
-        check_blind(c->check, &quorum_checker, "there are more nodes than are judged");
+        check_blind(c->check, &quorum_checker, "the run has too many nodes to check");
     } else if (e->node && e->head.body == ORRERY__EVENT__BODY_START) {
         struct coordinator *n = &c->nodes[e->node];
         forget_requests(n);
@@ -352,10 +375,11 @@ static void take_entry(void *judge, const struct entry *e, int trace)
 }
 
 static const struct invariant invariants[] = {
-    {.name = "regular", .holds = "no read was older than the last write confirmed before it"},
-    {.name = "forward", .holds = "no read was older than what had been read before it"},
-    {.name = "confirmed", .holds = "enough replicas had stored each write that was confirmed"},
-    {.name = "siblings", .holds = "values beside each other had not seen each other"},
+    {.name = "regular", .holds = "no read was older than the last write acknowledged before it"},
+    {.name = "forward", .holds = "no read returned an older value than an earlier read"},
+    {.name = "confirmed", .holds = "every acknowledged write was stored on enough replicas"},
+    {.name = "siblings", .holds = "no read returned a value that had been replaced or deleted"},
+    {.name = "context", .holds = "every write used a context of its own key"},
     {0},
 };
 

@@ -20,6 +20,25 @@ static void draw_orders(struct trial *t, struct random *r)
     }
 }
 
+/* A key rests until its tombstone has expired, and then its first writer writes it again. The
+ * second deletion has seen nothing, so it must neither remove a value nor let one return. */
+static void draw_expired_tombstone(struct trial *t, struct random *r)
+{
+    static const struct {
+        nsec ms;
+        bool by_writer;
+        const char *request;
+    } steps[] = {{500, true, "SET rested old"},         {1500, false, "DEL rested"},
+                 {4500, true, "SET rested new"},        {5500, false, "SIBLINGS rested"},
+                 {6000, false, "DEL rested CONTEXT 0"}, {6500, false, "GET rested"}};
+    unsigned writer = (unsigned)trial_between(r, 1, t->nodes), other = writer % t->nodes + 1;
+    for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++) {
+        struct planned *p = trial_plan(t, t->calm + steps[i].ms * NSEC_PER_MS, t->end);
+        (void)snprintf(p->begin, sizeof p->begin, "do n%u ask %s",
+                       steps[i].by_writer ? writer : other, steps[i].request);
+    }
+}
+
 /* Few keys that all write at once, replicas that take their time, and quorums that mostly meet. */
 void quorum_draw(struct trial *t, struct random *r)
 {
@@ -27,6 +46,9 @@ void quorum_draw(struct trial *t, struct random *r)
     uint32_t reads = random_chance(r, 0.5) ? n / 2 + 1 : (uint32_t)trial_between(r, 1, n);
     uint32_t writes = random_chance(r, 0.85) ? n - reads + 1 : (uint32_t)trial_between(r, 1, n);
     t->nodes = n + (uint32_t)trial_between(r, 0, 2);
+    bool expiring = t->seed % 10 == 0 || trial_flawed(t, "resend-old-values");
+    if (expiring)
+        trial_set(t, "hint_window_ms=1000");
     trial_set(t, "n=%u", n);
     trial_set(t, "r=%u", reads);
     trial_set(t, "w=%u", writes);
@@ -51,4 +73,6 @@ void quorum_draw(struct trial *t, struct random *r)
     t->audit = t->calm + NSEC_PER_S / 4;
     t->end = t->calm + 8 * NSEC_PER_S;
     draw_orders(t, r);
+    if (expiring)
+        draw_expired_tombstone(t, r);
 }

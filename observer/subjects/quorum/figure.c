@@ -144,13 +144,13 @@ static bool within(const struct point *p)
 
 static void print_table(const struct point *all, size_t n, bool ok)
 {
-    (void)printf("share of old reads, so long after the confirmation: 1 is the mean time that a "
-                 "replica takes to store\n%-14s %-10s %8s %10s %10s\n",
+    (void)printf("fraction of stale reads by time since the write was acknowledged, where 1 is a "
+                 "replica's mean write latency\n%-14s %-10s %8s %10s %10s\n",
                  "", "", "after", "measured", "expected");
     for (size_t i = 0; i < n; i++)
         (void)printf("%-14s %-10s %8g %10.4f %10.4f%s\n", all[i].of,
                      all[i].real ? "processes" : "simulated", all[i].waited, all[i].measured,
-                     all[i].expected, within(&all[i]) ? "" : "  is off");
+                     all[i].expected, within(&all[i]) ? "" : "  differs");
     (void)printf("\n%s\n", ok ? "within tolerance" : "outside of its tolerance");
 }
 
@@ -169,8 +169,8 @@ static void print_json(const struct point *all, size_t n, bool ok)
 static int draw(const struct point *all, size_t n, const char *path)
 {
     static struct plot p;
-    p = (struct plot){.title = "Old reads (hollow: expected)",
-                      .x_name = "since the confirmation, in the mean time to store",
+    p = (struct plot){.title = "Stale reads (hollow: expected)",
+                      .x_name = "time since the acknowledgment, in mean write latencies",
                       .y_name = "share"};
     for (size_t i = 0; i < 3 * (size_t)WAITS; i += WAITS)
         for (int reference = 0; reference < 2; reference++) {

@@ -64,9 +64,9 @@ static void never_old(struct taking *t)
         if (shown[r])
             taking_shows(t, shown[r]);
     if (best == 0)
-        taking_unknown(t, "some reads were old, however many answers they waited for");
+        taking_unknown(t, "some reads were stale for every value of R");
     else
-        taking_is(t, best, "none of %u reads was old that waited for %u", reads[best], best);
+        taking_is(t, best, "none of the %u reads with R = %u was stale", reads[best], best);
 }
 
 /* Whoever confirms counts exactly as many as it waited for. */
@@ -88,10 +88,9 @@ static void write_time(struct taking *t)
             quorum__confirmed__free_unpacked(m, NULL);
     }
     if (n == 0)
-        taking_unknown(t, "no write that waited for %u was confirmed", w);
+        taking_unknown(t, "no write with W = %u was acknowledged", w);
     else
-        taking_is(t, sum / n, "%u writes that waited for %u took %.0f ms on average", n, w,
-                  sum / n);
+        taking_is(t, sum / n, "%u writes with W = %u took %.0f ms on average", n, w, sum / n);
 }
 
 const struct measure quorum_measures[] = {
@@ -100,12 +99,12 @@ const struct measure quorum_measures[] = {
      {{"w", 't', true, NULL}},
      write_time,
      OF_THE_SPAN,
-     "how long it took until writes were confirmed that waited for W replicas, on average"},
+     "the mean latency of writes that waited for W replicas"},
     {"never-old",
      "answers",
      {{0}},
      never_old,
      OF_THE_SPAN,
-     "the fewest answers that reads of a race waited for, and were never old"},
+     "the smallest R for which no read in a race was stale"},
     {0},
 };

@@ -173,7 +173,7 @@ int races_run(struct races *races, char *why, size_t why_size)
     order(races, line);
     int error = drive_act(d, line, why, why_size);
     if (error == 0 && !drive_until(d, is_done, &r, REAL_MS)) {
-        (void)snprintf(why, why_size, "%u reads were answered in time, and not %u", r.done,
+        (void)snprintf(why, why_size, "only %u of %u reads were answered in time", r.done,
                        races->pairs * races->n_waits);
         error = -1;
     }

@@ -4,7 +4,8 @@
 #include "figure/inner.h"
 
 static const struct figure figures[] = {
-    {"quorum", "how likely a read is old, some time after the write was confirmed", figure_quorum},
+    {"quorum", "the probability of a stale read at a given time after a write was acknowledged",
+     figure_quorum},
     {0}};
 
 /* A request is some twenty events: hundreds a second cannot be followed on the stage, and a fork

@@ -26,6 +26,7 @@ static void end_all(void *judge)
     for (uint32_t i = 0; i <= DATABASES_MAX; i++) {
         free(c->nodes[i].alone);
         free(c->nodes[i].locks);
+        free(c->nodes[i].blocks);
     }
     for (uint32_t i = 0; i < c->n_banks; i++) {
         for (uint32_t k = 0; k < c->banks[i].n; k++)
@@ -53,7 +54,7 @@ struct deal *twopc_deal(struct twopc_check *c, uint32_t group, uint32_t transact
     if (transaction >= SHARED_BELOW)
         return NULL;
     if (transaction >= DEALS_MAX) {
-        check_blind(c->check, &twopc_checker, "there are more transactions than are judged");
+        check_blind(c->check, &twopc_checker, "the run has too many transactions to check");
         return NULL;
     }
     if (transaction >= b->n) {
@@ -90,10 +91,11 @@ static void take_start(struct twopc_check *c, uint32_t node)
         return;
     const char *standalone = instance_setting(i, "standalone");
     n->told = true;
+    n->instance = i->number;
     n->standalone = standalone && strcmp(standalone, "true") == 0;
     n->group = i->n_members > 0 ? i->members[0] : w->start->members[0];
     n->grace = grace(i);
-    n->n_locks = 0;
+    n->n_locks = n->n_blocks = 0;
 }
 
 static void take_began(struct twopc_check *c, const struct entry *e, const Twopc__Began *m)
@@ -133,20 +135,28 @@ static void take_logged(struct twopc_check *c, const struct entry *e, const Twop
     }
 }
 
-enum { BEGAN, DECIDED, ENDED, FINISHED, LOCKED, LOGGED, RECOVERED, VOTED };
+enum { BEGAN, DECIDED, ENDED, FINISHED, LOCKED, LOGGED, RECOVERED, VOTED, INVOKE, COMPLETE };
 
-static const char *const traces[] = {
-    [BEGAN] = "twopc.Began",         [DECIDED] = "twopc.Decided", [ENDED] = "twopc.Ended",
-    [FINISHED] = "twopc.Finished",   [LOCKED] = "twopc.Locked",   [LOGGED] = "twopc.Logged",
-    [RECOVERED] = "twopc.Recovered", [VOTED] = "twopc.Voted",     NULL};
+static const char *const traces[] = {[BEGAN] = "twopc.Began",
+                                     [DECIDED] = "twopc.Decided",
+                                     [ENDED] = "twopc.Ended",
+                                     [FINISHED] = "twopc.Finished",
+                                     [LOCKED] = "twopc.Locked",
+                                     [LOGGED] = "twopc.Logged",
+                                     [RECOVERED] = "twopc.Recovered",
+                                     [VOTED] = "twopc.Voted",
+                                     [INVOKE] = "history.Invoke",
+                                     [COMPLETE] = "history.Complete",
+                                     NULL};
 
 static void take_trace(struct twopc_check *c, const struct entry *e, int trace)
 {
     static const ProtobufCMessageDescriptor *const types[] = {
-        [BEGAN] = &twopc__began__descriptor,   [DECIDED] = &twopc__decided__descriptor,
-        [ENDED] = &twopc__ended__descriptor,   [FINISHED] = &twopc__finished__descriptor,
-        [LOCKED] = &twopc__locked__descriptor, [LOGGED] = &twopc__logged__descriptor,
-        [VOTED] = &twopc__voted__descriptor,   [RECOVERED] = &twopc__recovered__descriptor,
+        [BEGAN] = &twopc__began__descriptor,     [DECIDED] = &twopc__decided__descriptor,
+        [ENDED] = &twopc__ended__descriptor,     [FINISHED] = &twopc__finished__descriptor,
+        [LOCKED] = &twopc__locked__descriptor,   [LOGGED] = &twopc__logged__descriptor,
+        [VOTED] = &twopc__voted__descriptor,     [RECOVERED] = &twopc__recovered__descriptor,
+        [INVOKE] = &history__invoke__descriptor, [COMPLETE] = &history__complete__descriptor,
     };
     struct bytes body = trace_body(e->head.payload);
     ProtobufCMessage *m = protobuf_c_message_unpack(types[trace], NULL, body.len, body.base);
@@ -166,6 +176,10 @@ static void take_trace(struct twopc_check *c, const struct entry *e, int trace)
         take_logged(c, e, (const Twopc__Logged *)m);
     else if (trace == VOTED)
         twopc_judge_voted(c, e, (const Twopc__Voted *)m);
+    else if (trace == INVOKE)
+        twopc_take_invoke(c, e, (const History__Invoke *)m);
+    else if (trace == COMPLETE)
+        twopc_take_complete(c, e, (const History__Complete *)m);
     else
         twopc_judge_recovered(c, e, (const Twopc__Recovered *)m);
     protobuf_c_message_free_unpacked(m, NULL);
@@ -175,13 +189,17 @@ static void take_entry(void *judge, const struct entry *e, int trace)
 {
     struct twopc_check *c = judge;
     if (e->node > DATABASES_MAX)
-        check_blind(c->check, &twopc_checker, "there are more nodes than are judged");
+        check_blind(c->check, &twopc_checker, "the run has too many nodes to check");
     else if (e->node == 0 && e->head.body != ORRERY__EVENT__BODY_OPERATOR)
         c->quiet_at = c->check->now; /* Somebody ended, or began. */
     else if (e->head.body == ORRERY__EVENT__BODY_START)
         take_start(c, e->node);
-    else if (trace >= 0 && c->nodes[e->node].told)
+    else if (!c->nodes[e->node].told || e->head.instance != c->nodes[e->node].instance)
+        return;
+    else if (trace >= 0)
         take_trace(c, e, trace);
+    else if (e->head.body == ORRERY__EVENT__BODY_REPLY)
+        twopc_take_reply(c, e);
 }
 
 static void take_path(void *judge, uint32_t from, uint32_t to)
@@ -193,9 +211,11 @@ static void take_path(void *judge, uint32_t from, uint32_t to)
 }
 
 static const struct invariant invariants[] = {
-    {.name = "alike", .holds = "all who took part in a transaction ended it alike"},
-    {.name = "promise", .holds = "who had said yes kept to it until it was decided"},
-    {.name = "sum", .holds = "all accounts together held what they should"},
+    {.name = "alike", .holds = "all participants of a transaction reached the same outcome"},
+    {.name = "promise", .holds = "a participant that voted yes stayed prepared until the decision"},
+    {.name = "sum", .holds = "the account balances added up to the expected total"},
+    {.name = "atomic", .holds = "no transaction committed after one of its commands had failed"},
+    {.name = "reset", .holds = "RESET ended the open transaction of its connection"},
     {.name = "locks", .holds = "no lock outlived its transaction", .of_silence = true},
     {0},
 };

@@ -8,6 +8,7 @@
 
 enum {
     DATABASES_MAX = 1024,
+    BLOCKS_MAX = 1024,
     DEALS_MAX = 1 << 22,
     SHARED_BELOW = 100000000, /* Transactions from here on concern one database. */
     LISTED_MAX = 256,         /* Accounts that Recovered tells, at most. */
@@ -38,8 +39,18 @@ struct holding { /* A lock. */
     uint64_t ordinal;
 };
 
+/* A connection that is inside BEGIN ... COMMIT. The events are ordinals; 0 means none. */
+struct open_block {
+    uint64_t client;
+    uint64_t since;     /* The number of its BEGIN request. */
+    uint64_t last;      /* The number of its latest request. */
+    uint64_t failed_at; /* One of its commands failed. */
+    uint64_t reset_at;  /* Its client got the reply to RESET. */
+};
+
 struct database {
     bool told;
+    uint32_t instance;
     bool standalone;
     bool opened;     /* Its accounts are known. */
     uint32_t group;  /* The first member of its cluster, which coordinates. */
@@ -53,6 +64,8 @@ struct database {
     uint32_t n_alone;
     struct holding *locks;
     uint32_t n_locks;
+    struct open_block *blocks;
+    uint32_t n_blocks;
 };
 
 struct bank { /* Those that have one coordinator. */
@@ -75,7 +88,13 @@ struct bank *twopc_bank(struct twopc_check *c, uint32_t group);
 struct deal *twopc_deal(struct twopc_check *c, uint32_t group, uint32_t transaction); /* Or NULL. */
 struct taker *twopc_taker(struct deal *d, uint32_t node);
 
+/* check_clients.c */
+void twopc_take_invoke(struct twopc_check *c, const struct entry *e, const History__Invoke *m);
+void twopc_take_complete(struct twopc_check *c, const struct entry *e, const History__Complete *m);
+void twopc_take_reply(struct twopc_check *c, const struct entry *e);
+
 /* check_judge.c */
+struct finding *twopc_find(struct twopc_check *c, const char *invariant);
 void twopc_judge_decided(struct twopc_check *c, const struct entry *e, const Twopc__Decided *m);
 void twopc_judge_voted(struct twopc_check *c, const struct entry *e, const Twopc__Voted *m);
 void twopc_judge_finished(struct twopc_check *c, const struct entry *e, const Twopc__Finished *m);

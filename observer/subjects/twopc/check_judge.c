@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-static struct finding *find(struct twopc_check *c, const char *invariant)
+struct finding *twopc_find(struct twopc_check *c, const char *invariant)
 {
     struct finding *f = check_find(c->check, "twopc", invariant);
     f->judged++;
@@ -52,10 +52,10 @@ static void judge_sum(struct twopc_check *c, const struct entry *e, uint64_t bef
     for (uint32_t i = 1; i <= DATABASES_MAX; i++)
         if (c->nodes[i].opened && c->nodes[i].group == b->group)
             sum += c->nodes[i].balance;
-    struct finding *f = find(c, "sum");
+    struct finding *f = twopc_find(c, "sum");
     if (sum != b->expected)
         finding_refute(f, (uint64_t[]){before, e->ordinal}, 2,
-                       "all accounts together hold %" PRId64 ", and should hold %" PRId64, sum,
+                       "the account balances add up to %" PRId64 " instead of %" PRId64, sum,
                        b->expected);
 }
 
@@ -64,16 +64,16 @@ static void judge_sum(struct twopc_check *c, const struct entry *e, uint64_t bef
 static void judge_decision(struct twopc_check *c, const struct deal *d, uint32_t transaction,
                            uint32_t node, Twopc__Outcome outcome, uint64_t ordinal)
 {
-    struct finding *f = find(c, "alike");
+    struct finding *f = twopc_find(c, "alike");
     if (d->outcome == other(outcome))
         finding_refute(f, (uint64_t[]){d->decided, ordinal}, 2,
-                       "T%u: n%u %s it, though it had been %s", transaction, node, word(outcome),
-                       word(d->outcome));
+                       "n%u %s T%u, although the transaction had already been %s", node,
+                       word(outcome), transaction, word(d->outcome));
     for (uint32_t i = 0; i < d->n; i++)
         if (d->takers[i].node != node && d->takers[i].did == other(outcome))
             finding_refute(f, (uint64_t[]){d->takers[i].ended, ordinal}, 2,
-                           "T%u: n%u %s it, and n%u %s it", transaction, d->takers[i].node,
-                           word(d->takers[i].did), node, word(outcome));
+                           "n%u %s T%u, but n%u %s it", d->takers[i].node, word(d->takers[i].did),
+                           transaction, node, word(outcome));
 }
 
 void twopc_judge_decided(struct twopc_check *c, const struct entry *e, const Twopc__Decided *m)
@@ -118,10 +118,10 @@ static void take_alone(struct twopc_check *c, struct database *n, uint32_t trans
 static void judge_promise(struct twopc_check *c, const struct entry *e, const struct deal *d,
                           const struct taker *t, const Twopc__Finished *m)
 {
-    struct finding *f = find(c, "promise");
+    struct finding *f = twopc_find(c, "promise");
     if (d->outcome == TWOPC__OUTCOME__OPEN)
         finding_refute(f, (uint64_t[]){t->voted, e->ordinal}, 2,
-                       "n%u had said yes to T%u, and %s it before anything was decided", e->node,
+                       "n%u voted yes on T%u, but %s it before there was a decision", e->node,
                        m->transaction, word(m->outcome));
 }
 
@@ -175,8 +175,8 @@ static void recall(struct twopc_check *c, const struct entry *e, const Twopc__Re
             bool listed = lists(m, i);
             take_out(b, &b->deals[i], t);
             if (!listed && t->did == TWOPC__OUTCOME__OPEN) {
-                finding_refute(find(c, "promise"), (uint64_t[]){t->voted, e->ordinal}, 2,
-                               "n%u had said yes to T%u, and its next life knows nothing of it",
+                finding_refute(twopc_find(c, "promise"), (uint64_t[]){t->voted, e->ordinal}, 2,
+                               "n%u voted yes on T%u, but forgot the vote when it restarted",
                                e->node, i);
                 t->yes = false;
             } else if (listed && t->did != TWOPC__OUTCOME__OPEN) {
@@ -218,7 +218,8 @@ void twopc_judge_recovered(struct twopc_check *c, const struct entry *e, const T
     for (size_t i = 0; i < m->n_accounts; i++)
         balance += number_of(m->accounts[i]->value);
     if (m->n_accounts >= LISTED_MAX)
-        check_blind(c->check, &twopc_checker, "n%u has more accounts than it tells", e->node);
+        check_blind(c->check, &twopc_checker, "n%u has too many accounts to report them all",
+                    e->node);
     if (!n->opened)
         twopc_bank(c, n->group)->expected += balance;
     else
@@ -261,11 +262,11 @@ void twopc_judge_locks(struct twopc_check *c)
         const struct database *n = &c->nodes[i];
         if (!n->told || now < quiet + n->grace)
             continue;
-        struct finding *f = find(c, "locks");
+        struct finding *f = twopc_find(c, "locks");
         for (uint32_t k = 0; k < n->n_locks; k++)
             if (now >= n->locks[k].since + n->grace && is_over(c, n, n->locks[k].transaction))
                 finding_refute(f, &n->locks[k].ordinal, 1,
-                               "n%u still has locks of T%u, which is over", i,
+                               "n%u still holds locks for T%u, which has ended", i,
                                n->locks[k].transaction);
     }
 }

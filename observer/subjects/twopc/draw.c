@@ -2,6 +2,7 @@
 #include "subjects/twopc/twopc.h"
 
 #include <stdio.h>
+#include <string.h>
 
 /* Users who want the next vote to be no. */
 static void draw_vetoes(struct trial *t, struct random *r)
@@ -11,6 +12,31 @@ static void draw_vetoes(struct trial *t, struct random *r)
         struct planned *p = trial_plan(t, at, t->calm);
         unsigned node = (unsigned)trial_between(r, 2, t->nodes);
         (void)snprintf(p->begin, sizeof p->begin, "do n%u veto", node);
+    }
+}
+
+/* A client whose transfers fail halfway, or are abandoned with RESET. Each uses a new key for the
+ * value that is not a number, so that the sum of the balances stays defined. */
+static void draw_careless_client(struct trial *t, struct random *r)
+{
+    static const char *const scripts[][6] = {
+        {"MULTI", "DECRBY a 1", "SET name# kim", "INCRBY name# 1", "EXEC"},
+        {"BEGIN", "DECRBY a 1", "SET name# kim", "INCRBY name# 1", "COMMIT"},
+        {"BEGIN", "DECRBY a 1", "RESET", "SET name# kim", "ROLLBACK"},
+    };
+    unsigned number = 0;
+    for (nsec at = NSEC_PER_S; at < t->calm; at += trial_between(r, 200, 800) * NSEC_PER_MS) {
+        const char *const *script = scripts[random_below(r, 3)];
+        number++;
+        for (nsec i = 0; script[i]; i++) {
+            struct planned *p = trial_plan(t, at + i, t->calm);
+            const char *mark = strchr(script[i], '#');
+            if (mark)
+                (void)snprintf(p->begin, sizeof p->begin, "do n1 ask %.*s%u%s",
+                               (int)(mark - script[i]), script[i], number, mark + 1);
+            else
+                (void)snprintf(p->begin, sizeof p->begin, "do n1 ask %s", script[i]);
+        }
     }
 }
 
@@ -39,4 +65,7 @@ void twopc_draw(struct trial *t, struct random *r)
     t->calm = trial_between(r, 4, 12) * NSEC_PER_S;
     t->end = t->calm + 12 * NSEC_PER_S;
     draw_vetoes(t, r);
+    if (t->seed % 10 == 0 || trial_flawed(t, "commit-after-error") ||
+        trial_flawed(t, "reset-keeps-transaction"))
+        draw_careless_client(t, r);
 }

@@ -267,12 +267,13 @@ static void print_table(const struct row *rows, const struct lock *times)
         (void)printf("%-16s %-18s %12u %13u %9u   %u, %u, %u%s\n", r->way, r->what,
                      r->measured.coordinator, r->measured.others, r->measured.messages,
                      r->expected.coordinator, r->expected.others, r->expected.messages,
-                     is_cost(r) ? "" : "  is off");
+                     is_cost(r) ? "" : "  differs");
     }
-    (void)printf("\naccounts stay locked, ms (links of %d ms, syncs of %d ms)\n", LINK_MS, SYNC_MS);
+    (void)printf("\ntime that accounts stay locked, in ms (link delay %d ms, disk sync %d ms)\n",
+                 LINK_MS, SYNC_MS);
     for (const struct lock *l = times; l < times + LOCKS; l++)
         (void)printf("%-35s %12.0f   %.0f to %.0f%s\n", l->what, l->measured_ms, l->least_ms,
-                     l->most_ms, is_lock(l) ? "" : "  is off");
+                     l->most_ms, is_lock(l) ? "" : "  differs");
 }
 
 static void print_json(const struct row *rows, const struct lock *times, bool ok)
@@ -309,7 +310,7 @@ static int draw(const char *path)
         {"forced writes, presumed commit", "presumed-commit", true, 1, 2},
     };
     static struct plot p;
-    p = (struct plot){.title = "What a commit costs (hollow: the rules)",
+    p = (struct plot){.title = "What a commit costs (hollow: expected)",
                       .x_name = "databases",
                       .y_name = "messages, forced writes"};
     for (size_t i = 0; i < sizeof series / sizeof series[0]; i++) {

@@ -3,7 +3,8 @@
 #include "figure/inner.h"
 
 static const struct figure figures[] = {
-    {"two-phase-commit", "messages and forced writes of a transaction, in each way of presuming",
+    {"two-phase-commit",
+     "messages and forced writes per transaction in each variant of two-phase commit",
      figure_twopc},
     {0}};
 

@@ -1,0 +1,75 @@
+#include "subjects/quorum/check_dots.h"
+
+#include "base/hash.h"
+#include "base/must.h"
+
+#include <stdlib.h>
+
+enum { BUCKETS = 1 << 14 };
+static const uint64_t any_key = 0; /* Marks that an actor has written at all. */
+
+struct counter {
+    struct counter *next;
+    uint64_t key;
+    uint64_t actor;
+    uint64_t highest;
+};
+
+struct written_dots {
+    struct counter *buckets[BUCKETS];
+};
+
+struct written_dots *written_dots_new(void)
+{
+    return must_alloc(1, sizeof(struct written_dots));
+}
+
+void written_dots_free(struct written_dots *w)
+{
+    for (size_t i = 0; i < BUCKETS; i++)
+        while (w->buckets[i]) {
+            struct counter *c = w->buckets[i];
+            w->buckets[i] = c->next;
+            free(c);
+        }
+    free(w);
+}
+
+static size_t bucket_of(uint64_t key, uint64_t actor)
+{
+    return hash_word(hash_word(0, key), actor) % BUCKETS;
+}
+
+static struct counter *counter_of(const struct written_dots *w, uint64_t key, uint64_t actor)
+{
+    struct counter *c = w->buckets[bucket_of(key, actor)];
+    while (c && (c->key != key || c->actor != actor))
+        c = c->next;
+    return c;
+}
+
+static void raise_counter(struct written_dots *w, uint64_t key, const Quorum__Version *version)
+{
+    uint64_t actor = (uint64_t)version->node << 32 | version->life;
+    struct counter *c = counter_of(w, key, actor);
+    if (!c) {
+        struct counter **first = &w->buckets[bucket_of(key, actor)];
+        c = must_alloc(1, sizeof *c);
+        *c = (struct counter){.next = *first, .key = key, .actor = actor};
+        *first = c;
+    }
+    c->highest = version->counter > c->highest ? version->counter : c->highest;
+}
+
+void written_dots_add(struct written_dots *w, uint64_t key, const Quorum__Version *version)
+{
+    raise_counter(w, key, version);
+    raise_counter(w, any_key, version);
+}
+
+bool written_dots_lack(const struct written_dots *w, uint64_t key, const Quorum__Entry *seen)
+{
+    uint64_t actor = (uint64_t)seen->node << 32 | seen->life;
+    const struct counter *c = counter_of(w, key, actor);
+    return c ? c->highest < seen->counter : counter_of(w, any_key, actor) != NULL;
+}
