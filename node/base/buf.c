@@ -1,6 +1,7 @@
 #include "base/bytes.h"
 
 #include "base/check.h"
+#include "base/exhausted.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -29,8 +30,7 @@ void buf_reserve(struct buf *b, size_t more)
     size_t cap = b->cap < BUF_CAP_MIN ? BUF_CAP_MIN : b->cap;
     while (cap - b->len < more)
         cap *= 2;
-    b->base = realloc(b->base, cap);
-    CHECK(b->base != NULL);
+    b->base = memory_required(realloc(b->base, cap));
     b->cap = cap;
 }
 
