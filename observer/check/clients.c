@@ -529,8 +529,9 @@ static uint64_t judge_whole(struct clients_check *cs)
         refute(cs, &j.example);
     else if (j.verdict == VERDICT_UNKNOWN)
         stop(cs, "%s", j.sentence);
+    bool tested = j.verdict != VERDICT_NOTHING;
     judgement_free(&j);
-    return cs->history.operations.n;
+    return tested ? cs->history.operations.n : 0;
 }
 
 /* What was answered before events went missing may refute by itself. Later answers may be of writes

@@ -2,6 +2,7 @@
 #include "check/check.h"
 
 #include "base/now.h"
+#include "check/inner.h"
 
 #include "cluster/units.h"
 #include "history/consistency.h"
@@ -17,29 +18,34 @@
 
 static const char usage[] =
     "usage: orrery check FILE... [--consistency NAME] [--model NAME] [--first VALUE]\n"
-    "                            [--seconds N] [--json]\n"
+    "                            [--total N] [--no-overdraft] [--seconds N] [--json]\n"
     "\n"
-    "Judges a recording: does what happened keep what the protocols promise? Or a history of\n"
-    "clients, as Jepsen, Knossos, Elle and Maelstrom write it (history.edn, history.txt,\n"
-    "jepsen.log): is it linearizable, and if it is not, what is it? Which of both FILE is, is "
-    "seen\n"
-    "by what is in it.\n"
+    "Checks a recording against the guarantees of its protocols, or checks a client history\n"
+    "from Jepsen, Knossos, Elle or Maelstrom (history.edn, history.txt, jepsen.log, JSON).\n"
+    "A history is checked for linearizability, or strict serializability if it contains\n"
+    "transactions. If it fails, weaker models are checked too. The format is detected\n"
+    "automatically.\n"
     "\n"
-    "  --consistency NAME  linearizable, sequential, regular, read-your-writes,\n"
-    "                      monotonic-reads, monotonic-writes, writes-follow-reads, converged\n"
-    "                      (all read the same 10 s after the last write and the last fault) or\n"
-    "                      available (each request is answered); of a recording too. Of\n"
-    "                      transactions: strict-serializable, sequential, serializable,\n"
-    "                      snapshot-isolation or read-committed\n"
-    "  --model NAME        register, cas, kv, queue, unordered-queue, mutex, list-append,\n"
-    "                      rw-register, bank or log (Jepsen's kafka workload), where a history\n"
-    "                      should be of one\n"
-    "  --first VALUE       what each register held at first, as 0; else what was first read of it\n"
-    "  --seconds N         how long each search may take; 60\n"
+    "  --consistency NAME  Check only this consistency model; it also works on recordings.\n"
+    "                      For single operations: linearizable, sequential, regular,\n"
+    "                      read-your-writes, monotonic-reads, monotonic-writes,\n"
+    "                      writes-follow-reads, converged or available.\n"
+    "                      For transactions: strict-serializable, sequential, serializable,\n"
+    "                      repeatable-read, strong-snapshot-isolation,\n"
+    "                      strong-session-snapshot-isolation, snapshot-isolation,\n"
+    "                      read-committed or read-uncommitted.\n"
+    "  --model NAME        Read the history as this data type instead of detecting it: register,\n"
+    "                      cas, kv, queue, unordered-queue, mutex, list-append, rw-register,\n"
+    "                      bank or log (Jepsen's kafka workload).\n"
+    "  --first VALUE       The initial value of every register, such as 0, nil or unknown.\n"
+    "  --total N           The amount that the accounts of a bank must add up to.\n"
+    "  --no-overdraft      Treat a negative balance in a bank as a violation.\n"
+    "  --seconds N         The time limit for each search (default: 60).\n"
+    "  --json              Print the results as JSON, one line for each file.\n"
     "\n"
-    "Exit code 0: proven; 1: refuted, with the smallest counter-example; 3: unknown, since events\n"
-    "are missing, time ran out or nothing put it to the test; 2: no such file, or no history.\n"
-    "Of several files the worst counts: 1, then 2, then 3.\n"
+    "Exit codes: 0 passed, 1 failed (a small counterexample is shown), 2 bad usage or an\n"
+    "unreadable file, 3 inconclusive (events are missing, time or memory ran out, or there was\n"
+    "nothing to check). With several files, 1 takes precedence over 2, and 2 over 3.\n"
     "\n"
     "examples:\n"
     "  orrery check run.orr\n"
@@ -52,11 +58,13 @@ enum { SECONDS = 60, SECONDS_MORE = 5 }; /* For what was not asked for. */
 struct asked {
     const char *path;
     bool json;
-    const char *cut; /* Why the recording's history is not whole; NULL: it is. */
-    bool chosen;     /* A consistency. */
+    const char *cut;   /* Why the history is incomplete; NULL: it is complete. */
+    uint64_t whole_ns; /* An incomplete recording lacks no event up to this time. */
+    bool chosen;       /* A consistency. */
     enum consistency consistency;
     enum history_model model;
     const char *first; /* A value; NULL: not told. */
+    struct bank_rules bank;
     double seconds;
     double until_s; /* By now_awake(). */
     char limit[48]; /* The same in words. */
@@ -115,7 +123,7 @@ static bool ends(void *ctx)
 
 static void start_clock(struct asked *a)
 {
-    (void)snprintf(a->limit, sizeof a->limit, "all %g seconds (--seconds)", a->seconds);
+    (void)snprintf(a->limit, sizeof a->limit, "%g seconds (see --seconds)", a->seconds);
     a->until_s = (double)now_awake() / 1e9 + a->seconds;
 }
 
@@ -177,6 +185,26 @@ static void text_judgement(const struct history *h, const char *name, const stru
     buf_free(&table);
 }
 
+/* An incomplete history cannot pass, and it only fails if the missing part cannot explain the
+ * counterexample. */
+static void allow_for_cut(const struct asked *a, const struct history *h, struct judgement *j)
+{
+    if (!a->cut || j->verdict == VERDICT_NOTHING || j->verdict == VERDICT_UNKNOWN)
+        return;
+    bool doubtful = h->unasked || (j->anomaly && strcmp(j->anomaly, "lost-write") == 0);
+    for (uint32_t i = 0; i < j->example.n; i++)
+        doubtful |= j->example.all[i]->complete_ns >= a->whole_ns;
+    if (j->verdict == VERDICT_REFUTED && !doubtful)
+        return;
+    struct judgement open = {.judged = j->judged};
+    memcpy(open.assumed, j->assumed, sizeof open.assumed);
+    judgement_say(&open, VERDICT_UNKNOWN, "%s; %s", a->cut,
+                  j->verdict == VERDICT_PROVEN ? "no violation was found up to that point"
+                                               : "the missing part could explain what looks wrong");
+    judgement_free(j);
+    *j = open;
+}
+
 /* The one that was asked for. Else whether it is linearizable; where it is not, what it is still.
  * The verdict is of the first. */
 static enum verdict judge_history(struct asked *a, struct history *h, const char *unit)
@@ -193,10 +221,7 @@ static enum verdict judge_history(struct asked *a, struct history *h, const char
         struct judgement j;
         start_clock(a);
         consistency_judge(h, c, &patience, &j);
-        if (a->cut && j.verdict == VERDICT_PROVEN) {
-            j.verdict = VERDICT_UNKNOWN;
-            (void)snprintf(j.sentence, sizeof j.sentence, "%s", a->cut);
-        }
+        allow_for_cut(a, h, &j);
         if (a->json)
             json_judgement(h, consistency_name(c), &j, c == first);
         else
@@ -222,6 +247,7 @@ static enum verdict judge_log(const struct asked *a, const struct history *h, co
     enum verdict verdict = VERDICT_NOTHING;
     for (uint32_t i = 0; i < n; i++) {
         struct judgement *j = &all[i].judgement;
+        allow_for_cut(a, h, j);
         if (a->json)
             json_judgement(h, all[i].promise, j, i == 0);
         else
@@ -243,9 +269,9 @@ static int judge_and_print(struct asked *a, struct history *h, enum history_mode
     if (a->json)
         (void)printf("],\"verdict\":\"%s\"}\n", verdict_name(verdict));
     else
-        (void)printf(h->transactional ? "%s, from %u transactions (%s)\n"
-                                      : "%s, from %u operations on a %s\n",
-                     verdict_word(verdict), h->operations.n, history_model_name(model));
+        (void)printf("%s, from %s (%s)\n", verdict_word(verdict),
+                     counted(h->operations.n, h->transactional ? "transaction" : "operation").text,
+                     history_model_name(model));
     return exit_code(verdict);
 }
 
@@ -258,27 +284,40 @@ static int fail(const char *path, const char *why)
     return 2;
 }
 
+static int refuse_consistency(const struct asked *a, const struct history *h)
+{
+    char why[240];
+    (void)snprintf(why, sizeof why, "--consistency %s does not apply to %s",
+                   consistency_name(a->consistency),
+                   h->log ? "a history of logs; leave the option out"
+                   : h->transactional
+                       ? "transactions; use an isolation level such as serializable"
+                       : "single operations; it needs transactions such as [[:r 1 nil] [:w 2 3]]");
+    return fail(a->path, why);
+}
+
 static int check_told(struct asked *a, struct bytes file)
 {
     struct history h;
     char why[320];
     enum history_model model = a->model;
     history_init(&h, false);
+    h.bank_rules = a->bank;
     int code;
-    if (!history_read(&h, file, &model, why, sizeof why))
+    if (!history_read(&h, file, &model, why, sizeof why)) {
         code = fail(a->path, why);
-    else if (a->first && !history_begins(&h, a->first))
-        code = fail("", "--first takes one value: a number, a string in quotes or nil");
-    else if (a->chosen && !consistency_fits(&h, &a->consistency))
-        code =
-            fail(a->path, h.log ? "--consistency is of stores, and this is a history of logs"
-                          : h.transactional
-                              ? "of transactions --consistency is strict-serializable, "
-                                "sequential, serializable, snapshot-isolation or read-committed"
-                              : "snapshot-isolation and read-committed are of transactions, like "
-                                "[[:r 1 nil] [:w 2 3]], and there are none in it");
-    else
+    } else if (a->first && !history_begins(&h, a->first)) {
+        code = fail("", "--first takes one value: a number, a quoted string, nil or unknown");
+    } else if (!h.bank && (a->bank.has_total || a->bank.no_overdraft)) {
+        code = fail(a->path, "--total and --no-overdraft only apply to a bank history");
+    } else if (a->chosen && !consistency_fits(&h, &a->consistency)) {
+        code = refuse_consistency(a, &h);
+    } else {
+        (void)snprintf(why, sizeof why, "the file is truncated at line %u", h.cut);
+        a->cut = h.cut ? why : NULL;
         code = judge_and_print(a, &h, model, "line ");
+        a->cut = NULL;
+    }
     history_free(&h);
     return code;
 }
@@ -288,6 +327,9 @@ static int judge_recorded(struct asked *a, struct check *c)
     char why[320];
     struct history *h = check_history(c, why, sizeof why);
     a->cut = check_is_cut(c);
+    for (uint32_t i = 0; i < c->n; i++)
+        if (c->witnesses[i].alive && c->witnesses[i].heard_ns < a->whole_ns)
+            a->whole_ns = c->witnesses[i].heard_ns;
     if (h)
         return judge_and_print(a, h, MODEL_KV, "e");
     (void)fail(a->path, why);
@@ -348,16 +390,17 @@ static int check_file(struct asked *a)
     int error = read_file(a->path, &file);
     int code;
     if (error == EISDIR)
-        code = fail(a->path, "this is a folder: name the history in it, as in FOLDER/history.edn");
+        code = fail(a->path,
+                    "this is a folder; name the history inside it, such as FOLDER/history.edn");
     else if (error)
         code = fail(a->path, strerror(error));
     else if (is_recording(buf_bytes(&file)))
-        code = a->model || a->first
-                   ? fail(a->path, a->model ? "--model is for histories, and this is a recording"
-                                            : "--first is for histories, and this is a recording")
+        code = a->model || a->first || a->bank.has_total || a->bank.no_overdraft
+                   ? fail(a->path, "this is a recording, but --model, --first, --total and "
+                                   "--no-overdraft only apply to history files")
                    : check_recording(a);
     else if (file.len > HISTORY_FILE_MAX)
-        code = fail(a->path, "a history is at most 1 GiB");
+        code = fail(a->path, "the file exceeds the limit of 1 GiB for a history");
     else
         code = check_told(a, buf_bytes(&file));
     buf_free(&file);
@@ -371,43 +414,79 @@ static bool parse_seconds(const char *text, double *seconds)
     return end != text && !*end && *seconds > 0 && *seconds < 1e6;
 }
 
-/* The value of a flag; NULL and a sentence. */
-static bool parse_flag(struct asked *a, const char *flag, const char *value)
+static bool parse_total(const char *text, struct bank_rules *bank)
+{
+    char *end;
+    errno = 0;
+    bank->total = strtoll(text, &end, 10);
+    bank->has_total = end != text && !*end && !errno;
+    return bank->has_total;
+}
+
+/* Returns NULL, or what the value should have been. */
+static const char *parse_flag(struct asked *a, const char *flag, const char *value)
 {
     if (strcmp(flag, "--consistency") == 0) {
-        a->chosen = value && consistency_parse(value, &a->consistency);
-        return a->chosen;
+        a->chosen = consistency_parse(value, &a->consistency);
+        return a->chosen ? NULL : "a supported consistency model";
     }
     if (strcmp(flag, "--model") == 0)
-        return value && history_model_parse(value, &a->model);
-    if (strcmp(flag, "--first") == 0) {
-        a->first = value;
-        return value;
+        return history_model_parse(value, &a->model) ? NULL : "a supported data type";
+    if (strcmp(flag, "--total") == 0)
+        return parse_total(value, &a->bank) ? NULL : "an integer";
+    if (strcmp(flag, "--seconds") == 0)
+        return parse_seconds(value, &a->seconds) ? NULL : "a positive number below 1000000";
+    a->first = value;
+    return NULL;
+}
+
+static bool takes_value(const char *flag)
+{
+    static const char *const flags[] = {"--consistency", "--model", "--first", "--total",
+                                        "--seconds"};
+    for (size_t i = 0; i < sizeof flags / sizeof flags[0]; i++)
+        if (strcmp(flag, flags[i]) == 0)
+            return true;
+    return false;
+}
+
+/* Leaves `why` empty unless the words are wrong. */
+static void parse_words(struct asked *a, int argc, char **argv, char *why, size_t size)
+{
+    for (int i = 1; i < argc && !*why; i++) {
+        const char *word = argv[i];
+        if (strcmp(word, "--json") == 0) {
+            a->json = true;
+        } else if (strcmp(word, "--no-overdraft") == 0) {
+            a->bank.no_overdraft = true;
+        } else if (word[0] != '-' && !a->path) {
+            a->path = word;
+        } else if (!takes_value(word)) {
+            (void)snprintf(why, size, "check has no option '%.80s'", word);
+        } else if (++i == argc) {
+            (void)snprintf(why, size, "%s needs a value", word);
+        } else {
+            const char *wanted = parse_flag(a, word, argv[i]);
+            if (wanted)
+                (void)snprintf(why, size, "%s needs %s, not '%.80s'", word, wanted, argv[i]);
+        }
     }
-    return strcmp(flag, "--seconds") == 0 && value && parse_seconds(value, &a->seconds);
+    if (!*why && !a->path)
+        (void)snprintf(why, size, "check needs a recording or a history file");
 }
 
 int check_command(int argc, char **argv)
 {
-    struct asked a = {.seconds = SECONDS};
-    bool good = true;
-    for (int i = 1; i < argc && good; i++) {
-        if (strcmp(argv[i], "--json") == 0) {
-            a.json = true;
-        } else if (strcmp(argv[i], "--help") == 0 || strcmp(argv[i], "-h") == 0) {
+    struct asked a = {.seconds = SECONDS, .whole_ns = UINT64_MAX};
+    char why[240] = "";
+    for (int i = 1; i < argc; i++)
+        if (strcmp(argv[i], "--help") == 0 || strcmp(argv[i], "-h") == 0) {
             (void)fputs(usage, stdout);
             return 0;
-        } else if (argv[i][0] == '-') {
-            good = parse_flag(&a, argv[i], i + 1 < argc ? argv[i + 1] : NULL);
-            i++;
-        } else {
-            good = !a.path;
-            a.path = argv[i];
         }
-    }
-    if (!good || !a.path) {
-        (void)fputs(usage, stderr);
-        return 2;
-    }
-    return check_file(&a);
+    parse_words(&a, argc, argv, why, sizeof why);
+    if (!*why)
+        return check_file(&a);
+    (void)fprintf(stderr, "%s\n", usage);
+    return fail("", why);
 }

@@ -21,13 +21,21 @@ enum {
     SLICES_END = 200,   /* Of a search. */
 };
 
+/* A request that is not answered yet. A client may pipeline several, which are answered in order.
+ */
+struct pending {
+    uint64_t request;
+    uint32_t actions;
+    bool commits, rolls_back;
+};
+
 struct open {
     uint32_t node, boot;
     uint64_t client, since; /* The request that began it. */
-    uint64_t request;       /* The newest, not answered yet, */
-    uint32_t from;          /* and the first of its actions. */
-    bool commits;           /* It commits the transaction, */
-    bool ends;              /* or rolls it back. */
+    struct pending *pending;
+    uint32_t n_pending;
+    uint32_t from; /* The first action of the oldest pending request. */
+    bool commits;  /* Its commit was requested. */
     struct operation *operation;
 };
 
@@ -54,8 +62,10 @@ struct commits_check *commits_check_new(struct check *c)
 
 void commits_check_free(struct commits_check *cs)
 {
-    for (uint32_t i = 0; i < cs->n; i++)
+    for (uint32_t i = 0; i < cs->n; i++) {
         free(cs->open[i].operation);
+        free(cs->open[i].pending);
+    }
     free(cs->open);
     history_free(&cs->history);
     free(cs);
@@ -117,17 +127,16 @@ static uint32_t word(struct words *w, ProtobufCBinaryData b)
 
 /* What reads and writes at once is told as both. */
 static void take_ops(struct commits_check *cs, uint32_t store, const History__Invoke *m,
-                     struct open *o)
+                     struct open *o, struct pending *p)
 {
     uint32_t n = o->operation->n;
     struct operation *all = o->operation = operation_grow(o->operation, n + 2 * (uint32_t)m->n_ops);
-    o->from = n;
     for (size_t i = 0; i < m->n_ops; i++) {
         const History__Op *op = m->ops[i];
         uint32_t key =
             reads(op) || writes(op) ? store_key(cs->check, store, op->key, &cs->history.keys) : 0;
-        o->commits |= is(op, "commit");
-        o->ends |= is(op, "rollback");
+        p->commits |= is(op, "commit");
+        p->rolls_back |= is(op, "rollback");
         if (reads(op))
             all->actions[n++] = (struct action){.kind = ACTION_READ, .key = key};
         if (writes(op))
@@ -136,6 +145,7 @@ static void take_ops(struct commits_check *cs, uint32_t store, const History__In
                 .key = key,
                 .value = is(op, "set") ? word(&cs->history.datatype.words, op->value) : VALUE_ANY};
     }
+    p->actions = n - all->n;
     all->n = n;
 }
 
@@ -159,6 +169,7 @@ static void close_open(struct commits_check *cs, struct open *o, enum fate fate)
         operations_add(&cs->history.operations, all);
     else
         free(all);
+    free(o->pending);
     *o = cs->open[--cs->n];
 }
 
@@ -200,13 +211,15 @@ static void take_invoke(struct commits_check *cs, const struct entry *e)
         return;
     uint64_t since = m->since ? m->since : m->request;
     bool begins = m->n_ops > 0 && is(m->ops[0], "begin");
-    if (begins)
+    if (begins && since == m->request) /* A BEGIN inside a transaction is refused instead. */
         give_up(cs, e, m->client);
     struct open *o = find(cs, e, m->client, since);
     o = o ? o : begin(cs, e, m->client, since);
-    o->request = m->request;
-    o->commits = !m->since && !begins; /* It is all of it. */
-    take_ops(cs, check_store(cs->check, e), m, o);
+    o->pending = must_grow(o->pending, o->n_pending, o->n_pending + 1, sizeof *o->pending);
+    struct pending *p = &o->pending[o->n_pending++];
+    *p = (struct pending){.request = m->request, .commits = !m->since && !begins};
+    take_ops(cs, check_store(cs->check, e), m, o, p);
+    o->commits |= p->commits;
     for (size_t i = 0; i < m->n_ops; i++)
         if (m->partial || is(m->ops[i], "flush"))
             stop(cs, "an operation (e%" PRIu64 ") was not recorded in full", e->ordinal);
@@ -232,21 +245,40 @@ static struct action result(struct commits_check *cs, const History__Op *op, str
 }
 
 /* In the order of take_ops(). What was refused did nothing, as did a comparison that failed. */
-static void take_results(struct commits_check *cs, const History__Complete *m, struct open *o)
+static uint32_t take_results(struct commits_check *cs, const History__Complete *m, struct open *o)
 {
     struct operation *all = o->operation;
-    uint32_t at = o->from, kept = o->from;
+    uint32_t at = o->from, kept = o->from, end = o->from + o->pending->actions;
     for (size_t i = 0; i < m->n_ops; i++) {
         const History__Op *op = m->ops[i];
         o->commits = o->commits && !(is(op, "commit") && op->failed);
-        for (uint32_t k = 0, parts = reads(op) + writes(op); k < parts && at < all->n; k++) {
+        for (uint32_t k = 0, parts = reads(op) + writes(op); k < parts && at < end; k++) {
             struct action a = result(cs, op, all->actions[at++]);
             bool done = !op->failed && !(a.kind == ACTION_WRITE && is(op, "cas") && !op->number);
             all->actions[kept] = a;
             kept += done;
         }
     }
-    all->n = at == all->n ? kept : all->n;
+    return at == end ? kept - o->from : o->pending->actions;
+}
+
+/* Ends the oldest pending request, keeping so many of its actions. */
+static void settle_request(struct open *o, uint32_t kept)
+{
+    struct operation *all = o->operation;
+    uint32_t end = o->from + o->pending->actions;
+    o->from += kept;
+    memmove(all->actions + o->from, all->actions + end, (all->n - end) * sizeof all->actions[0]);
+    all->n -= end - o->from;
+    memmove(o->pending, o->pending + 1, --o->n_pending * sizeof *o->pending);
+}
+
+static bool awaits(const struct open *o, uint64_t request)
+{
+    for (uint32_t i = 0; i < o->n_pending; i++)
+        if (o->pending[i].request == request)
+            return true;
+    return false;
 }
 
 static void judge(struct commits_check *cs);
@@ -258,13 +290,15 @@ static void take_complete(struct commits_check *cs, const struct entry *e)
     for (uint32_t i = cs->n; m && i-- > 0;) {
         struct open *o = &cs->open[i];
         if (o->node != e->node || o->boot != e->boot || o->client != m->client ||
-            o->request != m->request)
+            !awaits(o, m->request))
             continue;
-        bool over = o->commits || o->ends;
-        if (m->outcome == HISTORY__OUTCOME__OK)
-            take_results(cs, m, o);
-        if (!over && m->outcome == HISTORY__OUTCOME__FAIL) /* It goes on without that. */
-            o->operation->n = o->from;
+        while (o->pending->request != m->request)
+            settle_request(o, o->pending->actions);
+        bool over = o->pending->commits || o->pending->rolls_back;
+        bool refused = !over && m->outcome == HISTORY__OUTCOME__FAIL; /* It goes on without that. */
+        settle_request(o, m->outcome == HISTORY__OUTCOME__OK ? take_results(cs, m, o)
+                          : refused                          ? 0
+                                                             : o->pending->actions);
         if (!over)
             break;
         bool known = m->outcome != HISTORY__OUTCOME__INFO;
@@ -272,7 +306,7 @@ static void take_complete(struct commits_check *cs, const struct entry *e)
         o->operation->complete_event = e->ordinal;
         o->operation->complete_ns = e->head.mono_ns;
         close_open(cs, o,
-                   !known                                             ? FATE_UNKNOWN
+                   !known && o->commits                               ? FATE_UNKNOWN
                    : m->outcome == HISTORY__OUTCOME__OK && o->commits ? FATE_OK
                                                                       : FATE_DROPPED);
         break;
@@ -326,7 +360,7 @@ static void tell(struct commits_check *cs, enum consistency c, const struct judg
     uint64_t events[FINDING_EVENTS_MAX];
     uint32_t n = 0;
     struct buf text = {0};
-    f->judged = cs->history.operations.n;
+    f->judged = j->verdict == VERDICT_NOTHING ? 0 : cs->history.operations.n;
     for (uint32_t i = 0; i < j->example.n && j->verdict == VERDICT_REFUTED; i++) {
         const struct operation *o = j->example.all[i];
         f->at_ns = o->complete_ns > f->at_ns ? o->complete_ns : f->at_ns;
@@ -338,7 +372,7 @@ static void tell(struct commits_check *cs, enum consistency c, const struct judg
         buf_printf(&text, "%s%s", i ? "; " : ": ", j->reasons[i].sentence);
     if (j->verdict == VERDICT_REFUTED)
         finding_refute(f, events, n, "%.*s", (int)text.len, (const char *)text.base);
-    else if (j->verdict == VERDICT_PROVEN)
+    else if (j->verdict != VERDICT_UNKNOWN)
         finding_proven(f, "%s", j->sentence);
     else
         finding_unknown(f, "%s", j->sentence);
@@ -358,6 +392,28 @@ static bool slices_end(void *ctx)
     return *slices == 0;
 }
 
+/* Others may already read the writes of a transaction whose commit is not answered yet. */
+static void find_anomaly_so_far(struct commits_check *cs, struct judgement *j)
+{
+    struct history so_far = cs->history;
+    struct operations committing = {0};
+    so_far.operations = (struct operations){0};
+    for (uint32_t i = 0; i < cs->n; i++)
+        if (cs->open[i].commits && cs->open[i].operation->n > 0)
+            operations_add_copy(&committing, cs->open[i].operation);
+    for (uint32_t i = 0; i < committing.n; i++) {
+        committing.all[i]->fate = FATE_UNKNOWN;
+        operations_add(&so_far.operations, committing.all[i]);
+    }
+    for (uint32_t i = 0; i < cs->history.operations.n; i++)
+        operations_add(&so_far.operations, cs->history.operations.all[i]);
+    operations_sort(&so_far.operations);
+    (void)transactions_find_anomaly(&so_far, promised(cs), j);
+    transactions_free(so_far.judged);
+    free(so_far.operations.all);
+    operations_free(&committing);
+}
+
 /* While the run goes on without a search: whoever looks on would wait for it. */
 static void judge(struct commits_check *cs)
 {
@@ -370,7 +426,7 @@ static void judge(struct commits_check *cs)
     if (cs->check->ended)
         consistency_judge(&cs->history, promised(cs), &patience, &j);
     else
-        (void)transactions_judge(&cs->history, promised(cs), &j);
+        find_anomaly_so_far(cs, &j);
     tell(cs, promised(cs), &j);
     cs->refuted = j.verdict == VERDICT_REFUTED;
     judgement_free(&j);

@@ -2,6 +2,7 @@
  * process of its own, so that none of them, whatever is in it, ends the others; then a line tells
  * of those that are proven, and a few of every other one. */
 #include "check/check.h"
+#include "base/exhausted.h"
 #include "base/must.h"
 #include "cli/cli.h"
 #include "cluster/progress.h"
@@ -16,11 +17,13 @@
 #include <unistd.h>
 
 const struct opt check_opts[] = {
-    {"--consistency", OPT_TEXT, NULL, "NAME", "linearizable, sequential, read-your-writes ..."},
-    {"--model", OPT_TEXT, NULL, "NAME", "register, cas, kv or queue: what a history must be of"},
-    {"--first", OPT_TEXT, NULL, "VALUE", "what each register held at first"},
-    {"--seconds", OPT_DECIMAL, NULL, "N", "how long each search may take (60)"},
-    {"--json", OPT_FLAG, NULL, NULL, "the findings as JSON; of several files a line each"},
+    {"--consistency", OPT_TEXT, NULL, "NAME", "Check only this model, such as serializable"},
+    {"--model", OPT_TEXT, NULL, "NAME", "Read the history as this data type, such as cas"},
+    {"--first", OPT_TEXT, NULL, "VALUE", "The initial value of every register"},
+    {"--total", OPT_TEXT, NULL, "N", "The amount that the accounts of a bank must add up to"},
+    {"--no-overdraft", OPT_FLAG, NULL, NULL, "Treat a negative balance as a violation"},
+    {"--seconds", OPT_DECIMAL, NULL, "N", "The time limit for each search (default: 60)"},
+    {"--json", OPT_FLAG, NULL, NULL, "Print the results as JSON, one line for each file"},
     {NULL, 0, NULL, NULL, NULL}};
 
 enum { CRASHED = EXIT_BAD_USAGE, CODES = 4 };
@@ -58,7 +61,7 @@ static int check_one(const struct several *s, struct buf *told, struct buf *why)
     FILE *out = tmpfile(), *err = tmpfile();
     int status = 0;
     if (!out || !err) {
-        buf_printf(why, "orrery: cannot make a file to work in: %s", strerror(errno));
+        buf_printf(why, "orrery: cannot create a temporary file: %s", strerror(errno));
         return CRASHED;
     }
     fflush(stdout);
@@ -81,7 +84,7 @@ static int check_one(const struct several *s, struct buf *told, struct buf *why)
         return WEXITSTATUS(status);
     buf_clear(told);
     buf_clear(why);
-    buf_printf(why, "orrery: its check did not come to an end");
+    buf_printf(why, "orrery: the check was killed or crashed before it finished");
     return CRASHED;
 }
 
@@ -159,7 +162,7 @@ static int check_several(struct several *s, char *const *files)
 {
     for (size_t i = 0; i < s->files; i++) {
         char *path = must_copy(cli_recording(files[i]));
-        progress("%zu of %zu files, %zu refuted", i, s->files, s->codes[EXIT_RUN_FAILED]);
+        progress("%zu of %zu files, %zu failed", i, s->files, s->codes[EXIT_RUN_FAILED]);
         s->words[s->n_words - 1] = path;
         bool right = check_file(s, files[i]);
         free(path);
@@ -179,6 +182,14 @@ static int check_several(struct several *s, char *const *files)
     return EXIT_DONE;
 }
 
+static void report_exhaustion(void)
+{
+    fputs("orrery: inconclusive: the check ran out of memory; try a shorter history or allow more "
+          "memory\n",
+          stderr);
+    _exit(EXIT_UNKNOWN);
+}
+
 int check_main(const struct cli_command *c, int argc, char **argv)
 {
     char **files = must_alloc((size_t)argc, sizeof *files);
@@ -187,6 +198,7 @@ int check_main(const struct cli_command *c, int argc, char **argv)
     bool help = false;
     int code, last = 0; /* The one file, where there is one. */
     (void)c;
+    memory_on_exhaustion(report_exhaustion);
     for (int i = 0; i < argc; i++) {
         if (i > 0 && argv[i][0] != '-') {
             files[s.files++] = argv[i];

@@ -17,13 +17,6 @@ struct moment {
     bool over;
 };
 
-static void show(struct operations *example, const struct operation *o)
-{
-    struct operation *copy = operation_new(o->n);
-    memcpy(copy, o, sizeof *o + o->n * sizeof o->actions[0]);
-    operations_add(example, copy);
-}
-
 static int by_time(const void *a, const void *b)
 {
     const struct moment *x = a, *y = b;
@@ -35,12 +28,10 @@ static int by_time(const void *a, const void *b)
 /* All actions on keys of which it is known what is read and written. */
 static struct moment *moments_of(struct history *h, uint32_t *n, uint32_t *actions)
 {
-    bool *obscure = must_alloc(h->keys.n, sizeof *obscure);
+    bool *obscure = history_obscure_keys(h);
     size_t room = 0;
     for (uint32_t i = 0; i < h->operations.n; i++)
-        for (uint32_t k = 0; k < h->operations.all[i]->n; k++, room++)
-            obscure[h->operations.all[i]->actions[k].key] |=
-                action_is_obscure(&h->operations.all[i]->actions[k]);
+        room += h->operations.all[i]->n;
     struct moment *all = must_alloc(2 * room + 1, sizeof *all);
     *n = *actions = 0;
     for (uint32_t i = 0; i < h->operations.n; i++) {
@@ -57,6 +48,13 @@ static struct moment *moments_of(struct history *h, uint32_t *n, uint32_t *actio
     free(obscure);
     qsort(all, *n, sizeof *all, by_time);
     return all;
+}
+
+/* A set of (key, value). Returns whether the pair was among the first `n` that were added. */
+static bool add_pair(struct words *set, uint32_t n, uint32_t key, uint32_t value)
+{
+    const uint32_t both[] = {key, value};
+    return words_add(set, bytes_of(both, sizeof both)) < n;
 }
 
 /* --- regular --- */
@@ -93,6 +91,8 @@ uint64_t regular_judge(struct history *h, struct operations *example)
     struct regular *r = regular_new(always);
     uint32_t *writes = must_alloc(actions + 1, sizeof *writes);
     struct reading *reads = must_alloc(actions + 1, sizeof *reads);
+    struct words begun; /* The writes that were invoked so far. */
+    words_init(&begun);
     begin_keys(r, h);
     for (uint32_t i = 0; i < n && example->n == 0; i++) {
         const struct moment *m = &all[i];
@@ -104,20 +104,26 @@ uint64_t regular_judge(struct history *h, struct operations *example)
         if (m->over && is_read) {
             const struct known *missed = &reads[m->number].written;
             uint64_t found = value_of(value);
+            uint32_t first = history_first(h, a->key);
+            bool initial = value == first || first == VALUE_ANY || value == VALUE_ANY;
             judged += missed->write != 0;
-            if (regular_answer(r, &reads[m->number], &found, 1, false, 0).old) {
+            if (!initial && !add_pair(&begun, begun.n, a->key, value)) {
+                operations_add_copy(example, m->operation);
+            } else if (regular_answer(r, &reads[m->number], &found, 1, false, 0).old) {
                 if (missed->event) /* Else it was there at first. */
-                    show(example, all[missed->event - 1].operation);
-                show(example, m->operation);
+                    operations_add_copy(example, all[missed->event - 1].operation);
+                operations_add_copy(example, m->operation);
             }
         }
         if (!action_writes(&h->datatype, a, &value))
             continue;
+        (void)add_pair(&begun, 0, a->key, value);
         if (m->over)
             regular_confirm(r, writes[m->number], 0, m->at, i + 1);
         else
             writes[m->number] = regular_write(r, key, value_of(value), m->at);
     }
+    words_free(&begun);
     free(writes);
     free(reads);
     regular_free(r);
@@ -135,7 +141,8 @@ struct quiet { /* A key, once nobody writes it any more. */
     uint32_t value;
 };
 
-static struct quiet *quiet_of(struct history *h, const struct moment *all, uint32_t n, bool *open)
+static struct quiet *quiet_of(struct history *h, const struct moment *all, uint32_t n,
+                              struct words *open)
 {
     struct quiet *keys = must_alloc(h->keys.n, sizeof *keys);
     uint32_t value;
@@ -147,7 +154,8 @@ static struct quiet *quiet_of(struct history *h, const struct moment *all, uint3
         struct quiet *q = &keys[a->key];
         if (!action_writes(&h->datatype, a, &value))
             continue;
-        open[value] |= o->fate != FATE_OK; /* It may come at any time. */
+        if (o->fate != FATE_OK) /* It may come at any time. */
+            (void)add_pair(open, 0, a->key, value);
         if (!all[i].over || all[i].at < q->at)
             continue;
         q->at = all[i].at;
@@ -162,30 +170,31 @@ uint64_t converged_judge(struct history *h, uint64_t within_ns, struct operation
     uint32_t n, actions, value;
     uint64_t judged = 0;
     struct moment *all = moments_of(h, &n, &actions);
-    for (uint32_t i = 0; i < n; i++) /* Sums are words from now on. */
-        (void)action_writes(&h->datatype, &all[i].operation->actions[all[i].action], &value);
-    bool *open = must_alloc(h->datatype.words.n, sizeof *open);
-    struct quiet *keys = quiet_of(h, all, n, open);
+    struct words open;
+    words_init(&open);
+    struct quiet *keys = quiet_of(h, all, n, &open);
+    uint32_t n_open = open.n;
     for (uint32_t i = 0; i < n && example->n == 0; i++) {
         const struct operation *o = all[i].operation;
         const struct action *a = &o->actions[all[i].action];
         struct quiet *q = &keys[a->key];
         bool early =
             o->invoked < q->at || (q->ns && o->invoke_ns && o->invoke_ns < q->ns + within_ns);
-        if (!all[i].over || early || !action_reads(a, &value) || open[value])
+        if (!all[i].over || early || !action_reads(a, &value) ||
+            add_pair(&open, n_open, a->key, value))
             continue;
         judged += q->reader != NULL;
         if (q->reader && q->value != value) {
             if (q->writer)
-                show(example, q->writer);
-            show(example, q->reader);
-            show(example, o);
+                operations_add_copy(example, q->writer);
+            operations_add_copy(example, q->reader);
+            operations_add_copy(example, o);
         }
         q->reader = o;
         q->value = value;
     }
     free(keys);
-    free(open);
+    words_free(&open);
     free(all);
     return judged;
 }
@@ -207,7 +216,7 @@ uint64_t available_judge(const struct history *h, struct operations *example)
         const struct operation *o = h->operations.all[i];
         judged += o->complete_event != 0;
         if (example->n == 0 && is_refused(o))
-            show(example, o);
+            operations_add_copy(example, o);
     }
     return judged;
 }

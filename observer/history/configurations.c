@@ -1,6 +1,6 @@
 #include "history/configurations.h"
 
-#include "base/check.h"
+#include "base/exhausted.h"
 #include "base/hash.h"
 #include "base/must.h"
 
@@ -51,8 +51,7 @@ static void table_all(struct configurations *c)
         while (2 * (c->n + 1) > c->table_cap)
             c->table_cap *= 2;
         free(c->table);
-        c->table = calloc(c->table_cap, sizeof *c->table);
-        CHECK(c->table);
+        c->table = memory_required(calloc(c->table_cap, sizeof *c->table));
         c->tabled = 0;
     }
     for (; c->tabled < c->n; c->tabled++)

@@ -6,10 +6,10 @@
 #include "history/unwritten.h"
 
 #include <inttypes.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 enum {
     SLICE_STEPS = 20000,
@@ -28,6 +28,9 @@ static const char *const names[] = {"linearizable",
                                     "serializable",
                                     "snapshot-isolation",
                                     "read-committed",
+                                    "read-uncommitted",
+                                    "strong-snapshot-isolation",
+                                    "strong-session-snapshot-isolation",
                                     "regular",
                                     "converged",
                                     "available"};
@@ -37,10 +40,29 @@ const char *consistency_name(enum consistency c)
     return names[c];
 }
 
+/* Elle's and Adya's names. Repeatable read differs from serializable only for predicate reads, and
+ * these histories have none. */
+static const struct {
+    const char *name;
+    enum consistency means;
+} aliases[] = {{"strong-serializable", CONSISTENCY_STRICT_SERIALIZABLE},
+               {"strong-session-serializable", CONSISTENCY_SEQUENTIAL},
+               {"conflict-serializable", CONSISTENCY_SERIALIZABLE},
+               {"repeatable-read", CONSISTENCY_SERIALIZABLE},
+               {"PL-SS", CONSISTENCY_STRICT_SERIALIZABLE},
+               {"PL-3", CONSISTENCY_SERIALIZABLE},
+               {"PL-2.99", CONSISTENCY_SERIALIZABLE},
+               {"PL-SI", CONSISTENCY_SNAPSHOT_ISOLATION},
+               {"PL-2", CONSISTENCY_READ_COMMITTED},
+               {"PL-1", CONSISTENCY_READ_UNCOMMITTED}};
+
 bool consistency_parse(const char *text, enum consistency *c)
 {
+    text += *text == ':';
+    for (size_t i = 0; i < sizeof aliases / sizeof aliases[0]; i++)
+        text = strcasecmp(text, aliases[i].name) == 0 ? names[aliases[i].means] : text;
     for (enum consistency i = 0; i < CONSISTENCIES; i++)
-        if (strcmp(text, names[i]) == 0) {
+        if (strcasecmp(text, names[i]) == 0) {
             *c = i;
             return true;
         }
@@ -68,38 +90,13 @@ enum consistency consistency_weakest(enum consistency c)
                                                : CONSISTENCY_READ_COMMITTED;
 }
 
-__attribute__((format(printf, 3, 4))) static void say(struct judgement *j, enum verdict v,
-                                                      const char *format, ...)
-{
-    va_list args;
-    va_start(args, format);
-    j->verdict = v;
-    (void)vsnprintf(j->sentence, sizeof j->sentence, format, args);
-    va_end(args);
-}
-
-static bool is_over(const struct patience *p)
-{
-    return p->ends && p->ends(p->ctx);
-}
-
-/* `far`: how far it came. */
-static void give_up(struct judgement *j, const struct patience *p, const char *far)
-{
-    if (is_over(p))
-        say(j, VERDICT_UNKNOWN, "%s were used up: %s",
-            p->what ? p->what : "the steps of the search", far);
-    else
-        say(j, VERDICT_UNKNOWN, "the search was given up, it has too many orders to try: %s", far);
-}
-
 static enum progress search(struct linear *l, const struct patience *patience)
 {
     enum progress p;
     do {
         uint64_t steps = SLICE_STEPS;
         p = linear_run(l, &steps);
-    } while (p == PROGRESS_MORE && !is_over(patience));
+    } while (p == PROGRESS_MORE && !patience_is_over(patience));
     return p;
 }
 
@@ -133,121 +130,105 @@ static bool judge_unwritten(struct history *h, bool real_time, struct judgement 
     bool first = j->base[key] == u.operation->actions[0].value;
     j->base[key] = u.before;
     operations_add(&j->example, u.operation);
-    say(j, VERDICT_REFUTED, "no order explains what this one was answered: %s",
-        first ? "nobody had written it anew" : "nobody had written it");
+    judgement_say(j, VERDICT_REFUTED, "no order explains this operation: %s",
+                  first ? "it saw the initial value after that had been overwritten"
+                        : "it saw a value that no operation had written");
     return true;
-}
-
-static uint64_t answered(const struct history *h)
-{
-    uint64_t n = 0;
-    for (uint32_t i = 0; i < h->operations.n; i++)
-        n += h->operations.all[i]->fate == FATE_OK;
-    return n;
 }
 
 static void judge_linear(struct history *h, const struct patience *patience, struct judgement *j)
 {
     struct linear l;
-    char far[96];
+    char progress[96];
     uint64_t explained = 0;
     if (judge_unwritten(h, true, j))
         return;
     enum progress p = search_wider(&l, h, patience, &explained);
     if (p == PROGRESS_REFUTED) {
         j->base = linear_smallest(&l, SMALLEST_STEPS, &j->example);
-        say(j, VERDICT_REFUTED, "no order of these %u explains what was answered", j->example.n);
+        judgement_say(j, VERDICT_REFUTED,
+                      "no order that respects real time explains the results of %s",
+                      counted(j->example.n, "operation").text);
     } else if (p == PROGRESS_DONE) {
-        say(j, VERDICT_PROVEN,
-            "each of %u operations can have happened at a point between its invocation and its "
-            "completion",
-            h->operations.n);
+        judgement_say(j, VERDICT_PROVEN,
+                      "an order that respects real time explains the results of %s",
+                      counted(history_succeeded(h), "successful operation").text);
     } else {
-        (void)snprintf(far, sizeof far, "it came to answer %" PRIu64 " of %" PRIu64, explained,
-                       answered(h));
-        give_up(j, patience, far);
+        (void)snprintf(progress, sizeof progress, "it had explained %" PRIu64 " of %u results",
+                       explained, history_succeeded(h));
+        judgement_give_up(j, patience, progress);
     }
     linear_free(&l);
 }
 
-static void judge_sequential(struct history *h, const struct patience *patience,
+/* `order` describes the orders that count, for the sentence. */
+static void judge_sequential(struct history *h, const char *order, const struct patience *patience,
                              struct judgement *j)
 {
     bool refuted = false;
     uint64_t states;
-    char far[64];
+    char progress[64];
     judge_linear(h, patience, j);
     if (j->verdict == VERDICT_PROVEN) {
-        say(j, VERDICT_PROVEN, "it is linearizable, and thereby sequential");
+        judgement_say(j, VERDICT_PROVEN,
+                      "the history is linearizable, which is a stronger guarantee");
         return;
     }
     judgement_free(j);
     j->judged = h->operations.n;
+    h->datatype.n_taken = 0; /* What is known about the future of a queue assumes real time. */
     if (judge_unwritten(h, false, j))
         return;
     if (!sequential_judge(h, patience, &refuted, &j->example, &states)) {
-        (void)snprintf(far, sizeof far, "it looked at %" PRIu64 " states", states);
-        give_up(j, patience, far);
-    } else if (refuted)
-        say(j, VERDICT_REFUTED, "no order of these %u that keeps each client's explains them",
-            j->example.n);
-    else
-        say(j, VERDICT_PROVEN,
-            "all of %u operations can have happened in one order that keeps "
-            "each client's",
-            h->operations.n);
+        (void)snprintf(progress, sizeof progress, "it had visited %" PRIu64 " states", states);
+        judgement_give_up(j, patience, progress);
+    } else {
+        judgement_say(j, refuted ? VERDICT_REFUTED : VERDICT_PROVEN,
+                      "%s %s explains the results of %s", refuted ? "no" : "an", order,
+                      counted(refuted ? j->example.n : history_succeeded(h), "operation").text);
+    }
 }
 
-static void judge_sessions(struct history *h, enum consistency c, struct judgement *j)
+static void judge_sessions(struct history *h, enum consistency c, const struct patience *patience,
+                           struct judgement *j)
 {
-    static const char *const kept[] = {
-        [CONSISTENCY_READ_YOUR_WRITES] = "found what the client itself had written, or newer",
-        [CONSISTENCY_MONOTONIC_READS] = "found what the client had read before, or newer",
-        [CONSISTENCY_MONOTONIC_WRITES] = "came after the writes that the client had made before",
-        [CONSISTENCY_WRITES_FOLLOW_READS] = "came after what the client had read before",
-    };
-    struct unwritten u = unwritten_find(h, true); /* For what was there at first. */
-    free(u.operation);
-    uint64_t judged = sessions_judge(h, c, &j->example);
-    if (j->example.n)
-        say(j, VERDICT_REFUTED, "these %u say of versions that each is older than the other",
-            j->example.n);
-    else if (judged)
-        say(j, VERDICT_PROVEN, "as far as the order of versions is known, each of %" PRIu64 " %s",
-            judged, kept[c]);
-    else
-        say(j, VERDICT_NOTHING, "nothing that happened put it to the test");
+    sessions_judge(h, c, patience, j);
+    if (j->verdict != VERDICT_UNKNOWN)
+        return;
+    struct judgement linear = {0};
+    judge_linear(h, patience, &linear);
+    if (linear.verdict == VERDICT_PROVEN)
+        judgement_say(j, VERDICT_PROVEN,
+                      "the history is linearizable, which is a stronger guarantee");
+    judgement_free(&linear);
 }
 
 static void judge_answers(struct history *h, enum consistency c, struct judgement *j)
 {
-    struct unwritten u = unwritten_find(h, true); /* For what was there at first. */
-    free(u.operation);
+    static const struct {
+        const char *unit, *passed, *failed;
+    } words[CONSISTENCIES] = {
+        [CONSISTENCY_REGULAR] =
+            {"read", "every read returned the latest completed write or a concurrent one",
+             "a read returned neither the latest completed write nor a concurrent one"},
+        [CONSISTENCY_CONVERGED] = {"read",
+                                   "all reads agreed after the last write and the last fault",
+                                   "two reads disagreed after the last write and the last fault"},
+        [CONSISTENCY_AVAILABLE] = {"request", "every request got a response that was not an error",
+                                   "a request timed out or failed"}};
     if (c == CONSISTENCY_REGULAR)
         j->judged = regular_judge(h, &j->example);
     else if (c == CONSISTENCY_CONVERGED)
         j->judged = converged_judge(h, CONVERGES_NS, &j->example);
     else
         j->judged = available_judge(h, &j->example);
-    if (j->judged == 0)
-        say(j, VERDICT_NOTHING, "nothing that happened put it to the test");
-    else if (c == CONSISTENCY_REGULAR && j->example.n)
-        say(j, VERDICT_REFUTED, "this read is older than what had been written before it began");
-    else if (c == CONSISTENCY_REGULAR)
-        say(j, VERDICT_PROVEN,
-            "each of %" PRIu64 " reads found the last write that was over before it began, or a "
-            "newer one",
-            j->judged);
-    else if (c == CONSISTENCY_CONVERGED && j->example.n)
-        say(j, VERDICT_REFUTED, "nobody wrote any more, and these read different things");
-    else if (c == CONSISTENCY_CONVERGED)
-        say(j, VERDICT_PROVEN,
-            "once nobody wrote any more, each of %" PRIu64 " reads found what the one before had",
-            j->judged);
-    else if (j->example.n)
-        say(j, VERDICT_REFUTED, "this one got no answer, or an error");
+    if (j->example.n)
+        judgement_say(j, VERDICT_REFUTED, "%s", words[c].failed);
+    else if (j->judged == 0)
+        judgement_say(j, VERDICT_NOTHING, "no operation in this history tests this guarantee");
     else
-        say(j, VERDICT_PROVEN, "each of %" PRIu64 " requests was answered", j->judged);
+        judgement_say(j, VERDICT_PROVEN, "%s (%s checked)", words[c].passed,
+                      counted(j->judged, words[c].unit).text);
 }
 
 /* As if each had a client of its own: then there is no order to keep. */
@@ -260,7 +241,7 @@ static void judge_in_any_order(struct history *h, const struct patience *patienc
         clients[i] = l->all[i]->client;
         l->all[i]->client = i;
     }
-    judge_sequential(h, patience, j);
+    judge_sequential(h, "order", patience, j);
     for (uint32_t i = 0; i < j->example.n; i++)
         j->example.all[i]->client = clients[j->example.all[i]->client];
     for (uint32_t i = 0; i < l->n; i++)
@@ -268,20 +249,89 @@ static void judge_in_any_order(struct history *h, const struct patience *patienc
     free(clients);
 }
 
-/* Where circles do not decide, a search may: of registers, whose order of versions hides. */
+/* With repeated values, the linearizability checker can succeed where the search over transactions
+ * ran out of memory, because it treats unrelated keys separately. */
 static void judge_transactions(struct history *h, enum consistency c,
                                const struct patience *patience, struct judgement *j)
 {
-    if (transactions_judge(h, c, j))
+    transactions_judge(h, c, patience, j);
+    if (j->verdict != VERDICT_UNKNOWN || transactions_use_lists(h) || h->numbered ||
+        patience_is_over(patience))
         return;
-    if (c == CONSISTENCY_STRICT_SERIALIZABLE)
+    struct judgement linear = {.judged = j->judged};
+    judge_linear(h, patience, &linear);
+    if (linear.verdict == VERDICT_REFUTED && c == CONSISTENCY_STRICT_SERIALIZABLE) {
+        *j = linear;
+        return;
+    }
+    if (linear.verdict == VERDICT_PROVEN)
+        transactions_pass(h, c, j);
+    judgement_free(&linear);
+}
+
+static void judge_operations(struct history *h, enum consistency c, const struct patience *patience,
+                             struct judgement *j)
+{
+    if (c == CONSISTENCY_LINEARIZABLE) {
         judge_linear(h, patience, j);
-    else if (c == CONSISTENCY_SEQUENTIAL)
-        judge_sequential(h, patience, j);
-    else if (c == CONSISTENCY_SERIALIZABLE)
+    } else if (c == CONSISTENCY_SERIALIZABLE) {
         judge_in_any_order(h, patience, j);
-    else
-        say(j, VERDICT_UNKNOWN, "nothing contradicts it, and nothing shows that it was kept");
+    } else if (c == CONSISTENCY_SEQUENTIAL) {
+        judge_sequential(h, "order that respects each client's order", patience, j);
+    } else {
+        free(unwritten_find(h, true).operation); /* It also guesses the initial values. */
+        if (c >= CONSISTENCY_REGULAR)
+            judge_answers(h, c, j);
+        else
+            judge_sessions(h, c, patience, j);
+    }
+}
+
+/* --- what a verdict rests on --- */
+
+static bool fails_if_empty(struct history *h, enum consistency c, const struct patience *patience)
+{
+    uint32_t *guessed = h->first;
+    bool any = false;
+    for (uint32_t key = 1; guessed && key < h->keys.n; key++)
+        any |= guessed[key] != VALUE_ABSENT;
+    if (!any || !h->typed || h->initial != VALUE_ANY)
+        return false;
+    struct judgement j = {0};
+    h->initial = VALUE_ABSENT;
+    h->first = NULL;
+    judge_operations(h, c, patience, &j);
+    h->initial = VALUE_ANY;
+    h->first = guessed;
+    bool fails = j.verdict == VERDICT_REFUTED;
+    judgement_free(&j);
+    return fails;
+}
+
+static void note_unchecked_keys(const struct history *h, struct judgement *j)
+{
+    bool *obscure = history_obscure_keys(h);
+    uint32_t n = 0;
+    for (uint32_t key = 0; key < h->keys.n; key++)
+        n += obscure[key];
+    if (n > 0)
+        judgement_assume(j,
+                         "this check skips %s with appends, queue operations, expiry or increments "
+                         "whose result is unknown",
+                         counted(n, "key").text);
+    free(obscure);
+}
+
+static bool any_result(const struct history *h)
+{
+    for (uint32_t i = 0; i < h->operations.n; i++) {
+        const struct operation *o = h->operations.all[i];
+        for (uint32_t k = 0; k < o->n && o->fate == FATE_OK; k++)
+            if (!o->actions[k].refused &&
+                (o->actions[k].told || o->actions[k].kind != ACTION_READ || h->bank))
+                return true;
+    }
+    return false;
 }
 
 void consistency_judge(struct history *h, enum consistency c, const struct patience *patience,
@@ -289,84 +339,28 @@ void consistency_judge(struct history *h, enum consistency c, const struct patie
 {
     *into = (struct judgement){.judged = h->operations.n};
     if (!consistency_fits(h, &c)) {
-        say(into, VERDICT_NOTHING, "there is no judge of that for such a history");
-        return;
-    }
-    if (h->bank) {
+        judgement_say(into, VERDICT_NOTHING, "this model does not apply to this kind of history");
+    } else if (c != CONSISTENCY_AVAILABLE && !any_result(h)) {
+        into->judged = 0;
+        judgement_say(into, VERDICT_NOTHING, "%s, so there is nothing to check",
+                      h->transactional       ? "no transaction committed"
+                      : history_succeeded(h) ? "no operation returned a result"
+                                             : "no operation succeeded");
+    } else if (h->bank) {
         bank_judge(h, c, into);
-        return;
-    }
-    if (h->transactional) {
+    } else if (h->transactional) {
         judge_transactions(h, c, patience, into);
-        return;
+    } else {
+        judge_operations(h, c, patience, into);
+        if (c == CONSISTENCY_AVAILABLE)
+            return;
+        unwritten_assumed(h, c != CONSISTENCY_LINEARIZABLE, into);
+        if (c > CONSISTENCY_SEQUENTIAL && c != CONSISTENCY_SERIALIZABLE)
+            note_unchecked_keys(h, into);
+        if (into->verdict == VERDICT_PROVEN && fails_if_empty(h, c, patience)) {
+            size_t used = strlen(into->sentence);
+            (void)snprintf(into->sentence + used, sizeof into->sentence - used,
+                           ", but the check fails if registers start empty (--first nil)");
+        }
     }
-    if (c == CONSISTENCY_LINEARIZABLE)
-        judge_linear(h, patience, into);
-    else if (c == CONSISTENCY_SERIALIZABLE)
-        judge_in_any_order(h, patience, into);
-    else if (c == CONSISTENCY_SEQUENTIAL)
-        judge_sequential(h, patience, into);
-    else if (c >= CONSISTENCY_REGULAR)
-        judge_answers(h, c, into);
-    else
-        judge_sessions(h, c, into);
-    struct buf assumed = {0};
-    unwritten_assumed(h, &assumed);
-    (void)snprintf(into->assumed, sizeof into->assumed, "%.*s", (int)assumed.len,
-                   (const char *)assumed.base);
-    buf_free(&assumed);
-}
-
-void judgement_free(struct judgement *j)
-{
-    operations_free(&j->example);
-    free(j->base);
-    free(j->reasons);
-    *j = (struct judgement){0};
-}
-
-/* The keys of an example that do not begin empty. */
-static void print_base(const struct history *h, const struct judgement *j, struct buf *into)
-{
-    for (uint32_t key = 1; j->base && key < h->keys.n; key++) {
-        bool there = false;
-        for (uint32_t i = 0; i < j->example.n; i++)
-            there |= operation_touches(j->example.all[i], key);
-        if (!there || j->base[key] == VALUE_ABSENT)
-            continue;
-        buf_printf(into, "  before:%s", h->keys.all[key].len ? "" : " the value");
-        history_print_key(h, key, into);
-        buf_printf(into, " is ");
-        history_print_value(h, j->base[key], into);
-        buf_printf(into, "\n");
-    }
-}
-
-void judgement_print(const struct history *h, const struct judgement *j, const char *unit,
-                     struct buf *into)
-{
-    struct buf what = {0};
-    print_base(h, j, into);
-    buf_printf(into, "  %s%-12s %-50s %s\n", j->anomaly ? "   " : "", "client", "operation",
-               "between");
-    for (uint32_t i = 0; i < j->example.n; i++) {
-        const struct operation *o = j->example.all[i];
-        struct bytes client = h->clients.all[o->client];
-        buf_clear(&what);
-        history_print_operation(h, o, &what);
-        buf_printf(into, "  ");
-        if (j->anomaly)
-            buf_printf(into, "T%-2u", i + 1);
-        buf_printf(into, "%-12.*s %-50.*s %s%" PRIu64 " and ", (int)client.len,
-                   (const char *)client.base, (int)what.len, (const char *)what.base, unit,
-                   o->invoke_event);
-        if (o->fate == FATE_OK)
-            buf_printf(into, "%s%" PRIu64 "\n", unit, o->complete_event);
-        else
-            buf_printf(into, o->fate == FATE_DROPPED ? "did not happen\n" : "nobody knows\n");
-    }
-    for (uint32_t i = 0; i < j->n_reasons; i++)
-        buf_printf(into, "  T%u before T%u: %s\n", j->reasons[i].before + 1,
-                   j->reasons[i].after + 1, j->reasons[i].sentence);
-    buf_free(&what);
 }

@@ -20,7 +20,8 @@
  *
  * And of transactions, the strongest first (Adya, "Weak Consistency", 1999), as transactions.h
  * finds it: strict-serializable, which is linearizable of several keys at once; serializable, in
- * any order; snapshot-isolation; read-committed. */
+ * any order; snapshot-isolation, also with the order of real time or of each session;
+ * read-committed; read-uncommitted. */
 #ifndef ORRERY_HISTORY_CONSISTENCY_H
 #define ORRERY_HISTORY_CONSISTENCY_H
 
@@ -38,6 +39,9 @@ enum consistency {
     CONSISTENCY_SERIALIZABLE,
     CONSISTENCY_SNAPSHOT_ISOLATION,
     CONSISTENCY_READ_COMMITTED,
+    CONSISTENCY_READ_UNCOMMITTED,
+    CONSISTENCY_STRONG_SNAPSHOT_ISOLATION,
+    CONSISTENCY_SESSION_SNAPSHOT_ISOLATION,
     CONSISTENCY_REGULAR,
     CONSISTENCY_CONVERGED,
     CONSISTENCY_AVAILABLE,
@@ -57,8 +61,10 @@ enum consistency consistency_weakest(enum consistency c);
 struct patience {
     bool (*ends)(void *ctx); /* Asked now and then. NULL: never. */
     void *ctx;
-    const char *what; /* There was of it: "all 60 seconds". */
+    const char *what; /* The limit in words: "60 seconds". */
 };
+
+bool patience_is_over(const struct patience *p); /* `p` may be NULL. */
 
 #define CONVERGES_NS UINT64_C(10000000000) /* After the last write and the last fault. */
 
@@ -83,6 +89,17 @@ struct judgement {
 void consistency_judge(struct history *h, enum consistency c, const struct patience *patience,
                        struct judgement *into);
 void judgement_free(struct judgement *j);
+void judgement_say(struct judgement *j, enum verdict v, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+void judgement_assume(struct judgement *j, const char *format, ...) /* Adds to `assumed`. */
+    __attribute__((format(printf, 2, 3)));
+void judgement_give_up(struct judgement *j, const struct patience *p, const char *progress);
+
+struct counted {
+    char text[64];
+};
+struct counted counted(uint64_t n, const char *noun); /* "1 read", "2 reads" */
+
 /* The example as a table: who, what, from when until when. `unit` is "line " or "e". */
 void judgement_print(const struct history *h, const struct judgement *j, const char *unit,
                      struct buf *into);
@@ -92,15 +109,16 @@ void bank_judge(const struct history *h, enum consistency c, struct judgement *j
 /* sequential.c: false when its patience or its memory ended, after so many states. */
 bool sequential_judge(struct history *h, const struct patience *patience, bool *refuted,
                       struct operations *example, uint64_t *states);
-/* sessions.c: how much was put to the test; the example is empty unless it is refuted. */
-uint64_t sessions_judge(struct history *h, enum consistency c, struct operations *example);
+/* sessions.c */
+void sessions_judge(struct history *h, enum consistency c, const struct patience *patience,
+                    struct judgement *j);
 /* The value that an action read or wrote; false: none, or it is not told. */
 bool action_reads(const struct action *a, uint32_t *value);
 bool action_writes(struct datatype *m, const struct action *a, uint32_t *value);
-/* Appends, ends in time and untold sums leave values that nobody told: their keys are not judged.
- */
-bool action_is_obscure(const struct action *a);
-/* answers.c: the same as of sessions. */
+/* By key: appends, expiry or unanswered increments left values that the history does not show, so
+ * checks that compare reads with writes skip it. To be freed. */
+bool *history_obscure_keys(const struct history *h);
+/* answers.c: these return how many cases they checked; the example is empty unless one failed. */
 uint64_t regular_judge(struct history *h, struct operations *example);
 uint64_t converged_judge(struct history *h, uint64_t within_ns, struct operations *example);
 uint64_t available_judge(const struct history *h, struct operations *example);

@@ -48,11 +48,13 @@ static void know_messages(struct trial *t)
         if (!f->message)
             continue;
         enum fate fate = owner(t, l)->fate;
-        if (f->sent && (!m->sent || fate != FATE_DROPPED))
+        if (f->sent && (!m->sent || (fate != FATE_DROPPED && m->sends == 0)))
             m->sent = l + 1;
         if (!f->sent && fate == FATE_OK && !m->read)
             m->read = l + 1;
-        m->sends += f->sent;
+        if (f->sent && fate != FATE_DROPPED && (!m->sends || owner(t, l)->invoked < m->first_sent))
+            m->first_sent = owner(t, l)->invoked;
+        m->sends += f->sent && fate != FATE_DROPPED;
     }
 }
 
@@ -66,8 +68,9 @@ static void know_committed(struct trial *t)
         if (f->who == NOBODY || !f->sent)
             continue;
         enum fate fate = owner(t, l)->fate;
+        const struct message *m = &t->messages[f->message];
         t->committed[f->who] |=
-            fate == FATE_OK || (fate == FATE_UNKNOWN && t->messages[f->message].read);
+            fate == FATE_OK || (fate == FATE_UNKNOWN && m->read && m->sends == 1);
     }
 }
 
@@ -178,7 +181,7 @@ static void judge_read(struct trial *t, uint32_t l)
     const struct fact *f = &t->facts[l];
     const struct message *m = &t->messages[f->message];
     const struct operation *reader = owner(t, l);
-    if (m->sent && t->facts[m->sent - 1].who == f->who) {
+    if (m->sent && m->sends <= 1 && t->facts[m->sent - 1].who == f->who) {
         broke(t, BREACH_OWN, l, NOBODY);
         return;
     }
@@ -189,7 +192,7 @@ static void judge_read(struct trial *t, uint32_t l)
         broke(t, BREACH_MADE_UP, l, NOBODY);
     else if (owner(t, m->sent - 1)->fate == FATE_DROPPED)
         broke(t, BREACH_ABORTED, l, m->sent - 1);
-    else if (m->sends == 1 && reader->completed < owner(t, m->sent - 1)->invoked)
+    else if (reader->completed < m->first_sent)
         broke(t, BREACH_EARLY, l, m->sent - 1);
 }
 
@@ -198,7 +201,7 @@ static void judge_committed(struct trial *t)
 {
     bool sent = false;
     for (uint32_t m = 1; m < t->message_words.n && !sent; m++)
-        sent = t->messages[m].sends;
+        sent = t->messages[m].sent;
     for (uint32_t l = 0; l < t->h->n_logged && sent; l++)
         if (t->facts[l].message && !t->facts[l].sent)
             judge_read(t, l);
@@ -257,7 +260,8 @@ static void judge_sent(struct trial *t, struct client *c, uint32_t client, uint3
         if (t->places[place].rank <= t->places[delivery_place(t, sent->logged)].rank)
             broke(t, BREACH_ORDER, sent->logged, l);
     }
-    *sent = (struct last){client + 1, l};
+    if (owner(t, l)->fate == FATE_OK) /* One that timed out may arrive after later ones. */
+        *sent = (struct last){client + 1, l};
 }
 
 static void note_moved(const struct trial *t, struct client *c, uint32_t who)

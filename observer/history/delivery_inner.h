@@ -4,8 +4,6 @@
 
 #include "history/delivery.h"
 
-#define NOBODY UINT32_MAX
-
 /* What is known of one of history.logged. */
 struct fact {
     uint32_t who;            /* Its operation; NOBODY: none that counts. */
@@ -15,7 +13,8 @@ struct fact {
 
 /* A value in a partition, whoever sent or polled it. By history.logged, each + 1; 0: none. */
 struct message {
-    uint32_t sends, places; /* So many. */
+    uint32_t sends, places; /* So many; sends that failed do not count. */
+    uint64_t first_sent;    /* When the earliest of these sends was invoked. */
     uint32_t sent, read, found;
 };
 

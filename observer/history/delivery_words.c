@@ -85,8 +85,8 @@ static void put_circle(const struct trial *t, struct judgement *j, struct buf *i
         (void)show(t, t->messages[t->facts[read].message].sent - 1, j);
     }
     buf_printf(into,
-               "circular information flow (G1c): each of these %u transactions read what the next "
-               "one sent, and the last what the first did",
+               "circular information flow (G1c): %u transactions form a cycle in which each one "
+               "read a record that the next one sent",
                t->n_circle);
 }
 
@@ -98,83 +98,92 @@ static void put_breach(const struct trial *t, enum breach breach, struct judgeme
     switch (breach) {
     case BREACH_LOST:
         buf_printf(into,
-                   "lost write: T%u sent %s to%s, to offset %" PRId64 "; T%u read offset %" PRId64
-                   ", and no poll that succeeded has %s",
+                   "lost write: T%u sent %s to partition%s at offset %" PRId64
+                   ", and T%u read offset %" PRId64 ", but no successful poll returned %s",
                    a.t, a.value, a.key, a.offset, b.t, b.offset, a.value);
         break;
     case BREACH_TWICE:
-        buf_printf(into, "duplicate: %s is in%s at offset %" PRId64 " and at %" PRId64, a.value,
-                   a.key, a.offset, b.offset);
+        buf_printf(into,
+                   "duplicate: %s is in partition%s at both offset %" PRId64 " and offset %" PRId64,
+                   a.value, a.key, a.offset, b.offset);
         break;
     case BREACH_UNLIKE:
         buf_printf(into,
-                   "inconsistent offsets: at offset %" PRId64 " of%s T%u has %s, and T%u has %s",
+                   "inconsistent offsets: at offset %" PRId64
+                   " of partition%s, T%u saw %s but T%u saw %s",
                    a.offset, a.key, a.t, a.value, b.t, b.value);
         break;
     case BREACH_SKIPS:
     case BREACH_SKIPS_INSIDE:
         buf_printf(into,
-                   "skipped: T%u read%s up to offset %" PRId64 ", then %s went on at %" PRId64
-                   ", and left out %u between",
-                   a.t, a.key, a.offset, a.t == b.t ? "it" : "T2 of the same reader", b.offset,
-                   between(t, one, other));
+                   "poll skipped records: T%u read partition%s up to offset %" PRId64
+                   ", then %s continued at offset %" PRId64 " and missed %s",
+                   a.t, a.key, a.offset, a.t == b.t ? "it" : "the same consumer (T2)", b.offset,
+                   counted(between(t, one, other), "record").text);
         break;
     case BREACH_BACK:
     case BREACH_BACK_INSIDE:
         buf_printf(into,
-                   "gone back: T%u read%s up to offset %" PRId64 ", then %s went on at %" PRId64,
-                   a.t, a.key, a.offset, a.t == b.t ? "it" : "T2 of the same reader", b.offset);
+                   "nonmonotonic poll: T%u read partition%s up to offset %" PRId64
+                   ", then %s went back to offset %" PRId64,
+                   a.t, a.key, a.offset, a.t == b.t ? "it" : "the same consumer (T2)", b.offset);
         break;
     case BREACH_ORDER:
-        buf_printf(into, "out of order: a client sent %s to%s and then %s, which stands before it",
+        buf_printf(into,
+                   "nonmonotonic send: a producer sent %s to partition%s and then %s, but the log "
+                   "has them in the opposite order",
                    a.value, a.key, b.value);
         break;
     case BREACH_ABORTED:
-        buf_printf(into, "aborted read (G1a): T%u read %s in%s, which T%u sent and took back", a.t,
-                   a.value, a.key, b.t);
+        buf_printf(into,
+                   "aborted read (G1a): T%u read %s from partition%s, but the send in T%u failed",
+                   a.t, a.value, a.key, b.t);
         break;
     case BREACH_OWN:
-        buf_printf(into, "uncommitted read: T%u read %s in%s, which it was itself still sending",
-                   a.t, a.value, a.key);
+        buf_printf(
+            into,
+            "precommitted read: T%u read its own record %s from partition%s before it committed",
+            a.t, a.value, a.key);
         break;
     case BREACH_MADE_UP:
-        buf_printf(into, "made up: T%u read %s in%s, which nobody sent", a.t, a.value, a.key);
+        buf_printf(into, "garbage read: T%u read %s from partition%s, which no producer sent", a.t,
+                   a.value, a.key);
         break;
     default:
-        buf_printf(into, "future read: T%u read %s in%s before T%u sent it", a.t, a.value, a.key,
-                   b.t);
+        buf_printf(into, "future read: T%u read %s from partition%s before T%u sent it", a.t,
+                   a.value, a.key, b.t);
     }
     if (t->broken[breach].n > 1)
-        buf_printf(into, "; %" PRIu64 " more are like it", t->broken[breach].n - 1);
+        buf_printf(into, " (%" PRIu64 " cases in total)", t->broken[breach].n);
 }
 
 static void put_kept(const struct trial *t, enum delivered promise, struct judgement *j,
                      struct buf *into)
 {
     static const char *const kept[DELIVERIES] = {
-        "confirmed records that readers came to was read",
-        "records stands at one offset",
-        "offsets has the same record for all",
-        "records that were read after another is the next one",
-        "records stands behind what its client had sent before",
-        "records that were read had been sent, and was not taken back",
+        "no acknowledged record was lost",
+        "no record was duplicated",
+        "all clients saw the same record at each offset",
+        "no consumer skipped records or went backward",
+        "each producer's records are in the order in which it sent them",
+        "consumers read only records that were sent and not aborted",
     };
     bool open = promise == DELIVERY_CONFIRMED && t->unseen > 0;
     j->verdict = open                      ? VERDICT_UNKNOWN
                  : t->judged[promise] == 0 ? VERDICT_NOTHING
                                            : VERDICT_PROVEN;
     if (open)
-        buf_printf(into,
-                   "nobody read %" PRIu64 " of the confirmed records, nor any behind them: whether "
-                   "they are lost is not known%s",
-                   t->unseen,
-                   t->h->unread ? "; some polls do not tell what they were given, but the "
-                                  "history.txt beside this file may"
-                                : "");
+        buf_printf(
+            into, "no consumer read far enough to show whether %s survived%s",
+            counted(t->unseen, "acknowledged record").text,
+            t->h->unread
+                ? "; some polls have no result in this file, so try the history.txt next to it"
+                : "");
     else if (j->verdict == VERDICT_NOTHING)
-        buf_printf(into, "nothing that happened put it to the test");
+        buf_printf(into, "no operation in this history tests this guarantee");
     else
-        buf_printf(into, "each of %" PRIu64 " %s", t->judged[promise], kept[promise]);
+        buf_printf(into, "%s (%s checked)", kept[promise],
+                   counted(t->judged[promise], "record").text);
 }
 
 static void say(struct delivery *d, const char *promise, uint64_t judged, const struct buf *text)
@@ -213,7 +222,7 @@ uint32_t delivery_tell(const struct trial *t, struct delivery into[DELIVERIES + 
         say(&into[n++], names[p], t->judged[p], &text);
     }
     (void)snprintf(into[0].judgement.assumed, sizeof into[0].judgement.assumed,
-                   "each partition was read from its beginning by somebody");
+                   "some consumer read each partition from its beginning");
     buf_free(&text);
     return n;
 }

@@ -55,7 +55,7 @@ static void tell_all(struct telling *t)
 {
     const struct versions *v = t->d->versions;
     const struct operations *l = &v->history->operations;
-    uint32_t *last = must_alloc(v->history->clients.n, sizeof *last); /* + 1 */
+    uint32_t *before = history_predecessors(v->history);
     for (uint32_t i = 0; i < l->n; i++) {
         const struct operation *o = l->all[i];
         for (uint32_t k = 0; k < o->n && v->committed[i]; k++) {
@@ -65,14 +65,10 @@ static void tell_all(struct telling *t)
             else if (a->role != ROLE_INNER)
                 tell_write(t, i, a);
         }
-        if (!v->committed[i])
-            continue;
-        uint32_t before = last[o->client];
-        if (before && l->all[before - 1]->completed < o->invoked)
-            tell(t, before - 1, i, DEPENDS_PROCESS);
-        last[o->client] = i + 1;
+        if (v->committed[i] && before[i] != NOBODY)
+            tell(t, before[i], i, DEPENDS_PROCESS);
     }
-    free(last);
+    free(before);
 }
 
 void dependencies_find(struct dependencies *d, const struct versions *v)

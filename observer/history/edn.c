@@ -59,7 +59,7 @@ static bool more(struct edn *e, int depth)
         } else if (c == '#' && follows(e, "#_")) {
             e->at += 2;
             if (depth > EDN_DEPTH_MAX || !more(e, depth + 1) || !read_value(e, depth + 1))
-                (void)fault(e, "#_ stands before nothing");
+                (void)fault(e, "#_ is not followed by a value");
         } else if (c == ' ' || (c >= '\t' && c <= '\r') || c == ',') {
             e->line += c == '\n';
             e->at++;
@@ -78,13 +78,13 @@ bool edn_more(struct edn *e)
 static uint32_t add(struct edn *e, enum edn_kind kind, size_t begin)
 {
     if (e->n >= EDN_VALUES_MAX)
-        return fault(e, "one entry has too many values");
+        return fault(e, "an operation contains more than 1,048,576 values");
     if (e->n >= e->cap) {
         uint32_t cap = e->cap ? 2 * e->cap : 64;
         e->values = must_grow(e->values, e->cap, cap, sizeof *e->values);
         e->cap = cap;
     }
-    e->values[e->n] = (struct edn_value){kind, 0, 0, 0, begin, e->text.len - begin};
+    e->values[e->n] = (struct edn_value){.kind = kind, .begin = begin, .len = e->text.len - begin};
     return e->n++;
 }
 
@@ -141,9 +141,9 @@ static uint32_t read_string(struct edn *e)
         if (c != '\\')
             buf_append(&e->text, bytes_of(&c, 1));
         else if (!read_escape(e))
-            return fault(e, "a string has an escape that is none");
+            return fault(e, "a string contains an invalid escape sequence");
     }
-    return fault(e, "a string does not end");
+    return fault(e, "a string is missing its closing quote");
 }
 
 /* Asked of every byte. */
@@ -170,7 +170,7 @@ static uint32_t read_raw(struct edn *e, char end)
         if (c == '\\' && end == '"' && e->at + 1 < e->in.len)
             buf_append(&e->text, bytes_of(e->in.base + ++e->at, 1));
     }
-    return fault(e, "something that begins with # does not end");
+    return fault(e, "a value that begins with # is not closed");
 }
 
 static enum edn_kind kind_of_word(struct bytes word)
@@ -194,8 +194,9 @@ static uint32_t read_word(struct edn *e)
     e->at = at < e->in.len ? at : e->in.len;
     struct bytes word = bytes_of(e->in.base + from, e->at - from);
     if (word.len == 0)
-        return fault(e, e->in.base[from] < ' ' ? "there is a control character"
-                                               : "a bracket closes what was not opened");
+        return fault(e, e->in.base[from] < ' '
+                            ? "found an unexpected control character"
+                            : "a closing bracket has no matching opening bracket");
     enum edn_kind kind = kind_of_word(word);
     bool skip = kind == EDN_KEYWORD || (kind == EDN_NUMBER && word.base[0] == '+');
     if (kind == EDN_NUMBER && word.base[word.len - 1] == 'N')
@@ -204,6 +205,18 @@ static uint32_t read_word(struct edn *e)
     e->values[value].begin = IN_PLACE | (from + skip);
     e->values[value].len = word.len - skip;
     return value;
+}
+
+/* After the key of a map. In {"n1" :ok} the colon begins a keyword; in {"n1" : 5} it is JSON. */
+static void skip_json_colon(struct edn *e, int depth)
+{
+    bool adjacent = follows(e, ":");
+    if (!adjacent && (!more(e, depth) || !follows(e, ":")))
+        return;
+    uint8_t next = e->at + 1 < e->in.len ? e->in.base[e->at + 1] : ' ';
+    if (adjacent || ends_word(next) || next == '-' || (next >= '0' && next <= '9') ||
+        follows(e, ":null") || follows(e, ":true") || follows(e, ":false"))
+        e->at++;
 }
 
 static uint32_t read_many(struct edn *e, enum edn_kind kind, char close, int depth)
@@ -227,9 +240,8 @@ static uint32_t read_many(struct edn *e, enum edn_kind kind, char close, int dep
             e->values[whole].first = child;
         e->values[whole].n++;
         last = child;
-        if (kind == EDN_MAP && e->values[child].kind == EDN_STRING && e->values[whole].n % 2 &&
-            follows(e, ":"))
-            e->at++; /* JSON */
+        if (kind == EDN_MAP && e->values[child].kind == EDN_STRING && e->values[whole].n % 2)
+            skip_json_colon(e, depth);
     }
     return fault(e, "a bracket is not closed");
 }
@@ -261,7 +273,7 @@ static bool skip_tags(struct edn *e, int depth)
 
 bool edn_tags(struct edn *e)
 {
-    return skip_tags(e, 0) || fault(e, "a tag stands before nothing");
+    return skip_tags(e, 0) || fault(e, "a tag is not followed by a value");
 }
 
 static uint32_t read_value(struct edn *e, int depth)
@@ -269,7 +281,7 @@ static uint32_t read_value(struct edn *e, int depth)
     if (depth > EDN_DEPTH_MAX)
         return fault(e, "brackets are nested too deeply");
     if (!skip_tags(e, depth))
-        return fault(e, "a tag stands before nothing");
+        return fault(e, "a tag is not followed by a value");
     switch (e->in.base[e->at]) {
     case '"':
         return read_string(e);
@@ -282,7 +294,10 @@ static uint32_t read_value(struct edn *e, int depth)
     case '#':
         if (follows(e, "#{")) {
             e->at++;
-            return read_many(e, EDN_VECTOR, '}', depth);
+            uint32_t set = read_many(e, EDN_VECTOR, '}', depth);
+            if (set)
+                e->values[set].is_set = true;
+            return set;
         }
         return follows(e, "##") ? read_word(e) : read_raw(e, follows(e, "#<") ? '>' : '"');
     default:
@@ -314,6 +329,40 @@ bool edn_says(const struct edn *e, uint32_t value, const char *text)
     enum edn_kind kind = value ? e->values[value].kind : EDN_NIL;
     return (kind == EDN_KEYWORD || kind == EDN_STRING) &&
            bytes_equal(edn_text(e, value), bytes_str(text));
+}
+
+static void print_string(struct bytes text, struct buf *into)
+{
+    buf_append(into, bytes_str("\""));
+    for (size_t i = 0; i < text.len; i++) {
+        if (text.base[i] == '"' || text.base[i] == '\\' || text.base[i] < ' ')
+            buf_printf(into, "\\u%04x", text.base[i]);
+        else
+            buf_append(into, bytes_of(text.base + i, 1));
+    }
+    buf_append(into, bytes_str("\""));
+}
+
+bool edn_print(const struct edn *e, uint32_t value, struct buf *into)
+{
+    const struct edn_value *v = &e->values[value];
+    if (v->kind == EDN_MAP || v->is_set)
+        return false;
+    if (v->kind == EDN_STRING) {
+        print_string(edn_text(e, value), into);
+    } else if (v->kind == EDN_VECTOR) {
+        buf_append(into, bytes_str("["));
+        for (uint32_t child = v->first; child; child = e->values[child].next) {
+            buf_append(into, bytes_str(child == v->first ? "" : " "));
+            if (!edn_print(e, child, into))
+                return false;
+        }
+        buf_append(into, bytes_str("]"));
+    } else {
+        buf_append(into, bytes_str(v->kind == EDN_KEYWORD ? ":" : ""));
+        buf_append(into, v->kind == EDN_NIL ? bytes_str("nil") : edn_text(e, value));
+    }
+    return true;
 }
 
 uint32_t edn_get(const struct edn *e, uint32_t map, const char *keyword)

@@ -21,6 +21,7 @@ enum { EDN_VALUES_MAX = 1 << 20, EDN_DEPTH_MAX = 16 };
 
 struct edn_value {
     enum edn_kind kind;
+    bool is_set;    /* A vector that was written #{...}: its order means nothing. */
     uint32_t n;     /* Children. */
     uint32_t first; /* Child; then by next. 0: none. */
     uint32_t next;
@@ -53,6 +54,8 @@ uint32_t edn_read(struct edn *e);
 struct bytes edn_text(const struct edn *e, uint32_t value);
 bool edn_is(const struct edn *e, uint32_t value, enum edn_kind kind, const char *text);
 bool edn_says(const struct edn *e, uint32_t value, const char *text); /* A keyword or a string. */
+/* Appends a value in one canonical spelling. False if it contains a map or a set. */
+bool edn_print(const struct edn *e, uint32_t value, struct buf *into);
 uint32_t edn_get(const struct edn *e, uint32_t map, const char *keyword); /* 0: not there. */
 uint32_t edn_child(const struct edn *e, uint32_t value, uint32_t i);      /* 0: not there. */
 

@@ -1,6 +1,6 @@
 #include "history/frontier.h"
 
-#include "base/check.h"
+#include "base/exhausted.h"
 #include "base/hash.h"
 #include "base/must.h"
 
@@ -103,8 +103,7 @@ void frontier_free(struct frontier *f)
 
 void frontier_add_key(struct frontier *f, uint32_t key, uint32_t value)
 {
-    f->keys = realloc(f->keys, (f->n_keys + 1) * sizeof *f->keys);
-    CHECK(f->keys);
+    f->keys = memory_required(realloc(f->keys, (f->n_keys + 1) * sizeof *f->keys));
     f->keys[f->n_keys++] = key;
     struct configurations old = f->now;
     grow_scratch(f);

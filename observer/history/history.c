@@ -6,6 +6,7 @@
 
 #include <inttypes.h>
 #include <stdlib.h>
+#include <string.h>
 
 void operations_add(struct operations *l, struct operation *o)
 {
@@ -15,6 +16,13 @@ void operations_add(struct operations *l, struct operation *o)
         l->cap = cap;
     }
     l->all[l->n++] = o;
+}
+
+void operations_add_copy(struct operations *l, const struct operation *o)
+{
+    struct operation *copy = operation_new(o->n);
+    memcpy(copy, o, sizeof *o + o->n * sizeof o->actions[0]);
+    operations_add(l, copy);
 }
 
 static int by_invocation(const void *a, const void *b)
@@ -71,6 +79,31 @@ uint32_t history_first_state(const struct history *h, uint32_t key)
     return h->going ? datatype_going(first) : first;
 }
 
+uint32_t history_succeeded(const struct history *h)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < h->operations.n; i++)
+        n += h->operations.all[i]->fate == FATE_OK;
+    return n;
+}
+
+uint32_t *history_predecessors(const struct history *h)
+{
+    struct operation *const *all = h->operations.all;
+    uint32_t *before = must_alloc(h->operations.n, sizeof *before);
+    uint32_t *latest = must_alloc(h->clients.n, sizeof *latest); /* + 1 */
+    for (uint32_t i = 0; i < h->operations.n; i++) {
+        uint32_t other = latest[all[i]->client] - 1;
+        while (other != NOBODY && all[other]->completed >= all[i]->invoked) /* It was pipelined. */
+            other = before[other];
+        before[i] = other;
+        if (all[i]->fate == FATE_OK)
+            latest[all[i]->client] = i + 1;
+    }
+    free(latest);
+    return before;
+}
+
 static void print_word(const struct history *h, const struct words *w, uint32_t word,
                        struct buf *into)
 {
@@ -110,9 +143,9 @@ void history_print_key(const struct history *h, uint32_t key, struct buf *into)
 
 static void print_arguments(const struct history *h, const struct action *a, struct buf *into)
 {
-    static const char *const verbs[] = {"read",       "write",   "compare and set", "add",
-                                        "append",     "delete",  "exists",          "length",
-                                        "let expire", "enqueue", "dequeue",         "read"};
+    static const char *const verbs[] = {"read",   "write",   "compare-and-set", "add",
+                                        "append", "delete",  "exists",          "length",
+                                        "expire", "enqueue", "dequeue",         "read"};
     buf_printf(into, "%s", verbs[a->kind]);
     if (a->kind < ACTION_ENQUEUE ||
         a->kind == ACTION_LIST) /* A queue has no name, but perhaps one for each value. */
@@ -136,22 +169,22 @@ static void print_list(const struct history *h, const struct action *a, struct b
 {
     enum { SHOWN_MAX = 12 };
     int64_t from = a->number > SHOWN_MAX ? a->number - SHOWN_MAX : 0;
-    buf_printf(into, "[");
+    buf_printf(into, h->sets ? "#{" : "[");
     if (from)
         buf_printf(into, "(%" PRId64 " more)", from);
     for (int64_t i = from; i < a->number; i++) {
         buf_printf(into, i ? " " : "");
         print_word(h, &h->datatype.words, h->elements[a->by + i], into);
     }
-    buf_printf(into, "]");
+    buf_printf(into, h->sets ? "}" : "]");
 }
 
 /* "send x '5' at 3", "poll x '5' at 3, '6' at 4" */
 static void print_logged(const struct history *h, const struct action *a, struct buf *into)
 {
     enum { SHOWN_MAX = 6 };
-    static const char *const verbs[] = {
-        "send", "poll", "assign", "assign the beginning of", "subscribe", "rebalance"};
+    static const char *const verbs[] = {"send",      "poll",     "assign", "assign and rewind",
+                                        "subscribe", "rebalance"};
     buf_printf(into, "%s", verbs[a->kind - ACTION_SEND]);
     for (int64_t i = 0; i < a->number && i < SHOWN_MAX; i++) {
         const struct logged *l = &h->logged[a->by + i];
@@ -181,14 +214,14 @@ static void print_action(const struct history *h, const struct action *a, struct
     }
     print_arguments(h, a, into);
     if (a->refused)
-        buf_printf(into, ": refused");
+        buf_printf(into, ": rejected");
     if (a->refused || !a->told || (a->kind == ACTION_READ && a->value == VALUE_ANY))
         return;
     if (a->kind == ACTION_LIST) {
         buf_printf(into, ": ");
         print_list(h, a, into);
     } else if (a->kind == ACTION_CAS) {
-        buf_printf(into, a->number ? ": done" : ": refused");
+        buf_printf(into, a->number ? ": succeeded" : ": no match");
     } else if (a->kind == ACTION_READ || a->kind == ACTION_DEQUEUE) {
         buf_printf(into, ": ");
         history_print_value(h, a->value, into);

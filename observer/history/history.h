@@ -5,6 +5,8 @@
 #include "history/datatype.h"
 #include "history/operation.h"
 
+#define NOBODY UINT32_MAX /* In place of the index of an operation. */
+
 struct operations {
     struct operation **all;
     uint32_t n;
@@ -12,6 +14,7 @@ struct operations {
 };
 
 void operations_add(struct operations *l, struct operation *o);
+void operations_add_copy(struct operations *l, const struct operation *o);
 void operations_sort(struct operations *l); /* In the order of their invocations. */
 void operations_free(struct operations *l); /* And what is in it. */
 
@@ -24,6 +27,13 @@ struct logged {
     int64_t offset;
 };
 #define OFFSET_UNKNOWN INT64_MIN
+
+/* What the user knows about a bank that its history does not say. */
+struct bank_rules {
+    bool has_total;
+    int64_t total;
+    bool no_overdraft;
+};
 
 struct history {
     struct datatype datatype;
@@ -39,6 +49,9 @@ struct history {
     uint32_t *first;  /* By key, where more is known (unwritten.h); may be NULL. */
     bool going;       /* What was there at first may go by itself (datatype.h). */
     uint64_t untold;  /* The first event of an operation on more keys than are told; 0: none. */
+    uint32_t cut;     /* The line at which the file ends in mid-operation; 0: it is complete. */
+    bool unasked;     /* Some operations have a completion but no invocation. */
+    bool empty_start; /* Keys are assumed to start empty because of the file's format. */
     uint32_t unread;  /* So many reads told nothing. */
     bool typed; /* Words of keys and values are EDN: a string begins with ", a keyword with :. */
     bool lock;  /* Its register is one: compare-and-set acquires or releases it. */
@@ -47,8 +60,10 @@ struct history {
     /* From here on nobody did anything to the system, and asked no more than clients do; 0: nobody
      * ever did, or it is not told. */
     uint64_t calm, calm_ns;
-    bool numbered;               /* Versions are told: action.number is which it read or made. */
-    bool bank;                   /* Transfers between accounts, and what there is in all of them. */
+    bool numbered; /* Versions are told: action.number is which it read or made. */
+    bool bank;     /* Transfers between accounts, and what there is in all of them. */
+    struct bank_rules bank_rules;
+    bool sets;                   /* Transactions read sets, so h->elements are in no order. */
     bool transactional;          /* Its operations are transactions; */
     struct transactions *judged; /* what is known of them. NULL: nothing yet. */
 };
@@ -57,6 +72,12 @@ void history_init(struct history *h, bool brief);
 void history_free(struct history *h);
 uint32_t history_first(const struct history *h, uint32_t key);       /* Its value before it all. */
 uint32_t history_first_state(const struct history *h, uint32_t key); /* The same of a datatype. */
+
+uint32_t history_succeeded(const struct history *h); /* How many operations were acknowledged. */
+/* By operation: the latest one of its client that was acknowledged before it was invoked, or
+ * NOBODY. One that timed out precedes nothing, since it may take effect at any time. To be freed.
+ */
+uint32_t *history_predecessors(const struct history *h);
 
 /* "write k0 '5'", "read k0: '5'": fit for terminals, and short. */
 void history_print_operation(const struct history *h, const struct operation *o, struct buf *into);

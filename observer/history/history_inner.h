@@ -25,16 +25,22 @@ struct form {
 struct reading {
     struct history *history;
     struct edn edn;
-    enum history_model model;
-    bool unordered; /* It was asked for: a queue gives out what it likes. */
+    enum history_model model; /* The least one that has all operations so far. */
+    enum history_model asked; /* By the user; MODEL_UNKNOWN: none. */
+    bool unordered;           /* It was asked for: a queue gives out what it likes. */
     uint64_t moment;
     uint64_t stride;         /* Between two moments. */
     uint32_t line;           /* Of what is being taken. */
-    bool parts;              /* They are transactions, [[:r 1 nil] [:w 2 3]], whatever :f says. */
     const struct form *form; /* NULL: one action a line, or a txn of such. */
-    bool unasked;            /* Of some only the answer is told. */
-    struct operation **open; /* By client; */
-    uint64_t *over;          /* when its last one was answered. */
+    /* Called for each operation in the file; false stops the pass. */
+    bool (*visit)(struct reading *r, const struct said *s);
+    const struct form *detected; /* The best guess of detect_form() so far. */
+    uint32_t scope;              /* The independent key around this line's transaction; 0: none. */
+    bool any;                    /* Some client operation was read. */
+    bool tuples;                 /* Some register operation had the form [key value]. */
+    bool ordered_reads;          /* Some transaction read a list of several elements. */
+    struct operation **open;     /* By client; */
+    uint64_t *over;              /* when its last one was answered. */
     uint32_t n_open;
     bool bytes; /* The words are Redis', where all values are strings: 1 and "1" are one. */
     bool wrote_empty;
@@ -53,21 +59,27 @@ bool take_number(struct reading *r, uint32_t value, int64_t *number); /* Or refu
 /* What the file says, fit for a sentence. */
 const char *quoted(const struct reading *r, uint32_t value, char into[64]);
 
-/* The word of a part behind the bracket before `at`, as :r or "r"; empty: it is none. */
-struct bytes part_at(struct bytes text, size_t at);
+/* A key may also be a vector, and it includes r->scope. Refuses anything else. */
+bool take_key(struct reading *r, uint32_t value, uint32_t *key);
+bool is_client(const struct reading *r, const struct said *s); /* And not the nemesis. */
+bool refuse_mismatch(struct reading *r, const struct operation *invoked);
+
+/* history_format.c */
+bool says_any(const struct reading *r, uint32_t value, const char *const *names);
+bool is_transaction(const struct reading *r, uint32_t value); /* [[:r 1 nil] [:w 2 3]] */
+/* If *value is [key transaction], returns the key and makes *value the transaction; else 0. */
+uint32_t independent_key(const struct reading *r, uint32_t *value);
+bool detect_form(struct reading *r, const struct said *s); /* False once r->detected is final. */
 
 /* history_bank.c */
-bool bank_in(struct bytes text);
 extern const struct form bank_form;
 
 /* history_transactions.c */
-bool transactions_in(struct bytes text);
 extern const struct form transactions_form;
 void end_operations(struct reading *r); /* Fates are known, and what says nothing goes. */
 bool end_transactions(struct reading *r);
 
 /* history_log.c */
-bool log_in(struct bytes text);
 extern const struct form log_form;
 
 /* history_take.c */

@@ -7,19 +7,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Seen before it is read. A whole jepsen.log has parts of other transactions too, before its first
- * line: what this workload is made of. */
-bool log_in(struct bytes text)
-{
-    const uint8_t *at = text.base, *end = text.base + text.len;
-    while (at < end && (at = memchr(at, '[', (size_t)(end - at)))) {
-        struct bytes part = part_at(text, (size_t)(++at - text.base));
-        if (bytes_equal(part, bytes_str("send")) || bytes_equal(part, bytes_str("poll")))
-            return true;
-    }
-    return false;
-}
-
 /* By its text alone: in JSON the same partition is 1 where it is sent to, and "1" where it is a key
  * of what was polled. */
 static bool take_partition(struct reading *r, uint32_t value, uint32_t *key)
@@ -27,7 +14,7 @@ static bool take_partition(struct reading *r, uint32_t value, uint32_t *key)
     enum edn_kind k = kind_of(r, value);
     *key = 0;
     if (k == EDN_NIL || k == EDN_VECTOR || k == EDN_MAP)
-        return refuse(r, "a partition's key is a number or a string");
+        return refuse(r, "a partition key must be a number or a string");
     *key = words_add(&r->history->keys, edn_text(&r->edn, value));
     return true;
 }
@@ -38,9 +25,9 @@ static bool add_logged(struct reading *r, uint32_t key, uint32_t offset, uint32_
     struct history *h = r->history;
     struct logged one = {.key = key, .offset = OFFSET_UNKNOWN};
     if (kind_of(r, offset) != EDN_NIL && !take_number(r, offset, &one.offset))
-        return refuse(r, "an offset is a whole number");
+        return refuse(r, "an offset must be an integer");
     if (kind_of(r, value) != EDN_NIL && !take_word(r, value, &h->datatype.words, &one.value))
-        return refuse(r, "a record is a number or a string here");
+        return refuse(r, "a record must be a number or a string");
     if (h->n_logged == h->logged_cap) {
         size_t cap = h->logged_cap ? 2 * h->logged_cap : 64;
         h->logged = must_grow(h->logged, h->logged_cap, cap, sizeof *h->logged);
@@ -60,7 +47,8 @@ static bool take_sent(struct reading *r, uint32_t part)
         return false;
     if (kind_of(r, value) != EDN_VECTOR)
         return add_logged(r, key, 0, value);
-    return (e->values[value].n == 2 || refuse(r, "what was sent is told as [offset value]")) &&
+    return (e->values[value].n == 2 ||
+            refuse(r, "a completed :send must have the form [offset value]")) &&
            add_logged(r, key, edn_child(e, value, 0), edn_child(e, value, 1));
 }
 
@@ -70,14 +58,14 @@ static bool take_polled(struct reading *r, uint32_t all)
     const struct edn *e = &r->edn;
     uint32_t key;
     if (kind_of(r, all) != EDN_NIL && kind_of(r, all) != EDN_MAP)
-        return refuse(r, "a poll is told as a map of partitions: {\"k\" [[0 5] [1 6]]}");
+        return refuse(r, "a poll must return a map of partitions, such as {\"k\" [[0 5] [1 6]]}");
     for (uint32_t one = all ? e->values[all].first : 0; one; one = e->values[one].next) {
         if (!take_partition(r, one, &key))
             return false;
         one = e->values[one].next;
         for (uint32_t pair = e->values[one].first; pair; pair = e->values[pair].next)
             if (kind_of(r, pair) != EDN_VECTOR || e->values[pair].n != 2)
-                return refuse(r, "a polled record is told as [offset value]");
+                return refuse(r, "a polled record must have the form [offset value]");
             else if (!add_logged(r, key, edn_child(e, pair, 0), edn_child(e, pair, 1)))
                 return false;
     }
@@ -90,7 +78,7 @@ static bool take_part(struct reading *r, uint32_t part, struct action *a)
     uint32_t f = kind_of(r, part) == EDN_VECTOR ? edn_child(e, part, 0) : 0;
     bool sends = edn_says(e, f, "send");
     if (!sends && !edn_says(e, f, "poll"))
-        return refuse(r, "sends and polls are told as [:send key value] and [:poll]");
+        return refuse(r, "a log transaction may only contain [:send key value] and [:poll]");
     a->kind = sends ? ACTION_SEND : ACTION_POLL;
     a->by = (int64_t)r->history->n_logged;
     if (!(sends ? take_sent(r, part) : take_polled(r, edn_child(e, part, 1))))
@@ -123,13 +111,6 @@ static bool take_place(struct reading *r, const struct said *s, struct action *a
     return edn_says(e, s->f, "crash") || take_partitions(r, s->value, a);
 }
 
-static bool says_any(const struct reading *r, uint32_t f, const char *const *names)
-{
-    while (*names && !edn_says(&r->edn, f, *names))
-        names++;
-    return *names;
-}
-
 static struct operation *open_log(struct reading *r, const struct said *s)
 {
     static const char *const parts[] = {"send", "poll", "txn", NULL};
@@ -143,10 +124,9 @@ static struct operation *open_log(struct reading *r, const struct said *s)
     if (says_any(r, s->f, others))
         return operation_new(0);
     if (!moves && !says_any(r, s->f, parts)) {
-        (void)refuse(r,
-                     "':%s' is not known here: of logs, send, poll, txn, assign, subscribe and "
-                     "crash are",
-                     quoted(r, s->f, text));
+        (void)refuse(
+            r, "unknown log operation ':%s'; expected send, poll, txn, assign, subscribe or crash",
+            quoted(r, s->f, text));
         return NULL;
     }
     uint32_t n = moves ? 1 : many ? r->edn.values[s->value].n : 0;
@@ -190,13 +170,13 @@ static bool answer_log(struct reading *r, const struct said *s, struct operation
     if (o->n == 0 || o->actions[0].kind > ACTION_POLL)
         return true;
     if (one && e->values[s->value].n > o->n)
-        return refuse(r, "a txn is answered with as many parts as it has");
+        return refuse_mismatch(r, o);
     for (uint32_t i = 0; one; one = e->values[one].next, i++) {
         enum action_kind asked = o->actions[i].kind;
         if (!take_part(r, one, &o->actions[i]))
             return false;
         if (o->actions[i].kind != asked)
-            return refuse(r, "the answer is of another kind than the question");
+            return refuse_mismatch(r, o);
         r->history->unread += o->fate == FATE_OK && asked == ACTION_POLL && e->values[one].n == 1;
     }
     return take_rebalances(r, s, o);

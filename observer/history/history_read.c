@@ -32,6 +32,9 @@ static const struct {
     {"fifo-queue", MODEL_QUEUE, 2},
     /* As Jepsen and Maelstrom do. */
     {"kafka", MODEL_LOG, 7},
+    {"lin-kv", MODEL_CAS, 1},
+    {"txn-list-append", MODEL_LIST_APPEND, 4},
+    {"txn-rw-register", MODEL_RW_REGISTER, 5},
 };
 
 const char *history_model_name(enum history_model m)
@@ -81,35 +84,60 @@ static bool read_one(struct reading *r, uint32_t *value)
 
 /* --- maps, and vectors of four --- */
 
+static bool split_entry(const struct edn *e, uint32_t all, struct said *s)
+{
+    *s = (struct said){0};
+    if (e->values[all].kind == EDN_MAP) {
+        *s = (struct said){edn_get(e, all, "process"),
+                           edn_get(e, all, "type"),
+                           edn_get(e, all, "f"),
+                           edn_get(e, all, "key"),
+                           edn_get(e, all, "value"),
+                           edn_get(e, all, "time"),
+                           all};
+        return true;
+    }
+    if (e->values[all].kind != EDN_VECTOR || e->values[all].n < 3)
+        return false;
+    s->process = edn_child(e, all, 0);
+    s->type = edn_child(e, all, 1);
+    s->f = edn_child(e, all, 2);
+    s->value = edn_child(e, all, 3);
+    return true;
+}
+
+/* Whether the entry at `from` failed to parse only because the file ends inside it. A bracket that
+ * is left open in the middle also reaches the end, but it passes further entries on the way. */
+static bool is_cut_short(const struct reading *r, size_t from)
+{
+    const struct edn *e = &r->edn;
+    bool line_begins = false;
+    if (e->at < e->in.len || r->history->operations.n == 0)
+        return false;
+    for (size_t i = from + 1; i < e->in.len; i++) {
+        uint8_t c = e->in.base[i];
+        if (line_begins && (c == e->in.base[from] || c == '#'))
+            return false;
+        line_begins = c == '\n' || (line_begins && c <= ' ');
+    }
+    return true;
+}
+
 static bool read_entry(struct reading *r)
 {
-    uint32_t all;
-    struct said s = {0};
-    const struct edn *e = &r->edn;
+    uint32_t all, line = r->line;
+    struct said s;
+    size_t from = r->edn.at;
     edn_forget(&r->edn);
-    if (!read_one(r, &all))
-        return false;
-    if (kind_of(r, all) == EDN_MAP) {
-        s = (struct said){edn_get(e, all, "process"),
-                          edn_get(e, all, "type"),
-                          edn_get(e, all, "f"),
-                          edn_get(e, all, "key"),
-                          edn_get(e, all, "value"),
-                          edn_get(e, all, "time"),
-                          all};
-    } else if (kind_of(r, all) == EDN_VECTOR && e->values[all].n >= 3) {
-        s = (struct said){edn_child(e, all, 0),
-                          edn_child(e, all, 1),
-                          edn_child(e, all, 2),
-                          0,
-                          edn_child(e, all, 3),
-                          0,
-                          0};
-    } else {
-        return refuse(r, "a map like {:process 0, :type :invoke, :f :read, :value nil} is "
-                         "expected, or a log of Jepsen's");
+    if (!read_one(r, &all)) {
+        r->history->cut = is_cut_short(r, from) ? line : 0;
+        r->line = r->edn.at < r->edn.in.len ? r->line : line;
+        return r->history->cut || refuse(r, "%s", r->edn.fault);
     }
-    return take_said(r, &s);
+    if (!split_entry(&r->edn, all, &s))
+        return refuse(r, "expected an operation such as {:process 0, :type :invoke, :f :read, "
+                         ":value nil}, or a Jepsen log");
+    return r->visit(r, &s);
 }
 
 /* Whether a bracket holds lines, not the parts of one. */
@@ -140,9 +168,12 @@ static bool read_edn(struct reading *r)
             return false;
         }
     }
-    if (*e->fault)
-        return refuse(r, "%s", e->fault);
-    return !close || refuse(r, "the %s is not closed", close == ']' ? "vector" : "list");
+    if (r->history->cut || (!close && !*e->fault))
+        return true;
+    if (e->at < e->in.len || r->history->operations.n == 0)
+        return refuse(r, "%s", *e->fault ? e->fault : "a bracket is not closed");
+    r->history->cut = e->line; /* The file ends after a tag, or inside the outer brackets. */
+    return true;
 }
 
 /* --- logs --- */
@@ -152,27 +183,43 @@ static bool is_blank(uint8_t c)
     return c == ' ' || c == '\t';
 }
 
-/* Where in a line a client speaks: "0 :invoke :read nil", with tabs or what became of them. Any
- * number of words may stand before it, and an error behind it. */
-static bool find_words(struct bytes line, size_t *at)
+static size_t skip_blanks(struct bytes line, size_t at)
+{
+    while (at < line.len && is_blank(line.base[at]))
+        at++;
+    return at;
+}
+
+/* Whether a type and the beginning of a function, as in ":ok :read", are at this position. */
+static bool has_type_at(struct bytes line, size_t at)
 {
     static const char *const types[] = {":invoke", ":ok", ":fail", ":info"};
-    for (size_t i = 1; i + 4 < line.len; i++) {
-        if (line.base[i] != ':' || !is_blank(line.base[i - 1]))
-            continue;
-        bool typed = false;
-        for (int t = 0; t < 4; t++) {
-            size_t n = strlen(types[t]);
-            typed |= line.len - i > n && memcmp(line.base + i, types[t], n) == 0 &&
-                     is_blank(line.base[i + n]);
+    for (size_t t = 0; t < sizeof types / sizeof types[0]; t++) {
+        size_t end = at + strlen(types[t]);
+        if (end < line.len && memcmp(line.base + at, types[t], end - at) == 0) {
+            size_t next = skip_blanks(line, end);
+            return next > end && (next == line.len || line.base[next] == ':');
         }
+    }
+    return false;
+}
+
+/* Finds a client's operation, "0 :invoke :read nil", after whatever the logger put before it. Only
+ * the first type in a line counts, because later ones are part of a value or of an error. */
+static bool find_words(struct bytes line, size_t *at)
+{
+    size_t first = skip_blanks(line, 0);
+    if (first < line.len && line.base[first] == ';')
+        return false;
+    for (size_t i = 1; i < line.len; i++) {
+        if (line.base[i] != ':' || !is_blank(line.base[i - 1]) || !has_type_at(line, i))
+            continue;
         size_t end = i;
         while (end > 0 && is_blank(line.base[end - 1]))
             end--;
         for (*at = end; *at > 0 && line.base[*at - 1] >= '0' && line.base[*at - 1] <= '9';)
             --*at;
-        if (typed && *at < end && (*at == 0 || is_blank(line.base[*at - 1])))
-            return true;
+        return *at < end && (*at == 0 || is_blank(line.base[*at - 1]));
     }
     return false;
 }
@@ -186,25 +233,31 @@ static struct bytes next_line(struct bytes text, size_t from)
 /* Of a log in JSON, a line's "message"; else the line. Valid until `e` forgets. */
 static struct bytes message_of(struct edn *e, struct bytes line)
 {
-    static const char key[] = "\"message\":";
-    size_t n = sizeof key - 1;
-    const uint8_t *at = line.len && *line.base == '{' ? memmem(line.base, line.len, key, n) : NULL;
-    if (!at)
+    if (line.len == 0 || *line.base != '{')
         return line;
     edn_forget(e);
-    e->in = bytes_of(at + n, line.len - n - (size_t)(at - line.base));
+    e->in = line;
     e->at = 0;
-    uint32_t message = edn_read(e);
+    *e->fault = 0;
+    uint32_t map = edn_read(e), message = map ? edn_get(e, map, "message") : 0;
     return message ? edn_text(e, message) : line;
 }
 
-/* {:process 0, :type :invoke ...: then no line needs to be looked for. */
-static bool begins_with_map(struct bytes text)
+/* Whether the first value of the text is an operation, alone or in a collection of them. */
+static bool begins_with_entry(struct bytes text)
 {
-    static const char type[] = ":type";
-    struct bytes line = next_line(text, 0);
-    return line.len > 2 && line.base[0] == '{' && line.base[1] == ':' &&
-           memmem(line.base, line.len, type, sizeof type - 1);
+    static const char *const types[] = {"invoke", "ok", "fail", "info", NULL};
+    struct reading r = {0};
+    struct said s;
+    struct edn *e = &r.edn;
+    edn_init(e, text);
+    bool any = edn_more(e) && edn_tags(e);
+    if (any && strchr("[(", (char)text.base[e->at]) && holds_lines(e))
+        e->at++;
+    uint32_t first = any ? edn_read(e) : 0;
+    bool is = first && split_entry(e, first, &s) && says_any(&r, s.type, types);
+    edn_free(e);
+    return is;
 }
 
 static bool is_log(struct bytes text)
@@ -241,8 +294,12 @@ static bool read_log(struct reading *r, struct bytes text)
         e->in = bytes_of(line.base + at, line.len - at);
         e->at = 0;
         e->line = r->line;
-        read = read_one(r, &s.process) && read_one(r, &s.type) && read_one(r, &s.f) &&
-               read_one(r, &s.value) && take_said(r, &s);
+        bool whole = read_one(r, &s.process) && read_one(r, &s.type) && read_one(r, &s.f) &&
+                     read_one(r, &s.value);
+        if (!whole && from >= text.len && e->at == e->in.len && r->history->operations.n)
+            r->history->cut = r->line;
+        else
+            read = whole && r->visit(r, &s);
     }
     edn_free(&message);
     return read;
@@ -250,66 +307,69 @@ static bool read_log(struct reading *r, struct bytes text)
 
 static bool fits(struct reading *r, enum history_model *model)
 {
-    if (r->history->operations.n == 0)
-        return refuse(r, "there is no operation in it");
-    if (*model != MODEL_UNKNOWN && !history_model_has(*model, r->model))
-        return refuse(r, "a %s has not all of these operations: it is a history of a %s",
-                      history_model_name(*model), history_model_name(r->model));
-    *model = *model == MODEL_UNKNOWN ? r->model : *model;
-    return true;
-}
-
-static bool is_comment(struct bytes line)
-{
-    size_t at = 0;
-    while (at < line.len && is_blank(line.base[at]))
-        at++;
-    return at < line.len && line.base[at] == ';';
-}
-
-/* By the words that are in it, but for lines of comment. */
-static void choose_form(struct reading *r, struct bytes text, enum history_model model)
-{
-    struct buf said = {0};
-    bool comments = text.len && memchr(text.base, ';', text.len); /* Else no copy is needed. */
-    for (size_t from = 0; comments && from < text.len;) {
-        struct bytes line = next_line(text, from);
-        from += line.len + 1;
-        buf_append(&said, is_comment(line) ? bytes_str("") : line);
-        buf_append(&said, bytes_str("\n"));
+    if (!r->any)
+        (void)snprintf(r->why, r->why_size, "the file contains no client operations");
+    else if (*model != MODEL_UNKNOWN && !history_model_has(*model, r->model))
+        (void)snprintf(r->why, r->why_size,
+                       "the %s model does not support these operations; try --model %s",
+                       history_model_name(*model), history_model_name(r->model));
+    else {
+        *model = *model == MODEL_UNKNOWN ? r->model : *model;
+        return true;
     }
-    text = comments ? buf_bytes(&said) : text;
-    bool log = log_in(text);
-    r->parts = !log && transactions_in(text);
-    if (log)
-        r->form = &log_form;
-    else if (r->parts && !history_model_has(MODEL_KV, model))
-        r->form = &transactions_form;
-    else if (!r->parts && bank_in(text))
-        r->form = &bank_form;
-    buf_free(&said);
+    return false;
+}
+
+static bool visit_all(struct reading *r, struct bytes text, bool log)
+{
+    r->line = 1;
+    edn_init(&r->edn, text);
+    bool read = log ? read_log(r, text) : read_edn(r);
+    edn_free(&r->edn);
+    return read;
+}
+
+/* A model that the user named wins. Syntax errors are left to the second pass. */
+static const struct form *choose_form(struct reading *r, struct bytes text, bool log,
+                                      enum history_model model)
+{
+    switch (model) {
+    case MODEL_UNKNOWN:
+        r->visit = detect_form;
+        (void)visit_all(r, text, log);
+        return r->detected;
+    case MODEL_LIST_APPEND:
+    case MODEL_RW_REGISTER:
+        return &transactions_form;
+    case MODEL_BANK:
+        return &bank_form;
+    case MODEL_LOG:
+        return &log_form;
+    default:
+        return NULL;
+    }
 }
 
 bool history_read(struct history *h, struct bytes file, enum history_model *model, char *why,
                   size_t why_size)
 {
-    struct reading r = {.history = h, .stride = 1, .line = 1, .why = why, .why_size = why_size};
+    struct reading r = {.history = h, .stride = 1, .why = why, .why_size = why_size};
     struct bytes mark = bytes_str(HISTORY_SHORTENED);
     struct buf plain = {0};
     struct bytes text;
     const char *what;
     if (!source_text(file, &plain, &text, &what)) {
-        (void)snprintf(why, why_size, "this is no history: it is %s", what);
+        (void)snprintf(why, why_size, "this file is not a history or a recording: it is %s", what);
         buf_free(&plain);
         return false;
     }
     h->datatype.brief = text.len >= mark.len && memcmp(text.base, mark.base, mark.len) == 0;
     r.unordered = *model == MODEL_UNORDERED_QUEUE;
-    choose_form(&r, text, *model);
-    edn_init(&r.edn, text);
-    bool read = !begins_with_map(text) && is_log(text) ? read_log(&r, text) : read_edn(&r);
-    read = read && take_end(&r) && fits(&r, model);
-    edn_free(&r.edn);
+    bool log = !begins_with_entry(text) && is_log(text);
+    r.form = choose_form(&r, text, log, *model);
+    r.asked = *model;
+    r.visit = take_said;
+    bool read = visit_all(&r, text, log) && take_end(&r) && fits(&r, model);
     free(r.open);
     free(r.over);
     buf_free(&plain);

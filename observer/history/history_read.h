@@ -17,6 +17,9 @@
  *  - Jepsen's logs of all years and its history.txt: "0 :invoke :write 3", with tabs, whatever
  *    stands before it and on the lines between.
  *
+ * Transactions may be wrapped in an independent key, [7 [[:w 1 2]]], and keys may be vectors. A
+ * file that ends in mid-operation is read up to there, and history.cut says so.
+ *
  * As in Knossos, what :fail says did not happen, a read of nil tells nothing, and 1 and "1" are two
  * values; where the words are Redis' (get, set ...) nil is nothing and all values are strings.
  *
@@ -51,8 +54,8 @@ bool history_model_has(enum history_model m, enum history_model less); /* All of
 bool history_read(struct history *h, struct bytes file, enum history_model *model, char *why,
                   size_t why_size);
 
-/* Of a history that was read: each register held this at first, a value in EDN. False: it is none.
- */
+/* Sets the initial value of every register, given in EDN or as "unknown". Other models always start
+ * empty. False if `value` is not one number, string, keyword or nil. */
 bool history_begins(struct history *h, const char *value);
 
 /* First line of a history whose values above 64 bytes were told shortened (history.proto). */

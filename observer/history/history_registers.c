@@ -179,9 +179,8 @@ static uint32_t name_keys(struct registers *r)
 
 static void name_missing(const struct registers *r, struct buf *missing)
 {
-    buf_printf(missing,
-               "; left out are keys that ended by themselves, or were changed in a way that "
-               "no register knows:\n");
+    buf_printf(missing, "; these keys are omitted because they expired or were changed in a way "
+                        "that a register cannot express:\n");
     for (uint32_t key = 1; key < r->from->keys.n; key++) {
         if (!r->untold[key])
             continue;
@@ -191,8 +190,8 @@ static void name_missing(const struct registers *r, struct buf *missing)
     }
     if (r->from->untold)
         buf_printf(missing,
-                   "; what e%" PRIu64
-                   " asked for is not told in full: it may have changed any key\n",
+                   "; the request in event e%" PRIu64
+                   " was not recorded in full, so it may have changed any key\n",
                    r->from->untold);
 }
 

@@ -51,7 +51,7 @@ enum { VERBS = sizeof verbs / sizeof verbs[0] };
 const char *quoted(const struct reading *r, uint32_t value, char into[64])
 {
     struct buf b = {0};
-    struct bytes text = value ? edn_text(&r->edn, value) : bytes_str("nothing");
+    struct bytes text = value ? edn_text(&r->edn, value) : bytes_str("nil");
     text_put(bytes_of(text.base, text.len < 40 ? text.len : 40), &b);
     (void)snprintf(into, 64, "%.*s", (int)(b.len < 60 ? b.len : 60), (const char *)b.base);
     buf_free(&b);
@@ -78,10 +78,40 @@ static uint32_t add_word(const struct reading *r, struct words *w, uint32_t valu
     return word;
 }
 
-static uint32_t add_key(const struct reading *r, uint32_t key)
+bool take_key(struct reading *r, uint32_t value, uint32_t *key)
 {
     struct words *keys = &r->history->keys;
-    return key ? add_word(r, keys, key) : words_add(keys, bytes_str(""));
+    if (!r->scope && is_text(r, value)) {
+        *key = add_word(r, keys, value);
+        return true;
+    }
+    struct buf b = {0};
+    bool good = kind_of(r, value) != EDN_NIL;
+    if (r->scope) {
+        buf_printf(&b, "[");
+        good = good && edn_print(&r->edn, r->scope, &b);
+        buf_printf(&b, " ");
+    }
+    good = good && edn_print(&r->edn, value, &b);
+    buf_printf(&b, r->scope ? "]" : "");
+    *key = good ? words_add(keys, buf_bytes(&b)) : 0;
+    buf_free(&b);
+    return good || refuse(r, "a key must be a number, a string, a keyword or a vector");
+}
+
+/* A lone register or queue has the empty key. */
+static bool take_optional_key(struct reading *r, uint32_t value, uint32_t *key)
+{
+    if (value)
+        return take_key(r, value, key);
+    *key = words_add(&r->history->keys, bytes_str(""));
+    return true;
+}
+
+bool refuse_mismatch(struct reading *r, const struct operation *invoked)
+{
+    return refuse(r, "this completion does not match its invocation on line %llu",
+                  (unsigned long long)invoked->invoke_event);
 }
 
 bool take_word(const struct reading *r, uint32_t value, struct words *words, uint32_t *word)
@@ -99,12 +129,12 @@ static bool take_value(struct reading *r, uint32_t value, uint32_t *word)
     if (kind_of(r, value) == EDN_NIL)
         return true;
     return take_word(r, value, &r->history->datatype.words, word) ||
-           refuse(r, "a value is a number, a string or nil here");
+           refuse(r, "a value must be a number, a string, a keyword or nil");
 }
 
 bool take_number(struct reading *r, uint32_t value, int64_t *number)
 {
-    char text[32];
+    char text[64];
     char *end;
     struct bytes b = value ? edn_text(&r->edn, value) : bytes_str("");
     (void)snprintf(text, sizeof text, "%.*s", (int)(b.len < 31 ? b.len : 31),
@@ -112,7 +142,7 @@ bool take_number(struct reading *r, uint32_t value, int64_t *number)
     errno = 0;
     *number = strtoll(text, &end, 10);
     if (kind_of(r, value) != EDN_NUMBER || *end || errno || b.len > 31)
-        return refuse(r, "a whole number is missing");
+        return refuse(r, "expected a 64-bit integer, but found '%s'", quoted(r, value, text));
     return true;
 }
 
@@ -130,20 +160,20 @@ static const struct verb *find_verb(const struct reading *r, uint32_t f)
 static bool split(struct reading *r, const struct verb *v, uint32_t *key, uint32_t *value)
 {
     const struct edn *e = &r->edn;
-    if (*key && !is_text(r, *key))
-        return refuse(r, "a key is a number or a string");
     if (v->shape == SHAPE_KEYED && !*key)
         return refuse(r, ":%s needs a :key", v->name);
     if (v->shape != SHAPE_REGISTER || *key || kind_of(r, *value) != EDN_VECTOR)
         return true;
     uint32_t second = edn_child(e, *value, 1);
-    if (e->values[*value].n != 2)
-        return refuse(r, "a vector of two is expected: [key value]");
+    if (e->values[*value].n != 2 || e->values[*value].is_set)
+        return refuse(r, "expected a single value or a pair [key value]; a register cannot hold a "
+                         "collection");
     if (v->kind == ACTION_CAS && kind_of(r, second) != EDN_VECTOR)
         return true; /* [old new] of the one register. */
     *key = edn_child(e, *value, 0);
     *value = second;
-    return is_text(r, *key) || refuse(r, "a key is a number or a string");
+    r->tuples = true;
+    return true;
 }
 
 static bool take_cas(struct reading *r, const struct verb *v, struct action *a, uint32_t value)
@@ -156,8 +186,8 @@ static bool take_cas(struct reading *r, const struct verb *v, struct action *a, 
         a->value = acquires ? held : VALUE_ABSENT;
         return true;
     }
-    if (kind_of(r, value) != EDN_VECTOR || e->values[value].n != 2)
-        return refuse(r, ":cas needs [old new]");
+    if (kind_of(r, value) != EDN_VECTOR || e->values[value].n != 2 || e->values[value].is_set)
+        return refuse(r, ":cas needs a pair [old new]");
     return take_value(r, edn_child(e, value, 0), &a->expected) &&
            take_value(r, edn_child(e, value, 1), &a->value);
 }
@@ -180,12 +210,12 @@ static bool take_question(struct reading *r, const struct verb *v, uint32_t key,
     if (!split(r, v, &key, &value))
         return false;
     r->bytes |= v->shape == SHAPE_KEYED;
-    *a = (struct action){.kind = v->kind, .key = add_key(r, key)};
+    *a = (struct action){.kind = v->kind};
+    /* An unordered queue is checked as one queue for each value. */
+    if (!take_optional_key(r, v->kind == ACTION_ENQUEUE && r->unordered ? value : key, &a->key))
+        return false;
     switch (v->kind) {
     case ACTION_ENQUEUE:
-        if (r->unordered) /* What gives out what it likes is a queue for each value. */
-            a->key = add_key(r, value);
-        return take_written(r, v, value, a);
     case ACTION_WRITE:
     case ACTION_APPEND:
         return take_written(r, v, value, a);
@@ -207,33 +237,49 @@ static bool take_question(struct reading *r, const struct verb *v, uint32_t key,
 static bool take_read(struct reading *r, const struct verb *v, uint32_t key, uint32_t value,
                       struct action *a)
 {
-    if (!split(r, v, &key, &value))
+    if (v->shape == SHAPE_QUEUE && r->unordered && kind_of(r, value) != EDN_NIL)
+        key = value;
+    if (key && !take_key(r, key, &a->key))
         return false;
-    if (v->shape == SHAPE_REGISTER && key) /* Of a read, not all say it before. */
-        a->key = add_key(r, key);
-    if (v->shape == SHAPE_QUEUE && r->unordered)
-        a->key = add_key(r, value);
     a->told = v->shape != SHAPE_REGISTER || kind_of(r, value) != EDN_NIL;
     r->history->unread += !a->told; /* To Knossos, too, nil is a read that tells nothing. */
     return take_value(r, value, &a->value);
 }
 
+/* As in Knossos, a completion that repeats the arguments overrides those of its invocation. A
+ * key-value store might return the old value instead, so there a difference is an error. */
+static bool take_repeated(struct reading *r, const struct verb *v, uint32_t value, struct action *a)
+{
+    static const char *const acknowledgments[] = {"ok", "OK", NULL};
+    if (v->kind == ACTION_CAS)
+        return kind_of(r, value) != EDN_VECTOR || take_cas(r, v, a, value);
+    if (!is_text(r, value) || says_any(r, value, acknowledgments) ||
+        edn_is(&r->edn, value, EDN_SYMBOL, "true"))
+        return true;
+    uint32_t invoked = a->value;
+    if ((r->unordered && !take_key(r, value, &a->key)) || !take_written(r, v, value, a))
+        return false;
+    return v->shape != SHAPE_KEYED || a->value == invoked ||
+           refuse(r, "this :%s completes with a different value than it was invoked with", v->name);
+}
+
 static bool take_answer(struct reading *r, const struct verb *v, uint32_t key, uint32_t value,
                         struct action *a)
 {
-    if (v->shape == SHAPE_KEYED && !key)
-        key = value; /* Only the value is needed. */
+    if (v->shape == SHAPE_REGISTER && !split(r, v, &key, &value))
+        return false;
     if (v->kind == ACTION_READ || v->kind == ACTION_DEQUEUE)
         return take_read(r, v, key, value, a);
+    if (key && !take_key(r, key, &a->key))
+        return false;
     if (v->kind == ACTION_CAS) {
         a->told = true;
         a->number = 1;
-    } else if (v->kind != ACTION_WRITE && v->kind != ACTION_ENQUEUE && v->kind != ACTION_EXPIRE &&
-               kind_of(r, value) == EDN_NUMBER) {
-        a->told = true;
-        return take_number(r, value, &a->number);
     }
-    return true;
+    if (v->kind == ACTION_CAS || v->kind == ACTION_WRITE || v->kind == ACTION_ENQUEUE)
+        return take_repeated(r, v, value, a);
+    a->told = v->kind != ACTION_EXPIRE && kind_of(r, value) == EDN_NUMBER;
+    return !a->told || take_number(r, value, &a->number);
 }
 
 /* [:set "k" "v"] of a txn. */
@@ -247,19 +293,37 @@ static const struct verb *micro(struct reading *r, uint32_t one, uint32_t *key, 
     if (kind_of(r, one) == EDN_VECTOR && v && *key &&
         (v->shape == SHAPE_KEYED || v->shape == SHAPE_REGISTER))
         return v;
-    (void)refuse(r, "a txn has no '%s': expected [:get \"k\" nil], [:set \"k\" \"v\"] and such",
-                 quoted(r, kind_of(r, one) == EDN_VECTOR ? edn_child(e, one, 0) : one, text));
+    (void)refuse(
+        r, "unknown micro-operation '%s'; expected one like [:get \"k\" nil] or [:set \"k\" \"v\"]",
+        quoted(r, kind_of(r, one) == EDN_VECTOR ? edn_child(e, one, 0) : one, text));
     return NULL;
 }
 
+/* A completion may list its reads and writes in another order. Other micro-operations must stay in
+ * place, because their results replace their arguments. */
 static bool take_txn(struct reading *r, const struct said *s, struct operation *o, bool answer)
 {
-    for (uint32_t i = 0; i < o->n; i++) {
-        uint32_t key;
-        uint32_t value;
-        const struct verb *v = micro(r, edn_child(&r->edn, s->value, i), &key, &value);
-        if (!v || !(answer ? take_answer(r, v, key, value, &o->actions[i])
-                           : take_question(r, v, key, value, &o->actions[i])))
+    const struct edn *e = &r->edn;
+    uint32_t one = kind_of(r, s->value) == EDN_VECTOR ? e->values[s->value].first : s->value;
+    if (!one)
+        return refuse(r, "a :txn needs a :value");
+    for (uint32_t i = 0; i < o->n; i++, one = e->values[one].next) {
+        uint32_t key, value;
+        struct action *a = &o->actions[i];
+        const struct action asked = *a;
+        const struct verb *v = micro(r, one, &key, &value);
+        if (!v)
+            return false;
+        bool plain = v->kind <= ACTION_WRITE && asked.kind <= ACTION_WRITE;
+        uint32_t named = 0;
+        if (answer && !take_key(r, key, &named))
+            return false;
+        bool moved = answer && (v->kind != asked.kind || named != asked.key);
+        if (moved && !plain)
+            return refuse_mismatch(r, o);
+        if ((!answer || moved) && !take_question(r, v, key, value, a))
+            return false;
+        if (answer && !take_answer(r, v, key, value, a))
             return false;
     }
     return true;
@@ -270,10 +334,9 @@ static bool take_txn(struct reading *r, const struct said *s, struct operation *
 static bool fits_model(struct reading *r, enum history_model least)
 {
     enum history_model now = r->model;
-    enum history_model odd = least >= MODEL_QUEUE ? least : now;
     if (now != MODEL_UNKNOWN && !history_model_has(least, now) && !history_model_has(now, least))
-        return refuse(r, "one history is of a %s or of something else, not of both",
-                      history_model_name(odd));
+        return refuse(r, "a history cannot mix %s operations with %s operations",
+                      history_model_name(now), history_model_name(least));
     r->model = least > now ? least : now;
     return true;
 }
@@ -283,14 +346,15 @@ static struct operation *open_operation(struct reading *r, const struct said *s)
     char text[64];
     if (r->form)
         return r->form->open(r, s);
-    const struct verb *v = r->parts ? NULL : find_verb(r, s->f);
-    bool txn = r->parts || edn_says(&r->edn, s->f, "txn");
+    bool txn = edn_says(&r->edn, s->f, "txn") || is_transaction(r, s->value);
+    const struct verb *v = txn ? NULL : find_verb(r, s->f);
     uint32_t n = txn && kind_of(r, s->value) == EDN_VECTOR ? r->edn.values[s->value].n : 1;
     if (!v && !txn) {
-        (void)refuse(r,
-                     "':%s' is not known here: read, write, cas, get, put, set, append, del, "
-                     "incr, exists, length, enqueue, dequeue, drain, acquire, release and txn are",
-                     quoted(r, s->f, text));
+        (void)refuse(
+            r,
+            "unknown operation ':%s'; expected read, write, cas, get, put, set, append, del, "
+            "incr, exists, length, enqueue, dequeue, drain, acquire, release or txn",
+            quoted(r, s->f, text));
         return NULL;
     }
     if (!fits_model(r, txn ? MODEL_KV : v->model))
@@ -300,7 +364,7 @@ static struct operation *open_operation(struct reading *r, const struct said *s)
         (txn ? take_txn(r, s, o, false) : take_question(r, v, s->key, s->value, &o->actions[0])))
         return o;
     if (n == 0)
-        (void)refuse(r, "a txn of nothing");
+        (void)refuse(r, "a :txn needs at least one micro-operation");
     free(o);
     return NULL;
 }
@@ -308,8 +372,9 @@ static struct operation *open_operation(struct reading *r, const struct said *s)
 static bool add_operation(struct reading *r, struct operation *o)
 {
     operations_add(&r->history->operations, o);
+    r->any = true;
     return r->history->operations.n <= HISTORY_OPERATIONS_MAX ||
-           refuse(r, "there are more than %d operations", HISTORY_OPERATIONS_MAX);
+           refuse(r, "the history exceeds the limit of %d operations", HISTORY_OPERATIONS_MAX);
 }
 
 /* In nanoseconds, as Jepsen tells it; 0: it does not. */
@@ -325,8 +390,9 @@ static uint64_t time_of(const struct reading *r, const struct said *s)
 static bool invoke(struct reading *r, const struct said *s, uint32_t client, uint64_t at)
 {
     if (r->open[client])
-        return refuse(r, "a process asks while line %llu of it is not answered",
-                      (unsigned long long)r->open[client]->invoke_event);
+        return refuse(
+            r, "this process invokes an operation before its operation on line %llu has completed",
+            (unsigned long long)r->open[client]->invoke_event);
     struct operation *o = open_operation(r, s);
     if (!o)
         return false;
@@ -346,9 +412,13 @@ static bool take_drained(struct reading *r, const struct verb *v, const struct s
 {
     const struct edn *e = &r->edn;
     uint32_t one = s->value ? e->values[s->value].first : 0;
-    o->fate = FATE_DROPPED;
+    o->fate = FATE_DROPPED; /* Its elements replace it, so it is not a request that failed. */
+    o->complete_event = 0;
     if (kind_of(r, s->value) != EDN_NIL && kind_of(r, s->value) != EDN_VECTOR)
-        return refuse(r, "a :drain is answered with a list of what it took out");
+        return refuse(r, "a :drain must return a list of the elements that it removed");
+    if (one && e->values[s->value].is_set && e->values[s->value].n > 1 && !r->unordered)
+        return refuse(r, "this :drain returns a set, which has no order; use --model "
+                         "unordered-queue");
     for (uint32_t i = 0; one; one = e->values[one].next, i++) {
         struct operation *taken = operation_new(1);
         *taken = *o;
@@ -360,7 +430,7 @@ static bool take_drained(struct reading *r, const struct verb *v, const struct s
         if (!add_operation(r, taken) || !take_read(r, v, 0, one, &taken->actions[0]))
             return false;
         if (i == DRAINED_MAX - 1)
-            return refuse(r, "a :drain took out more than %d", DRAINED_MAX);
+            return refuse(r, "a :drain exceeds the limit of %d elements", DRAINED_MAX);
     }
     return true;
 }
@@ -369,14 +439,12 @@ static bool answer(struct reading *r, const struct said *s, struct operation *o)
 {
     if (r->form)
         return r->form->answer(r, s, o);
-    const struct verb *v = r->parts ? NULL : find_verb(r, s->f);
-    bool same = v ? o->n == 1 : r->parts || edn_says(&r->edn, s->f, "txn");
-    for (uint32_t i = 0; i < o->n; i++)
-        same = same && (!v || o->actions[i].kind == v->kind);
+    bool txn = edn_says(&r->edn, s->f, "txn") || is_transaction(r, s->value);
+    const struct verb *v = txn ? NULL : find_verb(r, s->f);
+    bool same = txn ? kind_of(r, s->value) == EDN_VECTOR && r->edn.values[s->value].n == o->n
+                    : v && o->n == 1 && o->actions[0].kind == v->kind;
     if (!same)
-        return refuse(r, "the answer is of another kind than the question");
-    if (!v && (kind_of(r, s->value) != EDN_VECTOR || r->edn.values[s->value].n != o->n))
-        return refuse(r, "a txn is answered with as many parts as it has");
+        return refuse_mismatch(r, o);
     if (v && strcmp(v->name, "drain") == 0)
         return take_drained(r, v, s, o);
     return v ? take_answer(r, v, s->key, s->value, &o->actions[0]) : take_txn(r, s, o, true);
@@ -388,13 +456,13 @@ static bool complete(struct reading *r, const struct said *s, uint32_t client)
     /* Some only tell what became of their transactions: who knows when they began. But a process
      * does one after another. */
     if (!r->open[client] && r->form && r->form->unasked && kind_of(r, s->value) == EDN_VECTOR) {
-        r->unasked = true;
+        r->history->unasked = true;
         if (!invoke(r, s, client, s->process ? r->over[client] + 1 : 0))
             return false;
     }
     struct operation *o = r->open[client];
     if (!o) /* A client may tell of itself. */
-        return info || refuse(r, "an answer to nothing that this process asked");
+        return info || refuse(r, "this completion has no invocation by the same process");
     o->fate = info ? FATE_UNKNOWN : edn_says(&r->edn, s->type, "ok") ? FATE_OK : FATE_DROPPED;
     o->completed = info ? NEVER : r->moment;
     o->complete_event = r->line;
@@ -404,20 +472,29 @@ static bool complete(struct reading *r, const struct said *s, uint32_t client)
     return (o->fate != FATE_OK && !(r->form && r->form->always)) || answer(r, s, o);
 }
 
-bool take_said(struct reading *r, const struct said *s)
+bool is_client(const struct reading *r, const struct said *s)
+{
+    return kind_of(r, s->process) != EDN_KEYWORD && kind_of(r, s->process) != EDN_SYMBOL &&
+           !edn_says(&r->edn, s->process, "nemesis") && !edn_says(&r->edn, s->process, ":nemesis");
+}
+
+bool take_said(struct reading *r, const struct said *line)
 {
     char text[64];
     const struct edn *e = &r->edn;
-    if (kind_of(r, s->process) == EDN_KEYWORD || kind_of(r, s->process) == EDN_SYMBOL ||
-        edn_says(e, s->process, "nemesis")) { /* What was done to the system. */
+    struct said row = *line;
+    const struct said *s = &row;
+    if (!is_client(r, s)) { /* What was done to the system. */
         r->history->calm = r->moment + 1;
         r->history->calm_ns = time_of(r, s);
         return true;
     }
+    r->scope = r->form == &log_form ? 0 : independent_key(r, &row.value);
     /* Elle needs no process: then all are of one client. */
-    if ((s->process ? !is_text(r, s->process) : r->form != &transactions_form) || !s->type ||
-        (!s->f && !r->parts))
-        return refuse(r, "it needs :process, :type and :f");
+    bool elle = r->form == &transactions_form;
+    if ((s->process ? !is_text(r, s->process) : !elle) || !s->type ||
+        (!s->f && !elle && !is_transaction(r, s->value)))
+        return refuse(r, "an operation needs a :process, a :type and an :f");
     uint32_t client =
         words_add(&r->history->clients, s->process ? edn_text(e, s->process) : bytes_str("-"));
     if (client >= r->n_open) {
@@ -430,7 +507,8 @@ bool take_said(struct reading *r, const struct said *s)
         return invoke(r, s, client, r->moment);
     if (edn_says(e, s->type, "ok") || edn_says(e, s->type, "fail") || edn_says(e, s->type, "info"))
         return complete(r, s, client);
-    return refuse(r, "a :type is :invoke, :ok, :fail or :info, not '%s'", quoted(r, s->type, text));
+    return refuse(r, "the :type must be :invoke, :ok, :fail or :info, not '%s'",
+                  quoted(r, s->type, text));
 }
 
 /* --- the end --- */
@@ -478,6 +556,16 @@ static bool tells_nothing(const struct reading *r, const struct operation *o)
     return r->unordered && a->kind == ACTION_DEQUEUE && (!a->told || a->value == VALUE_ABSENT);
 }
 
+/* Orrery exports string keys with string values, and such a store may hold data of earlier runs. */
+static bool has_only_strings(const struct words *w)
+{
+    for (uint32_t i = 1; i < w->n; i++)
+        if (w->all[i].len && *w->all[i].base != '"' &&
+            !bytes_equal(w->all[i], bytes_str(":absent")))
+            return false;
+    return true;
+}
+
 bool take_end(struct reading *r)
 {
     struct history *h = r->history;
@@ -487,24 +575,39 @@ bool take_end(struct reading *r)
     h->lock = r->model == MODEL_MUTEX;
     if (r->bytes)
         strip(r);
-    /* What a register held before anybody looked, Jepsen's models know from outside. */
-    if (!r->bytes && r->model <= MODEL_KV)
+    /* The file does not say what a register held at first, but Maelstrom's keys start empty. */
+    h->empty_start = h->typed && r->tuples &&
+                     !(has_only_strings(&h->keys) && has_only_strings(&h->datatype.words));
+    if (h->typed && r->model <= MODEL_KV && !h->empty_start)
         h->initial = VALUE_ANY;
     for (uint32_t i = 0; i < h->operations.n; i++) {
         struct operation *o = h->operations.all[i];
         if (o->fate == FATE_OPEN)
             o->fate = FATE_UNKNOWN;
-        if (tells_nothing(r, o))
-            o->fate = FATE_DROPPED;
-        if (o->fate == FATE_UNKNOWN && o->actions[0].kind == ACTION_DEQUEUE &&
-            o->actions[0].value == VALUE_ANY) {
+        if (o->fate != FATE_DROPPED && tells_nothing(r, o)) {
+            h->unread += o->fate == FATE_OK;
+            o->actions[0].refused = true;
+        } else if (o->fate == FATE_UNKNOWN && o->actions[0].kind == ACTION_DEQUEUE &&
+                   o->actions[0].value == VALUE_ANY) {
             r->line = (uint32_t)o->invoke_event;
-            return refuse(r, "nobody knows what this :drain took out: only --model "
-                             "unordered-queue can bear that");
+            return refuse(
+                r, "the outcome of this :drain is unknown, so the history can only be checked "
+                   "with --model unordered-queue");
         }
         operation_settle(o);
     }
     return true;
+}
+
+static bool has_registers(const struct history *h)
+{
+    for (uint32_t i = 0; i < h->operations.n; i++)
+        for (uint32_t k = 0; k < h->operations.all[i]->n; k++) {
+            enum action_kind kind = h->operations.all[i]->actions[k].kind;
+            if (kind >= ACTION_ENQUEUE || (h->transactional && kind == ACTION_APPEND))
+                return false;
+        }
+    return !h->lock && !h->bank;
 }
 
 bool history_begins(struct history *h, const char *value)
@@ -513,12 +616,14 @@ bool history_begins(struct history *h, const char *value)
     edn_init(&r.edn, bytes_str(value));
     uint32_t read = edn_read(&r.edn);
     bool one = read && !edn_more(&r.edn) && (is_text(&r, read) || kind_of(&r, read) == EDN_NIL);
-    if (one && kind_of(&r, read) == EDN_NIL)
-        h->initial = VALUE_ABSENT;
-    else if (one && h->typed)
-        h->initial = add_word(&r, &h->datatype.words, read);
-    else if (one)
-        h->initial = words_add(&h->datatype.words, edn_text(&r.edn, read));
+    bool unknown = edn_is(&r.edn, read, EDN_SYMBOL, "unknown") && !h->transactional;
+    if (one && has_registers(h)) {
+        h->empty_start = false;
+        h->initial = kind_of(&r, read) == EDN_NIL ? VALUE_ABSENT
+                     : unknown                    ? VALUE_ANY
+                     : h->typed                   ? add_word(&r, &h->datatype.words, read)
+                                : words_add(&h->datatype.words, edn_text(&r.edn, read));
+    }
     edn_free(&r.edn);
     return one;
 }

@@ -6,38 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-struct bytes part_at(struct bytes text, size_t at)
-{
-    while (at < text.len && text.base[at] <= ' ')
-        at++;
-    if (at >= text.len || (text.base[at] != ':' && text.base[at] != '"'))
-        return bytes_of("", 0);
-    size_t end = ++at;
-    while (end < text.len && text.base[end] >= 'a' && text.base[end] <= 'z')
-        end++;
-    return bytes_of(text.base + at, end - at);
-}
-
-/* Seen before it is read, for the first lines may say no more than [[:append 1 1]], which is a
- * store's word too: but that has a :key elsewhere. */
-bool transactions_in(struct bytes text)
-{
-    static const char key[] = "key";
-    static const char *const others[] = {"get", "set", "put", "del", "incr", "exists", "length"};
-    bool appends = false;
-    const uint8_t *at = text.base, *end = text.base + text.len;
-    while (at < end && (at = memchr(at, '[', (size_t)(end - at)))) {
-        struct bytes part = part_at(text, (size_t)(++at - text.base));
-        if (bytes_equal(part, bytes_str("r")) || bytes_equal(part, bytes_str("w")))
-            return true;
-        appends |= bytes_equal(part, bytes_str("append"));
-        for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
-            if (bytes_equal(part, bytes_str(others[i])))
-                return false;
-    }
-    return appends && !memmem(text.base, text.len, key, sizeof key - 1);
-}
-
 static bool kind_of_part(struct reading *r, uint32_t f, enum action_kind *kind)
 {
     static const struct {
@@ -54,14 +22,14 @@ static bool kind_of_part(struct reading *r, uint32_t f, enum action_kind *kind)
             *kind = kinds[i].kind;
             return true;
         }
-    return refuse(r, "a transaction is made of [:r key nil], [:append key value] and "
+    return refuse(r, "a transaction may only contain [:r key nil], [:append key value] and "
                      "[:w key value]");
 }
 
 static bool fits_parts(struct reading *r, enum history_model model)
 {
     if (r->model != MODEL_UNKNOWN && r->model != model)
-        return refuse(r, "one history is of lists (:append) or of registers (:w), not of both");
+        return refuse(r, "a history cannot mix lists (:append) with registers (:w)");
     r->model = model;
     return true;
 }
@@ -71,14 +39,14 @@ static bool take_part(struct reading *r, uint32_t one, struct action *a)
     const struct edn *e = &r->edn;
     uint32_t f = edn_child(e, one, 0), key = f ? e->values[f].next : 0;
     uint32_t value = key ? e->values[key].next : 0;
-    if (!kind_of_part(r, f, &a->kind))
+    *a = (struct action){0};
+    if (!kind_of_part(r, f, &a->kind) || !take_key(r, key, &a->key))
         return false;
-    if (!take_word(r, key, &r->history->keys, &a->key))
-        return refuse(r, "a key is a number or a string");
     if (a->kind == ACTION_READ)
         return true;
-    return (take_word(r, value, &r->history->datatype.words, &a->value) ||
-            refuse(r, "a transaction writes a number or a string")) &&
+    bool deletes = a->kind == ACTION_WRITE && value && kind_of(r, value) == EDN_NIL;
+    return (deletes || take_word(r, value, &r->history->datatype.words, &a->value) ||
+            refuse(r, "a transaction must write a number, a string or a keyword")) &&
            fits_parts(r, a->kind == ACTION_APPEND ? MODEL_LIST_APPEND : MODEL_RW_REGISTER);
 }
 
@@ -87,7 +55,8 @@ static struct operation *open_transaction(struct reading *r, const struct said *
     const struct edn *e = &r->edn;
     uint32_t one = s->value ? e->values[s->value].first : 0;
     if (kind_of(r, s->value) != EDN_VECTOR && kind_of(r, s->value) != EDN_NIL) {
-        (void)refuse(r, "the :value of a transaction is a vector, like [[:r 1 nil] [:w 2 3]]");
+        (void)refuse(r,
+                     "the :value of a transaction must be a vector, such as [[:r 1 nil] [:w 2 3]]");
         return NULL;
     }
     struct operation *o = operation_new(one ? e->values[s->value].n : 0);
@@ -109,33 +78,33 @@ static bool take_list(struct reading *r, uint32_t list, struct action *a)
         h->elements = must_grow(h->elements, h->elements_cap, cap, sizeof *h->elements);
         h->elements_cap = cap;
     }
+    h->sets |= e->values[list].is_set;
+    r->ordered_reads |= !e->values[list].is_set && n > 1;
+    if (h->sets && r->ordered_reads)
+        return refuse(r, "a history cannot mix reads of lists with reads of sets");
     a->kind = ACTION_LIST;
     a->number = n;
     a->by = (int64_t)h->n_elements;
     for (uint32_t one = e->values[list].first; one; one = e->values[one].next)
         if (!take_word(r, one, &h->datatype.words, &h->elements[h->n_elements++]))
-            return refuse(r, "a list has numbers or strings in it");
+            return refuse(r, "a list may only contain numbers, strings and keywords");
     return fits_parts(r, MODEL_LIST_APPEND);
 }
 
-/* Nothing is what a key holds before it is written, be it a register or a list. */
+/* As in Elle, the completion says what happened, whatever the invocation listed. A key that was
+ * never written reads as nil, whether it is a register or a list. */
 static bool take_told(struct reading *r, uint32_t one, struct action *a)
 {
-    enum action_kind kind = ACTION_READ;
-    const struct edn *e = &r->edn;
-    uint32_t f = edn_child(e, one, 0), key = f ? e->values[f].next : 0;
-    uint32_t value = key ? e->values[key].next : 0;
-    if (!kind_of_part(r, f, &kind))
+    if (!take_part(r, one, a))
         return false;
-    if (kind != a->kind)
-        return refuse(r, "the answer is of another kind than the question");
-    a->told = kind == ACTION_READ;
-    if (kind != ACTION_READ || kind_of(r, value) == EDN_NIL)
+    uint32_t value = edn_child(&r->edn, one, 2);
+    a->told = a->kind == ACTION_READ;
+    if (!a->told || kind_of(r, value) == EDN_NIL)
         return true;
     if (kind_of(r, value) == EDN_VECTOR)
         return take_list(r, value, a);
     return (take_word(r, value, &r->history->datatype.words, &a->value) ||
-            refuse(r, "a read tells a number, a string, a list or nil")) &&
+            refuse(r, "a read must return a number, a string, a keyword, a list, a set or nil")) &&
            fits_parts(r, MODEL_RW_REGISTER);
 }
 
@@ -144,7 +113,7 @@ static bool answer_transaction(struct reading *r, const struct said *s, struct o
     const struct edn *e = &r->edn;
     uint32_t one = s->value ? e->values[s->value].first : 0;
     if ((one ? e->values[s->value].n : 0) != o->n)
-        return refuse(r, "a txn is answered with as many parts as it has");
+        return refuse_mismatch(r, o);
     for (uint32_t i = 0; i < o->n; i++, one = e->values[one].next)
         if (!take_told(r, one, &o->actions[i]))
             return false;
@@ -168,7 +137,7 @@ void end_operations(struct reading *r)
             free(o);
     }
     l->n = n;
-    if (r->unasked)
+    if (r->history->unasked)
         operations_sort(l);
 }
 
@@ -177,7 +146,7 @@ bool end_transactions(struct reading *r)
     end_operations(r);
     r->history->transactional = true;
     if (r->model == MODEL_UNKNOWN) /* Only reads of nothing. */
-        r->model = MODEL_RW_REGISTER;
+        r->model = r->asked ? r->asked : MODEL_RW_REGISTER;
     return true;
 }
 

@@ -144,12 +144,12 @@ static void put_one(struct writing *w, const struct action *a, bool answer)
 
 static void put_list(struct writing *w, const struct action *a)
 {
-    buf_printf(w->into, "[");
+    buf_printf(w->into, w->history->sets ? "#{" : "[");
     for (int64_t i = 0; i < a->number; i++) {
         buf_printf(w->into, i ? " " : "");
         put_value(w, w->history->elements[a->by + i]);
     }
-    buf_printf(w->into, "]");
+    buf_printf(w->into, w->history->sets ? "}" : "]");
 }
 
 /* Of a store that tells versions these are the values: Elle needs each to be another. */
@@ -165,7 +165,7 @@ static void put_part(struct writing *w, const struct action *a, bool answer)
         put_list(w, a);
     else if (w->history->numbered && a->number > 0)
         buf_printf(w->into, "%" PRId64, a->number);
-    else if (!reads && (a->value == VALUE_ABSENT || a->value == VALUE_ANY))
+    else if (!reads && a->value == VALUE_ANY)
         buf_printf(w->into, ":unknown");
     else
         put_value(w, a->value);
@@ -187,10 +187,12 @@ static void put_bank(struct writing *w, const struct operation *o, bool answer)
     const struct action *a = o->actions;
     bool reads = a->kind == ACTION_READ;
     buf_printf(w->into, reads ? ":f :read, :value {" : ":f :transfer, :value {:from ");
-    for (uint32_t i = 0; i < o->n && (answer || !reads); i++) {
+    for (uint32_t i = 0; i < o->n && (!reads || (answer && a->told)); i++) {
         buf_printf(w->into, i == 0 ? "" : reads ? ", " : ", :to ");
         put_word(w, w->history->keys.all[a[i].key]);
-        if (reads)
+        if (reads && a[i].value == VALUE_ABSENT)
+            buf_printf(w->into, " nil");
+        else if (reads)
             buf_printf(w->into, " %" PRId64, a[i].number);
     }
     if (!reads)

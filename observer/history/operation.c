@@ -1,14 +1,13 @@
 #include "history/operation.h"
 
-#include "base/check.h"
+#include "base/exhausted.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 struct operation *operation_new(uint32_t n)
 {
-    struct operation *o = calloc(1, sizeof *o + n * sizeof o->actions[0]);
-    CHECK(o);
+    struct operation *o = memory_required(calloc(1, sizeof *o + n * sizeof o->actions[0]));
     o->n = n;
     o->completed = NEVER;
     return o;
@@ -16,8 +15,7 @@ struct operation *operation_new(uint32_t n)
 
 struct operation *operation_grow(struct operation *o, uint32_t n)
 {
-    o = realloc(o, sizeof *o + n * sizeof o->actions[0]);
-    CHECK(o);
+    o = memory_required(realloc(o, sizeof *o + n * sizeof o->actions[0]));
     return o;
 }
 

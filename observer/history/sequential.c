@@ -17,9 +17,12 @@ enum {
     WORDS_MAX = 1 << 26,
 };
 
+/* An operation that timed out may take effect after the later ones of its client. It therefore
+ * counts as a client of its own, which waits for the operations that came before it. */
 struct client {
     struct operation **all;
     uint32_t n;
+    uint32_t follows, after; /* It waits until that client has done so many. */
 };
 
 struct search {
@@ -49,6 +52,35 @@ static int by_client(const void *a, const void *b)
     return x->invoked < y->invoked ? -1 : x->invoked > y->invoked;
 }
 
+static void find_clients(struct search *s, struct operation **all, uint32_t n)
+{
+    struct operation **late = must_alloc(n, sizeof(struct operation *));
+    struct client *waits = must_alloc(n, sizeof *waits);
+    uint32_t kept = 0, n_late = 0;
+    uint64_t client = 0;
+    for (uint32_t i = 0; i < n; i++) {
+        struct operation *o = all[i];
+        if (i == 0 || o->client != client)
+            s->clients[s->n_clients++].all = all + kept;
+        client = o->client;
+        struct client *c = &s->clients[s->n_clients - 1];
+        if (o->fate == FATE_UNKNOWN && !o->stays && i + 1 < n && all[i + 1]->client == client) {
+            waits[n_late] = (struct client){.n = 1, .follows = s->n_clients - 1, .after = c->n};
+            late[n_late++] = o;
+        } else {
+            all[kept++] = o;
+            c->n++;
+        }
+    }
+    for (uint32_t i = 0; i < n_late; i++) {
+        all[kept + i] = late[i];
+        waits[i].all = all + kept + i;
+        s->clients[s->n_clients++] = waits[i];
+    }
+    free(late);
+    free(waits);
+}
+
 /* `all` is put in order, and lent. */
 static void search_init(struct search *s, struct history *h, const uint32_t *base,
                         struct operation **all, uint32_t n)
@@ -59,10 +91,8 @@ static void search_init(struct search *s, struct history *h, const uint32_t *bas
     s->place = must_alloc(h->keys.n, sizeof *s->place);
     s->keys = must_alloc(h->keys.n, sizeof *s->keys);
     bool *there = must_alloc(h->keys.n, sizeof *there);
+    find_clients(s, all, n);
     for (uint32_t i = 0; i < n; i++) {
-        if (i == 0 || all[i]->client != all[i - 1]->client)
-            s->clients[s->n_clients++].all = all + i;
-        s->clients[s->n_clients - 1].n++;
         for (uint32_t k = 0; k < all[i]->n; k++) {
             uint32_t key = all[i]->actions[k].key;
             if (there[key])
@@ -93,7 +123,7 @@ static void search_free(struct search *s)
 static struct operation *next_of(const struct search *s, const uint32_t *row, uint32_t client)
 {
     const struct client *c = &s->clients[client];
-    return row[client] < c->n ? c->all[row[client]] : NULL;
+    return row[client] < c->n && row[c->follows] >= c->after ? c->all[row[client]] : NULL;
 }
 
 /* Happens without changing anything; or never happened, and would have changed nothing. */
@@ -157,12 +187,14 @@ static bool go_on(struct search *s, uint32_t from, uint32_t client)
 static bool go_on_by_all(struct search *s, uint32_t from)
 {
     uint64_t bound = NEVER;
+    uint32_t bound_client = 0; /* Breaks ties. */
     for (uint32_t i = 0; i < s->n_clients; i++) {
         const struct operation *latest = NULL;
         uint32_t client = 0;
         for (uint32_t c = 0; c < s->n_clients; c++) {
             const struct operation *o = next_of(s, configurations_row(&s->seen, from), c);
-            if (o && o->invoked < bound && (!latest || o->invoked > latest->invoked)) {
+            bool left = o && (o->invoked < bound || (o->invoked == bound && c > bound_client));
+            if (left && (!latest || o->invoked > latest->invoked)) {
                 latest = o;
                 client = c;
             }
@@ -170,6 +202,7 @@ static bool go_on_by_all(struct search *s, uint32_t from)
         if (!latest)
             return true;
         bound = latest->invoked;
+        bound_client = client;
         if (!go_on(s, from, client))
             return false;
     }
@@ -187,8 +220,7 @@ static enum found find_order(struct search *s, const struct patience *patience, 
         uint32_t at = s->todo[--s->n_todo];
         if (is_done(s, configurations_row(&s->seen, at)))
             return FOUND_ORDER;
-        if (*steps == 0 ||
-            (i % STEPS_BETWEEN == 0 && patience && patience->ends && patience->ends(patience->ctx)))
+        if (*steps == 0 || (i % STEPS_BETWEEN == 0 && patience_is_over(patience)))
             return FOUND_GIVEN_UP;
         --*steps;
         if (!go_on_by_all(s, at))

@@ -1,90 +1,44 @@
-/* The guarantees of sessions. The versions of a key that were written once are the nodes of a
- * graph; what is known of their order, and what a guarantee demands, are its edges: the guarantee
- * is refuted by a circle that one of its demands is part of. */
+/* The session guarantees of Terry et al. (1994), checked one key at a time. A guarantee holds if
+ * the writes of the key have an order in which the initial value comes first, each compare-and-set
+ * follows the write that it replaced, each client's writes keep their order, and every demand of
+ * the guarantee is met. Writes are the nodes of a graph and these rules are its edges, so such an
+ * order exists unless there is a cycle. If a value was written several times, each read of it is
+ * tried with each of those writes. */
 #include "history/consistency.h"
 
-#include "base/hash.h"
 #include "base/must.h"
+#include "base/sort.h"
+#include "history/dag.h"
+#include "history/search.h"
 
 #include <stdlib.h>
-#include <string.h>
 
-enum edge_kind {
-    EDGE_KNOWN, /* By one that read the older and wrote the newer at once; nothing was first. */
-    EDGE_OWN,   /* A client's writes, one after another. */
-    EDGE_DEMAND,
-};
+enum { GUESS_STEPS = 5000000 }; /* For trying the writers of repeated values, on all keys. */
 
-struct edge {
-    enum edge_kind kind;
-    uint32_t from, to;              /* Versions. */
-    const struct operation *why[2]; /* What it follows from; the second may be NULL. */
-    uint32_t next;                  /* Of the same `from`, + 1. */
-};
-
-struct version {
+/* An action on the key. Its index is its node; one more node is the initial value. */
+struct access {
+    const struct operation *operation;
     uint32_t key;
-    uint32_t value;
-    uint32_t written; /* How often. */
-    uint32_t edges;   /* The first, + 1. */
-    uint32_t came_by; /* The edge by which a walk came here, + 1. */
+    bool reads, writes;
+    uint32_t read, written; /* Values. */
+    uint32_t from, to;      /* Of `writers`: those that the read may have seen. */
+    uint32_t source;        /* The one that it is taken to have seen; NOBODY: not chosen. */
 };
 
-struct graph {
-    const struct history *history;
-    struct version *versions;
+struct session_check {
+    struct access *all; /* Of one key, by client and then in time. */
     uint32_t n;
-    uint32_t *table; /* Open addressing; index + 1. */
-    uint32_t cap;
-    struct edge *edges;
-    uint32_t n_edges;
-    uint32_t cap_edges;
+    uint32_t first;    /* The initial value. */
+    uint32_t *writers; /* Nodes, by value. */
+    uint32_t n_writers;
+    enum consistency guarantee;
     uint64_t demands;
+    struct budget budget;
+    struct operations *example; /* Is filled by a cycle that a demand closes; may be NULL. */
 };
-
-/* What a client did last to a key. */
-struct last {
-    uint64_t client;
-    uint32_t read, wrote; /* Versions + 1. */
-    const struct operation *reader, *writer;
-};
-
-static uint32_t *slot_of(const struct graph *g, uint32_t key, uint32_t value)
-{
-    for (uint32_t at = hash_pair(key, value);; at++) {
-        uint32_t *s = &g->table[at & (g->cap - 1)];
-        if (!*s || (g->versions[*s - 1].key == key && g->versions[*s - 1].value == value))
-            return s;
-    }
-}
-
-static uint32_t version_of(struct graph *g, uint32_t key, uint32_t value)
-{
-    uint32_t *s = slot_of(g, key, value);
-    if (!*s) {
-        g->versions[g->n++] = (struct version){.key = key, .value = value};
-        *s = g->n;
-    }
-    return *s - 1;
-}
-
-static void add_edge(struct graph *g, enum edge_kind kind, uint32_t from, uint32_t to,
-                     const struct operation *a, const struct operation *b)
-{
-    if (from == to || g->versions[from].written > 1 || g->versions[to].written > 1)
-        return; /* Who reads such a value has read one of several versions. */
-    if (g->n_edges == g->cap_edges) {
-        uint32_t cap = g->cap_edges ? 2 * g->cap_edges : 256;
-        g->edges = must_grow(g->edges, g->cap_edges, cap, sizeof *g->edges);
-        g->cap_edges = cap;
-    }
-    g->edges[g->n_edges++] = (struct edge){kind, from, to, {a, b}, g->versions[from].edges};
-    g->versions[from].edges = g->n_edges;
-}
 
 bool action_reads(const struct action *a, uint32_t *value)
 {
-
     *value = a->kind == ACTION_CAS ? a->expected : a->value;
     return a->told && !a->refused &&
            (a->kind == ACTION_READ || (a->kind == ACTION_CAS && a->number));
@@ -105,240 +59,347 @@ bool action_writes(struct datatype *m, const struct action *a, uint32_t *value)
            (a->kind == ACTION_CAS && !(a->told && !a->number));
 }
 
-bool action_is_obscure(const struct action *a)
+bool *history_obscure_keys(const struct history *h)
 {
-    return a->kind == ACTION_APPEND || a->kind == ACTION_ENQUEUE || a->kind == ACTION_DEQUEUE ||
-           a->kind == ACTION_EXPIRE || (a->kind == ACTION_ADD && !a->told);
-}
-
-static void count_versions(struct graph *g, struct datatype *m, bool *is_obscure)
-{
-    const struct operations *l = &g->history->operations;
-    for (uint32_t i = 0; i < l->n; i++)
-        for (uint32_t k = 0; l->all[i]->fate != FATE_DROPPED && k < l->all[i]->n; k++) {
-            const struct action *a = &l->all[i]->actions[k];
-            uint32_t value;
-            is_obscure[a->key] |= action_is_obscure(a);
-            if (action_writes(m, a, &value))
-                g->versions[version_of(g, a->key, value)].written++;
-            if (action_reads(a, &value))
-                (void)version_of(g, a->key, value);
-        }
-    for (uint32_t i = 0; i < g->n; i++) /* What was there at first counts as written. */
-        g->versions[i].written +=
-            g->versions[i].value == history_first(g->history, g->versions[i].key);
-}
-
-static void add_known(struct graph *g, struct datatype *m, const struct operation *o,
-                      const struct action *a)
-{
-    uint32_t to;
-    if (!action_writes(m, a, &to))
-        return;
-    to = version_of(g, a->key, to);
-    uint32_t first = history_first(g->history, a->key);
-    if (first != VALUE_ANY)
-        add_edge(g, EDGE_KNOWN, version_of(g, a->key, first), to, o, NULL);
-    if (a->kind == ACTION_CAS && o->fate == FATE_OK)
-        add_edge(g, EDGE_KNOWN, version_of(g, a->key, a->expected), to, o, NULL);
-    int64_t before;
-    if (a->kind == ACTION_ADD && !__builtin_sub_overflow(a->number, a->by, &before))
-        add_edge(g, EDGE_KNOWN, version_of(g, a->key, datatype_number(m, before)), to, o, NULL);
-}
-
-/* What the guarantee demands of what a client does next to a key. */
-static void demand(struct graph *g, enum consistency c, struct last *last,
-                   const struct operation *o, const struct action *a, struct datatype *m)
-{
-    uint32_t value;
-    bool after_read = c == CONSISTENCY_MONOTONIC_READS || c == CONSISTENCY_WRITES_FOLLOW_READS;
-    bool of_read = c == CONSISTENCY_MONOTONIC_READS || c == CONSISTENCY_READ_YOUR_WRITES;
-    uint32_t from = after_read ? last->read : last->wrote;
-    const struct operation *why = after_read ? last->reader : last->writer;
-    enum edge_kind kind = c == CONSISTENCY_MONOTONIC_WRITES ? EDGE_OWN : EDGE_DEMAND;
-    bool read = action_reads(a, &value);
-    if (read && of_read && from) {
-        add_edge(g, kind, from - 1, version_of(g, a->key, value), why, o);
-        g->demands++;
+    bool *obscure = must_alloc(h->keys.n, sizeof *obscure);
+    for (uint32_t i = 0; i < h->operations.n; i++) {
+        const struct operation *o = h->operations.all[i];
+        for (const struct action *a = o->actions; o->fate != FATE_DROPPED && a < o->actions + o->n;
+             a++)
+            obscure[a->key] |= a->kind == ACTION_APPEND || a->kind == ACTION_ENQUEUE ||
+                               a->kind == ACTION_DEQUEUE || a->kind == ACTION_EXPIRE ||
+                               (a->kind == ACTION_ADD && !a->told && !a->refused) ||
+                               (a->kind == ACTION_WRITE && a->value == VALUE_ANY);
     }
-    if (read) {
-        last->read = version_of(g, a->key, value) + 1;
-        last->reader = o;
-    }
-    if (!action_writes(m, a, &value))
-        return;
-    uint32_t to = version_of(g, a->key, value);
-    if (!of_read && from) {
-        add_edge(g, kind, from - 1, to, why, o);
-        g->demands++;
-    }
-    if (c != CONSISTENCY_MONOTONIC_WRITES && last->wrote)
-        add_edge(g, EDGE_OWN, last->wrote - 1, to, last->writer, o);
-    last->wrote = to + 1;
-    last->writer = o;
+    return obscure;
 }
 
-struct doing {
-    const struct operation *operation;
-    const struct action *action;
+/* --- the graph for one choice of writers --- */
+
+/* Edge labels are two accesses: the later one, and before it the one that the rule compares with.
+ */
+struct graph {
+    struct dag dag;
+    uint32_t (*causes)[2]; /* By label. */
+    uint32_t n_causes;
+    bool cyclic;
 };
 
-static int by_client_and_key(const void *a, const void *b)
+static void show_cycle(const struct session_check *s, const struct graph *g)
 {
-    const struct doing *x = a;
-    const struct doing *y = b;
-    if (x->operation->client != y->operation->client)
-        return x->operation->client < y->operation->client ? -1 : 1;
-    if (x->action->key != y->action->key)
-        return x->action->key < y->action->key ? -1 : 1;
-    if (x->operation->invoked != y->operation->invoked)
-        return x->operation->invoked < y->operation->invoked ? -1 : 1;
-    return x->action < y->action ? -1 : x->action > y->action;
+    bool *shown = must_alloc((size_t)s->n + 1, sizeof *shown);
+    for (uint32_t i = 0; i <= g->dag.n_cycle; i++) {
+        const uint32_t *cause = g->causes[i < g->dag.n_cycle ? g->dag.cycle[i] : g->n_causes];
+        shown[cause[0]] = shown[cause[1]] = true;
+    }
+    for (uint32_t i = 0; i < s->n; i++)
+        if (shown[i] && (i == 0 || !shown[i - 1] || s->all[i].operation != s->all[i - 1].operation))
+            operations_add_copy(s->example, s->all[i].operation);
+    operations_sort(s->example);
+    free(shown);
 }
 
-/* All that is known to have been done. */
-static struct doing *doings(const struct history *h, const bool *is_obscure, uint32_t *n)
+static bool add_edge(struct graph *g, uint32_t from, uint32_t to, uint32_t earlier, uint32_t later)
 {
+    g->n_causes++;
+    g->causes[g->n_causes][0] = earlier;
+    g->causes[g->n_causes][1] = later;
+    bool acyclic = from == to || dag_insert(&g->dag, from, to, g->n_causes);
+    g->cyclic |= !acyclic;
+    return acyclic;
+}
+
+static bool is_same_client(const struct session_check *s, uint32_t a, uint32_t b)
+{
+    return a != NOBODY && s->all[a].operation->client == s->all[b].operation->client;
+}
+
+static void add_known_edges(const struct session_check *s, struct graph *g)
+{
+    uint32_t wrote = NOBODY;
+    for (uint32_t i = 0; i < s->n; i++) {
+        const struct access *a = &s->all[i];
+        if (!a->writes)
+            continue;
+        (void)add_edge(g, s->n, i, i, i);
+        if (a->source != NOBODY)
+            (void)add_edge(g, a->source, i, i, i);
+        if (a->operation->fate != FATE_OK)
+            continue;
+        if (s->guarantee != CONSISTENCY_MONOTONIC_WRITES && is_same_client(s, wrote, i))
+            (void)add_edge(g, wrote, i, wrote, i);
+        wrote = i;
+    }
+}
+
+static void add_demands(struct session_check *s, struct graph *g)
+{
+    enum consistency c = s->guarantee;
+    bool after_read = c == CONSISTENCY_MONOTONIC_READS || c == CONSISTENCY_WRITES_FOLLOW_READS;
+    bool of_read = c == CONSISTENCY_MONOTONIC_READS || c == CONSISTENCY_READ_YOUR_WRITES;
+    uint32_t *earlier = must_alloc(s->n, sizeof *earlier), n = 0; /* Not yet followed by one. */
+    bool violated = false;
+    for (uint32_t i = 0; i < s->n && !violated; i++) {
+        const struct access *a = &s->all[i];
+        bool known_read = a->source != NOBODY, ok = a->operation->fate == FATE_OK;
+        n = n > 0 && is_same_client(s, earlier[0], i) ? n : 0;
+        if (!after_read && !of_read && !(ok && a->writes))
+            continue;
+        if (c == CONSISTENCY_WRITES_FOLLOW_READS && known_read)
+            earlier[n++] = i;
+        for (uint32_t k = 0; ok && k < n && (of_read ? known_read : a->writes); k++) {
+            uint32_t from = after_read ? s->all[earlier[k]].source : earlier[k];
+            uint32_t to = of_read ? a->source : i;
+            /* A write cannot follow a read of itself. */
+            bool itself = c == CONSISTENCY_WRITES_FOLLOW_READS && from == to;
+            g->dag.n_cycle = 0;
+            if (add_edge(g, from, to, earlier[k], i) && !itself)
+                continue;
+            g->cyclic = violated = true;
+            if (s->example && s->example->n == 0)
+                show_cycle(s, g);
+        }
+        bool replaces = c == CONSISTENCY_MONOTONIC_READS ? known_read : ok && a->writes;
+        n = replaces ? 0 : n;
+        if (replaces && c != CONSISTENCY_WRITES_FOLLOW_READS)
+            earlier[n++] = i;
+    }
+    free(earlier);
+}
+
+static int by_invocation(const void *a, const void *b, void *ctx)
+{
+    const struct session_check *s = ctx;
+    uint64_t x = s->all[*(const uint32_t *)a].operation->invoked;
+    uint64_t y = s->all[*(const uint32_t *)b].operation->invoked;
+    return x < y ? -1 : x > y;
+}
+
+/* Reads without a source are left out, so a cycle stays whatever is chosen for them. */
+static bool is_acyclic(struct session_check *s, bool with_demands)
+{
+    struct graph g = {.causes = must_alloc(5 * (size_t)s->n + 1, sizeof *g.causes)};
+    uint32_t *preferred = must_alloc((size_t)s->n + 1, sizeof *preferred);
+    for (uint32_t i = 0; i <= s->n; i++)
+        preferred[i] = i ? i - 1 : s->n;
+    sort_stable(preferred + 1, s->n, sizeof *preferred, by_invocation, s);
+    dag_init(&g.dag, s->n + 1);
+    (void)dag_sort(&g.dag, preferred);
+    add_known_edges(s, &g);
+    if (with_demands)
+        add_demands(s, &g);
+    dag_free(&g.dag);
+    free(g.causes);
+    free(preferred);
+    return !g.cyclic;
+}
+
+/* --- who wrote what was read --- */
+
+static uint32_t value_of(const struct session_check *s, uint32_t node)
+{
+    return node == s->n ? s->first : s->all[node].written;
+}
+
+static int by_value(const void *a, const void *b, void *ctx)
+{
+    uint32_t x = value_of(ctx, *(const uint32_t *)a), y = value_of(ctx, *(const uint32_t *)b);
+    return x < y ? -1 : x > y;
+}
+
+static uint32_t writers_below(const struct session_check *s, uint64_t value)
+{
+    uint32_t low = 0, high = s->n_writers;
+    while (low < high) {
+        uint32_t middle = low + (high - low) / 2;
+        if (value_of(s, s->writers[middle]) < value)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return low;
+}
+
+/* Fills `open` with the reads that have no single candidate, and returns how many they are. */
+static uint32_t find_sources(struct session_check *s, uint32_t *open)
+{
+    uint32_t n = 0;
+    s->n_writers = 0;
+    for (uint32_t i = 0; i <= s->n; i++)
+        if (i == s->n || s->all[i].writes)
+            s->writers[s->n_writers++] = i;
+    sort_stable(s->writers, s->n_writers, sizeof *s->writers, by_value, s);
+    for (uint32_t i = 0; i < s->n; i++) {
+        struct access *a = &s->all[i];
+        a->from = writers_below(s, a->read);
+        a->to = writers_below(s, (uint64_t)a->read + 1);
+        if (a->from == a->to && s->first == VALUE_ANY) { /* It sorts last. */
+            a->from = s->n_writers - 1;
+            a->to = s->n_writers;
+        }
+        bool single = a->to - a->from == 1 && s->writers[a->from] != i;
+        a->source = a->reads && single ? s->writers[a->from] : NOBODY;
+        if (a->reads && !single)
+            open[n++] = i;
+    }
+    return n;
+}
+
+static enum search_result try_sources(struct session_check *s, const uint32_t *open, uint32_t n,
+                                      bool with_demands)
+{
+    if (!is_acyclic(s, with_demands))
+        return SEARCH_NONE;
+    for (uint32_t i = 0; i < n; i++)
+        if (s->all[open[i]].from == s->all[open[i]].to)
+            return SEARCH_NONE;
+    uint32_t *tried = must_alloc((size_t)n + 1, sizeof *tried), depth = 0;
+    enum search_result result = SEARCH_FOUND;
+    while (depth < n && result == SEARCH_FOUND) {
+        struct access *a = &s->all[open[depth]];
+        if (!budget_spend(&s->budget, 10 * (uint64_t)s->n)) {
+            result = SEARCH_GAVE_UP;
+        } else if (a->from + tried[depth] == a->to) {
+            a->source = NOBODY;
+            result = depth-- == 0 ? SEARCH_NONE : result;
+        } else {
+            a->source = s->writers[a->from + tried[depth]++];
+            if (a->source != open[depth] && is_acyclic(s, with_demands))
+                tried[++depth] = 0;
+        }
+    }
+    for (uint32_t i = 0; i < n; i++)
+        s->all[open[i]].source = NOBODY;
+    free(tried);
+    return result;
+}
+
+/* --- the verdict --- */
+
+static uint64_t count_demands(const struct session_check *s)
+{
+    enum consistency c = s->guarantee;
+    bool after_read = c == CONSISTENCY_MONOTONIC_READS || c == CONSISTENCY_WRITES_FOLLOW_READS;
+    bool of_read = c == CONSISTENCY_MONOTONIC_READS || c == CONSISTENCY_READ_YOUR_WRITES;
+    uint32_t earlier = NOBODY;
+    uint64_t n = 0;
+    for (uint32_t i = 0; i < s->n; i++) {
+        const struct access *a = &s->all[i];
+        if (a->operation->fate != FATE_OK)
+            continue;
+        n += is_same_client(s, earlier, i) && (of_read ? a->reads : a->writes);
+        earlier = (after_read ? a->reads : a->writes) ? i : earlier;
+    }
+    return n;
+}
+
+/* A history whose writes have no order even without the demands is broken, but not by breaking this
+ * guarantee. */
+static void check_key(struct session_check *s, struct judgement *j)
+{
+    uint32_t *open = must_alloc(s->n, sizeof *open), n = find_sources(s, open);
+    s->example = &j->example;
+    (void)is_acyclic(s, true);
+    s->example = NULL;
+    enum search_result result = j->example.n ? SEARCH_NONE : try_sources(s, open, n, true);
+    if (result == SEARCH_NONE && j->example.n == 0) {
+        enum search_result without = try_sources(s, open, n, false);
+        for (uint32_t i = 0; i < s->n && without == SEARCH_FOUND; i++)
+            if (i == 0 || s->all[i].operation != s->all[i - 1].operation)
+                operations_add_copy(&j->example, s->all[i].operation);
+        operations_sort(&j->example);
+        result = without == SEARCH_GAVE_UP ? without : result;
+    }
+    if (j->example.n)
+        judgement_say(j, VERDICT_REFUTED, "no order of the writes keeps this guarantee for %s",
+                      counted(j->example.n, "operation").text);
+    else if (result == SEARCH_NONE)
+        judgement_say(
+            j, VERDICT_UNKNOWN,
+            "no order of the writes explains the results, with or without this guarantee");
+    else if (result == SEARCH_GAVE_UP)
+        judgement_say(j, VERDICT_UNKNOWN,
+                      "no violation was found, but repeated values hide which write a read saw");
+    free(open);
+}
+
+static int by_key_and_client(const void *a, const void *b, void *ctx)
+{
+    const struct access *x = a, *y = b;
+    (void)ctx;
+    if (x->key != y->key)
+        return x->key < y->key ? -1 : 1;
+    uint64_t one = x->operation->client, other = y->operation->client;
+    return one < other ? -1 : one > other;
+}
+
+static struct access access_of(struct history *h, const struct operation *o, const struct action *a)
+{
+    struct access x = {.operation = o, .key = a->key};
+    int64_t before;
+    x.reads = action_reads(a, &x.read);
+    x.writes = action_writes(&h->datatype, a, &x.written);
+    /* An increment has read the previous sum, unless it may have found the key empty. */
+    if (a->kind == ACTION_ADD && x.writes && !__builtin_sub_overflow(a->number, a->by, &before) &&
+        before != 0) {
+        x.reads = true;
+        x.read = datatype_number(&h->datatype, before);
+    }
+    return x;
+}
+
+static struct access *find_accesses(struct history *h, uint32_t *n)
+{
+    bool *obscure = history_obscure_keys(h);
     size_t room = 0;
     for (uint32_t i = 0; i < h->operations.n; i++)
         room += h->operations.all[i]->n;
-    struct doing *all = must_alloc(room, sizeof *all);
+    struct access *all = must_alloc(room, sizeof *all);
     *n = 0;
     for (uint32_t i = 0; i < h->operations.n; i++) {
         const struct operation *o = h->operations.all[i];
-        for (uint32_t k = 0; o->fate == FATE_OK && k < o->n; k++)
-            if (!is_obscure[o->actions[k].key])
-                all[(*n)++] = (struct doing){o, &o->actions[k]};
+        for (uint32_t k = 0; k < o->n && o->fate != FATE_DROPPED; k++) {
+            all[*n] = access_of(h, o, &o->actions[k]);
+            *n += !obscure[all[*n].key] && (all[*n].reads || all[*n].writes);
+        }
     }
-    qsort(all, *n, sizeof *all, by_client_and_key);
+    sort_stable(all, *n, sizeof *all, by_key_and_client, NULL);
+    free(obscure);
     return all;
 }
 
-static void draw(struct graph *g, enum consistency c, struct datatype *m)
+void sessions_judge(struct history *h, enum consistency c, const struct patience *patience,
+                    struct judgement *j)
 {
-    const struct history *h = g->history;
-    bool *is_obscure = must_alloc(h->keys.n, sizeof *is_obscure);
-    count_versions(g, m, is_obscure);
+    static const char *const kept[] = {
+        [CONSISTENCY_READ_YOUR_WRITES] = "every read saw its client's own writes or newer ones",
+        [CONSISTENCY_MONOTONIC_READS] =
+            "no read saw an older version than its client had read before",
+        [CONSISTENCY_MONOTONIC_WRITES] = "every write followed its client's earlier writes",
+        [CONSISTENCY_WRITES_FOLLOW_READS] =
+            "every write followed the versions that its client had read",
+    };
     uint32_t n;
-    struct doing *all = doings(h, is_obscure, &n);
-    struct last last = {0};
-    for (uint32_t i = 0; i < n; i++) {
-        const struct operation *o = all[i].operation;
-        if (i == 0 || o->client != all[i - 1].operation->client ||
-            all[i].action->key != all[i - 1].action->key)
-            last = (struct last){.client = o->client};
-        add_known(g, m, o, all[i].action);
-        demand(g, c, &last, o, all[i].action, m);
+    struct access *all = find_accesses(h, &n);
+    struct session_check s = {.guarantee = c,
+                              .budget = {.steps = GUESS_STEPS, .patience = patience}};
+    s.writers = must_alloc((size_t)n + 1, sizeof *s.writers);
+    j->verdict = VERDICT_PROVEN;
+    for (uint32_t from = 0; from < n && j->verdict != VERDICT_REFUTED; from += s.n) {
+        s.all = all + from;
+        s.first = history_first(h, s.all->key);
+        for (s.n = 1; from + s.n < n && s.all[s.n].key == s.all->key;)
+            s.n++;
+        uint64_t demands = count_demands(&s);
+        s.demands += demands;
+        if (demands > 0)
+            check_key(&s, j);
     }
+    if (s.demands == 0)
+        judgement_say(j, VERDICT_NOTHING, "no operation in this history tests this guarantee");
+    else if (j->verdict == VERDICT_PROVEN)
+        judgement_say(j, VERDICT_PROVEN, "in some order of each key's writes, %s (%s checked)",
+                      kept[c], counted(s.demands, "operation").text);
+    free(s.writers);
     free(all);
-    free(is_obscure);
-}
-
-/* Breadth first; leaves came_by. */
-static bool walk(struct graph *g, uint32_t from, uint32_t to)
-{
-    uint32_t *todo = must_alloc(g->n, sizeof *todo);
-    uint32_t n = 0;
-    bool found = from == to;
-    for (uint32_t i = 0; i < g->n; i++)
-        g->versions[i].came_by = 0;
-    todo[n++] = from;
-    for (uint32_t i = 0; i < n && !found; i++)
-        for (uint32_t e = g->versions[todo[i]].edges; e && !found; e = g->edges[e - 1].next) {
-            uint32_t next = g->edges[e - 1].to;
-            if (g->versions[next].came_by || next == from)
-                continue;
-            g->versions[next].came_by = e;
-            todo[n++] = next;
-            found = next == to;
-        }
-    free(todo);
-    return found;
-}
-
-/* Versions that are on no circle, nor between two: after this only the others have edges out. */
-static void peel(const struct graph *g, bool *gone)
-{
-    uint32_t *in = must_alloc(g->n, sizeof *in);
-    uint32_t *todo = must_alloc(g->n, sizeof *todo);
-    uint32_t n = 0;
-    for (uint32_t e = 0; e < g->n_edges; e++)
-        in[g->edges[e].to]++;
-    for (uint32_t i = 0; i < g->n; i++)
-        if (in[i] == 0)
-            todo[n++] = i;
-    for (uint32_t i = 0; i < n; i++) {
-        gone[todo[i]] = true;
-        for (uint32_t e = g->versions[todo[i]].edges; e; e = g->edges[e - 1].next)
-            if (--in[g->edges[e - 1].to] == 0)
-                todo[n++] = g->edges[e - 1].to;
-    }
-    free(todo);
-    free(in);
-}
-
-static void add_why(const struct edge *e, struct operations *into)
-{
-    for (int i = 0; i < 2 && e->why[i]; i++) {
-        bool known = false;
-        for (uint32_t k = 0; k < into->n; k++)
-            known |= into->all[k]->invoked == e->why[i]->invoked;
-        if (known)
-            continue;
-        const struct operation *o = e->why[i];
-        struct operation *copy = operation_new(o->n);
-        memcpy(copy, o, sizeof *o + o->n * sizeof o->actions[0]);
-        operations_add(into, copy);
-    }
-}
-
-static int by_invocation(const void *a, const void *b)
-{
-    const struct operation *x = *(struct operation *const *)a;
-    const struct operation *y = *(struct operation *const *)b;
-    return x->invoked < y->invoked ? -1 : x->invoked > y->invoked;
-}
-
-/* The operations behind a circle that a demand is part of. */
-static void find_circle(struct graph *g, enum edge_kind of, struct operations *example)
-{
-    bool *gone = must_alloc(g->n, sizeof *gone);
-    peel(g, gone);
-    for (uint32_t i = 0; i < g->n_edges && example->n == 0; i++) {
-        const struct edge *e = &g->edges[i];
-        if (e->kind != of || gone[e->from] || gone[e->to] || !walk(g, e->to, e->from))
-            continue;
-        add_why(e, example);
-        for (uint32_t v = e->from; v != e->to; v = g->edges[g->versions[v].came_by - 1].from)
-            add_why(&g->edges[g->versions[v].came_by - 1], example);
-    }
-    if (example->n)
-        qsort(example->all, example->n, sizeof(struct operation *), by_invocation);
-    free(gone);
-}
-
-/* At most so many versions: what an action reads, writes, compares with, adds to; and nothing. */
-static uint32_t versions_max(const struct history *h)
-{
-    size_t n = 16;
-    for (uint32_t i = 0; i < h->operations.n; i++)
-        n += 5 * (size_t)h->operations.all[i]->n;
-    return (uint32_t)n;
-}
-
-uint64_t sessions_judge(struct history *h, enum consistency c, struct operations *example)
-{
-    struct graph g = {.history = h};
-    uint32_t n = versions_max(h);
-    g.versions = must_alloc(n, sizeof *g.versions);
-    for (g.cap = 64; g.cap < 2 * n;)
-        g.cap *= 2;
-    g.table = must_alloc(g.cap, sizeof *g.table);
-    draw(&g, c, &h->datatype);
-    find_circle(&g, c == CONSISTENCY_MONOTONIC_WRITES ? EDGE_OWN : EDGE_DEMAND, example);
-    uint64_t demands = g.demands;
-    free(g.versions);
-    free(g.table);
-    free(g.edges);
-    return demands;
 }

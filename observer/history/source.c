@@ -10,42 +10,43 @@ static const struct {
     const char *what;
 } others[] = {
 #define BEGINS(text) 0, (text), sizeof(text) - 1
-    {BEGINS("\x89PNG"), "a picture"},
-    {BEGINS("\xff\xd8\xff"), "a picture"},
-    {BEGINS("GIF8"), "a picture"},
-    {BEGINS("RIFF"), "a picture, a film or sound"},
+    {BEGINS("\x89PNG"), "an image"},
+    {BEGINS("\xff\xd8\xff"), "an image"},
+    {BEGINS("GIF8"), "an image"},
+    {BEGINS("RIFF"), "an image, video or audio file"},
     {BEGINS("%PDF"), "a PDF document"},
-    {BEGINS("\x1f\x8b"), "packed (gzip): unpack it first"},
-    {BEGINS("BZh"), "packed (bzip2): unpack it first"},
+    {BEGINS("\x1f\x8b"), "an archive (gzip); extract it first"},
+    {BEGINS("BZh"), "an archive (bzip2); extract it first"},
     {BEGINS("\xfd"
             "7zXZ"),
-     "packed (xz): unpack it first"},
-    {BEGINS("\x28\xb5\x2f\xfd"), "packed (zstd): unpack it first"},
-    {BEGINS("PK\x03\x04"), "packed (zip): unpack it first"},
-    {BEGINS("7z\xbc\xaf"), "packed (7z): unpack it first"},
-    {BEGINS("JEPSEN"), "a test as Jepsen stores it: give the history.edn beside it"},
+     "an archive (xz); extract it first"},
+    {BEGINS("\x28\xb5\x2f\xfd"), "an archive (zstd); extract it first"},
+    {BEGINS("PK\x03\x04"), "an archive (zip); extract it first"},
+    {BEGINS("7z\xbc\xaf"), "an archive (7z); extract it first"},
+    {BEGINS("JEPSEN"), "a stored Jepsen test; check the history.edn file next to it"},
     {BEGINS("\x7f"
             "ELF"),
-     "a program"},
-    {BEGINS("SQLite format 3"), "a database (SQLite)"},
-    {BEGINS("\xd4\xc3\xb2\xa1"), "a recording of a network (pcap)"},
-    {BEGINS("\xa1\xb2\xc3\xd4"), "a recording of a network (pcap)"},
-    {BEGINS("\x4d\x3c\xb2\xa1"), "a recording of a network (pcap)"},
-    {BEGINS("\x0a\x0d\x0d\x0a"), "a recording of a network (pcapng)"},
-    {BEGINS("PERFILE2"), "a recording of perf"},
-    {BEGINS("OggS"), "sound or a film"},
-    {BEGINS("\x1a\x45\xdf\xa3"), "a film"},
-    {BEGINS("{\"version\": 2, \"width\""), "a recording of a terminal (asciinema)"},
-    {BEGINS("{\"version\":2,\"width\""), "a recording of a terminal (asciinema)"},
-    {BEGINS("{\"displayTimeUnit\""), "a recording for Perfetto: give the one that it was made of"},
-    {BEGINS("{\"traceEvents\""), "a recording for Perfetto: give the one that it was made of"},
-    {BEGINS("<!DOCTYPE"), "a page for browsers"},
-    {BEGINS("<!doctype"), "a page for browsers"},
-    {BEGINS("<html"), "a page for browsers"},
-    {BEGINS("<svg"), "a picture"},
-    {BEGINS("<?xml"), "XML"},
-    {4, "ftyp", 4, "a film"},
-    {257, "ustar", 5, "packed (tar): unpack it first"},
+     "an executable"},
+    {BEGINS("SQLite format 3"), "an SQLite database"},
+    {BEGINS("\xd4\xc3\xb2\xa1"), "a packet capture (pcap)"},
+    {BEGINS("\xa1\xb2\xc3\xd4"), "a packet capture (pcap)"},
+    {BEGINS("\x4d\x3c\xb2\xa1"), "a packet capture (pcap)"},
+    {BEGINS("\x0a\x0d\x0d\x0a"), "a packet capture (pcapng)"},
+    {BEGINS("PERFILE2"), "a perf profile"},
+    {BEGINS("OggS"), "an audio or video file"},
+    {BEGINS("\x1a\x45\xdf\xa3"), "a video"},
+    {BEGINS("{\"version\": 2, \"width\""), "a terminal recording (asciinema)"},
+    {BEGINS("{\"version\":2,\"width\""), "a terminal recording (asciinema)"},
+    {BEGINS("{\"displayTimeUnit\""),
+     "a Perfetto trace; check the recording that it was exported from"},
+    {BEGINS("{\"traceEvents\""), "a Perfetto trace; check the recording that it was exported from"},
+    {BEGINS("<!DOCTYPE"), "an HTML page"},
+    {BEGINS("<!doctype"), "an HTML page"},
+    {BEGINS("<html"), "an HTML page"},
+    {BEGINS("<svg"), "an image"},
+    {BEGINS("<?xml"), "an XML document"},
+    {4, "ftyp", 4, "a video"},
+    {257, "ustar", 5, "an archive (tar); extract it first"},
 #undef BEGINS
 };
 
@@ -117,7 +118,7 @@ bool source_text(struct bytes file, struct buf *into, struct bytes *text, const 
         file = bytes_of(file.base + 3, file.len - 3);
     *what = file.len == 0 ? "empty" : other(file);
     if (!*what && memchr(file.base, 0, file.len))
-        *what = "no text (it has zero bytes)";
+        *what = "binary data (it contains NUL bytes)";
     if (*what)
         return false;
     if (memchr(file.base, 0x1b, file.len) ||

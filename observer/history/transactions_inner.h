@@ -12,7 +12,6 @@ struct transactions {
     bool timed;                       /* Versions were held against real time. */
     struct circle circles[ANOMALIES]; /* As far as they were sought. */
     bool sought[ANOMALIES];
-    bool tried[3], serial[3]; /* By enum serial: an order was sought, and found. */
 };
 
 /* transactions_words.c: the verdict with its example and the reasons. */

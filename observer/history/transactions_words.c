@@ -9,11 +9,7 @@
 
 static uint32_t add_example(const struct versions *v, uint32_t who, struct judgement *into)
 {
-    const struct operation *o = v->history->operations.all[who];
-    size_t size = sizeof *o + o->n * sizeof o->actions[0];
-    struct operation *copy = operation_new(o->n);
-    memcpy(copy, o, size);
-    operations_add(&into->example, copy);
+    operations_add_copy(&into->example, v->history->operations.all[who]);
     return into->example.n;
 }
 
@@ -92,18 +88,21 @@ static void put_reason(const struct versions *v, const struct step *s, uint32_t 
     put_value(v, v->all[m.second].value, &second);
 #define TEXT(b) (int)(b).len, (const char *)(b).base
     if (s->why == DEPENDS_PROCESS)
-        add_reason(into, before - 1, after - 1, "the same client asked for T%u first", before);
+        add_reason(into, before - 1, after - 1, "the same client ran T%u before T%u", before,
+                   after);
     else if (s->why == DEPENDS_REALTIME)
-        add_reason(into, before - 1, after - 1, "T%u was over when T%u began", before, after);
+        add_reason(into, before - 1, after - 1, "T%u completed before T%u was invoked", before,
+                   after);
     else if (s->why == DEPENDS_WR)
-        add_reason(into, before - 1, after - 1, "T%u read%.*s with the %.*s that T%u %s", after,
-                   TEXT(key), TEXT(first), before, wrote);
+        add_reason(into, before - 1, after - 1, "T%u read key%.*s and saw the %.*s that T%u %s",
+                   after, TEXT(key), TEXT(first), before, wrote);
     else if (s->why == DEPENDS_RW)
-        add_reason(into, before - 1, after - 1, "T%u read%.*s without the %.*s that T%u %s", before,
-                   TEXT(key), TEXT(second), after, wrote);
+        add_reason(into, before - 1, after - 1,
+                   "T%u read key%.*s and did not see the %.*s that T%u %s", before, TEXT(key),
+                   TEXT(second), after, wrote);
     else
-        add_reason(into, before - 1, after - 1, "T%u %s %.*s to%.*s after the %.*s of T%u", after,
-                   wrote, TEXT(second), TEXT(key), TEXT(first), before);
+        add_reason(into, before - 1, after - 1, "T%u %s %.*s to key%.*s after T%u %s %.*s", after,
+                   wrote, TEXT(second), TEXT(key), before, wrote, TEXT(first));
     buf_free(&key);
     buf_free(&first);
     buf_free(&second);
@@ -117,6 +116,7 @@ static const char *name_of(enum anomaly a, const struct circle *c)
                                         [ANOMALY_DUPLICATE] = "duplicate write",
                                         [ANOMALY_INCOMPATIBLE] = "incompatible order",
                                         [ANOMALY_INTERNAL] = "internal",
+                                        [ANOMALY_OWN_ORDER] = "internal",
                                         [ANOMALY_FUTURE] = "future read",
                                         [ANOMALY_G1A] = "G1a",
                                         [ANOMALY_G1B] = "G1b",
@@ -173,14 +173,13 @@ static void refute_circle(const struct transactions *t, enum anomaly a, struct j
                                         [ANOMALY_G_SINGLE] = "read skew",
                                         [ANOMALY_G_NONADJACENT] = "long fork",
                                         [ANOMALY_G2] = "write skew",
-                                        [ANOMALY_PROCESS] = "against the order of a client",
-                                        [ANOMALY_REALTIME] = "against real time"};
+                                        [ANOMALY_PROCESS] = "session order violation",
+                                        [ANOMALY_REALTIME] = "real-time order violation"};
     const struct versions *v = &t->versions;
     const struct circle *c = &t->circles[a];
     const char *word = a == ANOMALY_G_SINGLE && lost_update(v, c) ? "lost update" : words[a];
     (void)snprintf(into->sentence, sizeof into->sentence,
-                   "%s (%s): each of these %u would have to come before itself", word,
-                   into->anomaly, c->n);
+                   "%s (%s): %u transactions form a dependency cycle", word, into->anomaly, c->n);
     for (uint32_t i = 0; i < c->n; i++)
         (void)add_example(v, c->steps[i].who, into);
     for (uint32_t i = 0; i < c->n; i++) {
@@ -196,16 +195,21 @@ static void refute_odd(const struct transactions *t, enum anomaly a, struct judg
     static const struct {
         const char *before, *after; /* "'3' in x" */
     } words[] = {
-        [ANOMALY_GARBAGE] = {"T1 read ", ", which nobody wrote"},
-        [ANOMALY_DUPLICATE] = {"T1 read ", " more than once"},
-        [ANOMALY_INCOMPATIBLE] = {"T1 and T2 read lists",
-                                  " of which neither goes on from the other"},
-        [ANOMALY_INTERNAL] = {"T1 did not find its own ", ""},
-        [ANOMALY_FUTURE] = {"T1 read ", " before it wrote it"},
-        [ANOMALY_G1A] = {"aborted read (G1a): T1 read ", ", which T2 wrote and took back"},
-        [ANOMALY_G1B] = {"intermediate read (G1b): T1 read ", ", after which T2 wrote there again"},
-        [ANOMALY_LOST_UPDATE] = {"lost update: T1 and T2 read ", " and both wrote there"},
-        [ANOMALY_G_SINGLE] = {"read skew (G-single): T1 read ", " and something else before"},
+        [ANOMALY_GARBAGE] = {"garbage read: T1 read ", ", which no transaction wrote"},
+        [ANOMALY_DUPLICATE] = {"duplicate element: T1 read ", " more than once"},
+        [ANOMALY_INCOMPATIBLE] = {"incompatible order: T1 and T2 read two lists",
+                                  ", and neither is a prefix of the other"},
+        [ANOMALY_INTERNAL] = {"internal inconsistency: T1 did not see its own write of ", ""},
+        [ANOMALY_OWN_ORDER] = {"reordered appends: a read shows that T1's append of ",
+                               " was overtaken by a later append of T1"},
+        [ANOMALY_FUTURE] = {"future read: T1 read ", " before writing that value itself"},
+        [ANOMALY_G1A] = {"aborted read (G1a): T1 read ",
+                         ", which the aborted transaction T2 wrote"},
+        [ANOMALY_G1B] = {"intermediate read (G1b): T1 read ", ", which was not T2's final write"},
+        [ANOMALY_LOST_UPDATE] = {"lost update: T1 and T2 both read ",
+                                 ", and both then wrote that key"},
+        [ANOMALY_G_SINGLE] = {"non-repeatable read (G-single): T1 read ",
+                              " after reading another value there"},
     };
     const struct versions *v = &t->versions;
     const struct oddity *o = &v->odd[a];
@@ -215,13 +219,15 @@ static void refute_odd(const struct transactions *t, enum anomaly a, struct judg
     (void)add_example(v, o->who, into);
     if (o->other != NOBODY && o->other != o->who)
         (void)add_example(v, o->other, into);
-    buf_printf(&text, "%s", twice ? "T1 wrote over T2 as if it had not been: " : words[a].before);
-    if (o->version)
+    buf_printf(&text, "%s",
+               twice ? "lost update: T1 and T2 both committed the version that holds "
+                     : words[a].before);
+    if (a != ANOMALY_INCOMPATIBLE)
         put_value(v, a == ANOMALY_GARBAGE ? o->version : v->all[o->version].value, &text);
-    buf_printf(&text, " in");
+    buf_printf(&text, " at key");
     history_print_key(v->history, o->key, &text);
     buf_printf(&text, "%s%s", twice ? "" : words[a].after,
-               dirty ? ", and others wrote on: a dirty update" : "");
+               dirty ? "; others then appended to it (dirty update)" : "");
     (void)snprintf(into->sentence, sizeof into->sentence, "%.*s", (int)text.len,
                    (const char *)text.base);
     buf_free(&text);
@@ -252,14 +258,13 @@ static void refute_again(const struct transactions *t, struct judgement *into)
     const uint32_t pairs[2][2] = {{o->version, o->other}, {o->other, o->version}};
     uint32_t known[4], n = 0;
     struct buf text = {0};
-    put_value(v, v->all[o->version].value, &text);
-    buf_printf(&text, " was in");
     history_print_key(v->history, o->key, &text);
-    buf_printf(&text, " before ");
+    buf_printf(&text, " held ");
+    put_value(v, v->all[o->version].value, &text);
+    buf_printf(&text, " both before and after it held ");
     put_value(v, v->all[o->other].value, &text);
-    (void)snprintf(into->sentence, sizeof into->sentence,
-                   "stale read (against real time): %.*s, and after it again", (int)text.len,
-                   (const char *)text.base);
+    judgement_say(into, VERDICT_REFUTED, "stale read (real-time order violation): key%.*s",
+                  (int)text.len, (const char *)text.base);
     for (int i = 0; i < 2; i++) {
         uint32_t places[2];
         for (int k = 0; k < 2; k++) {
@@ -273,8 +278,8 @@ static void refute_again(const struct transactions *t, struct judgement *into)
             places[k] = who == NOBODY ? NOBODY : at;
         }
         if (places[0] != NOBODY && v->all[pairs[i][0]].writer != NOBODY)
-            add_reason(into, places[0], places[1], "T%u was over when T%u began", places[0] + 1,
-                       places[1] + 1);
+            add_reason(into, places[0], places[1], "T%u completed before T%u was invoked",
+                       places[0] + 1, places[1] + 1);
     }
     buf_free(&text);
 }

@@ -215,41 +215,44 @@ struct unwritten unwritten_find(struct history *h, bool real_time)
     return found;
 }
 
-static void print_register(const struct history *h, uint32_t n, uint32_t one, struct buf *into)
+static void assume_initial_values(const struct history *h, bool stale_reads, struct judgement *j)
 {
-    if (n > 1) {
-        buf_printf(into, "%u registers", n);
-        return;
+    uint32_t unknown = 0, guessed = 0, empty = 0, one = 0;
+    for (uint32_t key = 1; key < h->keys.n; key++) {
+        bool is_guess = h->first[key] != VALUE_ANY && h->first[key] != VALUE_ABSENT;
+        unknown += h->first[key] == VALUE_ANY;
+        empty += h->first[key] == VALUE_ABSENT;
+        guessed += is_guess;
+        one = is_guess ? key : one;
     }
-    buf_printf(into, "the register");
-    history_print_key(h, one, into);
+    if (guessed == 1) {
+        struct buf text = {0};
+        history_print_key(h, one, &text);
+        buf_printf(&text, " initially held ");
+        history_print_value(h, h->first[one], &text);
+        judgement_assume(j, "the register%.*s", (int)text.len, (const char *)text.base);
+        buf_free(&text);
+    } else if (guessed) {
+        judgement_assume(j, "%u registers initially held the first value read from them", guessed);
+    }
+    if (unknown)
+        judgement_assume(j, "%s may have started with any value",
+                         counted(unknown, "register").text);
+    if (empty && stale_reads)
+        judgement_assume(j,
+                         "registers that were written before any read started empty (see --first)");
 }
 
-void unwritten_assumed(const struct history *h, struct buf *into)
+void unwritten_assumed(const struct history *h, bool stale_reads, struct judgement *j)
 {
-    uint32_t n[2] = {0, 0}; /* Of unknown value, and of known. */
-    uint32_t one[2] = {0, 0};
-    for (uint32_t key = 1; h->typed && h->first && key < h->keys.n; key++) {
-        bool known = h->first[key] != VALUE_ANY;
-        n[known] += h->first[key] != VALUE_ABSENT;
-        one[known] = h->first[key] != VALUE_ABSENT ? key : one[known];
-    }
-    if (n[1]) {
-        print_register(h, n[1], one[1], into);
-        buf_printf(into, " held ");
-        if (n[1] == 1)
-            history_print_value(h, h->first[one[1]], into);
-        buf_printf(into, n[1] == 1 ? " at first" : "at first what was first read of them");
-    }
-    if (n[0]) {
-        buf_printf(into, "%swhat ", n[1] ? "; " : "");
-        print_register(h, n[0], one[0], into);
-        buf_printf(into, " held at first is not known");
-    }
     const struct action *any = h->operations.n ? &h->operations.all[0]->actions[0] : NULL;
-    if (any && any->kind >= ACTION_ENQUEUE && h->keys.all[any->key].len == 0)
-        buf_printf(into, "the queue is first in, first out");
+    if (h->typed && h->first)
+        assume_initial_values(h, stale_reads, j);
+    if (h->empty_start)
+        judgement_assume(j, "every key starts empty (see --first)");
+    if (any && any->kind >= ACTION_ENQUEUE && h->keys.n == 2 && h->keys.all[any->key].len == 0)
+        judgement_assume(j, "the queue is first in, first out");
     if (h->unread)
-        buf_printf(into, "%s%u read%s of nil tell%s nothing", n[0] || n[1] ? "; " : "", h->unread,
-                   h->unread == 1 ? "" : "s", h->unread == 1 ? "s" : "");
+        judgement_assume(j, "a result of nil matches any state (%s)",
+                         counted(h->unread, "read").text);
 }

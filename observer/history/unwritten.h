@@ -4,7 +4,7 @@
 #ifndef ORRERY_HISTORY_UNWRITTEN_H
 #define ORRERY_HISTORY_UNWRITTEN_H
 
-#include "history/history.h"
+#include "history/consistency.h"
 
 struct unwritten {
     struct operation *operation; /* A copy, of that read alone; NULL: there is none. */
@@ -14,7 +14,8 @@ struct unwritten {
 /* `real_time`: nothing is read before it is invoked to be written; then this sets history.first, if
  * history.initial is not known. Else only the order of each client counts. */
 struct unwritten unwritten_find(struct history *h, bool real_time);
-/* "the register held 0 at first": what a verdict rests on. Nothing, if nothing was assumed. */
-void unwritten_assumed(const struct history *h, struct buf *into);
+/* Adds what the verdict assumes about initial values and reads of nil. `stale_reads`: the model
+ * allows reading an initial value long after it was overwritten. */
+void unwritten_assumed(const struct history *h, bool stale_reads, struct judgement *j);
 
 #endif

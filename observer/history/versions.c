@@ -54,6 +54,12 @@ static bool link_versions(struct versions *v, uint32_t before, uint32_t next)
 
 /* --- who wrote what --- */
 
+/* A transaction that did not commit may have read anything. */
+static bool reads(const struct operation *o, const struct action *a)
+{
+    return o->fate == FATE_OK && a->told && (a->kind == ACTION_READ || a->kind == ACTION_LIST);
+}
+
 static bool writes(const struct action *a)
 {
     return a->kind == ACTION_WRITE || a->kind == ACTION_APPEND;
@@ -80,8 +86,11 @@ static void take_write(struct versions *v, uint32_t who, struct action *a)
     bool numbered = v->history->numbered;
     enum fate fate = v->history->operations.all[who]->fate;
     uint32_t name = numbered ? (uint32_t)a->number : a->value;
-    if (numbered && name == 0) /* Nobody was told. */
+    if (numbered && name == 0) { /* Nobody was told. */
+        if (fate != FATE_DROPPED)
+            v->unnumbered[v->n_unnumbered++] = a;
         return;
+    }
     uint32_t *at = slot(v, a->key, name), old = *at;
     bool anew = old == 0 || failed(v, old) || (numbered && v->all[old].writer == who);
     if (!anew && numbered && fate != FATE_DROPPED)
@@ -94,10 +103,10 @@ static void take_write(struct versions *v, uint32_t who, struct action *a)
                                        .writer = who,
                                        .told = numbered ? (uint64_t)a->by : 0,
                                        .over = NEVER};
-    } else if (!numbered && fate != FATE_DROPPED) {
-        v->repeated = old;
     }
-    a->version = anew || !numbered ? *at : 0;
+    bool repeats = !anew || (a->kind == ACTION_WRITE && a->value == v->history->initial);
+    v->ambiguous[a->key] |= !numbered && fate != FATE_DROPPED && repeats;
+    a->version = anew ? *at : 0;
 }
 
 static void take_writes(struct versions *v)
@@ -106,7 +115,9 @@ static void take_writes(struct versions *v)
     uint32_t n = v->history->keys.n;
     for (uint32_t i = 0; i < l->n; i++)
         for (uint32_t k = 0; k < l->all[i]->n; k++) {
-            const struct action *a = &l->all[i]->actions[k];
+            struct action *a = &l->all[i]->actions[k];
+            a->version = 0;
+            a->role = ROLE_INNER;
             n += writes(a);
             v->lists |= a->kind == ACTION_APPEND || a->kind == ACTION_LIST;
         }
@@ -114,8 +125,13 @@ static void take_writes(struct versions *v)
         v->table_cap *= 2;
     v->table = must_alloc(v->table_cap, sizeof *v->table);
     v->all = must_alloc(n, sizeof *v->all);
+    v->unnumbered = must_alloc(v->history->numbered ? n : 0, sizeof(const struct action *));
     for (v->n = 0; v->n < v->history->keys.n; v->n++)
-        v->all[v->n] = (struct version){.key = v->n, .writer = NOBODY, .last = true, .over = NEVER};
+        v->all[v->n] = (struct version){.key = v->n,
+                                        .value = v->history->initial,
+                                        .writer = NOBODY,
+                                        .last = true,
+                                        .over = NEVER};
     for (uint32_t i = 0; i < l->n; i++)
         for (uint32_t k = 0; k < l->all[i]->n; k++)
             if (writes(&l->all[i]->actions[k]))
@@ -144,7 +160,7 @@ static void find_longest(struct versions *v, struct longest *longest)
         for (uint32_t k = 0; k < l->all[i]->n; k++) {
             const struct action *a = &l->all[i]->actions[k];
             struct longest *x = &longest[a->key];
-            if (a->kind != ACTION_LIST)
+            if (a->kind != ACTION_LIST || v->history->sets)
                 continue;
             uint32_t n = (uint32_t)a->number, both = n < x->n ? n : x->n;
             if (both && memcmp(elements_of(v, a), x->elements, both * sizeof *x->elements) != 0)
@@ -165,7 +181,9 @@ static void follow(struct versions *v, uint32_t key, struct longest *x)
             note(v, ANOMALY_GARBAGE, x->who, NOBODY, key, x->elements[i]);
             continue;
         }
-        v->all[one].listed = true;
+        if (v->ambiguous[key])
+            continue;
+        v->all[one].listed = i + 1;
         if (v->all[one].before)
             note(v, ANOMALY_DUPLICATE, x->who, v->all[one].writer, key, one);
         else if (link_versions(v, before, one))
@@ -175,6 +193,7 @@ static void follow(struct versions *v, uint32_t key, struct longest *x)
         v->committed[v->all[one].writer] |= !failed(v, one);
     }
     v->told[key] = before;
+    v->longest_reader[key] = x->who;
 }
 
 static void take_lists(struct versions *v)
@@ -188,11 +207,9 @@ static void take_lists(struct versions *v)
         for (uint32_t k = 0; k < l->all[i]->n; k++) {
             struct action *a = &l->all[i]->actions[k];
             const struct longest *x = &longest[a->key];
-            if (a->kind == ACTION_READ && a->told)
-                a->version = a->key;
-            if (a->kind != ACTION_LIST)
+            if (!reads(l->all[i], a) || v->ambiguous[a->key])
                 continue;
-            uint32_t n = (uint32_t)a->number;
+            uint32_t n = a->kind == ACTION_LIST ? (uint32_t)a->number : 0;
             /* One that is longer is of another order. */
             a->version = n == 0      ? a->key
                          : n <= x->n ? x->versions[n - 1]
@@ -211,14 +228,14 @@ static void take_lists(struct versions *v)
 static void take_read(struct versions *v, uint32_t who, struct action *a)
 {
     a->version = a->key;
-    if (a->value == VALUE_ABSENT || a->value == v->history->initial)
+    if (a->value == v->history->initial)
         return;
     a->version = *slot(v, a->key, a->value);
     if (a->version == 0)
         note(v, ANOMALY_GARBAGE, who, NOBODY, a->key, a->value);
     else if (failed(v, a->version))
         note(v, ANOMALY_G1A, who, v->all[a->version].writer, a->key, a->version);
-    else
+    else if (!v->ambiguous[a->key])
         v->committed[v->all[a->version].writer] = true;
 }
 
@@ -227,17 +244,33 @@ static void take_registers(struct versions *v)
     const struct operations *l = &v->history->operations;
     for (uint32_t i = 0; i < l->n; i++)
         for (uint32_t k = 0; k < l->all[i]->n; k++)
-            if (l->all[i]->actions[k].kind == ACTION_READ && l->all[i]->actions[k].told)
+            if (reads(l->all[i], &l->all[i]->actions[k]))
                 take_read(v, i, &l->all[i]->actions[k]);
 }
 
 /* --- numbers --- */
+
+/* A write whose reply was lost may have reused the number of one that did not commit. */
+static bool may_have_other_writer(const struct versions *v, const struct action *read)
+{
+    if (v->history->operations.all[v->all[read->version].writer]->fate == FATE_OK)
+        return false;
+    for (uint32_t i = 0; i < v->n_unnumbered; i++) {
+        const struct action *w = v->unnumbered[i];
+        if (w->key == read->key &&
+            (w->value == read->value || w->value == VALUE_ANY || read->value == VALUE_ANY))
+            return true;
+    }
+    return false;
+}
 
 static void take_number(struct versions *v, uint32_t who, struct action *a)
 {
     a->version = a->number ? *slot(v, a->key, (uint32_t)a->number) : a->key;
     if (a->number == 0)
         return;
+    if (a->version && may_have_other_writer(v, a))
+        a->version = 0;
     const struct version *x = &v->all[a->version];
     if (a->version == 0) /* Whoever made it was told nothing. */
         return;
@@ -259,7 +292,7 @@ static void take_numbers(struct versions *v)
     }
     for (uint32_t i = 0; i < l->n; i++)
         for (uint32_t k = 0; k < l->all[i]->n; k++)
-            if (l->all[i]->actions[k].kind == ACTION_READ && l->all[i]->actions[k].told)
+            if (reads(l->all[i], &l->all[i]->actions[k]))
                 take_number(v, i, &l->all[i]->actions[k]);
 }
 
@@ -331,8 +364,9 @@ static enum action_role make(struct versions *v, uint32_t who, const struct acti
         if (first && other != who && read_version(v->history->operations.all[other], t->version))
             note(v, ANOMALY_LOST_UPDATE, who, other, a->key, t->version);
     }
-    if (!first && v->all[a->version].listed && !v->all[t->version].listed)
-        note(v, ANOMALY_INTERNAL, who, NOBODY, a->key, t->version);
+    uint32_t place = v->all[a->version].listed, place_before = v->all[t->version].listed;
+    if (!first && place && (!place_before || place < place_before))
+        note(v, ANOMALY_OWN_ORDER, who, v->longest_reader[a->key], a->key, t->version);
     was_there(&v->all[a->version], v->history->operations.all[who]);
     t->version = a->version;
     t->wrote = true;
@@ -362,7 +396,10 @@ static void take_last(struct versions *v)
     uint32_t *by = must_alloc(v->history->keys.n, sizeof *by);
     for (uint32_t i = 0; i < l->n; i++)
         for (uint32_t k = l->all[i]->n; k-- > 0;) {
-            const struct action *a = &l->all[i]->actions[k];
+            struct action *a = &l->all[i]->actions[k];
+            /* The version of a failed write may have been taken over by its retry. */
+            if (v->ambiguous[a->key] || (writes(a) && v->all[a->version].writer != i))
+                a->version = 0;
             if (!writes(a) || !a->version)
                 continue;
             v->all[a->version].last |= by[a->key] != i + 1;
@@ -451,9 +488,13 @@ void versions_find(struct versions *v, struct history *h)
 {
     *v = (struct versions){.history = h};
     v->undone = must_alloc(h->operations.n, sizeof *v->undone);
+    v->ambiguous = must_alloc(h->keys.n, sizeof *v->ambiguous);
     take_writes(v);
-    if (v->repeated)
-        return;
+    for (uint32_t key = 1; key < h->keys.n; key++) {
+        v->ambiguous[key] |= h->sets;
+        v->any_ambiguous |= v->ambiguous[key];
+    }
+    v->longest_reader = must_alloc(h->keys.n, sizeof *v->longest_reader);
     v->told = must_alloc(h->keys.n, sizeof *v->told);
     v->end = must_alloc(h->keys.n, sizeof *v->end);
     v->committed = must_alloc(h->operations.n, sizeof *v->committed);
@@ -478,5 +519,8 @@ void versions_free(struct versions *v)
     free(v->end);
     free(v->committed);
     free(v->undone);
+    free(v->ambiguous);
+    free(v->unnumbered);
+    free(v->longest_reader);
     *v = (struct versions){0};
 }

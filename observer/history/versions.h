@@ -14,8 +14,6 @@
 
 #include "history/history.h"
 
-#define NOBODY UINT32_MAX
-
 /* What is wrong with a history, the worst first: the classes of Adya ("Weak Consistency", 1999),
  * and those that Elle adds. */
 enum anomaly {
@@ -23,8 +21,9 @@ enum anomaly {
     ANOMALY_GARBAGE,       /* What was read was never written. */
     ANOMALY_DUPLICATE,     /* A list has one write twice. */
     ANOMALY_INCOMPATIBLE,  /* Of two lists none is the beginning of the other. */
-    ANOMALY_INTERNAL,      /* One did not find what it had written itself, */
-    ANOMALY_FUTURE,        /* or found it before it wrote it. */
+    ANOMALY_INTERNAL,      /* One did not find what it had written itself. */
+    ANOMALY_OWN_ORDER,     /* A list has the appends of one transaction in the wrong order. */
+    ANOMALY_FUTURE,        /* One found its own write before it made it. */
     ANOMALY_G1A,           /* Aborted read: of what did not happen. */
     ANOMALY_G1B,           /* Intermediate read: of what its writer wrote over. */
     ANOMALY_G0,            /* Circles: of writes only, */
@@ -50,7 +49,7 @@ struct version {
     uint64_t begun;   /* When the last of these began, its writer too, */
     uint64_t over;    /* and when the first of them was over: in between it was there. */
     bool last;        /* Of what its writer wrote to the key. */
-    bool listed;      /* In a list that was read. */
+    uint32_t listed;  /* Its place in the lists that were read, from 1; 0: it is in none. */
 };
 
 /* The first of its kind. */
@@ -68,17 +67,23 @@ struct versions {
     uint32_t n, cap;
     uint32_t *table; /* (key, value) to a version; open addressing, 0 is free. */
     uint32_t table_cap;
-    uint32_t *told;  /* By key: the newest version that the lists which were read know of, */
-    uint32_t *end;   /* and the newest of which is known that it follows these. */
-    bool *committed; /* By operation. */
-    bool *undone;    /* By operation: that it was follows from what others found. */
+    uint32_t *told; /* By key: the newest version that the lists which were read know of, */
+    uint32_t *end;  /* and the newest of which is known that it follows these. */
+    uint32_t *longest_reader; /* By key: who read its longest list. */
+    bool *committed;          /* By operation. */
+    bool *undone;             /* By operation: that it was follows from what others found. */
     bool lists;
-    bool ordered;      /* Of each key it is known which version comes after which. */
-    uint32_t repeated; /* A version of a value that was written to its key twice; 0: none. */
+    bool ordered; /* Of each key it is known which version comes after which. */
+    /* By key: a value does not identify its writer, because it was written twice or because reads
+     * return sets. Actions on such a key get no version, so nothing is inferred from them. */
+    bool *ambiguous;
+    bool any_ambiguous;
+    const struct action **unnumbered; /* Writes that may have committed with an unknown number. */
+    uint32_t n_unnumbered;
     struct oddity odd[ANOMALIES];
 };
 
-/* action.version and action.role are told then. If a value was written twice, no more than that. */
+/* action.version and action.role are told then. */
 void versions_find(struct versions *v, struct history *h);
 void versions_free(struct versions *v);
 /* What was written and others may see, by key and by when the first that knew it was over; owned by

@@ -1,7 +1,7 @@
 #include "history/words.h"
 
-#include "base/check.h"
 #include "base/crc32c.h"
+#include "base/exhausted.h"
 #include "base/must.h"
 
 #include <stdlib.h>
@@ -10,9 +10,8 @@
 void words_init(struct words *w)
 {
     *w = (struct words){.n = 1, .cap = 64, .table_cap = 256};
-    w->all = calloc(w->cap, sizeof *w->all);
-    w->table = calloc(w->table_cap, sizeof *w->table);
-    CHECK(w->all && w->table);
+    w->all = memory_required(calloc(w->cap, sizeof *w->all));
+    w->table = memory_required(calloc(w->table_cap, sizeof *w->table));
 }
 
 void words_free(struct words *w)
@@ -48,11 +47,9 @@ uint32_t words_add(struct words *w, struct bytes b)
         return w->table[at];
     if (w->n == w->cap) {
         w->cap *= 2;
-        w->all = realloc(w->all, w->cap * sizeof *w->all);
-        CHECK(w->all);
+        w->all = memory_required(realloc(w->all, w->cap * sizeof *w->all));
     }
-    uint8_t *copy = malloc(b.len ? b.len : 1);
-    CHECK(copy);
+    uint8_t *copy = memory_required(malloc(b.len ? b.len : 1));
     if (b.len)
         memcpy(copy, b.base, b.len);
     w->all[w->n] = bytes_of(copy, b.len);

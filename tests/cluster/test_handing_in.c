@@ -243,7 +243,7 @@ static void many_files_are_checked_and_the_worst_counts(void **state)
         LAB_RUN(&student, text, "check", in_home("gone.orr"), in_home("bad.txt"), "--first", "0"),
         1);
     expect("failed       ");
-    expect("nobody had written it");
+    expect("no operation had written");
     assert_int_equal(LAB_RUN(&student, text, "check", "a", "b", "--seconds", "x"), 2);
     assert_int_equal(strncmp(text, "usage:", 6), 0);
 }

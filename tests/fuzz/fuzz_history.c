@@ -72,7 +72,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         if (h.log) {
             judge_log(&h);
         } else {
-            write_and_read(&h);
+            if (h.operations.n > 0)
+                write_and_read(&h);
             judge(&h);
         }
     }

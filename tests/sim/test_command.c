@@ -198,7 +198,7 @@ static void histories_of_runs_are_judged(void **state)
         assert_int_equal(run(line), runs[i].code);
         assert_non_null(strstr(output, runs[i].code
                                            ? "failed       history linearizable: no order"
-                                           : "passed       history linearizable: each of"));
+                                           : "passed       history linearizable: an order"));
         assert_int_equal(strstr(output, "  client  ") != NULL, runs[i].code);
         (void)snprintf(line, sizeof line, "export %s/history.orr --to jepsen -o %s/history.edn",
                        folder, folder);
@@ -211,7 +211,7 @@ static void histories_of_runs_are_judged(void **state)
     }
     (void)snprintf(line, sizeof line, "check %s/history.edn --model queue", folder);
     assert_int_equal(run(line), 2);
-    assert_non_null(strstr(output, "a queue has not all of these operations"));
+    assert_non_null(strstr(output, "the queue model does not support these operations"));
     (void)snprintf(line, sizeof line, "check %s/history.orr --model kv", folder);
     assert_int_equal(run(line), 2);
     assert_non_null(strstr(output, "this is a recording"));
@@ -227,6 +227,20 @@ static void write_file(const char *name, const char *text)
     assert_int_equal(fclose(f), 0);
 }
 
+/* Sanitizers reserve far more address space than this limit. */
+static void running_out_of_memory_is_inconclusive(void **state)
+{
+    char line[600];
+    (void)state;
+    if (SLOWNESS > 1)
+        skip();
+    (void)snprintf(line, sizeof line,
+                   "ulimit -v 200000; '%s' check /dev/zero 2>%s/said; test $? = 3 && "
+                   "grep -q 'ran out of memory' %s/said",
+                   ORRERY, folder, folder);
+    assert_int_equal(system(line), 0);
+}
+
 static void histories_of_others_are_judged(void **state)
 {
     static const struct {
@@ -235,13 +249,26 @@ static void histories_of_others_are_judged(void **state)
         const char *says;
     } files[] = {
         {"history.txt", "0\t:invoke\t:read\tnil\n0\t:ok\t:read\t5\n", "", 0,
-         "assumed      the register held '5' at first\n"},
+         "assumed      the register initially held '5'\n"},
         {"history.txt", "0\t:invoke\t:read\tnil\n0\t:ok\t:read\t5\n", " --first 0", 1,
-         "nobody had written it\n  before: the value is '0'\n"},
-        {"lock.edn", "{:process 0, :type :invoke, :f :acquire}", " --model mutex --json", 0,
+         "no operation had written\n  before these operations, the register held '0'\n"},
+        {"lock.edn", "{:process 0, :type :invoke, :f :acquire}", " --model mutex --json", 3,
          "{\"model\":\"mutex\",\"operations\":1,"},
-        {"picture.edn", "\x89PNG\r\n", "", 2, "this is no history: it is a picture"},
-        {"", NULL, "", 2, "this is a folder: name the history in it"},
+        {"cut.txt", "0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :cas [1", "", 3,
+         "truncated at line 3"},
+        {"cut.txt", "0 :invoke :read nil\n0 :ok :read 1\n0 :invoke :cas [1", " --first 0", 1,
+         "failed"},
+        {"cut.edn", "{:type :ok :value [[:r 1 5]]}\n{:type :ok :value [[:w 1", "", 3,
+         "the missing part could explain"},
+        {"bank.txt", "0 :invoke :read nil\n0 :ok :read {0 7, 1 -2}", "", 0,
+         "fails with --no-overdraft"},
+        {"bank.txt", NULL, " --no-overdraft", 1, "negative balance for account 1"},
+        {"bank.txt", NULL, " --total 6", 1, "add up to 5 instead of 6"},
+        {"bank.txt", NULL, " --total 5", 0, "passed"},
+        {"bank.txt", NULL, " --total many", 2, "--total needs an integer, not 'many'"},
+        {"bank.txt", NULL, " --consistency eventual", 2, "consistency model, not 'eventual'"},
+        {"picture.edn", "\x89PNG\r\n", "", 2, "not a history or a recording: it is an image"},
+        {"", NULL, "", 2, "this is a folder; name the history inside it"},
     };
     char line[600];
     (void)state;
@@ -266,6 +293,7 @@ int main(void)
         cmocka_unit_test(recordings_of_old_live_on),
         cmocka_unit_test(histories_of_runs_are_judged),
         cmocka_unit_test(histories_of_others_are_judged),
+        cmocka_unit_test(running_out_of_memory_is_inconclusive),
         cmocka_unit_test(nonsense_is_refused),
     };
     return cmocka_run_group_tests(tests, make_folder, remove_folder);

@@ -219,6 +219,108 @@ static void what_is_missing_is_said(void **state)
     end(&t, "strict-serializable", VERDICT_UNKNOWN);
 }
 
+/* It rolls back, leaves, or has its commit rejected after reading its own write. */
+static void reads_of_an_aborted_transaction_do_not_count(void **state)
+{
+    (void)state;
+    for (int how = 0; how < 3; how++) {
+        struct tale t = begin_bank();
+        struct client a = {&t, 1, 0, 0}, b = {&t, 2, 0, 0};
+        begins(&a);
+        writes(&a, "x", "draft", 1);
+        reads(&a, "x", "draft", 1);
+        if (how > 0)
+            asks(&a, how == 1 ? "rollback" : "commit", "", NULL, 0, how == 2);
+        reads(&b, "x", NULL, 0);
+        end(&t, "strict-serializable", VERDICT_PROVEN);
+    }
+}
+
+static void a_run_without_a_commit_tests_nothing(void **state)
+{
+    (void)state;
+    struct tale t = begin_bank();
+    struct client a = {&t, 1, 0, 0};
+    begins(&a);
+    writes(&a, "x", "draft", 1);
+    asks(&a, "rollback", "", NULL, 0, false);
+    end(&t, "strict-serializable", VERDICT_NOTHING);
+}
+
+static void a_rejected_begin_leaves_the_transaction_open(void **state)
+{
+    (void)state;
+    struct tale t = begin_bank();
+    struct client a = {&t, 1, 0, 0};
+    begins(&a);
+    writes(&a, "x", "kept", 1);
+    is_refused(&a, "begin", "", NULL);
+    commits(&a);
+    reads(&a, "x", "kept", 1);
+    end(&t, "strict-serializable", VERDICT_PROVEN);
+}
+
+static void rolls_back_version_1(struct client *c)
+{
+    begins(c);
+    writes(c, "x", "1", 1);
+    asks(c, "rollback", "", NULL, 0, false);
+    c->since = 0;
+}
+
+/* Both requests are sent before the first reply. A later reader sees the write, or misses it. */
+static void pipelined_requests_keep_their_results(void **state)
+{
+    (void)state;
+    for (uint64_t seen = 0; seen < 2; seen++) {
+        struct tale t = begin_bank();
+        struct client a = {&t, 1, 0, 0}, b = {&t, 2, 0, 0};
+        History__Op set = make_op("set", "x", "1", 0), commit = make_op("commit", "", NULL, 0);
+        rolls_back_version_1(&b);
+        begins(&a);
+        invoke_since(&t, 1, a.request + 1, a.since, &set, 1);
+        invoke_since(&t, 1, a.request + 2, a.since, &commit, 1);
+        set.version = 1;
+        complete_at(&t, 1, a.request + 1, &set, 1);
+        complete_at(&t, 1, a.request + 2, &commit, 1);
+        reads(&b, "x", seen ? "1" : NULL, seen);
+        end(&t, "strict-serializable", seen ? VERDICT_PROVEN : VERDICT_REFUTED);
+    }
+}
+
+/* The reply to the second writer is still on its way, or is lost with its version number. */
+static void an_aborted_version_number_may_be_reused(void **state)
+{
+    (void)state;
+    for (int numbered = 0; numbered < 2; numbered++) {
+        struct tale t = begin_bank();
+        struct client a = {&t, 1, 0, 0}, b = {&t, 2, 0, 0};
+        History__Op last = numbered ? make_op("commit", "", NULL, 0) : make_op("set", "x", "1", 0);
+        rolls_back_version_1(&b);
+        if (numbered) {
+            begins(&a);
+            writes(&a, "x", "1", 1);
+        }
+        invoke_since(&t, 1, a.request + 1, a.since, &last, 1);
+        for (int i = 0; i < 10; i++) /* Enough to be checked while the run goes on. */
+            reads(&b, "x", "1", 1);
+        end(&t, "strict-serializable", VERDICT_PROVEN);
+    }
+}
+
+/* The read looks like one of an aborted write, until the other node turns out to have a gap. */
+static void a_violation_is_withdrawn_if_events_were_dropped(void **state)
+{
+    (void)state;
+    struct tale t = begin_bank();
+    struct client b = {&t, 2, 0, 0};
+    rolls_back_version_1(&b);
+    for (int i = 0; i < 10; i++)
+        reads(&b, "x", "1", 1);
+    hole(&t, 1);
+    end(&t, "strict-serializable", VERDICT_UNKNOWN);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -229,6 +331,12 @@ int main(void)
         cmocka_unit_test(a_number_is_given_once),
         cmocka_unit_test(banks_side_by_side_are_two),
         cmocka_unit_test(what_is_missing_is_said),
+        cmocka_unit_test(reads_of_an_aborted_transaction_do_not_count),
+        cmocka_unit_test(a_run_without_a_commit_tests_nothing),
+        cmocka_unit_test(a_rejected_begin_leaves_the_transaction_open),
+        cmocka_unit_test(pipelined_requests_keep_their_results),
+        cmocka_unit_test(an_aborted_version_number_may_be_reused),
+        cmocka_unit_test(a_violation_is_withdrawn_if_events_were_dropped),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -49,6 +49,9 @@ static const struct form forms[] = {
      "#jepsen.history.Op{:index 1, :process $1, :type $2, :f $3, :value $4}", " ", "]"},
     {"JSON", "[", "{\"process\": $1, \"type\": \"%2\", \"f\":\"%3\", \"value\":$4, \"error\":null}",
      ",\n", "]"},
+    {"JSON with spaces before colons", "[ ",
+     "{\n  \"process\" : $1,\n  \"type\" :\"%2\",\n  \"f\"\n: \"%3\",\n  \"value\" : $4\n}", ", ",
+     " ]"},
     {"with what only Clojure reads", "#_{:process 0}\n",
      "^{:a 1} {:process $1, :type $2, :f $3, :value $4, :x ##NaN, :c \\{, :s \\newline, "
      ":r #\"\\d+\\\"\", :e #<Timeout java.Timeout: late}>, :o #object[a.B 0x1f \"}\"], #_ :no "
@@ -194,14 +197,14 @@ static void what_is_no_history_is_named(void **state)
 #define FILE_OF(text) (text), sizeof(text) - 1
         {FILE_OF(""), "empty"},
         {FILE_OF("\xef\xbb\xbf"), "empty"},
-        {FILE_OF("\x89PNG\r\n\x1a\n\0\0\0\rIHDR"), "a picture"},
-        {FILE_OF("\x1f\x8b\x08\0\0"), "packed (gzip): unpack it first"},
+        {FILE_OF("\x89PNG\r\n\x1a\n\0\0\0\rIHDR"), "an image"},
+        {FILE_OF("\x1f\x8b\x08\0\0"), "an archive (gzip); extract it first"},
         {FILE_OF("\0\0\0\x18"
                  "ftypmp42"),
-         "a film"},
-        {FILE_OF("<!DOCTYPE html><title>Orrery"), "a page for browsers"},
-        {FILE_OF("{\"version\": 2, \"width\": 80}"), "a recording of a terminal (asciinema)"},
-        {FILE_OF("a\0b\0\0\0c"), "no text (it has zero bytes)"},
+         "a video"},
+        {FILE_OF("<!DOCTYPE html><title>Orrery"), "an HTML page"},
+        {FILE_OF("{\"version\": 2, \"width\": 80}"), "a terminal recording (asciinema)"},
+        {FILE_OF("a\0b\0\0\0c"), "binary data (it contains NUL bytes)"},
 #undef FILE_OF
     };
     (void)state;
@@ -210,7 +213,8 @@ static void what_is_no_history_is_named(void **state)
         char why[300], expected[200];
         enum history_model model = MODEL_UNKNOWN;
         history_init(&h, false);
-        (void)snprintf(expected, sizeof expected, "this is no history: it is %s", others[i].what);
+        (void)snprintf(expected, sizeof expected,
+                       "this file is not a history or a recording: it is %s", others[i].what);
         assert_false(history_read(&h, bytes_of(others[i].file, others[i].len), &model, why, 300));
         assert_string_equal(why, expected);
         history_free(&h);
@@ -219,7 +223,7 @@ static void what_is_no_history_is_named(void **state)
 
 /* --- what Knossos' models say, case by case --- */
 
-static const struct form *const plain = &forms[9]; /* history.txt */
+static const struct form *const plain = &forms[10]; /* history.txt */
 
 static void knows(const char *name, const struct line *lines, uint32_t n, enum history_model model,
                   enum verdict expected, uint32_t of, const char *assumes)
@@ -256,14 +260,14 @@ static void values_are_what_they_are_in_edn(void **state)
           DID("1", ":read", "nil", ":a"));
     KNOWS("a sign", MODEL_UNKNOWN, VERDICT_PROVEN, 0, "", DID("0", ":write", "+3", "+3"),
           DID("1", ":read", "nil", "3N"));
-    KNOWS("keys", MODEL_UNKNOWN, VERDICT_PROVEN, 0, "the register \"1\" held '4' at first",
-          DID("0", ":write", "[1 3]", "[1 3]"), DID("1", ":read", "[\"1\" nil]", "[\"1\" 4]"));
+    KNOWS("keys", MODEL_UNKNOWN, VERDICT_REFUTED, 1, "every key starts empty (see --first)",
+          DID("0", ":write", "[1 3]", "[1 3]"), DID("1", ":read", "[\"1\" nil]", "[\"1\" 3]"));
 }
 
 static void a_read_of_nil_tells_nothing(void **state)
 {
     (void)state;
-    KNOWS("nil", MODEL_UNKNOWN, VERDICT_PROVEN, 0, "1 read of nil tells nothing",
+    KNOWS("nil", MODEL_UNKNOWN, VERDICT_PROVEN, 0, "a result of nil matches any state (1 read)",
           DID("0", ":write", "3", "3"), DID("1", ":read", "nil", "nil"));
     KNOWS("nil was written", MODEL_UNKNOWN, VERDICT_REFUTED, 0, "", DID("0", ":write", "3", "3"),
           DID("0", ":write", "nil", "nil"), DID("1", ":read", "nil", "3"));
@@ -272,17 +276,17 @@ static void a_read_of_nil_tells_nothing(void **state)
 static void the_first_value_is_what_was_read_first(void **state)
 {
     (void)state;
-    KNOWS("read", MODEL_UNKNOWN, VERDICT_PROVEN, 0, "the register held '0' at first",
+    KNOWS("read", MODEL_UNKNOWN, VERDICT_PROVEN, 0, "the register initially held '0'",
           DID("0", ":read", "nil", "0"), DID("1", ":cas", "[0 7]", "[0 7]"),
           DID("0", ":read", "nil", "7"));
-    KNOWS("two", MODEL_UNKNOWN, VERDICT_REFUTED, 1, "the register held '0' at first",
+    KNOWS("two", MODEL_UNKNOWN, VERDICT_REFUTED, 1, "the register initially held '0'",
           DID("0", ":read", "nil", "0"), DID("0", ":read", "nil", "1"));
-    KNOWS("compared", MODEL_UNKNOWN, VERDICT_REFUTED, 1, "the register held '0' at first",
+    KNOWS("compared", MODEL_UNKNOWN, VERDICT_REFUTED, 1, "the register initially held '0'",
           DID("1", ":cas", "[0 7]", "[0 7]"), DID("1", ":cas", "[5 7]", "[5 7]"));
     KNOWS("covered", MODEL_UNKNOWN, VERDICT_REFUTED, 1, "", DID("0", ":write", "2", "2"),
           DID("0", ":read", "nil", "0"));
     KNOWS("written meanwhile", MODEL_UNKNOWN, VERDICT_PROVEN, 0,
-          "what the register held at first is not known", {"0", ":invoke", ":write", "3"},
+          "1 register may have started with any value", {"0", ":invoke", ":write", "3"},
           DID("1", ":read", "nil", "3"), DID("1", ":read", "nil", "3"),
           {"0", ":ok", ":write", "3"});
 }
@@ -308,7 +312,7 @@ static void what_nobody_wrote_is_found_at_once(void **state)
     lines[n++] = (struct line){"0", ":invoke", ":read", "nil"};
     lines[n++] = (struct line){"0", ":ok", ":read", "77"};
     knows("77", lines, n, MODEL_UNKNOWN, VERDICT_REFUTED, 1,
-          "what the register held at first is not known");
+          "1 register may have started with any value");
     KNOWS("a queue", MODEL_UNKNOWN, VERDICT_REFUTED, 1, in_order, DID("0", ":enqueue", "1", "1"),
           DID("0", ":dequeue", "nil", "2"));
 }

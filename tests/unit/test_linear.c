@@ -436,10 +436,10 @@ static void of_many_explanations_one_is_found(void **state)
         assert_int_equal(j.verdict, VERDICT_PROVEN);
         judgement_free(&j);
         slices = 1;
-        const struct patience little = {one_less, &slices, "all 2 slices"};
+        const struct patience little = {one_less, &slices, "2 slices"};
         consistency_judge(&h, CONSISTENCY_LINEARIZABLE, &little, &j);
         assert_int_equal(j.verdict, VERDICT_UNKNOWN);
-        assert_non_null(strstr(j.sentence, "all 2 slices were used up: it came to answer "));
+        assert_non_null(strstr(j.sentence, "limit of 2 slices; it had explained "));
         judgement_free(&j);
         history_free(&h);
         buf_free(&text);

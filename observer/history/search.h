@@ -1,0 +1,51 @@
+/* What the searches for a valid execution of transactions have in common. */
+#ifndef ORRERY_HISTORY_SEARCH_H
+#define ORRERY_HISTORY_SEARCH_H
+
+#include "history/consistency.h"
+
+enum search_result {
+    SEARCH_FOUND,   /* Some execution explains the history. */
+    SEARCH_NONE,    /* No execution does. */
+    SEARCH_GAVE_UP, /* The budget ran out first. */
+};
+
+enum isolation {
+    ISOLATION_SERIAL,    /* A transaction runs at one point. */
+    ISOLATION_SNAPSHOT,  /* It reads at its start, and writers of the same key do not overlap. */
+    ISOLATION_COMMITTED, /* It may read any version that was committed before it. */
+    ISOLATION_UNCOMMITTED,
+};
+
+/* Which transactions must have committed before another one starts. */
+enum precedence {
+    PRECEDENCE_NONE,
+    PRECEDENCE_PROCESS,  /* Those that its own client had completed. */
+    PRECEDENCE_REALTIME, /* Those that any client had completed. */
+};
+
+struct rules {
+    enum isolation isolation;
+    enum precedence precedence;
+};
+
+struct budget {
+    uint64_t steps; /* That are left. */
+    const struct patience *patience;
+    uint64_t unasked; /* Steps since the caller was last asked whether time is up. */
+};
+
+/* False once the steps or the time are used up. */
+static inline bool budget_spend(struct budget *b, uint64_t steps)
+{
+    enum { ASK_EVERY = 1 << 20 };
+    b->steps -= steps < b->steps ? steps : b->steps;
+    b->unasked += steps;
+    if (b->unasked >= ASK_EVERY) {
+        b->unasked = 0;
+        b->steps = patience_is_over(b->patience) ? 0 : b->steps;
+    }
+    return b->steps > 0;
+}
+
+#endif
