@@ -248,6 +248,11 @@ PAGES = {
         Step("./orrery sim raft --seed 7 --record raft.orr", HASH, then=written("raft.orr")),
         Step("./orrery check raft.orr --consistency sequential", "passed.*sequential"),
     ],
+    "docs/histories.md": [
+        Step("./orrery check history.edn", "passed.*linearizable",
+             before=lambda reader: shutil.copy(f"{reader.root}/tests/histories/cas.edn", f"{reader.folder}/history.edn")),
+        Step("./orrery check history.edn --consistency sequential --json", '"sequential","verdict":"proven"'),
+    ],
     "docs/explainers.md": [
         Step("./orrery labs", r"(?s)\bheartbeat\b.*\bwal\b"),
         opens("./orrery run heartbeat", cluster("heartbeat", 5)),
