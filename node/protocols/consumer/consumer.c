@@ -33,11 +33,12 @@ static bool accept(const ProtobufCMessage *settings, char *why, size_t size)
     enum { HOUR_MS = 3600 * 1000 };
     const Consumer__Settings *s = (const Consumer__Settings *)settings;
     if (!s->topic[0] || strlen(s->topic) > TOPIC_NAME_MAX) {
-        (void)snprintf(why, size, "topic is a name of 1 to %d letters", TOPIC_NAME_MAX);
+        (void)snprintf(why, size, "topic must be 1 to %d characters long", TOPIC_NAME_MAX);
         return false;
     }
     if (strlen(s->group_id) > TOPIC_NAME_MAX || strlen(s->group_instance_id) > CLIENT_NAME_MAX) {
-        (void)snprintf(why, size, "group_id has at most %d letters, group_instance_id %d",
+        (void)snprintf(why, size,
+                       "group_id can have at most %d characters, and group_instance_id at most %d",
                        TOPIC_NAME_MAX, CLIENT_NAME_MAX);
         return false;
     }
@@ -96,8 +97,8 @@ static void seek(struct consumer *c, const struct input *in, struct out *out)
         return;
     }
     Consumer__OrderRefused m = CONSUMER__ORDER_REFUSED__INIT;
-    m.why = (char *)(uintptr_t) "where is it to go on? For example: seek start, or seek 12, or in "
-                                "partition 2 alone: seek 12 2";
+    m.why = (char *)(uintptr_t) "seek needs a position. Use 'seek start', 'seek end', 'seek 12', "
+                                "or 'seek 12 2' for offset 12 of partition 2";
     m.number = in->order.number;
     out_trace(out, &m.base);
 }
@@ -231,7 +232,7 @@ static const struct fsm_table *const machines[] = {&member_machine, NULL};
 
 const struct core_ops consumer_ops = {
     .name = "consumer",
-    .summary = "consumers of Kafka's: each reads its partitions, one record after another",
+    .summary = "Kafka consumers that read their partitions one record at a time",
     .usual_nodes = 1,
     .size = sizeof(struct consumer),
     .message = &consumer__message__descriptor,

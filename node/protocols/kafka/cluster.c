@@ -16,7 +16,7 @@ void cluster_message(struct kafka *n, const struct input *in, struct out *out)
     else if (m && m->kind_case == KAFKA__MESSAGE__KIND_VERIFIED)
         verification_take_reply(n, m->verified);
     else
-        out_violation(out, in->message.from, "it is no message", in->message.body);
+        out_violation(out, in->message.from, "the message could not be decoded", in->message.body);
 }
 
 void cluster_placed(struct kafka *n, uint64_t mark, enum kafka_error error)

@@ -5,14 +5,14 @@
 #include <stdio.h>
 
 static const char usage[] =
-    "what is to be sent? For example: send 20, send hall on, send-to 2 hall on, delete hall";
+    "say what to send, as in 'send 20', 'send hall on', 'send-to 2 hall on' or 'delete hall'";
 
 /* Behind those that were ordered before. */
 static const char *add_item(struct producer *p, struct item like)
 {
     struct item *item = memory_alloc(p->memory, sizeof *item), **end = &p->ordered;
     if (!item)
-        return "too much is waiting already";
+        return "too many commands are waiting; try again later";
     *item = like;
     while (*end)
         end = &(*end)->next;
@@ -25,7 +25,7 @@ static const char *add(struct producer *p, int32_t partition, struct bytes key,
                        const struct bytes *value)
 {
     if (key.len > TEXT_MAX || (value && value->len > TEXT_MAX))
-        return "keys and values have up to 63 letters each";
+        return "each key and value can have at most 63 characters";
     struct item item = {.partition = partition, .tombstone = !value};
     item.no_key = key.len == 1 && key.base[0] == '-';
     if (!item.no_key)
@@ -47,12 +47,12 @@ static const char *add_all(struct producer *p, int32_t partition, const struct b
 static const char *add_act(struct producer *p, enum act act)
 {
     if (!producer_transacts(p))
-        return "it has no transactional_id, so it writes without transactions";
+        return "this producer cannot use transactions because it has no transactional_id";
     if (p->settings->by_itself)
-        return "it begins and ends its transactions by itself: set by_itself=false";
+        return "this producer manages its own transactions; set by_itself=false to control them";
     if (is_open_then(p) == (act == ACT_BEGIN))
-        return act == ACT_BEGIN ? "a transaction is open: commit or abort it first"
-                                : "no transaction is open: begin one first";
+        return act == ACT_BEGIN ? "a transaction is already open; commit or abort it first"
+                                : "no transaction is open; use 'begin' first";
     return add_item(p, (struct item){.act = act});
 }
 
@@ -74,17 +74,17 @@ void take_order(struct producer *p, const struct input *in, struct out *out)
     enum act act = act_of(in->order.verb);
     source_wake(p);
     if (p->writer.state == WRITER_FENCED)
-        why = "another one has its transactional_id now: it writes again once it is restarted";
+        why = "this producer has been fenced; restart it to write again";
     else if (act != ACT_SEND)
         why = n > 0 ? "begin, commit and abort take no arguments" : add_act(p, act);
     else if (producer_transacts(p) && !p->settings->by_itself && !is_open_then(p))
-        why = "it writes in transactions: begin one first";
+        why = "this producer writes only in transactions; use 'begin' first";
     else if (resp_word_is(in->order.verb, "delete"))
         why = add_all(p, -1, words, n, true);
     else if (resp_word_is(in->order.verb, "send-to"))
         why = counts && number < p->client.n_partitions
                   ? add_all(p, (int32_t)number, words + 1, n - 1, false)
-                  : "the topic has no such partition, as far as this producer knows";
+                  : "this producer does not know of a partition with that number";
     else if (n == 1 && counts && number <= WAITING_MAX)
         why = number ? add_item(p, (struct item){.to_draw = (uint32_t)number}) : NULL;
     else

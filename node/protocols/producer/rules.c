@@ -73,17 +73,17 @@ bool producer_accept(const ProtobufCMessage *settings, char *why, size_t size)
 {
     const Producer__Settings *s = (const Producer__Settings *)settings;
     const char *wrong =
-        !s->topic[0] || strlen(s->topic) > TOPIC_NAME_MAX ? "topic is a name of 1 to 249 letters"
+        !s->topic[0] || strlen(s->topic) > TOPIC_NAME_MAX ? "topic must be 1 to 249 characters long"
         : producer_acks(s) == ACKS_ALL && strcmp(s->acks, "all") != 0 && strcmp(s->acks, "-1") != 0
-            ? "acks is all, 1 or 0"
+            ? "acks must be all, 1 or 0"
         : !are_short(s->keys) || !are_short(s->values)
-            ? "keys and values have up to 63 letters each"
+            ? "each key and value can have at most 63 characters"
         : s->enable_idempotence && s->max_in_flight_requests_per_connection > 5
-            ? "with enable_idempotence at most 5 requests are in flight"
+            ? "enable_idempotence requires max_in_flight_requests_per_connection to be at most 5"
         : strlen(s->transactional_id) > TRANSACTIONAL_ID_MAX
-            ? "transactional_id has up to 63 letters"
+            ? "transactional_id can have at most 63 characters"
         : s->transactional_id[0] && (!s->enable_idempotence || producer_acks(s) != ACKS_ALL)
-            ? "with a transactional_id records need enable_idempotence=true and acks=all"
+            ? "a transactional_id requires enable_idempotence=true and acks=all"
             : NULL;
     if (wrong)
         (void)snprintf(why, size, "%s", wrong);

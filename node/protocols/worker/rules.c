@@ -35,9 +35,10 @@ bool worker_accept(const ProtobufCMessage *settings, char *why, size_t size)
     const Worker__Settings *s = (const Worker__Settings *)settings;
     if (!is_name(s->topic) || !is_name(s->results) || !is_name(s->group_id) ||
         !is_name(s->transactional_id)) {
-        (void)snprintf(why, size,
-                       "topic, results, group_id and transactional_id are names of 1 to %d letters",
-                       NAME_MAX_LETTERS);
+        (void)snprintf(
+            why, size,
+            "topic, results, group_id and transactional_id must be 1 to %d characters long",
+            NAME_MAX_LETTERS);
         return false;
     }
     return settings_within("transaction_timeout_ms", s->transaction_timeout_ms, 1, 900000, why,
@@ -61,7 +62,7 @@ void worker_order(struct worker *w, const struct input *in, struct out *out)
         return;
     }
     Worker__OrderRefused m = WORKER__ORDER_REFUSED__INIT;
-    m.why = (char *)(uintptr_t) "how many records is it to work at? For example: work 1";
+    m.why = (char *)(uintptr_t) "work needs the number of records to process, as in 'work 1'";
     m.number = in->order.number;
     out_trace(out, &m.base);
 }

@@ -118,8 +118,7 @@ static const char *const orders[] = {"work", NULL};
 
 const struct core_ops worker_ops = {
     .name = "worker",
-    .summary =
-        "workers between two of Kafka's topics: a result for each record, lost, once or twice",
+    .summary = "Kafka workers that process records at most once, at least once or exactly once",
     .usual_nodes = 1,
     .size = sizeof(struct worker),
     .message = &worker__message__descriptor,

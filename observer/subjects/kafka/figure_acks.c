@@ -70,9 +70,9 @@ static bool is_expected(int way, const struct point *p)
 static const struct plot *draw(const struct point *points)
 {
     static struct plot plot;
-    plot = (struct plot){.title = "What a producer waits, and what it loses",
-                         .x_name = "ms until it may forget a record",
-                         .y_name = "records lost with each leader"};
+    plot = (struct plot){.title = "Latency and data loss for each acks setting",
+                         .x_name = "time until acknowledgment (ms)",
+                         .y_name = "records lost per leader failure"};
     for (int i = 0; i < WAYS; i++) {
         struct plot_series *to = &plot.series[plot.n++];
         *to = (struct plot_series){.name = ways[i].setting};
@@ -98,11 +98,11 @@ int figure_kafka_acks(const struct figure_options *o)
                                      is_expected(i, p)};
     }
     const struct table t = {"producer-acks",
-                            "links of 20 ms, 40 records a second",
+                            "20 ms link delay, 40 records per second",
                             {{"acks", .key = "acks"},
-                             {"confirmed, ms", .key = "confirmed_ms", .key_decimals = 1},
+                             {"latency (ms)", .key = "confirmed_ms", .key_decimals = 1},
                              {.head = "expected"},
-                             {"lost for a kill", 1, .key = "lost", .key_decimals = 2}},
+                             {"lost per failure", 1, .key = "lost", .key_decimals = 2}},
                             rows,
                             WAYS};
     return figure_tell(o, &t, draw(points));

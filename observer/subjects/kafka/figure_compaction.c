@@ -46,13 +46,13 @@ static bool is_expected(int i, const struct point *p)
 static const struct plot *draw(const struct point *points)
 {
     static struct plot plot;
-    plot = (struct plot){.title = "Records in a compacted log (hollow: one and two a key)",
+    plot = (struct plot){.title = "Records in a compacted log (hollow: one and two per key)",
                          .x_name = "keys",
                          .y_name = "records"};
     for (int s = 0; s < 4; s++) {
         struct plot_series *to = &plot.series[plot.n++];
         bool most = s % 2 == 1, reference = s >= 2;
-        *to = (struct plot_series){.name = most ? "most" : "least", .reference = reference};
+        *to = (struct plot_series){.name = most ? "maximum" : "minimum", .reference = reference};
         for (int i = 0; i < SIZES; i++) {
             double expected = (most ? 2.0 : 1.0) * sizes[i];
             double measured = (double)(most ? points[i].most : points[i].least);
@@ -76,8 +76,8 @@ int figure_kafka_compaction(const struct figure_options *o)
     }
     const struct table t = {
         "log-compaction",
-        "records in the log, of 4000 that were sent; files of 10",
-        {{"keys", .key = "keys"}, {"at least", .key = "least"}, {"at most", .key = "most"}},
+        "records left in the log out of 4000 sent, with 10 records per segment",
+        {{"keys", .key = "keys"}, {"minimum", .key = "least"}, {"maximum", .key = "most"}},
         rows,
         SIZES};
     return figure_tell(o, &t, draw(points));

@@ -92,9 +92,9 @@ static bool is_expected(int way, const struct point *p)
 static const struct plot *draw(const struct point *points)
 {
     static struct plot plot;
-    plot = (struct plot){.title = "What a guarantee costs",
-                         .x_name = "ms until the result of a record is read",
-                         .y_name = "of 100,000 records, lost or done twice"};
+    plot = (struct plot){.title = "The cost of each processing guarantee",
+                         .x_name = "time until a result is read (ms)",
+                         .y_name = "lost or duplicated per 100,000 records"};
     for (int i = 0; i < WAYS; i++) {
         struct plot_series *to = &plot.series[plot.n++];
         *to = (struct plot_series){.name = ways[i].name};
@@ -119,15 +119,16 @@ int figure_kafka_exactly(const struct figure_options *o)
                                       {.number = p->rate}},
                                      is_expected(i, p)};
     }
-    const struct table t = {"exactly-once",
-                            "of 100,000 records, 100 a second, whose worker is killed each second; "
-                            "links of 2 ms, 10 records at a time",
-                            {{"", .key = "guarantee"},
-                             {"lost", .key = "lost", .key_decimals = 1},
-                             {"twice", .key = "twice", .key_decimals = 1},
-                             {"read after, ms", .key = "late_ms", .key_decimals = 1},
-                             {"results a second", .key = "rate", .key_decimals = 1}},
-                            rows,
-                            WAYS};
+    const struct table t = {
+        "exactly-once",
+        "per 100,000 records at 100 per second, with the worker killed every second; "
+        "2 ms link delay, batches of 10 records",
+        {{"", .key = "guarantee"},
+         {"lost", .key = "lost", .key_decimals = 1},
+         {"duplicated", .key = "twice", .key_decimals = 1},
+         {"latency (ms)", .key = "late_ms", .key_decimals = 1},
+         {"results/s", .key = "rate", .key_decimals = 1}},
+        rows,
+        WAYS};
     return figure_tell(o, &t, draw(points));
 }

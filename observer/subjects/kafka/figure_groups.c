@@ -77,7 +77,7 @@ static const struct plot *draw(struct point points[WAYS][SIZES])
     static struct plot plot;
     plot = (struct plot){.title = "How long a partition pauses when a member leaves",
                          .x_name = "members",
-                         .y_name = "ms, on average",
+                         .y_name = "average pause (ms)",
                          .x_log = true};
     for (int w = 0; w < WAYS; w++) {
         struct plot_series *to = &plot.series[plot.n++];
@@ -105,12 +105,12 @@ int figure_kafka_groups(const struct figure_options *o)
                                                      is_expected(w, sizes[i], p)};
         }
     const struct table t = {"consumer-groups",
-                            "a partition for each member; links of 10 ms, a heartbeat each 300 ms",
-                            {{"plan", .key = "strategy"},
+                            "one partition per member, 10 ms link delay, a heartbeat every 300 ms",
+                            {{"strategy", .key = "strategy"},
                              {"members", .key = "members"},
                              {"paused", .key = "paused"},
-                             {"on average, ms", .key = "pause_ms", .key_decimals = 1},
-                             {"at most, ms", .key = "most_ms", .key_decimals = 1}},
+                             {"average (ms)", .key = "pause_ms", .key_decimals = 1},
+                             {"maximum (ms)", .key = "most_ms", .key_decimals = 1}},
                             rows,
                             WAYS * SIZES};
     return figure_tell(o, &t, draw(points));

@@ -62,9 +62,9 @@ static bool is_expected(const struct point *p)
 static const struct plot *draw(struct point points[KEYS][SIZES])
 {
     static struct plot plot;
-    plot = (struct plot){.title = "Records read a second (hollow: expected)",
+    plot = (struct plot){.title = "Records read per second (hollow: expected)",
                          .x_name = "partitions",
-                         .y_name = "records a second",
+                         .y_name = "records per second",
                          .x_log = true};
     for (int k = 0; k < KEYS; k++)
         for (int reference = 0; reference < 2; reference++) {
@@ -94,15 +94,16 @@ int figure_kafka_partitions(const struct figure_options *o)
                                                       {.number = p->queue}},
                                                      is_expected(p)};
         }
-    const struct table t = {"kafka-partitioning",
-                            "800 records a second come, and a reader needs 10 ms for each",
-                            {{"", .key = "of"},
-                             {"partitions", .key = "partitions"},
-                             {"fullest", .percent = true, .key = "fullest", .key_decimals = 3},
-                             {"read/s", .key = "read_per_s", .key_decimals = 1},
-                             {"expected", .key = "expected", .key_decimals = 1},
-                             {"waiting", .key = "waiting"}},
-                            rows,
-                            KEYS * SIZES};
+    const struct table t = {
+        "kafka-partitioning",
+        "800 records arrive per second, and a consumer needs 10 ms for each one",
+        {{"", .key = "of"},
+         {"partitions", .key = "partitions"},
+         {"fullest", .percent = true, .key = "fullest", .key_decimals = 3},
+         {"read/s", .key = "read_per_s", .key_decimals = 1},
+         {"expected", .key = "expected", .key_decimals = 1},
+         {"lag", .key = "waiting"}},
+        rows,
+        KEYS * SIZES};
     return figure_tell(o, &t, draw(points));
 }

@@ -45,7 +45,7 @@ static void waiting(struct taking *t)
         done(r);
     }
     taking_shows(t, shown);
-    taking_is(t, (double)most, "at most %" PRId64 " records waited to be read", most);
+    taking_is(t, (double)most, "the consumer lag peaked at %" PRId64 " records", most);
     free(ends);
     free(read);
 }
@@ -143,7 +143,7 @@ static void wrong(struct taking *t)
         if (is)
             taking_shows(t, w->read_at);
     }
-    taking_is(t, n, "of %u keys %u ended with another value than the last that was sent", all, n);
+    taking_is(t, n, "%u of %u keys did not end with the last value that was sent", n, all);
     free_words(words);
 }
 
@@ -157,8 +157,7 @@ static void swapped(struct taking *t)
         if (w->swapped)
             taking_shows(t, w->read_at);
     }
-    taking_is(t, n, "records of %u of %u keys were read in another order than they were sent", n,
-              all);
+    taking_is(t, n, "the records of %u of %u keys were read out of order", n, all);
     free_words(words);
 }
 
@@ -182,9 +181,9 @@ static void confirm_time(struct taking *t)
         done(m);
     }
     if (n == 0)
-        taking_unknown(t, "nothing was confirmed");
+        taking_unknown(t, "no record was acknowledged");
     else
-        taking_is(t, sum / n, "it took %.0f ms until a record was confirmed, on average", sum / n);
+        taking_is(t, sum / n, "an acknowledgment took %.0f ms on average", sum / n);
 }
 
 struct log_end { /* Of a partition. */
@@ -242,7 +241,7 @@ static void lost(struct taking *t)
         done(p);
     }
     free(ends.all);
-    taking_is(t, (double)n, "%" PRId64 " confirmed records were lost", n);
+    taking_is(t, (double)n, "%" PRId64 " acknowledged records were lost", n);
 }
 
 /* --- tables --- */
@@ -271,7 +270,7 @@ static void differ(struct taking *t)
             n++;
         }
     free(words);
-    taking_is(t, n, "n%u and n%u have other values for %u keys", one, other, n);
+    taking_is(t, n, "n%u and n%u have different values for %u keys", one, other, n);
 }
 
 const struct measure kafka_measures[] = {
@@ -280,52 +279,51 @@ const struct measure kafka_measures[] = {
      {{0}},
      waiting,
      OF_THE_LIFE,
-     "records that were written and not yet read, the most at any moment"},
+     "the largest number of records that had been written but not yet read"},
     {"wrong",
      "keys",
      {{0}},
      wrong,
      OF_THE_SPAN,
-     "keys whose last value read is not the last one sent"},
+     "the number of keys for which the last value read is not the last value sent"},
     {"swapped",
      "keys",
      {{0}},
      swapped,
      OF_THE_SPAN,
-     "keys whose records were read in another order than they were sent"},
+     "the number of keys whose records were read out of order"},
     {"confirm-time",
      "ms",
      {{"acks", 't', false, NULL}},
      confirm_time,
      OF_THE_SPAN,
-     "how long producers waited until a record was confirmed, on average; of one setting: "
+     "the average time until a record was acknowledged, optionally for one setting such as "
      "acks=all"},
     {"forgotten",
      "records",
      {{0}},
      lost,
      OF_THE_LIFE,
-     "records that producers were told are kept, and a later leader did not have"},
+     "the number of acknowledged records that a later leader did not have"},
     {"differ",
      "keys",
      {{"of", 'n', true, NULL}, {"from", 'n', true, NULL}},
      differ,
      OF_THE_LIFE,
-     "keys for which two readers know other values"},
+     "the number of keys for which two consumers have different values"},
     {"paused",
      "partitions",
      {{"group", 't', true, NULL}},
      kafka_measure_paused,
      OF_THE_LIFE,
-     "partitions that a group was given nothing of for more than 120 ms, though there was "
-     "something: across a new plan, or until the end"},
+     "the number of partitions from which a group fetched nothing for more than 120 ms although "
+     "records were available, during a rebalance or until the end of the run"},
     {"twice",
      "records",
      {{"group", 't', true, NULL}},
      kafka_measure_twice,
      OF_THE_LIFE,
-     "records that a group was given again when a partition changed its reader; below 0: so many "
-     "were "
-     "left out"},
+     "the number of records that a group received again after a partition moved to another "
+     "consumer; a negative value counts skipped records"},
     {0},
 };

@@ -141,7 +141,7 @@ void kafka_measure_paused(struct taking *t)
     if (r->n == 0)
         taking_unknown(t, "group %s had no members", t->args[0]);
     else
-        taking_is(t, n, "%u partitions paused in group %s, for at most %.0f ms", n, t->args[0],
+        taking_is(t, n, "%u partitions of group %s paused for up to %.0f ms", n, t->args[0],
                   (double)longest / (double)MS);
     free(r);
 }
@@ -157,10 +157,10 @@ void kafka_measure_twice(struct taking *t)
             taking_shows(t, r->parts[i].changed);
     }
     if (skipped > 0)
-        taking_is(t, -(double)skipped, "%" PRId64 " records were left out by group %s", skipped,
+        taking_is(t, -(double)skipped, "%" PRId64 " records were skipped by group %s", skipped,
                   t->args[0]);
     else
-        taking_is(t, (double)again, "%" PRId64 " records came twice to group %s", again,
+        taking_is(t, (double)again, "%" PRId64 " records were delivered twice to group %s", again,
                   t->args[0]);
     free(r);
 }

@@ -3,15 +3,16 @@
 #include "figure/inner.h"
 
 static const struct figure figures[] = {
-    {"kafka-partitioning", "records read a second, by the number of partitions and by their keys",
+    {"kafka-partitioning",
+     "consumer throughput for different partition counts and key distributions",
      figure_kafka_partitions},
-    {"producer-acks", "how long a producer waits with each acks, and what it loses with a leader",
+    {"producer-acks", "latency for each acks setting, and the records lost when a leader fails",
      figure_kafka_acks},
-    {"log-compaction", "how many records stay in a log that is cleaned, by the number of keys",
+    {"log-compaction", "the size of a compacted log for different numbers of keys",
      figure_kafka_compaction},
-    {"consumer-groups", "how long each partition is not read when a member of its group leaves",
+    {"consumer-groups", "how long consumption pauses when a member leaves its group",
      figure_kafka_groups},
-    {"exactly-once", "records lost and done twice as workers die, three ways, and what each costs",
+    {"exactly-once", "lost and duplicated records under each processing guarantee, and its cost",
      figure_kafka_exactly},
     {0}};
 static const char *const beside[] = {"raft", NULL};
