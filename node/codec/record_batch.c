@@ -153,13 +153,16 @@ bool record_batch_summarize(const struct record_batch *batch, struct arena *a,
     enum compression by = batch->attributes & RECORD_BATCH_COMPRESSION;
     struct wire w = wire_of(compression_unpack(by, batch->packed, a));
     int64_t previous = -1;
-    *summary = (struct record_summary){.max_timestamp = INT64_MIN, .all_have_keys = true};
+    *summary = (struct record_summary){
+        .min_timestamp = INT64_MAX, .max_timestamp = INT64_MIN, .all_have_keys = true};
     for (uint32_t i = 0; i < batch->count; i++) {
         struct record r = {0};
         if (!take_record(&w, batch, &r) || r.offset <= previous)
             return false;
         previous = r.offset;
         summary->all_have_keys = summary->all_have_keys && r.key.base;
+        if (r.timestamp < summary->min_timestamp)
+            summary->min_timestamp = r.timestamp;
         if (r.timestamp > summary->max_timestamp)
             summary->max_timestamp = r.timestamp;
     }
@@ -173,6 +176,7 @@ bool record_batch_set_max_timestamp(struct record_batch *batch, int64_t timestam
     if (!at)
         return false;
     memcpy(at, batch->whole.base, size);
+    put_big(at + ATTRIBUTES, 2, batch->attributes);
     put_big(at + MAX_TIMESTAMP, 8, timestamp);
     put_big(at + CHECKSUM, 4, crc32c(0, at + ATTRIBUTES, size - ATTRIBUTES));
     return record_batch_read(bytes_of(at, size), batch) == 1;

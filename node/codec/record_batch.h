@@ -59,7 +59,7 @@ bool record_batch_sound(const struct record_batch *batch);
 int record_batch_unpack(const struct record_batch *batch, struct arena *a, struct record **records);
 
 struct record_summary {
-    int64_t max_timestamp;
+    int64_t min_timestamp, max_timestamp;
     bool all_have_keys;
 };
 
@@ -68,8 +68,9 @@ struct record_summary {
 bool record_batch_summarize(const struct record_batch *batch, struct arena *a,
                             struct record_summary *summary);
 
-/* Replaces *batch with a copy in the arena whose header has this maximum timestamp and a matching
- * checksum. Returns false, and changes nothing, if the arena is too small. */
+/* Replaces *batch with a copy in the arena whose header has this maximum timestamp, the
+ * attributes of *batch and a matching checksum. Returns false, and changes nothing, if the arena is
+ * too small. */
 bool record_batch_set_max_timestamp(struct record_batch *batch, int64_t timestamp, struct arena *a);
 
 /* Moves *headers behind the next one; false: there is none. */

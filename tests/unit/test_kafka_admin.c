@@ -275,7 +275,53 @@ static void test_max_compaction_lag_forces_a_cleaning(void **state)
     assert_int_equal(first_batch(r).count, 1);
 }
 
+static void test_log_append_time(void **state)
+{
+    struct rig *r = *state;
+    assert_int_equal(
+        admin_create_topic(r, "t", 1,
+                           "message.timestamp.type=LogAppendTime;message.timestamp.before.max.ms=0")
+            .error,
+        KAFKA_NONE);
+    int64_t appended_ms = now_ms(r);
+    assert_int_equal(produce(r, 1, 2).log_append_time_ms, appended_ms);
+    admin_restart(r);
+    assert_true(first_batch(r).attributes & RECORD_BATCH_LOG_APPEND_TIME);
+    assert_int_equal(list_offset(r, 0).timestamp, appended_ms);
+    assert_int_equal(amend(r, DELETE, "message.timestamp.type;message.timestamp.before.max.ms"),
+                     KAFKA_NONE);
+    assert_int_equal(produce(r, 1, 2).log_append_time_ms, -1);
+}
+
+static void test_timestamps_out_of_range(void **state)
+{
+    struct rig *r = *state;
+    assert_int_equal(
+        admin_create_topic(
+            r, "t", 1, "message.timestamp.difference.max.ms=10;message.timestamp.after.max.ms=20")
+            .error,
+        KAFKA_NONE);
+    int64_t now = now_ms(r);
+    assert_int_equal(produce(r, now - 10, now + 20).error, KAFKA_NONE);
+    assert_int_equal(produce(r, -1, -1).error, KAFKA_NONE);
+    assert_int_equal(produce(r, now, now - 11).error, KAFKA_INVALID_TIMESTAMP);
+    assert_int_equal(produce(r, now + 21, now).error, KAFKA_INVALID_TIMESTAMP);
+    assert_int_equal(list_offset(r, -1).offset, 4);
+}
+
 /* --- topics --- */
+
+static void test_the_offset_with_the_highest_timestamp(void **state)
+{
+    struct rig *r = *state;
+    assert_int_equal(admin_create_topic(r, "t", 1, "").error, KAFKA_NONE);
+    assert_int_equal(list_offset(r, MAX_TIMESTAMP).offset, -1);
+    (void)produce(r, 10, 20);
+    (void)produce(r, 5, 30);
+    (void)produce(r, 30, 7);
+    assert_int_equal(list_offset(r, MAX_TIMESTAMP).offset, 3);
+    assert_int_equal(list_offset(r, MAX_TIMESTAMP).timestamp, 30);
+}
 
 static void test_a_recreated_topic_has_a_new_id(void **state)
 {
@@ -370,6 +416,9 @@ int main(void)
         TEST(test_the_source_of_a_setting),
         TEST(test_flushed_records_survive_a_power_loss),
         TEST(test_max_compaction_lag_forces_a_cleaning),
+        TEST(test_log_append_time),
+        TEST(test_timestamps_out_of_range),
+        TEST(test_the_offset_with_the_highest_timestamp),
         TEST(test_a_recreated_topic_has_a_new_id),
         TEST(test_log_sizes),
         TEST(test_the_manual_lists_the_supported_requests),

@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-enum { LATEST = -1, EARLIEST = -2, PATIENCE_MS = 10000 };
+enum { LATEST = -1, EARLIEST = -2, MAX_TIMESTAMP = -3, PATIENCE_MS = 10000 };
 
 /* A partition that is asked by time. */
 struct search {
@@ -61,6 +61,16 @@ static int16_t error_while_lagging(const struct replica *r, const struct call *c
                                                     : KAFKA_LEADER_NOT_AVAILABLE;
 }
 
+/* The highest timestamp below `limit`, or 0 if no record there has one (KIP-734). */
+static int64_t max_timestamp(const struct partition *p, int64_t limit)
+{
+    int64_t max = 0;
+    for (uint32_t i = partition_find(p, p->start);
+         i < p->n_places && batch_end(&p->places[i]) <= limit; i++)
+        max = p->places[i].newest > max ? p->places[i].newest : max;
+    return max;
+}
+
 static struct search find(struct kafka *n, const struct call *c,
                           const struct kafka_list_offsets_request *q, struct bytes topic,
                           const struct kafka_list_offsets_partition *wanted, struct out *out)
@@ -88,6 +98,9 @@ static struct search find(struct kafka *n, const struct call *c,
         s.offset = r->log.start;
         s.epoch = s.offset >= r->copies.began ? r->epoch : partition_epoch_at(&r->log, s.offset);
     } else if (wanted->timestamp >= 0) {
+        read_next(n, r, &s, out);
+    } else if (wanted->timestamp == MAX_TIMESTAMP) {
+        s.since = max_timestamp(&r->log, s.limit);
         read_next(n, r, &s, out);
     }
     return s;

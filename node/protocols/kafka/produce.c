@@ -35,6 +35,17 @@ struct produce {
 
 /* --- taking --- */
 
+/* As in Kafka, a record without a timestamp (-1) is never out of range. */
+static bool is_in_range(const struct topic_config *c, int64_t timestamp, int64_t now_ms)
+{
+    int64_t limit = timestamp < now_ms ? c->timestamp_before_max_ms : c->timestamp_after_max_ms;
+    uint64_t distance = timestamp < now_ms ? (uint64_t)now_ms - (uint64_t)timestamp
+                                           : (uint64_t)timestamp - (uint64_t)now_ms;
+    if (limit == INT64_MAX)
+        limit = c->timestamp_difference_max_ms;
+    return timestamp == -1 || limit == INT64_MAX || distance <= (uint64_t)limit;
+}
+
 /* As Kafka's LogValidator does, this reads every record. A batch that consumers cannot parse would
  * block its partition, and retention and searches by time depend on the header's timestamp. */
 static enum kafka_error validate_records(const struct kafka *n, const struct replica *r,
@@ -46,11 +57,17 @@ static enum kafka_error validate_records(const struct kafka *n, const struct rep
     scratch_return(&scratch, out);
     if (!readable || (r->config.compacts && !summary.all_have_keys))
         return KAFKA_INVALID_RECORD;
-    if (b->attributes & RECORD_BATCH_LOG_APPEND_TIME)
+    if (r->config.log_append_time) {
+        b->attributes |= RECORD_BATCH_LOG_APPEND_TIME;
+        summary.max_timestamp = n->wall_ms;
+    } else if (b->attributes & RECORD_BATCH_LOG_APPEND_TIME ||
+               !is_in_range(&r->config, summary.min_timestamp, n->wall_ms) ||
+               !is_in_range(&r->config, summary.max_timestamp, n->wall_ms)) {
         return KAFKA_INVALID_TIMESTAMP;
-    if (b->max_timestamp == summary.max_timestamp ||
-        kafka_has_flaw(n, KAFKA__FLAW__TRUST_MAX_TIMESTAMP))
+    } else if (b->max_timestamp == summary.max_timestamp ||
+               kafka_has_flaw(n, KAFKA__FLAW__TRUST_MAX_TIMESTAMP)) {
         return KAFKA_NONE;
+    }
     return record_batch_set_max_timestamp(b, summary.max_timestamp, out->arena)
                ? KAFKA_NONE
                : KAFKA_REQUEST_TIMED_OUT;
@@ -173,6 +190,13 @@ static void tell(const struct kafka *n, const struct produce *p, const struct ou
         told_confirmed(n->by_number[o->number], o->offset, o->count, p->acks, o->again, out);
 }
 
+/* This comes from the log, so that a retry gets the time of the first attempt. */
+static int64_t log_append_time(const struct replica *r, int64_t offset)
+{
+    uint32_t i = r->config.log_append_time ? partition_find(&r->log, offset) : r->log.n_places;
+    return i < r->log.n_places && r->log.places[i].first == offset ? r->log.places[i].newest : -1;
+}
+
 static void answer(struct kafka *n, const struct call *c, const struct produce *p, struct out *out)
 {
     struct kafka_produced_topic *topics = step_alloc(out, p->n_topics * sizeof *topics);
@@ -190,7 +214,7 @@ static void answer(struct kafka *n, const struct call *c, const struct produce *
             .index = o->index,
             .error = o->error,
             .base_offset = o->error ? -1 : o->offset,
-            .log_append_time_ms = -1,
+            .log_append_time_ms = o->error || !at ? -1 : log_append_time(at, o->offset),
             .log_start_offset = o->error || !at ? -1 : at->log.start,
         };
         if (topics[o->topic].partitions.n++ == 0)
