@@ -32,10 +32,11 @@ static Orrery__Event *unpack(struct bytes b)
     return b.base ? orrery__event__unpack(NULL, b.len, b.base) : NULL;
 }
 
-/* What a node says of itself at its start (types, schemas) is its version's. */
+/* The start event is an input, and its types and schemas change with every version of a protocol.
+ */
 static bool as_recorded(struct rerun *r, struct bytes was, struct bytes event)
 {
-    return bytes_equal(was, event) || (r->older && (r->at == 1 || alike(was, event, &r->figures)));
+    return r->at == 1 || bytes_equal(was, event) || (r->older && alike(was, event, &r->figures));
 }
 
 static void on_event(void *ctx, struct bytes event)

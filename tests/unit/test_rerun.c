@@ -243,6 +243,25 @@ static void forgeries_are_found(void **state)
     toy_free(t);
 }
 
+static void the_recorded_schemas_may_differ(void **state)
+{
+    (void)state;
+    struct toy *t = live();
+    struct tape *tape = tape_of(t);
+    Orrery__Event *e = orrery__event__unpack(NULL, t->events[0].len, t->events[0].base);
+    struct buf packed = {0};
+    e->start->epoch_ms = 1;
+    e->start->schemas.len /= 2;
+    size_t size = orrery__event__get_packed_size(e);
+    (void)orrery__event__pack(e, buf_extend(&packed, size));
+    tape->events[0] = buf_bytes(&packed);
+    assert_int_equal(run_forged(tape), 0);
+    buf_free(&packed);
+    orrery__event__free_unpacked(e, NULL);
+    free(tape);
+    toy_free(t);
+}
+
 static void useless_recordings_are_refused(void **state)
 {
     (void)state;
@@ -333,9 +352,13 @@ static void what_is_too_large_ends_it(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(same_events_and_state), cmocka_unit_test(state_at_each_event),
-        cmocka_unit_test(killed_in_mid_step),    cmocka_unit_test(what_is_too_large_ends_it),
-        cmocka_unit_test(forgeries_are_found),   cmocka_unit_test(useless_recordings_are_refused),
+        cmocka_unit_test(same_events_and_state),
+        cmocka_unit_test(state_at_each_event),
+        cmocka_unit_test(killed_in_mid_step),
+        cmocka_unit_test(what_is_too_large_ends_it),
+        cmocka_unit_test(forgeries_are_found),
+        cmocka_unit_test(the_recorded_schemas_may_differ),
+        cmocka_unit_test(useless_recordings_are_refused),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
