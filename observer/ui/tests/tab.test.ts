@@ -49,7 +49,7 @@ describe('a file', () => {
         const model = new Uint8Array(5 << 20);
         const steps: [number, number][] = [[0, 10], [(1 << 20) - 3, 7], [5, 3 << 20], [(4 << 20) + 1, 9], [2 << 20, 1 << 20]];
         for (const [at, length] of steps) {
-            const bytes = Uint8Array.from({ length }, (_, i) => (at + i) % 251);
+            const bytes = Buffer.alloc(length, `written at ${at}, `);
             file.write(at, bytes);
             model.set(bytes, at);
             expect(Buffer.compare(file.slice(), model.subarray(0, file.size))).toBe(0);
