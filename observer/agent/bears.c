@@ -7,7 +7,9 @@
 
 static uint32_t bears(void)
 {
-    const char *told = getenv("ORRERY_BEARS");
+    const char *told = getenv("ORRERY_MAX_NODES");
+    if (!told)
+        told = getenv("ORRERY_BEARS");
     if (told && atoi(told) > 0)
         return (uint32_t)atoi(told);
     uint64_t limit = uv_get_constrained_memory(); /* 0 if unknown. */

@@ -32,7 +32,7 @@ static bool split(int argc, char **argv, struct act_line *line, char *why, size_
         } else if (line->n < sizeof line->words / sizeof line->words[0]) {
             line->words[line->n++] = argv[i];
         } else {
-            snprintf(why, why_size, "that are too many words");
+            snprintf(why, why_size, "the command has too many arguments");
             return false;
         }
     }
@@ -62,11 +62,13 @@ static int tell_outcome(const Orrery__Tell *tell, const struct act_line *line)
     if (tell->kind_case == ORRERY__TELL__KIND_REFUSED)
         return cli_fail(EXIT_RUN_FAILED, "%s", tell->refused->sentence);
     if (tell->kind_case != ORRERY__TELL__KIND_DONE)
-        return cli_fail(EXIT_RUN_FAILED, "the run answered something else");
+        return cli_fail(
+            EXIT_RUN_FAILED,
+            "the run sent an unexpected reply; it may belong to another version of Orrery");
     const Orrery__Done *done = tell->done;
     if (line->json) {
         printf("{\"done\":true,\"event\":%llu", (unsigned long long)done->ordinal);
-        if (strcmp(line->words[0], "ask") == 0) {
+        if (strcmp(command_original(line->words[0]), "ask") == 0) {
             printf(",\"answer\":");
             text_json_print(done->sentence);
         }
@@ -96,7 +98,7 @@ static int ask(const struct act_line *line, const Orrery__Command *command, char
     int code = EXIT_DONE;
     bool order = command && command->verb_case == ORRERY__COMMAND__VERB_DO;
     if (!tell)
-        code = cli_fail(EXIT_RUN_FAILED, "%s ended before it answered", client.run);
+        code = cli_fail(EXIT_RUN_FAILED, "the run %s ended before it answered", client.run);
     else if (order && tell->kind_case == ORRERY__TELL__KIND_DONE && tell->done->ordinal)
         code = order_wait(&client, command->do_, tell->done->ordinal);
     if (code == EXIT_DONE)
@@ -121,7 +123,8 @@ int act_main(int argc, char **argv)
         return cli_fail(EXIT_BAD_USAGE, "%s", why);
     Orrery__Command *command = NULL;
     if (!names_event(&line)) {
-        command = command_parse(line.words, line.n, why, sizeof why);
+        const struct role_finder roles = {client_find_role, &line.run};
+        command = command_parse_roles(line.words, line.n, &roles, why, sizeof why);
         if (!command)
             return cli_fail(EXIT_BAD_USAGE, "%s", why);
     }

@@ -14,14 +14,16 @@ static struct {
 } given;
 
 const struct opt agent_opts[] = {
-    {"--observer", OPT_TEXT, &given.observer, "HOST:PORT", "where the observer listens for agents"},
+    {"--observer", OPT_TEXT, &given.observer, "HOST:PORT",
+     "Address at which the observer listens for agents"},
     KEY_OPT(given.agents),
     {"--disk", OPT_TEXT, &given.disk, "FOLDER",
-     "keeps its nodes' disks there; the same folder is the same agent (in the state folder)"},
+     "Folder for the nodes' disks, which also identifies this agent (default: in the state "
+     "folder)"},
     {"--address", OPT_TEXT, &given.address, "ADDRESS",
-     "where its nodes listen (the address by which it reaches the observer)"},
+     "Address for the nodes to listen on (default: the address used to reach the observer)"},
     {"--advertise", OPT_TEXT, &given.advertise, "HOST",
-     "where clients reach its nodes, if not there: what a Kafka broker tells them"},
+     "Host that Kafka brokers advertise to clients, if it differs from the listening address"},
     {NULL, 0, NULL, NULL, NULL},
 };
 
@@ -34,7 +36,7 @@ static bool choose_disk(char *into, size_t size, char *why, size_t why_size)
                        : snprintf(into, size, "%s/agent", paths.state);
     if (n > 0 && (size_t)n < size)
         return true;
-    snprintf(why, why_size, "the path of the disks is too long");
+    snprintf(why, why_size, "the path of the disk folder is too long; choose a shorter one");
     return false;
 }
 
@@ -46,13 +48,13 @@ int agent_main(const struct cli_command *c, int argc, char **argv)
     if (!options_parse(agent_opts, argc, argv, 0, &words, why, sizeof why))
         return cli_bad_usage(c, why);
     if (!given.observer)
-        return cli_bad_usage(c, "agent needs an observer: 'orrery agent --observer HOST:PORT'");
+        return cli_bad_usage(
+            c, "agent needs the observer's address, as in 'orrery agent --observer HOST:PORT'");
     if (!endpoint_read(given.observer, AGENT_PORT, &options.observer))
         return cli_fail(EXIT_BAD_USAGE, "--observer takes HOST:PORT, not '%.60s'", given.observer);
     if (given.advertise && (!*given.advertise || strlen(given.advertise) >= ADDRESS_ROOM))
         return cli_fail(EXIT_BAD_USAGE,
-                        "--advertise takes a host's name or address, of up to %d "
-                        "letters",
+                        "--advertise takes a host name or address of up to %d characters",
                         ADDRESS_ROOM - 1);
     init_if_first();
     if (!choose_disk(disk, sizeof disk, why, sizeof why) ||

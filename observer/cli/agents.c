@@ -24,8 +24,8 @@ static bool key_of_text(char *text, size_t n, struct cluster_key *key, char *why
         seal_key_of_text(bytes_of(text, n), key->key);
     else
         snprintf(why, why_size,
-                 "a cluster key has %d characters at least: 'head -c 32 /dev/urandom | base64' "
-                 "makes a good one",
+                 "the cluster key must have at least %d characters; generate one with 'head -c 32 "
+                 "/dev/urandom | base64'",
                  CLUSTER_KEY_MIN);
     seal_wipe(text, n);
     return key->given;
@@ -81,6 +81,6 @@ int agents_open(uv_loop_t *loop, const struct agents_given *given, struct pool *
     seal_wipe(&options.key, sizeof options.key);
     if (!*pool)
         return ERROR_REFUSED;
-    fprintf(stderr, "orrery: agents may come to %s\n", pool_where(*pool));
+    fprintf(stderr, "orrery: listening for agents on %s\n", pool_where(*pool));
     return 1;
 }

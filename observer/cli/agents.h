@@ -13,17 +13,19 @@ struct agents_given {
 
 #define AGENTS_OPTS(given)                                                                         \
     {"--agents", OPT_TEXT, &(given).where, "ADDRESS:PORT",                                         \
-     "lets agents on other machines join here, to run the nodes (ORRERY_AGENTS)"},                 \
+     "Listen here for agents on other machines, and let them run the nodes (or set "               \
+     "ORRERY_AGENTS)"},                                                                            \
         KEY_OPT(given),                                                                            \
     {                                                                                              \
         "--raw-clocks", OPT_FLAG, &(given).raw_clocks, NULL,                                       \
-            "trusts the clocks of other machines, and does not correct them"                       \
+            "Use the timestamps of other machines without correcting for clock offset"             \
     }
 
 #define KEY_OPT(given)                                                                             \
     {                                                                                              \
         "--key-file", OPT_TEXT, &(given).key_file, "FILE",                                         \
-            "the key that everybody needs to join the cluster (ORRERY_CLUSTER_KEY_FILE)"           \
+            "File with the shared key that is required to join the cluster (or set "               \
+            "ORRERY_CLUSTER_KEY_FILE)"                                                             \
     }
 
 /* From the file that is named, by flag or by ORRERY_CLUSTER_KEY_FILE, or from ORRERY_CLUSTER_KEY,

@@ -15,11 +15,13 @@ struct cli_command {
     const char *examples; /* Lines. */
     const struct opt *opts;
     int (*run)(const struct cli_command *c, int argc, char **argv);
-    bool own_help; /* Reads --help itself. */
+    bool own_help;       /* Reads --help itself. */
+    const char *details; /* A paragraph for its help page; may be NULL. */
 };
 
 const struct cli_command *cli_commands(size_t *n);
 const struct cli_command *cli_find(const char *name); /* NULL when there is none. */
+const char *cli_alias(const char *name); /* Of a command or a verb; NULL if it has none. */
 int cli_main(int argc, char **argv);
 
 /* Says it on stderr, "orrery: ...", and returns the code. */
@@ -42,6 +44,8 @@ bool cli_flush(void); /* False when nobody reads our output any more. */
 void help_all(void);
 void help_command(const struct cli_command *c);
 bool help_verb(const char *verb);
+extern const char help_nodes[]; /* How to name nodes. */
+extern const char help_exit_codes[];
 extern const char help_about[]; /* What Orrery does, after its name. */
 extern const struct opt help_opts[], verb_opts[];
 
@@ -64,6 +68,7 @@ extern const struct opt sandbox_opts[], status_opts[], show_opts[], why_opts[], 
     sim_opts[], check_opts[], figure_opts[];
 int agent_main(const struct cli_command *c, int argc, char **argv);
 int labs_main(const struct cli_command *c, int argc, char **argv);
+int guide_main(const struct cli_command *c, int argc, char **argv);
 int run_main(const struct cli_command *c, int argc, char **argv);
 int sandbox_main(const struct cli_command *c, int argc, char **argv);
 int status_main(const struct cli_command *c, int argc, char **argv);

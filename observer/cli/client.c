@@ -1,6 +1,7 @@
 #include "cli/client.h"
 
 #include "cluster/frame.h"
+#include "session/by_role.h"
 
 #include <errno.h>
 #include <poll.h>
@@ -21,10 +22,10 @@ static bool choose(const struct paths *p, char name[RUN_NAME_MAX], char *why, si
     }
     if (n == 0) {
         snprintf(why, why_size,
-                 "nothing is running: start a cluster with 'orrery sandbox heartbeat'");
+                 "nothing is running; start a cluster with 'orrery sandbox heartbeat'");
         return false;
     }
-    size_t at = (size_t)snprintf(why, why_size, "%zu runs are on: say which by --run, one of", n);
+    size_t at = (size_t)snprintf(why, why_size, "%zu runs are active; choose one with --run:", n);
     for (size_t i = 0; i < n && at < why_size; i++)
         at += (size_t)snprintf(why + at, why_size - at, " %s", names[i]);
     return false;
@@ -37,7 +38,9 @@ bool client_open(struct client *c, const char *run, char *why, size_t why_size)
     if (!paths_make(&paths, why, why_size))
         return false;
     if (run && !run_name_ok(run)) {
-        snprintf(why, why_size, "a run has a name like calm-otter: 'orrery runs' shows them");
+        snprintf(why, why_size,
+                 "--run needs the name of a run, such as calm-otter; 'orrery runs' lists the "
+                 "active runs");
         return false;
     }
     if (run)
@@ -47,7 +50,8 @@ bool client_open(struct client *c, const char *run, char *why, size_t why_size)
     c->fd = run_connect(&paths, c->run);
     if (c->fd >= 0)
         return true;
-    snprintf(why, why_size, "no run named %s is on: 'orrery runs' shows those that are", c->run);
+    snprintf(why, why_size, "there is no active run named %s; 'orrery runs' lists the active runs",
+             c->run);
     return false;
 }
 
@@ -121,4 +125,30 @@ Orrery__Tell *client_hear(struct client *c)
         if (receive(c, 0) < 0)
             return NULL;
     return got > 0 ? tell : NULL;
+}
+
+bool client_find_role(void *ctx, const char *role, struct node_list *into, char *why,
+                      size_t why_size)
+{
+    struct client client;
+    Orrery__StatusAsk status = ORRERY__STATUS_ASK__INIT;
+    Orrery__Ask ask = ORRERY__ASK__INIT;
+    ask.kind_case = ORRERY__ASK__KIND_STATUS;
+    ask.status = &status;
+    char reason[400];
+    if (!client_open(&client, *(const char **)ctx, reason, sizeof reason)) {
+        snprintf(
+            why, why_size,
+            "'%s' is not a node name such as n2, and it cannot be looked up as a role because %s",
+            role, reason);
+        return false;
+    }
+    Orrery__Tell *tell = client_ask(&client, &ask) ? client_hear(&client) : NULL;
+    snprintf(why, why_size, "the run %s ended before it answered", client.run);
+    bool found = tell && tell->kind_case == ORRERY__TELL__KIND_STATUS &&
+                 nodes_by_role(tell->status, role, into, why, why_size);
+    if (tell)
+        orrery__tell__free_unpacked(tell, NULL);
+    client_close(&client);
+    return found;
 }

@@ -3,6 +3,7 @@
 #define ORRERY_CLI_CLIENT_H
 
 #include "base/bytes.h"
+#include "cluster/node_words.h"
 #include "session.pb-c.h"
 #include "storage/paths.h"
 
@@ -23,5 +24,10 @@ uint64_t client_ask(struct client *c, Orrery__Ask *ask);
 Orrery__Tell *client_hear(struct client *c);
 /* What has arrived already, without waiting: 1 and an answer, 0 none, negative: the run is gone. */
 int client_poll(struct client *c, Orrery__Tell **tell);
+
+/* For a struct role_finder: asks a run for its roles. `ctx` points to the run's name, or to NULL.
+ */
+bool client_find_role(void *ctx, const char *role, struct node_list *into, char *why,
+                      size_t why_size);
 
 #endif

@@ -1,6 +1,7 @@
 /* Completion for shells, printed from the same tables that parse and help. */
 #include "cli/cli.h"
 
+#include "cluster/aliases.h"
 #include "cluster/command.h"
 
 #include <stdio.h>
@@ -20,7 +21,7 @@ static void print_words(const char *between)
  * shell. Empty for most commands. */
 static const char *names_of(const char *command)
 {
-    if (strcmp(command, "run") == 0)
+    if (strcmp(command, "run") == 0 || strcmp(command, "guide") == 0)
         return "labs 2>/dev/null | sed -nE \"s/^([a-z][a-z0-9-]*) .*/\\1/p\"";
     if (strcmp(command, "sandbox") == 0 || strcmp(command, "sim") == 0)
         return "help sandbox 2>/dev/null | "
@@ -31,7 +32,7 @@ static const char *names_of(const char *command)
 static void print_open_flags(void)
 {
     for (const struct opt *o = open_opts; o->flag; o++)
-        printf(" %s", o->flag);
+        printf(" %s", flag_standard(o->flag));
     printf(" --help");
 }
 
@@ -43,9 +44,9 @@ static void bash_case(const char *name, const struct opt *opts, size_t verb)
     if (*names)
         printf("$(\"$1\" %s) ", names);
     for (const struct opt *o = opts; o && o->flag; o++)
-        printf("%s ", o->flag);
+        printf("%s ", flag_standard(o->flag));
     for (size_t k = 0; !opts && (flag = command_flag(verb, k, &help)); k++)
-        printf("%s ", flag);
+        printf("%s ", flag_standard(flag));
     printf(opts ? "--help\" ;;\n" : "--run --json --help\" ;;\n");
 }
 
@@ -97,14 +98,14 @@ static void zsh(void)
         if (*names)
             printf("$($words[1] %s) ", names);
         for (const struct opt *o = commands[i].opts; o && o->flag; o++)
-            printf("%s ", o->flag);
+            printf("%s ", flag_standard(o->flag));
         printf("--help) ;;\n");
     }
     for (size_t i = 0; i < command_verbs(); i++) {
         const char *flag, *help;
         printf("        %s) flags=(", command_verb(i));
         for (size_t k = 0; (flag = command_flag(i, k, &help)); k++)
-            printf("%s ", flag);
+            printf("%s ", flag_standard(flag));
         printf("--run --json --help) ;;\n");
     }
     printf("    esac\n    compadd -- $flags\n    _files\n}\n_orrery \"$@\"\n");
@@ -123,6 +124,7 @@ static void fish_text(const char *text)
 
 static void fish_flag(const char *when, const char *command, const char *flag, const char *help)
 {
+    flag = flag_standard(flag);
     bool letter = flag[1] != '-';
     printf("complete -c orrery -n '%s%s' -%c %s -d ", when, command, letter ? 's' : 'l',
            flag + (letter ? 1 : 2));
@@ -155,7 +157,7 @@ static void fish(void)
         const char *flag, *help;
         for (size_t k = 0; (flag = command_flag(i, k, &help)); k++)
             fish_flag(with, command_verb(i), flag, help ? help : "");
-        fish_flag(with, command_verb(i), "--run", "which run, when several are on");
+        fish_flag(with, command_verb(i), "--run", "The run to use, if several are active");
     }
 }
 
@@ -168,6 +170,6 @@ int completion_main(const struct cli_command *c, int argc, char **argv)
     else if (argc == 2 && strcmp(argv[1], "fish") == 0)
         fish();
     else
-        return cli_bad_usage(c, "completion needs the shell: bash, zsh or fish");
+        return cli_bad_usage(c, "completion needs the name of a shell: bash, zsh or fish");
     return EXIT_DONE;
 }

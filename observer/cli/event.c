@@ -6,6 +6,7 @@
 
 #include "cluster/units.h"
 #include "timeline/text.h"
+#include "timeline/why.h"
 #include "viewers/reasons.h"
 
 #include <stdio.h>
@@ -20,19 +21,21 @@ static struct {
 } given;
 
 #define RUN_AND_JSON                                                                               \
-    {"--run", OPT_TEXT, &given.run, "NAME", "the run to use, if several are on"},                  \
-        {"--json", OPT_FLAG, &given.json, NULL, "prints JSON"},                                    \
+    {"--run", OPT_TEXT, &given.run, "NAME", "The run to use, if several are active"},              \
+        {"--json", OPT_FLAG, &given.json, NULL, "Print the result as JSON"},                       \
     {                                                                                              \
         NULL, 0, NULL, NULL, NULL                                                                  \
     }
 
 const struct opt why_opts[] = {RUN_AND_JSON};
 const struct opt show_opts[] = {
-    {"--causes", OPT_FLAG, &given.causes, NULL, "also tells what led to it"}, RUN_AND_JSON};
+    {"--causes", OPT_FLAG, &given.causes, NULL, "Also show the events that led to it"},
+    RUN_AND_JSON};
 
 /* What is asked about, and where it is looked for. */
 struct about {
-    uint64_t event;
+    uint64_t event; /* 0 asks for the latest turning point, */
+    uint32_t node;  /* of this node unless it is 0. */
     struct client client;
     struct timeline *recording; /* NULL: the client's run. */
     char why[600];
@@ -85,7 +88,7 @@ static Orrery__Tell *ask_run(struct about *a, Orrery__Ask *ask, int kind)
     if (tell && tell->kind_case == ORRERY__TELL__KIND_REFUSED)
         cli_fail(0, "%s", tell->refused->sentence);
     else
-        cli_fail(0, "%s ended before it answered", a->client.run);
+        cli_fail(0, "the run %s ended before it answered", a->client.run);
     if (tell)
         orrery__tell__free_unpacked(tell, NULL);
     return NULL;
@@ -94,8 +97,11 @@ static Orrery__Tell *ask_run(struct about *a, Orrery__Ask *ask, int kind)
 static int no_event(const struct about *a)
 {
     if (a->event >= timeline_oldest(a->recording) && a->event <= timeline_newest(a->recording))
-        return cli_fail(EXIT_RUN_FAILED, "e%llu cannot be read", (unsigned long long)a->event);
-    return cli_fail(EXIT_RUN_FAILED, "there is no e%llu: the recording has e%llu to e%llu",
+        return cli_fail(EXIT_RUN_FAILED,
+                        "e%llu cannot be read because that part of the recording is damaged",
+                        (unsigned long long)a->event);
+    return cli_fail(EXIT_RUN_FAILED,
+                    "there is no event e%llu; the recording contains e%llu to e%llu",
                     (unsigned long long)a->event, (unsigned long long)timeline_oldest(a->recording),
                     (unsigned long long)timeline_newest(a->recording));
 }
@@ -103,6 +109,10 @@ static int no_event(const struct about *a)
 static int tell_why(struct about *a)
 {
     if (a->recording) {
+        a->event = a->event ? a->event : timeline_turning_point(a->recording, a->node);
+        if (!a->event)
+            return cli_fail(EXIT_RUN_FAILED, "the recording has no events to explain%s",
+                            a->node ? " for that node" : "");
         Orrery__Why *why = reasons_of(a->recording, a->event);
         if (!why)
             return no_event(a);
@@ -113,6 +123,7 @@ static int tell_why(struct about *a)
     Orrery__WhyAsk what = ORRERY__WHY_ASK__INIT;
     Orrery__Ask ask = ORRERY__ASK__INIT;
     what.event = a->event;
+    what.node = a->node;
     ask.kind_case = ORRERY__ASK__KIND_WHY;
     ask.why = &what;
     Orrery__Tell *tell = ask_run(a, &ask, ORRERY__TELL__KIND_WHY);
@@ -134,7 +145,7 @@ static void print_event(struct timeline *t, const struct entry *e, double bound_
     if (bound_ns > 0) {
         struct buf bound = {0};
         duration_print(bound_ns, &bound);
-        printf("  by two clocks, which may be off each other by %.*s\n", (int)bound.len,
+        printf("  measured with two clocks, which may differ by up to %.*s\n", (int)bound.len,
                (const char *)bound.base);
         buf_free(&bound);
     }
@@ -145,8 +156,9 @@ static int tell_causes(struct about *a, uint64_t past, uint64_t future)
 {
     if (given.json)
         return EXIT_DONE;
-    printf("\n%llu events led to it, and it led to %llu. What mattered:\n",
-           (unsigned long long)past, (unsigned long long)future);
+    printf(
+        "\n%llu events led to this event, and it led to %llu later events. The main steps were:\n",
+        (unsigned long long)past, (unsigned long long)future);
     return tell_why(a);
 }
 
@@ -206,9 +218,25 @@ static bool find_run(struct about *a)
         return false;
     a->recording = timeline_open(past, none, sizeof none);
     if (a->recording)
-        cli_fail(0, "%s is not on any more: this is of its recording, %s",
+        cli_fail(0, "the run %s has ended, so this answer comes from its recording, %s",
                  timeline_info(a->recording)->name, strrchr(past, '/') + 1);
     return a->recording != NULL;
+}
+
+/* An event; `why` also takes a node, a role in a live run, or nothing. */
+static bool read_subject(struct about *a, const char *word, bool is_why, const char *file)
+{
+    const struct role_finder roles = {client_find_role, &given.run};
+    snprintf(
+        a->why, sizeof a->why,
+        "show needs an event, as in 'orrery show e1323'; 'orrery timeline --all' lists events");
+    if (!word)
+        return is_why;
+    bool is_number = whole_parse(*word == 'e' ? word + 1 : word, &a->event);
+    if (!is_number && is_why)
+        return node_word_parse(word, file ? NULL : &roles, &a->node, a->why, sizeof a->why);
+    snprintf(a->why, sizeof a->why, "'%.60s' is not an event; events are written like e1323", word);
+    return a->event != 0;
 }
 
 static int look(const struct cli_command *c, int argc, char **argv, int (*tell)(struct about *a))
@@ -217,17 +245,16 @@ static int look(const struct cli_command *c, int argc, char **argv, int (*tell)(
     struct about a = {.client = {.fd = -1}};
     if (!options_parse(c->opts, argc, argv, 2, &words, a.why, sizeof a.why))
         return cli_bad_usage(c, a.why);
-    if (words.n == 0)
-        return cli_fail(EXIT_BAD_USAGE, "%s needs an event: for example 'orrery %s e1323'", c->name,
-                        c->name);
-    const char *word = words.words[0];
-    if (!whole_parse(*word == 'e' ? word + 1 : word, &a.event) || a.event == 0)
-        return cli_bad_usage(c, "an event is written e1323");
-    if (words.n == 2 && given.run)
-        return cli_bad_usage(c, "a recording or a run, not both");
-    if (words.n == 2)
-        a.recording = timeline_open(cli_recording(words.words[1]), a.why, sizeof a.why);
-    if (words.n == 2 ? !a.recording : !find_run(&a))
+    const char *file = words.n == 2 ? words.words[1] : NULL;
+    if (tell == tell_why && words.n == 1 && strpbrk(words.words[0], "./"))
+        file = words.words[--words.n];
+    if (!read_subject(&a, words.n ? words.words[0] : NULL, tell == tell_why, file))
+        return cli_bad_usage(c, a.why);
+    if (file && given.run)
+        return cli_bad_usage(c, "give either a recording or --run, not both");
+    if (file)
+        a.recording = timeline_open(cli_recording(file), a.why, sizeof a.why);
+    if (file ? !a.recording : !find_run(&a))
         return cli_fail(EXIT_BAD_USAGE, "%s", a.why);
     if (a.recording)
         cli_tell_trouble(a.recording);

@@ -1,4 +1,4 @@
-/* orrery export FILE --to html|shiviz|perfetto|jepsen|numbers -o OUT: a recording as one page, for
+/* orrery export FILE --to html|shiviz|perfetto|jepsen|clocks -o OUT: a recording as one page, for
  * other people's viewers, its clients' history for other people's checkers, or its events by
  * logical clocks. */
 #include "cli/cli.h"
@@ -25,16 +25,16 @@ static struct {
 } given;
 
 const struct opt export_opts[] = {
-    {"--to", OPT_TEXT, &given.to, "html|shiviz|perfetto|jepsen|numbers",
-     "an HTML page, a file for ShiViz or Perfetto, the history of the clients, or what was sent "
-     "and "
-     "received with Lamport's numbers and vectors, a line of JSON each"},
-    {"-o", OPT_TEXT, &given.out, "FILE", "writes there; - is the standard output"},
-    {"--from", OPT_TEXT, &given.from, "EVENT", "the first event: e1323"},
-    {"--until", OPT_TEXT, &given.until, "EVENT", "the last event"},
-    {"--limit", OPT_WHOLE, &given.limit, "N", "at most so many events"},
-    {"--pattern", OPT_TEXT, &given.pattern, "PATTERN", "only events that match"},
-    {"--nodes", OPT_NODES, &given.nodes, "NODES", "only events of these nodes"},
+    {"--to", OPT_TEXT, &given.to, "html|shiviz|perfetto|jepsen|clocks",
+     "Output format: an HTML page, a ShiViz log, a Perfetto trace, the clients' history for "
+     "Jepsen, or JSON lines with the Lamport and vector clocks of each message event ('numbers' is "
+     "an alias of 'clocks')"},
+    {"-o", OPT_TEXT, &given.out, "FILE", "Output file, or - for standard output"},
+    {"--from", OPT_TEXT, &given.from, "EVENT", "First event to export, such as e1323"},
+    {"--until", OPT_TEXT, &given.until, "EVENT", "Last event to export"},
+    {"--limit", OPT_WHOLE, &given.limit, "N", "Export at most this many events"},
+    {"--pattern", OPT_TEXT, &given.pattern, "PATTERN", "Export only events that match the pattern"},
+    {"--nodes", OPT_NODES, &given.nodes, "NODES", "Export only events of these nodes"},
     {NULL, 0, NULL, NULL, NULL}};
 
 static bool wanted(void *ctx, const struct entry *e)
@@ -65,17 +65,19 @@ static int say_history(const struct history *h, uint32_t operations, uint32_t le
 {
     if (operations == 0 && h->untold)
         return cli_fail(EXIT_RUN_FAILED,
-                        "there is no history: what e%llu asked for is not told in full, and may "
-                        "have changed any key",
+                        "cannot export a history: the request in e%llu was not recorded in full, "
+                        "so it may have changed any key",
                         (unsigned long long)h->untold);
     if (operations == 0)
-        return cli_fail(EXIT_RUN_FAILED, "there is no history: none of its keys is a register");
-    fprintf(stderr, "%u operations, for 'orrery check' and Jepsen's checkers of registers\n",
+        return cli_fail(
+            EXIT_RUN_FAILED,
+            "cannot export a history: none of the keys in this run is used as a register");
+    fprintf(stderr, "Exported %u operations for 'orrery check' and Jepsen's register checkers\n",
             operations);
     if (left_out > NAMED_MAX)
         fprintf(stderr,
-                "%u of its keys are left out: they ended by themselves, or were changed in a way "
-                "that no register knows; the end of the file names them\n",
+                "%u keys were omitted because they expired or were changed by operations that a "
+                "register does not have; they are listed at the end of the file\n",
                 left_out);
     else
         fprintf(stderr, "%.*s", (int)missing->len, (const char *)missing->base);
@@ -108,7 +110,7 @@ static int write_jepsen(struct timeline *t, FILE *out)
     (void)check_walk(c, t, 0, 0, NULL, &entries);
     struct history *h = check_history(c, why, sizeof why);
     int code =
-        h ? write_history(h, out) : cli_fail(EXIT_RUN_FAILED, "there is no history: %s", why);
+        h ? write_history(h, out) : cli_fail(EXIT_RUN_FAILED, "cannot export a history: %s", why);
     check_free(c);
     return code;
 }
@@ -123,7 +125,7 @@ static int write_export(struct timeline *t, const struct export_options *options
                      struct export_done *done, char *why, size_t why_size);
     } forms[] = {{"shiviz", "bestchai.github.io/shiviz", export_shiviz},
                  {"perfetto", "ui.perfetto.dev", export_perfetto},
-                 {"numbers", "scripts, a line each", export_numbers}};
+                 {"clocks", "scripts, as JSON lines", export_numbers}};
     if (to("jepsen"))
         return write_jepsen(t, out);
     size_t form = 0;
@@ -131,10 +133,13 @@ static int write_export(struct timeline *t, const struct export_options *options
         form++;
     if (forms[form].write(t, options, out, &done, why, sizeof why) < 0)
         return cli_fail(EXIT_RUN_FAILED, "%s", why);
-    fprintf(stderr, "%llu events for %s", (unsigned long long)done.events, forms[form].reader);
+    fprintf(stderr, "Exported %llu events for %s", (unsigned long long)done.events,
+            forms[form].reader);
     if (done.left_out)
-        fprintf(stderr, "; %llu newer ones are left out: --from, --until and --limit choose",
-                (unsigned long long)done.left_out);
+        fprintf(
+            stderr,
+            "; %llu later events were omitted (use --from, --until and --limit to choose a range)",
+            (unsigned long long)done.left_out);
     fprintf(stderr, "\n");
     return EXIT_DONE;
 }
@@ -153,8 +158,8 @@ static int write_html(const char *recording, uint64_t until, FILE *out)
     buf_free(&page);
     if (!whole)
         return cli_fail(EXIT_RUN_FAILED, "cannot write %s: %s", given.out, strerror(errno));
-    fprintf(stderr, "%zu events in %.1f MB, for any browser%s\n", figures.entries,
-            (double)size / 1e6, figures.moments ? "" : "; the recording holds no walkthrough");
+    fprintf(stderr, "Exported %zu events as a page of %.1f MB%s\n", figures.entries,
+            (double)size / 1e6, figures.moments ? "" : "; the recording contains no walkthrough");
     return EXIT_DONE;
 }
 
@@ -186,19 +191,24 @@ static int export_to_file(const char *recording, struct timeline *t,
 static const char *misuse(const struct opt_words *words, struct export_options *options)
 {
     if (words->n == 0)
-        return "export needs a recording: 'orrery export FILE.orr --to html -o FILE.html'";
+        return "export needs a recording, as in 'orrery export FILE.orr --to html -o FILE.html'";
+    if (given.to && to("numbers"))
+        given.to = "clocks";
     if (!given.to ||
-        (!to("shiviz") && !to("perfetto") && !to("html") && !to("jepsen") && !to("numbers")))
-        return "export needs --to html, --to shiviz, --to perfetto, --to jepsen or --to numbers";
+        (!to("shiviz") && !to("perfetto") && !to("html") && !to("jepsen") && !to("clocks")))
+        return "export needs --to with one of these formats: html, shiviz, perfetto, jepsen, "
+               "clocks";
     if (!given.out)
-        return "export needs -o FILE to write to, or -o - for the standard output";
+        return "export needs -o FILE, or -o - for standard output";
     if (!ordinal(given.from, &options->from) || !ordinal(given.until, &options->to))
-        return "an event is written e1323";
+        return "--from and --until take an event, such as e1323";
     if (to("html") && (given.from || given.limit || given.pattern || given.nodes.n))
-        return "a page begins where its run did and has all of it: only --until cuts it";
+        return "an HTML page always starts at the beginning of the run and cannot be filtered; "
+               "only --until can shorten it";
     if (to("jepsen") &&
         (given.from || given.until || given.limit || given.pattern || given.nodes.n))
-        return "a history is whole: nothing cuts it";
+        return "a Jepsen history must be complete, so it cannot be filtered; remove --from, "
+               "--until, --limit, --pattern and --nodes";
     return NULL;
 }
 
@@ -226,7 +236,7 @@ int export_main(const struct cli_command *c, int argc, char **argv)
     int code = EXIT_BAD_USAGE;
     if (filter) {
         options.limit = given.limit;
-        options.wanted = to("numbers") && !given.pattern ? is_message : wanted;
+        options.wanted = to("clocks") && !given.pattern ? is_message : wanted;
         options.ctx = filter;
         code = export_to_file(recording, t, &options);
     } else {

@@ -24,20 +24,19 @@ static struct {
 
 const struct opt fork_opts[] = {
     {"--at", OPT_TEXT, &given.at, "EVENT|TIME",
-     "where the new future begins: instead of a command (e1323), or at a time (2.5s)"},
-    {"--act", OPT_TEXT, &given.line, "COMMAND", "what is done there, for example 'kill n2'"},
+     "Where the fork branches off: just before a command's event (e1323), or at a time (2.5s)"},
+    {"--act", OPT_TEXT, &given.line, "COMMAND", "Command to run at that point, such as 'kill n2'"},
     {"--headless", OPT_FLAG, &given.headless, NULL,
-     "opens no page; says where the two runs differ"},
+     "Run without a browser and report where the two runs diverge"},
     {"--for", OPT_TIME, &given.length_ns, "DURATION",
-     "with --headless: how long it goes on from there (10s)"},
-    {"--record", OPT_TEXT, &given.record, "FILE", "writes the recording there"},
-    {"--no-record", OPT_FLAG, &given.no_record, NULL, "records nothing"},
+     "With --headless, how long to continue after the branch point (default: 10s)"},
+    {"--record", OPT_TEXT, &given.record, "FILE", "Write the recording to this file"},
+    {"--no-record", OPT_FLAG, &given.no_record, NULL, "Do not record the run"},
     {"--port", OPT_WHOLE, &given.port, "NUMBER",
-     "port of the page (the first free one from 7400 on)"},
-    {"--no-open", OPT_FLAG, &given.no_open, NULL,
-     "prints the address of the page, and opens no browser"},
+     "Port for the web page (default: the first free port from 7400)"},
+    {"--no-open", OPT_FLAG, &given.no_open, NULL, "Print the page's URL without opening a browser"},
     {"--json", OPT_FLAG, &given.json, NULL,
-     "prints the address as JSON; with --headless the outcome"},
+     "Print the URL as JSON; with --headless, print the result as JSON"},
     {NULL, 0, NULL, NULL, NULL},
 };
 
@@ -64,18 +63,18 @@ static void print_words(struct session *s, const struct past *past, int parted, 
 {
     const Orrery__Forked *forked = past_forked(past);
     uint64_t figures = past_figures(past);
-    printf("%s is %s up to %.6f s, to the bit", session_name(s), forked->run,
+    printf("%s is identical to %s up to %.6f s", session_name(s), forked->run,
            (double)forked->at_ns / 1e9);
     if (figures > 0)
-        printf(", but for the last digits of %" PRIu64 " figures", figures);
+        printf(", except for the last digits of %" PRIu64 " floating-point values", figures);
     puts(".");
     if (parted == PAST_PARTED)
-        printf("They part with e%" PRIu64 ", at %.6f s.\n", ordinal, (double)ns / 1e9);
+        printf("The runs diverge at e%" PRIu64 ", at %.6f s.\n", ordinal, (double)ns / 1e9);
     else if (parted == PAST_ALONE)
-        printf("They do not part before %s ends, or cannot be read, at %.6f s.\n", forked->run,
-               (double)ns / 1e9);
+        printf("The runs do not diverge before the readable part of %s ends at %.6f s.\n",
+               forked->run, (double)ns / 1e9);
     else
-        printf("They do not part.\n");
+        printf("The runs do not diverge.\n");
     if (session_recording(s)[0])
         cli_say_recorded(session_recording(s));
 }
@@ -138,7 +137,10 @@ static const char *recording_of(const char *run)
         orrery__tell__free_unpacked(tell, NULL);
     client_close(&client);
     if (!path[0])
-        cli_fail(0, "%s is not recorded, so it cannot be forked from here: its page can", run);
+        cli_fail(0,
+                 "%s is not being recorded, so it cannot be forked from the command line; fork it "
+                 "from its page instead",
+                 run);
     return path[0] ? cli_recording(path) : NULL;
 }
 
@@ -163,10 +165,10 @@ int fork_main(const struct cli_command *c, int argc, char **argv)
     if (!options_parse(fork_opts, argc, argv, 1, &words, why, sizeof why))
         return cli_bad_usage(c, why);
     if (words.n == 0)
-        return cli_bad_usage(c, "fork needs a recording, or the name of a run: see "
-                                "'orrery recordings' and 'orrery runs'");
+        return cli_bad_usage(c, "fork needs a recording or the name of a run; 'orrery recordings' "
+                                "and 'orrery runs' list them");
     if (!read_at(&fork))
-        return cli_bad_usage(c, "fork needs to know where: --at e1323, or --at 2.5s");
+        return cli_bad_usage(c, "fork needs a branch point, such as --at e1323 or --at 2.5s");
     if (given.line)
         fork.line = (char *)(uintptr_t)given.line;
     const char *path = cli_recording(words.words[0]);

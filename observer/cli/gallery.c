@@ -29,9 +29,9 @@ static struct {
 } given;
 
 const struct opt gallery_opts[] = {
-    {"--force", OPT_FLAG, &given.force, NULL, "writes also into a folder that holds other files"},
-    {"--seed", OPT_WHOLE, &given.seed, "NUMBER",
-     "repeats the same random choices (each lab has its own)"},
+    {"--force", OPT_FLAG, &given.force, NULL,
+     "Write to the folder even if it contains other files"},
+    {"--seed", OPT_WHOLE, &given.seed, "NUMBER", "Random seed (default: each lab's own seed)"},
     {NULL, 0, NULL, NULL, NULL}};
 
 struct gallery {
@@ -84,13 +84,14 @@ static bool claim(const char *folder, char *why, size_t why_size)
     char path[PATH_MAX_OURS];
     snprintf(path, sizeof path, "%s/%s", folder, mark);
     if (mkdir(folder, 0777) != 0 && errno != EEXIST) {
-        snprintf(why, why_size, "cannot make %s: %s", folder, strerror(errno));
+        snprintf(why, why_size, "cannot create %s: %s", folder, strerror(errno));
         return false;
     }
     if (!given.force && access(path, F_OK) != 0 && !is_empty(folder)) {
-        snprintf(why, why_size,
-                 "%s holds something that is no gallery: name a new folder, or add --force",
-                 folder);
+        snprintf(
+            why, why_size,
+            "%s contains files that are not part of a gallery; choose a new folder, or add --force",
+            folder);
         return false;
     }
     return write_file(folder, mark, bytes_str("Made by orrery gallery.\n"), why, why_size);
@@ -265,7 +266,8 @@ static bool add_lab(struct gallery *g, const char *lab, char *why, size_t why_si
     int code = walk(lab, recording);
     bool added = code == EXIT_DONE && add(g, recording, lab, why, why_size);
     if (code != EXIT_DONE)
-        snprintf(why, why_size, "%s did not come to its end: 'orrery run %s --sim --headless'", lab,
+        snprintf(why, why_size,
+                 "the lab %s did not finish; to see why, run 'orrery run %s --sim --headless'", lab,
                  lab);
     unlink(recording);
     return added;
@@ -276,7 +278,7 @@ static bool add_labs(struct gallery *g, char *why, size_t why_size)
     struct labs labs;
     bool all = labs_open(&labs, why, why_size);
     for (size_t i = 0; all && i < labs.n; i++) {
-        progress("%zu of %zu explainers walked", i, labs.n);
+        progress("%zu of %zu labs recorded", i, labs.n);
         all = add_lab(g, labs.labs[i].name, why, why_size);
     }
     return all;
@@ -292,7 +294,8 @@ static bool write_index(const struct gallery *g, char *why, size_t why_size)
     buf_free(&page);
     word_quote(g->folder, &folder);
     if (made)
-        printf("%s/index.html\n\nAny static web server shows it: python3 -m http.server -d %.*s\n",
+        printf("%s/index.html\n\nTo view it, use any static web server: python3 -m http.server -d "
+               "%.*s\n",
                cli_clean(g->folder), (int)folder.len, (const char *)folder.base);
     buf_free(&folder);
     return made;
@@ -305,9 +308,9 @@ int gallery_main(const struct cli_command *c, int argc, char **argv)
     if (!options_parse(gallery_opts, argc, argv, OPT_WORDS_MAX, &words, why, sizeof why))
         return cli_bad_usage(c, why);
     if (words.n == 0)
-        return cli_bad_usage(c, "gallery needs a folder to write to: 'orrery gallery site'");
+        return cli_bad_usage(c, "gallery needs an output folder, as in 'orrery gallery site'");
     if (strlen(words.words[0]) > PATH_MAX_OURS / 2)
-        return cli_bad_usage(c, "that folder's name is too long");
+        return cli_bad_usage(c, "the folder's path is too long; choose a shorter one");
     if (!claim(words.words[0], why, sizeof why))
         return cli_fail(EXIT_BAD_USAGE, "%s", why);
     size_t files = words.n - 1, bad = 0;
@@ -324,7 +327,8 @@ int gallery_main(const struct cli_command *c, int argc, char **argv)
         gallery_card_free(&g.cards[i]);
     free(g.cards);
     if (done && bad)
-        snprintf(why, sizeof why, "%zu of %zu files could not be read: the index says why", bad,
+        snprintf(why, sizeof why,
+                 "%zu of %zu files could not be read; the index page gives the reasons", bad,
                  files);
     return done && !bad ? EXIT_DONE : cli_fail(EXIT_RUN_FAILED, "%s", why);
 }

@@ -1,38 +1,85 @@
 #include "cli/cli.h"
 #include "cli/protocols.h"
 
+#include "cluster/aliases.h"
 #include "cluster/command.h"
 
 #include <stdio.h>
 #include <string.h>
 
-const char help_about[] = "starts real processes, lets you break them, and shows what happens";
+enum { WIDTH = 100, NAME_COLUMNS = 11, FLAG_COLUMNS = 24 };
+
+const char help_about[] =
+    "runs distributed protocols as real processes, lets you break them, and shows what happens";
+const char help_nodes[] =
+    "You can name nodes individually (n2 or 2), as a list (n1,n3), as a range (n1-n5), as 'all', "
+    "or by a role that 'orrery status' shows. A role such as 'leader' selects one node, and a "
+    "plural such as 'followers' selects every node with that role.";
+const char help_exit_codes[] =
+    "The exit code is 0 for success, 1 if a run or a check failed, 2 for "
+    "invalid usage or input, and 3 if a check was inconclusive.";
 
 const struct opt help_opts[] = {
-    {"--man", OPT_FLAG, NULL, NULL, "prints all of it as a manual page"},
+    {"--man", OPT_FLAG, NULL, NULL, "Print the help for all commands as a man page"},
     {NULL, 0, NULL, NULL, NULL}};
 
 /* Those that all verbs have, beside their own. */
 const struct opt verb_opts[] = {
-    {"--run", OPT_TEXT, NULL, "NAME", "the run to use, if several are on"},
-    {"--json", OPT_FLAG, NULL, NULL, "prints the outcome as JSON"},
+    {"--run", OPT_TEXT, NULL, "NAME", "The run to use, if several are active"},
+    {"--json", OPT_FLAG, NULL, NULL, "Print the result as JSON"},
     {NULL, 0, NULL, NULL, NULL}};
 
-static void verbs_list(void)
+/* Prints text from column `at` on, and indents the following lines to that column. */
+static void print_wrapped(const char *text, size_t at)
 {
-    printf("\nOn the running cluster:\n");
-    for (size_t i = 0; i < command_verbs(); i++)
-        printf("  %-11s %s\n", command_verb(i), command_summary(i));
+    for (size_t room = WIDTH - at; strlen(text) > room;) {
+        size_t n = room;
+        while (n > 0 && text[n] != ' ')
+            n--;
+        if (n == 0)
+            break;
+        printf("%.*s\n%*s", (int)n, text, (int)at, "");
+        text += n + 1;
+    }
+    puts(text);
+}
+
+static void print_paragraph(const char *text)
+{
+    putchar('\n');
+    print_wrapped(text, 0);
+}
+
+static void print_row(const char *name, size_t columns, const char *help, const char *alias)
+{
+    char text[600];
+    snprintf(text, sizeof text, alias ? "%s (alias: %s)" : "%s", help, alias);
+    if (strlen(name) > columns)
+        printf("  %s\n%*s", name, (int)columns + 3, "");
+    else
+        printf("  %-*s ", (int)columns, name);
+    print_wrapped(text, columns + 3);
+}
+
+static void print_flag(const char *flag, const char *place, const char *help)
+{
+    char name[80];
+    const char *standard = flag_standard(flag);
+    snprintf(name, sizeof name, "%s%s%s", standard, place ? " " : "", place ? place : "");
+    print_row(name, FLAG_COLUMNS, help, standard != flag ? flag : NULL);
 }
 
 static void print_flags(const struct opt *opts)
 {
-    for (const struct opt *o = opts; o && o->flag; o++) {
-        char flag[60];
-        snprintf(flag, sizeof flag, "%s%s%s", o->flag, o->place ? " " : "",
-                 o->place ? o->place : "");
-        printf("  %-26s %s\n", flag, o->help);
-    }
+    for (const struct opt *o = opts; o && o->flag; o++)
+        print_flag(o->flag, o->place, o->help);
+}
+
+static void verbs_list(void)
+{
+    printf("\nControlling a running cluster:\n");
+    for (size_t i = 0; i < command_verbs(); i++)
+        print_row(command_verb(i), NAME_COLUMNS, command_summary(i), cli_alias(command_verb(i)));
 }
 
 void help_all(void)
@@ -41,23 +88,25 @@ void help_all(void)
     const struct cli_command *commands = cli_commands(&n);
     const char *group = "";
     printf("Orrery %s.\n\n"
-           "  orrery                 opens the page in your browser\n"
-           "  orrery --terminal      starts five nodes and shows their messages on this terminal\n"
-           "  orrery kill n2         in a second terminal: kills one; see who notices, and when\n",
+           "  orrery                 Open the labs in your browser\n"
+           "  orrery --terminal      Start five nodes and show their messages in this terminal\n"
+           "  orrery kill n2         From a second terminal, kill a node and watch the others "
+           "detect it\n",
            help_about);
     for (size_t i = 0; i < n; i++) {
         if (strcmp(group, commands[i].group) != 0) {
-            if (strcmp(group, "Start") == 0)
+            if (strcmp(group, commands[0].group) == 0)
                 verbs_list();
             group = commands[i].group;
             printf("\n%s:\n", group);
         }
-        printf("  %-11s %s\n", commands[i].name, commands[i].summary);
+        print_row(commands[i].name, NAME_COLUMNS, commands[i].summary, cli_alias(commands[i].name));
     }
-    printf("\nFlags of 'orrery' without a command:\n");
+    printf("\nFlags for 'orrery' without a command:\n");
     print_flags(open_opts);
-    printf("\n'orrery COMMAND --help' explains a command and shows examples. If several runs are "
-           "on, --run NAME picks one.\n");
+    print_paragraph(help_nodes);
+    print_paragraph(help_exit_codes);
+    print_paragraph("Run 'orrery COMMAND --help' for a command's flags and examples.");
 }
 
 static void print_examples(const char *examples)
@@ -72,9 +121,18 @@ static void print_examples(const char *examples)
     }
 }
 
+static void print_heading(const char *name, const char *usage, const char *summary)
+{
+    printf("orrery %s%s%s\n\n%s.\n", name, *usage ? " " : "", usage, summary);
+    if (cli_alias(name))
+        printf("You can also type '%s' instead of '%s'.\n", cli_alias(name), name);
+}
+
 void help_command(const struct cli_command *c)
 {
-    printf("orrery %s%s%s\n\n%s\n", c->name, *c->usage ? " " : "", c->usage, c->summary);
+    print_heading(c->name, c->usage, c->summary);
+    if (c->details)
+        print_paragraph(c->details);
     if (c->opts && c->opts->flag)
         printf("\nFlags:\n");
     print_flags(c->opts);
@@ -84,14 +142,18 @@ void help_command(const struct cli_command *c)
 bool help_verb(const char *verb)
 {
     struct buf usage = {0};
+    verb = command_original(verb);
     for (size_t i = 0; i < command_verbs(); i++) {
         if (strcmp(command_verb(i), verb) != 0)
             continue;
         const char *help, *flag, *example;
-        printf("orrery %s %s\n\n%s\n\nFlags:\n", verb, command_usage(i, &usage),
-               command_summary(i));
+        const char *arguments = command_usage(i, &usage);
+        print_heading(verb, arguments, command_summary(i));
+        if (strstr(arguments, "NODES"))
+            print_paragraph(help_nodes);
+        printf("\nFlags:\n");
         for (size_t k = 0; (flag = command_flag(i, k, &help)); k++)
-            printf("  %-26s %s\n", flag, help);
+            print_flag(flag, NULL, help);
         print_flags(verb_opts);
         printf("\nExamples:\n");
         for (size_t k = 0; (example = command_example(i, k)); k++)
@@ -117,8 +179,9 @@ int help_main(const struct cli_command *c, int argc, char **argv)
     if (about)
         help_command(about);
     else if (!help_verb(argv[1]))
-        return cli_fail(EXIT_BAD_USAGE, "there is no command '%.60s'", argv[1]);
-    if (about && strcmp(argv[1], "sandbox") == 0) {
+        return cli_fail(EXIT_BAD_USAGE,
+                        "there is no command '%.60s'; 'orrery --help' lists the commands", argv[1]);
+    if (about && strcmp(about->name, "sandbox") == 0) {
         printf("\nProtocols:\n");
         protocols_print(NULL);
     }

@@ -1,6 +1,7 @@
 /* orrery labs: the explainers there are; labs check FILE: whether one is right; labs words: what
  * they are written in. */
 #include "cli/cli.h"
+#include "cli/names.h"
 
 #include "cluster/units.h"
 #include "lab/groups.h"
@@ -17,7 +18,7 @@ enum { NAME_COLUMN = 24 }; /* The longest name of a lab, and a space. */
 
 static bool json;
 
-const struct opt labs_opts[] = {{"--json", OPT_FLAG, &json, NULL, "prints JSON"},
+const struct opt labs_opts[] = {{"--json", OPT_FLAG, &json, NULL, "Print the list as JSON"},
                                 {NULL, 0, NULL, NULL, NULL}};
 
 static void put_json(const char *key, const char *text, bool first)
@@ -44,8 +45,9 @@ static int cannot_be_played(const struct found_lab *lab)
 {
     struct buf path = {0};
     word_quote(lab->path, &path);
-    int code = cli_fail(EXIT_RUN_FAILED, "%s cannot be played: orrery labs check %.*s says why",
-                        lab->name, (int)path.len, (const char *)path.base);
+    int code =
+        cli_fail(EXIT_RUN_FAILED, "the lab %s has errors; 'orrery labs check %.*s' lists them",
+                 lab->name, (int)path.len, (const char *)path.base);
     buf_free(&path);
     return code;
 }
@@ -76,7 +78,7 @@ static int list(void)
     if (json)
         fputs("]\n", stdout);
     else if (code == EXIT_DONE)
-        printf("\n'orrery run NAME' plays one.\n");
+        printf("\nOpen a lab with 'orrery run LAB', or read its guide with 'orrery guide LAB'.\n");
     return code;
 }
 
@@ -92,8 +94,8 @@ static int check(const char *path)
     if (faults)
         fprintf(stderr, "%.*s", (int)file.faults.len, (const char *)file.faults.base);
     else
-        printf("%s is right: %zu beats, %zu exercises, %zu flaws\n", file.shown, file.lab->n_beats,
-               file.lab->n_exercises, file.lab->n_flaws);
+        printf("%s is valid: %zu steps, %zu questions, %zu injected bugs\n", file.shown,
+               file.lab->n_beats, file.lab->n_exercises, file.lab->n_flaws);
     lab_file_free(&file);
     return faults ? EXIT_RUN_FAILED : EXIT_DONE;
 }
@@ -104,7 +106,7 @@ static int print_words(const char *protocol)
     char why[400];
     if (!protocol)
         words_of_events(&page);
-    else if (!words_of_protocol(protocol, &page)) {
+    else if (!words_of_protocol(names_protocol(protocol), &page)) {
         sim_unknown(protocol, why, sizeof why);
         return cli_fail(EXIT_BAD_USAGE, "%s", why);
     }
@@ -121,11 +123,35 @@ int labs_main(const struct cli_command *c, int argc, char **argv)
         return cli_bad_usage(c, why);
     if (words.n == 0)
         return list();
-    if (strcmp(words.words[0], "words") == 0)
+    if (strcmp(words.words[0], "words") == 0 || strcmp(words.words[0], "reference") == 0)
         return print_words(words.n > 1 ? words.words[1] : NULL);
     if (strcmp(words.words[0], "check") != 0)
-        return cli_bad_usage(c, "labs takes nothing, check FILE, or words PROTOCOL");
+        return cli_bad_usage(
+            c, "labs takes no arguments, or one of: check FILE, reference [PROTOCOL]");
     if (words.n < 2)
-        return cli_bad_usage(c, "labs check needs a file: for example labs/heartbeat/lab.yaml");
+        return cli_bad_usage(
+            c, "labs check needs a file, as in 'orrery labs check labs/heartbeat/lab.yaml'");
     return check(words.words[1]);
+}
+
+int guide_main(const struct cli_command *c, int argc, char **argv)
+{
+    struct opt_words words;
+    struct lab_file file;
+    char why[400];
+    int code = EXIT_DONE;
+    if (!options_parse(no_opts, argc, argv, 1, &words, why, sizeof why))
+        return cli_bad_usage(c, why);
+    if (words.n == 0)
+        return cli_bad_usage(c, "guide needs the name of a lab; 'orrery labs' lists them");
+    if (!names_read_lab(words.words[0], &file))
+        code = EXIT_BAD_USAGE;
+    else if (!*file.lab->guide)
+        code = cli_fail(EXIT_RUN_FAILED,
+                        "%s has no guide; to add one, put a guide.md next to its lab.yaml",
+                        file.lab->name);
+    else
+        fputs(file.lab->guide, stdout);
+    lab_file_free(&file);
+    return code;
 }

@@ -17,18 +17,18 @@ static struct {
 
 #define RUN_OPT                                                                                    \
     {                                                                                              \
-        "--run", OPT_TEXT, &given.run, "NAME", "the run to use, if several are on"                 \
+        "--run", OPT_TEXT, &given.run, "NAME", "The run to use, if several are active"             \
     }
 #define JSON_OPT                                                                                   \
     {                                                                                              \
-        "--json", OPT_FLAG, &given.json, NULL, "prints JSON"                                       \
+        "--json", OPT_FLAG, &given.json, NULL, "Print the result as JSON"                          \
     }
 
 const struct opt status_opts[] = {RUN_OPT, JSON_OPT, {NULL, 0, NULL, NULL, NULL}};
 const struct opt end_opts[] = {RUN_OPT, {NULL, 0, NULL, NULL, NULL}};
 const struct opt runs_opts[] = {JSON_OPT, {NULL, 0, NULL, NULL, NULL}};
 const struct opt log_opts[] = {
-    {"--follow", OPT_FLAG, &given.follow, NULL, "goes on with what comes"},
+    {"--follow", OPT_FLAG, &given.follow, NULL, "Keep printing new lines as they appear"},
     RUN_OPT,
     JSON_OPT,
     {NULL, 0, NULL, NULL, NULL}};
@@ -38,7 +38,7 @@ static Orrery__Tell *answer(struct client *client, Orrery__Ask *ask)
 {
     Orrery__Tell *tell = client_ask(client, ask) ? client_hear(client) : NULL;
     if (!tell) {
-        cli_fail(0, "%s ended before it answered", client->run);
+        cli_fail(0, "the run %s ended before it answered", client->run);
     } else if (tell->kind_case == ORRERY__TELL__KIND_REFUSED) {
         cli_fail(0, "%s", tell->refused->sentence);
         orrery__tell__free_unpacked(tell, NULL);
@@ -114,6 +114,7 @@ static void status_json(const Orrery__Status *s)
         json_texts("settings", n->settings, n->n_settings);
         json_texts("faults", n->faults, n->n_faults);
         json_texts("beliefs", n->beliefs, n->n_beliefs);
+        json_texts("roles", n->roles, n->n_roles);
         printf(",\"leads\":%s,\"votes\":%s,\"learns\":%s", n->leads ? "true" : "false",
                n->votes ? "true" : "false", n->learns ? "true" : "false");
         printf(",\"words\":");
@@ -130,31 +131,41 @@ static void status_place(const Orrery__NodeStatus *n)
     if (n->clock_known) {
         buf_printf(&clock, ", clock %s", n->clock_ns < 0 ? "-" : "+");
         duration_print((double)(n->clock_ns < 0 ? -n->clock_ns : n->clock_ns), &clock);
-        buf_printf(&clock, " give or take ");
+        buf_printf(&clock, " +/- ");
         duration_print((double)n->clock_bound_ns, &clock);
-        buf_printf(&clock, n->one_clock ? " (it is ours)" : "");
+        buf_printf(&clock, n->one_clock ? " (same clock as the observer)" : "");
     }
     printf("         at %s (%s)%.*s\n", n->host, n->address, (int)clock.len,
            (const char *)clock.base);
     buf_free(&clock);
 }
 
-static void status_node(const Orrery__NodeStatus *n)
+static void status_node(const Orrery__NodeStatus *n, bool has_voters)
 {
     char pid[16] = "-";
     if (n->pid)
         snprintf(pid, sizeof pid, "%d", n->pid);
-    printf("%-6s %-9s %7s %5u", n->name, n->state, pid, n->boot);
-    printf(*n->group ? "  %s" : "", cli_clean(n->group));
+    const char *role = n->n_roles ? n->roles[0] : "-";
+    struct buf line = {0};
+    buf_printf(&line, "%-6s %-9s %7s %11u  %-11s", n->name, n->state, pid, n->boot,
+               cli_clean(role));
+    if (*n->group && strcmp(n->group, role) != 0)
+        buf_printf(&line, "  group %s", cli_clean(n->group));
     if (*n->client_line)
-        printf("  %s", cli_clean(n->client_line));
-    printf("%s%s%s", n->leads ? "  leads" : "", n->votes ? "  votes" : "",
-           n->learns ? "  learns, without a vote" : "");
+        buf_printf(&line, "  %s", cli_clean(n->client_line));
+    buf_printf(&line, "%s",
+               n->learns                 ? "  learner (no vote)"
+               : has_voters && !n->votes ? "  not a voter"
+                                         : "");
     for (size_t i = 0; i < n->n_beliefs; i++)
-        printf("%s%s", i ? "; " : "  ", n->beliefs[i]);
+        buf_printf(&line, "%s%s%s", i ? "; " : "  ",
+                   strncmp(n->beliefs[i], "suspected", 9) ? "considered " : "", n->beliefs[i]);
     if (n->lost)
-        printf("  (%llu events lost)", (unsigned long long)n->lost);
-    printf("\n");
+        buf_printf(&line, "  (%llu events lost)", (unsigned long long)n->lost);
+    while (line.base[line.len - 1] == ' ')
+        line.len--;
+    printf("%.*s\n", (int)line.len, (const char *)line.base);
+    buf_free(&line);
     if (*n->host)
         status_place(n);
     for (size_t i = 0; i < n->n_faults; i++)
@@ -164,25 +175,33 @@ static void status_node(const Orrery__NodeStatus *n)
         printf("         %s\n", cli_clean(n->words));
 }
 
+static bool group_has_voters(const Orrery__Status *s, const char *group)
+{
+    for (size_t i = 0; i < s->n_nodes; i++)
+        if (s->nodes[i]->votes && strcmp(s->nodes[i]->group, group) == 0)
+            return true;
+    return false;
+}
+
 static void status_text(const Orrery__Status *s)
 {
     char name[16];
     struct buf time = {0};
     duration_print((double)s->now_ns, &time);
     buf_append(&time, bytes_of("", 1));
-    printf("%s: %s on %zu node%s%s, for %s at pace %.10g, %llu events\n", s->run->name,
+    printf("%s: %s on %zu node%s%s, running for %s at pace %.10g, %llu events\n", s->run->name,
            s->run->protocol, s->n_nodes, s->n_nodes == 1 ? "" : "s",
            s->run->simulated ? " in the simulator" : "", (const char *)time.base, s->pace,
            (unsigned long long)s->newest);
     buf_free(&time);
-    printf("\n%-6s %-9s %7s %5s\n", "node", "state", "pid", "boot");
+    printf("\n%-6s %-9s %7s %11s  %s\n", "node", "state", "pid", "incarnation", "role");
     for (size_t i = 0; i < s->n_nodes; i++)
-        status_node(s->nodes[i]);
+        status_node(s->nodes[i], group_has_voters(s, s->nodes[i]->group));
     for (size_t i = 0; i < s->n_links; i++)
         printf("%s%s\n", i ? "" : "\n", cli_clean(s->links[i]));
     if (s->held)
-        printf("\n%u message%s held back%s: 'orrery deliver' lets the oldest go\n", s->held,
-               s->held == 1 ? " is" : "s are", s->still ? ", and time stands still" : "");
+        printf("\n%u message%s being held%s; 'orrery deliver' releases the oldest one\n", s->held,
+               s->held == 1 ? " is" : "s are", s->still ? ", and time is stopped" : "");
     for (size_t i = 0; i < s->n_oldest; i++)
         printf("  n%u -> %s  %s\n", s->oldest[i]->from, receiver(s->oldest[i]->to, name),
                cli_clean(s->oldest[i]->kind));
@@ -274,9 +293,11 @@ int log_main(const struct cli_command *c, int argc, char **argv)
     int code = begin(c, log_opts, argc, argv, 1, &words, NULL);
     if (code != EXIT_DONE)
         return code;
-    if (words.n == 0 || !node_parse(words.words[0], &log.node) || log.node == 0)
-        return cli_bad_usage(c, "log needs a node: for example 'orrery log n2'");
-    char why[600];
+    char why[600] = "log needs one node, as in 'orrery log n2'";
+    const struct role_finder roles = {client_find_role, &given.run};
+    if (words.n == 0 || !node_word_parse(words.words[0], &roles, &log.node, why, sizeof why) ||
+        log.node == 0)
+        return cli_bad_usage(c, why);
     if (!client_open(&client, given.run, why, sizeof why))
         return cli_fail(EXIT_BAD_USAGE, "%s", why);
     log.follow = given.follow;
@@ -284,6 +305,11 @@ int log_main(const struct cli_command *c, int argc, char **argv)
     ask.log = &log;
     Orrery__Tell *tell = answer(&client, &ask);
     code = tell ? EXIT_DONE : EXIT_RUN_FAILED;
+    if (tell && tell->kind_case == ORRERY__TELL__KIND_LOG && !tell->log->n_lines && !given.json)
+        cli_fail(
+            0,
+            "n%u has printed nothing so far. To see its events, run 'orrery timeline --nodes n%u'.",
+            log.node, log.node);
     while (tell) {
         if (tell->kind_case == ORRERY__TELL__KIND_LOG)
             print_log(tell->log);

@@ -1,6 +1,7 @@
 /* The manual page, printed from the same tables that parse and help. */
 #include "cli/cli.h"
 
+#include "cluster/aliases.h"
 #include "cluster/command.h"
 
 #include <ctype.h>
@@ -32,9 +33,11 @@ static void put_line(const char *before, const char *text, const char *after)
 
 static void put_flag(const char *flag, const char *place, const char *help)
 {
-    put_line(".TP\n\\fB", flag, "\\fR");
+    put_line(".TP\n\\fB", flag_standard(flag), "\\fR");
     put_line(place ? " " : "", place ? place : "", "\n");
     put_line("", help ? help : "", "\n");
+    if (flag_standard(flag) != flag)
+        put_line("(alias: ", flag, ")\n");
 }
 
 static void put_flags(const struct opt *opts)
@@ -48,6 +51,8 @@ static void put_heading(const char *name, const char *usage, const char *summary
     put_line(".SS \"", name, *usage ? " " : "");
     put_line("", usage, "\"\n");
     put_line("", summary, ".\n");
+    if (cli_alias(name))
+        put_line("You can also type \\fB", cli_alias(name), "\\fR.\n");
 }
 
 static const char examples_begin[] = ".PP\n.RS 4\n.nf\n", examples_end[] = ".fi\n.RE\n";
@@ -62,6 +67,8 @@ static void put_example(const char *line, size_t length)
 static void put_command(const struct cli_command *c)
 {
     put_heading(c->name, c->usage, c->summary);
+    if (c->details)
+        put_line("", c->details, "\n");
     put_flags(c->opts);
     (void)fputs(examples_begin, stdout);
     for (const char *line = c->examples; *line;) {
@@ -75,7 +82,7 @@ static void put_command(const struct cli_command *c)
 static void put_verbs(void)
 {
     struct buf usage = {0};
-    printf(".SH ON THE RUNNING CLUSTER\n");
+    put_line(".SH CONTROLLING A RUNNING CLUSTER\n", help_nodes, "\n");
     for (size_t i = 0; i < command_verbs(); i++) {
         const char *help, *flag, *example;
         put_heading(command_verb(i), command_usage(i, &usage), command_summary(i));
@@ -98,12 +105,12 @@ void manual_print(void)
     printf(".TH ORRERY 1 \"\" \"Orrery " ORRERY_VERSION "\" \"User Commands\"\n"
            ".SH NAME\norrery \\- %s\n"
            ".SH SYNOPSIS\n\\fBorrery\\fR [FLAGS]\n.br\n\\fBorrery\\fR COMMAND [FLAGS]\n"
-           ".SH DESCRIPTION\nWithout a command it opens the page in your browser.\n",
+           ".SH DESCRIPTION\nWithout a command, Orrery opens the labs in your browser.\n",
            help_about);
     put_flags(open_opts);
     for (size_t i = 0; i < n; i++) {
         if (strcmp(group, commands[i].group) != 0) {
-            if (strcmp(group, "Start") == 0)
+            if (strcmp(group, commands[0].group) == 0)
                 put_verbs();
             group = commands[i].group;
             (void)fputs(".SH ", stdout);
@@ -113,4 +120,5 @@ void manual_print(void)
         }
         put_command(&commands[i]);
     }
+    put_line(".SH EXIT STATUS\n", help_exit_codes, "\n");
 }

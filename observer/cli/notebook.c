@@ -22,19 +22,22 @@ static struct {
 } given;
 
 const struct opt notebook_opts[] = {
-    {"--export", OPT_TEXT, &given.out, "FILE", "writes it there, with a run, as one HTML page"},
-    {"--name", OPT_TEXT, &given.name, "NAME", "whose it is: it stands on that page"},
+    {"--export", OPT_TEXT, &given.out, "FILE",
+     "Export the notebook and one run as a single HTML page"},
+    {"--name", OPT_TEXT, &given.name, "NAME", "Your name, which is shown on the exported page"},
     {"--recording", OPT_TEXT, &given.recording, "FILE",
-     "the run that goes with it; else the last that it speaks of"},
-    {"--save", OPT_TEXT, &given.save, "FILE", "writes its predictions there, for another Orrery"},
-    {"--add", OPT_TEXT, &given.add, "FILE", "takes those that another Orrery has saved"},
+     "The run to include (default: the last run that the notebook mentions)"},
+    {"--save", OPT_TEXT, &given.save, "FILE",
+     "Save your predictions to a file, to move them to another installation"},
+    {"--add", OPT_TEXT, &given.add, "FILE",
+     "Add the predictions from a file that was written with --save"},
     {NULL, 0, NULL, NULL, NULL}};
 
 static int print(const Orrery__Notebook *book)
 {
     if (book->n_entries == 0)
-        puts("Nothing yet. Each explainer asks you to predict before it tries: 'orrery labs' lists "
-             "them");
+        puts("Your notebook is empty. It collects the predictions that you make in labs; 'orrery "
+             "labs' lists them.");
     for (size_t i = 0; i < book->n_entries; i++) {
         const Orrery__NotebookEntry *e = book->entries[i];
         char when[32] = "";
@@ -42,9 +45,9 @@ static int print(const Orrery__Notebook *book)
         struct tm local;
         if (localtime_r(&wall, &local))
             (void)strftime(when, sizeof when, "%Y-%m-%d %H:%M", &local);
-        printf("%s  %s, run %s\n  %s\n  you       %s\n  measured  %s%s\n", when, cli_clean(e->lab),
+        printf("%s  %s, run %s\n  %s\n  predicted %s\n  result    %s%s\n", when, cli_clean(e->lab),
                cli_clean(e->run), cli_clean(e->ask), cli_clean(e->mine), cli_clean(e->measured),
-               e->met ? "  (met)" : "");
+               e->met ? "  (correct)" : "");
         if (*e->wrong)
             printf("            %s\n", cli_clean(e->wrong));
     }
@@ -122,9 +125,10 @@ static int hand_in(Orrery__Notebook *book, const char *recording)
     if (!made)
         return cli_fail(EXIT_RUN_FAILED, "%s", why);
     const char *slash = strrchr(recording, '/');
-    printf("%s has your notebook (%zu predictions) and the run %s%s: any browser opens it\n",
-           cli_clean(given.out), book->n_entries, cli_clean(slash ? slash + 1 : recording),
-           end ? ", up to the 100000 events that a page can hold" : "");
+    printf(
+        "%s contains your notebook (%zu predictions) and the run %s%s. It opens in any browser.\n",
+        cli_clean(given.out), book->n_entries, cli_clean(slash ? slash + 1 : recording),
+        end ? ", limited to the 100000 events that a page can hold" : "");
     return EXIT_DONE;
 }
 
@@ -150,8 +154,8 @@ static int export_notebook(Orrery__Notebook *book, const char *recordings)
         recording = newest;
     if (recording)
         return hand_in(book, recording);
-    return cli_fail(EXIT_BAD_USAGE, "there is no recording to go with your notebook: name one with "
-                                    "--recording ('orrery recordings' lists them)");
+    return cli_fail(EXIT_BAD_USAGE, "there is no recording to include with your notebook; choose "
+                                    "one with --recording ('orrery recordings' lists them)");
 }
 
 static int add(const char *path)
@@ -163,13 +167,14 @@ static int add(const char *path)
         return cli_fail(EXIT_BAD_USAGE, "cannot read %s: %s", given.add, strerror(errno));
     Orrery__Notebook *other = notebook_read(given.add);
     if (other->n_entries == 0)
-        code = cli_fail(EXIT_BAD_USAGE,
-                        "there is no prediction in %s: name a file that a notebook was saved as",
-                        given.add);
+        code =
+            cli_fail(EXIT_BAD_USAGE,
+                     "%s contains no predictions; --add needs a file that was written with --save",
+                     given.add);
     else if (!notebook_join(path, other, &added, why, sizeof why))
         code = cli_fail(EXIT_RUN_FAILED, "%s", why);
     else
-        printf("New in your notebook: %zu of %zu predictions\n", added, other->n_entries);
+        printf("Added %zu of %zu predictions to your notebook\n", added, other->n_entries);
     orrery__notebook__free_unpacked(other, NULL);
     return code;
 }
@@ -184,13 +189,14 @@ static int save(const Orrery__Notebook *book)
     bool foreign = there->n_entries == 0 && stat(given.save, &s) == 0 && s.st_size > 0;
     orrery__notebook__free_unpacked(there, NULL);
     if (foreign)
-        return cli_fail(EXIT_BAD_USAGE, "%s is there, and is no notebook: name a new file",
+        return cli_fail(EXIT_BAD_USAGE,
+                        "%s already exists and is not a notebook; choose another file name",
                         given.save);
     if (book->n_entries == 0)
-        return cli_fail(EXIT_BAD_USAGE, "your notebook is empty: there is nothing to save");
+        return cli_fail(EXIT_BAD_USAGE, "your notebook is empty, so there is nothing to save");
     if (!notebook_join(given.save, book, &added, why, sizeof why))
         return cli_fail(EXIT_RUN_FAILED, "%s", why);
-    printf("%s has your notebook (%zu predictions)\n", cli_clean(given.save), book->n_entries);
+    printf("Saved your notebook to %s (%zu predictions)\n", cli_clean(given.save), book->n_entries);
     return EXIT_DONE;
 }
 
@@ -202,9 +208,9 @@ int notebook_main(const struct cli_command *c, int argc, char **argv)
     if (!options_parse(notebook_opts, argc, argv, 0, &words, why, sizeof why))
         return cli_bad_usage(c, why);
     if (!given.out && (given.name || given.recording))
-        return cli_bad_usage(c, "--name and --recording go with --export FILE");
+        return cli_bad_usage(c, "--name and --recording can only be used with --export FILE");
     if ((given.out != NULL) + (given.save != NULL) + (given.add != NULL) > 1)
-        return cli_bad_usage(c, "give one of --export, --save and --add");
+        return cli_bad_usage(c, "use only one of --export, --save and --add");
     if (!paths_make(&paths, why, sizeof why))
         return cli_fail(EXIT_BAD_USAGE, "%s", why);
     snprintf(path, sizeof path, "%s/notebook", paths.state);

@@ -16,15 +16,15 @@ static struct {
 
 const struct opt open_opts[] = {
     {"--port", OPT_WHOLE, &given.port, "NUMBER",
-     "port of the page (the first free one from 7400 on)"},
+     "Port for the web page (default: the first free port from 7400)"},
     {"--host", OPT_TEXT, &given.host, "ADDRESS",
-     "serves the page at this address, not only on this machine"},
-    {"--no-open", OPT_FLAG, &given.no_open, NULL, "opens no browser"},
+     "Listen on this address instead of loopback, so that other machines can open the page"},
+    {"--no-open", OPT_FLAG, &given.no_open, NULL, "Print the page's URL without opening a browser"},
     LECTURE_OPTS(given.watch, given.url),
     {"--terminal", OPT_FLAG, &given.terminal, NULL,
-     "starts five nodes and shows their messages on this terminal"},
+     "Start five nodes and show their messages in this terminal"},
     AGENTS_OPTS(given.agents),
-    {"--json", OPT_FLAG, &given.json, NULL, "prints the address as JSON"},
+    {"--json", OPT_FLAG, &given.json, NULL, "Print the URL as JSON"},
     {NULL, 0, NULL, NULL, NULL},
 };
 

@@ -1,6 +1,7 @@
 #include "cli/options.h"
 
 #include "base/check.h"
+#include "cluster/aliases.h"
 #include "cluster/units.h"
 
 #include <stdio.h>
@@ -18,13 +19,13 @@ static bool unknown(const struct parse *p, const char *flag)
     const char *flags[64];
     size_t n = 0;
     for (const struct opt *o = p->opts; o->flag && n < 64; o++)
-        flags[n++] = o->flag;
+        flags[n++] = flag_standard(o->flag);
     const char *near = nearest_word(flag, flags, n);
     if (near)
-        snprintf(p->why, p->size, "%s has no flag %s: did you mean %s?", p->command, flag, near);
+        snprintf(p->why, p->size, "%s has no flag %s; did you mean %s?", p->command, flag, near);
     else
-        snprintf(p->why, p->size, "%s has no flag %s: 'orrery %s --help' shows those it has",
-                 p->command, flag, p->command);
+        snprintf(p->why, p->size, "%s has no flag %s; '%s%s --help' lists its flags", p->command,
+                 flag, strcmp(p->command, "orrery") == 0 ? "" : "orrery ", p->command);
     return false;
 }
 
@@ -32,7 +33,7 @@ static bool no_good(const struct parse *p, const struct opt *o, const char *text
 {
     char clean[80];
     text_clean(clean, sizeof clean, bytes_str(text));
-    snprintf(p->why, p->size, "'%s' is no %s for %s", clean, what, o->flag);
+    snprintf(p->why, p->size, "%s needs a %s, not '%s'", flag_standard(o->flag), what, clean);
     return false;
 }
 
@@ -51,13 +52,14 @@ static bool take(const struct parse *p, const struct opt *o, const char *text)
         return decimal_parse(text, o->into) || no_good(p, o, text, "number");
     case OPT_TIME:
         return duration_parse(text, o->into) ||
-               no_good(p, o, text, "duration with its unit (5s, 200ms)");
+               no_good(p, o, text, "duration with a unit (5s, 200ms)");
     case OPT_NODES:
         return node_list_parse(text, o->into) || no_good(p, o, text, "list of nodes (n1,n3)");
     case OPT_LIST: {
         struct opt_list *list = o->into;
         if (list->n == OPT_LIST_MAX) {
-            snprintf(p->why, p->size, "%s is given too often", o->flag);
+            snprintf(p->why, p->size, "%s can be given at most %d times", flag_standard(o->flag),
+                     OPT_LIST_MAX);
             return false;
         }
         list->items[list->n++] = text;
@@ -70,7 +72,7 @@ static bool take(const struct parse *p, const struct opt *o, const char *text)
 static const struct opt *find(const struct opt *opts, const char *flag, size_t length)
 {
     for (const struct opt *o = opts; o->flag; o++)
-        if (strlen(o->flag) == length && memcmp(o->flag, flag, length) == 0)
+        if (flag_matches(o->flag, flag, length))
             return o;
     return NULL;
 }
@@ -90,7 +92,9 @@ bool options_parse(const struct opt *opts, int argc, char **argv, size_t words_m
         bool one_letter = argv[i][0] == '-' && strlen(argv[i]) == 2 && find(opts, argv[i], 2);
         if (!flags || (strncmp(argv[i], "--", 2) != 0 && !one_letter)) {
             if (words->n == words_max) {
-                snprintf(why, why_size, "%s does not know what to do with '%s'", argv[0], argv[i]);
+                snprintf(why, why_size,
+                         "unexpected argument '%s' for %s; add --help to see the usage", argv[i],
+                         argv[0]);
                 return false;
             }
             words->words[words->n++] = argv[i];
@@ -102,11 +106,11 @@ bool options_parse(const struct opt *opts, int argc, char **argv, size_t words_m
         if (!o)
             return unknown(&p, argv[i]);
         if (o->kind == OPT_FLAG && equals) {
-            snprintf(why, why_size, "%s stands alone", o->flag);
+            snprintf(why, why_size, "%s does not take a value", flag_standard(o->flag));
             return false;
         }
         if (o->kind != OPT_FLAG && !equals && i + 1 == argc) {
-            snprintf(why, why_size, "%s needs %s behind it", o->flag, o->place);
+            snprintf(why, why_size, "%s must be followed by %s", flag_standard(o->flag), o->place);
             return false;
         }
         const char *value = o->kind == OPT_FLAG ? "" : equals ? equals + 1 : argv[++i];

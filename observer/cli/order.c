@@ -146,10 +146,11 @@ int order_wait(struct client *client, const Orrery__Do *order, uint64_t from)
     w.refused_ask = follow(client, "OrderRefused", NULL, from);
     while (now_ms() - began < DEADLINE_MS) {
         if (!hear(&w))
-            return cli_fail(EXIT_RUN_FAILED, "%s ended before the order was followed", client->run);
+            return cli_fail(EXIT_RUN_FAILED, "the run %s ended before the command was carried out",
+                            client->run);
         /* Who leads already is refused as the next leader, and all is as it was ordered. */
         if (w.refused && !w.fulfilled && (!slow || w.asked > 1))
-            return cli_fail(EXIT_RUN_FAILED, "%s refused it: %s", w.who, w.why);
+            return cli_fail(EXIT_RUN_FAILED, "%s rejected the command: %s", w.who, w.why);
         if (w.taken < order->n_nodes)
             continue;
         taken_at = taken_at ? taken_at : now_ms();
@@ -159,7 +160,9 @@ int order_wait(struct client *client, const Orrery__Do *order, uint64_t from)
             ask_status(client);
     }
     return cli_fail(EXIT_RUN_FAILED,
-                    taken_at ? "nothing came of it in %d s: 'orrery status' shows how things are"
-                             : "nobody took the order in %d s: is the node paused, or dead?",
+                    taken_at ? "the command had no effect within %d s; 'orrery status' shows the "
+                               "state of the cluster"
+                             : "no node accepted the command within %d s; check with 'orrery "
+                               "status' whether the node is paused or dead",
                     DEADLINE_MS / 1000);
 }

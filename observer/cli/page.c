@@ -75,12 +75,12 @@ static void say_where(const struct observer *o, const struct page_wish *wish, co
                web_token(o->web), run);
         printf(*watch ? ",\"watch\":\"%s\"}\n" : "%s}\n", watch);
     } else {
-        printf("%s is at %s\nOpen that address in a browser. Ctrl-C ends it.\n",
+        printf("%s is at %s\nOpen that URL in a browser. Press Ctrl-C to stop.\n",
                *run ? run : "Orrery", url);
         if (*web_front(o->web))
-            printf("From elsewhere you open %s%s\n", web_front(o->web), strstr(url, "/#"));
+            printf("From other machines, open %s%s\n", web_front(o->web), strstr(url, "/#"));
         if (*watch)
-            printf("Who only looks on opens %s\n", watch);
+            printf("Spectators can open %s\n", watch);
     }
     fflush(stdout);
     if (!wish->no_open && !wish->json && has_desktop())
@@ -152,6 +152,6 @@ bool page_port_ok(uint64_t port, char *why, size_t why_size)
 {
     if (port == PAGE_NO_PORT || port <= UINT16_MAX)
         return true;
-    snprintf(why, why_size, "--port goes from 0 to 65535");
+    snprintf(why, why_size, "--port must be between 0 and 65535");
     return false;
 }

@@ -24,11 +24,10 @@ int page_serve(const struct page_wish *wish); /* The exit code. */
 
 /* For the tables of options of the commands that serve a lecture. */
 #define LECTURE_OPTS(watch, url)                                                                   \
-    {"--watch", OPT_FLAG, &(watch), NULL,                                                          \
-     "says a second address, for those who look on and may touch nothing"},                        \
+    {"--watch", OPT_FLAG, &(watch), NULL, "Also print a read-only URL for spectators"},            \
     {                                                                                              \
         "--url", OPT_TEXT, &(url), "URL",                                                          \
-            "lets others in through a proxy or a tunnel: https://lab.example.org"                  \
+            "Public URL of a proxy or tunnel in front of Orrery, such as https://lab.example.org"  \
     }
 
 #endif

@@ -3,6 +3,7 @@
 #include "cluster/cluster.h"
 #include "cluster/units.h"
 #include "sim/modules.h"
+#include "sim/words.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -51,15 +52,19 @@ bool protocols_print(const char *protocol)
 {
     pid_t pid;
     char line[512];
-    if (protocol && sim_modules_print(protocol))
+    struct buf text = {0};
+    if (protocol && words_of_settings(protocol, &text)) {
+        fwrite(text.base, 1, text.len, stdout);
+        buf_free(&text);
         return true;
+    }
     FILE *in = ask_node(protocol, &pid);
     if (!in)
         return false;
     while (fgets(line, sizeof line, in))
         printf("%s%s", protocol ? "" : "  ", line);
     if (!protocol)
-        (void)sim_modules_print(NULL);
+        sim_modules_print();
     return finish(in, pid) == 0;
 }
 
@@ -88,10 +93,10 @@ bool protocols_have(const char *protocol, char *why, size_t why_size)
     const char *near = nearest_word(protocol, list, n);
     size_t at = (size_t)snprintf(why, why_size, "there is no protocol '%.60s'", protocol);
     if (near)
-        at += (size_t)snprintf(why + at, why_size - at, ": did you mean %s?", near);
+        at += (size_t)snprintf(why + at, why_size - at, "; did you mean %s?", near);
     else
-        at += (size_t)snprintf(why + at, why_size - at, ": there are");
+        at += (size_t)snprintf(why + at, why_size - at, "; the protocols are");
     for (size_t i = 0; i < n && !near && at < why_size; i++)
-        at += (size_t)snprintf(why + at, why_size - at, " %s", names[i]);
+        at += (size_t)snprintf(why + at, why_size - at, " %s%s", names[i], i + 1 < n ? "," : "");
     return false;
 }

@@ -92,14 +92,14 @@ void cli_say_recorded(const char *path)
     if (*path == '-')
         buf_printf(&word, "./");
     word_quote(path, &word);
-    printf("It is recorded: orrery replay %.*s\n", (int)word.len, (const char *)word.base);
+    printf("To replay the recording: orrery replay %.*s\n", (int)word.len, (const char *)word.base);
     buf_free(&word);
 }
 
 static bool json;
 
 const struct opt recordings_opts[] = {
-    {"--json", OPT_FLAG, &json, NULL, "prints one JSON object per line"},
+    {"--json", OPT_FLAG, &json, NULL, "Print one JSON object per line"},
     {NULL, 0, NULL, NULL, NULL}};
 
 static const char *verdict_of(const Orrery__Recording *r)
@@ -109,6 +109,19 @@ static const char *verdict_of(const Orrery__Recording *r)
         [ORRERY__CHECK_RESULT__CHECK_PROVEN] = "proven",
         [ORRERY__CHECK_RESULT__CHECK_REFUTED] = "refuted",
         [ORRERY__CHECK_RESULT__CHECK_UNKNOWN] = "unknown",
+    };
+    unsigned i = r->judgement ? (unsigned)r->judgement->verdict : UINT_MAX;
+    return i < sizeof words / sizeof *words ? words[i] : "";
+}
+
+/* For people. The JSON keeps the words of verdict_of(). */
+static const char *result_of(const Orrery__Recording *r)
+{
+    static const char *const words[] = {
+        [ORRERY__CHECK_RESULT__CHECK_OPEN] = "nothing to check",
+        [ORRERY__CHECK_RESULT__CHECK_PROVEN] = "checks passed",
+        [ORRERY__CHECK_RESULT__CHECK_REFUTED] = "a check failed",
+        [ORRERY__CHECK_RESULT__CHECK_UNKNOWN] = "checks inconclusive",
     };
     unsigned i = r->judgement ? (unsigned)r->judgement->verdict : UINT_MAX;
     return i < sizeof words / sizeof *words ? words[i] : "";
@@ -143,13 +156,13 @@ static void print_one(const Orrery__Recording *r)
                cli_clean(*r->run->line ? r->run->line : r->run->protocol));
     if (r->being_written)
         printf("  (being written)");
-    if (*verdict_of(r))
-        printf("  (%s)", verdict_of(r));
+    if (*result_of(r))
+        printf("  (%s)", result_of(r));
     if (*r->trouble)
         printf("%s%s", r->run ? "\n    " : "  ", cli_clean(r->trouble));
     if (r->holes)
         printf("\n    %" PRIu64
-               " events are missing: its nodes told them faster than they were read",
+               " events are missing because the nodes emitted them faster than they could be read",
                r->holes);
     putchar('\n');
 }
@@ -160,9 +173,9 @@ static int list(const char *folder)
     for (size_t i = 0; i < all->n_recordings; i++)
         (json ? print_json : print_one)(all->recordings[i]);
     if (!json && all->n_recordings == 0)
-        printf("There are no recordings yet. Each run leaves one in %s\n", cli_clean(folder));
+        printf("There are no recordings yet. Each run saves one in %s\n", cli_clean(folder));
     if (!json && all->more)
-        printf("and %u older ones in %s\n", (unsigned)all->more, cli_clean(folder));
+        printf("There are %u older recordings in %s\n", (unsigned)all->more, cli_clean(folder));
     orrery__recordings__free_unpacked(all, NULL);
     return EXIT_DONE;
 }
@@ -176,7 +189,7 @@ static bool copy_into(struct incoming *in, FILE *from, char *why, size_t why_siz
             return false;
     if (!ferror(from))
         return true;
-    snprintf(why, why_size, "it cannot be read: %s", strerror(errno));
+    snprintf(why, why_size, "the file cannot be read: %s", strerror(errno));
     return false;
 }
 
@@ -195,7 +208,7 @@ static int add(const char *folder, const char *path)
     fclose(from);
     if (!ok)
         return cli_fail(EXIT_BAD_USAGE, "%s", why);
-    printf("%s is among the recordings\n", name);
+    printf("Added %s to the recordings\n", name);
     return EXIT_DONE;
 }
 
@@ -208,7 +221,7 @@ static int change(const char *folder, const struct opt_words *words)
                      : recording_rename(folder, words->words[1], words->words[2], why, sizeof why);
     if (status < 0)
         return cli_fail(EXIT_BAD_USAGE, "%s", why);
-    printf(removing ? "%s is deleted\n" : "%s is %s now\n", words->words[1],
+    printf(removing ? "Deleted %s\n" : "Renamed %s to %s\n", words->words[1],
            removing ? "" : words->words[2]);
     return EXIT_DONE;
 }
@@ -230,5 +243,6 @@ int recordings_main(const struct cli_command *c, int argc, char **argv)
     if ((strcmp(verb, "delete") == 0 && words.n == 2) ||
         (strcmp(verb, "rename") == 0 && words.n == 3))
         return change(paths.recordings, &words);
-    return cli_bad_usage(c, "recordings takes nothing, or: add FILE, rename NAME TO, delete NAME");
+    return cli_bad_usage(
+        c, "recordings takes no arguments, or one of: add FILE, rename NAME NEW_NAME, delete NAME");
 }

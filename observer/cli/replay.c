@@ -21,17 +21,18 @@ static struct {
 } given = {.port = PAGE_NO_PORT};
 
 const struct opt replay_opts[] = {
-    {"--rerun", OPT_TEXT, &given.rerun, "NODE", "executes that node again from its events alone"},
-    {"--to", OPT_TEXT, &given.to, "EVENT", "stops at this event, for example e1323"},
+    {"--rerun", OPT_TEXT, &given.rerun, "NODE", "Re-execute this node from its recorded inputs"},
+    {"--to", OPT_TEXT, &given.to, "EVENT", "With --rerun, stop at this event, such as e1323"},
     {"--boot", OPT_WHOLE, &given.boot, "N",
-     "the life to execute, if it was restarted (the newest)"},
-    {"--page", OPT_FLAG, &given.page, NULL, "opens it in the browser"},
+     "Which incarnation to re-execute if the node was restarted (default: the latest)"},
+    {"--page", OPT_FLAG, &given.page, NULL, "Open the recording in the browser"},
     {"--port", OPT_WHOLE, &given.port, "NUMBER",
-     "port of the page (the first free one from 7400 on)"},
-    {"--no-open", OPT_FLAG, &given.no_open, NULL, "opens no browser"},
-    {"--all", OPT_FLAG, &given.all, NULL, "prints each event as a line, not as a diagram"},
-    {"--ascii", OPT_FLAG, &given.ascii, NULL, "draws with ASCII only"},
-    {"--json", OPT_FLAG, &given.json, NULL, "prints one JSON object per line"},
+     "Port for the web page (default: the first free port from 7400)"},
+    {"--no-open", OPT_FLAG, &given.no_open, NULL, "Print the page's URL without opening a browser"},
+    {"--all", OPT_FLAG, &given.all, NULL,
+     "Print every event as a line of text instead of a diagram"},
+    {"--ascii", OPT_FLAG, &given.ascii, NULL, "Draw with ASCII characters only"},
+    {"--json", OPT_FLAG, &given.json, NULL, "Print one JSON object per line"},
     {NULL, 0, NULL, NULL, NULL}};
 
 static int rerun(const struct cli_command *c, const char *path)
@@ -39,9 +40,9 @@ static int rerun(const struct cli_command *c, const char *path)
     uint32_t node;
     uint64_t to = 0;
     if (!node_parse(given.rerun, &node) || node == 0)
-        return cli_bad_usage(c, "--rerun takes a node: n2");
+        return cli_bad_usage(c, "--rerun takes one node, such as n2");
     if (given.to && (!whole_parse(given.to + (*given.to == 'e' ? 1 : 0), &to) || to == 0))
-        return cli_bad_usage(c, "--to takes an event: e1323");
+        return cli_bad_usage(c, "--to takes an event, such as e1323");
     return rerun_command(path, node, (uint32_t)given.boot, to, given.json);
 }
 
@@ -143,7 +144,8 @@ int replay_main(const struct cli_command *c, int argc, char **argv)
     if (!options_parse(replay_opts, argc, argv, 1, &words, why, sizeof why))
         return cli_bad_usage(c, why);
     if (words.n == 0)
-        return cli_bad_usage(c, "replay needs a recording: 'orrery replay FILE.orr'");
+        return cli_bad_usage(c, "replay needs a recording, as in 'orrery replay FILE.orr'; 'orrery "
+                                "recordings' lists them");
     const char *path = cli_recording(words.words[0]);
     if (given.rerun)
         return rerun(c, path);

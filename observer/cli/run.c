@@ -1,6 +1,7 @@
 /* orrery run NAME: plays a lab on the page, with its captions on this terminal, or headless. */
 #include "cli/agents.h"
 #include "cli/cli.h"
+#include "cli/names.h"
 #include "cli/page.h"
 #include "cli/screen.h"
 #include "cli/telling.h"
@@ -33,27 +34,26 @@ static struct {
 
 const struct opt run_opts[] = {
     {"--headless", OPT_FLAG, &given.headless, NULL,
-     "plays without a page, as fast as events come; exits 0 only if all is proven"},
+     "Run the lab without a browser or pauses; exit with 0 only if every check passes"},
     {"--terminal", OPT_FLAG, &given.terminal, NULL,
-     "plays it on this terminal, not in the browser"},
+     "Run the lab in this terminal instead of the browser"},
     LECTURE_OPTS(given.watch, given.url),
-    {"--no-open", OPT_FLAG, &given.no_open, NULL,
-     "prints the address of the page, and opens no browser"},
+    {"--no-open", OPT_FLAG, &given.no_open, NULL, "Print the page's URL without opening a browser"},
     {"--port", OPT_WHOLE, &given.port, "NUMBER",
-     "port of the page (the first free one from 7400 on)"},
-    {"--sim", OPT_FLAG, &given.sim, NULL, "runs in the simulator, not as real processes"},
-    {"--nodes", OPT_WHOLE, &given.nodes, "N", "number of nodes (each lab has its own)"},
-    {"--pace", OPT_DECIMAL, &given.pace, "FACTOR", "1 is normal, 0.1 ten times slower"},
-    {"--seed", OPT_WHOLE, &given.seed, "NUMBER", "repeats the same random choices"},
-    {"--record", OPT_TEXT, &given.record, "FILE", "writes the recording there"},
-    {"--no-record", OPT_FLAG, &given.no_record, NULL, "records nothing"},
-    {"--flaw", OPT_LIST, &given.flaws, "FLAW",
-     "switches on a known bug; may be given several times"},
-    {"--set", OPT_LIST, &given.settings, "KEY=VALUE", "a setting; may be given several times"},
-    {"--ascii", OPT_FLAG, &given.ascii, NULL, "draws with ASCII only"},
+     "Port for the web page (default: the first free port from 7400)"},
+    {"--sim", OPT_FLAG, &given.sim, NULL, "Run in the simulator instead of as real processes"},
+    {"--nodes", OPT_WHOLE, &given.nodes, "N", "Number of nodes (default: depends on the lab)"},
+    {"--pace", OPT_DECIMAL, &given.pace, "FACTOR",
+     "Speed of the cluster's clock: 1 is normal, and 0.1 is ten times slower"},
+    {"--seed", OPT_WHOLE, &given.seed, "NUMBER", "Random seed"},
+    {"--record", OPT_TEXT, &given.record, "FILE", "Write the recording to this file"},
+    {"--no-record", OPT_FLAG, &given.no_record, NULL, "Do not record the run"},
+    {"--flaw", OPT_LIST, &given.flaws, "BUG", "Inject a known bug (repeatable)"},
+    {"--set", OPT_LIST, &given.settings, "KEY=VALUE", "Change a protocol setting (repeatable)"},
+    {"--ascii", OPT_FLAG, &given.ascii, NULL, "Draw with ASCII characters only"},
     AGENTS_OPTS(given.agents),
     {"--json", OPT_FLAG, &given.json, NULL,
-     "prints the address as JSON; with --headless the outcome"},
+     "Print the URL as JSON; with --headless, print the result as JSON"},
     {NULL, 0, NULL, NULL, NULL},
 };
 
@@ -142,7 +142,7 @@ static bool lab_line(struct run *r, const char *line)
     Orrery__Answer answer = ORRERY__ANSWER__INIT;
     Orrery__LabDo what = ORRERY__LAB_DO__INIT;
     const Orrery__LabState *s = lab_engine_state(lab_play_engine(r->play));
-    char why[200] = "there is no question now";
+    char why[200] = "there is no open question to answer";
     bool done, answers = strncmp(line, "answer ", 7) == 0;
     if (answers) {
         const char *text = line + 7 + strspn(line + 7, " ");
@@ -163,7 +163,11 @@ static bool lab_line(struct run *r, const char *line)
     } else {
         return false;
     }
-    terminal_say(r->screen.terminal, !done ? why : answers ? "locked" : "", !done);
+    terminal_say(r->screen.terminal,
+                 !done     ? why
+                 : answers ? "Your answer is locked in."
+                           : "",
+                 !done);
     return true;
 }
 
@@ -247,7 +251,7 @@ static void ready(void *ctx, bool up, const char *sentence)
     telling_begin(&r->telling, r->file.lab, r->drawn, say, r);
     lab_play_up(r->play, r->session);
     if (r->drawn && !draw(r, why, sizeof why)) {
-        cli_fail(0, "%s; the run goes on without its timeline here", why);
+        cli_fail(0, "%s; the run continues without a timeline in this terminal", why);
         r->drawn = r->telling.one_line = false;
     }
     snprintf(why, sizeof why, "%s: %s", session_name(r->session), r->file.lab->title);
@@ -400,7 +404,7 @@ static bool sensible(const Orrery__Lab *lab, char *why, size_t why_size)
     if (!page_port_ok(given.port, why, why_size))
         return false;
     if (given.pace < 0 || given.pace > 1000) {
-        snprintf(why, why_size, "--pace goes from 0 to 1000");
+        snprintf(why, why_size, "--pace must be between 0 and 1000");
         return false;
     }
     for (size_t i = 0; i < given.settings.n; i++)
@@ -413,35 +417,14 @@ static bool sensible(const Orrery__Lab *lab, char *why, size_t why_size)
         for (size_t k = 0; k < lab->n_flaws; k++)
             found |= strcmp(lab->flaws[k]->flaw, given.flaws.items[i]) == 0;
         if (!found) {
-            snprintf(why, why_size, "%s has no scene for the flaw '%.40s'", lab->name,
-                     given.flaws.items[i]);
+            snprintf(why, why_size,
+                     "the lab %s does not demonstrate the bug '%.40s'; 'orrery labs --json' lists "
+                     "each lab's bugs under \"flaws\"",
+                     lab->name, given.flaws.items[i]);
             return false;
         }
     }
     return true;
-}
-
-/* By its name, or a file from where it lies. */
-static bool read_lab(const char *word, struct lab_file *file)
-{
-    struct labs labs;
-    char why[1600] = "";
-    *file = (struct lab_file){0};
-    bool read = labs_open(&labs, why, sizeof why);
-    bool lies = read && !labs_find(&labs, word) && access(word, F_OK) == 0;
-    if (lies)
-        read = lab_file_load(word, file, why, sizeof why);
-    else if (read)
-        read = labs_read(&labs, word, file, why, sizeof why);
-    if (!read) {
-        cli_fail(EXIT_BAD_USAGE, "%s", why);
-        return false;
-    }
-    if (lies)
-        labs_lend(word, file->lab->name);
-    if (file->n_faults)
-        fprintf(stderr, "%.*s", (int)file->faults.len, (const char *)file->faults.base);
-    return file->n_faults == 0;
 }
 
 static int on_page(char *name)
@@ -476,9 +459,9 @@ int run_main(const struct cli_command *c, int argc, char **argv)
     if (!options_parse(run_opts, argc, argv, 1, &words, why, sizeof why))
         return cli_bad_usage(c, why);
     if (words.n == 0)
-        return cli_bad_usage(c, "run needs a lab: 'orrery labs' lists those there are");
+        return cli_bad_usage(c, "run needs the name of a lab; 'orrery labs' lists them");
     struct run *r = &run;
-    bool read = read_lab(words.words[0], &r->file);
+    bool read = names_read_lab(words.words[0], &r->file);
     if (!read || !sensible(r->file.lab, why, sizeof why)) {
         int code = read ? cli_bad_usage(c, why) : EXIT_BAD_USAGE;
         lab_file_free(&r->file);

@@ -1,6 +1,7 @@
 /* orrery sandbox PROTOCOL: a cluster with no script, and the timeline on this terminal. */
 #include "cli/agents.h"
 #include "cli/cli.h"
+#include "cli/names.h"
 #include "cli/protocols.h"
 #include "cli/screen.h"
 
@@ -10,6 +11,7 @@
 #include "io/ending.h"
 #include "session/session.h"
 #include "sim/catalogue.h"
+#include "subjects/subject.h"
 #include "timeline/text.h"
 
 #include <stdio.h>
@@ -27,24 +29,27 @@ static struct {
 } given = {.pace = 1};
 
 const struct opt sandbox_opts[] = {
-    {"--nodes", OPT_WHOLE, &given.nodes, "N", "number of nodes (each protocol has its usual one)"},
-    {"--sim", OPT_FLAG, &given.sim, NULL, "runs in the simulator, not as real processes"},
+    {"--nodes", OPT_WHOLE, &given.nodes, "N", "Number of nodes (default: depends on the protocol)"},
+    {"--sim", OPT_FLAG, &given.sim, NULL, "Run in the simulator instead of as real processes"},
     {"--seed", OPT_WHOLE, &given.seed, "NUMBER",
-     "repeats the same random choices, and the name of the run"},
-    {"--set", OPT_LIST, &given.settings, "KEY=VALUE", "a setting; may be given several times"},
-    {"--flaw", OPT_LIST, &given.flaws, "FLAW",
-     "switches on a known bug; may be given several times"},
-    {"--level", OPT_TEXT, &given.level, "full|summary|off", "how much the nodes report (full)"},
-    {"--pace", OPT_DECIMAL, &given.pace, "FACTOR", "1 is normal, 0.1 ten times slower"},
-    {"--record", OPT_TEXT, &given.record, "FILE", "writes the recording there"},
-    {"--no-record", OPT_FLAG, &given.no_record, NULL, "records nothing"},
-    {"--disk", OPT_TEXT, &given.disk, "FOLDER", "keeps the disks of the nodes there"},
-    {"--for", OPT_TIME, &given.length_ns, "DURATION", "ends by itself after this time"},
-    {"--headless", OPT_FLAG, &given.headless, NULL, "shows no timeline on this terminal"},
-    {"--no-timeline", OPT_FLAG, &given.no_timeline, NULL, "the same"},
-    {"--ascii", OPT_FLAG, &given.ascii, NULL, "draws with ASCII only"},
+     "Random seed, which also determines the name of the run"},
+    {"--set", OPT_LIST, &given.settings, "KEY=VALUE", "Change a protocol setting (repeatable)"},
+    {"--flaw", OPT_LIST, &given.flaws, "BUG", "Inject a known bug (repeatable)"},
+    {"--level", OPT_TEXT, &given.level, "full|summary|off",
+     "How many events the nodes report (default: full)"},
+    {"--pace", OPT_DECIMAL, &given.pace, "FACTOR",
+     "Speed of the cluster's clock: 1 is normal, and 0.1 is ten times slower"},
+    {"--record", OPT_TEXT, &given.record, "FILE", "Write the recording to this file"},
+    {"--no-record", OPT_FLAG, &given.no_record, NULL, "Do not record the run"},
+    {"--disk", OPT_TEXT, &given.disk, "FOLDER",
+     "Store the nodes' disks in this folder and keep them after the run"},
+    {"--for", OPT_TIME, &given.length_ns, "DURATION", "End the run after this much time"},
+    {"--headless", OPT_FLAG, &given.headless, NULL, "Do not show the timeline in this terminal"},
+    {"--no-timeline", OPT_FLAG, &given.no_timeline, NULL, "Same as --headless"},
+    {"--ascii", OPT_FLAG, &given.ascii, NULL, "Draw with ASCII characters only"},
     AGENTS_OPTS(given.agents),
-    {"--json", OPT_FLAG, &given.json, NULL, "prints what runs as JSON; shows no timeline"},
+    {"--json", OPT_FLAG, &given.json, NULL,
+     "Print the run's name, nodes and ports as JSON instead of the timeline"},
     {NULL, 0, NULL, NULL, NULL},
 };
 
@@ -168,9 +173,12 @@ static void say_what_runs(struct sandbox *b)
         printf("  recording: %s\n", cli_clean(session_recording(b->session)));
     if (given.disk)
         printf("  disks: %s\n", cli_clean(session_disks(b->session)));
-    printf("In another terminal: orrery kill n%u, orrery status, orrery timeline --follow.\n"
-           "Ctrl-C ends it.\n",
-           nodes > 1 ? 2 : 1);
+    const struct subject *subject = subject_find(b->protocol);
+    printf("In another terminal, type 'orrery' followed by a command, such as 'status' or "
+           "'timeline --follow'.\n");
+    if (subject && subject->first_step)
+        printf("%s\n", subject->first_step);
+    printf("Press Ctrl-C to end the run.\n");
 }
 
 static void ready(void *ctx, bool up, const char *sentence)
@@ -187,7 +195,7 @@ static void ready(void *ctx, bool up, const char *sentence)
         char why[300];
         if (draw(b, why, sizeof why))
             return;
-        cli_fail(0, "%s; the run goes on without its timeline here", why);
+        cli_fail(0, "%s; the run continues without a timeline in this terminal", why);
         b->drawn = false;
     }
     if (*sentence)
@@ -245,18 +253,20 @@ static bool level(Orrery__Level *into, char *why, size_t why_size)
     return !given.level;
 }
 
-static bool sensible(const struct opt_words *words, char *why, size_t why_size)
+static bool sensible(struct opt_words *words, char *why, size_t why_size)
 {
     if (words->n == 0) {
-        snprintf(why, why_size, "sandbox needs a protocol: for example 'orrery sandbox heartbeat'");
+        snprintf(why, why_size,
+                 "sandbox needs a protocol, as in 'orrery sandbox heartbeat'; 'orrery sandbox "
+                 "--help' lists them");
         return false;
     }
     if (given.pace < 0 || given.pace > 1000) {
-        snprintf(why, why_size, "--pace goes from 0 to 1000");
+        snprintf(why, why_size, "--pace must be between 0 and 1000");
         return false;
     }
     if (given.nodes > 65535) { /* As many as a timeline has lanes for. */
-        snprintf(why, why_size, "--nodes goes from 1 to 65535");
+        snprintf(why, why_size, "--nodes must be between 1 and 65535");
         return false;
     }
     for (size_t i = 0; i < given.settings.n; i++)
@@ -264,6 +274,7 @@ static bool sensible(const struct opt_words *words, char *why, size_t why_size)
             snprintf(why, why_size, "--set takes KEY=VALUE, not '%.60s'", given.settings.items[i]);
             return false;
         }
+    words->words[0] = names_protocol(words->words[0]);
     return protocols_have(words->words[0], why, why_size);
 }
 
@@ -321,13 +332,14 @@ int sandbox_main(const struct cli_command *c, int argc, char **argv)
     struct opt_words words;
     char why[400];
     for (int i = 1; i < argc; i++)
-        if (strcmp(argv[i], "--help") == 0) {
+        if (strcmp(argv[i], "--help") == 0 || strcmp(argv[i], "-h") == 0) {
             bool named = argc > 2 && argv[1][0] != '-';
-            if (named && !protocols_have(argv[1], why, sizeof why))
+            const char *protocol = named ? names_protocol(argv[1]) : NULL;
+            if (named && !protocols_have(protocol, why, sizeof why))
                 return cli_fail(EXIT_BAD_USAGE, "%s", why);
             help_command(c);
             printf(named ? "\n" : "\nProtocols:\n");
-            protocols_print(named ? argv[1] : NULL);
+            protocols_print(protocol);
             return EXIT_DONE;
         }
     struct session_options options = {0};

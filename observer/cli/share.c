@@ -19,7 +19,7 @@ static const char *at;
 
 const struct opt share_opts[] = {
     {"--at", OPT_TEXT, &at, "EVENT|TIME",
-     "how far: just before an event (e1323), or up to a time (2.5s); else all of it"},
+     "End the link just before an event (e1323) or at a time (2.5s) (default: the whole run)"},
     {NULL, 0, NULL, NULL, NULL},
 };
 
@@ -107,19 +107,18 @@ static struct {
 
 const struct opt link_opts[] = {
     {"--headless", OPT_FLAG, &given.headless, NULL,
-     "opens no page; says how many events there were, and their hash"},
+     "Run without a browser and print the number of events and their hash"},
     {"--act", OPT_TEXT, &given.line, "COMMAND",
-     "with --headless: what is done where the link ends, for example 'kill n2'"},
+     "With --headless, a command to run where the link ends, such as 'kill n2'"},
     {"--for", OPT_TIME, &given.length_ns, "DURATION",
-     "with --headless: how long it goes on from there (0s)"},
-    {"--record", OPT_TEXT, &given.record, "FILE", "writes the recording there"},
-    {"--no-record", OPT_FLAG, &given.no_record, NULL, "records nothing"},
+     "With --headless, how long to continue after the link ends (default: 0s)"},
+    {"--record", OPT_TEXT, &given.record, "FILE", "Write the recording to this file"},
+    {"--no-record", OPT_FLAG, &given.no_record, NULL, "Do not record the run"},
     {"--port", OPT_WHOLE, &given.port, "NUMBER",
-     "port of the page (the first free one from 7400 on)"},
-    {"--no-open", OPT_FLAG, &given.no_open, NULL,
-     "prints the address of the page, and opens no browser"},
+     "Port for the web page (default: the first free port from 7400)"},
+    {"--no-open", OPT_FLAG, &given.no_open, NULL, "Print the page's URL without opening a browser"},
     {"--json", OPT_FLAG, &given.json, NULL,
-     "prints the address as JSON; with --headless the outcome"},
+     "Print the URL as JSON; with --headless, print the result as JSON"},
     {NULL, 0, NULL, NULL, NULL},
 };
 
@@ -146,8 +145,8 @@ static void tell(struct session *s, const struct past *past)
         puts("}");
         return;
     }
-    printf("%s is the run of the link, to the bit.\n"
-           "Up to %.6f s it had %" PRIu64 " events, hash %016" PRIx64 ".\n",
+    printf("%s reproduces the run in the link exactly.\nUp to %.6f s it had %" PRIu64
+           " events, hash %016" PRIx64 ".\n",
            session_name(s), (double)end_ns / 1e9, sum.events, sum.hash);
     if (session_recording(s)[0])
         cli_say_recorded(session_recording(s));
@@ -182,9 +181,9 @@ int link_main(const struct cli_command *c, int argc, char **argv)
     if (!options_parse(link_opts, argc, argv, 1, &words, why, sizeof why))
         return cli_bad_usage(c, why);
     if (words.n == 0)
-        return cli_bad_usage(c, "open needs a link, as 'orrery share' prints it");
+        return cli_bad_usage(c, "open needs a link; 'orrery share' prints one");
     if ((given.line || given.length_ns > 0) && !given.headless)
-        return cli_bad_usage(c, "--act and --for go with --headless");
+        return cli_bad_usage(c, "--command and --for can only be used with --headless");
     if (given.headless)
         return open_headless(words.words[0]);
     if (!page_port_ok(given.port, why, sizeof why))

@@ -1,32 +1,42 @@
 /* The commands of other rooms, which read their flags themselves; here they are named for help and
  * completion. */
 #include "cli/cli.h"
+#include "cli/names.h"
 #include "figure/figure.h"
 #include "sim/sim.h"
 
 const struct opt sim_opts[] = {
-    {"--seeds", OPT_WHOLE, NULL, "N", "so many seeds"},
-    {"--from", OPT_WHOLE, NULL, "S", "the first of them (1)"},
-    {"--seed", OPT_WHOLE, NULL, "S", "this one alone; prints the hash of its events"},
-    {"--nodes", OPT_WHOLE, NULL, "N", "nodes of the cluster (drawn)"},
-    {"--set", OPT_LIST, NULL, "KEY=VALUE", "a setting of the protocol (drawn)"},
-    {"--flaw", OPT_LIST, NULL, "FLAW", "switches a flaw on"},
-    {"--record", OPT_TEXT, NULL, "FILE", "records the one seed, or the first that fails"},
-    {"--shrink", OPT_FLAG, NULL, NULL, "takes faults out of a failing seed while it still fails"},
-    {"--jobs", OPT_WHOLE, NULL, "N", "processes"},
-    {"--verbose", OPT_FLAG, NULL, NULL, "what was drawn, and what the checkers say"},
-    {"--json", OPT_FLAG, NULL, NULL, "the result as JSON"},
+    {"--seeds", OPT_WHOLE, NULL, "N", "Simulate N seeds"},
+    {"--from", OPT_WHOLE, NULL, "S", "First seed for --seeds (default: 1)"},
+    {"--seed", OPT_WHOLE, NULL, "S", "Simulate only this seed and print the hash of its events"},
+    {"--nodes", OPT_WHOLE, NULL, "N", "Number of nodes (default: chosen by the seed)"},
+    {"--seconds", OPT_WHOLE, NULL, "N",
+     "Length of each run in simulated seconds (default: chosen by the seed)"},
+    {"--set", OPT_LIST, NULL, "KEY=VALUE",
+     "Fix a protocol setting that the seed would otherwise choose (repeatable)"},
+    {"--flaw", OPT_LIST, NULL, "BUG", "Inject a known bug (repeatable)"},
+    {"--record", OPT_TEXT, NULL, "FILE", "Record the given seed, or the first seed that fails"},
+    {"--shrink", OPT_FLAG, NULL, NULL,
+     "Remove faults from a failing run for as long as it still fails"},
+    {"--jobs", OPT_WHOLE, NULL, "N", "Number of parallel processes (default: one per processor)"},
+    {"--first", OPT_FLAG, NULL, NULL, "Stop at the first seed that fails"},
+    {"--verbose", OPT_FLAG, NULL, NULL,
+     "Print each seed's result; with --seed, also its faults and checks"},
+    {"--json", OPT_FLAG, NULL, NULL, "Print the result as JSON"},
     {NULL, 0, NULL, NULL, NULL}};
 
 const struct opt figure_opts[] = {
-    {"--svg", OPT_TEXT, NULL, "FILE", "draws it"},
-    {"--json", OPT_FLAG, NULL, NULL, "the table as JSON"},
-    {"--simulated", OPT_FLAG, NULL, NULL, "leaves out what needs real processes"},
+    {"--svg", OPT_TEXT, NULL, "FILE", "Draw the result as an SVG chart"},
+    {"--json", OPT_FLAG, NULL, NULL, "Print the table as JSON"},
+    {"--simulated", OPT_FLAG, NULL, NULL, "Skip the measurements that need real processes"},
+    {"--trials", OPT_WHOLE, NULL, "N", "Number of trials, for figures that repeat a measurement"},
     {NULL, 0, NULL, NULL, NULL}};
 
 int sim_main(const struct cli_command *c, int argc, char **argv)
 {
     (void)c;
+    if (argc > 1 && argv[1][0] != '-')
+        argv[1] = (char *)(uintptr_t)names_protocol(argv[1]);
     return sim_command(argc, argv);
 }
 

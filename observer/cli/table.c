@@ -1,7 +1,9 @@
 #include "cli/cli.h"
+#include "cli/names.h"
 
 #include "cluster/command.h"
 #include "cluster/units.h"
+#include "sim/modules.h"
 #include "timeline/text.h"
 
 #include <errno.h>
@@ -17,98 +19,149 @@
 const struct opt no_opts[] = {{NULL, 0, NULL, NULL, NULL}};
 
 static const struct cli_command commands[] = {
-    {"labs", "Start", "[--json] | check FILE | words [PROTOCOL]",
-     "lists the explainers, checks the file of a lab, or lists the words that labs are written in",
-     "labs\nlabs --json\nlabs check labs/heartbeat/lab.yaml\nlabs words raft", labs_opts, labs_main,
-     false},
-    {"run", "Start", "NAME [--headless] [FLAGS]",
-     "opens an explainer: a guided walk with questions and measured answers",
-     "run heartbeat\nrun wal --sim --seed 7\nrun heartbeat --headless\n"
-     "run wal --headless --flaw ack-before-sync",
-     run_opts, run_main, false},
-    {"sandbox", "Start", "PROTOCOL [--nodes N] [FLAGS]",
-     "starts a cluster to experiment with, and shows its timeline on this terminal",
-     "sandbox heartbeat --nodes 5\nsandbox kv\n"
+    {"labs", "Getting started", "[--json] | check FILE | reference [PROTOCOL]",
+     "List the labs, validate a lab file, or print the reference for lab authors",
+     "labs\n"
+     "labs --json\n"
+     "labs check labs/heartbeat/lab.yaml\n"
+     "labs reference raft",
+     labs_opts, labs_main, false,
+     "'labs reference' (alias: 'labs words') lists the settings, events, checks and measures that "
+     "a lab can use."},
+    {"run", "Getting started", "LAB [--headless] [FLAGS]",
+     "Open a lab: a guided walkthrough in which you predict what a real run will do",
+     "run heartbeat\n"
+     "run wal --sim --seed 7\n"
+     "run heartbeat --headless\n"
+     "run wal --headless --bug ack-before-sync",
+     run_opts, run_main, false,
+     "LAB is the name of a lab, the name of the protocol that it teaches, or the path of a lab "
+     "file."},
+    {"guide", "Getting started", "LAB",
+     "Print a lab's guide, with experiments, answers and further reading", "guide raft", no_opts,
+     guide_main, false, NULL},
+    {"sandbox", "Getting started", "PROTOCOL [--nodes N] [FLAGS]",
+     "Start a cluster to experiment with and show its timeline in this terminal",
+     "sandbox heartbeat --nodes 5\n"
+     "sandbox raft\n"
      "sandbox heartbeat --nodes 8 --set detector=phi-accrual --pace 0.2\n"
      "sandbox heartbeat --sim --seed 7",
-     sandbox_opts, sandbox_main, true},
-    {"status", "Look", "",
-     "shows the nodes, their ports and faults, and what they believe of each other",
-     "status\nstatus --json", status_opts, status_main, false},
-    {"timeline", "Look", "[--follow] [FLAGS]", "shows who sent what to whom, and when",
-     "timeline --follow\ntimeline --follow --json\n"
+     sandbox_opts, sandbox_main, true,
+     "The name of a lab also works as PROTOCOL. 'orrery sandbox PROTOCOL --help' lists a "
+     "protocol's settings, the bugs that you can inject, and its own commands."},
+    {"status", "Inspecting a run", "", "Show each node with its role, state, ports and faults",
+     "status\n"
+     "status --json",
+     status_opts, status_main, false, NULL},
+    {"timeline", "Inspecting a run", "[--follow] [FLAGS]",
+     "Show the messages and other events of a run in time order",
+     "timeline --follow\n"
+     "timeline --follow --json\n"
      "timeline --from 1 --pattern 'heartbeat.Opinion suspected=true'",
-     timeline_opts, timeline_main, false},
-    {"show", "Look", "EVENT [FILE] [--causes]",
-     "shows one event with all its fields, and what led to it",
-     "show e1323\nshow e1323 --causes\nshow e1323 calm-otter.orr", show_opts, show_main, false},
-    {"why", "Look", "EVENT [FILE]", "tells why an event happened, in a few turning points",
-     "why e1323\nwhy e1323 calm-otter.orr", why_opts, why_main, false},
-    {"log", "Look", "NODE [--follow]", "shows what a node printed on stderr",
-     "log n2\nlog n2 --follow", log_opts, log_main, false},
-    {"runs", "Look", "", "lists the runs that are on", "runs\nruns --json", runs_opts, runs_main,
-     false},
-    {"end", "Look", "", "ends a run and all its processes", "end\nend --run calm-otter", end_opts,
-     end_main, false},
-    {"recordings", "Recordings", "[--json] | add FILE | rename NAME TO | delete NAME",
-     "lists the recordings; adds, renames or deletes one",
-     "recordings\nrecordings --json\nrecordings add ~/Downloads/calm-otter.orr\n"
-     "recordings rename calm-otter.orr two-leaders.orr\nrecordings delete two-leaders.orr",
-     recordings_opts, recordings_main, false},
+     timeline_opts, timeline_main, false, NULL},
+    {"show", "Inspecting a run", "EVENT [FILE] [--causes]", "Show one event with all of its fields",
+     "show e1323\n"
+     "show e1323 --causes\n"
+     "show e1323 calm-otter.orr",
+     show_opts, show_main, false,
+     "FILE is a recording. Without it, the event is looked up in the active run."},
+    {"why", "Inspecting a run", "[EVENT|NODE] [FILE]",
+     "Explain an event by listing the main steps that led to it",
+     "why\n"
+     "why n2\n"
+     "why e1323\n"
+     "why e1323 calm-otter.orr",
+     why_opts, why_main, false,
+     "Without an event, this explains the latest turning point, such as an election, a suspicion "
+     "or a crash. With a node, it explains the latest one that involves that node. FILE is a "
+     "recording; without it, the active run is used."},
+    {"log", "Inspecting a run", "NODE [--follow]", "Show what a node has printed to standard error",
+     "log n2\n"
+     "log n2 --follow",
+     log_opts, log_main, false, NULL},
+    {"runs", "Inspecting a run", "", "List the active runs",
+     "runs\n"
+     "runs --json",
+     runs_opts, runs_main, false, NULL},
+    {"end", "Inspecting a run", "", "End a run and stop all of its processes",
+     "end\n"
+     "end --run calm-otter",
+     end_opts, end_main, false, NULL},
+    {"recordings", "Recordings", "[--json] | add FILE | rename NAME NEW_NAME | delete NAME",
+     "List, add, rename or delete recordings",
+     "recordings\n"
+     "recordings --json\n"
+     "recordings add ~/Downloads/calm-otter.orr\n"
+     "recordings rename calm-otter.orr two-leaders.orr\n"
+     "recordings delete two-leaders.orr",
+     recordings_opts, recordings_main, false, NULL},
     {"replay", "Recordings", "FILE [--page | --rerun NODE [--to EVENT]]",
-     "plays a recording, or executes one of its nodes again",
-     "replay calm-otter.orr\nreplay calm-otter.orr --page\nreplay calm-otter.orr --rerun n2 --to "
-     "e1323",
-     replay_opts, replay_main, false},
-    {"fork", "Recordings", "FILE|RUN --at EVENT|TIME [--act COMMAND] [FLAGS]",
-     "repeats a simulated run up to an instant, and then does something else",
-     "fork calm-otter.orr --at e1323 --act 'kill n2'\nfork calm-otter --at 2.5s\n"
-     "fork calm-otter.orr --at 2.5s --act 'cut n1/n2,n3' --headless --for 5s",
-     fork_opts, fork_main, false},
+     "Play back a recording, or re-execute one node from its recorded inputs",
+     "replay calm-otter.orr\n"
+     "replay calm-otter.orr --page\n"
+     "replay calm-otter.orr --rerun n2 --to e1323",
+     replay_opts, replay_main, false, NULL},
+    {"fork", "Recordings", "FILE|RUN --at EVENT|TIME [--command COMMAND] [FLAGS]",
+     "Repeat a simulated run up to a chosen point, then continue differently",
+     "fork calm-otter.orr --at e1323 --command 'kill n2'\n"
+     "fork calm-otter --at 2.5s\n"
+     "fork calm-otter.orr --at 2.5s --command 'cut n1/n2,n3' --headless --for 5s",
+     fork_opts, fork_main, false,
+     "Only simulated runs can be forked, because real runs are not repeatable."},
     {"share", "Recordings", "[FILE|RUN] [--at EVENT|TIME]",
-     "prints a simulated run as a link: some hundred letters that are the whole run",
-     "share calm-otter.orr\nshare calm-otter --at 2.5s", share_opts, share_main, false},
+     "Print a short link that reproduces a simulated run",
+     "share calm-otter.orr\n"
+     "share calm-otter --at 2.5s",
+     share_opts, share_main, false, NULL},
     {"open", "Recordings", "LINK [--headless] [FLAGS]",
-     "opens a link to a run: the same events, to the bit, and on from there",
-     "open \"$(orrery share calm-otter.orr)\"", link_opts, link_main, false},
+     "Reproduce the run in a share link and continue from where it ends",
+     "open \"$(orrery share calm-otter.orr)\"", link_opts, link_main, false, NULL},
     {"check", "Recordings", "FILE... [--consistency NAME] [--json]",
-     "checks recordings and histories: exits 0 if proven, 1 if refuted, 3 if unknown",
-     "check calm-otter.orr\ncheck history.edn\ncheck handed-in/*.orr\n"
+     "Check recordings or Jepsen histories for violations",
+     "check calm-otter.orr\n"
+     "check history.edn\n"
+     "check handed-in/*.orr\n"
      "check calm-otter.orr --consistency sequential",
-     check_opts, check_main, true},
-    {"export", "Recordings", "FILE --to html|shiviz|perfetto|jepsen|numbers -o OUT",
-     "turns a recording into one HTML page, or into a file for other tools",
+     check_opts, check_main, true, NULL},
+    {"export", "Recordings", "FILE --to html|shiviz|perfetto|jepsen|clocks -o OUT",
+     "Convert a recording to a single HTML page or to the format of another tool",
      "export calm-otter.orr --to html -o calm-otter.html\n"
      "export calm-otter.orr --to perfetto -o calm-otter.pftrace\n"
      "export calm-otter.orr --to jepsen -o calm-otter.edn\n"
      "export calm-otter.orr --to shiviz -o calm-otter.log --from e1000 --until e2000",
-     export_opts, export_main, false},
+     export_opts, export_main, false, NULL},
     {"notebook", "Recordings", "[FLAGS]",
-     "shows what you predicted and what was measured, or hands it in as one HTML page",
-     "notebook\nnotebook --export anna.html --name Anna\n"
+     "Show your predictions and their results, or export them to hand in",
+     "notebook\n"
+     "notebook --export anna.html --name Anna\n"
      "notebook --export anna.html --recording calm-otter.orr\n"
-     "notebook --save mine.notebook\nnotebook --add mine.notebook",
-     notebook_opts, notebook_main, false},
+     "notebook --save mine.notebook\n"
+     "notebook --add mine.notebook",
+     notebook_opts, notebook_main, false, NULL},
     {"gallery", "Recordings", "DIR [FILE...] [FLAGS]",
-     "writes a web site with every explainer, or with recordings and pages that were handed in",
-     "gallery site\ngallery site calm-otter.orr --force\ngallery site handed-in/*.html",
-     gallery_opts, gallery_main, false},
-    {"sim", "Simulate", "PROTOCOL --seeds N | --seed S [FLAGS]",
-     "simulates many clusters with faults and checks each, or one of them",
-     "sim heartbeat --seeds 500", sim_opts, sim_main, true},
-    {"figure", "Simulate", "NAME [--json] [--svg FILE]",
-     "measures a figure again, and compares it with what it should be",
-     "figure heartbeat\nfigure wal --svg wal.svg", figure_opts, figure_main, true},
-    {"agent", "Elsewhere", "--observer HOST:PORT [FLAGS]",
-     "runs nodes on this machine for an observer on another one",
+     "Build a static website from the labs, or from recordings and submitted pages",
+     "gallery site\n"
+     "gallery site calm-otter.orr --force\n"
+     "gallery site handed-in/*.html",
+     gallery_opts, gallery_main, false, NULL},
+    {"sim", "Simulation and experiments", "PROTOCOL --seeds N | --seed S [FLAGS]",
+     "Test a protocol under random faults in the deterministic simulator",
+     "sim heartbeat --seeds 500", sim_opts, sim_main, true, NULL},
+    {"figure", "Simulation and experiments", "NAME [--json] [--svg FILE]",
+     "Run an experiment and compare its measurements with the expected values",
+     "figure heartbeat\n"
+     "figure wal --svg wal.svg",
+     figure_opts, figure_main, true, NULL},
+    {"agent", "Other commands", "--observer HOST:PORT [FLAGS]",
+     "Run nodes on this machine for an observer on another machine",
      "agent --observer 10.0.0.1:7500 --key-file cluster.key\n"
      "run heartbeat --agents 10.0.0.1:7500 --key-file cluster.key",
-     agent_opts, agent_main, false},
-    {"completion", "More", "bash|zsh|fish", "prints command completion for a shell",
+     agent_opts, agent_main, false, NULL},
+    {"completion", "Other commands", "bash|zsh|fish", "Print a tab-completion script for a shell",
      "completion bash > ~/.local/share/bash-completion/completions/orrery", no_opts,
-     completion_main, false},
-    {"help", "More", "[COMMAND]", "shows this text, or explains a command", "help kill", help_opts,
-     help_main, false},
+     completion_main, false, NULL},
+    {"help", "Other commands", "[COMMAND]", "Show this overview, or the help for one command",
+     "help kill", help_opts, help_main, false, NULL},
 };
 
 enum { COMMANDS = sizeof commands / sizeof commands[0] };
@@ -119,8 +172,25 @@ const struct cli_command *cli_commands(size_t *n)
     return commands;
 }
 
+static const struct {
+    const char *alias, *command;
+} aliases[] = {{"list", "labs"}, {"start", "sandbox"}, {"ps", "status"}, {"logs", "log"}};
+
+enum { ALIASES = sizeof aliases / sizeof aliases[0] };
+
+const char *cli_alias(const char *name)
+{
+    for (size_t i = 0; i < ALIASES; i++)
+        if (strcmp(aliases[i].command, name) == 0)
+            return aliases[i].alias;
+    return command_alias(name);
+}
+
 const struct cli_command *cli_find(const char *name)
 {
+    for (size_t i = 0; i < ALIASES; i++)
+        if (strcmp(aliases[i].alias, name) == 0)
+            name = aliases[i].command;
     for (size_t i = 0; i < COMMANDS; i++)
         if (strcmp(commands[i].name, name) == 0)
             return &commands[i];
@@ -169,24 +239,45 @@ static bool reader_gone(void)
     return poll(&out, 1, 0) == 1 && (out.revents & POLLERR);
 }
 
+/* Words that suggest a command but are too vague to run it. */
+static const char *synonym(const char *word)
+{
+    static const char *const words[][2] = {
+        {"ls", "labs"},        {"quit", "end"},       {"exit", "end"},
+        {"shutdown", "end"},   {"isolate", "cut"},    {"disconnect", "cut"},
+        {"reconnect", "heal"}, {"unpause", "resume"}, {"events", "timeline"},
+        {"explain", "why"},    {"simulate", "sim"},   {"speed", "pace"},
+        {"nodes", "status"},   {"verify", "check"},   {"version", "--version"}};
+    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
+        if (strcmp(words[i][0], word) == 0)
+            return words[i][1];
+    return NULL;
+}
+
 static int unknown(const char *word)
 {
     const char *names[128];
     size_t n = 0;
     if (strcmp(word, "site") == 0)
+        return cli_fail(
+            EXIT_BAD_USAGE,
+            "the site is built from Orrery's source code, so run './orrery site FOLDER' in the "
+            "source folder; to publish recorded pages instead, use 'orrery gallery FOLDER'");
+    if (sim_find(names_protocol(word)))
         return cli_fail(EXIT_BAD_USAGE,
-                        "a site is compiled from Orrery's sources: in their folder, type './orrery "
-                        "site FOLDER' ('orrery gallery FOLDER' writes recorded pages from here)");
+                        "there is no command '%.60s'; did you mean 'orrery run %.60s' or 'orrery "
+                        "sandbox %.60s'?",
+                        word, word, word);
     for (size_t i = 0; i < COMMANDS; i++)
         names[n++] = commands[i].name;
     for (size_t i = 0; i < command_verbs() && n < 128; i++)
         names[n++] = command_verb(i);
-    const char *near = nearest_word(word, names, n);
+    const char *near = synonym(word) ? synonym(word) : nearest_word(word, names, n);
     if (near)
-        return cli_fail(EXIT_BAD_USAGE, "there is no command '%.60s': did you mean %s?", word,
+        return cli_fail(EXIT_BAD_USAGE, "there is no command '%.60s'; did you mean %s?", word,
                         near);
     return cli_fail(EXIT_BAD_USAGE,
-                    "there is no command '%.60s': 'orrery --help' shows those there are", word);
+                    "there is no command '%.60s'; 'orrery --help' lists the commands", word);
 }
 
 static bool wants_help(int argc, char **argv)
@@ -199,6 +290,14 @@ static bool wants_help(int argc, char **argv)
 
 static int dispatch(int argc, char **argv)
 {
+    static char restart[] = "restart";
+    struct node_list nodes;
+    char why[200];
+    if (strcmp(argv[0], "start") == 0 && argc > 1 &&
+        node_words_parse(argv[1], NULL, &nodes, why, sizeof why)) {
+        node_list_free(&nodes);
+        argv[0] = restart;
+    }
     const struct cli_command *c = cli_find(argv[0]);
     if (!c)
         return command_is_verb(argv[0]) ? act_main(argc, argv) : unknown(argv[0]);

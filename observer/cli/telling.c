@@ -108,7 +108,8 @@ static void say_question(struct telling *t, const Orrery__Exercise *x,
     if (x->number)
         buf_printf(&text, " (%g to %g %s)", x->number->min, x->number->max, x->number->unit);
     if (t->one_line)
-        buf_printf(&text, "   Type: answer %s", x->n_choices ? "A" : "200");
+        buf_printf(&text, "   To answer, press : and type, for example, answer %s",
+                   x->n_choices ? "A" : "200");
     put_line(t, &text);
     buf_free(&text);
 }
@@ -171,13 +172,13 @@ static void say_exercise(struct telling *t, size_t i, const Orrery__ExerciseStat
 
 void telling_checks(struct telling *t, const Orrery__LabState *s)
 {
-    static const char *const words[] = {"open", "proven", "refuted", "unknown"};
+    static const char *const words[] = {"open", "passed", "failed", "inconclusive"};
     struct buf text = {0};
     for (size_t i = 0; i < s->n_checks; i++) {
         const Orrery__CheckState *c = s->checks[i];
         if (c->goal && c->result == ORRERY__CHECK_RESULT__CHECK_OPEN)
             continue;
-        buf_printf(&text, "%-8s %s", words[(unsigned)c->result < 4 ? c->result : 3], c->text);
+        buf_printf(&text, "%-12s %s", words[(unsigned)c->result < 4 ? c->result : 3], c->text);
         for (size_t k = 0; k < c->n_events; k++)
             buf_printf(&text, " e%llu", (unsigned long long)c->events[k]);
         put_line(t, &text);
@@ -206,9 +207,9 @@ static void say_failure(struct telling *t, const Orrery__LabState *s)
     struct buf text = {0};
     buf_printf(&text, "! %s", s->failed);
     if (*s->waiting)
-        buf_printf(&text, " It waited for %s.", s->waiting);
+        buf_printf(&text, " The lab was waiting for %s.", s->waiting);
     if (t->one_line)
-        buf_printf(&text, "   Type: again, or next");
+        buf_printf(&text, "   Press : and type 'again' to retry this step, or 'next' to skip it.");
     put_line(t, &text);
     buf_free(&text);
 }

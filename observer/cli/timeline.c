@@ -22,16 +22,18 @@ static struct {
 
 const struct opt timeline_opts[] = {
     {"--follow", OPT_FLAG, &given.follow, NULL,
-     "goes on with what comes; on a terminal as a diagram"},
+     "Keep showing new events; in a terminal, open the interactive diagram"},
     {"--last", OPT_WHOLE, &given.last, "N",
-     "begins N events ago (20000 in the diagram, 300 as lines)"},
-    {"--from", OPT_WHOLE, &given.from, "N", "begins at event number N; 1 is the first"},
-    {"--pattern", OPT_TEXT, &given.pattern, "PATTERN", "only events that match, one per line"},
-    {"--nodes", OPT_NODES, &given.nodes, "NODES", "only events of these nodes, one per line"},
-    {"--all", OPT_FLAG, &given.all, NULL, "prints each event as a line, not as a diagram"},
-    {"--ascii", OPT_FLAG, &given.ascii, NULL, "draws with ASCII only"},
-    {"--json", OPT_FLAG, &given.json, NULL, "prints one JSON object per line"},
-    {"--run", OPT_TEXT, &given.run, "NAME", "the run to use, if several are on"},
+     "Start N events ago (default: 20000 for the diagram, 300 for lines of text)"},
+    {"--from", OPT_WHOLE, &given.from, "N", "Start at event number N; the first event is 1"},
+    {"--pattern", OPT_TEXT, &given.pattern, "PATTERN",
+     "Print only events that match the pattern, one per line"},
+    {"--nodes", OPT_NODES, &given.nodes, "NODES", "Print only events of these nodes, one per line"},
+    {"--all", OPT_FLAG, &given.all, NULL,
+     "Print every event as a line of text instead of a diagram"},
+    {"--ascii", OPT_FLAG, &given.ascii, NULL, "Draw with ASCII characters only"},
+    {"--json", OPT_FLAG, &given.json, NULL, "Print one JSON object per line"},
+    {"--run", OPT_TEXT, &given.run, "NAME", "The run to use, if several are active"},
     {NULL, 0, NULL, NULL, NULL}};
 
 static Orrery__Tell *status_of(struct client *client)
@@ -82,7 +84,7 @@ static void take(struct lines *l, const Orrery__Entries *entries)
     struct entry e;
     timeline_adopt(l->timeline, entries);
     if (entries->missed)
-        fprintf(stderr, "orrery: %llu events were missed here\n",
+        fprintf(stderr, "orrery: %llu events were skipped here because they arrived too fast\n",
                 (unsigned long long)entries->missed);
     for (size_t i = 0; i < entries->n_entries; i++) {
         if (!viewing_entry(entries, i, &e))
@@ -187,7 +189,7 @@ static void watch_act(void *ctx, const char *line)
     ask.kind_case = ORRERY__ASK__KIND_ACT;
     ask.act = &act;
     if (w->gone || !client_ask(w->client, &ask))
-        terminal_say(w->screen.terminal, "the run is over", true);
+        terminal_say(w->screen.terminal, "the run has ended", true);
 }
 
 static void heard_entries(struct watch *w, const Orrery__Entries *entries)
@@ -199,7 +201,7 @@ static void heard_entries(struct watch *w, const Orrery__Entries *entries)
         if (viewing_entry(entries, i, &e) && timeline_get(w->timeline, e.ordinal, &e))
             terminal_entry(w->screen.terminal, &e);
     if (entries->missed) {
-        snprintf(sentence, sizeof sentence, "%llu events came too fast and are not shown",
+        snprintf(sentence, sizeof sentence, "%llu events arrived too fast to be shown",
                  (unsigned long long)entries->missed);
         terminal_say(w->screen.terminal, sentence, true);
     }
@@ -292,7 +294,7 @@ int timeline_main(const struct cli_command *c, int argc, char **argv)
     Orrery__Tell *tell = status_of(&client);
     if (!tell) {
         client_close(&client);
-        return cli_fail(EXIT_RUN_FAILED, "%s ended before it answered", client.run);
+        return cli_fail(EXIT_RUN_FAILED, "the run %s ended before it answered", client.run);
     }
     bool lines = given.json || given.all || given.pattern || given.nodes.n;
     uint64_t newest = tell->status->newest;

@@ -106,7 +106,7 @@ static bool carry_recording(const char *path, struct gallery_card *c, struct buf
     const char *trouble = timeline_trouble(t);
     char cut[200];
     if (!trouble && end) {
-        snprintf(cut, sizeof cut, "behind its first %d events, of %" PRIu64, CARRIED_ENTRIES_MAX,
+        snprintf(cut, sizeof cut, "after its first %d events, out of %" PRIu64, CARRIED_ENTRIES_MAX,
                  timeline_newest(t) - timeline_oldest(t) + 1);
         trouble = cut;
     }
@@ -123,14 +123,15 @@ bool work_read(const char *path, struct gallery_card *card, struct buf *page, ch
     int error = read_file(path, &file);
     bool read = false;
     if (error)
-        snprintf(why, why_size, "it cannot be read: %s", strerror(error));
+        snprintf(why, why_size, "the file cannot be read: %s", strerror(error));
     else if (single_page_is(buf_bytes(&file)))
         read = single_page_read(buf_bytes(&file), &carried, why, why_size);
     else
         read = carry_recording(path, card, &carried, why, why_size);
     buf_free(&file);
     if (read && !tell(buf_bytes(&carried), card)) {
-        snprintf(why, why_size, "the run in this page is damaged: ask for the file again");
+        snprintf(why, why_size,
+                 "the run in this page is damaged; ask the sender for a new copy of the file");
         read = false;
     }
     read = read && single_page_make(buf_bytes(&carried), page, why, why_size);

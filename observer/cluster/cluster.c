@@ -125,9 +125,9 @@ static int no_such(const struct cluster *c, uint32_t node, char *why, size_t why
     if (node <= nodes && node > 0)
         snprintf(why, why_size, "n%u was removed", node);
     else if (nodes == 1)
-        snprintf(why, why_size, "there is no n%u: the cluster has n1 only", node);
+        snprintf(why, why_size, "there is no node n%u; the cluster has only n1", node);
     else
-        snprintf(why, why_size, "there is no n%u: the cluster has n1 to n%u", node, nodes);
+        snprintf(why, why_size, "there is no node n%u; the cluster has n1 to n%u", node, nodes);
     return ERROR_NOT_FOUND;
 }
 
@@ -164,9 +164,13 @@ static int check_list(const struct cluster *c, const Orrery__Command *command,
     if (any)
         return 0;
     if (n == 1)
-        snprintf(why, why_size, "%s is %s", node.name, node_state_name(node.state));
+        snprintf(why, why_size, "%s is %s, so this command does not apply to it", node.name,
+                 node_state_name(node.state));
     else
-        snprintf(why, why_size, "none of these %zu nodes is in a state for that", n);
+        snprintf(why, why_size,
+                 "this command does not apply to any of these %zu nodes in their current state; "
+                 "see 'orrery status'",
+                 n);
     return ERROR_REFUSED;
 }
 
@@ -191,10 +195,10 @@ static int check_group(const struct cluster *c, const char *group, char *why, si
         buf_printf(&known, "%s%s", i ? ", " : "", name);
     }
     if (*c->ops->group(c, 0))
-        snprintf(why, why_size, "there is no group '%.40s', only: %.*s", group, (int)known.len,
-                 (const char *)known.base);
+        snprintf(why, why_size, "there is no group '%.40s'; the groups are: %.*s", group,
+                 (int)known.len, (const char *)known.base);
     else
-        snprintf(why, why_size, "this cluster has no groups: its nodes are all alike");
+        snprintf(why, why_size, "this cluster has no named groups, so leave out --group");
     buf_free(&known);
     return ERROR_NOT_FOUND;
 }
@@ -216,7 +220,7 @@ int cluster_check(const struct cluster *c, const Orrery__Command *command, char 
         ends[0] = command->link->from;
         ends[1] = command->link->to;
         if (ends[0] && ends[0] == ends[1]) {
-            snprintf(why, why_size, "a link has two ends: n%u has none to itself", ends[0]);
+            snprintf(why, why_size, "n%u has no link to itself; name two different nodes", ends[0]);
             return ERROR_REFUSED;
         }
     } else if (command->verb_case == ORRERY__COMMAND__VERB_HOLD) {

@@ -1,6 +1,7 @@
 #include "cluster/command.h"
 
 #include "base/check.h"
+#include "cluster/aliases.h"
 #include "cluster/units.h"
 #include "cluster/verbs.h"
 #include "timeline/text.h"
@@ -23,6 +24,7 @@ struct place {
 struct sentence {
     char *text;
     size_t size;
+    const struct role_finder *roles; /* Carried along with the message. May be NULL. */
 };
 
 static bool refuse(const struct sentence *why, const char *format, ...)
@@ -53,6 +55,7 @@ static char *text_copy(const char *text)
 
 static const struct verb *verb_find(const char *name)
 {
+    name = command_original(name);
     for (unsigned i = 0; i < verbs_n; i++)
         if (strcmp(verbs[i].name, name) == 0)
             return &verbs[i];
@@ -112,7 +115,7 @@ const char *command_usage(size_t i, struct buf *into)
         else if (s->place)
             buf_printf(into, " [%s %s]", s->flag, s->place);
         else
-            buf_printf(into, " [%s]", s->flag);
+            buf_printf(into, " [%s]", flag_standard(s->flag));
     }
     buf_append(into, bytes_of("", 1));
     return (const char *)into->base + (into->len > 1);
@@ -165,16 +168,11 @@ static bool read_enum(const struct place *p, const struct slot *s, const char *t
     return refuse(why, "%s takes %s, not '%s'", s->flag, s->place, text);
 }
 
-static bool no_nodes(const char *text, const struct sentence *why)
-{
-    return refuse(why, "'%s' names no nodes: write n2, n1,n3, n1-n5 or all", text);
-}
-
 static bool read_nodes(const struct place *p, const char *text, const struct sentence *why)
 {
     struct node_list list;
-    if (!node_list_parse(text, &list))
-        return no_nodes(text, why);
+    if (!node_words_parse(text, why->roles, &list, why->text, why->size))
+        return false;
     *(uint32_t **)(void *)p->value = list.nodes;
     *p->count = list.n;
     return true;
@@ -203,7 +201,7 @@ static bool read_node(const struct place *p, const struct slot *s, const char *t
     uint32_t *node = (uint32_t *)(void *)p->value;
     if (is_clients(text, s->field))
         *node = ORRERY__LINK_END__CLIENTS;
-    return *node || node_parse(text, node) || no_nodes(text, why);
+    return *node || node_word_parse(text, why->roles, node, why->text, why->size);
 }
 
 static bool read_sides(ProtobufCMessage *m, const struct slot *s, const char *text,
@@ -211,7 +209,9 @@ static bool read_sides(ProtobufCMessage *m, const struct slot *s, const char *te
 {
     const char *slash = strchr(text, '/');
     if (!slash || slash == text || !slash[1])
-        return refuse(why, "'%s' does not say between whom: write n1,n2/n3", text);
+        return refuse(why,
+                      "cut needs two sides, but got only '%s'; write 'cut n1 n2' or 'cut n1,n2/n3'",
+                      text);
     char *left = text_copy(text);
     left[slash - text] = '\0';
     struct place a = place_of(m, s, "a"), b = place_of(m, s, "b");
@@ -226,7 +226,8 @@ static bool read_duration(const struct place *p, const struct slot *s, const cha
     double ns;
     bool is_signed = p->field->type == PROTOBUF_C_TYPE_SINT64;
     if (!duration_parse(text, &ns))
-        return refuse(why, "'%s' is no duration for %s: write 200ms, 5s or 1.5us", text, s->flag);
+        return refuse(why, "'%s' is not a valid duration for %s; write 200ms, 5s or 1.5us", text,
+                      s->flag);
     if (ns < 0 && !is_signed)
         return refuse(why, "%s cannot be negative", s->flag);
     *(int64_t *)(void *)p->value = llround(ns);
@@ -239,7 +240,8 @@ static bool read_whole(const struct place *p, const struct slot *s, const char *
     uint64_t number;
     bool narrow = p->field->type == PROTOBUF_C_TYPE_UINT32;
     if (!whole_parse(text, &number) || (narrow && number > UINT32_MAX))
-        return refuse(why, "'%s' is no whole number for %s", text, s->flag ? s->flag : s->place);
+        return refuse(why, "'%s' is not a whole number, which %s requires", text,
+                      s->flag ? s->flag : s->place);
     if (narrow)
         *(uint32_t *)(void *)p->value = (uint32_t)number;
     else
@@ -254,12 +256,12 @@ static bool read_decimal(const struct place *p, const struct slot *s, const char
     if (s->unit == UNIT_SHARE) {
         if (share_parse(text, number))
             return true;
-        return refuse(why, "'%s' is no share for %s: write 10%% or 0.1", text, s->flag);
+        return refuse(why, "'%s' is not a valid fraction for %s; write 10%% or 0.1", text, s->flag);
     }
     double most = s->unit == UNIT_PPM ? 1e5 : 1000, least = s->unit == UNIT_PPM ? -1e5 : 0;
     if (!decimal_parse(text, number) || *number < least || *number > most)
-        return refuse(why, "'%s' is no number from %g to %g for %s", text, least, most,
-                      s->flag ? s->flag : "the pace");
+        return refuse(why, "'%s' is not a number between %g and %g, which %s requires", text, least,
+                      most, s->flag ? s->flag : "the pace");
     return true;
 }
 
@@ -278,7 +280,7 @@ static bool read_value(ProtobufCMessage *m, const struct slot *s, const char *te
         return read_sides(m, s, text, why);
     struct place p = place_of(m, s, s->field);
     if (s->unit != UNIT_WORDS && place_set(&p))
-        return refuse(why, "%s is given twice", s->flag ? s->flag : s->place);
+        return refuse(why, "%s was given twice", s->flag ? s->flag : s->place);
     if (p.has)
         *p.has = 1;
     switch (s->unit) {
@@ -290,7 +292,8 @@ static bool read_value(ProtobufCMessage *m, const struct slot *s, const char *te
         return read_duration(&p, s, text, why);
     case UNIT_RATE:
         return rate_parse(text, (uint64_t *)(void *)p.value) ||
-               refuse(why, "'%s' is no number of bytes for %s: write 100kB or 1MB", text, s->flag);
+               refuse(why, "'%s' is not a valid number of bytes for %s; write 100kB or 1MB", text,
+                      s->flag);
     case UNIT_WHOLE:
         return read_whole(&p, s, text, why);
     case UNIT_ENUM:
@@ -323,7 +326,7 @@ static const struct slot *slot_by_flag(const struct verb *v, const char *flag, s
     if (n < 0 || (size_t)n >= sizeof name)
         return NULL;
     for (const struct slot *s = v->slots; s < v->slots + SLOTS_MAX && slot_used(s); s++)
-        if (s->flag && strcmp(s->flag, name) == 0 && (!*negated || s->no))
+        if (s->flag && flag_matches(s->flag, name, (size_t)n) && (!*negated || s->no))
             return s;
     return NULL;
 }
@@ -334,18 +337,18 @@ static bool unknown_flag(const struct verb *v, const char *flag, const struct se
     size_t n = 0;
     for (const struct slot *s = v->slots; s < v->slots + SLOTS_MAX && slot_used(s); s++)
         if (s->flag)
-            known[n++] = s->flag;
+            known[n++] = flag_standard(s->flag);
     const char *near = nearest_word(flag, known, n);
     if (near)
-        return refuse(why, "%s has no flag %s: did you mean %s?", v->name, flag, near);
+        return refuse(why, "%s has no flag %s; did you mean %s?", v->name, flag, near);
     if (n == 0)
-        return refuse(why, "%s has no flags, so %s means nothing to it", v->name, flag);
+        return refuse(why, "%s takes no flags, so remove %s", v->name, flag);
     char list[200];
     size_t length = 0;
     for (size_t i = 0; i < n && length < sizeof list; i++)
         length +=
             (size_t)snprintf(list + length, sizeof list - length, "%s%s", i ? " " : "", known[i]);
-    return refuse(why, "%s has no flag %s: it has %s", v->name, flag, list);
+    return refuse(why, "%s has no flag %s; its flags are %s", v->name, flag, list);
 }
 
 /* A flag with its value, in this word (--delay=5ms) or the next. */
@@ -361,7 +364,7 @@ static bool parse_flag(const struct verb *v, ProtobufCMessage *m, const char *co
     ++*at;
     if (s->unit == UNIT_FLAG) {
         if (equals)
-            return refuse(why, "%s stands alone", s->flag);
+            return refuse(why, "%s does not take a value", s->flag);
         if (!read_value(m, s, "", why))
             return false;
         *place_of(m, s, s->field).value = !negated;
@@ -370,7 +373,7 @@ static bool parse_flag(const struct verb *v, ProtobufCMessage *m, const char *co
     if (equals)
         return read_value(m, s, equals + 1, why);
     if (*at == n)
-        return refuse(why, "%s needs %s behind it", s->flag, s->place);
+        return refuse(why, "%s must be followed by %s", s->flag, s->place);
     return read_value(m, s, words[(*at)++], why);
 }
 
@@ -382,28 +385,16 @@ static const struct slot *next_place(const struct verb *v, const struct slot *be
     return s < v->slots + SLOTS_MAX && slot_used(s) && !s->flag ? s : NULL;
 }
 
-/* "kill n2 n3" and "kill n2, n3": one list in several words. How many words there are. */
-static size_t join_nodes(const char *const *words, size_t n, struct buf *joined)
-{
-    size_t taken = 1;
-    buf_printf(joined, "%s", words[0]);
-    for (; taken < n; taken++) {
-        const char *next = words[taken];
-        if (*next != ',' && (*next != 'n' || !isdigit((unsigned char)next[1])))
-            break;
-        buf_printf(joined, " %s", next);
-    }
-    buf_append(joined, bytes_of("", 1));
-    return taken;
-}
-
-static bool take_place(const struct slot *s, ProtobufCMessage *m, const char *const *words,
-                       size_t n, size_t *at, const struct sentence *why)
+static bool take_place(const struct verb *v, const struct slot *s, ProtobufCMessage *m,
+                       const char *const *words, size_t n, size_t *at, const struct sentence *why)
 {
     struct buf joined = {0};
-    if (s->unit != UNIT_NODES)
+    if (s->unit == UNIT_SIDES)
+        *at += node_words_join_sides(words + *at, n - *at, &joined);
+    else if (s->unit == UNIT_NODES)
+        *at += node_words_join(words + *at, n - *at, !next_place(v, s), &joined);
+    else
         return read_value(m, s, words[(*at)++], why);
-    *at += join_nodes(words + *at, n - *at, &joined);
     bool read = read_value(m, s, (const char *)joined.base, why);
     buf_free(&joined);
     return read;
@@ -426,15 +417,24 @@ static bool parse_words(const struct verb *v, ProtobufCMessage *m, const char *c
             continue;
         }
         const struct slot *next = next_place(v, place);
+        if (!next && place && place->unit == UNIT_SIDES)
+            return refuse(why,
+                          "cut takes exactly two sides, so '%s' is one too many; use commas within "
+                          "a side, as in 'cut n1 n2,n3'",
+                          words[at]);
         if (!next)
-            return refuse(why, "%s does not know what to do with '%s'", v->name, words[at]);
-        if (!take_place(next, m, words, n, &at, why))
+            return refuse(why, "%s got an unexpected argument, '%s'; add --help to see the usage",
+                          v->name, words[at]);
+        /* Once printed, such a word would be read back as part of the list before it. */
+        if (place && place->unit == UNIT_NODES && node_word_continues(words[at]))
+            return refuse(why, "'%s' looks like a node; put all nodes in one list", words[at]);
+        if (!take_place(v, next, m, words, n, &at, why))
             return false;
         place = next;
     }
     const struct slot *missing = next_place(v, place);
     if (missing && missing != place && missing->required)
-        return refuse(why, "%s needs %s: for example 'orrery %s'", v->name, missing->place,
+        return refuse(why, "%s needs %s, as in 'orrery %s'", v->name, missing->place,
                       v->examples[0]);
     return true;
 }
@@ -466,7 +466,7 @@ static bool printable_words(const char *const *words, size_t n, const struct sen
         const char *spaces = i >= first_data ? "\t\n\v\f\r" : "";
         size_t most = i >= first_data ? DATA_BYTES_MAX : WORD_BYTES_MAX;
         if (strlen(words[i]) > most)
-            return refuse(why, "word %zu is longer than %zu bytes", i + 1, most);
+            return refuse(why, "argument %zu is longer than %zu bytes", i + 1, most);
         for (const char *at = words[i]; *at; at += strspn(at, spaces)) {
             struct bytes part = bytes_of(at, strcspn(at, spaces));
             at += part.len;
@@ -474,7 +474,7 @@ static bool printable_words(const char *const *words, size_t n, const struct sen
                 continue;
             char clean[80];
             text_clean(clean, sizeof clean, bytes_str(words[i]));
-            return refuse(why, "'%s' has control characters in it", clean);
+            return refuse(why, "'%s' contains control characters", clean);
         }
     }
     return true;
@@ -484,12 +484,12 @@ static bool printable_words(const char *const *words, size_t n, const struct sen
 static bool sensible(const struct verb *v, ProtobufCMessage *m, const struct sentence *why)
 {
     if (v->wants_flag && !any_flag(v, m))
-        return refuse(why, "%s needs to be told what: for example 'orrery %s'", v->name,
+        return refuse(why, "%s needs at least one flag, as in 'orrery %s'", v->name,
                       v->examples[0]);
     if (m->descriptor == &orrery__break__descriptor) {
         const Orrery__Break *b = (const Orrery__Break *)m;
         if (!b->clear && !b->pattern)
-            return refuse(why, "break needs --at PATTERN: for example 'orrery %s'", v->examples[0]);
+            return refuse(why, "break needs --at PATTERN, as in 'orrery %s'", v->examples[0]);
         if (b->clear && b->pattern)
             return refuse(why, "break takes --at or --clear, not both");
     }
@@ -497,16 +497,15 @@ static bool sensible(const struct verb *v, ProtobufCMessage *m, const struct sen
         const Orrery__Set *set = (const Orrery__Set *)m;
         for (size_t i = 0; i < set->n_settings; i++)
             if (!strchr(set->settings[i], '=') || set->settings[i][0] == '=')
-                return refuse(why, "'%s' is no setting: write KEY=VALUE", set->settings[i]);
+                return refuse(why, "'%s' is not a setting; write KEY=VALUE", set->settings[i]);
     }
     if (m->descriptor == &orrery__do__descriptor &&
         strncmp(((const Orrery__Do *)m)->verb, "--", 2) == 0)
-        return refuse(why, "an order is a word, not a flag");
+        return refuse(why, "do needs a protocol command, such as checkpoint, rather than a flag");
     if (m->descriptor == &orrery__ask_node__descriptor) {
         const Orrery__AskNode *ask = (const Orrery__AskNode *)m;
         if (ask->n_nodes != 1 || ask->nodes[0] == 0)
-            return refuse(why, "one node is asked at a time: for example 'orrery %s'",
-                          v->examples[0]);
+            return refuse(why, "ask takes exactly one node, as in 'orrery %s'", v->examples[0]);
     }
     if (m->descriptor == &orrery__hold__descriptor) {
         Orrery__Hold *hold = (Orrery__Hold *)m;
@@ -538,7 +537,13 @@ static void put_in(Orrery__Command *command, const struct verb *v, ProtobufCMess
 
 Orrery__Command *command_parse(const char *const *words, size_t n, char *why, size_t why_size)
 {
-    const struct sentence sentence = {why, why_size};
+    return command_parse_roles(words, n, NULL, why, why_size);
+}
+
+Orrery__Command *command_parse_roles(const char *const *words, size_t n,
+                                     const struct role_finder *roles, char *why, size_t why_size)
+{
+    const struct sentence sentence = {why, why_size, roles};
     if (!printable_words(words, n, &sentence))
         return NULL;
     const struct verb *v = n ? verb_find(words[0]) : NULL;
@@ -549,8 +554,8 @@ Orrery__Command *command_parse(const char *const *words, size_t n, char *why, si
             names[i] = verbs[i].name;
         const char *near = n ? nearest_word(words[0], names, verbs_n) : NULL;
         refuse(&sentence,
-               near ? "there is no command '%s': did you mean %s?"
-                    : "there is no command '%s': 'orrery --help' shows those there are%s",
+               near ? "there is no command '%s'; did you mean %s?"
+                    : "there is no command '%s'; 'orrery --help' lists the commands%s",
                n ? words[0] : "", near ? near : "");
         return NULL;
     }

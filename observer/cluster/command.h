@@ -4,7 +4,7 @@
 #define ORRERY_CLUSTER_COMMAND_H
 
 #include "base/bytes.h"
-#include "cluster/units.h"
+#include "cluster/node_words.h"
 #include "command.pb-c.h"
 
 /* Parses the words after `orrery`: {"kill", "n2"}, {"cut", "n1,n2/n3"}, {"link", "n1", "n2",
@@ -12,8 +12,13 @@
  * orrery__command__free_unpacked. In lists of nodes a 0 alone stands for all of them;
  * command_expand() puts the numbers in. */
 Orrery__Command *command_parse(const char *const *words, size_t n, char *why, size_t why_size);
+/* The same, but nodes can also be named by role. The command holds the nodes that were found. */
+Orrery__Command *command_parse_roles(const char *const *words, size_t n,
+                                     const struct role_finder *roles, char *why, size_t why_size);
 void command_print(const Orrery__Command *command, struct buf *into); /* "kill n2" */
 bool command_is_verb(const char *word);
+const char *command_original(const char *word); /* "cut" for its alias "partition", or the word. */
+const char *command_alias(const char *verb);    /* NULL if the verb has none. */
 
 /* For help and completion. */
 size_t command_verbs(void);

@@ -2,6 +2,7 @@
 
 #include "base/check.h"
 #include "base/must.h"
+#include "cluster/aliases.h"
 #include "subjects/subject.h"
 
 #include <stdlib.h>
@@ -44,14 +45,14 @@ static size_t owner_of(const char *text, const struct names *names, const char *
 }
 
 static const char *const *copy_texts(const char *const *texts, size_t n, const struct names *names,
-                                     size_t owner, size_t *copied)
+                                     size_t owner, const char *protocol, size_t *copied)
 {
     char **copy = must_alloc(n, sizeof *copy);
     const char *rest;
     *copied = 0;
     for (size_t i = 0; i < n; i++)
         if (owner_of(texts[i], names, &rest) == owner)
-            copy[(*copied)++] = copy_text(rest);
+            copy[(*copied)++] = setting_original(protocol, rest);
     return (const char *const *)copy;
 }
 
@@ -67,8 +68,9 @@ static struct cluster_instance copy_instance(const struct cluster_instance *from
                                              size_t owner)
 {
     struct cluster_instance copy = {.protocol = copy_text(protocol)};
-    copy.settings = copy_texts(from->settings, from->n_settings, names, owner, &copy.n_settings);
-    copy.flaws = copy_texts(from->flaws, from->n_flaws, names, owner, &copy.n_flaws);
+    copy.settings =
+        copy_texts(from->settings, from->n_settings, names, owner, protocol, &copy.n_settings);
+    copy.flaws = copy_texts(from->flaws, from->n_flaws, names, owner, protocol, &copy.n_flaws);
     return copy;
 }
 
@@ -76,8 +78,11 @@ static const char *const *beside_of(const struct cluster_instance *in)
 {
     const struct subject *subject = subject_find(in->protocol);
     bool has = subject && !subject->beside_if;
-    for (size_t i = 0; subject && subject->beside_if && i < in->n_settings; i++)
-        has = has || strcmp(in->settings[i], subject->beside_if) == 0;
+    for (size_t i = 0; subject && subject->beside_if && i < in->n_settings; i++) {
+        char *setting = setting_original(in->protocol, in->settings[i]);
+        has = has || strcmp(setting, subject->beside_if) == 0;
+        free(setting);
+    }
     return has ? subject->beside : NULL;
 }
 

@@ -1,6 +1,7 @@
 #include "lab/groups.h"
 
 #include "base/check.h"
+#include "cluster/aliases.h"
 #include "lab/lint.h"
 #include "lab/vocabulary.h"
 
@@ -116,8 +117,10 @@ static bool knows_setting(const Orrery__Lab *lab, size_t i, const char *setting,
     struct cluster_instance instance;
     struct cluster_group group = lab_group(lab, i, &instance);
     struct vocabulary v;
+    char *original = setting_original(instance.protocol, setting);
     bool known = learn(&v, &group, why, why_size) &&
-                 vocabulary_has_setting(&v, 0, setting, strcspn(setting, "="));
+                 vocabulary_has_setting(&v, 0, original, strcspn(original, "="));
+    free(original);
     vocabulary_free(&v);
     if (known)
         return true;

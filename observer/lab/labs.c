@@ -1,8 +1,10 @@
 #include "lab/labs.h"
 
+#include "base/must.h"
 #include "cluster/units.h"
 #include "lab/lint.h"
 #include "storage/files.h"
+#include "timeline/text.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -105,6 +107,32 @@ const char *labs_word(const char *name)
     return strcmp(name, lent.name) == 0 ? lent.path : name;
 }
 
+/* The guide is shown on terminals and sent as a protobuf string, so it must be printable UTF-8. */
+static void load_guide(const char *lab_path, Orrery__Lab *lab)
+{
+    const char *slash = strrchr(lab_path, '/'), *name = slash ? slash + 1 : lab_path;
+    char path[LAB_PATH_MAX], why[200];
+    struct buf text = {0}, clean = {0};
+    snprintf(path, sizeof path, "%.*sguide.md", (int)(name - lab_path), lab_path);
+    if (strcmp(name, "lab.yaml") == 0 && !*lab->guide &&
+        file_read(path, LAB_FILE_MAX, &text, why, sizeof why)) {
+        for (struct bytes left = buf_bytes(&text); left.len > 0;) {
+            uint32_t point;
+            bool valid;
+            struct bytes letter = bytes_of(left.base, text_next(left, &point, &valid));
+            if (text_printable(letter) || *left.base == '\n' || *left.base == '\t')
+                buf_append(&clean, letter);
+            left = bytes_of(left.base + letter.len, left.len - letter.len);
+        }
+        buf_append(&clean, bytes_of("", 1));
+        if (lab->guide != protobuf_c_empty_string)
+            free(lab->guide);
+        lab->guide = must_copy((const char *)clean.base);
+    }
+    buf_free(&text);
+    buf_free(&clean);
+}
+
 static bool load(const char *path, struct lab_file *file, char *why, size_t why_size)
 {
     struct buf text = {0};
@@ -114,6 +142,7 @@ static bool load(const char *path, struct lab_file *file, char *why, size_t why_
         lab_read(file, path, buf_bytes(&text));
         if (file->n_faults == 0)
             lab_lint(file);
+        load_guide(path, file->lab);
     }
     buf_free(&text);
     return read;

@@ -4,7 +4,9 @@
 #include "base/check.h"
 #include "base/errors.h"
 #include "base/must.h"
+#include "cluster/aliases.h"
 #include "cluster/command.h"
+#include "session/by_role.h"
 #include "sim/settings.h"
 #include "timeline/message_kinds.h"
 #include "timeline/pattern.h"
@@ -31,11 +33,14 @@ static bool deliver_of(struct session *s, const char **words, int *n, char from[
         !whole_parse(words[1] + 1, &ordinal) || *n + 2 >= WORDS_A_LINE_MAX)
         return true;
     if (!timeline_get(s->timeline, ordinal, &e)) {
-        snprintf(why->text, why->size, "there is no e%llu (any more)", (unsigned long long)ordinal);
+        snprintf(why->text, why->size, "there is no event e%llu, or it is no longer in memory",
+                 (unsigned long long)ordinal);
         return false;
     }
     if (e.head.body != ORRERY__EVENT__BODY_SEND) {
-        snprintf(why->text, why->size, "e%llu is no send", (unsigned long long)ordinal);
+        snprintf(why->text, why->size,
+                 "e%llu is not a send event; 'orrery status' lists the held messages",
+                 (unsigned long long)ordinal);
         return false;
     }
     snprintf(from, 16, "n%u", e.node);
@@ -47,6 +52,15 @@ static bool deliver_of(struct session *s, const char **words, int *n, char from[
     return true;
 }
 
+static bool find_role(void *ctx, const char *role, struct node_list *into, char *why,
+                      size_t why_size)
+{
+    Orrery__Status *status = session_status(ctx);
+    bool found = nodes_by_role(status, role, into, why, why_size);
+    orrery__status__free_unpacked(status, NULL);
+    return found;
+}
+
 static Orrery__Command *parse_line(struct session *s, const char *line, const struct why *why)
 {
     struct buf memory = {0};
@@ -55,9 +69,10 @@ static Orrery__Command *parse_line(struct session *s, const char *line, const st
     Orrery__Command *command = NULL;
     int n = words_split(line, &memory, words, WORDS_A_LINE_MAX);
     if (n < 0)
-        snprintf(why->text, why->size, "a quote in the line is not closed, or it is too long");
+        snprintf(why->text, why->size, "the command has an unclosed quote or too many arguments");
     else if (deliver_of(s, words, &n, from, event, why))
-        command = command_parse(words, (size_t)n, why->text, why->size);
+        command = command_parse_roles(words, (size_t)n, &(struct role_finder){find_role, s},
+                                      why->text, why->size);
     buf_free(&memory);
     return command;
 }
@@ -88,15 +103,16 @@ static const Orrery__Start *start_of_all(struct session *s, const Orrery__Break 
     for (size_t i = 0; i < b->n_nodes; i++) {
         const Orrery__Start *one = timeline_start(s->timeline, b->nodes[i]);
         if (start && one && !pattern_same_kind(start, one)) {
-            snprintf(why->text, why->size,
-                     "n%u and n%u are of different groups: give each group its breakpoint",
-                     start->node, one->node);
+            snprintf(
+                why->text, why->size,
+                "n%u and n%u belong to different groups; set a separate breakpoint for each group",
+                start->node, one->node);
             return NULL;
         }
         start = start ? start : one;
     }
     if (!start)
-        snprintf(why->text, why->size, "the nodes have not begun yet: try again in a moment");
+        snprintf(why->text, why->size, "the nodes have not started yet; try again in a moment");
     return start;
 }
 
@@ -134,6 +150,18 @@ static bool settings_known(struct session *s, const Orrery__Set *set, const stru
     return true;
 }
 
+/* Replaces aliases by the names that nodes know. The first node's protocol decides. */
+static void use_original_keys(struct session *s, Orrery__Set *set)
+{
+    const Orrery__Start *start = timeline_start(s->timeline, set->nodes[0] ? set->nodes[0] : 1);
+    uint32_t instance = set->instance ? set->instance : 1;
+    for (size_t i = 0; start && instance <= start->n_instances && i < set->n_settings; i++) {
+        char *typed = set->settings[i];
+        set->settings[i] = setting_original(start->instances[instance - 1]->protocol, typed);
+        free(typed);
+    }
+}
+
 /* A real node has a port, and programs for it are better than ours. */
 static bool can_ask(struct session *s, const Orrery__AskNode *ask, const struct why *why)
 {
@@ -141,10 +169,10 @@ static bool can_ask(struct session *s, const Orrery__AskNode *ask, const struct 
     if (s->options.simulated || !s->cluster->ops->node(s->cluster, ask->nodes[0], &n))
         return true;
     if (*n.client_line)
-        snprintf(why->text, why->size, "only simulated nodes are asked like this: %s asks n%u",
+        snprintf(why->text, why->size, "ask works only with simulated nodes; use '%s' to query n%u",
                  n.client_line, ask->nodes[0]);
     else
-        snprintf(why->text, why->size, "n%u serves no clients", ask->nodes[0]);
+        snprintf(why->text, why->size, "n%u does not serve clients", ask->nodes[0]);
     return false;
 }
 
@@ -159,10 +187,10 @@ static bool order_among(const Orrery__Instance *i, const char *verb, const struc
         buf_printf(&known, "%s%s", k ? ", " : "", i->orders[k]);
     }
     if (i->n_orders)
-        snprintf(why->text, why->size, "%s knows no order '%s', only: %.*s", i->protocol, verb,
-                 (int)known.len, (const char *)known.base);
+        snprintf(why->text, why->size, "%s has no command '%s'; its commands are: %.*s",
+                 i->protocol, verb, (int)known.len, (const char *)known.base);
     else
-        snprintf(why->text, why->size, "%s takes no orders", i->protocol);
+        snprintf(why->text, why->size, "%s has no commands for 'orrery do'", i->protocol);
     buf_free(&known);
     return false;
 }
@@ -178,7 +206,8 @@ static bool order_known(struct session *s, const Orrery__Do *order, const struct
             if (start->instances[k]->number == number)
                 instance = start->instances[k];
         if (start && !instance) {
-            snprintf(why->text, why->size, "n%u has no instance %u", order->nodes[i], number);
+            snprintf(why->text, why->size, "n%u has no protocol instance %u", order->nodes[i],
+                     number);
             return false;
         }
         if (instance && !order_among(instance, order->verb, why))
@@ -280,6 +309,8 @@ static int act(struct session *s, const char *line, const Orrery__Command *given
     Orrery__Command *command = parse(s, line, given, &sentence);
     if (!command)
         return ERROR_MALFORMED;
+    if (command->verb_case == ORRERY__COMMAND__VERB_SET)
+        use_original_keys(s, command->set);
     command_print(command, &printed);
     cluster_expand(s->cluster, command);
     if (cluster_check(s->cluster, command, why, why_size) == 0 && complete(s, command, &sentence)) {

@@ -73,8 +73,8 @@ bool clients_allow(struct session *s, const Orrery__Pace *pace, char *why, size_
     if (s->n_clients == 0)
         return true;
     snprintf(why, why_size,
-             "a client is connected to n%u and lives in real time: the pace stays 1 until it is "
-             "gone",
+             "a client is connected to n%u and runs in real time, so the pace must stay at 1 until "
+             "it disconnects",
              s->clients[0].node);
     return false;
 }
@@ -89,6 +89,6 @@ void clients_tick(struct session *s)
     forget_dead(s);
     if (s->n_clients == 0)
         return;
-    snprintf(note, sizeof note, ", for a client is connected to n%u", s->clients[0].node);
+    snprintf(note, sizeof note, ", because a client is connected to n%u", s->clients[0].node);
     act_by_itself(s, "pace 1", note, why, sizeof why);
 }

@@ -150,13 +150,13 @@ struct past *past_new(struct timeline_view *of, uint64_t now_ns, const char *rec
     const Orrery__RunInfo *info = timeline_info(t);
     if (!info->simulated) {
         snprintf(why, why_size,
-                 "%s is of real processes, which have but one future: fork a run "
-                 "in the simulator (--sim)",
+                 "%s ran as real processes, which are not repeatable; only simulated runs (--sim) "
+                 "can be forked",
                  info->name);
         return NULL;
     }
     if (end.ns > now_ns) {
-        snprintf(why, why_size, "%s did not get as far as %.3f s: it is at %.3f s", info->name,
+        snprintf(why, why_size, "%s has not reached %.3f s; choose a time up to %.3f s", info->name,
                  (double)end.ns / 1e9, (double)now_ns / 1e9);
         return NULL;
     }
@@ -169,15 +169,18 @@ struct past *past_new(struct timeline_view *of, uint64_t now_ns, const char *rec
     p->forked.event = end.event;
     p->seed = info->seed;
     if (!read_cluster(p, info->cluster)) {
-        snprintf(why, why_size,
-                 "%s does not say how its cluster began, so it cannot be repeated: fork a "
-                 "recording of 'orrery sandbox PROTOCOL --sim' or of this version's 'orrery sim'",
-                 info->name);
+        snprintf(
+            why, why_size,
+            "%s does not record how its cluster was configured, so it cannot be repeated; fork a "
+            "recording made by 'orrery sandbox PROTOCOL --sim' or by this version's 'orrery sim'",
+            info->name);
         past_free(p);
         return NULL;
     }
     if (!read_commands(p, of)) {
-        snprintf(why, why_size, "%s was given more commands than can be given again", info->name);
+        snprintf(why, why_size,
+                 "%s contains too many commands to be repeated; choose an earlier point",
+                 info->name);
         past_free(p);
         return NULL;
     }
@@ -235,7 +238,8 @@ struct past *past_of_shared(Orrery__SharedRun *run, char *why, size_t why_size)
     p->forked.recording = must_copy("");
     p->seed = run->seed;
     if (!read_cluster(p, run->cluster)) {
-        snprintf(why, why_size, "this link is of a cluster that cannot be");
+        snprintf(why, why_size,
+                 "this link describes an invalid cluster; ask the sender for a new link");
         past_free(p);
         return NULL;
     }

@@ -34,19 +34,18 @@ static void relived(struct session *s)
     const Orrery__SharedRun *shared = past_shared(s->options.past);
     if (shared)
         snprintf(sentence, sizeof sentence,
-                 "this is not the run of the link: Orrery %.20s made it, and this one, %s, does "
-                 "otherwise at %.3f s",
+                 "this run differs from the one in the link: Orrery %.20s created the link, and "
+                 "this version, %s, behaves differently at %.3f s",
                  shared->version, ORRERY_VERSION, (double)ns / 1e9);
     else if (parted == PAST_ALONE)
-        snprintf(
-            sentence, sizeof sentence,
-            "what %s did from e%llu on cannot be read: it ended meanwhile, or its recording is "
-            "cut short or damaged there",
-            run, (unsigned long long)ordinal);
+        snprintf(sentence, sizeof sentence,
+                 "the events of %s cannot be read from e%llu onward, because the run has ended or "
+                 "its recording is truncated or damaged",
+                 run, (unsigned long long)ordinal);
     else
         snprintf(sentence, sizeof sentence,
-                 "this is not the past of %s from e%llu on: another version of Orrery ran it, or "
-                 "its recording is not whole",
+                 "this run differs from %s starting at e%llu, because the original ran on another "
+                 "version of Orrery or its recording is incomplete",
                  run, (unsigned long long)ordinal);
     tell_ready(s, false, sentence);
 }

@@ -92,7 +92,9 @@ static void tell_start(struct session *s, uint32_t nodes, uint32_t running, uint
         snprintf(whole, sizeof whole, "%u of %u nodes started; ", nodes - missing, nodes);
     if (failed->node)
         snprintf(sentence, sizeof sentence, "%s%s did not start: %s", whole, failed->name,
-                 *failed->words ? failed->words : "it was killed; is there enough memory?");
+                 *failed->words
+                     ? failed->words
+                     : "the process was killed, possibly because the machine ran out of memory");
     tell_ready(s, running > 0 && missing == 0, sentence);
 }
 

@@ -5,6 +5,7 @@
 #include "base/random.h"
 #include "session/session.h"
 #include "storage/run_files.h"
+#include "timeline/roles.h"
 #include "viewers/viewers.h"
 
 enum { BELIEF_STATES_MAX = 8, BELIEF_NODES_MAX = 1 << 16 };
@@ -57,6 +58,8 @@ struct session {
     uint32_t n_set;
     struct voters *voters; /* By node: as it knows them. */
     uint32_t n_voters;
+    struct roles *roles; /* By node. */
+    uint32_t n_roles;
     struct connected *clients;
     size_t n_clients;
     bool client_came; /* Since the last tick. */
@@ -103,7 +106,9 @@ int act_by_itself(struct session *s, const char *line, const char *note, char *w
 void act_again(struct session *s, const Orrery__Operator *done);
 
 /* recorded.c: the cluster of a run that is a recording. */
-#define recorded_refusal "this is a recording: it can be looked at, and nothing can be done to it"
+#define recorded_refusal                                                                           \
+    "this is a recording, so it is read-only; to run commands, start a sandbox or fork a "         \
+    "simulated run"
 struct cluster *recorded_new(struct timeline *t, struct timeline_view *view);
 
 #endif

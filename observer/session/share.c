@@ -95,12 +95,14 @@ bool shared_sum(struct timeline *t, uint64_t before_ns, struct shared_sum *sum)
 static bool can_be_shared(const Orrery__RunInfo *info, char *why, size_t why_size)
 {
     if (!info->simulated)
-        snprintf(why, why_size, "only simulated runs fit into a link, and %s is of real processes",
+        snprintf(why, why_size,
+                 "only simulated runs can be shared as a link, and %s ran as real processes; share "
+                 "its recording instead",
                  info->name);
     else if (info->cluster && !info->cluster->epoch && !info->forked && !info->linked_ns)
         snprintf(why, why_size,
-                 "%s is of an older Orrery, whose figures had other last digits: fork it, and put "
-                 "the fork into a link",
+                 "%s was recorded by an older version of Orrery that rounded numbers differently; "
+                 "fork it and share the fork",
                  info->name);
     else
         return true;
@@ -131,7 +133,7 @@ static bool find_end(const struct shared_of *of, struct past_end *end, char *why
     *end = (struct past_end){of->at_ns, of->event};
     if (of->event) {
         if (!timeline_get(timeline_view_timeline(of->view), of->event, &e)) {
-            snprintf(why, why_size, "there is no e%llu", (unsigned long long)of->event);
+            snprintf(why, why_size, "there is no event e%llu", (unsigned long long)of->event);
             return false;
         }
         end->ns = e.head.mono_ns;
@@ -163,7 +165,8 @@ static bool make(struct making *m, const struct shared_of *of, struct past *p, s
     if (ok)
         ok = shared_write(&m->run, text, why, why_size);
     else
-        snprintf(why, why_size, "e%llu of this run cannot be read any more: a link needs them all",
+        snprintf(why, why_size,
+                 "cannot create a link, because event e%llu of this run is no longer available",
                  (unsigned long long)sum.events + 1);
     free(m->deeds);
     free(m->list);

@@ -28,8 +28,8 @@ static const char letters[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvw
 static bool refuse(char *why, size_t why_size, const char *what, uint64_t n, uint64_t most)
 {
     snprintf(why, why_size,
-             "a link has room for %llu %s, and this run has %llu: pass on its "
-             "recording, or a shorter part of it",
+             "a link can hold %llu %s, but this run has %llu; share its recording instead, or use "
+             "--at to share a shorter part",
              (unsigned long long)most, what, (unsigned long long)n);
     return false;
 }
@@ -62,7 +62,7 @@ static bool is_bounded(const Orrery__SharedRun *m, char *why, size_t why_size)
 {
     uint64_t nodes = count_nodes(m), seconds = length_of(m) / UINT64_C(1000000000);
     if (m->n_deeds > SHARED_DEEDS_MAX)
-        return refuse(why, why_size, "commands and steps of a lab", m->n_deeds, SHARED_DEEDS_MAX);
+        return refuse(why, why_size, "commands and lab steps", m->n_deeds, SHARED_DEEDS_MAX);
     if (nodes > SHARED_NODES_MAX)
         return refuse(why, why_size, "nodes", nodes, SHARED_NODES_MAX);
     if (seconds >= SHARED_SECONDS_MAX)
@@ -124,19 +124,23 @@ static bool can_be_given(const Orrery__Command *c)
 static bool is_sound(const Orrery__SharedRun *m, char *why, size_t why_size)
 {
     if (!knows_all(&m->base)) {
-        snprintf(why, why_size, "this link is of a newer Orrery (%.20s), and this one is %s",
+        snprintf(why, why_size,
+                 "this link was created by a newer version of Orrery (%.20s); this is version %s, "
+                 "so upgrade to open it",
                  m->version, ORRERY_VERSION);
         return false;
     }
     if (!m->cluster) {
-        snprintf(why, why_size, "this link does not say what its run began with");
+        snprintf(why, why_size,
+                 "this link does not describe its cluster; ask the sender for a new link");
         return false;
     }
     if (!is_bounded(m, why, why_size))
         return false;
     for (size_t i = 0; i < m->n_deeds; i++)
         if (m->deeds[i]->command && !can_be_given(m->deeds[i]->command)) {
-            snprintf(why, why_size, "this link has a command that no simulated run takes");
+            snprintf(why, why_size,
+                     "this link contains a command that is not valid in a simulated run");
             return false;
         }
     return true;
@@ -291,7 +295,9 @@ static Orrery__SharedRun *read_joined(const char *text, char *why, size_t why_si
         return NULL;
     }
     if (n > 2 && *text > deflated && *text <= '9') {
-        snprintf(why, why_size, "this link is of a newer Orrery than this one, which is %s",
+        snprintf(why, why_size,
+                 "this link was created by a newer version of Orrery; this is version %s, so "
+                 "upgrade to open it",
                  ORRERY_VERSION);
         return NULL;
     }

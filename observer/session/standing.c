@@ -26,9 +26,25 @@ static void keep(struct session *s, uint32_t node, const struct voters *v)
     s->voters[node] = *v;
 }
 
+static void learn_roles(struct session *s, const struct entry *e)
+{
+    uint32_t body = e->head.body;
+    if (e->node >= BELIEF_NODES_MAX ||
+        (body != ORRERY__EVENT__BODY_START && body != ORRERY__EVENT__BODY_MOVE &&
+         body != ORRERY__EVENT__BODY_VIEW))
+        return;
+    if (e->node >= s->n_roles) {
+        s->roles = must_grow(s->roles, s->n_roles, e->node + 1, sizeof *s->roles);
+        s->n_roles = e->node + 1;
+    }
+    roles_learn(&s->roles[e->node], timeline_schema(s->timeline),
+                timeline_start_of(s->timeline, e->node, e->boot), e);
+}
+
 void standing_entry(struct session *s, const struct entry *e)
 {
     bool trace = e->head.body == ORRERY__EVENT__BODY_TRACE;
+    learn_roles(s, e);
     if (!trace && e->head.body != ORRERY__EVENT__BODY_VIEW)
         return;
     const Orrery__Instance *i = timeline_instance(s->timeline, e);
@@ -47,15 +63,20 @@ void standing_free(struct session *s)
     for (uint32_t i = 0; i < s->n_voters; i++)
         forget(&s->voters[i]);
     free(s->voters);
+    free(s->roles);
+}
+
+static bool alive(const struct session *s, uint32_t node)
+{
+    struct cluster_node n;
+    return s->cluster->ops->node(s->cluster, node, &n) &&
+           (n.state == NODE_RUNNING || n.state == NODE_PAUSED);
 }
 
 static bool leads(const struct session *s, uint32_t node)
 {
-    struct cluster_node n;
-    return s->cluster->ops->node(s->cluster, node, &n) &&
-           (n.state == NODE_RUNNING || n.state == NODE_PAUSED) &&
-           timeline_view_state_at(s->view, node, timeline_view_newest_ns(s->view)) ==
-               VIEW_IN_CHARGE;
+    return alive(s, node) && timeline_view_state_at(
+                                 s->view, node, timeline_view_newest_ns(s->view)) == VIEW_IN_CHARGE;
 }
 
 static bool among(const uint32_t *all, size_t n, uint32_t node)
@@ -72,10 +93,23 @@ static void read_vote(const struct voters *v, uint32_t node, Orrery__NodeStatus 
     into->learns |= among(v->learns, v->n_learns, node);
 }
 
+static void put_roles(const struct session *s, uint32_t node, Orrery__NodeStatus *into)
+{
+    if (node >= s->n_roles)
+        return;
+    const struct roles *r = &s->roles[node];
+    into->roles = must_alloc(2, sizeof *into->roles);
+    if (*r->elected && alive(s, node))
+        into->roles[into->n_roles++] = must_copy(r->elected);
+    if (*r->fixed)
+        into->roles[into->n_roles++] = must_copy(r->fixed);
+}
+
 /* What the leader says of a node counts, and without one what it says itself. */
 void standing_of(const struct session *s, uint32_t node, Orrery__NodeStatus *into)
 {
     bool led = false;
+    put_roles(s, node, into);
     into->leads = leads(s, node);
     for (uint32_t i = 1; i < s->n_voters; i++)
         if (s->voters[i].votes && leads(s, i)) {

@@ -2,6 +2,7 @@
 
 #include "base/check.h"
 #include "base/must.h"
+#include "cluster/aliases.h"
 #include "cluster/command.h"
 #include "core/listing.h"
 #include "core/registry.h"
@@ -124,7 +125,7 @@ static Orrery__Verb *verb_of(size_t i)
         examples++;
     v->flags = must_alloc(flags + 1, sizeof(void *));
     while ((flag = command_flag(i, v->n_flags, &help)))
-        v->flags[v->n_flags++] = flag_of(flag, help);
+        v->flags[v->n_flags++] = flag_of(flag_standard(flag), help);
     v->examples = must_alloc(examples + 1, sizeof *v->examples);
     for (; v->n_examples < examples; v->n_examples++)
         v->examples[v->n_examples] = must_copy(command_example(i, v->n_examples));

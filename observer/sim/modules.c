@@ -55,17 +55,13 @@ bool sim_unmixed(const struct cluster_group *groups, size_t n, char *why, size_t
     return false;
 }
 
-bool sim_modules_print(const char *name)
+void sim_modules_print(void)
 {
     const struct core_ops *ops;
-    for (uint32_t i = 0; !name && (ops = module_at(i)); i++) {
+    for (uint32_t i = 0; (ops = module_at(i)); i++) {
         (void)fputs("  ", stdout);
         listing_line(stdout, ops);
     }
-    ops = name ? module_find(name) : NULL;
-    if (ops)
-        listing_settings(stdout, ops);
-    return !name || ops;
 }
 
 int sim_module_refuses(const Orrery__Command *command, char *why, size_t why_size)

@@ -14,9 +14,7 @@ bool sim_module(const char *name); /* Whether a module is called that. */
 bool sim_has_modules(const struct cluster_group *groups, size_t n);
 /* Modules beside protocols are refused with a sentence. */
 bool sim_unmixed(const struct cluster_group *groups, size_t n, char *why, size_t why_size);
-/* Its settings and flaws on stdout, or (NULL) a line for each module. False: no module is called
- * that. */
-bool sim_modules_print(const char *name);
+void sim_modules_print(void); /* One line for each module, on stdout. */
 /* 0, or negative and a sentence for a command that has no meaning there. */
 int sim_module_refuses(const Orrery__Command *command, char *why, size_t why_size);
 

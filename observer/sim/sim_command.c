@@ -45,24 +45,31 @@ struct session {
 };
 
 static const char usage[] =
-    "usage: orrery sim PROTOCOL --seeds N [--from S]   many seeds; ends with \"N seeds, F "
-    "failed\"\n"
-    "       orrery sim PROTOCOL --seed S               one seed; prints its hash\n"
+    "usage: orrery sim PROTOCOL --seeds N [--from S] [FLAGS]\n"
+    "       orrery sim PROTOCOL --seed S [FLAGS]\n"
     "\n"
-    "  --nodes N          nodes of the cluster (drawn from the seed)\n"
-    "  --seconds N        how long, in simulated time (drawn from the seed)\n"
-    "  --set KEY=VALUE    a setting of the protocol (those left out are drawn); again for more\n"
-    "  --flaw FLAW        switches a flaw on; again for more\n"
-    "  --record FILE      leaves a recording of the one seed, or of the first that fails\n"
-    "  --shrink           takes faults out of a failing seed while it still fails\n"
-    "  --jobs N           processes (one for each processor)\n"
-    "  --first            ends at the first seed that fails\n"
-    "  --verbose          what was drawn, and what the checkers say\n"
-    "  --json             the result as JSON\n"
+    "Test a protocol in the deterministic simulator. Each seed chooses a cluster, a\n"
+    "workload and a series of faults, and the checkers examine the resulting run.\n"
+    "The exit code is 0 if every seed passed and 1 if any seed failed.\n"
     "\n"
-    "examples:\n"
+    "Flags:\n"
+    "  --seeds N          Simulate N seeds; the last line reads \"N seeds, F failed\"\n"
+    "  --from S           First seed for --seeds (default: 1)\n"
+    "  --seed S           Simulate only this seed and print the hash of its events\n"
+    "  --nodes N          Number of nodes (default: chosen by the seed)\n"
+    "  --seconds N        Simulated seconds per run (default: chosen by the seed)\n"
+    "  --set KEY=VALUE    Fix a setting that the seed would otherwise choose (repeatable)\n"
+    "  --bug BUG          Inject a known bug (repeatable) (alias: --flaw)\n"
+    "  --record FILE      Record the given seed, or the first seed that fails\n"
+    "  --shrink           Remove faults from a failing run for as long as it still fails\n"
+    "  --jobs N           Number of parallel processes (default: one per processor)\n"
+    "  --first            Stop at the first seed that fails\n"
+    "  --verbose          Print each seed's result; with --seed, also its faults and checks\n"
+    "  --json             Print the result as JSON\n"
+    "\n"
+    "Examples:\n"
     "  orrery sim heartbeat --seeds 500\n"
-    "  orrery sim kv --seeds 200 --flaw ack-before-sync --shrink\n"
+    "  orrery sim kv --seeds 200 --bug ack-before-sync --shrink\n"
     "  orrery sim heartbeat --seed 42 --record run.orr --verbose\n";
 
 /* As a shell reads it back. */
@@ -173,7 +180,7 @@ static void print_failure(const struct session *s, const struct failure *f)
         putchar('\n');
     }
     if (f->shrunk.len)
-        (void)printf("  what is left of its faults:\n%.*s", (int)f->shrunk.len,
+        (void)printf("  faults that remain after shrinking:\n%.*s", (int)f->shrunk.len,
                      (const char *)f->shrunk.base);
     (void)fflush(stdout);
 }
@@ -308,7 +315,7 @@ static bool number(const char *name, const char *text, uint64_t least, uint64_t 
 {
     if (whole_parse(text, into) && *into >= least && *into <= most)
         return true;
-    (void)fprintf(stderr, "orrery: --%s is a number from %" PRIu64 " to %" PRIu64 ", not %s\n",
+    (void)fprintf(stderr, "orrery: --%s must be a number from %" PRIu64 " to %" PRIu64 ", not %s\n",
                   name, least, most, text);
     return false;
 }
@@ -316,7 +323,7 @@ static bool number(const char *name, const char *text, uint64_t least, uint64_t 
 static bool more(const char *name, const char *list[LIST_MAX], size_t *n, const char *value)
 {
     if (*n == LIST_MAX) {
-        (void)fprintf(stderr, "orrery: more than %d times --%s\n", LIST_MAX, name);
+        (void)fprintf(stderr, "orrery: at most %d uses of --%s are allowed\n", LIST_MAX, name);
         return false;
     }
     list[(*n)++] = value;
@@ -324,21 +331,14 @@ static bool more(const char *name, const char *list[LIST_MAX], size_t *n, const 
 }
 
 static const struct option options[] = {
-    {"seeds", required_argument, NULL, 'n'},
-    {"from", required_argument, NULL, 'f'},
-    {"seed", required_argument, NULL, 's'},
-    {"nodes", required_argument, NULL, 'N'},
-    {"seconds", required_argument, NULL, 'T'},
-    {"set", required_argument, NULL, 'S'},
-    {"flaw", required_argument, NULL, 'F'},
-    {"record", required_argument, NULL, 'r'},
-    {"shrink", no_argument, NULL, 'k'},
-    {"jobs", required_argument, NULL, 'j'},
-    {"first", no_argument, NULL, '1'},
-    {"verbose", no_argument, NULL, 'v'},
-    {"json", no_argument, NULL, 'J'},
-    {"help", no_argument, NULL, 'h'},
-    {NULL, 0, NULL, 0},
+    {"seeds", required_argument, NULL, 'n'},   {"from", required_argument, NULL, 'f'},
+    {"seed", required_argument, NULL, 's'},    {"nodes", required_argument, NULL, 'N'},
+    {"seconds", required_argument, NULL, 'T'}, {"set", required_argument, NULL, 'S'},
+    {"flaw", required_argument, NULL, 'F'},    {"bug", required_argument, NULL, 'F'},
+    {"record", required_argument, NULL, 'r'},  {"shrink", no_argument, NULL, 'k'},
+    {"jobs", required_argument, NULL, 'j'},    {"first", no_argument, NULL, '1'},
+    {"verbose", no_argument, NULL, 'v'},       {"json", no_argument, NULL, 'J'},
+    {"help", no_argument, NULL, 'h'},          {NULL, 0, NULL, 0},
 };
 
 static bool take_option(struct session *s, int option)
@@ -369,7 +369,7 @@ static bool take_option(struct session *s, int option)
     case 'S':
         return more("set", s->settings, &c->wish.n_settings, optarg);
     case 'F':
-        return more("flaw", s->flaws, &c->wish.n_flaws, optarg);
+        return more("bug", s->flaws, &c->wish.n_flaws, optarg);
     case 'r':
         s->record = optarg;
         return true;
@@ -401,7 +401,8 @@ static bool parse(struct session *s, int argc, char **argv, bool *help)
     if (*help)
         return true;
     if (optind + 1 != argc || (s->one && s->campaign.seeds) || (!s->one && !s->campaign.seeds)) {
-        (void)fputs(usage, stderr);
+        (void)fprintf(
+            stderr, "orrery: sim needs one protocol and either --seeds N or --seed S\n\n%s", usage);
         return false;
     }
     s->campaign.wish.protocol = argv[optind];

@@ -3,6 +3,7 @@
 #include "base/check.h"
 #include "base/hash.h"
 #include "base/must.h"
+#include "cluster/aliases.h"
 #include "cluster/command.h"
 #include "cluster/groups.h"
 #include "core/registry.h"
@@ -37,8 +38,11 @@ bool trial_draw(struct trial *t, uint64_t seed, const struct trial_wish *wish, c
         return false;
     }
     (void)snprintf(t->protocol, sizeof t->protocol, "%s", wish->protocol);
-    for (size_t i = 0; i < wish->n_settings; i++)
-        trial_set(t, "%s", wish->settings[i]);
+    for (size_t i = 0; i < wish->n_settings; i++) {
+        char *setting = setting_original(wish->protocol, wish->settings[i]);
+        trial_set(t, "%s", setting);
+        free(setting);
+    }
     for (size_t i = 0; i < wish->n_flaws && i < TRIAL_FLAWS_MAX; i++)
         (void)snprintf(t->flaws[t->n_flaws++], sizeof t->flaws[0], "%s", wish->flaws[i]);
     struct random r = random_split(seed, 0);

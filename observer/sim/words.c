@@ -3,6 +3,7 @@
 #include "base/check.h"
 #include "check/check.h"
 #include "check/measure.h"
+#include "cluster/aliases.h"
 #include "core/fsm.h"
 #include "core/listing.h"
 #include "schema_comments.h"
@@ -136,7 +137,10 @@ static void put_settings(const Files *all, const struct core_ops *ops, struct bu
         CHECK(out);
         listing_value(out, field, usual);
         CHECK(fclose(out) == 0);
-        buf_printf(into, "- `%s=%s`", f->name, value);
+        const char *standard = setting_standard(ops->name, f->name);
+        buf_printf(into, "- `%s=%s`", standard ? standard : f->name, value);
+        if (standard)
+            buf_printf(into, " (alias: `%s`)", f->name);
         if (f->type == GOOGLE__PROTOBUF__FIELD_DESCRIPTOR_PROTO__TYPE__TYPE_ENUM)
             put_choices(all, f->type_name, into);
         put_comment(&at, ": ", into);
@@ -150,7 +154,7 @@ static void put_flaws(const Files *all, const struct core_ops *ops, struct buf *
 {
     const ProtobufCEnumDescriptor *flaws = listing_flaws(ops->settings);
     struct place p = flaws ? find(all, flaws->name, true) : (struct place){0};
-    buf_printf(into, p.file ? "\n## Flaws\n\n" : "");
+    buf_printf(into, p.file ? "\n## Injected bugs\n\n" : "");
     for (size_t i = 0; p.file && i < p.file->enum_type[p.path[1]]->n_value; i++) {
         const Google__Protobuf__EnumValueDescriptorProto *v =
             p.file->enum_type[p.path[1]]->value[i];
@@ -163,6 +167,13 @@ static void put_flaws(const Files *all, const struct core_ops *ops, struct buf *
         put_comment(&at, ": ", into);
         buf_printf(into, "\n");
     }
+}
+
+static void put_orders(const struct core_ops *ops, struct buf *into)
+{
+    for (uint32_t i = 0; ops->orders && ops->orders[i]; i++)
+        buf_printf(into, "%s- `%s`\n", i ? "" : "\n## Commands for `orrery do`\n\n",
+                   ops->orders[i]);
 }
 
 /* As `move machine=role from=follower to=candidate` names them. */
@@ -210,8 +221,7 @@ bool words_of_protocol(const char *name, struct buf *into)
                ops->summary + 1);
     put_settings(all, ops, into);
     put_flaws(all, ops, into);
-    for (uint32_t i = 0; ops->orders && ops->orders[i]; i++)
-        buf_printf(into, "%s- `%s`\n", i ? "" : "\n## Orders\n\n", ops->orders[i]);
+    put_orders(ops, into);
     put_machines(ops, into);
     buf_printf(into, "\n## Events\n\n");
     for (uint32_t i = 0; ops->traces[i]; i++)
@@ -229,6 +239,41 @@ bool words_of_protocol(const char *name, struct buf *into)
         buf_printf(into, "\n## Measures\n\n");
         measure_words(of, into);
     }
+    google__protobuf__file_descriptor_set__free_unpacked(all, NULL);
+    return true;
+}
+
+/* The help is the reference's text, with indentation in place of Markdown. */
+static void put_plain(struct bytes markdown, struct buf *into)
+{
+    while (markdown.len > 0) {
+        const char *line = (const char *)markdown.base;
+        size_t length = (size_t)((const char *)memchr(line, '\n', markdown.len) - line);
+        size_t skip = strspn(line, "#-");
+        buf_printf(into, "%s", *line == '-' ? "  " : "");
+        for (size_t i = skip ? skip + 1 : 0; i < length; i++)
+            if (line[i] != '`')
+                buf_append(into, bytes_of(line + i, 1));
+        buf_printf(into, "%s\n", *line == '#' ? ":" : "");
+        markdown = bytes_of(line + length + 1, markdown.len - length - 1);
+    }
+}
+
+bool words_of_settings(const char *name, struct buf *into)
+{
+    const struct core_ops *ops = sim_find(name);
+    struct bytes schema = schema_comments();
+    struct buf markdown = {0};
+    if (!ops)
+        return false;
+    Files *all = google__protobuf__file_descriptor_set__unpack(NULL, schema.len, schema.base);
+    CHECK(all);
+    buf_printf(into, "%s: %s\n", ops->name, ops->summary);
+    put_settings(all, ops, &markdown);
+    put_flaws(all, ops, &markdown);
+    put_orders(ops, &markdown);
+    put_plain(buf_bytes(&markdown), into);
+    buf_free(&markdown);
     google__protobuf__file_descriptor_set__free_unpacked(all, NULL);
     return true;
 }

@@ -9,5 +9,7 @@
 bool words_of_protocol(const char *name, struct buf *into);
 /* Of the events that every run has, whatever it runs. */
 void words_of_events(struct buf *into);
+/* Its settings, injected bugs and commands as plain text, for --help. False: no such protocol. */
+bool words_of_settings(const char *name, struct buf *into);
 
 #endif

@@ -7,7 +7,7 @@
 void view_act(struct view *v, const char *line)
 {
     if (v->options.recording || !v->options.act) {
-        view_say(v, "This is a recording: it can be looked at, not changed.", true);
+        view_say(v, "This is a recording, so it is read-only.", true);
         return;
     }
     char said[300];
@@ -37,7 +37,7 @@ void view_act_on_chosen(struct view *v, char key)
 {
     struct buf line = {0};
     if (!v->chosen || v->chosen >= v->model.lanes.n) {
-        view_say(v, "Which node? Choose one with 1 to 9 or the arrows left and right.", true);
+        view_say(v, "Select a node first, with 1 to 9 or the left and right arrow keys.", true);
         return;
     }
     enum process state = v->model.lanes.lanes[v->chosen].state;
@@ -74,7 +74,7 @@ static void answer(struct view *v)
     }
     snprintf(v->find, sizeof v->find, "%s", v->typed);
     if (!view_find(v, -1) && !view_find(v, 1))
-        view_say(v, "Nothing that is shown at this level says that. More detail: +", true);
+        view_say(v, "No match at this level of detail. Press + to show more.", true);
 }
 
 void view_type(struct view *v, uint32_t key)

@@ -90,7 +90,7 @@ static void since_words(const struct model *m, uint32_t peer, const struct row *
             *unit = 0;
         snprintf(into, size, " %s%s%s after the %s", first, first[0] ? " to " : "", last, ill->ill);
     } else if (p->state == PROCESS_RUNS) {
-        snprintf(into, size, ", which runs");
+        snprintf(into, size, " although it is running");
     }
 }
 
@@ -100,7 +100,7 @@ static void evidence_words(const struct opinion *o, char *into, size_t size)
     time_words(o->silent_ns, silent);
     time_words(o->limit_ns, limit);
     if (o->limit_ns)
-        snprintf(into, size, "silent %s, limit %s (%s)", silent, limit, o->name);
+        snprintf(into, size, "silent for %s, timeout %s (%s)", silent, limit, o->name);
     else
         snprintf(into, size, "its connection broke");
 }
@@ -177,7 +177,7 @@ static void death_row(struct model *m, const struct entry *e, uint32_t peer)
     moment_who(m, r, names, sizeof names);
     since_words(m, peer, r, since, sizeof since);
     snprintf(r->brief, sizeof r->brief, "%.12s", name);
-    row_text(r, "%s call%s %s dead%s", names, plural(r, "s", ""), name, since);
+    row_text(r, "%s declare%s %s dead%s", names, plural(r, "s", ""), name, since);
     if (!r->because)
         r->because = story_suspicion(m, e->node, peer);
     story_belief(m, e, peer, STORY_DEAD);
@@ -189,13 +189,13 @@ static void trust_row(struct model *m, const struct entry *e, uint32_t peer, boo
     if (first && model_level(m, e) < TERMINAL_MESSAGES)
         return; /* Everybody meets everybody: no news. */
     uint64_t heard = lanes_heard_last(&m->lanes, e->node, peer, UINT64_MAX);
-    char names[128], last[48] = "";
+    char names[128], last[64] = "";
     struct row *r = moment_mark(m, e, GLYPH_TRUSTS, first ? STYLE_INK : STYLE_PROVEN,
                                 shared_detail(m, e, peer, 2));
     moment_who(m, r, names, sizeof names);
     snprintf(r->brief, sizeof r->brief, "%.12s", name);
     if (heard)
-        snprintf(last, sizeof last, ": heard it in e%" PRIu64, heard);
+        snprintf(last, sizeof last, ": it received a message in e%" PRIu64, heard);
     row_text(r, "%s trust%s %s%s%s", names, plural(r, "s", ""), name, first ? "" : " again", last);
     r->because = heard;
     if (!first)
@@ -212,8 +212,11 @@ static void move_words(struct model *m, const struct entry *e, const Orrery__Mov
         snprintf(of, sizeof of, " %" PRIu32, move->of);
     struct row *r = moment_mark(m, e, GLYPH_MOVES, STYLE_BRASS, 0);
     snprintf(r->brief, sizeof r->brief, "%.12s", to);
-    row_text(r, "%s %s%s: %s \xe2\x86\x92 %s", lanes_name(&m->lanes, e->node),
-             machine ? machine->name : "machine", of, from, to);
+    const char *node = lanes_name(&m->lanes, e->node), *name = machine ? machine->name : "state";
+    if (move->of && move->from == 0) /* The initial state says nothing about this one. */
+        row_text(r, "%s %s%s: now %s", node, name, of, to);
+    else
+        row_text(r, "%s %s%s: %s \xe2\x86\x92 %s", node, name, of, from, to);
 }
 
 void belief_move(struct model *m, const struct entry *e)
@@ -298,9 +301,9 @@ static void opinion_row(struct model *m, const struct entry *e, const struct sch
     snprintf(r->brief, sizeof r->brief, "%s", o.name);
     r->because = o.heard;
     if (o.suspected)
-        row_text(r, "%s at %s doubts %s%s: %s", o.name, names, peer, since, why);
+        row_text(r, "the %s detector on %s suspects %s%s: %s", o.name, names, peer, since, why);
     else
-        row_text(r, "%s at %s no longer doubts %s", o.name, names, peer);
+        row_text(r, "the %s detector on %s no longer suspects %s", o.name, names, peer);
 }
 
 static const char *last_name(const char *full)

@@ -62,8 +62,13 @@ void lane_set_name(struct lane *lane, const char *name)
 void lane_set_state(struct lane *lane, enum process state, uint64_t row)
 {
     lane->state = state;
-    if (lane->n_changes && lane->changes[lane->n_changes - 1].row == row) {
-        lane->changes[lane->n_changes - 1].state = state;
+    struct lane_change change = {.row = row, .state = state};
+    if (state == PROCESS_OVER)
+        roles_end(&lane->roles);
+    snprintf(change.role, sizeof change.role, "%s", roles_name(&lane->roles));
+    if (lane->n_changes && lane->changes[lane->n_changes - 1].row >= row) {
+        change.row = lane->changes[lane->n_changes - 1].row;
+        lane->changes[lane->n_changes - 1] = change;
         return;
     }
     if (lane->n_changes == lane->cap_changes) {
@@ -71,10 +76,10 @@ void lane_set_state(struct lane *lane, enum process state, uint64_t row)
         lane->changes = realloc(lane->changes, lane->cap_changes * sizeof *lane->changes);
         CHECK(lane->changes);
     }
-    lane->changes[lane->n_changes++] = (struct lane_change){row, state};
+    lane->changes[lane->n_changes++] = change;
 }
 
-enum process lane_state_at(const struct lane *lane, uint64_t row)
+static const struct lane_change *change_at(const struct lane *lane, uint64_t row)
 {
     uint32_t low = 0, high = lane->n_changes; /* Changes below `low` are at or before the row. */
     while (low < high) {
@@ -84,7 +89,19 @@ enum process lane_state_at(const struct lane *lane, uint64_t row)
         else
             high = middle;
     }
-    return low ? lane->changes[low - 1].state : PROCESS_ABSENT;
+    return low ? &lane->changes[low - 1] : NULL;
+}
+
+enum process lane_state_at(const struct lane *lane, uint64_t row)
+{
+    const struct lane_change *change = change_at(lane, row);
+    return change ? change->state : PROCESS_ABSENT;
+}
+
+const char *lane_role_at(const struct lane *lane, uint64_t row)
+{
+    const struct lane_change *change = change_at(lane, row);
+    return change ? change->role : "";
 }
 
 void lane_set_ill(struct lane *lane, const char *by, uint64_t at_ns, uint64_t entry)

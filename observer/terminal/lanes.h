@@ -4,6 +4,7 @@
 #define ORRERY_TERMINAL_LANES_H
 
 #include "timeline/processes.h"
+#include "timeline/roles.h"
 
 enum {
     LANES_MAX = 4096, /* Nodes beyond are told in words only. */
@@ -18,6 +19,7 @@ enum {
 struct lane_change {
     uint64_t row;
     enum process state;
+    char role[ROLE_SIZE];
 };
 
 /* Something that a lane does again and again. */
@@ -51,6 +53,7 @@ struct lane {
     char name[LANE_NAME_SIZE];
     char group[LANE_NAME_SIZE]; /* Its role; "" where there is none. */
     enum process state;
+    struct roles roles;
     uint32_t boot;
     bool stopping;               /* It said that it ends. */
     uint32_t types_boot;         /* Whose types are known; 0 none. */
@@ -80,8 +83,10 @@ struct lane *lanes_of(struct lanes *l, uint32_t node);
 const char *lanes_name(const struct lanes *l,
                        uint32_t node); /* Never NULL; static or in the lane. */
 void lane_set_name(struct lane *lane, const char *name);
+/* Records the state, and the current role with it, from that row on. */
 void lane_set_state(struct lane *lane, enum process state, uint64_t row);
 enum process lane_state_at(const struct lane *lane, uint64_t row);
+const char *lane_role_at(const struct lane *lane, uint64_t row); /* "" if it has none. */
 void lane_set_ill(struct lane *lane, const char *by, uint64_t at_ns, uint64_t entry);
 /* True for what is no habit yet: the first times, and after a silence much longer than usual. */
 bool lane_is_news(struct lane *lane, uint32_t key, uint64_t at_ns);

@@ -487,3 +487,46 @@ void layout_header(struct canvas *c, int y, const struct geometry *g, const stru
         canvas_text(c, g->right_x, y, g->pitch, text, STYLE_FAINT);
     }
 }
+
+bool layout_has_roles(const struct model *m)
+{
+    for (uint32_t i = 1; i < m->lanes.n; i++)
+        if (*roles_name(&m->lanes.lanes[i].roles))
+            return true;
+    return false;
+}
+
+/* Draws the label across the lanes `from` to `to`. Returns false if it had to be shortened. */
+static bool role_label(struct canvas *c, int y, const struct geometry *g, const char *role,
+                       uint32_t from, uint32_t to)
+{
+    int x = geometry_x(g, from), end = geometry_x(g, to), room = end - x + g->pitch - 1;
+    int style = from == to ? STYLE_BRASS : STYLE_FAINT;
+    bool fits = canvas_columns(role) <= room;
+    char label[ROLE_SIZE + 1];
+    snprintf(label, sizeof label, "%.*s%s", fits ? ROLE_SIZE : room - 1, role, fits ? "" : ".");
+    for (x += canvas_text(c, x, y, room, label, style) + 1; x <= end; x++)
+        canvas_put(c, x, y, SHAFT, STYLE_FAINT);
+    return fits;
+}
+
+void layout_roles(struct canvas *c, int y, const struct geometry *g, const struct model *m,
+                  uint64_t row)
+{
+    uint32_t last = g->last < m->lanes.n ? g->last : m->lanes.n - 1;
+    int legend = g->text_x;
+    for (uint32_t from = g->first, to; from <= last; from = to + 1) {
+        const char *role = lane_role_at(&m->lanes.lanes[from], row);
+        to = from;
+        while (to < last && strcmp(role, lane_role_at(&m->lanes.lanes[to + 1], row)) == 0)
+            to++;
+        if (!*role || role_label(c, y, g, role, from, to))
+            continue;
+        /* A shortened role is spelled out on the right, as long as there is room. */
+        char text[2 * LANE_NAME_SIZE + ROLE_SIZE + 8];
+        snprintf(text, sizeof text, "%s%s%s: %s  ", lanes_name(&m->lanes, from),
+                 to > from ? "-" : "", to > from ? lanes_name(&m->lanes, to) : "", role);
+        if (legend + canvas_columns(text) - 2 <= g->width)
+            legend += canvas_text(c, legend, y, g->width - legend, text, STYLE_FAINT);
+    }
+}

@@ -57,5 +57,10 @@ void layout_lanes(struct canvas *c, int y, const struct geometry *g, const struc
                   uint64_t row, bool quiet);
 /* The row in words, UTF-8; appended, with a terminator not counted. */
 void row_sentence(const struct model *m, const struct row *r, struct buf *into);
+/* Whether any node has a role, in which case the header has a second line. */
+bool layout_has_roles(const struct model *m);
+/* That line. Neighbors with the same role share one label. */
+void layout_roles(struct canvas *c, int y, const struct geometry *g, const struct model *m,
+                  uint64_t row);
 
 #endif

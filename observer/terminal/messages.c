@@ -109,6 +109,10 @@ void model_send(struct model *m, const struct entry *e)
     char kind[32], name[64];
     name_message(lane, e, bytes_of(send->body.data, send->body.len), kind, sizeof kind, name,
                  sizeof name);
+    if (send->ask) { /* A client's request or its response, in another protocol's wire format. */
+        snprintf(kind, sizeof kind, "%s", send->ask->answer ? "response" : "request");
+        snprintf(name, sizeof name, "%s", kind);
+    }
     bool news = model_news(m, e->node, hash_text(kind), e->head.mono_ns);
     enum terminal_level level = model_level(m, e);
     struct pending *p = pending_slot(m, e->node, e->boot, e->head.seq);

@@ -104,7 +104,7 @@ struct flight {
     uint32_t to;
 };
 
-enum { INCIDENTS_MAX = 16, WITNESSES_MAX = 64 };
+enum { INCIDENTS_MAX = 16, WITNESSES_MAX = 64, REACTIONS_MAX = 6 };
 
 struct witness {
     uint32_t lane;
@@ -112,6 +112,14 @@ struct witness {
     uint64_t dead_ns;
     uint64_t cleared_ns;
     uint64_t entry;
+};
+
+/* The nodes that reacted to an incident in the same way. Only each node's first time counts. */
+struct reaction {
+    char says[48];
+    uint32_t lanes[WITNESSES_MAX];
+    uint32_t n;
+    uint64_t first_ns, last_ns;
 };
 
 /* Something befell a node, and who noticed. */
@@ -123,6 +131,9 @@ struct incident {
     uint64_t over_ns; /* 0: not yet. */
     struct witness witnesses[WITNESSES_MAX];
     uint32_t n_witnesses;
+    bool needs_leader; /* The node was a leader, and no successor has been elected yet. */
+    struct reaction reactions[REACTIONS_MAX];
+    uint32_t n_reactions;
 };
 
 enum { MODEL_ROWS_MAX = 20000, MODEL_PENDING = 8192, MODEL_FLIGHTS = 64 };
@@ -210,6 +221,7 @@ void story_over(struct model *m, uint32_t node, uint64_t at_ns);
 uint64_t story_suspicion(const struct model *m, uint32_t by, uint32_t of);
 enum story_belief { STORY_SUSPECTED, STORY_DEAD, STORY_CLEARED };
 void story_belief(struct model *m, const struct entry *e, uint32_t of, enum story_belief belief);
+void story_notice(struct model *m, const struct entry *e, const struct notice *n);
 /* "n2 killed at 12.304 s: suspected by n1 +1.02 s, n3 +1.05 s". Place 0 is the newest that befell
  * a node; suspicions of nodes that nothing befell come last. False past the last place. */
 bool story_tell(const struct model *m, uint32_t place, struct buf *into);

@@ -173,7 +173,7 @@ static void obey(struct model *m, const struct entry *e, const Orrery__Command *
         break;
     case ORRERY__COMMAND__VERB_POWER:
         r->glyph = GLYPH_KILLED;
-        each_ill(m, e, c->power->nodes, c->power->n_nodes, "power cut", "without power");
+        each_ill(m, e, c->power->nodes, c->power->n_nodes, "power cut", "lost power");
         break;
     case ORRERY__COMMAND__VERB_PAUSE:
         r->glyph = GLYPH_PAUSED;
@@ -232,7 +232,7 @@ static void spawn_row(struct model *m, const struct entry *e)
             struct row *r = model_add(m, ROW_MARK, e);
             r->lane = s->node;
             r->glyph = GLYPH_STARTS;
-            row_text(r, "%s is started: process %d", lane->name, s->pid);
+            row_text(r, "%s was launched as process %d", lane->name, s->pid);
             follow_processes(m, e, r->id);
         } else {
             follow_processes(m, e, m->next_id);
@@ -275,10 +275,9 @@ static void start_row(struct model *m, const struct entry *e)
         who(m, r, names, sizeof names);
         const char *protocol = s->n_instances ? s->instances[0]->protocol : "";
         if (s->boot > 1)
-            row_text(r, "%s runs again: life %u", names, s->boot);
+            row_text(r, "%s restarted (incarnation %u)", names, s->boot);
         else
-            row_text(r, "%s run%s%s%s", names, merged(r) ? "" : "s", *protocol ? " " : "",
-                     protocol);
+            row_text(r, "%s started%s%s", names, *protocol ? " running " : "", protocol);
         follow_processes(m, e, r->id);
     }
     orrery__start__free_unpacked(s, NULL);
@@ -286,12 +285,12 @@ static void start_row(struct model *m, const struct entry *e)
 
 static void exit_words(struct row *r, const Orrery__Exit *x, bool stopped, const char *names)
 {
-    const char *asked = x->because || stopped ? "" : ", and nobody asked";
+    const char *asked = x->because || stopped ? "" : " (unexpected)";
     const char *is = merged(r) ? "are" : "is";
     const char *last = x->n_words ? x->words[x->n_words - 1] : "";
     const char *colon = *last ? ": " : "";
     if (x->unseen)
-        row_text(r, "%s %s out of reach%s%s", names, is, colon, last);
+        row_text(r, "%s %s unreachable%s%s", names, is, colon, last);
     else if (x->signal == 9 && x->lost_bytes)
         row_text(r, "%s %s dead, %" PRIu64 " unsynced bytes lost", names, is, x->lost_bytes);
     else if (x->signal == 9)
@@ -299,9 +298,9 @@ static void exit_words(struct row *r, const Orrery__Exit *x, bool stopped, const
     else if (x->signal)
         row_text(r, "%s %s dead: signal %d%s%s%s", names, is, x->signal, asked, colon, last);
     else if (x->code)
-        row_text(r, "%s ended with code %d%s%s%s", names, x->code, asked, colon, last);
+        row_text(r, "%s exited with code %d%s%s%s", names, x->code, asked, colon, last);
     else
-        row_text(r, "%s ended%s", names, asked);
+        row_text(r, "%s exited%s", names, asked);
 }
 
 static void exit_row(struct model *m, const struct entry *e)
@@ -377,7 +376,7 @@ static void hole_row(struct model *m, const struct entry *e)
     struct row *r = mark(m, &there, GLYPH_HOLE, STYLE_FAULT, 0);
     uint64_t n = h->to >= h->from ? h->to - h->from + 1 : 0;
     snprintf(r->brief, sizeof r->brief, "%u", (unsigned)(n < 9999 ? n : 9999));
-    row_text(r, "%" PRIu64 " events of %s are missing: they did not fit its ring", n,
+    row_text(r, "%" PRIu64 " events of %s are missing because its event buffer overflowed", n,
              lanes_name(&m->lanes, h->node));
     orrery__hole__free_unpacked(h, NULL);
 }

@@ -2,6 +2,7 @@
 #include "terminal/view.h"
 
 #include "base/check.h"
+#include "subjects/subject.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -70,7 +71,7 @@ void pane_status(const struct view *v, struct canvas *c, int y)
         buf_printf(&text, DOT "simulated");
     if (s->pace != 1 && !v->options.recording) {
         if (s->pace == 0)
-            buf_printf(&text, DOT "time stands still");
+            buf_printf(&text, DOT "time is stopped");
         else
             buf_printf(&text, DOT "\xc3\x97%.3g", s->pace);
     }
@@ -89,8 +90,8 @@ void pane_status(const struct view *v, struct canvas *c, int y)
 
 static const char *level_name(enum terminal_level level)
 {
-    static const char *const names[] = {"marks only", "marks, messages counted", "every message",
-                                        "every event"};
+    static const char *const names[] = {"key events only", "key events and message counts",
+                                        "every message", "every event"};
     return names[level];
 }
 
@@ -117,24 +118,25 @@ void pane_rule(const struct view *v, struct canvas *c, int y)
 
 static void pane_hint(const struct view *v, struct canvas *c, int y, int lines)
 {
-    bool some = v->model.lanes.n > 1;
-    int n =
-        wrap(c, 1, y, lines,
-             "Each column is a process; time runs down. \xe2\x97\x8f\xe2\x94\x80\xe2\x96\xb6 is a "
+    const char *all = v->status.protocol ? v->status.protocol : ""; /* "twopc+teller" */
+    char protocol[64];
+    snprintf(protocol, sizeof protocol, "%.*s", (int)strcspn(all, "+"), all);
+    const struct subject *of = subject_find(protocol);
+    int n = 0;
+    if (v->model.lanes.n > 1 && !v->options.recording && v->options.act) {
+        struct buf text = {0};
+        buf_printf(&text, "%s Press : to type a command.",
+                   of && of->first_step ? of->first_step : "Try 'kill n1', and then 'restart n1'.");
+        n = wrap_buf(c, 1, y, lines, &text, STYLE_BRASS);
+    }
+    if (n < lines)
+        wrap(c, 1, y + n, lines - n,
+             "Each column is a process, and time runs downward. "
+             "\xe2\x97\x8f\xe2\x94\x80\xe2\x96\xb6 is a "
              "message. \xe2\x86\x91"
              "4\xe2\x86\x93"
-             "16: it sent 4 and received 16 in that second.",
+             "16 means that a node sent 4 messages and received 16 during that row.",
              STYLE_INK);
-    if (!some || v->options.recording || !v->options.act || n >= lines)
-        return;
-    struct buf text = {0};
-    if (v->model.lanes.n > 2)
-        buf_printf(&text, "Press 2 and then k: that kills %s. Who will notice, and after how long?",
-                   lanes_name(&v->model.lanes, 2));
-    else
-        buf_printf(&text, "Press 1 and then k: that kills %s. r starts it again on the same disk.",
-                   lanes_name(&v->model.lanes, 1));
-    wrap_buf(c, 1, y + n, lines - n, &text, STYLE_BRASS);
 }
 
 void pane_story(const struct view *v, struct canvas *c, int y, int lines)
@@ -217,8 +219,8 @@ static void put_effects(const struct view *v, const struct row *r, struct buf *i
 static void put_head_line(const struct view *v, const struct row *r, const struct entry *e,
                           struct buf *into)
 {
-    buf_printf(into, "e%" PRIu64 DOT "%s, life %u, its event %" PRIu64 DOT "%.6f s", e->ordinal,
-               lanes_name(&v->model.lanes, e->node), e->boot, e->head.seq,
+    buf_printf(into, "e%" PRIu64 DOT "%s, incarnation %u, local event %" PRIu64 DOT "%.6f s",
+               e->ordinal, lanes_name(&v->model.lanes, e->node), e->boot, e->head.seq,
                (double)e->head.mono_ns / 1e9);
     if (e->head.lamport)
         buf_printf(into, DOT "Lamport %" PRIu64, e->head.lamport);
@@ -231,8 +233,8 @@ static void fold_detail(const struct view *v, const struct row *r, struct canvas
     struct buf text = {0};
     row_sentence(&v->model, r, &text);
     int n = wrap_buf(c, 1, y, lines, &text, STYLE_INK);
-    buf_printf(&text, "Events e%" PRIu64 " to e%" PRIu64 ". Enter shows them one by one.", r->first,
-               r->last);
+    buf_printf(&text, "Events e%" PRIu64 " to e%" PRIu64 ". Press Enter to show them one by one.",
+               r->first, r->last);
     if (n < lines)
         wrap_buf(c, 1, y + n, lines - n, &text, STYLE_FAINT);
 }
@@ -299,48 +301,48 @@ void pane_keys(const struct view *v, struct canvas *c, int y)
         return;
     }
     char acts[80] = "";
-    const char *stop = v->live ? "space stop  " : "space live  ";
+    const char *stop = v->live ? "space freeze  " : "space live  ";
     const char *more =
         c->width >= 110 ? "c causes  / find  : command  + \xe2\x88\x92 detail  " : "";
     if (v->options.act && !v->options.recording) {
         bool paused = v->chosen && v->chosen < v->model.lanes.n &&
                       process_is_paused(v->model.lanes.lanes[v->chosen].state);
-        snprintf(acts, sizeof acts, "%.12s: k kill  p %s  r restart  x cut   ",
+        snprintf(acts, sizeof acts, "%.12s: k kill  p %s  r restart  x cut  ",
                  v->chosen ? lanes_name(&v->model.lanes, v->chosen) : "1-9",
                  paused ? "resume" : "pause");
     } else {
         stop = "PgUp PgDn Home End  ";
         more = "c causes  / find  + \xe2\x88\x92 detail  ";
     }
-    snprintf(text, sizeof text, "%s%s\xe2\x86\x91\xe2\x86\x93 look  %s? help  q quit", acts, stop,
+    snprintf(text, sizeof text, "%s%s\xe2\x86\x91\xe2\x86\x93 rows  %s? help  q quit", acts, stop,
              more);
     canvas_text(c, 1, y, c->width - 2, text, STYLE_FAINT);
 }
 
 static const char *const help[] = {
     "Keys",
-    "  1-9 left right  choose a node; then k kill  p pause  r restart  x cut off",
-    "  h  heals    :  any command, as in  link n1 n2 --delay 200ms --loss 10%",
-    "  up down PgUp PgDn Home  select    End or L  live    space  stop and go",
-    "  c  its causes: \xe2\x96\xb4 led to it, \xe2\x96\xbe it led to    Enter  opens a count; to "
-    "the cause",
-    "  /  finds a text or an event (e1290), n N  more    Esc  back    q  quit",
-    "  + \xe2\x88\x92  more and less: marks, counted messages, each message, each event",
-    "Marks",
+    "  1-9, left, right  select a node, then: k kill  p pause  r restart  x cut off",
+    "  h  heal the network    :  type a command, such as  link n1 n2 --loss 10%",
+    "  up, down, PgUp, PgDn, Home  select a row    End, L  go live    space  freeze",
+    "  c  mark causes (\xe2\x96\xb4) and effects (\xe2\x96\xbe)    Enter  expand a row or go to "
+    "its cause",
+    "  /  search for text or an event    n, N  next match    Esc  back    q  quit",
+    "  + \xe2\x88\x92  show more or less detail, from key events only up to every event",
+    "Symbols",
     "  \xe2\x97\x8f\xe2\x94\x80\xe2\x96\xb6  a message, sent and received     "
-    "\xe2\x97\x8f\xe2\x94\x80\xe2\x9c\x95  lost, or its receiver dead",
+    "\xe2\x97\x8f\xe2\x94\x80\xe2\x9c\x95  lost, or sent to a dead node",
     "  \xe2\x95\x8c\xe2\x95\x8c\xe2\x96\xb6  sent earlier, arrives here       "
-    "\xe2\x95\x8c\xe2\x95\x8c\xe2\x96\xb7  still under way, or late",
+    "\xe2\x95\x8c\xe2\x95\x8c\xe2\x96\xb7  still in flight, or delayed",
     "  \xe2\x86\x91"
     "4\xe2\x86\x93"
-    "16 in this span it sent 4 and received 16     \xe2\x9c\x95"
-    "4 four to it were lost",
-    "  \xe2\x97\x8f\xe2\x94\x84\xe2\x9c\x97  your command, and what it hits     \xe2\x89\x88  "
-    "events are missing",
-    "  \xe2\x97\x90  starts    \xe2\x9c\x97 killed, then \xe2\x96\x91    \xe2\x80\x96 paused, then "
-    "\xe2\x94\x86    \xe2\x96\xb6 goes on",
-    "  ?phi  the detector phi doubts a node, which does not decide yet",
-    "  !n2  suspects n2    \xe2\x80\xa0n2  calls n2 dead    \xe2\x9c\x93n2  trusts n2 again",
+    "16  sent 4 messages, received 16   \xe2\x9c\x95"
+    "4  4 messages to this node were lost",
+    "  \xe2\x97\x8f\xe2\x94\x84\xe2\x9c\x97  your command and its target      \xe2\x89\x88  events "
+    "are missing",
+    "  \xe2\x97\x90  started    \xe2\x9c\x97 killed, then \xe2\x96\x91    \xe2\x80\x96 paused, "
+    "then \xe2\x94\x86    \xe2\x96\xb6 resumed",
+    "  ?phi  the phi detector suspects a node, but another detector decides",
+    "  !n2  suspects n2    \xe2\x80\xa0n2  declares n2 dead    \xe2\x9c\x93n2  trusts n2 again",
 };
 
 void pane_help(const struct view *v, struct canvas *c)
@@ -353,7 +355,8 @@ void pane_help(const struct view *v, struct canvas *c)
         y += used ? used : 1;
     }
     canvas_text(c, 1, c->height - 1, c->width - 2,
-                v->options.owner ? "Any key goes back. q then ends the run and all its processes."
-                                 : "Any key goes back. q then leaves; the run goes on.",
+                v->options.owner
+                    ? "Press any key to go back. Then q ends the run and all of its processes."
+                    : "Press any key to go back. Then q closes this view, and the run continues.",
                 STYLE_FAINT);
 }

@@ -86,12 +86,14 @@ struct terminal *terminal_new(const struct terminal_options *options, char *why,
         return NULL;
     }
     if (!term || !*term || strcmp(term, "dumb") == 0) {
-        snprintf(why, why_size, "TERM=%s cannot place text on the screen", term ? term : "");
+        snprintf(why, why_size,
+                 "the terminal type TERM=%s cannot position the cursor; try TERM=xterm",
+                 term ? term : "");
         return NULL;
     }
     SCREEN *screen = newterm(NULL, stdout, stdin);
     if (!screen) {
-        snprintf(why, why_size, "TERM=%s is not known here: try TERM=xterm", term);
+        snprintf(why, why_size, "the terminal type TERM=%s is unknown; try TERM=xterm", term);
         return NULL;
     }
     struct terminal *t = must_alloc(1, sizeof *t);

@@ -12,8 +12,9 @@
 
 static const char *reason_word(int reason)
 {
-    static const char *const words[] = {"cut",      "lost",      "queue full", "stale", "bad CRC",
-                                        "stranger", "malformed", "no link",    "unsent"};
+    static const char *const words[] = {"partition", "lost",          "queue full",
+                                        "stale",     "bad CRC",       "unknown sender",
+                                        "malformed", "not connected", "unsent"};
     return reason >= 0 && (size_t)reason < sizeof words / sizeof words[0] ? words[reason]
                                                                           : "dropped";
 }
@@ -94,10 +95,10 @@ static void message_sentence(const struct model *m, const struct row *r, struct 
         time_words(bound, words);
         buf_printf(into, " " GIVE_OR_TAKE "%s", words);
     }
-    name_heads(m, r, FATE_FLYING, ", under way to ", "", into);
+    name_heads(m, r, FATE_FLYING, ", in flight to ", "", into);
     name_heads(m, r, FATE_LATE, ", late at ", "", into);
     name_heads(m, r, FATE_DEAD, "  " CROSS " ", " dead", into);
-    name_heads(m, r, FATE_MISSING, "  " CROSS " never got to ", "", into);
+    name_heads(m, r, FATE_MISSING, "  " CROSS " never reached ", "", into);
     lost_heads(m, r, into);
 }
 
@@ -113,7 +114,7 @@ static void lost_words(const struct fold *f, struct buf *into)
         before = ", ";
     }
     if (f->dead)
-        buf_printf(into, ", " CROSS "%" PRIu32 " to the dead", f->dead);
+        buf_printf(into, ", " CROSS "%" PRIu32 " to dead nodes", f->dead);
 }
 
 static void fold_sentence(const struct row *r, struct buf *into)

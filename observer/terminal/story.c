@@ -1,6 +1,8 @@
 /* What befell whom, and who noticed when: kept aside, so that it stays on the screen. */
 #include "terminal/model.h"
 
+#include "subjects/subject.h"
+
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -25,6 +27,7 @@ static struct incident *new_incident(struct model *m, uint32_t node, const char 
     x->node = node;
     x->at_ns = at_ns;
     x->entry = entry;
+    x->needs_leader = node < m->lanes.n && m->lanes.lanes[node].roles.leads;
     snprintf(x->what, sizeof x->what, "%s", what);
     return x;
 }
@@ -99,6 +102,58 @@ void story_belief(struct model *m, const struct entry *e, uint32_t of, enum stor
     }
 }
 
+static bool is_wrong(const struct incident *x)
+{
+    return strcmp(x->what, "suspected") == 0;
+}
+
+/* Whether the notice can be a reaction to this incident. */
+static bool concerns(const struct incident *x, const struct entry *e, const struct notice *n)
+{
+    bool open = !x->over_ns && !is_wrong(x);
+    if (n->kind == NOTICE_ELECTED)
+        return x->needs_leader && !is_wrong(x);
+    if (n->kind == NOTICE_ELECTION)
+        return x->node == e->node ? open : x->needs_leader && !is_wrong(x);
+    for (size_t i = 0; i < n->n_about; i++)
+        if (n->about[i] == x->node)
+            return open;
+    return open && n->n_about == 0;
+}
+
+static void react(struct incident *x, const struct entry *e, const char *says)
+{
+    struct reaction *r = x->reactions;
+    while (r < x->reactions + x->n_reactions && strcmp(r->says, says) != 0)
+        r++;
+    if (r == x->reactions + REACTIONS_MAX || r->n == WITNESSES_MAX)
+        return;
+    for (uint32_t i = 0; i < r->n; i++)
+        if (r->lanes[i] == e->node)
+            return;
+    if (r->n == 0) {
+        x->n_reactions++;
+        snprintf(r->says, sizeof r->says, "%s", says);
+        r->first_ns = e->head.mono_ns;
+    }
+    r->lanes[r->n++] = e->node;
+    r->last_ns = e->head.mono_ns;
+}
+
+void story_notice(struct model *m, const struct entry *e, const struct notice *n)
+{
+    uint32_t kept = m->n_incidents < INCIDENTS_MAX ? m->n_incidents : INCIDENTS_MAX;
+    for (uint32_t i = 0; i < kept; i++) {
+        struct incident *x = &m->incidents[(m->n_incidents - 1 - i) % INCIDENTS_MAX];
+        if (!concerns(x, e, n))
+            continue;
+        react(x, e, n->says);
+        x->needs_leader = x->needs_leader && n->kind != NOTICE_ELECTED;
+        if (n->kind == NOTICE_SIGN && n->n_about == 0)
+            return; /* The event names no node, so only the newest incident is blamed. */
+    }
+}
+
 uint64_t story_suspicion(const struct model *m, uint32_t by, uint32_t of)
 {
     uint32_t n = m->n_incidents < INCIDENTS_MAX ? m->n_incidents : INCIDENTS_MAX;
@@ -154,14 +209,34 @@ static void tell_belief(const struct model *m, const struct incident *x, enum st
 
 static const char *over_words(const struct incident *x)
 {
-    return strcmp(x->what, "paused") == 0    ? "went on"
+    return strcmp(x->what, "paused") == 0    ? "resumed"
            : strcmp(x->what, "cut off") == 0 ? "healed"
-                                             : "started again";
+                                             : "restarted";
 }
 
-static bool is_wrong(const struct incident *x)
+/* "n2 n3 lost the connection after 0.10 ms" */
+static void tell_reaction(const struct model *m, const struct incident *x, const struct reaction *r,
+                          struct buf *into)
 {
-    return strcmp(x->what, "suspected") == 0;
+    char first[24], last[24];
+    uint32_t named = r->n > 4 ? 1 : r->n;
+    for (uint32_t i = 0; i < named; i++)
+        buf_printf(into, "%s ", lanes_name(&m->lanes, r->lanes[i]));
+    if (named < r->n)
+        buf_printf(into, "and %u more ", r->n - named);
+    time_words(r->first_ns > x->at_ns ? r->first_ns - x->at_ns : 0, first);
+    time_words(r->last_ns > x->at_ns ? r->last_ns - x->at_ns : 0, last);
+    bool range = strcmp(first, last) != 0;
+    buf_printf(into, "%s after %s%s%s", r->says, first, range ? " to " : "", range ? last : "");
+}
+
+static void tell_unnoticed(const struct model *m, const struct incident *x, struct buf *into)
+{
+    uint32_t boot = x->node < m->lanes.n ? m->lanes.lanes[x->node].boot : 0;
+    const Orrery__Start *s = m->source.ops->start_of(m->source.ctx, x->node, boot);
+    const struct subject *of = s && s->n_instances ? subject_find(s->instances[0]->protocol) : NULL;
+    buf_printf(into, ": no node has noticed yet%s",
+               of && of->no_detector ? " (this protocol has no failure detector)" : "");
 }
 
 static const struct incident *incident_at(const struct model *m, uint32_t place)
@@ -186,16 +261,20 @@ bool story_tell(const struct model *m, uint32_t place, struct buf *into)
     buf_printf(into, "%s %s at %.3f s (e%" PRIu64 ")", lanes_name(&m->lanes, x->node), x->what,
                (double)x->at_ns / 1e9, x->entry);
     if (wrong)
-        buf_printf(into, " though it runs");
+        buf_printf(into, " although it is running");
     tell_belief(m, x, STORY_SUSPECTED, wrong ? ": by " : ": suspected by ", x->at_ns, into);
-    tell_belief(m, x, STORY_DEAD, "; called dead by ", x->at_ns, into);
+    tell_belief(m, x, STORY_DEAD, "; declared dead by ", x->at_ns, into);
+    for (uint32_t i = 0; i < x->n_reactions; i++) {
+        buf_printf(into, i || x->n_witnesses ? "; " : ": ");
+        tell_reaction(m, x, &x->reactions[i], into);
+    }
     if (x->over_ns && !wrong) {
         time_words(x->over_ns - x->at_ns, span);
         buf_printf(into, "; %s after %s", over_words(x), span);
     }
     tell_belief(m, x, STORY_CLEARED, "; trusted again by ",
                 x->over_ns && !wrong ? x->over_ns : x->at_ns, into);
-    if (!x->n_witnesses && !x->over_ns)
-        buf_printf(into, ": nobody has noticed yet");
+    if (!x->n_witnesses && !x->n_reactions && !x->over_ns)
+        tell_unnoticed(m, x, into);
     return true;
 }

@@ -352,7 +352,7 @@ static void enter(struct view *v)
     if (!because && v->options.source.ops->get(v->options.source.ctx, r->entry, &e))
         because = e.cause;
     if (!because) {
-        view_say(v, "Nothing is known that caused this.", true);
+        view_say(v, "This event has no recorded cause.", true);
         return;
     }
     view_select(v, because);
@@ -452,7 +452,7 @@ static void command_key(struct view *v, uint32_t key)
     case 'n':
     case 'N':
         if (v->find[0] && !view_find(v, key == 'n' ? -1 : 1))
-            view_say(v, "No more of that.", true);
+            view_say(v, "There are no more matches.", true);
         break;
     case VIEW_ENTER:
         enter(v);
@@ -498,7 +498,10 @@ static void render_rows(struct view *v, struct canvas *c, int y, int lines)
         scroll(v);
     size_t at = v->live ? live_top(v, lines) : model_index(m, v->top);
     const struct row *selected = v->live ? NULL : view_row(v);
-    layout_header(c, y - 1, g, m, selected ? selected->id : UINT64_MAX, v->chosen);
+    uint64_t row = selected ? selected->id : UINT64_MAX;
+    layout_header(c, 1, g, m, row, v->chosen);
+    if (y > 2)
+        layout_roles(c, 2, g, m, row);
     for (int end = y + lines; y < end; at++) {
         const struct row *r = model_row(m, at);
         if (!r && !v->live)
@@ -527,7 +530,8 @@ void view_render(struct view *v, struct canvas *c)
     int pane = c->height < 20 ? 2 : c->height < 30 ? 4 : c->height < 45 ? 7 : 10;
     int lines = c->height - 2 - 1 - pane - 1;
     pane_status(v, c, 0);
-    render_rows(v, c, 2, lines);
+    int roles = layout_has_roles(&v->model);
+    render_rows(v, c, 2 + roles, lines - roles);
     pane_rule(v, c, 2 + lines);
     if (v->live)
         pane_story(v, c, 3 + lines, pane);

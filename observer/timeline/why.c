@@ -243,7 +243,7 @@ static void choose(struct why_search *w, struct why *why)
         char detail[WHY_DETAIL_MAX];
         struct why_turn *first = &why->turns[0];
         memcpy(detail, first->detail, sizeof detail);
-        why_say(first->detail, sizeof first->detail, "%s%snobody recorded why", detail,
+        why_say(first->detail, sizeof first->detail, "%s%sthe cause was not recorded", detail,
                 *detail ? "; " : "");
     }
 }

@@ -43,4 +43,9 @@ struct why { /* First to last; the last one is the event itself. */
 bool timeline_why(struct timeline *t, uint64_t ordinal,
                   struct why *why); /* False: no such event. */
 
+/* The latest election, suspicion, crash, restart or violation that involves the node (0: any node).
+ * If there is none, the latest event that its protocol can explain, or else its latest mark. 0 if
+ * the node has reported nothing. */
+uint64_t timeline_turning_point(struct timeline *t, uint32_t node);
+
 #endif

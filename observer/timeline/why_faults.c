@@ -355,9 +355,9 @@ bool why_tell_charge(struct why_search *w, uint32_t node, uint64_t ns, struct wh
     if (!was || was->state != VIEW_IN_CHARGE)
         return false;
     if (was->term)
-        why_say(turn->detail, sizeof turn->detail, "it led term %" PRIu64, was->term);
+        why_say(turn->detail, sizeof turn->detail, "it was the leader in term %" PRIu64, was->term);
     else
-        why_say(turn->detail, sizeof turn->detail, "it was in charge");
+        why_say(turn->detail, sizeof turn->detail, "it was the leader");
     return true;
 }
 
@@ -368,7 +368,7 @@ static void exit_words(struct why_search *w, const struct entry *e, struct why_t
         return;
     const char *name = why_name(w, x->node);
     const char *did = x->unseen              ? "went out of reach"
-                      : x->lost_bytes        ? "lost its power"
+                      : x->lost_bytes        ? "lost power"
                       : x->signal == 9       ? "was killed"
                       : x->signal || x->code ? "crashed"
                                              : "ended";
@@ -378,10 +378,10 @@ static void exit_words(struct why_search *w, const struct entry *e, struct why_t
             : strrchr(did, ' ') ? strrchr(did, ' ') + 1
                                 : did);
     if (x->lost_bytes)
-        why_say(turn->detail, sizeof turn->detail,
-                "%" PRIu64 " bytes that it had written and not synced are gone", x->lost_bytes);
+        why_say(turn->detail, sizeof turn->detail, "%" PRIu64 " bytes of unsynced data were lost",
+                x->lost_bytes);
     else if (!why_tell_charge(w, x->node, e->head.mono_ns, turn) && !x->because)
-        why_say(turn->detail, sizeof turn->detail, "nobody asked it to");
+        why_say(turn->detail, sizeof turn->detail, "no command caused this");
     orrery__exit__free_unpacked(x, NULL);
 }
 
@@ -416,7 +416,7 @@ static const char *command_words(const Orrery__Command *c, struct why_nodes *who
     case ORRERY__COMMAND__VERB_HEAL:
         nodes_of(c->heal->nodes, c->heal->n_nodes, whom);
         *mark = "healed";
-        return "connected again";
+        return "reconnected";
     case ORRERY__COMMAND__VERB_LINK:
         whom->all[0] = c->link->from;
         whom->n = c->link->from > 0;
@@ -522,7 +522,7 @@ static void operator_words(struct why_search *w, const struct entry *e, struct w
         why_say(turn->head, sizeof turn->head, "%s %s told%.*s", names, were, (int)order.len,
                 (const char *)order.base);
     else
-        why_say(turn->head, sizeof turn->head, "This was commanded: %.*s", (int)line.len,
+        why_say(turn->head, sizeof turn->head, "You ran the command: %.*s", (int)line.len,
                 (const char *)line.base);
     bool led = *did && whom.n == 1 && why_tell_charge(w, whom.all[0], e->head.mono_ns, turn);
     if ((*did || link) && !led)
@@ -541,7 +541,7 @@ void why_fault(struct why_search *w, const struct entry *e, struct why_turn *tur
     if (e->head.body == ORRERY__EVENT__BODY_EXIT) {
         exit_words(w, e, turn);
     } else if (e->head.body == ORRERY__EVENT__BODY_SPAWN) {
-        why_say(turn->head, sizeof turn->head, "%s was started again", why_name(w, turn->node));
+        why_say(turn->head, sizeof turn->head, "%s was restarted", why_name(w, turn->node));
         why_say(turn->mark, sizeof turn->mark, "started");
     } else {
         operator_words(w, e, turn);

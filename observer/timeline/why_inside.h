@@ -185,6 +185,7 @@ bool why_disturbed(struct why_search *w, bool returns, const struct entry *befor
  * there are none for it. */
 void why_by_reasons(struct why_search *w, const struct entry *asked, struct why_reasons *all);
 void why_tell_reasons(struct why_search *w, const struct why_reasons *all, struct why *into);
+bool why_has_reason(struct why_search *w, const struct entry *e); /* A row has a sentence for it. */
 
 /* why_fields.c */
 uint64_t why_number(struct timeline *t, const struct entry *e, const char *name); /* 0: no such. */

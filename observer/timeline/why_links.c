@@ -187,7 +187,8 @@ static void tell_recovered(struct why_search *w, const struct entry *from, struc
     while (e.head.body != ORRERY__EVENT__BODY_START && why_read(w, e.previous, &e)) {
         uint64_t lsn = wire_number(e.head.payload, 2);
         if (e.head.body == ORRERY__EVENT__BODY_RECOVERED && lsn) {
-            why_say(turn->detail, sizeof turn->detail, "its disk had records up to %" PRIu64, lsn);
+            why_say(turn->detail, sizeof turn->detail, "it recovered its log up to record %" PRIu64,
+                    lsn);
             return;
         }
     }
@@ -222,7 +223,7 @@ void why_life(struct why_search *w, const struct entry *from)
     if (!why_read(w, began, &e))
         return;
     struct why_turn *turn = why_add(w, WHY_BEGAN, &e);
-    why_say(turn->head, sizeof turn->head, boot > 1 ? "%s was started again" : "%s was started",
+    why_say(turn->head, sizeof turn->head, boot > 1 ? "%s was restarted" : "%s was started",
             why_name(w, node));
     why_say(turn->mark, sizeof turn->mark, "started");
     turn->node = node;

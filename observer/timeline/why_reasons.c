@@ -103,6 +103,12 @@ static const struct reason *row_of(struct why_search *w, const struct entry *e)
     return NULL;
 }
 
+bool why_has_reason(struct why_search *w, const struct entry *e)
+{
+    const struct reason *row = row_of(w, e);
+    return row && row->mark;
+}
+
 /* --- the event behind it --- */
 
 static uint32_t node_asked(const char *pattern)

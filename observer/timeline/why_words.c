@@ -106,11 +106,11 @@ void why_tell_silence(struct why_search *w, const struct why_step *s, struct why
         why_say(turn->head, sizeof turn->head, "%s heard nothing from %s for %s", name,
                 why_name(w, f->silent), time);
     else if (f->silent_is[0])
-        why_say(turn->head, sizeof turn->head, "%s heard from no %s for %s", name, f->silent_is,
-                time);
+        why_say(turn->head, sizeof turn->head, "%s did not hear from any %s for %s", name,
+                f->silent_is, time);
     else
         why_say(turn->head, sizeof turn->head, "%s waited for %s", name, time);
-    why_say(turn->detail, sizeof turn->detail, "that is its time-out");
+    why_say(turn->detail, sizeof turn->detail, "its timeout expired");
     why_say(turn->mark, sizeof turn->mark, "silence");
 }
 
@@ -136,11 +136,11 @@ void why_tell_role(struct why_search *w, const struct why_step *s, struct why_tu
     if (s->means == ORRERY__MEANS__MEANS_IN_CHARGE)
         why_say(turn->head, sizeof turn->head, "%s became the %s", name, s->is);
     else if (s->means == ORRERY__MEANS__MEANS_TRYING)
-        why_say(turn->head, sizeof turn->head, "%s asked for votes", name);
+        why_say(turn->head, sizeof turn->head, "%s requested votes", name);
     else if (s->means == ORRERY__MEANS__MEANS_ASKING)
-        why_say(turn->head, sizeof turn->head, "%s asked who would vote for it", name);
+        why_say(turn->head, sizeof turn->head, "%s started a pre-vote", name);
     else if (led)
-        why_say(turn->head, sizeof turn->head, "%s no longer leads", name);
+        why_say(turn->head, sizeof turn->head, "%s stepped down as leader", name);
     else
         why_say(turn->head, sizeof turn->head, "%s went from %s to %s", name, s->was, s->is);
     if (s->reason[0] && s->from)
@@ -148,7 +148,7 @@ void why_tell_role(struct why_search *w, const struct why_step *s, struct why_tu
     else if (s->reason[0])
         why_say(turn->detail, sizeof turn->detail, "%s", s->reason);
     else if (s->term && led)
-        why_say(turn->detail, sizeof turn->detail, "it led term %" PRIu64, s->term);
+        why_say(turn->detail, sizeof turn->detail, "it was the leader in term %" PRIu64, s->term);
     else if (s->term)
         why_say(turn->detail, sizeof turn->detail, "in term %" PRIu64, s->term);
     why_say(turn->mark, sizeof turn->mark, "%s", why_wants_charge(s) ? "asks" : s->is);
@@ -177,16 +177,17 @@ void why_tell_quorum(struct why_search *w, const struct why_step *s, struct why_
     char names[100], refused[60] = "";
     why_names(w, &f->yes, s->node, names, sizeof names);
     if (yes > 0 && yes <= 4)
-        why_say(turn->head, sizeof turn->head, "%s said yes", names);
+        why_say(turn->head, sizeof turn->head, "%s voted yes", names);
     else
-        why_say(turn->head, sizeof turn->head, "%s said yes", count_word(yes));
+        why_say(turn->head, sizeof turn->head, "%s voted yes", count_word(yes));
     if (no > 0) {
         why_names(w, &f->no, s->node, names, sizeof names);
-        snprintf(refused, sizeof refused, "; %.40s said no", names);
+        snprintf(refused, sizeof refused, "; %.40s voted no", names);
     }
     if (yes < f->yes.n && all >= f->yes.n)
         why_say(turn->detail, sizeof turn->detail,
-                "with its own vote, %" PRIu32 " of %" PRIu32 "%s", f->yes.n, all, refused);
+                "counting its own vote, the candidate has %" PRIu32 " of %" PRIu32 "%s", f->yes.n,
+                all, refused);
     else
         why_say(turn->detail, sizeof turn->detail, "%s", *refused ? refused + 2 : "");
     why_say(turn->mark, sizeof turn->mark, "votes");
@@ -205,10 +206,10 @@ static void answer_words(const History__Complete *c, struct buf *into)
 {
     const History__Op *op = c->n_ops == 1 ? c->ops[0] : NULL;
     if (c->outcome != HISTORY__OUTCOME__OK || (op && op->failed))
-        buf_printf(into, c->outcome == HISTORY__OUTCOME__INFO ? "nobody knows whether it happened"
-                                                              : "it did not happen");
+        buf_printf(into, c->outcome == HISTORY__OUTCOME__INFO ? "the outcome is unknown"
+                                                              : "the operation failed");
     else if (op && op->absent)
-        buf_printf(into, "there is none");
+        buf_printf(into, "not found");
     else if (op && op->value.len)
         text_put(bytes_of(op->value.data, op->value.len < 40 ? op->value.len : 40), into);
     else if (op && op->number)
@@ -291,7 +292,7 @@ static void tell_outcome(struct why_search *w, const struct entry *e, const stru
         timeline_message(w->t, &input, &what);
         buf_printf(&what, " from %s", why_name(w, input.head.peer));
     } else {
-        buf_printf(&what, "what it was asked");
+        buf_printf(&what, "the request");
     }
     why_say(turn->head, sizeof turn->head, "%s %s %.*s", name, f->outcome, (int)what.len,
             (const char *)what.base);
@@ -299,10 +300,10 @@ static void tell_outcome(struct why_search *w, const struct entry *e, const stru
     if (f->reason[0])
         why_say(turn->detail, sizeof turn->detail, "%s", f->reason);
     else if (f->full && f->retry_ns)
-        why_say(turn->detail, sizeof turn->detail, "no place was left; the next comes free in %s",
-                time);
+        why_say(turn->detail, sizeof turn->detail,
+                "the limit was reached; the next slot is free in %s", time);
     else if (f->full)
-        why_say(turn->detail, sizeof turn->detail, "that was the last place");
+        why_say(turn->detail, sizeof turn->detail, "that request used the last slot");
     why_say(turn->mark, sizeof turn->mark, "%s", f->outcome);
     buf_free(&what);
 }
@@ -315,8 +316,7 @@ static void tell_deed(const struct why_facts *f, const char *name, bool deed, st
         why_say(turn->head, sizeof turn->head, "%s made a %s of %" PRIu64 " %s", name, f->name,
                 f->number, f->number_is);
     else if (strcmp(f->name + first, " done") == 0)
-        why_say(turn->head, sizeof turn->head, "%s is done with its %.*s", name, (int)first,
-                f->name);
+        why_say(turn->head, sizeof turn->head, "%s finished its %.*s", name, (int)first, f->name);
     else if (deed && f->index)
         why_say(turn->head, sizeof turn->head, "%s %s entry %" PRIu64, name, f->name, f->index);
     else
@@ -378,7 +378,7 @@ static bool tell_belief(struct why_search *w, const struct entry *e, struct why_
     if (told && is == ORRERY__MEANS__MEANS_SUSPECTED)
         why_say(turn->head, sizeof turn->head, "%s suspects %s", name, peer);
     else if (told && is == ORRERY__MEANS__MEANS_GONE)
-        why_say(turn->head, sizeof turn->head, "%s takes %s for dead", name, peer);
+        why_say(turn->head, sizeof turn->head, "%s declared %s dead", name, peer);
     else if (told && is == ORRERY__MEANS__MEANS_ALIVE)
         why_say(turn->head, sizeof turn->head, "%s trusts %s%s", name, peer,
                 means_of(machine, m->from) == ORRERY__MEANS__MEANS_UNHEARD ? "" : " again");
@@ -457,7 +457,7 @@ static void tell_wake(struct why_search *w, const struct entry *e, struct why_tu
     uint64_t due = wire_number(e->head.payload, 1), ns = e->head.mono_ns;
     char late[24];
     why_time(ns > due ? ns - due : 0, late);
-    why_say(turn->head, sizeof turn->head, "A timer of %s rang", why_name(w, e->node));
+    why_say(turn->head, sizeof turn->head, "A timer fired on %s", why_name(w, e->node));
     if (due && ns > due + WHY_LATE_NS)
         why_say(turn->detail, sizeof turn->detail, "%s late", late);
     why_say(turn->mark, sizeof turn->mark, "timer");
@@ -482,7 +482,7 @@ static void tell_record(struct why_search *w, const struct entry *e, struct why_
         break;
     case ORRERY__EVENT__BODY_DURABLE:
         why_time(wire_number(p, 3), time);
-        why_say(turn->head, sizeof turn->head, "%s had record %" PRIu64 " on disk", name, lsn);
+        why_say(turn->head, sizeof turn->head, "%s synced record %" PRIu64 " to disk", name, lsn);
         if (wire_number(p, 3))
             why_say(turn->detail, sizeof turn->detail, "the sync took %s", time);
         why_say(turn->mark, sizeof turn->mark, "synced");
@@ -490,10 +490,11 @@ static void tell_record(struct why_search *w, const struct entry *e, struct why_
     default:
         why_say(turn->head, sizeof turn->head,
                 wire_number(p, 3) ? "%s deleted record %" PRIu64 " from its log"
-                                  : "%s deleted what lies below record %" PRIu64,
+                                  : "%s deleted everything before record %" PRIu64,
                 name, lsn);
         why_say(turn->detail, sizeof turn->detail,
-                wire_number(p, 3) ? "and all that came behind it" : "a snapshot stands for it");
+                wire_number(p, 3) ? "along with all later records"
+                                  : "a snapshot replaces those records");
         why_say(turn->mark, sizeof turn->mark, "deleted");
         break;
     }

@@ -4,6 +4,7 @@
 #include "base/must.h"
 #include "cluster/units.h"
 #include "timeline/view.h"
+#include "timeline/why.h"
 #include "viewers/acts.h"
 #include "viewers/filter.h"
 #include "viewers/reasons.h"
@@ -225,9 +226,16 @@ static void ask_why(struct viewer *v, uint64_t ask, const Orrery__WhyAsk *asked)
 {
     Orrery__Tell tell = ORRERY__TELL__INIT;
     tell.kind_case = ORRERY__TELL__KIND_WHY;
-    tell.why = reasons_of(v->of->timeline, asked->event);
+    struct timeline *t = v->of->timeline;
+    uint64_t event = asked->event ? asked->event : timeline_turning_point(t, asked->node);
+    if (!event) {
+        viewer_refuse(v, ask,
+                      "there are no events to explain yet; 'orrery status' lists the nodes");
+        return;
+    }
+    tell.why = reasons_of(t, event);
     if (!tell.why) {
-        refuse_event(v, ask, asked->event);
+        refuse_event(v, ask, event);
         return;
     }
     viewer_tell(v, ask, &tell);

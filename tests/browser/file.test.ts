@@ -23,7 +23,7 @@ describe.runIf(bin !== '')('a page that carries its run', () => {
         const [recording, page] = [join(folder, `${lab}.orr`), join(folder, `${lab}.html`)];
         expect(orrery('run', lab, '--sim', '--headless', '--record', recording).status).toBe(0);
         const done = orrery('export', recording, '--to', 'html', '-o', page);
-        expect(done.stderr).toContain('for any browser');
+        expect(done.stderr).toContain('as a page of');
         expect(done.status).toBe(0);
         return page;
     }

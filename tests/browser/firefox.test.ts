@@ -36,7 +36,7 @@ describe.runIf(site !== '' && executablePath !== '')('a site in Firefox', () => 
 
         await page.getByRole('button', { name: 'Share' }).click();
         const link = await page.getByRole('dialog').getByText(/#\/link\//).innerText();
-        expect(own?.orrery('open', link, '--headless', '--no-record')).toContain('is the run of the link, to the bit');
+        expect(own?.orrery('open', link, '--headless', '--no-record')).toContain('reproduces the run in the link exactly');
         expect(complaints).toEqual([]);
     });
 });

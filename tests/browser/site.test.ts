@@ -171,7 +171,7 @@ describe.runIf(site !== '')('a site of plain files', () => {
         await page.keyboard.press('Escape');
         const given = await link(page);
         expect(given.startsWith(`${served.address}#/link/`)).toBe(true);
-        expect(own?.orrery('open', given, '--headless', '--no-record')).toContain('is the run of the link, to the bit');
+        expect(own?.orrery('open', given, '--headless', '--no-record')).toContain('reproduces the run in the link exactly');
 
         const installed = await open(browser, desk, 'light');
         await visit(installed.page, address, new URL(given).hash);

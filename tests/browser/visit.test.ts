@@ -60,7 +60,7 @@ describe.runIf(bin !== '')('a visitor', () => {
         await page.getByRole('button', { name: 'Export' }).click();
         const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Web page' }).click()]);
         expect(file.suggestedFilename()).toBe(`${name}.html`);
-        await page.getByText(/events in .* MB, for any browser/).waitFor();
+        await page.getByText(/events as a page of .* MB/).waitFor();
         await page.keyboard.press('Escape');
         await page.getByRole('dialog').waitFor({ state: 'detached' });
         terminal.end('SIGKILL');

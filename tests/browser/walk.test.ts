@@ -135,7 +135,7 @@ describe.runIf(own)('every lab is walked', () => {
 
     it('which is handed in with its run as one page, for who has no observer', async () => {
         const file = join(state, 'anna.html');
-        expect(orrery('notebook', '--export', file, '--name', 'Anna <b>')).toContain('any browser opens it');
+        expect(orrery('notebook', '--export', file, '--name', 'Anna <b>')).toContain('It opens in any browser');
         const { context, page, complaints } = await open(browser, hand, 'light');
         await page.goto(`file://${file}`);
         const heading = page.getByRole('heading', { name: 'Notebook of Anna <b>' });

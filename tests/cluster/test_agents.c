@@ -388,7 +388,7 @@ static void says_what_it_does_not_know(struct lab *l)
         from = lab_wait(l, from, "receive node=n1", line, sizeof line) + 1;
         snprintf(ordinal, sizeof ordinal, "e%llu", (unsigned long long)from - 1);
         assert_int_equal(LAB_RUN(l, text, "show", ordinal), 0);
-        if (strstr(text, "by two clocks, which may be off each other by"))
+        if (strstr(text, "measured with two clocks, which may differ by up to"))
             return;
         /* Those that are on n1's own clock say nothing of the kind, or the test's time is over. */
         assert_non_null(strstr(text, "n1 received"));

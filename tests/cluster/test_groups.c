@@ -184,7 +184,7 @@ static void clusters_side_by_side(void **state)
         fail_msg("%s", why);
     assert_true(drive_until(d, all_heard, &apart, LAB_DEADLINE_MS));
     assert_int_equal(drive_act(d, "add --group middle", why, sizeof why) < 0, true);
-    assert_string_equal(why, "there is no group 'middle', only: left, right");
+    assert_string_equal(why, "there is no group 'middle'; the groups are: left, right");
     assert_int_equal(drive_act(d, "add --group right", why, sizeof why), 0);
     assert_true(drive_until(d, fifth_heard, &apart, LAB_DEADLINE_MS));
     struct cluster *c = drive_cluster(d);

@@ -89,9 +89,9 @@ static void a_notebook_is_handed_in_as_one_page(void **state)
     struct buf carried = {0};
     (void)state;
     assert_int_equal(LAB_RUN(&student, text, "notebook"), 0);
-    expect("Nothing yet.");
+    expect("Your notebook is empty.");
     assert_int_equal(LAB_RUN(&student, text, "notebook", "--export", in_home("anna.html")), 2);
-    expect("orrery: there is no recording to go with your notebook");
+    expect("orrery: there is no recording to include with your notebook");
     assert_int_equal(LAB_RUN(&student, text, "notebook", "--name", "Anna"), 2);
 
     copy(OLD "heartbeat.orr", in_home("calm.orr"), SIZE_MAX);
@@ -131,7 +131,7 @@ static void a_notebook_moves_as_a_file(void **state)
 {
     (void)state;
     assert_int_equal(LAB_RUN(&student, text, "notebook", "--save", in_home("mine.notebook")), 0);
-    expect("has your notebook (2 predictions)");
+    expect(" (2 predictions)");
     struct buf saved = read_file(in_home("mine.notebook"));
     assert_int_equal(unlink(in_home("orrery/notebook")), 0);
     predict("second", "");
@@ -157,11 +157,11 @@ static void a_notebook_moves_as_a_file(void **state)
     buf_free(&again);
 
     assert_int_equal(LAB_RUN(&student, text, "notebook", "--add", in_home("calm.orr")), 2);
-    expect("there is no prediction in");
+    expect("contains no predictions");
     assert_int_equal(LAB_RUN(&student, text, "notebook", "--add", in_home("none")), 2);
     expect("cannot read");
     assert_int_equal(LAB_RUN(&student, text, "notebook", "--save", in_home("calm.orr")), 2);
-    expect("is no notebook");
+    expect("is not a notebook");
 }
 
 /* In this order in the table. */
@@ -202,7 +202,7 @@ static void a_gallery_shows_what_was_handed_in(void **state)
         words[i + 2] = paths[i];
     }
     assert_int_equal(lab_run(&student, text, sizeof text, words), 1);
-    expect("3 of 9 files could not be read: the index says why");
+    expect("3 of 9 files could not be read; the index page gives the reasons");
 
     struct buf index = read_file(in_home("site/index.html"));
     buf_append(&index, bytes_of("", 1));

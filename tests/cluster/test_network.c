@@ -158,7 +158,7 @@ static void an_election_is_stepped_through(void **state)
     lab_wait(&l, hold, "held kind=RequestVote", NULL, 0);
     do
         assert_int_equal(LAB_RUN(&l, text, "status"), 0);
-    while (!strstr(text, "4 messages are held back, and time stands still") ||
+    while (!strstr(text, "4 messages are being held, and time is stopped") ||
            !strstr(text, "RequestVote"));
     /* The candidate takes this behind the word that time stands still. */
     lab_wait(&l, LAB_DO(&l, "set", other, "heartbeat_ms=70"), "setting", first, sizeof first);

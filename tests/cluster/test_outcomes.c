@@ -44,13 +44,15 @@ static void an_order_says_what_became_of_it(void **state)
     lab_wait(l, 1, "raft.Committed node=n1", NULL, 0); /* Those who are asked know who leads. */
     lab_wait(l, 1, "raft.Committed node=n2", NULL, 0);
     assert_int_equal(LAB_RUN(l, text, "do", "n2", "transfer", "n9"), 1);
-    says(text, "refused it: who is to lead does not vote");
+    says(text, "rejected the command: who is to lead does not vote");
     assert_int_equal(LAB_RUN(l, text, "do", "n1", "members", "some"), 1);
-    says(text, "orrery: n1 refused it: expected a list of nodes, such as: n1 n2 n3 learners n4");
+    says(
+        text,
+        "orrery: n1 rejected the command: expected a list of nodes, such as: n1 n2 n3 learners n4");
     if (LAB_RUN(l, text, "do", "n1", "transfer", "n2") != 0)
         fail_msg("%s", text);
     assert_int_equal(LAB_RUN(l, text, "status"), 0);
-    says(text, "  leads  votes");
+    says(text, "  leader ");
     assert_int_equal(LAB_RUN(l, text, "status", "--json"), 0);
     const char *second = strstr(text, "\"name\":\"n2\"");
     assert_non_null(second);
@@ -69,7 +71,7 @@ static void an_order_says_what_became_of_it(void **state)
     if (LAB_RUN(l, text, "do", "n1", "members", "n1", "n2", "n4", "learners", "n3") != 0)
         fail_msg("%s", text);
     assert_int_equal(LAB_RUN(l, text, "status"), 0);
-    says(strstr(text, "\nn3"), "  learns, without a vote\nn4");
+    says(strstr(text, "\nn3"), "  learner (no vote)\nn4");
     assert_int_equal(lab_end(l), 0);
 }
 
@@ -81,16 +83,16 @@ static void a_run_that_is_over_still_answers(void **state)
     assert_int_equal(LAB_RUN(l, text, "run", "wal", "--headless", "--sim", "--seed", "7", "--flaw",
                              "ack-before-sync"),
                      1);
-    const char *at = strstr(text, "refuted  ");
+    const char *at = strstr(text, "failed       ");
     assert_non_null(at);
     while (*at && (strncmp(at, " e", 2) != 0 || !isdigit((unsigned char)at[2])))
         at++;
     snprintf(event, sizeof event, "%.*s", (int)strspn(at + 1, "e0123456789"), at + 1);
     assert_int_equal(LAB_RUN(l, text, "show", event), 0);
-    says(text, "is not on any more: this is of its recording, ");
+    says(text, "has ended, so this answer comes from its recording, ");
     says(text, event);
     assert_int_equal(LAB_RUN(l, text, "show", event, "--causes"), 0);
-    says(text, " events led to it, and it led to ");
+    says(text, " events led to this event, and it led to ");
     assert_int_equal(LAB_RUN(l, text, "why", event), 0);
     assert_int_equal(LAB_RUN(l, text, "recordings"), 0);
     snprintf(name, sizeof name, "%.*s", (int)strcspn(text, " "), text);
@@ -140,7 +142,7 @@ static void labs_are_played_from_where_they_lie(void **state)
     says(text, "first-week ");
     says(text, "extra ");
     says(text, "heartbeat ");
-    says(text, "second-week cannot be played: orrery labs check ");
+    says(text, "second-week has errors; 'orrery labs check ");
     snprintf(path, sizeof path, "%s/second-week/lab.yaml", course);
     assert_int_equal(LAB_RUN(l, text, "labs", "check", path), 1);
     says(text, "name is 'third-week': expected second-week, the name of the lab's folder");

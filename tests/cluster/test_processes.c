@@ -55,7 +55,7 @@ static void a_killed_node_is_suspected_by_all(void **state)
     assert_true(lab_wait(l, kill, "move node=n3 of=2 to=2", NULL, 0) > exit);
     assert_true(gone_in_time(l->pids[1]));
     assert_int_equal(LAB_RUN(l, line, "kill", "n2"), 1);
-    assert_string_equal(line, "orrery: n2 is killed\n");
+    assert_string_equal(line, "orrery: n2 is killed, so this command does not apply to it\n");
 }
 
 static void a_paused_node_is_suspected_and_trusted_again(void **state)
@@ -70,7 +70,7 @@ static void a_paused_node_is_suspected_and_trusted_again(void **state)
     LAB_DO(l, "resume", "n3");
     waits_for_trust(l, suspected, "n1", "3");
     assert_int_equal(LAB_RUN(l, text, "resume", "n3"), 1);
-    assert_string_equal(text, "orrery: n3 is running\n");
+    assert_string_equal(text, "orrery: n3 is running, so this command does not apply to it\n");
     for (int i = 0; i < 20; i++) { /* However soon one follows the other. */
         LAB_DO(l, "pause", "n3");
         LAB_DO(l, "resume", "n3");
@@ -134,7 +134,7 @@ static void nodes_are_added_and_removed(void **state)
         lab_wait(l, remove, pattern, NULL, 0);
     }
     assert_int_equal(LAB_RUN(l, text, "kill", "n6"), 1);
-    assert_string_equal(text, "orrery: there is no n6: the cluster has n1 to n5\n");
+    assert_string_equal(text, "orrery: there is no node n6; the cluster has n1 to n5\n");
 }
 
 /* However the observer ends, its nodes end too: the paused ones first of all. */
@@ -209,7 +209,7 @@ static void two_runs_live_side_by_side(void **state)
     lab_begin(&other, three);
     assert_string_not_equal(l->run, other.run);
     assert_int_equal(LAB_RUN(l, text, "status"), 2);
-    assert_non_null(strstr(text, "2 runs are on: say which by --run, one of"));
+    assert_non_null(strstr(text, "2 runs are active; choose one with --run:"));
     assert_non_null(strstr(text, l->run));
     assert_non_null(strstr(text, other.run));
     assert_int_equal(LAB_RUN(l, text, "kill", "n1", "--run", other.run), 0);

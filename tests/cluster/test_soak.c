@@ -189,7 +189,7 @@ static void act(struct soak *s, const char *line)
         list[n++] = word;
     /* Among faults a transfer may find no leader, or be given up (dissertation, 3.10). */
     if (lab_run(&s->lab, text, sizeof text, list) != 0 && !strstr(text, "no leader is known") &&
-        !strstr(text, "nothing came of it"))
+        !strstr(text, "the command had no effect"))
         fail_msg("orrery %s: %s", line, text);
 }
 

@@ -78,13 +78,14 @@ static void a_client_sets_the_pace(void **state)
     uint64_t slow = LAB_DO(&l, "pace", "0.5");
     int client = client_of(&l);
     set(client, "a", "1");
-    lab_wait(&l, slow + 1, "operator line=\"pace 1, for a client is connected to n1\"", NULL, 0);
+    lab_wait(&l, slow + 1, "operator line=\"pace 1, because a client is connected to n1\"", NULL,
+             0);
     assert_int_equal(LAB_RUN(&l, text, "pace", "0.1"), 1);
-    assert_string_equal(text,
-                        "orrery: a client is connected to n1 and lives in real time: the pace "
-                        "stays 1 until it is gone\n");
+    assert_string_equal(text, "orrery: a client is connected to n1 and runs in real time, so the "
+                              "pace must stay at 1 until it disconnects\n");
     assert_int_equal(LAB_RUN(&l, text, "do", "n1", "chekpoint"), 1);
-    assert_string_equal(text, "orrery: kv knows no order 'chekpoint', only: checkpoint\n");
+    assert_string_equal(text,
+                        "orrery: kv has no command 'chekpoint'; its commands are: checkpoint\n");
     LAB_DO(&l, "do", "n1", "checkpoint");
     lab_wait(&l, slow + 1, "kv.Checkpoint", NULL, 0);
     close(client);

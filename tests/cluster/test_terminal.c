@@ -144,7 +144,7 @@ static void kills_and_reads(void **state)
     }
     wait_for(&d, "3 of 3 alive");
     wait_for(&d, "received in"); /* Beats go round. */
-    wait_for(&d, "Press 2 and then k");
+    wait_for(&d, "Try .kill n2.");
     assert_int_equal(left_behind(&d), 4);
     tmux(&d, "send-keys 2 k");
     wait_for(&d, "kill n2");
@@ -162,7 +162,7 @@ static void kills_and_reads(void **state)
     tmux(&d, "send-keys c");
     wait_for(&d, "events led to it");
     tmux(&d, "send-keys Escape Escape r");
-    wait_for(&d, "n2 runs again: life 2");
+    wait_for(&d, "n2 restarted .incarnation 2");
     wait_for(&d, "trusted again by");
     tmux(&d, "send-keys q");
     wait_for(&d, "ended with 0");

@@ -44,33 +44,41 @@ static void says(struct lab *l, const char *sentence, const char *const *words)
 static void misuse_is_told_in_a_sentence(void **state)
 {
     struct lab *l = *state;
-    SAYS(l, "there is no command 'kil': did you mean kill?", "kil", "n2");
-    SAYS(l, "there is no command 'frobnicate': 'orrery --help' shows those there are",
-         "frobnicate");
+    SAYS(l, "there is no command 'kil'; did you mean kill?", "kil", "n2");
+    SAYS(l, "there is no command 'frobnicate'; 'orrery --help' lists the commands", "frobnicate");
     SAYS(l,
-         "a site is compiled from Orrery's sources: in their folder, type './orrery site FOLDER' "
-         "('orrery gallery FOLDER' writes recorded pages from here)",
+         "the site is built from Orrery's source code, so run './orrery site FOLDER' in the source "
+         "folder; to publish recorded pages instead, use 'orrery gallery FOLDER'",
          "site", "lab");
-    SAYS(l, "kill needs NODES: for example 'orrery kill n2'", "kill");
-    SAYS(l, "nothing is running: start a cluster with 'orrery sandbox heartbeat'", "kill", "n2");
-    SAYS(l, "nothing is running: start a cluster with 'orrery sandbox heartbeat'", "status");
-    SAYS(l, "no run named calm-otter is on: 'orrery runs' shows those that are", "status", "--run",
-         "calm-otter");
-    SAYS(l, "a run has a name like calm-otter: 'orrery runs' shows them", "status", "--run",
-         "../x");
-    SAYS(l, "status has no flag --jsn: did you mean --json?", "status", "--jsn");
-    SAYS(l, "sandbox needs a protocol: for example 'orrery sandbox heartbeat'", "sandbox");
-    SAYS(l, "there is no protocol 'hartbeat': did you mean heartbeat?", "sandbox", "hartbeat");
-    SAYS(l, "'many' is no whole number for --nodes", "sandbox", "heartbeat", "--nodes", "many");
+    SAYS(l, "kill needs NODES, as in 'orrery kill n2'", "kill");
+    SAYS(l, "nothing is running; start a cluster with 'orrery sandbox heartbeat'", "kill", "n2");
+    SAYS(l, "nothing is running; start a cluster with 'orrery sandbox heartbeat'", "status");
+    SAYS(l, "there is no active run named calm-otter; 'orrery runs' lists the active runs",
+         "status", "--run", "calm-otter");
+    SAYS(l,
+         "--run needs the name of a run, such as calm-otter; 'orrery runs' lists the active runs",
+         "status", "--run", "../x");
+    SAYS(l, "status has no flag --jsn; did you mean --json?", "status", "--jsn");
+    SAYS(l,
+         "sandbox needs a protocol, as in 'orrery sandbox heartbeat'; 'orrery sandbox --help' "
+         "lists them",
+         "sandbox");
+    SAYS(l, "there is no protocol 'hartbeat'; did you mean heartbeat?", "sandbox", "hartbeat");
+    SAYS(l, "--nodes needs a whole number, not 'many'", "sandbox", "heartbeat", "--nodes", "many");
     SAYS(l, "a cluster on one machine can have 1 to 4096 nodes: use --sim for more", "sandbox",
          "heartbeat", "--nodes", "5000");
     SAYS(l, "--level takes full, summary or off, not 'loud'", "sandbox", "heartbeat", "--level",
          "loud");
-    SAYS(l, "show needs an event: for example 'orrery show e1323'", "show");
-    SAYS(l, "why needs an event: for example 'orrery why e1323'", "why");
-    SAYS(l, "an event is written e1323", "why", "n2");
-    SAYS(l, "a recording or a run, not both", "why", "e1", "calm-otter.orr", "--run", "calm-otter");
-    SAYS(l, "completion needs the shell: bash, zsh or fish", "completion", "ksh");
+    SAYS(l, "show needs an event, as in 'orrery show e1323'; 'orrery timeline --all' lists events",
+         "show");
+    SAYS(l, "nothing is running; start a cluster with 'orrery sandbox heartbeat'", "why");
+    SAYS(l, "there is no command 'quit'; did you mean end?", "quit");
+    SAYS(l, "there is no command 'raft'; did you mean 'orrery run raft' or 'orrery sandbox raft'?",
+         "raft");
+    SAYS(l, "'n2' is not an event; events are written like e1323", "show", "n2");
+    SAYS(l, "give either a recording or --run, not both", "why", "e1", "calm-otter.orr", "--run",
+         "calm-otter");
+    SAYS(l, "completion needs the name of a shell: bash, zsh or fish", "completion", "ksh");
 }
 
 static void what_a_node_refuses_is_told(void **state)
@@ -254,7 +262,7 @@ static void an_event_can_be_shown_with_its_causes(void **state)
     snprintf(line, sizeof line, "caused by e%llu", (unsigned long long)sent);
     assert_non_null(strstr(text, line));
     assert_int_equal(LAB_RUN(l, text, "show", event, "--causes"), 0);
-    assert_non_null(strstr(text, " events led to it, and it led to "));
+    assert_non_null(strstr(text, " events led to this event, and it led to "));
     assert_int_equal(LAB_RUN(l, text, "show", event, "--causes", "--json"), 0);
     snprintf(line, sizeof line, "{\"ordinal\":%llu,", (unsigned long long)sent);
     assert_non_null(strstr(text, line));

@@ -99,7 +99,7 @@ static void a_failure_can_be_replayed(void **state)
     (void)state;
     assert_int_equal(run("sim kv --seeds 6 --jobs 1 --flaw ack-before-sync --shrink"), 1);
     assert_true(ends_with(" failed\n"));
-    assert_non_null(strstr(output, "what is left of its faults:"));
+    assert_non_null(strstr(output, "faults that remain after shrinking:"));
     word_after("replay: orrery ", replay, sizeof replay);
     word_after("recording: ", recording, sizeof recording);
     assert_int_equal(run(replay), 1);
@@ -129,7 +129,7 @@ static void recordings_of_old_live_on(void **state)
         (void)snprintf(line, sizeof line, "fork %s/%s.orr --at 900ms --headless --no-record",
                        folder_of_old, names[i]);
         assert_int_equal(run(line), 0);
-        assert_non_null(strstr(output, "to the bit"));
+        assert_non_null(strstr(output, "is identical to"));
     }
 }
 
@@ -161,7 +161,7 @@ static void nonsense_is_refused(void **state)
     assert_int_equal(run("figure raft --trials many"), 2);
     assert_int_equal(run("figure rate-limiting --json"), 0);
     assert_int_equal(run("sim --help"), 0);
-    assert_non_null(strstr(output, "examples:"));
+    assert_non_null(strstr(output, "Examples:"));
 }
 
 static int make_folder(void **state)
@@ -203,7 +203,7 @@ static void histories_of_runs_are_judged(void **state)
         (void)snprintf(line, sizeof line, "export %s/history.orr --to jepsen -o %s/history.edn",
                        folder, folder);
         assert_int_equal(run(line), 0);
-        assert_non_null(strstr(output, "operations, for 'orrery check'"));
+        assert_non_null(strstr(output, "operations for 'orrery check'"));
         (void)snprintf(line, sizeof line, "check %s/history.edn --json", folder);
         assert_int_equal(run(line), runs[i].code);
         assert_non_null(

@@ -187,7 +187,7 @@ static void test_forgotten(void **state)
         run_fork(&fork, p, NULL, 2000);
         assert_true(fork.told);
         assert_false(fork.up);
-        assert_non_null(strstr(fork.sentence, "not the past of"));
+        assert_non_null(strstr(fork.sentence, "this run differs from"));
         past_free(p);
     }
     close_source(&s);
@@ -229,7 +229,7 @@ static void test_refused(void **state)
     struct source s = open_source(first.path);
     assert_null(past_new(s.view, timeline_view_newest_ns(s.view), "",
                          (struct past_end){9000 * MS, 0}, why, sizeof why));
-    assert_non_null(strstr(why, "did not get as far"));
+    assert_non_null(strstr(why, "has not reached"));
     close_source(&s);
 
     struct timeline_options o = {0};
@@ -245,7 +245,7 @@ static void test_refused(void **state)
     s.timeline = timeline_new(&o, why, sizeof why);
     s.view = timeline_view_new(s.timeline);
     assert_null(past_new(s.view, MS, "", (struct past_end){0}, why, sizeof why));
-    assert_non_null(strstr(why, "does not say"));
+    assert_non_null(strstr(why, "does not record how"));
     close_source(&s);
 }
 

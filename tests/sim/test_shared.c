@@ -220,7 +220,7 @@ static void test_other(void **state)
     run(&opened, &o, "opened");
     assert_true(opened.told);
     assert_false(opened.up);
-    assert_non_null(strstr(opened.sentence, "not the run of the link"));
+    assert_non_null(strstr(opened.sentence, "differs from the one in the link"));
     past_free(p);
     buf_free(&link);
 }
@@ -256,7 +256,7 @@ static void test_refused(void **state)
     s.view = timeline_view_new(s.timeline);
     const struct shared_of of = {.view = s.view};
     assert_false(shared_make(&of, &link, why, sizeof why));
-    assert_non_null(strstr(why, "only simulated runs fit into a link"));
+    assert_non_null(strstr(why, "only simulated runs can be shared as a link"));
     assert_int_equal(link.len, 0);
     close_source(&s);
 }

@@ -44,7 +44,7 @@ static bool names_an_event(const char *text)
 
 static void is_a_reason(const char *lab, const Orrery__Turn *t)
 {
-    static const char *const logs[] = {" received ", "nobody recorded why", "{", " -> "};
+    static const char *const logs[] = {" received ", "the cause was not recorded", "{", " -> "};
     char all[400];
     snprintf(all, sizeof all, "%s (%s)", t->head, t->detail);
     if (names_an_event(all) || !*t->head || !*t->mark)

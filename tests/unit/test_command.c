@@ -107,6 +107,20 @@ static void lines_are_normalized(void **state)
     line_becomes("do n1 put it\\'s", "do n1 put 'it'\\''s'");
 }
 
+static void other_spellings_become_the_original(void **state)
+{
+    (void)state;
+    line_becomes("kill 2", "kill n2");
+    line_becomes("crash 3 1", "kill n1,n3");
+    line_becomes("pause 1,4-6", "pause n1,n4-n6");
+    line_becomes("link 1 2 --loss 10%", "link n1 n2 --loss 10%");
+    line_becomes("cut n1 n2", "cut n1/n2");
+    line_becomes("cut n1 / n2 --one-way", "cut n1/n2 --one-way");
+    line_becomes("partition 1,2 3-5", "cut n1,n2/n3-n5");
+    line_becomes("disk n1 --repair", "disk n1 --well");
+    line_becomes("query 1 5 x", "ask n1 5 x"); /* The second number is an argument. */
+}
+
 static void refused(const char *line, const char *sentence)
 {
     char why[300] = "";
@@ -119,43 +133,54 @@ static void refused(const char *line, const char *sentence)
 static void refusals_say_what_is_possible(void **state)
 {
     (void)state;
-    refused("kil n2", "there is no command 'kil': did you mean kill?");
-    refused("frobnicate",
-            "there is no command 'frobnicate': 'orrery --help' shows those there are");
-    refused("kill", "kill needs NODES: for example 'orrery kill n2'");
-    refused("kill 2", "'2' names no nodes: write n2, n1,n3, n1-n5 or all");
-    refused("kill n0", "'n0' names no nodes: write n2, n1,n3, n1-n5 or all");
-    refused("kill n5-n2", "'n5-n2' names no nodes: write n2, n1,n3, n1-n5 or all");
-    refused("kill n1-n99999", "'n1-n99999' names no nodes: write n2, n1,n3, n1-n5 or all");
-    refused("kill n2 and n3", "kill does not know what to do with 'and'");
-    refused("kill n2 all", "kill does not know what to do with 'all'");
-    refused("kill n2 --hard", "kill has no flags, so --hard means nothing to it");
-    refused("power n2 --loose all", "power has no flag --loose: did you mean --lose?");
+    refused("kil n2", "there is no command 'kil'; did you mean kill?");
+    refused("frobnicate", "there is no command 'frobnicate'; 'orrery --help' lists the commands");
+    refused("kill", "kill needs NODES, as in 'orrery kill n2'");
+    refused("kill 0", "'0' is not a node or a list of nodes; write n2, n1,n3, n1-n5 or all");
+    refused("do n3 -- n1", "'n1' looks like a node; put all nodes in one list");
+    refused("hold n1,n2", "'n1,n2' names 2 nodes; name just one, such as n1");
+    refused("cut n1 n2 n3", "cut takes exactly two sides, so 'n3' is one too many; use commas "
+                            "within a side, as in 'cut n1 n2,n3'");
+    refused("kill n0", "'n0' is not a node or a list of nodes; write n2, n1,n3, n1-n5 or all");
+    refused("kill n5-n2",
+            "'n5-n2' is not a node or a list of nodes; write n2, n1,n3, n1-n5 or all");
+    refused("kill n1-n99999",
+            "'n1-n99999' is not a node or a list of nodes; write n2, n1,n3, n1-n5 or all");
+    refused("kill n2 and n3",
+            "kill got an unexpected argument, 'and'; add --help to see the usage");
+    refused("kill n2 all", "kill got an unexpected argument, 'all'; add --help to see the usage");
+    refused("kill n2 --hard", "kill takes no flags, so remove --hard");
+    refused("power n2 --loose all", "power has no flag --loose; did you mean --lose?");
     refused("power n2 --lose some", "--lose takes all|random|half, not 'some'");
-    refused("cut clients/n1", "'clients' names no nodes: write n2, n1,n3, n1-n5 or all");
-    refused("kill clients", "'clients' names no nodes: write n2, n1,n3, n1-n5 or all");
-    refused("cut n1", "'n1' does not say between whom: write n1,n2/n3");
-    refused("link n1 n2", "link needs to be told what: for example "
-                          "'orrery link n1 n2 --delay 200ms --loss 10%'");
-    refused("link n1 n2 --one-way", "link needs to be told what: for example "
-                                    "'orrery link n1 n2 --delay 200ms --loss 10%'");
+    refused("cut clients/n1",
+            "'clients' is not a node or a list of nodes; write n2, n1,n3, n1-n5 or all");
+    refused("kill clients",
+            "'clients' is not a node or a list of nodes; write n2, n1,n3, n1-n5 or all");
+    refused("cut n1",
+            "cut needs two sides, but got only 'n1'; write 'cut n1 n2' or 'cut n1,n2/n3'");
+    refused("link n1 n2",
+            "link needs at least one flag, as in 'orrery link n1 n2 --delay 200ms --loss 10%'");
+    refused("link n1 n2 --one-way",
+            "link needs at least one flag, as in 'orrery link n1 n2 --delay 200ms --loss 10%'");
     refused("link n1 n2 --delay -5ms", "--delay cannot be negative");
     refused("link n1 n2 --delay soon",
-            "'soon' is no duration for --delay: write 200ms, 5s or 1.5us");
-    refused("link n1 n2 --delay 50", "'50' is no duration for --delay: write 200ms, 5s or 1.5us");
-    refused("link n1 n2 --delay", "--delay needs DURATION behind it");
-    refused("link n1 n2 --loss 150%", "'150%' is no share for --loss: write 10% or 0.1");
-    refused("link n1 n2 --loss 1% --loss 2%", "--loss is given twice");
-    refused("break n1 --then kill",
-            "break needs --at PATTERN: for example 'orrery break n2 --at 'durable log=wal' "
-            "--then power'");
-    refused("ask n1,n2 GET x", "one node is asked at a time: for example 'orrery ask n1 SET x 1'");
-    refused("ask all GET x", "one node is asked at a time: for example 'orrery ask n1 SET x 1'");
-    refused("pace fast", "'fast' is no number from 0 to 1000 for the pace");
-    refused("pace nan", "'nan' is no number from 0 to 1000 for the pace");
+            "'soon' is not a valid duration for --delay; write 200ms, 5s or 1.5us");
+    refused("link n1 n2 --delay 50",
+            "'50' is not a valid duration for --delay; write 200ms, 5s or 1.5us");
+    refused("link n1 n2 --delay", "--delay must be followed by DURATION");
+    refused("link n1 n2 --loss 150%",
+            "'150%' is not a valid fraction for --loss; write 10% or 0.1");
+    refused("link n1 n2 --loss 1% --loss 2%", "--loss was given twice");
+    refused(
+        "break n1 --then kill",
+        "break needs --at PATTERN, as in 'orrery break n2 --at 'durable log=wal' --then power'");
+    refused("ask n1,n2 GET x", "ask takes exactly one node, as in 'orrery ask n1 SET x 1'");
+    refused("ask all GET x", "ask takes exactly one node, as in 'orrery ask n1 SET x 1'");
+    refused("pace fast", "'fast' is not a number between 0 and 1000, which the pace requires");
+    refused("pace nan", "'nan' is not a number between 0 and 1000, which the pace requires");
     refused("add 0", "add takes a count from 1 to 1000");
-    refused("set n1 oops", "'oops' is no setting: write KEY=VALUE");
-    refused("do n1 'a\tb'", "'a?b' has control characters in it");
+    refused("set n1 oops", "'oops' is not a setting; write KEY=VALUE");
+    refused("do n1 'a\tb'", "'a?b' contains control characters");
 }
 
 static void durations_read_and_print(void **state)
@@ -335,6 +360,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(lines_are_normalized),
         cmocka_unit_test(data_may_be_long_and_have_line_breaks),
+        cmocka_unit_test(other_spellings_become_the_original),
         cmocka_unit_test(refusals_say_what_is_possible),
         cmocka_unit_test(durations_read_and_print),
         cmocka_unit_test(durations_round_trip),

@@ -173,7 +173,7 @@ static void foreign_text_is_refused(void **state)
         assert_refused(others[i], "this is not a complete link to a run");
     char *text = text_of();
     text[0] = '3';
-    assert_refused(text, "newer Orrery");
+    assert_refused(text, "newer version of Orrery");
     free(text);
 }
 
@@ -191,7 +191,7 @@ static void newer_fields_are_refused(void **state)
         in[i]->n_unknown_fields = 1;
         in[i]->unknown_fields = &field;
         assert_false(shared_write(&run, &text, why, sizeof why));
-        assert_non_null(strstr(why, "newer Orrery (0.1.0)"));
+        assert_non_null(strstr(why, "newer version of Orrery (0.1.0)"));
         in[i]->n_unknown_fields = 0;
         in[i]->unknown_fields = NULL;
     }
@@ -203,7 +203,7 @@ static void assert_too_much(const char *of_what)
     struct buf text = {0};
     char why[400] = "";
     assert_false(shared_write(&run, &text, why, sizeof why));
-    if (!strstr(why, of_what) || !strstr(why, "a link has room for"))
+    if (!strstr(why, of_what) || !strstr(why, "a link can hold"))
         fail_msg("%s: %s", of_what, why);
     assert_int_equal(text.len, 0);
 }
@@ -282,7 +282,7 @@ static void strange_commands_are_refused(void **state)
         else
             strange.pace = kind ? &pace : NULL;
         assert_false(shared_write(&run, &text, why, sizeof why));
-        assert_non_null(strstr(why, "no simulated run takes"));
+        assert_non_null(strstr(why, "not valid in a simulated run"));
     }
 }
 

@@ -76,21 +76,21 @@ static void line_by_line(void **state)
     tell_until(s, &l.telling, 2, ORRERY__BEAT_PHASE__BEAT_FAILED);
     seen(s, 2);
     tell_until(s, &l.telling, 3, ORRERY__BEAT_PHASE__BEAT_ENDED);
-    assert_string_equal(l.all,
-                        "1/3 Gone\n"
-                        "    1  n3 is killed.\n"
-                        "    2  Nobody says so.\n"
-                        "? It did not end by itself. By which signal?\n"
-                        "    A  9\n"
-                        "    B  15\n"
-                        "= A  Killed, and not asked. It had no time to say so.\n"
-                        "! This did not happen in time. Try again, or continue. It waited for "
-                        "n1 to stop.\n"
-                        "3/3 Last\n"
-                        "    1  That is all.\n"
-                        "It was a toy.\n"
-                        "Take another.\n"
-                        "proven   All is well\n");
+    assert_string_equal(
+        l.all, "1/3 Gone\n"
+               "    1  n3 is killed.\n"
+               "    2  Nobody says so.\n"
+               "? It did not end by itself. By which signal?\n"
+               "    A  9\n"
+               "    B  15\n"
+               "= A  Killed, and not asked. It had no time to say so.\n"
+               "! This did not happen in time. Try again, or continue. The lab was waiting for "
+               "n1 to stop.\n"
+               "3/3 Last\n"
+               "    1  That is all.\n"
+               "It was a toy.\n"
+               "Take another.\n"
+               "passed       All is well\n");
     telling_end(&l.telling);
     scene_end(s);
 }
@@ -113,7 +113,9 @@ static void on_one_line(void **state)
     assert_string_equal(l.last, "1  n3 is killed.");
     for (int i = 0; i < 600; i++)
         telling_tick(&l.telling, now += 100 * (uint64_t)MS);
-    assert_string_equal(l.last, "? By which signal?   A  9   B  15   Type: answer A");
+    assert_string_equal(
+        l.last,
+        "? By which signal?   A  9   B  15   To answer, press : and type, for example, answer A");
     assert_true(l.n > 40);
     telling_end(&l.telling);
     scene_end(s);

@@ -150,7 +150,7 @@ static void a_suspicion_goes_back_to_what_silenced_the_peer(void **state)
     says(&why, 0, "n3 was killed");
     assert_int_equal(why.turns[0].node, 3);
     says(&why, 1, "n1 heard nothing from n3 for 1");
-    says(&why, 1, "that is its time-out");
+    says(&why, 1, "its timeout expired");
     says(&why, 2, "after n3 was killed");
 
     at = act(s, "restart n3");
@@ -198,7 +198,7 @@ static void what_nobody_recorded_is_not_guessed(void **state)
     run(s, 2000);
     struct why why = why_of(s, find(s, at, "n1: peer n2 trusted -> suspected", NULL));
     goes(&why, "silence, suspected");
-    says(&why, 0, "nobody recorded why");
+    says(&why, 0, "the cause was not recorded");
     end(s);
 }
 
@@ -245,16 +245,16 @@ static void an_election_goes_back_to_the_loss_of_the_leader(void **state)
     uint64_t elected = find(s, 1, "candidate -> leader", &leader);
     struct why why = why_of(s, elected);
     goes(&why, "started, silence, asks, votes, leader");
-    says(&why, 1, "heard from no leader for");
+    says(&why, 1, "did not hear from any leader for");
 
     snprintf(line, sizeof line, "kill n%u", (unsigned)leader);
     uint64_t at = act(s, line);
     run(s, 3000);
     why = why_of(s, find(s, at, "candidate -> leader", &next));
     goes(&why, "killed, silence, asks, votes, leader");
-    says(&why, 0, "it led term 1");
-    says(&why, 2, "asked for votes");
-    says(&why, 3, "said yes");
+    says(&why, 0, "it was the leader in term 1");
+    says(&why, 2, "requested votes");
+    says(&why, 3, "voted yes");
     says(&why, 4, "became the leader");
     assert_int_equal(why.turns[4].node, next);
     /* What was traced of the same moment has the same chain. */
@@ -295,7 +295,7 @@ static void what_a_follower_deletes_was_once_written(void **state)
     run(s, 1000);
     struct why why = why_of(s, find(s, at, "cut log log from record", NULL));
     goes(&why, "cut, wrote, leader, deleted");
-    says(&why, 1, "it led term 1");
+    says(&why, 1, "it was the leader in term 1");
     says(&why, 3, "from its log");
     end(s);
 }
@@ -319,8 +319,8 @@ static void a_recovery_goes_back_to_what_was_lost(void **state)
     why = why_of(s, find(s, gone, "kv.RecoveryDone", NULL));
     goes(&why, "asked, wrote, power cut, started, recovery done");
     says(&why, 1, "it was not on disk yet");
-    says(&why, 2, "not synced are gone");
-    says(&why, 3, "its disk had records up to ");
+    says(&why, 2, "of unsynced data were lost");
+    says(&why, 3, "it recovered its log up to record ");
 
     why = why_of(s, find(s, 1, "outcome=OK ops=[{f=set", NULL));
     goes(&why, "asked, wrote, synced, answered");

@@ -148,9 +148,9 @@ static void misuse_is_told(void **state)
     struct lab *l = *state;
     char text[1000];
     assert_int_equal(LAB_RUN(l, text, "--port", "65536"), 2);
-    assert_string_equal(text, "orrery: --port goes from 0 to 65535\n");
+    assert_string_equal(text, "orrery: --port must be between 0 and 65535\n");
     assert_int_equal(LAB_RUN(l, text, "--prt", "1"), 2);
-    assert_string_equal(text, "orrery: orrery has no flag --prt: did you mean --port?\n");
+    assert_string_equal(text, "orrery: orrery has no flag --prt; did you mean --port?\n");
     assert_int_equal(LAB_RUN(l, text, "--no-open", "--host", "example.org"), 2);
     assert_string_equal(text,
                         "orrery: --host must be an address of this machine, not 'example.org'\n");
@@ -276,7 +276,7 @@ static void a_lab_whose_port_is_taken_starts_no_node(void **state)
     assert_int_equal(LAB_RUN(l, text, "run", "heartbeat", "--no-open", "--port", port), 2);
     assert_non_null(strstr(text, "Address already in use. Omit --port to use a free port"));
     assert_int_equal(LAB_RUN(l, text, "run", "heartbeat", "--port", "70000"), 2);
-    assert_non_null(strstr(text, "--port goes from 0 to 65535"));
+    assert_non_null(strstr(text, "--port must be between 0 and 65535"));
     assert_int_equal(LAB_RUN(l, text, "runs"), 0);
     assert_non_null(strstr(text, "Nothing is running."));
     assert_int_equal(ended(pid, SIGINT), 0);
@@ -347,7 +347,7 @@ static void a_run_of_a_terminal_is_shown(void **state)
     assert_int_equal(LAB_RUN(l, text, "status"), 0);
     assert_non_null(strstr(text, "killed"));
     assert_int_equal(export_to(&teacher, "jepsen", why), 0);
-    assert_non_null(strstr(why, "there is no history"));
+    assert_non_null(strstr(why, "cannot export a history"));
 
     looking(&o, line); /* Joins it by name, as after a broken line. */
     page_enter(&student, &o, l->run);

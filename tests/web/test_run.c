@@ -354,10 +354,10 @@ static void another_future_may_begin_later_and_stands_still(void **state)
     fork.run = run;
     fork.unrecorded = true;
     fork.at_ns = present(&c) + 2 * second;
-    refused(&other, &open, "did not get as far"); /* One that goes on is compared with it. */
+    refused(&other, &open, "has not reached"); /* One that goes on is compared with it. */
     fork.until_ns = fork.at_ns + second + 1;
     fork.at_ns += 100 * second;
-    refused(&other, &open, "did not get as far");
+    refused(&other, &open, "has not reached");
     fork.at_ns -= 100 * second;
     fork.line = (char[]){"pace 0"}; /* Else it has gone on by the time that it is asked. */
     ask.kind_case = ORRERY__ASK__KIND_OPEN;

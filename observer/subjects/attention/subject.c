@@ -7,9 +7,16 @@ static const struct figure figures[] = {
      figure_attention},
     {0}};
 
+static const struct setting_alias aliases[] = {
+    {"learning_rate", "rate"},
+    {0},
+};
+
 const struct subject subject_attention = {
     .name = "attention",
     .checker = &attention_checker,
     .figures = figures,
     .reasons = attention_reasons,
+    .aliases = aliases,
+    .first_step = "Try 'do n1 guess' to see which word the model predicts next.",
 };

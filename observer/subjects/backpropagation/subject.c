@@ -6,9 +6,16 @@ static const struct figure figures[] = {
     {"backpropagation", "loss during training, compared with PyTorch", figure_backpropagation},
     {0}};
 
+static const struct setting_alias aliases[] = {
+    {"learning_rate", "rate"},
+    {0},
+};
+
 const struct subject subject_backpropagation = {
     .name = "backpropagation",
     .checker = &backpropagation_checker,
     .figures = figures,
     .reasons = backpropagation_reasons,
+    .aliases = aliases,
+    .first_step = "Try 'set n1 learning_rate=3' and watch what happens to the loss.",
 };

@@ -8,6 +8,27 @@ static const struct figure figures[] = {{"circuit-breaker",
                                          figure_breaker},
                                         {0}};
 
+static const struct failure_sign signs[] = {
+    {.trace = "breaker.Turned",
+     .says = "opened its circuit breaker",
+     .field = "state",
+     .value = "open"},
+    {.trace = "breaker.Ended",
+     .says = "saw a request time out",
+     .field = "outcome",
+     .value = "late"},
+    {.trace = "breaker.Ended", .says = "saw a request fail", .field = "outcome", .value = "failed"},
+    {0},
+};
+
+static const struct setting_alias aliases[] = {
+    {"pool_size", "seats"},
+    {"purchase_rate", "buys"},
+    {"view_rate", "looks"},
+    {"view_ms", "look_ms"},
+    {0},
+};
+
 const struct subject subject_breaker = {
     .name = "breaker",
     .checker = &breaker_checker,
@@ -16,4 +37,8 @@ const struct subject subject_breaker = {
     .reasons = breaker_reasons,
     .called = "role",
     .draw = breaker_draw,
+    .role_field = "role",
+    .signs = signs,
+    .aliases = aliases,
+    .first_step = "Try 'pause databases' and watch a circuit breaker open.",
 };

@@ -24,4 +24,16 @@ static const struct reason reasons[] = {
     {.of = NULL},
 };
 
-const struct subject subject_caller = {.name = "caller", .called = "name", .reasons = reasons};
+static const struct setting_alias aliases[] = {
+    {"timeout_ms", "patience_ms"},
+    {"write_percent", "saves"},
+    {0},
+};
+
+const struct subject subject_caller = {
+    .name = "caller",
+    .called = "name",
+    .reasons = reasons,
+    .role = "client",
+    .aliases = aliases,
+};

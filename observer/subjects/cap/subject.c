@@ -10,6 +10,17 @@ static const struct figure figures[] = {
 
 static const char *const clients[] = {"caller", NULL};
 
+static const struct failure_sign signs[] = {
+    {.trace = "cap.Refused", .says = "rejected a request"},
+    {0},
+};
+
+static const struct setting_alias aliases[] = {
+    {"mode", "way"},
+    {"retry_ms", "again_ms"},
+    {0},
+};
+
 const struct subject subject_cap = {
     .name = "cap",
     .promise = PROMISE_LINEARIZABLE,
@@ -19,4 +30,8 @@ const struct subject subject_cap = {
     .figures = figures,
     .reasons = cap_reasons,
     .draw = cap_draw,
+    .role = "replica",
+    .signs = signs,
+    .aliases = aliases,
+    .first_step = "Try 'cut n1,n2 n3,n4,n5' and see which side of the partition still answers.",
 };

@@ -37,5 +37,15 @@ static const struct reason reasons[] = {
     {.of = NULL},
 };
 
+static const struct setting_alias aliases[] = {
+    {"autostart", "by_itself"},
+    {0},
+};
+
 const struct subject subject_consumer = {
-    .name = "consumer", .called = "client_id", .reasons = reasons};
+    .name = "consumer",
+    .called = "client_id",
+    .reasons = reasons,
+    .role = "consumer",
+    .aliases = aliases,
+};

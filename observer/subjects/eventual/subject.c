@@ -5,10 +5,19 @@
 static const struct figure figures[] = {
     {"eventual", "the cost for two replicas to find the keys that differ", figure_eventual}, {0}};
 
+static const struct setting_alias aliases[] = {
+    {"anti_entropy_ms", "board_ms"},
+    {0},
+};
+
 const struct subject subject_eventual = {
     .name = "eventual",
     .checker = &eventual_checker,
     .figures = figures,
     .draw = eventual_draw,
     .reasons = eventual_reasons,
+    .role = "replica",
+    .no_detector = true,
+    .aliases = aliases,
+    .first_step = "Try 'do n1 ask INCR likes' and watch the write reach the other replicas.",
 };

@@ -8,6 +8,13 @@ static const struct figure figures[] = {
      figure_gossip},
     {0}};
 
+static const struct setting_alias aliases[] = {
+    {"mode", "way"},
+    {"retransmits", "calls"},
+    {"indirect_probes", "helpers"},
+    {0},
+};
+
 const struct subject subject_gossip = {
     .name = "gossip",
     .checker = &gossip_checker,
@@ -15,4 +22,8 @@ const struct subject subject_gossip = {
     .figures = figures,
     .reasons = gossip_reasons,
     .draw = gossip_draw,
+    .role = "member",
+    .aliases = aliases,
+    .first_step =
+        "Try 'do n1 tell hello' to spread an update, then 'kill n2' to see a failure detected.",
 };

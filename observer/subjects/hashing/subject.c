@@ -8,6 +8,19 @@ static const struct figure figures[] = {
      figure_hashing},
     {0}};
 
+static const struct failure_sign signs[] = {
+    {.trace = "hashing.Refused", .says = "timed out waiting for it", .about = "silent"},
+    {0},
+};
+
+static const struct setting_alias aliases[] = {
+    {"algorithm", "way"},
+    {"virtual_nodes", "points"},
+    {"replicas", "copies"},
+    {"retry_ms", "again_ms"},
+    {0},
+};
+
 const struct subject subject_hashing = {
     .name = "hashing",
     .called = "name",
@@ -16,4 +29,9 @@ const struct subject subject_hashing = {
     .figures = figures,
     .reasons = hashing_reasons,
     .draw = hashing_draw,
+    .role = "server",
+    .signs = signs,
+    .aliases = aliases,
+    .first_step =
+        "Try 'do n1 fill photo 100' to store keys, then 'do n3 leave' to see which keys move.",
 };

@@ -9,6 +9,11 @@ static const struct figure figures[] = {
 
 static const char *const small[] = {"heartbeat.Gap", NULL};
 
+static const struct setting_alias aliases[] = {
+    {"neighbors", "neighbours"},
+    {0},
+};
+
 const struct subject subject_heartbeat = {
     .name = "heartbeat",
     .checker = &heartbeat_checker,
@@ -17,4 +22,7 @@ const struct subject subject_heartbeat = {
     .reasons = heartbeat_reasons,
     .small = small,
     .draw = heartbeat_draw,
+    .role = "peer",
+    .aliases = aliases,
+    .first_step = "Try 'kill n2' and see which nodes notice, and how long they take.",
 };

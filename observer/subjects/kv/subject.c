@@ -14,4 +14,6 @@ const struct subject subject_kv = {
     .figures = figures,
     .reasons = kv_reasons,
     .draw = kv_draw,
+    .role = "server",
+    .first_step = "Try 'power n1' to cut the power, then 'restart n1' to recover from the log.",
 };

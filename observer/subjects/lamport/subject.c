@@ -8,6 +8,12 @@ static const struct figure figures[] = {
      figure_lamport_clock},
     {0}};
 
+static const struct setting_alias aliases[] = {
+    {"retry_ms", "again_ms"},
+    {"hold_ms", "inside_ms"},
+    {0},
+};
+
 const struct subject subject_lamport = {
     .name = "lamport",
     .checker = &lamport_checker,
@@ -15,4 +21,8 @@ const struct subject subject_lamport = {
     .figures = figures,
     .reasons = lamport_reasons,
     .draw = lamport_draw,
+    .role = "process",
+    .no_detector = true,
+    .aliases = aliases,
+    .first_step = "Try 'do n1,n2 request' to make two processes compete for the lock.",
 };

@@ -8,6 +8,11 @@ static const struct figure figures[] = {
      figure_rate_limiting},
     {0}};
 
+static const struct setting_alias aliases[] = {
+    {"burst_size", "volley"},
+    {0},
+};
+
 const struct subject subject_limiter = {
     .name = "limiter",
     .checker = &limiter_checker,
@@ -15,4 +20,7 @@ const struct subject subject_limiter = {
     .figures = figures,
     .reasons = limiter_reasons,
     .draw = limiter_draw,
+    .role_field = "role",
+    .aliases = aliases,
+    .first_step = "Try 'do n1 burst 14' and compare how many requests each algorithm admits.",
 };

@@ -40,5 +40,17 @@ static const struct reason reasons[] = {
     {.of = NULL},
 };
 
+static const struct setting_alias aliases[] = {
+    {"autostart", "by_itself"},
+    {"key_distribution", "draw"},
+    {"hot_key_percent", "loudest"},
+    {0},
+};
+
 const struct subject subject_producer = {
-    .name = "producer", .called = "client_id", .reasons = reasons};
+    .name = "producer",
+    .called = "client_id",
+    .reasons = reasons,
+    .role = "producer",
+    .aliases = aliases,
+};

@@ -7,6 +7,13 @@ static const struct figure figures[] = {
      figure_raft},
     {0}};
 
+static const struct setting_alias aliases[] = {
+    {"request_timeout_ms", "patience_ms"},
+    {"timeout_ms", "patience_ms"},
+    {"initial_voters", "founders"},
+    {0},
+};
+
 const struct subject subject_raft = {
     .name = "raft",
     .promise = PROMISE_LINEARIZABLE,
@@ -15,4 +22,6 @@ const struct subject subject_raft = {
     .reasons = raft_reasons,
     .draw = raft_draw,
     .voters = raft_voters,
+    .aliases = aliases,
+    .first_step = "Try 'kill leader' and watch the other nodes elect a new leader.",
 };

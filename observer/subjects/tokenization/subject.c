@@ -5,9 +5,16 @@
 static const struct figure figures[] = {
     {"tokenization", "bytes per token, by language and vocabulary", figure_tokens}, {0}};
 
+static const struct setting_alias aliases[] = {
+    {"vocabulary", "list"},
+    {0},
+};
+
 const struct subject subject_tokenization = {
     .name = "tokenization",
     .checker = &tokenization_checker,
     .figures = figures,
     .reasons = tokenization_reasons,
+    .aliases = aliases,
+    .first_step = "Try 'do n1 encode strawberry' to split a word into tokens.",
 };

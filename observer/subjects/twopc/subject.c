@@ -23,6 +23,28 @@ static const struct crash_point crash_points[] = {
     {"send Ack", false, NULL},
     {0}};
 
+static const struct failure_sign signs[] = {
+    {.trace = "twopc.Decided",
+     .says = "aborted a transaction",
+     .about = "nodes",
+     .field = "why",
+     .value = "no vote"},
+    {.trace = "twopc.Decided",
+     .says = "aborted a transaction",
+     .about = "nodes",
+     .field = "why",
+     .value = "work failed"},
+    {0},
+};
+
+static const struct setting_alias aliases[] = {
+    {"variant", "way"},
+    {"decision_log", "keeper"},
+    {"inquiry_ms", "question_ms"},
+    {"retry_ms", "repeat_ms"},
+    {0},
+};
+
 const struct subject subject_twopc = {
     .name = "twopc",
     .promise = PROMISE_STRICT_SERIALIZABLE,
@@ -34,4 +56,10 @@ const struct subject subject_twopc = {
     .reasons = twopc_reasons,
     .draw = twopc_draw,
     .crash_points = crash_points,
+    .role = "participant",
+    .role_field = "coordinator",
+    .signs = signs,
+    .aliases = aliases,
+    .first_step =
+        "Try 'kill coordinator' and watch transactions stop. 'restart coordinator' brings it back.",
 };

@@ -32,4 +32,15 @@ static const struct reason reasons[] = {
     {.of = NULL},
 };
 
-const struct subject subject_worker = {.name = "worker", .called = "client_id", .reasons = reasons};
+static const struct setting_alias aliases[] = {
+    {"autostart", "by_itself"},
+    {0},
+};
+
+const struct subject subject_worker = {
+    .name = "worker",
+    .called = "client_id",
+    .reasons = reasons,
+    .role = "worker",
+    .aliases = aliases,
+};

@@ -21,9 +21,9 @@ const hashOf = bytes => createHash('sha256').update(bytes).digest('hex');
 /** What a browser has kept of an older site has another address. */
 const asOf = bytes => `?v=${hashOf(bytes).slice(0, 12)}`;
 
-function labTexts() {
-    const names = readdirSync(labs).filter(name => existsSync(join(labs, name, 'lab.yaml'))).sort();
-    return Object.fromEntries(names.map(name => [name, readFileSync(join(labs, name, 'lab.yaml'), 'utf8')]));
+function labTexts(file) {
+    const names = readdirSync(labs).filter(name => existsSync(join(labs, name, file))).sort();
+    return Object.fromEntries(names.map(name => [name, readFileSync(join(labs, name, file), 'utf8')]));
 }
 
 /** By name: what it is, and where it will lie. One that a server takes for packed would reach the page unpacked. */
@@ -35,7 +35,7 @@ function dataFiles() {
 const dataFile = (name, bytes) => ({ name, to: `data/${name.replace(/\.gz$/, '.packed')}`, bytes });
 
 const list = () => ({
-    mark, labs: labTexts(),
+    mark, labs: labTexts('lab.yaml'), guides: labTexts('guide.md'),
     data: Object.fromEntries(texts.map(({ name, to, bytes }) => [name, { size: bytes.length, url: to + asOf(bytes) }])),
 });
 

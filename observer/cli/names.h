@@ -1,0 +1,14 @@
+/* Labs and protocols have different names, and people type either one: `orrery run twopc`,
+ * `orrery sandbox two-phase-commit`, `orrery sandbox 2pc`. */
+#ifndef ORRERY_CLI_NAMES_H
+#define ORRERY_CLI_NAMES_H
+
+#include "lab/labs.h"
+
+/* The protocol that the word stands for, or the word itself. Valid until the next call. */
+const char *names_protocol(const char *word);
+/* Reads the lab that the word stands for: a lab's name, a protocol's name, or a path. Prints an
+ * error and returns false if there is no such lab or if it has errors. Free `file` in any case. */
+bool names_read_lab(const char *word, struct lab_file *file);
+
+#endif

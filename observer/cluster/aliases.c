@@ -1,0 +1,64 @@
+#include "cluster/aliases.h"
+
+#include "base/must.h"
+#include "subjects/subject.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <string.h>
+
+const char *flag_standard(const char *flag)
+{
+    static const struct setting_alias flags[] = {
+        {"--bug", "--flaw"},         {"--incarnation", "--boot"}, {"--command", "--act"},
+        {"--spectators", "--watch"}, {"--repair", "--well"},
+    };
+    for (size_t i = 0; i < sizeof flags / sizeof flags[0]; i++)
+        if (strcmp(flags[i].original, flag) == 0)
+            return flags[i].standard;
+    return flag;
+}
+
+bool flag_matches(const char *flag, const char *typed, size_t length)
+{
+    struct bytes name = bytes_of(typed, length);
+    return bytes_equal(name, bytes_str(flag)) || bytes_equal(name, bytes_str(flag_standard(flag)));
+}
+
+static const struct setting_alias *aliases_of(const char *protocol)
+{
+    static const struct setting_alias none[] = {{0}};
+    const struct subject *subject = subject_find(protocol);
+    return subject && subject->aliases ? subject->aliases : none;
+}
+
+const char *setting_standard(const char *protocol, const char *key)
+{
+    for (const struct setting_alias *a = aliases_of(protocol); a->standard; a++)
+        if (strcmp(a->original, key) == 0)
+            return a->standard;
+    return NULL;
+}
+
+/* As nodes do, this ignores case and accepts dashes for underscores. */
+static bool has_key(const char *setting, const char *key)
+{
+    for (; *key; key++, setting++)
+        if ((*setting == '-' ? '_' : tolower((unsigned char)*setting)) != *key)
+            return false;
+    return *setting == '=';
+}
+
+char *setting_original(const char *protocol, const char *setting)
+{
+    for (const struct setting_alias *a = aliases_of(protocol); a->standard; a++) {
+        if (!has_key(setting, a->standard))
+            continue;
+        const char *value = setting + strlen(a->standard);
+        size_t size = strlen(a->original) + strlen(value) + 1;
+        char *copy = must_alloc(size, 1);
+        (void)snprintf(copy, size, "%s%s", a->original, value);
+        return copy;
+    }
+    return must_copy(setting);
+}

@@ -1,0 +1,18 @@
+/* Standard names for flags and settings. An alias is replaced by the original name as soon as it is
+ * read, so events, recordings and share links contain only original names. */
+#ifndef ORRERY_CLUSTER_ALIASES_H
+#define ORRERY_CLUSTER_ALIASES_H
+
+#include "base/bytes.h"
+
+/* The name that help shows for a flag: "--bug" for "--flaw", and the flag itself for most. */
+const char *flag_standard(const char *flag);
+/* Whether the first `length` bytes of `typed` are the flag's original or standard name. */
+bool flag_matches(const char *flag, const char *typed, size_t length);
+
+/* The standard name of a protocol's setting, or NULL if the setting has only one name. */
+const char *setting_standard(const char *protocol, const char *key);
+/* A copy of "KEY=VALUE" with the original key in place of an alias. The caller frees it. */
+char *setting_original(const char *protocol, const char *setting);
+
+#endif

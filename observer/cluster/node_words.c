@@ -1,0 +1,93 @@
+#include "cluster/node_words.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <string.h>
+
+/* Rewrites bare numbers and roles as node names. */
+static bool spell_out(const char *text, const struct role_finder *roles, struct buf *names,
+                      char *why, size_t why_size)
+{
+    while (*text) {
+        size_t n = strcspn(text, ", ");
+        char role[40];
+        if (roles && n > 1 && n < sizeof role && strspn(text, "abcdefghijklmnopqrstuvwxyz-") == n &&
+            !bytes_equal(bytes_of(text, n), bytes_str("all"))) {
+            struct node_list found;
+            (void)snprintf(role, sizeof role, "%.*s", (int)n, text);
+            if (!roles->find(roles->ctx, role, &found, why, why_size))
+                return false;
+            node_list_print(found.nodes, found.n, names);
+            node_list_free(&found);
+        } else {
+            for (size_t i = 0; i < n; i++) {
+                bool bare = isdigit((unsigned char)text[i]) && (i == 0 || text[i - 1] == '-');
+                buf_printf(names, "%s%c", bare ? "n" : "", text[i]);
+            }
+        }
+        size_t gap = strspn(text + n, ", ");
+        buf_append(names, bytes_of(text + n, gap));
+        text += n + gap;
+    }
+    return true;
+}
+
+bool node_words_parse(const char *text, const struct role_finder *roles, struct node_list *into,
+                      char *why, size_t why_size)
+{
+    struct buf names = {0};
+    bool parsed = spell_out(text, roles, &names, why, why_size);
+    buf_append(&names, bytes_of("", 1));
+    if (parsed && !node_list_parse((const char *)names.base, into)) {
+        (void)snprintf(why, why_size,
+                       "'%s' is not a node or a list of nodes; write n2, n1,n3, n1-n5 or all",
+                       text);
+        parsed = false;
+    }
+    buf_free(&names);
+    return parsed;
+}
+
+bool node_word_parse(const char *text, const struct role_finder *roles, uint32_t *node, char *why,
+                     size_t why_size)
+{
+    struct node_list list;
+    if (!node_words_parse(text, roles, &list, why, why_size))
+        return false;
+    bool one = list.n == 1;
+    if (one)
+        *node = list.nodes[0];
+    else
+        (void)snprintf(why, why_size, "'%s' names %zu nodes; name just one, such as n%u", text,
+                       list.n, list.nodes[0]);
+    node_list_free(&list);
+    return one;
+}
+
+bool node_word_continues(const char *word)
+{
+    return *word == ',' || (*word == 'n' && isdigit((unsigned char)word[1]));
+}
+
+size_t node_words_join(const char *const *words, size_t n, bool numbers, struct buf *joined)
+{
+    size_t taken = 1;
+    buf_printf(joined, "%s", words[0]);
+    for (; taken < n; taken++) {
+        const char *next = words[taken];
+        if (!node_word_continues(next) && !(numbers && isdigit((unsigned char)*next)))
+            break;
+        buf_printf(joined, " %s", next);
+    }
+    buf_append(joined, bytes_of("", 1));
+    return taken;
+}
+
+size_t node_words_join_sides(const char *const *words, size_t n, struct buf *joined)
+{
+    size_t other = n > 1 && strcmp(words[1], "/") == 0 ? 2 : 1;
+    bool two = !strchr(words[0], '/') && other < n && strncmp(words[other], "--", 2) != 0;
+    buf_printf(joined, "%s%s%s", words[0], two ? "/" : "", two ? words[other] : "");
+    buf_append(joined, bytes_of("", 1));
+    return two ? other + 1 : 1;
+}

@@ -1,0 +1,29 @@
+/* Nodes as people name them in commands: "n2", "2", "1,3", "n1-n5", "all", "leader". */
+#ifndef ORRERY_CLUSTER_NODE_WORDS_H
+#define ORRERY_CLUSTER_NODE_WORDS_H
+
+#include "cluster/units.h"
+
+/* Looks up the nodes that have a role right now. Returns false and an error message if none has. */
+struct role_finder {
+    bool (*find)(void *ctx, const char *role, struct node_list *into, char *why, size_t why_size);
+    void *ctx;
+};
+
+/* `roles` is NULL where no cluster is running. Free the list with node_list_free(). Returns false
+ * and an error message if the text does not name nodes. */
+bool node_words_parse(const char *text, const struct role_finder *roles, struct node_list *into,
+                      char *why, size_t why_size);
+/* The same for a place that takes a single node. "all" gives 0. */
+bool node_word_parse(const char *text, const struct role_finder *roles, uint32_t *node, char *why,
+                     size_t why_size);
+
+/* Whether the word would be read as part of a list of nodes before it. */
+bool node_word_continues(const char *word);
+/* Joins a list that is spread over several words ("n2 n3", "n2, n3", and "2 3" if `numbers` is set)
+ * into one terminated string. Returns how many words were used. */
+size_t node_words_join(const char *const *words, size_t n, bool numbers, struct buf *joined);
+/* The same for the sides of a partition: "n1 n2" and "n1 / n2" become "n1/n2". */
+size_t node_words_join_sides(const char *const *words, size_t n, struct buf *joined);
+
+#endif

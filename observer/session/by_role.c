@@ -1,0 +1,86 @@
+#include "session/by_role.h"
+
+#include "base/must.h"
+
+#include <stdio.h>
+#include <string.h>
+
+static bool has_role(const Orrery__NodeStatus *n, struct bytes role)
+{
+    bool has = n->leads && bytes_equal(role, bytes_str("leader"));
+    for (size_t i = 0; i < n->n_roles; i++)
+        has = has || bytes_equal(role, bytes_str(n->roles[i]));
+    return has && strcmp(n->state, "removed") != 0;
+}
+
+static void collect(const Orrery__Status *s, struct bytes role, struct node_list *into)
+{
+    for (size_t i = 0; i < s->n_nodes; i++)
+        if (has_role(s->nodes[i], role))
+            into->nodes[into->n++] = s->nodes[i]->node;
+}
+
+static bool is_first_with(const Orrery__Status *s, size_t index, const char *role)
+{
+    for (size_t i = 0; i < index; i++)
+        if (has_role(s->nodes[i], bytes_str(role)))
+            return false;
+    return true;
+}
+
+static void say_none(const Orrery__Status *s, const char *role, char *why, size_t why_size)
+{
+    struct buf known = {0};
+    for (size_t i = 0; i < s->n_nodes; i++)
+        for (size_t k = 0; k < s->nodes[i]->n_roles; k++)
+            if (is_first_with(s, i, s->nodes[i]->roles[k]))
+                buf_printf(&known, "%s%s",
+                           known.len ? ", " : " or a current role: ", s->nodes[i]->roles[k]);
+    buf_append(&known, bytes_of("", 1));
+    (void)snprintf(why, why_size, "no node has the role '%.40s' right now; use a name such as n1%s",
+                   role, (const char *)known.base);
+    buf_free(&known);
+}
+
+static bool pick_one(const Orrery__Status *s, const char *role, struct node_list *list, char *why,
+                     size_t why_size)
+{
+    uint32_t running = 0;
+    bool all_lead = true;
+    for (size_t i = 0; i < s->n_nodes; i++) {
+        const Orrery__NodeStatus *n = s->nodes[i];
+        if (!has_role(n, bytes_str(role)))
+            continue;
+        all_lead = all_lead && n->leads;
+        if (!running && strcmp(n->state, "running") == 0)
+            running = n->node;
+    }
+    if (all_lead && list->n > 1) {
+        (void)snprintf(why, why_size,
+                       "both n%u and n%u claim to be the %.40s; name the one you mean",
+                       list->nodes[0], list->nodes[1], role);
+        return false;
+    }
+    list->nodes[0] = running ? running : list->nodes[0];
+    list->n = 1;
+    return true;
+}
+
+bool nodes_by_role(const Orrery__Status *status, const char *role, struct node_list *into,
+                   char *why, size_t why_size)
+{
+    size_t length = strlen(role);
+    *into = (struct node_list){must_alloc(status->n_nodes, sizeof *into->nodes), 0};
+    collect(status, bytes_str(role), into);
+    bool singular = into->n > 0;
+    if (!into->n && length > 1 && role[length - 1] == 's')
+        collect(status, bytes_of(role, length - 1), into);
+    if (!into->n && length > 2 && strcmp(role + length - 2, "es") == 0)
+        collect(status, bytes_of(role, length - 2), into);
+    if (!into->n)
+        say_none(status, role, why, why_size);
+    if (into->n && (!singular || pick_one(status, role, into, why, why_size)))
+        return true;
+    node_list_free(into);
+    return false;
+}

@@ -1,0 +1,219 @@
+#include "timeline/roles.h"
+
+#include "base/wire.h"
+#include "subjects/subject.h"
+#include "timeline/means.h"
+#include "timeline/schema.h"
+
+#include <stdio.h>
+#include <string.h>
+
+/* Field numbers of orrery.Move, orrery.LinkChange, orrery.Trace and orrery.View. */
+enum { MOVE_MACHINE = 1, MOVE_FROM = 3, MOVE_TO = 4 };
+enum { LINK_PEER = 1, LINK_UP = 2, LINK_REASON = 3, TRACE_TYPE = 1, VIEW_BODY = 1 };
+
+static const Orrery__Instance *instance_of(const Orrery__Start *start, uint32_t number)
+{
+    for (size_t i = 0; start && i < start->n_instances; i++)
+        if (start->instances[i]->number == number)
+            return start->instances[i];
+    return NULL;
+}
+
+/* The state machine that has a leader state, or NULL. */
+static const Orrery__Machine *election_machine(const Orrery__Instance *in)
+{
+    for (size_t i = 0; i < in->n_machines; i++)
+        for (uint32_t state = 0; state < in->machines[i]->n_states; state++)
+            if (means_of(in->machines[i], state) == ORRERY__MEANS__MEANS_IN_CHARGE)
+                return in->machines[i];
+    return NULL;
+}
+
+/* That machine if the event is one of its moves, or NULL. */
+static const Orrery__Machine *election_move(const Orrery__Instance *in, const struct entry *e)
+{
+    uint64_t index = wire_number(e->head.payload, MOVE_MACHINE);
+    const Orrery__Machine *machine = election_machine(in);
+    return index < in->n_machines && in->machines[index] == machine ? machine : NULL;
+}
+
+/* A helper protocol, such as Kafka's Raft, gives a node a role only if its host names the role. */
+static const char *elected_name(const Orrery__Start *start, const Orrery__Instance *in,
+                                const Orrery__Machine *machine, uint32_t state)
+{
+    if (state >= machine->n_states)
+        return "";
+    if (in == start->instances[0])
+        return machine->states[state];
+    const struct subject *host = subject_find(start->instances[0]->protocol);
+    bool leads = means_of(machine, state) == ORRERY__MEANS__MEANS_IN_CHARGE;
+    return leads && host && host->leader_role ? host->leader_role : "";
+}
+
+static void set_elected(struct roles *r, const Orrery__Start *start, const Orrery__Instance *in,
+                        const Orrery__Machine *machine, uint32_t state)
+{
+    r->leads = means_of(machine, state) == ORRERY__MEANS__MEANS_IN_CHARGE;
+    (void)snprintf(r->elected, sizeof r->elected, "%s", elected_name(start, in, machine, state));
+}
+
+/* The value of an enum or a boolean field in words. Empty if there is no such field. */
+static void field_words(const struct schema_type *type, struct bytes body, const char *field,
+                        char into[ROLE_SIZE])
+{
+    double number;
+    schema_words(type, body, field, into, ROLE_SIZE);
+    if (!*into && schema_number(type, body, field, &number))
+        (void)snprintf(into, ROLE_SIZE, "%s", number > 0 ? "true" : "false");
+}
+
+/* Views repeat the role, so it is known even to a reader who missed the election. */
+static void learn_view(struct roles *r, const struct schema_type *type, const Orrery__Start *start,
+                       const Orrery__Instance *in, struct bytes body)
+{
+    const struct subject *subject = subject_find(in->protocol);
+    const Orrery__Machine *machine = election_machine(in);
+    char value[ROLE_SIZE] = "";
+    double state;
+    if (machine && schema_number(type, body, machine->name, &state) && state >= 0 &&
+        state < (double)machine->n_states)
+        set_elected(r, start, in, machine, (uint32_t)state);
+    if (!subject || in != start->instances[0])
+        return;
+    if (subject->role_field)
+        field_words(type, body, subject->role_field, value);
+    const char *role = strcmp(value, "true") == 0              ? subject->role_field
+                       : *value && strcmp(value, "false") != 0 ? value
+                                                               : subject->role;
+    (void)snprintf(r->fixed, sizeof r->fixed, "%s", role ? role : "");
+}
+
+static void learn_start(struct roles *r, const Orrery__Start *start)
+{
+    const Orrery__Machine *machine = election_machine(start->instances[0]);
+    roles_end(r);
+    if (machine)
+        set_elected(r, start, start->instances[0], machine, 0);
+}
+
+bool roles_learn(struct roles *r, const struct schema *schema, const Orrery__Start *start,
+                 const struct entry *e)
+{
+    if (!start || !start->n_instances)
+        return false;
+    const struct roles before = *r;
+    const Orrery__Instance *in = instance_of(start, e->head.instance);
+    const struct subject *subject = *r->fixed ? NULL : subject_find(start->instances[0]->protocol);
+    if (subject && subject->role && !subject->role_field)
+        (void)snprintf(r->fixed, sizeof r->fixed, "%s", subject->role);
+    if (e->head.body == ORRERY__EVENT__BODY_START) {
+        learn_start(r, start);
+    } else if (in && e->head.body == ORRERY__EVENT__BODY_MOVE) {
+        const Orrery__Machine *machine = election_move(in, e);
+        if (machine)
+            set_elected(r, start, in, machine, (uint32_t)wire_number(e->head.payload, MOVE_TO));
+    } else if (in && schema && e->head.body == ORRERY__EVENT__BODY_VIEW) {
+        const struct schema_type *type = schema_find(schema, in->view_type);
+        if (type)
+            learn_view(r, type, start, in, wire_bytes(e->head.payload, VIEW_BODY));
+    }
+    return strcmp(roles_name(&before), roles_name(r)) != 0;
+}
+
+void roles_end(struct roles *r)
+{
+    r->elected[0] = 0;
+    r->leads = false;
+}
+
+const char *roles_name(const struct roles *r)
+{
+    return *r->elected ? r->elected : r->fixed;
+}
+
+static bool say(struct notice *n, enum notice_kind kind, const char *text, const char *more)
+{
+    n->kind = kind;
+    (void)snprintf(n->says, sizeof n->says, "%s%s", text, more);
+    return true;
+}
+
+static bool notice_link(const struct entry *e, struct notice *n)
+{
+    struct bytes link = e->head.payload;
+    uint64_t reason = wire_number(link, LINK_REASON);
+    if (wire_number(link, LINK_UP) || reason == ORRERY__LINK_REASON__LINK_REMOVED)
+        return false;
+    n->about[n->n_about++] = (uint32_t)wire_number(link, LINK_PEER);
+    return say(n, NOTICE_CONNECTION, "lost the connection", "");
+}
+
+static bool notice_move(const Orrery__Start *start, const Orrery__Instance *in,
+                        const struct entry *e, struct notice *n)
+{
+    const Orrery__Machine *machine = election_move(in, e);
+    uint32_t to = (uint32_t)wire_number(e->head.payload, MOVE_TO);
+    Orrery__Means was = means_of(machine, (uint32_t)wire_number(e->head.payload, MOVE_FROM));
+    Orrery__Means is = means_of(machine, to);
+    if (machine && is == ORRERY__MEANS__MEANS_IN_CHARGE) {
+        const char *role = elected_name(start, in, machine, to);
+        return say(n, NOTICE_ELECTED, "became ", *role ? role : "leader");
+    }
+    if (was == ORRERY__MEANS__MEANS_IN_CHARGE)
+        return say(n, NOTICE_STEPPED_DOWN, "stepped down", "");
+    bool runs = is == ORRERY__MEANS__MEANS_ASKING || is == ORRERY__MEANS__MEANS_TRYING;
+    return runs && say(n, NOTICE_ELECTION, "started an election", "");
+}
+
+/* The field may hold one node or a list of them. */
+static void read_nodes(const struct schema_type *type, struct bytes body, const char *field,
+                       struct notice *n)
+{
+    for (size_t i = 0; i < NOTICE_NODES_MAX; i++) {
+        char path[64];
+        double node;
+        (void)snprintf(path, sizeof path, "%s.%zu", field, i);
+        bool listed = schema_number(type, body, path, &node);
+        if (!listed && (i > 0 || !schema_number(type, body, field, &node)))
+            return;
+        if (node >= 1 && node <= UINT32_MAX)
+            n->about[n->n_about++] = (uint32_t)node;
+    }
+}
+
+static bool notice_trace(const struct schema *schema, const Orrery__Start *start,
+                         const Orrery__Instance *in, const struct entry *e, struct notice *n)
+{
+    const struct subject *subject = subject_find(in->protocol);
+    uint64_t index = wire_number(e->head.payload, TRACE_TYPE);
+    if (!schema || !subject || !subject->signs || index >= start->n_types)
+        return false;
+    struct bytes body = trace_body(e->head.payload);
+    for (const struct failure_sign *s = subject->signs; s->trace; s++) {
+        char value[ROLE_SIZE] = "";
+        const struct schema_type *type =
+            strcmp(s->trace, start->types[index]) == 0 ? schema_find(schema, s->trace) : NULL;
+        if (type && s->field)
+            field_words(type, body, s->field, value);
+        if (!type || (s->field && strcmp(value, s->value) != 0))
+            continue;
+        if (s->about)
+            read_nodes(type, body, s->about, n);
+        return (!s->about || n->n_about) && say(n, NOTICE_SIGN, s->says, "");
+    }
+    return false;
+}
+
+bool notice_of(const struct schema *schema, const Orrery__Start *start, const struct entry *e,
+               struct notice *into)
+{
+    const Orrery__Instance *in = instance_of(start, e->head.instance);
+    into->n_about = 0;
+    if (e->head.body == ORRERY__EVENT__BODY_LINK)
+        return notice_link(e, into);
+    if (in && e->head.body == ORRERY__EVENT__BODY_MOVE)
+        return notice_move(start, in, e, into);
+    return in && e->head.body == ORRERY__EVENT__BODY_TRACE &&
+           notice_trace(schema, start, in, e, into);
+}

@@ -1,0 +1,125 @@
+/* The names that people try: roles, aliases, and labs in place of protocols. Runs are simulated. */
+#include "unit/unit.h"
+
+#include "lab.h"
+#include "sim/modules.h"
+#include "subjects/subject.h"
+
+#include <stdio.h>
+#include <string.h>
+
+static char text[32768];
+
+static int home(void **state)
+{
+    static struct lab lab;
+    lab = (struct lab){0};
+    lab_home(&lab);
+    *state = &lab;
+    return 0;
+}
+
+static int leave(void **state)
+{
+    struct lab *l = *state;
+    if (l->pid)
+        lab_killed(l);
+    lab_leave(l);
+    return 0;
+}
+
+static void expect(struct lab *l, int code, const char *part, const char *const *words)
+{
+    int got = lab_run(l, text, sizeof text, words);
+    if (got != code || !strstr(text, part))
+        fail_msg("%s: expected exit code %d and '%s', got %d and:\n%s", words[0], code, part, got,
+                 text);
+}
+#define EXPECT(l, code, part, ...) expect(l, code, part, (const char *const[]){__VA_ARGS__, NULL})
+#define BEGIN(l, ...)              lab_begin(l, (const char *const[]){__VA_ARGS__, "--sim", "--seed", "3", NULL})
+
+static void a_role_is_recorded_as_its_node(void **state)
+{
+    struct lab *l = *state;
+    char line[1024], kill[40], link[2048];
+    BEGIN(l, "raft", "--nodes", "3");
+    lab_wait(l, 1, "raft.Elected", line, sizeof line);
+    int leader = (int)json_number(line, "node");
+    (void)snprintf(kill, sizeof kill, "kill n%d", leader);
+    EXPECT(l, 0, "\"roles\":[\"leader\"]", "ps", "--json");
+    EXPECT(l, 2, "no node has the role 'coordinator'", "kill", "coordinator");
+    uint64_t killed = LAB_DO(l, "kill", "leader");
+    lab_wait(l, killed, "operator", line, sizeof line);
+    assert_non_null(strstr(line, kill));
+    lab_wait(l, killed, "raft.Elected", NULL, 0);
+    EXPECT(l, 0, "became the leader", "why");
+    EXPECT(l, 0, "became the leader", "why", "leader");
+    EXPECT(l, 0, "was killed", "why", kill + 5);
+    EXPECT(l, 1, "no events to explain", "why", "n9");
+    EXPECT(l, 0, "has printed nothing", "logs", "leader");
+    EXPECT(l, 0, "set all patience_ms=900", "set", "all", "timeout-ms=900");
+    EXPECT(l, 0, "restart n", "start", kill + 5);
+    EXPECT(l, 0, "", "share");
+    (void)snprintf(link, sizeof link, "%.*s", (int)strcspn(text, "\n"), text);
+    EXPECT(l, 0, "exactly", "open", link, "--headless", "--no-record");
+}
+
+static void a_fixed_role_outlasts_a_crash(void **state)
+{
+    struct lab *l = *state;
+    BEGIN(l, "2pc", "--set", "variant=basic", "--set", "teller.timeout_ms=700");
+    lab_wait(l, 1, "twopc.Began", NULL, 0);
+    EXPECT(l, 0, "\"way=basic\"", "status", "--json");
+    EXPECT(l, 0, "\"patience_ms=700\"", "status", "--json");
+    EXPECT(l, 0, "cut n1/n2-n4", "partition", "coordinator", "participants");
+    EXPECT(l, 0, "pause n2", "pause", "participant");
+    EXPECT(l, 0, "pause n3", "pause", "participant");
+    EXPECT(l, 0, "kill n1", "kill", "coordinator");
+    EXPECT(l, 0, "restart n1", "restart", "coordinator");
+}
+
+static void labs_and_protocols_stand_for_each_other(void **state)
+{
+    struct lab *l = *state;
+    EXPECT(l, 0, "\ntwopc: ", "start", "two-phase-commit", "--help");
+    EXPECT(l, 0, "\nkafka: ", "sandbox", "consumer-groups", "--help");
+    EXPECT(l, 0, "\"protocol\":\"kv\"", "sim", "wal", "--seed", "1", "--json");
+    EXPECT(l, 1, "\"lab\":\"wal\"", "run", "kv", "--sim", "--headless", "--json", "--bug",
+           "ack-before-sync");
+    EXPECT(l, 2, "consumer-groups, exactly-once", "run", "kafka");
+    EXPECT(l, 0, "coordinator", "guide", "2pc");
+    EXPECT(l, 2, "paxos", "guide", "paxos");
+}
+
+static void every_alias_names_a_setting_and_hides_none(void **state)
+{
+    (void)state;
+    for (size_t i = 0; subjects[i]; i++) {
+        const ProtobufCMessageDescriptor *settings = sim_find(subjects[i]->name)->settings;
+        for (const struct setting_alias *a = subjects[i]->aliases; a && a->standard; a++) {
+            assert_non_null(protobuf_c_message_descriptor_get_field_by_name(settings, a->original));
+            assert_null(protobuf_c_message_descriptor_get_field_by_name(settings, a->standard));
+        }
+    }
+}
+
+static void help_shows_the_standard_name_first(void **state)
+{
+    struct lab *l = *state;
+    EXPECT(l, 0, "  --incarnation ", "replay", "--help");
+    assert_non_null(strstr(text, "--boot)"));
+    EXPECT(l, 0, "  virtual_nodes=160 (alias: points)", "sandbox", "hashing", "--help");
+}
+
+int main(void)
+{
+#define AT_HOME(test) cmocka_unit_test_setup_teardown(test, home, leave)
+    const struct CMUnitTest tests[] = {
+        AT_HOME(a_role_is_recorded_as_its_node),
+        AT_HOME(a_fixed_role_outlasts_a_crash),
+        AT_HOME(labs_and_protocols_stand_for_each_other),
+        AT_HOME(help_shows_the_standard_name_first),
+        cmocka_unit_test(every_alias_names_a_setting_and_hides_none),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
