@@ -52,7 +52,10 @@ struct database {
     bool told;
     uint32_t instance;
     bool standalone;
-    bool opened;     /* Its accounts are known. */
+    bool opened;   /* Its accounts are known. */
+    bool has_text; /* Some account has held a value that is not a number. */
+    bool recount;  /* A number may have become text, or the reverse: events give no amount for that.
+                    */
     uint32_t group;  /* The first member of its cluster, which coordinates. */
     uint64_t grace;  /* So long it may take until a lock is gone, if nothing is broken. */
     int64_t balance; /* Of all its accounts. */

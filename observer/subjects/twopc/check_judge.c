@@ -1,6 +1,7 @@
 #include "subjects/twopc/check_internal.h"
 
 #include "base/must.h"
+#include "codec/resp.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -59,6 +60,22 @@ static void judge_sum(struct twopc_check *c, const struct entry *e, uint64_t bef
                        b->expected);
 }
 
+/* Text counts as 0. */
+static int64_t take_value(struct database *n, const Twopc__Account *a)
+{
+    int64_t number = 0;
+    bool is_text = !a->absent && !resp_number(bytes_of(a->value.data, a->value.len), &number);
+    n->has_text |= is_text;
+    return is_text ? 0 : number;
+}
+
+static int64_t take_change(struct database *n, const Twopc__Account *a)
+{
+    (void)take_value(n, a);
+    n->recount |= n->has_text && a->by == 0;
+    return a->by;
+}
+
 /* --- all alike --- */
 
 static void judge_decision(struct twopc_check *c, const struct deal *d, uint32_t transaction,
@@ -104,7 +121,7 @@ void twopc_judge_voted(struct twopc_check *c, const struct entry *e, const Twopc
     t->voted = e->ordinal;
     t->by = 0;
     for (size_t i = 0; i < m->n_accounts; i++)
-        t->by += m->accounts[i]->by;
+        t->by += take_change(&c->nodes[e->node], m->accounts[i]);
 }
 
 /* A database that nobody else has a part with may commit by itself. */
@@ -134,7 +151,7 @@ void twopc_judge_finished(struct twopc_check *c, const struct entry *e, const Tw
         if (n->locks[i].transaction == m->transaction)
             n->locks[i--] = n->locks[--n->n_locks];
     for (size_t i = 0; i < m->n_accounts; i++)
-        by += m->accounts[i]->by;
+        by += take_change(n, m->accounts[i]);
     n->balance += by;
     if (m->outcome == TWOPC__OUTCOME__COMMITTED && !m->in_doubt && m->n_accounts > 0)
         take_alone(c, n, m->transaction, by);
@@ -188,14 +205,6 @@ static void recall(struct twopc_check *c, const struct entry *e, const Twopc__Re
         }
 }
 
-static int64_t number_of(ProtobufCBinaryData value)
-{
-    char text[24] = "";
-    if (value.len < sizeof text && value.len > 0)
-        memcpy(text, value.data, value.len);
-    return strtoll(text, NULL, 10);
-}
-
 /* Of what it committed alone, the last may not have reached the disk: nobody was told of them. */
 static void lose_alone(struct twopc_check *c, struct database *n, uint32_t node, int64_t balance)
 {
@@ -204,6 +213,8 @@ static void lose_alone(struct twopc_check *c, struct database *n, uint32_t node,
         lost += n->alone[i].by;
     if (n->balance - lost == balance)
         twopc_bank(c, n->group)->expected -= lost;
+    else if (n->recount)
+        twopc_bank(c, n->group)->expected += balance - n->balance;
     for (; n->n_alone > 0; n->n_alone--) {
         struct deal *d = twopc_deal(c, n->group, n->alone[n->n_alone - 1].transaction);
         if (d)
@@ -216,7 +227,7 @@ void twopc_judge_recovered(struct twopc_check *c, const struct entry *e, const T
     struct database *n = &c->nodes[e->node];
     int64_t balance = 0;
     for (size_t i = 0; i < m->n_accounts; i++)
-        balance += number_of(m->accounts[i]->value);
+        balance += take_value(n, m->accounts[i]);
     if (m->n_accounts >= LISTED_MAX)
         check_blind(c->check, &twopc_checker, "n%u has too many accounts to report them all",
                     e->node);

@@ -15,18 +15,19 @@ static void draw_vetoes(struct trial *t, struct random *r)
     }
 }
 
-/* A client whose transfers fail halfway, or are abandoned with RESET. Each uses a new key for the
- * value that is not a number, so that the sum of the balances stays defined. */
+/* A client whose transfers fail halfway, or are abandoned with RESET, and who overwrites numbers
+ * with text. */
 static void draw_careless_client(struct trial *t, struct random *r)
 {
     static const char *const scripts[][6] = {
         {"MULTI", "DECRBY a 1", "SET name# kim", "INCRBY name# 1", "EXEC"},
         {"BEGIN", "DECRBY a 1", "SET name# kim", "INCRBY name# 1", "COMMIT"},
         {"BEGIN", "DECRBY a 1", "RESET", "SET name# kim", "ROLLBACK"},
+        {"SET name# 5", "SET name# kim"},
     };
     unsigned number = 0;
     for (nsec at = NSEC_PER_S; at < t->calm; at += trial_between(r, 200, 800) * NSEC_PER_MS) {
-        const char *const *script = scripts[random_below(r, 3)];
+        const char *const *script = scripts[random_below(r, 4)];
         number++;
         for (nsec i = 0; script[i]; i++) {
             struct planned *p = trial_plan(t, at + i, t->calm);
