@@ -249,22 +249,34 @@ static void judge_in_any_order(struct history *h, const struct patience *patienc
     free(clients);
 }
 
-/* With repeated values, the linearizability checker can succeed where the search over transactions
- * ran out of memory, because it treats unrelated keys separately. */
+static bool slices_end(void *ctx)
+{
+    uint32_t *left = ctx;
+    *left -= *left > 0;
+    return *left == 0;
+}
+
+/* On registers with repeated values, the linearizability checker may succeed where the search over
+ * transactions ran out of memory, and it can cut a long counterexample down to its end. */
 static void judge_transactions(struct history *h, enum consistency c,
                                const struct patience *patience, struct judgement *j)
 {
+    enum { EXAMPLE_SHORT = 10, SLICES_FOR_EXAMPLE = 50 };
+    uint32_t slices = SLICES_FOR_EXAMPLE;
+    const struct patience briefly = {slices_end, &slices, NULL};
     transactions_judge(h, c, patience, j);
-    if (j->verdict != VERDICT_UNKNOWN || transactions_use_lists(h) || h->numbered ||
-        patience_is_over(patience))
+    bool strict = c == CONSISTENCY_STRICT_SERIALIZABLE, open = j->verdict == VERDICT_UNKNOWN;
+    if (!(open || (strict && !j->anomaly && j->example.n > EXAMPLE_SHORT)) ||
+        transactions_use_lists(h) || h->numbered || patience_is_over(patience))
         return;
     struct judgement linear = {.judged = j->judged};
-    judge_linear(h, patience, &linear);
-    if (linear.verdict == VERDICT_REFUTED && c == CONSISTENCY_STRICT_SERIALIZABLE) {
+    judge_linear(h, open ? patience : &briefly, &linear);
+    if (strict && linear.verdict == VERDICT_REFUTED && (open || linear.example.n < j->example.n)) {
+        judgement_free(j);
         *j = linear;
         return;
     }
-    if (linear.verdict == VERDICT_PROVEN)
+    if (open && linear.verdict == VERDICT_PROVEN)
         transactions_pass(h, c, j);
     judgement_free(&linear);
 }

@@ -492,9 +492,12 @@ bool take_said(struct reading *r, const struct said *line)
     r->scope = r->form == &log_form ? 0 : independent_key(r, &row.value);
     /* Elle needs no process: then all are of one client. */
     bool elle = r->form == &transactions_form;
-    if ((s->process ? !is_text(r, s->process) : !elle) || !s->type ||
-        (!s->f && !elle && !is_transaction(r, s->value)))
-        return refuse(r, "an operation needs a :process, a :type and an :f");
+    const char *missing = (s->process ? !is_text(r, s->process) : !elle)   ? "process"
+                          : !s->type                                       ? "type"
+                          : !s->f && !elle && !is_transaction(r, s->value) ? "f"
+                                                                           : NULL;
+    if (missing)
+        return refuse(r, "this operation has no :%s", missing);
     uint32_t client =
         words_add(&r->history->clients, s->process ? edn_text(e, s->process) : bytes_str("-"));
     if (client >= r->n_open) {

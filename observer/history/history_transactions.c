@@ -22,8 +22,11 @@ static bool kind_of_part(struct reading *r, uint32_t f, enum action_kind *kind)
             *kind = kinds[i].kind;
             return true;
         }
-    return refuse(r, "a transaction may only contain [:r key nil], [:append key value] and "
-                     "[:w key value]");
+    char text[64];
+    return refuse(r,
+                  "a transaction may only contain [:r key nil], [:append key value] and "
+                  "[:w key value], not '%s'",
+                  quoted(r, f, text));
 }
 
 static bool fits_parts(struct reading *r, enum history_model model)

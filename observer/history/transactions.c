@@ -222,10 +222,10 @@ static void free_copy(struct history *copy)
     operations_free(&copy->operations);
 }
 
-static bool is_invalid(struct history *h, enum consistency c, struct budget *budget)
+/* `steps`: how many the search may take. */
+static bool is_invalid(struct history *h, enum consistency c, uint64_t steps, struct budget *budget)
 {
-    struct budget part = {.steps = STEPS_MIN + 1000 * (uint64_t)h->operations.n};
-    uint64_t steps = part.steps;
+    struct budget part = {.steps = steps, .patience = budget->patience};
     bool invalid = find_worst(analyze(h), c) != ANOMALY_NONE ||
                    find_execution(h->judged, c, &part) == SEARCH_NONE;
     (void)budget_spend(budget, steps - part.steps + 200 * (uint64_t)h->operations.n + h->keys.n);
@@ -235,10 +235,11 @@ static bool is_invalid(struct history *h, enum consistency c, struct budget *bud
 }
 
 /* Removes ever shorter ranges of transactions as long as the rest stays invalid. */
-static void shrink(const struct history *h, enum consistency c, const struct patience *patience,
+static void shrink(const struct history *h, enum consistency c, const struct budget *used,
                    struct history *least)
 {
-    struct budget budget = {.steps = SHRINK_STEPS, .patience = patience};
+    uint64_t steps = STEPS_MIN + 2 * (UINT64_MAX - used->steps); /* Twice the original search. */
+    struct budget budget = {.steps = SHRINK_STEPS + 2 * steps, .patience = used->patience};
     copy_without(h, 0, 0, least);
     for (uint32_t range = h->operations.n; range > 1;) {
         range = (range + 1) / 2;
@@ -246,7 +247,7 @@ static void shrink(const struct history *h, enum consistency c, const struct pat
             struct history less;
             uint32_t from = to > range ? to - range : 0;
             copy_without(least, from, to, &less);
-            bool invalid = is_invalid(&less, c, &budget);
+            bool invalid = is_invalid(&less, c, steps, &budget);
             free_copy(invalid ? least : &less);
             *least = invalid ? less : *least;
             to = from;
@@ -255,11 +256,11 @@ static void shrink(const struct history *h, enum consistency c, const struct pat
 }
 
 /* The small history often shows an anomaly with a name, which the large one was hiding. */
-static void explain(const struct history *h, enum consistency c, const struct patience *patience,
+static void explain(const struct history *h, enum consistency c, const struct budget *used,
                     struct judgement *into)
 {
     struct history least;
-    shrink(h, c, patience, &least);
+    shrink(h, c, used, &least);
     if (!transactions_find_anomaly(&least, c, into)) {
         judgement_say(into, VERDICT_REFUTED, "no %s explains the reads of %s", levels[c].execution,
                       counted(least.operations.n, "transaction").text);
@@ -283,7 +284,7 @@ void transactions_judge(struct history *h, enum consistency c, const struct pati
         return;
     enum search_result result = find_execution(h->judged, c, &budget);
     if (result == SEARCH_NONE)
-        explain(h, c, patience, into);
+        explain(h, c, &budget, into);
     else if (result == SEARCH_FOUND)
         transactions_pass(h, c, into);
     else

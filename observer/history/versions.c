@@ -104,9 +104,17 @@ static void take_write(struct versions *v, uint32_t who, struct action *a)
                                        .told = numbered ? (uint64_t)a->by : 0,
                                        .over = NEVER};
     }
-    bool repeats = !anew || (a->kind == ACTION_WRITE && a->value == v->history->initial);
-    v->ambiguous[a->key] |= !numbered && fate != FATE_DROPPED && repeats;
     a->version = anew ? *at : 0;
+    if (numbered || fate == FATE_DROPPED)
+        return;
+    v->ambiguous[a->key] |= !anew && a->kind == ACTION_APPEND;
+    v->all[a->key].repeated |= a->value == v->history->initial;
+    if (!anew && a->kind == ACTION_WRITE) { /* It is a version too, though no read leads to it. */
+        v->all[old].repeated = true;
+        a->version = v->n++;
+        v->all[a->version] =
+            (struct version){.key = a->key, .value = a->value, .writer = who, .over = NEVER};
+    }
 }
 
 static void take_writes(struct versions *v)
@@ -227,16 +235,18 @@ static void take_lists(struct versions *v)
 
 static void take_read(struct versions *v, uint32_t who, struct action *a)
 {
-    a->version = a->key;
-    if (a->value == v->history->initial)
-        return;
-    a->version = *slot(v, a->key, a->value);
-    if (a->version == 0)
+    a->version = a->value == v->history->initial ? a->key : *slot(v, a->key, a->value);
+    const struct version *x = &v->all[a->version];
+    if (a->version == 0) {
         note(v, ANOMALY_GARBAGE, who, NOBODY, a->key, a->value);
-    else if (failed(v, a->version))
-        note(v, ANOMALY_G1A, who, v->all[a->version].writer, a->key, a->version);
-    else if (!v->ambiguous[a->key])
-        v->committed[v->all[a->version].writer] = true;
+    } else if (x->repeated) {
+        a->version = 0;
+        v->any_ambiguous = true;
+    } else if (failed(v, a->version)) {
+        note(v, ANOMALY_G1A, who, x->writer, a->key, a->version);
+    } else if (x->writer != NOBODY) {
+        v->committed[x->writer] = true;
+    }
 }
 
 static void take_registers(struct versions *v)

@@ -49,6 +49,7 @@ struct version {
     uint64_t begun;   /* When the last of these began, its writer too, */
     uint64_t over;    /* and when the first of them was over: in between it was there. */
     bool last;        /* Of what its writer wrote to the key. */
+    bool repeated;    /* Another version of the register has the same value. */
     uint32_t listed;  /* Its place in the lists that were read, from 1; 0: it is in none. */
 };
 
@@ -74,10 +75,10 @@ struct versions {
     bool *undone;             /* By operation: that it was follows from what others found. */
     bool lists;
     bool ordered; /* Of each key it is known which version comes after which. */
-    /* By key: a value does not identify its writer, because it was written twice or because reads
-     * return sets. Actions on such a key get no version, so nothing is inferred from them. */
+    /* By key: its reads return sets, or lists with an element that was appended twice. Actions on
+     * such a key get no version, so nothing is inferred from them. */
     bool *ambiguous;
-    bool any_ambiguous;
+    bool any_ambiguous; /* There is such a key, or a read of a register value that is `repeated`. */
     const struct action **unnumbered; /* Writes that may have committed with an unknown number. */
     uint32_t n_unnumbered;
     struct oddity odd[ANOMALIES];

@@ -50,8 +50,7 @@ static void what_is_malformed_is_named_with_its_line(void **state)
     refused("#_ #_ {:process 0}", "line 1: #_ is not followed by a value");
     refused("#jepsen.history.Op", "line 1: a tag is not followed by a value");
     refused("}", "line 1: a closing bracket has no matching");
-    refused("{:process 0 :type :invoke :value 1}",
-            "line 1: an operation needs a :process, a :type and an :f");
+    refused("{:process 0 :type :invoke :value 1}", "line 1: this operation has no :f");
     refused("{:process 0 :type :maybe :f :read :value 1}",
             "line 1: the :type must be :invoke, :ok, :fail or :info, not 'maybe'");
     refused("\n{:process 0 :type :ok :f :read :value 1}",

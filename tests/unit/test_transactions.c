@@ -220,6 +220,15 @@ static void an_order_is_found_among_many(void **state)
     }
 }
 
+/* Only the reads of the repeated value are in doubt, so the graph still shows the anomaly. */
+static void a_repeated_value_hides_no_other_anomaly_of_its_key(void **state)
+{
+    (void)state;
+    named(DID("[:w x 1]") DID("[:w x 1]") DID("[:w x 2]") DID("[:r x 2] [:w x 3]")
+              DID("[:r x 2] [:w x 4]"),
+          "lost update", "lost update", CONSISTENCY_READ_COMMITTED);
+}
+
 static bool is_plausible(const struct versions *v)
 {
     for (enum anomaly a = ANOMALY_GARBAGE; a < ANOMALIES; a++)
@@ -336,6 +345,7 @@ int main(void)
         cmocka_unit_test(circles_are_named_by_their_class),
         cmocka_unit_test(a_client_has_an_order_too),
         cmocka_unit_test(an_order_is_found_among_many),
+        cmocka_unit_test(a_repeated_value_hides_no_other_anomaly_of_its_key),
         cmocka_unit_test(both_searches_agree),
         cmocka_unit_test(values_may_come_again),
         cmocka_unit_test(a_bank_keeps_its_sum),
