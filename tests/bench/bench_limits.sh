@@ -8,4 +8,6 @@ lines=$(
     done
 )
 echo "$lines"
+# This figure compares group commit with the speed of the real disk.
+"${ORRERY_BIN:?}/orrery" figure wal >&2
 [[ $lines != *'"met": false'* ]]
