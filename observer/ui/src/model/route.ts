@@ -1,4 +1,4 @@
-// Where one is on the page, as the address's fragment says: #/lab/heartbeat, #/sandbox/kv,
+// Where one is on the page, as the address's fragment says: #/lab/heartbeat, #/lab/wal/sim?seed=7, #/sandbox/kv,
 // #/sandbox/heartbeat/sim/50?seed=7&set=phi=5, #/run/calm-otter, #/recording/calm-otter.orr?at=2.5,
 // #/fork/calm-otter.orr?event=127&act=kill+n2, #/link/2Fv06...z (a whole simulated run, as observer/session/shared.h says),
 // #/lab/heartbeat?instrument (not its walk), #/course/interview, #/notebook, #/marks; and what the observer puts there when it opens the page.
@@ -30,7 +30,7 @@ export type Route =
     | { page: 'recordings' }
     | { page: 'marks' } // how each thing is drawn
     | { page: 'choose' } // what a sandbox is to run
-    | { page: 'lab'; name: string; simulated: boolean; nodes: number; instrument?: boolean }
+    | { page: 'lab'; name: string; simulated: boolean; nodes: number; seed?: string; instrument?: boolean }
     | ({ page: 'sandbox' } & Sandbox)
     | ({ page: 'fork' } & Forking)
     | ({ page: 'link'; link: string; instrument?: boolean } & Spot)
@@ -40,12 +40,15 @@ const word = /^[a-z0-9][a-z0-9-]{0,63}$/;
 const file = /^[A-Za-z0-9_][\w.-]{0,94}\.orr$/;
 const pair = /^[a-z][\w-]*=[^\s]{1,100}$/;
 
-function sandboxOf(name: string, how: string[], query: URLSearchParams): Route {
-    const route: Route = { page: 'sandbox', name, simulated: how.includes('sim'), nodes: nodesOf(how) };
+function seedOf(query: URLSearchParams): { seed?: string } {
     const seed = query.get('seed') ?? '';
+    return /^\d{1,20}$/.test(seed) ? { seed } : {};
+}
+
+function sandboxOf(name: string, how: string[], query: URLSearchParams): Route {
+    const route: Route = { page: 'sandbox', name, simulated: how.includes('sim'), nodes: nodesOf(how), ...seedOf(query) };
     const settings = query.getAll('set').filter(text => pair.test(text));
     const flaws = query.getAll('flaw').filter(text => word.test(text));
-    if (/^\d{1,20}$/.test(seed)) route.seed = seed;
     if (settings.length > 0) route.settings = settings;
     if (flaws.length > 0) route.flaws = flaws;
     return route;
@@ -74,7 +77,7 @@ export function parseRoute(fragment: string): Route {
     if (page === 'link' && what) return { page, link: what, ...spotOf(query), ...(query.has('instrument') ? { instrument: true } : {}) };
     if (!word.test(what)) return { page: 'catalogue' };
     if (page === 'course') return { page: 'catalogue', course: what };
-    if (page === 'lab') return { page, name: what, simulated: how.includes('sim'), nodes: nodesOf(how), ...(query.has('instrument') ? { instrument: true } : {}) };
+    if (page === 'lab') return { page, name: what, simulated: how.includes('sim'), nodes: nodesOf(how), ...seedOf(query), ...(query.has('instrument') ? { instrument: true } : {}) };
     if (page === 'sandbox') return sandboxOf(what, how, query);
     if (page === 'run') return { page, name: what, ...spotOf(query) };
     return { page: 'catalogue' };
@@ -82,12 +85,12 @@ export function parseRoute(fragment: string): Route {
 
 function asked(route: Route): string {
     const pairs: [string, string][] = [];
+    if ('seed' in route && route.seed) pairs.push(['seed', route.seed]);
     if (route.page === 'sandbox') {
-        if (route.seed) pairs.push(['seed', route.seed]);
         for (const setting of route.settings ?? []) pairs.push(['set', setting]);
         for (const flaw of route.flaws ?? []) pairs.push(['flaw', flaw]);
     } else if (route.page === 'run' || route.page === 'recording' || route.page === 'fork' || route.page === 'link') {
-        if (route.at !== undefined) pairs.push(['at', String(Number(route.at.toFixed(6)))]);
+        if (route.at !== undefined) pairs.push(['at', String(Number(route.at.toFixed(route.page === 'fork' ? 9 : 6)))]);
         if (route.event) pairs.push(['event', String(route.event)]);
         if (route.page === 'fork' && route.act) pairs.push(['act', route.act]);
     }

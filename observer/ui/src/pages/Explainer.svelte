@@ -65,7 +65,7 @@
         if (route.page === 'link') session.said = undefined; // of the run before
         const ok = await session.open(
             route.page === 'fork' ? { fork: forkOf(route) }
-            : route.page === 'lab' ? { lab: route.name, simulated: route.simulated, nodes: route.nodes }
+            : route.page === 'lab' ? { lab: route.name, simulated: route.simulated, nodes: route.nodes, seed: BigInt(route.seed ?? 0) }
             : route.page === 'sandbox' ? { sandbox: route.name, simulated: route.simulated, nodes: route.nodes, seed: BigInt(route.seed ?? 0), settings: route.settings ?? [], flaws: route.flaws ?? [] }
             : route.page === 'recording' ? { recording: route.name }
             : route.page === 'link' ? { link: route.link }
@@ -266,9 +266,14 @@
     const forkable = $derived(session.run?.cluster !== undefined && !session.carried);
     const chosen = $derived(session.selected?.happening);
     const instead = $derived(chosen?.event.body.case === 'operator' && chosen.event.body.value.command ? chosen.event.body.value.line : '');
+    const forkLimit = $derived.by(() => {
+        const { status } = session;
+        if (status && session.recorded) return Number(status.nowNs) - 1; // Its last instant is the shutdown, which a fork does not repeat.
+        return status?.still || status?.pace === 0 ? Number(status.nowNs) : Infinity; // The page's clock may have run ahead of a paused run.
+    });
     const forkFrom = $derived<Omit<Forking, 'act'>>({
         name: session.recorded && route.page === 'recording' ? route.name : (session.run?.name ?? ''),
-        ...(instead && chosen ? { event: chosen.ordinal } : { at: looking.at / 1e9 }),
+        ...(instead && chosen ? { event: chosen.ordinal } : { at: Math.min(looking.at, forkLimit) / 1e9 }),
     });
     function fork(to: Forking): void {
         forking = false;
