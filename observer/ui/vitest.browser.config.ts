@@ -3,13 +3,13 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 // ORRERY_SUITE selects the default or the extended tests. Both run if it is not set.
 const suite = process.env.ORRERY_SUITE;
-const defaultSuite = ['browser/smoke.test.ts'];
+const defaultSuite = ['browser/smoke.test.ts', 'browser/walk.test.ts'];
 
-/* The walks last longer than any other file: who begins with them ends with the others. */
-class WalksFirst extends BaseSequencer {
+/* The longest files start first, so that all workers finish at about the same time. */
+class LongestFirst extends BaseSequencer {
     override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-        const later = (file: TestSpecification): number => (file.moduleId.endsWith('walk.test.ts') ? 0 : 1);
-        return (await super.sort(files)).sort((a, b) => later(a) - later(b));
+        const rank = (file: TestSpecification): number => (/\/(labs-\w+|site)\.test\.ts$/.test(file.moduleId) ? 0 : 1);
+        return (await super.sort(files)).sort((a, b) => rank(a) - rank(b));
     }
 }
 
@@ -18,11 +18,18 @@ export default defineConfig({
     test: {
         include: suite === 'default' ? defaultSuite : ['browser/**/*.test.ts'],
         exclude: suite === 'extended' ? defaultSuite : [],
-        globalSetup: ['browser/setup.ts'], environment: 'node',
-        testTimeout: 180_000, hookTimeout: 120_000, maxConcurrency: 1,
-        maxWorkers: 2, minWorkers: 1, // a browser fills a processor: more than two at a time are only late
-        sequence: { sequencer: WalksFirst },
-        server: { deps: { inline: [/@tensorflow/] } }, // its gradients come as modules that node does not read
+        setupFiles: ['browser/setup.ts'],
+        environment: 'node',
+        testTimeout: 400_000, hookTimeout: 180_000, maxConcurrency: 1,
+        // Tests also wait for real time, so three workers keep two cores busy. With a lower minimum, the pool can end
+        // an idle worker twice, which fails the run.
+        maxWorkers: 3, minWorkers: 3,
+        isolate: false, // A worker loads Playwright only once.
+        sequence: { sequencer: LongestFirst },
+        // TensorFlow.js ships its gradients as hundreds of modules that Node cannot import, so they are bundled.
+        deps: { optimizer: { ssr: { enabled: true, include: [
+            '@tensorflow/tfjs-core', '@tensorflow/tfjs-backend-cpu', '@tensorflow/tfjs-core/dist/register_all_gradients',
+        ] } } },
         chaiConfig: { truncateThreshold: 0 }, // the line that says a failure is all that some logs keep
     },
 });

@@ -1,20 +1,16 @@
 // See bench_site.sh. The server and the reader are those of tests/browser.
 import { execFileSync } from 'node:child_process';
 import { closeSync, openSync, readdirSync, readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { WASI } from 'node:wasi';
-import { heapMb, quantile, say, sayLoad, startBrowser } from './ui_observer.mjs';
+import { gunzipSync } from 'node:zlib';
+import { heapMb, load, quantile, say, sayLoad, startBrowser } from './ui_observer.mjs';
 
 const { ORRERY_ROOT: root, ORRERY_PAGE: built, ORRERY_BIN: bin, ORRERY_SEEDS: seeds, ORRERY_TAB: tab } = process.env;
-const { transformSync } = createRequire(join(built, 'package.json'))('esbuild');
 const words = (given, usual) => given?.split(/\s+/).filter(word => word !== '') ?? usual;
+const labs = words(process.env.ORRERY_BENCH_LABS, readdirSync(join(root, 'labs')));
 
-function ofBrowserTests(name) {
-    const { code } = transformSync(readFileSync(join(root, 'tests/browser', name), 'utf8'), { loader: 'ts' });
-    return import(`data:text/javascript,${encodeURIComponent(code)}`);
-}
-const [{ serve }, { hurry, walk }] = await Promise.all([ofBrowserTests('plain.ts'), ofBrowserTests('reader.ts')]);
+const [{ serve }, { stopReaderClock, walk }] = await Promise.all(['plain.ts', 'reader.ts'].map(name => load(join(root, 'tests/browser', name))));
 
 /** What `look` makes of a page that has seen nothing of the site yet. */
 async function visiting(look) {
@@ -77,12 +73,25 @@ async function speed() {
     say('speed, median of all protocols', quantile(shares, 0.5), '%');
 }
 
+/* Each lab played by the module alone. A turn must fit into a frame, measured in processor time. */
+async function turns() {
+    const { Alone, play } = await load(join(built, 'scripts/alone.ts'));
+    const read = name => new Uint8Array(readFileSync(join(built, 'site', name)));
+    const unpacked = name => gunzipSync(read(`${name}.packed`));
+    for (const lab of labs) {
+        const given = { ...JSON.parse(unpacked('labs')), module: new WebAssembly.Module(unpacked('orrery')) };
+        const played = play(await Alone.begin(given, read), lab);
+        if (played.failures.length > 0) throw new Error(`${lab}: ${played.failures.join('; ')}`);
+        say(`${lab}: a turn of the module alone, p99`, quantile(played.turns, 0.99), 'ms', 16);
+    }
+}
+
 async function walked(lab, page, served) {
     const complaints = [];
     page.on('pageerror', error => complaints.push(String(error)));
     page.on('console', said => said.type() === 'error' && complaints.push(said.text()));
-    await hurry(page);
-    await page.goto(`${served.address}#/lab/${lab}`);
+    await stopReaderClock(page);
+    await page.goto(`${served.address}#/lab/${lab}?seed=7`);
     const { lost } = await walk(page, 400_000);
     if (lost.length + complaints.length > 0) throw new Error([...lost, ...complaints].join('; '));
     await page.locator('.say[data-phase=end]').waitFor();
@@ -94,14 +103,14 @@ async function walked(lab, page, served) {
 }
 
 async function walks() {
-    for (const lab of words(process.env.ORRERY_BENCH_LABS, readdirSync(join(root, 'labs'))))
+    for (const lab of labs)
         await visiting((page, served) => walked(lab, page, served)).catch(error => {
             console.error(`${lab} was not walked to its end: ${error.message}`);
             process.exitCode = 1;
         });
 }
 
-const parts = { visit, speed, walks };
+const parts = { visit, speed, turns, walks };
 const wanted = words(process.env.ORRERY_BENCH_SITE, Object.keys(parts));
 if (wanted.some(part => !Object.hasOwn(parts, part))) {
     console.error(`ORRERY_BENCH_SITE wants some of: ${Object.keys(parts).join(' ')}`);

@@ -6,7 +6,15 @@ import { createRequire } from 'node:module';
 import { loadavg } from 'node:os';
 import { join } from 'node:path';
 
-const { chromium } = createRequire(join(process.env.ORRERY_PAGE, 'package.json'))('playwright-core');
+const ofPage = createRequire(join(process.env.ORRERY_PAGE, 'package.json'));
+const { chromium } = ofPage('playwright-core');
+
+/** Imports a TypeScript file. */
+export function load(file) {
+    const options = { entryPoints: [file], bundle: true, platform: 'node', format: 'esm', write: false };
+    const [{ text }] = ofPage('esbuild').buildSync(options).outputFiles;
+    return import(`data:text/javascript,${encodeURIComponent(text)}`);
+}
 
 /** `below`: the aim, where there is one. */
 export function say(what, value, unit, below) {

@@ -2,10 +2,13 @@
 // screen reader, a phone and both themes meet it.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Browser, Page } from 'playwright-core';
-import { Fake } from './fake';
-import { axe, browse, desk, hand, open, picture, serveDist, unsound, visit, type Opened, type Size } from './page';
-import { bin } from './observer';
-import { address } from './own';
+import { Fake, openFake } from './fake';
+import { ownObserver } from './observer';
+import { axe, browse, desk, expectDrawn, go, hand, open, unsound, visit, type Opened, type Size } from './page';
+import { paused } from './simulation';
+
+const own = await ownObserver();
+const { address } = own;
 
 let browser: Browser;
 beforeAll(async () => {
@@ -13,11 +16,8 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 
-async function heartbeat(size: Size, fake = new Fake('heartbeat', 5, 5.5)): Promise<Opened> {
-    const opened = await open(browser, size, 'dark');
-    await serveDist(opened.context);
-    await opened.context.routeWebSocket('ws://orrery.test/ws', socket => fake.serve(socket));
-    await opened.page.goto('http://orrery.test/#token=fake-token&lab=heartbeat?instrument');
+async function heartbeat(size: Size, fake = new Fake('heartbeat', 5.5)): Promise<Opened> {
+    const opened = await openFake(browser, fake, 'lab=heartbeat?instrument', size);
     await opened.page.getByRole('article', { name: /n3: phi/ }).waitFor();
     return opened;
 }
@@ -25,7 +25,7 @@ const needle = async (page: Page): Promise<number> => parseFloat(await page.loca
 
 describe('keys', () => {
     it('can be changed, are shown on their controls, and are kept', async () => {
-        const { context, page, complaints } = await heartbeat(desk);
+        const { page, complaints } = await heartbeat(desk);
         await page.keyboard.press('?');
         const sheet = page.getByRole('dialog', { name: 'Keys' });
         await sheet.getByRole('button', { name: 'kill −9' }).click();
@@ -34,7 +34,7 @@ describe('keys', () => {
         await page.keyboard.press('j');
         await sheet.locator('li', { hasText: 'kill −9' }).getByText('J', { exact: true }).waitFor();
         expect(await axe(page)).toEqual([]);
-        await picture(page, 'keys-changed');
+        await expectDrawn(page, 'keys-changed');
         await page.keyboard.press('Escape');
         await page.locator('.ctl .b.danger kbd', { hasText: 'J' }).first().waitFor();
         await page.keyboard.press('k');
@@ -47,11 +47,10 @@ describe('keys', () => {
         await page.keyboard.press('Escape');
         await page.locator('.ctl .b.danger kbd', { hasText: 'K' }).first().waitFor();
         expect(complaints).toEqual([]);
-        await context.close();
     });
 
     it('reach everything, in the order of the page, and one sees where', async () => {
-        const { context, page } = await heartbeat(desk);
+        const { page } = await heartbeat(desk);
         await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
         const met: string[] = [];
         const unseen: string[] = [];
@@ -70,11 +69,10 @@ describe('keys', () => {
         }
         expect(met).toEqual(['Walkthrough', 'main', 'Timeline', 'Cluster controls', 'inspector']);
         expect(unseen).toEqual([]);
-        await context.close();
     });
 
     it('go one event on where motion is to be reduced', async () => {
-        const { context, page } = await heartbeat(desk); // it is, in all these tests
+        const { page } = await heartbeat(desk); // it is, in all these tests
         await page.keyboard.press(' ');
         await page.getByText(/behind live/).waitFor();
         const stepBy = async (key: string): Promise<void> => {
@@ -89,13 +87,12 @@ describe('keys', () => {
         expect(after).toBeGreaterThanOrEqual(before);
         expect(await page.getByRole('button', { name: /^Play/ }).count()).toBeGreaterThan(0); // it stands still again
         expect(await needle(page)).toBe(after);
-        await context.close();
     });
 });
 
 describe('fingers', () => {
     it('pinch to zoom, two pan, one moves the needle', async () => {
-        const { context, page } = await heartbeat(hand, new Fake('heartbeat', 5)); // its time goes on: a needle is never beyond it
+        const { context, page } = await heartbeat(hand, new Fake('heartbeat', 5, Infinity)); // its time goes on: a needle is never beyond it
         const canvas = page.locator('.tlbox canvas');
         await canvas.scrollIntoViewIfNeeded();
         await page.touchscreen.tap((await canvas.boundingBox())!.x + 20, (await canvas.boundingBox())!.y + 200); // to replay, so that the paper is still
@@ -128,7 +125,6 @@ describe('fingers', () => {
         for (const y of [170, 190, 210]) await touch('touchMove', [20, y]);
         await touch('touchEnd');
         expect(await needle(page)).toBeGreaterThan(e);
-        await context.close();
     });
 });
 
@@ -138,16 +134,17 @@ const pages: [string, string, string][] = [
     ['one', '#/sandbox/heartbeat/sim/1', '.dials .empty'], ['hundred', '#/sandbox/heartbeat/sim/100', '.roster button'], ['missing', '#/recording/nothing.orr', 'main.alone .b'],
 ];
 
-describe.runIf(bin !== '')('every page', () => {
+describe('every page', () => {
     it.each([['1440', desk, 'dark'], ['390', hand, 'light']] as const)('is sound at %s, %o %s', async (_, size, theme) => {
-        const { context, page, complaints } = await open(browser, size, theme);
+        const { page, complaints } = await open(browser, size, theme);
         await visit(page, address, '#/');
         for (const [name, route, sign] of pages) {
-            await page.evaluate(to => void (location.hash = to), route);
+            await go(page, route);
             await page.locator(sign).first().waitFor();
+            if (route.includes('/sim/')) await paused(own, page);
+            await expectDrawn(page, `${name}-${size.width}`);
             expect(await unsound(page), name).toEqual([]);
         }
         expect(complaints.filter(text => !text.includes('nothing.orr'))).toEqual([]);
-        await context.close();
     });
 });

@@ -1,8 +1,8 @@
 // A stand-in for an observer, for looking at the page without one: it tells a recorded run's real
 // entries at the pace at which they happened. What has to do with real processes is tried against
-// the real observer (walk.test.ts).
+// the real observer (smoke.test.ts).
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
-import type { WebSocketRoute } from 'playwright-core';
+import type { Browser, WebSocketRoute } from 'playwright-core';
 import {
     AskSchema, EntriesSchema, StatusSchema, TellSchema, WindowSchema, type Ask, type Tell, type WatchSchema,
 } from '../src/wire/gen/session_pb';
@@ -13,6 +13,7 @@ import { EventSchema, type Event } from '../src/wire/gen/event_pb';
 import { RunInfoSchema, type Entry } from '../src/wire/gen/recording_pb';
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import { tells } from '../tests/recorded';
+import { open, serveDist, type Opened, type Size } from './page';
 
 interface Told {
     entry: Entry;
@@ -71,9 +72,10 @@ export class Fake {
     simulatesOnly = false;
     away = false; // nobody gets through to it
     labVerbs: string[] = []; // that were asked for
+    measure = (): void => undefined; // reports the outcome of the question that was answered
 
     /** Tells what was recorded from one second on, at its pace, up to another: there its time stands still. */
-    constructor(private readonly name: 'heartbeat' | 'wal', private readonly from: number, public to = Infinity) {
+    constructor(private readonly name: 'heartbeat' | 'wal', private readonly from: number, public to = from) {
         const told = tells(`${name}.tells.gz`);
         this.all = told.flatMap(t => (t.kind.case === 'entries' ? t.kind.value.entries : [])).map(entry => {
             const event = fromBinary(EventSchema, entry.event);
@@ -137,6 +139,10 @@ export class Fake {
         const kind = ask.kind;
         if (this.beginning && kind.case !== 'labs') {
             say(ask.id, { case: 'refused', value: { sentence: 'no run is open' } });
+            // The new run starts only now, so that the page always has one request refused in between.
+            this.beginning = false;
+            say(this.openAsk, { case: 'opened', value: { run: this.run(), schemas: this.schemas, lab: labs[this.name]! } });
+            say(this.openAsk, { case: 'lab', value: { ...this.state, beat: 1, phase: BeatPhase.BEAT_PLAYING } });
             return;
         }
         switch (kind.case) {
@@ -177,11 +183,6 @@ export class Fake {
                     this.watch = undefined;
                     say(ask.id, { case: 'done', value: { sentence: '' } });
                     this.beginning = true; // its processes take a while
-                    setTimeout(() => {
-                        this.beginning = false;
-                        say(this.openAsk, { case: 'opened', value: { run: this.run(), schemas: this.schemas, lab: labs[this.name]! } });
-                        say(this.openAsk, { case: 'lab', value: { ...this.state, beat: 1, phase: BeatPhase.BEAT_PLAYING } });
-                    }, 700);
                 }
                 if (kind.value.verb.case === 'answer') {
                     const mine = kind.value.verb.value.choice;
@@ -191,7 +192,7 @@ export class Fake {
                         ...this.state.exercises[0]!, state: AnswerState.ANSWER_MEASURED, measured: 1, measuredNumber: 1,
                         text: [{ $typeName: 'orrery.Part', text: 'φ accrual suspected it first, ', event: 0n, node: 0, strong: false }, { $typeName: 'orrery.Part', text: '212 ms after the kill', event: 60n, node: 0, strong: false }], events: [60n, 90n],
                     };
-                    setTimeout(() => say(0n, { case: 'lab', value: this.state }), 700);
+                    this.measure = () => say(0n, { case: 'lab', value: this.state });
                 }
                 break;
             case 'notebook':
@@ -213,7 +214,7 @@ export class Fake {
             if (body.case === 'operator' && body.value.line.startsWith('resume')) for (const k of body.value.nodes) states.set(k, 'running');
         }
         return {
-            run: this.run(), pace: 1, nowNs: BigInt(Math.round(this.now())),
+            run: this.run(), pace: this.now() < this.to * 1e9 ? 1 : 0, nowNs: BigInt(Math.round(this.now())),
             nodes: Array.from({ length: n }, (_, i) => ({ node: i + 1, name: this.names[i + 1] ?? `n${i + 1}`, pid: 4000 + i, boot: 1,
                 state: this.failing[i + 1] ? 'failed' : states.get(i + 1) ?? 'starting', words: this.failing[i + 1] ?? '', clientPort: 41000, udpPort: 42000, events: 400n, beliefs: ['trusted by n1,n4'] })),
         };
@@ -276,6 +277,16 @@ export class Fake {
         if (b.case === 'operator' && b.value.line.startsWith('pause')) b.value.nodes.forEach(n => push(n, 2));
         if (b.case === 'operator' && b.value.line.startsWith('resume')) b.value.nodes.forEach(n => push(n, 1));
     }
+}
+
+/** Opens the built page on a stand-in observer. */
+export async function openFake(browser: Browser, fake: Fake, hash: string, size: Size, theme: 'dark' | 'light' = 'dark', asToken = token): Promise<Opened> {
+    const opened = await open(browser, size, theme);
+    await opened.context.unrouteAll();
+    await serveDist(opened.context);
+    await opened.context.routeWebSocket('ws://orrery.test/ws', socket => fake.serve(socket)); // The newest route wins.
+    await opened.page.goto(`http://orrery.test/#token=${asToken}&${hash}`);
+    return opened;
 }
 
 export type WatchInit = MessageInitShape<typeof WatchSchema>;

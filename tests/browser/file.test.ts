@@ -5,13 +5,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Browser, Page } from 'playwright-core';
-import { axe, browse, desk, hand, open, picture, type Opened } from './page';
+import { missed, questionsOf, walk } from './reader';
 import { bin } from './observer';
-import { hurry, missed, walk } from './reader';
+import { axe, browse, desk, expectDrawn, hand, open, seed, type Opened } from './page';
 
 const megabytes = 1e6;
 
-describe.runIf(bin !== '')('a page that carries its run', () => {
+describe('a page that carries its run', () => {
     const folder = mkdtempSync(join(tmpdir(), 'orrery-file-'));
     let browser: Browser;
 
@@ -19,21 +19,26 @@ describe.runIf(bin !== '')('a page that carries its run', () => {
         const env = { ...process.env, XDG_RUNTIME_DIR: folder, XDG_STATE_HOME: folder };
         return spawnSync(join(bin, 'orrery'), words, { env, encoding: 'utf8' });
     }
+    /** The lab's page and, beside it, its recording. The first test that needs them makes them. */
     function exported(lab: string): string {
         const [recording, page] = [join(folder, `${lab}.orr`), join(folder, `${lab}.html`)];
-        expect(orrery('run', lab, '--sim', '--headless', '--record', recording).status).toBe(0);
+        if (existsSync(page)) return page;
+        expect(orrery('run', lab, '--sim', '--headless', '--seed', seed, '--record', recording).status).toBe(0);
         const done = orrery('export', recording, '--to', 'html', '-o', page);
         expect(done.stderr).toContain('as a page of');
         expect(done.status).toBe(0);
         return page;
     }
+    const recorded = (lab: string): string => exported(lab).replace(/html$/, 'orr');
     /** From disk, with all that it asks for beside itself. */
     async function opened(file: string, size = desk, theme: 'dark' | 'light' = 'dark'): Promise<Opened & { asked: string[] }> {
         const it = await open(browser, size, theme);
         const asked: string[] = [];
-        it.page.on('request', request => asked.push(request.url()));
+        it.page.on('request', request => {
+            if (!/^(data|about):/.test(request.url()) && !request.isNavigationRequest()) asked.push(request.url());
+        });
         await it.page.goto(`file://${file}`);
-        return { ...it, asked: asked.filter(url => !url.startsWith('data:') && url !== `file://${file}`) };
+        return { ...it, asked };
     }
     async function toInstrument(page: Page): Promise<void> {
         await page.getByRole('button', { name: /Open the instrument/ }).click();
@@ -54,7 +59,7 @@ describe.runIf(bin !== '')('a page that carries its run', () => {
     it.each(['heartbeat', 'wal'])('%s is walked from disk: stage, timeline, narration', async lab => {
         const file = exported(lab);
         expect(statSync(file).size).toBeLessThan(3 * megabytes);
-        const { context, page, complaints, asked } = await opened(file);
+        const { page, complaints, asked } = await opened(file);
         await toInstrument(page);
         const steps = page.locator('.steps li');
         const first = await page.locator('.caption').innerText();
@@ -76,16 +81,15 @@ describe.runIf(bin !== '')('a page that carries its run', () => {
         await page.locator('.steps li').last().locator('xpath=self::*[@aria-current="step"]').waitFor();
         await page.keyboard.press('ArrowLeft'); // to an event, and what led to it
         await page.locator('#inspector').getByText(/^e\d+/).first().waitFor();
-        await picture(page, `file-${lab}`);
+        await expectDrawn(page, `file-${lab}`);
         expect(await axe(page)).toEqual([]);
         expect(await page.getByText(`orrery run ${lab}`).count()).toBeGreaterThan(0);
         expect(asked).toEqual([]);
         expect(complaints).toEqual([]);
-        await context.close();
     });
 
     it('finds words and kinds, and says what only an observer can read', async () => {
-        const { context, page } = await opened(join(folder, 'heartbeat.html'));
+        const { page } = await opened(exported('heartbeat'));
         await toInstrument(page);
         await page.keyboard.press('/');
         const field = page.getByRole('searchbox', { name: 'Find events' });
@@ -95,61 +99,55 @@ describe.runIf(bin !== '')('a page that carries its run', () => {
         await field.fill('n3 heartbeat.Opinion suspected=true');
         await field.press('Enter');
         await page.locator('.find .said').getByText('orrery replay FILE --page').waitFor();
-        await context.close();
     });
 
     it('is walked on a phone: each question is asked, and what was measured is shown', async () => {
-        const { context, page, complaints } = await open(browser, hand, 'dark', 'no-preference');
-        await hurry(page);
-        await page.goto(`file://${join(folder, 'heartbeat.html')}`);
+        const { page, complaints } = await open(browser, hand, 'dark', 'no-preference');
+        await page.goto(`file://${exported('heartbeat')}`);
         const walked = await walk(page);
-        expect(walked.found.length).toBeGreaterThan(1);
+        expect(questionsOf(walked).length).toBeGreaterThan(1);
         expect(missed(walked)).toEqual([]);
         expect(complaints).toEqual([]);
-        await context.close();
     });
 
     it('stands on a phone', async () => {
-        const { context, page, complaints } = await opened(join(folder, 'heartbeat.html'), hand, 'light');
+        const { page, complaints } = await opened(exported('heartbeat'), hand, 'light');
         await page.locator('.say').waitFor();
         expect(await axe(page)).toEqual([]);
         await toInstrument(page);
         expect(await axe(page)).toEqual([]);
         expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(hand.width);
-        await picture(page, 'file-hand', true);
+        await expectDrawn(page, 'file-hand', true);
         expect(complaints).toEqual([]);
-        await context.close();
     });
 
     it('says so where its bytes are damaged', async () => {
-        const whole = readFileSync(join(folder, 'heartbeat.html'), 'utf8');
+        const whole = readFileSync(exported('heartbeat'), 'utf8');
         const at = whole.indexOf('<script id="run"');
         const cut = whole.slice(0, at + 2000) + whole.slice(whole.indexOf('</script>', at));
         const file = join(folder, 'damaged.html');
         writeFileSync(file, cut);
-        const { context, page } = await opened(file);
+        const { page } = await opened(file);
         await page.getByRole('heading', { name: 'There is nothing to show.' }).waitFor();
         await page.getByText('it is not whole').waitFor();
-        await context.close();
     });
 
     it('makes a gallery of recordings, and none over what is not its own', async () => {
         const site = join(folder, 'site');
-        const recordings = ['heartbeat', 'wal'].map(lab => join(folder, `${lab}.orr`));
+        const recordings = ['heartbeat', 'wal'].map(recorded);
         expect(orrery('gallery', site, ...recordings).status).toBe(0);
         expect(orrery('gallery', site, ...recordings).status).toBe(0); // it is its own
         expect(readdirSync(site).filter(name => name.endsWith('.html')).sort()).toEqual(['heartbeat.html', 'index.html', 'wal.html']);
-        const { context, page, complaints, asked } = await opened(join(site, 'index.html'));
+        const { page, complaints, asked } = await opened(join(site, 'index.html'));
         expect(await page.locator('.card').count()).toBe(2);
         expect(await page.locator('.given tbody th').allInnerTexts()).toEqual(['heartbeat.orr', 'wal.orr']);
         expect(await page.locator('.card').first().innerText()).toMatch(/\d+ of \d+ checks passed/);
         expect(await axe(page)).toEqual([]);
-        await picture(page, 'gallery');
+        await expectDrawn(page, 'gallery');
         await page.getByRole('link', { name: /Heartbeat/ }).click();
         await page.locator('.say').waitFor();
         expect(asked).toEqual([]);
         expect(complaints).toEqual([]);
-        await context.close();
 
         const strange = join(folder, 'strange');
         mkdirSync(strange);
@@ -163,7 +161,7 @@ describe.runIf(bin !== '')('a page that carries its run', () => {
     it('walks the labs there are for a gallery, each in a page that travels', () => {
         const site = join(folder, 'walked');
         const labs = readdirSync(join(process.env.ORRERY_ROOT ?? '', 'labs'));
-        const done = spawnSync(join(bin, 'orrery'), ['gallery', site, '--seed', '7'], { env: { ...process.env, XDG_RUNTIME_DIR: folder, XDG_STATE_HOME: folder }, encoding: 'utf8' });
+        const done = spawnSync(join(bin, 'orrery'), ['gallery', site, '--seed', seed], { env: { ...process.env, XDG_RUNTIME_DIR: folder, XDG_STATE_HOME: folder }, encoding: 'utf8' });
         expect(done.stderr).toBe('');
         expect(done.status).toBe(0);
         const index = readFileSync(join(site, 'index.html'), 'utf8');
@@ -175,7 +173,7 @@ describe.runIf(bin !== '')('a page that carries its run', () => {
     });
 
     it('refuses in a sentence what it cannot write or read', () => {
-        const recording = join(folder, 'heartbeat.orr');
+        const recording = recorded('heartbeat');
         const nowhere = orrery('export', recording, '--to', 'html', '-o', join(folder, 'no', 'where.html'));
         expect(nowhere.status).toBe(2);
         expect(nowhere.stderr).toMatch(/^orrery: cannot write .+\n$/);

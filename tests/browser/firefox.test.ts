@@ -1,9 +1,12 @@
 // The site in Debian's Firefox, driven by WebDriver BiDi.
 import { describe, expect, it, onTestFinished } from 'vitest';
 import playwright from 'playwright-core';
-import { own } from './own';
-import { desk } from './page';
 import { serve } from './plain';
+import { kept } from './storage';
+import { ownObserver } from './observer';
+import { desk, seeded } from './page';
+
+const own = await ownObserver();
 
 const [site, executablePath] = [process.env.ORRERY_SITE ?? '', process.env.ORRERY_FIREFOX ?? ''];
 
@@ -23,11 +26,12 @@ describe.runIf(site !== '' && executablePath !== '')('a site in Firefox', () => 
         const complaints: string[] = [];
         page.on('pageerror', error => complaints.push(String(error)));
         page.setDefaultTimeout(60_000);
-        await page.addInitScript(() => void Object.assign(window, { readerHaste: 40 }));
-        await page.goto(`${served.address}#/lab/heartbeat`);
+        await page.addInitScript(() => void Object.assign(window, { readerFrameMs: 700 }));
+        await page.goto(`${served.address}${seeded('#/lab/heartbeat')}`);
         const question = page.locator('.say[data-phase=asking]');
         const scene = await question.getAttribute('data-scene');
 
+        await kept(page);
         await page.reload();
         await page.getByText('Your run continues where you left it').waitFor();
         expect(await question.getAttribute('data-scene')).toBe(scene);
@@ -36,7 +40,7 @@ describe.runIf(site !== '' && executablePath !== '')('a site in Firefox', () => 
 
         await page.getByRole('button', { name: 'Share' }).click();
         const link = await page.getByRole('dialog').getByText(/#\/link\//).innerText();
-        expect(own?.orrery('open', link, '--headless', '--no-record')).toContain('reproduces the run in the link exactly');
+        expect(own.orrery('open', link, '--headless', '--no-record')).toContain('reproduces the run in the link exactly');
         expect(complaints).toEqual([]);
     });
 });

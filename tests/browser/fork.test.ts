@@ -1,8 +1,10 @@
 // Fork here: the past of a simulated run once more, another fault, and both futures side by side.
+import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Browser, Page } from 'playwright-core';
-import { bin, startObserver, type Observer } from './observer';
-import { axe, browse, desk, hand, open, picture, silent, visit } from './page';
+import { startObserver, type Observer } from './observer';
+import { axe, browse, desk, expectDrawn, go, hand, open, seed, silent, visit } from './page';
+import { killByKeys, paused, pausedHeartbeats } from './simulation';
 
 let browser: Browser;
 let live: Observer;
@@ -16,7 +18,7 @@ async function fork(page: Page, line: string): Promise<void> {
     await sheet.getByRole('button', { name: 'Fork' }).click();
 }
 
-describe.runIf(bin !== '')('fork here', () => {
+describe('fork here', () => {
     beforeAll(async () => {
         [browser, live] = await Promise.all([browse(), startObserver([])]);
     });
@@ -26,23 +28,25 @@ describe.runIf(bin !== '')('fork here', () => {
     });
 
     it('shows both futures, of a run that goes on', async () => {
-        const { context, page, complaints } = await open(browser, desk, 'dark');
+        const { page, complaints } = await open(browser, desk, 'dark');
         await visit(page, live.address, '#/sandbox/heartbeat/sim/3');
-        await page.getByRole('article', { name: /n3: phi .*trusted/ }).waitFor();
-        await page.keyboard.press('2');
-        await page.keyboard.press('k');
-        await page.getByRole('article', silent('n2')).waitFor();
-        await page.keyboard.press(' ');
+        const run = await pausedHeartbeats(live, page);
+        await killByKeys(run, page, 'n2');
         await fork(page, 'kill n3');
         const said = page.getByRole('status').filter({ hasText: 'The past of' });
-        await said.getByText(/They part with e\d+: .*kill n3/).waitFor();
+        await said.waitFor();
         const was = page.getByRole('region', { name: /Stage of .*, as it was/ });
         const now = page.getByRole('main', { name: 'Stage' });
-        await now.getByRole('article', silent('n3')).waitFor();
-        await was.getByRole('article', silent('n2')).waitFor();
+        run.orrery('pace', '1');
+        await (await paused(live, page)).runUntil(async () => {
+            await said.getByText(/They part with e\d+: .*kill n3/).waitFor();
+            await now.getByRole('article', silent('n3')).waitFor();
+            await was.getByRole('article', silent('n2')).waitFor();
+        });
+        run.pause();
         await was.getByRole('article', { name: /n3: .*trusted/ }).waitFor();
         expect(await page.getByRole('region', { name: /^Timeline/ }).count()).toBe(2);
-        await picture(page, 'fork-dark');
+        await expectDrawn(page, 'fork-dark');
         expect(await axe(page)).toEqual([]);
         // What parts them is an event like another; and whoever comes back finds both again.
         await said.getByRole('button', { name: /^e\d+$/ }).click();
@@ -51,40 +55,38 @@ describe.runIf(bin !== '')('fork here', () => {
         await said.getByText(/They part with/).waitFor();
         await was.getByRole('article', { name: /n3: .*trusted/ }).waitFor();
         expect(complaints).toEqual([]);
-        await context.close();
     });
 
     it('is passed on as a link, and is there again', async () => {
-        const { context, page, complaints } = await open(browser, desk, 'light');
+        const { page, complaints } = await open(browser, desk, 'light');
         await visit(page, live.address, '#/sandbox/heartbeat/sim/3');
-        await page.getByRole('article', { name: /n3: phi .*trusted/ }).waitFor();
-        await page.keyboard.press('2');
-        await page.keyboard.press('k');
-        await page.getByRole('article', silent('n2')).waitFor();
+        await killByKeys(await pausedHeartbeats(live, page), page, 'n2');
         await page.getByRole('button', { name: 'Share' }).click();
         const sheet = page.getByRole('dialog');
         const fragment = (await sheet.getByText(/^#\/link\//).textContent()) ?? '';
         expect(await sheet.textContent()).not.toContain('token');
         expect(await axe(page)).toEqual([]);
-        await picture(page, 'share');
+        await expectDrawn(page, 'share');
         await page.keyboard.press('Escape');
-        await page.evaluate(to => void (location.hash = to), fragment);
+        await go(page, fragment);
         await page.getByText(/Simulated, seed \d+: up to .* it is the run of the link/).waitFor();
         await page.getByRole('article', silent('n2')).waitFor();
         await page.getByRole('article', { name: /n3: .*trusted/ }).waitFor();
-        await page.evaluate(() => void (location.hash = '#/link/calm-otter'));
+        await go(page, '#/link/calm-otter');
         await page.getByText('this is not a complete link to a run').waitFor();
         expect(complaints).toEqual([]);
-        await context.close();
     });
 
     it('forks a recording in the hand, and says what cannot be forked', async () => {
-        const { context, page, complaints } = await open(browser, hand, 'light');
+        const file = join(live.folder, 'forked.orr');
+        live.orrery('sandbox', 'heartbeat', '--sim', '--nodes', '3', '--seed', seed, '--headless', '--for', '2s', '--record', file);
+        live.orrery('recordings', 'add', file);
+        const { page, complaints } = await open(browser, hand, 'light');
         await visit(page, live.address, '#/recordings');
-        await page.getByRole('link', { name: /\.orr/ }).first().click();
+        await page.getByRole('link', { name: 'forked.orr' }).click();
         await page.getByRole('button', { name: /^Fork/ }).waitFor();
         await page.keyboard.press('f');
-        await picture(page, 'fork-sheet-hand');
+        await expectDrawn(page, 'fork-sheet-hand');
         expect(await axe(page)).toEqual([]);
         await page.keyboard.press('Escape');
         await page.getByRole('dialog').waitFor({ state: 'detached' });
@@ -92,14 +94,13 @@ describe.runIf(bin !== '')('fork here', () => {
         await fork(page, '');
         await page.getByRole('status').filter({ hasText: 'Nothing was different' }).waitFor();
         expect(await axe(page)).toEqual([]);
-        await picture(page, 'fork-hand', true);
+        await expectDrawn(page, 'fork-hand', true);
         // A line that cannot be is said as it is; real processes have but one future.
         await page.evaluate(() => void (location.hash = location.hash.replace('run', 'fork') + '?at=1&act=kill+n99'));
         await page.getByText('there is no n99').waitFor();
-        await visit(page, live.address, '#/sandbox/heartbeat/3');
+        await go(page, '#/sandbox/heartbeat/3');
         await page.getByRole('article', { name: /n3: phi .*trusted/ }).waitFor();
         expect(await page.getByRole('button', { name: /^Fork/ }).count()).toBe(0);
         expect(complaints).toEqual([]);
-        await context.close();
     });
 });

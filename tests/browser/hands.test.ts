@@ -1,8 +1,12 @@
 // What only a hand does to the stages of clocks and copies: drags, taps and keys, and the buttons that ask a run something.
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { Browser, Locator, Page } from 'playwright-core';
-import { address, own } from './own';
-import { browse, desk, hand, open, picture, runOf, visit } from './page';
+import { ownObserver } from './observer';
+import { browse, desk, expectDrawn, go, hand, open, runOf, visit } from './page';
+import { paused } from './simulation';
+
+const own = await ownObserver();
+const { address } = own;
 
 let browser: Browser;
 beforeAll(async () => {
@@ -23,7 +27,7 @@ async function middle(what: Locator): Promise<Spot> {
 /* Commands for the run of this page, which ends with the test. */
 async function orders(page: Page): Promise<(line: string) => void> {
     const run = await runOf(page);
-    const order = (line: string): void => void own?.orrery(...line.split(' '), '--run', run);
+    const order = (line: string): void => void own.orrery(...line.split(' '), '--run', run);
     onTestFinished(() => order('end'));
     return order;
 }
@@ -42,7 +46,7 @@ async function byFinger(page: Page, from: Spot, to: Spot): Promise<void> {
     await screen.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
 }
 
-describe.runIf(own)('the lanes of clocks', () => {
+describe('the lanes of clocks', () => {
     it.each([['mouse and keys', desk, byMouse], ['a finger', hand, byFinger]] as const)('send, compare and are pulled, by %s', async (_, size, drag) => {
         const { page, complaints } = await open(browser, size, size === desk ? 'dark' : 'light');
         await visit(page, address, '#/sandbox/lamport/sim/3?set=talk_ms=0');
@@ -50,12 +54,13 @@ describe.runIf(own)('the lanes of clocks', () => {
         const events = page.locator('.lpic [data-pick]');
         const of = (name: string): Locator => events.and(page.getByRole('button', { name: new RegExp(`^${name} `) }));
         const pick = (name: string): Promise<void> => (size === hand ? of(name).tap() : of(name).press('Enter'));
-        const order = await orders(page);
         await page.locator('.lpic .grip').nth(2).waitFor();
-        order('link all all --delay 80ms');
+        const run = await paused(own, page);
+        run.orrery('link', 'all', 'all', '--delay', '80ms');
         await drag(page, await lane(0), await lane(1));
-        await of('n2').waitFor();
-        order('do n3 note price');
+        await run.runUntil(() => of('n2').waitFor());
+        run.orrery('do', 'n3', 'note', 'price');
+        await run.runUntil(() => of('n3').waitFor());
         await pick('n1');
         await pick('n2');
         await page.getByText('1 message led there: n1 told n2.').waitFor();
@@ -76,12 +81,12 @@ describe.runIf(own)('the lanes of clocks', () => {
         await (size === hand ? pull() : page.getByLabel('Pull the line of n1').press('End'));
         await page.locator('.lpic .early').waitFor();
         expect(await labels()).toEqual(numbers);
-        await picture(page, `pulled-${size.width}`);
+        await expectDrawn(page, `pulled-${size.width}`);
         expect(complaints).toEqual([]);
     });
 });
 
-describe.runIf(own)('copies', () => {
+describe('copies', () => {
     it('say for how long a session waits', async () => {
         const { page, complaints } = await open(browser, desk, 'light');
         await visit(page, address, '#/sandbox/eventual/3?set=wait_ms=60000');
@@ -92,7 +97,7 @@ describe.runIf(own)('copies', () => {
         await page.getByText(/n2 has not heard all of n1: it waits/).waitFor();
         order('heal');
         await page.getByText(/n2 said 1, after a wait of \d/).waitFor();
-        await picture(page, 'session');
+        await expectDrawn(page, 'session');
         expect(complaints).toEqual([]);
     });
 
@@ -104,15 +109,16 @@ describe.runIf(own)('copies', () => {
             expect(await page.getByText(/^300 ms later: /).textContent()).toBe('300 ms later: v2, the new one');
         };
         await visit(page, address, '#/sandbox/quorum/sim/5?seed=1&set=r=1&set=w=1&set=store_ms=20');
-        const [run, order] = [await runOf(page), await orders(page)];
-        await page.getByRole('button', { name: 'Race reads against writes' }).click();
-        await page.waitForFunction(() => document.querySelectorAll('.race .dot[role="button"]').length === 32);
-        order('pace 0');
+        const race = page.getByRole('button', { name: 'Race reads against writes' });
+        await race.waitFor();
+        const run = await paused(own, page);
+        await race.click();
+        await run.runUntil(() => page.waitForFunction(() => document.querySelectorAll('.race .dot[role="button"]').length === 32));
         await askLater();
-        await picture(page, 'asked-later');
+        await expectDrawn(page, 'asked-later');
         // A run that stands still at an old answer.
-        const [, old] = /\be(\d+)\b/.exec(own?.orrery('timeline', '--run', run, '--from', '1', '--pattern', 'quorum.Raced old=true') ?? '') ?? [];
-        await page.evaluate(to => void (location.hash = to), `#/fork/${run}?event=${old}&act=pace+0`);
+        const [, old] = /\be(\d+)\b/.exec(run.orrery('timeline', '--from', '1', '--pattern', 'quorum.Raced old=true')) ?? [];
+        await go(page, `#/fork/${run.name}?event=${old}&act=pace+0`);
         await page.getByRole('status').filter({ hasText: 'The past of' }).waitFor();
         await orders(page);
         await askLater();
@@ -129,7 +135,7 @@ describe.runIf(own)('copies', () => {
         await page.getByRole('button', { name: 'Write', exact: true }).click();
         await page.locator('.copy.substitute', { hasText: /v1\s*n\d for n3/ }).waitFor();
         await page.locator('.copy.substitute').scrollIntoViewIfNeeded();
-        await picture(page, 'substitute');
+        await expectDrawn(page, 'substitute');
         order('restart n3');
         await page.getByText(/carried v1 of x home to n3/).waitFor();
         await page.locator('.copy.substitute').first().waitFor({ state: 'detached' });

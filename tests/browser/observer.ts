@@ -3,8 +3,11 @@ import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { afterAll } from 'vitest';
 
 export const bin = process.env.ORRERY_BIN ?? '';
+if (bin === '') throw new Error('Set ORRERY_BIN to the folder that contains the orrery program.');
 
 export interface Observer {
     address: string;
@@ -52,4 +55,27 @@ export async function startObserver(words: string[], folder = mkdtempSync(join(t
             rmSync(folder, { recursive: true, force: true });
         },
     };
+}
+
+/** An observer for the tests of one file. Files run at the same time, and each sees only its own runs. */
+export async function ownObserver(): Promise<Observer> {
+    const observer = await startObserver([]);
+    afterAll(observer.end);
+    return observer;
+}
+
+/** Runs a sandbox until it has emitted `count` traces of a type, however long that takes, and returns them. */
+export async function firstTraces<T>(protocol: string, settings: string[], type: string, count: number): Promise<T[]> {
+    const folder = mkdtempSync(join(tmpdir(), 'orrery-traces-'));
+    const env = { ...process.env, XDG_RUNTIME_DIR: folder, XDG_STATE_HOME: folder };
+    const run = await inTerminal(folder, 'sandbox', protocol, '--headless', '--seed', '1', ...settings.flatMap(setting => ['--set', setting]));
+    const timeline = spawn(join(bin, 'orrery'), ['timeline', '--follow', '--from', '1', '--pattern', type, '--json'], { env, stdio: ['ignore', 'pipe', 'inherit'] });
+    const traces: T[] = [];
+    for await (const line of createInterface({ input: timeline.stdout })) {
+        if (traces.push((JSON.parse(line) as { trace: T }).trace) === count) break;
+    }
+    timeline.kill();
+    run.end('SIGKILL');
+    rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+    return traces;
 }

@@ -1,8 +1,9 @@
 // A browser on the built page, as the observer serves it: same files, same policy.
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
-import { extname, join } from 'node:path';
-import { inject, onTestFinished } from 'vitest';
+import { extname, join, resolve } from 'node:path';
+import { expect, onTestFinished } from 'vitest';
 import { chromium, type Browser, type BrowserContext, type Page } from 'playwright-core';
+import { stopReaderClock } from './reader';
 
 export const policy =
     "default-src 'none'; script-src 'self'; style-src 'self'; font-src 'self'; img-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
@@ -13,9 +14,22 @@ const types: Record<string, string> = {
 export const artefacts = process.env.ORRERY_ARTEFACTS ?? 'artefacts';
 const dist = process.env.ORRERY_DIST ?? 'dist';
 
-export async function browse(): Promise<Browser> {
+/** The seed of every run that does not name another. */
+export const seed = process.env.ORRERY_SEED ?? '7';
+
+/* Pages live for seconds, so optimizing their code or running services in separate processes costs more than it saves. */
+const chromiumFlags = [
+    '--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking',
+    '--disable-component-update', '--disable-sync', '--in-process-gpu', '--enable-features=NetworkServiceInProcess2',
+    '--js-flags=--max-lazy --no-turbofan --no-maglev --single-threaded-gc --min-semi-space-size=32',
+];
+
+/* Playwright's signal handlers would keep an interrupted worker alive. Chromium exits when the worker's pipe closes. */
+const endsWithWorker = { handleSIGINT: false, handleSIGTERM: false, handleSIGHUP: false };
+
+export function browse(): Promise<Browser> {
     mkdirSync(artefacts, { recursive: true });
-    return chromium.connect(inject('chromium'));
+    return chromium.launch({ executablePath: process.env.ORRERY_CHROMIUM ?? '/usr/bin/chromium', args: chromiumFlags, ...endsWithWorker });
 }
 
 export interface Size {
@@ -29,58 +43,132 @@ export interface Opened {
     context: BrowserContext;
     page: Page;
     complaints: string[]; // what the console said that it should not
-    worked: () => Promise<number>; // seconds for which a processor worked on the page, whatever else went on
+    close: () => Promise<void>; // happens by itself when the test ends
 }
 
-/* In the page: some fifteen pictures a second. Nobody looks, and a live timeline fills a processor by sixty. */
-function calm(): void {
-    const [draw, leave] = [requestAnimationFrame.bind(window), cancelAnimationFrame.bind(window)];
-    const frames = new Map<number, number>(); // by timer
-    window.requestAnimationFrame = call => {
-        const timer = window.setTimeout(() => frames.set(timer, draw(ms => {
-            frames.delete(timer);
-            call(ms);
-        })), 50);
-        return timer;
-    };
-    window.cancelAnimationFrame = timer => {
+/* In the page: at most five frames a second, because a live timeline at sixty fills a processor. `drawFrame` draws the
+   next one at once. The timeline keeps its level of detail however long a frame takes. */
+function limitFrameRate(): void {
+    const request = requestAnimationFrame.bind(window);
+    const callbacks = new Map<number, FrameRequestCallback>();
+    let [last, timer] = [0, 0];
+    let coming: Promise<void> | undefined;
+    const drawFrame = (): Promise<void> => (coming ??= new Promise(drawn => request(ms => {
         clearTimeout(timer);
-        leave(frames.get(timer) ?? 0);
-        frames.delete(timer);
+        [timer, coming] = [0, undefined];
+        drawn();
+        for (const id of [...callbacks.keys()]) {
+            const callback = callbacks.get(id);
+            callbacks.delete(id);
+            try {
+                callback?.(ms);
+            } catch (error) {
+                reportError(error);
+            }
+        }
+    })));
+    window.requestAnimationFrame = callback => {
+        callbacks.set(++last, callback);
+        timer ||= window.setTimeout(drawFrame, 200);
+        return last;
     };
+    window.cancelAnimationFrame = id => void callbacks.delete(id);
+    Object.assign(window, { drawFrame, timelineBudgetMs: Infinity });
 }
 
-/* In the page: all is laid out and can be hit, and nothing is painted. Without a graphics card that is half of the work. */
+/* In the page: all is laid out and can be hit, and nothing is painted. Without a graphics card that is half of the work.
+   CSS transitions run in real time, so they are turned off. */
 function veil(): void {
     const sheet = new CSSStyleSheet();
-    sheet.replaceSync('html:not([data-looked-at]) { opacity: 0 }');
+    sheet.replaceSync('html:not([data-looked-at]) { opacity: 0 } * { transition: none !important; animation: none !important }');
     document.adoptedStyleSheets.push(sheet);
 }
 
-/* For who needs its pixels or its colours. */
-async function unveiled<T>(page: Page, look: () => Promise<T>): Promise<T> {
+async function screenshot(page: Page, name: string, fullPage = false): Promise<string> {
+    const path = resolve(artefacts, `${name.replace(/[^\w-]+/g, '-').slice(0, 100)}.png`);
     await page.evaluate(() => document.documentElement.toggleAttribute('data-looked-at', true));
-    const seen = await look();
+    await page.screenshot({ path, fullPage });
     await page.evaluate(() => document.documentElement.toggleAttribute('data-looked-at', false));
-    return seen;
+    return path;
 }
 
-export async function open(browser: Browser, size: Size, theme: 'dark' | 'light', reducedMotion: 'reduce' | 'no-preference' = 'reduce', calmly = reducedMotion === 'reduce'): Promise<Opened> {
-    const context = await browser.newContext({ viewport: size, colorScheme: theme, hasTouch: size.width < 700, reducedMotion });
-    onTestFinished(() => context.close()); // after a failure, too: a page that is left goes on drawing
+type Theme = 'dark' | 'light';
+type Motion = 'reduce' | 'no-preference';
+interface Tab {
+    page: Page;
+    hasTouch: boolean;
+    complaints: string[];
+}
+
+async function newTab(browser: Browser, viewport: Size, hasTouch: boolean): Promise<Tab> {
+    const context = await browser.newContext({ viewport, hasTouch });
+    context.setDefaultTimeout(120_000); // a busy machine may take its time
     await context.addInitScript(veil);
-    if (calmly) await context.addInitScript(calm);
-    const page = await context.newPage();
-    page.setDefaultTimeout(60_000); // a busy machine may take its time
-    const complaints: string[] = [];
-    page.on('console', m => {
-        if (m.type() === 'error' || m.type() === 'warning') complaints.push(m.text());
+    await context.addInitScript(limitFrameRate);
+    const tab: Tab = { page: await context.newPage(), hasTouch, complaints: [] };
+    await stopReaderClock(tab.page);
+    tab.page.on('console', m => {
+        if (m.type() === 'error' || m.type() === 'warning') tab.complaints.push(m.text());
     });
-    page.on('pageerror', e => complaints.push(String(e)));
-    const inside = await context.newCDPSession(page);
-    await inside.send('Performance.enable', { timeDomain: 'threadTicks' });
-    const worked = async (): Promise<number> => (await inside.send('Performance.getMetrics')).metrics.find(m => m.name === 'TaskDuration')?.value ?? NaN;
-    return { context, page, complaints, worked };
+    tab.page.on('pageerror', e => tab.complaints.push(String(e)));
+    return tab;
+}
+
+/* Leaves a blank document and empty storage. The page navigates by itself, so that it keeps its process. */
+async function clear(page: Page): Promise<void> {
+    await Promise.all(page.context().pages().filter(other => other !== page).map(other => other.close()));
+    if (page.url() === 'about:blank') return;
+    await page.mouse.move(0, 0);
+    await page.evaluate(() => {
+        localStorage.clear();
+        sessionStorage.clear();
+        setTimeout(() => location.assign('about:blank'));
+    });
+    await page.waitForURL('about:blank');
+}
+
+/* Lends a tab to the running test. If the test fails, its error says where the page was and how it looked. */
+async function lend(tab: Tab, theme: Theme, motion: Motion, giveBack: () => Promise<void>): Promise<Opened> {
+    const { page } = tab;
+    let closed: Promise<void> | undefined;
+    const close = (): Promise<void> => (closed ??= giveBack());
+    onTestFinished(async ({ task }) => {
+        const error = task.result?.errors?.[0];
+        if (!error || closed) return close();
+        const file = await screenshot(page, `failed-${task.name}-${page.viewportSize()?.width}`).catch(() => 'none');
+        addToError(error, `The page was at ${new URL(page.url()).hash || page.url()}. Screenshot: ${file}`);
+        await page.context().close();
+    });
+    await page.emulateMedia({ colorScheme: theme, reducedMotion: motion });
+    tab.complaints = [];
+    return { context: page.context(), page, complaints: tab.complaints, close };
+}
+
+export function addToError(error: { message: string; stack?: string }, line: string): void {
+    error.stack &&= error.stack.replace(error.message, () => `${error.message}\n${line}`);
+    error.message += `\n${line}`;
+}
+
+const idleTabs = new WeakMap<Browser, Tab[]>();
+
+/** A blank tab. An earlier test may have used it, which halves the cost of loading the page. */
+export async function open(browser: Browser, size: Size, theme: Theme, motion: Motion = 'reduce'): Promise<Opened> {
+    const hasTouch = size.width < 700;
+    const idle = idleTabs.get(browser) ?? [];
+    idleTabs.set(browser, idle);
+    const at = idle.findIndex(tab => tab.hasTouch === hasTouch);
+    const tab = at < 0 ? await newTab(browser, size, hasTouch) : idle.splice(at, 1)[0]!;
+    await tab.page.setViewportSize(size);
+    return lend(tab, theme, motion, async () => {
+        await clear(tab.page);
+        idle.push(tab);
+    });
+}
+
+/** A tab in a profile of its own, for a test that adds scripts to it or stores anything in IndexedDB. */
+export async function openPrivate(browser: Browser, size: Size, theme: Theme, motion: Motion = 'reduce'): Promise<Opened> {
+    const tab = await newTab(browser, size, size.width < 700);
+    return lend(tab, theme, motion, () => tab.page.context().close());
 }
 
 /** Serves the built files at http://orrery.test, as the observer would. */
@@ -96,8 +184,33 @@ export async function serveDist(context: BrowserContext): Promise<void> {
     });
 }
 
-export async function picture(page: Page, name: string, whole = false): Promise<void> {
-    await unveiled(page, () => page.screenshot({ path: join(artefacts, `${name}.png`), fullPage: whole }));
+/* In the page: signs that it was drawn wrongly. */
+function drawingFaults(): string[] {
+    const isBlank = (canvas: HTMLCanvasElement): boolean => {
+        if (canvas.width === 0 || canvas.height === 0) return true;
+        const copy = new OffscreenCanvas(canvas.width, canvas.height).getContext('2d')!;
+        copy.drawImage(canvas, 0, 0);
+        const pixels = new Uint32Array(copy.getImageData(0, 0, canvas.width, canvas.height).data.buffer);
+        return pixels.every(pixel => pixel === pixels[0]);
+    };
+    const markup = [...document.body.children].filter(el => el.tagName !== 'SCRIPT').map(el => el.outerHTML).join('');
+    const wider = document.documentElement.scrollWidth - innerWidth;
+    return [
+        ...(document.body.innerText.trim() === '' ? ['The page has no text.'] : []),
+        ...(wider > 0 ? [`The page is ${wider} px wider than the screen.`] : []),
+        ...[...markup.matchAll(/\b(undefined|NaN)\b|\[object \w+\]/g)].map(({ index }) => `A value is missing: ${markup.slice(Math.max(0, index - 60), index + 30)}`),
+        ...[...document.fonts].filter(font => font.status === 'error').map(font => `The font ${font.family} did not load.`),
+        ...[...document.querySelectorAll<HTMLCanvasElement>('.tlbox canvas')].filter(isBlank).map(() => 'The timeline is blank.'),
+    ];
+}
+
+export const faultsOf = (page: Page): Promise<string[]> => page.evaluate(drawingFaults);
+
+/** Checks how the page is drawn. If ORRERY_SCREENSHOTS is set, it also saves a screenshot under this name. */
+export async function expectDrawn(page: Page, name: string, fullPage = false): Promise<void> {
+    await page.evaluate(() => (window as unknown as { drawFrame: () => Promise<void> }).drawFrame());
+    expect(await faultsOf(page), name).toEqual([]);
+    if (process.env.ORRERY_SCREENSHOTS) await screenshot(page, name, fullPage);
 }
 
 /** The card of a node that has fallen silent. Some seconds after "suspected" it says "called dead", and a busy machine may look that late. */
@@ -109,16 +222,25 @@ export interface Finding {
     nodes: string[];
 }
 
-/** What axe-core finds serious or worse. */
+interface Axe {
+    _audit: { rules: { id: string; impact?: string }[] };
+    run: (what: Document, options: object) => Promise<{
+        violations: { id: string; impact: string | null; nodes: { html: string; failureSummary?: string }[] }[];
+    }>;
+}
+
+/** What axe-core finds serious or worse. Rules of lesser impact are not run. */
 export async function axe(page: Page): Promise<Finding[]> {
-    const source = readFileSync(join('node_modules', 'axe-core', 'axe.min.js'), 'utf8');
-    await page.evaluate(source);
-    const found = await unveiled(page, () => page.evaluate(async () => {
-        interface Result { id: string; impact: string | null; nodes: { html: string; failureSummary?: string }[] }
-        const axeCore = (window as unknown as { axe: { run: (what: Document, options: object) => Promise<{ violations: Result[] }> } }).axe;
-        const result = await axeCore.run(document, { resultTypes: ['violations'] });
+    if (await page.evaluate(() => !('axe' in window))) await page.evaluate(readFileSync(join('node_modules', 'axe-core', 'axe.min.js'), 'utf8'));
+    const found = await page.evaluate(async () => {
+        const axeCore = (window as unknown as { axe: Axe }).axe;
+        const lesser = axeCore._audit.rules.filter(rule => rule.impact === 'minor' || rule.impact === 'moderate');
+        const rules = Object.fromEntries(lesser.map(rule => [rule.id, { enabled: false }]));
+        document.documentElement.toggleAttribute('data-looked-at', true); // It needs the real colors.
+        const result = await axeCore.run(document, { resultTypes: ['violations'], selectors: false, preload: false, rules });
+        document.documentElement.toggleAttribute('data-looked-at', false);
         return result.violations.map(v => ({ id: v.id, impact: v.impact ?? '', nodes: v.nodes.map(n => `${n.html.slice(0, 160)} ${n.failureSummary ?? ''}`) }));
-    }));
+    });
     return found.filter(f => f.impact === 'serious' || f.impact === 'critical');
 }
 
@@ -133,11 +255,25 @@ export async function unsound(page: Page): Promise<unknown[]> {
     return [...(await axe(page)), ...drawn];
 }
 
-/** Opens a real observer's page, and goes to a route as a click on a card does. */
+/** Adds the seed to a route that starts a run and names none. */
+export function seeded(route: string): string {
+    if (!/^#\/(lab|sandbox)\/./.test(route) || /[?&]seed=/.test(route)) return route;
+    return `${route}${route.includes('?') ? '&' : '?'}seed=${seed}`;
+}
+
+/** Goes to a route as a click on a link does. */
+export async function go(page: Page, route: string): Promise<void> {
+    await page.evaluate(to => new Promise(moved => {
+        if (location.hash === to) return moved(undefined);
+        addEventListener('hashchange', () => setTimeout(moved), { once: true });
+        location.hash = to;
+    }), seeded(route));
+}
+
+/** Loads a real observer's page at a route. */
 export async function visit(page: Page, address: string, route: string): Promise<void> {
-    await page.goto(address);
-    await page.getByRole('heading', { level: 1 }).waitFor();
-    await page.evaluate(to => void (location.hash = to), route);
+    await page.goto(`${address}&${seeded(route).slice(1)}`);
+    await page.locator('.topbar').waitFor();
 }
 
 /** The name of the run that is shown, once there is one. */

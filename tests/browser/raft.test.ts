@@ -2,13 +2,14 @@
 // widths and themes.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Browser, Page } from 'playwright-core';
-import { axe, browse, desk, hand, open, picture, visit } from './page';
-import { bin, startObserver, type Observer } from './observer';
+import { startObserver, type Observer } from './observer';
+import { axe, browse, desk, expectDrawn, hand, open, visit } from './page';
+import { paused } from './simulation';
 
 let browser: Browser;
 let live: Observer;
 beforeAll(async () => {
-    if (bin !== '') [browser, live] = await Promise.all([browse(), startObserver([])]);
+    [browser, live] = await Promise.all([browse(), startObserver([])]);
 });
 afterAll(async () => {
     await browser?.close();
@@ -22,9 +23,9 @@ async function leader(page: Page, but = ''): Promise<string> {
     return (await found.jsonValue()) ?? '';
 }
 
-describe.runIf(bin !== '')('raft', () => {
+describe('raft', () => {
     it('kills the leader that is clicked, and shows who leads next, on real processes', async () => {
-        const { context, page, complaints } = await open(browser, desk, 'dark');
+        const { page, complaints } = await open(browser, desk, 'dark');
         await visit(page, live.address, '#/sandbox/raft/5?set=election_ms_min=1000&set=election_ms_max=2000'); // no leader falls to a busy machine
         const first = await leader(page);
         const term = Number(/term (\d+)/.exec(await page.locator(leads).first().textContent() ?? '')?.[1]);
@@ -38,7 +39,7 @@ describe.runIf(bin !== '')('raft', () => {
         expect(await page.locator('.ballot li.yes').count()).toBeGreaterThanOrEqual(3);
         expect(await page.locator('.lm tr.dead').count()).toBe(1);
         await page.locator('.lm td.committed').nth(4).waitFor({ state: 'attached' });
-        await picture(page, 'raft-killed');
+        await expectDrawn(page, 'raft-killed');
 
         // What the ballot shows leads to its events.
         await page.locator('.ballot .ev').last().click();
@@ -48,7 +49,7 @@ describe.runIf(bin !== '')('raft', () => {
         const why = page.getByRole('list', { name: 'Why it happened' }).getByRole('listitem');
         await why.filter({ hasText: `${second} became the leader` }).waitFor();
         expect(await why.count()).toBeGreaterThanOrEqual(3);
-        await picture(page, 'raft-why');
+        await expectDrawn(page, 'raft-why');
         await why.getByRole('button', { name: `${first} was killed` }).click();
         await page.locator('.insp h2', { hasText: `${first} is killed` }).waitFor();
         await page.keyboard.press('l');
@@ -56,21 +57,24 @@ describe.runIf(bin !== '')('raft', () => {
         await page.locator(`.ring-fig .node[data-node="${first}"] .hit[aria-label*="follows"]`).waitFor();
         expect(await axe(page)).toEqual([]);
         expect(complaints).toEqual([]);
-        await context.close();
     });
 
     it('shows a node that comes later, a cut as it is drawn, and the past as it was', async () => {
-        const { context, page, complaints } = await open(browser, desk, 'light');
+        const { page, complaints } = await open(browser, desk, 'light');
         await visit(page, live.address, '#/sandbox/raft/sim/3?seed=11');
+        const run = await paused(live, page);
+        await run.runFor(1);
         const first = await leader(page);
-        const run = (await page.locator('.run .mono').first().innerText()).trim();
-        live.orrery('add', '--run', run);
+        run.orrery('add');
+        await run.runFor(0.1);
         await page.locator('.ring-fig .node').nth(3).waitFor();
-        live.orrery('link', first, 'all', '--cut', '--run', run);
+        run.orrery('link', first, 'all', '--cut');
+        await run.runFor(2);
         await page.locator('.ring-fig .link.cutd').first().waitFor();
         await leader(page, first);
-        await picture(page, 'raft-cut');
-        expect(live.orrery('heal', '--run', run)).toMatch(/^e\d+ +heal/);
+        await expectDrawn(page, 'raft-cut');
+        expect(run.orrery('heal')).toMatch(/^e\d+ +heal/);
+        await run.runFor(1);
         await page.locator('.ring-fig .link.cutd').first().waitFor({ state: 'detached' });
         await page.waitForFunction(() => document.querySelectorAll('.ring-fig .node.lead').length === 1);
 
@@ -83,13 +87,13 @@ describe.runIf(bin !== '')('raft', () => {
         await page.keyboard.press('l');
         await page.waitForFunction(n => Number(document.querySelector('.lm thead .line')?.textContent ?? 0) >= n, now);
         expect(complaints).toEqual([]);
-        await context.close();
     });
 
     const looks = [['desk', desk, 'dark'], ['phone', hand, 'light']] as const;
     it.each(looks)('can be read and used: %s', async (name, size, theme) => {
-        const { context, page, complaints } = await open(browser, size, theme);
+        const { page, complaints } = await open(browser, size, theme);
         await visit(page, live.address, '#/sandbox/raft/sim/7');
+        await (await paused(live, page)).runFor(1);
         await leader(page);
         await page.locator('.lm td.committed').first().waitFor();
         await page.evaluate(() => document.fonts.ready);
@@ -97,9 +101,8 @@ describe.runIf(bin !== '')('raft', () => {
         // No words of a node lie over those of another.
         const boxes = await page.locator('.ring-fig g.halo:not(.flab) text.b').evaluateAll(all => all.map(t => t.getBoundingClientRect()).map(r => [r.left, r.top, r.right, r.bottom] as const));
         for (const [i, a] of boxes.entries()) for (const b of boxes.slice(i + 1)) expect(a[0] < b[2] && b[0] < a[2] && a[1] < b[3] && b[1] < a[3]).toBe(false);
-        await picture(page, `raft-${name}`, size === hand);
+        await expectDrawn(page, `raft-${name}`, size === hand);
         expect(await axe(page)).toEqual([]);
         expect(complaints).toEqual([]);
-        await context.close();
     });
 });

@@ -1,105 +1,142 @@
-// A reader of walks: goes through one as a person would, only faster, and notes for how long each thing that a
-// caption names was to be seen while the caption stood.
+// Reads a walkthrough from caption to caption, on a clock that only the reader advances. It checks that each sentence
+// and its marker in the picture are on the screen when the sentence appears, and still are two seconds later.
+// The site benchmark loads this file by itself, so it imports only types.
 import type { Page } from 'playwright-core';
 
-export interface Seen {
-    sentences: number; // of the caption
-    ms: number; // of the reader's, for which it was played again and held
-    mark: Record<number, number>; // by sentence: ms of the reader's for which its numeral stood in the picture, on screen
-    words: Record<number, number>; // and its words
+export interface Scene {
+    key: string; // "3" is the third beat, and "3?0" is the first question, asked after that beat
+    ms: number; // how long it lasts for a reader who does not interrupt it
+    caption: string;
+    headline: string;
+    unseen: string[]; // what was not on the screen for long enough
 }
 export interface Walked {
-    scenes: Record<string, Seen>;
-    lost: string[]; // what did not come
-    found: string[]; // what was measured, as headlines
-    captions: string[];
-    unseen: string[]; // questions whose measured answer is not on the screen beside one's own
+    scenes: Scene[];
+    lost: string[]; // scenes whose expected events did not happen
+}
+interface Stop {
+    key: string;
+    phase: string;
+    scenes: Scene[];
+}
+interface Hooks {
+    readerFrameMs: number; // see walker.svelte.ts
+    drawFrame?: () => Promise<void>; // see page.ts
 }
 
-export const haste = 40; // three frames are two seconds
+/** Stops the reader's clock in every document that the page loads from now on. */
+export async function stopReaderClock(page: Page): Promise<void> {
+    await page.addInitScript(() => void Object.assign(window, { readerFrameMs: 0 }));
+}
 
-/* In the page, once a frame, as the walk itself. */
-function watch(times: number): void {
-    const win = window as unknown as { readerHaste: number; readerSaw: Record<string, Seen> };
-    [win.readerHaste, win.readerSaw] = [times, {}];
-    const onScreen = (what: Element | null | undefined, within: Element | null): boolean => {
-        const box = what?.getBoundingClientRect();
-        const frame = within?.getBoundingClientRect();
-        if (!box || !frame || box.width === 0) return false;
-        const [x, y] = [box.left + box.width / 2, box.top + box.height / 2];
-        const top = document.elementFromPoint(x, y);
-        return box.left >= frame.left - 1 && box.right <= frame.right + 1 && box.top >= frame.top - 1 && box.bottom <= frame.bottom + 1
-            && box.bottom <= innerHeight && box.right <= innerWidth && top !== null && (what === top || (what?.contains(top) ?? false) || top.contains(what ?? null));
-    };
-    const ms = (times * 1000) / 60;
-    requestAnimationFrame(function frame() {
-        const say = document.querySelector<HTMLElement>('.say');
-        const lit = [...document.querySelectorAll<HTMLElement>('.told li')];
-        const late = document.querySelector('.drawn[aria-busy="true"]'); // how often is a matter of the machine
-        if (say?.dataset.scene && lit.length > 0 && !late && (say.dataset.phase === 'again' || say.dataset.phase === 'held')) {
-            const its = (win.readerSaw[say.dataset.scene] ??= { sentences: lit.length, ms: 0, mark: {}, words: {} });
-            its.ms += ms;
-            for (const [i, sentence] of lit.entries()) {
-                const n = i + 1;
-                if (onScreen(document.querySelector(`.drawn [data-bead="${n}"]`), document.querySelector('.drawn'))) its.mark[n] = (its.mark[n] ?? 0) + ms;
-                const told = getComputedStyle(sentence.querySelector('span') ?? sentence).visibility === 'visible';
-                if (told && (onScreen(sentence, document.documentElement) || onScreen(sentence, document.querySelector('.say')))) its.words[n] = (its.words[n] ?? 0) + ms;
-            }
+/** Runs in the page until the walkthrough reaches one of the phases in `until`, other than the stop that it `left`. */
+async function readOn({ until, left, deadline }: { until: string[]; left: string; deadline: number }): Promise<Stop> {
+    const hooks = window as unknown as Hooks;
+    const [glanceMs, restMs] = [2000, 1e6];
+    const find = (selector: string) => document.querySelector<HTMLElement>(selector);
+    const press = (key: string) => document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
+    const nextTask = () => new Promise(done => setTimeout(done));
+    const nextFrame = () => new Promise(done => requestAnimationFrame(done));
+
+    async function advance(ms: number, frame: () => Promise<unknown> = hooks.drawFrame ?? nextFrame): Promise<void> {
+        hooks.readerFrameMs = ms;
+        await frame();
+        hooks.readerFrameMs = 0;
+        await nextTask(); // Resize observers run after the frame's callbacks.
+    }
+
+    function isOnScreen(element: Element | null, within: Element | null): boolean {
+        if (!element || !within) return false;
+        const [box, frame] = [element.getBoundingClientRect(), within.getBoundingClientRect()];
+        const top = document.elementFromPoint(box.left + box.width / 2, box.top + box.height / 2);
+        const fitsAcross = box.left >= frame.left - 1 && box.right <= Math.min(frame.right + 1, innerWidth);
+        const fitsDown = box.top >= frame.top - 1 && box.bottom <= Math.min(frame.bottom + 1, innerHeight);
+        const isOnTop = top !== null && (element.contains(top) || top.contains(element));
+        return box.width > 0 && fitsAcross && fitsDown && isOnTop;
+    }
+
+    /** Whether each of the sentences that have appeared so far, and its marker, can be seen. */
+    function look(): [string, boolean][] {
+        return [...document.querySelectorAll('.told li.before, .told li.now')].flatMap((sentence, i) => {
+            const isVisible = getComputedStyle(sentence.querySelector('span') ?? sentence).visibility === 'visible';
+            const fits = [document.documentElement, find('.say')].some(within => isOnScreen(sentence, within));
+            const hasMarker = isOnScreen(find(`.drawn [data-bead="${i + 1}"]`), find('.drawn'));
+            return [
+                [`sentence ${i + 1}`, isVisible && fits],
+                [`the marker of sentence ${i + 1}`, hasMarker],
+            ] as [string, boolean][];
+        });
+    }
+
+    function summarize(key: string, unseen: string[]): Scene {
+        if (find('.say .answer.true')?.checkVisibility() === false) unseen.push('the correct answer');
+        const [caption = '', headline = ''] = ['.told', '.say h1'].map(selector => find(selector)?.innerText);
+        return { key, ms: Number(find('.say')?.dataset.ms), caption, headline, unseen };
+    }
+
+    const scenes: Scene[] = [];
+    let [seen, seenLast] = [new Set<string>(), new Set<string>()];
+    for (;;) {
+        const { scene: key = '', phase = '' } = find('.say')?.dataset ?? {};
+        if (Date.now() > deadline) throw new Error(`The walkthrough is stuck in scene "${key}", phase "${phase}".`);
+        if (until.includes(phase) && `${key} ${phase}` !== left) return { key, phase, scenes };
+        const isPlaying = phase === 'again' || (phase === 'held' && scenes.at(-1)?.key !== key);
+        if (!isPlaying) {
+            await advance(phase === 'live' ? 3000 : 0, nextFrame); // The run or a recording has yet to deliver.
+            continue;
         }
-        requestAnimationFrame(frame);
-    });
-}
-
-export async function hurry(page: Page): Promise<void> {
-    await page.addInitScript(watch, haste);
-}
-
-/** From where it stands to its end; each question is answered with its first choice. */
-export async function walk(page: Page, patienceMs = 150_000): Promise<Walked> {
-    const out: Walked = { scenes: {}, lost: [], found: [], captions: [], unseen: [] };
-    const until = Date.now() + patienceMs;
-    let was = '';
-    while (Date.now() < until) {
-        // All that one reads, at once: a held scene goes on by itself.
-        const stands = await page.waitForFunction((last: string) => {
-            const say = document.querySelector<HTMLElement>('.say');
-            const { scene = '', phase = '' } = say?.dataset ?? {};
-            if (!say || `${scene} ${phase}` === last || !['asking', 'held', 'lost', 'end'].includes(phase)) return false;
-            const text = (what: string): string => say.querySelector<HTMLElement>(what)?.innerText ?? '';
-            const right = say.querySelector('.answer.true');
-            return { scene, phase, right: right === null || right.checkVisibility(), told: text('.told'), found: text('h1'), all: say.innerText };
-        }, was, { timeout: Math.max(1, until - Date.now()) });
-        const now = await stands.jsonValue();
-        if (!now) continue;
-        was = `${now.scene} ${now.phase}`;
-        if (now.phase === 'end') break;
-        if (now.phase === 'asking') await page.locator('.answer, .ask .pri').first().click();
-        if (now.phase === 'lost') {
-            out.lost.push(`${now.scene}: ${now.all}`);
-            await page.getByRole('button', { name: 'Go on' }).click();
+        const busy = find('.drawn[aria-busy="true"]');
+        if (busy) {
+            await new Promise(done => {
+                const observer = new MutationObserver(() => done(observer.disconnect()));
+                observer.observe(busy, { attributeFilter: ['aria-busy'] });
+            });
+            continue;
         }
-        if (now.phase === 'held') {
-            out.captions.push(now.told);
-            if (now.scene.includes('?')) out.found.push(now.found);
-            if (!now.right) out.unseen.push(`scene ${now.scene}: the measured answer is not to be seen`);
+        const visible = look();
+        // A held picture does not change, so one look at it is enough.
+        for (const [what, is] of visible) if (is && (phase === 'held' || seenLast.has(what))) seen.add(what);
+        const unseen = visible.map(([what]) => what).filter(what => !seen.has(what));
+        seenLast = new Set(visible.filter(([, is]) => is).map(([what]) => what));
+        if (phase === 'held') {
+            scenes.push(summarize(key, unseen));
+            [seen, seenLast] = [new Set(), new Set()];
+            if (find('.dock u')) await advance(restMs);
+            else press(' '); // Without a progress bar, the scene waits for the reader.
+        } else if (unseen.length > 0) await advance(glanceMs);
+        else if (find('.told li:not(.before, .now)')) {
+            press('ArrowRight'); // This jumps to the next sentence and pauses there.
+            press(' ');
+            await advance(0);
+        } else await advance(restMs);
+    }
+}
+
+/** Reads to the end of the walkthrough, and answers each question with its first choice. */
+export async function walk(page: Page, timeoutMs = 300_000): Promise<Walked> {
+    const walked: Walked = { scenes: [], lost: [] };
+    const deadline = Date.now() + timeoutMs;
+    for (let left = ''; ; ) {
+        const { key, phase, scenes } = await page.evaluate(readOn, { until: ['asking', 'lost', 'end'], left, deadline });
+        walked.scenes.push(...scenes);
+        left = `${key} ${phase}`;
+        if (phase === 'end') return walked;
+        if (phase === 'asking') await page.locator('.answer, .ask .pri').first().click();
+        else {
+            walked.lost.push(`scene ${key}: ${await page.locator('.say').innerText()}`);
+            await page.locator('.dock .main').last().click();
         }
     }
-    out.scenes = await page.evaluate(() => {
-        const win = window as unknown as { readerSaw: Record<string, Seen> };
-        const { readerSaw } = win;
-        win.readerSaw = {}; // of the next walk
-        return readerSaw;
-    });
-    return out;
 }
 
-/** What was not to be seen for as long as it takes to find it. */
-export function missed(walked: Walked, leastMs = 1999): string[] {
-    return [...walked.unseen, ...Object.entries(walked.scenes).flatMap(([scene, seen]) => Array.from({ length: seen.sentences }, (_, i) => i + 1).flatMap(n => [
-        ...((seen.mark[n] ?? 0) < leastMs ? [`scene ${scene}: the mark of sentence ${n} was in the picture for ${Math.round(seen.mark[n] ?? 0)} ms`] : []),
-        ...((seen.words[n] ?? 0) < leastMs ? [`scene ${scene}: sentence ${n} was on the screen for ${Math.round(seen.words[n] ?? 0)} ms`] : []),
-    ]))];
+/** Reads until the walkthrough is in this phase, and leaves it there. */
+export async function readUntil(page: Page, phase: 'asking' | 'held'): Promise<string> {
+    return (await page.evaluate(readOn, { until: [phase], left: '', deadline: Date.now() + 300_000 })).key;
 }
 
-/** How long it takes a person who answers at once, in seconds. What is done live before a scene takes some two. */
-export const lasted = (walked: Walked): number => Math.round(Object.values(walked.scenes).reduce((sum, seen) => sum + 2 + seen.ms / 1000, 0));
+/** Everything that a reader would have missed. */
+export function missed(walked: Walked): string[] {
+    return walked.scenes.flatMap(({ key, unseen }) => unseen.map(what => `scene ${key}: ${what} was not visible`));
+}
+
+export const questionsOf = (walked: Walked): Scene[] => walked.scenes.filter(scene => scene.key.includes('?'));

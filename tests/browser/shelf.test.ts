@@ -5,16 +5,18 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Browser, Page } from 'playwright-core';
-import { axe, browse, desk, hand, open, picture, visit } from './page';
-import { bin } from './observer';
-import { address, state } from './own';
+import { bin, ownObserver } from './observer';
+import { axe, browse, desk, expectDrawn, go, hand, open, visit } from './page';
+import { pausedHeartbeats } from './simulation';
+
+const own = await ownObserver();
+const { address, folder: state } = own;
 
 const folder = join(state, 'orrery', 'recordings');
 const calm = join(state, 'calm.orr');
 let browser: Browser;
 beforeAll(async () => {
     browser = await browse();
-    if (bin === '') return;
     const made = spawnSync(join(bin, 'orrery'), ['sim', 'heartbeat', '--seed', '5', '--nodes', '5', '--seconds', '20', '--set', 'watch=all', '--record', calm]);
     expect(made.status).not.toBe(2);
     mkdirSync(folder, { recursive: true });
@@ -31,9 +33,9 @@ async function drop(page: Page, name: string, bytes: Buffer): Promise<void> {
     await page.dispatchEvent('main', 'drop', { dataTransfer: data });
 }
 
-describe.runIf(bin !== '')('recordings', () => {
+describe('recordings', () => {
     it('are dropped, opened where a link says, renamed, and deleted when asked twice', async () => {
-        const { context, page, complaints } = await open(browser, desk, 'dark');
+        const { page, complaints } = await open(browser, desk, 'dark');
         await visit(page, address, '#/');
         await page.keyboard.press('o');
         await page.getByRole('heading', { name: 'Recordings' }).waitFor();
@@ -51,12 +53,12 @@ describe.runIf(bin !== '')('recordings', () => {
         const link = await page.evaluate(() => location.hash);
         expect(link).not.toContain('token');
         const name = await page.locator('.insp h2').innerText();
-        await page.evaluate(() => void (location.hash = '#/recordings'));
+        await go(page, '#/recordings');
         await row.waitFor();
-        await page.evaluate(to => void (location.hash = to), link);
+        await go(page, link);
         await page.waitForFunction(was => (document.querySelector('.insp h2') as HTMLElement | null)?.innerText === was, name);
         await page.waitForFunction(() => document.querySelector('.time .late') !== null);
-        await picture(page, 'recording-linked');
+        await expectDrawn(page, 'recording-linked');
 
         await page.keyboard.press('o');
         await page.getByRole('button', { name: 'Rename so-calm.orr' }).click();
@@ -73,14 +75,12 @@ describe.runIf(bin !== '')('recordings', () => {
         await named.waitFor({ state: 'detached' });
         expect(existsSync(join(folder, 'two-leaders.orr'))).toBe(false);
         expect(complaints).toEqual([]);
-        await context.close();
     });
 
     it('that are looked at are no runs that are on, though they have their names', async () => {
         const { context, page, complaints } = await open(browser, desk, 'dark');
         await visit(page, address, '#/sandbox/heartbeat/sim/3');
-        await page.getByRole('article', { name: /n3: phi/ }).waitFor();
-        const run = await page.locator('.run .mono').first().innerText();
+        const { name: run } = await pausedHeartbeats(own, page);
         const looks = await context.newPage();
         await visit(looks, address, '#/recordings');
         await looks.locator('.tapes li', { hasText: run }).first().getByRole('link').click();
@@ -91,29 +91,27 @@ describe.runIf(bin !== '')('recordings', () => {
         await third.locator('.runs li', { hasText: run }).waitFor();
         expect(await third.locator('.runs li', { hasText: run }).count()).toBe(1);
         expect(complaints).toEqual([]);
-        await context.close();
     });
     it.each([['1440', desk, 'dark'], ['390', hand, 'light']] as const)('that are cut short, or none at all, say so, at %s', async (width, size, theme) => {
         const whole = readFileSync(calm);
         writeFileSync(join(folder, 'cut.orr'), whole.subarray(0, whole.length / 2));
         copyFileSync(calm, join(folder, 'whole.orr'));
-        const { context, page, complaints } = await open(browser, size, theme);
+        const { page, complaints } = await open(browser, size, theme);
         await visit(page, address, '#/recordings');
         await page.locator('.tapes li', { hasText: 'cut.orr' }).getByText('was cut short').waitFor();
         await drop(page, 'notes.txt', Buffer.from('no recording at all, though it is long enough to be read'));
         await page.getByRole('alert').filter({ hasText: 'not an Orrery recording' }).waitFor();
         expect(existsSync(join(folder, 'notes.txt.orr'))).toBe(false);
         expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
-        await picture(page, `recordings-${width}-${theme}`, true);
+        await expectDrawn(page, `recordings-${width}-${theme}`, true);
         expect(await axe(page)).toEqual([]);
         expect(complaints).toEqual([]);
-        await context.close();
     });
 });
 
-describe.runIf(bin !== '')('a sandbox', () => {
+describe('a sandbox', () => {
     it('of any protocol is chosen and set, and its flaw is marked', async () => {
-        const { context, page, complaints } = await open(browser, desk, 'light');
+        const { page, complaints } = await open(browser, desk, 'light');
         await visit(page, address, '#/');
         await page.keyboard.press('s');
         await page.getByRole('radio', { name: /backpropagation/ }).waitFor(); // asked from the program
@@ -124,22 +122,21 @@ describe.runIf(bin !== '')('a sandbox', () => {
         await page.getByLabel('interval ms').fill('100');
         await page.getByRole('checkbox', { name: 'short-timeout' }).check();
         await page.getByText('$ orrery sandbox heartbeat --nodes 4 --sim --seed 7 --set interval_ms=100 --flaw short-timeout').waitFor();
-        await picture(page, 'sandbox-choose');
+        await expectDrawn(page, 'sandbox-choose');
         expect(await axe(page)).toEqual([]);
         await page.getByRole('button', { name: 'Start it' }).click();
         await page.getByRole('article', { name: /^n4: phi/ }).waitFor();
         expect(await page.locator('.run .mono').nth(1).innerText()).toBe('7');
         await page.keyboard.press('2');
         await page.getByText('A flaw is on: short-timeout').waitFor();
-        await picture(page, 'sandbox-flawed');
+        await expectDrawn(page, 'sandbox-flawed');
         expect(complaints).toEqual([]);
-        await context.close();
     });
 
     it('has its links cut by a stroke over them, and by taps on a phone', async () => {
-        const { context, page, complaints } = await open(browser, desk, 'dark');
+        const { page, complaints, close } = await open(browser, desk, 'dark');
         await visit(page, address, '#/sandbox/heartbeat/sim/4');
-        await page.getByRole('article', { name: /n3: phi .*trusted/ }).waitFor();
+        await pausedHeartbeats(own, page);
         await page.getByRole('button', { name: 'Cut links by drawing' }).click();
         const map = page.getByRole('group', { name: 'Links between nodes' });
         const box = (await map.boundingBox())!;
@@ -151,16 +148,16 @@ describe.runIf(bin !== '')('a sandbox', () => {
         await page.mouse.up();
         await page.waitForFunction(() => document.querySelectorAll('.cutmap .cutd').length === 3);
         expect(await page.locator('.cutmap .cutd').evaluateAll(all => all.map(l => (l as SVGElement).dataset.link).sort())).toEqual(['1-2', '1-3', '1-4']);
-        await picture(page, 'cut-drawn');
+        await expectDrawn(page, 'cut-drawn');
         expect(await axe(page)).toEqual([]);
         await page.getByRole('button', { name: 'Heal all' }).click();
         await page.waitForFunction(() => document.querySelectorAll('.cutmap .cutd').length === 0);
         expect(complaints).toEqual([]);
-        await context.close();
+        await close();
 
         const small = await open(browser, hand, 'dark');
         await visit(small.page, address, '#/sandbox/heartbeat/sim/3');
-        await small.page.getByRole('article', { name: /n3: phi/ }).waitFor();
+        await pausedHeartbeats(own, small.page);
         await small.page.getByRole('button', { name: 'Cut links by drawing' }).tap();
         const link = small.page.locator('[data-link="2-3"]');
         const at = (await link.boundingBox())!;
@@ -168,6 +165,5 @@ describe.runIf(bin !== '')('a sandbox', () => {
         await small.page.locator('.cutmap .cutd[data-link="2-3"]').waitFor({ state: 'attached' }); // a level line has no height
         await small.page.touchscreen.tap(at.x + at.width / 2, at.y + at.height / 2);
         await small.page.locator('.cutmap .cutd').waitFor({ state: 'detached' });
-        await small.context.close();
     });
 });

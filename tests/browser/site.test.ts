@@ -2,24 +2,20 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Browser, BrowserContext, Page } from 'playwright-core';
-import { address, own } from './own';
-import { artefacts, axe, browse, desk, hand, open, pauseLab, picture, silent, unsound, visit, type Opened, type Size } from './page';
 import { serve, type Served } from './plain';
-import { hurry, missed, walk } from './reader';
+import { missed, questionsOf, walk } from './reader';
+import { kept } from './storage';
+import { ownObserver } from './observer';
+import { artefacts, axe, browse, desk, expectDrawn, go, hand, open, openPrivate, pauseLab, seed, seeded, silent, unsound, visit, type Opened, type Size } from './page';
+
+const own = await ownObserver();
+const { address } = own;
 
 const site = process.env.ORRERY_SITE ?? '';
 const firstVisitMost = 1e6; // bytes over the wire
-const turnMs = 16;
 const taken = join(artefacts, 'taken.orr');
 const carried = join(artefacts, 'taken.html');
 const memoryMost = 256 << 20;
-
-interface Figures {
-    turns: number;
-    longest: number;
-    below: Record<number, number>;
-    memory: number;
-}
 
 describe.runIf(site !== '')('a site of plain files', () => {
     let browser: Browser;
@@ -33,47 +29,57 @@ describe.runIf(site !== '')('a site of plain files', () => {
     });
 
     async function visitor(size: Size = desk, moves: 'reduce' | 'no-preference' = 'reduce'): Promise<Opened & { strangers: string[] }> {
-        const opened = await open(browser, size, 'dark', moves, false); // as it is for a visitor
+        const opened = await openPrivate(browser, size, 'dark', moves);
         const strangers: string[] = [];
         opened.context.on('request', request => {
             if (!request.url().startsWith(served.address)) strangers.push(request.url());
         });
         return { ...opened, strangers };
     }
-    /** How the worker that simulates gets on. */
-    async function figures(page: Page): Promise<Figures> {
+    /** The memory of the worker that simulates, in bytes. */
+    async function memory(page: Page): Promise<number> {
         for (const worker of page.workers()) {
-            const found = await worker.evaluate(() => {
-                const { took } = self as unknown as { took?: Figures & { memory: () => number } };
-                return took && { turns: took.turns, longest: took.longest, below: took.below, memory: took.memory() };
-            });
+            const found = await worker.evaluate(() => (self as unknown as { took?: { memory: () => number } }).took?.memory());
             if (found) return found;
         }
         throw new Error('no worker simulates');
     }
-    const clock = async (page: Page): Promise<number> => parseFloat(await page.locator('.time .clock').innerText());
-    const go = (page: Page, route: string): Promise<void> => page.evaluate(to => void (location.hash = to), route);
+    /** A tab has no terminal, so its run is paused from the page's command line. */
+    async function pace(page: Page, factor: number): Promise<void> {
+        await page.keyboard.press(':');
+        const field = page.getByRole('textbox', { name: 'A command' });
+        await field.fill(`pace ${factor}`);
+        await field.press('Enter');
+        await page.locator('[role=log] .one').first().filter({ hasText: `pace ${factor}` }).waitFor();
+        await field.press('Escape');
+        await field.waitFor({ state: 'detached' });
+    }
+    async function kill(page: Page, node: string): Promise<void> {
+        await page.getByRole('article', { name: new RegExp(`${node}: .*trusted`) }).waitFor();
+        await pace(page, 0);
+        await page.keyboard.press(node.slice(1));
+        await page.keyboard.press('k');
+        await pace(page, 1);
+        await page.getByRole('article', silent(node)).waitFor();
+    }
     async function recordings(page: Page): Promise<string[]> {
         await go(page, '#/recordings');
         await page.locator('.tapes .what a').first().waitFor();
         return page.locator('.tapes .what a').allInnerTexts();
     }
 
-    it('begins a walk at once, and has little to send for it', async () => {
+    it('begins a walk, and has little to send for it', async () => {
         const { context, page, complaints, strangers } = await visitor();
-        const began = Date.now();
-        await page.goto(`${served.address}#/lab/heartbeat`);
+        served.sent.length = 0;
+        await page.goto(served.address + seeded('#/lab/heartbeat'));
         await page.locator('.say[data-scene]').waitFor();
-        const took = Date.now() - began;
         await page.waitForLoadState('networkidle');
         const bytes = served.sent.reduce((sum, one) => sum + one.bytes, 0);
-        console.log(`a walk began after ${took} ms; ${served.sent.length} files, ${bytes} bytes: ${served.sent.map(one => `${one.path} ${one.bytes}`).join(', ')}`);
-        expect(bytes).toBeLessThan(firstVisitMost);
+        expect(bytes, served.sent.map(one => `${one.path} ${one.bytes}`).join(', ')).toBeLessThan(firstVisitMost);
         expect(new Set(served.sent.map(one => one.path)).size, 'each file is sent once').toBe(served.sent.length);
         expect(served.sent.filter(one => one.bytes === 0)).toEqual([]);
         expect(strangers).toEqual([]);
         expect(complaints).toEqual([]);
-        await context.close();
     });
 
     /** As a private window may be: the observer's worker finds no storage. */
@@ -86,27 +92,28 @@ describe.runIf(site !== '')('a site of plain files', () => {
     }
 
     it('kills a node, goes on after a reload, and finds the run among the recordings', async () => {
-        const { context, page, complaints, strangers } = await visitor();
-        await page.goto(`${served.address}#/lab/heartbeat?instrument`);
-        await page.getByRole('article', { name: /n3: phi .*trusted/ }).waitFor();
+        const { page, complaints, strangers } = await visitor();
+        await page.goto(served.address + seeded('#/lab/heartbeat?instrument'));
         await pauseLab(page);
-        await page.keyboard.press('3');
+        await pace(page, 4);
         await page.waitForFunction(() => parseFloat(document.querySelector('.time .clock')?.textContent ?? '') > 6);
+        await pace(page, 0);
+        await page.keyboard.press('3');
         await page.getByRole('button', { name: /kill −9/i }).click();
+        await expectDrawn(page, 'site-paused');
+        const killedAt = parseFloat(await page.locator('.time .clock').innerText());
+        await pace(page, 1);
         await page.getByRole('article', silent('n3')).waitFor();
+        expect(await memory(page)).toBeLessThan(memoryMost);
 
-        const { turns, longest, below, memory } = await figures(page);
-        const late = Object.entries(below).reduce((sum, [ms, n]) => sum + (Number(ms) > turnMs ? n : 0), 0);
-        console.log(`${turns} turns, ${((100 * late) / turns).toFixed(2)} % above ${turnMs} ms, the longest ${longest.toFixed(0)} ms; ${(memory / (1 << 20)).toFixed(0)} MiB`);
-        expect(memory).toBeLessThan(memoryMost);
-
-        const before = await clock(page);
+        await kept(page);
         await page.reload();
         const resumed = await page.getByText('Your run continues where you left it').innerText();
-        expect(parseFloat(/at ([\d.]+) s/.exec(resumed)?.[1] ?? '')).toBeGreaterThan(before - 1);
+        expect(parseFloat(/at ([\d.]+) s/.exec(resumed)?.[1] ?? '')).toBeGreaterThan(killedAt - 1);
         await page.getByRole('article', silent('n3')).waitFor();
-        await picture(page, 'site-killed');
-        expect(await axe(page)).toEqual([]); // only now: it keeps the page busy, whose clock is ahead of the run then
+        await pace(page, 0);
+        await expectDrawn(page, 'site-killed');
+        expect(await axe(page)).toEqual([]);
 
         const run = await page.locator('.topbar .run .mono').first().innerText();
         await page.goto(served.address);
@@ -123,28 +130,26 @@ describe.runIf(site !== '')('a site of plain files', () => {
         await page.getByRole('button', { name: 'Export' }).click();
         const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Recording' }).click()]);
         await file.saveAs(taken);
-        expect(own?.orrery('recordings', 'add', taken)).toContain('is among the recordings');
+        expect(own.orrery('recordings', 'add', taken)).toContain('is among the recordings');
         const [html] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Web page' }).click()]);
         await html.saveAs(carried);
         expect(strangers).toEqual([]);
         await page.goto(`file://${carried}`);
         await page.locator('.say[data-scene]').waitFor();
         expect(complaints).toEqual([]);
-        await context.close();
     });
 
     it('takes a recording of an installed Orrery, also where the browser keeps nothing, and says so', async () => {
         const { context, page, complaints } = await visitor();
         await forgetful(context);
         await page.goto(`${served.address}#/recordings`);
-        await page.getByText('This browser does not let this page store data').waitFor();
-        const made = join(own?.folder ?? '', 'made.orr');
-        own?.orrery('run', 'heartbeat', '--headless', '--sim', '--record', made);
+        await page.getByText('This browser keeps nothing for this page').waitFor();
+        const made = join(own.folder, 'made.orr');
+        own.orrery('run', 'heartbeat', '--headless', '--sim', '--seed', seed, '--record', made);
         await page.locator('input[type=file]').setInputFiles(made);
         await page.locator('.tapes .what a').click();
         await page.locator('.say[data-scene]').waitFor();
         expect(complaints).toEqual([]);
-        await context.close();
     });
 
     /** The link of the run that is shown, as an address or its fragment. */
@@ -157,72 +162,68 @@ describe.runIf(site !== '')('a site of plain files', () => {
 
     it('gives a run in a link to an installed Orrery, which goes on with it and gives it back', async () => {
         const { page, complaints } = await visitor(hand);
-        const killed = async (on: Page, node: string): Promise<void> => {
-            await on.getByRole('article', { name: new RegExp(`${node}: .*trusted`) }).waitFor();
-            await on.keyboard.press(node.slice(1));
-            await on.keyboard.press('k');
-            await on.getByRole('article', silent(node)).waitFor();
-        };
         await page.goto(`${served.address}#/sandbox/heartbeat/4?seed=7`);
-        await killed(page, 'n2');
+        await kill(page, 'n2');
         await page.getByRole('button', { name: 'simulated, seed 7' }).click();
         await page.getByRole('dialog').getByText('./orrery run raft').waitFor();
         expect(await unsound(page)).toEqual([]);
         await page.keyboard.press('Escape');
         const given = await link(page);
         expect(given.startsWith(`${served.address}#/link/`)).toBe(true);
-        expect(own?.orrery('open', given, '--headless', '--no-record')).toContain('reproduces the run in the link exactly');
+        expect(own.orrery('open', given, '--headless', '--no-record')).toContain('reproduces the run in the link exactly');
 
         const installed = await open(browser, desk, 'light');
         await visit(installed.page, address, new URL(given).hash);
-        await killed(installed.page, 'n3');
+        await kill(installed.page, 'n3');
         const back = await link(installed.page);
-        await installed.context.close();
+        await installed.close();
         await go(page, back);
         await page.getByText(/seed 7: up to .* it is the run of the link/).waitFor();
         for (const node of ['n2', 'n3']) await page.getByRole('article', silent(node)).waitFor();
         expect(complaints).toEqual([]);
     });
 
-    it('stands still behind other tabs, and goes on from there', async () => {
-        const { page } = await visitor();
-        /** What the clock says at that instant. A browser that is driven has all its tabs in front. */
-        const hide = (hidden: boolean): Promise<number> => page.evaluate(async value => {
-            await new Promise(requestAnimationFrame);
+    // slow.test.ts checks, on a fake clock, that no simulated time passes in between.
+    it('tells its worker when the tab is hidden and shown, and then continues the run', async () => {
+        const { page, complaints } = await visitor();
+        /** What the page sends to its workers. A browser that is driven has all its tabs in front. */
+        const hide = (hidden: boolean): Promise<unknown[]> => page.evaluate(value => {
+            const [sent, send]: [unknown[], Worker['postMessage']] = [[], Worker.prototype.postMessage];
+            Worker.prototype.postMessage = function (message: unknown) {
+                sent.push(message);
+                send.call(this, message);
+            };
             Object.defineProperty(document, 'hidden', { value, configurable: true });
             document.dispatchEvent(new Event('visibilitychange'));
-            return parseFloat(document.querySelector('.time .clock')?.textContent ?? '');
+            Worker.prototype.postMessage = send;
+            return sent;
         }, hidden);
-        await page.goto(`${served.address}#/sandbox/heartbeat/3`);
+        await page.goto(served.address + seeded('#/sandbox/heartbeat/3'));
         await page.getByRole('article', { name: /n2: phi .*trusted/ }).waitFor();
-        const before = await hide(true);
-        await page.waitForTimeout(2500); // the time that is not to pass
-        const stood = await page.evaluate(() => performance.now());
-        await hide(false);
-        await page.keyboard.press('2');
-        await page.keyboard.press('k');
-        await page.getByRole('article', silent('n2')).waitFor();
-        expect(await clock(page)).toBeLessThan(before + 1 + (await page.evaluate(() => performance.now()) - stood) / 1000);
+        expect(await hide(true)).toEqual([{ kind: 'hidden' }]);
+        expect(await hide(false)).toEqual([{ kind: 'seen' }]);
+        await kill(page, 'n2');
+        expect(complaints).toEqual([]);
     });
 
     it('is walked to its end on a phone, by the clock, and its notebook goes to an installed Orrery and back', async () => {
-        const { context, page, complaints, strangers } = await visitor(hand, 'no-preference');
-        await hurry(page);
-        await page.goto(`${served.address}#/lab/${process.env.ORRERY_LAB?.replace(/^all$/, 'log-compaction') ?? 'log-compaction'}`); // a short one, and not of those that come first
-        const walked = await walk(page, 170_000);
+        const { page, complaints, strangers } = await visitor(hand, 'no-preference');
+        const lab = process.env.ORRERY_LAB?.replace(/^all$/, 'log-compaction') ?? 'log-compaction';
+        await page.goto(served.address + seeded(`#/lab/${lab}`)); // a short one, and not of those that come first
+        const walked = await walk(page);
         expect(walked.lost).toEqual([]);
-        expect(walked.found.length).toBeGreaterThan(2);
+        expect(questionsOf(walked).length).toBeGreaterThan(2);
         expect(missed(walked)).toEqual([]);
         expect(await axe(page)).toEqual([]);
         expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
 
         await go(page, '#/notebook');
         const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save as a file' }).click()]);
-        const [n, saved] = [await page.locator('.entry').count(), join(own?.folder ?? '', 'saved')];
+        const [n, saved] = [await page.locator('.entry').count(), join(own.folder, 'saved')];
         expect(await unsound(page)).toEqual([]);
         await file.saveAs(`${saved}.here`);
-        expect(own?.orrery('notebook', '--add', `${saved}.here`)).toContain(`${n} of ${n} predictions`);
-        own?.orrery('notebook', '--save', saved);
+        expect(own.orrery('notebook', '--add', `${saved}.here`)).toContain(`${n} of ${n} predictions`);
+        own.orrery('notebook', '--save', saved);
         const other = (await visitor()).page;
         await other.goto(`${served.address}#/notebook`);
         for (const [one, added] of [[page, 0], [other, n]] as const) {
@@ -234,8 +235,7 @@ describe.runIf(site !== '')('a site of plain files', () => {
         expect(await other.locator('.entry').allInnerTexts()).toEqual(await page.locator('.entry').allInnerTexts());
         expect(strangers).toEqual([]);
         expect(complaints).toEqual([]);
-        await context.close();
-    }, 240_000);
+    });
 
     it('shows two tabs what each has recorded', async () => {
         const { context, page } = await visitor();
@@ -252,6 +252,5 @@ describe.runIf(site !== '')('a site of plain files', () => {
         }, { timeout: 60_000 }).toBe(2);
         await recordings(page);
         await page.locator('.tapes li', { hasText: 'being written' }).getByRole('button', { name: /^Delete/, disabled: true }).waitFor();
-        await context.close();
     });
 });

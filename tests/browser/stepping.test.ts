@@ -1,13 +1,13 @@
 // Message by message, on a simulated cluster: hold, look at what is held, deliver one, lose one, go on.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Browser, Locator } from 'playwright-core';
-import { bin, startObserver, type Observer } from './observer';
-import { axe, browse, desk, hand, open, picture, visit } from './page';
+import { startObserver, type Observer } from './observer';
+import { axe, browse, desk, expectDrawn, go, hand, open, visit } from './page';
 
 let browser: Browser;
 let live: Observer;
 
-describe.runIf(bin !== '')('message by message', () => {
+describe('message by message', () => {
     beforeAll(async () => {
         [browser, live] = await Promise.all([browse(), startObserver([])]);
     });
@@ -19,7 +19,7 @@ describe.runIf(bin !== '')('message by message', () => {
     const lineOf = async (held: Locator): Promise<string> => (await held.getByRole('button', { name: /^Deliver: Beat/ }).getAttribute('title')) ?? '';
 
     it('holds, lists, delivers, loses and lets go', async () => {
-        const { context, page, complaints } = await open(browser, desk, 'dark');
+        const { page, complaints } = await open(browser, desk, 'dark');
         await visit(page, live.address, '#/sandbox/heartbeat/sim');
         await page.getByRole('article', { name: /n3: phi .*trusted/ }).waitFor();
         const toggle = page.getByRole('button', { name: 'Hold messages' });
@@ -30,7 +30,7 @@ describe.runIf(bin !== '')('message by message', () => {
         await first.getByText('Beat').waitFor();
         const line = await lineOf(first);
         expect(line).toMatch(/^Deliver: orrery deliver n\d --event \d+ --to n\d$/);
-        await picture(page, 'stepping-dark');
+        await expectDrawn(page, 'stepping-dark');
         await first.getByRole('button', { name: /^Deliver: Beat/ }).click();
         await sheet.getByTitle(line).waitFor({ state: 'detached' });
         const lost = await lineOf(first);
@@ -53,11 +53,10 @@ describe.runIf(bin !== '')('message by message', () => {
         await sheet.waitFor({ state: 'detached' });
         await page.getByRole('article', { name: /n3: phi .*trusted/ }).waitFor();
         expect(complaints).toEqual([]);
-        await context.close();
     });
 
     it('holds only some kinds', async () => {
-        const { context, page, complaints } = await open(browser, desk, 'light');
+        const { page, complaints } = await open(browser, desk, 'light');
         await visit(page, live.address, '#/sandbox/raft/sim');
         await page.getByRole('button', { name: 'Hold messages' }).click();
         const sheet = page.getByRole('region', { name: /held back/ });
@@ -68,27 +67,25 @@ describe.runIf(bin !== '')('message by message', () => {
         await sheet.getByText('Only AppendEntries').waitFor();
         await sheet.getByRole('listitem').getByText('AppendEntries').first().waitFor();
         await sheet.getByRole('listitem').filter({ hasNotText: 'AppendEntries' }).first().waitFor({ state: 'detached' }); // the others leave
-        await picture(page, 'stepping-kinds', true);
+        await expectDrawn(page, 'stepping-kinds', true);
         expect(await axe(page)).toEqual([]);
         await kind.uncheck();
         await sheet.getByText('Hold only some kinds').waitFor();
         expect(complaints).toEqual([]);
-        await context.close();
     });
 
     it('stands among the controls in the hand, and is not offered where there are no messages', async () => {
-        const { context, page, complaints } = await open(browser, hand, 'light');
+        const { page, complaints } = await open(browser, hand, 'light');
         await visit(page, live.address, '#/sandbox/heartbeat/sim');
         await page.getByRole('button', { name: 'Hold messages' }).click();
         const sheet = page.getByRole('region', { name: /held back/ });
         await sheet.getByText('Beat').first().waitFor();
-        await picture(page, 'stepping-hand', true);
+        await expectDrawn(page, 'stepping-hand', true);
         expect(await axe(page)).toEqual([]);
-        await visit(page, live.address, '#/sandbox/backpropagation/sim');
+        await go(page, '#/sandbox/backpropagation/sim');
         await page.getByRole('button', { name: /Restart/ }).waitFor();
         await page.getByText(/^\d+\.\d+ s$/).first().waitFor();
         expect(await page.getByRole('button', { name: 'Hold messages' }).count()).toBe(0);
         expect(complaints).toEqual([]);
-        await context.close();
     });
 });

@@ -1,13 +1,9 @@
 // Gradients of the attention module beside those of TensorFlow.js, which computes in single precision.
-import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import * as tf from '@tensorflow/tfjs-core';
 import '@tensorflow/tfjs-backend-cpu';
 import '@tensorflow/tfjs-core/dist/register_all_gradients';
-import { bin } from './observer';
+import { firstTraces } from './observer';
 
 interface Gradient {
     words: number[];
@@ -23,21 +19,9 @@ interface Gradient {
 const width = 32;
 const steps = 20;
 const most = 2e-6;
-const folder = mkdtempSync(join(tmpdir(), 'orrery-tfjs-'));
-const env = { ...process.env, XDG_RUNTIME_DIR: join(folder, 'run'), XDG_STATE_HOME: join(folder, 'state') };
 
-function orrery(...words: string[]): string {
-    const done = spawnSync(join(bin, 'orrery'), words, { env, encoding: 'utf8', maxBuffer: 1 << 28 });
-    expect(done.stderr).toBe('');
-    expect(done.status).toBe(0);
-    return done.stdout;
-}
-
-function gradientsOf(...settings: string[]): Gradient[] {
-    const file = join(folder, 'run.orr');
-    orrery('sandbox', 'attention', '--headless', '--for', '1s', '--record', file, ...['seed=1', 'check_every=1', `learn=${steps}`, ...settings].flatMap(s => ['--set', s]));
-    const lines = orrery('replay', file, '--json').split('\n').filter(line => line.includes('"trace_type":"attention.Gradient"'));
-    return lines.map(line => (JSON.parse(line) as { trace: Gradient }).trace);
+function gradientsOf(...settings: string[]): Promise<Gradient[]> {
+    return firstTraces('attention', ['seed=1', 'check_every=1', `learn=${steps}`, ...settings], 'attention.Gradient', steps);
 }
 
 const level = (x: tf.Tensor2D): tf.Tensor2D => tf.mul(x, tf.rsqrt(tf.add(tf.mean(tf.square(x), 1, true), 1e-6)));
@@ -71,15 +55,13 @@ function lossOf(g: Gradient, all: readonly tf.Tensor[]): tf.Scalar {
     return tf.losses.softmaxCrossEntropy(tf.oneHot(tf.tensor1d(g.words.slice(1), 'int32'), width), logits);
 }
 
-describe.runIf(bin !== '')('attention beside TensorFlow.js', () => {
+describe('attention beside TensorFlow.js', () => {
     beforeAll(async () => {
-        mkdirSync(env.XDG_RUNTIME_DIR, { mode: 0o700 });
         await tf.setBackend('cpu');
     });
-    afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-    it.each([['layers=2', 'heads=1'], ['layers=1', 'heads=2']])('%s, %s: the same gradients', (...settings) => {
-        const told = gradientsOf(...settings);
+    it.each([['layers=2', 'heads=1'], ['layers=1', 'heads=2']])('%s, %s: the same gradients', async (...settings) => {
+        const told = await gradientsOf(...settings);
         expect(told.length).toBe(steps);
         for (const g of told) tf.tidy(() => {
             const size = width * width;
@@ -89,5 +71,5 @@ describe.runIf(bin !== '')('attention beside TensorFlow.js', () => {
             const theirs = grads.flatMap(t => [...t.dataSync()]);
             g.which.forEach((w, i) => expect(Math.abs((g.gradient[i] ?? NaN) - (theirs[w] ?? NaN))).toBeLessThan(most));
         });
-    }, 60_000);
+    });
 });

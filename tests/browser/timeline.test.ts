@@ -4,28 +4,28 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { Browser, Locator, Page } from 'playwright-core';
-import { bin, startObserver } from './observer';
-import { axe, browse, desk, hand, open, picture, silent } from './page';
-import { address } from './own';
+import { bin, ownObserver, startObserver } from './observer';
+import { axe, browse, desk, expectDrawn, hand, open, silent, visit } from './page';
+import { pausedHeartbeats, type Simulation } from './simulation';
+
+const own = await ownObserver();
+const { address } = own;
 
 let browser: Browser;
+beforeAll(async () => {
+    browser = await browse();
+});
+afterAll(() => browser.close());
 
-describe.runIf(bin !== '')('the timeline', () => {
-    beforeAll(async () => {
-        browser = await browse();
-    });
-    afterAll(() => browser.close());
-
-    async function sandbox(page: Page): Promise<Locator> {
-        await page.goto(address);
-        await page.getByRole('heading', { level: 1 }).waitFor();
-        await page.evaluate(() => void (location.hash = '#/sandbox/heartbeat/sim'));
-        const canvas = page.locator('.tlbox canvas');
-        await canvas.waitFor();
-        await page.getByRole('article', { name: /n3: phi .*trusted/ }).waitFor();
-        return canvas;
+describe('the timeline', () => {
+    /** A heartbeat run that is paused after at least so many seconds. */
+    async function sandbox(page: Page, seconds = 0): Promise<{ canvas: Locator; run: Simulation }> {
+        await visit(page, address, '#/sandbox/heartbeat/sim');
+        const run = await pausedHeartbeats(own, page);
+        if (seconds > 0) await run.runTo(seconds);
+        return { canvas: page.locator('.tlbox canvas'), run };
     }
 
     /** Where the needle stands, in seconds. */
@@ -37,14 +37,13 @@ describe.runIf(bin !== '')('the timeline', () => {
         }, [where === 'before', s] as const);
 
     it('goes to replay, steps, shows causes, and returns to live while recording goes on', async () => {
-        const { context, page, complaints } = await open(browser, desk, 'dark');
-        const canvas = await sandbox(page);
-        await untilNeedle(page, 'after', 1.5);
+        const { page, complaints } = await open(browser, desk, 'dark');
+        const { canvas, run } = await sandbox(page, 1.5);
         const alive = await needle(page); // n3 runs, and everyone knows it
         await page.keyboard.press('3');
         await page.getByRole('button', { name: /kill −9/ }).click();
-        await page.getByRole('article', silent('n3')).waitFor();
-        await untilNeedle(page, 'after', 3);
+        await run.runUntil(() => page.getByRole('article', silent('n3')).waitFor());
+        await run.runTo(3);
         await page.keyboard.press(' ');
         await page.getByText(/behind live/).waitFor();
         const stopped = await needle(page);
@@ -53,7 +52,7 @@ describe.runIf(bin !== '')('the timeline', () => {
         expect(await needle(page)).toBeLessThanOrEqual(stopped);
         await page.getByRole('button', { name: /Causes/ }).click();
         await page.getByText(/past \d+.* future \d+.* neither \d+/).waitFor();
-        await picture(page, 'timeline-causes');
+        await expectDrawn(page, 'timeline-causes');
         // The needle before the kill: the stage shows n3 as it was then, by the same fold.
         const box = (await canvas.boundingBox())!;
         await page.keyboard.press('0');
@@ -62,6 +61,7 @@ describe.runIf(bin !== '')('the timeline', () => {
             if ((await needle(page)) < alive) break;
         }
         await page.getByRole('article', { name: /n3: phi .*trusted/ }).waitFor();
+        await run.runFor(1);
         // Playing from there at another pace, then back: what happened meanwhile is there.
         await page.getByLabel('Pace of replay').selectOption('10');
         await page.emulateMedia({ reducedMotion: 'no-preference' }); // where it is to be reduced, Space is one event
@@ -70,16 +70,14 @@ describe.runIf(bin !== '')('the timeline', () => {
         await untilNeedle(page, 'after', from + 0.05);
         await page.keyboard.press('l');
         await page.locator('.livest').waitFor();
-        expect(await needle(page)).toBeGreaterThan(stopped);
+        await untilNeedle(page, 'after', stopped);
         expect(await axe(page)).toEqual([]);
         expect(complaints).toEqual([]);
-        await context.close();
     });
 
     it('zooms at the pointer, pans, and fits', async () => {
-        const { context, page, complaints } = await open(browser, desk, 'light');
-        const canvas = await sandbox(page);
-        await untilNeedle(page, 'after', 2);
+        const { page, complaints } = await open(browser, desk, 'light');
+        const { canvas } = await sandbox(page, 2);
         await page.keyboard.press(' ');
         await page.keyboard.press('0');
         const box = (await canvas.boundingBox())!;
@@ -97,17 +95,16 @@ describe.runIf(bin !== '')('the timeline', () => {
         await page.mouse.up();
         await page.mouse.click(middle.x, middle.y);
         expect(await needle(page)).toBeLessThan(at);
-        await picture(page, 'timeline-zoomed');
+        await expectDrawn(page, 'timeline-zoomed');
         expect(complaints).toEqual([]);
-        await context.close();
     });
 
     it('finds events by a pattern, by words and by node, and steps through them', async () => {
-        const { context, page, complaints } = await open(browser, desk, 'dark');
-        await sandbox(page);
+        const { page, complaints } = await open(browser, desk, 'dark');
+        const { run } = await sandbox(page);
         await page.keyboard.press('2');
         await page.getByRole('button', { name: /kill −9/ }).click();
-        await page.getByRole('article', silent('n2')).waitFor();
+        await run.runUntil(() => page.getByRole('article', silent('n2')).waitFor());
         await page.keyboard.press('/');
         const field = page.getByRole('searchbox', { name: 'Find events' });
         await field.fill('heartbeat.Opinion suspected=true');
@@ -117,7 +114,7 @@ describe.runIf(bin !== '')('the timeline', () => {
         const first = await page.getByRole('heading', { name: /Opinion/ }).innerText();
         await field.press('Enter');
         await page.waitForFunction(was => document.querySelector('.insp h2')?.textContent !== was, first);
-        await picture(page, 'timeline-found');
+        await expectDrawn(page, 'timeline-found');
         await field.fill('you');
         await field.press('Enter');
         await page.getByRole('status').filter({ hasText: /^\d+ of \d+$/ }).waitFor();
@@ -130,12 +127,11 @@ describe.runIf(bin !== '')('the timeline', () => {
         await field.press('Escape');
         await field.waitFor({ state: 'detached' });
         expect(complaints).toEqual([]);
-        await context.close();
     });
 
     it('hides, pins and orders lanes', async () => {
-        const { context, page, complaints } = await open(browser, desk, 'dark');
-        const canvas = await sandbox(page);
+        const { page, complaints } = await open(browser, desk, 'dark');
+        const { canvas } = await sandbox(page);
         const height = async (): Promise<number> => (await canvas.boundingBox())!.height;
         const all = await height();
         await page.getByTitle('Lanes: show, pin, order').click();
@@ -146,38 +142,36 @@ describe.runIf(bin !== '')('the timeline', () => {
         await page.locator('.lanes li.pin', { hasText: 'n5' }).waitFor();
         const names = await page.locator('.lanes li label').allInnerTexts();
         expect(names.map(name => name.trim())).toEqual(['you', 'n5', 'n1', 'n2', 'n3', 'n4']);
-        await picture(page, 'timeline-lanes');
+        await expectDrawn(page, 'timeline-lanes');
         await page.getByRole('button', { name: 'As they come' }).click();
         await page.waitForFunction(was => document.querySelector('.tlbox canvas')?.getBoundingClientRect().height === was, all);
         expect(await axe(page)).toEqual([]);
         expect(complaints).toEqual([]);
-        await context.close();
     });
 
     it('stands upright on a phone: a finger moves the needle', async () => {
-        const { context, page, complaints } = await open(browser, hand, 'dark');
-        const canvas = await sandbox(page);
-        await untilNeedle(page, 'after', 1);
+        const { page, complaints } = await open(browser, hand, 'dark');
+        const { canvas } = await sandbox(page, 1);
         await canvas.scrollIntoViewIfNeeded();
         const box = (await canvas.boundingBox())!;
         await page.touchscreen.tap(box.x + 20, box.y + 120); // on the stamps
         await page.getByText(/behind live/).waitFor();
-        await picture(page, 'timeline-phone');
+        await expectDrawn(page, 'timeline-phone');
         expect(await axe(page)).toEqual([]);
         expect(complaints).toEqual([]);
-        await context.close();
     });
 });
 
-describe.runIf(bin !== '')('a recording in the page', () => {
+describe('a recording in the page', () => {
     const folder = mkdtempSync(join(tmpdir(), 'orrery-recording-'));
     const file = join(folder, 'calm.orr');
 
     it('has stage, timeline and inspector, and says why nothing can be done', async () => {
         const made = spawnSync(join(bin, 'orrery'), ['sim', 'heartbeat', '--seed', '5', '--nodes', '5', '--seconds', '60', '--set', 'interval_ms=100', '--set', 'watch=all', '--set', 'transport=udp', '--set', 'detector=fixed', '--record', file]);
         expect(made.status).not.toBe(2);
-        const [own, observer] = await Promise.all([browse(), startObserver(['replay', file, '--page'], folder)]);
-        const { context, page, complaints } = await open(own, desk, 'dark');
+        const observer = await startObserver(['replay', file, '--page'], folder);
+        onTestFinished(observer.end);
+        const { page, complaints } = await open(browser, desk, 'dark');
         await page.goto(observer.address);
         await page.getByText('it can be looked at, and nothing can be done to it').waitFor();
         await page.getByText(/before the end/).waitFor(); // it is opened where something begins
@@ -193,18 +187,15 @@ describe.runIf(bin !== '')('a recording in the page', () => {
         }, { timeout: 60_000 }).toBe(true);
         await page.keyboard.press('0');
         await page.locator('.tlbox canvas:not([data-level="0"])').waitFor(); // all of it is too much for every head
-        await picture(page, 'timeline-recording');
+        await expectDrawn(page, 'timeline-recording');
         expect(await page.getByRole('button', { name: /kill/ }).count()).toBe(0);
         await page.getByRole('button', { name: 'Order', exact: true }).click(); // whatever the protocol is, messages have an order
         await page.locator('[data-arrow]').first().waitFor();
-        await picture(page, 'timeline-order');
+        await expectDrawn(page, 'timeline-order');
         expect(await axe(page)).toEqual([]);
         await page.keyboard.press('Escape');
         await page.locator('article').filter({ hasText: 'n2' }).first().waitFor();
         expect(complaints).toEqual([]);
-        await context.close();
-        await own.close();
-        await observer.end();
     });
 
     it('that is none is refused with a sentence', () => {

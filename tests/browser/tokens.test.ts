@@ -40,7 +40,7 @@ function orrery(...words: string[]): string {
 
 /** Its numbers, from a run of its own. */
 async function numbersOf(list: string, text: string): Promise<number[]> {
-    const run = await inTerminal(folder, 'sandbox', 'tokenization', '--headless', '--no-record', '--set', `list=${list}`, '--set', `text=${text}`);
+    const run = await inTerminal(folder, 'sandbox', 'tokenization', '--headless', '--no-record', '--seed', '7', '--set', `list=${list}`, '--set', `text=${text}`);
     orrery('do', 'n1', 'encode');
     let told = '';
     await expect.poll(() => (told = orrery('timeline', '--pattern', 'tokenization.Encoded', '--json')), { timeout: 60_000 }).not.toBe('');
@@ -49,7 +49,7 @@ async function numbersOf(list: string, text: string): Promise<number[]> {
     return (JSON.parse(told.split('\n')[0] ?? '') as { trace: { numbers: number[] } }).trace.numbers;
 }
 
-describe.runIf(bin !== '')('numbers beside those of tiktoken', () => {
+describe('numbers beside those of tiktoken', () => {
     beforeAll(() => chmodSync(folder, 0o700));
     afterAll(() => rmSync(folder, { recursive: true, force: true }));
 

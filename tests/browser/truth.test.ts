@@ -7,9 +7,11 @@ import { connect, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { Browser, Page } from 'playwright-core';
-import { bin, startObserver, type Observer } from './observer';
-import { axe, browse, desk, hand, open, picture, visit, type Opened } from './page';
-import { address, state } from './own';
+import { bin, ownObserver, startObserver, type Observer } from './observer';
+import { axe, browse, desk, expectDrawn, hand, open, runOf, visit, type Opened } from './page';
+
+const own = await ownObserver();
+const { address, folder: state } = own;
 
 let browser: Browser;
 beforeAll(async () => {
@@ -32,10 +34,10 @@ async function ports(observer: Observer): Promise<number[]> {
     }
 }
 
-async function closed({ context, page, complaints }: Opened): Promise<void> {
+async function closed({ page, complaints, close }: Opened): Promise<void> {
     expect(await axe(page)).toEqual([]);
     expect(complaints.filter(c => !c.includes('willReadFrequently'))).toEqual([]); // it is the test that reads canvases
-    await context.close();
+    await close();
 }
 
 /** Whether a lane has so many pixels of a token's colour. */
@@ -53,7 +55,7 @@ function inked(page: Page, token: string, least: number): Promise<unknown> {
     }, [token, least] as const);
 }
 
-describe.runIf(bin !== '')('clients', () => {
+describe('clients', () => {
     let observer: Observer;
     const sockets: Socket[] = [];
     beforeAll(async () => {
@@ -80,6 +82,7 @@ describe.runIf(bin !== '')('clients', () => {
         const { page } = opened;
         await visit(page, observer.address, '#/sandbox/kv/2');
         await page.locator('.tlbox canvas').waitFor();
+        await page.keyboard.press('0'); // The whole run stays in view, however long the test takes.
         const [port = 0] = await ports(observer);
         const [one, two] = [await client(port), await client(port)];
         expect(await one('SET k 1')).toContain('OK');
@@ -117,13 +120,13 @@ describe.runIf(bin !== '')('clients', () => {
         await page.waitForFunction(() => document.querySelectorAll('.lanes input:checked').length === 3);
         await page.getByRole('checkbox', { name: 'clients' }).check();
         await page.getByTitle('Lanes: show, pin, order').click();
-        await picture(page, 'clients-folded');
+        await expectDrawn(page, 'clients-folded');
         // A tap on the name of the lane opens it again.
         const box = (await page.locator('.tlbox canvas').boundingBox())!;
         const low = box.height;
         await page.mouse.click(box.x + 40, box.y + 4 + 36 * 1.5);
         await page.waitForFunction(was => (document.querySelector('.tlbox canvas')?.getBoundingClientRect().height ?? 0) > was, low);
-        await picture(page, 'clients');
+        await expectDrawn(page, 'clients');
 
         await page.keyboard.press('/');
         await field.fill('clients');
@@ -139,12 +142,12 @@ describe.runIf(bin !== '')('clients', () => {
         await small.page.getByRole('button', { name: /^The whole run/ }).click();
         await inked(small.page, 'k-request', 60);
         await small.page.locator('.tlbox').scrollIntoViewIfNeeded();
-        await picture(small.page, 'clients-hand');
+        await expectDrawn(small.page, 'clients-hand');
         await closed(small);
     });
 });
 
-describe.runIf(bin !== '')('what did not fit a ring', () => {
+describe('what did not fit a ring', () => {
     it('is a gap in its lane with its number, at the level of all and of each', async () => {
         const observer = await startObserver([]);
         onTestFinished(observer.end);
@@ -152,6 +155,7 @@ describe.runIf(bin !== '')('what did not fit a ring', () => {
         const { page } = opened;
         await visit(page, observer.address, '#/sandbox/kv');
         await page.locator('.tlbox canvas').waitFor();
+        await page.keyboard.press('0'); // The gap stays in view, however long the test takes.
         const socket = connect((await ports(observer))[0] ?? 0, '127.0.0.1');
         let replies = 0;
         socket.on('data', bytes => (replies += bytes.toString().split('+OK').length - 1));
@@ -171,7 +175,7 @@ describe.runIf(bin !== '')('what did not fit a ring', () => {
         await page.keyboard.press(' ');
         await page.keyboard.press('0');
         await inked(page, 'fault', 100);
-        await picture(page, 'hole');
+        await expectDrawn(page, 'hole');
         // In the middle of the gap there is nothing but what says that.
         const canvas = (await page.locator('.tlbox canvas').boundingBox())!;
         const gap = await page.evaluate(() => {
@@ -190,22 +194,24 @@ describe.runIf(bin !== '')('what did not fit a ring', () => {
         await page.mouse.click(canvas.x + gap.x, canvas.y + gap.y);
         await page.getByRole('heading', { name: /\d+ events of n1 are missing/ }).waitFor();
         await page.getByText('told by the observer').waitFor();
+        const event = (await page.locator('.insp h2 .mono').first().innerText()).slice(1);
+        const run = await runOf(page);
         await closed(opened);
+        observer.orrery('end');
 
         const small = await open(browser, hand, 'light');
-        await visit(small.page, observer.address, `#/run/${observer.orrery('runs').split(' ')[0] ?? ''}`);
-        await small.page.locator('.tlbox canvas').waitFor();
-        await small.page.getByRole('button', { name: /^The whole run/ }).click();
+        const file = new RegExp(`"name":"(${run}[^"]*\\.orr)"`).exec(observer.orrery('recordings', '--json'))?.[1];
+        await visit(small.page, observer.address, `#/recording/${file}?event=${event}`);
         await inked(small.page, 'fault', 60);
         await small.page.locator('.tlbox').scrollIntoViewIfNeeded();
-        await picture(small.page, 'hole-hand');
+        await expectDrawn(small.page, 'hole-hand');
         await closed(small);
     });
 });
 
 const clocks = spawnSync('unshare', ['--time', '--monotonic', '1000', '--boottime', '1000', '--fork', 'true']).status === 0;
 
-describe.runIf(bin !== '' && clocks)('two clocks', () => {
+describe.runIf(clocks)('two clocks', () => {
     const port = 20_000 + (process.pid % 10_000); // below those that the kernel gives to who asks for any
     let observer: Observer;
     let agents: ChildProcess[] = [];
@@ -239,19 +245,23 @@ describe.runIf(bin !== '' && clocks)('two clocks', () => {
         await page.locator('.time table tbody tr').filter({ hasText: 'Beat' }).filter({ hasNotText: /±|under way/ }).first().waitFor({ state: 'attached' });
         if (size === desk) expect(await page.locator('.time .legend').innerText()).toMatch(/clocks ±/);
         // An event that was received by another clock says it too.
-        const doubtful = page.locator('.time table tr', { hasText: '±' }).first().getByRole('button');
-        await doubtful.evaluate((button: HTMLElement) => button.click());
+        await page.keyboard.press(' '); // The table's rows stay while the needle does.
+        await page.waitForFunction(() => {
+            const button = [...document.querySelectorAll('.time table tr')].find(row => row.textContent?.includes('±'))?.querySelector('button');
+            button?.click();
+            return button;
+        });
         await page.locator('.insp h2').filter({ hasText: /Beat to/ }).waitFor({ state: 'attached' });
         const leads = page.locator('.insp .evs .ev').first();
         await leads.evaluate((button: HTMLElement) => button.click());
         await page.locator('.insp h2').filter({ hasText: /Beat from/ }).waitFor({ state: 'attached' });
         await page.locator('.tlbox').scrollIntoViewIfNeeded();
-        await picture(page, `clocks-${theme}`);
+        await expectDrawn(page, `clocks-${theme}`);
         await closed(opened);
     });
 });
 
-describe.runIf(bin !== '')('a recording', () => {
+describe('a recording', () => {
     const folder = join(state, 'orrery', 'recordings');
     const record = (name: string, ...words: string[]): void => void spawnSync(join(bin, 'orrery'), ['sim', ...words, '--record', join(folder, name)]);
     beforeAll(() => {
@@ -267,7 +277,7 @@ describe.runIf(bin !== '')('a recording', () => {
         const row = (name: string) => page.locator('.tapes li', { hasText: name });
         await row('keeps.orr').locator('.verdict.ok', { hasText: 'proven' }).waitFor();
         await row('breaks.orr').locator('.verdict.bad', { hasText: 'refuted' }).waitFor();
-        await picture(page, `verdicts-${theme}`);
+        await expectDrawn(page, `verdicts-${theme}`);
         expect(await axe(page)).toEqual([]);
         await row('breaks.orr').getByRole('link').click();
         const judged = page.getByRole('region', { name: 'Judgement' });
@@ -281,7 +291,7 @@ describe.runIf(bin !== '')('a recording', () => {
         await worst.getByRole('button').first().click();
         await page.locator('.insp h2', { hasText: event }).waitFor({ state: 'attached' });
         await judged.scrollIntoViewIfNeeded();
-        await picture(page, `judged-${theme}`);
+        await expectDrawn(page, `judged-${theme}`);
         await closed(opened);
     });
 });

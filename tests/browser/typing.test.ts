@@ -1,13 +1,13 @@
 // The page's command line, by keyboard and by hand: what is typed happens, and what nodes and the observer say is shown.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Browser, Page } from 'playwright-core';
-import { bin, startObserver, type Observer } from './observer';
-import { browse, desk, hand, open, picture, unsound, visit, type Opened } from './page';
+import { startObserver, type Observer } from './observer';
+import { browse, desk, expectDrawn, hand, open, unsound, visit, type Opened } from './page';
 
 let browser: Browser;
 let live: Observer;
 
-describe.runIf(bin !== '')('a command line in the page', () => {
+describe('a command line in the page', () => {
     beforeAll(async () => {
         [browser, live] = await Promise.all([browse(), startObserver([])]);
     });
@@ -54,12 +54,12 @@ describe.runIf(bin !== '')('a command line in the page', () => {
             await page.keyboard.press('ArrowUp');
             expect(await field.inputValue()).toBe(before);
         }
-        await picture(page, 'typing-dark');
+        await expectDrawn(page, 'typing-dark');
         expect(await unsound(page)).toEqual([]);
         await field.press('Escape');
         await field.waitFor({ state: 'detached' });
         expect(complaints).toEqual([]);
-    }, 180_000);
+    });
 
     it('is at hand on a phone', async () => {
         const opened = await open(browser, hand, 'light');
@@ -71,10 +71,10 @@ describe.runIf(bin !== '')('a command line in the page', () => {
         expect(await say(page, 'GET greeting')).toMatch(/"hello there"$/);
         await page.getByRole('textbox', { name: 'A command' }).fill('pau');
         await page.getByRole('button', { name: 'pause', exact: true }).tap();
-        await picture(page, 'typing-hand');
+        await expectDrawn(page, 'typing-hand');
         expect(await unsound(page)).toEqual([]);
         await page.getByRole('button', { name: 'Close the command line' }).tap();
         await page.getByRole('textbox', { name: 'A command' }).waitFor({ state: 'detached' });
         expect(complaints).toEqual([]);
-    }, 180_000);
+    });
 });

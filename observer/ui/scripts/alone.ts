@@ -82,10 +82,10 @@ export interface Played {
 }
 
 /** A lab by the clock, with nobody who hurries it; each question is answered with its first choice. */
-export function play(it: Alone, lab: string, minutes = 10): Played {
+export function play(it: Alone, lab: string, seed = 7n, minutes = 10): Played {
     const [failures, turns]: [Set<string>, number[]] = [new Set(), []];
     let state: LabState | undefined;
-    it.ask({ case: 'open', value: create(OpenSchema, { lab, simulated: true }) });
+    it.ask({ case: 'open', value: create(OpenSchema, { lab, simulated: true, seed }) });
     for (const until = it.ms + minutes * 60_000; it.ms < until && state?.phase !== BeatPhase.BEAT_ENDED; ) {
         const began = worked();
         it.turn();
@@ -130,7 +130,7 @@ export async function firstCalls(...given: Parameters<typeof Alone.begin>): Prom
     if (failures.length > 0) throw new Error(failures.join());
     for (const { localName, message } of AskSchema.fields) // each there is, with nothing in it
         if (message) alone.ask({ case: localName, value: create(message) } as Question);
-    alone.ask({ case: 'open', value: create(OpenSchema, { lab: 'heartbeat', simulated: true }) });
+    alone.ask({ case: 'open', value: create(OpenSchema, { lab: 'heartbeat', simulated: true, seed: 7n }) });
     for (const question of asked) {
         for (let turn = 0; turn < 1000; turn++) alone.turn();
         alone.ask(question);

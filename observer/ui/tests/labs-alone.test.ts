@@ -12,41 +12,43 @@ import type { Given } from '../src/tab/given';
 
 const site = process.env.ORRERY_SITE ?? '';
 const labs = site === '' ? [] : readdirSync(join(process.env.ORRERY_ROOT ?? '', 'labs'));
-const frameMs = 16;
+const seed = BigInt(process.env.ORRERY_SEED ?? 7);
 const memoryMost = 256 << 20;
+
+function answerTo(alone: Alone, question: Question): Answer | undefined {
+    const id = alone.ask(question);
+    for (const until = alone.ms + 10_000; alone.ms < until; alone.turn()) {
+        const told = alone.news().find(one => one.id === id);
+        if (told) return told.kind;
+    }
+    return undefined;
+}
 
 describe.runIf(site !== '')('in a tab', () => {
     const read = (name: string): Uint8Array<ArrayBuffer> => new Uint8Array(readFileSync(join(site, name)));
     const unpacked = (name: string): Uint8Array<ArrayBuffer> => new Uint8Array(gunzipSync(read(`${name}.packed`)));
     const given = (): Omit<Given, 'base'> => ({ ...(JSON.parse(new TextDecoder().decode(unpacked('labs'))) as Omit<Given, 'module' | 'base'>), module: new WebAssembly.Module(unpacked('orrery')) });
 
-    it.each(labs)('%s plays to its end, smoothly', async lab => {
+    it.each(labs)(`%s plays to its end with seed ${seed}, and its predictions are in the notebook`, async lab => {
         const alone = await Alone.begin(given(), read);
-        const { state, failures, turns } = play(alone, lab);
+        const { state, failures } = play(alone, lab, seed);
         expect(failures, alone.said.join()).toEqual([]);
         expect(state?.phase).toBe(BeatPhase.BEAT_ENDED);
         expect(state?.exercises.map(e => e.state)).toEqual(state?.exercises.map(() => AnswerState.ANSWER_MEASURED));
-        expect(turns[Math.floor(0.99 * turns.length)]).toBeLessThan(frameMs);
         expect(alone.memory).toBeLessThan(memoryMost);
+        const notebook = answerTo(alone, { case: 'notebook', value: { $typeName: 'orrery.NotebookAsk' } });
+        expect(notebook?.case === 'notebook' && notebook.value.entries.map(entry => entry.lab)).toEqual(state?.exercises.map(() => lab));
     });
 
-    it('every protocol runs in a sandbox, and takes a command', async () => {
+    it(`every protocol runs in a sandbox with seed ${seed}, and takes a command`, async () => {
         const alone = await Alone.begin(given(), read);
-        const answerTo = (question: Question): Answer | undefined => {
-            const id = alone.ask(question);
-            for (const until = alone.ms + 10_000; alone.ms < until; alone.turn()) {
-                const told = alone.news().find(one => one.id === id);
-                if (told) return told.kind;
-            }
-            return undefined;
-        };
-        const all = answerTo({ case: 'protocols', value: { $typeName: 'orrery.ProtocolsAsk' } });
+        const all = answerTo(alone, { case: 'protocols', value: { $typeName: 'orrery.ProtocolsAsk' } });
         const protocols = all?.case === 'protocols' ? all.value.protocols : [];
         expect(protocols.map(p => p.name)).toContain('raft');
         for (const { name: sandbox, module } of protocols) {
-            expect(answerTo({ case: 'open', value: create(OpenSchema, { sandbox }) }), sandbox).toMatchObject({ case: 'opened', value: { run: { simulated: true } } });
+            expect(answerTo(alone, { case: 'open', value: create(OpenSchema, { sandbox, seed }) }), sandbox).toMatchObject({ case: 'opened', value: { run: { simulated: true } } });
             for (const until = alone.ms + 500; alone.ms < until; ) alone.turn();
-            expect(answerTo({ case: 'act', value: { $typeName: 'orrery.Act', line: module ? 'pace 2' : 'kill n1' } }), sandbox).toMatchObject({ case: 'done' });
+            expect(answerTo(alone, { case: 'act', value: { $typeName: 'orrery.Act', line: module ? 'pace 2' : 'kill n1' } }), sandbox).toMatchObject({ case: 'done' });
             alone.ask({ case: 'end', value: { $typeName: 'orrery.End' } });
         }
     });

@@ -3,7 +3,7 @@ import { flushSync, type Component } from 'svelte';
 import type { Reducer } from '../model/fold';
 import { isOf, type Happening } from '../model/happening';
 import type { Session } from '../model/session.svelte';
-import { Travel } from '../model/travel';
+import { Travel, type Glance } from '../model/travel';
 import { curvesOver } from '../timeline/curves';
 import type { CurveDrawn } from '../timeline/draw/brush';
 import type { PictureProps } from '../walk/picture';
@@ -21,6 +21,7 @@ export class Staged {
     travel = $state.raw<Travel<unknown> | undefined>();
     turn = $state(0); // rises when the stage is to be drawn anew
     drawn = $state(0); // newest ordinal that it shows
+    fetching = $state(0); // requests for a past state that are under way
     private fresh = 0; // newest ordinal that the fold has
     private rested = 0; // the page's clock, when it may be drawn again
     private kinds: string[] = [];
@@ -38,11 +39,20 @@ export class Staged {
         const from = await session.whereToWatch();
         this.kinds = reducer.kinds;
         this.reducer = reducer;
-        this.travel = new Travel(reducer, glance => session.glance(reducer.kinds, glance), () => this.turn++, from);
+        this.travel = new Travel(reducer, glance => this.fetch(reducer.kinds, glance), () => this.turn++, from);
         this.view = view.default;
         this.picture = picture?.default;
         this.curves = curves;
         return from;
+    }
+
+    private async fetch(kinds: string[], glance: Glance): Promise<Happening[] | undefined> {
+        queueMicrotask(() => this.fetching++); // The caller is rendering, and may not change state.
+        try {
+            return await this.session.glance(kinds, glance);
+        } finally {
+            this.fetching--;
+        }
     }
 
     /** What comes, from there on; others may want kinds of their own of it. */

@@ -27,7 +27,8 @@ export function levelFor(crowd: Crowd, now: Level): Level {
     return 3;
 }
 
-export const budgetMs = 8;
+/* A test may lift the limit, so that what is drawn does not depend on the speed of the machine. */
+export const budgetMs = (globalThis as { timelineBudgetMs?: number }).timelineBudgetMs ?? 8;
 
 /** Watches what frames cost, and asks for a coarser level where they cost too much. */
 export class Budget {

@@ -175,7 +175,7 @@
             <ol>{#each lab.beats as one, i (i)}<li><button type="button" class:done={i + 1 < scene.beat || phase === 'end'} class:now={i + 1 === scene.beat && phase !== 'end'} aria-label={`${i + 1}. ${one.title}`} title={walker.isSkipped(i + 1) ? `${one.title}: skipped. Walk again to see it.` : one.title} disabled={walker.isSkipped(i + 1)} aria-current={i + 1 === scene.beat ? 'step' : undefined} onclick={() => walker.goToBeat(i + 1)}></button></li>{/each}</ol>
             <span>{clock(total)}</span>
         </nav>
-        <div class="say" data-phase={phase} data-scene={scene.key} bind:offsetHeight={wordsHigh}>
+        <div class="say" data-phase={phase} data-scene={scene.key} data-ms={Math.round(walker.sceneMs)} bind:offsetHeight={wordsHigh}>
             {#if phase === 'end'}
                 <Ending {lab} labs={session.labs} live={!session.recorded && !session.ended} {ontry} onplay={() => walker.goToBeat(lab.beats.length + 1)} {onopen} />
             {:else}
@@ -216,7 +216,7 @@
     <main class="pic" id="main" aria-label="Picture">
         <p class="badge" class:live={walker.isNow} role="status"><Icon name={badge.icon} />{badge.text} <span class="mono" aria-hidden="true">{instant(walker.at)} s</span></p>
         <button class="b open" type="button" onclick={onopen}>Open the instrument <kbd>I</kbd></button>
-        <div class="drawn" aria-busy={walker.late} bind:clientWidth={null, w => { width = w || width; }} bind:clientHeight={null, h => { height = h || height; }}>
+        <div class="drawn" aria-busy={walker.late || staged.fetching > 0} bind:clientWidth={null, w => { width = w || width; }} bind:clientHeight={null, h => { height = h || height; }}>
         {#if folded !== undefined && picture}
             {@const View = picture}
             <View state={folded} {end} at={walker.at} {width} {height} {show} {beads} {ruler} read={over ? (walker.shot?.readBy(walker.ms) ?? 0) : 0} {asking} live={phase === 'live'} {term} nameOf={n => session.nameOf(n)} onbead={n => walker.goToSentence(n)} />

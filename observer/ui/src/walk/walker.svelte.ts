@@ -24,10 +24,10 @@ const titleMs = 2500; // of a recording: the title, before the shot
 const lateMostMs = 3000; // that a picture is waited for
 const frameMostMs = 100; // what was not drawn for longer, or in a tab behind others, was not seen
 
-/* A test may read faster than a person: then each frame is as much of the reader's time, however long it took. */
+/* A test may set `readerFrameMs`: each frame then counts as that much of the reader's time, however long it took. */
 const readIn = (since: number): number => {
-    const { readerHaste } = globalThis as { readerHaste?: number };
-    return readerHaste ? (readerHaste * 1000) / 60 : Math.min(since, frameMostMs);
+    const { readerFrameMs } = globalThis as { readerFrameMs?: number };
+    return readerFrameMs ?? Math.min(since, frameMostMs);
 };
 
 export class Walker {
@@ -78,6 +78,15 @@ export class Walker {
         const exercise = this.lab?.exercises[this.scene?.exercise ?? -1];
         const its = this.its?.exercises[this.scene?.exercise ?? -1];
         return exercise && its?.state === AnswerState.ANSWER_MEASURED && this.mine ? whyNot(exercise, its, this.mine) : '';
+    }
+
+    private get holdMs(): number {
+        return (this.shot?.holdMs ?? 1) + readingMs(this.reason);
+    }
+
+    /** How long the scene is replayed and then held for a reader who does not interrupt it. */
+    get sceneMs(): number {
+        return this.shot ? this.shot.lengthMs + this.holdMs : 0;
     }
 
     /** The run was begun, or begun anew. */
@@ -261,7 +270,7 @@ export class Walker {
     }
 
     private wait(ms: number): void {
-        this.waited = Math.min(1, this.waited + ms / ((this.shot?.holdMs ?? 1) + readingMs(this.reason)));
+        this.waited = Math.min(1, this.waited + ms / this.holdMs);
         if (this.waited >= 1) this.next();
     }
 

@@ -1,0 +1,76 @@
+// What every lab's walkthrough must do in a browser. The expected values come from the lab, not from its wording.
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect } from 'vitest';
+import type { Page } from 'playwright-core';
+import type { Observer } from './observer';
+import { axe, expectDrawn, go, seed, unsound, visit, type Opened } from './page';
+import { missed, questionsOf, walk, type Walked } from './reader';
+import { paused } from './simulation';
+
+export interface Lab {
+    name: string;
+    beats: number;
+    exercises: number;
+    seconds: number;
+}
+
+/** The default suite walks these labs on a desktop screen, and the extended suite walks the others. */
+export const defaultLabs = ['raft', 'consumer-groups', 'backpropagation'];
+/** The default suite walks this lab on a phone. */
+export const defaultPhoneLab = 'heartbeat';
+
+export function labsOf(observer: Observer): Lab[] {
+    const labs = JSON.parse(observer.orrery('labs', '--json')) as Lab[];
+    expect(labs.map(lab => lab.name)).toEqual(expect.arrayContaining([...defaultLabs, defaultPhoneLab]));
+    return labs;
+}
+
+export function expectWholeWalk(lab: Lab, walked: Walked): void {
+    expect(walked.lost).toEqual([]);
+    expect(missed(walked)).toEqual([]);
+    const answers = questionsOf(walked).map(scene => scene.headline);
+    expect(answers.filter(answer => answer !== '')).toHaveLength(lab.exercises);
+    expect(answers.join(' ')).not.toMatch(/undefined|NaN|…/);
+    expect(walked.scenes.map(scene => scene.caption).join(' ')).not.toMatch(/…|\{|\}|\$|undefined|NaN/);
+
+    // A recording also has the optional scene that the ending offers, which the stated duration leaves out.
+    const told = walked.scenes.filter(scene => scene.caption !== '' && parseInt(scene.key) <= lab.beats);
+    const liveSeconds = 2; // A scene runs live for about this long before it is replayed.
+    const seconds = Math.round(told.reduce((sum, scene) => sum + liveSeconds + scene.ms / 1000, 0));
+    const claim = `${lab.name} says that it takes ${lab.seconds} s, and a reader needs ${seconds} s`;
+    expect(Math.abs(lab.seconds / seconds - 1), claim).toBeLessThan(0.2);
+}
+
+/** Plays the lab in the simulator, opens its recording in the page, and returns the path of the recording. */
+export async function openRecording(observer: Observer, page: Page, lab: Lab): Promise<string> {
+    const folder = join(observer.folder, 'orrery', 'recordings');
+    const name = `${lab.name}-${page.viewportSize()?.width}.orr`;
+    mkdirSync(folder, { recursive: true });
+    observer.orrery('run', lab.name, '--sim', '--headless', '--seed', seed, '--record', join(folder, name));
+    await visit(page, observer.address, `#/recording/${name}`);
+    return join(folder, name);
+}
+
+export async function expectSoundExploreView(page: Page, name: string): Promise<void> {
+    await page.locator('main.stage[data-drawn] > :not(.sr)').first().waitFor();
+    await expectDrawn(page, name);
+    expect(await unsound(page), name).toEqual([]);
+}
+
+/** Walks a recording of the lab, and then checks the explore view with its controls at the end of the same run. */
+export async function walkOnDesktop(observer: Observer, { page, complaints }: Opened, lab: Lab): Promise<void> {
+    const recording = await openRecording(observer, page, lab);
+    expectWholeWalk(lab, await walk(page));
+    await expectDrawn(page, `walk-${lab.name}-end`);
+    expect(await axe(page)).toEqual([]);
+
+    const link = observer.orrery('share', recording).trim();
+    expect(link).toMatch(/^[\w-]+$/);
+    await go(page, `#/link/${link}?instrument`);
+    const run = await paused(observer, page);
+    await page.locator('main.stage:not([data-drawn="0"])').waitFor();
+    await expectSoundExploreView(page, `explore-${lab.name}`);
+    expect(complaints).toEqual([]);
+    run.orrery('end');
+}
