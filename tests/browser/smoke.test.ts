@@ -9,7 +9,7 @@ import { paused } from './simulation';
 const own = await ownObserver();
 const { address } = own;
 
-const readme = { width: 1280, height: 860 }; // the picture that README.md shows
+const readme = { width: 1280, height: 860 };
 let browser: Browser;
 beforeAll(async () => {
     browser = await browse();

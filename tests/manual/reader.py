@@ -162,13 +162,11 @@ class Reader:
             return self.json("recordings")[0]["name"]
         if name == "EVENT":
             return f"e{self.wait(lambda r: r.events(SUSPICION), 'a suspicion')[0]['ordinal']}"
-        if name == "LEADER":
-            return self.wait(lambda r: [n["name"] for n in r.running() if n["leads"]], "a leader")[0]
         port = self.wait(lambda r: [n["client_port"] for n in r.running() if n["client_port"]], "a client port")[0]
         return {"PORT": port, "BROKER": f"127.0.0.1:{port}"}[name]
 
     def fill(self, line):
-        placeholder = r"\b((?:OLD_|NEW_)?PORT|LEADER|BROKER|RECORDING|EVENT|10\.0\.0\.1|7[45]00)\b"
+        placeholder = r"\b((?:OLD_|NEW_)?PORT|BROKER|RECORDING|EVENT|10\.0\.0\.1|7[45]00)\b"
         return re.sub(placeholder, lambda found: str(self.value_of(found[1])), line)
 
     def type(self, line, step):
