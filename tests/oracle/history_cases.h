@@ -52,8 +52,9 @@ static void draw_plan(struct trial_run *t, struct plan *p, int n)
 {
     enum { CLIENTS_MAX = 4 };
     struct call idle[CLIENTS_MAX], *busy[CLIENTS_MAX] = {0};
-    int clients = 1 + below(t, CLIENTS_MAX), process[CLIENTS_MAX] = {0, 1, 2, 3};
-    double trouble = chance(t, 0.4) ? 0 : 0.18;
+    int clients = 1 + below(t, chance(t, 0.4) ? 2 : CLIENTS_MAX),
+        process[CLIENTS_MAX] = {0, 1, 2, 3};
+    double trouble = 0.17 * below(t, 3), renames = chance(t, 0.5) ? 0 : 0.8;
     *p = (struct plan){0};
     for (int invoked = 0, completed = 0; completed < n;) {
         int who = below(t, clients);
@@ -69,7 +70,7 @@ static void draw_plan(struct trial_run *t, struct plan *p, int n)
             p->calls[p->n] = *c;
             busy[who] = &p->calls[p->n++];
         } else if (c) {
-            bool renamed = c->outcome == TIMED_OUT && chance(t, 0.5);
+            bool renamed = c->outcome == TIMED_OUT && chance(t, renames);
             c->completed = ++p->moments;
             c->is_last_line = renamed && chance(t, 0.3);
             process[who] += renamed ? CLIENTS_MAX : 0;
@@ -77,6 +78,17 @@ static void draw_plan(struct trial_run *t, struct plan *p, int n)
             completed++;
         }
     }
+}
+
+/* Some calls that timed out take effect long after their client has moved on. */
+static void delay_timeouts(struct trial_run *t, struct plan *p)
+{
+    for (int who = 0; who + 1 < p->n; who++)
+        if (p->calls[who].outcome == TIMED_OUT && chance(t, 0.5)) {
+            struct call late = p->calls[who];
+            p->calls[who] = p->calls[who + 1];
+            p->calls[who + 1] = late;
+        }
 }
 
 enum precedes { NOTHING_PRECEDES, PROCESS_PRECEDES, REAL_TIME_PRECEDES };

@@ -373,6 +373,7 @@ static void try_operations(struct trial_run *t)
     bool guessed = has_registers(&s) && !s.tuples && chance(t, 0.4), tested = false;
     t->first = guessed ? NULL : s.initial ? "1" : has_registers(&s) && !s.tuples ? "nil" : NULL;
     draw_plan(t, &s.plan, 2 + below(t, CALLS_MAX - 1));
+    delay_timeouts(t, &s.plan);
     draw_ops(t, &s);
     write_history(t, &s.plan, &s, write_op);
     read_history(t, s.model == MODEL_UNORDERED_QUEUE ? s.model : MODEL_UNKNOWN, &h);

@@ -222,13 +222,15 @@ static bool keeps_level(const struct txn_story *s, enum consistency c)
 static void draw_micro_ops(struct trial_run *t, struct txn_story *s)
 {
     int values = chance(t, 0.55) ? 0 : 2 + below(t, 4), unique = 1;
+    int keys = chance(t, 0.35) ? 1 : KEYS, parts = chance(t, 0.3) ? 2 : PARTS_MAX;
+    double retry = chance(t, 0.5) ? 0 : 0.8;
     for (int who = 0; who < s->plan.n; who++) {
-        bool retries = who > 0 && s->plan.calls[who - 1].outcome != OK && chance(t, 0.3);
-        s->n_ops[who] = 1 + below(t, PARTS_MAX);
+        bool retries = who > 0 && s->plan.calls[who - 1].outcome != OK && chance(t, retry);
+        s->n_ops[who] = 1 + below(t, parts);
         for (int i = 0; i < s->n_ops[who]; i++) {
             struct micro_op *m = &s->ops[who][i];
             m->writes = chance(t, 0.5);
-            m->key = below(t, KEYS);
+            m->key = below(t, keys);
             m->value = values ? (s->type != REGISTERS) + below(t, values) : ++unique;
             if (retries && i < s->n_ops[who - 1])
                 *m = s->ops[who - 1][i];
@@ -275,6 +277,20 @@ static void draw_results(struct trial_run *t, struct txn_story *s)
         }
         commits[who + 1] = s->plan.calls[who].takes_effect ? next : commits[who];
     }
+}
+
+/* Afterward it looks as if the store had applied two writes of a transaction in the wrong order. */
+static void swap_writes(struct trial_run *t, struct txn_story *s)
+{
+    int who = below(t, s->plan.n);
+    for (struct micro_op *a = s->ops[who]; a < s->ops[who] + s->n_ops[who]; a++)
+        for (struct micro_op *b = s->ops[who]; b < a; b++)
+            if (a->writes && b->writes && a->key == b->key) {
+                struct micro_op first = *b;
+                *b = *a;
+                *a = first;
+                return;
+            }
 }
 
 static void write_number(int value, struct buf *into)
@@ -332,8 +348,11 @@ static void try_transactions(struct trial_run *t)
     s.initial = s.type == REGISTERS && chance(t, 0.2);
     t->first = s.initial ? "1" : NULL;
     draw_plan(t, &s.plan, chance(t, 0.05) ? 6 : 1 + below(t, 5));
+    delay_timeouts(t, &s.plan);
     draw_micro_ops(t, &s);
     draw_results(t, &s);
+    if (chance(t, 0.15))
+        swap_writes(t, &s);
     write_history(t, &s.plan, &s, write_transaction);
     read_history(t, MODEL_UNKNOWN, &h);
     for (size_t i = 0; i < sizeof levels / sizeof levels[0]; i++)

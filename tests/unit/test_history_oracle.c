@@ -12,7 +12,7 @@
 
 #include <stdlib.h>
 
-enum { CASES = 6000 / SLOWNESS, CASES_FOR_COVERAGE = 3000 };
+enum { CASES = 10000 / SLOWNESS, CASES_FOR_COVERAGE = 3000 };
 
 static uint64_t setting(const char *name, uint64_t otherwise)
 {
