@@ -1,13 +1,13 @@
-# The observer and N nodes, each under its agent, in containers of their own:
+# Runs the observer and N nodes on a single host. The observer has its own container, and so does
+# each node, together with its agent. Create the key once, and then start the containers:
 #
-#   (umask 077; head -c 32 /dev/urandom | base64 > cluster.key)   # once: who has it may join
-#   docker-compose up --build --scale node=5           # then open the address that it prints
+#   (umask 077; head -c 32 /dev/urandom | base64 > cluster.key)   # anyone with this key can join
+#   docker-compose up --build --scale node=5                      # prints the address of the web UI
 #   docker-compose exec observer orrery run heartbeat --headless
 #   docker-compose exec observer orrery status
 #
-# The page is published on this machine alone. The key goes by a file, and is in no command line and
-# no environment. A Swarm takes the same file (docker stack deploy); publish no port there, since it
-# would be on all hosts.
+# The web UI is published only on this machine's loopback address. The key is passed as a file, so
+# it never appears on a command line or in an environment variable.
 version: "3.7"
 
 services:
