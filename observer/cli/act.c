@@ -121,6 +121,10 @@ int act_main(int argc, char **argv)
         }
     if (!split(argc, argv, &line, why, sizeof why))
         return cli_fail(EXIT_BAD_USAGE, "%s", why);
+    if (line.n == 1 && strcmp(line.words[0], "stop") == 0)
+        return cli_fail(
+            EXIT_BAD_USAGE,
+            "stop needs NODES, as in 'orrery stop n2'; to end the whole run, use 'orrery end'");
     Orrery__Command *command = NULL;
     if (!names_event(&line)) {
         const struct role_finder roles = {client_find_role, &line.run};

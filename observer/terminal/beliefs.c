@@ -1,8 +1,10 @@
 #include "terminal/beliefs.h"
 
 #include "base/check.h"
+#include "history.pb-c.h"
 #include "subjects/subject.h"
 #include "timeline/means.h"
+#include "timeline/why.h"
 
 #include <inttypes.h>
 #include <math.h>
@@ -11,6 +13,7 @@
 #include <strings.h>
 
 enum { GLYPH_SUSPECTS = '!', GLYPH_DEAD = 0x2020, GLYPH_TRUSTS = 0x2713, GLYPH_MOVES = 0x25c7 };
+enum { GLYPH_ANSWERS = 0x25c1 };
 
 void time_words(uint64_t ns, char into[24])
 {
@@ -349,6 +352,26 @@ static void trace_row(struct model *m, const struct entry *e, const char *type, 
     moment_described(m, &here, r);
 }
 
+/* The answer to `do n1 ask ...`, which the user is waiting to see. False for any other trace. */
+static bool answer_row(struct model *m, const struct entry *e, const char *type, struct bytes body)
+{
+    History__Complete *c = strcmp(type, "history.Complete") == 0 && !m->silent
+                               ? history__complete__unpack(NULL, body.len, body.base)
+                               : NULL;
+    bool is_ours = c && c->client == 0;
+    if (is_ours) {
+        struct buf answer = {0};
+        timeline_answer(c, &answer);
+        struct row *r = moment_mark(m, e, GLYPH_ANSWERS, STYLE_BRASS | STYLE_BOLD, 0);
+        row_text(r, "%s answered: %.*s", lanes_name(&m->lanes, e->node), (int)answer.len,
+                 (const char *)answer.base);
+        buf_free(&answer);
+    }
+    if (c)
+        history__complete__free_unpacked(c, NULL);
+    return is_ours;
+}
+
 void belief_trace(struct model *m, const struct entry *e)
 {
     const Orrery__Start *s = m->source.ops->start_of(m->source.ctx, e->node, e->boot);
@@ -364,7 +387,7 @@ void belief_trace(struct model *m, const struct entry *e)
     struct bytes body = bytes_of(trace->body.data, trace->body.len);
     if (t && is_opinion(t, body))
         opinion_row(m, e, t, body);
-    else
+    else if (!answer_row(m, e, type, body))
         trace_row(m, e, type, body, is_small(s, e, type));
     orrery__trace__free_unpacked(trace, NULL);
 }

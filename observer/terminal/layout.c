@@ -524,9 +524,9 @@ void layout_roles(struct canvas *c, int y, const struct geometry *g, const struc
             continue;
         /* A shortened role is spelled out on the right, as long as there is room. */
         char text[2 * LANE_NAME_SIZE + ROLE_SIZE + 8];
-        snprintf(text, sizeof text, "%s%s%s: %s  ", lanes_name(&m->lanes, from),
-                 to > from ? "-" : "", to > from ? lanes_name(&m->lanes, to) : "", role);
-        if (legend + canvas_columns(text) - 2 <= g->width)
-            legend += canvas_text(c, legend, y, g->width - legend, text, STYLE_FAINT);
+        snprintf(text, sizeof text, "%s%s%s: %s", lanes_name(&m->lanes, from), to > from ? "-" : "",
+                 to > from ? lanes_name(&m->lanes, to) : "", role);
+        if (legend + canvas_columns(text) <= g->width)
+            legend += 2 + canvas_text(c, legend, y, g->width - legend, text, STYLE_FAINT);
     }
 }

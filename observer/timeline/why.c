@@ -334,7 +334,8 @@ static void begin_sentences(const struct why_search *w, struct why *why)
         for (size_t lane = 1; lane < WHY_CALLED_MAX; lane++) {
             const char *name = w->called[lane];
             char *head = why->turns[i].head;
-            if (*name && strncmp(head, name, strlen(name)) == 0)
+            bool usual = name[0] == 'n' && isdigit((unsigned char)name[1]);
+            if (*name && !usual && strncmp(head, name, strlen(name)) == 0)
                 *head = (char)toupper((unsigned char)*head);
         }
 }

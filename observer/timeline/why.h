@@ -17,6 +17,7 @@
 #ifndef ORRERY_TIMELINE_WHY_H
 #define ORRERY_TIMELINE_WHY_H
 
+#include "history.pb-c.h"
 #include "timeline/timeline.h"
 
 enum {
@@ -47,5 +48,8 @@ bool timeline_why(struct timeline *t, uint64_t ordinal,
  * If there is none, the latest event that its protocol can explain, or else its latest mark. 0 if
  * the node has reported nothing. */
 uint64_t timeline_turning_point(struct timeline *t, uint32_t node);
+
+/* Appends the result of a client's operation in a few words: a value, "done" or "not found". */
+void timeline_answer(const History__Complete *c, struct buf *into);
 
 #endif

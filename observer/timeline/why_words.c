@@ -202,7 +202,7 @@ static void op_words(const History__Op *op, struct buf *into)
     text_put(bytes_of(op->key.data, op->key.len < 40 ? op->key.len : 40), into);
 }
 
-static void answer_words(const History__Complete *c, struct buf *into)
+void timeline_answer(const History__Complete *c, struct buf *into)
 {
     const History__Op *op = c->n_ops == 1 ? c->ops[0] : NULL;
     if (c->outcome != HISTORY__OUTCOME__OK || (op && op->failed))
@@ -237,7 +237,7 @@ static bool tell_history(struct why_search *w, const struct entry *e, struct why
     } else if (answers) {
         History__Complete *m = history__complete__unpack(NULL, body.len, body.base);
         if (m)
-            answer_words(m, &words);
+            timeline_answer(m, &words);
         client = m ? m->client : 0;
         history__complete__free_unpacked(m, NULL);
     }

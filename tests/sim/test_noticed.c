@@ -100,9 +100,27 @@ static void suggested_commands_are_accepted(void **state)
     }
 }
 
+static void the_answer_to_a_command_has_its_own_row(void **state)
+{
+    (void)state;
+    const struct todo todo[] = {{100, "do n1 ask SET x 7"}, {200, "do n2 ask GET x"}, {0, NULL}};
+    struct run r = {.todo = todo, .until_ms = 300};
+    struct buf rows = {0};
+    struct model model;
+    record(&r, "quorum");
+    struct source source = open_source(r.path);
+    read_run(&model, source.timeline);
+    for (size_t i = 0; i < model_rows(&model); i++)
+        row_sentence(&model, model_row(&model, i), &rows);
+    expect(&rows, "n2 answered: 7", todo[1].line);
+    model_free(&model);
+    close_source(&source);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(each_protocol_says_who_noticed),
+                                       cmocka_unit_test(the_answer_to_a_command_has_its_own_row),
                                        cmocka_unit_test(suggested_commands_are_accepted)};
     struct lab lab = {0};
     lab_home(&lab);

@@ -155,7 +155,7 @@ static void misuse_is_told(void **state)
     assert_string_equal(text,
                         "orrery: --host must be an address of this machine, not 'example.org'\n");
     assert_int_equal(LAB_RUN(l, text, "--no-open", "--url", "lab.example.org"), 2);
-    assert_non_null(strstr(text, "like https://lab.example.org, and no path: not 'lab.ex"));
+    assert_non_null(strstr(text, "https://lab.example.org, not 'lab.ex"));
 }
 
 static void people_are_told_where_it_is(void **state)
@@ -343,7 +343,8 @@ static void a_run_of_a_terminal_is_shown(void **state)
     assert_true(page_act(&teacher, "kill n2", &killed));
     assert_true(export_to(&teacher, "shiviz", why) > 1000);
     assert_non_null(strstr(why, "events for bestchai"));
-    assert_true(strtoull(why, NULL, 10) >= killed); /* All that the page was told of is in it. */
+    assert_true(strtoull(why + strlen("Exported "), NULL, 10) >=
+                killed); /* It has all that the page saw. */
     assert_int_equal(LAB_RUN(l, text, "status"), 0);
     assert_non_null(strstr(text, "killed"));
     assert_int_equal(export_to(&teacher, "jepsen", why), 0);

@@ -32,6 +32,7 @@ const struct subject subject_cap = {
     .draw = cap_draw,
     .role = "replica",
     .signs = signs,
+    .no_detector = true,
     .aliases = aliases,
     .first_step = "Try 'cut n1,n2 n3,n4,n5' and see which side of the partition still answers.",
 };

@@ -31,6 +31,7 @@ const struct subject subject_hashing = {
     .draw = hashing_draw,
     .role = "server",
     .signs = signs,
+    .no_detector = true,
     .aliases = aliases,
     .first_step =
         "Try 'do n1 fill photo 100' to store keys, then 'do n3 leave' to see which keys move.",

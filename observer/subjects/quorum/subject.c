@@ -38,6 +38,7 @@ const struct subject subject_quorum = {
     .reasons = quorum_reasons,
     .role = "replica",
     .signs = signs,
+    .no_detector = true,
     .aliases = aliases,
     .first_step = "Try 'do n1 ask SET x 7' to write a value, then 'do n2 ask GET x' to read it.",
 };
