@@ -50,6 +50,7 @@ void kafka_judge_marker(struct kafka_check *c, const struct entry *e, const Kafk
     kafka_judge_decided(c, s, m);
     const struct mark *before = mark_before(s, m->producer, m->offset);
     int64_t from = before ? before->offset : -1;
+    from = from < s->skipped_to ? s->skipped_to - 1 : from;
     for (uint32_t i = s->n_sent; i > 0 && s->sent[i - 1].offset > from; i--)
         if (s->sent[i - 1].producer == m->producer && s->sent[i - 1].offset < s->careful &&
             !s->powerless) {
@@ -258,8 +259,11 @@ static void judge_result(struct kafka_check *c, const struct entry *e, const str
 
 void kafka_take_began(struct kafka_check *c, const struct entry *e, const Consumer__Began *m)
 {
-    if (e->node < c->n_clients && m->offset > 0)
-        c->clients[e->node].whole = false;
+    if (e->node >= c->n_clients || !c->clients[e->node].topic || m->offset <= 0)
+        return;
+    struct section *s = kafka_section(c, c->clients[e->node].topic, m->partition);
+    s->skipped_to = m->offset > s->skipped_to ? m->offset : s->skipped_to;
+    c->clients[e->node].whole = false;
 }
 
 void kafka_judge_effects(struct kafka_check *c, const struct entry *e, const Consumer__Read *m)

@@ -101,12 +101,13 @@ struct section { /* A partition. */
     uint32_t n_marks;
     struct bare bare[BARE_MAX]; /* The newest. */
     uint32_t n_bare;
-    uint64_t again;        /* When a producer that numbers its records sent some once more. */
-    int64_t careful;       /* So far somebody has read who reads only what is committed. */
-    int64_t untold;        /* Numbered records of which nobody told the key. */
-    int64_t open_end;      /* No result from this offset on is open. */
-    bool trimmed;          /* Some replica has deleted its oldest records. */
-    bool recreated;        /* An earlier topic had the same name. */
+    uint64_t again;     /* When a producer that numbers its records sent some once more. */
+    int64_t careful;    /* So far somebody has read who reads only what is committed. */
+    int64_t skipped_to; /* A consumer has started here, so it may not have read earlier records. */
+    int64_t untold;     /* Numbered records of which nobody told the key. */
+    int64_t open_end;   /* No result from this offset on is open. */
+    bool trimmed;       /* Some replica has deleted its oldest records. */
+    bool recreated;     /* An earlier topic had the same name. */
     bool seen_from_start;  /* The events include the batch at offset 0. */
     int64_t elected_start; /* The leader's log start offset when it was elected. */
     int64_t deleted_below; /* The highest offset that DeleteRecords has acknowledged. */

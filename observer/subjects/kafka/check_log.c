@@ -30,7 +30,8 @@ static void go_on_at(struct section *s, struct copy *log, uint64_t offset, bool 
         chain_cut(&log->chain, offset + 1);
         return;
     }
-    const struct chain_link *known = leader != log ? chain_at(&leader->chain, offset) : NULL;
+    const struct chain_link *known =
+        leader != log && !leader->lost ? chain_at(&leader->chain, offset) : NULL;
     log->lost = !known && offset > 0; /* All that follows cannot be compared. */
     chain_reset(&log->chain, offset, known ? *known : (struct chain_link){0}, 0);
 }
