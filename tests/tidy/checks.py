@@ -51,9 +51,9 @@ SYSTEM = re.compile(r"^(uv|pthread|threads|dirent|fcntl|unistd|poll|sys/\w+)\.h$
 # What protocols, modules and codecs may ask of others: no clock, no random, no socket, no heap.
 SYMBOLS_ALLOWED = re.compile(
     r"^("
-    r"mem(cpy|move|set|cmp|chr|rchr|mem)|str(len|nlen|cmp|ncmp|casecmp|ncasecmp|chr|rchr|str|spn|cspn)"
+    r"mem(cpy|move|set|cmp|chr|rchr|mem)|str(len|nlen|cmp|ncmp|casecmp|ncasecmp|chr|rchr|str|spn|cspn|pbrk)"
     r"|v?snprintf|__(mem|str|v?sn)\w+_chk|__stack_chk_fail|_GLOBAL_OFFSET_TABLE_|__ctype_\w+_loc|tolower|toupper"
-    r"|bsearch|qsort|strto(d|l|ll|ul|ull)|__isoc23_strto\w+"
+    r"|bsearch|qsort|strto(d|l|ll|ul|ull)|__errno_location|__isoc23_strto\w+"
     r"|f?(abs|max|min)|floor|ceil|round|l?lround|trunc|sqrt|fmod|ldexp"
     r"|__(float|fix)\w+|__u?(div|mod)ti3"
     r"|(in|de)flate\w*|crc32_z|snappy_\w+|(LZ4F|ZSTD)_\w+"
