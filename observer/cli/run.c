@@ -445,7 +445,7 @@ static int on_page(char *name)
         .watch = given.watch,
         .url = given.url,
         .open = &open,
-        .own = {given.pace, given.record, given.no_record},
+        .own = {.pace = given.pace, .recording = given.record, .no_recording = given.no_record},
         .agents = &given.agents,
     };
     return page_serve(&wish);

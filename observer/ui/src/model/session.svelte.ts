@@ -461,7 +461,7 @@ export class Session {
     /** The turning points that led to an event, first to last; rejects with the observer's sentence. */
     async reasons(event: number): Promise<Turn[]> {
         const mine = this.generation;
-        const answer = await this.wire.ask({ case: 'why', value: { $typeName: 'orrery.WhyAsk', event: BigInt(event) } });
+        const answer = await this.wire.ask({ case: 'why', value: { $typeName: 'orrery.WhyAsk', event: BigInt(event), node: 0 } });
         return mine === this.generation && answer.case === 'why' ? answer.value.turns : [];
     }
 
