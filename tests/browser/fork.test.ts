@@ -1,4 +1,5 @@
 // Fork here: the past of a simulated run once more, another fault, and both futures side by side.
+import { statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Browser, Page } from 'playwright-core';
@@ -78,12 +79,16 @@ describe('fork here', () => {
     });
 
     it('forks a recording in the hand, and says what cannot be forked', async () => {
+        // A recording that is cut short has no shutdown, so a fork never differs from it.
         const file = join(live.folder, 'forked.orr');
-        live.orrery('sandbox', 'heartbeat', '--sim', '--nodes', '3', '--seed', seed, '--headless', '--for', '2s', '--record', file);
+        live.orrery('run', 'heartbeat', '--sim', '--headless', '--seed', seed, '--record', file);
+        truncateSync(file, Math.floor(statSync(file).size / 4));
         live.orrery('recordings', 'add', file);
         const { page, complaints } = await open(browser, hand, 'light');
         await visit(page, live.address, '#/recordings');
         await page.getByRole('link', { name: 'forked.orr' }).click();
+        await page.locator('.say').waitFor();
+        await page.keyboard.press('i');
         await page.getByRole('button', { name: /^Fork/ }).waitFor();
         await page.keyboard.press('f');
         await expectDrawn(page, 'fork-sheet-hand');
@@ -97,7 +102,7 @@ describe('fork here', () => {
         await expectDrawn(page, 'fork-hand', true);
         // A line that cannot be is said as it is; real processes have but one future.
         await page.evaluate(() => void (location.hash = location.hash.replace('run', 'fork') + '?at=1&act=kill+n99'));
-        await page.getByText('there is no n99').waitFor();
+        await page.getByText('there is no node n99').waitFor();
         await go(page, '#/sandbox/heartbeat/3');
         await page.getByRole('article', { name: /n3: phi .*trusted/ }).waitFor();
         expect(await page.getByRole('button', { name: /^Fork/ }).count()).toBe(0);
