@@ -22,11 +22,11 @@ typedef Google__Protobuf__EnumDescriptorProto Enum;
 typedef Google__Protobuf__SourceCodeInfo__Location Location;
 
 /* Numbers of fields in descriptor.proto: a comment is found by a path of them. */
-enum { FILE_MESSAGE = 4, FILE_ENUM = 5, MESSAGE_FIELD = 2, ENUM_VALUE = 2 };
+enum { FILE_MESSAGE = 4, FILE_ENUM = 5, MESSAGE_FIELD = 2, MESSAGE_ENUM = 4, ENUM_VALUE = 2 };
 
 struct place {
     const File *file; /* NULL: nowhere. */
-    int32_t path[4];
+    int32_t path[6];
     size_t n;
 };
 
@@ -80,31 +80,66 @@ static void put_word(const char *name, struct buf *into)
         buf_printf(into, "%c", *name == '_' ? '-' : tolower((unsigned char)*name));
 }
 
-static void put_choices(const Files *all, const char *type_name, struct buf *into)
+/* Finds an enum by its full name, either at the top level of a file or inside a message. */
+static const Enum *find_enum(const Files *all, const char *name, struct place *at)
 {
-    struct place p = find(all, type_name + 1, true); /* It begins with a dot. */
-    for (size_t i = 0; p.file && i < p.file->enum_type[p.path[1]]->n_value; i++) {
-        buf_printf(into, i ? ", " : " (");
-        put_word(p.file->enum_type[p.path[1]]->value[i]->name, into);
+    *at = find(all, name, true);
+    if (at->file)
+        return at->file->enum_type[at->path[1]];
+    const char *dot = strrchr(name, '.');
+    char outer[128];
+    CHECK(dot);
+    (void)snprintf(outer, sizeof outer, "%.*s", (int)(dot - name), name);
+    struct place p = find(all, outer, false);
+    const Message *message = p.file ? p.file->message_type[p.path[1]] : NULL;
+    for (size_t i = 0; message && i < message->n_enum_type; i++)
+        if (strcmp(message->enum_type[i]->name, dot + 1) == 0) {
+            *at = part(p, MESSAGE_ENUM, i);
+            return message->enum_type[i];
+        }
+    return NULL;
+}
+
+/* Lists an enum's values with their descriptions, omitting those below the number `lowest`. */
+static void put_values(const Files *all, const char *name, int32_t lowest, const char *indent,
+                       struct buf *into)
+{
+    struct place p;
+    const Enum *type = find_enum(all, name, &p);
+    CHECK(type);
+    for (size_t i = 0; i < type->n_value; i++) {
+        struct place at = part(p, ENUM_VALUE, i);
+        if (type->value[i]->number < lowest)
+            continue;
+        buf_printf(into, "%s- `", indent);
+        put_word(type->value[i]->name, into);
+        buf_printf(into, "`");
+        put_comment(&at, ": ", into);
+        buf_printf(into, "\n");
     }
-    buf_printf(into, p.file ? ")" : "");
+}
+
+static void put_choices(const Files *all, const Google__Protobuf__FieldDescriptorProto *field,
+                        const char *indent, struct buf *into)
+{
+    if (field->type == GOOGLE__PROTOBUF__FIELD_DESCRIPTOR_PROTO__TYPE__TYPE_ENUM)
+        put_values(all, field->type_name + 1, 0, indent, into); /* The name begins with a dot. */
 }
 
 /* A type, and below it its fields, a line each. */
 static void put_type(const Files *all, const char *full_name, const char *shown, struct buf *into)
 {
     struct place p = find(all, full_name, false);
-    buf_printf(into, "- **%s**", shown);
+    buf_printf(into, "- **`%s`**", shown);
     put_comment(&p, ": ", into);
     buf_printf(into, "\n");
     for (size_t i = 0; p.file && i < p.file->message_type[p.path[1]]->n_field; i++) {
         const Google__Protobuf__FieldDescriptorProto *f = p.file->message_type[p.path[1]]->field[i];
         struct place field = part(p, MESSAGE_FIELD, i);
         buf_printf(into, "  - `%s`", f->name);
-        if (f->type == GOOGLE__PROTOBUF__FIELD_DESCRIPTOR_PROTO__TYPE__TYPE_ENUM)
-            put_choices(all, f->type_name, into);
         put_comment(&field, ": ", into);
         buf_printf(into, "\n");
+        put_choices(all, f, "    ", into);
     }
 }
 
@@ -141,10 +176,9 @@ static void put_settings(const Files *all, const struct core_ops *ops, struct bu
         buf_printf(into, "- `%s=%s`", standard ? standard : f->name, value);
         if (standard)
             buf_printf(into, " (alias: `%s`)", f->name);
-        if (f->type == GOOGLE__PROTOBUF__FIELD_DESCRIPTOR_PROTO__TYPE__TYPE_ENUM)
-            put_choices(all, f->type_name, into);
         put_comment(&at, ": ", into);
         buf_printf(into, "\n");
+        put_choices(all, f, "  ", into);
         free(value);
     }
     free(usual);
@@ -153,20 +187,10 @@ static void put_settings(const Files *all, const struct core_ops *ops, struct bu
 static void put_flaws(const Files *all, const struct core_ops *ops, struct buf *into)
 {
     const ProtobufCEnumDescriptor *flaws = listing_flaws(ops->settings);
-    struct place p = flaws ? find(all, flaws->name, true) : (struct place){0};
-    buf_printf(into, p.file ? "\n## Injected bugs\n\n" : "");
-    for (size_t i = 0; p.file && i < p.file->enum_type[p.path[1]]->n_value; i++) {
-        const Google__Protobuf__EnumValueDescriptorProto *v =
-            p.file->enum_type[p.path[1]]->value[i];
-        struct place at = part(p, ENUM_VALUE, i);
-        if (v->number == 0)
-            continue;
-        buf_printf(into, "- `");
-        put_word(v->name, into);
-        buf_printf(into, "`");
-        put_comment(&at, ": ", into);
-        buf_printf(into, "\n");
-    }
+    if (!flaws || flaws->n_values < 2) /* Value 0 stands for no bug. */
+        return;
+    buf_printf(into, "\n## Injected bugs\n\n");
+    put_values(all, flaws->name, 1, "", into);
 }
 
 static void put_orders(const struct core_ops *ops, struct buf *into)
@@ -228,7 +252,7 @@ bool words_of_protocol(const char *name, struct buf *into)
         if (strcmp(ops->traces[i]->package_name, "history") !=
             0) /* Listed with the common events. */
             put_type(all, ops->traces[i]->name, ops->traces[i]->name, into);
-    if (ops->message) {
+    if (ops->message && ops->message->n_fields > 0) {
         buf_printf(into, "\n## Messages\n\n");
         put_cases(all, ops->message, false, into);
     }
@@ -250,7 +274,7 @@ static void put_plain(struct bytes markdown, struct buf *into)
         const char *line = (const char *)markdown.base;
         size_t length = (size_t)((const char *)memchr(line, '\n', markdown.len) - line);
         size_t skip = strspn(line, "#-");
-        buf_printf(into, "%s", *line == '-' ? "  " : "");
+        buf_printf(into, "%s", *line == '-' || *line == ' ' ? "  " : "");
         for (size_t i = skip ? skip + 1 : 0; i < length; i++)
             if (line[i] != '`')
                 buf_append(into, bytes_of(line + i, 1));
@@ -283,7 +307,9 @@ void words_of_events(struct buf *into)
     struct bytes schema = schema_comments();
     Files *all = google__protobuf__file_descriptor_set__unpack(NULL, schema.len, schema.base);
     CHECK(all);
-    buf_printf(into, "# Any run\n\n## Events\n\n");
+    buf_printf(into,
+               "# Common events\n\nThese events, checks and measures apply to every protocol.\n"
+               "\n## Events\n\n");
     put_cases(all, &orrery__event__descriptor, true, into);
     put_invariants(NULL, into);
     buf_printf(into, "\n## Measures\n\n");
