@@ -250,7 +250,7 @@ static void log_options(const ProtobufCMessage *settings, uint32_t log, struct l
 
 const struct core_ops quorum_ops = {
     .name = "quorum",
-    .summary = "N copies of each key: writes wait for W of them, reads for R",
+    .summary = "quorum replication: a write waits for W of N replicas, and a read waits for R",
     .usual_nodes = 5,
     .size = sizeof(struct quorum),
     .message = &quorum__message__descriptor,

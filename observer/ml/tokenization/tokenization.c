@@ -622,7 +622,7 @@ static const ProtobufCMessageDescriptor *const traces[] = {
 
 const struct core_ops tokenization_ops = {
     .name = "tokenization",
-    .summary = "text becomes pieces, pieces become numbers, numbers pick vectors",
+    .summary = "byte pair encoding and embeddings: text becomes tokens, and tokens become vectors",
     .usual_nodes = 1,
     .size = sizeof(struct module),
     .settings = &tokenization__settings__descriptor,
