@@ -35,7 +35,7 @@ const rows = [];
 let total = 0;
 found.forEach((path, i) => {
     const type = types[extname(path)];
-    if (!type) throw new Error(`${path}: of what type is it?`);
+    if (!type) throw new Error(`${path}: no media type is known for this file extension`);
     const gzip = extname(path) !== '.woff2';
     const raw = readFileSync(path);
     const bytes = gzip ? gzipSync(raw, { level: 9 }) : raw;

@@ -19,7 +19,7 @@ export async function galleryPage(dist, src) {
     const { glyphs, plainGlyph } = await moduleOf(`./${src}/pages/glyphs.ts`);
     const { groups } = await moduleOf(`./${src}/pages/groups.ts`);
     const style = styleOf(dist) + own;
-    const sections = [...groups, { id: '', title: 'Other runs', text: 'Of other groups, or without a walkthrough.' }].map(g => `<section class="group" aria-labelledby="h-${g.id}"><div><h2 id="h-${g.id}">${g.title}</h2><p class="gd">${g.text}</p></div><div class="cards"><!--cards:${g.id}--></div></section>`);
+    const sections = [...groups, { id: '', title: 'Other runs', text: 'These runs belong to other groups or have no walkthrough.' }].map(g => `<section class="group" aria-labelledby="h-${g.id}"><div><h2 id="h-${g.id}">${g.title}</h2><p class="gd">${g.text}</p></div><div class="cards"><!--cards:${g.id}--></div></section>`);
     const drawings = [...[...glyphs].map(([name, glyph]) => drawing(name, glyph)), drawing('', plainGlyph)];
     return `<!doctype html>
 <html lang="en">
@@ -34,7 +34,7 @@ export async function galleryPage(dist, src) {
 <body>
 <svg class="none" width="0" height="0" aria-hidden="true">${drawings.join('')}</svg>
 <main class="wrap">
-<div class="head"><h1>See the moving part before memorizing the term.</h1><p>Each of these is a recorded run: every message of it is there to be played, stopped and looked into, without a server. To break one yourself: <code>orrery run heartbeat</code>.</p></div>
+<div class="head"><h1>See how it works before you memorize the term.</h1><p>Each card opens a recorded run that you can play, pause and inspect message by message, without a server. To break a cluster yourself, run <code>orrery run heartbeat</code>.</p></div>
 <!--table-->
 ${sections.join('\n')}
 </main>

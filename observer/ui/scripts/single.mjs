@@ -20,7 +20,7 @@ export function hashOf(text) {
 /** The one match of a pattern, so that a page that is built otherwise is no page without its script. */
 function only(html, pattern) {
     const found = [...html.matchAll(pattern)];
-    if (found.length !== 1) throw new Error(`${pattern}: ${found.length} of them, not one`);
+    if (found.length !== 1) throw new Error(`${pattern}: expected one match, but found ${found.length}`);
     return found[0];
 }
 
@@ -29,7 +29,7 @@ export function styleOf(dist) {
     const [, path] = only(readFileSync(join(dist, 'index.html'), 'utf8'), styleLink);
     const style = readFileSync(join(dist, path), 'utf8')
         .replace(/url\(["']?(?:\.\/)?([\w.-]+\.woff2)["']?\)/g, (_, name) => `url(${inData('font/woff2', join(dist, 'assets', name))})`);
-    if (/url\((?!data:|#)/.test(style)) throw new Error('the styles want a file that is not in them');
+    if (/url\((?!data:|#)/.test(style)) throw new Error('the style sheet refers to a file that is not inlined');
     return style;
 }
 
@@ -55,7 +55,7 @@ export async function singlePage(dist) {
         .replace(styleTag, () => `<style>${style}</style>`)
         .replace(iconTag, () => `<link rel="icon" href="${inData('image/svg+xml', join(dist, iconPath))}" type="image/svg+xml">`)
         .replace('<meta charset="utf-8">', tag => `${tag}\n<meta http-equiv="Content-Security-Policy" content="${policy}">`)
-        .replace('what the observer sends', 'a run that it has in it')
+        .replace('a running cluster', 'the recorded run that it contains')
         .replace('</body>', () => `${place}\n<script type="module">${script}</script>\n</body>`);
     return html;
 }

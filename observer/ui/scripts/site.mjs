@@ -71,7 +71,7 @@ const beside = {
         handler: html => html
             .replace('<meta charset="utf-8">', tag => `${tag}\n<meta http-equiv="Content-Security-Policy" content="${policy}">`)
             .replace('</title>', tag => `${tag}\n${wanted}`)
-            .replace('what the observer sends', 'a simulation that runs in it'),
+            .replace('a running cluster', 'a simulated cluster'),
     },
 };
 const begins = {

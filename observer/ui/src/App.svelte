@@ -37,7 +37,7 @@
         return () => window.removeEventListener('hashchange', moved);
     });
 
-    const home = { text: 'Catalogue', href: routeText({ page: 'catalogue' }) };
+    const home = { text: 'Catalog', href: routeText({ page: 'catalogue' }) };
     const shelf = { text: 'Recordings' };
     function groupCrumb(id: string): { text: string; href: string }[] {
         const group = groupsOf([{ group: id }]).find(g => g.id === id);
@@ -45,16 +45,16 @@
     }
     const crumbs = $derived.by(() => {
         if (handedIn && route.page === 'notebook') return [{ text: 'Notebook' }];
-        if (session.carried) return [...(handedIn ? [{ text: 'Notebook', href: notebook }] : []), { text: session.lab?.title || session.run?.name || 'A recording' }];
-        if (route.page === 'catalogue') return [{ text: 'Catalogue' }];
+        if (session.carried) return [...(handedIn ? [{ text: 'Notebook', href: notebook }] : []), { text: session.lab?.title || session.run?.name || 'Recording' }];
+        if (route.page === 'catalogue') return [{ text: 'Catalog' }];
         if (route.page === 'notebook') return [home, { text: 'Notebook' }];
         if (route.page === 'recordings') return [home, shelf];
-        if (route.page === 'marks') return [home, { text: 'Marks' }];
+        if (route.page === 'marks') return [home, { text: 'Legend' }];
         if (route.page === 'choose') return [home, { text: 'Sandbox' }];
         if (route.page === 'recording') return [home, { ...shelf, href: routeText({ page: 'recordings' }) }, { text: route.name }];
         if (route.page === 'lab') return [home, ...groupCrumb(session.lab?.group ?? ''), { text: session.lab?.title || route.name }];
         if (route.page === 'fork') return [home, { text: `Fork of ${route.name}` }];
-        if (route.page === 'link') return [home, ...groupCrumb(session.lab?.group ?? ''), { text: session.lab?.title || 'A run from a link' }];
+        if (route.page === 'link') return [home, ...groupCrumb(session.lab?.group ?? ''), { text: session.lab?.title || 'Shared run' }];
         if (route.page === 'sandbox') return [home, { text: `Sandbox: ${route.name}` }];
         return [home, { text: session.lab?.title || route.name }];
     });
@@ -77,9 +77,9 @@
     <main class="alone" id="main"><h1>There is nothing to show.</h1><p>{session.refusal}</p></main>
 {:else if session.line === 'refused'}
     <main class="alone" id="main">
-        <h1>This page was not let in.</h1>
-        <p>{session.refusal || 'The observer did not take this page’s token.'}</p>
-        <p>Each start of the observer has a token of its own, in the address that it prints. Open that address, or start <code>./orrery</code> again.</p>
+        <h1>Access was denied.</h1>
+        <p>{session.refusal || 'The observer rejected this page’s access token.'}</p>
+        <p>Each time the observer starts, it prints a URL with a new access token. Open that URL, or run <code>./orrery</code> again.</p>
     </main>
 {:else}
     <AppShell {session} {crumbs} page={route.page} onkeys={() => (asking = true)}>

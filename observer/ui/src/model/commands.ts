@@ -50,7 +50,7 @@ const verbs: Record<string, Verb> = {
     pause: { title: 'Pause', icon: 'pause', deed: 'pause', can: s => s === 'running', line: n => `pause ${n}` },
     resume: { title: 'Resume', icon: 'resume', deed: 'pause', can: s => s === 'paused', line: n => `resume ${n}` },
     restart: { title: 'Restart', icon: 'restart', deed: 'restart', can: () => true, line: n => `restart ${n}` },
-    cut: { title: 'Cut off', icon: 'cut', deed: 'cut', danger: true, can: s => lives.includes(s), line: n => `link ${n} all --cut` },
+    cut: { title: 'Isolate', icon: 'cut', deed: 'cut', danger: true, can: s => lives.includes(s), line: n => `link ${n} all --cut` },
     heal: { title: 'Heal', icon: 'heal', deed: 'heal', can: () => true, line: () => 'heal' },
 };
 
@@ -60,7 +60,7 @@ export function usualControls(protocol: Pick<Protocol, 'module' | 'logs'> | unde
     const all: MessageInitShape<typeof ControlSchema>[] = [
         { kind: 'kill' }, { kind: 'pause' },
         ...(linked ? [{ kind: 'cut' }, ...['loss', 'delay', 'jitter'].map(setting => ({ kind: 'link', setting }))] : []),
-        ...(serves ? [{ kind: 'link', setting: 'delay', group: 'clients', title: 'Late answers' }] : []),
+        ...(serves ? [{ kind: 'link', setting: 'delay', group: 'clients', title: 'Reply delay' }] : []),
         ...(protocol?.logs ? [{ kind: 'disk', title: 'Slow disk', setting: 'slow' }] : []),
         { kind: 'pace', title: 'Pace', min: 0.05, max: 2, step: 0.05, logScale: true },
     ];

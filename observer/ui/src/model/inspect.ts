@@ -8,7 +8,7 @@ import type { DescMessage, Message } from '@bufbuild/protobuf';
 
 type Names = (node: number) => string;
 
-const dropped = ['cut', 'loss', 'a full queue', 'an older life', 'a bad checksum', 'a stranger', 'not readable', 'no link', 'not sent'];
+const dropped = ['network partition', 'packet loss', 'queue full', 'earlier incarnation', 'bad checksum', 'unknown sender', 'malformed', 'no link', 'not sent'];
 
 /* A protocol's one message is a choice of several: it is called by the one that it is. */
 function chosenOf(message: Message | undefined): string {
@@ -37,36 +37,36 @@ export function headline(h: Happening, nameOf: Names): string {
         case 'receive': return `${messageName(h)} from ${nameOf(body.value.from)}`;
         case 'drop': return `Lost: ${nameOf(body.value.from)} to ${nameOf(body.value.to)}, ${dropped[body.value.reason] ?? 'dropped'}`;
         case 'operator': return body.value.line.replace(/^orrery /, '');
-        case 'spawn': return `${nameOf(body.value.node)} is being started`;
+        case 'spawn': return `${nameOf(body.value.node)} is starting`;
         case 'exit': {
             const { node, signal, lostBytes, code } = body.value;
-            if (lostBytes > 0n) return `${nameOf(node)} lost its power`;
-            return signal === 9 ? `${nameOf(node)} is killed −9` : signal ? `${nameOf(node)} ended by signal ${signal}` : `${nameOf(node)} ended with ${code}`;
+            if (lostBytes > 0n) return `${nameOf(node)} lost power`;
+            return signal === 9 ? `${nameOf(node)} was killed (kill −9)` : signal ? `${nameOf(node)} was terminated by signal ${signal}` : `${nameOf(node)} exited with code ${code}`;
         }
         case 'hole': return `${body.value.to - body.value.from + 1n} events of ${nameOf(body.value.node)} are missing`;
-        case 'offset': return `The clock of ${nameOf(body.value.node)}: off by at most ${duration(Number(body.value.boundNs))}`;
-        case 'start': return `Life ${h.boot} begins`;
+        case 'offset': return `The clock of ${nameOf(body.value.node)} is off by at most ${duration(Number(body.value.boundNs))}`;
+        case 'start': return `Incarnation ${h.boot} started`;
         case 'move': {
             const machine = h.instance?.machines[body.value.machine];
             const to = machine?.states[body.value.to];
             const of = body.value.of, ofPeers = !machine?.means.length || machine.means.some(m => m >= Means.UNHEARD);
             const what = !of ? machine?.name ?? '' : ofPeers ? nameOf(of) : `${machine.name} ${of}`;
-            return to ? `${what}: ${to.toLowerCase()}` : 'Change of state';
+            return to ? `${what}: ${to.toLowerCase()}` : 'State change';
         }
         case 'append': return `Record ${body.value.lsn} appended`;
         case 'written': return `Written up to record ${body.value.lsn}`;
         case 'durable': return `Synced up to record ${body.value.lsn}`;
-        case 'truncate': return body.value.removed ? 'A log removed' : body.value.suffix ? `Cut from record ${body.value.lsn} on` : `Cut below record ${body.value.lsn}`;
-        case 'recovered': return body.value.last ? 'Nothing more to read back' : `Record ${body.value.lsn} read back`;
-        case 'request': return `${clientName(body.value.client)} asks`;
-        case 'reply': return `${clientName(body.value.client)} is answered`;
+        case 'truncate': return body.value.removed ? 'Log removed' : body.value.suffix ? `Log truncated from record ${body.value.lsn} onward` : `Log truncated before record ${body.value.lsn}`;
+        case 'recovered': return body.value.last ? 'Log recovery finished' : `Record ${body.value.lsn} recovered`;
+        case 'request': return `${clientName(body.value.client)} sent a request`;
+        case 'reply': return `${clientName(body.value.client)} received a reply`;
         case 'link': return `Link to ${nameOf(body.value.peer)} ${body.value.up ? 'up' : 'down'}`;
         case 'address': return `Clients reach ${nameOf(body.value.node)} at ${body.value.host}:${body.value.port}`;
-        case 'wake': return 'A deadline passed';
-        case 'view': return 'All that it holds';
-        case 'violation': return 'A message refused';
-        case 'torn': return `Record ${body.value.lsn} is torn, and dropped`;
-        case 'stop': return 'Ends by itself';
+        case 'wake': return 'A timer fired';
+        case 'view': return 'State snapshot';
+        case 'violation': return 'Message rejected';
+        case 'torn': return `Record ${body.value.lsn} was torn and has been discarded`;
+        case 'stop': return 'The node shut itself down';
         case 'trace': return messageName(h);
         default: return h.body;
     }

@@ -2,33 +2,33 @@
 // answer an open question, and Escape lets go: those stay as they are.
 
 export const deeds = {
-    play: [' ', 'play, pause'],
-    earlier: ['arrowleft', 'event before; with Shift the tenth'],
-    later: ['arrowright', 'event after; with Shift the tenth'],
-    back: ['[', 'step before'],
-    on: [']', 'step after'],
-    live: ['l', 'back to live, to the end'],
-    causes: ['c', 'causes and effects of what is selected'],
-    closer: ['+', 'closer'],
-    wider: ['-', 'wider'],
-    fit: ['0', 'the whole run'],
-    find: ['/', 'find'],
-    copy: ['y', 'copy the command line'],
-    inspector: ['i', 'inspector, where it is a drawer'],
-    kill: ['k', 'kill −9'],
-    pause: ['p', 'pause, resume'],
-    power: ['w', 'cut the power'],
-    restart: ['r', 'restart'],
-    cut: ['x', 'cut off'],
-    heal: ['h', 'heal'],
-    hold: ['m', 'hold messages, let all go'],
-    next: ['n', 'next message'],
-    type: [':', 'type a command'],
-    fork: ['f', 'fork a simulated run'],
-    sandbox: ['s', 'sandbox'],
-    recordings: ['o', 'recordings'],
-    theme: ['t', 'theme'],
-    keys: ['?', 'these keys'],
+    play: [' ', 'Play or pause'],
+    earlier: ['arrowleft', 'Previous event (Shift: 10 events)'],
+    later: ['arrowright', 'Next event (Shift: 10 events)'],
+    back: ['[', 'Previous step'],
+    on: [']', 'Next step'],
+    live: ['l', 'Jump to live or to the end'],
+    causes: ['c', 'Show causes and effects'],
+    closer: ['+', 'Zoom in'],
+    wider: ['-', 'Zoom out'],
+    fit: ['0', 'Show the whole run'],
+    find: ['/', 'Search'],
+    copy: ['y', 'Copy the command'],
+    inspector: ['i', 'Toggle the inspector (narrow windows)'],
+    kill: ['k', 'Kill the node (kill −9)'],
+    pause: ['p', 'Pause or resume the node'],
+    power: ['w', 'Cut power to the node'],
+    restart: ['r', 'Restart the node'],
+    cut: ['x', 'Isolate the node'],
+    heal: ['h', 'Heal the network'],
+    hold: ['m', 'Hold or release messages'],
+    next: ['n', 'Deliver the next message'],
+    type: [':', 'Type a command'],
+    fork: ['f', 'Fork a simulated run'],
+    sandbox: ['s', 'Open the sandbox'],
+    recordings: ['o', 'Open the recordings'],
+    theme: ['t', 'Switch the theme'],
+    keys: ['?', 'Show these shortcuts'],
 } as const;
 
 export type Deed = keyof typeof deeds;
@@ -58,10 +58,10 @@ export function keyLabel(name: string): string {
 /** Why a key cannot be had; empty: it can. */
 export function refusal(bound: Bound, deed: Deed, key: string): string {
     const name = keyName(key);
-    if (/^[1-9]$/.test(name)) return 'Digits pick nodes.';
-    if (name.length > 1 && !/^(arrow\w+|f\d+|home|end|pageup|pagedown|insert|delete|backspace)$/.test(name)) return `${keyLabel(name)} is needed to move about the page.`;
+    if (/^[1-9]$/.test(name)) return 'Digits are reserved for selecting nodes.';
+    if (name.length > 1 && !/^(arrow\w+|f\d+|home|end|pageup|pagedown|insert|delete|backspace)$/.test(name)) return `${keyLabel(name)} is reserved for navigating the page.`;
     const other = deedFor(bound, key);
-    return other && other !== deed ? `${keyLabel(name)} is “${deeds[other][1]}”: give that another key first.` : '';
+    return other && other !== deed ? `${keyLabel(name)} is already assigned to “${deeds[other][1]}”. Change that shortcut first.` : '';
 }
 
 /** What was kept, as far as it still makes sense. */

@@ -38,7 +38,7 @@ export function nameFor(name: string): string {
 
 /** Part by part, each once the one before has been taken. The name that it got. */
 export async function send(ask: Ask, file: Blob & { name: string }, progress: (share: number) => void): Promise<string> {
-    if (file.size > sizeMost) throw new Error(`${file.name} is larger than 512 MB: open it in place with orrery replay FILE --page.`);
+    if (file.size > sizeMost) throw new Error(`${file.name} is larger than 512 MB. Open it directly with orrery replay FILE --page.`);
     for (let at = 0; ; at += partSize) {
         const bytes = new Uint8Array(await file.slice(at, at + partSize).arrayBuffer());
         const last = at + partSize >= file.size;
@@ -57,12 +57,12 @@ export interface Export {
 }
 export const exports: readonly Export[] = [
     // An observer of one's own has the file in its folder.
-    ...(inTab ? [{ to: 'orr', ending: 'orr', title: 'Recording', text: 'the file itself, for an Orrery that is installed, or for this page on another machine' }] : []),
-    { to: 'html', ending: 'html', title: 'Web page', text: 'stage, timeline and narration in one file, for any browser' },
-    { to: 'perfetto', ending: 'pftrace', title: 'Perfetto', text: 'a trace for ui.perfetto.dev' },
-    { to: 'shiviz', ending: 'shiviz.log', title: 'ShiViz', text: 'a log with vector clocks, for bestchai.github.io/shiviz' },
-    { to: 'numbers', ending: 'numbers.jsonl', title: 'Logical clocks', text: 'each message with Lamport’s number and its vector, a line of JSON each' },
-    { to: 'jepsen', ending: 'edn', title: 'History', text: 'what clients asked and were told, for Jepsen’s checkers' },
+    ...(inTab ? [{ to: 'orr', ending: 'orr', title: 'Recording', text: 'The recording itself, for an installed Orrery or another browser' }] : []),
+    { to: 'html', ending: 'html', title: 'Web page', text: 'The picture, timeline and captions in one file that opens in any browser' },
+    { to: 'perfetto', ending: 'pftrace', title: 'Perfetto', text: 'A trace for ui.perfetto.dev' },
+    { to: 'shiviz', ending: 'shiviz.log', title: 'ShiViz', text: 'A log with vector clocks, for bestchai.github.io/shiviz' },
+    { to: 'numbers', ending: 'numbers.jsonl', title: 'Logical clocks', text: 'One line of JSON per message, with its Lamport timestamp and vector clock' },
+    { to: 'jepsen', ending: 'edn', title: 'History', text: 'Client requests and responses, for Jepsen’s checkers' },
 ];
 
 /** A recording as a file; of what is open where there is no name. Rejects with a sentence. */
@@ -84,7 +84,7 @@ export async function exported(
 /** In a tab that is how most runs end, and nothing is wrong: then in other words. */
 export function leftOff(trouble: string): string | undefined {
     const last = inTab ? /^the recording was cut short, or its end is damaged: it goes up to (e\d+)$/.exec(trouble)?.[1] : undefined;
-    return last && `It stops at ${last} in the midst of its run, as when a tab is closed or loaded again`;
+    return last && `The recording stops mid-run at ${last}, probably because the tab was closed or reloaded`;
 }
 
 /** "orrery run wal --sim" is of the lab wal. */
@@ -116,10 +116,10 @@ export function isUnjudged(r: Recording): boolean {
 }
 
 export const verdictWords: Record<CheckResult, string> = {
-    [CheckResult.CHECK_OPEN]: 'nothing to judge',
-    [CheckResult.CHECK_PROVEN]: 'proven',
-    [CheckResult.CHECK_REFUTED]: 'refuted',
-    [CheckResult.CHECK_UNKNOWN]: 'unknown: events are missing',
+    [CheckResult.CHECK_OPEN]: 'not tested',
+    [CheckResult.CHECK_PROVEN]: 'passed',
+    [CheckResult.CHECK_REFUTED]: 'failed',
+    [CheckResult.CHECK_UNKNOWN]: 'inconclusive',
 };
 export const verdictClasses: Record<CheckResult, string> = {
     [CheckResult.CHECK_OPEN]: 'wait', [CheckResult.CHECK_PROVEN]: 'ok', [CheckResult.CHECK_REFUTED]: 'bad', [CheckResult.CHECK_UNKNOWN]: 'wait',

@@ -32,18 +32,18 @@ export interface Picked {
 function statusRows(s: Status, nameOf: (node: number) => string): Line[] {
     const run = `${s.run?.protocol ?? ''} on ${many(s.nodes.length, 'node')}${s.run?.simulated ? ', simulated' : ''}, for ${duration(Number(s.nowNs))} at pace ${s.pace}, ${many(Number(s.newest), 'event')}`;
     const nodes = s.nodes.map((n): Line => [nameOf(n.node), [
-        n.state, n.group, n.boot > 1 ? `boot ${n.boot}` : '', n.clientLine,
-        n.leads ? 'leads' : '', n.votes ? 'votes' : '', n.learns ? 'learns, without a vote' : '', ...n.beliefs, ...n.faults,
+        n.state, n.group, n.boot > 1 ? `incarnation ${n.boot}` : '', n.clientLine,
+        n.leads ? 'leader' : '', n.votes ? 'voter' : '', n.learns ? 'learner (non-voting)' : '', ...n.beliefs, ...n.faults,
     ].filter(one => one !== '').join('; ')]);
-    const held: Line[] = s.held > 0 ? [['held', `${many(s.held, 'message')}${s.still ? ', and time stands still' : ''}: 'deliver' lets the oldest go`]] : [];
+    const held: Line[] = s.held > 0 ? [['held', `${many(s.held, 'message')}${s.still ? ', and time is paused' : ''}; 'deliver' releases the oldest`]] : [];
     return [[s.run?.name ?? '', run], ...nodes, ...s.links.map((link): Line => [link, '']), ...held];
 }
 
 function eventIn(word: string | undefined, name: string, selected: number): number {
     if (word === undefined && selected > 0) return selected;
-    if (word === undefined) throw new Error(`${name} needs an event: for example '${name} e1323'`);
+    if (word === undefined) throw new Error(`${name} needs an event, for example '${name} e1323'`);
     const ordinal = Number(/^e?(\d{1,15})$/.exec(word)?.[1] ?? 0);
-    if (ordinal === 0) throw new Error('an event is written e1323');
+    if (ordinal === 0) throw new Error('expected an event number such as e1323');
     return ordinal;
 }
 
@@ -51,7 +51,7 @@ async function tell(run: Run, line: string, picked: Picked): Promise<Partial<Sai
     const [name, word] = line.split(/\s+/);
     if (name === 'status') {
         const status = await run.refresh();
-        if (!status) throw new Error('the observer does not answer');
+        if (!status) throw new Error('the observer is not responding');
         return { rows: statusRows(status, n => run.nameOf(n)) };
     }
     if (name === 'why') {
@@ -61,7 +61,7 @@ async function tell(run: Run, line: string, picked: Picked): Promise<Partial<Sai
     if (name !== 'show') return undefined;
     const event = eventIn(word, name, picked.event);
     const h = await run.peek(event);
-    if (!h) throw new Error(`there is no e${event}`);
+    if (!h) throw new Error(`there is no event e${event}`);
     return { event, text: `${instant(h.ns)} s  ${run.nameOf(h.node)}: ${headline(h, n => run.nameOf(n))}` };
 }
 

@@ -158,7 +158,7 @@ export class Session {
         else if (answer.case === 'opened') this.reopened(answer.value);
         else if (answer.case === 'status') this.took(answer.value);
         else if (answer.case === 'entries' && id === this.watching) this.entries(answer.value, this.onHappening);
-        else if (answer.case === 'ended' && answer.value.run === this.run?.name) this.ended = answer.value.sentence || `The run ${answer.value.run} is over.`;
+        else if (answer.case === 'ended' && answer.value.run === this.run?.name) this.ended = answer.value.sentence || `The run ${answer.value.run} has ended.`;
         else if (answer.case === 'refused' && !this.ended && !this.between) this.say(answer.value.sentence, true); // else it was on its way when the run ended
     }
 
@@ -170,7 +170,7 @@ export class Session {
         this.simulatesOnly = hailed.simulatesOnly;
         typed.inShell = !hailed.simulatesOnly;
         if (this.run && !hailed.joined) {
-            this.failed = 'The observer started anew: the run that was shown has ended.';
+            this.failed = 'The observer restarted, so the run that you were viewing has ended.';
             this.forget();
         }
     }
@@ -431,7 +431,7 @@ export class Session {
         await new Promise(done => setTimeout(done, refusedWithinMs));
         const { found: [refused] } = await this.find({ nodes: [], pattern: 'OrderRefused', text: '', from: BigInt(command) }, 1).catch(() => ({ found: [] })); // no protocol here refuses any
         const why = (refused?.message as { why?: string } | undefined)?.why;
-        return refused && why ? `${this.nameOf(refused.node)} refused it: ${why}` : '';
+        return refused && why ? `${this.nameOf(refused.node)} rejected the command: ${why}` : '';
     }
 
     /** The same for a button: what came of it is shown for a while. */

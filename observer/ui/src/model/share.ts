@@ -24,7 +24,7 @@ export async function shared(ask: (question: Question) => Promise<Answer>): Prom
  *  and lets in: it is never passed on. `page`: the address that is shown. */
 export function ways(link: string, look: Look, inTab: boolean, page: string): Passed[] {
     const fragment = routeText({ page: 'link', link, ...look });
-    const command = { text: `orrery open ${link}`, name: 'Command', say: 'for an Orrery that is installed' };
-    if (inTab) return [{ text: page.replace(/#.*$/s, '') + fragment, name: 'Address', say: 'for any browser' }, command];
-    return [command, { text: fragment, name: 'Fragment', say: 'for a browser: behind the address of an Orrery that is a web site' }];
+    const command = { text: `orrery open ${link}`, name: 'Command', say: 'for an installed copy of Orrery' };
+    if (inTab) return [{ text: page.replace(/#.*$/s, '') + fragment, name: 'URL', say: 'for any browser' }, command];
+    return [command, { text: fragment, name: 'URL fragment', say: 'to append to the URL of an Orrery website' }];
 }

@@ -6,9 +6,9 @@ export type Verb = Pick<Told, 'name' | 'summary' | 'usage' | 'examples'> & { fla
 
 /** Questions, which change nothing: they are no commands to the cluster. */
 export const questions: readonly Verb[] = [
-    { name: 'status', summary: 'shows the nodes, their faults, and what they believe of each other', usage: '', flags: [], examples: ['status'] },
-    { name: 'why', summary: 'tells why an event happened, in a few turning points: the one that is selected, or another', usage: '[EVENT]', flags: [], examples: ['why', 'why e1323'] },
-    { name: 'show', summary: 'says what an event is', usage: 'EVENT', flags: [], examples: ['show e1323'] },
+    { name: 'status', summary: 'Show the nodes, their faults and what they believe about each other', usage: '', flags: [], examples: ['status'] },
+    { name: 'why', summary: 'Explain why an event happened (by default, the selected event)', usage: '[EVENT]', flags: [], examples: ['why', 'why e1323'] },
+    { name: 'show', summary: 'Describe an event', usage: 'EVENT', flags: [], examples: ['show e1323'] },
 ];
 
 export const yourClient = 1_000_000; // the connection by which `ask` does: observer/cluster/cluster.h
@@ -140,7 +140,7 @@ export function helpFor(line: string, verbs: readonly Verb[]): Line[] | undefine
     const words = line.split(/\s+/);
     if (words[0] !== 'help' && words[0] !== '?' && !words.includes('--help')) return undefined;
     const verb = verbs.find(v => words.includes(v.name));
-    if (!verb) return [...verbs.map((v): Line => [v.name, v.summary]), ['help kill', 'says more of one of them'], ['GET x', 'in capitals: asks the node that is picked, as a client of Redis would']];
+    if (!verb) return [...verbs.map((v): Line => [v.name, v.summary]), ['help kill', 'Show detailed help for one command'], ['GET x', 'Send a Redis command, written in capitals, to the selected node']];
     return [[verb.name, verb.summary], [`${verb.name} ${verb.usage}`, ''], ...verb.flags.map((f): Line => [f.name, f.help]), ...verb.examples.map((e): Line => [e, ''])];
 }
 

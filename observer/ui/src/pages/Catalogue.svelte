@@ -70,7 +70,7 @@
         <GlyphView name={lab.stage || lab.name} />
         <h3>{place > 0 ? `${place}. ` : ''}{lab.title}</h3><p>{place > 0 ? lab.question : lab.card}{#if before.length > 0}<small>Builds on {list(before.map(l => l.title))}</small>{/if}</p>
         <div class="ft">
-            {#if p}<span class="pg">{p.proven > 0 ? `${p.proven} proven` : `step ${p.beat} of ${lab.beats.length}`}</span>{:else}<span class="pg new">not begun</span>{/if}
+            {#if p}<span class="pg">{p.proven > 0 ? `${p.proven} passed` : `step ${p.beat} of ${lab.beats.length}`}</span>{:else}<span class="pg new">not started</span>{/if}
             <span>~{lab.seconds} s</span>
         </div>
     </a>
@@ -80,12 +80,12 @@
     <div class="wrap">
         <div class="hero">
             <div>
-                <h1>See the moving part before memorizing the term.</h1>
-                <p class="say">{what}. Walk through an idea in two or three minutes, then kill, pause and cut until you can predict what happens.</p>
+                <h1>See how it works before you memorize the term.</h1>
+                <p class="say">{what}. Walk through an idea in two or three minutes, then kill nodes and partition the network until you can predict what happens.</p>
                 <div class="doors">
-                    <a href={routeText({ page: 'choose' })}><Icon name="nodes" /><span class="tx"><b>Sandbox</b><span class="sub">a cluster with no script, of any protocol</span></span><Icon name="to" /></a>
-                    <a href={routeText({ page: 'recordings' })}><Icon name="tape" /><span class="tx"><b>Recordings</b><span class="sub">open what a run left behind</span></span><Icon name="to" /></a>
-                    <a href={routeText({ page: 'notebook' })}><Icon name="book" /><span class="tx"><b>Notebook</b><span class="sub">what you predicted, and what was measured</span></span><Icon name="to" /></a>
+                    <a href={routeText({ page: 'choose' })}><Icon name="nodes" /><span class="tx"><b>Sandbox</b><span class="sub">Experiment freely with any protocol</span></span><Icon name="to" /></a>
+                    <a href={routeText({ page: 'recordings' })}><Icon name="tape" /><span class="tx"><b>Recordings</b><span class="sub">Replay and check earlier runs</span></span><Icon name="to" /></a>
+                    <a href={routeText({ page: 'notebook' })}><Icon name="book" /><span class="tx"><b>Notebook</b><span class="sub">Compare your predictions with the results</span></span><Icon name="to" /></a>
                 </div>
             </div>
             {#if featured}
@@ -95,7 +95,7 @@
                     <div class="pic"><GlyphView name={featured.name} /></div>
                     <p class="promise">{featured.promise}</p>
                     <div class="ff">
-                        <a class="b pri" href={hrefOf(featured)}><Icon name="resume" fill /> {!p ? 'Walk through it' : p.beat < featured.beats.length ? `Continue at step ${p.beat}` : 'Walk through it again'}</a>
+                        <a class="b pri" href={hrefOf(featured)}><Icon name="resume" fill /> {!p ? 'Start the walkthrough' : p.beat < featured.beats.length ? `Continue at step ${p.beat}` : 'Repeat the walkthrough'}</a>
                         <span>~{featured.seconds} s</span><span>{session.simulatesOnly ? many(nodesOf(featured), 'simulated node') : many(nodesOf(featured), 'process', 'processes')}</span>
                     </div>
                 </section>
@@ -104,23 +104,23 @@
     </div>
     {#if session.labs.length > 0}
         <div class="bar"><div class="wrap">
-            <label class="find"><Icon name="search" /><input bind:this={find} bind:value={query} type="search" placeholder="Find a topic or a moving part" aria-label="Find a topic" /><Key of="find" /></label>
+            <label class="find"><Icon name="search" /><input bind:this={find} bind:value={query} type="search" placeholder="Search the labs" aria-label="Search the labs" /><Key of="find" /></label>
             <span class="seg" role="group" aria-label="Groups">
                 <button class="b" type="button" aria-pressed={only === '' && !taken} onclick={showAll}>All <span class="n">{session.labs.length}</span></button>
                 {#each present as g (g.id)}<button class="b" type="button" aria-pressed={only === g.id} onclick={() => (only = g.id)}>{g.title} <span class="n">{session.labs.filter(l => l.group === g.id).length}</span></button>{/each}
             </span>
-            <span class="end"><span><b>{begun}</b> of {session.labs.length} begun</span><span><b>{answered}</b> {answered === 1 ? 'prediction' : 'predictions'} measured</span></span>
+            <span class="end"><span><b>{begun}</b> of {session.labs.length} started</span><span><b>{answered}</b> {answered === 1 ? 'prediction' : 'predictions'} made</span></span>
         </div></div>
     {/if}
     <div class="wrap">
         {#if session.runs.length > 0}
-            <section class="group"><div><h2>Running now</h2><p class="gd">Join a run that is on.</p></div>
+            <section class="group"><div><h2>Running now</h2><p class="gd">Join a run that is in progress.</p></div>
                 <ul class="runs">{#each session.runs as run (run.name)}<li><a class="lnk" href={routeText({ page: 'run', name: run.name })}>{run.name}</a> <span class="qq">{run.protocol}, {many(run.nodes, 'node')}{run.simulated ? ', simulated' : ''}</span></li>{/each}</ul>
             </section>
         {/if}
         {#if offered.length > 0}
             <section class="group" aria-labelledby="h-courses">
-                <div><h2 id="h-courses">{taken?.title ?? 'In order'}</h2><p class="gd">{taken?.text ?? 'For whoever wants to be led.'}</p></div>
+                <div><h2 id="h-courses">{taken?.title ?? 'Courses'}</h2><p class="gd">{taken?.text ?? 'Take the labs in a suggested order.'}</p></div>
                 <div>
                     <nav class="courses" aria-label="Courses">{#each offered as c (c.id)}<a class="b" href={routeText({ page: 'catalogue', course: c.id === course ? '' : c.id })} aria-current={c.id === course ? 'true' : undefined}>{c.title} <span class="n">{inOrder(c, session.labs).length}</span></a>{/each}</nav>
                     {#if taken}<div class="cards">{#each inOrder(taken, session.labs) as lab, i (lab.name)}{@render card(lab, i + 1)}{/each}</div>{/if}
@@ -129,7 +129,7 @@
         {/if}
         {#if taken?.id === 'all'}
             <section class="group" aria-labelledby="h-lessons">
-                <div><h2 id="h-lessons">What returns</h2><p class="gd">Five lessons, each in several places.</p></div>
+                <div><h2 id="h-lessons">Recurring ideas</h2><p class="gd">These five ideas come up in several labs.</p></div>
                 <dl class="lessons">{#each lessons as lesson (lesson.say)}<dt>{lesson.say}</dt><dd>{#each inOrder(lesson, session.labs) as lab (lab.name)}<a class="lnk" href={hrefOf(lab)}>{lab.title}</a>{/each}</dd>{/each}</dl>
             </section>
         {/if}
@@ -145,17 +145,17 @@
             {#if taken}<!-- They are above. -->
             {:else if session.labsKnown}
                 <section class="none">
-                    {#if session.labs.length === 0}<h2>There are no explainers here yet.</h2><p>They are folders in <code>labs/</code>, read when the observer starts. The sandbox above works without one.</p>
-                    {:else}<h2>Nothing has that name.</h2><p><button class="b" type="button" onclick={() => { query = ''; only = ''; }}>Show all of them</button></p>{/if}
+                    {#if session.labs.length === 0}<h2>No labs were found.</h2><p>The observer loads labs from the folders in <code>labs/</code> when it starts. You can use the sandbox without any labs.</p>
+                    {:else}<h2>No labs match your search.</h2><p><button class="b" type="button" onclick={() => { query = ''; only = ''; }}>Show all labs</button></p>{/if}
                 </section>
-            {:else}<p class="none qq">{session.line === 'gone' ? 'The observer is gone.' : 'Asking the observer what there is.'}</p>{/if}
+            {:else}<p class="none qq">{session.line === 'gone' ? 'The connection to the observer was lost.' : 'Loading the labs…'}</p>{/if}
         {/each}
         {#if session.simulatesOnly && session.labsKnown}
-            <section class="group" aria-labelledby="h-processes"><div><h2 id="h-processes">Real processes</h2><p class="gd">On a machine of your own.</p></div>
+            <section class="group" aria-labelledby="h-processes"><div><h2 id="h-processes">Real processes</h2><p class="gd">Run Orrery on your own machine.</p></div>
                 <Installed />
             </section>
         {/if}
         {#each session.trouble as sentence (sentence)}<p class="troubled">{sentence}</p>{/each}
-        <footer class="foot only-desk"><span><Key of="find" />find</span><span><kbd>1</kbd>–<kbd>4</kbd>group</span><span><Key of="sandbox" />sandbox</span><span><Key of="recordings" />recordings</span><span><Key of="theme" />theme</span><span class="last">In every glyph ink is the machine, brass is the part that moves. <a class="lnk" href={routeText({ page: 'marks' })}>How each thing is drawn</a></span></footer>
+        <footer class="foot only-desk"><span><Key of="find" />search</span><span><kbd>1</kbd>–<kbd>4</kbd>group</span><span><Key of="sandbox" />sandbox</span><span><Key of="recordings" />recordings</span><span><Key of="theme" />theme</span><span class="last">In each drawing, the moving part is highlighted in gold. <a class="lnk" href={routeText({ page: 'marks' })}>Legend</a></span></footer>
     </div>
 </main>

@@ -47,25 +47,25 @@
 
 <main id="main" class="wrap chooser">
     <h1>Sandbox</h1>
-    <p class="say">A cluster with no script. Choose what its nodes run, then kill, pause and cut as you like.</p>
-    {#if known.length === 0}<p class="none qq">{session.line === 'gone' ? 'The observer is gone.' : 'Asking the observer what it can run.'}</p>
+    <p class="say">A sandbox is a cluster without a walkthrough. Choose a protocol, then kill nodes, pause them or partition the network.</p>
+    {#if known.length === 0}<p class="none qq">{session.line === 'gone' ? 'The connection to the observer was lost.' : 'Loading the protocols…'}</p>
     {:else}
         <form onsubmit={begin}>
-            <fieldset><legend>What runs</legend>
+            <fieldset><legend>Protocol</legend>
                 <div class="picks">{#each known as p (p.name)}
                     <label class="pick" class:on={p.name === name}><input type="radio" name="protocol" value={p.name} checked={p.name === name} onchange={() => pick(p.name)} /><span><b>{p.name}</b><span class="q">{p.summary}</span></span></label>
                 {/each}</div>
             </fieldset>
-            <fieldset><legend>{session.simulatesOnly ? 'How many' : 'Where, and how many'}</legend>
+            <fieldset><legend>Cluster</legend>
                 <div class="row">
-                    {#if !session.simulatesOnly}<span class="seg" role="group" aria-label="Where it runs">
+                    {#if !session.simulatesOnly}<span class="seg" role="group" aria-label="How the nodes run">
                         <button class="b" type="button" aria-pressed={!simulated} disabled={protocol?.module} onclick={() => (simulated = false)}>Real processes</button>
                         <button class="b" type="button" aria-pressed={simulated} onclick={() => (simulated = true)}>Simulated</button>
                     </span>{/if}
                     <label class="field">Nodes <input type="number" min="1" max={nodesMost} step="1" placeholder={String(protocol?.usualNodes ?? '')} bind:value={nodes} aria-invalid={!nodesOk} /></label>
-                    <label class="field">Seed <input class="wide" inputmode="numeric" placeholder="drawn" bind:value={seed} aria-invalid={!seedOk} /></label>
+                    <label class="field">Seed <input class="wide" inputmode="numeric" placeholder="random" bind:value={seed} aria-invalid={!seedOk} /></label>
                 </div>
-                {#if protocol?.module}<p class="qq">A module of the observer: it learns on numbers, and is no process.</p>{/if}
+                {#if protocol?.module}<p class="qq">This model runs inside the observer, so it has no processes of its own.</p>{/if}
             </fieldset>
             {#if protocol && protocol.settings.length > 0}
                 <fieldset><legend>Settings</legend>
@@ -77,12 +77,12 @@
                 </fieldset>
             {/if}
             {#if protocol && protocol.flaws.length > 0}
-                <fieldset><legend><Icon name="warn" /> Flaws</legend>
-                    <p class="qq">Each breaks the protocol on purpose, on every node; the checkers do not know which is on.</p>
+                <fieldset><legend><Icon name="warn" /> Injected bugs</legend>
+                    <p class="qq">Each bug deliberately breaks the protocol on every node. The checkers do not know which bugs are enabled.</p>
                     <div class="row">{#each protocol.flaws as flaw (flaw)}<label class="tick"><input type="checkbox" value={flaw} bind:group={flaws} /> {flaw}</label>{/each}</div>
                 </fieldset>
             {/if}
-            <div class="go"><button class="b pri" type="submit" disabled={!protocol || !seedOk || !nodesOk}><Icon name="resume" fill /> Start it</button>{#if !session.simulatesOnly}<code class="line">$ {sandboxLine(wish)}</code>{/if}</div>
+            <div class="go"><button class="b pri" type="submit" disabled={!protocol || !seedOk || !nodesOk}><Icon name="resume" fill /> Start</button>{#if !session.simulatesOnly}<code class="line">$ {sandboxLine(wish)}</code>{/if}</div>
         </form>
     {/if}
 </main>

@@ -73,7 +73,7 @@
         );
         if (!ok) return;
         const of = session.run?.forked;
-        if (route.page === 'link' && !session.said) session.say(`Simulated, seed ${session.run?.seed ?? 0n}: up to ${instant(Number(session.run?.linkedNs ?? 0n))} s it is the run of the link, to the bit. From there on it is yours.`);
+        if (route.page === 'link' && !session.said) session.say(`Simulated, seed ${session.run?.seed ?? 0n}. The first ${instant(Number(session.run?.linkedNs ?? 0n))} s replay the shared run exactly. After that, you are in control.`);
         if (route.page === 'fork') history.replaceState(history.state, '', routeText({ page: 'run', name: session.run?.name ?? '' }));
         else if (of && !(await join({ run: of.run })) && of.recording) await join({ recording: of.recording });
         await settle();
@@ -411,10 +411,10 @@
 <svelte:window onkeydown={key} onclick={pressed} />
 
 {#if session.failed}
-    <main class="alone" id="main"><h1>This could not be started.</h1><p>{session.failed}</p>
-        <p><button class="b pri" type="button" onclick={() => void begin()}><Icon name="again" /> Try again</button> <a class="b" href="#/">To the catalogue</a></p></main>
+    <main class="alone" id="main"><h1>The run could not be started.</h1><p>{session.failed}</p>
+        <p><button class="b pri" type="button" onclick={() => void begin()}><Icon name="again" /> Try again</button> <a class="b" href="#/">Back to the catalog</a></p></main>
 {:else if !session.run}
-    <main class="alone" id="main"><p class="qq" role="status">{session.line === 'open' ? 'Starting the nodes.' : 'Waiting for the observer.'}</p></main>
+    <main class="alone" id="main"><p class="qq" role="status">{session.line === 'open' ? 'Starting the nodes…' : 'Waiting for the observer…'}</p></main>
 {:else if walking}
     <Walk {session} {walker} {staged} {deeds} onopen={openInstrument} onagain={() => void again()} ontry={tryIt} />
 {:else}
@@ -422,11 +422,11 @@
     <div class="app" class:nolab={!session.lab && !session.recorded} class:phone class:forked={other}>
         {#if session.run.forked && parts}
             {@const of = session.run.forked}
-            <p class="parting" role="status"><Icon name="fork" /> <span>The past of <b>{of.run}</b> up to {instant(parts.at)} s.
-                {#if parts.event}They part with <EventLink id={parts.event} onjump={jump} />{partWords ? `: ${partWords}` : ''}.
-                {:else if session.status?.alone}Nothing was different as long as {of.run} went on.
-                {:else}Nothing is different so far.{/if}
-                {#if !other}{of.run} is not at hand any more, so it is not shown beside.{/if}</span></p>
+            <p class="parting" role="status"><Icon name="fork" /> <span>This fork is identical to <b>{of.run}</b> up to {instant(parts.at)} s.
+                {#if parts.event}The runs diverge at <EventLink id={parts.event} onjump={jump} />{partWords ? `: ${partWords}` : ''}.
+                {:else if session.status?.alone}The runs did not diverge before {of.run} ended.
+                {:else}The runs have not diverged yet.{/if}
+                {#if !other}{of.run} is no longer available, so only the fork is shown.{/if}</span></p>
         {/if}
         {#if other}<Beside session={other} {looking} upright={phone} stage={stageName} parts={parts ?? { at: 0, event: 0 }} {target} onselect={selectOther} onpick={pick} />{/if}
         {#if session.lab}
@@ -437,10 +437,10 @@
         {/if}
         <main class="stage panel" id="main" aria-label="Stage" data-drawn={staged.drawn}>
             {#if !session.lab}<h1 class="sr">{session.run.name}: {session.run.protocol}</h1>{/if}
-            {#if other}<h2 class="which">The fork <span class="qq">{session.run.name}</span></h2>{/if}
+            {#if other}<h2 class="which">Fork <span class="qq">{session.run.name}</span></h2>{/if}
             {#if typing && !session.recorded}<Typing {session} node={session.nameOf(target)} onjump={jump} onclose={() => (typing = false)} />{/if}
             {#if failedNodes.length > 0}
-                <div class="banner bad" role="alert">{#each failedNodes as n (n.node)}<p><b>{n.name} did not start.</b> {n.words ? 'The last that it said:' : 'It said nothing; see its log.'}</p>{#if n.words}<pre class="code">{n.words}</pre>{/if}<p><button class="b" type="button" onclick={() => void session.act(`restart ${n.name}`)}>Start it again</button></p>{/each}</div>
+                <div class="banner bad" role="alert">{#each failedNodes as n (n.node)}<p><b>{n.name} did not start.</b> {n.words ? 'Its last output was:' : 'It printed nothing. Check its log.'}</p>{#if n.words}<pre class="code">{n.words}</pre>{/if}<p><button class="b" type="button" onclick={() => void session.act(`restart ${n.name}`)}>Restart the node</button></p>{/each}</div>
             {/if}
             {#if looking.reckoning}
                 {#await import('../stages/lamport-clock/Reckoned.svelte') then { default: Reckoned }}<Reckoned {session} at={looking.at} {target} onjump={jump} onpick={pick} onclose={() => (looking.reckoning = false)} />{/await}
@@ -455,22 +455,22 @@
                 curvesAt={times => staged.curvesAt(times)} onselect={jump} oncut={cut} onfork={forkable ? () => (forking = true) : undefined} />
         </div>
         {#if session.recorded}
-            <section class="ctl" aria-label="Cluster controls"><p class="qq">This is a recording of {session.run.name}: it can be looked at, and nothing can be done to it.{#if session.carried && session.lab}{' '}To run it live: <code>orrery run {session.lab.name}</code>.{/if}{session.status?.trouble ? ` ${leftOff(session.status.trouble) ?? session.status.trouble}.` : ''}</p></section>
+            <section class="ctl" aria-label="Cluster controls"><p class="qq">This is a recording of {session.run.name}. You can inspect it, but you cannot change it.{#if session.carried && session.lab}{' '}To start a live run, use <code>orrery run {session.lab.name}</code>.{/if}{session.status?.trouble ? ` ${leftOff(session.status.trouble) ?? session.status.trouble}.` : ''}</p></section>
         {:else}
             <Controls {nodes} {controls} {target} pace={session.status?.pace ?? 1} settings={{ ...session.usual, ...session.settings }} onact={line => void session.act(line)} ontarget={node => (target = node)} {drawer} narrow={column} ondrawer={() => (drawer = !drawer)}>
                 {#snippet stepping(onhover)}
-                    <button class="b" type="button" title={`Type a command: ${keys.label('type')}`} aria-label="Type a command" aria-expanded={typing} onclick={() => (typing = !typing)}><Icon name="type" /><span class="only-phone">Type</span></button>
+                    <button class="b" type="button" title={`Type a command: ${keys.label('type')}`} aria-label="Type a command" aria-expanded={typing} onclick={() => (typing = !typing)}><Icon name="type" /><span>Command</span></button>
                     {#if holdingNow.offered}<Stepping holding={holdingHere} current={holdingNow} kinds={session.messageKinds(holdingNow.types)} simulated={session.run?.simulated ?? false} now={looking.at} live={looking.live} untold={looking.live ? Math.max(0, (session.status?.held ?? 0) - holdingHere.messages.length) : 0}
                         nameOf={n => session.nameOf(n)} peek={e => session.peek(e)} onact={line => void session.act(line)} {onhover} onjump={jump} />{/if}
                 {/snippet}
             </Controls>
         {/if}
         <Inspector session={inspected} scene={sceneHere} node={nodes.find(n => n.node === target)} {tab} {leads} open={drawer} onclose={() => (drawer = false)} ontab={t => (tab = t)} onjump={jump} oncopy={copy} />
-        <div class="dock only-phone" role="region" aria-label="Transport">
+        <div class="dock only-phone" role="region" aria-label="Playback controls">
             <button class="b" type="button" aria-label="Previous event" data-do="previous"><Icon name="prev" /></button>
             <button class="b pri" type="button" aria-label={looking.live || looking.playing ? 'Pause' : 'Play'} data-do="play"><Icon name={looking.live || looking.playing ? 'pause' : 'resume'} /></button>
             <button class="b" type="button" aria-label="Next event" data-do="next"><Icon name="next" /></button>
-            {#if session.selected}<a class="mid" href="#inspector" onclick={toInspector}><b>{eventName(session.selected.happening.ordinal)}</b>what it is</a>
+            {#if session.selected}<a class="mid" href="#inspector" onclick={toInspector}><b>{eventName(session.selected.happening.ordinal)}</b>details</a>
             {:else}<span class="mid"><b>{instant(looking.at)} s</b>{looking.live ? (looking.recorded ? 'the end' : 'live') : `${duration(looking.behind)} ${looking.recorded ? 'to the end' : 'behind'}`}</span>{/if}
             <button class="b" type="button" onclick={() => looking.goLive()}><Icon name="live" /> {looking.recorded ? 'End' : 'Live'}</button>
         </div>

@@ -20,20 +20,20 @@
 </script>
 
 <main id="main" class="wrap notebook">
-    <h1>{session.author ? `Notebook of ${session.author}` : 'Notebook'}</h1>
-    <p class="say">What {session.carried ? 'was' : 'you'} predicted, and what the run’s own events said. {#if entries.length > 0}{many(entries.length, 'prediction')}, {met} met.{/if}</p>
-    {#if session.carried}<p class="say"><a class="b pri" href={routeText({ page: 'run', name: session.runs[0]?.name ?? '' })}>See the run {session.runs[0]?.name}</a></p>{/if}
+    <h1>{session.author ? `${session.author}’s notebook` : 'Notebook'}</h1>
+    <p class="say">The notebook compares {session.carried ? 'each prediction' : 'your predictions'} with what actually happened. {#if entries.length > 0}{met} of {many(entries.length, 'prediction')} {met === 1 ? 'was' : 'were'} correct.{/if}</p>
+    {#if session.carried}<p class="say"><a class="b pri" href={routeText({ page: 'run', name: session.runs[0]?.name ?? '' })}>Open the run {session.runs[0]?.name}</a></p>{/if}
     {#if inTab && session.notebookFile}<NotebookFile {session} file={session.notebookFile} />{/if}
     {#each entries as e (e.run + e.exercise + e.wallNs)}
         <article class="entry">
             <p class="head">{#if session.carried}{titleOf(e.lab)}{:else}<a class="lnk" href={toRun('lab', e.lab)}>{titleOf(e.lab)}</a>{/if} <span class="qq">{when.format(new Date(Number(e.wallNs / 1000000n)))}, run <span class="mono">{e.run}</span></span></p>
             <p class="ask">{e.ask}</p>
-            <dl class="kv"><dt>{session.carried ? 'predicted' : 'you'}</dt><dd>{e.mine}</dd><dt>measured</dt><dd class:okt={e.met}>{e.measured}</dd>
-                {#if e.wrong}<dt>because</dt><dd>{e.wrong}</dd>{/if}
-                {#if e.events.length > 0}<dt>by</dt><dd class="mono">{e.events.map(id => `e${id}`).join(' ')}</dd>{/if}
-                {#if e.recording && !session.simulatesOnly}<dt>again</dt><dd class="mono">orrery replay {e.recording}</dd>{/if}</dl>
+            <dl class="kv"><dt>prediction</dt><dd>{e.mine}</dd><dt>result</dt><dd class:okt={e.met}>{e.measured}</dd>
+                {#if e.wrong}<dt>explanation</dt><dd>{e.wrong}</dd>{/if}
+                {#if e.events.length > 0}<dt>evidence</dt><dd class="mono">{e.events.map(id => `e${id}`).join(' ')}</dd>{/if}
+                {#if e.recording && !session.simulatesOnly}<dt>replay</dt><dd class="mono">orrery replay {e.recording}</dd>{/if}</dl>
         </article>
     {:else}
-        <p class="none qq">Nothing yet. Each explainer asks you to predict before it tries; the answers are kept here, {session.simulatesOnly ? 'in this browser' : 'on this machine'}.</p>
+        <p class="none qq">There are no predictions yet. Each lab asks you to predict what will happen, and your answers are saved {session.simulatesOnly ? 'in this browser' : 'on this machine'}.</p>
     {/each}
 </main>

@@ -12,23 +12,23 @@
 
     async function save(): Promise<void> {
         download(new Blob([(await file('')).text]), name);
-        session.say(`${name}: for this page in another browser, or for: orrery notebook --add ${name}`);
+        session.say(`Saved ${name}. Import it in another browser, or run: orrery notebook --add ${name}`);
     }
     async function take(chooser: HTMLInputElement): Promise<void> {
         const chosen = chooser.files?.[0];
         if (!chosen) return;
         const { offered, added } = await file(chosen.size > sizeMost ? '' : await chosen.text());
         chooser.value = '';
-        if (offered === 0) return session.say(`There is no prediction in ${chosen.name}: choose a file that a notebook was saved as, here or by: orrery notebook --save FILE`, true);
+        if (offered === 0) return session.say(`${chosen.name} contains no predictions. Choose a notebook that was saved from this page or with: orrery notebook --save FILE`, true);
         await Promise.all([session.loadNotebook(), session.loadLabs()]);
-        session.say(`New in your notebook: ${added} of ${many(offered, 'prediction')}.`);
+        session.say(`Added ${added} of ${many(offered, 'prediction')} to your notebook.`);
     }
 </script>
 
 <p class="say">The notebook is stored only in this browser, which may delete it without warning. Safari can do so after seven days without a visit. Save it as a file to keep it.</p>
 <p class="files">
     <button class="b adder" type="button" disabled={session.notebook.length === 0} onclick={() => void save()}><Icon name="book" /> Save as a file</button>
-    <label class="b adder"><Icon name="plus" /> Add a file <input class="sr" type="file" disabled={session.line !== 'open'} onchange={e => void take(e.currentTarget)} /></label>
+    <label class="b adder"><Icon name="plus" /> Import a file <input class="sr" type="file" disabled={session.line !== 'open'} onchange={e => void take(e.currentTarget)} /></label>
 </p>
 
 <style>

@@ -86,7 +86,7 @@
         coming = { name: file.name, share: 0 };
         await doing(async () => {
             const name = await send(ask, file, share => (coming = { name: file.name, share }));
-            session.say(`${name} is among the recordings.`);
+            session.say(`Added ${name} to the recordings.`);
         });
         coming = undefined;
         chooser.value = '';
@@ -104,12 +104,12 @@
 <main id="main" class="wrap shelf" class:over>
     <div class="shelfhead">
         <div><h1>Recordings</h1>
-            <p class="say">Every run leaves one: all that happened, to look at again.{#if known && known.recordings.length > 0}{' '}{many(known.recordings.length + known.more, 'recording')} in {#if session.simulatesOnly}this browser{:else}<code>{known.folder}</code>{/if}{/if}</p>
+            <p class="say">Every run is recorded, so you can replay it later.{#if known && known.recordings.length > 0}{' '}You have {many(known.recordings.length + known.more, 'recording')} in {#if session.simulatesOnly}this browser{:else}<code>{known.folder}</code>{/if}{/if}</p>
             {#if session.simulatesOnly}<p class="say">A browser may delete its stored data without warning. Export the recordings that you want to keep.</p>{/if}</div>
-        <label class="b adder"><Icon name="plus" /> Add a file <input bind:this={chooser} class="sr" type="file" accept=".orr" onchange={e => void take(e.currentTarget.files)} /></label>
+        <label class="b adder"><Icon name="plus" /> Import a file <input bind:this={chooser} class="sr" type="file" accept=".orr" onchange={e => void take(e.currentTarget.files)} /></label>
     </div>
-    {#if over}<p class="dropping" role="status">Let go to add it to the recordings.</p>{/if}
-    {#if coming}<p class="dropping" role="status">{coming.name}: {Math.round(coming.share * 100)} % <progress value={coming.share} aria-label="Upload"></progress></p>{/if}
+    {#if over}<p class="dropping" role="status">Drop the file to import it.</p>{/if}
+    {#if coming}<p class="dropping" role="status">{coming.name}: {Math.round(coming.share * 100)}% <progress value={coming.share} aria-label="Upload"></progress></p>{/if}
     {#if trouble}<p class="troubled badtext" role="alert">{trouble}</p>{/if}
     {#if exporting}<ExportSheet {session} recording={exporting} name={exporting.replace(/\.orr$/, '')} onclose={() => (exporting = '')} />{/if}
     <ul class="tapes">
@@ -117,14 +117,14 @@
             <li class:unread={!r.run}>
                 <div class="what">
                     {#if naming === r.name}
-                        <form class="namer" onsubmit={e => endNaming(e, r)}><label class="find"><span class="sr">New name</span><input bind:value={wished} use:focused maxlength="90" spellcheck="false" onkeydown={e => { if (e.key === 'Escape') naming = ''; }} /></label><span class="qq">.orr</span><button class="b pri" type="submit">Rename</button><button class="b" type="button" onclick={() => (naming = '')}>Leave it</button></form>
+                        <form class="namer" onsubmit={e => endNaming(e, r)}><label class="find"><span class="sr">New name</span><input bind:value={wished} use:focused maxlength="90" spellcheck="false" onkeydown={e => { if (e.key === 'Escape') naming = ''; }} /></label><span class="qq">.orr</span><button class="b pri" type="submit">Rename</button><button class="b" type="button" onclick={() => (naming = '')}>Cancel</button></form>
                     {:else if r.run}<a class="lnk mono" href={routeText({ page: 'recording', name: r.name })}>{r.name}</a>
                     {:else}<span class="mono q">{r.name}</span>{/if}
-                    <p class="q">{#if r.run}{madeBy(r, titleOf)}{r.run.simulated ? ', simulated' : ''}{#if r.beingWritten}, <span class="brass">being written</span>{/if}{/if}</p>
+                    <p class="q">{#if r.run}{madeBy(r, titleOf)}{r.run.simulated ? ', simulated' : ''}{#if r.beingWritten}, <span class="brass">still recording</span>{/if}{/if}</p>
                     {#if r.judgement}<p class={`verdict ${verdictClasses[r.judgement.verdict]}`}>{@render mark()} {verdictWords[r.judgement.verdict]}</p>
-                    {:else if unjudgeable.has(r.name)}<p class="q">not judged: {unjudgeable.get(r.name)}</p>
-                    {:else if judging === r.name}<p class="q" role="status">being judged</p>
-                    {:else if isUnjudged(r)}<p class="q">not judged yet{#if r.events > judgedAtOnce}{' '}<button class="b ghost" type="button" disabled={judging !== ''} onclick={() => void judgeOne(r)}>Judge</button>{/if}</p>{/if}
+                    {:else if unjudgeable.has(r.name)}<p class="q">could not be checked: {unjudgeable.get(r.name)}</p>
+                    {:else if judging === r.name}<p class="q" role="status">checking…</p>
+                    {:else if isUnjudged(r)}<p class="q">not checked yet{#if r.events > judgedAtOnce}{' '}<button class="b ghost" type="button" disabled={judging !== ''} onclick={() => void judgeOne(r)}>Check</button>{/if}</p>{/if}
                     {#if leftOff(r.trouble)}<p class="q">{leftOff(r.trouble)}.</p>
                     {:else if r.trouble && !r.beingWritten}<p class="flawed"><Icon name="warn" /> {r.trouble}</p>{/if}
                 </div>
@@ -134,7 +134,7 @@
                 <span class="fig">{bytes(Number(r.bytes))}</span>
                 <span class="deeds">
                     {#if doomed === r.name}
-                        <button class="b danger" type="button" onclick={() => forget(r)}>Delete for good</button><button class="b" type="button" onclick={() => (doomed = '')}>Keep</button>
+                        <button class="b danger" type="button" onclick={() => forget(r)}>Delete permanently</button><button class="b" type="button" onclick={() => (doomed = '')}>Keep</button>
                     {:else}
                         <button class="b ghost" type="button" disabled={!r.run} aria-label={`Export ${r.name}`} title={typed.program(`export ${r.name}`)} onclick={() => (exporting = r.name)}>Export</button>
                         <button class="b ghost" type="button" disabled={r.beingWritten} aria-label={`Rename ${r.name}`} title={typed.program(`recordings rename ${r.name} …`)} onclick={() => beginNaming(r)}>Rename</button>
@@ -145,7 +145,7 @@
         {/each}
     </ul>
     {#if known && known.recordings.length === 0}
-        <section class="none"><h2>None yet.</h2><p>Begin an explainer or a <a class="lnk" href={routeText({ page: 'choose' })}>sandbox</a>, and its run is recorded by itself. A file from elsewhere (<code>.orr</code>) can be dropped here.</p></section>
-    {:else if !known}<p class="none qq">{session.line === 'gone' ? 'The observer is gone.' : 'Asking the observer what there is.'}</p>
-    {:else}<p class="qq foot2">{#if typed.inShell}<code>orrery recordings</code> lists the same; <code>orrery replay NAME --page</code> opens one.{/if}{#if known.more > 0} {many(known.more, 'older one', 'older ones')} not shown here.{/if}</p>{/if}
+        <section class="none"><h2>There are no recordings yet.</h2><p>Start a lab or a <a class="lnk" href={routeText({ page: 'choose' })}>sandbox</a>, and Orrery records it automatically. You can also drop an <code>.orr</code> file here.</p></section>
+    {:else if !known}<p class="none qq">{session.line === 'gone' ? 'The connection to the observer was lost.' : 'Loading the recordings…'}</p>
+    {:else}<p class="qq foot2">{#if typed.inShell}<code>orrery recordings</code> prints this list, and <code>orrery replay NAME --page</code> opens a recording.{/if}{#if known.more > 0} {many(known.more, 'older recording is', 'older recordings are')} not shown.{/if}</p>{/if}
 </main>

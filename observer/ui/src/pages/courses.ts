@@ -23,19 +23,19 @@ const needs: Readonly<Record<string, readonly string[]>> = {
 
 /** What returns along the path; the first lab of each shows it best. */
 export const lessons: readonly { say: string; labs: readonly string[] }[] = [
-    { say: 'Silence does not say why.', labs: ['heartbeat', 'circuit-breaker', 'two-phase-commit', 'cap', 'gossip', 'consumer-groups'] },
-    { say: 'No answer does not mean: not done.', labs: ['exactly-once', 'wal', 'quorum'] },
-    { say: 'Any two majorities meet.', labs: ['quorum', 'raft', 'cap'] },
-    { say: 'A number that only grows does what no clock can.', labs: ['lamport-clock', 'quorum', 'raft', 'gossip', 'exactly-once'] },
-    { say: 'Write it down before you say it.', labs: ['wal', 'raft', 'two-phase-commit'] },
+    { say: 'You cannot tell a crashed node from a slow or unreachable one.', labs: ['heartbeat', 'circuit-breaker', 'two-phase-commit', 'cap', 'gossip', 'consumer-groups'] },
+    { say: 'A request that gets no reply may still have succeeded.', labs: ['exactly-once', 'wal', 'quorum'] },
+    { say: 'Any two majorities overlap.', labs: ['quorum', 'raft', 'cap'] },
+    { say: 'A counter that only increases can order events when clocks cannot.', labs: ['lamport-clock', 'quorum', 'raft', 'gossip', 'exactly-once'] },
+    { say: 'Write to disk before you acknowledge.', labs: ['wal', 'raft', 'two-phase-commit'] },
 ];
 
 export const courses: readonly Course[] = [
-    { id: 'all', title: 'The whole path', text: 'Each needs only what came before it.', labs: path },
-    { id: 'class', title: 'A class of 90 minutes', text: 'Watch together. Vote on each question before it is answered, then break things in pairs for five minutes.', labs: ['heartbeat', 'wal', 'quorum', 'raft', 'cap', 'eventual-consistency'] },
-    { id: 'interview', title: 'Before an interview', text: '40 minutes. After each, say its two last sentences aloud: the second one is what is asked.', labs: ['rate-limiting', 'circuit-breaker', 'consistent-hashing', 'quorum', 'cap', 'two-phase-commit'] },
-    { id: 'kafka', title: 'Kafka at work', text: '40 minutes, with a client of your own where the page offers it. Who runs a cluster adds Heartbeat and Raft.', labs: ['wal', 'kafka-partitioning', 'consumer-groups', 'producer-acks', 'log-compaction', 'exactly-once'] },
-    { id: 'model', title: 'What a model does', text: '20 minutes, from a text to how it is learnt.', labs: ['tokenization-embeddings', 'attention', 'backpropagation'] },
+    { id: 'all', title: 'All labs in order', text: 'Each lab builds only on the labs before it.', labs: path },
+    { id: 'class', title: 'A 90-minute class', text: 'Watch each lab together and vote on its questions. Then spend five minutes in pairs breaking the cluster.', labs: ['heartbeat', 'wal', 'quorum', 'raft', 'cap', 'eventual-consistency'] },
+    { id: 'interview', title: 'Interview preparation', text: 'This course takes 40 minutes. After each lab, explain its summary aloud, including the trade-off that interviewers ask about.', labs: ['rate-limiting', 'circuit-breaker', 'consistent-hashing', 'quorum', 'cap', 'two-phase-commit'] },
+    { id: 'kafka', title: 'Kafka in practice', text: 'This course takes 40 minutes, and some labs let you connect your own client. If you operate a cluster, also take Heartbeat and Raft.', labs: ['wal', 'kafka-partitioning', 'consumer-groups', 'producer-acks', 'log-compaction', 'exactly-once'] },
+    { id: 'model', title: 'How language models work', text: 'This 20-minute course goes from tokenizing text to training a network.', labs: ['tokenization-embeddings', 'attention', 'backpropagation'] },
 ];
 
 export const courseOf = (id: string): Course | undefined => courses.find(c => c.id === id);

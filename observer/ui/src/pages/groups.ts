@@ -7,10 +7,10 @@ export interface Group {
 }
 
 export const groups: readonly Group[] = [
-    { id: 'system-design', title: 'System design', text: 'Limits, detours, shares: what sits in front of a service, and what it stands on.' },
-    { id: 'distributed-systems', title: 'Distributed systems', text: 'Agreement, time and loss among processes that only have messages.' },
-    { id: 'kafka', title: 'Kafka', text: 'A log in several parts, shared by readers.' },
-    { id: 'ai', title: 'AI', text: 'The same lab, with numbers for messages.' },
+    { id: 'system-design', title: 'System design', text: 'The building blocks that keep a service fast and reliable.' },
+    { id: 'distributed-systems', title: 'Distributed systems', text: 'How processes agree, order events and survive failures using only messages.' },
+    { id: 'kafka', title: 'Kafka', text: 'A partitioned, replicated log that many consumers share.' },
+    { id: 'ai', title: 'AI', text: 'How neural networks represent text and learn.' },
 ];
 
 /** Behind them those that labs name of their own, as for a course. */

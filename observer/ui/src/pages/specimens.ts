@@ -71,32 +71,32 @@ export function drawnOf(s: Specimen, width: number, height: number): Drawn {
 const lane = (states: [number, number][], marks: Mark[] = []): Specimen => ({ lanes: [1], toMs: 100, bare: true, states: states.map(([at, state]): State => [1, at, state]), marks });
 
 export const processes: { life: Life; title: string; text: string; specimen: Specimen }[] = [
-    { life: 'running', title: 'Running', text: 'A thin ring, a thin lane.', specimen: lane([[0, lives.running]]) },
-    { life: 'running', title: 'Trying', text: 'Broken and thick: it asks to lead, joins, is half open.', specimen: lane([[0, lives.running], [30, lives.trying]]) },
-    { life: 'running', title: 'In charge', text: 'Heavy: leader, primary, coordinator, controller.', specimen: lane([[0, lives.running], [30, lives.charge]], [['move', 1, 30, 'candidate -> leader']]) },
-    { life: 'paused', title: 'Paused', text: 'SIGSTOP: dotted between two bars and a triangle.', specimen: lane([[0, lives.running], [30, lives.paused], [75, lives.running]]) },
-    { life: 'killed', title: 'Killed', text: 'A cross, a hatched gap, half a disc where it starts again.', specimen: lane([[0, lives.running], [30, lives.dead], [75, lives.running]], [['exit', 1, 30], ['start', 1, 75]]) },
-    { life: 'starting', title: 'Starting', text: 'Combed while it reads its log back.', specimen: lane([[0, lives.dead], [25, lives.starting], [70, lives.running]], [['start', 1, 25]]) },
-    { life: 'running', title: 'Timed out', text: 'An hourglass; the bracket is the silence that it ended.', specimen: lane([[0, lives.running]], [['timeout', 1, 75, '', 50]]) },
-    { life: 'running', title: 'Links cut', text: 'Of links, never of a process: a bar on your own lane.', specimen: { ...lane([]), lanes: [0], marks: [['cut', 0, 25, 'cut n1/n2'], ['heal', 0, 78, 'heal']] } },
+    { life: 'running', title: 'Running', text: 'A thin ring and a thin lane.', specimen: lane([[0, lives.running]]) },
+    { life: 'running', title: 'In transition', text: 'A thick dashed lane marks a candidate, a joining node or a half-open circuit breaker.', specimen: lane([[0, lives.running], [30, lives.trying]]) },
+    { life: 'running', title: 'Leading', text: 'A heavy lane marks a leader, primary, coordinator or controller.', specimen: lane([[0, lives.running], [30, lives.charge]], [['move', 1, 30, 'candidate -> leader']]) },
+    { life: 'paused', title: 'Paused', text: 'The lane is dotted while the process is stopped by SIGSTOP.', specimen: lane([[0, lives.running], [30, lives.paused], [75, lives.running]]) },
+    { life: 'killed', title: 'Killed', text: 'A cross marks the crash, and the lane is hatched until the node restarts.', specimen: lane([[0, lives.running], [30, lives.dead], [75, lives.running]], [['exit', 1, 30], ['start', 1, 75]]) },
+    { life: 'starting', title: 'Starting', text: 'The lane has a comb pattern while the node replays its log.', specimen: lane([[0, lives.dead], [25, lives.starting], [70, lives.running]], [['start', 1, 25]]) },
+    { life: 'running', title: 'Timed out', text: 'An hourglass marks the timeout, and a bracket spans the silence before it.', specimen: lane([[0, lives.running]], [['timeout', 1, 75, '', 50]]) },
+    { life: 'running', title: 'Partitioned', text: 'A partition affects links, not processes, so it appears as a bar on your lane.', specimen: { ...lane([]), lanes: [0], marks: [['cut', 0, 25, 'cut n1/n2'], ['heal', 0, 78, 'heal']] } },
 ];
 
-export const messageFates = ['sent', 'reply', 'refusal', 'lost', 'peer dead', 'under way', 'held'];
+export const messageFates = ['sent', 'reply', 'rejection', 'lost', 'peer down', 'in flight', 'held'];
 /** One of each: sent, answered, refused, lost, for a dead peer, under way, held. */
 export function messagesOf(name: string): Specimen {
     const all: Message[] = [[name, 1, 2, 3, 8], [`${name}Reply`, 2, 1, 17, 8], [`${name}Refused`, 2, 1, 31, 8], [name, 1, 2, 46, 8, lost], [name, 1, 2, 60, 8, fateDead], [name, 1, 2, 74, 14, underWay], [name, 1, 2, 92, 4, underWay]];
     return { lanes: [1, 2], toMs: 100, atMs: 79, bare: true, messages: all, held: 6 };
 }
 export const messageKinds = [
-    { name: 'Beat', title: 'Liveness', text: 'heartbeat, ping, probe', token: 'k-beat' }, { name: 'Get', title: 'Request', text: 'a client asks: put, get, fetch', token: 'k-request' },
-    { name: 'Append', title: 'State', text: 'entries, pages, snapshots', token: 'k-data' }, { name: 'RequestVote', title: 'Vote', text: 'may I, will you: vote, prepare', token: 'k-vote' },
-    { name: 'Commit', title: 'Decision', text: 'do it: commit, abort, assign', token: 'k-control' },
+    { name: 'Beat', title: 'Liveness', text: 'heartbeat, ping, probe', token: 'k-beat' }, { name: 'Get', title: 'Request', text: 'put, get, fetch', token: 'k-request' },
+    { name: 'Append', title: 'State', text: 'entries, pages, snapshots', token: 'k-data' }, { name: 'RequestVote', title: 'Vote', text: 'vote, prepare', token: 'k-vote' },
+    { name: 'Commit', title: 'Decision', text: 'commit, abort, assign', token: 'k-control' },
 ];
 
 const onLane = (name: string, text = ''): Specimen => ({ lanes: [1], toMs: 10, bare: true, marks: [[name, 1, 5, text]] });
 export const events: [string, Specimen][] = [
-    ['appended', onLane('append')], ['durable', onLane('durable')], ['overwritten', onLane('truncate')], ['time-out', onLane('timeout')], ['took charge', { ...onLane('move', 'candidate -> leader'), states: [[1, 5, lives.charge], [1, 5, lives.running]] }],
-    ['started', onLane('start')], ['killed', onLane('exit')], ['set or ordered', onLane('set')], ['check refuted', onLane('violation')], ['events missing', onLane('hole')],
+    ['appended', onLane('append')], ['durable', onLane('durable')], ['overwritten', onLane('truncate')], ['timeout', onLane('timeout')], ['became leader', { ...onLane('move', 'candidate -> leader'), states: [[1, 5, lives.charge], [1, 5, lives.running]] }],
+    ['started', onLane('start')], ['killed', onLane('exit')], ['setting or command', onLane('set')], ['check failed', onLane('violation')], ['events missing', onLane('hole')],
 ];
 
 /* The same traffic, ever more of it. */
@@ -110,8 +110,8 @@ function traffic(n: number, level: Level): Specimen {
     return { lanes: [1, 2, 3], toMs: 100, bare: true, level, messages, marks: [['exit', 2, 58], ['move', 3, 67, 'candidate -> leader']], states: [[1, 0, lives.running], [2, 0, lives.running], [3, 0, lives.running], [3, 67, lives.charge], [3, 67, lives.running]] };
 }
 export const levels: [string, string, Specimen][] = [
-    ['At least 6 px a message', 'Every stroke, head, mark and label.', traffic(18, 0)], ['1 to 6 px', 'Strokes without heads; marks of rank 1 and 2.', traffic(130, 1)],
-    ['Less than 1 px', 'Density on each lane, in the hue of what stands out.', traffic(3000, 2)], ['More than a million in view', 'An envelope by kind; rank 1 stays exact.', traffic(6000, 3)],
+    ['At least 6 px per message', 'Every line, arrowhead, mark and label is drawn.', traffic(18, 0)], ['1 to 6 px', 'Arrowheads and minor marks are left out.', traffic(130, 1)],
+    ['Less than 1 px', 'Each lane is shaded by its message rate, in the color of the dominant type.', traffic(3000, 2)], ['More than a million in view', 'Each lane charts its traffic by type. Major events such as crashes stay exact.', traffic(6000, 3)],
 ];
 
 const reach = (node: number, past: [number, number], future: [number, number]): MessageInitShape<typeof ReachSchema> =>

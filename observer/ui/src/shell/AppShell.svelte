@@ -18,7 +18,7 @@
         session: Session; crumbs: Crumb[]; page: string; onkeys: () => void; children: Snippet;
     } = $props();
     const doors = [
-        { page: 'catalogue', text: 'Catalogue', href: routeText({ page: 'catalogue' }) },
+        { page: 'catalogue', text: 'Catalog', href: routeText({ page: 'catalogue' }) },
         { page: 'choose', text: 'Sandbox', href: routeText({ page: 'choose' }) },
         { page: 'recordings', text: 'Recordings', href: routeText({ page: 'recordings' }) },
         { page: 'notebook', text: 'Notebook', href: routeText({ page: 'notebook' }) },
@@ -34,9 +34,9 @@
     const alive = $derived(session.recorded ? recorded : `${running < all ? `${running} of ` : ''}${many(all, session.run?.simulated ? 'node' : 'process', session.run?.simulated ? 'nodes' : 'processes')}${where}`);
 </script>
 
-<a class="skip" href="#main">To the content</a>
+<a class="skip" href="#main">Skip to content</a>
 <header class="topbar">
-    <svelte:element this={session.carried ? 'span' : 'a'} class="brand" href={session.carried ? undefined : routeText({ page: 'catalogue' })} role={session.carried ? 'img' : undefined} aria-label={session.carried ? 'Orrery' : 'Orrery: catalogue'}>
+    <svelte:element this={session.carried ? 'span' : 'a'} class="brand" href={session.carried ? undefined : routeText({ page: 'catalogue' })} role={session.carried ? 'img' : undefined} aria-label={session.carried ? 'Orrery' : 'Orrery: catalog'}>
         <svg viewBox="0 0 24 24" fill="none" aria-hidden="true"><circle cx="12" cy="12" r="2.6" fill="currentColor" /><circle cx="12" cy="12" r="6" stroke="currentColor" /><circle cx="12" cy="12" r="10.4" stroke="currentColor" /><circle cx="16.3" cy="7.8" r="1.7" fill="currentColor" /><circle class="planet" cx="4" cy="18.4" r="2.5" /></svg>
         <span class="only-desk">Orrery</span>
     </svelte:element>
@@ -55,27 +55,27 @@
         {#if session.run}
             <span class="run only-desk"><span class="livedot"><Icon name="live" /></span>
                 {alive} <span class="detail"><span class="qq">·</span> run <span class="mono">{session.run.name}</span>{#if !here}{' '}<span class="qq">·</span> seed <span class="mono">{session.run.seed}</span>{/if}{session.run.linkedNs ? ' · from a link' : ''}</span></span>
-            {#if here}<button class="b ghost only-desk" type="button" title="What that means, and what real processes add" onclick={() => (explaining = true)}>Simulated, seed {here.seed}</button>{/if}
+            {#if here}<button class="b ghost only-desk" type="button" title="How a simulation differs from real processes" onclick={() => (explaining = true)}>Simulated, seed {here.seed}</button>{/if}
             {#if !session.carried && !session.ended}<button class="b ghost only-desk" type="button" title={typed.program('export')} onclick={() => (exporting = session.run?.name ?? '')}>Export</button>{/if}
             {#if !session.carried && !session.ended}<button class="b ghost" class:only-desk={!inTab} type="button" title={typed.program('share')} aria-label="Share" onclick={() => (sharing = session.run?.name ?? '')}><span class="only-phone"><Icon name="share" /></span><span class="only-desk">Share</span></button>{/if}
             {#if !session.recorded && !session.carried && !session.ended}<button class="b ghost" type="button" title={typed.program('end')} aria-label="End this run" onclick={() => session.endRun()}><span class="only-phone"><Icon name="stop" /></span><span class="only-desk">End this run</span></button>{/if}
         {:else if session.line === 'open' && inTab}
             <span class="run only-desk">Orrery {session.version} <span class="qq">·</span> simulated, in this tab</span>
         {:else if session.line === 'open' && !session.carried}
-            <span class="run only-desk">observer {session.version} <span class="qq">·</span> {session.runs.length === 1 ? '1 run is on' : `${session.runs.length || 'no'} runs are on`}</span>
+            <span class="run only-desk">observer {session.version} <span class="qq">·</span> {session.runs.length === 1 ? '1 active run' : `${session.runs.length || 'no'} active runs`}</span>
         {/if}
         <button class="b ghost" type="button" onclick={() => themes.toggle()} aria-label={`Switch theme, ${keys.label('theme')}: ${themes.choice}`} title={`Theme: ${themes.choice}`}><Icon name="theme" /><span class="only-desk"><Key of="theme" /></span></button>
-        <button class="b ghost only-desk" type="button" onclick={onkeys}>Keys <Key of="keys" /></button>
+        <button class="b ghost only-desk" type="button" onclick={onkeys}>Shortcuts <Key of="keys" /></button>
     </div>
 </header>
 {#if session.line === 'gone'}
-    <p class="banner bad" role="alert">The observer is gone. What is shown is the last that it told; the page joins again when it is back.</p>
+    <p class="banner bad" role="alert">The connection to the observer was lost. This page shows the last known state and will reconnect automatically.</p>
 {/if}
 {#if session.unkept}
     <p class="banner" role="status">{session.unkept}</p>
 {/if}
 {#if session.ended}
-    <p class="banner" role="status">{session.ended} What is shown stays; to begin anew, go to the <a class="lnk" href={routeText({ page: 'catalogue' })}>catalogue</a>.</p>
+    <p class="banner" role="status">{session.ended} You can still look at it here. To start a new run, go to the <a class="lnk" href={routeText({ page: 'catalogue' })}>catalog</a>.</p>
 {/if}
 {@render children()}
 {#if exporting && session.run?.name === exporting}<ExportSheet {session} name={exporting} onclose={() => (exporting = '')} />{/if}

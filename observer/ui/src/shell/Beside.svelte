@@ -30,14 +30,14 @@
     });
 </script>
 
-<section class="stage panel other" aria-label={`Stage of ${session.run?.name ?? ''}, as it was`}>
-    <h2 class="which">As it was <span class="qq">{session.run?.name}{session.ended ? ', which is over' : ''}</span></h2>
+<section class="stage panel other" aria-label={`Stage of the original run, ${session.run?.name ?? ''}`}>
+    <h2 class="which">Original <span class="qq">{session.run?.name}{session.ended ? ' (ended)' : ''}</span></h2>
     {#if staged.view && state !== undefined}
         {@const View = staged.view}
         <View {state} at={looking.at} live={false} {target} nameOf={n => session.nameOf(n)} onjump={onselect} {onpick} />
     {/if}
 </section>
 <div class="timebox other">
-    <Timeline {session} {looking} {paper} {lanes} held={nothing} {upright} {parts} title={`As it was: ${session.run?.name ?? ''}`}
+    <Timeline {session} {looking} {paper} {lanes} held={nothing} {upright} {parts} title={`Original: ${session.run?.name ?? ''}`}
         curveName={staged.curves?.name ?? ''} curveTurn={staged.turn} curvesAt={times => staged.curvesAt(times)} {onselect} />
 </div>

@@ -4,17 +4,17 @@
 
     let { items, recorded, title = 'Checks', onjump }: { items: CheckState[]; recorded: boolean; title?: string; onjump: (ordinal: number) => void } = $props();
     const proven = $derived(items.filter(c => c.result === CheckResult.CHECK_PROVEN).length);
-    const words = ['open', 'proven', 'refuted', 'unknown: events are missing'];
+    const words = ['not tested', 'passed', 'failed', 'inconclusive'];
     const classes = ['wait', 'ok', 'bad', 'wait'];
 </script>
 
 <div class="checksbox">
-    <h2 class="sec">{title} <span class="q">{proven} of {items.length} proven</span></h2>
+    <h2 class="sec">{title} <span class="q">{proven} of {items.length} passed</span></h2>
     <ul class="checks">
         {#each items as check (check.text)}
             <li class={classes[check.result]}>
                 <svg class="ck" viewBox="0 0 14 14" aria-hidden="true"><circle class="d" cx="7" cy="7" r="6" /><path class="v" d="M3.8 7.3l2.2 2.2 4.2-4.6" /><path class="n" d="M4.4 4.4l5.2 5.2m0-5.2l-5.2 5.2" /></svg>
-                <span>{#if check.goal}<span class="goal">{recorded ? 'to try yourself:' : 'your turn:'}</span>{" "}{/if}{check.text}<span class="sr">: {words[check.result]}</span></span>
+                <span>{#if check.goal}<span class="goal">{recorded ? 'Try it yourself:' : 'Your turn:'}</span>{" "}{/if}{check.text}<span class="sr">: {words[check.result]}</span></span>
                 {#if check.events.length > 0 || check.sentence}
                     <span class="proof">{#each check.events.slice(0, 6) as id (id)}<EventLink id={Number(id)} {onjump} />{/each}{check.sentence}</span>
                 {/if}

@@ -43,8 +43,8 @@
 
 <section class="ctl" aria-label="Cluster controls" bind:clientWidth={stripWide}>
     <span class="deeds" bind:clientWidth={deedsWide}>
-        <label class="who"><span class="sr">Which node</span>
-            <select value={target} onchange={e => ontarget(Number(e.currentTarget.value))} title="1 to 9 pick a node">
+        <label class="who"><span class="sr">Target node</span>
+            <select value={target} onchange={e => ontarget(Number(e.currentTarget.value))} title="Press 1 to 9 to select a node">
                 {#each nodes as n (n.node)}<option value={n.node}>{n.name || `n${n.node}`}</option>{/each}
             </select>
         </label>

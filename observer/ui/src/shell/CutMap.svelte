@@ -68,8 +68,8 @@
 </script>
 
 <section class="cutmap" aria-label="Cut links">
-    <p class="hint"><b>Draw over links to cut them.</b> A tap cuts one, or heals it. <button class="b" type="button" onclick={() => onact('heal')}><Icon name="heal" /> Heal all</button> <button class="b" type="button" onclick={onclose}>Done <kbd>Esc</kbd></button></p>
-    {#if nodes.length > nodesMost}<p class="qq">The first {nodesMost} of {nodes.length} nodes; <code>{typed.line('cut n1,n2/n3')}</code> reaches the others.</p>{/if}
+    <p class="hint"><b>Drag across links to cut them.</b> Tap a link to cut or heal it. <button class="b" type="button" onclick={() => onact('heal')}><Icon name="heal" /> Heal all</button> <button class="b" type="button" onclick={onclose}>Done <kbd>Esc</kbd></button></p>
+    {#if nodes.length > nodesMost}<p class="qq">Only the first {nodesMost} of {nodes.length} nodes are shown. Use a command such as <code>{typed.line('cut n1,n2/n3')}</code> for the others.</p>{/if}
     <!-- svelte-ignore a11y_no_noninteractive_element_interactions -- each node is a button, for the keyboard -->
     <svg bind:this={svg} viewBox={`0 0 ${width} ${height}`} role="group" aria-label="Links between nodes" onpointerdown={down} onpointermove={move} onpointerup={up} onpointercancel={() => (path = [])}>
         {#each links as l (l.pair.join())}
@@ -78,7 +78,7 @@
             {#if cut}<path class="xx" d={`M${(l.a.x + l.b.x) / 2 - 4} ${(l.a.y + l.b.y) / 2 - 4}l8 8m0-8l-8 8`} />{/if}
         {/each}
         {#each [...places] as [node, p] (node)}
-            <g class="cutnode" class:chosen={chosen === node} role="button" tabindex="0" aria-pressed={chosen === node} aria-label={`Link of ${nameOf(node)}: choose a second node to cut or heal`} onkeydown={e => key(e, node)}><circle cx={p.x} cy={p.y} r="17" /><text x={p.x} y={p.y + 4.5}>{nameOf(node).length > 5 ? `${nameOf(node).slice(0, 4)}…` : nameOf(node)}</text></g>
+            <g class="cutnode" class:chosen={chosen === node} role="button" tabindex="0" aria-pressed={chosen === node} aria-label={`${nameOf(node)}: select two nodes to cut or heal the link between them`} onkeydown={e => key(e, node)}><circle cx={p.x} cy={p.y} r="17" /><text x={p.x} y={p.y + 4.5}>{nameOf(node).length > 5 ? `${nameOf(node).slice(0, 4)}…` : nameOf(node)}</text></g>
         {/each}
         {#if path.length > 1}<polyline class="stroke" points={points(path)} />{/if}
     </svg>

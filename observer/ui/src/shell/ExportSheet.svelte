@@ -19,7 +19,7 @@
 
     async function make(what: Export): Promise<void> {
         if (making) return;
-        [making, bad, said] = [true, false, 'It is being made.'];
+        [making, bad, said] = [true, false, 'Exporting…'];
         try {
             const { file, sentence } = await exported((q, isLast) => session.askAll(q, isLast), recording, what.to, size => (said = `${bytes(size)} so far`));
             download(file, `${name}.${what.ending}`);
@@ -38,7 +38,7 @@
             <button class="b" type="button" aria-disabled={making} title={typed.program(`export ${recording || 'FILE'} --to ${what.to}`)} onclick={() => void make(what)}>{what.title}</button><span>{what.text}</span>
         {/each}
     </div>
-    <p class="said" class:badtext={bad} role="status">{said || 'Of a run that is on: what it has recorded so far.'}</p>
+    <p class="said" class:badtext={bad} role="status">{said || 'If the run is still in progress, the export contains what has been recorded so far.'}</p>
     <form method="dialog"><button class="b">Close <kbd>Esc</kbd></button></form>
 </dialog>
 

@@ -28,9 +28,9 @@
 
 <dialog bind:this={dialog} class="keys forksheet" aria-labelledby="forktitle" {onclose}>
     <form onsubmit={begin}>
-        <h2 id="forktitle">{#if was}Instead of {eventName(mine.event ?? 0)}, <span class="mono">{was}</span>{:else}Fork at {mine.event ? eventName(mine.event) : `${instant((mine.at ?? 0) * 1e9)} s`}{/if}</h2>
-        <p class="say">A second run lives the same past, to the bit. From here on it has a future of its own, beside this one.</p>
-        <label for="forkact">What is done here <span class="qq">nothing, if it is left empty</span></label>
+        <h2 id="forktitle">{#if was}Replace {eventName(mine.event ?? 0)}, <span class="mono">{was}</span>{:else}Fork at {mine.event ? eventName(mine.event) : `${instant((mine.at ?? 0) * 1e9)} s`}{/if}</h2>
+        <p class="say">A fork replays this run exactly up to this point and then continues independently. The two runs are shown side by side.</p>
+        <label for="forkact">Command to run at this point <span class="qq">(optional)</span></label>
         <!-- svelte-ignore a11y_autofocus -- it is what the dialog asks for -->
         <input id="forkact" class="mono" list="forkideas" bind:value={act} placeholder="kill n1" maxlength="400" autocomplete="off" spellcheck="false" autofocus />
         <datalist id="forkideas">{#each ideas as line (line)}<option value={line}></option>{/each}</datalist>

@@ -54,7 +54,7 @@
 
 <aside class="insp panel" class:open id="inspector" aria-label="Inspector">
     <div class="tabs">
-        <div class="tabrow" role="tablist" aria-label="What is inspected">
+        <div class="tabrow" role="tablist" aria-label="Inspector tabs">
             {#each tabs as t (t)}
                 <button role="tab" id={`tab-${t}`} type="button" aria-selected={shown === t} tabindex={shown === t ? 0 : -1} onclick={() => ontab(t)} onkeydown={arrow}>{names[t]}</button>
             {/each}
@@ -66,35 +66,35 @@
         {#if shown === 'event' && chosen}
             {@const h = chosen.happening}
             <h2><span>{headline(h, nameOf)}</span> <span class="mono">{eventName(h.ordinal)}</span></h2>
-            <p class="lead">{h.node > 0 || h.body === 'operator' ? nameOf(h.node) : h.body === 'hole' || h.body === 'offset' ? 'told by the observer' : session.run?.simulated ? 'told by the simulator' : 'told by the operating system'}, at {instant(h.ns)} s</p>
+            <p class="lead">{h.node > 0 || h.body === 'operator' ? nameOf(h.node) : h.body === 'hole' || h.body === 'offset' ? 'reported by the observer' : session.run?.simulated ? 'reported by the simulator' : 'reported by the operating system'}, at {instant(h.ns)} s</p>
             <Reasons {session} event={h.ordinal} {onjump} />
             <dl class="kv">
                 {#each fieldsOf(h, own, nameOf) as f (f.name)}<dt>{f.name}</dt><dd>{f.value}</dd>{/each}
-                {#if h.lamport}<dt>lamport</dt><dd>{h.lamport}</dd>{/if}
-                {#if h.node > 0}<dt>life</dt><dd>{h.boot}</dd>{/if}
-                {#if h.cause || h.previous}<dt>because</dt><dd><EventLink id={h.cause || h.previous} {onjump} /> <span class="q">{chosen.because ? `${headline(chosen.because, nameOf)}, ${latencyWords(h.ns - chosen.because.ns, chosen.bound)} before` : h.cause ? 'what was sent' : 'the step before'}</span></dd>{/if}
+                {#if h.lamport}<dt>Lamport time</dt><dd>{h.lamport}</dd>{/if}
+                {#if h.node > 0}<dt>incarnation</dt><dd>{h.boot}</dd>{/if}
+                {#if h.cause || h.previous}<dt>caused by</dt><dd><EventLink id={h.cause || h.previous} {onjump} /> <span class="q">{chosen.because ? `${headline(chosen.because, nameOf)}, ${latencyWords(h.ns - chosen.because.ns, chosen.bound)} earlier` : h.cause ? 'the send event' : 'the previous event'}</span></dd>{/if}
                 {#if leads.length > 0}<dt>leads to</dt><dd class="evs">{#each leads.slice(0, 5) as id (id)}<EventLink {id} {onjump} />{/each}{#if leads.length > 5}<span class="q">and {leads.length - 5} more</span>{/if}</dd>{/if}
-                {#if chosen.past || chosen.future}<dt>causes</dt><dd>{chosen.past} <span class="q">before,</span> {chosen.future} <span class="q">after</span></dd>{/if}
+                {#if chosen.past || chosen.future}<dt>related events</dt><dd>{chosen.past} <span class="q">before,</span> {chosen.future} <span class="q">after</span></dd>{/if}
             </dl>
-            <p class="sub"><span>As recorded</span><span>protobuf text</span></p>
+            <p class="sub"><span>Raw event</span><span>protobuf text</span></p>
             <pre class="code">{raw}</pre>
         {:else if shown === 'event'}
-            <p class="lead">Click a message or a mark on the timeline, or a link like <span class="mono">e12</span>: what it is, what led to it and what it led to stands here.</p>
+            <p class="lead">Click a message or mark on the timeline, or an event link such as <span class="mono">e12</span>, to see its details, causes and effects.</p>
         {:else if shown === 'link' && ends}
             {@const f = linkFigures(strokesOf(scene(), ends[0], ends[1]))}
             <h2>{link}</h2>
-            <p class="lead">what the timeline has in view of it</p>
+            <p class="lead">Messages on this link in the visible part of the timeline</p>
             <dl class="kv">
                 <dt>sent</dt><dd>{f.sent}</dd><dt>received</dt><dd>{f.received}</dd>
-                <dt>lost</dt><dd class:badtext={f.lost > 0}>{f.lost}{f.sent > 0 ? `, ${((100 * f.lost) / f.sent).toFixed(0)} %` : ''}</dd>
+                <dt>lost</dt><dd class:badtext={f.lost > 0}>{f.lost}{f.sent > 0 ? `, ${((100 * f.lost) / f.sent).toFixed(0)}%` : ''}</dd>
                 {#if f.received > 0}<dt>latency</dt><dd>{duration(f.median)} <span class="q">median</span></dd><dt>p99</dt><dd>{duration(f.p99)}</dd>{/if}
             </dl>
         {:else if node}
             <NodeCard {node} flaws={session.flaws.get(node.node) ?? []} />
         {/if}
         {#if line && typed.inShell}
-            <p class="sub"><span>As command line</span><span><Key of="copy" /> copies</span></p>
-            <div class="cli"><span>orrery {line}</span><button class="cp" type="button" aria-label="Copy the command line" onclick={() => oncopy(`orrery ${line}`)}><Icon name="copy" /></button></div>
+            <p class="sub"><span>Equivalent command</span><span><Key of="copy" /> to copy</span></p>
+            <div class="cli"><span>orrery {line}</span><button class="cp" type="button" aria-label="Copy the command" onclick={() => oncopy(`orrery ${line}`)}><Icon name="copy" /></button></div>
         {/if}
     </div>
 </aside>

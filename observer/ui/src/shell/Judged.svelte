@@ -11,9 +11,9 @@
     const untested = $derived((judgement?.checks ?? []).filter(c => c.result === CheckResult.CHECK_OPEN).length);
 </script>
 
-<section class="judged" aria-label="Judgement" aria-busy={!judgement && !trouble}>
-    {#if judgement && items.length > 0}<Checks title="Judged, as a whole" {items} recorded {onjump} />{/if}
-    {#if judgement && untested > 0}<p class="qq">{items.length > 0 ? many(untested, 'more promise') : 'No promise'} {items.length > 0 && untested === 1 ? 'was' : 'were'} not put to the test by what happened.</p>
-    {:else if trouble}<p class="qq">Not judged: {trouble}</p>
-    {:else if !judgement}<p class="qq" role="status">Judging what happened.</p>{/if}
+<section class="judged" aria-label="Check results" aria-busy={!judgement && !trouble}>
+    {#if judgement && items.length > 0}<Checks title="Checks of the whole run" {items} recorded {onjump} />{/if}
+    {#if judgement && untested > 0}<p class="qq">{items.length > 0 ? `${many(untested, 'other guarantee was', 'other guarantees were')} not tested` : 'No guarantees were tested'} in this run.</p>
+    {:else if trouble}<p class="qq">The run could not be checked: {trouble}</p>
+    {:else if !judgement}<p class="qq" role="status">Checking the run…</p>{/if}
 </section>

@@ -9,13 +9,13 @@
     let changing = $state<Deed | undefined>();
     let said = $state('');
     const shown = $derived(allDeeds.filter(deed => (!carried || !liveDeeds.has(deed)) && (typed.inShell || deed !== 'copy')));
-    const fixed: [string, string][] = [['1 … 9', 'pick a node'], ['A … D', 'answer an open question'], ['I, W', 'in a walk: the instrument; why it happened'], ['Esc', 'let go of what is selected, close']];
+    const fixed: [string, string][] = [['1 … 9', 'Select a node'], ['A … D', 'Answer a question'], ['I, W', 'In a walkthrough: explore (I) or ask why (W)'], ['Esc', 'Clear the selection or close']];
     const changed = $derived(allDeeds.some(deed => keys.bound[deed] !== usualKeys[deed]));
     onMount(() => dialog.showModal());
 
     function change(deed: Deed): void {
         changing = changing === deed ? undefined : deed;
-        said = changing ? `Press the key for “${deeds[deed][1]}”.` : '';
+        said = changing ? `Press the new key for “${deeds[deed][1]}”.` : '';
     }
     function pressed(event: KeyboardEvent): void {
         if (!changing || ['Tab', 'Shift', 'Control', 'Alt', 'Meta'].includes(event.key)) return;
@@ -31,14 +31,14 @@
     }
 </script>
 
-<dialog bind:this={dialog} class="keys" aria-label="Keys" {onclose} onkeydowncapture={pressed} oncancel={event => { if (changing) event.preventDefault(); changing = undefined; }}>
-    <h2>Keys</h2>
+<dialog bind:this={dialog} class="keys" aria-label="Keyboard shortcuts" {onclose} onkeydowncapture={pressed} oncancel={event => { if (changing) event.preventDefault(); changing = undefined; }}>
+    <h2>Keyboard shortcuts</h2>
     <ul>
         {#each shown as deed (deed)}
-            <li><button type="button" aria-pressed={changing === deed} title="Give it another key" onclick={() => change(deed)}><kbd>{changing === deed ? '…' : keys.label(deed)}</kbd><span>{deeds[deed][1]}</span></button></li>
+            <li><button type="button" aria-pressed={changing === deed} title="Change this shortcut" onclick={() => change(deed)}><kbd>{changing === deed ? '…' : keys.label(deed)}</kbd><span>{deeds[deed][1]}</span></button></li>
         {/each}
         {#each fixed as [key, what] (key)}<li><kbd>{key}</kbd><span>{what}</span></li>{/each}
     </ul>
-    <p class="said" role="status">{said || 'To give a line another key, pick it.'}</p>
-    <form method="dialog"><button class="b">Close <kbd>Esc</kbd></button>{#if changed}<button class="b" type="button" onclick={() => keys.asUsual()}>As usual</button>{/if}</form>
+    <p class="said" role="status">{said || 'Select a shortcut to change its key.'}</p>
+    <form method="dialog"><button class="b">Close <kbd>Esc</kbd></button>{#if changed}<button class="b" type="button" onclick={() => keys.asUsual()}>Restore defaults</button>{/if}</form>
 </dialog>

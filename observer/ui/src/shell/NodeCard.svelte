@@ -5,15 +5,15 @@
     import Icon from './Icon.svelte';
     let { node, flaws = [] }: { node: NodeStatus; flaws?: string[] } = $props();
     const rows = $derived<[string, string | number | bigint][]>([
-        ['process', node.pid], ['host', node.host ? `${node.host} (${node.address})` : ''], ['udp', node.udpPort], ['tcp', node.tcpPort], ['events', node.events], ['lost events', node.lost],
-        ['clock', node.clockKnown && !node.oneClock ? `its own, known to ±${duration(Number(node.clockBoundNs))}` : ''],
+        ['process ID', node.pid], ['host', node.host ? `${node.host} (${node.address})` : ''], ['UDP port', node.udpPort], ['TCP port', node.tcpPort], ['events', node.events], ['lost events', node.lost],
+        ['clock', node.clockKnown && !node.oneClock ? `independent, offset known to ±${duration(Number(node.clockBoundNs))}` : ''],
     ]);
 </script>
 
-<h2><span class="long">{node.name}</span> <span class="mono">life {node.boot}</span></h2>
+<h2><span class="long">{node.name}</span> <span class="mono">incarnation {node.boot}</span></h2>
 <p class="lead">{node.state}{node.faults.length > 0 ? `; ${node.faults.join(', ')}` : ''}</p>
-{#if flaws.length > 0}<p class="flawed"><Icon name="warn" /> {flaws.length === 1 ? 'A flaw is on' : 'Flaws are on'}: {flaws.join(', ')}</p>{/if}
+{#if flaws.length > 0}<p class="flawed"><Icon name="warn" /> {flaws.length === 1 ? 'Injected bug' : 'Injected bugs'}: {flaws.join(', ')}</p>{/if}
 <dl class="kv">{#each rows.filter(([, value]) => value !== '' && value !== 0 && value !== 0n) as [name, value] (name)}<dt>{name}</dt><dd>{value}</dd>{/each}</dl>
-{#if node.clientLine}<p class="sub"><span>Ask it yourself</span></p><button class="ev" type="button" title="Copy this line" onclick={() => void copyLine(node.clientLine)}>{node.clientLine}</button>{/if}
-{#if node.beliefs.length > 0}<p class="sub"><span>What the others hold of it</span></p><ul class="beliefs">{#each node.beliefs as belief (belief)}<li>{belief}</li>{/each}</ul>{/if}
-{#if node.words}<p class="sub"><span>Its last words</span></p><pre class="code">{node.words}</pre>{/if}
+{#if node.clientLine}<p class="sub"><span>Connect a client</span></p><button class="ev" type="button" title="Copy this command" onclick={() => void copyLine(node.clientLine)}>{node.clientLine}</button>{/if}
+{#if node.beliefs.length > 0}<p class="sub"><span>How other nodes see it</span></p><ul class="beliefs">{#each node.beliefs as belief (belief)}<li>{belief}</li>{/each}</ul>{/if}
+{#if node.words}<p class="sub"><span>Last output</span></p><pre class="code">{node.words}</pre>{/if}

@@ -26,7 +26,7 @@
     const paused = $derived(its?.phase === BeatPhase.BEAT_PAUSED || its?.phase === BeatPhase.BEAT_FAILED);
     const ended = $derived(its?.phase === BeatPhase.BEAT_ENDED);
     const over = $derived(ended || (paused && (its?.beats.every(b => b.done) ?? false))); // read again, after its end
-    const phases = ['', 'waiting for its events', 'read on', 'paused', 'your prediction', 'the walkthrough is over', 'it stopped here'];
+    const phases = ['', 'waiting for events', 'time to read', 'paused', 'your prediction', 'finished', 'stopped'];
     /* The newest exercise that is under way, else the last that was measured. */
     const current = $derived.by(() => {
         const all = its?.exercises ?? [];
@@ -45,7 +45,7 @@
 
 <aside class="rail" class:asking={under} aria-label="Walkthrough">
     <div class="head" class:long={lab.title.length > 20}><h1>{lab.title}</h1><p class="obj">{lab.question}</p>
-        {#if onwalk}<button class="b back" type="button" onclick={onwalk}><Icon name="prev" /> Back to the walk</button>{/if}</div>
+        {#if onwalk}<button class="b back" type="button" onclick={onwalk}><Icon name="prev" /> Back to the walkthrough</button>{/if}</div>
     <div class="walk">
         <span class="t">{clock(starts[Math.max(0, beat - 1)] ?? 0)}</span>
         <div class="ticks" style:grid-template-columns={lab.beats.map(b => `${Math.max(1, b.seconds)}fr`).join(' ')}>
@@ -56,8 +56,8 @@
     <div class="walkbar">
         <button class="b" type="button" onclick={() => ongo(Math.max(1, beat - 1))} disabled={beat <= 1} aria-label={`Previous step, ${keys.label('back')}`}><Icon name="prev" /><Key of="back" /></button>
         {#if recorded}<button class="b pri" type="button" onclick={onpause}><Icon name={playing ? 'pause' : 'resume'} /> {playing ? 'Pause' : 'Play'}</button>
-        {:else if over}<button class="b pri" type="button" onclick={onagain}><Icon name="again" /> Walk again</button>
-        {:else}<button class="b" type="button" onclick={onpause}><Icon name={paused ? 'resume' : 'pause'} /> {paused ? 'Go on' : 'Pause'}</button>{/if}
+        {:else if over}<button class="b pri" type="button" onclick={onagain}><Icon name="again" /> Start over</button>
+        {:else}<button class="b" type="button" onclick={onpause}><Icon name={paused ? 'resume' : 'pause'} /> {paused ? 'Continue' : 'Pause'}</button>{/if}
         <button class="b" type="button" onclick={() => ongo(beat + 1)} disabled={beat >= lab.beats.length} aria-label={`Next step, ${keys.label('on')}`}><Key of="on" /><Icon name="next" /></button>
         <span class="phase" aria-live="polite">{its ? phases[its.phase] : 'starting'}</span>
     </div>
@@ -73,8 +73,8 @@
     <div class="caption" aria-live="polite">
         {#if its?.failed}<p class="badtext">{its.failed}</p>
         {:else if its && its.caption.length > 0}<p><Caption parts={its.caption} {onjump} /></p>
-        {:else if its?.waiting || !its?.beat}<p class="qq">{its?.waiting || 'The nodes are being started.'}</p>{/if}
-        {#if its?.phase === BeatPhase.BEAT_WAITING && its.waiting && !under}<p class="waits">It waits for <CommandWords line={its.waiting} /></p>{/if}
+        {:else if its?.waiting || !its?.beat}<p class="qq">{its?.waiting || 'Starting the nodes…'}</p>{/if}
+        {#if its?.phase === BeatPhase.BEAT_WAITING && its.waiting && !under}<p class="waits">Waiting for <CommandWords line={its.waiting} /></p>{/if}
     </div>
     {#if current >= 0 && its}
         {@const exercise = lab.exercises[current]}
@@ -85,7 +85,7 @@
                     <Predict {exercise} {state} index={current} of={lab.exercises.length} {recorded} waiting={its.waiting} onlock={c => onlock(current, c)} onnumber={v => onnumber(current, v)} {onjump} />
                 {/key}
                 {#each answered as { e, i } (i)}
-                    <details class="past"><summary>Prediction {i + 1}: {e.state === AnswerState.ANSWER_MEASURED ? 'measured' : 'not measured'}</summary>
+                    <details class="past"><summary>Prediction {i + 1}: {e.state === AnswerState.ANSWER_MEASURED ? 'see the result' : 'no result'}</summary>
                         {#if lab.exercises[i]}<Predict exercise={lab.exercises[i]} state={e} index={i} of={lab.exercises.length} {recorded} onlock={() => undefined} onnumber={() => undefined} {onjump} />{/if}
                     </details>
                 {/each}

@@ -19,14 +19,14 @@
     });
 
     async function copy(what: string, text: string): Promise<void> {
-        said = (await copyLine(text)) ? `${what} copied: ${text.length} letters.` : 'This browser lets nobody copy: select it by hand.';
+        said = (await copyLine(text)) ? `${what} copied: ${text.length} characters.` : 'The browser blocked access to the clipboard. Select the text and copy it yourself.';
     }
 </script>
 
 <dialog bind:this={dialog} class="keys" aria-labelledby="sharetitle" {onclose}>
     <h2 id="sharetitle">Share <span class="mono">{name}</span></h2>
     {#if link}
-        <p>Whoever opens it sees this very run, to the bit, and can go on from here.</p>
+        <p>Anyone who opens this link sees an exact replay of this run and can continue from this point.</p>
         <div class="ways">
             {#each ways(link, look, inTab, location.href) as way (way.name)}
                 <button class="b" type="button" onclick={() => void copy(way.name, way.text)}>Copy</button>

@@ -9,8 +9,8 @@
 </script>
 
 <dialog bind:this={dialog} class="keys" aria-labelledby="simulatedtitle" {onclose}>
-    <h2 id="simulatedtitle">Simulated, in this tab</h2>
-    <p>Your browser computes each step as you watch, and sends nothing anywhere. All chance comes from one number, the seed <span class="mono">{seed}</span>. The same seed and the same commands give the same run.</p>
+    <h2 id="simulatedtitle">Simulated in this tab</h2>
+    <p>Your browser computes each step as you watch and does not send any data. All randomness comes from the seed <span class="mono">{seed}</span>. The same seed and the same commands always produce the same run.</p>
     <Installed />
     <form method="dialog"><button class="b">Close <kbd>Esc</kbd></button></form>
 </dialog>

@@ -28,7 +28,7 @@
     <span class="lb">{label}</span>
     {#if choices.length > 0}
         <select value={chosen} onchange={e => choose(e.currentTarget)} onfocus={() => onhover(now)} onblur={() => onhover('')}>
-            {#if !chosen}<option value="">choose …</option>{/if}
+            {#if !chosen}<option value="">Choose…</option>{/if}
             {#each choices as choice (choice)}<option value={choice}>{choice}</option>{/each}
         </select>
     {:else}

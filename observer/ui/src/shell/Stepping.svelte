@@ -33,28 +33,28 @@
         else asked.delete(send);
     }
     const deeds = [
-        { icon: 'resume', title: 'Deliver', how: '' }, { icon: 'kill', title: 'Lose', how: '--drop' }, { icon: 'copy', title: 'Deliver twice', how: '--duplicate' },
+        { icon: 'resume', title: 'Deliver', how: '' }, { icon: 'kill', title: 'Drop', how: '--drop' }, { icon: 'copy', title: 'Deliver twice', how: '--duplicate' },
     ] as const;
     const nameFor = (m: HeldMessage): string => m.kind || (names[m.send] ?? '');
     const title = (m: HeldMessage): string => `${nameFor(m) || 'message'} from ${nameOf(m.from)} to ${nameOf(m.to)}`;
 </script>
 
 <button class="b" type="button" title={typed.line(line)} onpointerenter={() => onhover(line)} onfocus={() => onhover(line)}
-    onpointerleave={() => onhover('')} onblur={() => onhover('')} onclick={() => onact(line)}><Icon name={on ? 'resume' : 'lock'} /> {on ? 'Let all go' : 'Hold messages'} <Key of="hold" /></button>
+    onpointerleave={() => onhover('')} onblur={() => onhover('')} onclick={() => onact(line)}><Icon name={on ? 'resume' : 'lock'} /> {on ? 'Release all' : 'Hold messages'} <Key of="hold" /></button>
 {#if on || holding.messages.length > 0}
     <button class="b" type="button" aria-expanded={open} aria-controls="held" onclick={() => (open = !open)}>{holding.messages.length + untold} held</button>
     {#if open}
-        <section class="heldsheet" id="held" aria-label="Messages that are held back">
+        <section class="heldsheet" id="held" aria-label="Held messages">
             <header><h2>{many(holding.messages.length, 'message')} held</h2>
                 <button class="b pri" type="button" title={typed.line('deliver')} disabled={!live || !hasNext(holding, simulated)} onclick={() => onact('deliver')}><Icon name="next" /> Next message <Key of="next" /></button></header>
             {#if only && kinds.length > 1}
-                <details open={only.length > 0}><summary>{only.length > 0 ? `Only ${only.join(', ')}` : 'Hold only some kinds'}</summary>
+                <details open={only.length > 0}><summary>{only.length > 0 ? `Only ${only.join(', ')}` : 'Hold only certain types'}</summary>
                     <div class="kinds">{#each kinds as kind (kind)}{@const what = kindLine(current, kind)}
                         <label title={typed.line(what)}><input type="checkbox" checked={only.includes(kind)} disabled={!live} onchange={() => onact(what)} /> {kind}</label>{/each}</div>
                 </details>
             {/if}
-            {#if !live}<p class="qq">As it was there. Go back to live to let one go.</p>
-            {:else if only && holding.messages.length > 0}<p class="qq">Time stands still until they are delivered.</p>{/if}
+            {#if !live}<p class="qq">You are viewing the past. Return to live to deliver a message.</p>
+            {:else if only && holding.messages.length > 0}<p class="qq">Time is paused until these messages are delivered.</p>{/if}
             <!-- svelte-ignore a11y_no_noninteractive_tabindex -- it scrolls, so the keyboard must reach it -->
             <ol tabindex="0" aria-label="Held messages, oldest first">
                 {#each shown as m (`${m.event} ${m.to}`)}
@@ -65,10 +65,10 @@
                         <span class="seg">{#each deeds as d (d.how)}{@const what = deliverLine(m, nameOf, d.how)}
                             <button class="b sq" type="button" disabled={!live} aria-label={`${d.title}: ${title(m)}`} title={`${d.title}: ${typed.line(what)}`} onclick={() => onact(what)}><Icon name={d.icon} /></button>{/each}</span>
                     </li>
-                {:else}<li class="qq">None yet: the next one that is sent waits here.</li>{/each}
+                {:else}<li class="qq">No messages are held yet. The next one will appear here.</li>{/each}
             </ol>
             {#if holding.messages.length > shownMost}<p class="qq">and {holding.messages.length - shownMost} that were sent later</p>{/if}
-            {#if untold > 0}<p class="qq">and {untold} from before this page looked on</p>{/if}
+            {#if untold > 0}<p class="qq">and {untold} that were held before you opened this page</p>{/if}
         </section>
     {/if}
 {/if}

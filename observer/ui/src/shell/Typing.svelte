@@ -59,15 +59,15 @@
 
 <section class="typing" aria-label="Command line">
     <form onsubmit={event => void give(event)}>
-        <label for="typed"><Icon name="type" /><span class="sr">A command</span></label>
+        <label for="typed"><Icon name="type" /><span class="sr">Command</span></label>
         <input id="typed" class="mono" bind:this={field} bind:value={text} use:focused onkeydown={pressed} placeholder={speaksRedis ? 'kill n2, GET x, or help' : 'kill n2, or help'} maxlength="400" autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="go" />
         <button class="b ghost" type="button" aria-label="Close the command line" onclick={onclose}><Icon name="kill" /></button>
     </form>
     {#if choices.length > 0}
-        <p class="choices" aria-label="It may go on with">{#each choices.slice(0, choicesMost) as choice (choice)}<button class="ev" type="button" onclick={() => choose(choice)}>{choice}</button>{/each}{#if choices.length > choicesMost}<span class="qq">and {choices.length - choicesMost} more</span>{/if}</p>
+        <p class="choices" aria-label="Completions">{#each choices.slice(0, choicesMost) as choice (choice)}<button class="ev" type="button" onclick={() => choose(choice)}>{choice}</button>{/each}{#if choices.length > choicesMost}<span class="qq">and {choices.length - choicesMost} more</span>{/if}</p>
     {/if}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -- it scrolls, so the keyboard must reach it -->
-    <div class="said" role="log" bind:this={log} tabindex={said.length > 0 ? 0 : undefined} aria-label="What came of it">
+    <div class="said" role="log" bind:this={log} tabindex={said.length > 0 ? 0 : undefined} aria-label="Command output">
         {#each said as one (one)}
             <div class="one"><span class="q mono">{one.line}</span>{#if one.event}<EventLink id={one.event} {onjump} />{/if}
                 {#if one.rows.length > 0}<dl class="kv">{#each one.rows as [term, what, event], i (i)}<dt class="mono" class:whole={what === ''}>{#if event}<EventLink id={event} {onjump} />{:else}{term}{/if}</dt>{#if what}<dd>{what}</dd>{/if}{/each}</dl>

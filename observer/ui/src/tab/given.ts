@@ -31,7 +31,7 @@ function fetched(url: string, size: number, waiting: <T>(what: () => T) => T): S
         request.responseType = 'arraybuffer';
         request.send();
         const answer = request.response as ArrayBuffer | null;
-        if (request.status !== 200 || answer?.byteLength !== size) throw new Error(`${url} cannot be fetched`);
+        if (request.status !== 200 || answer?.byteLength !== size) throw new Error(`${url} could not be downloaded`);
         return new Uint8Array(answer);
     };
     return { size, read: (from, to) => (bytes ??= waiting(fetchNow)).subarray(from, to) };

@@ -14,8 +14,8 @@ export type Work = { kind: 'work'; given: Given; job: Job };
 export type Answer = { kind: 'part'; bytes: Uint8Array<ArrayBuffer> } | { kind: 'end'; well: boolean; sentence: string };
 
 const partSize = 1 << 18;
-const itself = 'as it was recorded, for: orrery replay FILE';
-const badly = 'It could not be done in this tab: its memory may not suffice.';
+const itself = 'the original recording, which you can open with: orrery replay FILE';
+const badly = 'The operation failed. This tab may have run out of memory.';
 
 /** A recording as it is: whoever has an observer of his own finds its file there, and a browser's storage has no folder. */
 async function handOver(file: Blob, answer: (answer: Answer) => void): Promise<void> {

@@ -29,7 +29,7 @@ async function linkTo(shown: Shown, aside: Session): Promise<string> {
     try {
         await aside.answered();
         const kept = (await recordings(ask))?.recordings.find(r => r.run?.name === shown.run && String(r.run.beganWallNs) === shown.began);
-        if (!kept) throw new Error('this browser has no recording of it');
+        if (!kept) throw new Error('its recording is not stored in this browser');
         await ask({ case: 'open', value: create(OpenSchema, { recording: kept.name }) });
         return await shared(ask);
     } finally {

@@ -34,7 +34,7 @@ const triedMost = 200;
 function settled<T>(request: IDBRequest<T>): Promise<T> {
     return new Promise((done, failed) => {
         request.onsuccess = () => done(request.result);
-        request.onerror = () => failed(request.error ?? new Error('the browser does not say why'));
+        request.onerror = () => failed(request.error ?? new Error('the browser gave no reason'));
     });
 }
 
@@ -62,7 +62,7 @@ export async function openStore(name = 'orrery'): Promise<Store> {
         const transaction = base.transaction(parts, 'readwrite');
         const written = new Promise<void>((done, failed) => {
             transaction.oncomplete = () => done();
-            transaction.onabort = () => failed(transaction.error ?? new Error('the browser does not say why'));
+            transaction.onabort = () => failed(transaction.error ?? new Error('the browser gave no reason'));
         });
         const [result] = await Promise.all([what(transaction.objectStore(parts)), written]);
         return result;

@@ -12,7 +12,7 @@ const nsPerMs = 1e6;
 
 export class Ended extends Error {
     constructor(readonly status: number) {
-        super(`the program ended with ${status}`);
+        super(`the program exited with code ${status}`);
     }
 }
 

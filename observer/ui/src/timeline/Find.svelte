@@ -57,16 +57,16 @@
     }
 
     const said = $derived(
-        trouble || (busy ? 'searching' : asked !== typed || asked === '' ? 'Enter finds' : found.length === 0 ? 'nothing like that' : `${at >= 0 ? `${at + 1} of ` : ''}${found.length}${more ? ' and more' : ''}`),
+        trouble || (busy ? 'searching' : asked !== typed || asked === '' ? 'press Enter to search' : found.length === 0 ? 'no matches' : `${at >= 0 ? `${at + 1} of ` : ''}${found.length}${more ? ' or more' : ''}`),
     );
 </script>
 
 <div class="find" role="search">
     <Icon name="search" />
     <input type="search" bind:this={field} bind:value={typed} onkeydown={key} aria-label="Find events" spellcheck="false"
-        placeholder="n3 heartbeat.Opinion suspected=true" title="Nodes, then a kind, words, or a pattern: receive from=n2" />
+        placeholder="n3 heartbeat.Opinion suspected=true" title="Type node names, followed by an event type, text or a pattern such as receive from=n2" />
     <span class="said" class:badtext={trouble !== ''} role="status">{said}</span>
-    <button class="b sq" type="button" aria-label="Found before (Shift Enter)" onclick={() => void step(false)}><Icon name="prev" /></button>
-    <button class="b sq" type="button" aria-label="Found next (Enter)" onclick={() => void step(true)}><Icon name="next" /></button>
+    <button class="b sq" type="button" aria-label="Previous match (Shift+Enter)" onclick={() => void step(false)}><Icon name="prev" /></button>
+    <button class="b sq" type="button" aria-label="Next match (Enter)" onclick={() => void step(true)}><Icon name="next" /></button>
     <button class="b sq" type="button" aria-label="Close the search (Esc)" onclick={onclose}><Icon name="kill" /></button>
 </div>

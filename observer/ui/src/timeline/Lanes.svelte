@@ -11,20 +11,20 @@
 </script>
 
 <details class="lanes">
-    <summary class="b sq" aria-label="Lanes" title="Lanes: show, pin, order"><Icon name="set" /></summary>
+    <summary class="b sq" aria-label="Lanes" title="Show, pin or reorder lanes"><Icon name="set" /></summary>
     <div class="menu">
         <ul>
             {#each all as lane, i (lane)}
                 {@const name = names.get(lane) ?? `n${lane}`}
                 <li class:pin={shown.pinned.includes(lane)}>
                     <label><input type="checkbox" checked={!shown.hidden.includes(lane)} onchange={() => onchange(hideOrShow(shown, lane))} /> {name}</label>
-                    <button class="b sq" type="button" aria-pressed={shown.pinned.includes(lane)} aria-label={`Pin ${name}`} title="Stays on top" onclick={() => onchange(pinOrLoosen(shown, lane))}>▴</button>
-                    <button class="b sq" type="button" disabled={i === 0} aria-label={`${name} up`} onclick={() => onchange(moveBy(lanes, shown, lane, -1))}>↑</button>
-                    <button class="b sq" type="button" disabled={i === all.length - 1} aria-label={`${name} down`} onclick={() => onchange(moveBy(lanes, shown, lane, 1))}>↓</button>
+                    <button class="b sq" type="button" aria-pressed={shown.pinned.includes(lane)} aria-label={`Pin ${name}`} title="Pin to the top" onclick={() => onchange(pinOrLoosen(shown, lane))}>▴</button>
+                    <button class="b sq" type="button" disabled={i === 0} aria-label={`Move ${name} up`} onclick={() => onchange(moveBy(lanes, shown, lane, -1))}>↑</button>
+                    <button class="b sq" type="button" disabled={i === all.length - 1} aria-label={`Move ${name} down`} onclick={() => onchange(moveBy(lanes, shown, lane, 1))}>↓</button>
                 </li>
             {/each}
         </ul>
-        {#if foldable}<label><input type="checkbox" checked={opened} onchange={onfold} /> A lane for each client</label>{/if}
-        <button class="b" type="button" onclick={() => onchange(asTheyCome)}>As they come</button>
+        {#if foldable}<label><input type="checkbox" checked={opened} onchange={onfold} /> One lane per client</label>{/if}
+        <button class="b" type="button" onclick={() => onchange(asTheyCome)}>Reset lanes</button>
     </div>
 </details>

@@ -62,8 +62,8 @@
 <p class="sr" aria-live="polite">{sentence}</p>
 <div class="sr">
     <table>
-        <caption>Events around the needle</caption>
-        <thead><tr><th scope="col">seconds</th><th scope="col">event</th><th scope="col">what</th></tr></thead>
+        <caption>Events around the playhead</caption>
+        <thead><tr><th scope="col">seconds</th><th scope="col">event</th><th scope="col">description</th></tr></thead>
         <tbody>
             {#each rows as row (row.event + row.text)}
                 <tr><td>{instant(row.ns)}</td><td><button type="button" tabindex="-1" onclick={() => onselect(row.event)}>e{row.event}</button></td><td>{row.text}</td></tr>

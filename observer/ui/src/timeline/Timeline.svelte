@@ -77,7 +77,7 @@
     const names = $derived(new Map([...nodeLanes.map((lane): [number, string] => [lane, session.nameOf(lane)]),
         [clientsLane, 'clients'], ...connections.map((c): [number, string] => [c.lane, c.client === yourClient ? 'your client' : `client ${c.client}`])]));
     const roles = $derived(new Map([...nodeLanes.map((lane): [number, string] => [lane, session.roleOf(lane)]),
-        ...connections.map((c): [number, string] => [c.lane, `of ${session.nameOf(c.node)}`])]));
+        ...connections.map((c): [number, string] => [c.lane, `on ${session.nameOf(c.node)}`])]));
     const gutter = $derived(foldable ? new Map([...names, [clientsLane, `${opened ? '▾' : '▸'} clients`]]) : names);
     const causes = $derived(looking.causes && session.selected ? new Causes(session.selected.happening.ordinal, session.selected.reaches) : undefined);
     const foundEvents = $derived(new Set(found.map(f => f.event)));
@@ -387,23 +387,23 @@
         {#if looking.live}<span class="livest"><Icon name="live" /> {looking.recorded ? 'end of the recording' : 'live'}</span>
         {:else}<span class="late">{duration(looking.behind)} {looking.recorded ? 'before the end' : 'behind live'}</span>
             <button class="b" type="button" onclick={() => looking.goLive()}><Icon name="live" /> {looking.recorded ? 'End' : 'Live'} <Key of="live" /></button>
-            <label class="pace only-desk"><span class="sr">Pace of replay</span>
+            <label class="pace only-desk"><span class="sr">Playback speed</span>
                 <select value={looking.pace} onchange={e => looking.setPace(Number(e.currentTarget.value))}>
-                    {#if looking.told}<option value={0}>as told</option>{/if}
+                    {#if looking.told}<option value={0}>narration speed</option>{/if}
                     {#each [0.1, 0.25, 0.5, 1, 2, 5, 10] as pace (pace)}<option value={pace}>×{pace}</option>{/each}
                 </select></label>{/if}
         {#if level > 0}<span class="qq only-desk">{levelNames[level]}</span>{/if}
-        {#if session.missed > 0}<span class="qq only-desk">{session.missed} thinned out</span>{/if}
-        {#if level < 2 && scene.thinned >= 1}<span class="qq only-desk">{many(Math.round(scene.thinned), 'mark')} left out</span>{/if}
+        {#if session.missed > 0}<span class="qq only-desk">{many(session.missed, 'event')} skipped</span>{/if}
+        {#if level < 2 && scene.thinned >= 1}<span class="qq only-desk">{many(Math.round(scene.thinned), 'mark')} hidden</span>{/if}
         {#if causes && session.selected}{@const s = session.selected}
-            <span class="qq">past {s.past}{s.bounded ? '+' : ''} · future {s.future}{s.bounded ? '+' : ''} · neither {s.neither}</span>{/if}
+            <span class="qq">past {s.past}{s.bounded ? '+' : ''} · future {s.future}{s.bounded ? '+' : ''} · concurrent {s.neither}</span>{/if}
         <span class="end">
             <ul class="legend">
                 {#each kinds as name (name)}
                     <li><svg class={`m k-${mannerOf(name).kind}`} class:reply={mannerOf(name).reply} width="22" height="10" aria-hidden="true"><path class="sh" d="M0 5H17" />{#if mannerOf(name).refusal}<path class="bar" d="M17 1v8" />{:else}<path class="hd" d="M22 5l-6-2.6v5.2z" />{/if}</svg>{name}</li>
                 {/each}
                 {#if lost}<li><svg width="14" height="12" aria-hidden="true"><path class="xx thin" d="M4 3l6 6m0-6l-6 6" /></svg>lost</li>{/if}
-                {#if scene.clockBound > 0}<li title="These nodes have clocks of their own. Where they may be off by more than 5 % of what a message took, its stroke is hatched."><svg width="22" height="12" aria-hidden="true"><path class="doubt" d="M0 6H22M4 10l4-8M9 10l4-8M14 10l4-8" /></svg>clocks ±{duration(scene.clockBound)}</li>{/if}
+                {#if scene.clockBound > 0}<li title="These nodes have independent clocks. A message is hatched if the clock error may exceed 5% of its latency."><svg width="22" height="12" aria-hidden="true"><path class="doubt" d="M0 6H22M4 10l4-8M9 10l4-8M14 10l4-8" /></svg>clocks ±{duration(scene.clockBound)}</li>{/if}
                 {#if scene.holes.length > 0}<li><svg width="22" height="12" aria-hidden="true"><rect class="torn" x="1" y="1" width="20" height="10" /></svg>missing</li>{/if}
                 {#if hatched}<li><svg width="22" height="12" aria-hidden="true"><rect class="deadfill" width="22" height="12" /></svg>not running</li>{/if}
             </ul>
@@ -412,16 +412,16 @@
             {:else}
                 <button class="b" type="button" aria-label={`Find events, ${keys.label('find')}`} onclick={() => (looking.finding = true)}><Icon name="search" /><Key of="find" /></button>
             {/if}
-            {#if !session.recorded && nodeLanes.length > 2 && !session.module}<button class="b sq" type="button" aria-pressed={looking.cutting} aria-label="Cut links by drawing" title="Cut links by drawing over them" onclick={() => (looking.cutting = !looking.cutting)}><Icon name="cut" /></button>{/if}
+            {#if !session.recorded && nodeLanes.length > 2 && !session.module}<button class="b sq" type="button" aria-pressed={looking.cutting} aria-label="Partition the network" title="Partition the network by dragging across links" onclick={() => (looking.cutting = !looking.cutting)}><Icon name="cut" /></button>{/if}
             {#if curveName}<button class="b" type="button" aria-pressed={looking.curved} aria-label={`Curve: ${curveName}`} onclick={() => { looking.curved = !looking.curved; curveKey = '?'; }}>{curveName}</button>{/if}
-            {#if onfork}<button class="b" type="button" title="The same past, and another future beside it" onclick={onfork}><Icon name="fork" /> Fork <Key of="fork" /></button>{/if}
-            {#if nodeLanes.length > 2 && !session.module && !session.carried && !title}<button class="b" type="button" aria-pressed={looking.reckoning} title="Which event was before which, by logical clocks" onclick={() => (looking.reckoning = !looking.reckoning)}>Order</button>{/if}
-            <button class="b" type="button" aria-pressed={looking.causes} disabled={!session.selected} title="Past and future of the selected event" onclick={() => (looking.causes = !looking.causes)}>Causes <Key of="causes" /></button>
+            {#if onfork}<button class="b" type="button" title="Branch off from this point and compare the two runs" onclick={onfork}><Icon name="fork" /> Fork <Key of="fork" /></button>{/if}
+            {#if nodeLanes.length > 2 && !session.module && !session.carried && !title}<button class="b" type="button" aria-pressed={looking.reckoning} title="Compare the order of events using logical clocks" onclick={() => (looking.reckoning = !looking.reckoning)}>Order</button>{/if}
+            <button class="b" type="button" aria-pressed={looking.causes} disabled={!session.selected} title="Highlight the causes and effects of the selected event" onclick={() => (looking.causes = !looking.causes)}>Causes <Key of="causes" /></button>
             <Lanes {lanes} {names} {shown} {foldable} {opened} onfold={() => (apart = !opened)} onchange={s => (shown = s)} />
             <span class="seg">
                 <button class="b sq" type="button" aria-label={`Zoom out, ${keys.label('wider')}`} onclick={() => looking.zoom(1.6, looking.at)}><Icon name="minus" />{#if keys.bound.wider !== usualKeys.wider}<Key of="wider" />{/if}</button>
                 <button class="b sq" type="button" aria-label={`Zoom in, ${keys.label('closer')}`} onclick={() => looking.zoom(1 / 1.6, looking.at)}><Icon name="plus" />{#if keys.bound.closer !== usualKeys.closer}<Key of="closer" />{/if}</button>
-                <button class="b sq" type="button" aria-label={`The whole run, ${keys.label('fit')}`} onclick={() => looking.fit()}><Icon name="fit" /><Key of="fit" /></button>
+                <button class="b sq" type="button" aria-label={`Show the whole run, ${keys.label('fit')}`} onclick={() => looking.fit()}><Icon name="fit" /><Key of="fit" /></button>
             </span>
         </span>
         {/if}

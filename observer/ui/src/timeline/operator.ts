@@ -45,8 +45,8 @@ export function chargesOf(spans: readonly Span[]): Charge[] {
 }
 
 const words: Record<number, string> = {
-    [lives.paused]: 'paused', [lives.dead]: 'killed', [lives.absent]: 'not there', [lives.starting]: 'starting',
-    [lives.trying]: 'trying', [lives.charge]: 'in charge', [lives.running]: '',
+    [lives.paused]: 'paused', [lives.dead]: 'killed', [lives.absent]: 'absent', [lives.starting]: 'starting',
+    [lives.trying]: 'in transition', [lives.charge]: 'leading', [lives.running]: '',
 };
 
 /** How each lane is at an instant, in a word; nothing for one that runs as usual. */

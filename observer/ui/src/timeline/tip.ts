@@ -5,15 +5,15 @@ import { isClients } from './clients';
 import { fateDead, fateReceived, fateUnanswered, fateWaits } from '../wire/fates';
 import { isDoubtful, type Hole } from './tile';
 
-const reasons = ['cut', 'lost', 'queue full', 'of an older life', 'damaged', 'of another run', 'malformed', 'no link', 'not sent'];
+const reasons = ['dropped by a partition', 'lost', 'queue full', 'from an earlier incarnation', 'corrupted', 'from another run', 'malformed', 'no link', 'not sent'];
 
 export function fateWords(s: Pick<Stroke, 'fate' | 'arrives' | 'sent' | 'from' | 'to' | 'bound' | 'manner'>): string {
-    if (s.fate === 0) return 'under way';
-    if (s.fate === fateUnanswered) return 'never answered: nobody knows whether it happened';
+    if (s.fate === 0) return 'in flight';
+    if (s.fate === fateUnanswered) return 'never answered, so the outcome is unknown';
     if (s.fate === fateWaits) return 'not answered yet';
-    if (isClients(s.from) || isClients(s.to)) return s.manner.refusal ? 'refused: it did not happen' : 'as the node’s client port saw it';
+    if (isClients(s.from) || isClients(s.to)) return s.manner.refusal ? 'rejected, so it had no effect' : 'observed at the node’s client port';
     if (s.fate === fateReceived) return latencyWords(s.arrives - s.sent, s.bound);
-    if (s.fate === fateDead) return 'the peer was dead';
+    if (s.fate === fateDead) return 'the receiver was down';
     return reasons[s.fate - 2] ?? 'lost';
 }
 
@@ -24,7 +24,7 @@ export function latencyWords(latency: number, bound: number): string {
 }
 
 export function holeWords(hole: Hole, who: string): string {
-    return `${grouped(hole.events)} events of ${who} are missing: what happened in ${duration(hole.to - hole.from)} is not known`;
+    return `${grouped(hole.events)} events of ${who} are missing, which leaves a gap of ${duration(hole.to - hole.from)}`;
 }
 
 export interface Counts {
@@ -38,6 +38,6 @@ export interface Counts {
 
 export function countWords(c: Counts): string {
     const lost = c.drops > 0 ? `, ${c.drops} lost` : '';
-    const took = c.timed > 0 ? `; on the way ${duration(c.sum / c.timed)}, at most ${duration(c.most)}` : '';
+    const took = c.timed > 0 ? `; mean latency ${duration(c.sum / c.timed)}, maximum ${duration(c.most)}` : '';
     return `${Math.round(c.count)} in ${duration(c.binNs)}${lost}${took}`;
 }

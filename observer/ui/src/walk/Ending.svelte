@@ -17,14 +17,14 @@
 <div class="summary">
     <h1>{lab.title}</h1>
     <p>{its?.what || lab.promise}</p>
-    {#if its?.otherwise}<p><b>When to choose otherwise</b>{its.otherwise}</p>{/if}
+    {#if its?.otherwise}<p><b>When to use something else</b>{its.otherwise}</p>{/if}
 </div>
 <div class="acts">
     {#if its?.try}
         {@const deed = its.try}
         {#if live}<button class="first" type="button" onclick={() => (deed.beat ? onplay() : ontry(deed.do))}><Icon name="resume" /><span>{deed.say}<small>{deed.hint}</small></span></button>
-        {:else}<p><Icon name="resume" /><span>{deed.say}<small>{deed.hint} It takes a live run: {#if typed.inShell}<code>orrery run {lab.name}</code>{:else}<a class="lnk" href={toRun('lab', lab.name)}>begin one</a>{/if}</small></span></p>{/if}
+        {:else}<p><Icon name="resume" /><span>{deed.say}<small>{deed.hint} This requires a live run: {#if typed.inShell}<code>orrery run {lab.name}</code>{:else}<a class="lnk" href={toRun('lab', lab.name)}>start one</a>{/if}</small></span></p>{/if}
     {/if}
     {#if next}<a href={routeText({ page: 'lab', name: next.lab, simulated: false, nodes: 0 })}><Icon name="to" /><span>{next.say}<small>{next.hint}</small></span></a>{/if}
-    <button type="button" onclick={onopen}><Icon name="set" /><span>Open the instrument<small>everything stays as it is</small></span><kbd>I</kbd></button>
+    <button type="button" onclick={onopen}><Icon name="set" /><span>Explore<small>Inspect this run in the explore view</small></span><kbd>I</kbd></button>
 </div>

@@ -78,7 +78,7 @@
         <path class="needle" d={`M${needle} 8V${foot}`} /><path class="needle-f" d={`M${needle - 6} 3h12l-6 8z`} />
         {#if hidden}
             <rect class="veil" x={x(at) + 1} y={y - 11} width={Math.max(0, right - x(at) - 1)} height="22" />
-            <text class="halo" x={(x(at) + right) / 2} y={y + 5} text-anchor="middle">{small ? 'answer first' : 'opens when you have answered'}</text>
+            <text class="halo" x={(x(at) + right) / 2} y={y + 5} text-anchor="middle">{small ? 'answer first' : 'hidden until you answer'}</text>
         {:else}
             {#each gaps as gap (gap.m.n)}<text x={(gap.m.x + (gap.before?.x ?? 0)) / 2} y={y - 9} text-anchor="middle" font-size={small ? 12 : 14}>{duration(gap.ns)}</text>{/each}
             {#each marks as m (m.n)}

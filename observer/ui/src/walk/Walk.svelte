@@ -128,8 +128,8 @@
     const done = $derived(phase === 'live' && !before ? deeds.filter(d => d.ns >= began - 0.3e9 && faults.test(`${d.line} `)).slice(-2) : []);
     const badge = $derived.by((): { icon: 'live' | 'pause' | 'tape'; text: string } => {
         if (asking || before) return { icon: 'pause', text: 'before it happens' };
-        if (phase === 'held' || phase === 'end') return { icon: 'pause', text: 'held' };
-        if (walker.stopped || phase === 'lost') return { icon: 'pause', text: 'stopped' };
+        if (phase === 'held' || phase === 'end') return { icon: 'pause', text: 'paused' };
+        if (walker.stopped || phase === 'lost') return { icon: 'pause', text: phase === 'lost' ? 'stopped' : 'paused' };
         if (phase === 'live' && session.recorded) return { icon: 'tape', text: 'recorded' };
         if (phase === 'live') return { icon: 'live', text: session.run?.simulated && !session.module ? `simulated, seed ${session.run.seed}` : 'live' };
         const pace = walker.shot?.paceAt(walker.ms) ?? 1;
@@ -169,17 +169,17 @@
 
 {#if lab && beat && scene}
 <div class="walking" style:--sheet={`${sheet}px`} style:--most={`${mosts[kind]}px`}>
-    <section class="words" aria-label="Walk">
+    <section class="words" aria-label="Walkthrough">
         <nav class="prog" aria-label="Steps">
             <span>{clock(phase === 'end' ? total : (starts[scene.beat - 1] ?? total))}</span>
-            <ol>{#each lab.beats as one, i (i)}<li><button type="button" class:done={i + 1 < scene.beat || phase === 'end'} class:now={i + 1 === scene.beat && phase !== 'end'} aria-label={`${i + 1}. ${one.title}`} title={walker.isSkipped(i + 1) ? `${one.title}: skipped. Walk again to see it.` : one.title} disabled={walker.isSkipped(i + 1)} aria-current={i + 1 === scene.beat ? 'step' : undefined} onclick={() => walker.goToBeat(i + 1)}></button></li>{/each}</ol>
+            <ol>{#each lab.beats as one, i (i)}<li><button type="button" class:done={i + 1 < scene.beat || phase === 'end'} class:now={i + 1 === scene.beat && phase !== 'end'} aria-label={`${i + 1}. ${one.title}`} title={walker.isSkipped(i + 1) ? `${one.title}: skipped. Start over to see this step.` : one.title} disabled={walker.isSkipped(i + 1)} aria-current={i + 1 === scene.beat ? 'step' : undefined} onclick={() => walker.goToBeat(i + 1)}></button></li>{/each}</ol>
             <span>{clock(total)}</span>
         </nav>
         <div class="say" data-phase={phase} data-scene={scene.key} data-ms={Math.round(walker.sceneMs)} bind:offsetHeight={wordsHigh}>
             {#if phase === 'end'}
                 <Ending {lab} labs={session.labs} live={!session.recorded && !session.ended} {ontry} onplay={() => walker.goToBeat(lab.beats.length + 1)} {onopen} />
             {:else}
-                <p class="k">{scene.beat > lab.beats.length ? 'One more' : `${scene.beat} of ${lab.beats.length}`}</p>
+                <p class="k">{scene.beat > lab.beats.length ? 'Extra step' : `${scene.beat} of ${lab.beats.length}`}</p>
                 {#if asked}<Why title={whyWords} {turns} at={walker.at} ongo={t => walker.look(t.atNs)} />
                 {:else if phase === 'lost'}
                     <h1>{beat.title}</h1>
@@ -196,26 +196,26 @@
                 {#if yours}<Yours {yours} {broker} />
                 {:else if phase === 'live'}
                     {#each done as deed, i (i)}<p class="do"><Icon name="to" /><CommandWords line={deed.line} /></p>{/each}
-                    {#if beat.watch && !exercise}<p class="watch">{beat.watch}</p>{:else if isQuiet(lab, scene.beat) && !exercise}<p class="watch">A moment: the cluster is made ready.</p>{/if}
+                    {#if beat.watch && !exercise}<p class="watch">{beat.watch}</p>{:else if isQuiet(lab, scene.beat) && !exercise}<p class="watch">Preparing the cluster…</p>{/if}
                 {/if}
                 {#if gloss}<p class="gloss sheet" role="note" use:covers><b>{gloss.name.charAt(0).toUpperCase() + gloss.name.slice(1)}</b>: {gloss.say}</p>{/if}
             {/if}
         </div>
-        <div class="dock" role="region" aria-label="Transport">
-            <button class="b" type="button" aria-label="One step back" onclick={() => walker.back()}><Icon name="prev" /></button>
-            {#if phase === 'end'}<button class="b main" type="button" onclick={onagain}><Icon name="again" /> Walk again</button>
-            {:else if phase === 'lost'}<button class="b main" type="button" onclick={() => walker.tryAgain()}><Icon name="again" /> Try again</button><button class="b main" type="button" onclick={() => walker.skip()}>Go on</button>
-            {:else if asked}<button class="b main" type="button" onclick={back}><Icon name="prev" /> Back to the walk <kbd>Esc</kbd></button>
+        <div class="dock" role="region" aria-label="Playback controls">
+            <button class="b" type="button" aria-label="Previous step" onclick={() => walker.back()}><Icon name="prev" /></button>
+            {#if phase === 'end'}<button class="b main" type="button" onclick={onagain}><Icon name="again" /> Start over</button>
+            {:else if phase === 'lost'}<button class="b main" type="button" onclick={() => walker.tryAgain()}><Icon name="again" /> Try again</button><button class="b main" type="button" onclick={() => walker.skip()}>Continue</button>
+            {:else if asked}<button class="b main" type="button" onclick={back}><Icon name="prev" /> Back <kbd>Esc</kbd></button>
             {:else if yours?.instead}<button class="b main pri" type="button" onclick={goOn}><Icon name="resume" fill /> {yours.instead} <kbd>Space</kbd></button>
             {:else if asking || yours}<button class="b main" type="button" disabled>Your turn</button>
-            {:else if phase === 'held' || walker.stopped}<button class="b main pri" type="button" onclick={goOn}><Icon name="resume" fill /> Go on <kbd>Space</kbd>{#if walker.waiting && phase === 'held'}<u style:width={`${100 * walker.waited}%`}></u>{/if}</button>
-            {:else}<button class="b main" type="button" onclick={goOn}><Icon name="pause" /> Stop <kbd>Space</kbd></button>{/if}
-            <button class="b" type="button" aria-label="See it again" disabled={!scene.shown || asking} onclick={() => walker.again()}><Icon name="again" /></button>
+            {:else if phase === 'held' || walker.stopped}<button class="b main pri" type="button" onclick={goOn}><Icon name="resume" fill /> Continue <kbd>Space</kbd>{#if walker.waiting && phase === 'held'}<u style:width={`${100 * walker.waited}%`}></u>{/if}</button>
+            {:else}<button class="b main" type="button" onclick={goOn}><Icon name="pause" /> Pause <kbd>Space</kbd></button>{/if}
+            <button class="b" type="button" aria-label="Replay this step" disabled={!scene.shown || asking} onclick={() => walker.again()}><Icon name="again" /></button>
         </div>
     </section>
     <main class="pic" id="main" aria-label="Picture">
         <p class="badge" class:live={walker.isNow} role="status"><Icon name={badge.icon} />{badge.text} <span class="mono" aria-hidden="true">{instant(walker.at)} s</span></p>
-        <button class="b open" type="button" onclick={onopen}>Open the instrument <kbd>I</kbd></button>
+        <button class="b open" type="button" onclick={onopen}>Explore <kbd>I</kbd></button>
         <div class="drawn" aria-busy={walker.late || staged.fetching > 0} bind:clientWidth={null, w => { width = w || width; }} bind:clientHeight={null, h => { height = h || height; }}>
         {#if folded !== undefined && picture}
             {@const View = picture}
@@ -232,5 +232,5 @@
     </section>
 </div>
 {:else}
-    <main class="alone" id="main"><p class="qq" role="status">Starting the nodes.</p></main>
+    <main class="alone" id="main"><p class="qq" role="status">Starting the nodes…</p></main>
 {/if}

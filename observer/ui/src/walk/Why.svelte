@@ -5,13 +5,13 @@
 </script>
 
 <h1>{title}</h1>
-{#if turns === undefined}<p class="qq" role="status">Looking.</p>
+{#if turns === undefined}<p class="qq" role="status">Tracing the causes…</p>
 {:else}
     <ol class="why">
         {#each turns as turn, i (i)}
             <li class:before={turn.atNs <= at}><span class="num" aria-hidden="true">{i + 1}</span>
                 {#if turn.event}<button type="button" onclick={() => ongo(turn)}>{turn.head}</button>{:else}<span>{turn.head}</span>{/if}
                 {#if turn.detail}<small>{turn.detail}</small>{/if}</li>
-        {:else}<li>Nobody recorded why.</li>{/each}
+        {:else}<li>No cause was recorded for this event.</li>{/each}
     </ol>
 {/if}

@@ -26,13 +26,13 @@ export async function unpack(base64: string): Promise<Uint8Array> {
     try {
         packed = Uint8Array.from(atob(base64.trim()), c => c.charCodeAt(0));
     } catch {
-        throw new Damaged('its letters are not whole');
+        throw new Damaged('its encoding is invalid');
     }
     const reader = new Blob([packed]).stream().pipeThrough(new DecompressionStream('gzip')).getReader();
     const parts: Uint8Array[] = [];
     let size = 0;
     for (;;) {
-        const part = await reader.read().catch(() => { throw new Damaged('it is not whole'); });
+        const part = await reader.read().catch(() => { throw new Damaged('it is truncated or corrupted'); });
         if (part.done) break;
         size += part.value.length;
         if (size > plainMax) throw new Damaged('it is too large');
@@ -49,7 +49,7 @@ export async function unpack(base64: string): Promise<Uint8Array> {
 
 function alike(what: string, ...columns: { length: number }[]): void {
     const n = columns[0]?.length ?? 0;
-    if (n > columnMax || columns.some(c => c.length !== n)) throw new Damaged(`${what} do not fit together`);
+    if (n > columnMax || columns.some(c => c.length !== n)) throw new Damaged(`${what} are inconsistent`);
 }
 
 function rising(numbers: readonly number[]): boolean {
@@ -63,13 +63,13 @@ function check(run: Run): void {
     alike('its events', run.entries, run.entryNs, run.entryKind, run.entryText);
     alike('its messages', w.sentNs, w.receivedNs, w.from, w.to, w.name, w.fate, w.sendEvent, w.receiveEvent);
     for (const column of [w.client, w.boundNs]) if (column.length > 0) alike('its messages', w.sentNs, column);
-    alike('its holes', w.holeFromNs, w.holeToNs, w.holeLane, w.holeEvents, w.holeEvent);
+    alike('its gaps', w.holeFromNs, w.holeToNs, w.holeLane, w.holeEvents, w.holeEvent);
     alike('its marks', w.markNs, w.markLane, w.markName, w.markEvent, w.markText, w.markSpanNs);
     alike('its states', w.stateNs, w.stateLane, w.state);
     if (w.stateTerm.length > 0) alike('its states', w.stateNs, w.stateTerm);
-    if (!rising(ordinals) || new Set(ordinals).size !== ordinals.length || (ordinals[0] ?? 1) < 1) throw new Damaged('its events are in no order');
-    if (!rising(w.sentNs) || !rising(w.markNs)) throw new Damaged('its times are in no order');
-    if (!rising(run.opened.story.map(m => m.atNs))) throw new Damaged('its narration is in no order');
+    if (!rising(ordinals) || new Set(ordinals).size !== ordinals.length || (ordinals[0] ?? 1) < 1) throw new Damaged('its events are out of order');
+    if (!rising(w.sentNs) || !rising(w.markNs)) throw new Damaged('its timestamps are out of order');
+    if (!rising(run.opened.story.map(m => m.atNs))) throw new Damaged('its narration is out of order');
 }
 
 export function readCarried(bytes: Uint8Array): Run {
@@ -77,7 +77,7 @@ export function readCarried(bytes: Uint8Array): Run {
     try {
         carried = fromBinary(CarriedSchema, bytes);
     } catch {
-        throw new Damaged('it is of another kind');
+        throw new Damaged('its format is not recognized');
     }
     const { opened, status, whole } = carried;
     if (!opened?.run || !status || !whole) throw new Damaged('parts of it are missing');

@@ -15,10 +15,10 @@ const queryMost = 100_000;
 const clients = 65536; // their lane: see Query
 const ofClients = new Set(['request', 'reply', 'disconnect']);
 const closedPolicy = 1008; // as the observer says that one is not let in
-export const noCluster = 'This file is a recording: to do that yourself, run the lab.';
-const noPattern = 'A pattern is the observer’s to read: this file finds nodes, kinds and words. Patterns work in: orrery replay FILE --page';
+export const noCluster = 'This file is a recording. To try that yourself, run the lab.';
+const noPattern = 'An exported page can search only for nodes, event types and text. To search with a pattern, run: orrery replay FILE --page';
 
-export const noReason = 'This file has reasons only for the events that its lab tells of. Others: orrery why EVENT FILE';
+export const noReason = 'An exported page can explain only the events in its walkthrough. For other events, run: orrery why EVENT FILE';
 
 export class FileSocket implements Socket {
     binaryType = 'arraybuffer';
@@ -126,7 +126,7 @@ export class FileSocket implements Socket {
 
     private show(run: Run, id: bigint, show: Show): void {
         const at = this.places.get(show.ordinal);
-        if (at === undefined) return this.refuse(id, `There is no e${show.ordinal} in this file: it has e${run.entries[0]?.ordinal ?? 0n} to e${run.status.newest}.`);
+        if (at === undefined) return this.refuse(id, `There is no event e${show.ordinal} in this file. It contains events e${run.entries[0]?.ordinal ?? 0n} to e${run.status.newest}.`);
         const boundNs = run.whole.boundNs[run.whole.receiveEvent.indexOf(Number(show.ordinal))] ?? 0;
         if (!show.causes) return this.entries(run, id, [at], { boundNs });
         const cone = coneOf(run.entries, run.entryNs, ordinal => this.places.get(ordinal), at);

@@ -84,7 +84,7 @@ export class Wire {
 
     /** Answers that come in parts: each is shown to `isLast`, and the last one is the promise's. */
     askAll(question: Question, isLast: (answer: Answer) => boolean): Promise<Answer> {
-        if (!this.greeted) return Promise.reject(new Refusal('The observer is not there.'));
+        if (!this.greeted) return Promise.reject(new Refusal('The page is not connected to the observer.'));
         const id = this.put(question);
         return new Promise((done, failed) => this.waiting.set(id, { done, failed, isLast }));
     }
@@ -132,7 +132,7 @@ export class Wire {
     }
 
     private closed(event: CloseEvent): void {
-        for (const waiting of this.waiting.values()) waiting.failed(new Refusal('The observer went away.'));
+        for (const waiting of this.waiting.values()) waiting.failed(new Refusal('The connection to the observer was lost.'));
         this.waiting.clear();
         const greeted = this.greeted;
         this.greeted = false;

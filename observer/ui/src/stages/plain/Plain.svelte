@@ -12,5 +12,5 @@
 <ul class="plain">
     {#each nodes as n (n.node)}
         <li><button type="button" class="nm" onclick={() => onpick(n.node)}>{nameOf(n.node)}</button> <span class="qq">{lifeWords(n)}</span> {n.said} {#if n.event}<EventLink id={n.event} {onjump} />{/if}</li>
-    {:else}<li class="qq">No node has said anything yet.</li>{/each}
+    {:else}<li class="qq">No node has reported an event yet.</li>{/each}
 </ul>

@@ -23,10 +23,10 @@ export function apply(before: Plain, h: Happening): Plain {
     const body = h.event.body;
     switch (body.case) {
         case 'start': return put(s, h.node, 'started', h.ordinal);
-        case 'spawn': return put(s, body.value.node, 'is being started', h.ordinal);
-        case 'exit': return put(s, body.value.node, body.value.unseen ? 'out of reach' : body.value.signal ? `ended by signal ${body.value.signal}` : `ended with ${body.value.code}`, h.ordinal);
+        case 'spawn': return put(s, body.value.node, 'is starting', h.ordinal);
+        case 'exit': return put(s, body.value.node, body.value.unseen ? 'unreachable' : body.value.signal ? `terminated by signal ${body.value.signal}` : `exited with code ${body.value.code}`, h.ordinal);
         case 'trace': return h.type ? put(s, h.node, h.type.split('.').pop() ?? h.type, h.ordinal) : s;
-        case 'violation': return put(s, h.node, `refused a message: ${body.value.why}`, h.ordinal);
+        case 'violation': return put(s, h.node, `rejected a message: ${body.value.why}`, h.ordinal);
         default: return s;
     }
 }

@@ -45,7 +45,7 @@ export function charges(ctx: Ctx, d: Drawn, c: Colours): void {
         if (b <= a) return;
         const box = strip(frame, a, b, row.c, row.half);
         const whole = charge.from > view.from && charge.to < happened(d);
-        const text = charge.lane > 0 ? led(d, charge) : whole ? `nobody · ${duration(charge.to - charge.from)}` : 'nobody';
+        const text = charge.lane > 0 ? led(d, charge) : whole ? `no leader · ${duration(charge.to - charge.from)}` : 'no leader';
         if (charge.lane > 0) {
             ctx.fillStyle = i % 2 ? c.termA : c.termB;
             ctx.fillRect(box.x, box.y, box.w, box.h);
@@ -212,7 +212,7 @@ export function names(ctx: Ctx, d: Drawn, c: Colours): void {
         ctx.font = `500 13px ${c.sans}`;
         const name = fitted(ctx, d.names.get(lane) ?? `n${lane}`, frame.upright ? frame.pitch - 4 : frame.start - 22);
         if (d.flawed.has(lane)) warning(ctx, frame.upright ? { x: at, y: frame.start - 4 } : { x: 8, y: at - up }, c);
-        ctx.fillStyle = word === 'killed' || word === 'not there' ? c.ink3 : c.ink;
+        ctx.fillStyle = word === 'killed' || word === 'absent' ? c.ink3 : c.ink;
         if (role) under(ctx, d, c, role, at);
         if (frame.upright) ctx.fillText(name, at, frame.start / 2 - up);
         else {

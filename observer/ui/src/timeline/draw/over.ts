@@ -152,9 +152,9 @@ export function parting(ctx: Ctx, d: Drawn, c: Colours): void {
     ctx.font = `12px ${c.cond}`;
     ctx.textAlign = 'right';
     ctx.textBaseline = 'top';
-    haloText(ctx, 'one past', a - 5, 2, c.ink3, c.bg);
+    haloText(ctx, 'shared history', a - 5, 2, c.ink3, c.bg);
     ctx.textAlign = 'left';
-    haloText(ctx, 'two futures', a + 5, 2, c.ink2, c.bg);
+    haloText(ctx, 'after the fork', a + 5, 2, c.ink2, c.bg);
 }
 
 export function needle(ctx: Ctx, d: Drawn, c: Colours): void {
