@@ -3,9 +3,11 @@
     import { onMount } from 'svelte';
     import type { Session } from '../model/session.svelte';
     import type { Protocol } from '../wire/gen/session_pb';
+    import { many } from '../model/format';
     import { protocols } from '../model/library';
     import { routeText, sandboxLine, type Sandbox } from '../model/route';
     import Icon from '../shell/Icon.svelte';
+    import { inFormOrder, protocolTitle } from './protocols';
 
     let { session }: { session: Session } = $props();
     let known = $state.raw<Protocol[]>([]);
@@ -21,7 +23,7 @@
     onMount(() => session.leave());
     $effect(() => {
         if (session.line === 'open' && known.length === 0) void protocols(q => session.ask(q)).then(all => {
-            known = all.protocols;
+            known = inFormOrder(all.protocols);
             pick(known[0]?.name ?? '');
         }, () => undefined);
     });
@@ -53,7 +55,7 @@
         <form onsubmit={begin}>
             <fieldset><legend>Protocol</legend>
                 <div class="picks">{#each known as p (p.name)}
-                    <label class="pick" class:on={p.name === name}><input type="radio" name="protocol" value={p.name} checked={p.name === name} onchange={() => pick(p.name)} /><span><b>{p.name}</b><span class="q">{p.summary}</span></span></label>
+                    <label class="pick" class:on={p.name === name}><input type="radio" name="protocol" value={p.name} checked={p.name === name} onchange={() => pick(p.name)} /><span><b>{protocolTitle(p.name)} <code>{p.name}</code></b><span class="q">{p.summary}</span></span></label>
                 {/each}</div>
             </fieldset>
             <fieldset><legend>Cluster</legend>
@@ -69,11 +71,12 @@
             </fieldset>
             {#if protocol && protocol.settings.length > 0}
                 <fieldset><legend>Settings</legend>
+                    <details><summary>{many(protocol.settings.length, 'setting')}{settings.length > 0 ? `, ${settings.length} changed` : ''}</summary>
                     <div class="grid">{#each protocol.settings as s (`${protocol.name} ${s.key}`)}
                         <label class="field" class:brass={settings.some(kv => kv.startsWith(`${s.key}=`))}><span>{words(s.key)}</span>
                             {#if s.choices.length > 0}<select value={changed[s.key] ?? s.usual} onchange={e => (changed = { ...changed, [s.key]: e.currentTarget.value })}>{#each s.choices as choice (choice)}<option>{choice}</option>{/each}</select>
                             {:else}<input inputmode={s.number ? 'decimal' : 'text'} placeholder={s.usual} value={changed[s.key] ?? ''} oninput={e => (changed = { ...changed, [s.key]: e.currentTarget.value.trim() })} />{/if}</label>
-                    {/each}</div>
+                    {/each}</div></details>
                 </fieldset>
             {/if}
             {#if protocol && protocol.flaws.length > 0}

@@ -1,0 +1,32 @@
+// How the sandbox form titles and orders the protocols. Clients come last.
+const titles = new Map([
+    ['heartbeat', 'Heartbeat'],
+    ['kv', 'Write-Ahead Log'],
+    ['quorum', 'Majority Quorum'],
+    ['raft', 'Raft'],
+    ['twopc', 'Two-Phase Commit'],
+    ['cap', 'CAP Theorem'],
+    ['lamport', 'Lamport Clock'],
+    ['eventual', 'Eventual Consistency'],
+    ['gossip', 'Gossip'],
+    ['hashing', 'Consistent Hashing'],
+    ['limiter', 'Rate Limiting'],
+    ['breaker', 'Circuit Breaker'],
+    ['kafka', 'Kafka'],
+    ['tokenization', 'Tokenization'],
+    ['attention', 'Attention'],
+    ['backpropagation', 'Backpropagation'],
+    ['producer', 'Kafka Producer'],
+    ['consumer', 'Kafka Consumer'],
+    ['worker', 'Kafka Stream Processor'],
+    ['caller', 'Register Client'],
+    ['teller', 'Bank Client'],
+]);
+
+export const protocolTitle = (name: string): string => titles.get(name) ?? name;
+
+/** Protocols without a title follow those that have one. */
+export function inFormOrder<T extends { name: string }>(protocols: readonly T[]): T[] {
+    const titled = [...titles.keys()].flatMap(name => protocols.filter(p => p.name === name));
+    return [...titled, ...protocols.filter(p => !titles.has(p.name))];
+}
