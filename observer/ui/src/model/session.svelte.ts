@@ -95,6 +95,8 @@ export class Session {
     private between = false; // the run is being begun anew: nobody can be asked of it yet
     /** The run that is shown was begun anew, on a fresh cluster. */
     onAgain: () => void = () => undefined;
+    /** The run accepted a command from this page. */
+    onAct: () => void = () => undefined;
     /** Where one looks at it. */
     where: () => Look = () => ({});
     /** Of an observer whose files are in no folder: see tab/notebook.ts. */
@@ -422,6 +424,7 @@ export class Session {
     /** A command line without its `orrery`: "kill n3". What came of it, and its event; rejects with a sentence. */
     async give(line: string): Promise<{ sentence: string; event: number }> {
         const answer = await this.wire.ask({ case: 'act', value: { $typeName: 'orrery.Act', line } });
+        this.onAct();
         this.askStatus();
         return answer.case === 'done' ? { sentence: answer.value.sentence || line, event: Number(answer.value.ordinal) } : { sentence: line, event: 0 };
     }

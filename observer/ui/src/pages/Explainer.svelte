@@ -160,7 +160,11 @@
     function goBeat(beat: number): void {
         const at = session.recorded ? beganAt(session.story, beat) : undefined;
         if (at !== undefined) looking.goTo(at);
-        else session.labDo({ case: 'go', value: beat });
+        else steerLab({ case: 'go', value: beat });
+    }
+    function steerLab(verb: Parameters<Session['labDo']>[0]): void {
+        if (!session.recorded) looking.goLive();
+        session.labDo(verb);
     }
     function playStory(): void {
         if (looking.playing) looking.playing = false;
@@ -214,6 +218,7 @@
 
     onMount(() => {
         session.onAgain = () => void settle();
+        session.onAct = () => looking.goLive(); // Otherwise the picture would hide what the command did.
         session.where = () => (walking ? {} : { ...spotHere(), instrument: true });
         const widths = [matchMedia('(max-width: 700px)'), matchMedia('(max-width: 899px)')];
         const sized = (): void => void ([phone, column] = widths.map(w => w.matches) as [boolean, boolean]);
@@ -231,7 +236,7 @@
         return () => {
             cancelAnimationFrame(going);
             for (const w of widths) w.removeEventListener('change', sized);
-            session.onAgain = () => undefined;
+            session.onAgain = session.onAct = () => undefined;
             session.where = () => ({});
             session.leave();
             other?.stop();
@@ -334,17 +339,18 @@
     }
     function lock(exercise: number, choice: number): void {
         if (its?.phase === BeatPhase.BEAT_PAUSED) session.labDo({ case: 'pause', value: false });
-        session.labDo({ case: 'answer', value: { $typeName: 'orrery.Answer', exercise, choice, number: 0 } });
+        steerLab({ case: 'answer', value: { $typeName: 'orrery.Answer', exercise, choice, number: 0 } });
     }
     function lockNumber(exercise: number, number: number): void {
         if (its?.phase === BeatPhase.BEAT_PAUSED) session.labDo({ case: 'pause', value: false });
-        session.labDo({ case: 'answer', value: { $typeName: 'orrery.Answer', exercise, choice: -1, number } });
+        steerLab({ case: 'answer', value: { $typeName: 'orrery.Answer', exercise, choice: -1, number } });
     }
     function copy(line: string): void {
         void copyLine(line).then(done => session.say(done ? `Copied: ${line}` : line));
     }
     function pauseWalk(): void {
-        session.labDo({ case: 'pause', value: its?.phase !== BeatPhase.BEAT_PAUSED && its?.phase !== BeatPhase.BEAT_FAILED });
+        if (its?.phase === BeatPhase.BEAT_PAUSED || its?.phase === BeatPhase.BEAT_FAILED) steerLab({ case: 'pause', value: false });
+        else session.labDo({ case: 'pause', value: true });
     }
 
     function future(acts: readonly string[], from: number, to: number): Promise<unknown> {
