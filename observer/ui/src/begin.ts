@@ -11,6 +11,7 @@ import './style/shelf.css';
 import './style/fork.css';
 import './style/sheet.css';
 import './style/walk.css';
+import './style/guide.css';
 import App from './App.svelte';
 import type { Session } from './model/session.svelte';
 import { keys } from './shell/keys.svelte';

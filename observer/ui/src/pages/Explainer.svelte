@@ -14,6 +14,7 @@
     import { headline } from '../model/inspect';
     import { leftOff } from '../model/library';
     import { typed } from '../model/typed.svelte';
+    import Guide from '../guide/Guide.svelte';
     import Timeline from '../timeline/Timeline.svelte';
     import { Paper } from '../timeline/paper';
     import { ledTo, neighbour, sceneOf, type Scene } from '../timeline/scene';
@@ -50,6 +51,7 @@
     let inspected = $state.raw<Session>(untrack(() => session)); // whose event is selected
     let forking = $state(false);
     let typing = $state(false);
+    let guideOpen = $state(false);
     let target = $state(1);
     let tab = $state<'event' | 'node' | 'link'>('event');
     let phone = $state(false);
@@ -136,6 +138,11 @@
         if (its?.phase === BeatPhase.BEAT_PAUSED) session.labDo({ case: 'pause', value: false });
         walking = true;
     }
+    function openGuide(): void {
+        if (walking) walker.halt();
+        guideOpen = true;
+    }
+    const onguide = $derived(session.lab?.guide ? openGuide : undefined);
     function tryIt(lines: string[]): void {
         looking.goLive();
         leaveWalk();
@@ -422,7 +429,7 @@
 {:else if !session.run}
     <main class="alone" id="main"><p class="qq" role="status">{session.line === 'open' ? 'Starting the nodes…' : 'Waiting for the observer…'}</p></main>
 {:else if walking}
-    <Walk {session} {walker} {staged} {deeds} onopen={openInstrument} onagain={() => void again()} ontry={tryIt} />
+    <Walk {session} {walker} {staged} {deeds} onopen={openInstrument} onagain={() => void again()} ontry={tryIt} {onguide} />
 {:else}
     {#snippet judged()}<Judged judgement={session.judgement} trouble={session.unjudged} onjump={jump} />{/snippet}
     <div class="app" class:nolab={!session.lab && !session.recorded} class:phone class:forked={other}>
@@ -436,7 +443,7 @@
         {/if}
         {#if other}<Beside session={other} {looking} upright={phone} stage={stageName} parts={parts ?? { at: 0, event: 0 }} {target} onselect={selectOther} onpick={pick} />{/if}
         {#if session.lab}
-            <Rail lab={session.lab} state={its} recorded={session.recorded} playing={looking.playing} ongo={goBeat} onwalk={walkable ? backToWalk : undefined} onpause={session.recorded ? playStory : pauseWalk}
+            <Rail lab={session.lab} state={its} recorded={session.recorded} playing={looking.playing} ongo={goBeat} onwalk={walkable ? backToWalk : undefined} {onguide} onpause={session.recorded ? playStory : pauseWalk}
                 onagain={() => void again()} onlock={lock} onnumber={lockNumber} onjump={jump} judged={session.recorded ? judged : undefined} />
         {:else if session.recorded}
             <aside class="rail" aria-label="Recording"><div class="head long"><h1>{session.run.name}</h1><p class="obj">{session.run.line || session.run.protocol}</p></div>{@render judged()}</aside>
@@ -483,3 +490,4 @@
     </div>
     {#if forking}<ForkSheet from={forkFrom} {instead} {nodes} {controls} onfork={fork} onclose={() => (forking = false)} />{/if}
 {/if}
+{#if guideOpen && session.lab}<Guide title={session.lab.title} text={session.lab.guide} onclose={() => (guideOpen = false)} />{/if}

@@ -10,10 +10,11 @@
     import Key from './Key.svelte';
     import Predict from './Predict.svelte';
 
-    let { lab, state: its, recorded, playing, ongo, onwalk, onpause, onagain, onlock, onnumber, onjump, judged }: {
+    let { lab, state: its, recorded, playing, ongo, onwalk, onguide, onpause, onagain, onlock, onnumber, onjump, judged }: {
         lab: Lab; state: LabState | undefined; recorded: boolean; playing: boolean;
         ongo: (beat: number) => void;
         onwalk: (() => void) | undefined; // takes the walk up again; nothing where there are no shots to play
+        onguide: (() => void) | undefined; // undefined if the lab has no guide
         onpause: () => void; onagain: () => void;
         onlock: (exercise: number, choice: number) => void; onnumber: (exercise: number, value: number) => void;
         onjump: (ordinal: number) => void;
@@ -45,7 +46,10 @@
 
 <aside class="rail" class:asking={under} aria-label="Walkthrough">
     <div class="head" class:long={lab.title.length > 20}><h1>{lab.title}</h1><p class="obj">{lab.question}</p>
-        {#if onwalk}<button class="b back" type="button" onclick={onwalk}><Icon name="prev" /> Back to the walkthrough</button>{/if}</div>
+        <div class="exits">
+            {#if onwalk}<button class="b" type="button" onclick={onwalk}><Icon name="prev" /> Back to the walkthrough</button>{/if}
+            {#if onguide}<button class="b" type="button" onclick={onguide}><Icon name="book" /> Guide</button>{/if}
+        </div></div>
     <div class="walk">
         <span class="t">{clock(starts[Math.max(0, beat - 1)] ?? 0)}</span>
         <div class="ticks" style:grid-template-columns={lab.beats.map(b => `${Math.max(1, b.seconds)}fr`).join(' ')}>

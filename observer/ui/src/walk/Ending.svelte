@@ -5,10 +5,10 @@
     import { typed } from '../model/typed.svelte';
     import Icon from '../shell/Icon.svelte';
 
-    let { lab, labs, live, ontry, onplay, onopen }: {
+    let { lab, labs, live, ontry, onplay, onopen, onguide }: {
         lab: Lab; labs: readonly Lab[]; live: boolean; // a cluster that can be broken is behind the page
         ontry: (lines: string[]) => void; onplay: () => void; // the commands; the scene
-        onopen: () => void;
+        onopen: () => void; onguide: (() => void) | undefined;
     } = $props();
     const its = $derived(lab.ending);
     const next = $derived(its?.next.find(n => labs.some(l => l.name === n.lab)));
@@ -26,5 +26,6 @@
         {:else}<p><Icon name="resume" /><span>{deed.say}<small>{deed.hint} This requires a live run: {#if typed.inShell}<code>orrery run {lab.name}</code>{:else}<a class="lnk" href={toRun('lab', lab.name)}>start one</a>{/if}</small></span></p>{/if}
     {/if}
     {#if next}<a href={routeText({ page: 'lab', name: next.lab, simulated: false, nodes: 0 })}><Icon name="to" /><span>{next.say}<small>{next.hint}</small></span></a>{/if}
+    {#if onguide}<button type="button" onclick={onguide}><Icon name="book" /><span>Read the guide<small>Experiments, answers and further reading</small></span></button>{/if}
     <button type="button" onclick={onopen}><Icon name="set" /><span>Explore<small>Inspect this run in the explore view</small></span><kbd>I</kbd></button>
 </div>

@@ -21,10 +21,11 @@
     import Yours from './Yours.svelte';
     import type { Walker } from './walker.svelte';
 
-    let { session, walker, staged, deeds, onopen, onagain, ontry }: {
+    let { session, walker, staged, deeds, onopen, onagain, ontry, onguide }: {
         session: Session; walker: Walker; staged: Staged;
         deeds: readonly { ns: number; line: string }[]; // that were done to the cluster
         onopen: () => void; onagain: () => void; ontry: (lines: string[]) => void;
+        onguide: (() => void) | undefined; // undefined if the lab has no guide
     } = $props();
     const lab = $derived(session.lab);
     const its = $derived(session.recorded ? session.story[session.story.length - 1]?.state : session.labState);
@@ -177,7 +178,7 @@
         </nav>
         <div class="say" data-phase={phase} data-scene={scene.key} data-ms={Math.round(walker.sceneMs)} bind:offsetHeight={wordsHigh}>
             {#if phase === 'end'}
-                <Ending {lab} labs={session.labs} live={!session.recorded && !session.ended} {ontry} onplay={() => walker.goToBeat(lab.beats.length + 1)} {onopen} />
+                <Ending {lab} labs={session.labs} live={!session.recorded && !session.ended} {ontry} onplay={() => walker.goToBeat(lab.beats.length + 1)} {onopen} {onguide} />
             {:else}
                 <p class="k">{scene.beat > lab.beats.length ? 'Extra step' : `${scene.beat} of ${lab.beats.length}`}</p>
                 {#if asked}<Why title={whyWords} {turns} at={walker.at} ongo={t => walker.look(t.atNs)} />
@@ -215,7 +216,10 @@
     </section>
     <main class="pic" id="main" aria-label="Picture">
         <p class="badge" class:live={walker.isNow} role="status"><Icon name={badge.icon} />{badge.text} <span class="mono" aria-hidden="true">{instant(walker.at)} s</span></p>
-        <button class="b open" type="button" onclick={onopen}>Explore <kbd>I</kbd></button>
+        <div class="open">
+            {#if onguide}<button class="b" type="button" onclick={onguide}><Icon name="book" /> Guide</button>{/if}
+            <button class="b" type="button" onclick={onopen}>Explore <kbd>I</kbd></button>
+        </div>
         <div class="drawn" aria-busy={walker.late || staged.fetching > 0} bind:clientWidth={null, w => { width = w || width; }} bind:clientHeight={null, h => { height = h || height; }}>
         {#if folded !== undefined && picture}
             {@const View = picture}

@@ -1,0 +1,19 @@
+<!-- A lab's guide. It is a dialog, because leaving the page would end the run behind it. -->
+<script lang="ts">
+    import { onMount } from 'svelte';
+
+    let { title, text, onclose }: { title: string; text: string; onclose: () => void } = $props();
+    let dialog: HTMLDialogElement;
+    onMount(() => dialog.showModal());
+</script>
+
+<dialog bind:this={dialog} class="guide" aria-label={`Guide: ${title}`} {onclose}>
+    <form method="dialog"><span>Guide</span><button class="b">Close <kbd>Esc</kbd></button></form>
+    {#await import('./Markdown.svelte')}
+        <p class="qq" role="status">Loading the guide…</p>
+    {:then { default: Markdown }}
+        <Markdown {text} />
+    {:catch}
+        <pre class="source">{text}</pre>
+    {/await}
+</dialog>

@@ -1,0 +1,51 @@
+import { render } from 'svelte/server';
+import { describe, expect, it } from 'vitest';
+import Markdown from '../src/guide/Markdown.svelte';
+
+function html(text: string): string {
+    return render(Markdown, { props: { text } }).body.replace(/<!--.*?-->/g, '');
+}
+const tagsOf = (text: string): string[] => [...html(text).matchAll(/<(\w+)/g)].map(([, tag = '']) => tag);
+
+describe('a guide', () => {
+    it('renders headings, emphasis, lists, code and tables', () => {
+        const page = html('# Raft\n\nA **term**, *one* `a < b`.\n\n3. vote\n\n| x |\n|---|\n| y |\n\n    orrery run raft');
+        expect(page).toContain('<h1>Raft</h1><p>A <strong>term</strong>, <em>one</em> <code>a &lt; b</code>.</p>');
+        expect(page).toContain('<ol start="3"><li>vote</li></ol>');
+        expect(page).toContain('<thead><tr><th>x</th></tr></thead><tbody><tr><td>y</td></tr></tbody>');
+        expect(page).toContain('>orrery run raft</pre>');
+    });
+
+    it.each([
+        '<script>alert(1)</script>',
+        '<img src=x onerror=alert(1)>',
+        'inline <code><img/src=x onerror=alert(1)></code>',
+        '<a href="https://example.org">raw link</a>',
+        '<style>* { display: none }</style>',
+    ])('shows raw HTML as text: %s', text => {
+        expect(tagsOf(text).filter(tag => tag !== 'p')).toEqual(['article']);
+        expect(html(text)).toContain(text.replaceAll('<', '&lt;'));
+    });
+
+    it.each(['https://example.org/a', 'http://example.org/', 'HTTPS://example.org/'])('links to %s', url => {
+        expect(html(`[paper](${url})`)).toContain(`href="${url}" target="_blank" rel="noopener noreferrer">paper</a>`);
+    });
+
+    it.each([
+        'javascript:alert(1)',
+        'JavaScript:alert(1)//https://example.org',
+        'data:text/html,x',
+        'file:///etc/passwd',
+        'mailto:a@example.org',
+        '//example.org',
+        '#/sandbox/raft',
+        '../raft/guide.md',
+    ])('keeps only the label of a link to %s', url => {
+        for (const text of [`[label](${url})`, `![label](${url})`, `[label][1]\n\n[1]: ${url}`])
+            expect(html(text)).toBe('<article><p>label</p></article>');
+    });
+
+    it('links to an image instead of loading it', () => {
+        expect(tagsOf('![plot](https://example.org/plot.png)')).toEqual(['article', 'p', 'a']);
+    });
+});
