@@ -27,10 +27,10 @@ describe('keys', () => {
     it('can be changed, are shown on their controls, and are kept', async () => {
         const { page, complaints } = await heartbeat(desk);
         await page.keyboard.press('?');
-        const sheet = page.getByRole('dialog', { name: 'Keys' });
+        const sheet = page.getByRole('dialog', { name: 'Keyboard shortcuts' });
         await sheet.getByRole('button', { name: 'kill −9' }).click();
         await page.keyboard.press('p');
-        await sheet.getByText('give that another key first').waitFor();
+        await sheet.getByText('Change that shortcut first').waitFor();
         await page.keyboard.press('j');
         await sheet.locator('li', { hasText: 'kill −9' }).getByText('J', { exact: true }).waitFor();
         expect(await axe(page)).toEqual([]);
@@ -43,7 +43,7 @@ describe('keys', () => {
         await page.reload();
         await page.locator('.ctl .b.danger kbd', { hasText: 'J' }).first().waitFor();
         await page.keyboard.press('?');
-        await sheet.getByRole('button', { name: 'As usual' }).click();
+        await sheet.getByRole('button', { name: 'Restore defaults' }).click();
         await page.keyboard.press('Escape');
         await page.locator('.ctl .b.danger kbd', { hasText: 'K' }).first().waitFor();
         expect(complaints).toEqual([]);

@@ -38,7 +38,7 @@ describe('who could decide', () => {
         // The votes are in flight for two seconds. A fork stops in the middle of that, however slow the test is.
         await run.runTo(began + 1);
         await go(page, `#/fork/${run.name}?at=${began + 1}&act=pace+0`);
-        await page.getByRole('status').filter({ hasText: 'The past of' }).waitFor();
+        await page.getByRole('status').filter({ hasText: 'This fork is identical to' }).waitFor();
         await page.getByRole('main').getByText(/^in doubt/).nth(2).waitFor();
         await asked.getByRole('button', { name: /^Ask for T/ }).click();
         await asked.getByRole('row', { name: /without n1 nobody decides n2, n3 and n4 wait/ }).waitFor();

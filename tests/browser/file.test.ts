@@ -41,7 +41,7 @@ describe('a page that carries its run', () => {
         return { ...it, asked };
     }
     async function toInstrument(page: Page): Promise<void> {
-        await page.getByRole('button', { name: /Open the instrument/ }).click();
+        await page.getByRole('button', { name: /^Explore/ }).click();
         await page.locator('main.stage svg').first().waitFor();
     }
     async function needle(page: Page): Promise<number> {
@@ -129,7 +129,7 @@ describe('a page that carries its run', () => {
         writeFileSync(file, cut);
         const { page } = await opened(file);
         await page.getByRole('heading', { name: 'There is nothing to show.' }).waitFor();
-        await page.getByText('it is not whole').waitFor();
+        await page.getByText('it is truncated or corrupted').waitFor();
     });
 
     it('makes a gallery of recordings, and none over what is not its own', async () => {

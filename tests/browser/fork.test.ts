@@ -14,7 +14,7 @@ async function fork(page: Page, line: string): Promise<void> {
     await page.keyboard.press('f');
     const sheet = page.getByRole('dialog');
     await sheet.getByRole('button', { name: 'kill n1' }).waitFor(); // what else might be done
-    await sheet.getByLabel(/What is done here/).fill(line);
+    await sheet.getByLabel(/Command to run at this point/).fill(line);
     await sheet.getByText(line ? `--act '${line}'` : 'orrery fork').waitFor();
     await sheet.getByRole('button', { name: 'Fork' }).click();
 }
@@ -34,13 +34,13 @@ describe('fork here', () => {
         const run = await pausedHeartbeats(live, page);
         await killByKeys(run, page, 'n2');
         await fork(page, 'kill n3');
-        const said = page.getByRole('status').filter({ hasText: 'The past of' });
+        const said = page.getByRole('status').filter({ hasText: 'This fork is identical to' });
         await said.waitFor();
-        const was = page.getByRole('region', { name: /Stage of .*, as it was/ });
+        const was = page.getByRole('region', { name: /Stage of the original run/ });
         const now = page.getByRole('main', { name: 'Stage' });
         run.orrery('pace', '1');
         await (await paused(live, page)).runUntil(async () => {
-            await said.getByText(/They part with e\d+: .*kill n3/).waitFor();
+            await said.getByText(/The runs diverge at e\d+: .*kill n3/).waitFor();
             await now.getByRole('article', silent('n3')).waitFor();
             await was.getByRole('article', silent('n2')).waitFor();
         });
@@ -53,7 +53,7 @@ describe('fork here', () => {
         await said.getByRole('button', { name: /^e\d+$/ }).click();
         await page.getByRole('heading', { name: /kill n3/ }).waitFor();
         await page.reload();
-        await said.getByText(/They part with/).waitFor();
+        await said.getByText(/The runs diverge at/).waitFor();
         await was.getByRole('article', { name: /n3: .*trusted/ }).waitFor();
         expect(complaints).toEqual([]);
     });
@@ -70,7 +70,7 @@ describe('fork here', () => {
         await expectDrawn(page, 'share');
         await page.keyboard.press('Escape');
         await go(page, fragment);
-        await page.getByText(/Simulated, seed \d+: up to .* it is the run of the link/).waitFor();
+        await page.getByText(/Simulated, seed \d+\. The first .* s replay the shared run exactly/).waitFor();
         await page.getByRole('article', silent('n2')).waitFor();
         await page.getByRole('article', { name: /n3: .*trusted/ }).waitFor();
         await go(page, '#/link/calm-otter');
@@ -97,7 +97,7 @@ describe('fork here', () => {
         await page.getByRole('dialog').waitFor({ state: 'detached' });
         await page.keyboard.press('l'); // its end
         await fork(page, '');
-        await page.getByRole('status').filter({ hasText: 'Nothing was different' }).waitFor();
+        await page.getByRole('status').filter({ hasText: 'The runs did not diverge' }).waitFor();
         expect(await axe(page)).toEqual([]);
         await expectDrawn(page, 'fork-hand', true);
         // A line that cannot be is said as it is; real processes have but one future.

@@ -119,7 +119,7 @@ describe('copies', () => {
         // A run that stands still at an old answer.
         const [, old] = /\be(\d+)\b/.exec(run.orrery('timeline', '--from', '1', '--pattern', 'quorum.Raced old=true')) ?? [];
         await go(page, `#/fork/${run.name}?event=${old}&act=pace+0`);
-        await page.getByRole('status').filter({ hasText: 'The past of' }).waitFor();
+        await page.getByRole('status').filter({ hasText: 'This fork is identical to' }).waitFor();
         await orders(page);
         await askLater();
         expect(complaints).toEqual([]);

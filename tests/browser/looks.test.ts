@@ -48,7 +48,7 @@ describe('the page', () => {
         const { page } = await openFake(browser, fake, 'lab=heartbeat?instrument', desk);
         await page.getByRole('button', { name: 'The fixed time-out' }).waitFor();
         await page.keyboard.press('a');
-        await page.getByText('your answer').waitFor();
+        await page.getByText('Your answer', { exact: true }).waitFor();
         expect(await page.getByText('212 ms after the kill').count()).toBe(0);
         fake.measure();
         await page.getByText('212 ms after the kill').waitFor();
@@ -58,12 +58,12 @@ describe('the page', () => {
         const { page } = await visit('heartbeat', 5, 'lab=heartbeat?instrument', desk, 'light');
         await page.getByRole('button', { name: 'e60' }).first().click();
         await page.getByRole('heading', { name: /e60/ }).waitFor();
-        await page.getByText('As recorded').waitFor();
+        await page.getByText('Raw event').waitFor();
         await expectDrawn(page, 'inspector');
     });
     it('says that its token was refused', async () => {
         const { page } = await visit('heartbeat', 5, '', desk, 'dark', 'wrong');
-        await page.getByText('This page was not let in.').waitFor();
+        await page.getByText('Access was denied.').waitFor();
         await expectDrawn(page, 'refused');
     });
     it('goes to replay with Space and back to live with L', async () => {

@@ -282,5 +282,5 @@ export const runOf = async (page: Page): Promise<string> => String(await (await 
 /** In the instrument. A lab that goes on kills and starts nodes itself, before a test on a busy machine is through. */
 export async function pauseLab(page: Page): Promise<void> {
     await page.locator('.rail').getByRole('button', { name: 'Pause', exact: true }).click();
-    await page.locator('.rail').getByRole('button', { name: 'Go on', exact: true }).waitFor();
+    await page.locator('.rail').getByRole('button', { name: 'Continue', exact: true }).waitFor();
 }

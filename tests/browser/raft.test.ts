@@ -51,7 +51,7 @@ describe('raft', () => {
         expect(await why.count()).toBeGreaterThanOrEqual(3);
         await expectDrawn(page, 'raft-why');
         await why.getByRole('button', { name: `${first} was killed` }).click();
-        await page.locator('.insp h2', { hasText: `${first} is killed` }).waitFor();
+        await page.locator('.insp h2', { hasText: `${first} was killed` }).waitFor();
         await page.keyboard.press('l');
         await page.getByRole('button', { name: /Restart/ }).click();
         await page.locator(`.ring-fig .node[data-node="${first}"] .hit[aria-label*="follows"]`).waitFor();

@@ -44,7 +44,7 @@ describe('recordings', () => {
         await row.getByText('heartbeat, simulated').waitFor();
         expect(readFileSync(join(folder, 'so-calm.orr')).equals(readFileSync(calm))).toBe(true);
         await row.getByRole('link').click();
-        await page.getByText('it can be looked at, and nothing can be done to it').waitFor();
+        await page.getByText('You can inspect it, but you cannot change it').waitFor();
         // Where one looks stands in the address, without the token; opened anew it is the same place.
         await page.waitForFunction(() => location.hash.includes('?at=')); // it has found where to begin
         await page.getByRole('button', { name: /^e\d+$/ }).first().waitFor({ state: 'attached' }); // it has events to step to
@@ -71,7 +71,7 @@ describe('recordings', () => {
         await named.getByRole('button', { name: 'Keep' }).click();
         expect(existsSync(join(folder, 'two-leaders.orr'))).toBe(true);
         await page.getByRole('button', { name: 'Delete two-leaders.orr' }).click();
-        await named.getByRole('button', { name: 'Delete for good' }).click();
+        await named.getByRole('button', { name: 'Delete permanently' }).click();
         await named.waitFor({ state: 'detached' });
         expect(existsSync(join(folder, 'two-leaders.orr'))).toBe(false);
         expect(complaints).toEqual([]);
@@ -84,7 +84,7 @@ describe('recordings', () => {
         const looks = await context.newPage();
         await visit(looks, address, '#/recordings');
         await looks.locator('.tapes li', { hasText: run }).first().getByRole('link').click();
-        await looks.getByText('it can be looked at, and nothing can be done to it').waitFor();
+        await looks.getByText('You can inspect it, but you cannot change it').waitFor();
         const third = await context.newPage();
         third.on('pageerror', e => complaints.push(String(e)));
         await visit(third, address, '#/');
@@ -124,11 +124,11 @@ describe('a sandbox', () => {
         await page.getByText('$ orrery sandbox heartbeat --nodes 4 --sim --seed 7 --set interval_ms=100 --flaw short-timeout').waitFor();
         await expectDrawn(page, 'sandbox-choose');
         expect(await axe(page)).toEqual([]);
-        await page.getByRole('button', { name: 'Start it' }).click();
+        await page.getByRole('button', { name: 'Start', exact: true }).click();
         await page.getByRole('article', { name: /^n4: phi/ }).waitFor();
         expect(await page.locator('.run .mono').nth(1).innerText()).toBe('7');
         await page.keyboard.press('2');
-        await page.getByText('A flaw is on: short-timeout').waitFor();
+        await page.getByText('Injected bug: short-timeout').waitFor();
         await expectDrawn(page, 'sandbox-flawed');
         expect(complaints).toEqual([]);
     });
@@ -137,7 +137,7 @@ describe('a sandbox', () => {
         const { page, complaints, close } = await open(browser, desk, 'dark');
         await visit(page, address, '#/sandbox/heartbeat/sim/4');
         await pausedHeartbeats(own, page);
-        await page.getByRole('button', { name: 'Cut links by drawing' }).click();
+        await page.getByRole('button', { name: 'Partition the network' }).click();
         const map = page.getByRole('group', { name: 'Links between nodes' });
         const box = (await map.boundingBox())!;
         // From left to right, above the middle: n1 on top is parted from the others.
@@ -158,7 +158,7 @@ describe('a sandbox', () => {
         const small = await open(browser, hand, 'dark');
         await visit(small.page, address, '#/sandbox/heartbeat/sim/3');
         await pausedHeartbeats(own, small.page);
-        await small.page.getByRole('button', { name: 'Cut links by drawing' }).tap();
+        await small.page.getByRole('button', { name: 'Partition the network' }).tap();
         const link = small.page.locator('[data-link="2-3"]');
         const at = (await link.boundingBox())!;
         await small.page.touchscreen.tap(at.x + at.width / 2, at.y + at.height / 2);

@@ -47,7 +47,7 @@ describe.runIf(site !== '')('a site of plain files', () => {
     /** A tab has no terminal, so its run is paused from the page's command line. */
     async function pace(page: Page, factor: number): Promise<void> {
         await page.keyboard.press(':');
-        const field = page.getByRole('textbox', { name: 'A command' });
+        const field = page.getByRole('textbox', { name: 'Command', exact: true });
         await field.fill(`pace ${factor}`);
         await field.press('Enter');
         await page.locator('[role=log] .one').first().filter({ hasText: `pace ${factor}` }).waitFor();
@@ -120,9 +120,9 @@ describe.runIf(site !== '')('a site of plain files', () => {
         await page.reload();
         const names = await recordings(page);
         expect(names[0]).toContain(run);
-        await page.getByText('as when a tab is closed').first().waitFor();
+        await page.getByText('because the tab was closed').first().waitFor();
         await page.locator('.tapes .what a').first().click();
-        await page.getByRole('button', { name: /Open the instrument/ }).click();
+        await page.getByRole('button', { name: /^Explore/ }).click();
         await page.keyboard.press('l');
         await page.getByText('end of the recording').waitFor();
         await page.getByRole('article', { name: /^n3/ }).getByText('killed −9').waitFor();
@@ -178,7 +178,7 @@ describe.runIf(site !== '')('a site of plain files', () => {
         const back = await link(installed.page);
         await installed.close();
         await go(page, back);
-        await page.getByText(/seed 7: up to .* it is the run of the link/).waitFor();
+        await page.getByText(/seed 7\. The first .* s replay the shared run exactly/).waitFor();
         for (const node of ['n2', 'n3']) await page.getByRole('article', silent(node)).waitFor();
         expect(complaints).toEqual([]);
     });
@@ -251,6 +251,6 @@ describe.runIf(site !== '')('a site of plain files', () => {
             return new Set(await recordings(third)).size;
         }, { timeout: 60_000 }).toBe(2);
         await recordings(page);
-        await page.locator('.tapes li', { hasText: 'being written' }).getByRole('button', { name: /^Delete/, disabled: true }).waitFor();
+        await page.locator('.tapes li', { hasText: 'still recording' }).getByRole('button', { name: /^Delete/, disabled: true }).waitFor();
     });
 });

@@ -85,6 +85,6 @@ describe('on real processes', () => {
     it('does not let in a page with a wrong token', async () => {
         const { page } = await open(browser, desk, 'dark');
         await page.goto(`${address.split('#')[0]}#token=0000`);
-        await page.getByText('This page was not let in.').waitFor();
+        await page.getByText('Access was denied.').waitFor();
     });
 });

@@ -17,8 +17,8 @@ describe('not as usual', () => {
         fake.labs = [];
         fake.simulatesOnly = true;
         const { page } = await openFake(browser, fake, '', desk);
-        await page.getByText('There are no explainers here yet.').waitFor();
-        expect(await page.getByRole('link', { name: /Sandbox\s*a cluster/ }).count()).toBe(1);
+        await page.getByText('No labs were found.').waitFor();
+        expect(await page.getByRole('link', { name: /Sandbox\s*Experiment freely/ }).count()).toBe(1);
         await page.getByText('Orrery simulates clusters in this page').waitFor();
         await page.getByText('./orrery', { exact: true }).waitFor(); // how to get real ones
         expect(await page.getByText('real processes on your machine').count()).toBe(0);
@@ -46,24 +46,24 @@ describe('not as usual', () => {
         await page.getByRole('article', { name: /n3: phi .*trusted/ }).waitFor();
         fake.drop();
         fake.to = 6.9; // before it is started again
-        await page.getByText('The observer is gone.').waitFor();
+        await page.getByText('The connection to the observer was lost.').waitFor();
         expect(await page.locator('.dl').count()).toBeGreaterThan(0);
         await expectDrawn(page, 'state-gone');
         fake.away = false;
         await page.getByRole('article', { name: /n3: phi .*suspected/ }).waitFor();
-        await page.getByText('The observer is gone.').waitFor({ state: 'detached' });
+        await page.getByText('The connection to the observer was lost.').waitFor({ state: 'detached' });
     });
 
     it('walks again under the same eyes when the observer begins the lab anew', async () => {
         const fake = new Fake('heartbeat', 5);
         fake.state.phase = 5; // ended
         const { page, complaints } = await openFake(browser, fake, 'lab=heartbeat?instrument', desk);
-        await page.getByRole('button', { name: 'Walk again' }).click();
+        await page.getByRole('button', { name: 'Start over' }).click();
         await page.getByText('calm-otter-1').waitFor();
         await page.locator('.steps li.now', { hasText: 'A process says' }).waitFor();
         await page.getByRole('article', { name: /n3: phi/ }).waitFor();
         expect(fake.labVerbs).toEqual(['again']);
-        expect(await page.getByText(/is over|no run is open/).count()).toBe(0);
+        expect(await page.getByText(/is over|has ended|no run is open/).count()).toBe(0);
         expect(complaints).toEqual([]);
     });
 
@@ -73,7 +73,7 @@ describe('not as usual', () => {
         await page.getByRole('article', { name: /n3: phi/ }).waitFor();
         expect(await drawer.isVisible()).toBe(false);
         await page.getByRole('button', { name: 'e60' }).first().click();
-        await drawer.getByText('As recorded').waitFor();
+        await drawer.getByText('Raw event').waitFor();
         await expectDrawn(page, 'inspector-drawer');
         expect(await axe(page)).toEqual([]);
         await page.getByRole('button', { name: /Close the inspector/ }).click();
@@ -99,7 +99,7 @@ describe('not as usual', () => {
         await page.getByRole('slider', { name: /Loss/ }).hover();
         await page.locator('.twin', { hasText: /orrery link all n1 --loss \d+%/ }).waitFor();
         await page.keyboard.press('?');
-        await page.getByRole('dialog', { name: 'Keys' }).waitFor();
+        await page.getByRole('dialog', { name: 'Keyboard shortcuts' }).waitFor();
         await expectDrawn(page, 'keys');
         expect(await axe(page)).toEqual([]);
     });

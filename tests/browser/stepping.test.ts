@@ -25,7 +25,7 @@ describe('message by message', () => {
         const toggle = page.getByRole('button', { name: 'Hold messages' });
         expect(await toggle.getAttribute('title')).toBe('orrery hold');
         await toggle.click();
-        const sheet = page.getByRole('region', { name: /held back/ });
+        const sheet = page.getByRole('region', { name: 'Held messages' });
         const first = sheet.getByRole('listitem').first();
         await first.getByText('Beat').waitFor();
         const line = await lineOf(first);
@@ -34,7 +34,7 @@ describe('message by message', () => {
         await first.getByRole('button', { name: /^Deliver: Beat/ }).click();
         await sheet.getByTitle(line).waitFor({ state: 'detached' });
         const lost = await lineOf(first);
-        await first.getByRole('button', { name: /^Lose: Beat/ }).click();
+        await first.getByRole('button', { name: /^Drop: Beat/ }).click();
         await sheet.getByTitle(lost).waitFor({ state: 'detached' });
         const next = await lineOf(first);
         await page.keyboard.press('n');
@@ -44,7 +44,7 @@ describe('message by message', () => {
         // Into the past, whether or not the event was in view.
         await page.evaluate(() => (document.activeElement as HTMLElement).blur());
         await page.keyboard.press(' ');
-        await sheet.getByText('As it was there.').waitFor();
+        await sheet.getByText('You are viewing the past.').waitFor();
         expect(await sheet.getByRole('button', { name: 'Next message' }).isDisabled()).toBe(true);
         expect(await axe(page)).toEqual([]);
         await page.keyboard.press('m');
@@ -59,9 +59,9 @@ describe('message by message', () => {
         const { page, complaints } = await open(browser, desk, 'light');
         await visit(page, live.address, '#/sandbox/raft/sim');
         await page.getByRole('button', { name: 'Hold messages' }).click();
-        const sheet = page.getByRole('region', { name: /held back/ });
-        await sheet.getByText('Time stands still').waitFor();
-        await sheet.getByText('Hold only some kinds').click();
+        const sheet = page.getByRole('region', { name: 'Held messages' });
+        await sheet.getByText('Time is paused until').waitFor();
+        await sheet.getByText('Hold only certain types').click();
         const kind = sheet.getByRole('checkbox', { name: 'AppendEntries' });
         await kind.check();
         await sheet.getByText('Only AppendEntries').waitFor();
@@ -70,7 +70,7 @@ describe('message by message', () => {
         await expectDrawn(page, 'stepping-kinds', true);
         expect(await axe(page)).toEqual([]);
         await kind.uncheck();
-        await sheet.getByText('Hold only some kinds').waitFor();
+        await sheet.getByText('Hold only certain types').waitFor();
         expect(complaints).toEqual([]);
     });
 
@@ -78,7 +78,7 @@ describe('message by message', () => {
         const { page, complaints } = await open(browser, hand, 'light');
         await visit(page, live.address, '#/sandbox/heartbeat/sim');
         await page.getByRole('button', { name: 'Hold messages' }).click();
-        const sheet = page.getByRole('region', { name: /held back/ });
+        const sheet = page.getByRole('region', { name: 'Held messages' });
         await sheet.getByText('Beat').first().waitFor();
         await expectDrawn(page, 'stepping-hand', true);
         expect(await axe(page)).toEqual([]);

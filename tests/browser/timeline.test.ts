@@ -48,10 +48,10 @@ describe('the timeline', () => {
         await page.getByText(/behind live/).waitFor();
         const stopped = await needle(page);
         await page.keyboard.press('ArrowLeft');
-        await page.getByText('As recorded').waitFor();
+        await page.getByText('Raw event').waitFor();
         expect(await needle(page)).toBeLessThanOrEqual(stopped);
         await page.getByRole('button', { name: /Causes/ }).click();
-        await page.getByText(/past \d+.* future \d+.* neither \d+/).waitFor();
+        await page.getByText(/past \d+.* future \d+.* concurrent \d+/).waitFor();
         await expectDrawn(page, 'timeline-causes');
         // The needle before the kill: the stage shows n3 as it was then, by the same fold.
         const box = (await canvas.boundingBox())!;
@@ -63,7 +63,7 @@ describe('the timeline', () => {
         await page.getByRole('article', { name: /n3: phi .*trusted/ }).waitFor();
         await run.runFor(1);
         // Playing from there at another pace, then back: what happened meanwhile is there.
-        await page.getByLabel('Pace of replay').selectOption('10');
+        await page.getByLabel('Playback speed').selectOption('10');
         await page.emulateMedia({ reducedMotion: 'no-preference' }); // where it is to be reduced, Space is one event
         const from = await needle(page);
         await page.keyboard.press(' ');
@@ -134,7 +134,7 @@ describe('the timeline', () => {
         const { canvas } = await sandbox(page);
         const height = async (): Promise<number> => (await canvas.boundingBox())!.height;
         const all = await height();
-        await page.getByTitle('Lanes: show, pin, order').click();
+        await page.getByTitle('Show, pin or reorder lanes').click();
         await page.getByRole('checkbox', { name: 'n4' }).uncheck();
         await page.waitForFunction(was => (document.querySelector('.tlbox canvas')?.getBoundingClientRect().height ?? 0) < was, all);
         await page.getByRole('button', { name: 'n5 up' }).click();
@@ -143,7 +143,7 @@ describe('the timeline', () => {
         const names = await page.locator('.lanes li label').allInnerTexts();
         expect(names.map(name => name.trim())).toEqual(['you', 'n5', 'n1', 'n2', 'n3', 'n4']);
         await expectDrawn(page, 'timeline-lanes');
-        await page.getByRole('button', { name: 'As they come' }).click();
+        await page.getByRole('button', { name: 'Reset lanes' }).click();
         await page.waitForFunction(was => document.querySelector('.tlbox canvas')?.getBoundingClientRect().height === was, all);
         expect(await axe(page)).toEqual([]);
         expect(complaints).toEqual([]);
@@ -173,7 +173,7 @@ describe('a recording in the page', () => {
         onTestFinished(observer.end);
         const { page, complaints } = await open(browser, desk, 'dark');
         await page.goto(observer.address);
-        await page.getByText('it can be looked at, and nothing can be done to it').waitFor();
+        await page.getByText('You can inspect it, but you cannot change it').waitFor();
         await page.getByText(/before the end/).waitFor(); // it is opened where something begins
         await page.keyboard.press('l');
         await page.getByText('end of the recording').waitFor();
@@ -183,7 +183,7 @@ describe('a recording in the page', () => {
         await page.getByText(/before the end/).waitFor();
         await expect.poll(async () => { // there is nothing to step to until that part has been told
             await page.keyboard.press('ArrowRight');
-            return page.getByText('As recorded').isVisible();
+            return page.getByText('Raw event').isVisible();
         }, { timeout: 60_000 }).toBe(true);
         await page.keyboard.press('0');
         await page.locator('.tlbox canvas:not([data-level="0"])').waitFor(); // all of it is too much for every head

@@ -90,9 +90,9 @@ describe('clients', () => {
         expect(await one('INCR k')).toContain('2');
         expect(await two('SET k word')).toContain('OK');
         expect(await two('INCR k')).toContain('ERR');
-        await told(page, /Request, client 1 to n1, as the node/);
-        await told(page, /Reply, n1 to client 2, as the node/);
-        await told(page, /Refusal, n1 to client 2, refused: it did not happen/);
+        await told(page, /Request, client 1 to n1, observed at the node/);
+        await told(page, /Reply, n1 to client 2, observed at the node/);
+        await told(page, /Refusal, n1 to client 2, rejected, so it had no effect/);
         observer.orrery('disk', 'n1', '--slow', '30s');
         void one('SET k lost');
         await told(page, /Request, client 1 to n1, not answered yet/);
@@ -105,13 +105,13 @@ describe('clients', () => {
         await field.press('Enter');
         await page.getByRole('status').filter({ hasText: '1 of 1' }).waitFor();
         await field.press('Escape');
-        await told(page, /Request, client 1 to n1, never answered: nobody knows/);
+        await told(page, /Request, client 1 to n1, never answered, so the outcome is unknown/);
         await inked(page, 'k-request', 60);
 
         const names = async (): Promise<string[]> => (await page.locator('.lanes li label').allInnerTexts()).map(name => name.trim());
-        await page.getByTitle('Lanes: show, pin, order').click();
+        await page.getByTitle('Show, pin or reorder lanes').click();
         expect(await names()).toEqual(['you', 'clients', 'client 1', 'client 2', 'n1', 'n2']);
-        await page.getByRole('checkbox', { name: 'A lane for each client' }).uncheck();
+        await page.getByRole('checkbox', { name: 'One lane per client' }).uncheck();
         expect(await names()).toEqual(['you', 'clients', 'n1', 'n2']);
         await inked(page, 'k-request', 60); // on the one lane that they share
         await page.getByRole('button', { name: 'Pin clients' }).click();
@@ -119,7 +119,7 @@ describe('clients', () => {
         await page.getByRole('checkbox', { name: 'clients' }).uncheck();
         await page.waitForFunction(() => document.querySelectorAll('.lanes input:checked').length === 3);
         await page.getByRole('checkbox', { name: 'clients' }).check();
-        await page.getByTitle('Lanes: show, pin, order').click();
+        await page.getByTitle('Show, pin or reorder lanes').click();
         await expectDrawn(page, 'clients-folded');
         // A tap on the name of the lane opens it again.
         const box = (await page.locator('.tlbox canvas').boundingBox())!;
@@ -132,14 +132,14 @@ describe('clients', () => {
         await field.fill('clients');
         await field.press('Enter');
         await page.getByRole('status').filter({ hasText: /^\d+ of 11$/ }).waitFor(); // six requests, five replies
-        await page.getByRole('heading', { name: /Client \d (asks|is answered)/ }).waitFor();
+        await page.getByRole('heading', { name: /Client \d (sent a request|received a reply)/ }).waitFor();
         await field.press('Escape');
         await closed(opened);
 
         const small = await open(browser, hand, 'light');
         await visit(small.page, observer.address, `#/run/${observer.orrery('runs').split(' ')[0] ?? ''}`);
         await small.page.locator('.tlbox canvas').waitFor();
-        await small.page.getByRole('button', { name: /^The whole run/ }).click();
+        await small.page.getByRole('button', { name: /^Show the whole run/ }).click();
         await inked(small.page, 'k-request', 60);
         await small.page.locator('.tlbox').scrollIntoViewIfNeeded();
         await expectDrawn(small.page, 'clients-hand');
@@ -190,10 +190,10 @@ describe('what did not fit a ring', () => {
             return { x: mid(0) / devicePixelRatio, y: mid(1) / devicePixelRatio };
         });
         await page.mouse.move(canvas.x + gap.x, canvas.y + gap.y);
-        await page.locator('.tip', { hasText: /[\d,]+ events of n1 are missing: what happened in .* is not known/ }).waitFor();
+        await page.locator('.tip', { hasText: /[\d,]+ events of n1 are missing, which leaves a gap of \d/ }).waitFor();
         await page.mouse.click(canvas.x + gap.x, canvas.y + gap.y);
         await page.getByRole('heading', { name: /\d+ events of n1 are missing/ }).waitFor();
-        await page.getByText('told by the observer').waitFor();
+        await page.getByText('reported by the observer').waitFor();
         const event = (await page.locator('.insp h2 .mono').first().innerText()).slice(1);
         const run = await runOf(page);
         await closed(opened);
@@ -242,7 +242,7 @@ describe.runIf(clocks)('two clocks', () => {
         await page.getByRole('article', { name: /trusted/ }).first().waitFor();
         await told(page, /Beat, n\d to n\d, [\d.]+\s\S+\s±[\d.]+\s\S+/);
         // Between two nodes of one clock nothing is doubted.
-        await page.locator('.time table tbody tr').filter({ hasText: 'Beat' }).filter({ hasNotText: /±|under way/ }).first().waitFor({ state: 'attached' });
+        await page.locator('.time table tbody tr').filter({ hasText: 'Beat' }).filter({ hasNotText: /±|in flight/ }).first().waitFor({ state: 'attached' });
         if (size === desk) expect(await page.locator('.time .legend').innerText()).toMatch(/clocks ±/);
         // An event that was received by another clock says it too.
         await page.keyboard.press(' '); // The table's rows stay while the needle does.
@@ -275,12 +275,12 @@ describe('a recording', () => {
         const { page } = opened;
         await visit(page, address, '#/recordings');
         const row = (name: string) => page.locator('.tapes li', { hasText: name });
-        await row('keeps.orr').locator('.verdict.ok', { hasText: 'proven' }).waitFor();
-        await row('breaks.orr').locator('.verdict.bad', { hasText: 'refuted' }).waitFor();
+        await row('keeps.orr').locator('.verdict.ok', { hasText: 'passed' }).waitFor();
+        await row('breaks.orr').locator('.verdict.bad', { hasText: 'failed' }).waitFor();
         await expectDrawn(page, `verdicts-${theme}`);
         expect(await axe(page)).toEqual([]);
         await row('breaks.orr').getByRole('link').click();
-        const judged = page.getByRole('region', { name: 'Judgement' });
+        const judged = page.getByRole('region', { name: 'Check results' });
         const worst = judged.locator('.checks li').first();
         await worst.filter({ hasText: 'history: durability' }).waitFor();
         expect(await worst.getAttribute('class')).toBe('bad');

@@ -24,7 +24,7 @@ describe('a command line in the page', () => {
     async function say(page: Page, line: string): Promise<string> {
         const said = page.locator('[role=log] .one');
         const before = await said.count();
-        const field = page.getByRole('textbox', { name: 'A command' });
+        const field = page.getByRole('textbox', { name: 'Command', exact: true });
         if (line !== '') await field.fill(line);
         await field.press('Enter');
         await said.nth(before).waitFor();
@@ -36,7 +36,7 @@ describe('a command line in the page', () => {
         const { page, complaints } = opened;
         await cluster(opened);
         await page.keyboard.press(':');
-        const field = page.getByRole('textbox', { name: 'A command' });
+        const field = page.getByRole('textbox', { name: 'Command', exact: true });
         expect(await say(page, 'pace 0.02')).toMatch(/^pace 0.02\s*e\d+$/); // so there is little to draw
         expect(await say(page, 'SET x 1')).toMatch(/^n1> SET x 1\s*e\d+\s+OK$/);
         expect(await say(page, 'redis-cli -p 7001 get x')).toMatch(/"1"$/);
@@ -45,7 +45,7 @@ describe('a command line in the page', () => {
         expect(await say(page, 'kil n3')).toContain("there is no command 'kil': did you mean kill?");
         await field.fill('ki');
         await page.keyboard.press('Tab');
-        await page.getByLabel('It may go on with').getByRole('button', { name: 'n3' }).click();
+        await page.getByLabel('Completions').getByRole('button', { name: 'n3' }).click();
         expect(await field.inputValue()).toBe('kill n3 ');
         const killed = /^kill n3\s*(e\d+)$/.exec(await say(page, ''))?.[1] ?? '';
         expect(await say(page, 'status')).toMatch(/n3\s+killed/);
@@ -69,12 +69,12 @@ describe('a command line in the page', () => {
         await say(page, 'pace 0.02');
         expect(await say(page, 'SET greeting "hello there"')).toMatch(/OK$/);
         expect(await say(page, 'GET greeting')).toMatch(/"hello there"$/);
-        await page.getByRole('textbox', { name: 'A command' }).fill('pau');
+        await page.getByRole('textbox', { name: 'Command', exact: true }).fill('pau');
         await page.getByRole('button', { name: 'pause', exact: true }).tap();
         await expectDrawn(page, 'typing-hand');
         expect(await unsound(page)).toEqual([]);
         await page.getByRole('button', { name: 'Close the command line' }).tap();
-        await page.getByRole('textbox', { name: 'A command' }).waitFor({ state: 'detached' });
+        await page.getByRole('textbox', { name: 'Command', exact: true }).waitFor({ state: 'detached' });
         expect(complaints).toEqual([]);
     });
 });

@@ -42,8 +42,8 @@ describe('a visitor', () => {
         await hers.page.getByRole('link', { name }).click();
         await hers.page.locator('.tlbox canvas').waitFor();
         await hers.page.getByRole('button', { name: 'End this run' }).click();
-        await his.page.getByText(`The run ${name} is over.`).waitFor();
-        await hers.page.getByRole('link', { name: 'Orrery: catalogue' }).click();
+        await his.page.getByText(`The run ${name} has ended.`).waitFor();
+        await hers.page.getByRole('link', { name: 'Orrery: catalog' }).click();
         await hers.page.getByRole('heading', { name: 'Heartbeat & Failure Detection' }).waitFor();
         await hers.page.getByRole('link', { name }).waitFor({ state: 'detached' });
     });

@@ -74,7 +74,7 @@ describe('a walkthrough', () => {
         expect(await page.locator('.entry').count()).toBe(lab.exercises);
         await expectDrawn(page, 'notebook-handed-in');
         expect(await axe(page)).toEqual([]);
-        await page.getByRole('link', { name: 'See the run' }).click();
+        await page.getByRole('link', { name: 'Open the run' }).click();
         await page.locator('.say[data-scene]').waitFor();
         await page.goBack();
         await heading.waitFor();

@@ -112,8 +112,8 @@ describe('bytes that came with the page', () => {
     it('are unpacked, and refused where they are not whole', async () => {
         const packed = gzipSync(bytes(good));
         expect(readCarried(await unpack(packed.toString('base64'))).opened.run?.name).toBe('calm-otter');
-        await expect(unpack(packed.subarray(0, 40).toString('base64'))).rejects.toThrow('not whole');
-        await expect(unpack('!!!')).rejects.toThrow('letters');
+        await expect(unpack(packed.subarray(0, 40).toString('base64'))).rejects.toThrow('truncated or corrupted');
+        await expect(unpack('!!!')).rejects.toThrow('encoding is invalid');
     });
     it('say why something happened, where the lab told of it', async () => {
         const turns = [{ event: 3n, head: 'n3 was killed' }, { event: 7n, head: 'n1 suspects n3' }];
@@ -128,13 +128,13 @@ describe('bytes that came with the page', () => {
         expect((await ask(8n)).case).toBe('refused');
     });
     it('are refused where columns or orders do not fit', () => {
-        expect(() => readCarried(new Uint8Array([255, 255]))).toThrow('another kind');
+        expect(() => readCarried(new Uint8Array([255, 255]))).toThrow('format is not recognized');
         expect(() => readCarried(bytes({ ...good, status: undefined }))).toThrow('missing');
-        expect(() => readCarried(bytes({ ...good, entryNs: [1] }))).toThrow('events do not fit');
+        expect(() => readCarried(bytes({ ...good, entryNs: [1] }))).toThrow('events are inconsistent');
         const w = whole();
-        expect(() => readCarried(bytes({ ...good, whole: { ...w, fate: w.fate.slice(1) } }))).toThrow('messages do not fit');
-        expect(() => readCarried(bytes({ ...good, whole: { ...w, sentNs: [...w.sentNs].reverse() } }))).toThrow('no order');
+        expect(() => readCarried(bytes({ ...good, whole: { ...w, fate: w.fate.slice(1) } }))).toThrow('messages are inconsistent');
+        expect(() => readCarried(bytes({ ...good, whole: { ...w, sentNs: [...w.sentNs].reverse() } }))).toThrow('out of order');
         const twice = [1n, 1n].map(ordinal => create(EntrySchema, { ordinal }));
-        expect(() => readCarried(bytes({ ...good, entries: twice, entryNs: [0, 0], entryKind: [0, 0], entryText: ['', ''] }))).toThrow('no order');
+        expect(() => readCarried(bytes({ ...good, entries: twice, entryNs: [0, 0], entryKind: [0, 0], entryText: ['', ''] }))).toThrow('out of order');
     });
 });

@@ -93,9 +93,9 @@ describe('the inspector', () => {
     const all = happenings('heartbeat.tells.gz');
     const first = (body: string) => all.find(h => h.body === body)!;
     it('says what happened in a headline', () => {
-        expect(headline(first('exit'), nameOf)).toBe('n3 is killed −9');
+        expect(headline(first('exit'), nameOf)).toBe('n3 was killed (kill −9)');
         expect(headline(first('operator'), nameOf)).toMatch(/^(kill|pause|set|link)/);
-        expect(headline(first('start'), nameOf)).toBe('Life 1 begins');
+        expect(headline(first('start'), nameOf)).toBe('Incarnation 1 started');
         expect(headline(first('receive'), nameOf)).toMatch(/^Beat from n\d$/);
         for (const h of all) expect(headline(h, nameOf)).not.toMatch(/undefined|NaN/);
     });

@@ -13,9 +13,9 @@ describe('keys', () => {
     it('are changed, unless the key is taken or needed', () => {
         expect(refusal(usualKeys, 'kill', 'j')).toBe('');
         expect(refusal(usualKeys, 'kill', 'K')).toBe('');
-        expect(refusal(usualKeys, 'kill', 'p')).toContain('pause, resume');
+        expect(refusal(usualKeys, 'kill', 'p')).toContain('Pause or resume');
         expect(refusal(usualKeys, 'kill', '3')).toContain('nodes');
-        expect(refusal(usualKeys, 'kill', 'Enter')).toContain('move about');
+        expect(refusal(usualKeys, 'kill', 'Enter')).toContain('navigating the page');
     });
     it('are kept as what differs, and read with a pinch of salt', () => {
         const mine = { ...usualKeys, kill: 'j' };

@@ -50,10 +50,10 @@ describe('what comes of a line', () => {
         const { rows } = await say(runWith({}).run, 'status');
         expect(rows).toEqual([
             ['calm-otter', 'raft on 2 nodes, simulated, for 2.00\u2009s at pace 0.5, 41 events'],
-            ['n1', 'running; leads; votes'], ['n2', 'killed; boot 3; suspected by n1; disk is full'],
-            ['n1 to n2 is cut', ''], ['held', "2 messages, and time stands still: 'deliver' lets the oldest go"],
+            ['n1', 'running; leader; voter'], ['n2', 'killed; incarnation 3; suspected by n1; disk is full'],
+            ['n1 to n2 is cut', ''], ['held', "2 messages, and time is paused; 'deliver' releases the oldest"],
         ]);
-        expect(await say(runWith({ refresh: () => Promise.resolve(undefined) }).run, 'status')).toMatchObject({ text: 'the observer does not answer', bad: true });
+        expect(await say(runWith({ refresh: () => Promise.resolve(undefined) }).run, 'status')).toMatchObject({ text: 'the observer is not responding', bad: true });
     });
     it('is why something happened: the selected event, or the one that is named', async () => {
         const asked: number[] = [];
@@ -61,9 +61,9 @@ describe('what comes of a line', () => {
         expect((await say(run, 'why e12')).rows).toEqual([['e5', '1.500 s  n2 asked for votes (in term 3)', 5]]);
         await say(run, 'why', 33);
         expect(asked).toEqual([12, 33]);
-        expect(await say(run, 'why')).toMatchObject({ text: "why needs an event: for example 'why e1323'", bad: true });
-        expect(await say(run, 'why not')).toMatchObject({ text: 'an event is written e1323', bad: true });
-        expect(await say(run, 'show e4')).toMatchObject({ text: 'there is no e4', bad: true });
+        expect(await say(run, 'why')).toMatchObject({ text: "why needs an event, for example 'why e1323'", bad: true });
+        expect(await say(run, 'why not')).toMatchObject({ text: 'expected an event number such as e1323', bad: true });
+        expect(await say(run, 'show e4')).toMatchObject({ text: 'there is no event e4', bad: true });
     });
     it('is help', async () => {
         const { run, given } = runWith({});

@@ -75,7 +75,7 @@ describe('holes', () => {
         const middle = place(frame, view, 70 * ms, 2);
         const hit = hitTest(scene, frame, view, { x: middle.x, y: middle.y + 3 }, 6);
         expect(hit?.event).toBe(77);
-        expect(plain(hit?.hole && holeWords(hit.hole, 'n2'))).toBe('1,234 events of n2 are missing: what happened in 20.0 ms is not known');
+        expect(plain(hit?.hole && holeWords(hit.hole, 'n2'))).toBe('1,234 events of n2 are missing, which leaves a gap of 20.0 ms');
         expect(hitTest(scene, frame, view, place(frame, view, 95 * ms, 2), 6)).toBeUndefined();
     });
     it('are told of at every level, and so is what was thinned', () => {
@@ -123,7 +123,7 @@ describe('clients', () => {
     });
     it('say what became of a request', () => {
         const words = strokes.slice(2).map(s => fateWords(s));
-        expect(words).toEqual(['as the node’s client port saw it', 'as the node’s client port saw it', 'never answered: nobody knows whether it happened', 'refused: it did not happen']);
+        expect(words).toEqual(['observed at the node’s client port', 'observed at the node’s client port', 'never answered, so the outcome is unknown', 'rejected, so it had no effect']);
         expect(fateWords({ ...strokes[4]!, fate: 102 })).toBe('not answered yet');
         expect([101, 102].map(isLost)).toEqual([true, false]);
         expect([endShare(101), crossShare(101), crossShare(3)]).toEqual([1, 0.8, 0.5]);
@@ -159,14 +159,14 @@ describe('a page with its run in it', () => {
         expect([n('Request', clientsLane), n('Reply', 1), n('receive', clientsLane), n('receive', 1)]).toEqual([2, 1, 0, 1]);
         expect(sums.holeEvents).toEqual([1234]);
     });
-    it('refuses columns that do not fit together', async () => {
+    it('refuses columns that are inconsistent', async () => {
         const packed = async (w: Window): Promise<unknown> => {
             const bytes = toBinary(CarriedSchema, create(CarriedSchema, { opened: { run: {} }, status: {}, whole: w }));
             return readCarried(await unpack(gzipSync(bytes).toString('base64')));
         };
         await expect(packed(whole())).resolves.toBeDefined();
-        await expect(packed({ ...whole(), client: [1] })).rejects.toThrow(/do not fit together/);
-        await expect(packed({ ...whole(), holeToNs: [] })).rejects.toThrow(/do not fit together/);
+        await expect(packed({ ...whole(), client: [1] })).rejects.toThrow(/are inconsistent/);
+        await expect(packed({ ...whole(), holeToNs: [] })).rejects.toThrow(/are inconsistent/);
     });
 });
 
