@@ -115,10 +115,11 @@ describe('a sandbox', () => {
         await visit(page, address, '#/');
         await page.keyboard.press('s');
         await page.getByRole('radio', { name: /backpropagation/ }).waitFor(); // asked from the program
-        await page.getByRole('radio', { name: /heartbeat/ }).check();
+        expect(await page.getByRole('radio', { name: /^Heartbeat/ }).isChecked()).toBe(true);
         await page.getByRole('button', { name: 'Simulated' }).click();
         await page.getByRole('spinbutton', { name: 'Nodes' }).fill('4');
         await page.getByLabel('Seed').fill('7');
+        await page.getByText(/^\d+ settings$/).click();
         await page.getByLabel('interval ms').fill('100');
         await page.getByRole('checkbox', { name: 'short-timeout' }).check();
         await page.getByText('$ orrery sandbox heartbeat --nodes 4 --sim --seed 7 --set interval_ms=100 --flaw short-timeout').waitFor();
