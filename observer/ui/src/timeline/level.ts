@@ -3,7 +3,7 @@
 
 export type Level = 0 | 1 | 2 | 3;
 
-export const levelNames = ['every message', 'arrowheads hidden', 'shaded by message rate', 'traffic summary'] as const;
+export const levelNames = ['every message', 'no arrowheads', 'message rate', 'traffic chart'] as const;
 
 export interface Crowd {
     messages: number; // in view
