@@ -42,7 +42,7 @@ describe('a command line in the page', () => {
         expect(await say(page, 'redis-cli -p 7001 get x')).toMatch(/"1"$/);
         expect(await say(page, 'ask n2 INCR x')).toMatch(/\(integer\) 1$/); // it has a store of its own
         expect(await say(page, 'GET')).toContain("(error) ERR wrong number of arguments for 'get' command");
-        expect(await say(page, 'kil n3')).toContain("there is no command 'kil': did you mean kill?");
+        expect(await say(page, 'kil n3')).toContain("there is no command 'kil'; did you mean kill?");
         await field.fill('ki');
         await page.keyboard.press('Tab');
         await page.getByLabel('Completions').getByRole('button', { name: 'n3' }).click();
