@@ -181,8 +181,7 @@ int figure_heartbeat(const struct figure_options *o)
     size_t n = 0;
     for (int i = 0; i < POINTS; i++) {
         progress("%d of %d points simulated", i, POINTS);
-        detectors_simulate(&thresholds[i], o->trials ? (uint32_t)o->trials : CRASHES, calm_s,
-                           (uint64_t)i * 2 + 1, measured);
+        detectors_simulate(&thresholds[i], CRASHES, calm_s, (uint64_t)i * 2 + 1, measured);
         n += fill(rows + n, &thresholds[i], measured, false);
     }
     if (!o->simulated) {
