@@ -168,7 +168,7 @@ a_round() {
     status=0
     "$orrery" check "$scratch/round.orr" >"$scratch/verdict" 2>&1 || status=$?
     [ "$status" = 0 ] || { cat "$scratch/verdict"; fail "the recording is proven (exit $status)"; }
-    [ "${#topics[@]}" = 1 ] || grep -q 'passed.*workers lost no record' "$scratch/verdict" || fail "the judge has found the workers' results"
+    [ "${#topics[@]}" = 1 ] || grep -q '^passed *kafka results:' "$scratch/verdict" || fail "the checker tested the workers' results"
     rounds=$((rounds + 1))
 }
 

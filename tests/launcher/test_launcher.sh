@@ -5,6 +5,7 @@ root=${ORRERY_ROOT:-$(cd "$(dirname "$0")/../.." && pwd)}
 scratch=$(mktemp -d)
 trap 'chmod -R u+w "$scratch"; rm -rf "$scratch"' EXIT
 chmod 755 "$scratch"
+unset CMAKE_C_COMPILER_LAUNCHER # A compiler cache may be closed to the other user below.
 out=$scratch/out
 err=$scratch/err
 
@@ -37,7 +38,7 @@ project(small LANGUAGES C)
 add_executable(orrery main.c)
 set_target_properties(orrery PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
 add_custom_target(programs DEPENDS orrery)
-file(GLOB tests tests/unit/test_*.c)
+file(GLOB tests CONFIGURE_DEPENDS tests/unit/test_*.c)
 foreach(test ${tests})
     get_filename_component(name ${test} NAME_WE)
     add_executable(unit_${name} EXCLUDE_FROM_ALL ${test})
@@ -196,13 +197,11 @@ test_two_at_once() {
     verdict $? "says so, and goes on"
 }
 
-# Tests in the house: each prints what its name says.
 test_runner() {
     local dir=$scratch/runner
     local -a run=(env PATH="$all_there:$PATH" "$dir/orrery" test)
     house "$dir"
     mkdir -p "$dir"/tests/{unit,client,manual}
-    echo 'int main(void) { return 0; }' >"$dir/tests/unit/test_passes.c"
     echo 'echo "ok one"; echo "ok seed $ORRERY_SEED"; echo "skip three: no reason"' >"$dir/tests/client/test_cases.sh"
     echo 'echo "ok slow"' >"$dir/tests/manual/test_slow.sh"
     closes_with() { # LINE WHAT
@@ -215,7 +214,7 @@ test_runner() {
     }
 
     expect "tests that pass: exit 0" 0 '' "${run[@]}"
-    closes_with '3 passed, 0 failed, 1 skipped' "the default suite counts each case, and leaves out the extended tests"
+    closes_with '2 passed, 0 failed, 1 skipped' "the default suite counts each case, and leaves out the extended tests"
     prints "test extended' adds" "and says what those add"
     prints 'with seed 1\.' "the seed is printed"
     expect "the extended suite: exit 0" 0 '' "${run[@]}" extended
@@ -225,6 +224,7 @@ test_runner() {
     verdict $? "the seed reaches the tests"
     expect "a misspelled name gets a suggestion: exit 2" 2 "no test called 'extnded'. Did you mean extended" "${run[@]}" extnded
 
+    echo 'int main(void) { return 0; }' >"$dir/tests/unit/test_passes.c"
     echo 'int main(void) { return 3; }' >"$dir/tests/unit/test_fails.c"
     expect "a failed test: exit 1" 1 '' "${run[@]}" unit --seed 7
     closes_with '1 passed, 1 failed' "the closing line counts it"

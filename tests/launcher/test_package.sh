@@ -62,7 +62,7 @@ test_installed() { # NAME FOLDER
     else
         echo "skip $1 without the sources: this user may not make namespaces"
     fi
-    tried "$1: its manual page tells of commands and their flags" grep -A30 '^\.SS "run NAME' "$2/share/man/man1/orrery.1"
+    tried "$1: its manual page tells of commands and their flags" grep -A30 '^\.SS "run LAB' "$2/share/man/man1/orrery.1"
     tried "$1: completes commands" completes "$2" orrery sandbox
     tried "$1: completes labs" completes "$2" "orrery run" heartbeat
     tried "$1: completes protocols" completes "$2" "orrery sandbox" raft
