@@ -9,7 +9,7 @@
 
 void listing_line(FILE *out, const struct core_ops *ops)
 {
-    fprintf(out, "%-12s %s\n", ops->name, ops->summary);
+    fprintf(out, "%-15s %s\n", ops->name, ops->summary);
 }
 
 void listing_protocols(FILE *out)

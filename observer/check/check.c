@@ -168,7 +168,7 @@ void finding_proven(struct finding *f, const char *format, ...)
         return;
     f->verdict = f->judged ? VERDICT_PROVEN : VERDICT_NOTHING;
     if (!f->judged) {
-        (void)snprintf(f->sentence, sizeof f->sentence, "nothing in this run tested it");
+        (void)snprintf(f->sentence, sizeof f->sentence, "not exercised in this run");
         return;
     }
     va_list args;

@@ -450,7 +450,7 @@ static void refute(struct clients_check *cs, const struct operations *least)
         f->at_ns = o->complete_ns > f->at_ns ? o->complete_ns : f->at_ns;
         if (n < FINDING_EVENTS_MAX)
             events[n++] = o->fate == FATE_OK ? o->complete_event : o->invoke_event;
-        buf_printf(&text, i ? "; " : "");
+        buf_printf(&text, "%s", i ? "; " : "");
         history_print_operation(&cs->history, o, &text);
     }
     finding_refute(f, events, n, "no order of these %u operations explains their results: %.*s",

@@ -38,7 +38,7 @@ static const char usage[] =
     "                      cas, kv, queue, unordered-queue, mutex, list-append, rw-register,\n"
     "                      bank or log (Jepsen's kafka workload).\n"
     "  --first VALUE       The initial value of every register, such as 0, nil or unknown.\n"
-    "  --total N           The amount that the accounts of a bank must add up to.\n"
+    "  --total N           Expected total balance in the bank workload.\n"
     "  --no-overdraft      Treat a negative balance in a bank as a violation.\n"
     "  --seconds N         The time limit for each search (default: 60).\n"
     "  --json              Print the results as JSON, one line for each file.\n"
@@ -175,14 +175,14 @@ static void text_judgement(const struct history *h, const char *name, const stru
                            const char *unit, bool first, bool again)
 {
     (void)printf("%-12s history %s: %s\n", verdict_word(j->verdict), name, j->sentence);
+    if (j->example.n && !again) {
+        struct buf table = {0};
+        judgement_print(h, j, unit, &table);
+        (void)printf("%.*s", (int)table.len, (const char *)table.base);
+        buf_free(&table);
+    }
     if (*j->assumed && first)
         (void)printf("%-12s %s\n", "assumed", j->assumed);
-    if (!j->example.n || again)
-        return;
-    struct buf table = {0};
-    judgement_print(h, j, unit, &table);
-    (void)printf("%.*s", (int)table.len, (const char *)table.base);
-    buf_free(&table);
 }
 
 /* An incomplete history cannot pass, and it only fails if the missing part cannot explain the
@@ -259,6 +259,17 @@ static enum verdict judge_log(const struct asked *a, const struct history *h, co
     return verdict;
 }
 
+static void print_summary(const struct history *h, enum history_model model, enum verdict verdict)
+{
+    uint32_t succeeded = history_succeeded(h);
+    (void)printf("%s, from %s", verdict_word(verdict),
+                 counted(h->operations.n, h->transactional ? "transaction" : "operation").text);
+    if (succeeded < h->operations.n)
+        (void)printf(", of which %u succeeded", succeeded);
+    (void)printf(" (%s)\n",
+                 model == MODEL_CAS ? "compare-and-set register" : history_model_name(model));
+}
+
 static int judge_and_print(struct asked *a, struct history *h, enum history_model model,
                            const char *unit)
 {
@@ -269,9 +280,7 @@ static int judge_and_print(struct asked *a, struct history *h, enum history_mode
     if (a->json)
         (void)printf("],\"verdict\":\"%s\"}\n", verdict_name(verdict));
     else
-        (void)printf("%s, from %s (%s)\n", verdict_word(verdict),
-                     counted(h->operations.n, h->transactional ? "transaction" : "operation").text,
-                     history_model_name(model));
+        print_summary(h, model, verdict);
     return exit_code(verdict);
 }
 
@@ -336,9 +345,29 @@ static int judge_recorded(struct asked *a, struct check *c)
     return exit_code(VERDICT_UNKNOWN);
 }
 
+/* Suggests the last event of the first violation, which is where the violation became visible. */
+static void print_hint(const struct check *c, const char *path)
+{
+    const struct finding *all;
+    uint32_t n = check_findings(c, &all), i = 0;
+    while (i < n && (all[i].verdict != VERDICT_REFUTED || !all[i].n_events))
+        i++;
+    if (i == n)
+        return;
+    struct buf file = {0};
+    char clean[1200];
+    word_quote(path, &file);
+    text_clean(clean, sizeof clean, buf_bytes(&file));
+    (void)printf("To see one of these events, run: orrery show e%" PRIu64 " %s\n",
+                 all[i].events[all[i].n_events - 1], clean);
+    buf_free(&file);
+}
+
 static int print_findings(const struct asked *a, const struct check *c, uint64_t entries)
 {
     (a->json ? print_json : print_text)(c, entries);
+    if (!a->json)
+        print_hint(c, a->path);
     return exit_code(check_verdict(c));
 }
 

@@ -153,18 +153,21 @@ static void refute(struct durable_check *h, uint32_t node, const struct step *st
     char name[40];
     bool older = s->crashed && c->boot != s->boot;
     text_clean(name, sizeof name, h->keys.all[key]);
-    print_value(h, value, read, sizeof read);
+    if (value == VALUE_ABSENT)
+        (void)snprintf(read, sizeof read, "no value");
+    else
+        print_value(h, value, read, sizeof read);
     print_value(h, c->value, there, sizeof there);
     struct finding *f = check_find(h->check, "history", older ? "durability" : "reads");
     uint64_t events[] = {c->ordinal, older ? s->crashed : 0, step->ordinal, ordinal};
     if (c->open) {
         finding_refute(f, events, 4,
-                       "n%u read %s for key %s: no prefix of the writes before its crash that "
+                       "n%u returned %s for key %s: no prefix of the writes before its crash that "
                        "includes all acknowledged writes explains this and the other reads",
                        node, read, name);
     } else {
-        finding_refute(f, events, 4, "n%u read %s for key %s, but %s %s", node, read, name, there,
-                       older ? "was acknowledged before its crash" : "was expected");
+        finding_refute(f, events, 4, "n%u returned %s for key %s, but %s %s", node, read, name,
+                       there, older ? "was acknowledged before its crash" : "was expected");
     }
     store_forget(s);
 }

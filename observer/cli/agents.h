@@ -13,7 +13,7 @@ struct agents_given {
 
 #define AGENTS_OPTS(given)                                                                         \
     {"--agents", OPT_TEXT, &(given).where, "ADDRESS:PORT",                                         \
-     "Listen here for agents on other machines, and let them run the nodes (or set "               \
+     "Listen on this address for remote agents, which then run the nodes (or set "                 \
      "ORRERY_AGENTS)"},                                                                            \
         KEY_OPT(given),                                                                            \
     {                                                                                              \
@@ -24,7 +24,7 @@ struct agents_given {
 #define KEY_OPT(given)                                                                             \
     {                                                                                              \
         "--key-file", OPT_TEXT, &(given).key_file, "FILE",                                         \
-            "File with the shared key that is required to join the cluster (or set "               \
+            "File that contains the cluster's shared key (or set "                                 \
             "ORRERY_CLUSTER_KEY_FILE)"                                                             \
     }
 

@@ -20,7 +20,7 @@ const struct opt check_opts[] = {
     {"--consistency", OPT_TEXT, NULL, "NAME", "Check only this model, such as serializable"},
     {"--model", OPT_TEXT, NULL, "NAME", "Read the history as this data type, such as cas"},
     {"--first", OPT_TEXT, NULL, "VALUE", "The initial value of every register"},
-    {"--total", OPT_TEXT, NULL, "N", "The amount that the accounts of a bank must add up to"},
+    {"--total", OPT_TEXT, NULL, "N", "Expected total balance in the bank workload"},
     {"--no-overdraft", OPT_FLAG, NULL, NULL, "Treat a negative balance as a violation"},
     {"--seconds", OPT_DECIMAL, NULL, "N", "The time limit for each search (default: 60)"},
     {"--json", OPT_FLAG, NULL, NULL, "Print the results as JSON, one line for each file"},

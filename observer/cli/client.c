@@ -137,6 +137,10 @@ bool client_find_role(void *ctx, const char *role, struct node_list *into, char 
     ask.status = &status;
     char reason[400];
     if (!client_open(&client, *(const char **)ctx, reason, sizeof reason)) {
+        if (strcmp(role, "all") == 0) {
+            snprintf(why, why_size, "%s", reason);
+            return false;
+        }
         snprintf(
             why, why_size,
             "'%s' is not a node name such as n2, and it cannot be looked up as a role because %s",

@@ -34,7 +34,7 @@ const struct opt export_opts[] = {
     {"--until", OPT_TEXT, &given.until, "EVENT", "Last event to export"},
     {"--limit", OPT_WHOLE, &given.limit, "N", "Export at most this many events"},
     {"--pattern", OPT_TEXT, &given.pattern, "PATTERN", "Export only events that match the pattern"},
-    {"--nodes", OPT_NODES, &given.nodes, "NODES", "Export only events of these nodes"},
+    {"--nodes", OPT_NODES, &given.nodes, "NODES", "Export only events from these nodes"},
     {NULL, 0, NULL, NULL, NULL}};
 
 static bool wanted(void *ctx, const struct entry *e)

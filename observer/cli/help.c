@@ -3,6 +3,7 @@
 
 #include "cluster/aliases.h"
 #include "cluster/command.h"
+#include "cluster/verbs.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -16,8 +17,16 @@ const char help_nodes[] =
     "or by a role that 'orrery status' shows. A role such as 'leader' selects one node, and a "
     "plural such as 'followers' selects every node with that role.";
 const char help_exit_codes[] =
-    "The exit code is 0 for success, 1 if a run or a check failed, 2 for "
-    "invalid usage or input, and 3 if a check was inconclusive.";
+    "The exit code is 0 for success, 1 if a run or a check failed or the running cluster refused "
+    "a command (for example, because the node does not exist), 2 for invalid usage or an "
+    "unreadable file, and 3 if a check was inconclusive.";
+static const char help_patterns[] =
+    "A PATTERN is an event type followed by conditions on the event's fields, which you can "
+    "compare with =, !=, <, <=, > or >=. For example, 'receive Beat from=2' matches when a node "
+    "receives a Beat message from n2. 'orrery labs reference PROTOCOL' lists a protocol's events.";
+static const char help_sides[] =
+    "If you name only one side, or write 'others' or 'rest' as the second side, the nodes are cut "
+    "off from all other nodes. 'orrery isolate NODES' does the same.";
 
 const struct opt help_opts[] = {
     {"--man", OPT_FLAG, NULL, NULL, "Print the help for all commands as a man page"},
@@ -133,6 +142,9 @@ void help_command(const struct cli_command *c)
     print_heading(c->name, c->usage, c->summary);
     if (c->details)
         print_paragraph(c->details);
+    for (const struct opt *o = c->opts; o && o->flag; o++)
+        if (strcmp(o->flag, "--pattern") == 0)
+            print_paragraph(help_patterns);
     if (c->opts && c->opts->flag)
         printf("\nFlags:\n");
     print_flags(c->opts);
@@ -151,13 +163,20 @@ bool help_verb(const char *verb)
         print_heading(verb, arguments, command_summary(i));
         if (strstr(arguments, "NODES"))
             print_paragraph(help_nodes);
+        if (strstr(arguments, "PATTERN"))
+            print_paragraph(help_patterns);
+        bool cut = strcmp(verb, "cut") == 0;
+        if (cut)
+            print_paragraph(help_sides);
         printf("\nFlags:\n");
         for (size_t k = 0; (flag = command_flag(i, k, &help)); k++)
-            print_flag(flag, NULL, help);
+            print_flag(flag, verb_flag_place(&verbs[i], flag), help);
         print_flags(verb_opts);
         printf("\nExamples:\n");
         for (size_t k = 0; (example = command_example(i, k)); k++)
             printf("  orrery %s\n", example);
+        if (cut) /* The examples in the table of verbs must be valid without a running cluster. */
+            printf("  orrery partition leader followers\n  orrery isolate n1\n");
         buf_free(&usage);
         return true;
     }

@@ -51,7 +51,7 @@ static void json_texts(const char *name, char **texts, size_t n)
 {
     printf(",\"%s\":[", name);
     for (size_t i = 0; i < n; i++) {
-        printf(i ? "," : "");
+        printf("%s", i ? "," : "");
         text_json_print(texts[i]);
     }
     printf("]");
@@ -133,7 +133,7 @@ static void status_place(const Orrery__NodeStatus *n)
         duration_print((double)(n->clock_ns < 0 ? -n->clock_ns : n->clock_ns), &clock);
         buf_printf(&clock, " +/- ");
         duration_print((double)n->clock_bound_ns, &clock);
-        buf_printf(&clock, n->one_clock ? " (same clock as the observer)" : "");
+        buf_printf(&clock, "%s", n->one_clock ? " (same clock as the observer)" : "");
     }
     printf("         at %s (%s)%.*s\n", n->host, n->address, (int)clock.len,
            (const char *)clock.base);
@@ -147,7 +147,7 @@ static void status_node(const Orrery__NodeStatus *n, bool has_voters)
         snprintf(pid, sizeof pid, "%d", n->pid);
     const char *role = n->n_roles ? n->roles[0] : "-";
     struct buf line = {0};
-    buf_printf(&line, "%-6s %-9s %7s %11u  %-11s", n->name, n->state, pid, n->boot,
+    buf_printf(&line, "%-6s %-9s %7s %11u  %-13s", n->name, n->state, pid, n->boot,
                cli_clean(role));
     if (*n->group && strcmp(n->group, role) != 0)
         buf_printf(&line, "  group %s", cli_clean(n->group));
@@ -194,7 +194,8 @@ static void status_text(const Orrery__Status *s)
            s->run->simulated ? " in the simulator" : "", (const char *)time.base, s->pace,
            (unsigned long long)s->newest);
     buf_free(&time);
-    printf("\n%-6s %-9s %7s %11s  %s\n", "node", "state", "pid", "incarnation", "role");
+    printf("\n%-6s %-9s %7s %11s  %-13s  %s\n", "node", "state", "pid", "incarnation", "role",
+           "details");
     for (size_t i = 0; i < s->n_nodes; i++)
         status_node(s->nodes[i], group_has_voters(s, s->nodes[i]->group));
     for (size_t i = 0; i < s->n_links; i++)

@@ -3,6 +3,7 @@
 
 #include "cluster/aliases.h"
 #include "cluster/command.h"
+#include "cluster/verbs.h"
 
 #include <ctype.h>
 #include <stdio.h>
@@ -87,7 +88,7 @@ static void put_verbs(void)
         const char *help, *flag, *example;
         put_heading(command_verb(i), command_usage(i, &usage), command_summary(i));
         for (size_t k = 0; (flag = command_flag(i, k, &help)); k++)
-            put_flag(flag, NULL, help);
+            put_flag(flag, verb_flag_place(&verbs[i], flag), help);
         put_flags(verb_opts);
         (void)fputs(examples_begin, stdout);
         for (size_t k = 0; (example = command_example(i, k)); k++)

@@ -118,7 +118,7 @@ static const char *verdict_of(const Orrery__Recording *r)
 static const char *result_of(const Orrery__Recording *r)
 {
     static const char *const words[] = {
-        [ORRERY__CHECK_RESULT__CHECK_OPEN] = "nothing to check",
+        [ORRERY__CHECK_RESULT__CHECK_OPEN] = "not tested",
         [ORRERY__CHECK_RESULT__CHECK_PROVEN] = "checks passed",
         [ORRERY__CHECK_RESULT__CHECK_REFUTED] = "a check failed",
         [ORRERY__CHECK_RESULT__CHECK_UNKNOWN] = "checks inconclusive",

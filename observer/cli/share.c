@@ -19,7 +19,7 @@ static const char *at;
 
 const struct opt share_opts[] = {
     {"--at", OPT_TEXT, &at, "EVENT|TIME",
-     "End the link just before an event (e1323) or at a time (2.5s) (default: the whole run)"},
+     "End the shared run just before an event (e1323) or at a time (2.5s) (default: its end)"},
     {NULL, 0, NULL, NULL, NULL},
 };
 

@@ -69,11 +69,13 @@ static const struct cli_command commands[] = {
      "Explain an event by listing the main steps that led to it",
      "why\n"
      "why n2\n"
+     "why leader\n"
      "why e1323\n"
      "why e1323 calm-otter.orr",
      why_opts, why_main, false,
-     "Without an event, this explains the latest turning point, such as an election, a suspicion "
-     "or a crash. With a node, it explains the latest one that involves that node. FILE is a "
+     "Without an event, this explains the most recent significant event, such as an election, a "
+     "suspicion or a crash. With a node, it explains the most recent one that involves that node. "
+     "In an active run, you can also name the node by its role, such as 'leader'. FILE is a "
      "recording; without it, the active run is used."},
     {"log", "Inspecting a run", "NODE [--follow]", "Show what a node has printed to standard error",
      "log n2\n"
@@ -102,7 +104,7 @@ static const struct cli_command commands[] = {
      "replay calm-otter.orr --rerun n2 --to e1323",
      replay_opts, replay_main, false, NULL},
     {"fork", "Recordings", "FILE|RUN --at EVENT|TIME [--command COMMAND] [FLAGS]",
-     "Repeat a simulated run up to a chosen point, then continue differently",
+     "Branch a simulated run at a chosen point",
      "fork calm-otter.orr --at e1323 --command 'kill n2'\n"
      "fork calm-otter --at 2.5s\n"
      "fork calm-otter.orr --at 2.5s --command 'cut n1/n2,n3' --headless --for 5s",
@@ -153,7 +155,7 @@ static const struct cli_command commands[] = {
      "figure wal --svg wal.svg",
      figure_opts, figure_main, true, NULL},
     {"agent", "Other commands", "--observer HOST:PORT [FLAGS]",
-     "Run nodes on this machine for an observer on another machine",
+     "Run nodes for an Orrery instance on another machine",
      "agent --observer 10.0.0.1:7500 --key-file cluster.key\n"
      "run heartbeat --agents 10.0.0.1:7500 --key-file cluster.key",
      agent_opts, agent_main, false, NULL},
@@ -243,11 +245,11 @@ static bool reader_gone(void)
 static const char *synonym(const char *word)
 {
     static const char *const words[][2] = {
-        {"ls", "labs"},        {"quit", "end"},       {"exit", "end"},
-        {"shutdown", "end"},   {"isolate", "cut"},    {"disconnect", "cut"},
-        {"reconnect", "heal"}, {"unpause", "resume"}, {"events", "timeline"},
-        {"explain", "why"},    {"simulate", "sim"},   {"speed", "pace"},
-        {"nodes", "status"},   {"verify", "check"},   {"version", "--version"}};
+        {"ls", "labs"},        {"quit", "end"},         {"exit", "end"},
+        {"shutdown", "end"},   {"disconnect", "cut"},   {"reconnect", "heal"},
+        {"unpause", "resume"}, {"events", "timeline"},  {"explain", "why"},
+        {"simulate", "sim"},   {"speed", "pace"},       {"nodes", "status"},
+        {"verify", "check"},   {"version", "--version"}};
     for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
         if (strcmp(words[i][0], word) == 0)
             return words[i][1];

@@ -172,7 +172,7 @@ static void say_exercise(struct telling *t, size_t i, const Orrery__ExerciseStat
 
 void telling_checks(struct telling *t, const Orrery__LabState *s)
 {
-    static const char *const words[] = {"open", "passed", "failed", "inconclusive"};
+    static const char *const words[] = {"not tested", "passed", "failed", "inconclusive"};
     struct buf text = {0};
     for (size_t i = 0; i < s->n_checks; i++) {
         const Orrery__CheckState *c = s->checks[i];

@@ -5,6 +5,7 @@
 
 #include <ctype.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 const char *flag_standard(const char *flag)
@@ -61,4 +62,25 @@ char *setting_original(const char *protocol, const char *setting)
         return copy;
     }
     return must_copy(setting);
+}
+
+void settings_error_standard(const char *protocol, char *why, size_t why_size)
+{
+    static const char lead[] = "; the settings are: ";
+    char *list = strstr(why, lead);
+    if (!list)
+        return;
+    list += sizeof lead - 1;
+    for (const struct setting_alias *a = aliases_of(protocol); a->standard; a++)
+        if (!strstr(list, a->original))
+            return; /* These are the settings of another protocol on the same node. */
+    char *names = must_copy(list), *rest = NULL;
+    size_t begin = (size_t)(list - why), at = begin;
+    for (char *name = strtok_r(names, ", ", &rest); name && at < why_size;
+         name = strtok_r(NULL, ", ", &rest)) {
+        const char *standard = setting_standard(protocol, name);
+        at += (size_t)snprintf(why + at, why_size - at, "%s%s", at > begin ? ", " : "",
+                               standard ? standard : name);
+    }
+    free(names);
 }

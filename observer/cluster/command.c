@@ -204,18 +204,31 @@ static bool read_node(const struct place *p, const struct slot *s, const char *t
     return *node || node_word_parse(text, why->roles, node, why->text, why->size);
 }
 
+static bool read_others(const struct place *a, const struct place *b, const struct sentence *why)
+{
+    struct node_list list;
+    if (!node_words_others(*(uint32_t **)(void *)a->value, *a->count, why->roles, &list, why->text,
+                           why->size))
+        return false;
+    *(uint32_t **)(void *)b->value = list.nodes;
+    *b->count = list.n;
+    return true;
+}
+
 static bool read_sides(ProtobufCMessage *m, const struct slot *s, const char *text,
                        const struct sentence *why)
 {
     const char *slash = strchr(text, '/');
-    if (!slash || slash == text || !slash[1])
+    if (slash && (slash == text || !slash[1]))
         return refuse(why,
                       "cut needs two sides, but got only '%s'; write 'cut n1 n2' or 'cut n1,n2/n3'",
                       text);
     char *left = text_copy(text);
-    left[slash - text] = '\0';
+    left[strcspn(left, "/")] = '\0';
     struct place a = place_of(m, s, "a"), b = place_of(m, s, "b");
-    bool read = read_nodes(&a, left, why) && read_receivers(&b, slash + 1, why);
+    bool others = !slash || strcmp(slash, "/others") == 0 || strcmp(slash, "/rest") == 0;
+    bool read = read_nodes(&a, left, why) &&
+                (others ? read_others(&a, &b, why) : read_receivers(&b, slash + 1, why));
     free(left);
     return read;
 }
@@ -389,9 +402,12 @@ static bool take_place(const struct verb *v, const struct slot *s, ProtobufCMess
                        const char *const *words, size_t n, size_t *at, const struct sentence *why)
 {
     struct buf joined = {0};
-    if (s->unit == UNIT_SIDES)
+    /* "isolate n1 n2" names one group, whereas "cut n1 n2" names two. */
+    bool group = strcmp(words[0], "isolate") == 0 && *at + 1 < n &&
+                 (node_word_continues(words[*at + 1]) || isdigit((unsigned char)*words[*at + 1]));
+    if (s->unit == UNIT_SIDES && !group)
         *at += node_words_join_sides(words + *at, n - *at, &joined);
-    else if (s->unit == UNIT_NODES)
+    else if (s->unit == UNIT_NODES || group)
         *at += node_words_join(words + *at, n - *at, !next_place(v, s), &joined);
     else
         return read_value(m, s, words[(*at)++], why);

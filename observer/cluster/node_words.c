@@ -64,6 +64,32 @@ bool node_word_parse(const char *text, const struct role_finder *roles, uint32_t
     return one;
 }
 
+bool node_words_others(const uint32_t *nodes, size_t n, const struct role_finder *roles,
+                       struct node_list *into, char *why, size_t why_size)
+{
+    if (!roles) {
+        (void)snprintf(why, why_size,
+                       "cut needs both sides here; write 'cut n1 n2' or 'cut n1,n2/n3'");
+        return false;
+    }
+    if (!roles->find(roles->ctx, "all", into, why, why_size))
+        return false;
+    size_t kept = 0;
+    for (size_t i = 0; i < into->n; i++) {
+        bool named = false;
+        for (size_t k = 0; k < n; k++)
+            named = named || nodes[k] == 0 || nodes[k] == into->nodes[i];
+        if (!named)
+            into->nodes[kept++] = into->nodes[i];
+    }
+    into->n = kept;
+    if (kept)
+        return true;
+    node_list_free(into);
+    (void)snprintf(why, why_size, "no node is left for the other side; name fewer nodes");
+    return false;
+}
+
 bool node_word_continues(const char *word)
 {
     return *word == ',' || (*word == 'n' && isdigit((unsigned char)word[1]));

@@ -4,7 +4,8 @@
 
 #include "cluster/units.h"
 
-/* Looks up the nodes that have a role right now. Returns false and an error message if none has. */
+/* Looks up the nodes that have a role right now; every node has the role "all". Returns false and
+ * an error message if none has. */
 struct role_finder {
     bool (*find)(void *ctx, const char *role, struct node_list *into, char *why, size_t why_size);
     void *ctx;
@@ -17,6 +18,9 @@ bool node_words_parse(const char *text, const struct role_finder *roles, struct 
 /* The same for a place that takes a single node. "all" gives 0. */
 bool node_word_parse(const char *text, const struct role_finder *roles, uint32_t *node, char *why,
                      size_t why_size);
+/* The second side of a partition: every node of the running cluster that is not in `nodes`. */
+bool node_words_others(const uint32_t *nodes, size_t n, const struct role_finder *roles,
+                       struct node_list *into, char *why, size_t why_size);
 
 /* Whether the word would be read as part of a list of nodes before it. */
 bool node_word_continues(const char *word);

@@ -49,7 +49,7 @@ const struct verb verbs[] = {
      false,
      {"cut n1,n2/n3", "cut n1 n2 --one-way"}},
     {"heal",
-     "Repair all network faults, or only those of the given nodes",
+     "Repair all network faults, or only those that affect the given nodes",
      {{NULL, "nodes", UNIT_NODES, false, false, "NODES", NULL}},
      false,
      {"heal", "heal n3"}},
@@ -76,7 +76,7 @@ const struct verb verbs[] = {
      {"link n1 n2 --delay 200ms --loss 10%", "link all n3 --jitter 20ms",
       "link n1 clients --delay 50ms"}},
     {"disk",
-     "Make the disks of nodes full, faulty or slow",
+     "Simulate a full, faulty or slow disk",
      {NODES,
       FLAGGED("--full", "full", UNIT_FLAG, NULL,
               "Make writes fail because no space is left (ENOSPC)"),
@@ -89,7 +89,7 @@ const struct verb verbs[] = {
      true,
      {"disk n2 --slow 50ms", "disk n1 --full", "disk all --repair"}},
     {"clock",
-     "Add skew or drift to the wall clocks of nodes",
+     "Add skew or drift to the nodes' wall clocks",
      {NODES,
       FLAGGED("--skew", "skew_ns", UNIT_DURATION, "DURATION",
               "Set the clock ahead by this duration, or behind if it is negative"),
@@ -98,7 +98,7 @@ const struct verb verbs[] = {
      true,
      {"clock n2 --skew 5s", "clock n3 --drift 200", "clock all --skew 0"}},
     {"break",
-     "Set a breakpoint that stops a node at an event, before the event has any outside effect",
+     "Set a breakpoint that stops a node at an event, before its effects are visible externally",
      {NODES, FLAGGED("--at", "pattern", UNIT_TEXT, "PATTERN", "Pattern of the event to wait for"),
       FLAGGED("--then", "then", UNIT_ENUM, "kill|pause|power",
               "What to do to the node at the breakpoint (default: kill)"),
@@ -129,10 +129,10 @@ const struct verb verbs[] = {
      false,
      {"hold", "hold --only RequestVote,Vote", "hold --off"}},
     {"deliver",
-     "Deliver the oldest held message, or the one that you choose",
+     "Deliver the oldest held message, or a specific one",
      {{NULL, "from", UNIT_NODE, false, false, "FROM", NULL},
       FLAGGED("--event", "event", UNIT_WHOLE, "NUMBER",
-              "Choose the message by the sender's sequence number for its send event"),
+              "Select the message by the sequence number of its send event"),
       FLAGGED("--to", "to", UNIT_NODE, "NODE", "Deliver the message only to this node"),
       FLAGGED("--drop", "drop", UNIT_FLAG, NULL, "Drop the message instead of delivering it"),
       FLAGGED("--duplicate", "duplicate", UNIT_FLAG, NULL, "Deliver the message twice")},
@@ -153,9 +153,9 @@ const struct verb verbs[] = {
       FLAGGED("--instance", "instance", UNIT_WHOLE, "NUMBER",
               "Which protocol instance to address, if a node runs several (default: 1)")},
      false,
-     {"set all interval-ms=200", "set n1 detector=fixed timeout-ms=500"}},
+     {"set all interval_ms=200", "set n1 detector=fixed timeout_ms=500"}},
     {"do",
-     "Send nodes a protocol-specific command, such as checkpoint",
+     "Send a protocol-specific command, such as checkpoint, to nodes",
      {NODES,
       {NULL, "verb", UNIT_TEXT, true, false, "VERB", NULL},
       {NULL, "words", UNIT_WORDS, false, false, "ARGUMENT", NULL},
@@ -172,9 +172,17 @@ const struct verb verbs[] = {
 
 const unsigned verbs_n = sizeof verbs / sizeof verbs[0];
 
+const char *verb_flag_place(const struct verb *v, const char *flag)
+{
+    for (const struct slot *s = v->slots; s < v->slots + SLOTS_MAX; s++)
+        if (s->flag && strcmp(s->flag, flag) == 0)
+            return s->place;
+    return NULL;
+}
+
 static const struct {
     const char *alias, *verb;
-} aliases[] = {{"crash", "kill"}, {"partition", "cut"}, {"query", "ask"}};
+} aliases[] = {{"crash", "kill"}, {"partition", "cut"}, {"isolate", "cut"}, {"query", "ask"}};
 
 enum { ALIASES = sizeof aliases / sizeof aliases[0] };
 

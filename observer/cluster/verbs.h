@@ -44,4 +44,7 @@ struct verb {
 extern const struct verb verbs[];
 extern const unsigned verbs_n;
 
+/* The placeholder for the value of a verb's flag, such as "DURATION"; NULL if it takes none. */
+const char *verb_flag_place(const struct verb *v, const char *flag);
+
 #endif

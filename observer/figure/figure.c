@@ -28,7 +28,7 @@ static void usage(FILE *to)
                 to);
     const struct figure *f;
     for (size_t i = 0; (f = figure_at(i)) != NULL; i++)
-        (void)fprintf(to, "  %-15s %s\n", f->name, f->summary);
+        (void)fprintf(to, "  %-18s %s\n", f->name, f->summary);
     (void)fputs("\n  --svg FILE   Write the plot to FILE as SVG\n  --json       Print the table as "
                 "JSON\n  --simulated  Skip the measurements that need real processes\n  --trials N "
                 "  Number of trials to run, for figures that repeat a measurement\n\nexample:\n  "

@@ -253,6 +253,8 @@ void unwritten_assumed(const struct history *h, bool stale_reads, struct judgeme
     if (any && any->kind >= ACTION_ENQUEUE && h->keys.n == 2 && h->keys.all[any->key].len == 0)
         judgement_assume(j, "the queue is first in, first out");
     if (h->unread)
-        judgement_assume(j, "a result of nil matches any state (%s)",
+        judgement_assume(j,
+                         "a read that returned nil did not observe a value, so it is never counted "
+                         "as wrong (%s)",
                          counted(h->unread, "read").text);
 }

@@ -75,7 +75,7 @@ enum verdict judge_all(struct lab_engine *e, struct finding *worst, const char *
     struct check *c = check_again(e);
     uint32_t n = check_findings(c, &all);
     *worst = (struct finding){.checker = "", .invariant = "", .verdict = VERDICT_PROVEN};
-    snprintf(worst->sentence, sizeof worst->sentence, "nothing in this run tested it");
+    snprintf(worst->sentence, sizeof worst->sentence, "not exercised in this run");
     for (uint32_t i = 0; i < n; i++)
         if (counts(e, &all[i], about) && all[i].verdict > worst->verdict)
             *worst = all[i];

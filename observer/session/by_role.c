@@ -7,7 +7,8 @@
 
 static bool has_role(const Orrery__NodeStatus *n, struct bytes role)
 {
-    bool has = n->leads && bytes_equal(role, bytes_str("leader"));
+    bool has =
+        bytes_equal(role, bytes_str("all")) || (n->leads && bytes_equal(role, bytes_str("leader")));
     for (size_t i = 0; i < n->n_roles; i++)
         has = has || bytes_equal(role, bytes_str(n->roles[i]));
     return has && strcmp(n->state, "removed") != 0;
@@ -72,7 +73,7 @@ bool nodes_by_role(const Orrery__Status *status, const char *role, struct node_l
     size_t length = strlen(role);
     *into = (struct node_list){must_alloc(status->n_nodes, sizeof *into->nodes), 0};
     collect(status, bytes_str(role), into);
-    bool singular = into->n > 0;
+    bool singular = into->n > 0 && strcmp(role, "all") != 0;
     if (!into->n && length > 1 && role[length - 1] == 's')
         collect(status, bytes_of(role, length - 1), into);
     if (!into->n && length > 2 && strcmp(role + length - 2, "es") == 0)

@@ -4,6 +4,7 @@
 #include "base/check.h"
 #include "base/must.h"
 #include "base/now.h"
+#include "cluster/aliases.h"
 #include "cluster/groups.h"
 #include "io/timer.h"
 #include "sim/began.h"
@@ -95,6 +96,10 @@ static void tell_start(struct session *s, uint32_t nodes, uint32_t running, uint
                  *failed->words
                      ? failed->words
                      : "the process was killed, possibly because the machine ran out of memory");
+    char protocols[sizeof s->protocol], *rest = NULL;
+    memcpy(protocols, s->protocol, sizeof protocols);
+    for (char *p = strtok_r(protocols, "+", &rest); p; p = strtok_r(NULL, "+", &rest))
+        settings_error_standard(p, sentence, sizeof sentence);
     tell_ready(s, running > 0 && missing == 0, sentence);
 }
 

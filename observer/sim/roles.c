@@ -3,6 +3,7 @@
 
 #include "base/check.h"
 #include "base/must.h"
+#include "cluster/aliases.h"
 #include "sim/modules.h"
 
 #include <stdio.h>
@@ -88,8 +89,11 @@ static bool try_host(struct world *w, const struct role *r, char *why, size_t wh
         .room = sim_room(),
     };
     struct host *h = host_new(&config, &node_io, NULL, why, why_size);
-    if (!h)
+    if (!h) {
+        for (size_t i = 0; i < r->n_instances; i++)
+            settings_error_standard(r->instances[i].ops->name, why, why_size);
         return false;
+    }
     bound_nodes(w, h);
     host_free(h);
     return true;

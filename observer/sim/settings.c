@@ -2,6 +2,7 @@
 
 #include "base/check.h"
 #include "base/must.h"
+#include "cluster/aliases.h"
 #include "core/host.h"
 #include "sim/inner.h"
 #include "sim/modules.h"
@@ -77,6 +78,8 @@ bool settings_accepted(const Orrery__Start *start, uint32_t instance, char *cons
         list[in->n_settings + i] = &pairs[i];
     }
     ok = ok && host_takes(ops, in, list, all, why, why_size);
+    if (!ok)
+        settings_error_standard(in->protocol, why, why_size);
     for (size_t i = 0; i < n && pairs[i].key; i++)
         free(pairs[i].key);
     free(list);

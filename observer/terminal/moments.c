@@ -78,7 +78,7 @@ static bool merged(const struct row *r)
     return r->n_heads > 0;
 }
 
-/* "n1", "n1 n3", "n1 n3 n4 and 7 more" */
+/* "n1", "n1 and n3", "n1, n3, n4 and 7 more" */
 static void who(const struct model *m, const struct row *r, char *into, size_t size)
 {
     int n = snprintf(into, size, "%s", lanes_name(&m->lanes, r->lane));
@@ -87,7 +87,8 @@ static void who(const struct model *m, const struct row *r, char *into, size_t s
             snprintf(into + n, size - (size_t)n, " and %u more", r->n_heads - 5);
             return;
         }
-        n += snprintf(into + n, size - (size_t)n, " %s", lanes_name(&m->lanes, r->heads[i].lane));
+        n += snprintf(into + n, size - (size_t)n, "%s%s", i + 1 < r->n_heads ? ", " : " and ",
+                      lanes_name(&m->lanes, r->heads[i].lane));
     }
 }
 

@@ -354,9 +354,10 @@ void pane_help(const struct view *v, struct canvas *c)
         int used = wrap(c, title ? 1 : 3, y, 2, text, title ? STYLE_BRASS | STYLE_BOLD : STYLE_INK);
         y += used ? used : 1;
     }
-    canvas_text(c, 1, c->height - 1, c->width - 2,
-                v->options.owner
-                    ? "Press any key to go back. Then q ends the run and all of its processes."
-                    : "Press any key to go back. Then q closes this view, and the run continues.",
-                STYLE_FAINT);
+    canvas_text(
+        c, 1, c->height - 1, c->width - 2,
+        v->options.owner
+            ? "Press any key to go back. In the diagram, q ends the run and all of its processes."
+            : "Press any key to go back. Then q closes this view, and the run continues.",
+        STYLE_FAINT);
 }

@@ -470,7 +470,7 @@ static void setting_words(const char *setting, struct buf *into)
         text_put(bytes_of(strchr("-_", setting[i]) ? " " : setting + i, 1), into);
     buf_printf(into, " to ");
     text_put(bytes_str(value), into);
-    buf_printf(into, ms ? " ms" : "");
+    buf_printf(into, "%s", ms ? " ms" : "");
 }
 
 /* What a protocol was told: ": burst 8", " to set limit to 5". False: it is another command. */

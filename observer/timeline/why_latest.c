@@ -61,6 +61,48 @@ static bool is_turning_point(struct timeline *t, const struct entry *e, uint32_t
     }
 }
 
+static bool is_notice(struct timeline *t, const struct entry *e, enum notice_kind kind)
+{
+    struct notice n;
+    return notice_of(timeline_schema(t), timeline_start_of(t, e->node, e->boot), e, &n) &&
+           n.kind == kind;
+}
+
+/* A crash, or a command other than a client request, begins a new episode in the run. */
+static bool begins_episode(const struct entry *e)
+{
+    if (e->head.body != ORRERY__EVENT__BODY_OPERATOR)
+        return e->head.body == ORRERY__EVENT__BODY_EXIT && is_crash(e, 0);
+    Orrery__Operator *o = orrery__operator__unpack(NULL, e->head.payload.len, e->head.payload.base);
+    if (!o)
+        return false;
+    bool begins = o->command && o->command->verb_case != ORRERY__COMMAND__VERB_ASK;
+    orrery__operator__free_unpacked(o, NULL);
+    return begins;
+}
+
+/* A node that is cut off steps down and then keeps starting elections that it cannot win. If
+ * another election succeeded in the same episode, that one matters more than the moment `last`. */
+static uint64_t prefer_new_leader(struct timeline *t, size_t last, uint32_t node)
+{
+    const struct moment *moments = timeline_landmarks(t)->moments;
+    size_t traces = 0, marks = 0;
+    for (size_t i = last; i > 0 && marks < MARKS_MAX; i--) {
+        const struct moment *m = &moments[i - 1];
+        struct entry e;
+        if (m->body == ORRERY__EVENT__BODY_TRACE && traces++ >= TRACES_MAX)
+            continue;
+        marks++;
+        if (!timeline_get(t, m->ordinal, &e))
+            continue;
+        if (begins_episode(&e))
+            break;
+        if ((!node || node == e.node) && is_notice(t, &e, NOTICE_ELECTED))
+            return m->ordinal;
+    }
+    return moments[last].ordinal;
+}
+
 uint64_t timeline_turning_point(struct timeline *t, uint32_t node)
 {
     struct why_search w = {.t = t, .marks = timeline_landmarks(t)};
@@ -75,8 +117,10 @@ uint64_t timeline_turning_point(struct timeline *t, uint32_t node)
         marks++;
         if (!timeline_get(t, m->ordinal, &e))
             continue;
-        if (is_turning_point(t, &e, node))
-            return m->ordinal;
+        if (is_turning_point(t, &e, node)) {
+            bool minor = is_notice(t, &e, NOTICE_ELECTION) || is_notice(t, &e, NOTICE_STEPPED_DOWN);
+            return minor ? prefer_new_leader(t, i - 1, node) : m->ordinal;
+        }
         if (own && !explained && why_has_reason(&w, &e))
             explained = m->ordinal;
         if (own && !any)

@@ -78,6 +78,32 @@ static void a_fixed_role_outlasts_a_crash(void **state)
     EXPECT(l, 0, "restart n1", "restart", "coordinator");
 }
 
+static void one_side_is_cut_off_from_all_others(void **state)
+{
+    struct lab *l = *state;
+    EXPECT(l, 2, "", "isolate", "n1");
+    BEGIN(l, "2pc");
+    lab_wait(l, 1, "twopc.Began", NULL, 0);
+    EXPECT(l, 0, "cut n1/n2-n6", "partition", "coordinator");
+    EXPECT(l, 0, "cut n1/n2-n6", "isolate", "coordinator");
+    EXPECT(l, 0, "cut n2/n1,n3-n6", "partition", "n2", "others");
+    EXPECT(l, 0, "cut n2/n1,n3-n6 --one-way", "cut", "n2/rest", "--one-way");
+    EXPECT(l, 0, "cut n1,n3/n2,n4-n6", "isolate", "n1", "n3");
+    EXPECT(l, 2, "no node is left", "isolate", "all");
+    EXPECT(l, 1, "no node n9", "isolate", "n9");
+}
+
+static void an_unknown_setting_lists_the_standard_names(void **state)
+{
+    struct lab *l = *state;
+    EXPECT(l, 2, " request_timeout_ms,", "sandbox", "raft", "--set", "colour=red");
+    EXPECT(l, 2, " initial_voters,", "sandbox", "raft", "--sim", "--set", "colour=red");
+    BEGIN(l, "raft", "--nodes", "3");
+    lab_wait(l, 1, "raft.Elected", NULL, 0);
+    EXPECT(l, 1, " request_timeout_ms,", "set", "all", "colour=red");
+    assert_null(strstr(text, "patience_ms"));
+}
+
 static void labs_and_protocols_stand_for_each_other(void **state)
 {
     struct lab *l = *state;
@@ -117,6 +143,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         AT_HOME(a_role_is_recorded_as_its_node),
         AT_HOME(a_fixed_role_outlasts_a_crash),
+        AT_HOME(one_side_is_cut_off_from_all_others),
+        AT_HOME(an_unknown_setting_lists_the_standard_names),
         AT_HOME(labs_and_protocols_stand_for_each_other),
         AT_HOME(help_shows_the_standard_name_first),
         cmocka_unit_test(every_alias_names_a_setting_and_hides_none),

@@ -156,8 +156,9 @@ static void refusals_say_what_is_possible(void **state)
             "'clients' is not a node or a list of nodes; write n2, n1,n3, n1-n5 or all");
     refused("kill clients",
             "'clients' is not a node or a list of nodes; write n2, n1,n3, n1-n5 or all");
-    refused("cut n1",
-            "cut needs two sides, but got only 'n1'; write 'cut n1 n2' or 'cut n1,n2/n3'");
+    refused("cut n1", "cut needs both sides here; write 'cut n1 n2' or 'cut n1,n2/n3'");
+    refused("cut n1/",
+            "cut needs two sides, but got only 'n1/'; write 'cut n1 n2' or 'cut n1,n2/n3'");
     refused("link n1 n2",
             "link needs at least one flag, as in 'orrery link n1 n2 --delay 200ms --loss 10%'");
     refused("link n1 n2 --one-way",

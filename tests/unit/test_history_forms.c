@@ -267,7 +267,9 @@ static void values_are_what_they_are_in_edn(void **state)
 static void a_read_of_nil_tells_nothing(void **state)
 {
     (void)state;
-    KNOWS("nil", MODEL_UNKNOWN, VERDICT_PROVEN, 0, "a result of nil matches any state (1 read)",
+    KNOWS("nil", MODEL_UNKNOWN, VERDICT_PROVEN, 0,
+          "a read that returned nil did not observe a value, so it is never counted as wrong (1 "
+          "read)",
           DID("0", ":write", "3", "3"), DID("1", ":read", "nil", "nil"));
     KNOWS("nil was written", MODEL_UNKNOWN, VERDICT_REFUTED, 0, "", DID("0", ":write", "3", "3"),
           DID("0", ":write", "nil", "nil"), DID("1", ":read", "nil", "3"));

@@ -178,7 +178,7 @@ static void selects_and_finds(void **state)
     assert_false(d.view.live);
     expect_screen(&d, 120, 40, false, "view-selected-120x40");
     const struct row *r = view_row(&d.view);
-    assert_non_null(strstr(r->text, "n1 n3 n4 n5 suspect n2"));
+    assert_non_null(strstr(r->text, "n1, n3, n4 and n5 suspect n2"));
     uint64_t heard = r->because, suspicion = r->entry;
     assert_true(heard > 0 && d.run.entries[heard - 1].node == 1);
     keys(&d, "c");

@@ -235,6 +235,30 @@ static void the_first_election_goes_back_to_the_start(void **state)
     end(s);
 }
 
+static void a_new_leader_matters_more_than_a_failed_election(void **state)
+{
+    (void)state;
+    struct scene *s = begin("raft", 3, NULL);
+    uint32_t old, next;
+    char line[60];
+    run(s, 3000);
+    (void)find(s, 1, "candidate -> leader", &old);
+    (void)snprintf(line, sizeof line, "cut n%u/n%u,n%u", old, old % 3 + 1, (old + 1) % 3 + 1);
+    uint64_t at = act(s, line);
+    run(s, 5000);
+    (void)find(s, find(s, at, "candidate -> leader", &next), "-> pre-candidate", NULL);
+    struct why why = why_of(s, timeline_turning_point(s->timeline, 0));
+    says(&why, why.n - 1, "became the leader");
+    assert_int_equal(why.turns[why.n - 1].node, next);
+
+    /* An election from before the latest fault is not preferred. */
+    (void)snprintf(line, sizeof line, "pause n%u", next);
+    at = act(s, line);
+    run(s, 3000);
+    assert_true(timeline_turning_point(s->timeline, 0) > at);
+    end(s);
+}
+
 static void an_election_goes_back_to_the_loss_of_the_leader(void **state)
 {
     (void)state;
@@ -415,6 +439,7 @@ int main(void)
         cmocka_unit_test(a_hole_ends_the_chain),
         cmocka_unit_test(the_first_election_goes_back_to_the_start),
         cmocka_unit_test(an_election_goes_back_to_the_loss_of_the_leader),
+        cmocka_unit_test(a_new_leader_matters_more_than_a_failed_election),
         cmocka_unit_test(an_answer_goes_back_to_its_question),
         cmocka_unit_test(what_a_follower_deletes_was_once_written),
         cmocka_unit_test(a_recovery_goes_back_to_what_was_lost),

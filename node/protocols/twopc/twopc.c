@@ -238,7 +238,7 @@ static const struct fsm_table *const machines[] = {&twopc_transaction_machine, &
 
 const struct core_ops twopc_ops = {
     .name = "twopc",
-    .summary = "two-phase commit: transactions over several databases, all or nothing",
+    .summary = "two-phase commit: atomic transactions across several databases",
     .usual_nodes = 4,
     .size = sizeof(struct twopc),
     .message = &twopc__message__descriptor,

@@ -3,7 +3,8 @@
 #include "figure/inner.h"
 
 static const struct figure figures[] = {
-    {"eventual", "the cost for two replicas to find the keys that differ", figure_eventual}, {0}};
+    {"eventual", "the cost of finding which keys differ between two replicas", figure_eventual},
+    {0}};
 
 static const struct setting_alias aliases[] = {
     {"anti_entropy_ms", "board_ms"},
