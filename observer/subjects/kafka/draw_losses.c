@@ -43,9 +43,12 @@ static void draw_hasty_aborts(struct trial *t, struct random *r)
     trial_set(t, "producer.transactional_id=till-");
     trial_set(t, "producer.hasty_aborts=%u", (unsigned)trial_between(r, 10, 50));
     trial_set(t, "consumer.isolation_level=read-committed");
-    for (unsigned producer = t->nodes + 1; producer <= t->nodes + 2; producer++)
-        plan_delay(t, t->calm, producer, 1 + (unsigned)random_below(r, 3),
-                   (unsigned)trial_between(r, 20, 80));
+    for (unsigned producer = t->nodes + 1; producer <= t->nodes + 2; producer++) {
+        /* Compilers evaluate arguments in different orders, so each draw is its own statement. */
+        unsigned ms = (unsigned)trial_between(r, 20, 80);
+        unsigned broker = 1 + (unsigned)random_below(r, 3);
+        plan_delay(t, t->calm, producer, broker, ms);
+    }
 }
 
 static void draw_retention(struct trial *t, struct random *r, bool omits_timestamp)
