@@ -98,7 +98,25 @@ static void print_json(const struct check *c, uint64_t entries)
     (void)printf("]}\n");
 }
 
-static void print_text(const struct check *c, uint64_t entries)
+/* Suggests the last event of the first violation, which is where the violation became visible. */
+static void print_hint(const struct check *c, const char *path)
+{
+    const struct finding *all;
+    uint32_t n = check_findings(c, &all), i = 0;
+    while (i < n && (all[i].verdict != VERDICT_REFUTED || !all[i].n_events))
+        i++;
+    if (i == n)
+        return;
+    struct buf file = {0};
+    char clean[1200];
+    word_quote(path, &file);
+    text_clean(clean, sizeof clean, buf_bytes(&file));
+    (void)printf("To see one of these events, run: orrery show e%" PRIu64 " %s\n",
+                 all[i].events[all[i].n_events - 1], clean);
+    buf_free(&file);
+}
+
+static void print_text(const struct check *c, uint64_t entries, const char *path)
 {
     const struct finding *all;
     uint32_t n = check_findings(c, &all);
@@ -110,6 +128,7 @@ static void print_text(const struct check *c, uint64_t entries)
             (void)printf("%s e%" PRIu64 "%s", k ? "," : "             shown by", f->events[k],
                          k + 1 == f->n_events ? "\n" : "");
     }
+    print_hint(c, path);
     (void)printf("%s, from %" PRIu64 " events\n", verdict_word(check_verdict(c)), entries);
 }
 
@@ -345,29 +364,12 @@ static int judge_recorded(struct asked *a, struct check *c)
     return exit_code(VERDICT_UNKNOWN);
 }
 
-/* Suggests the last event of the first violation, which is where the violation became visible. */
-static void print_hint(const struct check *c, const char *path)
-{
-    const struct finding *all;
-    uint32_t n = check_findings(c, &all), i = 0;
-    while (i < n && (all[i].verdict != VERDICT_REFUTED || !all[i].n_events))
-        i++;
-    if (i == n)
-        return;
-    struct buf file = {0};
-    char clean[1200];
-    word_quote(path, &file);
-    text_clean(clean, sizeof clean, buf_bytes(&file));
-    (void)printf("To see one of these events, run: orrery show e%" PRIu64 " %s\n",
-                 all[i].events[all[i].n_events - 1], clean);
-    buf_free(&file);
-}
-
 static int print_findings(const struct asked *a, const struct check *c, uint64_t entries)
 {
-    (a->json ? print_json : print_text)(c, entries);
-    if (!a->json)
-        print_hint(c, a->path);
+    if (a->json)
+        print_json(c, entries);
+    else
+        print_text(c, entries, a->path);
     return exit_code(check_verdict(c));
 }
 
