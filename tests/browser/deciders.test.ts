@@ -24,14 +24,20 @@ describe('who could decide', () => {
         await asked.waitFor();
         const run = await paused(live, page);
         run.orrery('set', 'n5,n6', 'every_ms=0'); // tellers, who would pay by themselves
-        const told = (what: string): number => run.orrery('timeline', '--from', '1', '--pattern', `teller.${what}`).split(what).length;
+        const told = (what: string): number =>
+            run.orrery('timeline', '--from', '1', '--pattern', `teller.${what}`).split(what).length;
         await run.runUntil(async () => {
             await expect.poll(() => told('Begins') - told('Ends'), { timeout: 60_000 }).toBe(0); // a payment under way would be the one that is asked for
             await asked.getByText('Nothing waits for a decision').waitFor();
         });
         run.orrery('hold', '--only', 'Prepare');
         run.orrery('do', 'n1', 'ask', 'MSET', 'a', '70', 'b', '120', 'c', '110');
-        await run.runUntil(() => page.getByRole('region', { name: /held back/ }).getByText('Time stands still').waitFor());
+        await run.runUntil(() =>
+            page
+                .getByRole('region', { name: /held back/ })
+                .getByText('Time stands still')
+                .waitFor(),
+        );
         for (const node of ['n2', 'n3', 'n4']) run.orrery('link', node, 'n1', '--delay', '2s', '--one-way');
         const began = run.pause();
         run.orrery('hold', '--off');
@@ -39,7 +45,11 @@ describe('who could decide', () => {
         await run.runTo(began + 1);
         await go(page, `#/fork/${run.name}?at=${began + 1}&act=pace+0`);
         await page.getByRole('status').filter({ hasText: 'This fork is identical to' }).waitFor();
-        await page.getByRole('main').getByText(/^in doubt/).nth(2).waitFor();
+        await page
+            .getByRole('main')
+            .getByText(/^in doubt/)
+            .nth(2)
+            .waitFor();
         await asked.getByRole('button', { name: /^Ask for T/ }).click();
         await asked.getByRole('row', { name: /without n1 nobody decides n2, n3 and n4 wait/ }).waitFor();
         await asked.getByRole('row', { name: /without n4 (commit|abort)/ }).waitFor();

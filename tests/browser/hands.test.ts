@@ -42,12 +42,19 @@ async function byMouse(page: Page, from: Spot, to: Spot): Promise<void> {
 async function byFinger(page: Page, from: Spot, to: Spot): Promise<void> {
     const screen = await page.context().newCDPSession(page);
     await screen.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [from] });
-    for (const part of [0.3, 0.6, 1]) await screen.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [{ x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part }] });
+    for (const part of [0.3, 0.6, 1])
+        await screen.send('Input.dispatchTouchEvent', {
+            type: 'touchMove',
+            touchPoints: [{ x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part }],
+        });
     await screen.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
 }
 
 describe('the lanes of clocks', () => {
-    it.each([['mouse and keys', desk, byMouse], ['a finger', hand, byFinger]] as const)('send, compare and are pulled, by %s', async (_, size, drag) => {
+    it.each([
+        ['mouse and keys', desk, byMouse],
+        ['a finger', hand, byFinger],
+    ] as const)('send, compare and are pulled, by %s', async (_, size, drag) => {
         const { page, complaints } = await open(browser, size, size === desk ? 'dark' : 'light');
         await visit(page, address, '#/sandbox/lamport/sim/3?set=talk_ms=0');
         const lane = (i: number): Promise<Spot> => middle(page.locator('.lpic .grip').nth(i));
@@ -67,12 +74,15 @@ describe('the lanes of clocks', () => {
         await pick('n3');
         await page.getByText(/^n2 .* and n3 “price” are concurrent/).waitFor();
         // n1 can be pulled to where its message arrives, and no further; then, once arrows may point back.
-        const labels = (): Promise<unknown[]> => events.evaluateAll(all => all.map(one => one.ariaLabel));
+        const labels = (): Promise<unknown[]> => events.evaluateAll((all) => all.map((one) => one.ariaLabel));
         const numbers = await labels();
         const pull = async (): Promise<void> => {
             await page.locator('.lpic').scrollIntoViewIfNeeded();
             const from = await lane(0);
-            await drag(page, from, { x: from.x + ((await page.locator('.lpic').boundingBox())?.width ?? 0) * 0.85, y: from.y });
+            await drag(page, from, {
+                x: from.x + ((await page.locator('.lpic').boundingBox())?.width ?? 0) * 0.85,
+                y: from.y,
+            });
         };
         await pull();
         await page.locator('.machine.pulled[data-lane="n1"]').waitFor();
@@ -104,7 +114,11 @@ describe('copies', () => {
     it('are asked later in a fork, also later than the run has come', async () => {
         const { page, complaints } = await open(browser, desk, 'dark');
         const askLater = async (): Promise<void> => {
-            await page.getByRole('main').getByRole('button', { name: /^old answer/ }).first().press('Enter');
+            await page
+                .getByRole('main')
+                .getByRole('button', { name: /^old answer/ })
+                .first()
+                .press('Enter');
             await page.getByRole('main').getByRole('button', { name: '300 ms' }).click();
             expect(await page.getByText(/^300 ms later: /).textContent()).toBe('300 ms later: v2, the new one');
         };
@@ -113,11 +127,14 @@ describe('copies', () => {
         await race.waitFor();
         const run = await paused(own, page);
         await race.click();
-        await run.runUntil(() => page.waitForFunction(() => document.querySelectorAll('.race .dot[role="button"]').length === 32));
+        await run.runUntil(() =>
+            page.waitForFunction(() => document.querySelectorAll('.race .dot[role="button"]').length === 32),
+        );
         await askLater();
         await expectDrawn(page, 'asked-later');
         // A run that stands still at an old answer.
-        const [, old] = /\be(\d+)\b/.exec(run.orrery('timeline', '--from', '1', '--pattern', 'quorum.Raced old=true')) ?? [];
+        const [, old] =
+            /\be(\d+)\b/.exec(run.orrery('timeline', '--from', '1', '--pattern', 'quorum.Raced old=true')) ?? [];
         await go(page, `#/fork/${run.name}?event=${old}&act=pace+0`);
         await page.getByRole('status').filter({ hasText: 'This fork is identical to' }).waitFor();
         await orders(page);

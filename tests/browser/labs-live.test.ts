@@ -9,7 +9,7 @@ const [own, browser] = await Promise.all([ownObserver(), browse()]);
 afterAll(() => browser.close());
 
 it('walks a lab on real processes, and then the recording of that run', async () => {
-    const lab = labsOf(own).find(lab => lab.name === 'heartbeat')!;
+    const lab = labsOf(own).find((lab) => lab.name === 'heartbeat')!;
     const { page, complaints } = await open(browser, desk, 'dark', 'no-preference');
     await visit(page, own.address, `#/lab/${lab.name}`);
     const live = await walk(page);
@@ -24,6 +24,6 @@ it('walks a lab on real processes, and then the recording of that run', async ()
     await go(page, `#/recording/${file}`);
     const replayed = await walk(page);
     expect(missed(replayed)).toEqual([]);
-    expect(replayed.scenes.map(scene => scene.caption)).toEqual(live.scenes.map(scene => scene.caption));
+    expect(replayed.scenes.map((scene) => scene.caption)).toEqual(live.scenes.map((scene) => scene.caption));
     expect(complaints).toEqual([]);
 });

@@ -22,20 +22,20 @@ export const defaultPhoneLab = 'heartbeat';
 
 export function labsOf(observer: Observer): Lab[] {
     const labs = JSON.parse(observer.orrery('labs', '--json')) as Lab[];
-    expect(labs.map(lab => lab.name)).toEqual(expect.arrayContaining([...defaultLabs, defaultPhoneLab]));
+    expect(labs.map((lab) => lab.name)).toEqual(expect.arrayContaining([...defaultLabs, defaultPhoneLab]));
     return labs;
 }
 
 export function expectWholeWalk(lab: Lab, walked: Walked): void {
     expect(walked.lost).toEqual([]);
     expect(missed(walked)).toEqual([]);
-    const answers = questionsOf(walked).map(scene => scene.headline);
-    expect(answers.filter(answer => answer !== '')).toHaveLength(lab.exercises);
+    const answers = questionsOf(walked).map((scene) => scene.headline);
+    expect(answers.filter((answer) => answer !== '')).toHaveLength(lab.exercises);
     expect(answers.join(' ')).not.toMatch(/undefined|NaN|…/);
-    expect(walked.scenes.map(scene => scene.caption).join(' ')).not.toMatch(/…|\{|\}|\$|undefined|NaN/);
+    expect(walked.scenes.map((scene) => scene.caption).join(' ')).not.toMatch(/…|\{|\}|\$|undefined|NaN/);
 
     // A recording also has the optional scene that the ending offers, which the stated duration leaves out.
-    const told = walked.scenes.filter(scene => scene.caption !== '' && parseInt(scene.key) <= lab.beats);
+    const told = walked.scenes.filter((scene) => scene.caption !== '' && parseInt(scene.key) <= lab.beats);
     const liveSeconds = 2; // A scene runs live for about this long before it is replayed.
     const seconds = Math.round(told.reduce((sum, scene) => sum + liveSeconds + scene.ms / 1000, 0));
     const claim = `${lab.name} says that it takes ${lab.seconds} s, and a reader needs ${seconds} s`;

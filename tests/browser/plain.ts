@@ -6,7 +6,12 @@ import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 
-const types: Record<string, string> = { '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css', '.svg': 'image/svg+xml' };
+const types: Record<string, string> = {
+    '.html': 'text/html',
+    '.js': 'text/javascript',
+    '.css': 'text/css',
+    '.svg': 'image/svg+xml',
+};
 const packed = new Set(['.woff2']);
 const under = '/some/where/';
 
@@ -37,9 +42,14 @@ export async function serve(folder: string): Promise<Served> {
         const zips = !packed.has(extname(file));
         const bytes = zips ? zipped(file) : readFileSync(file);
         sent.push({ path: path.slice(under.length), bytes: bytes.length });
-        answer.writeHead(200, { 'content-type': types[extname(file)] ?? 'application/octet-stream', ...(zips ? { 'content-encoding': 'gzip' } : {}) }).end(bytes);
+        answer
+            .writeHead(200, {
+                'content-type': types[extname(file)] ?? 'application/octet-stream',
+                ...(zips ? { 'content-encoding': 'gzip' } : {}),
+            })
+            .end(bytes);
     });
-    await new Promise<void>(done => server.listen(0, '127.0.0.1', done));
+    await new Promise<void>((done) => server.listen(0, '127.0.0.1', done));
     const { port } = server.address() as AddressInfo;
     return { address: `http://127.0.0.1:${port}${under}`, sent, end: () => void server.close() };
 }

@@ -35,8 +35,8 @@ async function readOn({ until, left, deadline }: { until: string[]; left: string
     const [glanceMs, restMs] = [2000, 1e6];
     const find = (selector: string) => document.querySelector<HTMLElement>(selector);
     const press = (key: string) => document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
-    const nextTask = () => new Promise(done => setTimeout(done));
-    const nextFrame = () => new Promise(done => requestAnimationFrame(done));
+    const nextTask = () => new Promise((done) => setTimeout(done));
+    const nextFrame = () => new Promise((done) => requestAnimationFrame(done));
 
     async function advance(ms: number, frame: () => Promise<unknown> = hooks.drawFrame ?? nextFrame): Promise<void> {
         hooks.readerFrameMs = ms;
@@ -59,7 +59,7 @@ async function readOn({ until, left, deadline }: { until: string[]; left: string
     function look(): [string, boolean][] {
         return [...document.querySelectorAll('.told li.before, .told li.now')].flatMap((sentence, i) => {
             const isVisible = getComputedStyle(sentence.querySelector('span') ?? sentence).visibility === 'visible';
-            const fits = [document.documentElement, find('.say')].some(within => isOnScreen(sentence, within));
+            const fits = [document.documentElement, find('.say')].some((within) => isOnScreen(sentence, within));
             const hasMarker = isOnScreen(find(`.drawn [data-bead="${i + 1}"]`), find('.drawn'));
             return [
                 [`sentence ${i + 1}`, isVisible && fits],
@@ -70,7 +70,7 @@ async function readOn({ until, left, deadline }: { until: string[]; left: string
 
     function summarize(key: string, unseen: string[]): Scene {
         if (find('.say .answer.true')?.checkVisibility() === false) unseen.push('the correct answer');
-        const [caption = '', headline = ''] = ['.told', '.say h1'].map(selector => find(selector)?.innerText);
+        const [caption = '', headline = ''] = ['.told', '.say h1'].map((selector) => find(selector)?.innerText);
         return { key, ms: Number(find('.say')?.dataset.ms), caption, headline, unseen };
     }
 
@@ -87,7 +87,7 @@ async function readOn({ until, left, deadline }: { until: string[]; left: string
         }
         const busy = find('.drawn[aria-busy="true"]');
         if (busy) {
-            await new Promise(done => {
+            await new Promise((done) => {
                 const observer = new MutationObserver(() => done(observer.disconnect()));
                 observer.observe(busy, { attributeFilter: ['aria-busy'] });
             });
@@ -96,7 +96,7 @@ async function readOn({ until, left, deadline }: { until: string[]; left: string
         const visible = look();
         // A held picture does not change, so one look at it is enough.
         for (const [what, is] of visible) if (is && (phase === 'held' || seenLast.has(what))) seen.add(what);
-        const unseen = visible.map(([what]) => what).filter(what => !seen.has(what));
+        const unseen = visible.map(([what]) => what).filter((what) => !seen.has(what));
         seenLast = new Set(visible.filter(([, is]) => is).map(([what]) => what));
         if (phase === 'held') {
             scenes.push(summarize(key, unseen));
@@ -116,8 +116,12 @@ async function readOn({ until, left, deadline }: { until: string[]; left: string
 export async function walk(page: Page, timeoutMs = 300_000): Promise<Walked> {
     const walked: Walked = { scenes: [], lost: [] };
     const deadline = Date.now() + timeoutMs;
-    for (let left = ''; ; ) {
-        const { key, phase, scenes } = await page.evaluate(readOn, { until: ['asking', 'lost', 'end'], left, deadline });
+    for (let left = ''; ;) {
+        const { key, phase, scenes } = await page.evaluate(readOn, {
+            until: ['asking', 'lost', 'end'],
+            left,
+            deadline,
+        });
         walked.scenes.push(...scenes);
         left = `${key} ${phase}`;
         if (phase === 'end') return walked;
@@ -136,7 +140,7 @@ export async function readUntil(page: Page, phase: 'asking' | 'held'): Promise<s
 
 /** Everything that a reader would have missed. */
 export function missed(walked: Walked): string[] {
-    return walked.scenes.flatMap(({ key, unseen }) => unseen.map(what => `scene ${key}: ${what} was not visible`));
+    return walked.scenes.flatMap(({ key, unseen }) => unseen.map((what) => `scene ${key}: ${what} was not visible`));
 }
 
-export const questionsOf = (walked: Walked): Scene[] => walked.scenes.filter(scene => scene.key.includes('?'));
+export const questionsOf = (walked: Walked): Scene[] => walked.scenes.filter((scene) => scene.key.includes('?'));

@@ -39,7 +39,10 @@ export async function paused(observer: Observer, page: Page): Promise<Simulation
     const runFor = (seconds: number): Promise<void> => runUntil(() => reaches(now() + seconds), '2');
     async function runTo(seconds: number): Promise<void> {
         await runUntil(() => reaches(seconds + 0.5), '2');
-        await page.waitForFunction(s => parseFloat(document.querySelector('.time .clock')?.textContent ?? '') > s, seconds);
+        await page.waitForFunction(
+            (s) => parseFloat(document.querySelector('.time .clock')?.textContent ?? '') > s,
+            seconds,
+        );
     }
     pause();
     return { name, orrery, pause, runUntil, runTo, runFor };
@@ -55,6 +58,8 @@ export async function pausedHeartbeats(observer: Observer, page: Page, node = 'n
 export async function killByKeys(run: Simulation, page: Page, node: string, watcher = page): Promise<void> {
     await page.keyboard.press(node.slice(1));
     await page.keyboard.press('k');
-    await expect.poll(() => run.orrery('timeline', '--from', '1', '--pattern', 'operator'), polling).toContain(`kill ${node}`);
+    await expect
+        .poll(() => run.orrery('timeline', '--from', '1', '--pattern', 'operator'), polling)
+        .toContain(`kill ${node}`);
     await run.runUntil(() => watcher.getByRole('article', silent(node)).waitFor());
 }

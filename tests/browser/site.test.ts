@@ -6,7 +6,25 @@ import { serve, type Served } from './plain';
 import { missed, questionsOf, walk } from './reader';
 import { kept } from './storage';
 import { ownObserver } from './observer';
-import { artefacts, axe, browse, desk, expectDrawn, go, hand, open, openPrivate, pauseLab, seed, seeded, silent, unsound, visit, type Opened, type Size } from './page';
+import {
+    artefacts,
+    axe,
+    browse,
+    desk,
+    expectDrawn,
+    go,
+    hand,
+    open,
+    openPrivate,
+    pauseLab,
+    seed,
+    seeded,
+    silent,
+    unsound,
+    visit,
+    type Opened,
+    type Size,
+} from './page';
 
 const own = await ownObserver();
 const { address } = own;
@@ -28,10 +46,13 @@ describe.runIf(site !== '')('a site of plain files', () => {
         served.end();
     });
 
-    async function visitor(size: Size = desk, moves: 'reduce' | 'no-preference' = 'reduce'): Promise<Opened & { strangers: string[] }> {
+    async function visitor(
+        size: Size = desk,
+        moves: 'reduce' | 'no-preference' = 'reduce',
+    ): Promise<Opened & { strangers: string[] }> {
         const opened = await openPrivate(browser, size, 'dark', moves);
         const strangers: string[] = [];
-        opened.context.on('request', request => {
+        opened.context.on('request', (request) => {
             if (!request.url().startsWith(served.address)) strangers.push(request.url());
         });
         return { ...opened, strangers };
@@ -39,7 +60,9 @@ describe.runIf(site !== '')('a site of plain files', () => {
     /** The memory of the worker that simulates, in bytes. */
     async function memory(page: Page): Promise<number> {
         for (const worker of page.workers()) {
-            const found = await worker.evaluate(() => (self as unknown as { took?: { memory: () => number } }).took?.memory());
+            const found = await worker.evaluate(() =>
+                (self as unknown as { took?: { memory: () => number } }).took?.memory(),
+            );
             if (found) return found;
         }
         throw new Error('no worker simulates');
@@ -50,7 +73,11 @@ describe.runIf(site !== '')('a site of plain files', () => {
         const field = page.getByRole('textbox', { name: 'Command', exact: true });
         await field.fill(`pace ${factor}`);
         await field.press('Enter');
-        await page.locator('[role=log] .one').first().filter({ hasText: `pace ${factor}` }).waitFor();
+        await page
+            .locator('[role=log] .one')
+            .first()
+            .filter({ hasText: `pace ${factor}` })
+            .waitFor();
         await field.press('Escape');
         await field.waitFor({ state: 'detached' });
     }
@@ -75,16 +102,16 @@ describe.runIf(site !== '')('a site of plain files', () => {
         await page.locator('.say[data-scene]').waitFor();
         await page.waitForLoadState('networkidle');
         const bytes = served.sent.reduce((sum, one) => sum + one.bytes, 0);
-        expect(bytes, served.sent.map(one => `${one.path} ${one.bytes}`).join(', ')).toBeLessThan(firstVisitMost);
-        expect(new Set(served.sent.map(one => one.path)).size, 'each file is sent once').toBe(served.sent.length);
-        expect(served.sent.filter(one => one.bytes === 0)).toEqual([]);
+        expect(bytes, served.sent.map((one) => `${one.path} ${one.bytes}`).join(', ')).toBeLessThan(firstVisitMost);
+        expect(new Set(served.sent.map((one) => one.path)).size, 'each file is sent once').toBe(served.sent.length);
+        expect(served.sent.filter((one) => one.bytes === 0)).toEqual([]);
         expect(strangers).toEqual([]);
         expect(complaints).toEqual([]);
     });
 
     /** As a private window may be: the observer's worker finds no storage. */
     async function forgetful(context: BrowserContext): Promise<void> {
-        await context.route('**/worker-*.js', async route => {
+        await context.route('**/worker-*.js', async (route) => {
             const answer = await route.fetch();
             const refuses = "indexedDB.open = () => { throw new DOMException('denied', 'SecurityError'); };";
             await route.fulfill({ response: answer, body: `${refuses}\n${await answer.text()}` });
@@ -128,10 +155,16 @@ describe.runIf(site !== '')('a site of plain files', () => {
         await page.getByRole('article', { name: /^n3/ }).getByText('killed −9').waitFor();
 
         await page.getByRole('button', { name: 'Export' }).click();
-        const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Recording' }).click()]);
+        const [file] = await Promise.all([
+            page.waitForEvent('download'),
+            page.getByRole('button', { name: 'Recording' }).click(),
+        ]);
         await file.saveAs(taken);
         expect(own.orrery('recordings', 'add', taken)).toContain('is among the recordings');
-        const [html] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Web page' }).click()]);
+        const [html] = await Promise.all([
+            page.waitForEvent('download'),
+            page.getByRole('button', { name: 'Web page' }).click(),
+        ]);
         await html.saveAs(carried);
         expect(strangers).toEqual([]);
         await page.goto(`file://${carried}`);
@@ -155,7 +188,10 @@ describe.runIf(site !== '')('a site of plain files', () => {
     /** The link of the run that is shown, as an address or its fragment. */
     async function link(page: Page): Promise<string> {
         await page.getByRole('button', { name: 'Share' }).click();
-        const text = await page.getByRole('dialog').getByText(/#\/link\//).innerText();
+        const text = await page
+            .getByRole('dialog')
+            .getByText(/#\/link\//)
+            .innerText();
         await page.keyboard.press('Escape');
         return text;
     }
@@ -170,7 +206,9 @@ describe.runIf(site !== '')('a site of plain files', () => {
         await page.keyboard.press('Escape');
         const given = await link(page);
         expect(given.startsWith(`${served.address}#/link/`)).toBe(true);
-        expect(own.orrery('open', given, '--headless', '--no-record')).toContain('reproduces the run in the link exactly');
+        expect(own.orrery('open', given, '--headless', '--no-record')).toContain(
+            'reproduces the run in the link exactly',
+        );
 
         const installed = await open(browser, desk, 'light');
         await visit(installed.page, address, new URL(given).hash);
@@ -187,17 +225,18 @@ describe.runIf(site !== '')('a site of plain files', () => {
     it('tells its worker when the tab is hidden and shown, and then continues the run', async () => {
         const { page, complaints } = await visitor();
         /** What the page sends to its workers. A browser that is driven has all its tabs in front. */
-        const hide = (hidden: boolean): Promise<unknown[]> => page.evaluate(value => {
-            const [sent, send]: [unknown[], Worker['postMessage']] = [[], Worker.prototype.postMessage];
-            Worker.prototype.postMessage = function (message: unknown) {
-                sent.push(message);
-                send.call(this, message);
-            };
-            Object.defineProperty(document, 'hidden', { value, configurable: true });
-            document.dispatchEvent(new Event('visibilitychange'));
-            Worker.prototype.postMessage = send;
-            return sent;
-        }, hidden);
+        const hide = (hidden: boolean): Promise<unknown[]> =>
+            page.evaluate((value) => {
+                const [sent, send]: [unknown[], Worker['postMessage']] = [[], Worker.prototype.postMessage];
+                Worker.prototype.postMessage = function (message: unknown) {
+                    sent.push(message);
+                    send.call(this, message);
+                };
+                Object.defineProperty(document, 'hidden', { value, configurable: true });
+                document.dispatchEvent(new Event('visibilitychange'));
+                Worker.prototype.postMessage = send;
+                return sent;
+            }, hidden);
         await page.goto(served.address + seeded('#/sandbox/heartbeat/3'));
         await page.getByRole('article', { name: /n2: phi .*trusted/ }).waitFor();
         expect(await hide(true)).toEqual([{ kind: 'hidden' }]);
@@ -218,7 +257,10 @@ describe.runIf(site !== '')('a site of plain files', () => {
         expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
 
         await go(page, '#/notebook');
-        const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save as a file' }).click()]);
+        const [file] = await Promise.all([
+            page.waitForEvent('download'),
+            page.getByRole('button', { name: 'Save as a file' }).click(),
+        ]);
         const [n, saved] = [await page.locator('.entry').count(), join(own.folder, 'saved')];
         expect(await unsound(page)).toEqual([]);
         await file.saveAs(`${saved}.here`);
@@ -226,12 +268,18 @@ describe.runIf(site !== '')('a site of plain files', () => {
         own.orrery('notebook', '--save', saved);
         const other = (await visitor()).page;
         await other.goto(`${served.address}#/notebook`);
-        for (const [one, added] of [[page, 0], [other, n]] as const) {
+        for (const [one, added] of [
+            [page, 0],
+            [other, n],
+        ] as const) {
             await one.locator('input[type=file]:enabled').setInputFiles(saved);
             await one.getByText(`${added} of ${n} predictions`).waitFor();
         }
         await other.reload();
-        await other.locator('.entry').nth(n - 1).waitFor();
+        await other
+            .locator('.entry')
+            .nth(n - 1)
+            .waitFor();
         expect(await other.locator('.entry').allInnerTexts()).toEqual(await page.locator('.entry').allInnerTexts());
         expect(strangers).toEqual([]);
         expect(complaints).toEqual([]);
@@ -246,11 +294,20 @@ describe.runIf(site !== '')('a site of plain files', () => {
         }
         const third = await context.newPage();
         await third.goto(served.address);
-        await expect.poll(async () => { // the second is kept a moment after it began
-            await third.reload();
-            return new Set(await recordings(third)).size;
-        }, { timeout: 60_000 }).toBe(2);
+        await expect
+            .poll(
+                async () => {
+                    // the second is kept a moment after it began
+                    await third.reload();
+                    return new Set(await recordings(third)).size;
+                },
+                { timeout: 60_000 },
+            )
+            .toBe(2);
         await recordings(page);
-        await page.locator('.tapes li', { hasText: 'still recording' }).getByRole('button', { name: /^Delete/, disabled: true }).waitFor();
+        await page
+            .locator('.tapes li', { hasText: 'still recording' })
+            .getByRole('button', { name: /^Delete/, disabled: true })
+            .waitFor();
     });
 });

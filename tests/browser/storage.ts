@@ -13,8 +13,10 @@ async function lastChange(): Promise<number> {
     for (const { name = '' } of await indexedDB.databases()) {
         const database = await resultOf(indexedDB.open(name));
         for (const store of database.objectStoreNames) {
-            const parts = await resultOf<{ changed: number }[]>(database.transaction(store).objectStore(store).getAll());
-            last = Math.max(last, ...parts.map(part => part.changed));
+            const parts = await resultOf<{ changed: number }[]>(
+                database.transaction(store).objectStore(store).getAll(),
+            );
+            last = Math.max(last, ...parts.map((part) => part.changed));
         }
         database.close();
     }

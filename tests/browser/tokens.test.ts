@@ -9,9 +9,61 @@ import { get_encoding } from 'tiktoken';
 import { bin, inTerminal } from './observer';
 
 const bits = [
-    ' ', '  ', '\n', '\r\n', '\t', '\u00a0', '\u0085', '\u2028', '\u3000', '\ufeff', '\u200b', "'s", "'S", "'ſ", "'ll", "'LL", "'vE", "'", 'a', 'A',
-    'The', 'the', 'ABC', 'é', 'É', 'ǅ', 'ß', 'ʰ', '中', '文字', 'の', 'ा', 'हिन्दी', '\u0301', '0', '12', '１', 'Ⅷ', '½', '!', '...', '/', '-', '👍', '👨‍👩‍👧', '𝔘',
-    'ing', ' of', '<|endoftext|>', 'كتاب', 'ไทย', 'aaaa', '====', '\\', '"',
+    ' ',
+    '  ',
+    '\n',
+    '\r\n',
+    '\t',
+    '\u00a0',
+    '\u0085',
+    '\u2028',
+    '\u3000',
+    '\ufeff',
+    '\u200b',
+    "'s",
+    "'S",
+    "'ſ",
+    "'ll",
+    "'LL",
+    "'vE",
+    "'",
+    'a',
+    'A',
+    'The',
+    'the',
+    'ABC',
+    'é',
+    'É',
+    'ǅ',
+    'ß',
+    'ʰ',
+    '中',
+    '文字',
+    'の',
+    'ा',
+    'हिन्दी',
+    '\u0301',
+    '0',
+    '12',
+    '１',
+    'Ⅷ',
+    '½',
+    '!',
+    '...',
+    '/',
+    '-',
+    '👍',
+    '👨‍👩‍👧',
+    '𝔘',
+    'ing',
+    ' of',
+    '<|endoftext|>',
+    'كتاب',
+    'ไทย',
+    'aaaa',
+    '====',
+    '\\',
+    '"',
 ];
 const folder = mkdtempSync(join(tmpdir(), 'orrery-tokens-'));
 const env = { ...process.env, XDG_RUNTIME_DIR: folder, XDG_STATE_HOME: folder };
@@ -28,7 +80,7 @@ function drawn(): string {
         const point = below(2) ? below(0x3000) : below(0x110) * 4096 + below(4096);
         return point === 0 || (point >= 0xd800 && point < 0xe000) ? '' : String.fromCodePoint(point);
     };
-    return Array.from({ length: 1 + below(12) }, () => (below(8) ? bits[below(bits.length)] ?? '' : any())).join('');
+    return Array.from({ length: 1 + below(12) }, () => (below(8) ? (bits[below(bits.length)] ?? '') : any())).join('');
 }
 
 function orrery(...words: string[]): string {
@@ -40,10 +92,24 @@ function orrery(...words: string[]): string {
 
 /** Its numbers, from a run of its own. */
 async function numbersOf(list: string, text: string): Promise<number[]> {
-    const run = await inTerminal(folder, 'sandbox', 'tokenization', '--headless', '--no-record', '--seed', '7', '--set', `list=${list}`, '--set', `text=${text}`);
+    const run = await inTerminal(
+        folder,
+        'sandbox',
+        'tokenization',
+        '--headless',
+        '--no-record',
+        '--seed',
+        '7',
+        '--set',
+        `list=${list}`,
+        '--set',
+        `text=${text}`,
+    );
     orrery('do', 'n1', 'encode');
     let told = '';
-    await expect.poll(() => (told = orrery('timeline', '--pattern', 'tokenization.Encoded', '--json')), { timeout: 60_000 }).not.toBe('');
+    await expect
+        .poll(() => (told = orrery('timeline', '--pattern', 'tokenization.Encoded', '--json')), { timeout: 60_000 })
+        .not.toBe('');
     orrery('end');
     run.end('SIGTERM');
     return (JSON.parse(told.split('\n')[0] ?? '') as { trace: { numbers: number[] } }).trace.numbers;

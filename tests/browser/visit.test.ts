@@ -26,7 +26,12 @@ describe('a visitor', () => {
     it('is shown all by a browser that keeps nothing', async () => {
         const { page, complaints } = await openPrivate(browser, desk, 'dark');
         await page.addInitScript(() => {
-            for (const name of ['localStorage', 'sessionStorage']) Object.defineProperty(window, name, { get: () => { throw new DOMException('denied', 'SecurityError'); } });
+            for (const name of ['localStorage', 'sessionStorage'])
+                Object.defineProperty(window, name, {
+                    get: () => {
+                        throw new DOMException('denied', 'SecurityError');
+                    },
+                });
         });
         await page.goto(address);
         await page.getByRole('heading', { name: 'Heartbeat & Failure Detection' }).waitFor();
@@ -48,14 +53,27 @@ describe('a visitor', () => {
         await hers.page.getByRole('link', { name }).waitFor({ state: 'detached' });
     });
     it('finds a run that was begun in a terminal, lives it with that, and takes it home', async () => {
-        const terminal = await inTerminal(state, 'sandbox', 'heartbeat', '--sim', '--nodes', '3', '--seed', seed, '--json');
+        const terminal = await inTerminal(
+            state,
+            'sandbox',
+            'heartbeat',
+            '--sim',
+            '--nodes',
+            '3',
+            '--seed',
+            seed,
+            '--json',
+        );
         const name = /"run":"([\w-]+)"/.exec(terminal.line)?.[1] ?? '';
         const { page } = await open(browser, desk, 'dark');
         await visit(page, address, '#/');
         await page.getByRole('link', { name }).click();
         await killByKeys(await pausedHeartbeats(own, page, 'n2'), page, 'n2');
         await page.getByRole('button', { name: 'Export' }).click();
-        const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Web page' }).click()]);
+        const [file] = await Promise.all([
+            page.waitForEvent('download'),
+            page.getByRole('button', { name: 'Web page' }).click(),
+        ]);
         expect(file.suggestedFilename()).toBe(`${name}.html`);
         await page.getByText(/events as a page of .* MB/).waitFor();
         await page.keyboard.press('Escape');

@@ -2,7 +2,16 @@
 // The files labs-*.test.ts walk the others.
 import { join } from 'node:path';
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
-import { defaultLabs, defaultPhoneLab, expectSoundExploreView, expectWholeWalk, labsOf, openRecording, walkOnDesktop, type Lab } from './labs';
+import {
+    defaultLabs,
+    defaultPhoneLab,
+    expectSoundExploreView,
+    expectWholeWalk,
+    labsOf,
+    openRecording,
+    walkOnDesktop,
+    type Lab,
+} from './labs';
 import { ownObserver, startObserver } from './observer';
 import { axe, browse, desk, expectDrawn, faultsOf, go, hand, open, runOf, visit } from './page';
 import { missed, readUntil, walk } from './reader';
@@ -11,7 +20,7 @@ const [own, browser] = await Promise.all([ownObserver(), browse()]);
 afterAll(() => browser.close());
 
 const labs = labsOf(own);
-const labNamed = (name: string): Lab => labs.find(lab => lab.name === name)!;
+const labNamed = (name: string): Lab => labs.find((lab) => lab.name === name)!;
 
 describe('a walkthrough', () => {
     for (const [i, lab] of labs.entries()) {
@@ -28,7 +37,7 @@ describe('a walkthrough', () => {
         expectWholeWalk(lab, await walk(page));
         await expectDrawn(page, `walk-${lab.name}-end-${hand.width}`);
 
-        const height = (): Promise<number> => page.locator('.drawn').evaluate(drawn => drawn.clientHeight);
+        const height = (): Promise<number> => page.locator('.drawn').evaluate((drawn) => drawn.clientHeight);
         await page.keyboard.press('[');
         await readUntil(page, 'held');
         const before = await height();
@@ -88,17 +97,19 @@ describe('the checks of these tests', () => {
         await openRecording(own, page, labNamed('wal'));
         await page.evaluate(() => {
             const bugs = new CSSStyleSheet();
-            bugs.replaceSync('[data-bead="1"] { display: none } body { min-width: 1500px } .say h1 { color: #222 !important }');
+            bugs.replaceSync(
+                '[data-bead="1"] { display: none } body { min-width: 1500px } .say h1 { color: #222 !important }',
+            );
             document.adoptedStyleSheets.push(bugs);
         });
         const walked = await walk(page);
-        const told = walked.scenes.filter(scene => scene.caption !== '');
-        const hidden = told.map(scene => `scene ${scene.key}: the marker of sentence 1 was not visible`);
+        const told = walked.scenes.filter((scene) => scene.caption !== '');
+        const hidden = told.map((scene) => `scene ${scene.key}: the marker of sentence 1 was not visible`);
         expect(hidden.length).toBeGreaterThan(0);
         expect(missed(walked)).toEqual(expect.arrayContaining(hidden));
-        await page.locator('.say h1').evaluate(heading => heading.append(` ${NaN}`));
+        await page.locator('.say h1').evaluate((heading) => heading.append(` ${NaN}`));
         expect(await faultsOf(page)).toEqual([expect.stringContaining('wider'), expect.stringContaining('NaN')]);
-        expect((await axe(page)).map(finding => finding.id)).toContain('color-contrast');
+        expect((await axe(page)).map((finding) => finding.id)).toContain('color-contrast');
     });
 });
 
@@ -108,7 +119,9 @@ describe('the catalog', () => {
         await page.goto(own.address);
         for (const lab of labs) await page.locator(`a[href^="#/lab/${lab.name}"]`).first().waitFor();
         const sizes = await page.evaluate(() =>
-            performance.getEntriesByType('resource').map(entry => (entry as PerformanceResourceTiming).encodedBodySize),
+            performance
+                .getEntriesByType('resource')
+                .map((entry) => (entry as PerformanceResourceTiming).encodedBodySize),
         );
         const bytes = sizes.reduce((sum, size) => sum + size, 0);
         expect(bytes).toBeGreaterThan(0);

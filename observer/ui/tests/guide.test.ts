@@ -9,7 +9,9 @@ const tagsOf = (text: string): string[] => [...html(text).matchAll(/<(\w+)/g)].m
 
 describe('a guide', () => {
     it('renders headings, emphasis, lists, code and tables', () => {
-        const page = html('# Raft\n\nA **term**, *one* `a < b`.\n\n3. vote\n\n| x |\n|---|\n| y |\n\n    orrery run raft');
+        const page = html(
+            '# Raft\n\nA **term**, *one* `a < b`.\n\n3. vote\n\n| x |\n|---|\n| y |\n\n    orrery run raft',
+        );
         expect(page).toContain('<h1>Raft</h1><p>A <strong>term</strong>, <em>one</em> <code>a &lt; b</code>.</p>');
         expect(page).toContain('<ol start="3"><li>vote</li></ol>');
         expect(page).toContain('<thead><tr><th>x</th></tr></thead><tbody><tr><td>y</td></tr></tbody>');
@@ -22,12 +24,12 @@ describe('a guide', () => {
         'inline <code><img/src=x onerror=alert(1)></code>',
         '<a href="https://example.org">raw link</a>',
         '<style>* { display: none }</style>',
-    ])('shows raw HTML as text: %s', text => {
-        expect(tagsOf(text).filter(tag => tag !== 'p')).toEqual(['article']);
+    ])('shows raw HTML as text: %s', (text) => {
+        expect(tagsOf(text).filter((tag) => tag !== 'p')).toEqual(['article']);
         expect(html(text)).toContain(text.replaceAll('<', '&lt;'));
     });
 
-    it.each(['https://example.org/a', 'http://example.org/', 'HTTPS://example.org/'])('links to %s', url => {
+    it.each(['https://example.org/a', 'http://example.org/', 'HTTPS://example.org/'])('links to %s', (url) => {
         expect(html(`[paper](${url})`)).toContain(`href="${url}" target="_blank" rel="noopener noreferrer">paper</a>`);
     });
 
@@ -40,7 +42,7 @@ describe('a guide', () => {
         '//example.org',
         '#/sandbox/raft',
         '../raft/guide.md',
-    ])('keeps only the label of a link to %s', url => {
+    ])('keeps only the label of a link to %s', (url) => {
         for (const text of [`[label](${url})`, `![label](${url})`, `[label][1]\n\n[1]: ${url}`])
             expect(html(text)).toBe('<article><p>label</p></article>');
     });

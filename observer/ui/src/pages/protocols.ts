@@ -27,6 +27,6 @@ export const protocolTitle = (name: string): string => titles.get(name) ?? name;
 
 /** Protocols without a title follow those that have one. */
 export function inFormOrder<T extends { name: string }>(protocols: readonly T[]): T[] {
-    const titled = [...titles.keys()].flatMap(name => protocols.filter(p => p.name === name));
-    return [...titled, ...protocols.filter(p => !titles.has(p.name))];
+    const titled = [...titles.keys()].flatMap((name) => protocols.filter((p) => p.name === name));
+    return [...titled, ...protocols.filter((p) => !titles.has(p.name))];
 }
