@@ -148,7 +148,7 @@ static Orrery__Carried *exported(uint64_t until, struct carried_figures *figures
     struct buf page = {0};
     char why[600] = "";
     bool made = export_html(path, until, &page, figures, why, sizeof why);
-    if (!made && strstr(why, "without its page"))
+    if (!made && strstr(why, "ORRERY_PAGE=OFF"))
         skip();
     assert_string_equal(why, "");
     assert_true(made);
