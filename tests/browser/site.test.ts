@@ -96,7 +96,7 @@ describe.runIf(site !== '')('a site of plain files', () => {
     }
 
     it('begins a walk, and has little to send for it', async () => {
-        const { context, page, complaints, strangers } = await visitor();
+        const { page, complaints, strangers } = await visitor();
         served.sent.length = 0;
         await page.goto(served.address + seeded('#/lab/heartbeat'));
         await page.locator('.say[data-scene]').waitFor();
@@ -160,7 +160,7 @@ describe.runIf(site !== '')('a site of plain files', () => {
             page.getByRole('button', { name: 'Recording' }).click(),
         ]);
         await file.saveAs(taken);
-        expect(own.orrery('recordings', 'add', taken)).toContain('is among the recordings');
+        expect(own.orrery('recordings', 'add', taken)).toContain('Added taken.orr to the recordings');
         const [html] = await Promise.all([
             page.waitForEvent('download'),
             page.getByRole('button', { name: 'Web page' }).click(),
@@ -176,7 +176,7 @@ describe.runIf(site !== '')('a site of plain files', () => {
         const { context, page, complaints } = await visitor();
         await forgetful(context);
         await page.goto(`${served.address}#/recordings`);
-        await page.getByText('This browser keeps nothing for this page').waitFor();
+        await page.getByText('This browser does not let this page store data').waitFor();
         const made = join(own.folder, 'made.orr');
         own.orrery('run', 'heartbeat', '--headless', '--sim', '--seed', seed, '--record', made);
         await page.locator('input[type=file]').setInputFiles(made);

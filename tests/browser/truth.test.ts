@@ -174,7 +174,7 @@ describe('what did not fit a ring', () => {
         socket.end('GET k\r\n');
         await page.keyboard.press(' ');
         await page.keyboard.press('0');
-        await inked(page, 'fault', 100);
+        await inked(page, 'fault', 4); // Its edges suffice, because its width depends on the machine's speed.
         await expectDrawn(page, 'hole');
         // In the middle of the gap there is nothing but what says that.
         const canvas = (await page.locator('.tlbox canvas').boundingBox())!;
@@ -202,7 +202,7 @@ describe('what did not fit a ring', () => {
         const small = await open(browser, hand, 'light');
         const file = new RegExp(`"name":"(${run}[^"]*\\.orr)"`).exec(observer.orrery('recordings', '--json'))?.[1];
         await visit(small.page, observer.address, `#/recording/${file}?event=${event}`);
-        await inked(small.page, 'fault', 60);
+        await inked(small.page, 'fault', 4);
         await small.page.locator('.tlbox').scrollIntoViewIfNeeded();
         await expectDrawn(small.page, 'hole-hand');
         await closed(small);
