@@ -73,7 +73,7 @@ static void twins(bool simulated)
     setenv("ORRERY_LABS", ORRERY_SOURCE "/tests/labs", 1);
     int code = LAB_RUN(&l, text, "run", "twins", "--headless", "--record", path, "--seed", "3",
                        simulated ? "--sim" : NULL);
-    if (code != 1 || !strstr(text, "history durability was violated: n2 read"))
+    if (code != 1 || !strstr(text, "history durability was violated: n2 returned"))
         fail_msg("exit %d: %s", code, text);
     assert_non_null(strstr(text, "= None. Each was on the disk."));
     assert_non_null(strstr(text, "= Some. None was on the disk."));

@@ -23,7 +23,7 @@
         {:else if token.type === 'blockquote' || token.type === 'strong' || token.type === 'em' || token.type === 'del'}
             <svelte:element this={token.type}>{@render content(token.tokens)}</svelte:element>
         {:else if token.type === 'list'}
-            <svelte:element this={token.ordered ? 'ol' : 'ul'} start={token.ordered ? token.start : undefined}>
+            <svelte:element this={token.ordered ? 'ol' : 'ul'} start={token.ordered ? Number(token.start) : undefined}>
                 {#each token.items as item, j (j)}<li>{@render content(item.tokens)}</li>{/each}
             </svelte:element>
         {:else if token.type === 'table'}
