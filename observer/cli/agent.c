@@ -18,8 +18,8 @@ const struct opt agent_opts[] = {
      "Address at which the observer listens for agents"},
     KEY_OPT(given.agents),
     {"--disk", OPT_TEXT, &given.disk, "FOLDER",
-     "Folder for the nodes' disks, which also identifies this agent (default: in the state "
-     "folder)"},
+     "Folder for the nodes' disks; the folder also identifies this agent (default: inside Orrery's "
+     "state folder)"},
     {"--address", OPT_TEXT, &given.address, "ADDRESS",
      "Address for the nodes to listen on (default: the address used to reach the observer)"},
     {"--advertise", OPT_TEXT, &given.advertise, "HOST",

@@ -36,7 +36,7 @@ const struct opt sandbox_opts[] = {
     {"--set", OPT_LIST, &given.settings, "KEY=VALUE", "Change a protocol setting (repeatable)"},
     {"--flaw", OPT_LIST, &given.flaws, "BUG", "Inject a known bug (repeatable)"},
     {"--level", OPT_TEXT, &given.level, "full|summary|off",
-     "How many events the nodes report (default: full)"},
+     "Level of detail of the nodes' events (default: full)"},
     {"--pace", OPT_DECIMAL, &given.pace, "FACTOR",
      "Speed of the cluster's clock: 1 is normal, and 0.1 is ten times slower"},
     {"--record", OPT_TEXT, &given.record, "FILE", "Write the recording to this file"},

@@ -19,7 +19,8 @@ static const char *at;
 
 const struct opt share_opts[] = {
     {"--at", OPT_TEXT, &at, "EVENT|TIME",
-     "End the shared run just before an event (e1323) or at a time (2.5s) (default: its end)"},
+     "End the shared run just before an event, such as e1323, or at a time, such as 2.5s (default: "
+     "share the whole run)"},
     {NULL, 0, NULL, NULL, NULL},
 };
 
@@ -109,9 +110,9 @@ const struct opt link_opts[] = {
     {"--headless", OPT_FLAG, &given.headless, NULL,
      "Run without a browser and print the number of events and their hash"},
     {"--act", OPT_TEXT, &given.line, "COMMAND",
-     "With --headless, a command to run where the link ends, such as 'kill n2'"},
+     "With --headless, a command to run at the end of the shared run, such as 'kill n2'"},
     {"--for", OPT_TIME, &given.length_ns, "DURATION",
-     "With --headless, how long to continue after the link ends (default: 0s)"},
+     "With --headless, how long to continue past the end of the shared run (default: 0s)"},
     {"--record", OPT_TEXT, &given.record, "FILE", "Write the recording to this file"},
     {"--no-record", OPT_FLAG, &given.no_record, NULL, "Do not record the run"},
     {"--port", OPT_WHOLE, &given.port, "NUMBER",

@@ -155,7 +155,7 @@ static const struct cli_command commands[] = {
      "figure wal --svg wal.svg",
      figure_opts, figure_main, true, NULL},
     {"agent", "Other commands", "--observer HOST:PORT [FLAGS]",
-     "Run nodes for an Orrery instance on another machine",
+     "Run nodes on this machine for a remote Orrery instance",
      "agent --observer 10.0.0.1:7500 --key-file cluster.key\n"
      "run heartbeat --agents 10.0.0.1:7500 --key-file cluster.key",
      agent_opts, agent_main, false, NULL},

@@ -83,7 +83,7 @@ const struct verb verbs[] = {
       FLAGGED("--eio", "eio", UNIT_FLAG, NULL,
               "Make writes and syncs fail with an I/O error (EIO)"),
       FLAGGED("--fail-sync", "sync_fails", UNIT_FLAG, NULL,
-              "Make a sync fail once and lose the data that it should have written"),
+              "Make one sync fail, discarding the data that it would have written"),
       FLAGGED("--slow", "slow_ns", UNIT_DURATION, "DURATION", "Delay each sync by this duration"),
       FLAGGED("--well", "well", UNIT_FLAG, NULL, "Remove all disk faults")},
      true,

@@ -4,7 +4,7 @@
 
 static const struct figure figures[] = {{"circuit-breaker",
                                          "the cost of a ten-second stall with and without a "
-                                         "breaker, and when the breaker changes state",
+                                         "breaker, and the times of the breaker's state changes",
                                          figure_breaker},
                                         {0}};
 

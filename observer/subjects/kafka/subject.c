@@ -12,7 +12,8 @@ static const struct figure figures[] = {
      figure_kafka_compaction},
     {"consumer-groups", "how long consumption pauses when a member leaves its group",
      figure_kafka_groups},
-    {"exactly-once", "lost and duplicated records under each processing guarantee, and its cost",
+    {"exactly-once",
+     "the cost of each processing guarantee, and how many records it loses or duplicates",
      figure_kafka_exactly},
     {0}};
 static const char *const beside[] = {"raft", NULL};

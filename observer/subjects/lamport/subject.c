@@ -2,11 +2,11 @@
 
 #include "figure/inner.h"
 
-static const struct figure figures[] = {
-    {"lamport-clock",
-     "messages that seem to arrive before they were sent, by wall clocks and by logical clocks",
-     figure_lamport_clock},
-    {0}};
+static const struct figure figures[] = {{"lamport-clock",
+                                         "how many messages seem to arrive before they were sent, "
+                                         "using wall clocks versus logical clocks",
+                                         figure_lamport_clock},
+                                        {0}};
 
 static const struct setting_alias aliases[] = {
     {"retry_ms", "again_ms"},
