@@ -99,6 +99,7 @@ describe('a page that carries its run', () => {
         await field.fill('n3 heartbeat.Opinion suspected=true');
         await field.press('Enter');
         await page.locator('.find .said').getByText('orrery replay FILE --page').waitFor();
+        await expectDrawn(page, 'search-refused');
     });
 
     it('is walked on a phone: each question is asked, and what was measured is shown', async () => {

@@ -280,7 +280,7 @@
     const instead = $derived(chosen?.event.body.case === 'operator' && chosen.event.body.value.command ? chosen.event.body.value.line : '');
     const forkLimit = $derived.by(() => {
         const { status } = session;
-        if (status && session.recorded) return Number(status.nowNs) - 1; // Its last instant is the shutdown, which a fork does not repeat.
+        if (status && session.recorded) return Math.max(0, Number(status.nowNs) - 1); // Its last instant is the shutdown, which a fork does not repeat.
         return status?.still || status?.pace === 0 ? Number(status.nowNs) : Infinity; // The page's clock may have run ahead of a paused run.
     });
     const forkFrom = $derived<Omit<Forking, 'act'>>({
