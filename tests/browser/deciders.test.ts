@@ -32,12 +32,7 @@ describe('who could decide', () => {
         });
         run.orrery('hold', '--only', 'Prepare');
         run.orrery('do', 'n1', 'ask', 'MSET', 'a', '70', 'b', '120', 'c', '110');
-        await run.runUntil(() =>
-            page
-                .getByRole('region', { name: /held back/ })
-                .getByText('Time stands still')
-                .waitFor(),
-        );
+        await run.runUntil(() => page.getByText('Time is paused until').waitFor());
         for (const node of ['n2', 'n3', 'n4']) run.orrery('link', node, 'n1', '--delay', '2s', '--one-way');
         const began = run.pause();
         run.orrery('hold', '--off');

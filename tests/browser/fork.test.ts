@@ -82,7 +82,7 @@ describe('fork here', () => {
         // A recording that is cut short has no shutdown, so a fork never differs from it.
         const file = join(live.folder, 'forked.orr');
         live.orrery('run', 'heartbeat', '--sim', '--headless', '--seed', seed, '--record', file);
-        truncateSync(file, Math.floor(statSync(file).size / 4));
+        truncateSync(file, Math.floor(statSync(file).size * 0.6));
         live.orrery('recordings', 'add', file);
         const { page, complaints } = await open(browser, hand, 'light');
         await visit(page, live.address, '#/recordings');

@@ -189,10 +189,20 @@ static void ignored(void *ctx, node_id peer, bool up, enum link_reason reason)
     (void)reason;
 }
 
+static void wait_until_heard(struct world *w, const struct hearer *h, uint32_t frames)
+{
+    for (int i = 0; h->frames < frames && i < DEADLINE_TURNS; i++) {
+        uv_run(&w->loop.uv, UV_RUN_NOWAIT);
+        poll(NULL, 0, h->frames < frames ? 1 : 0);
+    }
+    assert_true(h->frames >= frames);
+}
+
 /* Some go to the socket at once, some in part, some wait. */
 static void small_and_large_arrive_in_order(void **state)
 {
-    enum { FRAMES = 400 };
+    /* A larger backlog could exceed STREAM_QUEUE_MAX, which resets the stream by design. */
+    enum { FRAMES = 400, BACKLOG_MAX = 10 };
     (void)state;
     static uint8_t bytes[300004];
     struct world w = {.now = NSEC_PER_S};
@@ -215,12 +225,11 @@ static void small_and_large_arrive_in_order(void **state)
             wait_until_up(&w, 1);
         if (i % 5 == 0)
             uv_run(&w.loop.uv, UV_RUN_NOWAIT);
+        if (i >= BACKLOG_MAX)
+            wait_until_heard(&w, &other, i - BACKLOG_MAX);
     }
     streams_flush(&w.streams);
-    for (int i = 0; other.frames < FRAMES && i < DEADLINE_TURNS; i++) {
-        uv_run(&w.loop.uv, UV_RUN_NOWAIT);
-        poll(NULL, 0, 1);
-    }
+    wait_until_heard(&w, &other, FRAMES);
     assert_int_equal(other.frames, FRAMES);
     assert_int_equal(w.dropped + w.reset, 0);
     streams_close(&w.streams);
