@@ -121,6 +121,8 @@ describe.runIf(site !== '')('a site of plain files', () => {
     it('kills a node, goes on after a reload, and finds the run among the recordings', async () => {
         const { page, complaints, strangers } = await visitor();
         await page.goto(served.address + seeded('#/lab/heartbeat?instrument'));
+        // A recording that ends before the first caption has no walkthrough to open.
+        await page.locator('.rail .caption p:not(.qq, .waits)').first().waitFor();
         await pauseLab(page);
         await pace(page, 4);
         await page.waitForFunction(() => parseFloat(document.querySelector('.time .clock')?.textContent ?? '') > 6);
