@@ -74,7 +74,8 @@ static const struct cli_command commands[] = {
      "why e1323 calm-otter.orr",
      why_opts, why_main, false,
      "Without an event, this explains the most recent significant event, such as an election, a "
-     "suspicion or a crash. With a node, it explains the most recent one that involves that node. "
+     "suspicion or a crash. With a node, it explains the most recent such event that involves that "
+     "node. "
      "In an active run, you can also name the node by its role, such as 'leader'. FILE is a "
      "recording; without it, the active run is used."},
     {"log", "Inspecting a run", "NODE [--follow]", "Show what a node has printed to standard error",

@@ -98,7 +98,8 @@ const struct verb verbs[] = {
      true,
      {"clock n2 --skew 5s", "clock n3 --drift 200", "clock all --skew 0"}},
     {"break",
-     "Set a breakpoint that stops a node at an event, before its effects are visible externally",
+     "Set a breakpoint that stops a node at an event, before the event's effects are visible "
+     "externally",
      {NODES, FLAGGED("--at", "pattern", UNIT_TEXT, "PATTERN", "Pattern of the event to wait for"),
       FLAGGED("--then", "then", UNIT_ENUM, "kill|pause|power",
               "What to do to the node at the breakpoint (default: kill)"),
