@@ -1,0 +1,82 @@
+// Messages in flight, folded from send, receive and drop events. Times are nanoseconds of cluster time.
+//
+// A reducer asks for `flightKinds` and keeps `flights: afterMessage(s.flights, h, describe)`. A picture draws each of
+// `inFlight(s.flights, at)` with Message.svelte, at `progress(flight, at, end?.()?.state.flights ?? s.flights)`.
+import type { Happening } from '../../model/happening';
+import type { BodyOf } from './events';
+import { clamp } from './geometry';
+
+/** One message to one recipient. A broadcast has a flight for each recipient. */
+export interface Trip {
+    send: number; // the ordinal of the send event
+    from: number;
+    to: number;
+    sent: number;
+    ended: number; // when it was received or dropped; 0 while it is in flight
+    lost: boolean;
+}
+
+/** `T` is what a stage knows about a message, such as its label. */
+export type Flight<T> = Trip & T;
+
+export const flightKinds = ['send', 'receive', 'drop'];
+
+const defaultLatency = 100e6; // assumed until the first message arrives
+const lostAt = 0.5; // a lost message stops halfway
+const almostThere = 0.95; // only a receive event may show that a message has arrived
+
+/**
+ * Applies one event and keeps the newest `limit` flights, including those that have ended. `describe` returns
+ * undefined for a message that the stage does not draw. The result is the same array if nothing has changed.
+ */
+export function afterMessage<T extends object>(
+    flights: readonly Flight<T>[],
+    h: Happening,
+    describe: (send: BodyOf<'send'>) => T | undefined,
+    limit = 160,
+): readonly Flight<T>[] {
+    const body = h.event.body;
+    if (body.case === 'send') {
+        const details = describe(body.value);
+        if (!details) return flights;
+        const trip = { send: h.ordinal, from: h.node, sent: h.ns, ended: 0, lost: false };
+        const leaving = body.value.to.filter((to) => to !== h.node).map((to) => ({ ...trip, to, ...details }));
+        return [...flights, ...leaving].slice(-limit);
+    }
+    if (body.case !== 'receive' && body.case !== 'drop') return flights;
+    const to = body.case === 'drop' ? body.value.to : h.node;
+    const index = flights.findLastIndex((f) => f.send === h.cause && f.to === to);
+    const flight = flights[index];
+    // A duplicate of a message that has already arrived changes nothing.
+    if (!flight || (flight.ended > 0 && !flight.lost)) return flights;
+    return flights.with(index, { ...flight, ended: Math.max(h.ns, flight.sent + 1), lost: body.case === 'drop' });
+}
+
+export const hasArrived = (flight: Trip): boolean => flight.ended > 0 && !flight.lost;
+
+/** How long a message takes: its own time if `known` has it, or else that of the last one on its link or on any link. */
+export function latencyOf(flight: Trip, known: readonly Trip[]): number {
+    const arrived = known.filter(hasArrived);
+    const sample = hasArrived(flight)
+        ? flight
+        : (arrived.find((f) => f.send === flight.send && f.to === flight.to) ??
+          arrived.findLast((f) => f.from === flight.from && f.to === flight.to) ??
+          arrived.at(-1));
+    return sample ? sample.ended - sample.sent : defaultLatency;
+}
+
+/** How far a message has traveled, from 0 to 1. For exact motion in a replay, pass the flights at its end as `known`. */
+export function progress(flight: Trip, at: number, known: readonly Trip[]): number {
+    const limit = flight.lost ? lostAt : flight.ended > 0 ? 1 : almostThere;
+    return clamp((at - flight.sent) / latencyOf(flight, known), 0, limit);
+}
+
+/** The messages to draw: those in flight, and those that ended less than `linger` ago. */
+export function inFlight<F extends Trip>(flights: readonly F[], at: number, linger = 0): F[] {
+    return flights.filter((f) => {
+        if (f.sent > at) return false;
+        if (hasArrived(f)) return at < f.ended + linger;
+        // No event reports a message to a crashed node, so one that is long overdue is no longer drawn.
+        return at < f.sent + latencyOf(f, flights) * (f.lost ? 1 : 3) + linger;
+    });
+}

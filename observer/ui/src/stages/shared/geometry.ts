@@ -1,0 +1,47 @@
+// Geometry that every picture needs. Lengths are in CSS pixels, and y grows downward.
+
+export interface Point {
+    x: number;
+    y: number;
+}
+
+/** The one breakpoint of all pictures: below this width, they use their phone layout. */
+export const isNarrow = (width: number): boolean => width < 620;
+
+/** Limits `value` to a range. If the range is empty, `min` wins. */
+export const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(value, max));
+
+/** Returns `from` at share 0 and `to` at share 1. */
+export const lerp = (from: number, to: number, share: number): number => from + (to - from) * share;
+
+export const pointBetween = (from: Point, to: Point, share: number): Point => ({
+    x: lerp(from.x, to.x, share),
+    y: lerp(from.y, to.y, share),
+});
+
+export const distance = (a: Point, b: Point): number => Math.hypot(b.x - a.x, b.y - a.y);
+
+/** Places item `index` of `count` on a ring, clockwise from the top. A second radius makes the ring an ellipse. */
+export function onRing(center: Point, radius: number, index: number, count: number, radiusY = radius): Point {
+    const angle = (2 * Math.PI * index) / Math.max(1, count);
+    return { x: center.x + radius * Math.sin(angle), y: center.y - radiusY * Math.cos(angle) };
+}
+
+/**
+ * The line from the edge of one disc to the edge of another. `shift` moves it to the right of its direction,
+ * so that a request and its reply do not share a line.
+ */
+export function edgeToEdge(a: Point, radiusA: number, b: Point, radiusB: number, shift = 0): { from: Point; to: Point } {
+    const length = distance(a, b) || 1;
+    const [dx, dy] = [(b.x - a.x) / length, (b.y - a.y) / length];
+    const at = (along: number): Point => ({ x: a.x + dx * along - dy * shift, y: a.y + dy * along + dx * shift });
+    // Overlapping discs would otherwise give a line that points backward.
+    return { from: at(radiusA), to: at(Math.max(radiusA, length - radiusB)) };
+}
+
+/** Estimates the width of text in the sans-serif font, erring on the wide side, so that layouts need no DOM. */
+export function textWidth(text: string, fontSize: number): number {
+    const ems = (letter: string): number =>
+        /[ .,:;'!|()iIjl]/.test(letter) ? 0.29 : /[mwMW%]/.test(letter) ? 0.84 : /[A-Z]/.test(letter) ? 0.64 : 0.55;
+    return [...text].reduce((sum, letter) => sum + ems(letter), 0) * fontSize;
+}
