@@ -54,7 +54,7 @@ describe('geometry', () => {
     const origin = { x: 0, y: 0 };
 
     it('clamps, interpolates and places points on a ring', () => {
-        expect([-1, 2, 9].map((n) => clamp(n, 0, 5))).toEqual([0, 2, 5]);
+        expect([-1, 2, 9].map((n) => clamp(0, n, 5))).toEqual([0, 2, 5]);
         expect(pointBetween(origin, { x: 8, y: 4 }, 0.25)).toEqual({ x: 2, y: 1 });
         expect(onRing(origin, 10, 0, 4)).toEqual({ x: 0, y: -10 });
         expect(onRing(origin, 10, 1, 4).x).toBeCloseTo(10);

@@ -1,5 +1,6 @@
 <!-- The instrument: any text, any word, any head; and what became of each share. -->
 <script lang="ts">
+    import { isNarrow } from '../shared/geometry';
     import OwnText from '../shared/OwnText.svelte';
     import { quoted } from '../shared/typed';
     import type { StageProps } from '../stage';
@@ -22,7 +23,7 @@
     let near = $state(-1); // the word under the mouse
     let said = $state('');
     const width = $derived(Math.max(280, room - 24)); // without its edges
-    const height = $derived(width < 640 ? 190 : 270); // low enough for the arithmetic to be seen with the words
+    const height = $derived(isNarrow(width) ? 190 : 270); // low enough for the arithmetic to be seen with the words
     const layer = $derived(Math.min(chosen.layer, (net?.layers ?? 1) - 1));
     const head = $derived(Math.min(chosen.head, (net?.heads ?? 1) - 1));
     const from = $derived(chosen.from >= 0 && chosen.from < (net?.words.length ?? 0) ? chosen.from : (net?.words.length ?? 1) - 1);
@@ -114,7 +115,7 @@
             {#if meeting && !off}
                 {@const wide = Math.min(760, width)}
                 <svg width={wide} height="240" role="img" aria-label="The query beside the key, number by number">
-                    <Rows {meeting} from={written(net.words[from] ?? '')} to={written(net.words[meeting.to] ?? '')} box={{ x: 0, y: 4, width: wide, height: 232 }} small={wide < 640} />
+                    <Rows {meeting} from={written(net.words[from] ?? '')} to={written(net.words[meeting.to] ?? '')} box={{ x: 0, y: 4, width: wide, height: 232 }} small={isNarrow(wide)} />
                 </svg>
             {/if}
         </div>

@@ -1,5 +1,6 @@
 <!-- What learning did, step by step: right guesses, where the last layer looks, and the loss. -->
 <script lang="ts">
+    import { isNarrow } from '../shared/geometry';
     import type { Net } from './attention';
     import Curve from './Curve.svelte';
     import type { Line } from './layout';
@@ -14,7 +15,7 @@
         ...(net.letters ? [{ name: 'your text', points: net.curve, of: 'source' as const }] : []),
     ]);
     const loss = $derived<Line[]>([{ name: `repeated ${what}`, points: net.curve, of: 'againLoss' }, { name: `new ${what}`, points: net.curve, of: 'firstLoss', faint: true }]);
-    const small = $derived(width < 640);
+    const small = $derived(isNarrow(width));
 </script>
 
 {#if net.curve.length > 0}<div>

@@ -1,4 +1,5 @@
 // Where things stand: a row of words, what hangs over and under it, and the parts below.
+import { isNarrow } from '../shared/geometry';
 import type { Point } from './attention';
 
 export interface Box {
@@ -32,7 +33,7 @@ export function periodOf(words: readonly string[]): number {
 
 /** `below`: the part of the room that lies under the row. */
 export function planOf(words: readonly string[], width: number, height: number, below: number): Plan {
-    const small = width < 640;
+    const small = isNarrow(width);
     const side = small ? 8 : 22;
     const gap = small ? 3 : Math.min(10, 120 / words.length);
     const apart = small ? 5 : 18; // more, where the text begins anew

@@ -2,7 +2,7 @@
 // whether that was old. All times in nanoseconds of cluster time.
 import { Outcome, type Asks, type NodeView as CallerView, type Told } from '../../wire/gen/caller_pb';
 import { Way, type Copy, type Kept, type Message, type NodeView } from '../../wire/gen/cap_pb';
-import type { Event } from '../../wire/gen/event_pb';
+import type { BodyOf } from '../shared/events';
 import type { Message as RaftMessage } from '../../wire/gen/raft_pb';
 import type { Happening } from '../../model/happening';
 import type { Reducer } from '../../model/fold';
@@ -88,7 +88,6 @@ export const storeOf = (s: Cap, replica: number): Store | undefined => s.stores.
 export const heldBy = (s: Cap, replica: number): string => s.held[replica]?.[s.key] ?? '';
 export const clientsOf = (s: Cap): number[] => Object.keys(s.names).map(Number);
 
-type BodyOf<K extends Event['body']['case']> = Extract<Event['body'], { case: K }>['value'];
 const utf8 = new TextDecoder();
 
 /* --- who is there --- */

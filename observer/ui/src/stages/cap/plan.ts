@@ -1,11 +1,9 @@
 // Where everything stands, in pixels, for any size: a column for each store, with a client above them and one below,
 // the cut between, and a table under it all. Pure.
+import { clamp as between, isNarrow, type Point } from '../shared/geometry';
 import type { Store } from './cap';
 
-export interface Spot {
-    x: number;
-    y: number;
-}
+export type Spot = Point;
 
 export interface Box extends Spot {
     w: number;
@@ -34,11 +32,9 @@ export interface Plan {
     table: Box;
 }
 
-const between = (low: number, v: number, high: number): number => Math.min(high, Math.max(low, v));
-
 /** `rows` of the table; 0: there is none. */
 export function planOf(stores: readonly Store[], width: number, height: number, rows: number): Plan {
-    const small = width < 620;
+    const small = isNarrow(width);
     const row = small ? between(18, height * 0.095, 34) : between(30, height * 0.08, 56);
     const table = rows * row;
     const left = small ? 4 : 24;

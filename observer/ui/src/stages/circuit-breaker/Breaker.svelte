@@ -1,5 +1,6 @@
 <!-- Both chains, and what their callers get: calls answered in each of the last seconds, and how long they took. -->
 <script lang="ts">
+    import { isNarrow } from '../shared/geometry';
     import './breaker.css';
     import { duration } from '../../model/format';
     import { lifeWords } from '../../model/processes';
@@ -13,7 +14,7 @@
     const chains = $derived([...new Set(Object.keys(s.nodes).map(Number).filter(n => n > 1).map(chainOf))].sort((a, b) => a - b));
     let measured = $state(560);
     const width = $derived(Math.max(300, measured)); // less is never seen: the page is being laid out
-    const height = $derived((width < 620 ? 16 : 34) + chains.length * (width < 620 ? 146 : 168));
+    const height = $derived((isNarrow(width) ? 16 : 34) + chains.length * (isNarrow(width) ? 146 : 168));
     const paper = $derived(paperOf(width, height, chains.length));
     const stateWords = ['closed', 'open', 'half-open', 'disabled', 'metrics only', 'forced open'];
     const [barWidth, barHeight, shown] = [7, 26, 12];

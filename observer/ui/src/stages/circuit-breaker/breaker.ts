@@ -1,7 +1,8 @@
 // The stage of the circuit breaker as a fold over events: who has which seat since when, what the breaker
 // counted, and what became of the calls. All times in nanoseconds of cluster time.
+import type { BodyOf } from '../shared/events';
 import { Kind, Outcome, Role, State, type Counted, type Ended, type Left, type Message, type NodeView, type Seated, type TriesAgain, type TurnedAway, type Turned } from '../../wire/gen/breaker_pb';
-import type { Event, Operator } from '../../wire/gen/event_pb';
+import type { Operator } from '../../wire/gen/event_pb';
 import type { Reducer } from '../../model/fold';
 import type { Happening } from '../../model/happening';
 import { doneBy } from '../../model/commands';
@@ -176,8 +177,6 @@ function onEnded(s: Chains, h: Happening, m: Ended): Chains {
 }
 
 /* --- messages --- */
-
-type BodyOf<K extends Event['body']['case']> = Extract<Event['body'], { case: K }>['value'];
 
 function onSend(s: Chains, h: Happening, send: BodyOf<'send'>): Chains {
     const m = h.message as Message | undefined;

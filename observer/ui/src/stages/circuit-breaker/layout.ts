@@ -1,4 +1,5 @@
 // Where a chain of services stands in the pixels that there are. Pure.
+import { clamp as within, isNarrow } from '../shared/geometry';
 import { placeNames } from './breaker';
 
 export interface Spot {
@@ -33,12 +34,11 @@ export interface Paper {
     door: number; // x of the first service: callers come from the left of it
 }
 
-const within = (least: number, n: number, most: number): number => Math.max(least, Math.min(n, most));
 const results = 10; // of the breaker that have a mark each
 
 /** `ledger`: the results that a breaker goes by have a line of their own, large. */
 export function paperOf(width: number, height: number, chains: number, ledger = false): Paper {
-    const small = width < 620;
+    const small = isNarrow(width);
     const font = small ? 12 : 15;
     const door = small ? 38 : within(70, width * 0.12, 130);
     const r = small ? 13 : within(20, width * 0.032, 34);

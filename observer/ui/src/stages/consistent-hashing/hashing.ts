@@ -1,7 +1,7 @@
 // The stage of consistent hashing as a fold over events: who stands on the ring, which node keeps each key, what moves,
 // and what clients are told meanwhile. All times in nanoseconds of cluster time.
 import { Outcome, type Asks, type NodeView as CallerView, type Told } from '../../wire/gen/caller_pb';
-import type { Event } from '../../wire/gen/event_pb';
+import type { BodyOf } from '../shared/events';
 import { Verb, Way, Why, type Answered, type Asked, type Dropped, type Follows, type Kept, type Layout, type Message, type NodeView, type Refused, type Ring, type Settled, type Where } from '../../wire/gen/hashing_pb';
 import type { Happening } from '../../model/happening';
 import type { Reducer } from '../../model/fold';
@@ -101,8 +101,6 @@ export const insideOf = (c: Cluster): readonly number[] => c.ring?.now?.nodes ??
 export const wayOf = (c: Cluster): Way => c.ring?.now?.way ?? Way.RING;
 export const isRemainder = (c: Cluster): boolean => wayOf(c) === Way.REMAINDER;
 export const hasRing = (way: Way): boolean => way === Way.RING || way === Way.BOUNDED;
-
-type BodyOf<K extends Event['body']['case']> = Extract<Event['body'], { case: K }>['value'];
 
 function putNode(s: Hashing, node: number, change: Partial<Machine>): Hashing {
     return { ...s, nodes: { ...s.nodes, [node]: { ...(s.nodes[node] ?? fresh()), ...change } } };

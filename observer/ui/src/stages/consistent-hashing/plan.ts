@@ -1,10 +1,8 @@
 // Where everything stands, in pixels, for any size: a circle for each cluster, with its machines around it, words above
 // and a count below, or both beside it where that leaves more room. Pure.
+import { isNarrow, type Point } from '../shared/geometry';
 
-export interface Spot {
-    x: number;
-    y: number;
-}
+export type Spot = Point;
 
 export interface Words extends Spot {
     anchor: 'start' | 'middle';
@@ -45,7 +43,7 @@ function circleAside(width: number, room: number, margin: number, small: boolean
 
 /** `foot`: whether something is drawn below the circles; `bars`: beside a single one. */
 export function planOf(n: number, width: number, height: number, foot = false, bars = false): Plan {
-    const small = width < 620 || height < 360;
+    const small = isNarrow(width) || height < 360;
     const disc = small ? 15 : 25;
     const lead = small ? 6 : 12;
     const margin = lead + 2 * disc + (small ? 2 : 6);

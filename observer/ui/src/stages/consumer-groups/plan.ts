@@ -1,8 +1,7 @@
 // Where partitions, their readers and the coordinator stand, and below them how long nobody read, for any size. Pure.
-export interface Spot {
-    x: number;
-    y: number;
-}
+import { clamp as between, isNarrow, type Point } from '../shared/geometry';
+
+export type Spot = Point;
 
 export interface Plan {
     small: boolean;
@@ -20,12 +19,10 @@ export interface Plan {
     terminal: Spot & { w: number; h: number };
 }
 
-const between = (low: number, v: number, high: number): number => Math.min(high, Math.max(low, v));
-
 /** `lanes`: how many lines of time stand below. */
 export function planOf(groups: number, partitions: number, readers: number, lanes: number, width: number, height: number): Plan {
     const rows = Math.max(partitions, readers, 1);
-    const small = width < 620;
+    const small = isNarrow(width);
     const lane = small ? 13 : between(17, height * 0.034, 25);
     const foot = lanes > 0 ? lanes * lane + (small ? 20 : 38) : small ? 4 : 12;
     const top = (small ? 2 : 8) + (groups > 1 ? (small ? 12 : 18) : 0); // the groups' names

@@ -1,10 +1,11 @@
 <!-- What one replica had merged, merged again in hundreds of other orders: each order a small board, as it ended. -->
 <script lang="ts">
+    import { isNarrow } from '../shared/geometry';
     import { eachOf, tilesOf } from './boards';
     import type { Deal, Eventual } from './eventual';
 
     let { state: s, deal, at, width, height, nameOf }: { state: Eventual; deal: Deal; at: number; width: number; height: number; nameOf: (node: number) => string } = $props();
-    const small = $derived(width < 620);
+    const small = $derived(isNarrow(width));
     const top = $derived(small ? 92 : 170);
     const edge = $derived(small ? 10 : 40);
     const asked = 200; // that a full field shows

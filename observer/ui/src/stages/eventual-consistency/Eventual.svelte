@@ -1,5 +1,6 @@
 <!-- What each replica holds of a key, what can be written, and how copies that differ become the same. -->
 <script lang="ts">
+    import { isNarrow } from '../shared/geometry';
     import './eventual.css';
     import { Kind } from '../../wire/gen/eventual_pb';
     import { lifeWords } from '../../model/processes';
@@ -22,7 +23,7 @@
     let picked = $state('');
     const key = $derived(picked || s.ordered || 'likes');
     const kind = $derived(kindOf(s, key));
-    const plan = $derived(planOf(s.members, width, width < 620 ? 340 : 440, kind === Kind.COUNTER ? 5 : 2));
+    const plan = $derived(planOf(s.members, width, isNarrow(width) ? 340 : 440, kind === Kind.COUNTER ? 5 : 2));
 </script>
 
 <div class="evstage">

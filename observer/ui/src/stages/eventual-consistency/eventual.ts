@@ -1,7 +1,7 @@
 // The stage of replicas that write alone, as a fold over events: what each of them holds of each key, what is on its way
 // between them, and what their clients were told. All times in nanoseconds of cluster time.
 import { Kind, type Changed, type Compared, type Confirmed, type Dealt, type Holds, type Merged, type Message, type NodeView, type Place as Filled, type State, type Told, type Waits } from '../../wire/gen/eventual_pb';
-import type { Event } from '../../wire/gen/event_pb';
+import type { BodyOf } from '../shared/events';
 import type { Happening } from '../../model/happening';
 import type { Reducer } from '../../model/fold';
 import { afterLife, lifeKinds, unborn, type Process } from '../../model/processes';
@@ -105,8 +105,6 @@ const initial: Eventual = {
     written: {}, epochMs: 0, late: 0, asks: { members: [], questions: [] },
     deal: undefined, ordered: '', comparing: {}, compared: undefined, cuts: new Set(), usual: 1e6,
 };
-
-type BodyOf<K extends Event['body']['case']> = Extract<Event['body'], { case: K }>['value'];
 
 /* As many as are looked at: the oldest goes first. */
 function put<K extends string | number, V>(all: Readonly<Record<K, V>>, key: K, value: V, most: number): Record<K, V> {

@@ -1,10 +1,8 @@
 // Where everything stands, in pixels, for any size: replicas in a flat arch, under each the answer that it gives, and
 // hanging under that its board. Pure.
+import { clamp as between, isNarrow, type Point } from '../shared/geometry';
 
-export interface Spot {
-    x: number;
-    y: number;
-}
+export type Spot = Point;
 
 export interface Box extends Spot {
     w: number;
@@ -23,11 +21,9 @@ export interface Plan {
     row: number; // px from one tile to the next
 }
 
-const between = (low: number, v: number, high: number): number => Math.min(high, Math.max(low, v));
-
 /** `rows`: tiles of a column that there must be room for. What they leave is for those who answer. */
 export function planOf(nodes: readonly number[], width: number, height: number, rows = 5): Plan {
-    const small = width < 620;
+    const small = isNarrow(width);
     const n = Math.max(1, nodes.length);
     const share = width / n;
     const head = small ? 18 : 28; // the names of a board's columns

@@ -1,8 +1,7 @@
 // Rows with one place for each offset: who writes, the log, and below it what each reader has of it, for any size. Pure.
-export interface Spot {
-    x: number;
-    y: number;
-}
+import { clamp as between, isNarrow, type Point } from '../shared/geometry';
+
+export type Spot = Point;
 
 export interface Plan {
     small: boolean;
@@ -17,10 +16,8 @@ export interface Plan {
 
 export const places = 8; // of a log that are seen
 
-const between = (low: number, v: number, high: number): number => Math.min(high, Math.max(low, v));
-
 export function planOf(rows: readonly string[], width: number, height: number): Plan {
-    const small = width < 620;
+    const small = isNarrow(width);
     const left = small ? 58 : between(120, width * 0.15, 176);
     const pitch = (width - left - (small ? 8 : 28)) / places;
     const n = Math.max(1, rows.length);

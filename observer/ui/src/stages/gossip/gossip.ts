@@ -1,7 +1,7 @@
 // The stage of gossip as a fold over events: who has heard each piece of news and from whom, what each node
 // holds of each other, and the messages between them. All times in nanoseconds of cluster time.
 import { Rank, Reason, type Belief, type Heard, type Message, type NodeView, type Said, type Told } from '../../wire/gen/gossip_pb';
-import type { Event } from '../../wire/gen/event_pb';
+import type { BodyOf } from '../shared/events';
 import type { Happening } from '../../model/happening';
 import type { Reducer } from '../../model/fold';
 import { afterLife, lifeKinds, unborn, type Process } from '../../model/processes';
@@ -78,8 +78,6 @@ export const memberList = (s: Gossip): Member[] => Object.values(s.nodes).sort((
 function put(s: Gossip, node: number, change: Partial<Member>): Gossip {
     return { ...s, nodes: { ...s.nodes, [node]: { ...(s.nodes[node] ?? fresh(node)), ...change } } };
 }
-
-type BodyOf<K extends Event['body']['case']> = Extract<Event['body'], { case: K }>['value'];
 
 /* --- what it was told to do --- */
 

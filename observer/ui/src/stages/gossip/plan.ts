@@ -1,10 +1,8 @@
 // Where nodes stand, in pixels, for any size: in a ring, or each at the head of its row in the table of beliefs.
 // Calls are arcs: inside the ring, or at the left of the table. Pure.
+import { clamp as between, isNarrow, type Point } from '../shared/geometry';
 
-export interface Spot {
-    x: number;
-    y: number;
-}
+export type Spot = Point;
 
 export interface Plan {
     table: boolean;
@@ -21,12 +19,11 @@ export interface Plan {
 
 const badge = 46; // px on top, for what is counted and for the legend
 const round = (v: number): number => Math.round(v * 10) / 10;
-const between = (low: number, v: number, high: number): number => Math.min(high, Math.max(low, v));
 const noCell = { left: 0, top: 0, width: 0, height: 0 };
 
 /** `below`: px that are kept for the curve. */
 export function ringOf(nodes: readonly number[], width: number, height: number, below = 0): Plan {
-    const small = width < 620 || height < 420;
+    const small = isNarrow(width) || height < 420;
     const room = height - badge - Math.max(below, 18); // a numeral stands below the lowest node
     const r = round(between(8, Math.min(width, room) * (small ? 0.07 : 0.036), small ? 17 : 28) * (nodes.length > 20 ? 16 / nodes.length : 1));
     const down = room / 2 - r - (small ? 6 : 14);
@@ -48,7 +45,7 @@ export function inwards(plan: Plan, p: Spot, by: number, aside: number): Spot {
 }
 
 export function tableOf(nodes: readonly number[], width: number, height: number, top = badge + 10): Plan {
-    const small = width < 620 || height < 420;
+    const small = isNarrow(width) || height < 420;
     const n = Math.max(1, nodes.length);
     const low = height < 300; // no room for words
     const head = top + (low ? 14 : small ? 32 : 48); // whom a column is about

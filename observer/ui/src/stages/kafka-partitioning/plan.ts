@@ -1,11 +1,9 @@
 // Where the partitions' stacks stand, and what is above, below and beside them, in pixels, for any size. Pure.
+import { clamp as between, isNarrow, type Point } from '../shared/geometry';
 import { endOf, type Partition } from '../kafka/topics';
 import { lampsMax } from './scene';
 
-export interface Spot {
-    x: number;
-    y: number;
-}
+export type Spot = Point;
 
 export interface Column {
     middle: number;
@@ -25,14 +23,12 @@ export interface Plan {
     lamp: Spot & { r: number; columns: number; across: number; down: number }; // the first one, and how the others follow
 }
 
-const between = (low: number, v: number, high: number): number => Math.min(high, Math.max(low, v));
-
 /** Records of a partition that the picture shows: from where its reader was when the newest deed began. */
 export const heightOf = (p: Partition): number => Math.max(0, endOf(p) - p.since);
 
 /** `rows`: how high the highest stack gets. `beside`: room for the lamps. */
 export function planOf(columns: number, rows: number, width: number, height: number, beside: boolean): Plan {
-    const small = width < 620;
+    const small = isNarrow(width);
     const right = beside ? (small ? 92 : between(170, width * 0.24, 250)) : 0;
     const left = small ? 4 : 28;
     const n = Math.max(1, columns);

@@ -6,7 +6,7 @@ import { letterKinds, noLetters, onLetter, type Letters } from './letters';
 import { mark, onBroken, onCleaned, onKept, onNoted, onReplaced, onRolled, untouched, type Cleaning } from './cleaning';
 import { Chose_How as How, type Chose, type Confirmed as Acknowledged, type GaveUp, type Sent } from '../../wire/gen/producer_pb';
 import type { Read } from '../../wire/gen/consumer_pb';
-import type { Event } from '../../wire/gen/event_pb';
+import type { BodyOf } from '../shared/events';
 import { doneBy } from '../../model/commands';
 import type { Reducer } from '../../model/fold';
 import type { Happening } from '../../model/happening';
@@ -327,7 +327,6 @@ function onRead(s: Topics, h: Happening, m: Read): Topics {
 
 /* --- who is there --- */
 
-type BodyOf<K extends Event['body']['case']> = Extract<Event['body'], { case: K }>['value'];
 const roles: Record<string, Role> = { kafka: 'broker', producer: 'producer', consumer: 'consumer', worker: 'worker' };
 
 function onStart(s: Topics, h: Happening, start: BodyOf<'start'>): Topics {

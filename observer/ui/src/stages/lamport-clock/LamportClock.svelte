@@ -1,5 +1,6 @@
 <!-- The timeline itself as the stage: send by a drag from lane to lane, pull a lane along the time, pick two events. -->
 <script lang="ts">
+    import { isNarrow } from '../shared/geometry';
     import type { Action } from 'svelte/action';
     import './lamport.css';
     import type { StageProps } from '../stage';
@@ -23,7 +24,7 @@
     let tip = $state.raw<Spot | undefined>(); // of a message that is being drawn
 
     const width = $derived(Math.max(300, measured));
-    const height = $derived(Math.max((width < 620 ? 96 : 120) * Math.min(4, Math.max(3, s.machines.length)), 44 * s.machines.length));
+    const height = $derived(Math.max((isNarrow(width) ? 96 : 120) * Math.min(4, Math.max(3, s.machines.length)), 44 * s.machines.length));
     /* What was reckoned for others has no time of day. */
     const offered = $derived(clocks.filter(one => one !== 'hybrid' || s.marks.some(m => m.hybrid[0] !== 0)));
     const most = $derived(Math.round(width / (clock === 'lamport' ? 42 : 62)));
@@ -76,7 +77,7 @@
         <!-- svelte-ignore a11y_no_noninteractive_element_interactions -- all of it can be done by the fields beside it -->
         <svg use:holds class="fig lpic" class:held={grip} {width} {height} role="group" aria-label={`${marks.length} events on ${s.machines.length} machines`} onpointerdown={take} onpointermove={drag} onpointerup={drop} onpointercancel={() => (grip = tip = undefined)}>
             <rect class="ground" {width} {height} />
-            <Lanes {sheet} {marks} at={s.evenly ? Infinity : at} {pulls} timed={!s.evenly} stamp={m => stampOf(m, clock)} below={clock === 'lamport' && !s.evenly && width > 620 ? 'clock' : 'none'} {way} counted={clock === 'lamport' ? node => countOf(s.marks, node, at) : undefined} {nameOf} />
+            <Lanes {sheet} {marks} at={s.evenly ? Infinity : at} {pulls} timed={!s.evenly} stamp={m => stampOf(m, clock)} below={clock === 'lamport' && !s.evenly && !isNarrow(width) ? 'clock' : 'none'} {way} counted={clock === 'lamport' ? node => countOf(s.marks, node, at) : undefined} {nameOf} />
             {#each [...sheet.lanes] as [node, y] (node)}<rect class="grip" x="0" y={y - sheet.pitch / 2} width={sheet.left} height={sheet.pitch} />{/each}
             {#if waits}<Queues {sheet} queues={s.queues} {nameOf} />{/if}
             {#each marks.filter(m => !isAside(m)) as m (m.id)}

@@ -1,13 +1,11 @@
 // The sheet on which events stand: a lane for each machine, time to the right. Silence is folded away, and a lane may
 // be pulled along the time as if it were rubber. In pixels, for any size. Pure.
+import { clamp as between, isNarrow, type Point } from '../shared/geometry';
 import { isAside, type Mark } from './marks';
 
 export type Pulls = Readonly<Record<number, number>>; // ns to the right, by machine
 
-export interface Spot {
-    x: number;
-    y: number;
-}
+export type Spot = Point;
 
 export interface Box {
     x: number;
@@ -45,7 +43,6 @@ export interface Room {
 const silentNs = 200e6; // longer than a machine works, or a message takes
 const leftOfIt = 70e6;
 const leastNs = 200e6; // across the whole sheet
-const between = (low: number, v: number, high: number): number => Math.min(high, Math.max(low, v));
 
 export function foldsOf(marks: readonly Mark[]): Fold[] {
     return marks.flatMap((m, i) => {
@@ -60,7 +57,7 @@ export const folded = (folds: readonly Fold[], ns: number): number => folds.redu
 
 /** `pulls`: as far as lanes will be pulled while it is looked at; so that nothing leaves the sheet. */
 export function sheetOf(machines: readonly number[], marks: readonly Mark[], width: number, height: number, room: Room, pulls: readonly Pulls[] = []): Sheet {
-    const small = width < 620;
+    const small = isNarrow(width);
     const row = small ? 43 : between(42, height * 0.085, 58);
     const list = height - room.rows * row;
     const r = between(9, Math.min((list / Math.max(1, machines.length)) * 0.17, width / (small && !room.queues ? 32 : 46)), 25);

@@ -1,9 +1,8 @@
 // A log along one side, its keys along the other, and at the log's end what a reader makes of it. On a phone the log runs
 // downwards. Pure.
-export interface Spot {
-    x: number;
-    y: number;
-}
+import { clamp as between, isNarrow, type Point } from '../shared/geometry';
+
+export type Spot = Point;
 
 export interface Box extends Spot {
     w: number;
@@ -24,16 +23,13 @@ export interface Plan {
     offsets: number; // its numbers
 }
 
-const between = (low: number, v: number, high: number): number => Math.min(high, Math.max(low, v));
-
-const isSmall = (width: number): boolean => width < 620;
 
 /** So many of the newest records can be read. */
-export const placesOf = (width: number): number => (isSmall(width) ? 13 : 21);
+export const placesOf = (width: number): number => (isNarrow(width) ? 13 : 21);
 
 /* Room is kept for two lists and a usual log, so that nothing jumps when more comes. */
 export function planOf(records: number, keys: number, lists: number, width: number, height: number): Plan {
-    const small = isSmall(width);
+    const small = isNarrow(width);
     const k = Math.max(1, keys);
     const l = Math.max(2, lists);
     if (small) {

@@ -1,8 +1,7 @@
 // The producer's records in a row, below them the copies of the log, and what readers may have of it, place under place, for any size. Pure.
-export interface Spot {
-    x: number;
-    y: number;
-}
+import { clamp as between, isNarrow, type Point } from '../shared/geometry';
+
+export type Spot = Point;
 
 export interface Plan {
     small: boolean;
@@ -20,10 +19,8 @@ export interface Plan {
 
 export const places = 8; // of the log that are seen
 
-const between = (low: number, v: number, high: number): number => Math.min(high, Math.max(low, v));
-
 export function planOf(brokers: readonly number[], width: number, height: number, read = false): Plan {
-    const small = width < 620;
+    const small = isNarrow(width);
     const left = small ? 50 : between(150, width * 0.18, 190);
     const pitch = (width - left - (small ? 6 : 30)) / places;
     const r = between(9, Math.min(pitch * 0.38, height * 0.05), 28);

@@ -1,5 +1,6 @@
 <!-- What each replica has of the key that was asked for last, who answered, and whether groups of that size must meet. -->
 <script lang="ts">
+    import { isNarrow } from '../shared/geometry';
     import './quorum.css';
     import { duration, list } from '../../model/format';
     import { lifeWords } from '../../model/processes';
@@ -22,7 +23,7 @@
     let { state: s, at, target, nameOf, onjump, onpick, act, future }: StageProps<Quorum> = $props();
     let measured = $state(640);
     const width = $derived(Math.max(300, measured));
-    const plan = $derived(planOf(replicasOf(s), width, width < 620 ? 360 : 400));
+    const plan = $derived(planOf(replicasOf(s), width, isNarrow(width) ? 360 : 400));
     const gap = $derived(plan.small ? 2 : 4); // between a box and the frame that says it is picked
     const write = $derived(writeOf(s));
     const read = $derived(readOf(s));

@@ -1,4 +1,5 @@
 // Reads by how long after the confirmation they were asked: a column for each wait, old answers at its bottom. Pure.
+import { isNarrow } from '../shared/geometry';
 import type { Dot, Quorum } from './quorum';
 
 export interface Field {
@@ -29,7 +30,7 @@ const pitch = (f: Field): number => (f.bottom - f.top) / f.most;
 export const up = (f: Field, share: number): number => f.bottom - share * f.most * pitch(f);
 
 export function fieldOf(s: Quorum, width: number, height: number): Field {
-    const small = width < 620;
+    const small = isNarrow(width);
     const columns = Math.min(columnsMax, Math.max(6, ...s.dots.map(d => Math.floor(d.waited / step) + 1)));
     const f = { small, left: small ? 40 : 92, right: width - (small ? 10 : 40), top: small ? 56 : 84, bottom: height - (small ? 38 : 60), columns, most: 1, r: 1 };
     const counts = Array.from({ length: columns }, (_, i) => s.dots.filter(d => columnOf(f, d) === i).length);

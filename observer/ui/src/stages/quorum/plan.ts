@@ -1,10 +1,8 @@
 // Where everything stands, in pixels, for any size: the replicas in a column, who writes at the left, who reads at the
 // right, and below each of these the list of those who have answered. Pure.
+import { clamp as between, isNarrow, type Point } from '../shared/geometry';
 
-export interface Spot {
-    x: number;
-    y: number;
-}
+export type Spot = Point;
 
 export interface Box extends Spot {
     w: number;
@@ -30,10 +28,8 @@ export interface Plan {
     rule: Spot; // the middle of "2 + 2 > 3"
 }
 
-const between = (low: number, v: number, high: number): number => Math.min(high, Math.max(low, v));
-
 export function planOf(replicas: readonly number[], width: number, height: number): Plan {
-    const small = width < 620;
+    const small = isNarrow(width);
     const n = Math.max(1, replicas.length);
     const row = between(17, height * 0.055, small ? 24 : 36);
     const lists = n * row + (small ? 20 : 26);

@@ -1,7 +1,7 @@
 // The stage of quorums as a fold over events: what each replica has stored, who has answered which request, and
 // how many reads were old. All times in nanoseconds of cluster time.
 import { Purpose, Verb, type Answered, type Asked, type Confirmed, type Entry, type Failed, type Forgotten, type HandedOff, type Message, type NodeView, type Raced, type Stored, type Writes } from '../../wire/gen/quorum_pb';
-import type { Event } from '../../wire/gen/event_pb';
+import type { BodyOf } from '../shared/events';
 import type { Happening } from '../../model/happening';
 import type { Reducer } from '../../model/fold';
 import { afterLife, lifeKinds, unborn, type Process } from '../../model/processes';
@@ -113,7 +113,6 @@ export const replicasOf = (s: Quorum): number[] => s.members.slice(0, s.rules.n)
 /** Two of three take another time than two of four. */
 export const sizeOf = (w: number, n: number): string => `${w} of ${n}`;
 
-type BodyOf<K extends Event['body']['case']> = Extract<Event['body'], { case: K }>['value'];
 const utf8 = new TextDecoder();
 const writesIn = (versions: readonly Entry[]): number => versions.reduce((sum, e) => sum + Number(e.counter), 0);
 

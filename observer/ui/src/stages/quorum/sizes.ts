@@ -1,4 +1,5 @@
 // What comes of waiting for one replica, for two, or for more, one below the other. Pure.
+import { isNarrow } from '../shared/geometry';
 
 export interface Size {
     w: number;
@@ -22,7 +23,7 @@ export interface Sizes {
 }
 
 export function sizesOf(n: number, width: number, height: number): Sizes {
-    const small = width < 620;
+    const small = isNarrow(width);
     const disc = small ? 8 : Math.min(18, width * 0.018);
     const step = disc * 3;
     const left = small ? 42 : width * 0.05 + 3 * disc;

@@ -1,4 +1,5 @@
 // The tries of a race side by side, each a small column of its replicas. Pure.
+import { isNarrow } from '../shared/geometry';
 import type { Box } from './plan';
 
 export interface Sheet {
@@ -15,7 +16,7 @@ const columns = 10;
 const rowsLeast = 3; // so that no try moves while thirty come in
 
 export function sheetOf(tries: number, replicas: number, width: number, height: number): Sheet {
-    const small = width < 620;
+    const small = isNarrow(width);
     const [left, top, font, gap] = small ? [4, 30, 11, 2] : [32, 56, 15, 4];
     const across = (width - 2 * left) / columns;
     const down = (height - top) / Math.max(rowsLeast, Math.ceil(tries / columns));

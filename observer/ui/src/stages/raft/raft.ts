@@ -5,7 +5,7 @@ import {
     SnapshotSchema, TermSchema, type Ballot, type Candidacy, type Committed, type Compacted, type Elected, type Members, type Membership,
     type Message, type NodeView, type Tally, type Timer,
 } from '../../wire/gen/raft_pb';
-import type { Event } from '../../wire/gen/event_pb';
+import type { BodyOf } from '../shared/events';
 import type { Complete, Invoke } from '../../wire/gen/history_pb';
 import type { Happening } from '../../model/happening';
 import type { Reducer } from '../../model/fold';
@@ -78,8 +78,6 @@ export const memberList = (s: Raft): Member[] => Object.values(s.nodes).sort((a,
 function put(s: Raft, node: number, change: Partial<Member>): Raft {
     return { ...s, nodes: { ...s.nodes, [node]: { ...(s.nodes[node] ?? fresh(node)), ...change } } };
 }
-
-type BodyOf<K extends Event['body']['case']> = Extract<Event['body'], { case: K }>['value'];
 
 /* --- lives --- */
 

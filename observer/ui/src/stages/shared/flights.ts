@@ -68,7 +68,7 @@ export function latencyOf(flight: Trip, known: readonly Trip[]): number {
 /** How far a message has traveled, from 0 to 1. For exact motion in a replay, pass the flights at its end as `known`. */
 export function progress(flight: Trip, at: number, known: readonly Trip[]): number {
     const limit = flight.lost ? lostAt : flight.ended > 0 ? 1 : almostThere;
-    return clamp((at - flight.sent) / latencyOf(flight, known), 0, limit);
+    return clamp(0, (at - flight.sent) / latencyOf(flight, known), limit);
 }
 
 /** The messages to draw: those in flight, and those that ended less than `linger` ago. */

@@ -8,8 +8,8 @@ export interface Point {
 /** The one breakpoint of all pictures: below this width, they use their phone layout. */
 export const isNarrow = (width: number): boolean => width < 620;
 
-/** Limits `value` to a range. If the range is empty, `min` wins. */
-export const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(value, max));
+/** Limits `value` to a range, with the arguments in the order of CSS `clamp()`. If the range is empty, `max` wins. */
+export const clamp = (min: number, value: number, max: number): number => Math.min(max, Math.max(min, value));
 
 /** Returns `from` at share 0 and `to` at share 1. */
 export const lerp = (from: number, to: number, share: number): number => from + (to - from) * share;

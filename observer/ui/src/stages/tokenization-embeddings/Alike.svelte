@@ -1,5 +1,6 @@
 <!-- Some words while the text is read: the company of each, or what a search finds; and their rows one above the other. -->
 <script lang="ts">
+    import { isNarrow } from '../shared/geometry';
     import { grouped } from '../../model/format';
     import type { Bead } from '../../walk/picture';
     import Bars from './Bars.svelte';
@@ -13,7 +14,7 @@
         searched: boolean;
     } = $props();
     const companyMost = 5;
-    const small = $derived(width < 640 || height < 420);
+    const small = $derived(isNarrow(width) || height < 420);
     const [left = 0, font = 0, first = 0] = $derived(small ? [12, 13, 15] : [26, 21, 60]);
     const x = $derived(left + font * 5.8);
     const rows = $derived((live ? s.near?.unread : s.near?.rows) ?? []);

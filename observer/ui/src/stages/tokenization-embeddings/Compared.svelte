@@ -1,5 +1,6 @@
 <!-- Two whole rows, one above the other: as they began, and after their company has added to them. -->
 <script lang="ts">
+    import { isNarrow } from '../shared/geometry';
     import type { Bead } from '../../walk/picture';
     import Bars from './Bars.svelte';
     import Beads from './Beads.svelte';
@@ -9,7 +10,7 @@
     let { state: s, width, height, lit = '', beads = [], onbead = () => undefined }: {
         state: Tokenization; width: number; height: number; lit?: string; beads?: readonly Bead[]; onbead?: (n: number) => void;
     } = $props();
-    const small = $derived(width < 640 || height < 420);
+    const small = $derived(isNarrow(width) || height < 420);
     const [left = 0, font = 0, first = 0] = $derived(small ? [12, 13, 2] : [26, 21, 36]);
     const x = $derived(left + font * 3.4);
     const words = $derived(Object.entries(s.vectors).slice(-2));

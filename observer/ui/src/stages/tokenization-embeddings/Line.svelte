@@ -1,5 +1,6 @@
 <!-- A line of the text, cut into what is one piece so far; and the newest joins. -->
 <script lang="ts">
+    import { isNarrow } from '../shared/geometry';
     import type { Bead } from '../../walk/picture';
     import Beads from './Beads.svelte';
     import Joins from './Joins.svelte';
@@ -9,7 +10,7 @@
     let { state: s, width, height, lit = '', beads = [], onbead = () => undefined }: {
         state: Tokenization; width: number; height: number; lit?: string; beads?: readonly Bead[]; onbead?: (n: number) => void;
     } = $props();
-    const small = $derived(width < 640 || height < 420);
+    const small = $derived(isNarrow(width) || height < 420);
     const [left = 0, top = 0, rows = 0, step = 0] = $derived(small ? [12, 40, 4, 23] : [26, 104, 6, 32]);
     const lowest = $derived(height - rows * step - (small ? 26 : 42));
     const letters = $derived([...s.line.join('')]);

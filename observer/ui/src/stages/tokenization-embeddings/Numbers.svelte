@@ -1,5 +1,6 @@
 <!-- Some text as tokens, and the rows of the table that two of their numbers pick. -->
 <script lang="ts">
+    import { isNarrow } from '../shared/geometry';
     import type { Bead } from '../../walk/picture';
     import Beads from './Beads.svelte';
     import Cells from './Cells.svelte';
@@ -10,7 +11,7 @@
         state: Tokenization; width: number; height: number; lit?: string; beads?: readonly Bead[]; onbead?: (n: number) => void;
         read: number; // sentences that are told: with the second and the third a token travels to its row
     } = $props();
-    const small = $derived(width < 640 || height < 420);
+    const small = $derived(isNarrow(width) || height < 420);
     const [left = 0, letter = 0, first = 0, chip = 0] = $derived(small ? [12, 13, 28, 38] : [26, 21, 90, 64]);
     const grid = $derived(gridOf(width, small, letter * (small ? 7 : 8.4)));
     const row = $derived(s.rows[0]);

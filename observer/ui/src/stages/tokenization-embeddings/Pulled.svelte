@@ -1,5 +1,6 @@
 <!-- The first numbers of two rows as bars, and as arrows how far a word near both has pushed each. -->
 <script lang="ts">
+    import { isNarrow } from '../shared/geometry';
     import type { Bead } from '../../walk/picture';
     import Beads from './Beads.svelte';
     import { gridOf, type Spot } from './layout';
@@ -8,7 +9,7 @@
     let { state: s, width, height, lit = '', beads = [], onbead = () => undefined }: {
         state: Tokenization; width: number; height: number; lit?: string; beads?: readonly Bead[]; onbead?: (n: number) => void;
     } = $props();
-    const small = $derived(width < 640 || height < 420);
+    const small = $derived(isNarrow(width) || height < 420);
     const [left = 0, font = 0, top = 0, tip = 0] = $derived(small ? [12, 13, 22, 4] : [26, 21, 70, 8]);
     const grid = $derived(gridOf(width, small, font * (small ? 7 : 8.4)));
     const words = $derived(Object.entries(s.vectors).slice(-2));

@@ -1,5 +1,6 @@
 <!-- Some words of the text: how often it has each, and what the joins so far have made of it. -->
 <script lang="ts">
+    import { isNarrow } from '../shared/geometry';
     import { grouped } from '../../model/format';
     import type { Bead } from '../../walk/picture';
     import Beads from './Beads.svelte';
@@ -9,7 +10,7 @@
     let { state: s, width, height, lit = '', beads = [], onbead = () => undefined }: {
         state: Tokenization; width: number; height: number; lit?: string; beads?: readonly Bead[]; onbead?: (n: number) => void;
     } = $props();
-    const small = $derived(width < 640 || height < 420);
+    const small = $derived(isNarrow(width) || height < 420);
     const [left = 0, top = 0, font = 0] = $derived(small ? [12, 32, 14] : [26, 100, 22]);
     const band = $derived(Math.max(44, Math.min(small ? 92 : 170, (height - top) / Math.max(1, s.words.length))));
     const size = $derived(Math.max(11, Math.min(small ? 26 : 56, (band - font * 2) / 1.6)));

@@ -1,10 +1,8 @@
 // Where things lie in the pictures of pieces: pure, in pixels.
+import { isNarrow, type Point } from '../shared/geometry';
 import type { Joined, Row, Tokenization } from './tokenization';
 
-export interface Spot {
-    x: number;
-    y: number;
-}
+export type Spot = Point;
 
 /** A piece as one reads it: its space is drawn; what is part of a character only is told by its bytes. */
 export function shown(piece: string): string {
@@ -76,7 +74,7 @@ export interface Tree {
 
 /** All joins of a row find room, however many hang below each other. Over the bytes stands whose list it is, or `seams`, the numbers of neighbours. */
 export function treeOf(row: Row, width: number, height: number, seams = false): Tree {
-    const small = width < 640 || height < 420;
+    const small = isNarrow(width) || height < 420;
     const left = small ? 8 : 24;
     const levels = Math.max(5, ...row.made.map(b => b.up));
     const gap = small ? 2 : 6;

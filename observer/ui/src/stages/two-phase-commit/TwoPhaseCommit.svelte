@@ -1,5 +1,6 @@
 <!-- The databases with their doors and locks, how long each was bound, what transactions cost, and who could decide. -->
 <script lang="ts">
+    import { isNarrow } from '../shared/geometry';
     import './two-phase-commit.css';
     import { duration, list } from '../../model/format';
     import { lifeWords } from '../../model/processes';
@@ -22,7 +23,7 @@
     const keepers = $derived(keepersOf(s, apart));
     const coordinator = $derived(apart ? undefined : coordinatorOf(s));
     let width = $state(700);
-    const height = $derived(width < 620 ? 390 : 420);
+    const height = $derived(isNarrow(width) ? 390 : 420);
     const plan = $derived(planOf(keepers.map(d => d.node), width, height, Math.max(1, ...keepers.map(d => Object.keys(d.accounts).length))));
     const places = $derived(placesOf(plan, coordinator?.node ?? 0, []));
     const money = $derived(moneyOf(s, keepers));

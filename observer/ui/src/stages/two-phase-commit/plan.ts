@@ -1,10 +1,8 @@
 // Where everything stands, in pixels, for any size: who asks on top, and below it a room for each database, with a
 // door through which it may undo alone. Pure.
+import { clamp as between, isNarrow, type Point } from '../shared/geometry';
 
-export interface Spot {
-    x: number;
-    y: number;
-}
+export type Spot = Point;
 
 export interface Box extends Spot {
     w: number;
@@ -34,7 +32,6 @@ export interface Plan {
 }
 
 const round = (v: number): number => Math.round(v * 10) / 10;
-const between = (low: number, v: number, high: number): number => Math.min(high, Math.max(low, v));
 
 /* Accounts at the left and what changes them at the right; where it is narrow, one below the other. */
 function rowsOf(x: number, y: number, w: number, h: number, many: number, small: boolean, low: boolean): Room['rows'] {
@@ -67,7 +64,7 @@ function alone(x: number, y: number, w: number, h: number, small: boolean): Room
 export function planOf(nodes: readonly number[], width: number, height: number, many = 1, bare = false): Plan {
     const n = Math.max(1, nodes.length);
     const low = height < 264;
-    const small = width < 620 || height < 420;
+    const small = isNarrow(width) || height < 420;
     const apart = small ? 10 : between(14, width * 0.04, 46);
     const side = small ? 6 : 24;
     const w = Math.min(330, (width - 2 * side - (n - 1) * apart) / n);

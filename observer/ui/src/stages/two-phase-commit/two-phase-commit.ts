@@ -5,7 +5,7 @@ import {
     type Message, type NodeView, type Recovered, type Voted, type Waits, Choice, Way,
 } from '../../wire/gen/twopc_pb';
 import type { Ends } from '../../wire/gen/teller_pb';
-import type { Event } from '../../wire/gen/event_pb';
+import type { BodyOf } from '../shared/events';
 import type { Happening } from '../../model/happening';
 import type { Reducer } from '../../model/fold';
 import { afterLife, lifeKinds, unborn, type Process } from '../../model/processes';
@@ -69,8 +69,6 @@ function withTransaction(s: Bank, number: number, h: Happening, change: (t: Tran
     const known = s.transactions.some(t => t.number === number);
     return { ...s, transactions: known ? s.transactions.map(t => (t.number === number ? next : t)) : [...s.transactions.slice(1 - transactionsMax), next] };
 }
-
-type BodyOf<K extends Event['body']['case']> = Extract<Event['body'], { case: K }>['value'];
 
 function onStart(s: Bank, h: Happening, start: BodyOf<'start'>): Bank {
     if (start.instances.some(i => i.protocol === 'teller')) return { ...s, clients: { ...s.clients, [h.node]: { node: h.node, waits: '', since: h.ns } } };

@@ -1,11 +1,9 @@
 // Where the numeral of a sentence stands, by the part that it names.
+import { isNarrow, type Point } from '../../shared/geometry';
 import { bestOf, twinOf, type Guessed, type Net } from '../attention';
 import { bandOf, crown, curveOf, middleOf, periodOf, smooth, type Box, type Line, type Plan } from '../layout';
 
-export interface Spot {
-    x: number;
-    y: number;
-}
+export type Spot = Point;
 
 /** A text, and how its words looked at each other. */
 export interface Read {
@@ -25,7 +23,7 @@ export function trianglesOf(texts: readonly Read[], width: number, height: numbe
     const newest = texts.slice(-1);
     const shown = [...texts.filter(t => t.guess.n < (newest[0]?.guess.n ?? 0)).slice(-1), ...newest];
     const words = shown.reduce((sum, t) => sum + t.guess.n, 0);
-    const small = width < 640;
+    const small = isNarrow(width);
     const [head, named, gap] = small ? [66, 32, 12] : [100, 54, 70];
     if (words === 0) return [];
     const most = Math.max(...shown.map(t => t.guess.n));

@@ -1,5 +1,6 @@
 <!-- The numerals, each at its part of the picture; what has no place there stands at the foot. -->
 <script lang="ts">
+    import { isNarrow } from '../../shared/geometry';
     import Numeral from '../../../walk/Numeral.svelte';
     import type { Bead } from '../../../walk/picture';
     import type { Spot } from './layout';
@@ -7,7 +8,7 @@
     let { beads, places, width, height, onbead }: {
         beads: readonly Bead[]; places: Record<string, Spot>; width: number; height: number; onbead: (n: number) => void;
     } = $props();
-    const r = $derived(width < 640 ? 10 : 12);
+    const r = $derived(isNarrow(width) ? 10 : 12);
     const inside = (v: number, most: number): number => Math.max(r + 1, Math.min(most - r - 1, v));
 </script>
 

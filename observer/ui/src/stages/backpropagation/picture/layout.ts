@@ -1,20 +1,16 @@
 // Where the marks of the picture lie, in the pixels that there are.
+import { clamp as between, isNarrow, type Point } from '../../shared/geometry';
 import { offsetOf } from '../network';
 
-export interface Spot {
-    x: number;
-    y: number;
-}
+export type Spot = Point;
 
 export interface Box extends Spot { // its upper left corner
     width: number;
     height: number;
 }
 
-const between = (least: number, value: number, most: number): number => Math.max(least, Math.min(most, value));
-
 export function isSmall(width: number, height: number): boolean {
-    return width < 640 || height < 420;
+    return isNarrow(width) || height < 420;
 }
 
 /** Above the picture stand its state and a button. */

@@ -1,4 +1,5 @@
 // Two moments of one store, side by side: where everything stands, in pixels. Pure.
+import { isNarrow } from '../../shared/geometry';
 import type { Box, Spot } from '../plan';
 
 export interface Moments {
@@ -17,7 +18,7 @@ export interface Moments {
 }
 
 export function momentsOf(width: number, height: number): Moments {
-    const small = width < 620;
+    const small = isNarrow(width);
     const high = Math.min(height, small ? 400 : 680);
     const y = (share: number): number => (height - high) / 2 + high * share;
     const w = Math.min(400, width / 2 - (small ? 24 : 56));

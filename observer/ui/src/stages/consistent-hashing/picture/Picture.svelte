@@ -4,6 +4,7 @@
 </script>
 
 <script lang="ts">
+    import { isNarrow } from '../../shared/geometry';
     import '../hashing.css';
     import { duration } from '../../../model/format';
     import Numeral from '../../../walk/Numeral.svelte';
@@ -21,7 +22,7 @@
     let { state: s, end, at, width, height, show, beads, ruler, read = 0, asking, live = false, term, nameOf, onbead }: PictureProps<Hashing> = $props();
     const chosen = $derived(s.clusters.filter(c => show.has(isRemainder(c) ? 'remainder' : 'ring')).sort((a, b) => Number(isRemainder(b)) - Number(isRemainder(a))));
     /* Beside another one, a ring on a phone is too small for a slice to be seen. */
-    const clusters = $derived(chosen.length > 0 ? chosen.slice(width < 620 ? -1 : 0) : s.clusters.slice(0, 1));
+    const clusters = $derived(chosen.length > 0 ? chosen.slice(isNarrow(width) ? -1 : 0) : s.clusters.slice(0, 1));
     const plan = $derived(planOf(clusters.length, width, height, show.has('reads'), show.has('shares')));
     const small = $derived(plan.small);
     const narrow = $derived(small && plan.side > 0); // words stand in a column

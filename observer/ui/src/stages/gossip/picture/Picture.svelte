@@ -5,6 +5,7 @@
 </script>
 
 <script lang="ts">
+    import { isNarrow } from '../../shared/geometry';
     import { duration } from '../../../model/format';
     import { isAlive } from '../../../model/processes';
     import Disc from '../../../walk/Disc.svelte';
@@ -35,7 +36,7 @@
     const knows = (node: number): boolean => (about ? piece !== undefined && s.nodes[node] !== undefined && holds(s.nodes[node], about) : piece?.heard[node] !== undefined);
     const known = $derived(members.filter(m => isAlive(m) && knows(m.node)).length);
 
-    const room = $derived(height < 250 ? 0 : width >= 620 && height > 330 ? 124 : !show.has('curve') ? 0 : height > 380 ? 84 : 70);
+    const room = $derived(height < 250 ? 0 : !isNarrow(width) && height > 330 ? 124 : !show.has('curve') ? 0 : height > 380 ? 84 : 70);
     const plan = $derived(ringOf(nodes, width, height, room));
     const small = $derived(plan.small);
     const curve = $derived(room > 0 && show.has('curve') && piece && !live ? curveIn(width, height, room, piece) : undefined);

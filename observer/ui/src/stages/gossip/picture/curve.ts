@@ -1,4 +1,5 @@
 // How many have heard a piece of news, over time: a staircase, drawn up to the needle. Pure.
+import { isNarrow } from '../../shared/geometry';
 import type { Piece } from '../gossip';
 
 export interface Curve {
@@ -15,7 +16,7 @@ const leastSteps = 4; // and is the same wherever it can be, so that two can be 
 
 export function curveIn(width: number, height: number, room: number, piece: Piece): Curve {
     const ends = Math.max(...timesOf(piece));
-    const small = width < 620;
+    const small = isNarrow(width);
     const across = Math.min(width - (small ? 52 : 140), 720);
     const left = (width - across) / 2 + (small ? 8 : 0);
     return { left, right: left + across, top: height - room + 8, bottom: height - (small ? 17 : 24), begins: piece.at, lasts: Math.max(leastSteps, Math.ceil((ends - piece.at) / step)) * step };

@@ -1,5 +1,6 @@
 // What one process hears, as a strip of paper under a pen: each beat is a stroke, the newest at the right, and
 // drifts to the left. Where everything stands, in pixels of the room that there is. Pure.
+import { clamp as between } from '../../shared/geometry';
 import type { Bead, Ruling } from '../../../walk/picture';
 import { phiLevel } from '../detectors';
 import type { Belief, Heartbeats } from '../heartbeat';
@@ -27,8 +28,6 @@ export interface Sheet {
     fine: boolean; // a single missing beat is worth a look
     rows: Row[];
 }
-
-const between = (low: number, x: number, high: number): number => Math.max(low, Math.min(high, x));
 
 /** Whose rows are drawn: those that are named, or of all that are watched. */
 export function peersOf(s: Heartbeats, show: ReadonlySet<string>): number[] {

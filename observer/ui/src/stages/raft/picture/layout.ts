@@ -1,10 +1,8 @@
 // Where everything of the picture stands, in pixels, for any size. Nodes stand in a ring. Logs come beside it
 // where there is room; else each node stands at the head of its log.
+import { clamp as between, isNarrow, type Point } from '../../shared/geometry';
 
-export interface Spot {
-    x: number;
-    y: number;
-}
+export type Spot = Point;
 
 export interface Plan {
     kind: 'ring' | 'beside' | 'rows' | 'line'; // line: so low that there is room for the nodes alone
@@ -19,7 +17,6 @@ export interface Plan {
 }
 
 const round = (v: number): number => Math.round(v * 10) / 10;
-const between = (low: number, v: number, high: number): number => Math.min(high, Math.max(low, v));
 const badge = 46; // px on top, where it is said how the picture stands in time
 const low = 230;
 
@@ -37,7 +34,7 @@ function ringOf(nodes: readonly number[], width: number, height: number, small: 
 /** `columns`: cells in a row of the logs; 0: there are none to be drawn. */
 export function planOf(nodes: readonly number[], width: number, height: number, columns: number): Plan {
     const none = { width: 0, height: 0, step: 0 };
-    const small = width < 620 || height < 420;
+    const small = isNarrow(width) || height < 420;
     if (height < low) {
         const y = round((badge + height) / 2 - 4);
         const disc = round(between(10, (height - badge) * 0.24, Math.min(26, width / nodes.length / 3.4)));

@@ -1,5 +1,6 @@
 // Where the picture of rate limiting puts what it draws. All limiters judge the same requests: those lie on
 // one line of time and stay there, whoever judges them above. What came almost at once is a tower.
+import { isNarrow, type Point } from '../../shared/geometry';
 import { laneFor, type Burst, type Gateway, type RateLimit } from '../ratelimit';
 import { algorithms, fixedWindow, leakyBucket, slidingCounter, slidingLog, tokenBucket, type Fate, type Lane, type Verdict } from '../limits';
 
@@ -67,8 +68,8 @@ export interface Paper {
 }
 
 export function paperOf(width: number, height: number, scene: Scene, period: number): Paper {
-    const small = width < 640 || height < 420;
-    const side = width < 640 ? 14 : 34;
+    const small = isNarrow(width) || height < 420;
+    const side = isNarrow(width) ? 14 : 34;
     const left = side, right = width - side;
     const perPeriod = (right - left) / (before + behind);
     const room = height * (small ? 0.36 : 0.34);
@@ -216,10 +217,7 @@ export function rowsOf(s: RateLimit, scene: Scene, paper: Paper, at: number, gat
 
 // --- numerals ---
 
-export interface Spot {
-    x: number;
-    y: number;
-}
+export type Spot = Point;
 
 /** Where the machine itself is pointed at. */
 export function beside(paper: Paper, scene: Scene, machine: Machine, limit: number, r: number): Spot {

@@ -1,5 +1,6 @@
 // Where things stand in the picture of the log: three floors, program, kernel and disk, through which each
 // record falls in a column of its own; above it its client, who waits for OK. Pure.
+import { isNarrow, type Point } from '../../shared/geometry';
 import type { Bead } from '../../../walk/picture';
 import { isDead } from '../../../model/processes';
 import type { Floor, LogRecord, PageState, Store } from '../wal';
@@ -21,14 +22,11 @@ export interface Tower {
     slots: number;
 }
 
-export interface Point {
-    x: number;
-    y: number;
-}
+export type { Point };
 
 /** With pages the log is only a strip on the disk, and the kernel a step between them. */
 export function towerOf(width: number, height: number, show: ReadonlySet<string>): Tower {
-    const small = width < 620;
+    const small = isNarrow(width);
     const paged = show.has('pages');
     const top = small ? 36 : 58;
     const bottom = height - (small ? 6 : 18);
