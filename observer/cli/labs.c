@@ -4,6 +4,7 @@
 #include "cli/names.h"
 
 #include "cluster/units.h"
+#include "lab/chapter.h"
 #include "lab/groups.h"
 #include "lab/labs.h"
 #include "lab/lint.h"
@@ -27,7 +28,32 @@ static void put_json(const char *key, const char *text, bool first)
     text_json_print(text);
 }
 
-static void print_json(const Orrery__Lab *lab, bool first)
+static void print_chapter_json(void *ctx, const Orrery__Lab *chapter)
+{
+    bool *first = ctx;
+    fputs(*first ? "{" : ",{", stdout);
+    put_json("name", strchr(chapter->name, '/') + 1, true);
+    put_json("title", chapter->title, false);
+    printf(",\"seconds\":%u,\"beats\":%zu,\"exercises\":%zu}", chapter->seconds, chapter->n_beats,
+           chapter->n_exercises);
+    *first = false;
+}
+
+static void print_chapter(void *ctx, const Orrery__Lab *chapter)
+{
+    (void)ctx;
+    printf("%*s   %s: %s\n", NAME_COLUMN, "", strchr(chapter->name, '/') + 1,
+           cli_clean(chapter->title));
+}
+
+static void print_lab(const char *path, const Orrery__Lab *lab)
+{
+    printf("%-*s %s\n", NAME_COLUMN, lab->name, cli_clean(lab->title));
+    printf("%*s %s\n", NAME_COLUMN, "", cli_clean(lab->promise));
+    chapters_each(path, lab, print_chapter, NULL);
+}
+
+static void print_json(const char *path, const Orrery__Lab *lab, bool first)
 {
     fputs(first ? "{" : ",{", stdout);
     put_json("name", lab->name, true);
@@ -38,6 +64,9 @@ static void print_json(const Orrery__Lab *lab, bool first)
            lab->seconds, lab_nodes(lab), lab->n_beats, lab->n_exercises, lab->n_goals);
     for (size_t i = 0; i < lab->n_flaws; i++)
         printf("%s\"%s\"", i ? "," : "", lab->flaws[i]->flaw);
+    fputs("],\"chapters\":[", stdout);
+    bool first_chapter = true;
+    chapters_each(path, lab, print_chapter_json, &first_chapter);
     fputs("]}", stdout);
 }
 
@@ -69,25 +98,26 @@ static int list(void)
         else if (file.n_faults)
             code = cannot_be_played(&labs.labs[i]);
         else if (json)
-            print_json(file.lab, shown++ == 0);
+            print_json(labs.labs[i].path, file.lab, shown++ == 0);
         else
-            printf("%-*s %s\n%*s %s\n", NAME_COLUMN, file.lab->name, cli_clean(file.lab->title),
-                   NAME_COLUMN, "", cli_clean(file.lab->promise));
+            print_lab(labs.labs[i].path, file.lab);
         lab_file_free(&file);
     }
     if (json)
         fputs("]\n", stdout);
     else if (code == EXIT_DONE)
-        printf("\nOpen a lab with 'orrery run LAB', or read its guide with 'orrery guide LAB'.\n");
+        printf("\nThe indented lines are chapters, which 'orrery run LAB --chapter NAME' opens.\n"
+               "Open a lab with 'orrery run LAB', or read its guide with 'orrery guide LAB'.\n");
     return code;
 }
 
-static int check(const char *path)
+/* Checks a core with all its chapters, or one chapter. */
+static int check(const char *path, const char *chapter)
 {
     struct lab_file file;
     char why[1600];
-    if (!lab_file_load(path, &file, why, sizeof why))
-        return cli_fail(EXIT_BAD_USAGE, "%s", why);
+    if (!lab_file_load(path, chapter, &file, why, sizeof why))
+        return cli_fail(chapter ? EXIT_RUN_FAILED : EXIT_BAD_USAGE, "%s", why);
     uint32_t faults = file.n_faults;
     fprintf(stderr, "%.*s", (int)file.warnings.len,
             file.warnings.base ? (const char *)file.warnings.base : "");
@@ -96,8 +126,11 @@ static int check(const char *path)
     else
         printf("%s is valid: %zu steps, %zu questions, %zu injected bugs\n", file.shown,
                file.lab->n_beats, file.lab->n_exercises, file.lab->n_flaws);
+    int code = faults ? EXIT_RUN_FAILED : EXIT_DONE;
+    for (size_t i = 0; !faults && i < file.lab->n_chapters; i++)
+        code = check(path, file.lab->chapters[i]) == EXIT_DONE ? code : EXIT_RUN_FAILED;
     lab_file_free(&file);
-    return faults ? EXIT_RUN_FAILED : EXIT_DONE;
+    return code;
 }
 
 static int print_words(const char *protocol)
@@ -131,7 +164,7 @@ int labs_main(const struct cli_command *c, int argc, char **argv)
     if (words.n < 2)
         return cli_bad_usage(
             c, "labs check needs a file, as in 'orrery labs check labs/heartbeat/lab.yaml'");
-    return check(words.words[1]);
+    return check(words.words[1], NULL);
 }
 
 int guide_main(const struct cli_command *c, int argc, char **argv)

@@ -1,6 +1,7 @@
 #include "cli/names.h"
 
 #include "cli/cli.h"
+#include "lab/chapter.h"
 #include "sim/modules.h"
 #include "subjects/subject.h"
 
@@ -82,6 +83,26 @@ static bool read_lab_about(const struct labs *labs, const char *protocol, struct
     return n <= 1 && labs_read(labs, found ? found : protocol, file, why, why_size);
 }
 
+static bool report(const struct lab_file *file, bool read, const char *why)
+{
+    if (!read)
+        cli_fail(EXIT_BAD_USAGE, "%s", why);
+    else if (file->n_faults)
+        (void)fprintf(stderr, "%.*s", (int)file->faults.len, (const char *)file->faults.base);
+    return read && file->n_faults == 0;
+}
+
+bool names_read_chapter(const char *lab, const char *chapter, struct lab_file *file)
+{
+    struct labs labs;
+    char why[1600] = "", core[LAB_NAME_MAX], name[200];
+    chapter_split(lab, core);
+    snprintf(name, sizeof name, "%s/%.100s", core, chapter);
+    *file = (struct lab_file){0};
+    bool read = labs_open(&labs, why, sizeof why) && labs_read(&labs, name, file, why, sizeof why);
+    return report(file, read, why);
+}
+
 bool names_read_lab(const char *word, struct lab_file *file)
 {
     struct labs labs;
@@ -91,18 +112,12 @@ bool names_read_lab(const char *word, struct lab_file *file)
     bool named = read && labs_find(&labs, word);
     bool is_path = read && !named && access(word, F_OK) == 0;
     if (is_path)
-        read = lab_file_load(word, file, why, sizeof why);
+        read = lab_file_load(word, NULL, file, why, sizeof why);
     else if (read && !named && sim_find(without_nickname(word)))
         read = read_lab_about(&labs, without_nickname(word), file, why, sizeof why);
     else if (read)
         read = labs_read(&labs, word, file, why, sizeof why);
-    if (!read) {
-        cli_fail(EXIT_BAD_USAGE, "%s", why);
-        return false;
-    }
-    if (is_path)
+    if (read && is_path)
         labs_lend(word, file->lab->name);
-    if (file->n_faults)
-        (void)fprintf(stderr, "%.*s", (int)file->faults.len, (const char *)file->faults.base);
-    return file->n_faults == 0;
+    return report(file, read, why);
 }

@@ -10,5 +10,7 @@ const char *names_protocol(const char *word);
 /* Reads the lab that the word stands for: a lab's name, a protocol's name, or a path. Prints an
  * error and returns false if there is no such lab or if it has errors. Free `file` in any case. */
 bool names_read_lab(const char *word, struct lab_file *file);
+/* The same for a chapter of a lab that names_read_lab() has read. */
+bool names_read_chapter(const char *lab, const char *chapter, struct lab_file *file);
 
 #endif

@@ -2,11 +2,13 @@
 #include "cli/agents.h"
 #include "cli/cli.h"
 #include "cli/names.h"
+#include "cli/outcome.h"
 #include "cli/page.h"
 #include "cli/screen.h"
 #include "cli/telling.h"
 
 #include "base/check.h"
+#include "base/must.h"
 #include "base/now.h"
 #include "cluster/units.h"
 #include "io/ending.h"
@@ -14,7 +16,6 @@
 #include "lab/labs.h"
 #include "lab/play.h"
 #include "storage/notebook.h"
-#include "timeline/text.h"
 #include "web/assets.h"
 
 #include <ctype.h>
@@ -27,7 +28,7 @@ static struct {
     uint64_t nodes, seed, port;
     bool sim, headless, terminal, no_open, watch, no_record, ascii, json;
     struct opt_list settings, flaws;
-    const char *record, *url;
+    const char *record, *url, *chapter;
     double pace;
     struct agents_given agents;
 } given = {.port = PAGE_NO_PORT};
@@ -37,6 +38,8 @@ const struct opt run_opts[] = {
      "Run the lab without a browser or pauses; exit with 0 only if every check passes"},
     {"--terminal", OPT_FLAG, &given.terminal, NULL,
      "Run the lab in this terminal instead of the browser"},
+    {"--chapter", OPT_TEXT, &given.chapter, "NAME",
+     "Play only this chapter, or only the core if NAME is 'core'"},
     LECTURE_OPTS(given.watch, given.url),
     {"--no-open", OPT_FLAG, &given.no_open, NULL, "Print the page's URL without opening a browser"},
     {"--port", OPT_WHOLE, &given.port, "NUMBER",
@@ -70,7 +73,8 @@ struct run {
     uint64_t began_ns;
     struct telling telling;
     bool up;
-    int code;
+    bool follows_core; /* A chapter of a headless run, to which the core's options do not apply. */
+    struct part_result result;
     char failure[600];
     struct buf line;
 };
@@ -256,41 +260,28 @@ static void ready(void *ctx, bool up, const char *sentence)
     }
     snprintf(why, sizeof why, "%s: %s", session_name(r->session), r->file.lab->title);
     say(r, why);
+    telling_roles(&r->telling);
 }
 
-static void print_json(const struct run *r, const char *outcome, double seconds)
+static void keep_result(struct run *r)
 {
-    printf("{\"lab\":\"%s\",\"outcome\":\"%s\",\"seconds\":%.2f,\"events\":%llu,\"recording\":",
-           r->file.lab->name, outcome, seconds,
-           (unsigned long long)lab_engine_events(lab_play_engine(r->play)));
-    text_json_print(session_recording(r->session));
-    puts("}");
-}
-
-static int tell_outcome(struct run *r)
-{
-    static const char *const names[] = {"interrupted", "proven", "refuted", "failed"};
     struct lab_engine *e = lab_play_engine(r->play);
-    enum lab_outcome outcome = lab_engine_outcome(e);
-    double seconds = (double)(now_awake() - r->began_ns) / 1e9;
-    if (given.json)
-        print_json(r, names[outcome], seconds);
-    else
-        telling_checks(&r->telling, lab_engine_state(e));
-    if (outcome == LAB_RUNNING)
-        return cli_fail(EXIT_RUN_FAILED, "%s was interrupted", r->file.lab->name);
-    if (outcome != LAB_PROVEN)
-        return cli_fail(EXIT_RUN_FAILED, "%s", lab_engine_sentence(e));
+    struct part_result *result = &r->result;
+    result->outcome = lab_engine_outcome(e);
+    result->seconds = (double)(now_awake() - r->began_ns) / 1e9;
+    result->events = lab_engine_events(e);
+    snprintf(result->name, sizeof result->name, "%s", r->file.lab->name);
+    snprintf(result->sentence, sizeof result->sentence, "%s", lab_engine_sentence(e));
+    snprintf(result->recording, sizeof result->recording, "%s", session_recording(r->session));
     if (!given.json)
-        printf("%s: %s, in %.1f s\n", r->file.lab->name, lab_engine_sentence(e), seconds);
-    return EXIT_DONE;
+        telling_checks(&r->telling, lab_engine_state(e));
 }
 
 /* Says how it went, while there is a timeline to say it from; then it ends. */
 static void conclude(struct run *r)
 {
     if (r->up && given.headless && !session_is_ending(r->session))
-        r->code = tell_outcome(r);
+        keep_result(r);
     session_end(r->session);
 }
 
@@ -328,11 +319,11 @@ static void interrupted(void *ctx)
 static int finish(struct run *r)
 {
     const char *recording = session_recording(r->session);
-    int code = r->code;
+    int code = EXIT_DONE;
     if (!r->up)
         code = r->failure[0] ? cli_fail(EXIT_BAD_USAGE, "%s", r->failure)
                              : cli_fail(EXIT_RUN_FAILED, "%s was interrupted", r->file.lab->name);
-    if (r->up && *recording && !given.json)
+    if (r->up && *recording && !given.json && !*r->result.name)
         cli_say_recorded(recording);
     if (!r->up && *recording && !given.record)
         unlink(recording);
@@ -343,13 +334,13 @@ static bool begin(struct run *r, char *why, size_t why_size)
 {
     struct lab_play_options options = {
         .lab = r->file.lab,
-        .nodes = (uint32_t)given.nodes,
+        .nodes = r->follows_core ? 0 : (uint32_t)given.nodes,
         .simulated = given.sim,
         .headless = given.headless,
         .seed = given.seed,
         .pace = given.pace,
         .settings = given.settings.items,
-        .n_settings = given.settings.n,
+        .n_settings = r->follows_core ? 0 : given.settings.n,
         .flaws = given.flaws.items,
         .n_flaws = given.flaws.n,
         .changed = changed,
@@ -357,8 +348,8 @@ static bool begin(struct run *r, char *why, size_t why_size)
         .ctx = r,
     };
     struct session_options session = {
-        .no_recording = given.no_record,
-        .recording = given.record,
+        .no_recording = given.no_record || r->follows_core,
+        .recording = r->follows_core ? NULL : given.record,
         .line = (const char *)r->line.base,
         .ready = ready,
         .ticked = ticked,
@@ -393,7 +384,44 @@ static int play(struct run *r)
     if (r->pool)
         pool_free(r->pool);
     CHECK(uv_loop_close(&r->loop) == 0);
+    telling_end(&r->telling);
     return code;
+}
+
+/* Each chapter is a run of its own. The first part that does not pass ends the whole. */
+static int play_headless(struct run *core)
+{
+    const Orrery__Lab *lab = core->file.lab;
+    size_t chapters = given.chapter || given.flaws.n ? 0 : lab->n_chapters, n = 1;
+    struct part_result *results = must_alloc(chapters + 1, sizeof *results);
+    struct run *r = must_alloc(1, sizeof *r);
+    int code = play(core);
+    results[0] = core->result;
+    for (; n <= chapters && code == EXIT_DONE && results[n - 1].outcome == LAB_PROVEN; n++) {
+        *r = (struct run){.follows_core = true, .line = core->line};
+        bool read = names_read_chapter(lab->name, lab->chapters[n - 1], &r->file);
+        code = read ? play(r) : EXIT_BAD_USAGE;
+        results[n] = r->result;
+        lab_file_free(&r->file);
+    }
+    if (code == EXIT_DONE && *results[0].name)
+        code = outcome_report(results, n, given.json);
+    free(results);
+    free(r);
+    return code;
+}
+
+/* Reads the lab, or the chapter of it that --chapter names. */
+static bool read_part(const char *word, struct lab_file *file)
+{
+    char name[2 * LAB_NAME_MAX];
+    if (!names_read_lab(word, file))
+        return false;
+    if (!given.chapter || strcmp(given.chapter, "core") == 0)
+        return true;
+    snprintf(name, sizeof name, "%s", file->lab->name);
+    lab_file_free(file);
+    return names_read_chapter(name, given.chapter, file);
 }
 
 static bool sensible(const Orrery__Lab *lab, char *why, size_t why_size)
@@ -461,14 +489,14 @@ int run_main(const struct cli_command *c, int argc, char **argv)
     if (words.n == 0)
         return cli_bad_usage(c, "run needs the name of a lab; 'orrery labs' lists them");
     struct run *r = &run;
-    bool read = names_read_lab(words.words[0], &r->file);
+    bool read = read_part(words.words[0], &r->file);
     if (!read || !sensible(r->file.lab, why, sizeof why)) {
         int code = read ? cli_bad_usage(c, why) : EXIT_BAD_USAGE;
         lab_file_free(&r->file);
         return code;
     }
     if (!given.headless && !given.terminal && assets_n > 1) {
-        char name[LAB_NAME_MAX];
+        char name[2 * LAB_NAME_MAX];
         snprintf(name, sizeof name, "%s", r->file.lab->name);
         lab_file_free(&r->file);
         return on_page(name);
@@ -483,8 +511,7 @@ int run_main(const struct cli_command *c, int argc, char **argv)
         word_quote(argv[i], &r->line);
     }
     buf_append(&r->line, bytes_of("", 1));
-    int code = play(r);
-    telling_end(&r->telling);
+    int code = given.headless ? play_headless(r) : play(r);
     buf_free(&r->line);
     lab_file_free(&r->file);
     return code;

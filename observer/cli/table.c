@@ -32,6 +32,7 @@ static const struct cli_command commands[] = {
      "Open a lab: a guided walkthrough in which you predict what a real run will do",
      "run heartbeat\n"
      "run wal --sim --seed 7\n"
+     "run heartbeat --chapter phi-accrual\n"
      "run heartbeat --headless\n"
      "run wal --headless --bug ack-before-sync",
      run_opts, run_main, false,

@@ -4,6 +4,8 @@
 #include "base/must.h"
 #include "lab/caption.h"
 #include "lab/engine.h"
+#include "lab/groups.h"
+#include "lab/labs.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -186,20 +188,57 @@ void telling_checks(struct telling *t, const Orrery__LabState *s)
     buf_free(&text);
 }
 
-static void say_ending(struct telling *t, const Orrery__LabState *s)
+static void say_labeled(struct telling *t, const char *label, const char *text)
+{
+    struct buf line = {0};
+    if (*text) {
+        buf_printf(&line, "%s%s%s", label, *label ? ": " : "", text);
+        put_line(t, &line);
+    }
+    buf_free(&line);
+}
+
+static void say_terms(struct telling *t)
+{
+    struct buf text = {0};
+    for (size_t i = 0; i < t->lab->n_terms; i++)
+        if (!t->lab->terms[i]->inherited)
+            buf_printf(&text, "%s%s", text.len ? ", " : "Terms: ", t->lab->terms[i]->name);
+    if (text.len)
+        put_line(t, &text);
+    buf_free(&text);
+}
+
+static void say_summary(struct telling *t)
 {
     const Orrery__Ending *ending = t->lab->ending;
     struct buf text = {0};
     if (ending) {
-        buf_printf(&text, "%s", ending->what);
-        put_line(t, &text);
+        say_labeled(t, "", ending->what);
+        say_labeled(t, "", ending->otherwise);
+        for (size_t i = 0; i < ending->n_alternatives; i++)
+            say_labeled(t, ending->alternatives[i]->name, ending->alternatives[i]->when);
+        say_labeled(t, "In real systems", ending->real_systems);
     }
-    if (ending && *ending->otherwise) {
-        buf_printf(&text, "%s", ending->otherwise);
+    say_terms(t);
+    for (size_t i = 0; i < t->lab->n_chapters; i++) {
+        buf_printf(&text, "Go deeper: orrery run %s --chapter %s", labs_word(t->lab->name),
+                   t->lab->chapters[i]);
         put_line(t, &text);
     }
     buf_free(&text);
-    telling_checks(t, s);
+}
+
+void telling_roles(struct telling *t)
+{
+    struct buf text = {0};
+    for (uint32_t node = 1; node <= lab_nodes(t->lab); node++)
+        if (lab_role(t->lab, node))
+            buf_printf(&text, "%sn%u is %s", text.len ? ", " : "Nodes: ", node,
+                       lab_role(t->lab, node));
+    if (text.len)
+        put_line(t, &text);
+    buf_free(&text);
 }
 
 static void say_failure(struct telling *t, const Orrery__LabState *s)
@@ -230,6 +269,7 @@ void telling_state(struct telling *t, const Orrery__LabState *s)
     t->failed = failed;
     if (s->phase == ORRERY__BEAT_PHASE__BEAT_ENDED && !t->ended && !s->headless) {
         t->ended = true;
-        say_ending(t, s);
+        say_summary(t);
+        telling_checks(t, s);
     }
 }

@@ -26,6 +26,8 @@ struct telling {
 /* The lab is borrowed; lines are said by `say`. */
 void telling_begin(struct telling *t, const Orrery__Lab *lab, bool one_line,
                    void (*say)(void *ctx, const char *line), void *ctx);
+/* Says which node has which role, because captions use roles and commands use ids. */
+void telling_roles(struct telling *t);
 void telling_end(struct telling *t);
 
 /* What is new in it. */

@@ -2,12 +2,16 @@
 
 #include "base/must.h"
 #include "check/measure.h"
+#include "lab/groups.h"
 
+#include <ctype.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+
+enum { FIELD_MAX = 64 };
 
 struct writing {
     const struct caption *from;
@@ -39,7 +43,7 @@ static void add_value(struct writing *w, const char *text, const struct binding 
 struct expression {
     char name[BINDING_NAME_MAX];
     char other[BINDING_NAME_MAX];
-    char field[64];
+    char field[FIELD_MAX];
     enum number_as as;
 };
 
@@ -77,60 +81,82 @@ static bool read_expression(const char *text, size_t len, struct expression *x)
     return m > 0 && n + 3 + m == len;
 }
 
-static void write_name(struct writing *w, const struct binding *b, enum number_as as)
-{
-    char text[NUMBER_TEXT_MAX];
-    if (b->is_event) {
-        snprintf(text, sizeof text, "e%" PRIu64, b->ordinal);
-        add_value(w, text, b);
-        return;
-    }
-    number_say(b->value, b->unit, as, text);
-    if (b->unit == NUMBER_NODE)
-        add(w, text, strlen(text))->node = b->value > 0 && b->value < 1e6 ? (uint32_t)b->value : 0;
-    else
-        add_value(w, text, b);
-}
+/* The number that an expression stands for, and the event that it comes from. */
+struct value {
+    double number;
+    enum number_unit unit;
+    const struct binding *source;
+};
 
-static void write_between(struct writing *w, const struct binding *later,
-                          const struct binding *earlier)
+static bool evaluate_field(const struct caption *c, const char *name, struct value *v)
 {
-    char text[NUMBER_TEXT_MAX];
-    double ns = (double)later->mono_ns - (double)earlier->mono_ns;
-    number_say(ns, NUMBER_NS, NUMBER_AS_IT_IS, text);
-    add_value(w, text, later);
-}
-
-static bool write_field(struct writing *w, const struct binding *b, const struct expression *x)
-{
-    struct timeline *t = w->from->timeline;
     struct entry e;
-    double value;
-    char text[NUMBER_TEXT_MAX], field[sizeof x->field];
-    if (!b->is_event || !timeline_get(t, b->ordinal, &e) ||
-        !measure_number(t, &e, x->field, &value))
+    char field[FIELD_MAX];
+    if (!v->source->is_event || !timeline_get(c->timeline, v->source->ordinal, &e) ||
+        !measure_number(c->timeline, &e, name, &v->number))
         return false;
-    memcpy(field, x->field, sizeof field); /* Of an element of a list: the list's unit. */
+    memcpy(field, name, sizeof field); /* Of an element of a list: the list's unit. */
     size_t n = strlen(field);
     while (n > 0 && strchr("0123456789.", field[n - 1]))
         field[--n] = 0;
-    number_say(value, number_unit_of(field), x->as, text);
-    add_value(w, text, b);
+    v->unit = number_unit_of(field);
     return true;
+}
+
+static bool evaluate(const struct caption *c, const struct expression *x, struct value *v)
+{
+    const struct binding *b = bindings_find(c->bindings, x->name);
+    const struct binding *earlier = *x->other ? bindings_find(c->bindings, x->other) : NULL;
+    if (!b || (*x->other && !earlier))
+        return false;
+    *v = (struct value){b->value, b->unit, b};
+    if (earlier)
+        *v = (struct value){(double)b->mono_ns - (double)earlier->mono_ns, NUMBER_NS, b};
+    return !*x->field || evaluate_field(c, x->field, v);
+}
+
+bool caption_number(const struct caption *c, const char *text, size_t len, double *number)
+{
+    struct expression x;
+    struct value v;
+    if (!read_expression(text, len, &x) || !evaluate(c, &x, &v))
+        return false;
+    *number = v.number / (v.unit == NUMBER_NS ? 1e6 : v.unit == NUMBER_MILLI ? 1e3 : 1);
+    return true;
+}
+
+static bool begins_sentence(const struct writing *w)
+{
+    const char *before = w->n ? w->parts[w->n - 1]->text : ". ";
+    size_t n = strlen(before);
+    return n >= 2 && before[n - 1] == ' ' && strchr(".?!", before[n - 2]);
+}
+
+static void write_node(struct writing *w, double number, const char *id)
+{
+    uint32_t node = number > 0 && number < 1e6 ? (uint32_t)number : 0;
+    const char *role = w->from->lab ? lab_role(w->from->lab, node) : NULL;
+    bool capital = role && begins_sentence(w);
+    Orrery__Part *p = add(w, role ? role : id, strlen(role ? role : id));
+    p->node = node;
+    if (capital)
+        p->text[0] = (char)toupper((unsigned char)p->text[0]);
 }
 
 static bool write_expression(struct writing *w, const struct expression *x)
 {
-    const struct binding *b = bindings_find(w->from->bindings, x->name);
-    const struct binding *other = *x->other ? bindings_find(w->from->bindings, x->other) : NULL;
-    if (!b || (*x->other && !other))
+    char text[NUMBER_TEXT_MAX];
+    struct value v;
+    if (!evaluate(w->from, x, &v))
         return false;
-    if (*x->field)
-        return write_field(w, b, x);
-    if (other)
-        write_between(w, b, other);
+    if (v.source->is_event && !*x->field && !*x->other)
+        snprintf(text, sizeof text, "e%" PRIu64, v.source->ordinal);
     else
-        write_name(w, b, x->as);
+        number_say(v.number, v.unit, x->as, text);
+    if (!v.source->is_event && v.unit == NUMBER_NODE)
+        write_node(w, v.number, text);
+    else
+        add_value(w, text, v.source);
     return true;
 }
 
@@ -222,6 +248,20 @@ char *caption_plain(const struct caption *c, const char *text)
     buf_append(&line, bytes_of("", 1));
     caption_free(&parts, &n);
     return (char *)line.base;
+}
+
+size_t caption_sentence_length(const char *text)
+{
+    size_t n = 0;
+    while (text[n]) {
+        n += strcspn(text + n, ".?!");
+        bool short_word =
+            n >= 2 && text[n] == '.' && text[n - 2] == '.' && isalpha((unsigned char)text[n - 1]);
+        n += strspn(text + n, ".?!*\")]");
+        if (text[n] == ' ' && !short_word)
+            break;
+    }
+    return n;
 }
 
 /* --- before it is played --- */

@@ -4,7 +4,7 @@
  *   {suspected - killed}    is the time between two
  *   {done.replayed}         is a number that the event tells, {done.sizes.0} one of a list of them:
  *                           fields in _ns are said as times, those in _milli in whole units
- *   {victim}                is a caught value, or a reading
+ *   {victim}                is a caught value, or a reading; a node appears by its role
  *   {loss as percent}, {grad.share as fraction}   "98.5 %", "one 900th"
  *   {pairs.count as count}  "153,375"
  *   **...**                 is the sentence to remember
@@ -30,6 +30,12 @@ void caption_free(Orrery__Part ***parts, size_t *n);
 void caption_text(Orrery__Part *const *parts, size_t n, struct buf *into);
 char *caption_plain(const struct caption *c,
                     const char *text); /* The same, or NULL; to be freed. */
+
+/* The value of what stands between two braces, with times in milliseconds. False if it has none. */
+bool caption_number(const struct caption *c, const char *text, size_t len, double *number);
+
+/* The length of the first sentence, with the stars and quotes that close it. "e.g." ends none. */
+size_t caption_sentence_length(const char *text);
 
 /* The term that these letters stand for, by its name or one of its words, in any case; or NULL. */
 const Orrery__Term *caption_term(const Orrery__Lab *lab, const char *text, size_t len);

@@ -16,6 +16,7 @@ enum {
     HOLD_AFTER_MS = 1500,  /* What is shown again ends a little behind its last event. */
     READ_ANSWER_MS = 6000, /* That a measured answer is shown before the walk goes on. */
     LEAD_MS = 2000,        /* That a caption is read before its commands are given, at most. */
+    TITLE_MS = 600,        /* The same for a step without `seconds`. */
 };
 
 enum walk_step {
@@ -129,6 +130,9 @@ bool tell_question(struct lab_engine *e, size_t i); /* False: a name of it has n
  */
 const char *tell_beat(struct lab_engine *e);
 const char *tell_answer(struct lab_engine *e, size_t i);
+
+/* Fails a headless run if one of these sentences makes a claim that does not hold. */
+void check_claims(struct lab_engine *e, const char *what, Orrery__Sentence *const *tell, size_t n);
 
 /* engine_state.c */
 void state_build(struct lab_engine *e);

@@ -234,5 +234,6 @@ void judge_exercise(struct lab_engine *e, size_t i)
     said->measured_number = run->value.value;
     said->state = ORRERY__ANSWER_STATE__ANSWER_MEASURED;
     engine_said(e, x->name, tell_answer(e, i));
+    check_claims(e, x->name, x->tell, x->n_tell);
     note(e, i);
 }

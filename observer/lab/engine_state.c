@@ -138,6 +138,9 @@ void state_build(struct lab_engine *e)
     s->phase = phase_of(e);
     s->headless = e->options.headless;
     s->yours = e->left;
+    const struct binding *summary =
+        e->lab->ending ? bindings_find(&e->bindings, e->lab->ending->at) : NULL;
+    s->summary_ns = summary ? (double)summary->mono_ns : 0;
     if (e->lab->n_beats && e->beats[beat]->shown)
         shot_text(e->beats[beat]->shown, &s->caption, &s->n_caption);
     put_waiting(e, s);

@@ -34,7 +34,7 @@ static uint64_t caption_ms(const struct lab_engine *e)
 /* That the title has before anything is done. */
 static uint64_t lead_ms(const struct lab_engine *e, const Orrery__Beat *beat)
 {
-    uint64_t lead = beat->seconds || !e->led ? beat->seconds * UINT64_C(1000) / 4 : LEAD_MS;
+    uint64_t lead = beat->seconds || !e->led ? beat->seconds * UINT64_C(1000) / 4 : TITLE_MS;
     if (beat->n_do_ == 0 || engine_is_quiet(beat))
         return 0;
     return lead < LEAD_MS ? lead : LEAD_MS;
@@ -237,6 +237,7 @@ static bool beat_step(struct lab_engine *e)
         run->done = true;
         run->last = timeline_newest(e->options.timeline);
         engine_said(e, name, tell_beat(e));
+        check_claims(e, name, beat->tell, beat->n_tell);
         e->dirty = true;
     }
     if (e->step == WALK_OVER)

@@ -2,6 +2,7 @@
 #include "lab/engine_internal.h"
 
 #include "base/must.h"
+#include "lab/comparison.h"
 #include "lab/shot.h"
 
 #include <stdlib.h>
@@ -57,6 +58,19 @@ bool tell_question(struct lab_engine *e, size_t i)
 bool engine_is_quiet(const Orrery__Beat *beat)
 {
     return beat->n_tell == 0 && !*beat->say;
+}
+
+void check_claims(struct lab_engine *e, const char *what, Orrery__Sentence *const *tell, size_t n)
+{
+    struct caption c = texts(e);
+    for (size_t i = 0; i < n && e->options.headless && e->step != WALK_OVER; i++) {
+        if (!comparison_holds(&c, tell[i]->if_) || comparison_holds(&c, tell[i]->check))
+            continue;
+        char *measured = caption_plain(&c, tell[i]->check);
+        engine_over(e, LAB_FAILED, "%s: the caption claims that %.200s, but %.200s is false", what,
+                    tell[i]->check, measured ? measured : "a value is missing, so this");
+        free(measured);
+    }
 }
 
 const char *tell_beat(struct lab_engine *e)

@@ -29,6 +29,17 @@ static size_t growing(const Orrery__Lab *lab)
     return n == 1 || lab->groups[n - 1]->grows ? n - 1 : n;
 }
 
+const char *lab_role(const Orrery__Lab *lab, uint32_t node)
+{
+    for (size_t i = 0; i < lab->n_groups && node > 0; i++) {
+        const Orrery__LabGroup *g = lab->groups[i];
+        if (node <= count_of(g))
+            return node <= g->n_roles ? g->roles[node - 1]->name : NULL;
+        node -= count_of(g);
+    }
+    return NULL;
+}
+
 bool lab_nodes_allowed(const Orrery__Lab *lab, uint32_t nodes, char *why, size_t why_size)
 {
     uint32_t least = lab_nodes(lab);

@@ -34,4 +34,7 @@ bool lab_groups_make(struct lab_groups *into, const Orrery__Lab *lab, const stru
                      char *why, size_t why_size);
 void lab_groups_free(struct lab_groups *g);
 
+/* What the walkthrough calls a node, such as "server A". NULL if the node has no role. */
+const char *lab_role(const Orrery__Lab *lab, uint32_t node);
+
 #endif

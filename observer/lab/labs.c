@@ -2,6 +2,7 @@
 
 #include "base/must.h"
 #include "cluster/units.h"
+#include "lab/chapter.h"
 #include "lab/lint.h"
 #include "storage/files.h"
 #include "timeline/text.h"
@@ -96,10 +97,20 @@ bool labs_open(struct labs *s, char *why, size_t why_size)
     return true;
 }
 
+/* Finds the core for a path to a lab's file, folder or chapter. True if it is a chapter's. */
+static bool locate_core(const char *path, char core[LAB_PATH_MAX], char chapter[LAB_NAME_MAX])
+{
+    if (chapter_of_path(path, core, chapter))
+        return true;
+    snprintf(core, LAB_PATH_MAX, "%.1000s%s", path, folder_is_there(path) ? "/lab.yaml" : "");
+    return false;
+}
+
 void labs_lend(const char *path, const char *name)
 {
-    snprintf(lent.name, sizeof lent.name, "%s", name);
-    snprintf(lent.path, sizeof lent.path, "%s", path);
+    char chapter[LAB_NAME_MAX];
+    chapter_split(name, lent.name);
+    locate_core(path, lent.path, chapter);
 }
 
 const char *labs_word(const char *name)
@@ -133,19 +144,25 @@ static void load_guide(const char *lab_path, Orrery__Lab *lab)
     buf_free(&clean);
 }
 
-static bool load(const char *path, struct lab_file *file, char *why, size_t why_size)
+/* `chapter` is NULL for the core. */
+static bool load(const char *path, const char *chapter, struct lab_file *file, char *why,
+                 size_t why_size)
 {
-    struct buf text = {0};
-    *file = (struct lab_file){0};
-    bool read = file_read(path, LAB_FILE_MAX, &text, why, why_size);
-    if (read) {
-        lab_read(file, path, buf_bytes(&text));
-        if (file->n_faults == 0)
-            lab_lint(file);
-        load_guide(path, file->lab);
+    if (!lab_read_file(file, path, why, why_size))
+        return false;
+    if (chapter && file->n_faults == 0) {
+        struct lab_file core = *file;
+        bool read = chapter_read(path, core.lab, chapter, file, why, why_size);
+        lab_file_free(&core);
+        if (!read)
+            return false;
     }
-    buf_free(&text);
-    return read;
+    if (file->n_faults == 0)
+        lab_lint(file);
+    if (file->n_faults == 0)
+        chapters_lint(path, file);
+    load_guide(path, file->lab);
+    return true;
 }
 
 static void say_unknown(const struct labs *s, const char *name, char *why, size_t why_size)
@@ -197,19 +214,18 @@ static void check_name(struct lab_file *f, const struct labs *s, const char *pat
                  folder);
 }
 
-bool lab_file_load(const char *path, struct lab_file *file, char *why, size_t why_size)
+bool lab_file_load(const char *path, const char *chapter, struct lab_file *file, char *why,
+                   size_t why_size)
 {
-    char inner[LAB_PATH_MAX];
+    char core[LAB_PATH_MAX], name[LAB_NAME_MAX], none[600];
     struct labs s;
-    if (folder_is_there(path)) {
-        snprintf(inner, sizeof inner, "%.1000s/lab.yaml", path);
-        path = inner;
-    }
-    if (!load(path, file, why, why_size))
+    if (locate_core(path, core, name))
+        chapter = name;
+    if (!load(core, chapter, file, why, why_size))
         return false;
-    char none[600];
     if (file->n_faults == 0 && labs_open(&s, none, sizeof none)) {
-        check_name(file, &s, path);
+        if (!chapter)
+            check_name(file, &s, core);
         check_next(file, &s);
     }
     return true;
@@ -218,17 +234,19 @@ bool lab_file_load(const char *path, struct lab_file *file, char *why, size_t wh
 bool labs_read(const struct labs *s, const char *name, struct lab_file *file, char *why,
                size_t why_size)
 {
-    const struct found_lab *lab = labs_find(s, name);
+    char core[LAB_NAME_MAX];
+    const char *chapter = chapter_split(name, core);
+    const struct found_lab *lab = labs_find(s, core);
     *file = (struct lab_file){0};
     if (!lab) {
         say_unknown(s, name, why, why_size);
         return false;
     }
-    if (!load(lab->path, file, why, why_size))
+    if (!load(lab->path, chapter, file, why, why_size))
         return false;
     if (strcmp(file->lab->name, name) != 0 && file->n_faults == 0)
         lab_fault(file, file->lab->name,
                   "name is '%.40s': expected %s, the name of the lab's folder", file->lab->name,
-                  name);
+                  core);
     return true;
 }

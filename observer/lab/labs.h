@@ -26,12 +26,14 @@ bool lab_name_ok(const char *name);
 /* False and a sentence when a folder that is named is none, or there is none at all. */
 bool labs_open(struct labs *s, char *why, size_t why_size);
 const struct found_lab *labs_find(const struct labs *s, const char *name); /* Or NULL. */
-/* Reads and lints one. False and a sentence when the file cannot be read at all; faults are in
- * `file`. lab_file_free() it in any case. */
+/* Reads and lints LAB or LAB/CHAPTER. False and a sentence when the file cannot be read at all;
+ * faults are in `file`. lab_file_free() it in any case. */
 bool labs_read(const struct labs *s, const char *name, struct lab_file *file, char *why,
                size_t why_size);
-/* The same of any file, or of a folder's lab.yaml. */
-bool lab_file_load(const char *path, struct lab_file *file, char *why, size_t why_size);
+/* The same of any file, or of a folder's lab.yaml. `chapter` selects one of its chapters, or is
+ * NULL. */
+bool lab_file_load(const char *path, const char *chapter, struct lab_file *file, char *why,
+                   size_t why_size);
 
 /* From now on that file is among them whenever they are looked for, before others of its name. */
 void labs_lend(const char *path, const char *name);

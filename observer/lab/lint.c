@@ -171,7 +171,8 @@ static void lint_head(struct lint *l)
     lint_needs(l, lab, lab->title, "title");
     lint_needs(l, lab, lab->promise, "promise");
     lint_needs(l, lab, lab->group, "group");
-    if (*lab->name && !lab_name_ok(lab->name))
+    lint_strip(l, lab->strip);
+    if (*lab->name && !l->file->is_chapter && !lab_name_ok(lab->name))
         lab_fault(l->file, lab->name,
                   "'%.60s' is not a valid lab name: use lowercase letters, digits and hyphens, at "
                   "most %d characters",

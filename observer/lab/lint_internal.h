@@ -42,6 +42,7 @@ bool lint_field_ok(const struct lint *l, const char *name, const char *field, ch
 /* lint_texts.c */
 void lint_caption(struct lint *l, const char *text);
 void lint_tell(struct lint *l, Orrery__Sentence *const *tell, size_t n);
+void lint_strip(struct lint *l, const char *strip);
 void lint_shot(struct lint *l, const Orrery__Shot *shot);
 void lint_readings(struct lint *l, Orrery__Reading *const *readings, size_t n);
 void lint_measure(struct lint *l, const char *measure);

@@ -4,6 +4,7 @@
 #include "check/measure.h"
 #include "cluster/units.h"
 #include "lab/caption.h"
+#include "lab/comparison.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -56,12 +57,28 @@ static void lint_event(struct lint *l, const char *name)
         lab_fault(l->file, name, "no earlier event is named '%.40s'", name);
 }
 
+static void lint_comparison(struct lint *l, const char *text)
+{
+    char why[300];
+    if (!caption_check(text, caption_name, l, why, sizeof why) ||
+        !comparison_read(text, why, sizeof why))
+        lab_fault(l->file, text, "%s", why);
+}
+
+void lint_strip(struct lint *l, const char *strip)
+{
+    if (*strip && strcmp(strip, "show") != 0 && strcmp(strip, "hide") != 0)
+        lab_fault(l->file, strip, "strip is '%.40s': expected show or hide", strip);
+}
+
 void lint_tell(struct lint *l, Orrery__Sentence *const *tell, size_t n)
 {
     for (size_t i = 0; i < n; i++) {
         lint_needs(l, tell[i], tell[i]->say, "say");
         lint_event(l, tell[i]->of);
         lint_caption(l, tell[i]->say);
+        lint_comparison(l, tell[i]->if_);
+        lint_comparison(l, tell[i]->check);
     }
 }
 
@@ -168,6 +185,11 @@ void lint_ending(struct lint *l, const Orrery__Ending *ending)
     if (!ending)
         return;
     lint_needs(l, ending, ending->what, "what");
+    lint_event(l, ending->at);
+    for (size_t i = 0; i < ending->n_alternatives; i++) {
+        lint_needs(l, ending->alternatives[i], ending->alternatives[i]->name, "name");
+        lint_needs(l, ending->alternatives[i], ending->alternatives[i]->when, "when");
+    }
     if (ending->try_)
         lint_invitation(l, ending->try_, "do");
     for (size_t i = 0; i < ending->n_next; i++)

@@ -97,6 +97,7 @@ static void lint_exercise(struct lint *l, const Orrery__Exercise *x)
     lint_wrong(l, x);
     lint_tell(l, x->tell, x->n_tell);
     lint_shot(l, x->shot);
+    lint_strip(l, x->strip);
     if (*x->because && x->n_tell)
         lab_fault(l->file, x->because, "because and tell cannot be combined: remove one of them");
 }
@@ -128,6 +129,7 @@ void lint_beat(struct lint *l, const Orrery__Beat *beat)
     lint_caption(l, beat->say);
     lint_tell(l, beat->tell, beat->n_tell);
     lint_shot(l, beat->shot);
+    lint_strip(l, beat->strip);
     lint_caption(l, beat->why);
     if (*beat->say && beat->n_tell)
         lab_fault(l->file, beat->say, "say and tell cannot be combined: remove one of them");

@@ -1,6 +1,6 @@
 /* What can be played, and is probably not good:
  *
- *   a caption of more than 30 words, all its sentences together; a `watch` of more than 8;
+ *   a sentence of more than 25 words, or a core of more than 110 seconds;
  *   a scene that waits for what nobody brings about: see `causes` below;
  *   a term that no text introduces in brackets, or that is used in a scene before. */
 #include "lab/lint_internal.h"
@@ -12,33 +12,70 @@
 #include <string.h>
 #include <strings.h>
 
-enum { CAPTION_WORDS_MAX = 30, WATCH_WORDS_MAX = 8, TEXTS_MAX = 8 };
+enum { SENTENCE_WORDS_MAX = 25, CORE_SECONDS_MAX = 110, WORDS_PER_SECOND = 3, TEXTS_MAX = 8 };
 
 /* --- words --- */
 
-/* A value in braces is one. */
-static size_t count_words(const char *text)
+/* Warns about each long sentence and returns the number of words. A value in braces is one word. */
+static size_t count_words(struct lint *l, const char *text)
 {
-    size_t n = 0;
-    bool braces = false;
-    for (size_t i = 0; text[i]; i++) {
-        bool begins = text[i] != ' ' && (i == 0 || text[i - 1] == ' ');
-        n += begins && !braces;
-        braces = text[i] == '{' || (braces && text[i] != '}');
+    size_t words = 0;
+    for (const char *at = text; *at; at += strspn(at, " ")) {
+        size_t len = caption_sentence_length(at), n = 0;
+        bool braces = false;
+        for (size_t i = 0; i < len; i++) {
+            n += at[i] != ' ' && (i == 0 || at[i - 1] == ' ') && !braces;
+            braces = at[i] == '{' || (braces && at[i] != '}');
+        }
+        if (n > SENTENCE_WORDS_MAX)
+            lab_warn(l->file, text,
+                     "a sentence has %zu words: split it into sentences of at most %d", n,
+                     SENTENCE_WORDS_MAX);
+        words += n;
+        at += len;
     }
-    return n;
+    return words;
 }
 
-static void warn_length(struct lint *l, const void *at, const char *text,
-                        Orrery__Sentence *const *tell, size_t n)
+/* The words that every reader sees, so those with an `if` are left out. */
+static size_t count_caption(struct lint *l, const char *text, Orrery__Sentence *const *tell,
+                            size_t n)
 {
-    size_t words = count_words(text);
-    for (size_t i = 0; i < n; i++)
-        words += count_words(tell[i]->say);
-    if (words > CAPTION_WORDS_MAX)
-        lab_warn(l->file, at,
-                 "the caption has %zu words: more than %d are hard to read while watching", words,
-                 CAPTION_WORDS_MAX);
+    size_t words = count_words(l, text);
+    for (size_t i = 0; i < n; i++) {
+        size_t more = count_words(l, tell[i]->say);
+        words += *tell[i]->if_ ? 0 : more;
+    }
+    return words;
+}
+
+static void warn_lengths(struct lint *l)
+{
+    const Orrery__Lab *lab = l->lab;
+    size_t words = 0;
+    for (size_t i = 0; i < lab->n_beats; i++) {
+        const Orrery__Beat *b = lab->beats[i];
+        words += count_caption(l, b->say, b->tell, b->n_tell);
+        count_words(l, b->watch);
+    }
+    for (size_t i = 0; i < lab->n_exercises; i++) {
+        const Orrery__Exercise *x = lab->exercises[i];
+        words += count_caption(l, x->because, x->tell, x->n_tell);
+        count_words(l, x->situation);
+        count_words(l, x->ask);
+        for (size_t k = 0; k < x->n_wrong; k++)
+            count_words(l, x->wrong[k]);
+    }
+    if (lab->ending) {
+        count_words(l, lab->ending->what);
+        count_words(l, lab->ending->real_systems);
+    }
+    size_t reading = words / WORDS_PER_SECOND;
+    size_t seconds = reading > lab->seconds ? reading : lab->seconds;
+    if (seconds > CORE_SECONDS_MAX)
+        lab_warn(l->file, &lab->seconds,
+                 "the %s takes at least %zu seconds: keep it to %d by moving steps into a chapter",
+                 l->file->is_chapter ? "chapter" : "core", seconds, CORE_SECONDS_MAX);
 }
 
 /* --- who brings it about --- */
@@ -240,25 +277,18 @@ void lint_warn(struct lint *l)
 {
     const Orrery__Lab *lab = l->lab;
     struct deeds deeds = {{0}, {0}};
+    warn_lengths(l);
     for (size_t i = 0; i < lab->n_beats; i++) {
         const Orrery__Beat *b = lab->beats[i];
-        warn_length(l, b->n_tell ? (const void *)b->tell[0] : b->say, b->say, b->tell, b->n_tell);
-        if (count_words(b->watch) > WATCH_WORDS_MAX)
-            lab_warn(l->file, b->watch,
-                     "watch has %zu words: more than %d are hard to read while the step plays",
-                     count_words(b->watch), WATCH_WORDS_MAX);
         warn_causes(l, &deeds, b->do_, b->n_do_, b->until, b->n_until);
         for (size_t k = 0; k < lab->n_exercises; k++) {
             const Orrery__Exercise *x = lab->exercises[k];
             if (x->after_beat != i + 1)
                 continue;
-            warn_length(l, x->n_tell ? (const void *)x->tell[0] : x->because, x->because, x->tell,
-                        x->n_tell);
-            for (size_t w = 0; w < x->n_wrong; w++)
-                warn_length(l, x->wrong[w], x->wrong[w], NULL, 0);
             warn_causes(l, &deeds, x->do_, x->n_do_, x->until, x->n_until);
         }
     }
     for (size_t i = 0; i < lab->n_terms; i++)
-        warn_term(l, lab->terms[i]);
+        if (!lab->terms[i]->inherited)
+            warn_term(l, lab->terms[i]);
 }

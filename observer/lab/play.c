@@ -249,6 +249,7 @@ static void begin_told(struct lab_play *p)
     const struct lab_play_options *o = &p->options;
     Orrery__LabWish wish = ORRERY__LAB_WISH__INIT;
     wish.lab = o->lab->name;
+    wish.revision = o->lab->revision;
     wish.nodes = o->nodes;
     wish.settings = (char **)(uintptr_t)o->settings;
     wish.n_settings = o->n_settings;

@@ -3,6 +3,7 @@
 #include "base/check.h"
 #include "cluster/units.h"
 #include "lab/saved.h"
+#include "storage/files.h"
 
 #include <errno.h>
 #include <math.h>
@@ -18,8 +19,9 @@ struct reading {
     struct lab_file *file;
     struct bytes text;
     yaml_parser_t parser;
-    yaml_event_t event; /* The current one. */
-    bool over;          /* Nothing more can be read. */
+    yaml_event_t event;  /* The current one. */
+    bool over;           /* Nothing more can be read. */
+    bool in_alternative; /* There, `when` is a sentence and not a condition. */
 };
 
 static void put_sentence(const struct lab_file *f, struct buf *into, uint32_t line, uint32_t column,
@@ -220,7 +222,7 @@ static char *take_text(struct reading *r, const char *name)
     for (size_t i = 0; i < n; i++)
         copy[i] = text[i] == '\n' || text[i] == '\t' ? ' ' : text[i];
     copy[n] = 0;
-    saved_straighten(copy, !for_machines(name));
+    saved_straighten(copy, !for_machines(name) || r->in_alternative);
     came_from(r, copy);
     if (r->event.data.scalar.style == YAML_PLAIN_SCALAR_STYLE && saved_in_quotes(copy))
         lab_warn(r->file, copy,
@@ -398,6 +400,7 @@ static void read_pair(struct reading *r, const ProtobufCMessageDescriptor *type,
     else if (*seen & bit)
         fault(r, "%s appears twice", field->name);
     next(r);
+    r->in_alternative = type == &orrery__alternative__descriptor;
     if (!field || *seen & bit)
         skip(r);
     else
@@ -515,6 +518,17 @@ void lab_read(struct lab_file *f, const char *shown, struct bytes text)
         CHECK(f->lab);
         orrery__lab__init(f->lab);
     }
+}
+
+bool lab_read_file(struct lab_file *f, const char *path, char *why, size_t why_size)
+{
+    struct buf text = {0};
+    *f = (struct lab_file){0};
+    bool read = file_read(path, LAB_FILE_MAX, &text, why, why_size);
+    if (read)
+        lab_read(f, path, buf_bytes(&text));
+    buf_free(&text);
+    return read;
 }
 
 void lab_file_free(struct lab_file *f)

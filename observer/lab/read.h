@@ -27,6 +27,7 @@ struct lab_place {    /* Where something in the lab came from. */
 struct lab_file {
     char shown[256]; /* What faults call the file. */
     Orrery__Lab *lab;
+    bool is_chapter;          /* See lab/chapter.h. */
     struct lab_place *places; /* In the order of the file. */
     size_t n_places;
     struct buf faults; /* "labs/x/lab.yaml:12:5: sentence\n" each; not terminated. */
@@ -37,6 +38,8 @@ struct lab_file {
 
 /* The lab is there in any case, with what could be read. */
 void lab_read(struct lab_file *f, const char *shown, struct bytes text);
+/* The same of a file. False and a sentence if the file cannot be read. */
+bool lab_read_file(struct lab_file *f, const char *path, char *why, size_t why_size);
 void lab_file_free(struct lab_file *f);
 
 /* Whether a field was said, also as what it is when it is not. */

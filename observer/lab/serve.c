@@ -1,7 +1,9 @@
 #include "lab/serve.h"
 
 #include "base/check.h"
+#include "base/must.h"
 #include "cluster/units.h"
+#include "lab/chapter.h"
 #include "lab/groups.h"
 #include "lab/labs.h"
 #include "lab/message.h"
@@ -66,6 +68,14 @@ static void put_lab(Orrery__Labs *all, const Orrery__Lab *lab, const Orrery__Not
     all->progress[all->n_progress++] = progress_of(lab, notebook);
 }
 
+static void put_chapter(void *ctx, const Orrery__Lab *chapter)
+{
+    Orrery__Labs *all = ctx;
+    all->chapters =
+        must_grow(all->chapters, all->n_chapters, all->n_chapters + 1, sizeof(Orrery__Lab *));
+    all->chapters[all->n_chapters++] = message_copy(&chapter->base);
+}
+
 static Orrery__Labs *catalogue(void *ctx)
 {
     struct runs *runs = ctx;
@@ -89,6 +99,7 @@ static Orrery__Labs *catalogue(void *ctx)
             put_trouble(all, why);
         } else {
             put_lab(all, file.lab, notebook);
+            chapters_each(labs.labs[i].path, file.lab, put_chapter, all);
         }
         lab_file_free(&file);
     }
@@ -117,7 +128,11 @@ static void put_words(struct buf *line, const char *flag, char *const *words, si
 static void write_line(struct served *s, const Orrery__Open *open, double pace)
 {
     buf_printf(&s->line, "orrery run ");
-    word_quote(labs_word(s->file.lab->name), &s->line);
+    char core[LAB_NAME_MAX];
+    const char *chapter = chapter_split(s->file.lab->name, core);
+    word_quote(labs_word(core), &s->line);
+    if (chapter)
+        buf_printf(&s->line, " --chapter %s", chapter);
     if (open->nodes)
         buf_printf(&s->line, " --nodes %u", open->nodes);
     if (open->simulated)
@@ -133,6 +148,10 @@ static void write_line(struct served *s, const Orrery__Open *open, double pace)
 
 static bool sensible(const Orrery__Lab *lab, const Orrery__Open *open, char *why, size_t why_size)
 {
+    if (open->linked && open->linked->revision != lab->revision) {
+        snprintf(why, why_size, "the link was created with another revision of the walkthrough");
+        return false;
+    }
     if (!lab_nodes_allowed(lab, open->nodes, why, why_size))
         return false;
     for (size_t i = 0; i < open->n_settings; i++)

@@ -1,10 +1,10 @@
 #include "lab/shot.h"
 
 #include "base/must.h"
+#include "lab/comparison.h"
 #include "lab/message.h"
 #include "lab/words.h"
 
-#include <ctype.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -94,16 +94,27 @@ static void put_mark(const struct making *m, Orrery__Told *told, const char *mar
     told->mark = must_copy(mark);
 }
 
+static void put_staging(Orrery__Told *told, const Orrery__Sentence *sentence)
+{
+    told->at = must_copy(sentence->at);
+    told->pause = sentence->pause;
+    told->show = must_alloc(sentence->n_show, sizeof *told->show);
+    for (; told->n_show < sentence->n_show; told->n_show++)
+        told->show[told->n_show] = must_copy(sentence->show[told->n_show]);
+}
+
 static void tell_sentences(struct making *m)
 {
     const struct happened *s = m->scene;
-    const char *of = "";
+    const char *of = "", *marked = "";
     for (size_t i = 0; i < s->n_tell; i++) {
         const Orrery__Sentence *sentence = s->tell[i];
         Orrery__Part **parts;
         size_t n;
-        bool same = !*sentence->of || strcmp(sentence->of, of) == 0;
         of = *sentence->of ? sentence->of : of;
+        if (!comparison_holds(m->caption, sentence->if_) ||
+            !comparison_holds(m->caption, sentence->check))
+            continue;
         const struct binding *b = bindings_find(m->caption->bindings, of);
         if ((*of && !b) || !caption_write(m->caption, sentence->say, &parts, &n)) {
             m->missing = m->missing ? m->missing : sentence->say;
@@ -111,29 +122,14 @@ static void tell_sentences(struct making *m)
         }
         Orrery__Told *told = add_told(m, parts, n);
         put_event(m, told, b ? b->ordinal : 0);
-        if (!same || *sentence->mark)
+        if (strcmp(of, marked) != 0 || *sentence->mark)
             put_mark(m, told, sentence->mark);
-        told->at = must_copy(sentence->at);
+        marked = of;
+        put_staging(told, sentence);
     }
 }
 
 /* --- a text that is split --- */
-
-/* Up to the end of its first sentence: a full stop or its like, with the stars and quotes that
- * close there, before a space. "e.g." ends none. */
-static size_t sentence_length(const char *text)
-{
-    size_t n = 0;
-    while (text[n]) {
-        n += strcspn(text + n, ".?!");
-        bool short_word =
-            n >= 2 && text[n] == '.' && text[n - 2] == '.' && isalpha((unsigned char)text[n - 1]);
-        n += strspn(text + n, ".?!*\")]");
-        if (text[n] == ' ' && !short_word)
-            break;
-    }
-    return n;
-}
 
 /* The latest that it names: only then it is true. What was before the scene is only spoken of. */
 static uint64_t event_named(const struct making *m, Orrery__Part *const *parts, size_t n)
@@ -205,7 +201,7 @@ static void split_text(struct making *m)
     struct buf sentence = {0};
     bool strong = false;
     for (const char *at = s->say; *at; at += strspn(at, " ")) {
-        size_t len = sentence_length(at), n;
+        size_t len = caption_sentence_length(at), n;
         Orrery__Part **parts;
         buf_clear(&sentence);
         buf_printf(&sentence, "%s%.*s", strong ? "**" : "", (int)len, at);

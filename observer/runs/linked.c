@@ -7,13 +7,14 @@
 #include <string.h>
 
 /* As if it was opened by its name: the past says what its cluster is. */
-static void begin_lab(struct run *run, const Orrery__LabWish *wish)
+static void begin_lab(struct run *run, Orrery__LabWish *wish)
 {
     struct runs *runs = run->runs;
     struct session_options unused = {.pace = 1};
     Orrery__Open open = ORRERY__OPEN__INIT;
     char why[400] = "this observer has no labs";
     linked_lab(wish, &open);
+    open.linked = wish;
     if (runs->labs.begin)
         run->play = runs->labs.begin(runs->labs.ctx, run, &open, &unused, why, sizeof why);
     if (!run->play)

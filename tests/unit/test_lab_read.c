@@ -269,7 +269,7 @@ static void the_labs_that_there_are_are_right(void **state)
     struct lab_file f;
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         snprintf(path, sizeof path, "%s/labs/%s/lab.yaml", ORRERY_SOURCE, names[i]);
-        assert_true(lab_file_load(path, &f, why, sizeof why));
+        assert_true(lab_file_load(path, NULL, &f, why, sizeof why));
         if (f.n_faults)
             fail_msg("%.*s", (int)f.faults.len, (const char *)f.faults.base);
         assert_true(f.lab->n_beats >= 6 && f.lab->n_beats <= 10);

@@ -26,6 +26,12 @@ function labTexts(file) {
     return Object.fromEntries(names.map(name => [name, readFileSync(join(labs, name, file), 'utf8')]));
 }
 
+function chapterTexts() {
+    const folders = readdirSync(labs).map(name => join(name, 'chapters')).filter(folder => existsSync(join(labs, folder))).sort();
+    const paths = folders.flatMap(folder => readdirSync(join(labs, folder)).sort().map(file => join(folder, file)));
+    return Object.fromEntries(paths.map(path => [path, readFileSync(join(labs, path), 'utf8')]));
+}
+
 /** By name: what it is, and where it will lie. One that a server takes for packed would reach the page unpacked. */
 function dataFiles() {
     const files = readdirSync(data).filter(name => statSync(join(data, name)).isFile()).map(name => [name, join(data, name)]);
@@ -35,7 +41,7 @@ function dataFiles() {
 const dataFile = (name, bytes) => ({ name, to: `data/${name.replace(/\.gz$/, '.packed')}`, bytes });
 
 const list = () => ({
-    mark, labs: labTexts('lab.yaml'), guides: labTexts('guide.md'),
+    mark, labs: labTexts('lab.yaml'), chapters: chapterTexts(), guides: labTexts('guide.md'),
     data: Object.fromEntries(texts.map(({ name, to, bytes }) => [name, { size: bytes.length, url: to + asOf(bytes) }])),
 });
 

@@ -1,7 +1,8 @@
 <script lang="ts">
     import { onMount } from 'svelte';
     import type { Session } from './model/session.svelte';
-    import { parseRoute, routeText, type Route } from './model/route';
+    import { parseRoute, routeText, toRun, type Route } from './model/route';
+    import { coreOf } from './model/chapters';
     import { groupsOf } from './pages/groups';
     import { inTab } from './tab/here';
     import { keys } from './shell/keys.svelte';
@@ -39,7 +40,10 @@
 
     const home = { text: 'Catalog', href: routeText({ page: 'catalogue' }) };
     const shelf = { text: 'Recordings' };
-    function groupCrumb(id: string): { text: string; href: string }[] {
+    /* A chapter's lab, or a lab's group. */
+    function parentCrumb(): { text: string; href: string }[] {
+        const { name = '', group: id = '' } = session.lab ?? {};
+        if (coreOf(name) !== name) return [{ text: session.titleOf(coreOf(name)), href: toRun('lab', coreOf(name)) }];
         const group = groupsOf([{ group: id }]).find(g => g.id === id);
         return group ? [{ text: group.title, href: home.href }] : [];
     }
@@ -48,13 +52,14 @@
         if (session.carried) return [...(handedIn ? [{ text: 'Notebook', href: notebook }] : []), { text: session.lab?.title || session.run?.name || 'Recording' }];
         if (route.page === 'catalogue') return [{ text: 'Catalog' }];
         if (route.page === 'notebook') return [home, { text: 'Notebook' }];
+        if (route.page === 'glossary') return [home, { text: 'Glossary' }];
         if (route.page === 'recordings') return [home, shelf];
         if (route.page === 'marks') return [home, { text: 'Legend' }];
         if (route.page === 'choose') return [home, { text: 'Sandbox' }];
         if (route.page === 'recording') return [home, { ...shelf, href: routeText({ page: 'recordings' }) }, { text: route.name }];
-        if (route.page === 'lab') return [home, ...groupCrumb(session.lab?.group ?? ''), { text: session.lab?.title || route.name }];
+        if (route.page === 'lab') return [home, ...parentCrumb(), { text: session.lab?.title || route.name }];
         if (route.page === 'fork') return [home, { text: `Fork of ${route.name}` }];
-        if (route.page === 'link') return [home, ...groupCrumb(session.lab?.group ?? ''), { text: session.lab?.title || 'Shared run' }];
+        if (route.page === 'link') return [home, ...parentCrumb(), { text: session.lab?.title || 'Shared run' }];
         if (route.page === 'sandbox') return [home, { text: `Sandbox: ${route.name}` }];
         return [home, { text: session.lab?.title || route.name }];
     });
@@ -86,6 +91,7 @@
         {#if session.carried && !known}<!-- It is being read. -->
         {:else if route.page === 'catalogue'}<Catalogue {session} course={route.course ?? ''} />
         {:else if route.page === 'notebook'}<Notebook {session} />
+        {:else if route.page === 'glossary'}{#await import('./pages/Glossary.svelte') then { default: Glossary }}<Glossary {session} />{/await}
         {:else if route.page === 'recordings'}<Recordings {session} />
         {:else if route.page === 'marks'}{#await import('./pages/Marks.svelte') then { default: Marks }}<Marks {session} />{/await}
         {:else if route.page === 'choose'}<Choose {session} />

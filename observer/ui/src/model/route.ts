@@ -1,7 +1,8 @@
 // Where one is on the page, as the address's fragment says: #/lab/heartbeat, #/lab/wal/sim?seed=7, #/sandbox/kv,
 // #/sandbox/heartbeat/sim/50?seed=7&set=phi=5, #/run/calm-otter, #/recording/calm-otter.orr?at=2.5,
 // #/fork/calm-otter.orr?event=127&act=kill+n2, #/link/2Fv06...z (a whole simulated run, as observer/session/shared.h says),
-// #/lab/heartbeat?instrument (not its walk), #/course/interview, #/notebook, #/marks; and what the observer puts there when it opens the page.
+// #/lab/heartbeat?instrument (not its walk), #/lab/raft/chapter/majority?step=2,
+// #/glossary, #/course/interview, #/notebook, #/marks; and what the observer puts there when it opens the page.
 
 export interface Spot {
     at?: number; // the needle, in seconds
@@ -27,10 +28,11 @@ export interface Forking {
 export type Route =
     | { page: 'catalogue'; course?: string }
     | { page: 'notebook' }
+    | { page: 'glossary' }
     | { page: 'recordings' }
     | { page: 'marks' } // how each thing is drawn
     | { page: 'choose' } // what a sandbox is to run
-    | { page: 'lab'; name: string; simulated: boolean; nodes: number; seed?: string; instrument?: boolean }
+    | { page: 'lab'; name: string; simulated: boolean; nodes: number; seed?: string; step?: number; instrument?: boolean } // name: LAB or LAB/CHAPTER
     | ({ page: 'sandbox' } & Sandbox)
     | ({ page: 'fork' } & Forking)
     | ({ page: 'link'; link: string; instrument?: boolean } & Spot)
@@ -64,20 +66,30 @@ function nodesOf(how: string[]): number {
     return Number(how.find(part => /^[1-9]\d{0,3}$/.test(part)) ?? 0);
 }
 
+function labOf(lab: string, how: string[], query: URLSearchParams): Route {
+    const chapter = how[0] === 'chapter' && word.test(how[1] ?? '') ? how[1] : undefined;
+    const rest = chapter ? how.slice(2) : how;
+    const step = Number(query.get('step'));
+    return {
+        page: 'lab', name: chapter ? `${lab}/${chapter}` : lab, simulated: rest.includes('sim'), nodes: nodesOf(rest), ...seedOf(query),
+        ...(Number.isInteger(step) && step > 1 && step < 1000 ? { step } : {}), ...(query.has('instrument') ? { instrument: true } : {}),
+    };
+}
+
 export function parseRoute(fragment: string): Route {
     const [path = '', after = ''] = fragment.replace(/^#/, '').split(/\?(.*)/s);
     const query = new URLSearchParams(after);
     const opened = /(?:^|&)(run|lab|sandbox)=([^&]*)/.exec(path);
-    const parts = opened ? [opened[1] ?? '', opened[2] ?? ''] : path.replace(/^\//, '').split('/');
+    const parts = opened ? [opened[1] ?? '', ...(opened[2] ?? '').replace('/', '/chapter/').split('/')] : path.replace(/^\//, '').split('/');
     const [page = '', what = '', ...how] = parts;
-    if (page === 'notebook' || page === 'recordings' || page === 'marks') return { page };
+    if (page === 'notebook' || page === 'glossary' || page === 'recordings' || page === 'marks') return { page };
     if (page === 'sandbox' && what === '') return { page: 'choose' };
     if (page === 'fork' && (file.test(what) || word.test(what))) return { page, name: what, ...spotOf(query), act: (query.get('act') ?? '').slice(0, 400) };
     if (page === 'recording' && file.test(what)) return { page, name: what, ...spotOf(query) };
     if (page === 'link' && what) return { page, link: what, ...spotOf(query), ...(query.has('instrument') ? { instrument: true } : {}) };
     if (!word.test(what)) return { page: 'catalogue' };
     if (page === 'course') return { page: 'catalogue', course: what };
-    if (page === 'lab') return { page, name: what, simulated: how.includes('sim'), nodes: nodesOf(how), ...seedOf(query), ...(query.has('instrument') ? { instrument: true } : {}) };
+    if (page === 'lab') return labOf(what, how, query);
     if (page === 'sandbox') return sandboxOf(what, how, query);
     if (page === 'run') return { page, name: what, ...spotOf(query) };
     return { page: 'catalogue' };
@@ -86,6 +98,7 @@ export function parseRoute(fragment: string): Route {
 function asked(route: Route): string {
     const pairs: [string, string][] = [];
     if ('seed' in route && route.seed) pairs.push(['seed', route.seed]);
+    if (route.page === 'lab' && (route.step ?? 0) > 1) pairs.push(['step', String(route.step)]);
     if (route.page === 'sandbox') {
         for (const setting of route.settings ?? []) pairs.push(['set', setting]);
         for (const flaw of route.flaws ?? []) pairs.push(['flaw', flaw]);
@@ -101,11 +114,11 @@ function asked(route: Route): string {
 export function routeText(route: Route): string {
     if (route.page === 'catalogue') return route.course ? `#/course/${route.course}` : '#/';
     if (route.page === 'choose') return '#/sandbox';
-    if (route.page === 'notebook' || route.page === 'recordings' || route.page === 'marks') return `#/${route.page}`;
+    if (route.page === 'notebook' || route.page === 'glossary' || route.page === 'recordings' || route.page === 'marks') return `#/${route.page}`;
     if (route.page === 'link') return `#/link/${route.link}${asked(route)}`;
     const sim = 'simulated' in route && route.simulated ? '/sim' : '';
     const count = 'nodes' in route && route.nodes > 0 ? `/${route.nodes}` : '';
-    return `#/${route.page}/${route.name}${sim}${count}${asked(route)}`;
+    return `#/${route.page}/${route.name.replace('/', '/chapter/')}${sim}${count}${asked(route)}`;
 }
 
 /** A lab or a sandbox of real processes, as many as it usually has. */

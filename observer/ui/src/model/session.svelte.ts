@@ -11,6 +11,7 @@ import type { Joined } from '../tab/notebook';
 import { Schemas } from '../wire/schemas';
 import { Wire, type Answer, type Line, type Question, type Socket } from '../wire/socket';
 import type { MessageInitShape } from '@bufbuild/protobuf';
+import { coreOf } from './chapters';
 import { Clock } from './clock';
 import { learnLine } from './faults';
 import { Lives, type Happening } from './happening';
@@ -54,6 +55,7 @@ export class Session {
     simulatesOnly = $state(false); // the observer has no processes
     runs = $state.raw<RunInfo[]>([]);
     labs = $state.raw<Lab[]>([]);
+    chapters = $state.raw<Lab[]>([]); // of all labs
     labsKnown = $state(false);
     progress = $state.raw<LabProgress[]>([]);
     trouble = $state.raw<string[]>([]);
@@ -269,12 +271,20 @@ export class Session {
             const answer = await this.wire.ask({ case: 'labs', value: { $typeName: 'orrery.LabsAsk' } });
             if (answer.case !== 'labs') return;
             this.labs = answer.value.labs;
+            this.chapters = answer.value.chapters;
             this.progress = answer.value.progress;
             this.trouble = answer.value.trouble;
             this.labsKnown = true;
         } catch {
             // the line went; it is asked again when it is back
         }
+    }
+
+    /** A chapter's title follows that of its lab. A lab that is no longer there is called by its name. */
+    titleOf(name: string): string {
+        const core = this.labs.find(lab => lab.name === coreOf(name))?.title;
+        const chapter = this.chapters.find(lab => lab.name === name)?.title;
+        return chapter ? `${core}: ${chapter}` : (name === coreOf(name) && core) || name;
     }
 
     async loadNotebook(): Promise<void> {

@@ -34,7 +34,7 @@
     import { Staged } from '../stages/staged.svelte';
     import { inTab } from '../tab/here';
     import { noteShown, resume } from '../tab/resume';
-    import { canWalk } from '../walk/scenes';
+    import { canWalk, stepSeconds } from '../walk/scenes';
     import Walk from '../walk/Walk.svelte';
     import { Walker } from '../walk/walker.svelte';
 
@@ -79,6 +79,7 @@
         if (route.page === 'fork') history.replaceState(history.state, '', routeText({ page: 'run', name: session.run?.name ?? '' }));
         else if (of && !(await join({ run: of.run })) && of.recording) await join({ recording: of.recording });
         await settle();
+        if (route.page === 'lab' && route.step) session.labDo({ case: 'go', value: Math.min(route.step, session.lab?.beats.length ?? 1) });
     }
 
     /* What is forked is kept on by looking at it, over a line of its own. */
@@ -156,7 +157,7 @@
     }
     function beginStory(): void {
         rewind();
-        const reader = new Reader(session.story, session.lab?.beats.map(b => b.seconds) ?? []);
+        const reader = new Reader(session.story, session.lab ? stepSeconds(session.lab) : []);
         if (session.story.length > 0) {
             looking.told = (at, ms) => reader.next(at, ms);
             looking.setPace(0);

@@ -14,9 +14,6 @@
     const entries = $derived([...session.notebook].sort((a, b) => Number(b.wallNs - a.wallNs)));
     const met = $derived(entries.filter(e => e.met).length);
     const when = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'short' });
-    function titleOf(lab: string): string {
-        return session.labs.find(l => l.name === lab)?.title ?? lab;
-    }
 </script>
 
 <main id="main" class="wrap notebook">
@@ -26,7 +23,7 @@
     {#if inTab && session.notebookFile}<NotebookFile {session} file={session.notebookFile} />{/if}
     {#each entries as e (e.run + e.exercise + e.wallNs)}
         <article class="entry">
-            <p class="head">{#if session.carried}{titleOf(e.lab)}{:else}<a class="lnk" href={toRun('lab', e.lab)}>{titleOf(e.lab)}</a>{/if} <span class="qq">{when.format(new Date(Number(e.wallNs / 1000000n)))}, run <span class="mono">{e.run}</span></span></p>
+            <p class="head">{#if session.carried}{session.titleOf(e.lab)}{:else}<a class="lnk" href={toRun('lab', e.lab)}>{session.titleOf(e.lab)}</a>{/if} <span class="qq">{when.format(new Date(Number(e.wallNs / 1000000n)))}, run <span class="mono">{e.run}</span></span></p>
             <p class="ask">{e.ask}</p>
             <dl class="kv"><dt>prediction</dt><dd>{e.mine}</dd><dt>result</dt><dd class:okt={e.met}>{e.measured}</dd>
                 {#if e.wrong}<dt>explanation</dt><dd>{e.wrong}</dd>{/if}

@@ -2,6 +2,7 @@
     import type { Snippet } from 'svelte';
     import { AnswerState, BeatPhase, type Lab, type LabState } from '../wire/gen/lab_pb';
     import { clock } from '../model/format';
+    import { stepSeconds, stepStarts } from '../walk/scenes';
     import Caption from './Caption.svelte';
     import Checks from './Checks.svelte';
     import CommandWords from './CommandWords.svelte';
@@ -21,8 +22,8 @@
         judged?: Snippet; // of a recording: what the checkers find of it
     } = $props();
 
-    const starts = $derived(lab.beats.map((_, i) => lab.beats.slice(0, i).reduce((sum, b) => sum + b.seconds, 0)));
-    const total = $derived(lab.seconds || lab.beats.reduce((sum, b) => sum + b.seconds, 0));
+    const starts = $derived(stepStarts(lab));
+    const total = $derived(starts.at(-1) ?? 0);
     const beat = $derived(its?.beat ?? 0);
     const paused = $derived(its?.phase === BeatPhase.BEAT_PAUSED || its?.phase === BeatPhase.BEAT_FAILED);
     const ended = $derived(its?.phase === BeatPhase.BEAT_ENDED);
@@ -52,8 +53,8 @@
         </div></div>
     <div class="walk">
         <span class="t">{clock(starts[Math.max(0, beat - 1)] ?? 0)}</span>
-        <div class="ticks" style:grid-template-columns={lab.beats.map(b => `${Math.max(1, b.seconds)}fr`).join(' ')}>
-            {#each lab.beats as one, i (one.title)}<i class:done={its?.beats[i]?.done} class:now={i + 1 === beat && !ended}></i>{/each}
+        <div class="ticks" style:grid-template-columns={stepSeconds(lab).map(seconds => `${Math.max(1, seconds)}fr`).join(' ')}>
+            {#each lab.beats.keys() as i (i)}<i class:done={its?.beats[i]?.done} class:now={i + 1 === beat && !ended}></i>{/each}
         </div>
         <span class="t">{clock(total)}</span>
     </div>
@@ -66,7 +67,7 @@
         <span class="phase" aria-live="polite">{its ? phases[its.phase] : 'starting'}</span>
     </div>
     <ol class="steps">
-        {#each lab.beats as one, i (one.title)}
+        {#each lab.beats as one, i (i)}
             {@const done = its?.beats[i]?.done ?? false}
             {@const now = i + 1 === beat}
             <li class:done={done && !now} class:now class:far={Math.abs(i + 1 - beat) > 1} aria-current={now ? 'step' : undefined}>

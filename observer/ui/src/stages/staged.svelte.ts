@@ -7,6 +7,7 @@ import { Travel, type Glance } from '../model/travel';
 import { curvesOver } from '../timeline/curves';
 import type { CurveDrawn } from '../timeline/draw/brush';
 import type { PictureProps } from '../walk/picture';
+import { partsNamed } from '../walk/scenes';
 import type { Forking } from '../model/route';
 import { stageOf } from './all';
 import { futureOf } from './future';
@@ -41,7 +42,8 @@ export class Staged {
         this.reducer = reducer;
         this.travel = new Travel(reducer, glance => this.fetch(reducer.kinds, glance), () => this.turn++, from);
         this.view = view.default;
-        this.picture = picture?.default;
+        // A lab that was written for an earlier picture gets the explore view's drawing instead of a wrong one.
+        this.picture = partsNamed(session.lab).every(part => picture?.parts.includes(part)) ? picture?.default : undefined;
         this.curves = curves;
         return from;
     }

@@ -8,7 +8,7 @@
         under?: string; // a second line below the name: "term 2"
     } = $props();
     const dead = $derived(isDead(life));
-    const size = $derived(Math.max(13, Math.min(23, r * 0.5)) * (under ? 0.84 : 1));
+    const size = $derived(Math.max(13, Math.min(23, r * (name.length === 1 ? 0.75 : 0.5)) * (under ? 0.84 : 1)));
     const arm = $derived(r * 0.6);
 </script>
 
@@ -18,5 +18,5 @@
     {#if dead}<path class="cross" d={`M${x - arm} ${y - arm}l${2 * arm} ${2 * arm}m0 ${-2 * arm}l${-2 * arm} ${2 * arm}`} />{/if}
     {#if life === 'paused'}<path class="bars" d={`M${x - r * 0.16} ${y + r * 0.42}v${r * 0.36}M${x + r * 0.16} ${y + r * 0.42}v${r * 0.36}`} />{/if}
     <text class="name" {x} y={y + (under || life === 'paused' ? -1 : size * 0.35)} font-size={size} text-anchor="middle">{name}</text>
-    {#if under}<text class="under" {x} y={y + Math.max(13, size)} font-size={Math.max(11, size * 0.72)} text-anchor="middle">{under}</text>{/if}
+    {#if under}<text class="under" {x} y={y + Math.max(13, size)} font-size={Math.max(12, size * 0.72)} text-anchor="middle">{under}</text>{/if}
 </g>

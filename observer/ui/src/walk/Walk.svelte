@@ -1,12 +1,12 @@
 <!-- A walk: words, picture and time, in the places of the instrument's rail, stage and timeline. All of it is a
      function of the walker's needle. -->
 <script lang="ts">
-    import { untrack } from 'svelte';
     import type { Action } from 'svelte/action';
     import { AnswerState } from '../wire/gen/lab_pb';
     import type { Turn } from '../wire/gen/session_pb';
     import type { Session } from '../model/session.svelte';
     import { clock, instant } from '../model/format';
+    import { labelOf, roleOf, withRoles } from '../model/roles';
     import CommandWords from '../shell/CommandWords.svelte';
     import Icon from '../shell/Icon.svelte';
     import { isForOthers } from '../shell/keys.svelte';
@@ -14,7 +14,7 @@
     import Ending from './Ending.svelte';
     import type { Bead, End } from './picture';
     import Question from './Question.svelte';
-    import { beatOf, isQuiet, partsShown } from './scenes';
+    import { beatOf, hasStrip, isQuiet, partsShown, stepStarts } from './scenes';
     import Strip from './Strip.svelte';
     import Told from './Told.svelte';
     import Why from './Why.svelte';
@@ -49,8 +49,8 @@
     const measured = $derived(playing && answer?.state === AnswerState.ANSWER_MEASURED && (all || walker.told >= told.length));
     let term = $state('');
     const gloss = $derived(lab?.terms.find(t => t.name === term));
-    const starts = $derived(lab?.beats.map((_, i) => lab.beats.slice(0, i).reduce((sum, b) => sum + b.seconds, 0)) ?? []);
-    const total = $derived(lab?.seconds || (lab?.beats.reduce((sum, b) => sum + b.seconds, 0) ?? 0));
+    const starts = $derived(lab ? stepStarts(lab) : []);
+    const total = $derived(starts.at(-1) ?? 0);
 
     let width = $state(900);
     let height = $state(600);
@@ -60,17 +60,19 @@
         seen.observe(node);
         return { destroy: () => { seen.disconnect(); sheet = 0; } };
     };
-    /* On a phone the words are above the picture: they keep the most room that they ever took, so that it stays where it is.
-       Questions take more than beats, which need not give that up. */
-    let wordsHigh = $state(0);
-    const mosts = $state({ beat: 0, question: 0 });
-    const kind = $derived(exercise ? 'question' : 'beat');
+    /* The captions have a fixed height on a phone, so that the picture never moves. The newest line scrolls into view. */
+    let say: HTMLElement | undefined = $state();
     $effect(() => {
-        if ((phase === 'again' || phase === 'held') && !asked) mosts[kind] = Math.max(untrack(() => mosts[kind]), wordsHigh);
+        const newest = measured ? ':is(.told li, .answer.mine, .answer.true, .reason)' : `[data-sentence="${walker.told}"]`;
+        const lines = playing && !asked ? [...(say?.querySelectorAll<HTMLElement>(newest) ?? [])] : [];
+        const below = (line: HTMLElement): number => line.getBoundingClientRect().bottom + 6 - (say?.getBoundingClientRect().bottom ?? 0);
+        if (say) say.scrollTop = lines.length > 0 ? say.scrollTop + Math.max(...lines.map(below)) : 0;
     });
+    const summaryNs = $derived(phase === 'end' ? (its?.summaryNs ?? 0) : 0);
+    const at = $derived(summaryNs || walker.at);
     const picture = $derived(staged.picture);
-    const folded = $derived(staged.at(walker.at, walker.isNow));
-    const end = (): End<unknown> | undefined => (over && walker.shot ? { state: staged.at(walker.shot.to, false), at: walker.shot.to } : undefined);
+    const folded = $derived(staged.at(at, walker.isNow));
+    const end = (): End<unknown> | undefined => (summaryNs ? { state: folded, at } : over && walker.shot ? { state: staged.at(walker.shot.to, false), at: walker.shot.to } : undefined);
 
     /* Why it came to that: asked of the last event that was told, and gone with the next scene, as a term's sentence is. */
     let asked = $state(false);
@@ -102,7 +104,10 @@
         const r = shown?.ruler;
         return r && playing && !asked && walker.at >= r.fromNs ? { fromNs: r.fromNs, toNs: r.toNs, fromNode: r.fromNode, toNode: r.toNode, say: r.say } : undefined;
     });
-    const show = $derived(lab && scene ? partsShown(lab, scene, asking, phase === 'end') : new Set<string>());
+    const added = $derived(playing || (over && !lab?.ending?.show.length) ? told.slice(0, walker.told).flatMap(t => t.show) : []);
+    const show = $derived(new Set(lab && scene ? [...partsShown(lab, scene, asking, phase === 'end'), ...added] : []));
+    const timed = $derived(phase !== 'end' && lab !== undefined && scene !== undefined && hasStrip(lab, scene));
+    const sentenceOf = (text: string): string => withRoles(lab, text).replace(/^./, first => (/^n\d/.test(text) && withRoles(lab, text) !== text ? first.toUpperCase() : first));
 
     /* Live, the strip fills; then it is the seconds of the shot. */
     const liveSpan = 4e9;
@@ -126,7 +131,9 @@
     /* What a person would do to a machine; what only makes the scene ready, as how long all links take, is the
        instrument's to show. */
     const faults = /^(orrery )?(kill|pause|resume|restart|stop|power|cut|heal|link(?! all all --delay| \S+ \S+ --delay 0ms)|disk(?! all --slow)|clock|add|remove) /;
-    const done = $derived(phase === 'live' && !before ? deeds.filter(d => d.ns >= began - 0.3e9 && faults.test(`${d.line} `)).slice(-2) : []);
+    /* "kill server A" reads well with a role in it, but a command with several nodes and flags does not. */
+    const isReadable = (line: string): boolean => withRoles(lab, line) === line || /^(orrery )?\w+ n\d+$/.test(line);
+    const done = $derived(phase === 'live' && !before ? deeds.filter(d => d.ns >= began - 0.3e9 && faults.test(`${d.line} `) && isReadable(d.line)).slice(-2) : []);
     const badge = $derived.by((): { icon: 'live' | 'pause' | 'tape'; text: string } => {
         if (asking || before) return { icon: 'pause', text: 'before it happens' };
         if (phase === 'held' || phase === 'end') return { icon: 'pause', text: 'paused' };
@@ -135,7 +142,7 @@
         if (phase === 'live') return { icon: 'live', text: session.run?.simulated && !session.module ? `simulated, seed ${session.run.seed}` : 'live' };
         const pace = walker.shot?.paceAt(walker.ms) ?? 1;
         const slower = Number((1 / pace).toPrecision(1));
-        return { icon: 'tape', text: pace <= 0 || slower > 500 ? 'replay, step by step' : slower > 1 ? `replay, ${slower} times slower` : 'replay' };
+        return { icon: 'tape', text: pace <= 0 ? 'replay, paused at this moment' : slower > 500 ? 'replay, step by step' : slower > 1 ? `replay, ${slower} times slower` : 'replay' };
     });
 
     function touch(name: string): void {
@@ -169,19 +176,19 @@
 <svelte:window onkeydown={key} />
 
 {#if lab && beat && scene}
-<div class="walking" style:--sheet={`${sheet}px`} style:--most={`${mosts[kind]}px`}>
+<div class="walking" class:timed style:--sheet={`${sheet}px`}>
     <section class="words" aria-label="Walkthrough">
         <nav class="prog" aria-label="Steps">
             <span>{clock(phase === 'end' ? total : (starts[scene.beat - 1] ?? total))}</span>
             <ol>{#each lab.beats as one, i (i)}<li><button type="button" class:done={i + 1 < scene.beat || phase === 'end'} class:now={i + 1 === scene.beat && phase !== 'end'} aria-label={`${i + 1}. ${one.title}`} title={walker.isSkipped(i + 1) ? `${one.title}: skipped. Start over to see this step.` : one.title} disabled={walker.isSkipped(i + 1)} aria-current={i + 1 === scene.beat ? 'step' : undefined} onclick={() => walker.goToBeat(i + 1)}></button></li>{/each}</ol>
             <span>{clock(total)}</span>
         </nav>
-        <div class="say" data-phase={phase} data-scene={scene.key} data-ms={Math.round(walker.sceneMs)} bind:offsetHeight={wordsHigh}>
+        <div class="say" data-phase={phase} data-scene={scene.key} data-ms={Math.round(walker.sceneMs)} bind:this={say}>
             {#if phase === 'end'}
-                <Ending {lab} labs={session.labs} live={!session.recorded && !session.ended} {ontry} onplay={() => walker.goToBeat(lab.beats.length + 1)} {onopen} {onguide} />
+                <Ending {lab} {session} {term} onterm={touch} {ontry} onplay={() => walker.goToBeat(lab.beats.length + 1)} {onopen} {onguide} />
             {:else}
                 <p class="k">{scene.beat > lab.beats.length ? 'Extra step' : `${scene.beat} of ${lab.beats.length}`}</p>
-                {#if asked}<Why title={whyWords} {turns} at={walker.at} ongo={t => walker.look(t.atNs)} />
+                {#if asked}<Why title={whyWords} {turns} at={walker.at} inWords={sentenceOf} ongo={t => walker.look(t.atNs)} />
                 {:else if phase === 'lost'}
                     <h1>{beat.title}</h1>
                     <p class="watch">{(exercise && answer?.text.map(p => p.text).join('')) || its?.failed || 'This did not happen in time. Try again, or continue.'}</p>
@@ -196,7 +203,7 @@
                 {#if playing && about && !asked}<p class="more" class:yet={phase !== 'held'}><button class="b" type="button" onclick={() => void why()}>{whyWords} <kbd>W</kbd></button></p>{/if}
                 {#if yours}<Yours {yours} {broker} />
                 {:else if phase === 'live'}
-                    {#each done as deed, i (i)}<p class="do"><Icon name="to" /><CommandWords line={deed.line} /></p>{/each}
+                    {#each done as deed, i (i)}<p class="do"><Icon name="to" /><CommandWords line={withRoles(lab, deed.line)} /></p>{/each}
                     {#if beat.watch && !exercise}<p class="watch">{beat.watch}</p>{:else if isQuiet(lab, scene.beat) && !exercise}<p class="watch">Preparing the cluster…</p>{/if}
                 {/if}
                 {#if gloss}<p class="gloss sheet" role="note" use:covers><b>{gloss.name.charAt(0).toUpperCase() + gloss.name.slice(1)}</b>: {gloss.say}</p>{/if}
@@ -211,11 +218,12 @@
             {:else if asking || yours}<button class="b main" type="button" disabled>Your turn</button>
             {:else if phase === 'held' || walker.stopped}<button class="b main pri" type="button" onclick={goOn}><Icon name="resume" fill /> Continue <kbd>Space</kbd>{#if walker.waiting && phase === 'held'}<u style:width={`${100 * walker.waited}%`}></u>{/if}</button>
             {:else}<button class="b main" type="button" onclick={goOn}><Icon name="pause" /> Pause <kbd>Space</kbd></button>{/if}
+            <button class="b only-phone" type="button" aria-label={whyWords} disabled={phase !== 'held' || !about || asked} onclick={() => void why()}>Why?</button>
             <button class="b" type="button" aria-label="Replay this step" disabled={!scene.shown || asking} onclick={() => walker.again()}><Icon name="again" /></button>
         </div>
     </section>
     <main class="pic" id="main" aria-label="Picture">
-        <p class="badge" class:live={walker.isNow} role="status"><Icon name={badge.icon} />{badge.text} <span class="mono" aria-hidden="true">{instant(walker.at)} s</span></p>
+        <p class="badge" class:live={walker.isNow} role="status"><Icon name={badge.icon} />{badge.text} <span class="mono" aria-hidden="true">{instant(at)} s</span></p>
         <div class="open">
             {#if onguide}<button class="b" type="button" onclick={onguide}><Icon name="book" /> Guide</button>{/if}
             <button class="b" type="button" onclick={onopen}>Explore <kbd>I</kbd></button>
@@ -223,17 +231,17 @@
         <div class="drawn" aria-busy={walker.late || staged.fetching > 0} bind:clientWidth={null, w => { width = w || width; }} bind:clientHeight={null, h => { height = h || height; }}>
         {#if folded !== undefined && picture}
             {@const View = picture}
-            <View state={folded} {end} at={walker.at} {width} {height} {show} {beads} {ruler} read={over ? (walker.shot?.readBy(walker.ms) ?? 0) : 0} {asking} live={phase === 'live'} {term} nameOf={n => session.nameOf(n)} onbead={n => walker.goToSentence(n)} />
+            <View state={folded} {end} {at} {width} {height} {show} {beads} {ruler} read={over ? (walker.shot?.readBy(walker.ms) ?? 0) : 0} {asking} live={phase === 'live'} {term} nameOf={n => labelOf(lab, n) || session.nameOf(n)} roleOf={n => roleOf(lab, n) || session.nameOf(n)} onbead={n => walker.goToSentence(n)} />
         {:else if folded !== undefined && staged.view}
             {@const View = staged.view}
-            <div class="stage plainly"><View state={folded} at={walker.at} live={phase === 'live'} target={1} nameOf={n => session.nameOf(n)} onjump={() => undefined} onpick={() => undefined} /></div>
+            <div class="stage plainly"><View state={folded} {at} live={phase === 'live'} target={1} nameOf={n => session.nameOf(n)} onjump={() => undefined} onpick={() => undefined} /></div>
         {/if}
         </div>
     </main>
-    <section class="when" aria-label="Time">
-        <Strip from={span.from} to={span.to} at={walker.at} told={asked ? chain : playing || (over && !lab.ending?.show.length) ? told : []} count={asked ? chain.length : walker.told} hidden={asking} all={all || asked}
+    {#if timed}<section class="when" aria-label="Time">
+        <Strip from={span.from} to={span.to} at={walker.at} told={asked ? chain : playing ? told : []} count={asked ? chain.length : walker.told} hidden={asking} all={all || asked}
             ongo={asked ? ns => walker.look(ns) : playing ? ns => walker.goTo(ns) : undefined} onbead={n => (asked ? walker.look(chain[n - 1]?.atNs ?? walker.at) : walker.goToSentence(n))} />
-    </section>
+    </section>{/if}
 </div>
 {:else}
     <main class="alone" id="main"><p class="qq" role="status">Starting the nodes…</p></main>

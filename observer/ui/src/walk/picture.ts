@@ -30,7 +30,7 @@ export interface PictureProps<S> {
     state: S; // at the needle
     end?: () => End<S> | undefined; // of what is played again; undefined: it is live
     at: number; // the needle, ns of cluster time
-    width: number; // px: nothing is scaled, so no text falls below 11 px
+    width: number; // px: nothing is scaled, so no text falls below 12 px
     height: number;
     show: ReadonlySet<string>; // the parts that this beat has introduced
     beads: readonly Bead[];
@@ -39,6 +39,7 @@ export interface PictureProps<S> {
     asking: boolean; // a question is open: nothing that answers it is drawn
     live?: boolean; // it is being done, and will be played again
     term: string; // the word that is touched: what it names is brass; empty: none
-    nameOf: (node: number) => string;
+    nameOf: (node: number) => string; // short enough for a disc: "A", or "n2" if the node has no role
+    roleOf: (node: number) => string; // as in captions: "server A", or "n2"
     onbead: (n: number) => void;
 }

@@ -1,5 +1,6 @@
 // What a walk consists of, as far as it has come: each beat, and each question with its experiment. Pure.
 import { AnswerState, type Beat, type Lab, type LabState, type Shown } from '../wire/gen/lab_pb';
+import { countWords, readWords } from './shot';
 
 export interface Scene {
     key: string;
@@ -44,6 +45,36 @@ export function scenesOf(lab: Lab, its: LabState, recorded: boolean): Scene[] {
 /** Whether what was recorded can be walked: earlier versions kept no shots. */
 export function canWalk(its: LabState | undefined): boolean {
     return its?.beats.some(b => b.shown) ?? false;
+}
+
+/** Every part of the picture that a lab shows or hides. */
+export function partsNamed(lab: Lab | undefined): string[] {
+    const scenes = [...(lab?.beats ?? []), ...(lab?.exercises ?? [])];
+    const hidden = lab?.exercises.flatMap(x => x.hide) ?? [];
+    return [...scenes.flatMap(s => [...s.show, ...s.tell.flatMap(t => t.show)]), ...hidden, ...(lab?.ending?.show ?? [])];
+}
+
+/** How long each step takes with its questions. Unless the lab says, the steps share its length by their words. */
+export function stepSeconds(lab: Lab): number[] {
+    if (lab.beats.some(b => b.seconds > 0)) return lab.beats.map(b => b.seconds);
+    const words = lab.beats.map((beat, i) => {
+        const questions = lab.exercises.filter(x => x.afterBeat === i + 1);
+        const sentences = [beat, ...questions].flatMap(s => s.tell.map(t => t.say));
+        return countWords([beat.say, ...questions.map(x => x.because), ...sentences].join(' '));
+    });
+    const all = words.reduce((sum, n) => sum + n, 0);
+    return words.map(n => (lab.seconds ? (n * lab.seconds) / Math.max(1, all) : n / readWords));
+}
+
+/** When each step begins, in seconds, followed by the length of the whole. */
+export function stepStarts(lab: Lab): number[] {
+    let sum = 0;
+    const starts = [0, ...stepSeconds(lab).map(seconds => Math.round((sum += seconds)))];
+    return [...starts.slice(0, -1), lab.seconds || Math.round(sum)];
+}
+
+export function hasStrip(lab: Lab, scene: Scene): boolean {
+    return (lab.exercises[scene.exercise]?.strip || beatOf(lab, scene.beat)?.strip || lab.strip) !== 'hide';
 }
 
 /** The parts of the picture that a scene draws: as the last beat that named some. `ended`: the ending stands beside it. */

@@ -5,8 +5,10 @@ import type { Part, Shown, Told } from '../wire/gen/lab_pb';
 const leadMs = 900; // before the first event, so that the eye is there
 const tailMs = 600; // behind the last, so that what it did is seen
 const leastMs = 1500; // between two events that sentences name, however near in time they were,
-const readWords = 3; // and as long as it takes to read the first: so many words a second
-const heldLeastMs = 4500;
+export const readWords = 3; // and as long as it takes to read the first: so many words a second
+const heldLeastMs = 3000;
+const lookMs = 1000; // to look at the picture after the last sentence has been read
+const resumeMs = 700; // a paused replay moves again this long before its sentence has been read
 const stretchMostMs = 7000; // in which only time passes
 const stillLeastMs = 2000;
 
@@ -15,18 +17,15 @@ interface Stop {
     ns: number; // the cluster's
 }
 
-const countWords = (text: string): number => text.split(/\s+/).filter(w => w !== '').length;
+export const countWords = (text: string): number => text.split(/\s+/).filter(w => w !== '').length;
 const wordsOf = (parts: readonly Part[]): number => countWords(parts.map(p => p.text).join(''));
 
 export const readingMs = (text: string): number => (countWords(text) / readWords) * 1000;
 
-export function wordsIn(told: readonly Told[]): number {
-    return told.reduce((sum, t) => sum + wordsOf(t.parts), 0);
-}
-
 export class Shot {
     private readonly stops: Stop[] = [];
     private words = 0; // of the sentence before
+    private paused = false; // the replay stands still while that sentence is read
     readonly lights: number[] = []; // when each sentence is told, by the reader's time
     readonly lengthMs: number;
     readonly holdMs: number; // that the end is held, for who has not read all of it
@@ -39,11 +38,13 @@ export class Shot {
         else this.stops.push({ ms: 0, ns: Math.max(0, first - leadMs * pace) }, { ms: leadMs, ns: first });
         for (const one of told) this.light(one, pace);
         const last = this.last;
-        if (!shown.still && shown.toNs > last.ns) this.stops.push({ ms: last.ms + (shown.toNs - last.ns) / pace, ns: shown.toNs });
+        const stands = shown.still || (told.at(-1)?.pause ?? false);
+        if (!stands && shown.toNs > last.ns) this.stops.push({ ms: last.ms + (shown.toNs - last.ns) / pace, ns: shown.toNs });
         const end = this.last;
-        this.stops.push(shown.still ? { ms: end.ms + stillLeastMs, ns: end.ns } : { ms: end.ms + tailMs, ns: end.ns + tailMs * pace });
+        this.stops.push(stands ? { ms: end.ms + stillLeastMs, ns: end.ns } : { ms: end.ms + tailMs, ns: end.ns + tailMs * pace });
         this.lengthMs = this.last.ms;
-        this.holdMs = Math.max(shown.standMs || heldLeastMs, (wordsIn(told) / readWords) * 1000 - this.lengthMs);
+        const unread = (this.words / readWords) * 1000 - (this.lengthMs - (this.lights.at(-1) ?? 0));
+        this.holdMs = Math.max(shown.standMs || heldLeastMs, unread + lookMs);
     }
 
     private get last(): Stop {
@@ -52,6 +53,8 @@ export class Shot {
 
     /* A sentence without an event of its own comes when the one before it was read; no time passes meanwhile. */
     private light(told: Told, pace: number): void {
+        if (this.paused) this.stops.push({ ms: this.last.ms + Math.max(leastMs, (this.words / readWords) * 1000 - resumeMs), ns: this.last.ns });
+        this.paused = told.pause;
         const before = this.last;
         const previous = this.lights[this.lights.length - 1];
         const own = told.event > 0n && !this.shown.still;

@@ -14,13 +14,13 @@ export type Phase =
     | 'lost' // it did not come
     | 'end';
 
-const liveLeastMs = 1800; // that one sees it happen, before it is played again
+const liveLeastMs = 1200; // that one sees it happen, before it is played again
 const afterMs = 500; // and what came of it
 const quickPace = 0.1; // what is played again more slowly than that was over before an eye had found it,
 const stillMostMs = 4000; // or there is more to it than the shot will show
 const settledMs = 600; // of an open question: until all that was made ready for it is told
 const watchMs = 2000; // what a beat says while it makes its question ready, before that is asked
-const titleMs = 2500; // of a recording: the title, before the shot
+const titleMs = 1200; // of a recording: the title, before the shot
 const lateMostMs = 3000; // that a picture is waited for
 const frameMostMs = 100; // what was not drawn for longer, or in a tab behind others, was not seen
 

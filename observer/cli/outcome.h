@@ -1,0 +1,20 @@
+/* The closing lines of a headless lab, whose core and chapters are separate runs. */
+#ifndef ORRERY_CLI_OUTCOME_H
+#define ORRERY_CLI_OUTCOME_H
+
+#include "lab/engine.h"
+#include "lab/labs.h"
+
+struct part_result {
+    char name[2 * LAB_NAME_MAX]; /* LAB or LAB/CHAPTER. Empty if the part was not played. */
+    enum lab_outcome outcome;
+    double seconds;
+    uint64_t events;
+    char sentence[700];
+    char recording[4096];
+};
+
+/* Prints the result and returns the exit code. Only the last part can have failed. */
+int outcome_report(const struct part_result *parts, size_t n, bool json);
+
+#endif

@@ -1,0 +1,25 @@
+// What a walkthrough calls its nodes. A node without a role keeps its id.
+import type { Lab, Role } from '../wire/gen/lab_pb';
+
+function findRole(lab: Lab | undefined, node: number): Role | undefined {
+    let index = node - 1;
+    for (const group of lab?.groups ?? []) {
+        const count = group.count || 1;
+        if (index < count) return group.roles[index];
+        index -= count;
+    }
+    return undefined;
+}
+
+/** The name that captions use, such as "server A". It is empty if the node has no role. */
+export const roleOf = (lab: Lab | undefined, node: number): string => findRole(lab, node)?.name ?? '';
+
+/** The short form that fits in a picture's disc, such as "A". It is empty if the node has no role. */
+export function labelOf(lab: Lab | undefined, node: number): string {
+    const role = findRole(lab, node);
+    return role?.label || (role?.name.split(' ').at(-1) ?? '');
+}
+
+/** Replaces each id such as "n2" with the node's role. */
+export const withRoles = (lab: Lab | undefined, text: string): string =>
+    text.replace(/\bn(\d+)\b/g, (id, node: string) => roleOf(lab, Number(node)) || id);

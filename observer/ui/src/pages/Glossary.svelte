@@ -1,0 +1,82 @@
+<!-- Every term that a lab teaches, with a link to the step that shows it. -->
+<script lang="ts">
+    import { onMount } from 'svelte';
+    import { many } from '../model/format';
+    import { routeText } from '../model/route';
+    import type { Session } from '../model/session.svelte';
+    import Icon from '../shell/Icon.svelte';
+    import { glossaryOf, type Entry } from './terms';
+
+    let { session }: { session: Session } = $props();
+    onMount(() => session.leave());
+
+    let query = $state('');
+    const all = $derived(glossaryOf([...session.labs, ...session.chapters]));
+    const shown = $derived.by(() => {
+        const wanted = query.trim().toLowerCase();
+        const has = (text: string): boolean => text.toLowerCase().includes(wanted);
+        const named = all.filter(({ name }) => has(name));
+        return [...named, ...all.filter(({ name, entries }) => !has(name) && entries.some((e) => has(e.term.say)))];
+    });
+    const hrefOf = ({ lab, step }: Entry): string =>
+        routeText({ page: 'lab', name: lab.name, simulated: true, nodes: 0, step });
+</script>
+
+<main id="main" class="wrap notebook">
+    <h1>Glossary</h1>
+    <p class="say">The labs teach {many(all.length, 'term')}. Each link opens the step that shows the term.</p>
+    <label class="find">
+        <Icon name="search" />
+        <input bind:value={query} type="search" placeholder="Search the terms" aria-label="Search the terms" />
+    </label>
+    <dl>
+        {#each shown as { name, entries } (name)}
+            <div>
+                <dt>{name}</dt>
+                {#each entries as entry (entry.lab.name)}
+                    <dd>
+                        {entry.term.say}
+                        <a class="lnk" href={hrefOf(entry)}>{session.titleOf(entry.lab.name)}, step {entry.step}</a>
+                    </dd>
+                {/each}
+            </div>
+        {/each}
+    </dl>
+    {#if shown.length === 0 && all.length > 0}<p class="none qq">No terms match your search.</p>{/if}
+</main>
+
+<style>
+    dl {
+        margin-top: 18px;
+    }
+    dl div {
+        display: grid;
+        grid-template-columns: 220px 1fr;
+        gap: 8px 20px;
+        padding: 12px 0;
+        border-top: 1px solid var(--line);
+    }
+    dt {
+        font: 400 20px/1.2 var(--serif);
+        overflow-wrap: anywhere;
+    }
+    dd {
+        grid-column: 2;
+        font-size: 15px;
+        line-height: 1.45;
+    }
+    dd a {
+        display: block;
+        width: fit-content;
+        padding: 3px 0;
+        font-size: 13px;
+    }
+    @media (max-width: 700px) {
+        dl div {
+            grid-template-columns: 1fr;
+        }
+        dd {
+            grid-column: 1;
+        }
+    }
+</style>

@@ -1,0 +1,41 @@
+// The glossary's entries: the terms of all labs and chapters, each with the step that introduces it.
+import type { Lab, Term } from '../wire/gen/lab_pb';
+
+export interface Entry {
+    term: Term;
+    lab: Lab;
+    step: number; // from 1
+}
+
+/** The texts of a step and of the questions that follow it. */
+function textsOf(lab: Lab, step: number): string[] {
+    const beat = lab.beats[step - 1];
+    const questions = lab.exercises.filter((exercise) => exercise.afterBeat === step);
+    return [
+        beat?.say ?? '',
+        ...(beat?.tell ?? []).map((sentence) => sentence.say),
+        ...questions.flatMap((q) => [q.situation, q.ask, q.found, q.because, ...q.choices, ...q.wrong]),
+        ...questions.flatMap((q) => q.tell.map((sentence) => sentence.say)),
+    ];
+}
+
+function stepOf(lab: Lab, term: Term): number {
+    const marked = [term.name, ...term.words].map((word) => `[${word.toLowerCase()}]`);
+    const introduces = (text: string): boolean => marked.some((word) => text.toLowerCase().includes(word));
+    const index = lab.beats.findIndex((_, i) => textsOf(lab, i + 1).some(introduces));
+    return Math.max(0, index) + 1;
+}
+
+/** The entries by term, in alphabetical order. A term that several labs define has several entries. */
+export function glossaryOf(labs: readonly Lab[]): { name: string; entries: Entry[] }[] {
+    const byName = new Map<string, { name: string; entries: Entry[] }>();
+    for (const lab of labs) {
+        for (const term of lab.terms.filter((one) => !one.inherited)) {
+            const key = term.name.toLowerCase();
+            const found = byName.get(key) ?? { name: term.name, entries: [] };
+            found.entries.push({ term, lab, step: stepOf(lab, term) });
+            byName.set(key, found);
+        }
+    }
+    return [...byName.values()].sort((a, b) => a.name.localeCompare(b.name, 'en', { sensitivity: 'base' }));
+}
