@@ -66,7 +66,9 @@ static void open_browser(const char *url)
 static void say_where(const struct observer *o, const struct page_wish *wish, const char *run)
 {
     char url[400];
-    snprintf(url, sizeof url, "%s%s%s", web_url(o->web), *run ? "&run=" : "", run);
+    bool walk = wish->open && *wish->open->lab; /* Spectators get the explore view. */
+    snprintf(url, sizeof url, "%s%s%s%s", web_url(o->web), walk ? "&walk" : "", *run ? "&run=" : "",
+             run);
     char watch[400] = "";
     if (wish->watch)
         snprintf(watch, sizeof watch, "%s%s%s", web_looking_url(o->web), *run ? "&run=" : "", run);

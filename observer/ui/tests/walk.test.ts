@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { AnswerState, BeatPhase, ExerciseSchema, ExerciseStateSchema, EndingSchema, LabSchema, LabStateSchema, ShownSchema, ToldSchema, type Exercise } from '../src/wire/gen/lab_pb';
 import { questionOf, whyNot, whyWrong } from '../src/model/answer';
 import { canWalk, isQuiet, partsShown, scenesOf } from '../src/walk/scenes';
-import { Shot, wordsIn } from '../src/walk/shot';
+import { Shot } from '../src/walk/shot';
 import { Walker } from '../src/walk/walker.svelte';
 import type { Session } from '../src/model/session.svelte';
 
@@ -55,10 +55,21 @@ describe('a shot', () => {
         expect(still.readBy(still.lengthMs)).toBe(4);
     });
     it('is held long enough to be read: three words a second, and some seconds at least', () => {
-        expect(kill.holdMs).toBe(4500);
+        expect(kill.holdMs).toBe(3000);
         const wordy = shownAt({ fromNs: 0, toNs: 0, pace: 1, told: [told(0, Array(60).fill('word').join(' '))] });
-        expect(wordsIn(wordy.shown.told)).toBe(60);
-        expect(wordy.holdMs + wordy.lengthMs).toBeCloseTo(20_000);
+        expect(wordy.holdMs + wordy.lengthMs).toBeCloseTo(900 + 20_000 + 1000);
+    });
+    it('stands at the event of a sentence that pauses, and ends at the last one', () => {
+        const nineWords = Array(9).fill('word').join(' ');
+        const sentences = [{ ...told(100 * ms, nineWords), pause: true }, { ...told(200 * ms, nineWords), pause: true }];
+        const paused = shownAt({ fromNs: 100 * ms, toNs: 900 * ms, pace: 0.1, told: sentences });
+        const [first = 0, second = 0] = paused.lights;
+        expect([0, 1000, 2000].map(later => paused.nsAt(first + later))).toEqual([100 * ms, 100 * ms, 100 * ms]);
+        expect([paused.nsAt(second), paused.to]).toEqual([200 * ms, 200 * ms]);
+    });
+    it('does not run into the next scene', () => {
+        expect(kill.to).toBeGreaterThan(kill.shown.toNs + 2 * ms);
+        expect(new Shot(kill.shown, kill.shown.toNs + ms).to).toBeLessThan(kill.shown.toNs + ms);
     });
 });
 
@@ -103,7 +114,7 @@ describe('the scenes of a walk', () => {
         const of = (x: Exercise | undefined, choice: number, number: number): string => (x ? whyWrong(x, state, { choice, number }) : 'no exercise');
         expect([of(chosen, 0, 0), of(chosen, 1, 0), of(low, -1, 4), of(low, -1, 6), of(low, -1, 16)]).toEqual(['not so', '', 'not so', '', '']);
         expect(chosen && whyWrong(chosen, create(ExerciseStateSchema, { measured: 1 }), { choice: 0, number: 0 })).toBe(''); // the lab does not say
-        expect(chosen && [whyNot(chosen, state, { choice: 1, number: 0 }), whyNot(chosen, state, { choice: 0, number: 0 })]).toEqual(['Why not “a”? not so', 'Why not A? not so']);
+        expect(chosen && [whyNot(chosen, state, { choice: 1, number: 0 }), whyNot(chosen, state, { choice: 0, number: 0 })]).toEqual(['', 'Why not A? not so']);
     });
     it('cannot be walked in a recording that has no shots', () => {
         expect(canWalk(create(LabStateSchema, { beats: [{ done: true }] }))).toBe(false);

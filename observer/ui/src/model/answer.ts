@@ -22,12 +22,10 @@ export function whyWrong(exercise: Exercise, state: ExerciseState, said: Predict
 
 export const letters = 'ABCDEFGH';
 
-/** The same, to stand below all choices, where it must say which one it means. Who gave the right answer learns it of another. */
+/** The same, to stand below all choices, where it must say which one it means. */
 export function whyNot(exercise: Exercise, state: ExerciseState, said: Prediction): string {
-    const own = whyWrong(exercise, state, said);
-    if (own) return exercise.number ? own : `Why not ${letters.charAt(said.choice)}? ${own}`;
-    const other = exercise.number || !isMet(exercise, state, said) ? -1 : state.wrong.findIndex((why, i) => i !== said.choice && why !== '');
-    return other < 0 ? '' : `Why not “${state.choices[other] || exercise.choices[other] || ''}”? ${state.wrong[other]}`;
+    const why = whyWrong(exercise, state, said);
+    return why && !exercise.number ? `Why not ${letters.charAt(said.choice)}? ${why}` : why;
 }
 
 /* Of measures whose name is not what is counted. */

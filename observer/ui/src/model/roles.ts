@@ -20,6 +20,13 @@ export function labelOf(lab: Lab | undefined, node: number): string {
     return role?.label || (role?.name.split(' ').at(-1) ?? '');
 }
 
+/** Every node that has a role. */
+export function rolesOf(lab: Lab): { node: number; role: string }[] {
+    const nodes = lab.groups.reduce((sum, group) => sum + (group.count || 1), 0);
+    const all = Array.from({ length: nodes }, (_, i) => ({ node: i + 1, role: roleOf(lab, i + 1) }));
+    return all.filter(({ role }) => role !== '');
+}
+
 /** Replaces each id such as "n2" with the node's role. */
 export const withRoles = (lab: Lab | undefined, text: string): string =>
     text.replace(/\bn(\d+)\b/g, (id, node: string) => roleOf(lab, Number(node)) || id);

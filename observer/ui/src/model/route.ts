@@ -36,7 +36,7 @@ export type Route =
     | ({ page: 'sandbox' } & Sandbox)
     | ({ page: 'fork' } & Forking)
     | ({ page: 'link'; link: string; instrument?: boolean } & Spot)
-    | ({ page: 'run' | 'recording'; name: string } & Spot);
+    | ({ page: 'run' | 'recording'; name: string; walk?: boolean } & Spot);
 
 const word = /^[a-z0-9][a-z0-9-]{0,63}$/;
 const file = /^[A-Za-z0-9_][\w.-]{0,94}\.orr$/;
@@ -80,7 +80,7 @@ export function parseRoute(fragment: string): Route {
     const [path = '', after = ''] = fragment.replace(/^#/, '').split(/\?(.*)/s);
     const query = new URLSearchParams(after);
     const opened = /(?:^|&)(run|lab|sandbox)=([^&]*)/.exec(path);
-    const parts = opened ? [opened[1] ?? '', ...(opened[2] ?? '').replace('/', '/chapter/').split('/')] : path.replace(/^\//, '').split('/');
+    const parts = opened ? [opened[1] ?? '', opened[2] ?? ''] : path.replace(/^\//, '').split('/');
     const [page = '', what = '', ...how] = parts;
     if (page === 'notebook' || page === 'glossary' || page === 'recordings' || page === 'marks') return { page };
     if (page === 'sandbox' && what === '') return { page: 'choose' };
@@ -91,7 +91,7 @@ export function parseRoute(fragment: string): Route {
     if (page === 'course') return { page: 'catalogue', course: what };
     if (page === 'lab') return labOf(what, how, query);
     if (page === 'sandbox') return sandboxOf(what, how, query);
-    if (page === 'run') return { page, name: what, ...spotOf(query) };
+    if (page === 'run') return { page, name: what, ...spotOf(query), ...(path.split('&').includes('walk') ? { walk: true } : {}) };
     return { page: 'catalogue' };
 }
 

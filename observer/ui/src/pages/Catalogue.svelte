@@ -3,6 +3,7 @@
     import type { Session } from '../model/session.svelte';
     import type { Lab, LabProgress } from '../wire/gen/lab_pb';
     import { routeText, toRun } from '../model/route';
+    import { chaptersOf } from '../model/chapters';
     import { list, many } from '../model/format';
     import { buildsOn, courseOf, courses, inOrder, lessons, nextOf } from './courses';
     import { groupsOf } from './groups';
@@ -22,14 +23,17 @@
         session.leave();
     });
 
+    function termsOf(lab: Lab): string {
+        return [lab, ...chaptersOf(lab.name, session.chapters)].flatMap(part => part.terms.map(term => term.name)).join(' ');
+    }
     function matches(it: Lab): boolean {
-        const text = `${it.name} ${it.title} ${it.card} ${it.promise}`.toLowerCase();
+        const text = `${it.name} ${it.title} ${it.card} ${it.promise} ${termsOf(it)}`.toLowerCase();
         return (only === '' || it.group === only) && query.toLowerCase().split(/\s+/).every(word => text.includes(word));
     }
     const groups = $derived(groupsOf(session.labs));
     const shown = $derived(groups.map(g => ({ ...g, labs: session.labs.filter(l => l.group === g.id && matches(l)) })).filter(g => g.labs.length > 0));
     const present = $derived(groups.filter(g => session.labs.some(l => l.group === g.id)));
-    const featured = $derived(nextOf(session.labs, l => (progressOf(l)?.beat ?? 0) >= l.beats.length));
+    const featured = $derived(nextOf(session.labs, isFinished));
     const searches = $derived(query !== '' || only !== '');
     const taken = $derived(searches ? undefined : courseOf(course));
     const offered = $derived(searches ? [] : courses.filter(c => inOrder(c, session.labs).length > 1));
@@ -37,6 +41,9 @@
     const answered = $derived(session.progress.reduce((sum, p) => sum + p.exercises, 0));
     function progressOf(lab: Lab): LabProgress | undefined {
         return session.progress.find(p => p.lab === lab.name && p.beat > 0);
+    }
+    function isFinished(lab: Lab): boolean {
+        return (progressOf(lab)?.exercises ?? 0) >= Math.max(1, lab.exercises.length);
     }
     function hrefOf(lab: Lab): string {
         return toRun('lab', lab.name);
@@ -68,10 +75,10 @@
     {@const before = place > 0 ? buildsOn(lab, session.labs) : []}
     <a class="card" href={hrefOf(lab)}>
         <GlyphView name={lab.stage || lab.name} />
-        <h3>{place > 0 ? `${place}. ` : ''}{lab.title}</h3><p>{place > 0 ? lab.question : lab.card}{#if before.length > 0}<small>Builds on {list(before.map(l => l.title))}</small>{/if}</p>
+        <h3>{place > 0 ? `${place}. ` : ''}{lab.title}</h3><p>{lab.card || lab.promise}{#if before.length > 0}<small>Builds on {list(before.map(l => l.title))}</small>{/if}</p>
         <div class="ft">
-            {#if p}<span class="pg">{p.proven > 0 ? `${p.proven} passed` : `step ${p.beat} of ${lab.beats.length}`}</span>{:else}<span class="pg new">not started</span>{/if}
-            <span>~{lab.seconds} s</span>
+            {#if p}<span class="pg">{p.proven} of {lab.exercises.length} correct</span>{:else}<span class="pg new">not started</span>{/if}
+            <span>~{lab.seconds} s{lab.chapters.length > 0 ? ` + ${many(lab.chapters.length, 'chapter')}` : ''}</span>
         </div>
     </a>
 {/snippet}
@@ -80,22 +87,24 @@
     <div class="wrap">
         <div class="hero">
             <div>
-                <h1>See how it works before you memorize the term.</h1>
-                <p class="say">{what}. Walk through an idea in two or three minutes, then kill nodes and partition the network until you can predict what happens.</p>
+                <h1>Understand a system by breaking it.</h1>
+                <p class="say">{what}. Each lab explains one idea in about 100 seconds. Then the cluster is yours to break.</p>
                 <div class="doors">
+                    <a href={toRun('sandbox', 'heartbeat')}><Icon name="kill" /><span class="tx"><b>Kill a node</b><span class="sub">Start a cluster and watch it detect the crash</span></span><Icon name="to" /></a>
                     <a href={routeText({ page: 'choose' })}><Icon name="nodes" /><span class="tx"><b>Sandbox</b><span class="sub">Experiment freely with any protocol</span></span><Icon name="to" /></a>
                     <a href={routeText({ page: 'recordings' })}><Icon name="tape" /><span class="tx"><b>Recordings</b><span class="sub">Replay and check earlier runs</span></span><Icon name="to" /></a>
+                    <a href={routeText({ page: 'glossary' })}><Icon name="search" /><span class="tx"><b>Glossary</b><span class="sub">Look up a term and see it in action</span></span><Icon name="to" /></a>
                     <a href={routeText({ page: 'notebook' })}><Icon name="book" /><span class="tx"><b>Notebook</b><span class="sub">Compare your predictions with the results</span></span><Icon name="to" /></a>
                 </div>
             </div>
             {#if featured}
-                {@const p = progressOf(featured)}
+                {@const step = isFinished(featured) ? 0 : Math.min((progressOf(featured)?.beat ?? 0) + 1, featured.beats.length)}
                 <section class="feat" aria-label={featured.title}>
                     <div class="fh"><b>{featured.title}</b><span class="say2">{featured.question}</span></div>
                     <div class="pic"><GlyphView name={featured.name} /></div>
                     <p class="promise">{featured.promise}</p>
                     <div class="ff">
-                        <a class="b pri" href={hrefOf(featured)}><Icon name="resume" fill /> {!p ? 'Start the walkthrough' : p.beat < featured.beats.length ? `Continue at step ${p.beat}` : 'Repeat the walkthrough'}</a>
+                        <a class="b pri" href={routeText({ page: 'lab', name: featured.name, simulated: false, nodes: 0, step })}><Icon name="resume" fill /> {step === 1 ? 'Start the walkthrough' : step > 1 ? `Continue at step ${step}` : 'Repeat the walkthrough'}</a>
                         <span>~{featured.seconds} s</span><span>{session.simulatesOnly ? many(nodesOf(featured), 'simulated node') : many(nodesOf(featured), 'process', 'processes')}</span>
                     </div>
                 </section>

@@ -100,7 +100,7 @@
         paper.forget(session.recorded);
         walker.reset();
         deeds = [];
-        walking = walks ?? ((route.page === 'lab' && !route.instrument) || (route.page === 'link' && walkable && !route.instrument) || (session.recorded && walkable && !('at' in route) && !('event' in route)));
+        walking = walks ?? ((route.page === 'lab' && !route.instrument) || (route.page === 'run' && route.walk === true && walkable) || (route.page === 'link' && walkable && !route.instrument) || (session.recorded && walkable && !('at' in route) && !('event' in route)));
         tab = 'event';
         const from = await staged.begin(stageName);
         const held = (steps = new Fold(holding, from));
@@ -116,7 +116,12 @@
         if (route.page === 'link' && walks === undefined && (route.at !== undefined || route.event)) await toSpot();
     }
     function noteDeed(h: Happening): void {
-        if (h.event.body.case === 'operator') deeds = [...deeds, { ns: h.ns, line: h.event.body.value.line }].slice(-8);
+        if (h.event.body.case !== 'operator') return;
+        const { line } = h.event.body.value;
+        deeds = [...deeds, { ns: h.ns, line }].slice(-8);
+        // A command from a terminal must not go unnoticed, but a script that gives many must not keep moving the picture.
+        const unseen = !walking && !looking.live && h.ns > looking.at && /^(orrery )?(kill|pause|stop|power|cut) /.test(line);
+        if (unseen) session.say(`“${line}” was just run, but you are looking at the past. Choose Live to see its effect.`);
     }
 
     /* The instrument is the walk with its drawers open: it stands at the same instant. */

@@ -33,9 +33,9 @@ export const lessons: readonly { say: string; labs: readonly string[] }[] = [
 export const courses: readonly Course[] = [
     { id: 'all', title: 'All labs in order', text: 'Each lab builds only on the labs before it.', labs: path },
     { id: 'class', title: 'A 90-minute class', text: 'Watch each lab together and vote on its questions. Then spend five minutes in pairs breaking the cluster.', labs: ['heartbeat', 'wal', 'quorum', 'raft', 'cap', 'eventual-consistency'] },
-    { id: 'interview', title: 'Interview preparation', text: 'This course takes 40 minutes. After each lab, explain its summary aloud, including the trade-off that interviewers ask about.', labs: ['rate-limiting', 'circuit-breaker', 'consistent-hashing', 'quorum', 'cap', 'two-phase-commit'] },
-    { id: 'kafka', title: 'Kafka in practice', text: 'This course takes 40 minutes, and some labs let you connect your own client. If you operate a cluster, also take Heartbeat and Raft.', labs: ['wal', 'kafka-partitioning', 'consumer-groups', 'producer-acks', 'log-compaction', 'exactly-once'] },
-    { id: 'model', title: 'How language models work', text: 'This 20-minute course goes from tokenizing text to training a network.', labs: ['tokenization-embeddings', 'attention', 'backpropagation'] },
+    { id: 'interview', title: 'Interview preparation', text: 'The six labs take ten minutes, without their chapters. After each lab, explain its summary aloud, including the trade-off that interviewers ask about.', labs: ['rate-limiting', 'circuit-breaker', 'consistent-hashing', 'quorum', 'cap', 'two-phase-commit'] },
+    { id: 'kafka', title: 'Kafka in practice', text: 'The six labs take ten minutes, and some of their chapters let you connect your own client. If you operate a cluster, also take Heartbeat and Raft.', labs: ['wal', 'kafka-partitioning', 'consumer-groups', 'producer-acks', 'log-compaction', 'exactly-once'] },
+    { id: 'model', title: 'How language models work', text: 'This course goes from tokenizing text to training a network.', labs: ['tokenization-embeddings', 'attention', 'backpropagation'] },
 ];
 
 export const courseOf = (id: string): Course | undefined => courses.find(c => c.id === id);

@@ -21,6 +21,7 @@
         { page: 'catalogue', text: 'Catalog', href: routeText({ page: 'catalogue' }) },
         { page: 'choose', text: 'Sandbox', href: routeText({ page: 'choose' }) },
         { page: 'recordings', text: 'Recordings', href: routeText({ page: 'recordings' }) },
+        { page: 'glossary', text: 'Glossary', href: routeText({ page: 'glossary' }) },
         { page: 'notebook', text: 'Notebook', href: routeText({ page: 'notebook' }) },
     ];
     let exporting = $state(''); // which run is

@@ -2,6 +2,7 @@
     import type { Snippet } from 'svelte';
     import { AnswerState, BeatPhase, type Lab, type LabState } from '../wire/gen/lab_pb';
     import { clock } from '../model/format';
+    import { rolesOf } from '../model/roles';
     import { stepSeconds, stepStarts } from '../walk/scenes';
     import Caption from './Caption.svelte';
     import Checks from './Checks.svelte';
@@ -24,6 +25,7 @@
 
     const starts = $derived(stepStarts(lab));
     const total = $derived(starts.at(-1) ?? 0);
+    const roles = $derived(rolesOf(lab));
     const beat = $derived(its?.beat ?? 0);
     const paused = $derived(its?.phase === BeatPhase.BEAT_PAUSED || its?.phase === BeatPhase.BEAT_FAILED);
     const ended = $derived(its?.phase === BeatPhase.BEAT_ENDED);
@@ -47,6 +49,7 @@
 
 <aside class="rail" class:asking={under} aria-label="Walkthrough">
     <div class="head" class:long={lab.title.length > 20}><h1>{lab.title}</h1><p class="obj">{lab.question}</p>
+        {#if roles.length > 0}<ul class="roles" aria-label="Roles of the nodes">{#each roles as { node, role } (node)}<li><span class="mono">n{node}</span> {role}</li>{/each}</ul>{/if}
         <div class="exits">
             {#if onwalk}<button class="b" type="button" onclick={onwalk}><Icon name="prev" /> Back to the walkthrough</button>{/if}
             {#if onguide}<button class="b" type="button" onclick={onguide}><Icon name="book" /> Guide</button>{/if}

@@ -30,7 +30,8 @@ export class Shot {
     readonly lengthMs: number;
     readonly holdMs: number; // that the end is held, for who has not read all of it
 
-    constructor(readonly shown: Shown) {
+    /** `limitNs` is when the next scene began, which this one must not show. */
+    constructor(readonly shown: Shown, limitNs = Infinity) {
         const pace = (shown.pace || 1) * 1e6; // ns in a millisecond of the reader's
         const told = shown.told;
         const first = Math.min(shown.fromNs, told.find(t => t.event > 0n)?.atNs ?? shown.fromNs);
@@ -41,7 +42,7 @@ export class Shot {
         const stands = shown.still || (told.at(-1)?.pause ?? false);
         if (!stands && shown.toNs > last.ns) this.stops.push({ ms: last.ms + (shown.toNs - last.ns) / pace, ns: shown.toNs });
         const end = this.last;
-        this.stops.push(stands ? { ms: end.ms + stillLeastMs, ns: end.ns } : { ms: end.ms + tailMs, ns: end.ns + tailMs * pace });
+        this.stops.push(stands ? { ms: end.ms + stillLeastMs, ns: end.ns } : { ms: end.ms + tailMs, ns: Math.max(end.ns, Math.min(limitNs - 1, end.ns + tailMs * pace)) });
         this.lengthMs = this.last.ms;
         const unread = (this.words / readWords) * 1000 - (this.lengthMs - (this.lights.at(-1) ?? 0));
         this.holdMs = Math.max(shown.standMs || heldLeastMs, unread + lookMs);

@@ -185,7 +185,7 @@ export class Walker {
     /* The picture stands just before the deed. */
     private ask(scene: Scene): void {
         this.phase = 'asking';
-        if (this.session.recorded && scene.shown) this.at = (!this.looksBack && scene.shown.beganNs) || new Shot(scene.shown).from;
+        if (this.session.recorded && scene.shown) this.at = !this.looksBack && scene.shown.beganNs ? scene.shown.beganNs - 1 : new Shot(scene.shown).from;
     }
     private settle(now: number, ms: number): void {
         this.seenMs += ms;
@@ -235,11 +235,19 @@ export class Walker {
         if (shown && this.seenMs > liveLeastMs && (!this.runs || this.doneMs > afterMs) && !this.stopped) this.again();
     }
 
+    /* A headless run leaves no time between scenes, so its recording continues at once with the next one's commands. */
+    private nextActionNs(afterNs: number): number {
+        const beat = this.scene?.beat ?? 0;
+        const next = this.session.story.find(({ atNs, state }) => atNs >= afterNs && (state?.beat ?? 0) > beat)?.atNs ?? Infinity;
+        const later = this.scenes.slice(this.scenes.findIndex(s => s.key === this.scene?.key) + 1);
+        return Math.min(next, ...later.map(s => s.shown?.beganNs ?? Infinity));
+    }
+
     /** From its beginning. */
     again(): void {
         const shown = this.scene?.shown;
         if (!shown) return;
-        this.shot = new Shot(shown);
+        this.shot = new Shot(shown, this.nextActionNs(shown.toNs));
         this.stopped = false;
         this.waited = 0;
         this.phase = 'again';
