@@ -1,20 +1,28 @@
-# Heartbeat: who is alive, as far as anybody can tell.
 name: heartbeat
-title: Heartbeat & Failure Detection
+title: Heartbeats and Failure Detection
 group: distributed-systems
-promise: How systems detect node failures using periodic heartbeats and timeouts.
-card: Heartbeats, silence, and three opinions about it.
-question: Is it dead, slow, or out of reach?
-seconds: 150
+revision: 2
+promise: Kill a server, watch the cluster notice, and see why a slow server looks just like a dead one.
+question: Is the server dead or just slow?
+seconds: 100
+strip: hide
+chapters: [phi-accrual, guarantees]
 
+# Every node monitors every other node. The walkthrough draws only what the two monitors receive from the servers.
 groups:
   - name: nodes
     protocol: heartbeat
     count: 5
+    roles:
+      - {name: the monitor, label: M}
+      - {name: server A}
+      - {name: server B}
+      - {name: server C}
+      - {name: the second monitor, label: M2}
     settings:
       - interval_ms=100
       - detector=fixed
-      - timeout_ms=800
+      - timeout_ms=1000
       - phi=8
       - min_deviation_ms=20
       - margin_ms=250
@@ -22,258 +30,179 @@ groups:
 
 terms:
   - name: heartbeat
-    say: "A short message at a steady pace: I am still here."
-  - name: time-out
-    say: The longest silence that a watcher accepts.
-  - name: suspected
-    say: "The watcher has waited too long, and goes on without it. It may be dead, or only slow: its next beat takes that back."
-    words: [suspects]
-  - name: phi
-    say: How surprising this silence is, judged by the gaps between earlier beats. Each step up is ten times rarer.
-    words: [φ]
+    say: A small message that a node sends at regular intervals to show that it is still running.
+  - name: timeout
+    say: How long a monitor waits for the next heartbeat before it suspects the sender.
+  - name: failure detector
+    say: The component that decides which nodes have probably crashed. Its verdict is only a suspicion, because it can be wrong.
+  - name: failover
+    say: Moving the work of a failed server, such as the primary that handles writes, to another server.
+  - name: garbage collection pause
+    say: A period in which a runtime such as the JVM stops the whole program to reclaim memory.
+  - name: false positive
+    say: A suspicion of a node that has not crashed.
+  - name: detection time
+    say: The time from a crash until the failure detector suspects the crashed node.
 
 ending:
-  what: >
-    A failure detector listens for heartbeats. A silence that lasts too long becomes a suspicion, never a proof.
-  otherwise: >
-    Short limits where a mistake is cheap; long ones where a suspicion moves data or elects a leader. Where
-    links differ, a limit that learns.
-  try: {say: Pause n2, hint: "Alive, and suspected all the same. Resume it, and see.", do: [pause n2]}
+  what: >-
+    A failure detector suspects a node whose heartbeats stop. Silence never proves a crash, so every timeout trades
+    detection time against false positives.
+  alternatives:
+    - {name: Short timeout, when: "A mistake is cheap, such as retrying on another replica."}
+    - {name: Long timeout, when: "A failover is expensive, such as copying a disk."}
+    - {name: Adaptive timeout, when: Latency differs between links or changes over time.}
+    - {name: Gossip-based probing (SWIM), when: The cluster is too large for all-to-all heartbeats.}
+  real_systems: >-
+    Real timeouts are usually much longer than ours. By default, Kubernetes nodes send a heartbeat every 10 seconds, and
+    Kafka gives up on a silent consumer after 45 seconds. Cassandra and Akka use phi accrual detectors.
+  show: [n3, n4, second-monitor, silence, belief, detection, false-positives, rule]
+  at: enough
+  try: {say: Pause server B, hint: Resume it and watch the suspicion end., do: [pause n3]}
   next:
-    - {say: Write-Ahead Log, hint: A suspected process comes back. What does it still know?, lab: wal}
+    - {say: Write-Ahead Log, hint: How does a crashed server recover its data?, lab: wal}
 
 beats:
-  - title: I am here
-    seconds: 14
-    watch: Watch the strokes of n3.
-    show: [n2, n3, n4, n5]
+  - title: Which servers are still running?
+    show: [n2, n3, n4]
+    # The delay makes each heartbeat visible while it travels.
+    do: link all all --delay 60ms
     until:
-      - event: receive Beat node=n1
-        as: begun
-      - event: heartbeat.Gap node=n1 peer=3 gap_ns>0
-        as: first
-        count: 5
-      - event: heartbeat.Gap node=n1 peer=3
-        as: second
-      - event: heartbeat.Gap node=n1 peer=3
-        as: third
-    within_ms: 10000
-    tell:
-      - {of: first, at: n3, mark: a beat, say: "n1 hears a [heartbeat] of n3: I am here."}
-      - {of: second, at: n3, mark: the next, say: "{second - first} later comes the next: I am still here."}
-      - {of: third, at: n3, mark: and so on, say: "Nobody asks, and nobody answers."}
-    shot: {from: first, to: third, pace: 0.05}
-
-  - title: Silence, then a verdict
-    seconds: 22
-    watch: Watch the line of n3.
-    show: [n2, n3, n4, n5, time-out, belief]
-    do: kill n3
-    until:
-      - event: exit node=3
-        as: killed
-      - event: heartbeat.Gap node=n1 peer=4
-        as: others
-        count: 3
-      - event: heartbeat.Opinion node=n1 peer=3 detector=fixed suspected=true
-        as: verdict
-    within_ms: 10000
-    tell:
-      - {of: killed, mark: killed, say: n3 is killed; nothing tells n1.}
-      - {of: others, mark: silence, at: silence, say: "The others go on beating, n3 is silent."}
-      - {of: verdict, mark: suspected, at: n3, say: "After {verdict.limit_ns}, its [time-out], n1 [suspects] n3: it cannot know."}
-    shot: {from: killed, to: verdict, pace: 0.1}
-    why: Why does n1 suspect n3?
-
-  - title: Paused is not dead
-    seconds: 18
-    watch: Watch n2, and what n1 believes.
-    show: [n2, time-out, belief]
-    do: pause n2
-    until:
-      - event: operator line='pause n2'
-        as: paused
-      - event: heartbeat.Opinion node=n1 peer=2 detector=fixed suspected=true
-        as: wrong
-      - event: heartbeat.Gap node=n1 peer=4
-        count: 3
-        then: resume n2
-      - event: heartbeat.Opinion node=n1 peer=2 detector=fixed suspected=false
-        as: cleared
-        then: restart n3
-      - event: heartbeat.Gap node=n1 peer=3
+      - {event: heartbeat.Gap node=n1 peer=2, count: 6, as: begun}
+      - {event: heartbeat.Gap node=n1 peer=2, count: 2, as: arrived}
+      - {event: heartbeat.Gap node=n1 peer=2, count: 2, as: later}
     within_ms: 15000
     tell:
-      - {of: paused, mark: paused, say: n2 is only paused. It lives.}
-      - {of: wrong, at: n2, mark: suspected, say: "To n1 it looks the same: suspected. **Silence does not say why.**"}
-      - {of: cleared, at: n2, mark: a beat, say: "n2 resumes, and one beat ends the suspicion."}
-    shot: {from: paused, to: cleared, pace: 0.2}
-    why: Why does n1 trust n2 again?
+      - {of: begun, at: monitor, say: "A crashed server cannot report its own failure, so another machine has to notice."}
+      - {of: arrived, at: wire, say: "Every 100 ms, each server sends this monitor a short message called a [heartbeat]."}
+    shot: {from: begun, to: later, pace: 0.06}
 
-  - title: Beats get lost
-    seconds: 17
-    show: [n5, time-out, belief, lost, long]
-
-  - title: How surprising is this silence?
-    seconds: 20
-    watch: Watch the curve over n4.
-    show: [n3, n4, phi, limit, belief]
-    do:
-      - heal
-      - set all detector=phi-accrual
-      - link n4 n1 --jitter 100ms --one-way
+  - title: Detecting a crash
+    show: [n2, n3, n4, silence, timers, belief, primary]
     until:
-      - event: heartbeat.Gap node=n1 peer=4
-        as: before
-      - event: heartbeat.Gap node=n1 peer=4 gap_ns>190ms gap_ns<330ms
-        unless: heartbeat.Gap node=n1 peer=4
-        as: late
-      - event: heartbeat.Gap node=n1 peer=4
-        as: learnt
-    within_ms: 20000
-    tell:
-      - {of: before, at: n4, mark: a beat, say: "[φ] says how unusual this silence is, compared with earlier gaps."}
-      - {of: late, at: n4, mark: late, say: "The beat comes late. Had φ reached 8, n1 would suspect."}
-      - {of: learnt, mark: learnt, at: limit, say: "It came: n1 now gives n4 more time."}
-    shot: {from: before, to: learnt, pace: 0.05}
-
-  - title: Even and uneven
-    seconds: 18
-    show: [n3, n4, phi, limit, belief]
-    until:
-      - event: heartbeat.Gap node=n1 peer=4
-        count: 15
-
-  - title: One late beat
-    seconds: 17
-    show: [n3, phi, limit, time-out, belief]
-    do:
-      - heal
-      - restart n3,n4
-    until:
-      - event: heartbeat.Gap node=n1 peer=3
-        count: 20
+      - {event: heartbeat.Gap node=n1 peer=2, as: reset}
+      - event: heartbeat.Gap node=n1 peer=2
+        count: 3
+        then: kill n2
+      - {event: exit node=2, as: killed}
+      - {event: move machine=peer node=n1 of=2 to=suspected, as: verdict}
     within_ms: 15000
-
-  - title: Fast or sure
-    seconds: 14
-    watch: Watch the silence pass two limits.
-    show: [n5, phi, limit, time-out, belief]
-    do:
-      - heal
-      - kill n5
-    until:
-      - event: exit node=5
-        as: crash
-      - event: heartbeat.Opinion node=n1 peer=5 detector=phi_accrual suspected=true
-        as: soon
-      - event: heartbeat.Opinion node=n1 peer=5 detector=fixed suspected=true
-        as: sure
-    within_ms: 10000
-    readings:
-      - {as: hasty, measure: mistakes by=n1 detector=phi-accrual, from: begun}
-      - {as: patient, measure: mistakes by=n1 detector=fixed, from: begun}
     tell:
-      - {of: soon, mark: φ, say: "n5 is killed. φ suspects it after {soon.limit_ns} of silence."}
-      - {of: sure, mark: time-out, say: "The time-out waits {sure.limit_ns}."}
-      - {at: limit, say: "But φ also accused the living: {hasty} times since the start, the time-out {patient}."}
-    shot: {from: crash, to: sure, pace: 0.1}
+      - {of: reset, at: silence, say: "Each heartbeat restarts a one-second timer, called the [timeout]."}
+      - {of: killed, at: n2, say: "We kill server A, the primary, and its heartbeats stop."}
+      - of: verdict
+        at: belief
+        pause: true
+        say: The timeout expires, so the monitor suspects that A has crashed. This mechanism is a [failure detector].
+      - {at: failover, show: [failover], pause: true, say: "Server B takes over as the primary, which is called a [failover]."}
+    shot: {from: reset, to: verdict, pace: 0.3}
+    why: Why does the monitor suspect server A?
+
+  - title: Dead or just slow?
+    show: [n2, n3, n4, silence, belief, failover, earlier-crash]
+
+  - title: Choosing the timeout
+    show: [n4, second-monitor, silence, belief, detection]
+    do: set n5 timeout-ms=250
+    until:
+      - {event: setting node=n5, as: shortened}
+      - event: heartbeat.Gap node=n5 peer=4
+        count: 2
+        then: kill n4
+      - {event: exit node=4, as: crash}
+      - {event: heartbeat.Opinion node=n5 peer=4 detector=fixed suspected=true, as: fast}
+      - {event: heartbeat.Opinion node=n1 peer=4 detector=fixed suspected=true, after: crash, as: slow}
+    within_ms: 15000
+    tell:
+      - {of: crash, at: second-monitor, say: "We add a second monitor with a 250 ms timeout, and then we kill server C."}
+      - of: slow
+        at: detection
+        pause: true
+        say: The shorter timeout cuts the [detection time] from {slow - crash} to {fast - crash}.
+        check: "{fast - crash} < {slow - crash}"
+    shot: {from: crash, to: slow, pace: 0.25}
+
+  - title: The price of a short timeout
+    show: [n3, second-monitor, silence, belief, false-positives]
 
 exercises:
-  - name: loss-of-a-fifth
-    after_beat: 4
-    situation: Next, the network loses one in five of n5's beats. The time-out is 800 ms.
-    ask: Within four seconds, how often does n1 suspect n5?
-    choices: [Never, Once or twice, Three times or more]
-    do: link n5 n1 --loss 20% --one-way
+  - name: frozen-primary
+    after_beat: 3
+    situation: Server B, the new primary, is about to freeze for two seconds. Its process does not crash.
+    ask: What does the monitor do?
+    choices:
+      - It waits, because B is still running
+      - It asks B whether it is still alive
+      - It fails over to server C
     until:
-      - event: operator line='link n5 n1 --loss 20% --one-way'
-        as: lossy
-      - event: send Beat node=n5
-        as: enough
-        count: 40
-    within_ms: 30000
-    readings:
-      - {as: lost, measure: "count event='drop reason=loss from=5 to=1'"}
-      - {as: longest, measure: silence of=n5 by=n1}
-      - {as: accused, measure: mistakes of=n5 by=n1 detector=fixed}
-    measure: mistakes of=n5 by=n1 detector=fixed
-    when: ["= 0", ">= 1 and <= 2", ">= 3"]
-    prove: [lossy, enough]
-    found: "Lost: {lost} of 40 beats. Suspicions: {accused}."
+      - event: heartbeat.Gap node=n1 peer=3
+        then: pause n3
+      - {event: operator line='pause n3', as: paused}
+      - {event: move machine=peer node=n1 of=3 to=suspected, as: mistaken}
+      - event: heartbeat.Gap node=n1 peer=4
+        count: 10
+        as: frozen
+        then: resume n3
+      - {event: move machine=peer node=n1 of=3 to=trusted, as: cleared}
+      - {event: heartbeat.Gap node=n1 peer=3, count: 3, as: recovered}
+    within_ms: 15000
+    measure: count event='move machine=peer node=n1 of=3 to=suspected'
+    # The monitor never sends a request, so no run makes the second choice correct.
+    when: ["= 0", "< 0", "> 0"]
+    prove: [paused, mistaken]
+    found: The monitor fails over to server C
     wrong:
+      - The monitor cannot see B's process. It sees only that the heartbeats have stopped.
+      - Heartbeats are one-way, and a frozen server could not reply anyway.
       - ""
-      - "One beat in five was lost. But four in five came, and each of them ends the silence."
-      - "One beat in five was lost. But four in five came, and each of them ends the silence."
     tell:
-      - {of: longest, at: n5, mark: the longest, say: "The longest silence was {longest}."}
-      - {of: enough, say: "Only seven lost beats in a row reach 800 ms: one chance in 78,000."}
+      - {of: paused, at: n3, say: "Server B freezes, as it might during a long [garbage collection pause]."}
+      - {of: frozen, at: silence, pause: true, say: "**To the monitor, a pause looks exactly like a crash.**"}
+      - {of: cleared, say: "B was alive all along, so this was a [false positive], and the failover was unnecessary."}
+    shot: {from: paused, to: recovered, pace: 0.5}
+
+  - name: lossy-link
+    after_beat: 5
+    situation: Server B is healthy and sends a heartbeat every 100 ms, but the network will now drop 30% of them at random.
+    ask: Which monitors will suspect B in the next few seconds?
+    choices:
+      - Both monitors
+      - Only the monitor with the 250 ms timeout
+      - Neither monitor
+    do:
+      - link n3 n1 --loss 30% --one-way
+      - link n3 n5 --loss 30% --one-way
+    until:
+      - {event: operator line='link n3 n5 --loss 30% --one-way', as: lossy}
+      - {event: heartbeat.Opinion node=n5 peer=3 detector=fixed suspected=true, as: fooled}
+      - {event: heartbeat.Opinion node=n5 peer=3 detector=fixed suspected=true, count: 2}
+      - {event: heartbeat.Gap node=n5 peer=3, count: 4, as: enough}
+      # The explore view starts with a healthy cluster.
+      - event: send Beat node=n3
+        count: 2
+        then: [heal, "restart n2,n4"]
+    within_ms: 60000
+    readings:
+      - {as: hasty, measure: count event='heartbeat.Opinion node=n5 peer=3 detector=fixed suspected=true', from: lossy, to: enough}
+      - {as: patient, measure: count event='heartbeat.Opinion node=n1 peer=3 detector=fixed suspected=true', from: lossy, to: enough}
+    measure: reading of=patient
+    # The step waits until the second monitor has suspected B, so no run makes the third choice correct.
+    when: ["> 0", "= 0", "< 0"]
+    prove: [lossy, fooled]
+    found: The 250 ms monitor suspects B {hasty} times
+    wrong:
+      - A one-second gap takes at least nine losses in a row, which is very unlikely.
+      - ""
+      - Most heartbeats arrive, but random losses often come in pairs.
+    tell:
+      - {of: fooled, pause: true, say: "Two losses in a row leave a 300 ms gap, which exceeds the short timeout."}
+      - {of: enough, at: monitor, if: "{patient} = 0", pause: true, say: "The one-second timeout tolerates every gap."}
+      - {of: enough, at: belief, pause: true, say: "**A shorter timeout detects crashes sooner, but it causes more false positives.**", check: "{hasty} > {patient}"}
     shot: {from: lossy, to: enough, pace: 2}
 
-  - name: even-or-uneven
-    after_beat: 6
-    situation: n3 is back, and beats evenly, n4 unevenly. Next, both are killed at once.
-    ask: Whom does n1 suspect first?
-    choices: ["n3, the even one", "n4, the uneven one", Both at the same time]
-    hide: [limit]
-    until:
-      - event: heartbeat.Gap node=n1 peer=4
-        then: kill n3,n4
-      - event: exit node=3
-        as: both
-      - event: heartbeat.Opinion node=n1 peer=3 detector=phi_accrual suspected=true
-        as: even
-      - event: heartbeat.Opinion node=n1 peer=4 detector=phi_accrual suspected=true
-        after: both
-        as: uneven
-    within_ms: 15000
-    measure: between a=even b=uneven
-    when: [">= 15 ms", "<= -15 ms", "> -15 ms and < 15 ms"]
-    found: "n3, {uneven - even} before n4"
-    wrong:
-      - ""
-      - "n4 was late so often that n1 gives it more time. n3 never was, so its silence is odd sooner."
-      - "They died together. But n1 judges each by its own past, and the even one gets less time."
-    tell:
-      - {of: both, mark: killed, say: Both are killed.}
-      - {of: even, at: n3, mark: n3 suspected, say: "n3 was never late: {even.limit_ns} of silence are surprise enough."}
-      - {of: uneven, at: n4, mark: n4 suspected, say: "n4 often was: n1 gave it {uneven.limit_ns}."}
-    shot: {from: both, to: uneven, pace: 0.05, ruler: {from: even, to: uneven, say: apart}}
-
-  - name: one-late-beat
-    after_beat: 7
-    situation: All are well again, and beat evenly. Next, n3's link becomes slower, so that n1 waits 500 ms for one beat.
-    ask: Which limit does this silence pass?
-    choices: ["Neither: it is only one beat", "That of φ", That of φ and the time-out]
-    hide: [limit]
-    do: link n3 n1 --delay 400ms --one-way
-    until:
-      - event: operator line='link n3 n1 --delay 400ms --one-way'
-        as: slow
-      - event: heartbeat.Gap node=n1 peer=3 gap_ns>350ms
-        as: came
-    within_ms: 15000
-    readings:
-      # Unknown where it did not happen; then nobody says so.
-      - as: accused
-        measure: first event='heartbeat.Opinion node=n1 peer=3 detector=phi_accrual suspected=true'
-    measure: "count event='heartbeat.Opinion node=n1 peer=3 suspected=true detector!=adaptive'"
-    when: ["= 0", "= 1", "> 1"]
-    prove: [came]
-    found: "It came after {came.gap_ns}"
-    wrong:
-      - "One late beat is nothing to a time-out. But φ has seen only even gaps, and this one was five times as long."
-      - ""
-      - "The time-out is 800 ms, and the beat came before that."
-    tell:
-      - {of: slow, at: n3, mark: slower, say: "n3's next beat takes 400 ms longer."}
-      - {of: accused, at: n3, mark: suspected, say: "φ has never seen such a gap: n1 suspects a living process."}
-      - {of: came, at: n3, mark: it comes, say: "The beat comes. The time-out would have waited for it."}
-    shot: {from: slow, to: came, pace: 0.1}
-
 goals:
-  - ask: Make two nodes suspect each other while both live.
-    hint: Cut the link between them, or lose everything on it.
+  - ask: Make two running nodes suspect each other.
+    hint: A link can fail, too.
     until:
       - event: move machine=peer to=suspected
         as: goal_one
@@ -281,8 +210,8 @@ goals:
       - event: move machine=peer node=$goal_b of=$goal_a to=suspected
         unless: move machine=peer node=$goal_a of=$goal_b to=trusted
         as: goal_two
-  - ask: Have a node suspected that was never killed, paused or cut off.
-    hint: Loss, delay and jitter are faults of the link, not of the node.
+  - ask: Cause a false positive without killing, pausing or isolating a node.
+    hint: Packet loss, delay and jitter can all make a heartbeat miss its timeout.
     until:
       - event: operator line
         unless: operator line='heal'
@@ -292,30 +221,30 @@ goals:
         as: goal_accused
 
 invariants:
-  - text: Every killed process comes to be suspected by all who watch it
+  - text: Every crashed node is eventually suspected by all nodes that monitor it
     checker: heartbeat
     invariant: completeness
-  - text: Nobody is suspected while nothing is wrong
+  - text: No node is suspected unless a fault explains it
     checker: heartbeat
     invariant: accuracy
-  - text: In the end nobody suspects a process that lives and can be heard
+  - text: A running, reachable node is eventually trusted again
     checker: heartbeat
     invariant: agreement
 
 flaws:
   - flaw: short-timeout
-    title: Time-out without room for jitter
-    text: Every limit is the expected gap itself. The first beat that is a little late is an accusation.
+    title: A timeout with no margin for jitter
+    text: The timeout equals the heartbeat interval, so a heartbeat that is slightly late causes a false positive.
     refutes: heartbeat/accuracy
     until:
       - event: move machine=peer to=suspected
         count: 3
   - flaw: wall-clock
-    title: Silence measured on the wall clock
-    text: Somebody sets a clock, and a whole cluster seems to have died at once.
+    title: Timeouts measured with the wall clock
+    text: When a node's clock jumps forward, all of its timeouts expire at once, and it suspects every other node.
     do: clock n2 --skew 0
     refutes: heartbeat/accuracy
-    # On a machine that was busy in the seconds before, a suspicion is nobody's fault.
+    # The checker excuses a suspicion if the machine was busy just before it, so this may take several tries.
     tries: 12
     until:
       - event: receive Beat node=n2 from=1
@@ -325,7 +254,7 @@ flaws:
 
 figure:
   name: heartbeat
-  caption: Detection time against mistaken suspicions, for the three detectors over their thresholds.
+  caption: Detection time and false positives for the three detectors at different thresholds.
 
 controls:
   - {kind: kill, title: "Kill −9"}
@@ -335,9 +264,9 @@ controls:
   - {kind: link, title: Loss, setting: loss, min: 0, max: 90, step: 5, unit: "%"}
   - {kind: link, title: Jitter, setting: jitter, min: 0, max: 200, step: 5, unit: ms}
   - {kind: link, title: Delay, setting: delay, min: 0, max: 500, step: 10, unit: ms}
-  - {kind: setting, title: Every, setting: interval_ms, min: 20, max: 1000, step: 10, unit: ms, log_scale: true}
-  - {kind: setting, title: Time-out, setting: timeout_ms, min: 50, max: 5000, step: 50, unit: ms, log_scale: true}
-  - {kind: setting, title: φ limit, setting: phi, min: 1, max: 16, step: 0.5}
+  - {kind: setting, title: Interval, setting: interval_ms, min: 20, max: 1000, step: 10, unit: ms, log_scale: true}
+  - {kind: setting, title: Timeout, setting: timeout_ms, min: 50, max: 5000, step: 50, unit: ms, log_scale: true}
+  - {kind: setting, title: φ threshold, setting: phi, min: 1, max: 16, step: 0.5}
   - {kind: setting, title: Detector, setting: detector, choices: [fixed, phi-accrual, adaptive]}
   - {kind: clock, title: Clock skew, setting: skew, min: -10, max: 10, step: 1, unit: s}
-  - {kind: pace, title: Pace, min: 0.05, max: 2, step: 0.05, log_scale: true}
+  - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}

@@ -213,8 +213,8 @@ export async function expectDrawn(page: Page, name: string, fullPage = false): P
     if (process.env.ORRERY_SCREENSHOTS) await screenshot(page, name, fullPage);
 }
 
-/** The card of a node that has fallen silent. Some seconds after "suspected" it says "called dead", and a busy machine may look that late. */
-export const silent = (node: string): { name: RegExp } => ({ name: new RegExp(`${node}: .*(suspected|called dead)`) });
+/** The card of a node that has fallen silent. Some seconds after "suspected" it says "declared dead", and a busy machine may look that late. */
+export const silent = (node: string): { name: RegExp } => ({ name: new RegExp(`${node}: .*(suspected|declared dead)`) });
 
 export interface Finding {
     id: string;

@@ -15,7 +15,7 @@
     const phi = $derived(belief && heard ? phiLevel(silence, belief.mean, belief.deviation) : 0);
     const fixed = $derived(belief?.limits[0] || rules.timeout);
     const doubted = $derived(!!belief && belief.state >= 2);
-    const words = ['not heard yet', 'trusted', 'suspected', 'called dead'];
+    const words = ['no heartbeat yet', 'trusted', 'suspected', 'declared dead'];
     const spanNs = $derived(Math.max(rules.interval * 3.2, 1e6));
     const X = (ns: number): number => 6 + 148 * Math.min(1, ns / spanNs);
     const bars = $derived(belief ? histogram(belief.gaps, spanNs / 36, 36) : []);
@@ -38,7 +38,7 @@
 <article class="dl" class:sus={doubted} class:picked aria-label={`${name}: phi ${shown}, ${words[belief?.state ?? 0]}`}>
     <header>
         <LifeMark life={truth?.life ?? 'starting'} />
-        <button type="button" class="nm" onclick={onpick} title="Controls and inspector for this node">{name}</button><span class="truth">{truthWords}</span>
+        <button type="button" class="nm" onclick={onpick} title="Select this node">{name}</button><span class="truth">{truthWords}</span>
     </header>
     <svg class="fig gauge" viewBox="0 0 160 142" aria-hidden="true">
         <path class="zone" d={arc(80, 82, 62, angle(rules.phi, max), start + sweep)} /><path class="scale" d={arc(80, 82, 62, start, start + sweep)} />

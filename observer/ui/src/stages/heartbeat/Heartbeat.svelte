@@ -5,17 +5,23 @@
     import Icon from '../../shell/Icon.svelte';
     import Dial from './Dial.svelte';
     import Roster from './Roster.svelte';
-    import { detectorNames, type Heartbeats } from './heartbeat';
+    import { detectorNames, rulesOf, type Heartbeats } from './heartbeat';
     import type { StageProps } from '../stage';
     import { typed } from '../../model/typed.svelte';
 
     let { state: s, at, target, nameOf, onjump, onpick }: StageProps<Heartbeats> = $props();
     const alive = $derived(s.nodes.filter(n => s.truth[n]?.life === 'running'));
     let chosen = $state(0);
-    // Whose view: the one chosen while it is there, else the first live node that watches anybody.
+    // A node cannot notice its own failure, so the view moves to a running node when the chosen one fails.
+    let chosenAt = $state(0);
+    const failedSince = $derived(!alive.includes(chosen) && alive.length > 0 && (s.truth[chosen]?.since ?? 0) > chosenAt);
+    function choose(node: number): void {
+        [chosen, chosenAt] = [node, at];
+    }
     const watcher = $derived(
-        chosen && s.nodes.includes(chosen) ? chosen : alive.find(n => Object.keys(s.beliefs[n] ?? {}).length > 0) ?? s.nodes[0] ?? 0,
+        s.nodes.includes(chosen) && !failedSince ? chosen : alive.find(n => Object.keys(s.beliefs[n] ?? {}).length > 0) ?? s.nodes[0] ?? 0,
     );
+    const rules = $derived(rulesOf(s, watcher));
     const mine = $derived(s.beliefs[watcher] ?? {});
     const watched = $derived(s.nodes.filter(n => n !== watcher && (mine[n] || s.nodes.length <= 8)));
     // Many fit as small rings only; then one of them is shown in full.
@@ -38,8 +44,8 @@
     });
     const scale = $derived(Math.max(...rows.map(r => r.took), 1) * 1.08);
     function label(d: number): string {
-        if (d === 1) return `φ reaches ${s.rules.phi}`;
-        if (d === 0) return `${duration(s.rules.timeout)} silence`;
+        if (d === 1) return `φ reaches ${rules.phi}`;
+        if (d === 0) return `${duration(rules.timeout)} timeout`;
         return 'adaptive';
     }
     function others(d: number): number[] {
@@ -49,32 +55,32 @@
 </script>
 
 <div class="whose">
-    <span class="qq">What</span>
+    <span class="qq">As seen by</span>
     {#if s.nodes.length > 8}
-        <label><span class="sr">Whose view is shown</span><select value={watcher} onchange={e => (chosen = Number(e.currentTarget.value))}>
+        <label><span class="sr">Node whose view is shown</span><select value={watcher} onchange={e => choose(Number(e.currentTarget.value))}>
             {#each s.nodes as n (n)}<option value={n}>{nameOf(n)}</option>{/each}</select></label>
     {:else}
-        <span class="seg" role="group" aria-label="Whose view is shown">
-            {#each s.nodes as n (n)}<button class="b" type="button" aria-pressed={n === watcher} onclick={() => (chosen = n)}>{nameOf(n)}</button>{/each}
+        <span class="seg" role="group" aria-label="Node whose view is shown">
+            {#each s.nodes as n (n)}<button class="b" type="button" aria-pressed={n === watcher} onclick={() => choose(n)}>{nameOf(n)}</button>{/each}
         </span>
     {/if}
-    <span class="qq">{deadWatcher ? `last held of the others: it is ${s.truth[watcher]?.life ?? 'not there'}` : 'holds of the others'}</span>
-    <span class="end qq only-desk">beside each name: the truth, which {nameOf(watcher)} cannot see</span>
+    {#if deadWatcher}<span class="qq">before it stopped running</span>{/if}
+    <span class="end qq only-desk">The true state, which {nameOf(watcher)} cannot see, is beside each name.</span>
 </div>
 <div class="dials" class:many style:--n={full.length || 1}>
     {#each full as n (n)}
-        <Dial name={nameOf(n)} belief={mine[n]} truth={s.truth[n]} rules={s.rules} at={seenAt} watcher={nameOf(watcher)} picked={n === target} onpick={() => onpick(n)} />
-    {:else}<p class="empty">{s.nodes.length === 1 ? `${nameOf(watcher)} is alone: there is nobody to watch. Add a node with: ${typed.line('add')}` : 'No node has said anything yet.'}</p>{/each}
-    {#if many}<Roster {watched} beliefs={mine} truth={s.truth} rules={s.rules} at={seenAt} picked={full[0] ?? 0} {nameOf} {onpick} />{/if}
+        <Dial name={nameOf(n)} belief={mine[n]} truth={s.truth[n]} {rules} at={seenAt} watcher={nameOf(watcher)} picked={n === target} onpick={() => onpick(n)} />
+    {:else}<p class="empty">{s.nodes.length === 1 ? `${nameOf(watcher)} is alone, so it has no peers to monitor. Add a node with: ${typed.line('add')}` : 'No node has reported yet.'}</p>{/each}
+    {#if many}<Roster {watched} beliefs={mine} truth={s.truth} {rules} at={seenAt} picked={full[0] ?? 0} {nameOf} {onpick} />{/if}
 </div>
 {#if watched.length > 0}
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -- it scrolls on phones, so the keyboard must reach it -->
-<div class="race" role="region" aria-label="The race of the detectors" tabindex="0">
+<div class="race" role="region" aria-label="Detection times" tabindex="0">
     <table>
         <thead><tr>
-            <th scope="col">detectors of {nameOf(watcher)}</th>
-            <th scope="col">{#if race}{nameOf(race.node)} {race.how}: from {#if race.event}<EventLink id={race.event} {onjump} />{/if} to suspicion{:else}from a fault to suspicion{/if}</th>
-            <th scope="col">the other watchers</th><th scope="col">false alarms</th>
+            <th scope="col">detector at {nameOf(watcher)}</th>
+            <th scope="col">{#if race}detection time after {nameOf(race.node)} was {race.how === 'powerless' ? 'powered off' : race.how} {#if race.event}<EventLink id={race.event} {onjump} />{/if}{:else}detection time{/if}</th>
+            <th scope="col">at the other nodes</th><th scope="col">false positives</th>
         </tr></thead>
         <tbody>
             {#each race ? rows : [] as row (row.d)}
@@ -89,14 +95,14 @@
                     <td>{rest.length > 0 ? `${rest.length} of ${Math.max(rest.length, s.nodes.length - 2)}: ${duration(Math.min(...rest))}${rest.length > 1 ? ` to ${duration(Math.max(...rest))}` : ''}` : 'none yet'}</td>
                     <td>{#if s.mistakes[row.d]}<Icon name="kill" /> {s.mistakes[row.d]?.count} <EventLink id={s.mistakes[row.d]?.event ?? 0} {onjump} />{:else}<span class="okc"><Icon name="check" /> none</span>{/if}</td>
                 </tr>
-            {:else}<tr><td class="quiet" colspan="4"><span>Nobody is silent. Kill or pause a node, and the detectors race to notice.</span></td></tr>
+            {:else}<tr><td class="quiet" colspan="4"><span>Kill or pause a node to compare how quickly the three detectors notice.</span></td></tr>
             {/each}
         </tbody>
     </table>
 </div>
 {/if}
 <div class="legendrow"><ul class="legend">
-    <li><svg width="22" height="10" aria-hidden="true"><path class="ptr" d="M0 8L22 1L16 10Z" /></svg>φ: how surprising the silence is</li>
-    <li><svg width="22" height="10" aria-hidden="true"><path class="tin-v" d="M1 9A10 10 0 0 1 21 9" /></svg>silence so far, of the fixed time-out</li>
-    <li class="only-desk"><svg width="22" height="12" aria-hidden="true"><path class="bell" d="M0 11C7 11 8 1 11 1S15 11 22 11" /></svg>gaps between beats</li>
+    <li><svg width="22" height="10" aria-hidden="true"><path class="ptr" d="M0 8L22 1L16 10Z" /></svg>φ (suspicion level)</li>
+    <li><svg width="22" height="10" aria-hidden="true"><path class="tin-v" d="M1 9A10 10 0 0 1 21 9" /></svg>elapsed part of the fixed timeout</li>
+    <li class="only-desk"><svg width="22" height="12" aria-hidden="true"><path class="bell" d="M0 11C7 11 8 1 11 1S15 11 22 11" /></svg>gaps between heartbeats</li>
 </ul></div>

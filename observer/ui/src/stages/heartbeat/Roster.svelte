@@ -9,14 +9,14 @@
         watched: number[]; beliefs: Record<number, Belief>; truth: Record<number, Truth>; rules: Rules; at: number; picked: number;
         nameOf: (node: number) => string; onpick: (node: number) => void;
     } = $props();
-    const words = ['not heard yet', 'trusted', 'suspected', 'called dead'];
+    const words = ['no heartbeat yet', 'trusted', 'suspected', 'declared dead'];
     function phiOf(b: Belief | undefined): number {
         const silence = silenceOf(b, at);
         return b && silence !== undefined ? phiLevel(silence, b.mean, b.deviation) : 0;
     }
 </script>
 
-<ul class="roster" aria-label="All that are watched">
+<ul class="roster" aria-label="Monitored nodes">
     {#each watched as n (n)}
         {@const b = beliefs[n]}
         {@const phi = phiOf(b)}

@@ -2,13 +2,15 @@
 // the operating system and the operator say of each (truth), and the race of the detectors since
 // the last fault. All times in nanoseconds of cluster time.
 import { Detector, Evidence, type Gap, type NodeView, type Opinion, type PeerView, type Rebirth } from '../../wire/gen/heartbeat_pb';
+import type { Command } from '../../wire/gen/command_pb';
 import type { Happening } from '../../model/happening';
 import type { Reducer } from '../../model/fold';
 import { doneBy } from '../../model/commands';
 import { afterLife, isDead, lifeKinds, unborn, type Life, type Process } from '../../model/processes';
+import { afterCommand, type Cuts } from '../shared/links';
 import { phiQuantile, spread, type Spread } from './detectors';
 
-export const detectorNames = ['fixed time-out', 'φ accrual', 'adaptive'] as const;
+export const detectorNames = ['fixed timeout', 'phi accrual', 'adaptive'] as const;
 export const detectors = 3;
 
 export interface Rules {
@@ -54,7 +56,7 @@ export interface Belief {
     limits: number[]; // by detector: the silence at which it suspects
     suspectedBy: number; // bit d: detector d
     event: number; // that last told of it
-    heard: Heard[]; // newest last, as many as a strip of paper has room for
+    heard: Heard[]; // newest last, as many as the picture can show
     verdicts: Verdict[]; // likewise
 }
 
@@ -87,15 +89,39 @@ export interface Mistakes {
 
 export interface Heartbeats {
     nodes: number[];
-    rules: Rules;
+    rules: Rules; // of the node that was configured last; rulesOf() gives those of a particular node
+    nodeRules: Record<number, Rules>;
     truth: Record<number, Truth>;
     beliefs: Record<number, Record<number, Belief>>;
     race: Race | undefined;
     mistakes: Record<number, Mistakes>; // by detector
+    sent: Record<number, number>; // when each node last sent a heartbeat
+    dropped: Record<number, number[]>; // by sender and receiver: see droppedOn()
+    cuts: Cuts;
+    delay: number; // that was added to every link
+    degradedAt: number; // when a link was last given loss or jitter
+    failover: Failover;
 }
 
-const heardMost = 64;
-const verdictsMost = 24;
+/** The protocol has no primary. The picture gives that role to n2 and moves it whenever n1 suspects its holder. */
+export interface Failover {
+    from: number; // 0 until the first failover
+    to: number;
+    at: number;
+}
+
+// A small cluster keeps enough history for the longest scene of the walkthrough.
+const smallCluster = 8;
+const historyOf = (s: Heartbeats): number => (s.nodes.length <= smallCluster ? 400 : 32);
+const linkKey = (from: number, to: number): number => from * smallCluster + to;
+
+export const monitor = 1;
+export const firstPrimary = 2;
+export const rulesOf = (s: Heartbeats, node: number): Rules => s.nodeRules[node] ?? s.rules;
+
+/** When the network dropped heartbeats on a link. Only small clusters record this. */
+export const droppedOn = (s: Heartbeats, from: number, to: number): readonly number[] => s.dropped[linkKey(from, to)] ?? [];
+
 const ms = 1e6;
 
 export const usualRules: Rules = {
@@ -103,7 +129,10 @@ export const usualRules: Rules = {
     window: 100, floor: 50 * ms, decides: 1, noSlack: false,
 };
 
-const initial: Heartbeats = { nodes: [], rules: usualRules, truth: {}, beliefs: {}, race: undefined, mistakes: {} };
+const initial: Heartbeats = {
+    nodes: [], rules: usualRules, nodeRules: {}, truth: {}, beliefs: {}, race: undefined, mistakes: {},
+    sent: {}, dropped: {}, cuts: new Set(), delay: 0, degradedAt: 0, failover: { from: 0, to: firstPrimary, at: 0 },
+};
 
 function nobody(peer: number): Belief {
     return {
@@ -162,17 +191,18 @@ function learntOf(gaps: readonly number[], rules: Rules): Spread {
 
 function onGap(s: Heartbeats, h: Happening, gap: Gap): Heartbeats {
     const old = beliefOf(s, h.node, gap.peer);
+    const rules = rulesOf(s, h.node);
     const g = Number(gap.gapNs);
-    const gaps = g > 0 ? [...old.gaps, g].slice(-s.rules.window) : old.gaps;
+    const gaps = g > 0 ? [...old.gaps, g].slice(-rules.window) : old.gaps;
     const lastBeat = Number(gap.number);
-    const offsets = [...old.offsets, h.ns - lastBeat * s.rules.interval].slice(-s.rules.window);
-    const learnt = learntOf(gaps, s.rules);
+    const offsets = [...old.offsets, h.ns - lastBeat * rules.interval].slice(-rules.window);
+    const learnt = learntOf(gaps, rules);
     const heard: Heard = { at: h.ns, event: h.ordinal, missed: Number(gap.missed), ...learnt };
     const next: Belief = {
         ...old, heardAt: h.ns, lastBeat, gaps, offsets, ...learnt,
-        state: old.state === 0 ? 1 : old.state, event: h.ordinal, heard: [...old.heard, heard].slice(-heardMost),
+        state: old.state === 0 ? 1 : old.state, event: h.ordinal, heard: [...old.heard, heard].slice(-historyOf(s)),
     };
-    next.limits = limitsOf(next, s.rules);
+    next.limits = limitsOf(next, rules);
     return setBelief(s, h.node, next);
 }
 
@@ -202,7 +232,7 @@ function onOpinion(s: Heartbeats, h: Happening, o: Opinion): Heartbeats {
         mean: exact ? Number(o.expectedNs) : old.mean,
         deviation: exact ? Number(o.deviationNs) : old.deviation,
         suspectedBy: o.suspected ? old.suspectedBy | bit : old.suspectedBy & ~bit,
-        verdicts: [...old.verdicts, { at: h.ns, event: h.ordinal, detector: o.detector, suspected: o.suspected, silent: Number(o.silentNs) }].slice(-verdictsMost),
+        verdicts: [...old.verdicts, { at: h.ns, event: h.ordinal, detector: o.detector, suspected: o.suspected, silent: Number(o.silentNs) }].slice(-historyOf(s)),
     });
     return o.suspected ? found(next, h, o) : next;
 }
@@ -229,7 +259,7 @@ function heardBy(v: PeerView, rules: Rules): Heard[] {
         at -= us * 1e3;
         heard.unshift({ at, event: 0, missed: 0, ...learnt });
     }
-    return heard.map((beat, i) => ({ ...beat, missed: i > 0 ? Math.max(0, Math.round((beat.at - (heard[i - 1]?.at ?? 0)) / rules.interval) - 1) : 0 })).slice(-heardMost);
+    return heard.map((beat, i) => ({ ...beat, missed: i > 0 ? Math.max(0, Math.round((beat.at - (heard[i - 1]?.at ?? 0)) / rules.interval) - 1) : 0 }));
 }
 
 function fromView(v: PeerView, at: number, rules: Rules, old: Belief, event: number): Belief {
@@ -254,7 +284,7 @@ function fromView(v: PeerView, at: number, rules: Rules, old: Belief, event: num
 
 function onView(s: Heartbeats, h: Happening, view: NodeView): Heartbeats {
     const mine: Record<number, Belief> = {};
-    for (const peer of view.peers) mine[peer.peer] = fromView(peer, h.ns, s.rules, beliefOf(s, h.node, peer.peer), h.ordinal);
+    for (const peer of view.peers) mine[peer.peer] = fromView(peer, h.ns, rulesOf(s, h.node), beliefOf(s, h.node, peer.peer), h.ordinal);
     return { ...s, beliefs: { ...s.beliefs, [h.node]: mine } };
 }
 
@@ -280,14 +310,33 @@ function onLife(s: Heartbeats, h: Happening): Heartbeats {
     return { ...s, nodes, truth, race };
 }
 
+function afterLinkCommand(s: Heartbeats, at: number, command: Command | undefined): Heartbeats {
+    const next = { ...s, cuts: afterCommand(s.cuts, command, s.nodes) };
+    const verb = command?.verb;
+    if (verb?.case === 'heal') return { ...next, delay: 0 };
+    if (verb?.case !== 'link') return next;
+    const { from, to, delayNs, loss, jitterNs } = verb.value;
+    return { ...next, delay: !from && !to && delayNs ? Number(delayNs) : s.delay, degradedAt: loss || jitterNs ? at : s.degradedAt };
+}
+
+function onDrop(s: Heartbeats, h: Happening): Heartbeats {
+    if (h.event.body.case !== 'drop' || s.nodes.length > smallCluster) return s;
+    const { from, to } = h.event.body.value;
+    const sender = from || h.node;
+    return { ...s, dropped: { ...s.dropped, [linkKey(sender, to)]: [...droppedOn(s, sender, to), h.ns].slice(-historyOf(s)) } };
+}
+
 function onOperator(s: Heartbeats, h: Happening): Heartbeats {
     if (h.event.body.case !== 'operator') return s;
     const { verb, nodes, settings, fault } = doneBy(h.event.body.value);
     const about = nodes.length > 0 ? nodes : s.nodes;
-    if (verb === 'set') return learnAnew({ ...s, rules: rulesFrom(s.rules, settings) }, about);
+    if (verb === 'set') {
+        const nodeRules = { ...s.nodeRules, ...Object.fromEntries(about.map(node => [node, rulesFrom(rulesOf(s, node), settings)])) };
+        return learnAnew({ ...s, rules: rulesFrom(s.rules, settings), nodeRules }, about);
+    }
     const links = { link: fault, cut: 'cut', heal: '' }[verb];
     if (links === undefined) return s;
-    return { ...s, truth: { ...s.truth, ...Object.fromEntries(about.map(node => [node, { ...(s.truth[node] ?? unknown()), links }])) } };
+    return { ...afterLinkCommand(s, h.ns, h.event.body.value.command), truth: { ...s.truth, ...Object.fromEntries(about.map(node => [node, { ...(s.truth[node] ?? unknown()), links }])) } };
 }
 
 /* Who is given settings forgets the gaps that it had seen. */
@@ -295,8 +344,8 @@ function learnAnew(s: Heartbeats, nodes: readonly number[]): Heartbeats {
     const beliefs = { ...s.beliefs };
     for (const node of nodes)
         beliefs[node] = Object.fromEntries(Object.entries(beliefs[node] ?? {}).map(([peer, old]) => {
-            const b = { ...old, gaps: [], offsets: old.offsets.slice(-1), ...learntOf([], s.rules) };
-            return [peer, { ...b, limits: b.heardAt > 0 ? limitsOf(b, s.rules) : b.limits }];
+            const b = { ...old, gaps: [], offsets: old.offsets.slice(-1), ...learntOf([], rulesOf(s, node)) };
+            return [peer, { ...b, limits: b.heardAt > 0 ? limitsOf(b, rulesOf(s, node)) : b.limits }];
         }));
     return { ...s, beliefs };
 }
@@ -307,14 +356,22 @@ function onStart(s: Heartbeats, h: Happening): Heartbeats {
     const all = Array.from({ length: Math.min(1000, start.nodes) }, (_, i) => i + 1);
     const truth = { ...Object.fromEntries(all.map(node => [node, unknown()])), ...s.truth };
     const instance = start.instances.find(i => i.protocol === 'heartbeat');
-    return { ...s, truth, nodes: Object.keys(truth).map(Number), rules: instance ? rulesFrom(s.rules, instance.settings, instance.flaws) : s.rules };
+    const rules = instance ? rulesFrom(s.rules, instance.settings, instance.flaws) : s.rules;
+    return { ...s, truth, nodes: Object.keys(truth).map(Number), rules, nodeRules: { ...s.nodeRules, [h.node]: rules } };
+}
+
+function failOver(s: Heartbeats, suspect: number, at: number): Heartbeats {
+    if (suspect !== s.failover.to) return s;
+    const to = s.nodes.find(node => node !== suspect && s.beliefs[monitor]?.[node]?.state === 1);
+    return to ? { ...s, failover: { from: suspect, to, at } } : s;
 }
 
 function onMove(s: Heartbeats, h: Happening): Heartbeats {
     if (h.event.body.case !== 'move') return s;
     const { of, to } = h.event.body.value;
     if (of === 0 || of === h.node) return s;
-    return setBelief(s, h.node, { ...beliefOf(s, h.node, of), state: to, event: h.ordinal });
+    const next = setBelief(s, h.node, { ...beliefOf(s, h.node, of), state: to, event: h.ordinal });
+    return h.node === monitor && to === 2 ? failOver(next, of, h.ns) : next;
 }
 
 function onTold(s: Heartbeats, h: Happening): Heartbeats {
@@ -341,12 +398,14 @@ export function apply(before: Heartbeats, h: Happening): Heartbeats {
         case 'start': return onStart(s, h);
         case 'operator': return onOperator(s, h);
         case 'move': return onMove(s, h);
+        case 'send': return s.nodes.length > smallCluster ? s : { ...s, sent: { ...s.sent, [h.node]: h.ns } };
+        case 'drop': return onDrop(s, h);
         default: return s;
     }
 }
 
 export const heartbeat: Reducer<Heartbeats> = {
-    kinds: [...lifeKinds, 'move', 'heartbeat.Opinion', 'heartbeat.Gap', 'heartbeat.Rebirth'],
+    kinds: [...lifeKinds, 'move', 'send', 'drop', 'heartbeat.Opinion', 'heartbeat.Gap', 'heartbeat.Rebirth'],
     initial,
     apply,
 };

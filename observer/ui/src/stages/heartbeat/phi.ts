@@ -1,6 +1,6 @@
 // φ of each node as one watcher sees it, along the lanes of those that it watches.
 import { phiLevel } from './detectors';
-import type { Heartbeats } from './heartbeat';
+import { rulesOf, type Heartbeats } from './heartbeat';
 import type { Curves } from '../stage';
 
 /** The first that lives and watches anybody: the one whose view the stage shows unless told otherwise. */
@@ -12,7 +12,7 @@ function watcherOf(s: Heartbeats): number {
 export const phiCurves: Curves<Heartbeats> = {
     name: 'φ',
     max: 12,
-    limit: s => s.rules.phi,
+    limit: s => rulesOf(s, watcherOf(s)).phi,
     at: (s, ns) =>
         Object.values(s.beliefs[watcherOf(s)] ?? {})
             .filter(b => b.heardAt > 0 && b.mean > 0)

@@ -1,0 +1,216 @@
+<!-- Servers send heartbeats to a monitor. The left side is the truth, and the panels show what the monitor knows. -->
+<script lang="ts">
+    import { isDead } from '../../../model/processes';
+    import { anchored, around, type Spot } from '../../../walk/beads';
+    import Disc from '../../../walk/Disc.svelte';
+    import Numeral from '../../../walk/Numeral.svelte';
+    import type { Bead, PictureProps } from '../../../walk/picture';
+    import { droppedOn, firstPrimary, rulesOf, type Heartbeats } from '../heartbeat';
+    import { clamp, crashPeriodOf, detectorsOf, inMs, layoutOf, peersOf, periodOf, silencesOf, suspicionsOf, troubleOf, type Panel, type Period, type Row } from './lanes';
+
+    let { state: s, at, end, width, height, show, beads, ruler, asking, nameOf, roleOf, onbead }: PictureProps<Heartbeats> = $props();
+    const last = $derived(end?.() ?? { state: s, at });
+    const layout = $derived(layoutOf(width, height, detectorsOf(s, show), peersOf(s, show)));
+    const { small, roomy, font, disc, box, left, right, half } = $derived(layout);
+    const isRule = $derived(show.has('rule'));
+    const usual = $derived(isRule ? periodOf(s, show, at) : periodOf(last.state, show, last.at));
+    const textWidth = (text: string): number => text.length * font * 0.5;
+    const capitalized = (text: string): string => (/^n\d/.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1));
+
+    function titleOf({ watcher, kind }: Panel): string {
+        const { timeout, phi } = rulesOf(s, watcher);
+        if (show.has('both-detectors')) return kind === 0 ? `Fixed timeout of ${inMs(timeout)}` : `Phi accrual with threshold ${phi}`;
+        if (show.has('second-monitor')) return `Monitor with a ${inMs(timeout)} timeout`;
+        return roleOf(watcher) === nameOf(watcher) ? `Monitor (${nameOf(watcher)})` : capitalized(roleOf(watcher).replace(/^the /, ''));
+    }
+
+    function laneOf(row: Row) {
+        const belief = s.beliefs[row.watcher]?.[row.peer];
+        const truth = s.truth[row.peer];
+        const { interval, timeout } = rulesOf(s, row.watcher);
+        const earlier = crashPeriodOf(isRule ? s : last.state, show, row, usual);
+        const period = earlier ?? usual;
+        const x = (ns: number): number => left + (right - left) * clamp(0, (ns - period.from) / (period.to - period.from), 1);
+        const inView = (p: Period): boolean => p.to > period.from && p.from < period.to;
+        const suspicions = suspicionsOf(belief, row.kind, at).filter(inView);
+        const open = suspicions.find((one) => !one.over);
+        const dead = isDead(truth?.life);
+        const counts = show.has('false-positives') && !dead && !asking;
+        const overdue = !!belief?.heardAt && at - belief.heardAt > 1.8 * interval;
+        const timed = show.has('silence') && !counts && !asking && row.kind === 0;
+        const timerFrom = suspicions.at(-1)?.lastBeat ?? (show.has('timers') || overdue ? belief?.heardAt : undefined);
+        const killedAt = show.has('detection') && dead ? truth?.since : undefined;
+        const mistakes = suspicions.filter((one) => one.from >= period.from).length;
+
+        let status = open ? 'suspected' : belief?.heardAt ? 'alive' : '';
+        if (counts) status = `${mistakes} false positive${mistakes === 1 ? '' : 's'}`;
+        else if (isRule) status = '';
+        let measure: (Period & { text: string }) | undefined;
+        if (killedAt !== undefined) {
+            const to = open?.from ?? at;
+            measure = { from: killedAt, to, text: `${open ? 'detected after ' : ''}${inMs(to - killedAt)}` };
+        } else if (ruler?.fromNode === row.peer || (ruler?.fromNode === 0 && s.race?.node === row.peer))
+            measure = { from: ruler.fromNs, to: Math.min(at, ruler.toNs), text: at >= ruler.toNs ? ruler.say : '' };
+
+        return {
+            ...row, x, suspicions, status, counts, measure, killedAt,
+            name: capitalized(roleOf(row.peer)) + (earlier && !isRule ? ', earlier' : ''),
+            alarmed: counts ? mistakes > 0 : !!open,
+            beats: (belief?.heard ?? []).filter((beat) => beat.at > period.from && beat.at < period.to),
+            lost: droppedOn(s, row.peer, row.watcher).map((ns) => ns + s.delay).filter((ns) => ns > period.from && ns <= at),
+            silences: show.has('silence') ? silencesOf(belief, at, interval).filter(inView) : [],
+            timer: timed && timerFrom && timerFrom + timeout > period.from ? { from: x(timerFrom), to: x(timerFrom + timeout), text: `timeout ${inMs(timeout)}` } : undefined,
+            now: earlier ? undefined : x(at),
+        };
+    }
+    type Lane = ReturnType<typeof laneOf>;
+    const lanes = $derived(layout.panels.flatMap((panel) => panel.rows.map(laneOf)));
+    const above = (lane: Lane): number => lane.y - half - font * 0.55;
+    const below = (lane: Lane): number => lane.y + half + font * 1.25;
+    const serverY = (peer: number): number => layout.servers.find((server) => server.peer === peer)?.y ?? height / 2;
+
+    function onWire(row: Row, share: number): Spot {
+        const from = { x: disc.x + disc.r + 3, y: serverY(row.peer) };
+        return { x: from.x + (box.left - from.x) * share, y: from.y + (row.y - from.y) * share };
+    }
+    function flightOf(row: Row): { spot: Spot; lost: boolean } | undefined {
+        const sent = s.sent[row.peer] ?? -Infinity;
+        const share = (at - sent) / s.delay;
+        if (!(share >= 0 && share < 1) || isRule || troubleOf(s, row.peer) === 'delayed') return undefined;
+        const lost = (droppedOn(s, row.peer, row.watcher).at(-1) ?? 0) >= sent;
+        return { spot: onWire(row, lost ? Math.min(share, 0.5) : share), lost: lost && share >= 0.5 };
+    }
+
+    const primary = $derived(show.has('failover') ? s.failover.to : show.has('primary') ? firstPrimary : 0);
+    const failedOver = $derived(show.has('failover') && !asking && s.failover.from > 0 && s.failover.at > usual.from + (usual.to - usual.from) / 4);
+    const badgeY = (peer: number): number => serverY(peer) - disc.r - font * 0.95;
+    const measureX = (lane: Lane, text: string, from: number, to: number): number =>
+        clamp(left + textWidth(text) / 2, (lane.x(from) + lane.x(to)) / 2, right - textWidth(text) / 2);
+
+    /** The lane of a sentence's event, or else the lane of the server that fell silent last. */
+    function laneAbout(bead: Bead): Lane | undefined {
+        const isIts = (one: { event: number }): boolean => one.event === bead.event;
+        const own = lanes.find((lane) => {
+            const belief = s.beliefs[lane.watcher]?.[lane.peer];
+            return belief?.heard.some(isIts) || belief?.verdicts.some(isIts);
+        });
+        return own ?? lanes.find((lane) => lane.peer === bead.node) ?? lanes.find((lane) => lane.peer === s.race?.node) ?? lanes[0];
+    }
+    function spotOf(bead: Bead): Spot {
+        const lane = laneAbout(bead);
+        const gap = small ? 15 : 22;
+        const server = layout.servers.find(({ peer }) => (bead.at ? bead.at === `n${peer}` : bead.node === peer));
+        if (server) return { x: disc.x + disc.r + gap * 0.7, y: server.y - gap * (layout.panels.length > 1 ? 2 : 1) };
+        const panel = layout.panels[['monitor', 'second-monitor'].indexOf(bead.at)];
+        if (panel) return { x: right - gap / 2, y: panel.top + (small ? 14 : 28) };
+        if (!lane) return { x: width / 2, y: height / 2 };
+        if (bead.at === 'wire') return { x: onWire(lane, 0.55).x, y: lane.y + gap * 1.3 };
+        if (bead.at === 'failover') return { x: disc.x + textWidth('primary') / 2 + gap * 1.5, y: badgeY(primary) };
+        if (bead.at === 'belief') return { x: right - textWidth(lane.status) - gap, y: above(lane) - font * 0.45 };
+        if (bead.at === 'detection' && lane.measure) {
+            const { text, from, to } = lane.measure;
+            return { x: measureX(lane, text, from, to) - textWidth(text) / 2 - gap, y: below(lane) + font * 0.3 };
+        }
+        const x = bead.at === 'silence' && lane.timer ? (lane.timer.from + lane.timer.to) / 2 : lane.x(bead.ns);
+        return { x, y: lane.y + half + gap * (lane.measure ? 2.6 : 0.85) };
+    }
+    const frame = $derived({ small, width, height });
+    const markers = $derived(anchored(frame, beads, (bead) => around(frame, spotOf(bead), [[-1, 0], [1, 0], [-2, 0]])));
+</script>
+
+<g font-size={font} class:small>
+    {#each layout.panels as panel, i (i)}
+        <rect class="panel" x={box.left} y={panel.top} width={box.right - box.left} height={panel.height} rx="8" />
+        <text class="title" x={left} y={panel.top + (small ? 19 : 35)} font-size={font * 1.15}>{titleOf(panel)}</text>
+    {/each}
+
+    {#each lanes as lane, i (i)}
+        {@const [start, stop, flight] = [onWire(lane, 0), onWire(lane, 1), flightOf(lane)]}
+        {@const top = lane.y - half}
+        <path class="wire" d={`M${start.x} ${start.y}L${stop.x} ${stop.y}`} />
+        {#if flight?.lost}
+            <path class="lost" d={`M${flight.spot.x - 6} ${flight.spot.y - 6}l12 12m0 -12l-12 12`} />
+        {:else if flight}
+            <path class="heart" transform={`translate(${flight.spot.x} ${flight.spot.y}) scale(${small ? 0.8 : 1.3})`} d="M0 9C-16 -2 -6 -14 0 -5C6 -14 16 -2 0 9Z" />
+        {/if}
+        {#if i === 0 && !small && layout.panels.length === 1 && !show.has('belief')}
+            <text class="note" x={onWire(lane, 0.5).x} y={lane.y - 22} text-anchor="middle">heartbeats</text>
+        {/if}
+
+        <g data-row={lane.peer}>
+            <text x={left} y={above(lane)}>{lane.name}</text>
+            {#if show.has('belief')}<text class="status" class:alarmed={lane.alarmed} x={right} y={above(lane)} text-anchor="end">{lane.status}</text>{/if}
+            <rect class="lane" x={left} y={top} width={right - left} height={2 * half} />
+            {#each lane.silences as silence (silence.from)}
+                <rect class="silence" x={lane.x(silence.from)} y={top} width={Math.max(0, lane.x(silence.to) - lane.x(silence.from))} height={2 * half} />
+            {/each}
+            {#each lane.suspicions as suspicion (suspicion.from)}
+                {@const [from, to] = [lane.x(suspicion.from), lane.x(suspicion.to)]}
+                {@const text = suspicion.over ? 'false positive' : 'suspected'}
+                {@const more = lane.counts ? 5 : 0}
+                <rect class="suspicion" x={from} y={top - more} width={Math.max(4, to - from)} height={2 * (half + more)} />
+                {#if to - from > textWidth(text) && !lane.counts}<text class="inverse" x={(from + to) / 2} y={lane.y + font * 0.35} text-anchor="middle">{text}</text>{/if}
+            {/each}
+            {#if lane.timer}
+                {@const { from, to, text } = lane.timer}
+                {@const label = [text, 'timeout'].find((one) => to - from > textWidth(one) + 4)}
+                <rect class="timer" x={from} y={top} width={to - from} height={2 * half} />
+                {#if label}<text class="timer-label" x={(from + to) / 2} y={lane.y + font * 0.35} text-anchor="middle">{label}</text>{/if}
+            {/if}
+            <path class="beats" class:dense={lane.counts} d={lane.beats.map((beat) => `M${lane.x(beat.at).toFixed(1)} ${top + 3}v${2 * half - 6}`).join('')} />
+            {#if lane.counts && !small}
+                <path class="lost thin" d={lane.lost.map((ns) => `M${lane.x(ns) - 3} ${lane.y - 3}l6 6m0 -6l-6 6`).join('')} />
+            {/if}
+            {#if lane.measure && roomy}
+                {@const { from, to, text } = lane.measure}
+                <path class="measure" d={`M${lane.x(from)} ${lane.y + half + 3}v6H${lane.x(to)}v-6`} />
+                <text class="measured" x={measureX(lane, text, from, to)} y={below(lane) + font * 0.6} text-anchor="middle">{text}</text>
+            {:else if roomy && !show.has('silence') && i === lanes.length - 1}
+                <text class="note" x={right} y={below(lane)} text-anchor="end">arrival time →</text>
+            {:else if roomy && lane.counts && !small}
+                <text class="note" x={right} y={below(lane) + font * 1.2} text-anchor="end">{lane.lost.length > 0 ? `× ${lane.lost.length} lost in ` : ''}{inMs(Math.max(0, at - usual.from))}</text>
+            {/if}
+        </g>
+    {/each}
+
+    {#each layout.servers as { peer, y } (peer)}
+        {@const trouble = troubleOf(s, peer)}
+        <Disc x={disc.x} {y} r={disc.r} name={nameOf(peer)} life={s.truth[peer]?.life} />
+        {#if roomy}
+            <text class="trouble" x={disc.x} y={y + disc.r + font * 1.15} text-anchor="middle">{trouble}</text>
+            {#if peer === primary}
+                {@const reach = textWidth('primary') / 2 + font * 0.45}
+                <rect class="badge-shape" x={disc.x - reach} y={badgeY(peer) - font * 0.7} width={2 * reach} height={font * 1.45} rx={font * 0.7} />
+                <text class="inverse" x={disc.x} y={badgeY(peer) + font * 0.3} text-anchor="middle">primary</text>
+            {:else if failedOver && peer === s.failover.from}
+                <text class="note former" x={disc.x} y={badgeY(peer) + font * 0.4} text-anchor="middle">primary</text>
+            {/if}
+        {/if}
+    {/each}
+    {#each markers as marker (marker.bead.n)}<Numeral {...marker} r={small ? 10.5 : 13} {onbead} />{/each}
+</g>
+
+<style>
+    .panel { fill: var(--bg-2); stroke: var(--edge); stroke-width: 1.5; }
+    g .title { fill: var(--ink); font-weight: 500; }
+    g .note { fill: var(--ink-3); }
+    .former { text-decoration: line-through; }
+    .wire { stroke: var(--line-2); stroke-width: 2; }
+    .heart { fill: var(--k-data); }
+    .lane { fill: var(--bg-1); stroke: var(--line); }
+    .beats { stroke: var(--k-data); stroke-width: 4; }
+    .small .beats, .beats.dense { stroke-width: 2.5; }
+    .small .beats.dense { stroke-width: 1.5; }
+    .silence { fill: var(--brass-g); opacity: 0.3; }
+    .suspicion { fill: var(--fault); }
+    .timer { fill: none; stroke: var(--brass-g); stroke-width: 2; stroke-dasharray: 6 4; }
+    g .timer-label { fill: var(--ink); }
+    g .inverse { fill: var(--bg-1); font-weight: 500; }
+    g .status { fill: var(--k-data); font-weight: 500; }
+    g .alarmed, g .trouble { fill: var(--fault); font-weight: 500; }
+    .lost { stroke: var(--fault); stroke-width: 2.5; }
+    .lost.thin { stroke: var(--ink); stroke-width: 1.3; }
+    .measure { fill: none; stroke: var(--brass-g); stroke-width: 2; }
+    g .measured { fill: var(--brass); font-weight: 500; }
+    .badge-shape { fill: var(--k-request); }
+</style>

@@ -1,0 +1,161 @@
+// The layout of the main picture: servers on the left, and one panel per failure detector on the right. A panel has
+// a lane for each server, in which time runs from left to right.
+import { isDead } from '../../../model/processes';
+import { monitor, rulesOf, type Belief, type Heartbeats } from '../heartbeat';
+
+const ms = 1e6;
+export const secondMonitor = 5;
+
+export interface Detector {
+    watcher: number;
+    kind: number; // 0 is the fixed timeout, and 1 is phi accrual
+}
+
+export interface Row extends Detector {
+    peer: number;
+    y: number;
+}
+
+export interface Panel extends Detector {
+    top: number;
+    height: number;
+    rows: Row[];
+}
+
+export interface Layout {
+    small: boolean;
+    roomy: boolean; // there is space for labels above and below each lane
+    font: number;
+    disc: { x: number; r: number };
+    box: { left: number; right: number };
+    left: number; // of the lanes
+    right: number;
+    half: number; // of a lane's height
+    panels: Panel[];
+    servers: { peer: number; y: number }[];
+}
+
+/** The period that a lane shows, in ns. */
+export interface Period {
+    from: number;
+    to: number;
+}
+
+export const clamp = (low: number, x: number, high: number): number => Math.max(low, Math.min(high, x));
+
+export function inMs(ns: number): string {
+    return ns < 995 * ms ? `${Math.round(ns / ms)} ms` : `${Number((ns / 1e9).toFixed(1))} s`;
+}
+
+/** The servers that the scene names, or all of them if it names none. */
+export function peersOf(s: Heartbeats, show: ReadonlySet<string>): number[] {
+    const all = s.nodes.filter((node) => node !== monitor);
+    const named = all.filter((node) => show.has(`n${node}`));
+    return named.length > 0 ? named : all.slice(0, 4);
+}
+
+export function detectorsOf(s: Heartbeats, show: ReadonlySet<string>): Detector[] {
+    if (show.has('both-detectors')) return [0, 1].map((kind) => ({ watcher: monitor, kind }));
+    const watchers = show.has('second-monitor') ? [monitor, secondMonitor] : [monitor];
+    return watchers.map((watcher) => ({ watcher, kind: rulesOf(s, watcher).decides }));
+}
+
+export function layoutOf(width: number, height: number, detectors: Detector[], peers: number[]): Layout {
+    const small = width < 560;
+    const [margin, gap, title] = small ? [6, 8, 26] : [24, 24, 50];
+    const count = Math.max(1, peers.length);
+    const room = height - 2 * margin - gap * (detectors.length - 1);
+    const pitch = Math.min((room / detectors.length - title) / count, small ? 150 : 230);
+    const panelHeight = title + pitch * count;
+    const first = margin + (room - panelHeight * detectors.length) / 2;
+    const roomy = pitch >= (small ? 72 : 110);
+    const panels = detectors.map((detector, i) => {
+        const top = first + i * (panelHeight + gap);
+        const rows = peers.map((peer, k) => ({ ...detector, peer, y: top + title + pitch * (k + (roomy ? 0.48 : 0.62)) }));
+        return { ...detector, top, height: panelHeight, rows };
+    });
+    const box = { left: small ? 104 : Math.round(width * 0.3), right: width - margin };
+    const padding = small ? 9 : 24;
+    return {
+        small,
+        roomy,
+        font: small ? 13 : width < 860 || pitch < 130 ? 15 : 19,
+        disc: { x: small ? 33 : Math.max(56, box.left * 0.28), r: clamp(12, pitch * 0.22, small ? 21 : 40) },
+        box,
+        left: box.left + padding,
+        right: box.right - padding,
+        half: clamp(7, pitch * 0.16, small ? 20 : 34),
+        panels,
+        // Each server is drawn once, between the lanes that it sends to.
+        servers: peers.map((peer, k) => ({
+            peer,
+            y: panels.reduce((sum, panel) => sum + (panel.rows[k]?.y ?? 0), 0) / panels.length,
+        })),
+    };
+}
+
+/** The period ends with the scene, so the lanes stand still during a replay. `end` is the present in a live run. */
+export function periodOf(s: Heartbeats, show: ReadonlySet<string>, end: number): Period {
+    const { timeout, interval } = rulesOf(s, monitor);
+    const ending = (span: number, ahead: number): Period => ({ from: end + ahead - span, to: end + ahead });
+    if (show.has('false-positives') && s.degradedAt > 0) {
+        const from = Math.max(s.degradedAt, end - 250 * interval);
+        return { from, to: Math.max(from + 30 * interval, end + interval) };
+    }
+    if (show.has('timers')) return ending(2.5 * timeout, 1.05 * timeout);
+    if (show.has('detection')) return ending(1.6 * timeout, 0.12 * timeout);
+    return show.has('silence') ? ending(2.8 * timeout, 0.05 * timeout) : ending(12 * interval, interval);
+}
+
+/** A lane that goes back to an earlier crash, so that it can be compared with the other lanes. */
+export function crashPeriodOf(s: Heartbeats, show: ReadonlySet<string>, row: Row, usual: Period): Period | undefined {
+    const truth = s.truth[row.peer];
+    const beliefs = s.beliefs[row.watcher];
+    if (!truth || !isDead(truth.life)) return undefined;
+    if (show.has('rule')) {
+        const { timeout } = rulesOf(s, monitor);
+        return { from: truth.since - 0.45 * timeout, to: truth.since + 1.15 * timeout };
+    }
+    const race = s.race;
+    if (!show.has('earlier-crash') || !race || race.node === row.peer) return undefined;
+    const last = beliefs?.[race.node]?.heard.findLast((beat) => beat.at <= race.began + s.delay);
+    const shift = (beliefs?.[row.peer]?.heardAt ?? 0) - (last?.at ?? 0);
+    return last && { from: usual.from + shift, to: usual.to + shift };
+}
+
+export interface Suspicion extends Period {
+    event: number;
+    lastBeat: number; // when the silence began
+    over: boolean;
+}
+
+/** The periods during which a detector suspected a peer. */
+export function suspicionsOf(belief: Belief | undefined, kind: number, at: number): Suspicion[] {
+    const verdicts = belief?.verdicts.filter((verdict) => verdict.detector === kind) ?? [];
+    return verdicts.flatMap((verdict, i) => {
+        const next = verdicts[i + 1];
+        const lastBeat = verdict.at - verdict.silent;
+        return verdict.suspected ? [{ from: verdict.at, to: next?.at ?? at, event: verdict.event, lastBeat, over: !!next }] : [];
+    });
+}
+
+/** The gaps in which at least one heartbeat was missing, including the gap that is still open. */
+export function silencesOf(belief: Belief | undefined, at: number, interval: number): Period[] {
+    const heard = belief?.heard ?? [];
+    return heard.flatMap((beat, i) => {
+        const to = heard[i + 1]?.at ?? at;
+        return i === heard.length - 1 || to - beat.at > 1.8 * interval ? [{ from: beat.at, to }] : [];
+    });
+}
+
+/** What is wrong with a server or its links, as a short label. */
+export function troubleOf(s: Heartbeats, peer: number): string {
+    const truth = s.truth[peer];
+    if (isDead(truth?.life)) return 'killed';
+    if (truth?.life === 'paused') return 'paused';
+    const [, kind, amount = ''] = /(loss|jitter|delay|cut) ?(\S*)/.exec(truth?.links ?? '') ?? [];
+    if (kind === 'loss') return `${amount} loss`;
+    // A delay on every link only makes the heartbeats visible in flight.
+    if (kind === 'delay') return s.delay > 0 && amount === `${s.delay / ms}ms` ? '' : 'delayed';
+    return kind === 'cut' ? 'cut off' : (kind ?? '');
+}
