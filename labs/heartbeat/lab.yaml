@@ -4,7 +4,7 @@ group: distributed-systems
 revision: 2
 promise: Kill a server, watch the cluster notice, and see why a slow server looks just like a dead one.
 question: Is the server dead or just slow?
-seconds: 100
+seconds: 98
 strip: hide
 chapters: [phi-accrual, guarantees]
 
@@ -70,7 +70,7 @@ beats:
     until:
       - {event: heartbeat.Gap node=n1 peer=2, count: 6, as: begun}
       - {event: heartbeat.Gap node=n1 peer=2, count: 2, as: arrived}
-      - {event: heartbeat.Gap node=n1 peer=2, count: 2, as: later}
+      - {event: send Beat node=n2, count: 3, as: later}
     within_ms: 15000
     tell:
       - {of: begun, at: monitor, say: "A crashed server cannot report its own failure, so another machine has to notice."}
@@ -85,7 +85,7 @@ beats:
         count: 3
         then: kill n2
       - {event: exit node=2, as: killed}
-      - {event: move machine=peer node=n1 of=2 to=suspected, as: verdict}
+      - {event: heartbeat.Opinion node=n1 peer=2 detector=fixed suspected=true, as: verdict}
     within_ms: 15000
     tell:
       - {of: reset, at: silence, say: "Each heartbeat restarts a one-second timer, called the [timeout]."}
@@ -93,8 +93,8 @@ beats:
       - of: verdict
         at: belief
         pause: true
-        say: The timeout expires, so the monitor suspects that A has crashed. This mechanism is a [failure detector].
-      - {at: failover, show: [failover], pause: true, say: "Server B takes over as the primary, which is called a [failover]."}
+        say: The timeout expires, so the monitor suspects that A has crashed. This mechanism is called a [failure detector].
+      - {at: failover, show: [failover], pause: true, say: "The monitor makes server B the new primary. This is a [failover]."}
     shot: {from: reset, to: verdict, pace: 0.3}
     why: Why does the monitor suspect server A?
 
@@ -131,9 +131,9 @@ exercises:
     situation: Server B, the new primary, is about to freeze for two seconds. Its process does not crash.
     ask: What does the monitor do?
     choices:
-      - It waits, because B is still running
-      - It asks B whether it is still alive
-      - It fails over to server C
+      - It waits for B
+      - It fails over to C
+      - It pings B to check
     until:
       - event: heartbeat.Gap node=n1 peer=3
         then: pause n3
@@ -143,23 +143,23 @@ exercises:
         count: 10
         as: frozen
         then: resume n3
-      - {event: move machine=peer node=n1 of=3 to=trusted, as: cleared}
-      - {event: heartbeat.Gap node=n1 peer=3, count: 3, as: recovered}
+      - {event: heartbeat.Opinion node=n1 peer=3 detector=fixed suspected=false, as: cleared}
+      - {event: heartbeat.Gap node=n1 peer=3, count: 3}
     within_ms: 15000
     measure: count event='move machine=peer node=n1 of=3 to=suspected'
-    # The monitor never sends a request, so no run makes the second choice correct.
-    when: ["= 0", "< 0", "> 0"]
+    # The monitor never sends a request, so no run makes the third choice correct.
+    when: ["= 0", "> 0", "< 0"]
     prove: [paused, mistaken]
-    found: The monitor fails over to server C
+    found: The monitor fails over to C
     wrong:
-      - The monitor cannot see B's process. It sees only that the heartbeats have stopped.
-      - Heartbeats are one-way, and a frozen server could not reply anyway.
+      - The monitor cannot see that B is still running.
       - ""
+      - Heartbeats are one-way, and a frozen server could not reply anyway.
     tell:
       - {of: paused, at: n3, say: "Server B freezes, as it might during a long [garbage collection pause]."}
       - {of: frozen, at: silence, pause: true, say: "**To the monitor, a pause looks exactly like a crash.**"}
-      - {of: cleared, say: "B was alive all along, so this was a [false positive], and the failover was unnecessary."}
-    shot: {from: paused, to: recovered, pace: 0.5}
+      - {of: cleared, at: suspicion, say: "B was alive all along, so this [false positive] caused a needless failover."}
+    shot: {from: paused, to: cleared, pace: 0.5}
 
   - name: lossy-link
     after_beat: 5
@@ -167,8 +167,8 @@ exercises:
     ask: Which monitors will suspect B in the next few seconds?
     choices:
       - Both monitors
-      - Only the monitor with the 250 ms timeout
       - Neither monitor
+      - Only the 250 ms one
     do:
       - link n3 n1 --loss 30% --one-way
       - link n3 n5 --loss 30% --one-way
@@ -186,16 +186,16 @@ exercises:
       - {as: hasty, measure: count event='heartbeat.Opinion node=n5 peer=3 detector=fixed suspected=true', from: lossy, to: enough}
       - {as: patient, measure: count event='heartbeat.Opinion node=n1 peer=3 detector=fixed suspected=true', from: lossy, to: enough}
     measure: reading of=patient
-    # The step waits until the second monitor has suspected B, so no run makes the third choice correct.
-    when: ["> 0", "= 0", "< 0"]
+    # The step waits until the second monitor has suspected B, so no run makes the second choice correct.
+    when: ["> 0", "< 0", "= 0"]
     prove: [lossy, fooled]
-    found: The 250 ms monitor suspects B {hasty} times
+    found: The short timeout misfires
     wrong:
-      - A one-second gap takes at least nine losses in a row, which is very unlikely.
+      - A one-second gap would take nine losses in a row.
+      - Most heartbeats arrive, but two in a row are often lost.
       - ""
-      - Most heartbeats arrive, but random losses often come in pairs.
     tell:
-      - {of: fooled, pause: true, say: "Two losses in a row leave a 300 ms gap, which exceeds the short timeout."}
+      - {of: fooled, at: suspicion, pause: true, say: "Two losses in a row leave a 300 ms gap, which exceeds the short timeout."}
       - {of: enough, at: monitor, if: "{patient} = 0", pause: true, say: "The one-second timeout tolerates every gap."}
       - {of: enough, at: belief, pause: true, say: "**A shorter timeout detects crashes sooner, but it causes more false positives.**", check: "{hasty} > {patient}"}
     shot: {from: lossy, to: enough, pace: 2}

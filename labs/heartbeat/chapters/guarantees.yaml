@@ -44,8 +44,12 @@ beats:
 
   - title: The network splits
     show: [cluster]
-    do: restart n4
     until:
+      # The checker can judge completeness only if D stays down for a while.
+      - event: heartbeat.Gap node=n1 peer=2
+        after: detected
+        count: 15
+        then: restart n4
       - {event: move machine=peer of=4 to=trusted, count: 3}
       - {event: heartbeat.Gap node=n4, count: 9}
     within_ms: 15000
@@ -55,16 +59,16 @@ beats:
     do: [heal, set all timeout-ms=2000]
     until:
       - event: heartbeat.Gap node=n1 peer=3
-        count: 15
+        count: 22
         then: link n3 n1 --delay 3s --one-way
       - {event: operator line='link n3 n1 --delay 3s --one-way', as: congested}
       - {event: move machine=peer node=n1 of=3 to=suspected, as: expired}
-      - {event: move machine=peer node=n1 of=3 to=trusted, as: arrived}
+      - {event: move machine=peer node=n1 of=3 to=trusted}
       - {event: heartbeat.Gap node=n1 peer=3, count: 4, as: flowing}
     within_ms: 20000
     tell:
       - {of: congested, at: n3, say: "We repair the network and double the timeout. Then congestion delays C's heartbeats by three seconds."}
-      - {of: arrived, say: "Server A wrongly suspects C again. Whatever timeout we choose, some delay can exceed it."}
+      - {of: expired, at: suspicion, say: "Server A wrongly suspects C again. Whatever timeout we choose, some delay can exceed it."}
       - {of: flowing, at: monitor, pause: true, say: "**If delays have no upper bound, no detector can guarantee both completeness and accuracy.**"}
     shot: {from: congested, to: flowing, pace: 0.6}
 
@@ -74,9 +78,9 @@ exercises:
     situation: Server D is running again. Next, the network stops carrying messages between the left and right halves.
     ask: Which servers will be suspected?
     choices:
-      - None, because each server still gets some heartbeats
-      - Only the servers in one half
-      - All four, each by the other half
+      - None of them
+      - Only those in one half
+      - All four of them
     do: cut n1,n2/n3,n4
     until:
       - {event: operator, as: split}
@@ -87,7 +91,7 @@ exercises:
     prove: [split, divided]
     found: Each half suspects the other
     wrong:
-      - A server keeps a separate timer for each peer, and only that peer's heartbeats restart it.
+      - Each server keeps a separate timer for each peer.
       - The silence is the same in both directions, so neither half can tell which one was cut off.
       - ""
     tell:

@@ -1,6 +1,6 @@
 title: The phi accrual detector
 promise: See how a detector learns a separate timeout for each link from the heartbeats that it has received.
-seconds: 75
+seconds: 86
 
 groups:
   - name: nodes
@@ -12,6 +12,10 @@ groups:
       - {name: server B}
     # The fixed timeout runs only for comparison. It equals the timeout that phi accrual learns on a steady link.
     settings: [interval_ms=100, detector=phi-accrual, phi=8, min_deviation_ms=20, timeout_ms=212, dead_after_ms=6000]
+
+invariants:
+  - {text: Every crashed node is eventually suspected by all nodes that monitor it, checker: heartbeat, invariant: completeness}
+  - {text: No node is suspected unless a fault explains it, checker: heartbeat, invariant: accuracy}
 
 terms:
   - name: jitter
@@ -65,12 +69,12 @@ beats:
     within_ms: 60000
 
   - title: Compared with a fixed timeout
-    show: [n3, both-detectors, belief, false-positives]
+    show: [n3, both-detectors, silence, belief, false-positives]
     readings:
       - {as: fixed, measure: count event='heartbeat.Opinion node=n1 peer=3 detector=fixed suspected=true', from: learned, to: sampled}
       - {as: accrual, measure: count event='heartbeat.Opinion node=n1 peer=3 detector=phi_accrual suspected=true', from: learned, to: sampled}
     tell:
-      - {of: learned, at: monitor, say: "A fixed 212 ms timeout would also detect A's crash quickly. Here is how it handled B while B was healthy."}
+      - {of: learned, at: monitor, say: "A fixed 212 ms timeout would also detect A's crash quickly. We replay B's earlier heartbeats under both detectors."}
       - {of: sampled, at: second-monitor, pause: true, if: "{accrual} = 0", say: "**On the same heartbeats, the fixed timeout raised {fixed} false positives, and phi accrual raised none.**"}
       - {of: sampled, at: second-monitor, pause: true, if: "{accrual} > 0", say: "On the same heartbeats, the fixed timeout raised {fixed} false positives, and phi accrual raised {accrual}."}
     shot: {from: learned, to: sampled, pace: 2}
@@ -85,8 +89,9 @@ exercises:
       - Server B, on the link with jitter
       - Both at the same time
     hide: [threshold]
-    do: kill n2,n3
     until:
+      - event: heartbeat.Gap node=n1 peer=2
+        then: kill n2,n3
       - {event: exit node=2, as: killed}
       - {event: heartbeat.Opinion node=n1 peer=2 detector=phi_accrual suspected=true, as: steady}
       - {event: heartbeat.Opinion node=n1 peer=3 detector=phi_accrual suspected=true, after: killed, as: jittery}

@@ -100,14 +100,6 @@ export interface Heartbeats {
     cuts: Cuts;
     delay: number; // that was added to every link
     degradedAt: number; // when a link was last given loss or jitter
-    failover: Failover;
-}
-
-/** The protocol has no primary. The picture gives that role to n2 and moves it whenever n1 suspects its holder. */
-export interface Failover {
-    from: number; // 0 until the first failover
-    to: number;
-    at: number;
 }
 
 // A small cluster keeps enough history for the longest scene of the walkthrough.
@@ -116,22 +108,21 @@ const historyOf = (s: Heartbeats): number => (s.nodes.length <= smallCluster ? 4
 const linkKey = (from: number, to: number): number => from * smallCluster + to;
 
 export const monitor = 1;
-export const firstPrimary = 2;
 export const rulesOf = (s: Heartbeats, node: number): Rules => s.nodeRules[node] ?? s.rules;
 
-/** When the network dropped heartbeats on a link. Only small clusters record this. */
+/** When the network last dropped heartbeats on a link. Only small clusters record this. */
 export const droppedOn = (s: Heartbeats, from: number, to: number): readonly number[] => s.dropped[linkKey(from, to)] ?? [];
 
 const ms = 1e6;
 
 export const usualRules: Rules = {
     interval: 250 * ms, timeout: 1000 * ms, phi: 8, quantile: phiQuantile(8), margin: 350 * ms,
-    window: 100, floor: 50 * ms, decides: 1, noSlack: false,
+    window: 100, floor: 50 * ms, decides: 0, noSlack: false,
 };
 
 const initial: Heartbeats = {
     nodes: [], rules: usualRules, nodeRules: {}, truth: {}, beliefs: {}, race: undefined, mistakes: {},
-    sent: {}, dropped: {}, cuts: new Set(), delay: 0, degradedAt: 0, failover: { from: 0, to: firstPrimary, at: 0 },
+    sent: {}, dropped: {}, cuts: new Set(), delay: 0, degradedAt: 0,
 };
 
 function nobody(peer: number): Belief {
@@ -145,7 +136,8 @@ function nobody(peer: number): Belief {
 export function rulesFrom(rules: Rules, settings: { key: string; value: string }[], flaws: string[] = []): Rules {
     const next = { ...rules };
     const names = ['fixed', 'phi-accrual', 'adaptive', 'link'];
-    for (const { key, value } of settings) {
+    for (const { key: typed, value } of settings) {
+        const key = typed.replaceAll('-', '_');
         const n = Number(value);
         if (key === 'detector') {
             const d = names.indexOf(value.toLowerCase().replaceAll('_', '-'));
@@ -323,7 +315,7 @@ function onDrop(s: Heartbeats, h: Happening): Heartbeats {
     if (h.event.body.case !== 'drop' || s.nodes.length > smallCluster) return s;
     const { from, to } = h.event.body.value;
     const sender = from || h.node;
-    return { ...s, dropped: { ...s.dropped, [linkKey(sender, to)]: [...droppedOn(s, sender, to), h.ns].slice(-historyOf(s)) } };
+    return { ...s, dropped: { ...s.dropped, [linkKey(sender, to)]: [...droppedOn(s, sender, to), h.ns].slice(-16) } };
 }
 
 function onOperator(s: Heartbeats, h: Happening): Heartbeats {
@@ -360,18 +352,11 @@ function onStart(s: Heartbeats, h: Happening): Heartbeats {
     return { ...s, truth, nodes: Object.keys(truth).map(Number), rules, nodeRules: { ...s.nodeRules, [h.node]: rules } };
 }
 
-function failOver(s: Heartbeats, suspect: number, at: number): Heartbeats {
-    if (suspect !== s.failover.to) return s;
-    const to = s.nodes.find(node => node !== suspect && s.beliefs[monitor]?.[node]?.state === 1);
-    return to ? { ...s, failover: { from: suspect, to, at } } : s;
-}
-
 function onMove(s: Heartbeats, h: Happening): Heartbeats {
     if (h.event.body.case !== 'move') return s;
     const { of, to } = h.event.body.value;
     if (of === 0 || of === h.node) return s;
-    const next = setBelief(s, h.node, { ...beliefOf(s, h.node, of), state: to, event: h.ordinal });
-    return h.node === monitor && to === 2 ? failOver(next, of, h.ns) : next;
+    return setBelief(s, h.node, { ...beliefOf(s, h.node, of), state: to, event: h.ordinal });
 }
 
 function onTold(s: Heartbeats, h: Happening): Heartbeats {

@@ -7,10 +7,10 @@
     import type { PictureProps } from '../../../walk/picture';
     import { isCut } from '../../shared/links';
     import type { Heartbeats } from '../heartbeat';
-    import { clamp } from './lanes';
+    import { clamp, isNarrow } from '../../shared/geometry';
 
     let { state: s, at, width, height, beads, nameOf, onbead }: PictureProps<Heartbeats> = $props();
-    const small = $derived(width < 560);
+    const small = $derived(isNarrow(width));
     const font = $derived(small || height < 420 ? 15 : 22);
     const r = $derived(clamp(14, height * 0.075, 48));
     const nodes = $derived(s.nodes.slice(0, 4));

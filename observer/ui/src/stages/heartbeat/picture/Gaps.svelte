@@ -7,10 +7,11 @@
     import type { Bead, PictureProps } from '../../../walk/picture';
     import { phiLevel } from '../detectors';
     import { monitor, rulesOf, type Heartbeats } from '../heartbeat';
-    import { clamp, inMs, peersOf, troubleOf } from './lanes';
+    import { clamp, isNarrow } from '../../shared/geometry';
+    import { inMs, peersOf, troubleOf } from './lanes';
 
     let { state: s, at, width, height, show, beads, asking, nameOf, onbead }: PictureProps<Heartbeats> = $props();
-    const small = $derived(width < 560);
+    const small = $derived(isNarrow(width));
     const font = $derived(small || height < 420 ? 13 : 18);
     const rules = $derived(rulesOf(s, monitor));
     const peers = $derived(peersOf(s, show));
@@ -23,7 +24,7 @@
         peers.map((peer, i) => {
             const pitch = (height - font * 2.2) / peers.length;
             const head = i * pitch + font * 1.7;
-            const [top, base] = [head + font * 2.6, (i + 1) * pitch - font * 1.3];
+            const [top, base] = [head + font * 2.6, (i + 1) * pitch - font * (i < peers.length - 1 ? 2.4 : 1.3)];
             const belief = s.beliefs[monitor]?.[peer];
             const { mean, deviation } = belief?.heardAt ? belief : { mean: rules.interval, deviation: rules.floor };
             const counts: number[] = [];
@@ -51,13 +52,14 @@
     }
 
     function spotOf(bead: Bead): Spot {
-        const own = charts.find(({ peer }) => s.beliefs[monitor]?.[peer]?.verdicts.some((verdict) => verdict.event === bead.event));
+        // A threshold's marker belongs to the server whose silence reached it at the sentence's event.
+        const own = bead.at === 'threshold' ? charts.find((one) => one.suspected && Math.abs(at - one.silence + one.limit - bead.ns) < rules.interval / 2) : undefined;
         const chart = charts.find(({ peer }) => bead.at === `n${peer}`) ?? own ?? charts.at(-1);
         if (!chart) return { x: width / 2, y: height / 2 };
         const middle = (chart.top + chart.base) / 2;
         if (bead.at === 'threshold') return { x: x(chart.limit) - font * 1.2, y: middle };
         if (bead.at === 'score') return { x: right - font * 6.5, y: chart.head - font * 0.35 };
-        if (bead.at === 'silence') return { x: x(chart.silence) + font * 1.6, y: chart.base - font * 2.4 };
+        if (bead.at === 'silence') return { x: x(chart.silence) + font * 1.4, y: middle };
         if (bead.at === 'curve') return { x: x(chart.mean * 2.1), y: chart.top + font };
         return { x: left + font * 10.5, y: chart.head - font * 0.35 };
     }

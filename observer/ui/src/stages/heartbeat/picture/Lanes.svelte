@@ -5,15 +5,18 @@
     import Disc from '../../../walk/Disc.svelte';
     import Numeral from '../../../walk/Numeral.svelte';
     import type { Bead, PictureProps } from '../../../walk/picture';
-    import { droppedOn, firstPrimary, rulesOf, type Heartbeats } from '../heartbeat';
-    import { clamp, crashPeriodOf, detectorsOf, inMs, layoutOf, peersOf, periodOf, silencesOf, suspicionsOf, troubleOf, type Panel, type Period, type Row } from './lanes';
+    import { droppedOn, rulesOf, type Heartbeats } from '../heartbeat';
+    import { clamp } from '../../shared/geometry';
+    import { crashPeriodOf, lossesOf, primaryOf, detectorsOf, inMs, layoutOf, peersOf, periodOf, silencesOf, suspicionsOf, troubleOf, type Panel, type Period, type Row } from './lanes';
 
     let { state: s, at, end, width, height, show, beads, ruler, asking, nameOf, roleOf, onbead }: PictureProps<Heartbeats> = $props();
     const last = $derived(end?.() ?? { state: s, at });
     const layout = $derived(layoutOf(width, height, detectorsOf(s, show), peersOf(s, show)));
     const { small, roomy, font, disc, box, left, right, half } = $derived(layout);
     const isRule = $derived(show.has('rule'));
-    const usual = $derived(isRule ? periodOf(s, show, at) : periodOf(last.state, show, last.at));
+    // A count of false positives starts with a close view of the first gaps and zooms out as time passes.
+    const zooms = $derived(show.has('false-positives') && !asking);
+    const usual = $derived(zooms ? periodOf(s, show, at) : periodOf(last.state, asking && show.has('false-positives') ? new Set() : show, last.at));
     const textWidth = (text: string): number => text.length * font * 0.5;
     const capitalized = (text: string): string => (/^n\d/.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1));
 
@@ -21,30 +24,30 @@
         const { timeout, phi } = rulesOf(s, watcher);
         if (show.has('both-detectors')) return kind === 0 ? `Fixed timeout of ${inMs(timeout)}` : `Phi accrual with threshold ${phi}`;
         if (show.has('second-monitor')) return `Monitor with a ${inMs(timeout)} timeout`;
-        return roleOf(watcher) === nameOf(watcher) ? `Monitor (${nameOf(watcher)})` : capitalized(roleOf(watcher).replace(/^the /, ''));
+        return roleOf(watcher) === 'the monitor' ? 'Monitor' : `Monitor (${roleOf(watcher)})`;
     }
 
     function laneOf(row: Row) {
         const belief = s.beliefs[row.watcher]?.[row.peer];
         const truth = s.truth[row.peer];
         const { interval, timeout } = rulesOf(s, row.watcher);
-        const earlier = crashPeriodOf(isRule ? s : last.state, show, row, usual);
+        const dead = isDead(truth?.life);
+        const earlier = asking ? undefined : crashPeriodOf(isRule ? s : last.state, show, row, usual);
         const period = earlier ?? usual;
         const x = (ns: number): number => left + (right - left) * clamp(0, (ns - period.from) / (period.to - period.from), 1);
         const inView = (p: Period): boolean => p.to > period.from && p.from < period.to;
-        const suspicions = suspicionsOf(belief, row.kind, at).filter(inView);
+        const suspicions = suspicionsOf(s, row, at).filter((one) => inView(one) && (dead || !zooms || one.from > s.degradedAt));
         const open = suspicions.find((one) => !one.over);
-        const dead = isDead(truth?.life);
-        const counts = show.has('false-positives') && !dead && !asking;
+        const counts = zooms && !dead;
         const overdue = !!belief?.heardAt && at - belief.heardAt > 1.8 * interval;
         const timed = show.has('silence') && !counts && !asking && row.kind === 0;
         const timerFrom = suspicions.at(-1)?.lastBeat ?? (show.has('timers') || overdue ? belief?.heardAt : undefined);
-        const killedAt = show.has('detection') && dead ? truth?.since : undefined;
-        const mistakes = suspicions.filter((one) => one.from >= period.from).length;
+        const killedAt = show.has('detection') && dead && !isRule ? truth?.since : undefined;
+        const mistakes = suspicions.length;
 
         let status = open ? 'suspected' : belief?.heardAt ? 'alive' : '';
         if (counts) status = `${mistakes} false positive${mistakes === 1 ? '' : 's'}`;
-        else if (isRule) status = '';
+        else if (isRule) status = open && truth ? `detected after ${inMs(open.from - truth.since)}` : '';
         let measure: (Period & { text: string }) | undefined;
         if (killedAt !== undefined) {
             const to = open?.from ?? at;
@@ -54,13 +57,12 @@
 
         return {
             ...row, x, suspicions, status, counts, measure, killedAt,
-            name: capitalized(roleOf(row.peer)) + (earlier && !isRule ? ', earlier' : ''),
-            alarmed: counts ? mistakes > 0 : !!open,
+            name: capitalized(roleOf(row.peer)) + (isRule ? (dead ? ' crashes' : ' is healthy') : earlier ? ', when it crashed' : ''),
+            alarmed: counts ? mistakes > 0 : !!open && !isRule,
             beats: (belief?.heard ?? []).filter((beat) => beat.at > period.from && beat.at < period.to),
-            lost: droppedOn(s, row.peer, row.watcher).map((ns) => ns + s.delay).filter((ns) => ns > period.from && ns <= at),
+            lost: counts && troubleOf(s, row.peer).endsWith('loss') && x(period.from + interval) - left > 6 ? lossesOf(s, row).filter((ns) => ns > period.from && ns <= at) : [],
             silences: show.has('silence') ? silencesOf(belief, at, interval).filter(inView) : [],
             timer: timed && timerFrom && timerFrom + timeout > period.from ? { from: x(timerFrom), to: x(timerFrom + timeout), text: `timeout ${inMs(timeout)}` } : undefined,
-            now: earlier ? undefined : x(at),
         };
     }
     type Lane = ReturnType<typeof laneOf>;
@@ -81,8 +83,9 @@
         return { spot: onWire(row, lost ? Math.min(share, 0.5) : share), lost: lost && share >= 0.5 };
     }
 
-    const primary = $derived(show.has('failover') ? s.failover.to : show.has('primary') ? firstPrimary : 0);
-    const failedOver = $derived(show.has('failover') && !asking && s.failover.from > 0 && s.failover.at > usual.from + (usual.to - usual.from) / 4);
+    const peers = $derived(layout.servers.map((server) => server.peer));
+    const primary = $derived((show.has('failover') ? primaryOf(s, peers, at) : show.has('primary') ? peers[0] : 0) ?? 0);
+    const former = $derived(!asking && s.race?.node === primary - 1 ? primary - 1 : 0);
     const badgeY = (peer: number): number => serverY(peer) - disc.r - font * 0.95;
     const measureX = (lane: Lane, text: string, from: number, to: number): number =>
         clamp(left + textWidth(text) / 2, (lane.x(from) + lane.x(to)) / 2, right - textWidth(text) / 2);
@@ -94,7 +97,9 @@
             const belief = s.beliefs[lane.watcher]?.[lane.peer];
             return belief?.heard.some(isIts) || belief?.verdicts.some(isIts);
         });
-        return own ?? lanes.find((lane) => lane.peer === bead.node) ?? lanes.find((lane) => lane.peer === s.race?.node) ?? lanes[0];
+        const silent = lanes.findLast((lane) => lane.peer === last.state.race?.node);
+        const named = ['silence', 'belief', 'detection', 'suspicion'].includes(bead.at);
+        return (named ? (silent ?? lanes.at(-1)) : own) ?? lanes.find((lane) => lane.peer === bead.node) ?? lanes[0];
     }
     function spotOf(bead: Bead): Spot {
         const lane = laneAbout(bead);
@@ -111,6 +116,8 @@
             const { text, from, to } = lane.measure;
             return { x: measureX(lane, text, from, to) - textWidth(text) / 2 - gap, y: below(lane) + font * 0.3 };
         }
+        const [first] = lane.suspicions;
+        if (bead.at === 'suspicion' && first) return { x: lane.x((first.from + first.to) / 2), y: lane.y + half + gap * 1.1 };
         const x = bead.at === 'silence' && lane.timer ? (lane.timer.from + lane.timer.to) / 2 : lane.x(bead.ns);
         return { x, y: lane.y + half + gap * (lane.measure ? 2.6 : 0.85) };
     }
@@ -133,13 +140,13 @@
         {:else if flight}
             <path class="heart" transform={`translate(${flight.spot.x} ${flight.spot.y}) scale(${small ? 0.8 : 1.3})`} d="M0 9C-16 -2 -6 -14 0 -5C6 -14 16 -2 0 9Z" />
         {/if}
-        {#if i === 0 && !small && layout.panels.length === 1 && !show.has('belief')}
-            <text class="note" x={onWire(lane, 0.5).x} y={lane.y - 22} text-anchor="middle">heartbeats</text>
+        {#if i === 0 && !show.has('belief')}
+            <text class="note" x={onWire(lane, small ? 0.3 : 0.5).x} y={lane.y - 26} text-anchor="middle">heartbeat</text>
         {/if}
 
         <g data-row={lane.peer}>
             <text x={left} y={above(lane)}>{lane.name}</text>
-            {#if show.has('belief')}<text class="status" class:alarmed={lane.alarmed} x={right} y={above(lane)} text-anchor="end">{lane.status}</text>{/if}
+            {#if show.has('belief')}<text class="status" class:alarmed={lane.alarmed} class:measured={isRule && !lane.counts} x={right} y={above(lane)} text-anchor="end">{lane.status}</text>{/if}
             <rect class="lane" x={left} y={top} width={right - left} height={2 * half} />
             {#each lane.silences as silence (silence.from)}
                 <rect class="silence" x={lane.x(silence.from)} y={top} width={Math.max(0, lane.x(silence.to) - lane.x(silence.from))} height={2 * half} />
@@ -147,8 +154,8 @@
             {#each lane.suspicions as suspicion (suspicion.from)}
                 {@const [from, to] = [lane.x(suspicion.from), lane.x(suspicion.to)]}
                 {@const text = suspicion.over ? 'false positive' : 'suspected'}
-                {@const more = lane.counts ? 5 : 0}
-                <rect class="suspicion" x={from} y={top - more} width={Math.max(4, to - from)} height={2 * (half + more)} />
+                {@const more = lane.counts ? 6 : 0}
+                <rect class="suspicion" x={from} y={top} width={Math.max(small ? 4 : 7, to - from)} height={2 * half + more} />
                 {#if to - from > textWidth(text) && !lane.counts}<text class="inverse" x={(from + to) / 2} y={lane.y + font * 0.35} text-anchor="middle">{text}</text>{/if}
             {/each}
             {#if lane.timer}
@@ -158,7 +165,7 @@
                 {#if label}<text class="timer-label" x={(from + to) / 2} y={lane.y + font * 0.35} text-anchor="middle">{label}</text>{/if}
             {/if}
             <path class="beats" class:dense={lane.counts} d={lane.beats.map((beat) => `M${lane.x(beat.at).toFixed(1)} ${top + 3}v${2 * half - 6}`).join('')} />
-            {#if lane.counts && !small}
+            {#if lane.lost.length > 0}
                 <path class="lost thin" d={lane.lost.map((ns) => `M${lane.x(ns) - 3} ${lane.y - 3}l6 6m0 -6l-6 6`).join('')} />
             {/if}
             {#if lane.measure && roomy}
@@ -167,8 +174,8 @@
                 <text class="measured" x={measureX(lane, text, from, to)} y={below(lane) + font * 0.6} text-anchor="middle">{text}</text>
             {:else if roomy && !show.has('silence') && i === lanes.length - 1}
                 <text class="note" x={right} y={below(lane)} text-anchor="end">arrival time →</text>
-            {:else if roomy && lane.counts && !small}
-                <text class="note" x={right} y={below(lane) + font * 1.2} text-anchor="end">{lane.lost.length > 0 ? `× ${lane.lost.length} lost in ` : ''}{inMs(Math.max(0, at - usual.from))}</text>
+            {:else if roomy && lane.counts && !small && !isRule}
+                <text class="note" x={right} y={below(lane) + font * 1.8} text-anchor="end">{lane.lost.length > 0 ? '× lost heartbeat' : ''}</text>
             {/if}
         </g>
     {/each}
@@ -182,7 +189,7 @@
                 {@const reach = textWidth('primary') / 2 + font * 0.45}
                 <rect class="badge-shape" x={disc.x - reach} y={badgeY(peer) - font * 0.7} width={2 * reach} height={font * 1.45} rx={font * 0.7} />
                 <text class="inverse" x={disc.x} y={badgeY(peer) + font * 0.3} text-anchor="middle">primary</text>
-            {:else if failedOver && peer === s.failover.from}
+            {:else if peer === former}
                 <text class="note former" x={disc.x} y={badgeY(peer) + font * 0.4} text-anchor="middle">primary</text>
             {/if}
         {/if}

@@ -2,7 +2,7 @@
 <script module lang="ts">
     export const parts = [
         ...['n1', 'n2', 'n3', 'n4', 'n5'], // the servers that get a lane
-        ...['monitor', 'wire'], // always drawn, and named only to place a marker
+        ...['monitor', 'wire', 'suspicion'], // always drawn, and named only to place a marker
         'silence', // gaps between heartbeats, and the timeout
         'timers', // the timeout of healthy servers, too
         'belief',

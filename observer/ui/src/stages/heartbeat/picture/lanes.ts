@@ -1,10 +1,11 @@
 // The layout of the main picture: servers on the left, and one panel per failure detector on the right. A panel has
 // a lane for each server, in which time runs from left to right.
 import { isDead } from '../../../model/processes';
-import { monitor, rulesOf, type Belief, type Heartbeats } from '../heartbeat';
+import { clamp, isNarrow } from '../../shared/geometry';
+import { droppedOn, monitor, rulesOf, type Belief, type Heartbeats, type Verdict } from '../heartbeat';
 
 const ms = 1e6;
-export const secondMonitor = 5;
+const secondMonitor = 5;
 
 export interface Detector {
     watcher: number;
@@ -41,8 +42,6 @@ export interface Period {
     to: number;
 }
 
-export const clamp = (low: number, x: number, high: number): number => Math.max(low, Math.min(high, x));
-
 export function inMs(ns: number): string {
     return ns < 995 * ms ? `${Math.round(ns / ms)} ms` : `${Number((ns / 1e9).toFixed(1))} s`;
 }
@@ -61,11 +60,11 @@ export function detectorsOf(s: Heartbeats, show: ReadonlySet<string>): Detector[
 }
 
 export function layoutOf(width: number, height: number, detectors: Detector[], peers: number[]): Layout {
-    const small = width < 560;
+    const small = isNarrow(width);
     const [margin, gap, title] = small ? [6, 8, 26] : [24, 24, 50];
     const count = Math.max(1, peers.length);
     const room = height - 2 * margin - gap * (detectors.length - 1);
-    const pitch = Math.min((room / detectors.length - title) / count, small ? 150 : 230);
+    const pitch = Math.min((room / detectors.length - title) / count, small ? 170 : 270);
     const panelHeight = title + pitch * count;
     const first = margin + (room - panelHeight * detectors.length) / 2;
     const roomy = pitch >= (small ? 72 : 110);
@@ -84,7 +83,7 @@ export function layoutOf(width: number, height: number, detectors: Detector[], p
         box,
         left: box.left + padding,
         right: box.right - padding,
-        half: clamp(7, pitch * 0.16, small ? 20 : 34),
+        half: clamp(7, pitch * 0.16, small ? 22 : 40),
         panels,
         // Each server is drawn once, between the lanes that it sends to.
         servers: peers.map((peer, k) => ({
@@ -99,8 +98,8 @@ export function periodOf(s: Heartbeats, show: ReadonlySet<string>, end: number):
     const { timeout, interval } = rulesOf(s, monitor);
     const ending = (span: number, ahead: number): Period => ({ from: end + ahead - span, to: end + ahead });
     if (show.has('false-positives') && s.degradedAt > 0) {
-        const from = Math.max(s.degradedAt, end - 250 * interval);
-        return { from, to: Math.max(from + 30 * interval, end + interval) };
+        const from = Math.max(s.degradedAt - 3 * interval, end - 250 * interval);
+        return { from, to: Math.max(from + 20 * interval, end + interval) };
     }
     if (show.has('timers')) return ending(2.5 * timeout, 1.05 * timeout);
     if (show.has('detection')) return ending(1.6 * timeout, 0.12 * timeout);
@@ -124,19 +123,41 @@ export function crashPeriodOf(s: Heartbeats, show: ReadonlySet<string>, row: Row
 }
 
 export interface Suspicion extends Period {
-    event: number;
     lastBeat: number; // when the silence began
     over: boolean;
 }
 
-/** The periods during which a detector suspected a peer. */
-export function suspicionsOf(belief: Belief | undefined, kind: number, at: number): Suspicion[] {
-    const verdicts = belief?.verdicts.filter((verdict) => verdict.detector === kind) ?? [];
-    return verdicts.flatMap((verdict, i) => {
-        const next = verdicts[i + 1];
-        const lastBeat = verdict.at - verdict.silent;
-        return verdict.suspected ? [{ from: verdict.at, to: next?.at ?? at, event: verdict.event, lastBeat, over: !!next }] : [];
+/**
+ * The periods during which a detector suspected a peer. After a jump into a recording, the earlier gaps are known but
+ * the earlier verdicts are not, so those of the fixed timeout are read from the gaps.
+ */
+export function suspicionsOf(s: Heartbeats, { watcher, kind, peer }: Detector & { peer: number }, at: number): Suspicion[] {
+    const belief = s.beliefs[watcher]?.[peer];
+    if (!belief) return [];
+    const { timeout } = rulesOf(s, watcher);
+    const past = belief.heard.flatMap((beat, i): Suspicion[] => {
+        const to = belief.heard[i + 1]?.at ?? 0;
+        const isOwn = (v: Verdict): boolean => v.detector === kind && v.suspected && v.at > beat.at && v.at <= to;
+        const from = kind === 0 ? beat.at + timeout : (belief.verdicts.find(isOwn)?.at ?? Infinity);
+        return from < to ? [{ from, to, lastBeat: beat.at, over: true }] : [];
     });
+    if (((belief.suspectedBy >> kind) & 1) === 0) return past;
+    const from = Math.min(at, belief.heardAt + (belief.limits[kind] ?? 0));
+    return [...past, { from, to: at, lastBeat: belief.heardAt, over: false }];
+}
+
+/** The protocol has no primary. The picture gives that role to the first server that the monitor has not suspected. */
+export function primaryOf(s: Heartbeats, peers: number[], at: number): number | undefined {
+    return peers.find((peer) => suspicionsOf(s, { watcher: monitor, kind: 0, peer }, at).length === 0);
+}
+
+/** When the heartbeats that never arrived were due. */
+export function lossesOf(s: Heartbeats, row: Row): number[] {
+    const heard = s.beliefs[row.watcher]?.[row.peer]?.heard ?? [];
+    const { interval } = rulesOf(s, row.watcher);
+    const skipped = heard.flatMap((beat) => Array.from({ length: Math.min(beat.missed, 20) }, (_, k) => beat.at - (k + 1) * interval));
+    const due = droppedOn(s, row.peer, row.watcher).map((ns) => ns + s.delay);
+    return [...skipped, ...due.filter((ns) => ns > (heard.at(-1)?.at ?? 0))];
 }
 
 /** The gaps in which at least one heartbeat was missing, including the gap that is still open. */
