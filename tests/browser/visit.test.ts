@@ -34,9 +34,9 @@ describe('a visitor', () => {
                 });
         });
         await page.goto(address);
-        await page.getByRole('heading', { name: 'Heartbeat & Failure Detection' }).waitFor();
+        await page.getByRole('heading', { name: 'Heartbeats and Failure Detection' }).waitFor();
         await page.reload();
-        await page.getByRole('heading', { name: 'Heartbeat & Failure Detection' }).waitFor();
+        await page.getByRole('heading', { name: 'Heartbeats and Failure Detection' }).waitFor();
         expect(complaints).toEqual([]);
     });
     it('finds the runs that others began, and ends one', async () => {
@@ -49,7 +49,7 @@ describe('a visitor', () => {
         await hers.page.getByRole('button', { name: 'End this run' }).click();
         await his.page.getByText(`The run ${name} has ended.`).waitFor();
         await hers.page.getByRole('link', { name: 'Orrery: catalog' }).click();
-        await hers.page.getByRole('heading', { name: 'Heartbeat & Failure Detection' }).waitFor();
+        await hers.page.getByRole('heading', { name: 'Heartbeats and Failure Detection' }).waitFor();
         await hers.page.getByRole('link', { name }).waitFor({ state: 'detached' });
     });
     it('finds a run that was begun in a terminal, lives it with that, and takes it home', async () => {

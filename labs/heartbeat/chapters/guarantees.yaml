@@ -45,7 +45,7 @@ beats:
   - title: The network splits
     show: [cluster]
     until:
-      # The checker can judge completeness only if D stays down for a while.
+      # Completeness can be checked only if D stays down for a while.
       - event: heartbeat.Gap node=n1 peer=2
         after: detected
         count: 15

@@ -35,8 +35,14 @@
         anchored(frame, beads, (bead) => {
             const node = nodes.find((one) => bead.at === `n${one}`) ?? bead.node;
             const { x, y } = placeOf(node);
-            const spot = bead.at === 'wire' || !node ? { x: width / 2 + font * 1.2, y: height * 0.34 } : { x: x + (node <= 2 ? -1 : 1) * (r + font * 1.1), y };
-            return around(frame, spot, [[0, 1], [0, -1]]);
+            const spot =
+                bead.at === 'wire' || !node
+                    ? { x: width / 2 + font * 1.2, y: height * 0.34 }
+                    : { x: x + (node <= 2 ? -1 : 1) * (r + font * 1.1), y };
+            return around(frame, spot, [
+                [0, 1],
+                [0, -1],
+            ]);
         }),
     );
 </script>
@@ -45,7 +51,11 @@
     {#each links as { from, to } (`${from}>${to}`)}
         {@const [a, b, heart] = [placeOf(from), placeOf(to), heartbeatOn(from, to)]}
         {#if from < to}<path class="link" class:cut={isCut(s.cuts, from, to)} d={`M${a.x} ${a.y}L${b.x} ${b.y}`} />{/if}
-        {#if heart}<path class="heart" transform={`translate(${heart.x} ${heart.y}) scale(${small ? 0.7 : 1.1})`} d="M0 9C-16 -2 -6 -14 0 -5C6 -14 16 -2 0 9Z" />{/if}
+        {#if heart}<path
+                class="heart"
+                transform={`translate(${heart.x} ${heart.y}) scale(${small ? 0.7 : 1.1})`}
+                d="M0 9C-16 -2 -6 -14 0 -5C6 -14 16 -2 0 9Z"
+            />{/if}
     {/each}
     {#if partitioned}
         <path class="partition" d={`M${width / 2} ${placeOf(1).y - r}V${placeOf(2).y + r * 0.3}`} />
@@ -56,7 +66,12 @@
         {@const suspects = suspectsOf(node).map((peer) => nameOf(peer))}
         {@const dead = isDead(s.truth[node]?.life)}
         <Disc {x} {y} {r} name={nameOf(node)} life={s.truth[node]?.life} />
-        <text class:alarm={dead || suspects.length > 0} {x} y={isUpper(node) ? y - r - font * 0.7 : y + r + font * 1.4} text-anchor="middle">
+        <text
+            class:alarm={dead || suspects.length > 0}
+            {x}
+            y={isUpper(node) ? y - r - font * 0.7 : y + r + font * 1.4}
+            text-anchor="middle"
+        >
             {dead ? 'killed' : `suspects ${suspects.join(' and ') || 'no one'}`}
         </text>
     {/each}
@@ -64,9 +79,23 @@
 </g>
 
 <style>
-    .link { stroke: var(--edge); stroke-width: 2; }
-    .link.cut { stroke: var(--line-2); stroke-dasharray: 3 7; }
-    .heart { fill: var(--k-data); }
-    .partition { stroke: var(--fault); stroke-width: 5; }
-    g .alarm { fill: var(--fault); font-weight: 500; }
+    .link {
+        stroke: var(--edge);
+        stroke-width: 2;
+    }
+    .link.cut {
+        stroke: var(--line-2);
+        stroke-dasharray: 3 7;
+    }
+    .heart {
+        fill: var(--k-data);
+    }
+    .partition {
+        stroke: var(--fault);
+        stroke-width: 5;
+    }
+    g .alarm {
+        fill: var(--fault);
+        font-weight: 500;
+    }
 </style>

@@ -28,17 +28,30 @@
             const belief = s.beliefs[monitor]?.[peer];
             const { mean, deviation } = belief?.heardAt ? belief : { mean: rules.interval, deviation: rules.floor };
             const counts: number[] = [];
-            for (const gap of belief?.gaps ?? []) counts[Math.round(gap / bin)] = (counts[Math.round(gap / bin)] ?? 0) + 1;
+            for (const gap of belief?.gaps ?? [])
+                counts[Math.round(gap / bin)] = (counts[Math.round(gap / bin)] ?? 0) + 1;
             const tallest = Math.max(1, ...Object.values(counts));
             const tall = Math.max(0, base - top);
             const curve = (from: number): string =>
                 Array.from({ length: 141 }, (_, k) => from + ((span - from) * k) / 140)
-                    .map((ns) => `${x(ns).toFixed(1)} ${(base - 0.9 * tall * Math.exp(-(((ns - mean) / deviation) ** 2) / 2)).toFixed(1)}`)
+                    .map(
+                        (ns) =>
+                            `${x(ns).toFixed(1)} ${(base - 0.9 * tall * Math.exp(-(((ns - mean) / deviation) ** 2) / 2)).toFixed(1)}`,
+                    )
                     .join('L');
             const silence = belief?.heardAt ? Math.max(0, at - belief.heardAt) : 0;
             return {
-                peer, head, top, base, mean, curve, silence,
-                bars: Object.entries(counts).map(([k, count]) => ({ at: Number(k) * bin, height: (tall * count) / tallest })),
+                peer,
+                head,
+                top,
+                base,
+                mean,
+                curve,
+                silence,
+                bars: Object.entries(counts).map(([k, count]) => ({
+                    at: Number(k) * bin,
+                    height: (tall * count) / tallest,
+                })),
                 phi: phiLevel(silence, mean, deviation),
                 limit: belief?.limits[1] ?? 0,
                 suspected: ((belief?.suspectedBy ?? 0) & 2) !== 0,
@@ -53,7 +66,12 @@
 
     function spotOf(bead: Bead): Spot {
         // A threshold's marker belongs to the server whose silence reached it at the sentence's event.
-        const own = bead.at === 'threshold' ? charts.find((one) => one.suspected && Math.abs(at - one.silence + one.limit - bead.ns) < rules.interval / 2) : undefined;
+        const own =
+            bead.at === 'threshold'
+                ? charts.find(
+                      (one) => one.suspected && Math.abs(at - one.silence + one.limit - bead.ns) < rules.interval / 2,
+                  )
+                : undefined;
         const chart = charts.find(({ peer }) => bead.at === `n${peer}`) ?? own ?? charts.at(-1);
         if (!chart) return { x: width / 2, y: height / 2 };
         const middle = (chart.top + chart.base) / 2;
@@ -64,32 +82,63 @@
         return { x: left + font * 10.5, y: chart.head - font * 0.35 };
     }
     const frame = $derived({ small, width, height });
-    const markers = $derived(anchored(frame, beads, (bead) => around(frame, spotOf(bead), [[0, 1], [1, 0]])));
+    const markers = $derived(
+        anchored(frame, beads, (bead) =>
+            around(frame, spotOf(bead), [
+                [0, 1],
+                [1, 0],
+            ]),
+        ),
+    );
 </script>
 
 <g font-size={font}>
     {#each charts as chart (chart.peer)}
         {@const { peer, head, top, base, silence } = chart}
         <Disc x={left + font} y={head - font * 0.35} r={font * 1.1} name={nameOf(peer)} life={s.truth[peer]?.life} />
-        <text class="strong" x={left + font * 2.7} y={head}>{{ killed: 'killed', jitter: 'link with jitter' }[troubleOf(s, peer)] ?? 'steady link'}</text>
+        <text class="strong" x={left + font * 2.7} y={head}
+            >{{ killed: 'killed', jitter: 'link with jitter' }[troubleOf(s, peer)] ?? 'steady link'}</text
+        >
         {#each chart.bars as bar (bar.at)}
-            <rect class="bar" x={x(bar.at - bin / 2)} y={base - bar.height} width={Math.max(0, x(bar.at + bin / 2) - x(bar.at - bin / 2) - 1)} height={bar.height} />
+            <rect
+                class="bar"
+                x={x(bar.at - bin / 2)}
+                y={base - bar.height}
+                width={Math.max(0, x(bar.at + bin / 2) - x(bar.at - bin / 2) - 1)}
+                height={bar.height}
+            />
         {/each}
         {#if show.has('curve')}<path class="curve" d={`M${chart.curve(0)}`} />{/if}
         <path class="axis" d={`M${left} ${base}H${right}`} />
         {#each [0, 1, 2, 3, 4, 5, 6, 7] as k (k)}
-            <text class="note" x={x(k * rules.interval)} y={base + font * 1.2} text-anchor="middle">{(k * rules.interval) / 1e6}</text>
+            <text class="note" x={x(k * rules.interval)} y={base + font * 1.2} text-anchor="middle"
+                >{(k * rules.interval) / 1e6}</text
+            >
         {/each}
         {#if show.has('threshold') && chart.limit > 0}
             {@const flipped = x(chart.limit) > right - font * 8}
             <path class="threshold" d={`M${x(chart.limit)} ${top}V${base}`} />
-            <text class="alarm halo" x={x(chart.limit) + (flipped ? -6 : 6)} y={top + font * 1.2} text-anchor={flipped ? 'end' : 'start'}>φ = {rules.phi} at {inMs(chart.limit)}</text>
+            <text
+                class="alarm halo"
+                x={x(chart.limit) + (flipped ? -6 : 6)}
+                y={top + font * 1.2}
+                text-anchor={flipped ? 'end' : 'start'}>φ = {rules.phi} at {inMs(chart.limit)}</text
+            >
         {/if}
         {#if scored}
             <path class="tail" d={`M${x(silence)} ${base}L${chart.curve(Math.min(span, silence))}V${base}Z`} />
             <path class="silence" d={`M${left} ${top}H${x(silence)}V${base}`} />
-            <text class="brass" x={Math.max(left + font * 7.6, x(silence))} y={top - font * 0.4} text-anchor="end">silent for {inMs(silence)}</text>
-            <text class="strong" class:alarm={chart.suspected} x={right} y={head} font-size={font * 1.3} text-anchor="end">{scoreOf(chart)}</text>
+            <text class="brass" x={Math.max(left + font * 7.6, x(silence))} y={top - font * 0.4} text-anchor="end"
+                >silent for {inMs(silence)}</text
+            >
+            <text
+                class="strong"
+                class:alarm={chart.suspected}
+                x={right}
+                y={head}
+                font-size={font * 1.3}
+                text-anchor="end">{scoreOf(chart)}</text
+            >
         {/if}
     {/each}
     <text class="note" x={width / 2} y={height - font * 0.7} text-anchor="middle">gap between heartbeats (ms)</text>
@@ -97,14 +146,44 @@
 </g>
 
 <style>
-    .bar { fill: var(--k-data); opacity: 0.55; }
-    .curve { fill: none; stroke: var(--ink); stroke-width: 2; }
-    .axis { stroke: var(--edge); }
-    .tail { fill: var(--brass-g); opacity: 0.75; }
-    .silence { fill: none; stroke: var(--brass-g); stroke-width: 2; }
-    .threshold { stroke: var(--fault); stroke-width: 2; stroke-dasharray: 6 4; }
-    g .note { fill: var(--ink-3); }
-    g .strong { fill: var(--ink); font-weight: 500; }
-    g .brass { fill: var(--brass); }
-    g .alarm { fill: var(--fault); font-weight: 500; }
+    .bar {
+        fill: var(--k-data);
+        opacity: 0.55;
+    }
+    .curve {
+        fill: none;
+        stroke: var(--ink);
+        stroke-width: 2;
+    }
+    .axis {
+        stroke: var(--edge);
+    }
+    .tail {
+        fill: var(--brass-g);
+        opacity: 0.75;
+    }
+    .silence {
+        fill: none;
+        stroke: var(--brass-g);
+        stroke-width: 2;
+    }
+    .threshold {
+        stroke: var(--fault);
+        stroke-width: 2;
+        stroke-dasharray: 6 4;
+    }
+    g .note {
+        fill: var(--ink-3);
+    }
+    g .strong {
+        fill: var(--ink);
+        font-weight: 500;
+    }
+    g .brass {
+        fill: var(--brass);
+    }
+    g .alarm {
+        fill: var(--fault);
+        font-weight: 500;
+    }
 </style>

@@ -7,22 +7,56 @@
     import type { Bead, PictureProps } from '../../../walk/picture';
     import { droppedOn, rulesOf, type Heartbeats } from '../heartbeat';
     import { clamp } from '../../shared/geometry';
-    import { crashPeriodOf, lossesOf, primaryOf, detectorsOf, inMs, layoutOf, peersOf, periodOf, silencesOf, suspicionsOf, troubleOf, type Panel, type Period, type Row } from './lanes';
+    import {
+        crashPeriodOf,
+        lossesOf,
+        primaryOf,
+        detectorsOf,
+        inMs,
+        layoutOf,
+        peersOf,
+        periodOf,
+        silencesOf,
+        suspicionsOf,
+        troubleOf,
+        type Panel,
+        type Period,
+        type Row,
+    } from './lanes';
 
-    let { state: s, at, end, width, height, show, beads, ruler, asking, nameOf, roleOf, onbead }: PictureProps<Heartbeats> = $props();
+    let {
+        state: s,
+        at,
+        end,
+        width,
+        height,
+        show,
+        beads,
+        ruler,
+        asking,
+        nameOf,
+        roleOf,
+        onbead,
+    }: PictureProps<Heartbeats> = $props();
     const last = $derived(end?.() ?? { state: s, at });
     const layout = $derived(layoutOf(width, height, detectorsOf(s, show), peersOf(s, show)));
     const { small, roomy, font, disc, box, left, right, half } = $derived(layout);
     const isRule = $derived(show.has('rule'));
     // A count of false positives starts with a close view of the first gaps and zooms out as time passes.
     const zooms = $derived(show.has('false-positives') && !asking);
-    const usual = $derived(zooms ? periodOf(s, show, at) : periodOf(last.state, asking && show.has('false-positives') ? new Set() : show, last.at));
+    const usual = $derived(
+        zooms
+            ? periodOf(s, show, at)
+            : periodOf(last.state, asking && show.has('false-positives') ? new Set() : show, last.at),
+    );
     const textWidth = (text: string): number => text.length * font * 0.5;
-    const capitalized = (text: string): string => (/^n\d/.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1));
+    const capitalized = (text: string): string =>
+        /^n\d/.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1);
 
     function titleOf({ watcher, kind }: Panel): string {
         const { timeout, phi } = rulesOf(s, watcher);
-        if (show.has('both-detectors')) return kind === 0 ? `Fixed timeout of ${inMs(timeout)}` : `Phi accrual with threshold ${phi}`;
+        if (show.has('both-detectors'))
+            return kind === 0 ? `Fixed timeout of ${inMs(timeout)}` : `Phi accrual with threshold ${phi}`;
         if (show.has('second-monitor')) return `Monitor with a ${inMs(timeout)} timeout`;
         return roleOf(watcher) === 'the monitor' ? 'Monitor' : `Monitor (${roleOf(watcher)})`;
     }
@@ -34,9 +68,12 @@
         const dead = isDead(truth?.life);
         const earlier = asking ? undefined : crashPeriodOf(isRule ? s : last.state, show, row, usual);
         const period = earlier ?? usual;
-        const x = (ns: number): number => left + (right - left) * clamp(0, (ns - period.from) / (period.to - period.from), 1);
+        const x = (ns: number): number =>
+            left + (right - left) * clamp(0, (ns - period.from) / (period.to - period.from), 1);
         const inView = (p: Period): boolean => p.to > period.from && p.from < period.to;
-        const suspicions = suspicionsOf(s, row, at).filter((one) => inView(one) && (dead || !zooms || one.from > s.degradedAt));
+        const suspicions = suspicionsOf(s, row, at).filter(
+            (one) => inView(one) && (dead || !zooms || one.from > s.degradedAt),
+        );
         const open = suspicions.find((one) => !one.over);
         const counts = zooms && !dead;
         const overdue = !!belief?.heardAt && at - belief.heardAt > 1.8 * interval;
@@ -56,13 +93,27 @@
             measure = { from: ruler.fromNs, to: Math.min(at, ruler.toNs), text: at >= ruler.toNs ? ruler.say : '' };
 
         return {
-            ...row, x, suspicions, status, counts, measure, killedAt,
-            name: capitalized(roleOf(row.peer)) + (isRule ? (dead ? ' crashes' : ' is healthy') : earlier ? ', when it crashed' : ''),
+            ...row,
+            x,
+            suspicions,
+            status,
+            counts,
+            measure,
+            killedAt,
+            name:
+                capitalized(roleOf(row.peer)) +
+                (isRule ? (dead ? ' crashes' : ' is healthy') : earlier ? ', when it crashed' : ''),
             alarmed: counts ? mistakes > 0 : !!open && !isRule,
             beats: (belief?.heard ?? []).filter((beat) => beat.at > period.from && beat.at < period.to),
-            lost: counts && troubleOf(s, row.peer).endsWith('loss') && x(period.from + interval) - left > 6 ? lossesOf(s, row).filter((ns) => ns > period.from && ns <= at) : [],
+            lost:
+                counts && troubleOf(s, row.peer).endsWith('loss') && x(period.from + interval) - left > 6
+                    ? lossesOf(s, row).filter((ns) => ns > period.from && ns <= at)
+                    : [],
             silences: show.has('silence') ? silencesOf(belief, at, interval).filter(inView) : [],
-            timer: timed && timerFrom && timerFrom + timeout > period.from ? { from: x(timerFrom), to: x(timerFrom + timeout), text: `timeout ${inMs(timeout)}` } : undefined,
+            timer:
+                timed && timerFrom && timerFrom + timeout > period.from
+                    ? { from: x(timerFrom), to: x(timerFrom + timeout), text: `timeout ${inMs(timeout)}` }
+                    : undefined,
         };
     }
     type Lane = ReturnType<typeof laneOf>;
@@ -84,7 +135,9 @@
     }
 
     const peers = $derived(layout.servers.map((server) => server.peer));
-    const primary = $derived((show.has('failover') ? primaryOf(s, peers, at) : show.has('primary') ? peers[0] : 0) ?? 0);
+    const primary = $derived(
+        (show.has('failover') ? primaryOf(s, peers, at) : show.has('primary') ? peers[0] : 0) ?? 0,
+    );
     const former = $derived(!asking && s.race?.node === primary - 1 ? primary - 1 : 0);
     const badgeY = (peer: number): number => serverY(peer) - disc.r - font * 0.95;
     const measureX = (lane: Lane, text: string, from: number, to: number): number =>
@@ -117,12 +170,21 @@
             return { x: measureX(lane, text, from, to) - textWidth(text) / 2 - gap, y: below(lane) + font * 0.3 };
         }
         const [first] = lane.suspicions;
-        if (bead.at === 'suspicion' && first) return { x: lane.x((first.from + first.to) / 2), y: lane.y + half + gap * 1.1 };
+        if (bead.at === 'suspicion' && first)
+            return { x: lane.x((first.from + first.to) / 2), y: lane.y + half + gap * 1.1 };
         const x = bead.at === 'silence' && lane.timer ? (lane.timer.from + lane.timer.to) / 2 : lane.x(bead.ns);
         return { x, y: lane.y + half + gap * (lane.measure ? 2.6 : 0.85) };
     }
     const frame = $derived({ small, width, height });
-    const markers = $derived(anchored(frame, beads, (bead) => around(frame, spotOf(bead), [[-1, 0], [1, 0], [-2, 0]])));
+    const markers = $derived(
+        anchored(frame, beads, (bead) =>
+            around(frame, spotOf(bead), [
+                [-1, 0],
+                [1, 0],
+                [-2, 0],
+            ]),
+        ),
+    );
 </script>
 
 <g font-size={font} class:small>
@@ -138,44 +200,90 @@
         {#if flight?.lost}
             <path class="lost" d={`M${flight.spot.x - 6} ${flight.spot.y - 6}l12 12m0 -12l-12 12`} />
         {:else if flight}
-            <path class="heart" transform={`translate(${flight.spot.x} ${flight.spot.y}) scale(${small ? 0.8 : 1.3})`} d="M0 9C-16 -2 -6 -14 0 -5C6 -14 16 -2 0 9Z" />
+            <path
+                class="heart"
+                transform={`translate(${flight.spot.x} ${flight.spot.y}) scale(${small ? 0.8 : 1.3})`}
+                d="M0 9C-16 -2 -6 -14 0 -5C6 -14 16 -2 0 9Z"
+            />
         {/if}
         {#if i === 0 && !show.has('belief')}
-            <text class="note" x={onWire(lane, small ? 0.3 : 0.5).x} y={lane.y - 26} text-anchor="middle">heartbeat</text>
+            <text class="note" x={onWire(lane, small ? 0.3 : 0.5).x} y={lane.y - 26} text-anchor="middle"
+                >heartbeat</text
+            >
         {/if}
 
         <g data-row={lane.peer}>
             <text x={left} y={above(lane)}>{lane.name}</text>
-            {#if show.has('belief')}<text class="status" class:alarmed={lane.alarmed} class:measured={isRule && !lane.counts} x={right} y={above(lane)} text-anchor="end">{lane.status}</text>{/if}
+            {#if show.has('belief')}<text
+                    class="status"
+                    class:alarmed={lane.alarmed}
+                    class:measured={isRule && !lane.counts}
+                    x={right}
+                    y={above(lane)}
+                    text-anchor="end">{lane.status}</text
+                >{/if}
             <rect class="lane" x={left} y={top} width={right - left} height={2 * half} />
             {#each lane.silences as silence (silence.from)}
-                <rect class="silence" x={lane.x(silence.from)} y={top} width={Math.max(0, lane.x(silence.to) - lane.x(silence.from))} height={2 * half} />
+                <rect
+                    class="silence"
+                    x={lane.x(silence.from)}
+                    y={top}
+                    width={Math.max(0, lane.x(silence.to) - lane.x(silence.from))}
+                    height={2 * half}
+                />
             {/each}
             {#each lane.suspicions as suspicion (suspicion.from)}
                 {@const [from, to] = [lane.x(suspicion.from), lane.x(suspicion.to)]}
                 {@const text = suspicion.over ? 'false positive' : 'suspected'}
                 {@const more = lane.counts ? 6 : 0}
-                <rect class="suspicion" x={from} y={top} width={Math.max(small ? 4 : 7, to - from)} height={2 * half + more} />
-                {#if to - from > textWidth(text) && !lane.counts}<text class="inverse" x={(from + to) / 2} y={lane.y + font * 0.35} text-anchor="middle">{text}</text>{/if}
+                <rect
+                    class="suspicion"
+                    x={from}
+                    y={top}
+                    width={Math.max(small ? 4 : 7, to - from)}
+                    height={2 * half + more}
+                />
+                {#if to - from > textWidth(text) && !lane.counts}<text
+                        class="inverse"
+                        x={(from + to) / 2}
+                        y={lane.y + font * 0.35}
+                        text-anchor="middle">{text}</text
+                    >{/if}
             {/each}
             {#if lane.timer}
                 {@const { from, to, text } = lane.timer}
                 {@const label = [text, 'timeout'].find((one) => to - from > textWidth(one) + 4)}
                 <rect class="timer" x={from} y={top} width={to - from} height={2 * half} />
-                {#if label}<text class="timer-label" x={(from + to) / 2} y={lane.y + font * 0.35} text-anchor="middle">{label}</text>{/if}
+                {#if label}<text class="timer-label" x={(from + to) / 2} y={lane.y + font * 0.35} text-anchor="middle"
+                        >{label}</text
+                    >{/if}
             {/if}
-            <path class="beats" class:dense={lane.counts} d={lane.beats.map((beat) => `M${lane.x(beat.at).toFixed(1)} ${top + 3}v${2 * half - 6}`).join('')} />
+            <path
+                class="beats"
+                class:dense={lane.counts}
+                d={lane.beats.map((beat) => `M${lane.x(beat.at).toFixed(1)} ${top + 3}v${2 * half - 6}`).join('')}
+            />
             {#if lane.lost.length > 0}
-                <path class="lost thin" d={lane.lost.map((ns) => `M${lane.x(ns) - 3} ${lane.y - 3}l6 6m0 -6l-6 6`).join('')} />
+                <path
+                    class="lost thin"
+                    d={lane.lost.map((ns) => `M${lane.x(ns) - 3} ${lane.y - 3}l6 6m0 -6l-6 6`).join('')}
+                />
             {/if}
             {#if lane.measure && roomy}
                 {@const { from, to, text } = lane.measure}
                 <path class="measure" d={`M${lane.x(from)} ${lane.y + half + 3}v6H${lane.x(to)}v-6`} />
-                <text class="measured" x={measureX(lane, text, from, to)} y={below(lane) + font * 0.6} text-anchor="middle">{text}</text>
+                <text
+                    class="measured"
+                    x={measureX(lane, text, from, to)}
+                    y={below(lane) + font * 0.6}
+                    text-anchor="middle">{text}</text
+                >
             {:else if roomy && !show.has('silence') && i === lanes.length - 1}
                 <text class="note" x={right} y={below(lane)} text-anchor="end">arrival time →</text>
             {:else if roomy && lane.counts && !small && !isRule}
-                <text class="note" x={right} y={below(lane) + font * 1.8} text-anchor="end">{lane.lost.length > 0 ? '× lost heartbeat' : ''}</text>
+                <text class="note" x={right} y={below(lane) + font * 1.8} text-anchor="end"
+                    >{lane.lost.length > 0 ? '× lost heartbeat' : ''}</text
+                >
             {/if}
         </g>
     {/each}
@@ -187,7 +295,14 @@
             <text class="trouble" x={disc.x} y={y + disc.r + font * 1.15} text-anchor="middle">{trouble}</text>
             {#if peer === primary}
                 {@const reach = textWidth('primary') / 2 + font * 0.45}
-                <rect class="badge-shape" x={disc.x - reach} y={badgeY(peer) - font * 0.7} width={2 * reach} height={font * 1.45} rx={font * 0.7} />
+                <rect
+                    class="badge-shape"
+                    x={disc.x - reach}
+                    y={badgeY(peer) - font * 0.7}
+                    width={2 * reach}
+                    height={font * 1.45}
+                    rx={font * 0.7}
+                />
                 <text class="inverse" x={disc.x} y={badgeY(peer) + font * 0.3} text-anchor="middle">primary</text>
             {:else if peer === former}
                 <text class="note former" x={disc.x} y={badgeY(peer) + font * 0.4} text-anchor="middle">primary</text>
@@ -198,26 +313,90 @@
 </g>
 
 <style>
-    .panel { fill: var(--bg-2); stroke: var(--edge); stroke-width: 1.5; }
-    g .title { fill: var(--ink); font-weight: 500; }
-    g .note { fill: var(--ink-3); }
-    .former { text-decoration: line-through; }
-    .wire { stroke: var(--line-2); stroke-width: 2; }
-    .heart { fill: var(--k-data); }
-    .lane { fill: var(--bg-1); stroke: var(--line); }
-    .beats { stroke: var(--k-data); stroke-width: 4; }
-    .small .beats, .beats.dense { stroke-width: 2.5; }
-    .small .beats.dense { stroke-width: 1.5; }
-    .silence { fill: var(--brass-g); opacity: 0.3; }
-    .suspicion { fill: var(--fault); }
-    .timer { fill: none; stroke: var(--brass-g); stroke-width: 2; stroke-dasharray: 6 4; }
-    g .timer-label { fill: var(--ink); }
-    g .inverse { fill: var(--bg-1); font-weight: 500; }
-    g .status { fill: var(--k-data); font-weight: 500; }
-    g .alarmed, g .trouble { fill: var(--fault); font-weight: 500; }
-    .lost { stroke: var(--fault); stroke-width: 2.5; }
-    .lost.thin { stroke: var(--ink); stroke-width: 1.3; }
-    .measure { fill: none; stroke: var(--brass-g); stroke-width: 2; }
-    g .measured { fill: var(--brass); font-weight: 500; }
-    .badge-shape { fill: var(--k-request); }
+    .panel {
+        fill: var(--bg-2);
+        stroke: var(--edge);
+        stroke-width: 1.5;
+    }
+    g .title {
+        fill: var(--ink);
+        font-weight: 500;
+    }
+    g .note {
+        fill: var(--ink-3);
+    }
+    .former {
+        text-decoration: line-through;
+    }
+    .wire {
+        stroke: var(--line-2);
+        stroke-width: 2;
+    }
+    .heart {
+        fill: var(--k-data);
+    }
+    .lane {
+        fill: var(--bg-1);
+        stroke: var(--line);
+    }
+    .beats {
+        stroke: var(--k-data);
+        stroke-width: 4;
+    }
+    .small .beats,
+    .beats.dense {
+        stroke-width: 2.5;
+    }
+    .small .beats.dense {
+        stroke-width: 1.5;
+    }
+    .silence {
+        fill: var(--brass-g);
+        opacity: 0.3;
+    }
+    .suspicion {
+        fill: var(--fault);
+    }
+    .timer {
+        fill: none;
+        stroke: var(--brass-g);
+        stroke-width: 2;
+        stroke-dasharray: 6 4;
+    }
+    g .timer-label {
+        fill: var(--ink);
+    }
+    g .inverse {
+        fill: var(--bg-1);
+        font-weight: 500;
+    }
+    g .status {
+        fill: var(--k-data);
+        font-weight: 500;
+    }
+    g .alarmed,
+    g .trouble {
+        fill: var(--fault);
+        font-weight: 500;
+    }
+    .lost {
+        stroke: var(--fault);
+        stroke-width: 2.5;
+    }
+    .lost.thin {
+        stroke: var(--ink);
+        stroke-width: 1.3;
+    }
+    .measure {
+        fill: none;
+        stroke: var(--brass-g);
+        stroke-width: 2;
+    }
+    g .measured {
+        fill: var(--brass);
+        font-weight: 500;
+    }
+    .badge-shape {
+        fill: var(--k-request);
+    }
 </style>
