@@ -1,136 +1,171 @@
-<!-- Rate limiting in a walk. Below, the client's requests on one line of time: they stay where they are.
-     Above it the machine that judges them; or several of them, a row each. -->
+<!-- The walkthrough's picture: one limiter in detail, or several limiters that receive the same requests. -->
 <script lang="ts" module>
-    import { machines } from './layout';
-    export const parts = [...machines, 'shared'];
+    import { limiters } from './requests';
+
+    export const parts = [
+        ...limiters,
+        ...['name', 'refill', 'axis', 'busiest', 'gateways', 'shared'],
+        ...['client', 'server', 'rejected', 'formula'], // only for markers
+    ];
 </script>
 
 <script lang="ts">
+    import { anchored, around, type Spot } from '../../../walk/beads';
     import Numeral from '../../../walk/Numeral.svelte';
     import type { Bead, PictureProps } from '../../../walk/picture';
-    import { duration } from '../../../model/format';
-    import { algorithms, type Lane } from '../limits';
+    import { algorithms, byClock, slidingCounter } from '../limits';
     import type { RateLimit } from '../ratelimit';
-    import Places from './Places.svelte';
-    import Rows from './Rows.svelte';
-    import Vessel from './Vessel.svelte';
-    import { apart, beside, dotsOf, gatewayOf, laneOf, machines as all, paperOf, rowOrder, rowsOf, sceneOf, sharersOf, towersOf, type Dot, type Spot } from './layout';
+    import Axis from './Axis.svelte';
+    import Flow from './Flow.svelte';
+    import Gateways from './Gateways.svelte';
+    import { axisOf, cross, flowOf, gatewayBoxes, scaleOf } from './layout';
+    import Machine from './Machine.svelte';
+    import { gatewaysOf, latestBurst, trackOf } from './requests';
 
-    let { state: s, at, width, height, show, beads, ruler, asking, term, nameOf, onbead }: PictureProps<RateLimit> = $props();
+    let { state: s, end, at: playhead, width, height, show, beads, asking, live, roleOf, onbead }: PictureProps<RateLimit> = $props();
 
-    const shown = $derived(all.filter(m => show.has(m)));
-    const period = $derived(gatewayOf(s, shown[0] ?? 'bucket')?.rule?.period ?? 1e9);
-    const scene = $derived(sceneOf(s, at, period));
-    const paper = $derived(paperOf(width, height, scene, period));
-    const one = $derived(shown.length === 1 && !show.has('shared') ? shown[0] : undefined);
-    const gateway = $derived(one ? gatewayOf(s, one) : undefined);
-    const lane = $derived(laneOf(gateway, scene.key, at));
-    const dots = $derived(gateway ? dotsOf(s, scene, paper, at, [gateway.node]) : []);
-    const towers = $derived(towersOf(dots));
-    const rows = $derived(one ? [] : rowsOf(s, scene, paper, at, show.has('shared') ? sharersOf(s, scene.key) : rowOrder.filter(m => show.has(m)).map(m => gatewayOf(s, m))));
-    const big = $derived(paper.small ? 13 : 16);
-    const y = (row: number): number => paper.line - paper.r - 2 - row * paper.step;
-    const now = $derived(Math.min(paper.right, paper.x(at)));
-    // Seconds of the clock that begin here: some limiters go by them.
-    const clock = $derived(one === 'fixed' || one === 'counter' ? [0, 1, 2].map(i => (Math.ceil(paper.from / period) + i) * period).filter(t => t < paper.to) : []);
-    const ticks = $derived(clock.length === 0 && !ruler && scene.since < at ? [0.2, 0.4, 0.6, 0.8, 1, 1.2] : []);
-    const pale = (d: Dot): boolean => one === 'leaky' && !d.burst;
+    const scale = $derived(scaleOf(width, height));
+    const { unit, font } = $derived(scale);
+    const page = $derived({ x: 12 * unit * unit, y: 6, w: width - 24 * unit * unit, h: height - 6 - 6 * unit });
+    const final = $derived(end?.()?.state ?? s);
+    const shown = $derived(limiters.filter((limiter) => show.has(limiter)));
+    const period = $derived(gatewaysOf(s)[0]?.rule?.period ?? 1e9);
+    const usesClock = $derived(show.has('fixed') || show.has('counter'));
 
-    const beadR = $derived(paper.small ? 10 : 12);
-    function spotOf(b: Bead): Spot {
-        const row = rows.find(r => r.machine === b.at || r.node === b.node) ?? rows[0];
-        if (row) return { x: row.mark.x, y: row.mark.y };
-        if (b.at && b.at === one) return beside(paper, scene, one, lane?.rule.count ?? 1, beadR);
-        const dot = dots.find(d => d.event === b.event) ?? dots.find(d => d.fate === 'shp' && Math.abs(d.out - b.ns) < 1e6);
-        if (!dot) return clock.length > 0 ? { x: paper.x(b.ns) - paper.r - beadR - 4, y: y(0) } : { x: paper.x(b.ns), y: paper.line + beadR + 6 };
-        const left = dot.event !== b.event;
-        const x = paper.x(left ? dot.out : dot.ns);
-        const alone = !dots.some(d => d !== dot && d.ns === dot.ns);
-        return alone ? { x, y: y(0) - paper.r - beadR - 4 } : { x: x + paper.r + beadR + 4, y: y(dot.row) };
+    // A question about the sliding window looks back at its burst. Any other question or live step starts empty.
+    const burst = $derived.by(() => {
+        const latest = latestBurst(final);
+        if (asking) return show.has('window') ? latest : undefined;
+        return live && latest && playhead - latest.at > 1.5 * period ? undefined : latest;
+    });
+    const since = $derived(burst?.at ?? playhead);
+    const at = $derived(asking ? Math.min(playhead, since + period * 0.08) : playhead);
+    const tracks = $derived(shown.flatMap((limiter) => trackOf(limiter, s, final, burst) ?? []));
+    const only = $derived(tracks.length === 1 ? tracks[0] : undefined);
+    const plain = $derived(tracks.length > 2);
+
+    const zero = $derived(usesClock ? Math.floor(since / period) * period : since);
+    const range = $derived.by((): [number, number] => {
+        if (usesClock) return [zero - period * 0.04, zero + period * 2.04];
+        return [zero - period * (only?.limiter === 'window' ? 1.05 : 0.08), zero + period * 1.15];
+    });
+    const ticks = $derived(
+        (range[1] - range[0] > 2 * period ? [-1, -0.5, 0, 0.5, 1, 1.5, 2] : [0, 0.2, 0.4, 0.6, 0.8, 1])
+            .map((tick) => zero + tick * period)
+            .filter((ns) => ns >= range[0] && ns <= range[1]),
+    );
+
+    const hasFlow = $derived(only !== undefined && !usesClock);
+    const hasAxes = $derived(!hasFlow || show.has('axis'));
+    const hasLegend = $derived(height >= 360 && !plain);
+    const footer = $derived(font * (hasLegend ? 3.2 : 1.5));
+    const flow = $derived(flowOf({ ...page, h: hasAxes ? Math.max(190, page.h * 0.56) : page.h }, scale));
+    const rows = $derived.by(() => {
+        const top = hasFlow ? flow.gate.y + 46 * unit : only ? page.y + page.h * 0.3 : page.y;
+        const pitch = (page.y + page.h - footer - top) / tracks.length;
+        const inset = !only && !usesClock && unit > 1.4 ? 110 * unit : 0;
+        return tracks.map((track, i) => {
+            const box = { x: page.x + inset, y: top + i * pitch, w: page.w - inset, h: pitch - (only ? 0 : 4 * unit) };
+            const below = plain ? 0.3 : track.limiter === 'leaky' ? 0.5 : 3;
+            const axis = axisOf(box, ...range, below, scale);
+            const machine = { x: page.x, y: axis.top + 4, w: inset * 0.8, h: axis.y - axis.top - 4 };
+            return { track, axis, machine, title: { x: page.x, y: only ? page.y + font * 1.6 : axis.top - font * 0.45 } };
+        });
+    });
+    const last = $derived(rows.at(-1)?.axis);
+    const sharers = $derived(gatewaysOf(s).filter((g) => g.algorithm === slidingCounter).slice(-2).map((g) => g.node));
+
+    function spotOf(bead: Bead): Spot {
+        const gap = 12 + 6 * unit;
+        if (show.has('gateways')) {
+            const { client, server, gateways } = gatewayBoxes(page, scale);
+            const g = gateways[bead.node === sharers[1] ? 1 : 0];
+            const box = bead.at === 'server' ? server : bead.at === 'client' ? client : undefined;
+            return box ? { x: box.x + box.w / 2, y: box.y - gap } : { x: g.x - gap, y: g.y + gap };
+        }
+        if (bead.at === 'formula') return { x: page.x + 10, y: page.y + page.h * 0.18 };
+        if (hasFlow && bead.at !== 'axis') {
+            const { client, server, machine, rejects } = flow;
+            if (bead.at === 'client') return { x: client.x + client.w / 2, y: client.y - gap };
+            if (bead.at === 'server') return { x: server.x + server.w / 2, y: server.y - font * 1.3 - gap };
+            if (bead.at === 'rejected') return { x: rejects.x - flow.r * 5.3 - gap, y: rejects.y };
+            return { x: machine.x - gap, y: machine.y + machine.h * 0.4 };
+        }
+        const axis = (rows.find((row) => row.track.limiter === bead.at) ?? rows.find((row) => row.track.node === bead.node) ?? rows[0])?.axis;
+        if (!axis) return page;
+        if (show.has('busiest')) return { x: axis.box.x + axis.box.w - 12, y: axis.top + 12 };
+        return { x: axis.x(bead.ns) + axis.r + gap, y: axis.top + (axis.y - axis.top) * 0.35 };
     }
-    const spots = $derived(apart(beads.map(spotOf), beadR, width, height));
-    const ends = $derived(ruler && { a: paper.x(ruler.fromNs), b: paper.x(Math.min(at, ruler.toNs)), y: paper.line + (paper.small ? 12 : 16) });
-    const titled = (l: Lane): string => algorithms[l.algorithm] ?? '';
-    const seconds = (t: number): string => `${((t * period) / 1e9).toFixed(1)}\u2009s`;
+    const frame = $derived({ small: unit < 1.4, width, height });
+    const markers = $derived(anchored(frame, beads, (bead) => around(frame, spotOf(bead), [[0, 1.1], [1.1, 0], [0, -1.1]])));
 </script>
 
-<svg class="picture" {width} {height} aria-hidden="true">
-    {#if one && lane && gateway}
-        <path class="line" d={`M${paper.left} ${paper.line}H${paper.right}`} />
-        {#each clock as t (t)}
-            {@const x = paper.x(t)}
-            <path class="second" d={`M${x} ${paper.sky}V${paper.line + 8}`} />
-            {#if !ruler && x > width * 0.42 && x < width - 50}<text class="soft" {x} y={paper.line + big + 8} text-anchor="middle" font-size={big - 2}>new second</text>{/if}
+<svg class="picture limiting" {width} {height} aria-hidden="true">
+    {#if show.has('gateways')}
+        <Gateways state={s} nodes={sharers} {burst} box={page} {scale} shared={show.has('shared')} {roleOf} />
+    {:else}
+        {#if only && hasFlow}<Flow track={only} {burst} {flow} {scale} {at} {show} />{/if}
+        {#each hasAxes ? rows : [] as { track, axis, machine, title } (track.limiter)}
+            {#if !hasFlow}
+                <text class="title" x={title.x} y={title.y} font-size={font * (plain ? 1.05 : 1.3)}>{algorithms[track.lane.algorithm]}</text>
+            {/if}
+            {#if machine.w > 0}<Machine {track} box={machine} {at} {since} {font} r={axis.r} />{/if}
+            <Axis {track} {axis} {at} {since} {font} {plain} marksBusiest={show.has('busiest')} />
         {/each}
-        {#each ticks as t (t)}
-            {@const x = paper.x(scene.since + t * period)}
-            <path class="line" d={`M${x} ${paper.line}v6`} />
-            {#if !paper.small || t === 0.4 || t === 1}<text class="soft" {x} y={paper.line + big + 8} text-anchor="middle" font-size={big - 2}>{seconds(t)}</text>{/if}
-        {/each}
-
-        {#if one === 'bucket' || one === 'leaky'}<Vessel {paper} {scene} {lane} {at} {dots} {y} lit={term === titled(lane)} {asking} />
-        {:else}<Places {paper} {lane} {at} {dots} {y} kind={one} lit={term === titled(lane)} {asking} />{/if}
-        <text class="name" x={paper.left} y={paper.top + big} font-size={big} class:lit={term === titled(lane)}>{titled(lane)} {#if !paper.small}<tspan class="soft">in {nameOf(gateway.node)}</tspan>{/if}</text>
-
-        {#each dots as d (d.number)}
-            {@const x = paper.x(d.ns)}
-            <g class={d.fate} class:pale={pale(d)} data-request={d.number}>
-                {#if d.fate === 'shp' && d.burst}<path class="waits" d={`M${x + paper.r} ${y(d.row)}H${Math.min(now, paper.x(d.out || at))}`} />{/if}
-                {#if d.fate === 'rej'}<path class="no" d={`M${x - paper.r * 0.62} ${y(d.row) - paper.r * 0.62}l${paper.r * 1.24} ${paper.r * 1.24}m0 ${-paper.r * 1.24}l${-paper.r * 1.24} ${paper.r * 1.24}`} />
-                {:else}<circle class="dot" cx={x} cy={y(d.row)} r={paper.r} />{/if}
-                {#if d.fate === 'shp' && d.burst && d.out > 0}<circle class="out" cx={paper.x(d.out)} cy={y(d.row)} r={paper.r} />{/if}
-            </g>
-        {/each}
-        {#each towers as t, i (t.ns)}
-            {@const side = i === 0 ? -1 : 1}
-            {#each t.counts as c (c.fate)}
-                <text class={`count ${c.fate}`} x={paper.x(t.ns) + side * (paper.r + (i === 0 ? 10 : 2 * beadR + 10))} y={y(c.row) + big * 0.35} text-anchor={side < 0 ? 'end' : 'start'} font-size={big}>{c.n} {c.word}</text>
+        {#if only?.limiter === 'fixed'}
+            <text x={page.x} y={page.y + font * 3.2} font-size={font}>limit: {only.lane.rule.count} requests in each second of the clock</text>
+        {:else if only?.limiter === 'counter'}
+            {@const { previous, share, current, sum } = byClock(only.lane, at)}
+            {@const terms = [[previous, 'previous'], ['×'], [`${Math.round(share * 100)}%`, 'overlap'], ['+'], [current, 'current'], ['='], [sum.toFixed(1), 'estimate']]}
+            {#each previous > 0 ? terms : [] as [value, label], i (i)}
+                <g text-anchor="middle" transform="translate({width / 2 + 8 + (i - 3) * 42 * unit} {page.y + page.h * 0.2})">
+                    <text class={i === 2 ? 'note' : 'strong'} font-size={font * 2}>{value}</text>
+                    <text y={font * 1.4} font-size={font}>{label}</text>
+                </g>
             {/each}
-        {/each}
-        <text class="soft" class:lit={term === 'client'} x={paper.left} y={paper.line + big + 8} font-size={big - 2}>{paper.small ? 'requests' : `requests of ${nameOf(1)}, the client`}</text>
-        <path class="needle" d={`M${now} ${paper.sky}V${paper.line + 8}`} />
-    {:else if rows.length > 0}<Rows {paper} {rows} {at} {asking} {nameOf} />{/if}
-
-    {#if ruler && ends && ends.b > ends.a}
-        <path class="ruler" d={`M${ends.a} ${ends.y - 6}v12M${ends.a} ${ends.y}H${ends.b}${at >= ruler.toNs ? `M${ends.b} ${ends.y - 6}v12` : ''}`} />
-        <text class="ruled" x={(ends.a + ends.b) / 2} y={ends.y + big + 8} text-anchor="middle" font-size={big + 1}>{duration(Math.min(at, ruler.toNs) - ruler.fromNs)} {ruler.say}</text>
+        {/if}
+        {#if last && hasAxes}
+            {@const y = last.box.y + last.box.h + font * 1.1}
+            {#each ticks as ns (ns)}
+                <path class="wire" d="M{last.x(ns)} {last.y}v4" />
+                <text class="soft" x={last.x(ns)} {y} font-size={font - 1} text-anchor="middle">{Number(((ns - zero) / 1e9).toFixed(1))} s</text>
+            {/each}
+            {#if hasLegend}
+                <g font-size={font - 1} transform="translate({last.box.x + last.box.w / 2} {y + font * 1.35})">
+                    <circle class="request" cx={-font * 6} r={font * 0.4} />
+                    <text x={-font * 5.2} y={font * 0.33}>{only?.limiter === 'leaky' ? 'released' : 'accepted'}</text>
+                    {#if only?.limiter === 'leaky'}<circle class="arrival" cx={font} r={font * 0.35} />
+                    {:else}<path class="cross" d={cross({ x: font, y: 0 }, font * 0.28)} />{/if}
+                    <text x={font * 1.8} y={font * 0.33}>{only?.limiter === 'leaky' ? 'queued' : 'rejected'}</text>
+                </g>
+            {/if}
+        {/if}
     {/if}
-    {#each beads as b, i (b.n)}<Numeral x={spots[i]?.x ?? 0} y={spots[i]?.y ?? 0} bead={b} r={beadR} {onbead} />{/each}
+    {#each markers as { x, y, bead } (bead.n)}<Numeral {x} {y} {bead} r={frame.small ? 10.5 : 13} {onbead} />{/each}
 </svg>
 
 <style>
-    /* Its parts lie in files of their own: all of them are drawn with these. */
-    .picture :global {
-        text:where(:not(.bead text)){font-family:var(--sans);fill:var(--ink-2);stroke:var(--bg-1);stroke-width:4px;paint-order:stroke;stroke-linejoin:round}
-        .name{fill:var(--ink);font-weight:500}
-        .soft{fill:var(--ink-3);font-weight:400}
-        .much{fill:var(--ink);font-weight:500}
-        .says,.ruled{fill:var(--brass);font-weight:500}
-        .on{fill:var(--ink);stroke:none}
-        text.lit{fill:var(--brass)}
-        .line{fill:none;stroke:var(--line-2);stroke-width:1.5}
-        .second{fill:none;stroke:var(--ink);stroke-width:2;stroke-dasharray:6 4}
-        .needle{fill:none;stroke:var(--brass-g);stroke-width:1.5}
-        .ruler{fill:none;stroke:var(--brass-g);stroke-width:2.5}
-        .dot{fill:var(--k-request);stroke:var(--k-request);stroke-width:1.5}
-        .new .dot,.shp .dot,.ring{fill:var(--bg-1);stroke:var(--k-request);stroke-width:2}
-        .new .dot{stroke:var(--edge)}
-        .out{fill:var(--k-request)}
-        .waits{fill:none;stroke:var(--k-request);stroke-width:2;stroke-dasharray:2 4}
-        .no{fill:none;stroke:var(--fault);stroke-width:2.4;stroke-linecap:round}
-        .pale{opacity:.34}
-        .count{font-weight:500}.count.acc,.count.shp{fill:var(--k-request)}.count.rej{fill:var(--fault)}
-        .vessel{fill:none;stroke:var(--ink);stroke-width:2.4;stroke-linejoin:round}
-        .coin{fill:var(--brass-g)}.coming{opacity:.8}
-        .place{fill:none;stroke:var(--line-2);stroke-width:1.5}
-        .taken{fill:var(--k-request);fill-opacity:.3;stroke:var(--k-request);stroke-width:1.5}
-        .weighed{fill:var(--brass-g);fill-opacity:.34}
-        .next{fill:none;stroke:var(--k-request);stroke-width:2.2;stroke-dasharray:6 4}.next.no{stroke:var(--fault)}
-        text.fits{fill:var(--k-request);font-weight:500}text.fits.not{fill:var(--fault)}
-        .limit{fill:none;stroke:var(--ink);stroke-width:2.5}
-        .string{fill:none;stroke:var(--edge);stroke-width:1.2}
-        .frame{fill:var(--brass-g);fill-opacity:.07;stroke:var(--brass-g);stroke-width:2}
-        .part{fill:var(--brass-g);fill-opacity:.2}
-        .lit .vessel,.lit .place,.lit .frame{stroke:var(--brass-g);stroke-width:4}
+    .limiting :global {
+        .title, .strong { fill: var(--ink); font-weight: 500; }
+        .soft { fill: var(--ink-3); }
+        .note { fill: var(--brass); font-weight: 500; }
+        .accepted { fill: var(--k-request); font-weight: 500; }
+        .rejected { fill: var(--fault); font-weight: 500; }
+        .wire { fill: none; stroke: var(--edge); stroke-width: 1.5; }
+        .message { fill: none; stroke: var(--brass-g); stroke-width: 2; }
+        .node { fill: var(--bg-2); stroke: var(--edge); stroke-width: 1.5; }
+        .vessel { fill: none; stroke: var(--ink); stroke-width: 2.5; stroke-linejoin: round; stroke-linecap: round; }
+        .token { fill: var(--brass-g); }
+        .refilling { fill: var(--brass-g); opacity: 0.45; }
+        .empty { fill: none; stroke: var(--edge); stroke-dasharray: 3 4; }
+        .entry { fill: var(--k-request); fill-opacity: 0.25; }
+        .request { fill: var(--k-request); }
+        .arrival { fill: var(--bg-1); stroke: var(--k-request); stroke-width: 2; }
+        .waiting { fill: none; stroke: var(--k-request); stroke-width: 1.5; stroke-dasharray: 3 4; }
+        .cross { fill: none; stroke: var(--fault); stroke-width: 2.4; stroke-linecap: round; }
+        .window { fill: var(--brass-g); fill-opacity: 0.08; stroke: var(--brass-g); stroke-width: 2; }
+        .overlap { fill: var(--brass-g); fill-opacity: 0.2; }
+        .outline { fill: none; stroke: var(--edge); stroke-width: 1.5; stroke-dasharray: 6 4; }
+        .now { stroke: var(--line-2); stroke-width: 1.5; }
     }
 </style>

@@ -1,246 +1,112 @@
-// Where the picture of rate limiting puts what it draws. All limiters judge the same requests: those lie on
-// one line of time and stay there, whoever judges them above. What came almost at once is a tower.
-import { isNarrow, type Point } from '../../shared/geometry';
-import { laneFor, type Burst, type Gateway, type RateLimit } from '../ratelimit';
-import { algorithms, fixedWindow, leakyBucket, slidingCounter, slidingLog, tokenBucket, type Fate, type Lane, type Verdict } from '../limits';
+// Where the parts of the rate-limiting picture go, in pixels.
+import type { Spot } from '../../../walk/beads';
+import type { Limiter } from './requests';
 
-export const machines = ['bucket', 'leaky', 'fixed', 'log', 'counter'] as const;
-export type Machine = (typeof machines)[number];
-const algorithmOf: Record<Machine, number> = { bucket: tokenBucket, leaky: leakyBucket, fixed: fixedWindow, log: slidingLog, counter: slidingCounter };
-/** Side by side, from the one that lets most pass in a second. */
-export const rowOrder: readonly Machine[] = ['fixed', 'bucket', 'counter', 'leaky', 'log'];
-
-/** The gateway that works so. Those that share a limit are counters too: they come behind it. */
-export function gatewayOf(s: RateLimit, machine: Machine): Gateway | undefined {
-    return judgesOf(s).find(g => g.algorithm === algorithmOf[machine]);
-}
-function judgesOf(s: RateLimit): Gateway[] {
-    return Object.values(s.gateways).filter(g => !g.traffic).sort((a, b) => a.node - b.node);
-}
-/** Gateways behind one address: each gets a part of the requests. */
-export function sharersOf(s: RateLimit, key: string): Gateway[] {
-    return judgesOf(s).filter(g => g.algorithm === slidingCounter).slice(1).filter(g => g.lanes[key]);
+export interface Box {
+    x: number;
+    y: number;
+    w: number;
+    h: number;
 }
 
-/** As a client finds it that has not asked yet: a full bucket, an empty window. */
-export function laneOf(g: Gateway | undefined, key: string, at: number): Lane | undefined {
-    const lane = g?.lanes[key];
-    return g?.rule ? laneFor(g, key, g.rule, g.algorithm, at) : lane;
+/** `unit` is 1 on a phone and up to 2 on a large screen. */
+export interface Scale {
+    unit: number;
+    font: number;
 }
 
-// --- time ---
-
-const before = 1.02; // periods that are seen before the first request,
-const behind = 1.44; // and from it on
-const together = 0.06; // of a period: so close, requests stand above each other
-
-export interface Scene {
-    key: string; // the client
-    since: number; // its first request, or now
-    most: number; // requests that may come at once
+export function scaleOf(width: number, height: number): Scale {
+    const unit = Math.max(1, Math.min(2, width / 480, height / 370));
+    return { unit, font: 13 + 6 * (unit - 1) };
 }
 
-/** What the client did last, while that is in sight. A burst on both sides of a new second is one. */
-export function sceneOf(s: RateLimit, at: number, period: number): Scene {
-    const key = s.keys[0] ?? s.bursts[0]?.key ?? 'a';
-    const own = s.bursts.filter(b => b.key === key && b.at <= at);
-    const newest = own[own.length - 1];
-    const first: Burst | undefined = newest?.boundary ? own.find(b => b.boundary === newest.boundary) : newest;
-    if (!first || at - first.at > behind * period) return { key, since: at, most: 8 };
-    return { key, since: first.at, most: Math.max(8, ...own.filter(b => b.at >= first.at).map(b => b.to - b.from)) };
+export const cross = ({ x, y }: Spot, r: number): string =>
+    `M${x - r} ${y - r}l${2 * r} ${2 * r}m0 ${-2 * r}l${-2 * r} ${2 * r}`;
+
+export function mix(a: Spot, b: Spot, share: number): Spot {
+    const t = Math.max(0, Math.min(1, share));
+    return { x: a.x + (b.x - a.x) * t, y: a.y + (b.y - a.y) * t };
 }
 
-export interface Paper {
-    width: number;
-    height: number;
-    small: boolean;
-    period: number;
-    from: number; // the instant at the left edge,
-    to: number; // and at the right one
-    left: number;
-    right: number;
-    r: number; // of a request
-    step: number; // from one to the next above it
-    line: number; // y of the line of time
-    top: number; // the machine has the room from here
-    sky: number; // to here; towers end below
-    x(ns: number): number;
+/** The places for tokens, queued requests or timestamps inside a limiter, from the bottom up. */
+export function slotsOf(limiter: Limiter, box: Box, count: number): (Spot & { r: number })[] {
+    const [middle, bottom] = [box.x + box.w / 2, box.y + box.h];
+    if (limiter !== 'bucket') {
+        const pitch = (box.h - 6) / count;
+        return Array.from({ length: count }, (_, i) => ({ x: middle, y: bottom - 3 - (i + 0.5) * pitch, r: pitch / 2 }));
+    }
+    // The bucket widens toward the top, so each row holds one more token than the row below it.
+    const rows: number[] = [];
+    for (let left = count; left > 0; left -= rows.length + 1) rows.push(Math.min(left, rows.length + 2));
+    const pitch = Math.min((box.w * 0.84) / (rows.length + 1), (box.h * 0.9) / rows.length);
+    return rows.flatMap((length, row) =>
+        Array.from({ length }, (_, i) => ({
+            x: middle + (i - (length - 1) / 2) * pitch,
+            y: bottom - (row + 0.62) * pitch,
+            r: pitch * 0.43,
+        })),
+    );
 }
 
-export function paperOf(width: number, height: number, scene: Scene, period: number): Paper {
-    const small = isNarrow(width) || height < 420;
-    const side = isNarrow(width) ? 14 : 34;
-    const left = side, right = width - side;
-    const perPeriod = (right - left) / (before + behind);
-    const room = height * (small ? 0.36 : 0.34);
-    const r = Math.max(4, Math.min(13, perPeriod / 20 - 0.9, room / scene.most / 2.2));
-    const step = Math.min(2 * r + (r > 8 ? 3 : 1.5), room / scene.most);
-    const line = height - (small ? 36 : 50);
-    const from = scene.since - before * period;
+/** A client, a limiter and a server, connected by one wire. */
+export interface FlowLayout {
+    client: Box;
+    server: Box;
+    machine: Box;
+    gate: Spot;
+    rejects: Spot;
+    r: number; // the radius of a request
+}
+
+export function flowOf(box: Box, { unit, font }: Scale): FlowLayout {
+    const [above, below] = [font * 3.4, 50 * unit];
+    const high = Math.min(112 * unit, box.h - above - below - 20 * unit);
+    const top = box.y + (box.h - above - high - 20 * unit - below) / 2 + above;
+    const gate = { x: box.x + box.w * 0.52, y: top + high + 20 * unit };
+    const [wide, tall] = [54 * unit, 56 * unit];
+    const machineWide = Math.max(84, Math.min(high * 1.25, box.w * 0.3));
     return {
-        width, height, small, period, from, to: scene.since + behind * period, left, right, r, step, line,
-        top: small ? 4 : 12, sky: line - scene.most * step - r - (small ? 8 : 14),
-        x: ns => left + ((ns - from) / period) * perPeriod,
+        client: { x: box.x, y: gate.y - tall * 0.35, w: wide * 0.9, h: tall * 0.7 },
+        server: { x: box.x + box.w - wide * 1.2, y: gate.y - tall / 2, w: wide * 1.2, h: tall },
+        machine: { x: gate.x - machineWide / 2, y: top, w: machineWide, h: high },
+        gate,
+        rejects: { x: gate.x, y: gate.y + 30 * unit },
+        r: Math.min(7 * unit, (gate.x - box.x - wide) / 19.5),
     };
 }
 
-// --- requests ---
-
-export interface Dot {
-    number: number;
-    ns: number; // where it stands
-    row: number; // 0 is on the line
-    fate: Fate | 'new'; // not judged yet
-    at: number; // when it was judged
-    out: number; // when it was passed on; 0: not yet, or never
-    event: number;
-    burst: boolean;
-}
-
-/** Stacks what comes almost at once; what stands, stays, whatever comes behind it. */
-export function stack<T extends { ns: number }>(all: readonly T[], period: number): (T & { row: number })[] {
-    let first = -Infinity, row = 0;
-    return all.map(one => {
-        row = one.ns - first < together * period ? row + 1 : 0;
-        if (row === 0) first = one.ns;
-        return { ...one, ns: first, row };
-    });
-}
-
-/** The client's requests as these gateways judged them. Of several, each gets its own. */
-export function dotsOf(s: RateLimit, scene: Scene, paper: Paper, at: number, nodes: readonly number[], own = false): Dot[] {
-    const asked = s.asked.filter(a => a.key === scene.key && a.at >= paper.from && a.at <= at);
-    const mine = asked.map(a => ({ a, v: nodes.map(n => a.verdicts[n]).find(v => v !== undefined) }));
-    return stack(mine.filter(({ v }) => v || !own).map(({ a, v }) => ({
-        number: a.number, ns: a.at, fate: v?.fate ?? 'new' as const, at: v?.at ?? 0, out: v && v.out <= at ? v.out : 0, event: v?.event ?? 0, burst: a.burst,
-    })), paper.period);
-}
-
-/** When this gateway let one pass. */
-export function passesOf(lane: Lane | undefined, from: number, at: number): number[] {
-    return (lane?.verdicts ?? []).filter(v => v.out >= from && v.out <= at && v.out > 0).map(v => v.out).sort((a, b) => a - b);
-}
-
-/** The second in which most passed: any second, not one of the clock's. */
-export function busiest(passes: readonly number[], period: number): { n: number; from: number; to: number } {
-    let best = { n: 0, from: 0, to: 0 };
-    let first = 0;
-    for (const [i, to] of passes.entries()) {
-        while (to - (passes[first] ?? to) >= period) first++;
-        if (i - first + 1 > best.n) best = { n: i - first + 1, from: passes[first] ?? to, to };
-    }
-    return best;
-}
-
-/** The longest that one waited which has left. */
-export function longestWait(lane: Lane | undefined, from: number, at: number): number {
-    return (lane?.verdicts ?? []).reduce((most, v: Verdict) => (v.fate === 'shp' && v.at >= from && v.out > 0 && v.out <= at ? Math.max(most, v.out - v.at) : most), 0);
-}
-
-// --- the machines ---
-
-export function vesselWidth(paper: Paper): number {
-    return Math.max(64, Math.min(150, paper.width * 0.15));
-}
-
-/** A row of places, one for each request that a window counts; a counter's has room for one too many. */
-export function placesOf(paper: Paper, machine: Machine, limit: number): { x: number; y: number; wide: number; high: number } {
-    const room = paper.sky - paper.top;
-    const wide = Math.min(paper.small ? 64 : 118, (paper.right - paper.left) / (limit + 1));
-    const all = wide * (machine === 'counter' ? limit + 1 : limit);
-    return { x: (paper.left + paper.right - all) / 2, y: paper.top + Math.max(paper.small ? 48 : 56, room * 0.24), wide, high: Math.max(16, Math.min(74, room * 0.26)) };
-}
-
-// --- what is written beside a tower ---
-
-const words: Record<string, string> = { acc: 'passed', shp: 'wait', rej: 'refused' };
-
-export interface Tower {
-    ns: number;
-    counts: { fate: string; n: number; word: string; row: number }[]; // row: the middle of them
-}
-
-export function towersOf(dots: readonly Dot[]): Tower[] {
-    const times = [...new Set(dots.filter(d => d.row > 0).map(d => d.ns))];
-    return times.map(ns => ({
-        ns,
-        counts: Object.keys(words).flatMap(fate => {
-            const its = dots.filter(d => d.ns === ns && d.fate === fate);
-            return its.length === 0 ? [] : [{ fate, n: its.length, word: words[fate] ?? '', row: its.reduce((sum, d) => sum + d.row, 0) / its.length }];
-        }),
-    }));
-}
-
-// --- several gateways, a row each ---
-
-export interface Row {
-    machine: Machine | 'shared';
-    node: number;
-    name: string;
-    line: number; // y
+/** A time axis with accepted requests stacked above it and rejected requests below it. */
+export interface AxisLayout {
+    box: Box;
+    y: number;
+    top: number; // the top of a window's frame
     r: number;
-    marks: { x: number; y: number; fate: Fate | 'new'; key: number }[];
-    best: { n: number; from: number; to: number }; // px
-    bytes: number; // for each client
-    wait: number; // ns
-    mark: Spot; // where its numeral stands
+    x: (ns: number) => number;
 }
 
-/** Two rows have room for what was refused; where there are more, only what passed is drawn. */
-export function rowsOf(s: RateLimit, scene: Scene, paper: Paper, at: number, gateways: readonly (Gateway | undefined)[]): Row[] {
-    const there = gateways.filter(g => g !== undefined);
-    const bottom = paper.height - (paper.small ? 14 : 26);
-    const pitch = (bottom - paper.top) / Math.max(1, there.length);
-    const whole = there.length <= 2;
-    const shared = there.length > 0 && there.every(g => g.algorithm === slidingCounter);
-    const most = whole ? scene.most : 5;
-    const perPeriod = paper.x(paper.period) - paper.x(0);
-    const r = Math.max(2.5, Math.min(11, perPeriod / 20 - 0.9, (pitch - (paper.small ? 14 : 22)) / most / 2.25));
-    return there.map((g, i) => {
-        const line = paper.top + pitch * (i + 1) - (paper.small ? 8 : 12);
-        const lane = g.lanes[scene.key];
-        const passes = passesOf(lane, scene.since - paper.period * 0.01, at);
-        const best = busiest(passes, paper.period);
-        const dots = whole
-            ? dotsOf(s, scene, paper, at, [g.node], shared).map(d => ({ ns: d.ns, row: d.row, fate: d.fate, key: d.number }))
-            : stack(passes.map((ns, key) => ({ ns, key })), paper.period).map(d => ({ ...d, fate: 'acc' as const }));
-        return {
-            machine: shared ? 'shared' as const : machines.find(m => algorithmOf[m] === g.algorithm) ?? 'bucket',
-            node: g.node, name: shared ? '' : algorithms[g.algorithm] ?? '', line, r, bytes: lane?.stateBytes ?? 0, wait: longestWait(lane, scene.since, at),
-            marks: dots.map(d => ({ x: paper.x(d.ns), y: line - r - 2 - d.row * 2.2 * r, fate: d.fate, key: d.key })),
-            best: { n: best.n, from: paper.x(best.from), to: paper.x(best.from + paper.period) },
-            // Before the number, or where there is no room, at the row's end.
-            mark: paper.small ? { x: paper.right - 12, y: line - 16 } : { x: paper.x(scene.since) - r - 84, y: line - 20 },
-        };
-    });
+export function axisOf(box: Box, from: number, to: number, rowsBelow: number, { unit, font }: Scale): AxisLayout {
+    const room = box.h - font * 1.5 - 10;
+    const pitch = Math.max(5, Math.min(17 * unit, room / (5.3 + rowsBelow * 0.8), (box.w * 1e8) / (to - from)));
+    const y = box.y + box.h - pitch * rowsBelow * 0.8 - 4;
+    return {
+        box,
+        y,
+        top: y - pitch * 5.3 - 4,
+        r: pitch / 2.2,
+        x: (ns) => box.x + Math.max(0, Math.min(1, (ns - from) / (to - from))) * box.w,
+    };
 }
 
-// --- numerals ---
-
-export type Spot = Point;
-
-/** Where the machine itself is pointed at. */
-export function beside(paper: Paper, scene: Scene, machine: Machine, limit: number, r: number): Spot {
-    if (machine === 'bucket' || machine === 'leaky') return { x: paper.x(scene.since) - vesselWidth(paper) / 2 - r - 10, y: paper.top + (paper.sky - paper.top) * 0.6 };
-    const { x, y, high } = placesOf(paper, machine, limit);
-    return x - paper.left > 2 * r ? { x: x - r - 8, y: y + high / 2 } : { x: x + r, y: y + high + r + 6 };
-}
-
-/** Keeps numerals inside, and apart from each other: the later one gives way. */
-export function apart(spots: readonly Spot[], r: number, width: number, height: number): Spot[] {
-    const put: Spot[] = [];
-    const inside = (v: number, most: number): number => Math.max(r + 2, Math.min(most - r - 2, v));
-    const free = (s: Spot): boolean => put.every(p => Math.hypot(p.x - s.x, p.y - s.y) >= 2 * r + 3);
-    for (const spot of spots) {
-        const want = { x: inside(spot.x, width), y: inside(spot.y, height) };
-        let best = want;
-        for (let ring = 0; ring < 12 && !free(best); ring++)
-            for (const [dx, dy] of [[0, -1], [1, 0], [0, 1], [-1, 0], [1, -1], [1, 1]] as const) {
-                const away = (ring + 1) * (r + 3);
-                const next = { x: inside(want.x + dx * away, width), y: inside(want.y + dy * away, height) };
-                if (free(next)) { best = next; break; }
-            }
-        put.push(best);
-    }
-    return put;
+export function gatewayBoxes(box: Box, { unit }: Scale): { client: Box; server: Box; gateways: [Box, Box] } {
+    const middle = box.y + box.h / 2;
+    const [w, h] = [160 * unit, Math.min(104 * unit, box.h * 0.36)];
+    const x = box.x + (box.w - w) / 2 - 6 * unit;
+    return {
+        client: { x: box.x, y: middle - 20 * unit, w: 50 * unit, h: 40 * unit },
+        server: { x: box.x + box.w - 64 * unit, y: middle - 38 * unit, w: 64 * unit, h: 76 * unit },
+        gateways: [
+            { x, y: middle - h * 1.3, w, h },
+            { x, y: middle + h * 0.3, w, h },
+        ],
+    };
 }

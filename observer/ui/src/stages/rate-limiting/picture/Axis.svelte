@@ -1,0 +1,85 @@
+<!-- One limiter's decisions on a time axis, together with the windows that it counts in. -->
+<script lang="ts">
+    import { duration } from '../../../model/format';
+    import { byClock } from '../limits';
+    import { cross, type AxisLayout } from './layout';
+    import { busiest, forwarded, rejected, stack, type Track } from './requests';
+
+    interface Props {
+        track: Track;
+        axis: AxisLayout;
+        at: number;
+        since: number;
+        font: number;
+        plain: boolean; // draw only the requests that reach the server
+        marksBusiest: boolean;
+    }
+    let { track, axis, at, since, font, plain, marksBusiest }: Props = $props();
+
+    const { limiter, lane, requests } = $derived(track);
+    const { box, x, y, top, r } = $derived(axis);
+    const { period, count: limit } = $derived(lane.rule);
+    const inSight = (ns: number): boolean => x(ns) < box.x + box.w;
+    const times = $derived(forwarded(requests, at).map((v) => v.out));
+    const dots = $derived(stack(times.filter(inSight), period * 0.06));
+    const crosses = $derived(plain ? [] : stack(rejected(requests, at).map((v) => v.at).filter(inSight), period * 0.06));
+    const delayed = $derived(plain ? [] : requests.filter((v) => v.fate === 'shp' && v.at <= at));
+    const best = $derived(busiest(times, period));
+    const clock = $derived(byClock(lane, at));
+    const count = (from: number): number => times.filter((t) => t >= from && t < from + period).length;
+    const rowY = (row: number): number => y - r * (1.3 + 2.2 * row);
+    const fixed = $derived(
+        !plain && (limiter === 'fixed' || limiter === 'counter')
+            ? [0, 1].map((i) => (Math.floor(since / period) + i) * period)
+            : [],
+    );
+</script>
+
+{#snippet frame(kind: string, from: number, to: number)}
+    <rect class={kind} x={x(from)} y={top} width={x(to) - x(from)} height={y - top} rx="3" />
+{/snippet}
+
+{#each fixed as from, i (from)}
+    {@const active = from === clock.from}
+    {@render frame(active && limiter === 'fixed' && !marksBusiest ? 'window' : 'outline', from, from + period)}
+    {#if !marksBusiest}
+        <text class:strong={active} x={(x(from) + x(from + period)) / 2} y={top - font * 0.5} font-size={font} text-anchor="middle">
+            {#if limiter === 'fixed'}window {i + 1}: {count(from)} of {limit}
+            {:else if from <= clock.from}{active ? 'current' : 'previous'} window: {count(from)}{/if}
+        </text>
+    {/if}
+{/each}
+{#if marksBusiest}
+    {#if best.count > 0}
+        {@const [left, right] = [x(best.from) - r * 1.5, x(best.from + period) - r * 0.5]}
+        <rect class="window" x={left} y={top} width={right - left} height={y - top} rx="3" />
+        <text x={right - 8} y={top + Math.min(font * 2, (y - top) * 0.5)} font-size={font} text-anchor="end">
+            <tspan class="strong" font-size={Math.min(font * 1.9, (y - top) * 0.55)}>{best.count}</tspan> in one second
+        </text>
+    {/if}
+{:else if limiter === 'window' && !plain}
+    {@const right = x(at) + r * 1.4}
+    <rect class="window" x={x(at - period)} y={top} width={right - x(at - period)} height={y - top} rx="3" />
+    <text class="note" x={x(at - period)} y={top - font * 0.5} font-size={font}>
+        last second: {count(at - period + 1)} of {limit} accepted
+    </text>
+{:else if limiter === 'counter' && !plain && clock.previous > 0}
+    {@render frame('overlap', at - period, clock.from)}
+    {@render frame('window', at - period, at)}
+    <text class="note" x={x(at - period) + 6} y={top + font * 1.2} font-size={font}>{Math.round(clock.share * 100)}%</text>
+    <text class="note" x={x(at - period)} y={y + font * 1.2} font-size={font}>last second</text>
+{/if}
+
+<path class="wire" d="M{box.x} {y}h{box.w}" />
+{#if inSight(at) && !plain && !marksBusiest && limiter !== 'window'}<path class="now" d="M{x(at)} {top}V{y}" />{/if}
+{#each delayed as v, i (v.number)}
+    {@const done = v.out > 0 && v.out <= at}
+    {@const [left, right, level] = [x(dots[0]?.ns ?? v.at), x(done ? v.out : at), rowY(Math.min(4, i + 1))]}
+    <path class="waiting" d="M{left} {level}H{right}{done ? `V${rowY(0)}` : ''}" />
+    <circle class="arrival" cx={left} cy={level} r={r - 1} />
+    {#if done && i === delayed.length - 1}
+        <text class="note" x={(left + right) / 2} y={level - font * 0.6} font-size={font} text-anchor="middle">waited {duration(v.out - v.at)}</text>
+    {/if}
+{/each}
+{#each dots as dot, i (i)}<circle class="request" cx={x(dot.ns)} cy={rowY(dot.row)} {r} />{/each}
+{#each crosses as mark, i (i)}<path class="cross" d={cross({ x: x(mark.ns), y: y + r * (1.3 + 1.7 * mark.row) }, r * 0.55)} />{/each}

@@ -1,0 +1,120 @@
+<!-- Requests travel from the client through one limiter to the server. -->
+<script lang="ts">
+    import { duration } from '../../../model/format';
+    import type { Spot } from '../../../walk/beads';
+    import { algorithms, levelAt, type Verdict } from '../limits';
+    import type { Burst } from '../ratelimit';
+    import { cross, mix, slotsOf, type FlowLayout, type Scale } from './layout';
+    import Machine from './Machine.svelte';
+    import { forwarded, progress, queued, rejected, type Track } from './requests';
+
+    interface Props {
+        track: Track;
+        burst: Burst | undefined;
+        flow: FlowLayout;
+        scale: Scale;
+        at: number;
+        show: ReadonlySet<string>;
+    }
+    let { track, burst, flow, scale, at, show }: Props = $props();
+
+    // Each request's turn has three phases: it reaches the gate, it gets a token, and it moves on.
+    const [reaches, leaves] = [0.65, 0.8];
+    const { limiter, lane, requests } = $derived(track);
+    const { client, server, machine, gate, rejects, r } = $derived(flow);
+    const { font, unit } = $derived(scale);
+    const since = $derived(burst?.at ?? at);
+    const interval = $derived(lane.rule.period / lane.rule.count);
+    const slots = $derived(slotsOf(limiter, machine, Math.min(20, lane.rule.burst)));
+    const accepted = $derived(forwarded(requests, at).length);
+    const refused = $derived(rejected(requests, at).length);
+    const waiting = $derived(queued(requests, at));
+    const turn = $derived(progress(requests, since, at));
+    const [index, phase] = $derived([Math.floor(turn), turn % 1]);
+    const current = $derived(phase > 0.01 ? requests[index] : undefined);
+    const lined = $derived(burst ? Math.max(0, burst.to - burst.from - index) : 0);
+    const paying = $derived(limiter === 'bucket' && current?.fate === 'acc' && phase > reaches);
+    const released = $derived(waiting[0]?.out ? 1 - (waiting[0].out - at) / (interval * 0.6) : 0);
+
+    const inServer = (i: number): Spot => ({
+        x: server.x + server.w / 2 + ((i % 4) - 1.5) * server.w * 0.225,
+        y: server.y + server.h * (0.22 + 0.28 * Math.min(2, Math.floor(i / 4))),
+    });
+    const inRejects = (i: number): Spot => ({ x: rejects.x - Math.min(i, 9) * r * 2.3, y: rejects.y });
+    const inLine = (place: number): Spot => ({ x: gate.x - place * r * 2.25, y: gate.y });
+
+    function destination(v: Verdict): Spot {
+        if (v.fate === 'rej') return inRejects(refused);
+        return v.fate === 'acc' ? inServer(accepted) : (slots[waiting.length] ?? gate);
+    }
+    const moving = $derived.by(() => {
+        if (!current) return undefined;
+        const start = lined > 0 ? inLine(1.3) : { x: client.x + client.w + r, y: gate.y };
+        if (phase < leaves) return mix(start, gate, phase / reaches);
+        return mix(gate, destination(current), (phase - leaves) / (1 - leaves));
+    });
+
+    const title = $derived(limiter === 'bucket' && !show.has('name') ? 'rate limiter' : algorithms[lane.algorithm]);
+    const subtitle = $derived.by(() => {
+        if (limiter === 'leaky') return `releases 1 request every ${duration(interval)}`;
+        if (limiter === 'window') return 'timestamps of accepted requests';
+        if (show.has('refill')) return `refill rate: 1 token every ${duration(interval)}`;
+        return `limit: ${lane.rule.count} requests per second`;
+    });
+    const level = $derived.by(() => {
+        if (limiter === 'leaky') return [`${waiting.length - Number(released > 0)}`, 'queued'];
+        if (limiter === 'window') return undefined;
+        return [`${Math.max(0, Math.floor(levelAt(lane, at)) - Number(paying))} of ${lane.rule.burst}`, 'tokens'];
+    });
+</script>
+
+<text class="title" x={gate.x} y={machine.y - font * 2.2} font-size={font * 1.3} text-anchor="middle">{title}</text>
+<text x={gate.x} y={machine.y - font * 0.8} font-size={font} text-anchor="middle">{subtitle}</text>
+<path class="wire" d="M{client.x + client.w} {gate.y}H{server.x - 2}m-8 -5l8 5l-8 5M{gate.x} {machine.y + machine.h}V{gate.y}" />
+<rect class="node" x={gate.x - r * 1.5} y={gate.y - r * 1.5} width={r * 3} height={r * 3} rx="4" />
+<Machine {track} box={machine} {at} {since} {font} {r} leaving={paying || released > 0} />
+{#if level}
+    {@const [x, y] = [machine.x + machine.w + 8 * unit, machine.y + machine.h * 0.4]}
+    <text class="strong" {x} {y} font-size={font * 1.4}>{level[0]}</text>
+    <text {x} y={y + font * 1.25} font-size={font}>{level[1]}</text>
+{/if}
+
+<rect class="node" x={client.x} y={client.y} width={client.w} height={client.h} rx="6" />
+<text class="strong" x={client.x + client.w / 2} y={gate.y + font * 0.35} font-size={font} text-anchor="middle">client</text>
+<rect class="node" x={server.x} y={server.y} width={server.w} height={server.h} rx="6" />
+<text class="strong" x={server.x + server.w / 2} y={server.y - font * 0.5} font-size={font} text-anchor="middle">server</text>
+
+{#each { length: Math.min(9, lined) }, i (i)}
+    {@const spot = inLine(i + 1.3 - Math.min(1, phase / reaches))}
+    {#if i > 0 || !current}<circle class="request" cx={spot.x} cy={spot.y} {r} />{/if}
+{/each}
+{#if lined > 1 && index === 0}
+    <text class="accepted" x={inLine((lined + 1.6) / 2).x} y={gate.y + r + font * 1.3} font-size={font} text-anchor="middle">{lined} requests</text>
+{/if}
+{#each { length: Math.min(12, accepted) }, i (i)}
+    <circle class="request" cx={inServer(i).x} cy={inServer(i).y} r={Math.min(r, server.w * 0.1)} />
+{/each}
+{#if accepted > 0}
+    <text class="accepted" x={server.x + server.w / 2} y={server.y + server.h + font * 1.2} font-size={font} text-anchor="middle">
+        {accepted} {limiter === 'leaky' ? 'received' : 'accepted'}
+    </text>
+{/if}
+{#each { length: refused }, i (i)}<path class="cross" d={cross(inRejects(i), r * 0.7)} />{/each}
+{#if refused > 0}
+    <text class="rejected" x={rejects.x + r * 1.8} y={rejects.y + font * 0.35} font-size={font}>{refused} rejected</text>
+{/if}
+
+{#if paying && moving}
+    {@const slot = slots[Math.max(0, Math.floor(current?.level ?? 1) - 1)] ?? { ...gate, r }}
+    {@const spot = mix(slot, moving, (phase - reaches) / (leaves - reaches))}
+    <circle class="token" cx={spot.x} cy={spot.y} r={phase < leaves ? slot.r : r * 1.45} />
+{/if}
+{#if moving && current?.fate === 'rej' && phase > reaches}
+    <path class="cross" d={cross(moving, r * 0.7)} />
+{:else if moving}
+    <circle class="request" cx={moving.x} cy={moving.y} {r} />
+{/if}
+{#if released > 0}
+    {@const spot = released < 0.3 ? mix(slots[0] ?? gate, gate, released / 0.3) : mix(gate, inServer(accepted), (released - 0.3) / 0.7)}
+    <circle class="request" cx={spot.x} cy={spot.y} {r} />
+{/if}

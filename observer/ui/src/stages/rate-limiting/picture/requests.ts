@@ -1,0 +1,87 @@
+// The requests that the picture draws: the latest burst and everything after it, as one limiter decided them.
+import { fixedWindow, leakyBucket, slidingCounter, slidingLog, tokenBucket, type Lane, type Verdict } from '../limits';
+import { laneFor, type Burst, type Gateway, type RateLimit } from '../ratelimit';
+
+/** The limiters that a lab can show, in the order of their rows. */
+export const limiters = ['fixed', 'bucket', 'counter', 'window', 'leaky'] as const;
+export type Limiter = (typeof limiters)[number];
+
+export const algorithmOf: Record<Limiter, number> = {
+    fixed: fixedWindow,
+    bucket: tokenBucket,
+    counter: slidingCounter,
+    window: slidingLog,
+    leaky: leakyBucket,
+};
+
+export const gatewaysOf = (s: RateLimit): Gateway[] => Object.values(s.gateways).filter((g) => !g.traffic);
+
+/** The latest burst. The two halves of a burst that straddles a window boundary count as one. */
+export function latestBurst(s: RateLimit): Burst | undefined {
+    const last = s.bursts.at(-1);
+    const first = last?.boundary ? s.bursts.find((b) => b.boundary === last.boundary) : last;
+    return first && last && { ...first, to: last.to };
+}
+
+export interface Track {
+    limiter: Limiter;
+    node: number;
+    lane: Lane;
+    /** Includes the requests that are still to come in the replay, so that they can be drawn approaching. */
+    requests: Verdict[];
+}
+
+/** `now` is the state at the playhead, and `end` is the state at the end of the replay. */
+export function trackOf(limiter: Limiter, now: RateLimit, end: RateLimit, burst: Burst | undefined): Track | undefined {
+    const gateway = gatewaysOf(now).find((g) => g.algorithm === algorithmOf[limiter]);
+    if (!gateway?.rule) return undefined;
+    const key = burst?.key ?? 'a';
+    const verdicts = end.gateways[gateway.node]?.lanes[key]?.verdicts ?? [];
+    return {
+        limiter,
+        node: gateway.node,
+        lane: laneFor(gateway, key, gateway.rule, gateway.algorithm, 0),
+        requests: burst ? verdicts.filter((v) => v.client === 0 && v.number >= burst.from) : [],
+    };
+}
+
+export const forwarded = (requests: readonly Verdict[], at: number): Verdict[] =>
+    requests.filter((v) => v.out > 0 && v.out <= at);
+
+export const rejected = (requests: readonly Verdict[], at: number): Verdict[] =>
+    requests.filter((v) => v.fate === 'rej' && v.at <= at);
+
+export const queued = (requests: readonly Verdict[], at: number): Verdict[] =>
+    requests.filter((v) => v.fate === 'shp' && v.at <= at && (v.out === 0 || v.out > at));
+
+/** The interval of one period that contains the most of these times, as in the measure `worst-window`. */
+export function busiest(times: readonly number[], period: number): { count: number; from: number } {
+    let best = { count: 0, from: 0 };
+    for (const from of times) {
+        const count = times.filter((t) => t >= from && t < from + period).length;
+        if (count > best.count) best = { count, from };
+    }
+    return best;
+}
+
+/** Stacks times that are too close together to be drawn side by side. */
+export function stack(times: readonly number[], within: number): { ns: number; row: number }[] {
+    let [ns, row] = [-Infinity, 0];
+    return times.map((time) => {
+        row = time - ns < within ? row + 1 : 0;
+        if (row === 0) ns = time;
+        return { ns, row };
+    });
+}
+
+/**
+ * How many requests have been decided, plus the fraction of the time until the next decision. Animating by this
+ * number gives each request of a burst its own turn, and leaves nothing in midair when the replay pauses on a decision.
+ */
+export function progress(requests: readonly Verdict[], since: number, at: number): number {
+    const next = requests.findIndex((v) => v.at > at);
+    const upcoming = requests[next];
+    if (!upcoming) return requests.length;
+    const from = requests[next - 1]?.at ?? since;
+    return next + Math.max(0, (at - from) / Math.max(1, upcoming.at - from));
+}
