@@ -1,297 +1,189 @@
-# Circuit breaker: two chains of services get the very same calls, and their databases stop.
+# Two chains of services receive the same requests. Only the second chain has a circuit breaker.
 name: circuit-breaker
 title: Circuit Breaker
 group: system-design
-promise: How to prevent cascade failures in microservices.
-card: Two sick databases. One caller stops asking.
-question: Why does a call fail that needs no database?
-seconds: 150
+revision: 2
+promise: How one stalled database can take down a whole site, and how failing fast contains the damage.
+question: Why do requests fail even though they never use the database?
+seconds: 100
+strip: hide
+chapters: [slow-calls, retries, bulkheads]
 
 terms:
-  - name: seat
-    say: "A service works on eight calls at a time. Each has a seat from its arrival to its answer. The field says: a pool."
-    words: [seats]
-  - name: look
-    say: A call that only looks at the shop, and buys nothing. The edge answers it alone.
-    words: [looks]
-  - name: time-out
-    say: "How long a caller waits before it gives up: here 1 s."
-    words: [times out, timed out]
-  - name: edge
-    say: The first service. All calls come in there.
-  - name: breaker
-    say: "A switch before a call. Closed, calls pass, as current does in a closed circuit. Open, none passes. Who runs it says how many failures open it, and for how long."
+  - name: thread pool
+    say: The fixed set of threads that a service uses to handle requests. A request holds its thread until it finishes.
+  - name: timeout
+    say: The longest time that a caller waits for a response before it treats the call as failed.
+  - name: cascading failure
+    say: A failure that spreads from one component to healthy components that depend on it.
+  - name: circuit breaker
+    say: Code in the caller that tracks the results of recent calls and stops calling a dependency that keeps failing.
+  - name: closed
+    say: The breaker's normal state. Calls pass, just as current flows through a closed circuit.
+  - name: failure threshold
+    say: The percentage of recent calls that must fail before the breaker opens.
+  - name: open
+    say: The state in which the breaker rejects every call without contacting the dependency.
   - name: half-open
-    say: "Three calls may pass, as a trial. They decide whether it closes or opens again."
+    say: The state in which the breaker allows a few trial calls. Their results decide whether it closes or reopens.
+  - name: fail fast
+    say: To return an error immediately instead of waiting for a call that will probably fail.
 
 ending:
   what: >
-    A breaker remembers how the last calls ended. When too many failed, it stops asking for a while: callers fail at once
-    instead of waiting in a seat that others need.
-  otherwise: >
-    If failures are rare and short, a time-out and a few tries with pauses between them do better: a breaker would only
-    refuse calls that might have worked.
-  try:
-    say: Let it count slow calls, too
-    hint: "The databases take 400 ms again. What does the switch do now?"
-    beat:
-      title: Slow calls count, too
-      watch: The databases take 400 ms again.
-      show: [first, second, refused, lever, last]
-      do: set n4,n8 max-attempts=1
-      until:
-        - event: breaker.Counted node=n8 outcome=ANSWERED calls=10
-          then: [set n8 slow-call-duration-threshold-ms=300 slow-call-rate-threshold=50, set all database-ms=400]
-        - {event: breaker.Turned node=n8 state=OPEN, as: slow_opens}
-        - {event: breaker.Left node=n8 taken=0}
-        - {event: breaker.Left node=n6 kind=LOOK outcome=ANSWERED, count: 8, as: slow_freed}
-        - {event: breaker.TurnedAway node=n2 kind=LOOK, count: 3, after: slow_freed}
-      within_ms: 10000
-      tell:
-        - {of: slow_opens, mark: opens, at: lever, say: "Five of ten answers were slow: it opens."}
-        - {of: slow_freed, mark: seats free, at: refused, say: "Below, looks find free seats. Above, they go on failing."}
-        - {at: lever, say: "The price: buys are refused that would have been answered, late."}
-      shot: {from: slow_opens, to: slow_freed}
+    A circuit breaker stops calling a dependency that keeps failing, so callers fail fast instead of tying up threads.
+    The cost is that it rejects some calls that would have worked. It is normally combined with the other patterns below.
+  alternatives:
+    - {name: Circuit breaker, when: A dependency can stay down for seconds or longer.}
+    - {name: Timeout, when: "Always. Without one, a hung call never counts as a failure."}
+    - {name: Retry with backoff, when: "Failures are brief, and the call is safe to repeat."}
+    - {name: Bulkhead, when: One dependency must never take all the threads.}
+  real_systems: >
+    Resilience4j (Java) and Polly (.NET) provide circuit breakers, and Netflix's Hystrix popularized them. While a breaker
+    is open, callers often return a fallback, such as cached data.
+  show: [rule]
   next:
-    - {say: "Heartbeat & Failure Detection", hint: "It waits and tries again. How does one tell “dead” from “slow”?", lab: heartbeat}
-    - {say: Rate Limiting Algorithms, hint: Refuse calls before they fill a seat., lab: rate-limiting}
+    - {say: "Heartbeat & Failure Detection", hint: How can you tell a crashed server from a slow one?, lab: heartbeat}
+    - {say: Rate Limiting Algorithms, hint: Reject excess requests before they take a thread., lab: rate-limiting}
 
-# Until the first two calls were followed, links and the first database take their time.
 groups:
-  - {name: load, protocol: breaker, count: 1, settings: [buys=0, looks=0, timeout_ms=1000]}
-  - {name: without, protocol: breaker, count: 4, settings: [look_ms=300, database_ms=350]}
-  - {name: with, protocol: breaker, count: 4, settings: [look_ms=30, wait_duration_in_open_state_ms=1500]}
+  - name: load
+    protocol: breaker
+    count: 1
+    roles: [{name: the client, label: C}]
+    settings: [buys=0, looks=0, timeout_ms=1000]
+  - name: without
+    protocol: breaker
+    count: 4
+    roles:
+      - {name: frontend 1, label: F1}
+      - {name: orders service 1, label: O1}
+      - {name: inventory service 1, label: I1}
+      - {name: database 1, label: D1}
+    settings: [look_ms=30, database_ms=20]
+  - name: with
+    protocol: breaker
+    count: 4
+    roles:
+      - {name: frontend 2, label: F2}
+      - {name: orders service 2, label: O2}
+      - {name: inventory service 2, label: I2}
+      - {name: database 2, label: D2}
+    settings: [look_ms=30, database_ms=20, wait_duration_in_open_state_ms=1500]
 
 beats:
-  - title: One call, three seats
-    seconds: 17
-    watch: Watch the seats.
-    show: [first]
-    do:
-      - link all all --delay 50ms
-      - do n1 buy
-    until:
-      - {event: breaker.Asked kind=BUY, as: asked}
-      - {event: breaker.Seated node=n4 kind=BUY, as: reached}
-      - {event: breaker.Left node=n2 kind=BUY, as: answered, then: do n1 look}
-      - {event: breaker.Seated node=n2 kind=LOOK, as: looked}
-      - event: breaker.Ended edge=2 kind=LOOK
-        then: [link all all --delay 3ms, set n5 database-ms=5, set n2 look-ms=30]
-    within_ms: 10000
-    tell:
-      - {of: reached, mark: a buy, say: "In a shop, a buy passes three services to the database. Each keeps a [seat] for it."}
-      - {of: answered, mark: the answer, say: The seats come free with its answer.}
-      - {of: looked, mark: a look, say: "A [look] needs one seat, at the [edge]."}
-    shot: {from: asked, to: looked}
-
-  - title: The database stops
-    seconds: 15
-    watch: Now calls come all the time.
-    show: [first, refused]
-    do: set n1 buys=25 looks=25
-    until:
-      - {event: breaker.Left node=n2 kind=BUY outcome=ANSWERED, count: 10}
-      - {event: breaker.Left node=n2 kind=LOOK outcome=ANSWERED, count: 10, after: start}
-    within_ms: 10000
-
-  - title: A switch that counts
-    seconds: 15
-    watch: A second chain has a switch.
-    show: [second, lever, last]
-    until:
-      - {event: breaker.Counted node=n8 outcome=ANSWERED, count: 30, as: passes}
-      - {event: breaker.Counted node=n8 outcome=ANSWERED, count: 2, then: set n9 database-errors=100}
-      - {event: breaker.Counted node=n8 outcome=FAILED, as: one_failed}
-      - {event: breaker.Turned node=n8 state=OPEN, as: tripped}
-      - {event: breaker.Stopped node=n8, count: 3, as: turned_back}
-      - {event: breaker.Stopped node=n8, then: set n1 buys=0 looks=0}
-    within_ms: 10000
-    tell:
-      - {of: passes, mark: closed, at: lever, say: "A [breaker] is a switch. **Closed like a circuit, it lets calls pass.**"}
-      - {of: one_failed, mark: a failure, at: last, say: "The database fails: it answers with errors."}
-      - {of: tripped, mark: opens, at: lever, say: "**Five of ten failed: it opens.** No call passes."}
-    shot: {to: turned_back}
-
-  - title: Three calls may try
-    seconds: 15
-    watch: The database recovers.
-    show: [second, lever, last, wait]
-    do: [link all all --delay 10ms, set n9 database-errors=0, set n1 buys=20]
-    until:
-      - {event: operator line='set n9 database-errors=0', as: well}
-      - {event: breaker.Turned node=n8 state=HALF_OPEN, as: tries}
-      - {event: breaker.Turned node=n8 state=CLOSED, as: mended}
-    within_ms: 10000
-    tell:
-      - {of: well, mark: well, at: database, say: "The database is well. The breaker cannot know."}
-      - {of: tries, mark: half-open, at: lever, say: "After a set time it is [half-open]."}
-      - {of: tries, at: last, say: "Three calls may try."}
-      - {of: mended, mark: closes, at: lever, say: "All succeed: it closes. Else it opens again."}
-    shot: {from: well, to: mended, pace: 0.03}
-
-  - title: Stop asking
-    seconds: 18
-    watch: Both chains get the same calls.
-    show: [first, second, refused, lever, last]
+  - title: One failure spreads
+    show: [plain, views]
     do: [link all all --delay 3ms, set n1 buys=25 looks=25]
     until:
-      - {event: breaker.Counted node=n8 outcome=ANSWERED, count: 12}
-    within_ms: 10000
-
-  - title: What it gives, and what it costs
-    seconds: 17
-    watch: "Next, both databases recover."
-    show: [first, second, refused, buys, lever, wait, late]
-    until:
-      - {event: breaker.Turned node=n8 state=OPEN, after: freed, as: reopened}
-      - {event: breaker.Stopped node=n8, count: 5, then: "resume n5,n9"}
-      - {event: "operator line='resume n5,n9'", as: resumed}
-      - {event: breaker.Left node=n2 kind=BUY outcome=ANSWERED, after: resumed, as: above}
-      - {event: breaker.Turned node=n8 state=CLOSED, after: resumed, as: closed}
-    within_ms: 10000
-    readings:
-      - {as: late, measure: "count event='breaker.Stopped node=n8'", from: resumed, to: closed}
-    tell:
-      - {of: reopened, mark: still silent, at: refused, say: "Buys fail in both chains. **The breaker saves the looks.**"}
-      - {of: above, mark: back, say: "The databases are back: above, buys are answered."}
-      - {of: closed, mark: closes, at: lever, say: "The price: below, {late} buys were refused after that."}
-    shot: {from: reopened, to: closed}
-
-  - title: Slow, not silent
-    seconds: 16
-    show: [first, second, refused, lever, last]
-    watch: All is well again.
-    do: set all database-ms=10 # what is lost is counted anew
-    until:
-      - {event: breaker.Counted node=n8 outcome=ANSWERED, count: 12}
-    within_ms: 10000
-
-  - title: When to choose otherwise
-    seconds: 17
-    watch: "Failures can be short. Follow one buy."
-    show: [first, second, buys, lever, last]
-    do:
-      - link all all --delay 20ms
-      - set n4,n8 max-attempts=3 retry-budget=100 retry-wait-ms=350
-    until:
-      - {event: breaker.Left node=n2 taken=0, after: over, then: ["set n5,n9 database-errors=100", do n1 buy]}
-      - {event: breaker.Seated node=n4, as: comes, catch: "one = number", then: do n1 buy 4}
-      - {event: breaker.Left node=n5 outcome=FAILED number=$one, as: failed}
-      - {event: breaker.TriesAgain node=n4 number=$one, as: pauses}
-      - {event: breaker.Turned node=n8 state=OPEN, after: comes, as: too_early, then: "set n5,n9 database-errors=0"}
-      - {event: breaker.Left node=n4 outcome=ANSWERED number=$one, after: pauses, as: answered}
-      - {event: breaker.Stopped node=n8, after: answered, as: refusing}
-      - event: breaker.Ended edge=2 kind=BUY
-        count: 5
-        after: comes
-        as: ended
-        then: [link all all --delay 3ms, set n1 buys=25 looks=25]
+      - {event: breaker.Ended edge=2 kind=LOOK, count: 20}
+      - {as: reached, event: breaker.Seated node=n5}
+      - event: breaker.Left node=n2 kind=BUY
+        then: pause n5
+      - {as: hung, event: operator line='pause n5'}
+      - {event: breaker.Left node=n2 outcome=LATE}
+      - as: starved
+        event: breaker.TurnedAway node=n2 kind=LOOK
+      - event: breaker.Ended edge=2 kind=LOOK
+        then: resume n5
     within_ms: 15000
     tell:
-      - {of: failed, mark: an error, say: "Both databases fail for a moment: an error."}
-      - {of: pauses, mark: a pause, say: "Stock pauses, then tries again: **the buy is answered.**"}
-      - {of: refusing, mark: refused, at: lever, say: "Below, five failures opened the breaker: it refuses what would now work."}
-    shot: {from: comes, to: ended, pace: 0.05}
+      - {of: reached, at: inventory, pause: true, say: "A purchase passes through three services and holds one thread from each [thread pool]."}
+      - {of: hung, at: database, say: "The database hangs. Every purchase now waits for its one-second [timeout], so the pools fill up."}
+      - {of: starved, at: views, pause: true, say: "Page views need only the frontend, but they cannot get a thread. This is a [cascading failure]."}
+    shot: {from: reached, to: starved, pace: 0.2}
+    why: Why did the page view fail?
+
+  - title: The breaker trips
+    show: [protected, results, states]
+    until:
+      - as: passing
+        event: breaker.Counted node=n8 outcome=ANSWERED calls=10
+      - event: breaker.Counted node=n8 outcome=ANSWERED
+        count: 5
+        then: set n9 database-errors=100
+      - {as: erring, event: breaker.Counted node=n8 outcome=FAILED}
+      - {as: tripped, event: breaker.Turned node=n8 state=OPEN}
+    within_ms: 10000
+    tell:
+      - {of: passing, at: breaker, say: "A [circuit breaker] wraps the database calls. While [closed], it lets them through and records the results."}
+      - {of: erring, at: database, say: "This time, the database returns errors."}
+      - {of: tripped, at: results, pause: true, say: "At the 50% [failure threshold], the breaker trips. It is now [open] and rejects every call."}
+    shot: {from: passing, to: tripped, pace: 0.05}
+    why: Why did the breaker open?
+
+  - title: Testing for recovery
+    show: [protected, results, states, trials]
+    until:
+      - {as: testing, event: breaker.Turned node=n8 state=HALF_OPEN}
+      - as: reopened
+        event: breaker.Turned node=n8 state=OPEN
+      - event: breaker.Stopped node=n8
+        count: 2
+        then: set n9 database-errors=0
+      - {as: recovered, event: operator line='set n9 database-errors=0'}
+      - {as: closed, event: breaker.Turned node=n8 state=CLOSED}
+    within_ms: 15000
+    readings:
+      - {as: needless, measure: "count event='breaker.Stopped node=n8'", from: recovered, to: closed}
+    tell:
+      - {of: testing, at: states, pause: true, say: "After a wait, the breaker becomes [half-open] and allows three trial calls."}
+      - {of: reopened, at: results, pause: true, say: "They fail, so it reopens."}
+      - {of: recovered, at: database, show: [cost], say: "The database recovers, but the breaker cannot tell yet, so it rejects {needless} more purchases."}
+      - {of: closed, at: breaker, pause: true, say: "The next trial calls succeed, and the breaker closes."}
+    shot: {from: testing, to: closed, pace: 0.3}
+    why: Why did the breaker close?
+
+  - title: The failure is contained
+    show: [plain, protected, views]
+    until:
+      - {as: drained, event: breaker.Left node=n8 taken=0, after: opened}
+      - {as: served, event: breaker.Left node=n6 kind=LOOK outcome=ANSWERED}
+      - {as: failing, event: breaker.TurnedAway node=n2 kind=LOOK, count: 2}
+    within_ms: 15000
+    readings:
+      - {as: lost_without, measure: "count event='breaker.TurnedAway node=n2 kind=LOOK'", from: opened, to: failing}
+      - {as: lost_with, measure: "count event='breaker.TurnedAway node=n6 kind=LOOK'", from: opened, to: failing}
+    tell:
+      - {of: opened, at: breaker, say: "With the breaker open, new purchases [fail fast] and release their threads."}
+      - {of: failing, at: views, pause: true, check: "{lost_with} < {lost_without}", say: "Without the breaker, page views keep failing. With it, they work again."}
+    shot: {from: opened, to: failing, pace: 0.25}
 
 exercises:
-  - name: who-fails
-    after_beat: 2
-    situation: "25 buys and 25 looks come each second. Next, the database falls silent: a buy waits for it."
-    ask: What becomes of the looks, which need no database?
-    choices: [They are answered as before, Many of them fail, All of them fail]
-    hide: [refused]
-    do: pause n5
-    until:
-      - {event: operator line='pause n5', as: paused}
-      - {event: breaker.Seated node=n4, count: 3, after: paused, as: waits}
-      - {event: breaker.Seated node=n2 taken=8, after: paused, as: full}
-      - {event: breaker.TurnedAway node=n2 kind=LOOK, after: full, as: unlucky}
-      - {event: breaker.Left node=n2 outcome=LATE, after: unlucky, as: gave_up}
-      - {event: breaker.Seated node=n2 taken=8, after: gave_up}
-      - {event: breaker.TurnedAway node=n2 kind=LOOK, as: again}
-      - {event: breaker.Ended edge=2 kind=LOOK, count: 10, after: again, then: [resume n5, set n1 looks=0]}
-    within_ms: 15000
-    measure: answered edge=n2 kind=look
-    when: ["= 100", "> 0 and < 100", "= 0"]
-    prove: [paused, unlucky]
-    found: Many of them fail
-    wrong:
-      - "A look needs no database, but a seat at the edge."
-      - ""
-      - "Now and then a seat comes free, and a look finds it."
-    tell:
-      - {of: waits, mark: buys wait, say: "The paused database is silent. Buys wait, and keep their seats."}
-      - {of: unlucky, mark: no seat, at: door, say: "The edge is full: a look fails."}
-      - {of: again, mark: still full, say: "A buy [times out] after 1 s. The next takes its seat."}
-    shot: {from: paused, to: again, pace: 0.2}
-
-  - name: when-open
-    after_beat: 5
-    situation: "Each chain has its database, and both are well. Next, both fall silent."
+  - name: hang-opens
+    after_beat: 3
+    show: [plain, protected, views]
+    situation: Now the database hangs again, with and without a breaker.
     ask: When does the breaker open?
-    choices: [At once, When the edge is full, When calls have timed out]
-    do: pause n5,n9
+    choices: [As soon as the thread pool is full, "Never, because the database returns no errors", After about one second]
     until:
-      - {event: "operator line='pause n5,n9'", as: stopped}
-      - {event: breaker.Seated node=n6 taken=8, after: stopped, as: crowded}
-      - {event: breaker.Turned node=n8 state=OPEN, after: stopped, as: opened}
-      - {event: breaker.Left node=n8 taken=0, after: opened}
-      - {event: breaker.Left node=n6 kind=LOOK outcome=ANSWERED, as: freed}
+      - event: breaker.Counted node=n8 outcome=ANSWERED calls=10 failures=0
+        then: pause n5,n9
+      - {as: stopped, event: "operator line='pause n5,n9'"}
+      - {as: crowded, event: breaker.Seated node=n6 taken=8}
+      - {as: opened, event: breaker.Turned node=n8 state=OPEN}
     within_ms: 15000
     measure: between a=stopped b=opened
-    when: ["< 100 ms", ">= 100 ms and < 950 ms", ">= 950 ms"]
+    when: ["< 800 ms", ">= 10000 ms", ">= 800 ms and < 10000 ms"]
     prove: [stopped, opened]
-    found: "It opens {opened - stopped} after the stop"
+    found: "It opens after {opened - stopped}"
     wrong:
-      - "It counts calls that have ended, and a waiting call has not."
-      - "It does not look at seats. It counts how calls ended."
+      - "The breaker counts results, not threads."
+      - A timeout also counts as a failure.
       - ""
     tell:
-      - {of: crowded, mark: full, say: "Both edges fill. But waiting calls have not failed yet."}
-      - {of: opened, mark: opens, at: lever, say: "Five have timed out: it opens. The others still wait."}
-      - {of: freed, mark: seats free, say: "**Now buys fail at once: below, looks find free seats.**"}
-    shot: {from: stopped, to: freed}
-
-  - name: when-slow
-    after_beat: 7
-    situation: "Next, both databases get slow: they answer after 400 ms. A buy still waits up to 1 s."
-    ask: What does the breaker do?
-    choices: [It opens, It stays closed, It opens and closes again]
-    hide: [refused]
-    do: set all database-ms=400
-    until:
-      - {event: operator line='set all database-ms=400', as: slowed}
-      - {event: breaker.Counted node=n8 outcome=ANSWERED took_ns>300ms, as: slow_one}
-      - {event: breaker.TurnedAway node=n6 kind=LOOK, count: 2, after: slow_one, as: refused_below}
-      - {event: breaker.TurnedAway node=n6 kind=LOOK, count: 3, after: refused_below, as: and_again}
-      - event: breaker.Ended edge=2 kind=LOOK
-        count: 10
-        after: and_again
-        as: over
-        then: [set all database-ms=5, set n1 buys=0 looks=0]
-    within_ms: 15000
-    measure: count event='breaker.Turned node=n8 state=OPEN'
-    when: ["= 1", "= 0", "> 1"]
-    prove: [slowed, and_again]
-    found: It stays closed
-    wrong:
-      - "It counts failures, and slow calls are answered."
-      - ""
-      - "It counts failures, and there are none."
-    tell:
-      - {of: slow_one, mark: slow, at: last, say: "A slow answer is an answer: no failure."}
-      - {of: refused_below, mark: no seat, at: door, say: "But slow buys keep their seats: looks fail again."}
-      - {at: last, say: "A breaker must be told to count slow calls, too."}
-    shot: {from: slowed, to: refused_below, pace: 0.2}
+      - {of: crowded, at: frontend, say: "The pools fill up, but a call that is still waiting has not failed."}
+      - {of: opened, at: breaker, pause: true, say: "The breaker opens only after five calls time out."}
+    shot: {from: stopped, to: opened, pace: 0.25}
 
 goals:
-  - ask: Have a breaker open though no call fails.
-    hint: "Slow calls count, if one tells it what slow is."
+  - ask: Make the breaker open even though no call fails.
+    hint: "Slow down the database, and lower the slow call threshold."
     until:
       - {event: breaker.Counted outcome=ANSWERED slow=true, count: 5, as: goal_slow}
       - {event: breaker.Turned state=OPEN, unless: breaker.Counted outcome=LATE, as: goal_open}
-  - ask: Keep looks alive without any breaker, while the database stands still.
-    hint: "Let only some of the seats wait for others: a bulkhead."
+  - ask: Keep page views working without a breaker while the database hangs.
+    hint: "Use a bulkhead to limit how many threads can wait for the next service."
     until:
       - {event: breaker.Left node=n2 kind=BUY outcome=LATE, count: 10, as: goal_stall}
       - event: breaker.Left node=n2 kind=LOOK outcome=ANSWERED
@@ -300,15 +192,15 @@ goals:
         as: goal_kept
 
 invariants:
-  - {text: "A breaker turns when its results demand it, and only then", checker: breaker, invariant: threshold}
-  - {text: "Half-open, no more calls try than are permitted", checker: breaker, invariant: trials}
-  - {text: Each call that it lets pass comes to an end, checker: breaker, invariant: permissions}
-  - {text: No service keeps a call longer than its time, checker: breaker, invariant: seats}
+  - {text: "A breaker changes state exactly when its thresholds require it", checker: breaker, invariant: threshold}
+  - {text: "A half-open breaker allows only the permitted number of trial calls", checker: breaker, invariant: trials}
+  - {text: Every call that a breaker allows eventually finishes, checker: breaker, invariant: permissions}
+  - {text: No call holds a thread beyond its timeout, checker: breaker, invariant: seats}
 
 flaws:
   - flaw: retry-storm
-    title: Try again, at once, everywhere
-    text: "Edge, orders and stock try three times each: one buy becomes 27 calls, and the sick database gets more work than ever."
+    title: A retry storm
+    text: "Each service makes three attempts with no backoff or budget, so one purchase sends 27 calls to the failing database."
     do:
       - set n2,n3,n4 max-attempts=3
       - set n5 database-errors=100 database-ms=5
@@ -317,8 +209,8 @@ flaws:
     until:
       - {event: breaker.TriesAgain node=n4, count: 40}
   - flaw: only-errors
-    title: Only errors count
-    text: "The database answers, but slowly. Ten good results, a closed switch, and a full edge before it."
+    title: The breaker ignores slow calls
+    text: "The database responds slowly, but the breaker counts only errors. It stays closed while the thread pools fill up."
     do:
       - set n8 slow-call-duration-threshold-ms=300 slow-call-rate-threshold=50
       - set n9 database-ms=400
@@ -327,8 +219,8 @@ flaws:
     until:
       - {event: breaker.Counted node=n8 outcome=ANSWERED, count: 25}
   - flaw: all-try
-    title: Half-open lets everybody through
-    text: "The wait is over, the database is still sick, and every buy rushes at it."
+    title: A half-open breaker allows every call
+    text: "When the wait ends, the breaker sends all traffic to the failing database instead of three trial calls."
     do:
       - pause n9
       - set n1 buys=25 looks=25
@@ -339,25 +231,25 @@ flaws:
 
 figure:
   name: circuit-breaker
-  caption: What a stall of ten seconds costs with and without a breaker, and when it turns.
+  caption: The effect of a ten-second database stall with and without a breaker, and the times at which the breaker changes state.
 
 controls:
   - {kind: pause, title: Pause}
   - {kind: resume, title: Resume}
   - {kind: kill, title: "Kill −9"}
   - {kind: restart, title: Restart}
-  - {kind: setting, title: Database takes, setting: database_ms, min: 1, max: 1000, step: 1, unit: ms, log_scale: true}
-  - {kind: setting, title: Database fails, setting: database_errors, min: 0, max: 100, step: 5}
-  - {kind: setting, group: load, title: Buys, setting: buys, min: 0, max: 100, step: 5, unit: /s}
-  - {kind: setting, group: load, title: Looks, setting: looks, min: 0, max: 100, step: 5, unit: /s}
-  - {kind: setting, title: Seats, setting: seats, min: 1, max: 32, step: 1}
+  - {kind: setting, title: Database latency, setting: database_ms, min: 1, max: 1000, step: 1, unit: ms, log_scale: true}
+  - {kind: setting, title: Database error rate, setting: database_errors, min: 0, max: 100, step: 5}
+  - {kind: setting, group: load, title: Purchases, setting: buys, min: 0, max: 100, step: 5, unit: /s}
+  - {kind: setting, group: load, title: Page views, setting: looks, min: 0, max: 100, step: 5, unit: /s}
+  - {kind: setting, title: Pool size, setting: seats, min: 1, max: 32, step: 1}
   - {kind: setting, title: Bulkhead, setting: max_concurrent_calls, min: 0, max: 32, step: 1}
-  - {kind: setting, group: with, title: Breaker, setting: breaker, choices: [by-chain, nowhere, in-edge, in-orders, in-stock, everywhere]}
-  - {kind: setting, title: Window, setting: sliding_window_size, min: 2, max: 100, step: 1, log_scale: true}
-  - {kind: setting, title: Opens at, setting: failure_rate_threshold, min: 5, max: 100, step: 5, unit: "%"}
-  - {kind: setting, title: Slow is, setting: slow_call_duration_threshold_ms, min: 50, max: 60000, step: 50, unit: ms, log_scale: true}
-  - {kind: setting, title: Stays open, setting: wait_duration_in_open_state_ms, min: 100, max: 10000, step: 100, unit: ms, log_scale: true}
-  - {kind: setting, title: Trials, setting: permitted_number_of_calls_in_half_open_state, min: 1, max: 10, step: 1}
-  - {kind: setting, title: Tries, setting: max_attempts, min: 1, max: 5, step: 1}
-  - {kind: setting, title: Retries, setting: retries_inside, choices: ["false", "true"]}
-  - {kind: pace, title: Pace, min: 0.05, max: 2, step: 0.05, log_scale: true}
+  - {kind: setting, group: with, title: Breaker location, setting: breaker, choices: [by-chain, nowhere, in-edge, in-orders, in-stock, everywhere]}
+  - {kind: setting, title: Window size, setting: sliding_window_size, min: 2, max: 100, step: 1, log_scale: true}
+  - {kind: setting, title: Failure threshold, setting: failure_rate_threshold, min: 5, max: 100, step: 5, unit: "%"}
+  - {kind: setting, title: Slow call threshold, setting: slow_call_duration_threshold_ms, min: 50, max: 60000, step: 50, unit: ms, log_scale: true}
+  - {kind: setting, title: Wait while open, setting: wait_duration_in_open_state_ms, min: 100, max: 10000, step: 100, unit: ms, log_scale: true}
+  - {kind: setting, title: Trial calls, setting: permitted_number_of_calls_in_half_open_state, min: 1, max: 10, step: 1}
+  - {kind: setting, title: Attempts, setting: max_attempts, min: 1, max: 5, step: 1}
+  - {kind: setting, title: Count retries as one call, setting: retries_inside, choices: ["false", "true"]}
+  - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}

@@ -49,6 +49,7 @@ export interface Service extends Process {
     errors: number; // of a database: percent of calls that it was told to fail
     takes: number; // and ms that it was told to take; 0: nobody told it
     tries: number; // that a call has, as it was told; 0: nobody told it
+    calls: number; // received since the latest outage began
 }
 
 /** A message on its way. */
@@ -74,6 +75,7 @@ export interface Ends {
     looks: Tally;
     buys: Tally;
     seconds: readonly Second[]; // the newest last
+    views: readonly boolean[]; // whether each of the latest page views succeeded, oldest first
 }
 
 /** Calls of a kind since the last trouble began. */
@@ -87,16 +89,18 @@ export interface Chains {
     ends: readonly Ends[]; // by chain, from 0
     flights: readonly Flight[];
     usual: number; // how long the last messages took
+    rate: number; // purchases per second, as last set by a command
 }
 
 export const chainLength = 4;
-export const placeNames = ['edge', 'orders', 'stock', 'database'] as const;
+export const placeNames = ['frontend', 'orders', 'inventory', 'database'] as const;
 /** From 0, edge to database; the load has none. */
 export const placeOf = (node: number): number => (node - 2) % chainLength;
 export const chainOf = (node: number): number => Math.floor((node - 2) / chainLength);
 export const servicesOf = (s: Chains, chain: number): Service[] =>
     Object.values(s.nodes).filter(n => n.node > 1 && chainOf(n.node) === chain).sort((a, b) => a.node - b.node);
 
+export const viewsMax = 20;
 const turnedMax = 12;
 const stopsMax = 4;
 const secondsMax = 40;
@@ -104,10 +108,10 @@ const flightsMax = 300;
 export const slowMs = 100; // from here on a database is called slow
 const patience = 2e9; // ns, for a message that never arrives
 const none: Tally = { ended: 0, failed: 0 };
-const nothing: Ends = { looks: none, buys: none, seconds: [] };
-const initial: Chains = { nodes: {}, ends: [], flights: [], usual: 1e6 };
+const nothing: Ends = { looks: none, buys: none, seconds: [], views: [] };
+const initial: Chains = { nodes: {}, ends: [], flights: [], usual: 1e6, rate: 0 };
 
-const fresh = (node: number): Service => ({ ...unborn, node, seats: 8, sitting: {}, turned: [], guard: undefined, errors: 0, takes: 0, tries: 0 });
+const fresh = (node: number): Service => ({ ...unborn, node, seats: 8, sitting: {}, turned: [], guard: undefined, errors: 0, takes: 0, tries: 0, calls: 0 });
 
 const put = (s: Chains, node: number, change: Partial<Service>): Chains =>
     ({ ...s, nodes: { ...s.nodes, [node]: { ...(s.nodes[node] ?? fresh(node)), ...change } } });
@@ -116,7 +120,7 @@ const put = (s: Chains, node: number, change: Partial<Service>): Chains =>
 
 function onSeated(s: Chains, h: Happening, n: Service, m: Seated): Chains {
     const one: Sitting = { seat: m.seat, number: Number(m.number), buy: m.kind === Kind.BUY, since: h.ns, until: Number(m.untilNs), again: 0, event: h.ordinal };
-    return put(s, h.node, { sitting: { ...n.sitting, [m.seat]: one } });
+    return put(s, h.node, { sitting: { ...n.sitting, [m.seat]: one }, calls: n.calls + 1 });
 }
 
 function onLeft(s: Chains, h: Happening, n: Service, m: Left): Chains {
@@ -144,7 +148,7 @@ function onCounted(s: Chains, h: Happening, g: Guard, m: Counted): Chains {
 }
 
 function onStopped(s: Chains, h: Happening, g: Guard): Chains {
-    const back = s.nodes[h.node + 1]?.life === 'running';
+    const back = s.nodes[h.node + 1]?.life === 'running' && s.nodes[h.node + 1]?.errors === 0;
     return put(s, h.node, { guard: { ...g, stopped: g.stopped + 1, late: g.late + Number(back), stops: [...g.stops.slice(1 - stopsMax), h.ns] } });
 }
 
@@ -170,6 +174,7 @@ function onEnded(s: Chains, h: Happening, m: Ended): Chains {
     const of = m.kind === Kind.LOOK ? 'looks' : 'buys';
     ends[chain] = {
         ...old,
+        views: m.kind === Kind.LOOK ? [...old.views, good].slice(-viewsMax) : old.views,
         [of]: { ended: old[of].ended + 1, failed: old[of].failed + Number(!good) },
         seconds: [...(was === newest ? old.seconds.slice(0, -1) : old.seconds), now].slice(-secondsMax),
     };
@@ -232,7 +237,7 @@ const isDatabase = (node: number): boolean => node > 1 && placeOf(node) === chai
 const counted = (s: Chains): Chains => ({
     ...s,
     ends: s.ends.map(e => ({ ...e, looks: none, buys: none })),
-    nodes: Object.fromEntries(Object.entries(s.nodes).map(([node, n]) => [node, n.guard ? { ...n, guard: { ...n.guard, late: 0 } } : n])),
+    nodes: Object.fromEntries(Object.entries(s.nodes).map(([node, n]) => [node, { ...n, calls: 0, guard: n.guard && { ...n.guard, late: 0 } }])),
 });
 
 function afterStop(s: Chains, before: Chains): Chains {
@@ -254,7 +259,7 @@ function onSet(before: Chains, did: Operator): Chains {
     const change = { ...(errors === undefined ? {} : { errors }), ...(takes === undefined ? {} : { takes }) };
     const its = Object.values(s.nodes).filter(n => isDatabase(n.node) && isMeant(n));
     const other = its.some(n => (errors ?? 0) > n.errors || (takes ?? n.takes) !== n.takes);
-    const after = its.reduce((all, n) => put(all, n.node, change), s);
+    const after = its.reduce((all, n) => put(all, n.node, change), { ...s, rate: told('purchase_rate') ?? told('buys') ?? s.rate });
     return other ? counted(after) : after;
 }
 

@@ -1,77 +1,164 @@
-<!-- The breaker in a walk: one chain of services, or two under the same calls. -->
+<!-- The walkthrough's picture: one chain of services in detail, or two chains that receive the same requests. -->
 <script lang="ts" module>
-    export const parts = ['first', 'second', 'refused', 'buys', 'lever', 'last', 'wait', 'late', 'door', 'database'];
+    export const parts = [
+        ...['plain', 'protected', 'views', 'results', 'states', 'trials', 'cost', 'demand', 'calls', 'bulkhead', 'rule'],
+        ...['frontend', 'inventory', 'breaker', 'database'], // only for markers
+    ];
 </script>
 
 <script lang="ts">
-    import '../breaker.css';
-    import { duration } from '../../../model/format';
-    import { paths } from '../../../shell/icons';
     import Numeral from '../../../walk/Numeral.svelte';
     import type { Bead, PictureProps } from '../../../walk/picture';
-    import { chainOf, placeOf, type Chains } from '../breaker';
-    import Chain from '../Chain.svelte';
-    import { apart, paperOf, spotOf, type Spot } from '../layout';
+    import { isNarrow, type Point } from '../../shared/geometry';
+    import { markersOf, scaleOf, type Box } from '../../shared/scale';
+    import { chainOf, servicesOf, viewsMax, type Chains } from '../breaker';
+    import { chainHeight, chainLayout } from './layout';
+    import Results from './Results.svelte';
+    import Services from './Services.svelte';
+    import States from './States.svelte';
 
-    let { state: s, at, width, height, show, beads, ruler, live, term, nameOf, onbead }: PictureProps<Chains> = $props();
-    const chains = $derived([...(show.has('first') || !show.has('second') ? [0] : []), ...(show.has('second') ? [1] : [])]);
-    const counts = ['refused', 'buys', 'late']; // of what is being done: they are told when it is played again
-    const paper = $derived(paperOf(width, height, chains.length, chains.length === 1 && chains[0] === 1));
-    const small = $derived(paper.small);
+    let { state: s, at, width, height, show, beads, onbead }: PictureProps<Chains> = $props();
 
-    function place(b: Bead): Spot {
-        const node = b.node > 1 ? b.node : 2;
-        const chain = b.at === 'lever' || b.at === 'last' ? 1 : chainOf(node);
-        const row = paper.rows[chains.indexOf(chain)] ?? paper.rows[0];
-        return row ? spotOf(paper, row, b.at, placeOf(node)) : { x: 0, y: 0 };
+    const scale = $derived(scaleOf(width, height));
+    const { unit, font, page } = $derived(scale);
+    const chains = $derived([0, 1].filter((chain) => show.has(chain === 0 ? 'plain' : 'protected')));
+    const guard = $derived(servicesOf(s, 1)[2]?.guard);
+    const hasLegend = $derived(!show.has('states') && !show.has('rule') && (chains.length === 1 || height > 420));
+
+    // The parts are stacked from the top. They share the spare height evenly, or shrink if there is too little.
+    const boxes = $derived.by(() => {
+        const strip = font * 1.5 + 18 * unit;
+        const wanted: [string, number][] = [
+            ...chains.map((chain): [string, number] => [
+                `chain ${chain}`,
+                (chains.length > 1 ? font * 1.5 : 0) + chainHeight(scale) + (show.has('views') || show.has('calls') ? strip : 0),
+            ]),
+            ['results', show.has('results') ? strip + 6 * unit : 0],
+            ['demand', show.has('demand') ? font * 3 : 0],
+            ['states', show.has('states') ? font * 10 : show.has('rule') ? font * 13 : 0],
+            ['cost', show.has('states') ? font * 1.2 : 0],
+            ['legend', hasLegend ? font * 1.2 : 0],
+        ];
+        const used = wanted.filter(([, h]) => h > 0);
+        const spare = page.h - used.reduce((sum, [, h]) => sum + h, 0);
+        const gap = Math.min(30 * unit, spare / used.length);
+        let y = page.y + Math.max(0, spare - gap * (used.length - 1)) / 2;
+        const placed = new Map<string, Box>();
+        for (const [name, h] of used) {
+            placed.set(name, { ...page, y, h });
+            y += h + gap;
+        }
+        return placed;
+    });
+    /** The box of a part below the chains, which leaves room on its left for a marker. */
+    function inset(name: string): Box | undefined {
+        const box = boxes.get(name);
+        return box && { ...box, x: box.x + box.w * 0.08, w: box.w * (unit > 1.4 ? 0.84 : 0.92) };
     }
-    const spots = $derived(apart(beads.map(place), paper));
-    const [mark, markY] = $derived(small ? [4, 9] : [6, 17]);
-    const looks = $derived(chains.includes(0) && (show.has('refused') || !show.has('buys'))); // else buys are what it is about
-    const marks = $derived(([
-        ['buy', small ? 'buy' : 'buy: needs the database', small ? 38 : 190], ...(looks ? [['look', small ? 'look' : 'look: the edge alone', small ? 42 : 168]] : []),
-        ['answer', 'answer', small ? 58 : 82], ...(looks ? [] : [['error', 'error', small ? 46 : 70]]), ['wait', 'waits', small ? 50 : 74],
-        ...(['refused', 'buys', 'lever'].some(part => show.has(part)) ? [['no', 'refused', small ? 62 : 84]] : []), ...(!looks && show.has('buys') ? [['again', 'pauses', 60]] : []),
-    ] as [string, string, number][]));
-    const legend = $derived(marks.map(([kind, text], i) => ({ mark: kind, text, x: (small ? 12 : 30) + marks.slice(0, i).reduce((sum, m) => sum + m[2], 0) })));
-    const gone = $derived(ruler ? Math.max(0, Math.min(at, ruler.toNs) - ruler.fromNs) : 0);
+    const rows = $derived(
+        chains.map((chain) => {
+            const box = boxes.get(`chain ${chain}`) ?? page;
+            const layout = chainLayout({ ...box, y: box.y + (chains.length > 1 ? font * 1.5 : 0) }, scale);
+            const y = layout.below + 2 * unit * unit;
+            return { chain, box, layout, strip: { x: box.x + box.w * 0.08, y, w: box.w * 0.92, h: font * 1.5 + 15 * unit } };
+        }),
+    );
+    const [results, states, demand, cost, legend] = $derived(['results', 'states', 'demand', 'cost', 'legend'].map(inset));
+
+    function titleOf(chain: number): string {
+        if (show.has('bulkhead')) return chain === 0 ? 'Without a bulkhead' : 'With a bulkhead in the frontend';
+        if (show.has('calls')) return chain === 0 ? 'Unlimited, immediate retries' : 'Backoff, retry budget and breaker';
+        return chain === 0 ? 'Without a circuit breaker' : 'With a circuit breaker';
+    }
+
+    function spotOf(bead: Bead): Point {
+        const row = rows.find(({ chain }) => chain === chainOf(bead.node)) ?? rows.at(-1);
+        const part = bead.at === 'views' || bead.at === 'calls' ? row?.strip : inset(bead.at);
+        if (part) return { x: part.x - 12 - 4 * unit, y: part.y + Math.min(part.h / 2, font * 2) };
+        if (!row) return page;
+        const { pools, breaker, database, below } = row.layout;
+        if (bead.at === 'database') return { x: database.x + database.w / 2, y: below - font * 0.8 };
+        if (bead.at === 'breaker' || bead.at === 'inventory') return { x: breaker.x + breaker.w / 2, y: below - font * 0.7 };
+        return { x: (pools[0]?.x ?? 0) - 12 - 4 * unit, y: breaker.y + 6 * unit };
+    }
+    const markers = $derived(markersOf(width, height, beads, spotOf));
 </script>
 
-<svg class="picture breaker" {width} {height} data-term={term} aria-hidden="true">
-    {#if !paper.tight}
-        <g class="legend" font-size={small ? 11 : 14}>
-            {#each legend as l (l.text)}
-                {#if l.mark === 'buy'}<circle class="buys" cx={l.x} cy={markY} r={mark} />
-                {:else if l.mark === 'look'}<circle class="looks" cx={l.x} cy={markY} r={mark - 0.5} />
-                {:else if l.mark === 'wait'}<circle class="looks" cx={l.x} cy={markY} r={mark + 1} /><path class="buys" d={`M${l.x} ${markY}v${-mark - 1}a${mark + 1} ${mark + 1} 0 0 1 ${mark + 1} ${mark + 1}Z`} />
-                {:else if l.mark === 'again'}<path class="again" transform={`translate(${l.x - mark - 1} ${markY - mark - 1}) scale(${(mark + 1) / 7})`} d={paths.restart} />
-                {:else if l.mark === 'answer' || l.mark === 'error'}<path class="looks" class:error={l.mark === 'error'} d={`M${l.x - mark} ${markY}l${1.7 * mark} ${-mark}v${2 * mark}Z`} />
-                {:else}<path class="no" d={`M${l.x - mark * 0.7} ${markY - mark * 0.7}l${1.4 * mark} ${1.4 * mark}m0 ${-1.4 * mark}l${-1.4 * mark} ${1.4 * mark}`} />{/if}
-                <text x={l.x + mark + 5} y={markY + mark * 0.8}>{l.text}</text>
+<svg class="picture chains" {width} {height} aria-hidden="true">
+    {#each rows as { chain, box, layout, strip } (chain)}
+        {#if rows.length > 1}<text class="strong" x={box.x} y={box.y + font} font-size={font * 1.2}>{titleOf(chain)}</text>{/if}
+        <Services state={s} {chain} {layout} {scale} {at} />
+        {#if show.has('views')}
+            {@const views = s.ends[chain]?.views ?? []}
+            {@const failed = views.filter((ok) => !ok).length}
+            <Results box={strip} {font} label="last {viewsMax} page views" verdict="{failed} failed" alarming={failed > 0}
+                cells={Array.from({ length: viewsMax }, (_, i) => (i >= views.length ? 'empty' : views[i] ? 'view' : 'failed'))} />
+        {:else if show.has('calls')}
+            {@const calls = servicesOf(s, chain)[3]?.calls ?? 0}
+            <text x={strip.x} y={strip.y + font} font-size={font}>database calls: <tspan class="strong">{calls}</tspan></text>
+            {#each { length: Math.min(27, calls) }, i (i)}
+                <circle class="purchase" cx={strip.x + ((i + 0.5) * strip.w) / 27} cy={strip.y + font * 2.1} r={Math.min(6 * unit, strip.w / 66)} />
             {/each}
+        {/if}
+    {/each}
+    {#if guard && results}
+        {@const size = guard.trials ? guard.permitted : Math.min(20, guard.window)}
+        {@const [failed, slow] = [guard.last.filter((r) => !r.good).length, guard.last.filter((r) => r.slow).length]}
+        <Results box={results} {font} label={guard.trials ? 'trial calls' : `last ${guard.window} database calls`} alarming={failed + slow > 0}
+            verdict={slow > failed ? `${slow} of ${size} slow` : `${failed} of ${size} failed`}
+            cells={Array.from({ length: size }, (_, i) => guard.last[i]).map((r) => (!r ? 'empty' : !r.good ? 'failed' : r.slow ? 'slow' : 'ok'))} />
+    {/if}
+    {#if guard && states}
+        <States box={states} {font} {guard} {at} complete={show.has('trials') || show.has('rule')} marksCurrent={!show.has('rule')} />
+    {/if}
+    {#if guard && cost && show.has('cost')}
+        <text class="bad" x={cost.x} y={cost.y + font} font-size={font}>{guard.late} purchases rejected after the database recovered</text>
+    {:else if cost && show.has('trials')}
+        <text class="soft" x={cost.x} y={cost.y + font} font-size={font - 1}>The wait is shortened here. Resilience4j defaults to 60 s.</text>
+    {/if}
+    {#if demand}
+        {@const seconds = (servicesOf(s, 1)[3]?.takes ?? 0) / 1000}
+        <text class="note" x={demand.x} y={demand.y + font * 1.8} font-size={font * 1.2}>{s.rate} purchases/s × {seconds} s = {Math.round(s.rate * seconds)} threads needed</text>
+    {/if}
+    {#if legend}
+        <g font-size={font - 1} transform="translate({width / 2 - font * 9.5} {legend.y + font * 0.6})">
+            <circle class="purchase" r={font * 0.45} />
+            <text x={font} y={font * 0.33}>purchase</text>
+            {#if show.has('calls')}<circle class="backoff" cx={font * 6.5} r={font * 0.4} />
+            {:else}<rect class="view" x={font * 6.1} y={-font * 0.4} width={font * 0.8} height={font * 0.8} rx="2" />{/if}
+            <text x={font * 7.5} y={font * 0.33}>{show.has('calls') ? 'in backoff' : 'page view'}</text>
+            <circle class="empty" cx={font * 13.5} r={font * 0.45} />
+            <text x={font * 14.5} y={font * 0.33}>free thread</text>
         </g>
     {/if}
-    {#each chains as c, i (c)}
-        {@const row = paper.rows[i]}
-        {#if row}<Chain state={s} {at} chain={c} {row} {paper} {nameOf} shows={part => show.has(part) && !(live && counts.includes(part))} />{/if}
-    {/each}
-    {#if ruler && gone > 0 && !paper.tight}
-        <text class="ruled" x={width - (small ? 8 : 22)} y={small ? 13 : 24} font-size={small ? 12 : 20} text-anchor="end">{duration(gone)} <tspan class="what" font-size={small ? 11 : 16}>{ruler.say}</tspan></text>
-    {/if}
-    {#each beads as b, i (b.n)}<Numeral x={spots[i]?.x ?? 0} y={spots[i]?.y ?? 0} bead={b} r={small ? 10 : 12} {onbead} />{/each}
+    {#each markers as { x, y, bead } (bead.n)}<Numeral {x} {y} {bead} r={isNarrow(width) ? 10.5 : 13} {onbead} />{/each}
 </svg>
 
 <style>
-    .legend text { font-family: var(--sans); fill: var(--ink-2); }
-    .buys { fill: var(--k-request); }
-    .no { fill: none; stroke: var(--fault); stroke-width: 2; }
-    .looks { fill: none; stroke: var(--k-request); stroke-width: 2; }
-    .looks.error { stroke: var(--fault); }
-    .again { fill: none; stroke: var(--brass-g); stroke-width: 1.8; }
-    .ruled { fill: var(--brass); font-weight: 500; }
-    .what { font-family: var(--serif); font-style: italic; font-weight: 400; fill: var(--ink-2); }
-    [data-term='seat'] :global(.seat) { stroke: var(--brass-g); stroke-width: 3; }
-    [data-term='look'] :global(.look), [data-term='look'] .looks { stroke: var(--brass-g); stroke-width: 3.5; }
-    [data-term='edge'] :global([data-node='edge'] .room) { stroke: var(--brass-g); stroke-width: 3; }
-    [data-term='half-open'] :global(.much), [data-term='breaker'] :global(.much) { fill: var(--brass); }
+    .chains :global {
+        .strong { fill: var(--ink); font-weight: 500; }
+        .soft { fill: var(--ink-3); }
+        .note { fill: var(--brass); font-weight: 500; }
+        .bad { fill: var(--fault); font-weight: 500; }
+        .wire { fill: none; stroke: var(--edge); stroke-width: 1.5; }
+        .node { fill: var(--bg-2); stroke: var(--edge); stroke-width: 1.5; }
+        .full { stroke: var(--fault); stroke-width: 2.5; }
+        .empty { fill: none; stroke: var(--edge); stroke-dasharray: 3 3; }
+        .purchase { fill: var(--k-request); }
+        .elapsed { fill: var(--bg-1); opacity: 0.55; }
+        .backoff { fill: none; stroke: var(--brass-g); stroke-width: 3; }
+        .view { fill: var(--k-data); }
+        .ok { fill: var(--k-request); fill-opacity: 0.22; }
+        .tick { fill: none; stroke: var(--k-request); stroke-width: 2.4; }
+        .slow { fill: var(--brass-bg); stroke: var(--brass-g); }
+        .failed { fill: var(--fault-bg); stroke: var(--fault); }
+        .cross { fill: none; stroke: var(--fault); stroke-width: 2.4; stroke-linecap: round; }
+        .closed { --state: var(--ok); }
+        .open { --state: var(--fault); }
+        .half { --state: var(--brass); }
+        .state, .contact { fill: var(--state); font-weight: 500; }
+        .lever { stroke: var(--state); stroke-width: 4; }
+        .half .lever { stroke-dasharray: 5 4; }
+        .current { fill: var(--state); fill-opacity: 0.12; stroke: var(--state); stroke-width: 3; }
+    }
 </style>

@@ -2,7 +2,8 @@
 <script lang="ts">
     import { duration } from '../../../model/format';
     import { byClock } from '../limits';
-    import { cross, type AxisLayout } from './layout';
+    import { cross } from '../../shared/scale';
+    import type { AxisLayout } from './layout';
     import { busiest, forwarded, rejected, stack, type Track } from './requests';
 
     interface Props {

@@ -1,10 +1,11 @@
 <!-- Requests travel from the client through one limiter to the server. -->
 <script lang="ts">
     import { duration } from '../../../model/format';
-    import type { Spot } from '../../../walk/beads';
+    import type { Point } from '../../shared/geometry';
+    import { cross, type Scale } from '../../shared/scale';
     import { algorithms, levelAt, type Verdict } from '../limits';
     import type { Burst } from '../ratelimit';
-    import { cross, mix, slotsOf, type FlowLayout, type Scale } from './layout';
+    import { mix, slotsOf, type FlowLayout } from './layout';
     import Machine from './Machine.svelte';
     import { forwarded, progress, queued, rejected, type Track } from './requests';
 
@@ -36,14 +37,14 @@
     const paying = $derived(limiter === 'bucket' && current?.fate === 'acc' && phase > reaches);
     const released = $derived(waiting[0]?.out ? 1 - (waiting[0].out - at) / (interval * 0.6) : 0);
 
-    const inServer = (i: number): Spot => ({
+    const inServer = (i: number): Point => ({
         x: server.x + server.w / 2 + ((i % 4) - 1.5) * server.w * 0.225,
         y: server.y + server.h * (0.22 + 0.28 * Math.min(2, Math.floor(i / 4))),
     });
-    const inRejects = (i: number): Spot => ({ x: rejects.x - Math.min(i, 9) * r * 2.3, y: rejects.y });
-    const inLine = (place: number): Spot => ({ x: gate.x - place * r * 2.25, y: gate.y });
+    const inRejects = (i: number): Point => ({ x: rejects.x - Math.min(i, 9) * r * 2.3, y: rejects.y });
+    const inLine = (place: number): Point => ({ x: gate.x - place * r * 2.25, y: gate.y });
 
-    function destination(v: Verdict): Spot {
+    function destination(v: Verdict): Point {
         if (v.fate === 'rej') return inRejects(refused);
         return v.fate === 'acc' ? inServer(accepted) : (slots[waiting.length] ?? gate);
     }

@@ -1,7 +1,8 @@
 <!-- Two gateways that enforce one limit, either with a counter each or with one shared counter. -->
 <script lang="ts">
     import type { Burst, RateLimit } from '../ratelimit';
-    import { cross, gatewayBoxes, type Box, type Scale } from './layout';
+    import { cross, type Box, type Scale } from '../../shared/scale';
+    import { gatewayBoxes } from './layout';
 
     interface Props {
         state: RateLimit;

@@ -1,7 +1,8 @@
 <!-- The state inside a limiter: tokens in a bucket, requests in a queue, or a log of timestamps. -->
 <script lang="ts">
     import { levelAt } from '../limits';
-    import { slotsOf, type Box } from './layout';
+    import { pie, type Box } from '../../shared/scale';
+    import { slotsOf } from './layout';
     import { forwarded, queued, type Track } from './requests';
 
     interface Props {
@@ -21,19 +22,13 @@
     const tokens = $derived(levelAt(lane, at) - Number(leaving));
     const waiting = $derived(queued(requests, at).length - Number(leaving));
     const log = $derived(forwarded(requests, at).filter((v) => v.out > at - lane.rule.period));
-
-    function pie(x: number, y: number, radius: number, share: number): string {
-        const angle = 2 * Math.PI * share;
-        const end = `${x + radius * Math.sin(angle)} ${y - radius * Math.cos(angle)}`;
-        return `M${x} ${y}V${y - radius}A${radius} ${radius} 0 ${Number(share > 0.5)} 1 ${end}Z`;
-    }
 </script>
 
 {#if limiter === 'bucket'}
     <path class="vessel" d="M{box.x} {box.y}L{box.x + box.w * 0.14} {bottom}H{box.x + box.w * 0.86}L{box.x + box.w} {box.y}" />
     {#each slots as slot, i (i)}
         <circle class={tokens >= i + 1 ? 'token' : 'empty'} cx={slot.x} cy={slot.y} r={slot.r} />
-        {#if tokens > i && tokens < i + 1}<path class="refilling" d={pie(slot.x, slot.y, slot.r, tokens - i)} />{/if}
+        {#if tokens > i && tokens < i + 1}<path class="refilling" d={pie(slot, slot.r, tokens - i)} />{/if}
     {/each}
 {:else if limiter === 'leaky'}
     {#each [-1, 1] as side (side)}

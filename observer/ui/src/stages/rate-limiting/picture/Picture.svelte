@@ -10,23 +10,23 @@
 </script>
 
 <script lang="ts">
-    import { anchored, around, type Spot } from '../../../walk/beads';
     import Numeral from '../../../walk/Numeral.svelte';
     import type { Bead, PictureProps } from '../../../walk/picture';
+    import { isNarrow, type Point } from '../../shared/geometry';
+    import { cross, markersOf, scaleOf } from '../../shared/scale';
     import { algorithms, byClock, slidingCounter } from '../limits';
     import type { RateLimit } from '../ratelimit';
     import Axis from './Axis.svelte';
     import Flow from './Flow.svelte';
     import Gateways from './Gateways.svelte';
-    import { axisOf, cross, flowOf, gatewayBoxes, scaleOf } from './layout';
+    import { axisOf, flowOf, gatewayBoxes } from './layout';
     import Machine from './Machine.svelte';
     import { gatewaysOf, latestBurst, trackOf } from './requests';
 
     let { state: s, end, at: playhead, width, height, show, beads, asking, live, roleOf, onbead }: PictureProps<RateLimit> = $props();
 
     const scale = $derived(scaleOf(width, height));
-    const { unit, font } = $derived(scale);
-    const page = $derived({ x: 12 * unit * unit, y: 6, w: width - 24 * unit * unit, h: height - 6 - 6 * unit });
+    const { unit, font, page } = $derived(scale);
     const final = $derived(end?.()?.state ?? s);
     const shown = $derived(limiters.filter((limiter) => show.has(limiter)));
     const period = $derived(gatewaysOf(s)[0]?.rule?.period ?? 1e9);
@@ -75,7 +75,7 @@
     const last = $derived(rows.at(-1)?.axis);
     const sharers = $derived(gatewaysOf(s).filter((g) => g.algorithm === slidingCounter).slice(-2).map((g) => g.node));
 
-    function spotOf(bead: Bead): Spot {
+    function spotOf(bead: Bead): Point {
         const gap = 12 + 6 * unit;
         if (show.has('gateways')) {
             const { client, server, gateways } = gatewayBoxes(page, scale);
@@ -96,8 +96,7 @@
         if (show.has('busiest')) return { x: axis.box.x + axis.box.w - 12, y: axis.top + 12 };
         return { x: axis.x(bead.ns) + axis.r + gap, y: axis.top + (axis.y - axis.top) * 0.35 };
     }
-    const frame = $derived({ small: unit < 1.4, width, height });
-    const markers = $derived(anchored(frame, beads, (bead) => around(frame, spotOf(bead), [[0, 1.1], [1.1, 0], [0, -1.1]])));
+    const markers = $derived(markersOf(width, height, beads, spotOf));
 </script>
 
 <svg class="picture limiting" {width} {height} aria-hidden="true">
@@ -141,7 +140,7 @@
             {/if}
         {/if}
     {/if}
-    {#each markers as { x, y, bead } (bead.n)}<Numeral {x} {y} {bead} r={frame.small ? 10.5 : 13} {onbead} />{/each}
+    {#each markers as { x, y, bead } (bead.n)}<Numeral {x} {y} {bead} r={isNarrow(width) ? 10.5 : 13} {onbead} />{/each}
 </svg>
 
 <style>

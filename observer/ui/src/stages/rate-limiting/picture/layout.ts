@@ -1,35 +1,12 @@
 // Where the parts of the rate-limiting picture go, in pixels.
-import type { Spot } from '../../../walk/beads';
+import { clamp, pointBetween, type Point } from '../../shared/geometry';
+import type { Box, Scale } from '../../shared/scale';
 import type { Limiter } from './requests';
 
-export interface Box {
-    x: number;
-    y: number;
-    w: number;
-    h: number;
-}
-
-/** `unit` is 1 on a phone and up to 2 on a large screen. */
-export interface Scale {
-    unit: number;
-    font: number;
-}
-
-export function scaleOf(width: number, height: number): Scale {
-    const unit = Math.max(1, Math.min(2, width / 480, height / 370));
-    return { unit, font: 13 + 6 * (unit - 1) };
-}
-
-export const cross = ({ x, y }: Spot, r: number): string =>
-    `M${x - r} ${y - r}l${2 * r} ${2 * r}m0 ${-2 * r}l${-2 * r} ${2 * r}`;
-
-export function mix(a: Spot, b: Spot, share: number): Spot {
-    const t = Math.max(0, Math.min(1, share));
-    return { x: a.x + (b.x - a.x) * t, y: a.y + (b.y - a.y) * t };
-}
+export const mix = (from: Point, to: Point, share: number): Point => pointBetween(from, to, clamp(0, share, 1));
 
 /** The places for tokens, queued requests or timestamps inside a limiter, from the bottom up. */
-export function slotsOf(limiter: Limiter, box: Box, count: number): (Spot & { r: number })[] {
+export function slotsOf(limiter: Limiter, box: Box, count: number): (Point & { r: number })[] {
     const [middle, bottom] = [box.x + box.w / 2, box.y + box.h];
     if (limiter !== 'bucket') {
         const pitch = (box.h - 6) / count;
@@ -53,8 +30,8 @@ export interface FlowLayout {
     client: Box;
     server: Box;
     machine: Box;
-    gate: Spot;
-    rejects: Spot;
+    gate: Point;
+    rejects: Point;
     r: number; // the radius of a request
 }
 
@@ -93,7 +70,7 @@ export function axisOf(box: Box, from: number, to: number, rowsBelow: number, { 
         y,
         top: y - pitch * 5.3 - 4,
         r: pitch / 2.2,
-        x: (ns) => box.x + Math.max(0, Math.min(1, (ns - from) / (to - from))) * box.w,
+        x: (ns) => box.x + clamp(0, (ns - from) / (to - from), 1) * box.w,
     };
 }
 

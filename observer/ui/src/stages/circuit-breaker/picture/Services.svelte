@@ -1,0 +1,105 @@
+<!-- One chain: three services with their thread pools, an optional circuit breaker, and the database. -->
+<script lang="ts">
+    import { State } from '../../../wire/gen/breaker_pb';
+    import { lerp, type Point } from '../../shared/geometry';
+    import { cross, pie, type Scale } from '../../shared/scale';
+    import { placeNames, placeOf, progress, servicesOf, slowMs, type Chains } from '../breaker';
+    import { threadsIn, type ChainLayout } from './layout';
+
+    interface Props {
+        state: Chains;
+        chain: number;
+        layout: ChainLayout;
+        scale: Scale;
+        at: number;
+    }
+    let { state: s, chain, layout, scale, at }: Props = $props();
+
+    const { box, y, pools, breaker, database } = $derived(layout);
+    const { unit, font } = $derived(scale);
+    const services = $derived(servicesOf(s, chain));
+    const guard = $derived(services[2]?.guard);
+    const r = $derived(5 * unit);
+    const isOpen = $derived(guard?.state === State.OPEN || guard?.state === State.FORCED_OPEN);
+    const isHalfOpen = $derived(guard?.state === State.HALF_OPEN);
+    const turnedAway = $derived(services[0]?.turned.findLast((t) => !t.buy && at - t.at < 60e6));
+    const fault = $derived.by(() => {
+        const db = services[3];
+        if (!db || db.life === 'starting') return '';
+        if (db.life !== 'running') return db.life === 'paused' ? 'hung' : 'down';
+        return db.errors > 0 ? 'errors' : db.takes >= slowMs ? `${db.takes} ms` : '';
+    });
+
+    // Each gap is named after the service on its right.
+    const gaps = $derived([
+        [box.x, pools[0]?.x],
+        ...[0, 1].map((i) => [(pools[i]?.x ?? 0) + (pools[i]?.w ?? 0), pools[i + 1]?.x]),
+        [guard ? breaker.x + breaker.w : breaker.x, database.x],
+    ] as [number, number][]);
+    const calls = $derived(
+        s.flights.flatMap((f) => {
+            const gap = services.some((n) => n.node === f.to) ? gaps[placeOf(f.to)] : undefined;
+            if (!gap || f.back || at - f.sent > 3 * s.usual) return [];
+            return [{ f, x: lerp(...gap, progress(f, at, s.usual)), y }];
+        }),
+    );
+</script>
+
+{#snippet request(isPurchase: boolean, spot: Point, size: number)}
+    {#if isPurchase}<circle class="purchase" cx={spot.x} cy={spot.y} r={size} />
+    {:else}<rect class="view" x={spot.x - size * 0.85} y={spot.y - size * 0.85} width={size * 1.7} height={size * 1.7} rx="2" />{/if}
+{/snippet}
+
+{#each gaps as [from, to], i (i)}<path class="wire" d="M{from} {y}H{to}m-6 -4l6 4l-6 4" />{/each}
+{#each pools as pool, i (i)}
+    {@const service = services[i]}
+    {@const busy = Object.keys(service?.sitting ?? {}).length}
+    {@const size = service?.seats ?? 0}
+    {@const full = size > 0 && busy >= size}
+    <rect class="node" class:full x={pool.x} y={pool.y} width={pool.w + (i === 2 && guard ? breaker.w : 0)} height={pool.h} rx="6" />
+    <text class="strong" x={pool.x + pool.w / 2} y={pool.y - font * 0.5} font-size={font} text-anchor="middle">{placeNames[i]}</text>
+    <text class:bad={full} x={pool.x + pool.w / 2} y={pool.y + pool.h + font * 1.15} font-size={font - 1} text-anchor="middle">
+        {unit > 1.4 ? `${busy} of ${size} threads` : `${busy}/${size} threads`}
+    </text>
+    {#each threadsIn(pool, size) as thread, k (k)}
+        {@const call = service?.sitting[k + 1]}
+        {#if !call}<circle class="empty" cx={thread.x} cy={thread.y} r={thread.r} />
+        {:else if call.again > at}<circle class="backoff" cx={thread.x} cy={thread.y} r={thread.r - 1} />
+        {:else}{@render request(call.buy, thread, thread.r)}{/if}
+        {#if call?.buy && call.again <= at}<path class="elapsed" d={pie(thread, thread.r * 0.72, (at - call.since) / (call.until - call.since))} />{/if}
+    {/each}
+{/each}
+
+{#if guard}
+    {@const [from, to] = [breaker.x + breaker.w * 0.16, breaker.x + breaker.w * 0.8]}
+    <g class={isOpen ? 'open' : isHalfOpen ? 'half' : 'closed'}>
+        <path class="wire" d="M{breaker.x} {y}H{from}M{to} {y}H{breaker.x + breaker.w}" />
+        <path class="lever" d="M{from} {y}H{to}" transform="rotate({isOpen ? -38 : 0} {from} {y})" />
+        {#each [from, to] as x (x)}<circle class="contact" cx={x} cy={y} r={3 * unit} />{/each}
+        <text class="state" x={breaker.x + breaker.w * 0.46} y={y + font * 1.7} font-size={font - 1} text-anchor="middle">
+            {isOpen ? 'open' : isHalfOpen ? 'half-open' : 'closed'}
+        </text>
+    </g>
+    <text class="note" x={breaker.x + breaker.w / 2} y={breaker.y - font * 0.5} font-size={font} text-anchor="middle">breaker</text>
+    {#if isOpen && guard.stops.some((t) => t >= guard.since && at - t < 25e6)}
+        <path class="cross" d={cross({ x: (from + to) / 2 + 2 * unit, y }, r * 0.7)} />
+    {/if}
+{/if}
+
+<g class:full={fault !== ''} class="node" transform="translate({database.x} {database.y})">
+    {#each [database] as { w, h } (w)}
+        <path d="M0 {h * 0.14}V{h * 0.86}A{w / 2} {h * 0.14} 0 0 0 {w} {h * 0.86}V{h * 0.14}" />
+        <ellipse cx={w / 2} cy={h * 0.14} rx={w / 2} ry={h * 0.14} />
+    {/each}
+</g>
+<g text-anchor="middle" transform="translate({database.x + database.w / 2} 0)">
+    <text class="strong" y={breaker.y - font * 0.5} font-size={font}>database</text>
+    <text class={fault ? 'bad' : 'soft'} y={y + font * 0.8} font-size={font - 1}>{fault || 'healthy'}</text>
+</g>
+
+{#each calls as call (`${call.f.send} ${call.f.to}`)}{@render request(call.f.buy, call, r * 0.8)}{/each}
+{#if turnedAway}
+    {@const spot = { x: box.x + box.w * 0.035, y: y + r * 3.4 }}
+    {@render request(false, spot, r * 1.4)}
+    <path class="cross" d={cross(spot, r * 1.7)} />
+{/if}

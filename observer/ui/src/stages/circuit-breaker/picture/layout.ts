@@ -1,0 +1,41 @@
+// Where the parts of one chain of services go, in pixels.
+import type { Point } from '../../shared/geometry';
+import type { Box, Scale } from '../../shared/scale';
+
+export interface ChainLayout {
+    box: Box;
+    y: number; // of the wire
+    pools: Box[]; // frontend, orders, inventory
+    breaker: Box; // inside the inventory service, after its pool
+    database: Box;
+    below: number; // where the space under the services begins
+}
+
+/** The height of a chain, without a title or anything under the services. */
+export const chainHeight = ({ unit, font }: Scale): number => font * 3.2 + 66 * unit;
+
+export function chainLayout(box: Box, { unit, font }: Scale): ChainLayout {
+    const [top, h] = [box.y + font * 1.6, 66 * unit];
+    const part = box.w / 100;
+    const pool = (x: number): Box => ({ x: box.x + x * part, y: top, w: 16.5 * part, h });
+    return {
+        box,
+        y: top + h / 2,
+        pools: [pool(8), pool(28.5), pool(49)],
+        breaker: { x: box.x + 65.5 * part, y: top, w: 16 * part, h },
+        database: { x: box.x + 86 * part, y: top + h * 0.1, w: 14 * part, h: h * 0.8 },
+        below: top + h + font * 1.6,
+    };
+}
+
+/** The threads of a pool, in the grid that makes them largest. */
+export function threadsIn(pool: Box, count: number): (Point & { r: number })[] {
+    const pitchOf = (columns: number): number => Math.min((pool.w - 6) / columns, (pool.h - 6) / Math.ceil(count / columns));
+    const columns = [2, 3, 4, 6].reduce((best, n) => (pitchOf(n) > pitchOf(best) ? n : best));
+    const [pitch, rows] = [pitchOf(columns), Math.ceil(count / columns)];
+    return Array.from({ length: count }, (_, i) => ({
+        x: pool.x + pool.w / 2 + ((i % columns) - (columns - 1) / 2) * pitch,
+        y: pool.y + pool.h / 2 + (Math.floor(i / columns) - (rows - 1) / 2) * pitch,
+        r: pitch * 0.4,
+    }));
+}

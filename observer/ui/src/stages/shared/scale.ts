@@ -1,0 +1,36 @@
+// For pictures whose text and marks grow smoothly with the space available.
+import { anchored, around, type Anchored } from '../../walk/beads';
+import type { Bead } from '../../walk/picture';
+import { clamp, isNarrow, type Point } from './geometry';
+
+export interface Box extends Point {
+    w: number;
+    h: number;
+}
+
+export interface Scale {
+    unit: number; // 1 on a phone, and up to 2 on a large screen
+    font: number;
+    page: Box; // the picture without its margins
+}
+
+export function scaleOf(width: number, height: number): Scale {
+    const unit = clamp(1, Math.min(width / 480, height / 370), 2);
+    const margin = 12 * unit * unit;
+    return { unit, font: 13 + 6 * (unit - 1), page: { x: margin, y: 6, w: width - 2 * margin, h: height - 6 - 6 * unit } };
+}
+
+/** Places each sentence's marker at its spot, or beside it if an earlier marker is already there. */
+export function markersOf(width: number, height: number, beads: readonly Bead[], spotOf: (bead: Bead) => Point): Anchored[] {
+    const frame = { small: isNarrow(width), width, height };
+    return anchored(frame, beads, (bead) => around(frame, spotOf(bead), [[1.1, 0], [0, 1.1], [-1.1, 0], [0, -1.1]]));
+}
+
+export const cross = ({ x, y }: Point, r: number): string =>
+    `M${x - r} ${y - r}l${2 * r} ${2 * r}m0 ${-2 * r}l${-2 * r} ${2 * r}`;
+
+/** A sector that grows clockwise from the top. */
+export function pie({ x, y }: Point, r: number, share: number): string {
+    const angle = 2 * Math.PI * clamp(0, share, 0.9999);
+    return `M${x} ${y}V${y - r}A${r} ${r} 0 ${Number(share > 0.5)} 1 ${x + r * Math.sin(angle)} ${y - r * Math.cos(angle)}Z`;
+}
