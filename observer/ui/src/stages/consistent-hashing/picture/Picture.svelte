@@ -1,100 +1,150 @@
-<!-- The same keys by a remainder, on a ring, or by both side by side: each with the machine that keeps it. -->
+<!-- The walkthrough's picture: the same keys placed by hash mod N, on a hash ring, or by two schemes side by side. -->
 <script module lang="ts">
-    export const parts = ['remainder', 'ring', 'sum', 'key', 'clockwise', 'client', 'loads', 'shares', 'count', 'reads', 'n1', 'n2', 'n3', 'n4', 'n5'] as const;
+    export const parts = [
+        ...['modulo', 'hashring', 'replicated', 'formula', 'remainders', 'owners', 'successor'],
+        ...['moves', 'bars', 'before', 'requests', 'available'],
+    ];
 </script>
 
 <script lang="ts">
-    import { isNarrow } from '../../shared/geometry';
-    import '../hashing.css';
-    import { duration } from '../../../model/format';
+    import { grouped } from '../../../model/format';
     import Numeral from '../../../walk/Numeral.svelte';
-    import type { PictureProps } from '../../../walk/picture';
-    import Circle from '../Circle.svelte';
-    import Client from '../Client.svelte';
+    import type { Bead, PictureProps } from '../../../walk/picture';
+    import { isNarrow, type Point } from '../../shared/geometry';
+    import { markersOf, scaleOf, type Box } from '../../shared/scale';
     import { insideOf, isRemainder, type Cluster, type Hashing } from '../hashing';
-    import Landing from '../Landing.svelte';
-    import { planOf, wrapped } from '../plan';
-    import Reads from '../Reads.svelte';
-    import { groundOf, kindOf, lostOf, markedAt, markedIn, movesIn, nounOf, rulesOf, slicesIn } from '../scene';
-    import Shares from '../Shares.svelte';
-    import { anchorsOf, type Place } from './anchors';
+    import { lostOf } from '../scene';
+    import Bins from './Bins.svelte';
+    import Loads from './Loads.svelte';
+    import { letterOf, placementOf } from './placement';
+    import Ring from './Ring.svelte';
 
-    let { state: s, end, at, width, height, show, beads, ruler, read = 0, asking, live = false, term, nameOf, onbead }: PictureProps<Hashing> = $props();
-    const chosen = $derived(s.clusters.filter(c => show.has(isRemainder(c) ? 'remainder' : 'ring')).sort((a, b) => Number(isRemainder(b)) - Number(isRemainder(a))));
-    /* Beside another one, a ring on a phone is too small for a slice to be seen. */
-    const clusters = $derived(chosen.length > 0 ? chosen.slice(isNarrow(width) ? -1 : 0) : s.clusters.slice(0, 1));
-    const plan = $derived(planOf(clusters.length, width, height, show.has('reads'), show.has('shares')));
-    const small = $derived(plan.small);
-    const narrow = $derived(small && plan.side > 0); // words stand in a column
-    const linesOf = (text: string): string[] => (narrow ? wrapped(text, 17) : [text]);
-    const later = $derived(end?.()?.state);
-    const atEnd = (c: Cluster): Cluster | undefined => later?.clusters.find(o => o.members[0] === c.members[0]);
-    /* What an older change moved is past, once a newer one is to come. */
-    const isCalm = (c: Cluster): boolean => asking || live || (atEnd(c)?.ring?.number ?? 0) > (c.ring?.number ?? 0);
-    const called = (node: number): string => s.nodes[node]?.name || nameOf(node);
-    /* Who has left has nothing any more: then what it left moves. */
-    const focusOf = (c: Cluster): number => insideOf(c).find(node => show.has(called(node))) ?? 0;
-    const wideOf = (count: { many: string; of: string } | undefined): number => (count ? count.many.length * (small ? 17 : 27) + count.of.length * (small ? 7 : 10) : 0);
-    const places = $derived(clusters.flatMap((c, i): Place[] => {
-        const circle = plan.circles[i];
-        const ground = circle && groundOf(c, circle, plan);
-        const nodeOf = (name: string): number => (name === 'clockwise' ? c.sum?.owners[0] : c.members.find(node => called(node) === name)) ?? 0;
-        return ground ? [{ circle, discs: new Map([...ground.stands].map(([node, m]) => [node, m.disc])), nodeOf, key: markedAt(c, ground), wide: wideOf(countOf(c)) }] : [];
-    }));
-    /* How far the sentence is read whose numeral stands there; where there is none, all is as it came out. */
-    const readOf = (part: string, came: boolean): number => {
-        const its = beads.find(b => b.at === part);
-        return its ? Math.min(1, Math.max(0, 1.6 * (read - its.n))) : Number(came);
-    };
-    const known = $derived(s.clusters.find(c => c.sum)?.sum); // a name gives the same number everywhere
-    /* What is counted: what moved. */
-    function countOf(c: Cluster): { many: string; of: string } | undefined {
-        const { all, moved } = movesIn(c);
-        const noun = nounOf(c);
-        const lost = lostOf(s, c);
-        if (show.has('sum') || show.has('shares') || show.has('reads') || all === 0) return undefined;
-        if (lost > 0) return { many: `${lost}`, of: `of ${all} ${noun} are lost` };
-        if (isCalm(c) || moved === 0) return { many: '', of: `${all} ${all === 1 ? kindOf(c) : noun}` };
-        return { many: `${moved}`, of: small && clusters.length > 1 ? `of ${all} moved` : `of ${all} ${noun} moved` };
+    let { state: s, end, at, width, height, show, beads, asking, onbead }: PictureProps<Hashing> = $props();
+
+    const { font, page } = $derived(scaleOf(width, height));
+    const isWide = $derived(width > height * 1.15);
+    const final = $derived(end?.()?.state ?? s);
+    const partOf = (c: Cluster): string => (isRemainder(c) ? 'modulo' : (c.ring?.now?.copies ?? 1) > 1 ? 'replicated' : 'hashring');
+    const clusters = $derived(['modulo', 'hashring', 'replicated'].flatMap((part) => (show.has(part) && s.clusters.find((c) => partOf(c) === part)) || []));
+    const hasSide = $derived(show.has('bars') || show.has('requests'));
+
+    function split(box: Box, share: number, across: boolean): [Box, Box] {
+        if (across) return [{ ...box, w: box.w * share - font / 2 }, { ...box, x: box.x + box.w * share + font / 2, w: box.w * (1 - share) - font / 2 }];
+        return [{ ...box, h: box.h * share - font / 2 }, { ...box, y: box.y + box.h * share, h: box.h * (1 - share) }];
     }
-    const gone = $derived(ruler ? Math.max(0, Math.min(at, ruler.toNs) - ruler.fromNs) : 0);
+    const areas = $derived.by((): Box[] => {
+        if (clusters.length > 1) return show.has('modulo') ? split(page, isWide ? 0.46 : 0.34, isWide) : split(page, 0.5, true);
+        return hasSide ? split(page, isWide ? 0.66 : 0.75, isWide) : [page];
+    });
+    const side = $derived(hasSide ? areas[1] : undefined);
+
+    const panels = $derived(
+        clusters.map((cluster, i) => {
+            const area = areas[i] ?? page;
+            const later = final.clusters.find((c) => c.members[0] === cluster.members[0]) ?? cluster;
+            const keys = placementOf(cluster, later, at, Math.max(s.usual, 30e6));
+            // Until the replayed change begins, an earlier change must not be highlighted.
+            const marksMoves = show.has('moves') && !asking && cluster.ring?.number === later.ring?.number && keys.some((key) => key.from !== key.to);
+            const header = clusters.length === 1 && isRemainder(cluster) ? font * 7 : font * 1.6;
+            const tallest = isRemainder(cluster) ? area.w * 0.42 + font * 3 : area.w;
+            const h = Math.min(area.h - header, tallest);
+            const y = area.y + (clusters.length > 1 && isWide ? Math.max(0, area.h - header - page.w * 0.52) / 2 : (area.h - header - h) / 2);
+            const lower = clusters.length > 1 && isWide && isRemainder(cluster) ? Math.max(0, Math.min(area.h - header, page.w * 0.52) - h) / 2 : 0;
+            return { cluster, later, keys, marksMoves, head: { ...area, y, h: header }, body: { ...area, y: y + header + lower, h } };
+        }),
+    );
+
+    function titleOf(c: Cluster): string {
+        if (show.has('available')) return `${c.ring?.now?.copies ?? 1} ${partOf(c) === 'replicated' ? 'replicas' : 'replica'} per key`;
+        const points = c.ring?.now?.points ?? 1;
+        if (isRemainder(c)) return `hash mod ${insideOf(c).length}`;
+        return points > 1 ? `hash ring, ${points} virtual nodes per server` : 'hash ring';
+    }
+
+    function spotOf(bead: Bead): Point {
+        if (side && (bead.at === 'bars' || bead.at === 'requests')) {
+            return isWide ? { x: side.x + 12, y: side.y + side.h / 2 - font * 9 } : { x: side.x + side.w - 12, y: side.y };
+        }
+        const panel = panels.find(({ cluster }) => partOf(cluster) === bead.at) ?? panels.at(-1);
+        if (!panel) return page;
+        const { cluster, head, body } = panel;
+        if (isRemainder(cluster)) return { x: head.x + 10, y: head.y + font * (bead.at === 'modulo' ? 0.8 : 2.6) - 2 };
+        return { x: body.x + body.w / 2 - 14, y: body.y + body.h / 2 + font * 2.7 };
+    }
+    const markers = $derived(markersOf(width, height, beads, spotOf));
 </script>
 
-<svg class="picture hpic" {width} {height} class:small data-term={term} aria-hidden="true">
-    {#each clusters as c, i (c.members[0])}
-        {@const circle = plan.circles[i]}
-        {#if circle}
-            {@const rule = rulesOf(c)}
-            {@const count = countOf(c)}
-            {@const walked = show.has('clockwise') ? readOf('clockwise', movesIn(c).all > 0) : 1}
-            {@const its = { state: s, cluster: c, circle, plan, at, end: later, nameOf: called }}
-            <text class="title" x={circle.title.x} y={circle.title.y} font-size={small ? 15 : 22} text-anchor={circle.title.anchor}>{rule.title}</text>
-            <text class="rule" x={circle.title.x} y={circle.title.y + (small ? 15 : 22)} font-size={small ? 11 : 15} text-anchor={circle.title.anchor}>{#each linesOf(walked < 1 ? '' : small && clusters.length > 1 ? rule.short : rule.say) as line, k (k)}<tspan x={circle.title.x} dy={k > 0 ? 13 : 0}>{line}</tspan>{/each}</text>
-            <Circle {...its} focus={focusOf(c)} bare={show.has('sum')} calm={isCalm(c)} loads={show.has('loads') && !asking} marks={!['clockwise', 'shares', 'reads'].some(part => show.has(part))} />
-            {#if show.has('shares') && plan.side > 0}<Shares cluster={c} {plan} focus={focusOf(c)} nameOf={called} />{/if}
-            {#if show.has('clockwise') && known}<Landing {circle} {small} sum={known} to={markedIn(c, slicesIn(c.ring?.now, c.before, c.seats))?.to ?? known.place} landed={readOf('key', c.sum !== undefined)} {walked} />{/if}
-            {#if show.has('client') || show.has('sum')}<Client {...its} sum={show.has('sum')} known={beads.every(b => !b.now || b.event >= (c.sum?.event ?? 0))} />{/if}
-            {#if count}
-                <text class="count halo" x={circle.count.x} y={circle.count.y} font-size={small ? 13 : 19} text-anchor={circle.count.anchor}><tspan class="many" font-size={small ? 26 : 42}>{count.many}</tspan>{#if narrow}{#each wrapped(count.of, 13) as line, k (k)}<tspan x={circle.count.x} y={circle.count.y + 15 * (k + 1)}>{line}</tspan>{/each}{:else}{count.many ? ' ' : ''}{count.of}{/if}</text>
+<svg class="picture placement" {width} {height} aria-hidden="true">
+    {#each panels as { cluster, later, keys, marksMoves, head, body } (cluster.members[0])}
+        {@const middle = head.x + head.w / 2}
+        {@const moved = keys.filter((key) => key.moved === 1).length}
+        {@const example = show.has('formula') || show.has('successor') ? cluster.sum : undefined}
+        {@const count = insideOf(cluster).length}
+        {#if isRemainder(cluster)}
+            <text class="strong" x={middle} y={head.y + font * 1.1} font-size={font * 1.25} text-anchor="middle">
+                {clusters.length > 1 || example ? titleOf(cluster) : `${keys.length} keys on ${count} servers`}{#if marksMoves}: <tspan class="note">{moved} of {keys.length} keys moved</tspan>{/if}
+            </text>
+            <Bins {cluster} {keys} box={body} {font} places={Math.max(count, insideOf(later).length)} {marksMoves} example={example?.key} />
+            {#if show.has('remainders')}
+                {@const step = (head.w - font * 3.4) / 20}
+                {#each ['hash', 'mod 4', 'mod 5'] as label, row (label)}
+                    <text x={head.x} y={head.y + font * (3.2 + row * 1.3)} font-size={font - 1}>{label}</text>
+                {/each}
+                {#each { length: 20 }, hash (hash)}
+                    {@const x = head.x + font * 3.4 + (hash + 0.5) * step}
+                    {#if hash % 4 === hash % 5}<rect class="match" x={x - step / 2 + 1} y={head.y + font * 2.2} width={step - 2} height={font * 4} rx="3" />{/if}
+                    {#each [hash, hash % 4, hash % 5] as value, row (row)}
+                        <text class={row === 0 ? 'soft' : 'strong'} {x} y={head.y + font * (3.2 + row * 1.3)} font-size={font - 1} text-anchor="middle">{value}</text>
+                    {/each}
+                {/each}
+            {:else if example}
+                <text x={middle} y={head.y + font * 3.4} font-size={font * 1.15} text-anchor="middle">hash(<tspan class="note">"{example.key}"</tspan>) = {grouped(example.place)}</text>
+                <text x={middle} y={head.y + font * 5.2} font-size={font * 1.15} text-anchor="middle">
+                    {grouped(example.place)} mod {count} = <tspan class="strong">{example.place % count}</tspan>, so it goes to server {letterOf(cluster, insideOf(cluster)[example.place % count] ?? 0)}
+                </text>
+            {/if}
+        {:else}
+            {@const y = body.y + body.h / 2}
+            <text class="strong" x={middle} y={head.y + font * 1.1} font-size={font * 1.25} text-anchor="middle">{titleOf(cluster)}</text>
+            <Ring state={s} {cluster} {keys} box={body} {font} showsOwners={show.has('owners')} {marksMoves} example={example?.key} />
+            {#if marksMoves || show.has('available')}
+                {@const lost = marksMoves ? 0 : lostOf(s, cluster)}
+                <text class={lost > 0 ? 'bad' : 'note'} x={middle} y={y - font * 0.1} font-size={font * (body.w < 250 ? 1.3 : 1.8)} text-anchor="middle">{marksMoves ? moved : keys.length - lost} of {keys.length}</text>
+                <text x={middle} y={y + font * 1.2} font-size={font} text-anchor="middle">{marksMoves ? 'keys moved' : 'available'}</text>
+            {/if}
+            {#if side && show.has('bars')}
+                <Loads {cluster} {keys} box={side} {font} showsBefore={show.has('before') && cluster.ring?.number === later.ring?.number} />
+            {:else if side}
+                {@const { reads } = cluster}
+                {@const counts = [[reads.length, 'reads during the handoff'], [reads.filter((r) => r.from > 0).length, 'fetched from the old owner'], [reads.filter((r) => r.how !== 'right').length, 'wrong or failed']]}
+                {#each counts as [value, label], i (label)}
+                    {@const line = side.y + side.h / 2 + (i - 0.7) * font * 2}
+                    <text class={i === 1 ? 'note' : 'strong'} x={side.x + font * 2.2} y={line} font-size={font * 1.4} text-anchor="end">{value}</text>
+                    <text x={side.x + font * 2.7} y={line} font-size={font}>{label}</text>
+                {/each}
             {/if}
         {/if}
     {/each}
-    {#if plan.foot.h > 0}<Reads {clusters} {plan} most={clusters.flatMap(c => atEnd(c)?.reads ?? []).length} />{/if}
-    {#if ruler && gone > 0}
-        <text class="much halo" x={width - 12} y={small ? 14 : 30} font-size={small ? 14 : 22} text-anchor="end">{duration(gone)}&nbsp;<tspan class="what" font-size={small ? 12 : 16}>{ruler.say}</tspan></text>
-    {/if}
-    {#each anchorsOf(plan, places, beads) as n (n.bead.n)}<Numeral x={n.x} y={n.y} bead={n.bead} r={small ? 10 : 12} {onbead} />{/each}
+    {#each markers as { x, y, bead } (bead.n)}<Numeral {x} {y} {bead} r={isNarrow(width) ? 10.5 : 13} {onbead} />{/each}
 </svg>
 
 <style>
-    .title { fill: var(--ink); font-weight: 500; }
-    .rule { fill: var(--ink-2); }
-    .count { fill: var(--ink-2); }
-    .many { fill: var(--ink); font-family: var(--mono); letter-spacing: -0.04em; }
-    .much { fill: var(--brass); font-weight: 500; }
-    .what { font-family: var(--serif); font-style: italic; font-weight: 400; fill: var(--ink-2); }
-    [data-term='ring'] :global(.line) { stroke: var(--brass-g); stroke-width: 4; }
-    [data-term='slice'] :global(.wedge) { fill-opacity: 0.5; }
-    [data-term='points'] :global(.tie), [data-term='points'] :global(.points) { stroke: var(--brass-g); stroke-width: 3; }
-    [data-term='hash'] :global(.number), [data-term='remainder'] :global(.rest) { fill: var(--brass); font-weight: 700; }
+    .placement :global {
+        .strong { fill: var(--ink); font-weight: 500; }
+        .soft { fill: var(--ink-3); }
+        .note { fill: var(--brass); font-weight: 500; }
+        .bad { fill: var(--fault); font-weight: 500; }
+        .letter { fill: var(--bg-1); font-weight: 500; }
+        .bin { fill: var(--bg-2); stroke-width: 1.5; }
+        .key { fill: currentColor; stroke: currentColor; stroke-width: 1.2; }
+        .stayed { fill: none; opacity: 0.7; }
+        .example, .pointer { fill: none; stroke: var(--brass-g); stroke-width: 2.5; }
+        .match { fill: var(--brass-g); fill-opacity: 0.2; stroke: var(--brass-g); }
+        .track { fill: none; stroke: var(--line-2); }
+        .range { fill: none; }
+        .down { opacity: 0.25; }
+        .changed { opacity: 0.16; }
+        .before { fill: none; stroke: var(--ink); stroke-width: 1.5; stroke-dasharray: 4 3; }
+        .cross { fill: none; stroke: var(--fault); stroke-width: 2; stroke-linecap: round; }
+    }
 </style>

@@ -1,0 +1,95 @@
+<!-- The hash ring: servers on the outside, the ranges that they own, and the keys on the inside. -->
+<script lang="ts">
+    import { isDead } from '../../../model/processes';
+    import { onRing, type Point } from '../../shared/geometry';
+    import { cross, type Box } from '../../shared/scale';
+    import { insideOf, type Cluster, type Hashing } from '../hashing';
+    import { spread, whole } from '../plan';
+    import { changedOf, sliceAt, slicesOf } from '../slices';
+    import { colorOf, letterOf, type Placed } from './placement';
+
+    interface Props {
+        state: Hashing;
+        cluster: Cluster;
+        keys: readonly Placed[];
+        box: Box;
+        font: number;
+        showsOwners: boolean;
+        marksMoves: boolean;
+        example: string | undefined;
+    }
+    let { state: s, cluster, keys, box, font, showsOwners, marksMoves, example }: Props = $props();
+
+    const slices = $derived(slicesOf(cluster.seats.now, insideOf(cluster)));
+    const changed = $derived(marksMoves ? changedOf(slicesOf(cluster.seats.before, cluster.before?.nodes ?? []), slices) : []);
+    const center = $derived({ x: box.x + box.w / 2, y: box.y + box.h / 2 });
+    const radius = $derived(Math.min(box.w, box.h) / 2 - font * 2.3);
+    const disc = $derived(font * (slices.length > 8 ? 0.66 : 0.95));
+    const [band, r] = $derived([Math.max(6, radius * 0.06), Math.max(3, radius * 0.031)]);
+    const spot = (hash: number, distance: number): Point => onRing(center, distance, hash, whole);
+    const isDown = (node: number): boolean => isDead(s.nodes[node]?.life);
+
+    function arc(from: number, to: number, distance: number): string {
+        const [a, b] = [spot(from, distance), spot(to, distance)];
+        return `M${a.x} ${a.y}A${distance} ${distance} 0 ${Number((to - from) >>> 0 > whole / 2)} 1 ${b.x} ${b.y}`;
+    }
+
+    // Labels are spread apart where servers are close together, and omitted where there are too many to read.
+    const labels = $derived.by(() => {
+        if (slices.length > 40) return [];
+        const distance = radius + font * 1.3;
+        const turns = spread(slices.map((slice) => (2 * Math.PI * slice.to) / whole), (2 * disc + 1) / distance);
+        return slices.map((slice, i) => ({ ...slice, ...onRing(center, distance, turns[i] ?? 0, 2 * Math.PI) }));
+    });
+
+    // A key that would cover an earlier key moves one lane inward.
+    const dots = $derived.by(() => {
+        const lanes: number[] = [];
+        const gap = ((2.3 * r) / (radius * 0.8) / (2 * Math.PI)) * whole;
+        return keys.map((key) => {
+            const free = lanes.findIndex((hash) => key.hash - hash > gap);
+            const lane = free < 0 ? lanes.length : free;
+            lanes[lane] = key.hash;
+            return { key, ...spot(key.hash, radius - band - r * (1.2 + 2.3 * Math.min(lane, 4))) };
+        });
+    });
+    const sample = $derived(dots.find(({ key }) => key.name === example));
+</script>
+
+{#each changed as slice (slice.to)}
+    <path class="changed" style:fill={colorOf(cluster, slice.node)} d="{arc(slice.from, slice.to, radius)}L{spot(slice.to, radius * 0.62).x} {spot(slice.to, radius * 0.62).y}A{radius * 0.62} {radius * 0.62} 0 {Number((slice.to - slice.from) >>> 0 > whole / 2)} 0 {spot(slice.from, radius * 0.62).x} {spot(slice.from, radius * 0.62).y}Z" />
+{/each}
+<circle class="track" cx={center.x} cy={center.y} r={radius} stroke-width={showsOwners ? 0 : band / 2} />
+{#each showsOwners ? slices : [] as slice, i (i)}
+    <path class="range" class:down={isDown(slice.node)} style:stroke={colorOf(cluster, slice.node)} stroke-width={band * (slices.length > 40 ? 2 : 1)} d={arc(slice.from, slice.to, radius + (slices.length > 40 ? band / 2 : 0))} />
+{/each}
+{#each labels as { node, to, x, y }, i (i)}
+    {@const color = colorOf(cluster, node)}
+    <path style:stroke={color} stroke-width="2" d="M{spot(to, radius - band).x} {spot(to, radius - band).y}L{spot(to, radius + band * 0.6).x} {spot(to, radius + band * 0.6).y}L{x} {y}" fill="none" />
+    <circle style:fill={isDown(node) ? 'var(--bg-3)' : color} cx={x} cy={y} r={disc} />
+    <text class={isDown(node) ? 'strong' : 'letter'} {x} y={y + Math.max(12, disc * 1.2) * 0.35} font-size={Math.max(12, disc * 1.2)} text-anchor="middle">{letterOf(cluster, node)}</text>
+    {#if isDown(node)}<path class="cross" d={cross({ x, y }, disc * 0.9)} />{/if}
+{/each}
+{#each dots as { key, x, y } (key.name)}
+    {@const holder = [key.owner, key.replica].find((node) => node !== undefined && !isDown(node))}
+    {#if holder === undefined}<path class="cross" d={cross({ x, y }, r * 0.8)} />
+    {:else}
+        <circle class="key" class:stayed={marksMoves && key.moved < 1} style:color={showsOwners ? colorOf(cluster, holder) : 'var(--edge)'} cx={x} cy={y} {r} />
+    {/if}
+{/each}
+
+{#if !showsOwners}
+    <path class="pointer" d="M{center.x} {center.y - radius - band}v{2 * band}" />
+    <text x={center.x} y={center.y - radius * 0.62} font-size={font} text-anchor="middle">hash 0 is at the top</text>
+    <text x={center.x} y={center.y} font-size={font} text-anchor="middle">each dot is one key</text>
+{:else if sample}
+    {@const successor = sliceAt(slices, sample.key.hash)}
+    {@const to = successor?.to ?? 0}
+    {@const distance = radius * 0.68}
+    {@const [start, tip] = [spot(sample.key.hash, distance), spot(to, distance)]}
+    <circle class="example" cx={sample.x} cy={sample.y} r={r * 1.7} />
+    <path class="pointer" d="M{sample.x} {sample.y}L{start.x} {start.y}{arc(sample.key.hash, to, distance)}" />
+    <path class="pointer" d="M-10 -6L0 0L-10 6" transform="translate({tip.x} {tip.y}) rotate({(360 * to) / whole})" />
+    <text class="note" x={center.x} y={center.y - font * 0.3} font-size={font * 1.1} text-anchor="middle">key {sample.key.name}</text>
+    <text x={center.x} y={center.y + font * 1.1} font-size={font} text-anchor="middle">successor: server {letterOf(cluster, successor?.node ?? 0)}</text>
+{/if}

@@ -1,0 +1,53 @@
+// Which server holds each key at the playhead, and which keys the change that is being replayed has moved.
+import { clamp } from '../../shared/geometry';
+import type { Cluster } from '../hashing';
+import { listKeys } from '../keys';
+
+export interface Placed {
+    name: string;
+    hash: number;
+    owner: number;
+    replica: number | undefined;
+    from: number; // its server before the change
+    to: number; // its server after the change
+    moved: number; // 0 until it leaves, and 1 once it has arrived
+}
+
+/** `end` is the same cluster at the end of the replay, and `travel` is how long a key is in flight. */
+export function placementOf(now: Cluster, end: Cluster, at: number, travel: number): Placed[] {
+    const later = new Map(listKeys(end.keys).map((key) => [key.name, key]));
+    return listKeys(now.keys)
+        .map((key): Placed => {
+            const final = later.get(key.name) ?? key;
+            const moves = final.ring > 0 && final.ring === end.ring?.number;
+            const owner = key.at[0] ?? 0;
+            return {
+                name: key.name,
+                hash: key.place,
+                owner,
+                replica: (now.ring?.now?.copies ?? 1) > 1 ? key.at[1] : undefined,
+                from: moves ? final.from : owner,
+                to: moves ? (final.at[0] ?? owner) : owner,
+                moved: moves ? clamp(0, 1 - (final.arrived - at) / travel, 1) : 0,
+            };
+        })
+        .sort((a, b) => a.hash - b.hash);
+}
+
+/** Each key's cell in its server before and after the change. Keys that stay keep their cell. */
+export function cellsOf(keys: readonly Placed[]): { before: number; after: number }[] {
+    const before = keys.map((key, i) => keys.slice(0, i).filter((other) => other.from === key.from).length);
+    const taken = new Set(keys.flatMap((key, i) => (key.from === key.to ? [`${key.to} ${before[i]}`] : [])));
+    return keys.map((key, i) => {
+        let after = key.from === key.to ? (before[i] ?? 0) : 0;
+        while (key.from !== key.to && taken.has(`${key.to} ${after}`)) after++;
+        taken.add(`${key.to} ${after}`);
+        return { before: before[i] ?? 0, after };
+    });
+}
+
+const colors = ['--k-request', '--k-vote', '--k-control', '--k-data', '--ink'];
+export const colorOf = (cluster: Cluster, node: number): string =>
+    `var(${colors[cluster.members.indexOf(node) % colors.length] ?? '--edge'})`;
+export const letterOf = (cluster: Cluster, node: number): string =>
+    String.fromCharCode(65 + (cluster.members.indexOf(node) % 26));
