@@ -182,9 +182,9 @@ goals:
 
 invariants:
   - {text: "Every read returns the latest value, even during rebalancing", checker: hashing, invariant: reads}
-  - {text: After rebalancing, every key is stored on exactly the servers that own it, checker: hashing, invariant: copies}
+  - {text: "After rebalancing, every key is stored on exactly the servers that own it", checker: hashing, invariant: copies}
   - {text: No key is lost, checker: hashing, invariant: lost}
-  - {text: On the ring, keys move only to a joining server or from a leaving server, checker: hashing, invariant: moves}
+  - {text: "On the ring, keys move only to a joining server or from a leaving server", checker: hashing, invariant: moves}
 
 flaws:
   - flaw: modulo

@@ -152,7 +152,7 @@ exercises:
     wrong:
       - That is when the token bucket gets a new token. The window has no tokens.
       - ""
-      - Rejected requests are not recorded, so they do not keep the window full.
+      - "Rejected requests are not recorded, so they do not keep the window full."
     tell:
       - {of: blocked, at: window, say: "The window stays full until the burst is one second old."}
       - {of: again, at: bucket, pause: true, show: [busiest], check: "{by_bucket} > 5", say: "The token bucket accepted {by_bucket} in one second, because it spent saved tokens as well as new ones."}

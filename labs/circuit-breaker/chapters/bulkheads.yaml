@@ -1,0 +1,56 @@
+title: Bulkheads
+promise: Reserving threads protects page views even without a breaker.
+seconds: 45
+
+terms:
+  - name: bulkhead
+    say: A limit on how many threads can wait for one dependency. It is named after the walls that keep a leak from flooding a whole ship.
+
+ending:
+  what: >
+    A bulkhead caps the threads that one dependency can hold, so it works from the first moment of an outage. Unlike a
+    breaker, it keeps sending calls to the failing dependency, and those calls still wait for their timeout.
+  show: [plain, protected, views, bulkhead]
+  at: starved
+
+beats:
+  - title: Reserving threads
+    show: [plain, protected, views, bulkhead]
+    do:
+      - link all all --delay 3ms
+      - set n6,n7,n8 breaker=nowhere
+      - set n6 max-concurrent-calls=5
+      - set n1 buys=25 looks=25
+    until:
+      - {as: begun, event: breaker.Ended edge=2 kind=LOOK, count: 12}
+      - {as: healthy, event: breaker.Ended edge=6 kind=LOOK, count: 10}
+    within_ms: 10000
+    tell:
+      - {of: begun, at: frontend, say: "Purchases and page views share the frontend's eight threads. Neither of these chains has a circuit breaker."}
+      - {of: healthy, at: frontend, pause: true, say: "In the lower frontend, at most five threads may wait for the orders service. This limit is a [bulkhead]."}
+    shot: {from: begun, to: healthy, pace: 0.09}
+
+exercises:
+  - name: bulkhead-hang
+    after_beat: 1
+    situation: Both databases hang.
+    ask: What happens to page views in the chain with the bulkhead?
+    choices: [They fail until the first timeout, They keep working, They fail until the database recovers]
+    do: pause n5,n9
+    until:
+      - {as: hung, event: "operator line='pause n5,n9'"}
+      - {as: capped, event: breaker.Left node=n6 kind=BUY outcome=NO_SEAT}
+      - {as: starved, event: breaker.TurnedAway node=n2 kind=LOOK, count: 20}
+    within_ms: 15000
+    measure: answered edge=n6 kind=look
+    when: [">= 50 and < 75", ">= 75", "< 50"]
+    prove: [hung, starved]
+    found: They keep working
+    wrong:
+      - "A breaker has to wait for timeouts, but a bulkhead counts threads."
+      - ""
+      - Purchases can take only five of the eight threads.
+    tell:
+      - {of: capped, at: frontend, say: "Five purchases are stuck in the lower frontend, so the bulkhead rejects further purchases immediately."}
+      - {of: starved, at: views, pause: true, say: "The upper pool is full and rejects page views. The lower pool still has three threads for them."}
+    shot: {from: hung, to: starved, pace: 0.25}

@@ -1,0 +1,80 @@
+title: Spreading a departure
+promise: With virtual nodes, several servers share the keys of a server that leaves.
+seconds: 50
+
+terms:
+  - name: load imbalance
+    say: The difference in load between servers. With V virtual nodes each, their shares of the ring vary by about 1/√V of the average.
+
+ending:
+  what: >
+    Each virtual node has its own successor, so a departing server's keys are spread across the cluster. More virtual nodes
+    give a better balance, at the cost of a larger routing table.
+  show: [hashring, owners, bars, before]
+
+groups:
+  - name: ring
+    protocol: hashing
+    count: 5
+    roles: [{name: server A}, {name: server B}, {name: server C}, {name: server D}, {name: server E}]
+    settings: [points=6, part_keys=1, part_ms=40]
+
+beats:
+  - title: Six positions each
+    show: [hashring, owners, bars]
+    do: do n1 fill photo 60
+    until:
+      - as: filled
+        event: hashing.Kept why=written
+        count: 60
+        then: link all all --delay 30ms
+    within_ms: 20000
+    readings:
+      - {as: most, measure: fullest}
+      - {as: least, measure: emptiest}
+    tell:
+      - {of: filled, at: hashring, say: "Each of these five servers has six virtual nodes, so it owns six separate ranges."}
+      - {at: bars, say: "Six is too few to even out the ranges. The servers hold {least} to {most} keys, which is a large [load imbalance]."}
+    shot: {from: filled, to: filled, still: true}
+
+  - title: More virtual nodes
+    show: [hashring, owners, bars, before]
+    do: set all points=100
+    until:
+      - {as: rebuilt, event: hashing.Follows, count: 5}
+      - {as: balanced, event: hashing.Settled, count: 5}
+    within_ms: 30000
+    readings:
+      - {as: most_now, measure: fullest}
+      - {as: least_now, measure: emptiest}
+    tell:
+      - {of: rebuilt, at: hashring, say: "A few virtual nodes balance the load only by luck, so many systems use 100 or more."}
+      - {of: balanced, at: bars, pause: true, say: "Each server now holds {least_now} to {most_now} keys."}
+    shot: {from: rebuilt, to: balanced, pace: 0.09}
+
+exercises:
+  - name: several-heirs
+    after_beat: 1
+    situation: Server C leaves the ring.
+    ask: Which servers get its keys?
+    choices: [Only the next server, Only the server with the fewest keys, Several different servers]
+    show: [hashring, owners, moves, bars, before]
+    do: do n3 leave
+    until:
+      - {as: leaves, event: hashing.Follows node=3 leaves=true}
+      - {as: inherited, event: hashing.Settled, count: 5}
+    within_ms: 20000
+    readings:
+      - {as: heirs, measure: heirs of=n3}
+    measure: reading of=heirs
+    when: ["= 1", "= 0", "> 1"]
+    prove: [leaves, inherited]
+    found: Several different servers
+    wrong:
+      - "Server C has six positions, and each one has its own successor."
+      - The ring does not take load into account.
+      - ""
+    tell:
+      - {of: leaves, at: hashring, say: "Each of C's ranges goes to the next virtual node clockwise."}
+      - {of: inherited, at: bars, pause: true, check: "{heirs} > 1", say: "Those virtual nodes belong to different servers, so {heirs} servers share the extra load."}
+    shot: {from: leaves, to: inherited, pace: 0.09}

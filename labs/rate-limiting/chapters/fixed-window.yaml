@@ -1,0 +1,65 @@
+title: The fixed-window trap
+promise: The simplest limiter can accept twice its limit.
+seconds: 50
+
+terms:
+  - name: fixed window
+    say: A limiter that keeps one counter per interval of the clock and resets it when the next interval begins.
+
+ending:
+  what: >
+    A fixed window needs only one counter per client, but a burst that straddles a boundary can get twice the limit.
+    Use it when that does no harm, such as for a daily quota.
+  show: [fixed, window, busiest]
+  at: settled
+
+beats:
+  - title: One counter per second
+    show: [fixed]
+    do: [link all all --delay 5ms, do n1 behind 8 b]
+    until:
+      - {as: burst, event: limiter.Volley node=n1 requests=8}
+      - as: full
+        event: limiter.Decision node=n4 number=8
+    within_ms: 10000
+    tell:
+      - {of: burst, say: "The simplest limiter divides time into one-second windows and keeps a counter for each. This is a [fixed window]."}
+      - {of: full, pause: true, say: "When the counter reaches five, the limiter rejects requests until the next window starts at zero."}
+    shot: {from: burst, to: full, pace: 0.02}
+
+  - title: The same requests in a sliding window
+    show: [fixed, window, busiest]
+    readings:
+      - {as: by_window, measure: worst-window on=n5, from: first, to: settled}
+    tell:
+      - {of: first, at: window, say: "A sliding window has no boundaries, because it always looks back one second."}
+      - {of: settled, at: fixed, pause: true, check: "{by_window} < {by_fixed}", say: "It accepts {by_window} of the same requests, while the fixed window accepts {by_fixed}."}
+    shot: {from: first, to: settled, pace: 0.09}
+
+exercises:
+  - name: straddle-boundary
+    after_beat: 1
+    situation: A client sends six requests late in one window and six more half a second later, in the next window.
+    ask: How many of the twelve are accepted?
+    choices: ["5", "10", "12"]
+    do: do n1 straddle 12
+    until:
+      - {as: first, event: limiter.Volley node=n1 requests=6}
+      - {as: before, event: limiter.Decision node=n4 key=a, count: 6}
+      - {as: after, event: limiter.Decision node=n4 key=a, count: 6}
+      - {as: settled, event: limiter.Decision node=n5 key=a, count: 12, after: first}
+    within_ms: 10000
+    readings:
+      - {as: by_fixed, measure: worst-window on=n4, from: first}
+    measure: reading of=by_fixed
+    when: ["<= 6", "> 6 and < 11", "> 10"]
+    prove: [first, after]
+    found: "{by_fixed} are accepted"
+    wrong:
+      - "The counter resets at the boundary, so the first five no longer count."
+      - ""
+      - Each window still rejects its sixth request.
+    tell:
+      - {of: before, pause: true, say: "The first window accepts five requests."}
+      - {of: after, pause: true, check: "{by_fixed} = 10", say: "The counter resets, so the second window accepts five more. That is twice the limit in only {after - first}."}
+    shot: {from: first, to: after, pace: 0.09}

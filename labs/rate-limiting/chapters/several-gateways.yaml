@@ -1,0 +1,69 @@
+title: Several gateways
+promise: Local counters multiply the limit, and a shared counter costs a round trip.
+seconds: 50
+
+terms:
+  - name: distributed rate limiting
+    say: Enforcing one limit across several servers. The shared counter is often kept in a store such as Redis.
+
+ending:
+  what: >
+    With local counters, N gateways can accept N times the limit. A shared counter enforces the limit exactly, but it adds
+    a round trip, and every gateway depends on it. Many systems compromise by counting locally and exchanging counts
+    periodically.
+  show: [gateways, shared]
+  at: decided
+
+beats:
+  - title: Two gateways
+    show: [gateways]
+    do: [link all all --delay 10ms, do n1 burst 2 b]
+    until:
+      - {as: pair, event: limiter.Volley node=n1 requests=2}
+      - {as: at_a, event: limiter.Decision node=n7}
+      - {as: at_b, event: limiter.Decision node=n8, after: pair}
+    within_ms: 10000
+    tell:
+      - {of: pair, at: client, say: "A large service spreads each client's requests across several gateways."}
+      - {of: at_b, say: "Both gateways are configured to allow each client five requests per second."}
+    shot: {from: pair, to: at_b, pace: 0.005}
+
+  - title: One shared counter
+    show: [gateways, shared]
+    do: ["set n7,n8,n9 share=exact", do n1 behind 14]
+    until:
+      - {as: retry, event: limiter.Volley node=n1 requests=14}
+      - {as: decided, event: limiter.Decision node=n7 key=a, count: 14}
+    within_ms: 10000
+    readings:
+      - {as: together, measure: "worst-window on=n7,n8", from: retry}
+    tell:
+      - {of: retry, at: client, say: "Now gateway A keeps the only counter, and gateway B asks it about every request. This is [distributed rate limiting]."}
+      - {of: decided, at: server, pause: true, check: "{together} = 5", say: "Only {together} requests get through, but each request at gateway B waits for an extra round trip."}
+    shot: {from: retry, to: decided, pace: 0.02}
+
+exercises:
+  - name: local-counters
+    after_beat: 1
+    situation: A new client sends 14 requests at once, and half of them go to each gateway.
+    ask: How many reach the server?
+    choices: ["5", "7", "10"]
+    do: do n1 behind 14 c
+    until:
+      - {as: crowd, event: limiter.Volley node=n1 requests=14}
+      - {as: both_full, event: limiter.Decision group=shared key=c, count: 14}
+    within_ms: 10000
+    readings:
+      - {as: separately, measure: "worst-window on=n7,n8", from: crowd}
+    measure: reading of=separately
+    when: ["<= 5", "> 5 and < 9", ">= 9"]
+    prove: [crowd, both_full]
+    found: "{separately} reach the server"
+    wrong:
+      - That would require the gateways to share a counter.
+      - Each gateway receives seven requests and accepts five of them.
+      - ""
+    tell:
+      - {of: crowd, at: client, say: "Each gateway counts only the requests that it sees."}
+      - {of: both_full, at: server, pause: true, check: "{separately} = 10", say: "Both accept five, so the client gets twice its limit."}
+    shot: {from: crowd, to: both_full, pace: 0.02}
