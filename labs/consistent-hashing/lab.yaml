@@ -90,9 +90,8 @@ beats:
 
   - title: The same server joins
     show: [modulo, hashring, owners, moves]
-    do: do n5 join
+    do: [do n1 reads photo 60 10 30, do n5 join]
     until:
-      - {as: invited, event: operator line='do n5 join'}
       - {as: ring_joins, event: hashing.Follows node=5 joins=true}
       - {as: ring_done, event: hashing.Settled group=ring, count: 5}
     within_ms: 20000

@@ -20,7 +20,6 @@ ending:
 # The first chain retries without any limit on purpose.
 breaks: [breaker/retries]
 invariants:
-  - {text: A breaker changes state exactly when its thresholds require it, checker: breaker, invariant: threshold}
   - {text: No service exceeds its retry budget, checker: breaker, invariant: retries}
 
 groups:
