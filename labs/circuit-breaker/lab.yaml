@@ -41,7 +41,7 @@ ending:
   real_systems: >
     Resilience4j (Java) and Polly (.NET) provide circuit breakers, and Netflix's Hystrix popularized them. While a breaker
     is open, callers often return a fallback, such as cached data.
-  show: [rule]
+  show: [protected, rule]
   next:
     - {say: "Heartbeat & Failure Detection", hint: How can you tell a crashed server from a slow one?, lab: heartbeat}
     - {say: Rate Limiting Algorithms, hint: Reject excess requests before they take a thread., lab: rate-limiting}
@@ -88,7 +88,7 @@ beats:
         then: resume n5
     within_ms: 15000
     tell:
-      - {of: reached, at: inventory, pause: true, say: "A purchase passes through three services and holds one thread from each [thread pool]."}
+      - {of: reached, at: frontend, pause: true, say: "A purchase passes through three services to a database, holding one thread from each service's [thread pool]."}
       - {of: hung, at: database, say: "The database hangs. Every purchase now waits for its one-second [timeout], so the pools fill up."}
       - {of: starved, at: views, pause: true, say: "Page views need only the frontend, but they cannot get a thread. This is a [cascading failure]."}
     shot: {from: reached, to: starved, pace: 0.2}
@@ -106,9 +106,9 @@ beats:
       - {as: tripped, event: breaker.Turned node=n8 state=OPEN}
     within_ms: 10000
     tell:
-      - {of: passing, at: breaker, say: "A [circuit breaker] wraps the database calls. While [closed], it lets them through and records the results."}
+      - {of: passing, at: breaker, say: "We start over and wrap the database calls in a [circuit breaker]. While [closed], it lets calls through and records their results."}
       - {of: erring, at: database, say: "This time, the database returns errors."}
-      - {of: tripped, at: results, pause: true, say: "At the 50% [failure threshold], the breaker trips. It is now [open] and rejects every call."}
+      - {of: tripped, at: results, pause: true, say: "Five of ten calls fail, which reaches the [failure threshold]. The breaker is now [open] and rejects every call."}
     shot: {from: passing, to: tripped, pace: 0.05}
     why: Why did the breaker open?
 
@@ -127,8 +127,8 @@ beats:
     readings:
       - {as: needless, measure: "count event='breaker.Stopped node=n8'", from: recovered, to: closed}
     tell:
-      - {of: testing, at: states, pause: true, say: "After a wait, the breaker becomes [half-open] and allows three trial calls."}
-      - {of: reopened, at: results, pause: true, say: "They fail, so it reopens."}
+      - {of: testing, at: half-open, pause: true, say: "After a wait, the breaker becomes [half-open] and allows three trial calls."}
+      - {of: reopened, at: reopen, pause: true, say: "They fail, so the breaker reopens."}
       - {of: recovered, at: database, show: [cost], say: "The database recovers, but the breaker cannot tell yet, so it rejects {needless} more purchases."}
       - {of: closed, at: breaker, pause: true, say: "The next trial calls succeed, and the breaker closes."}
     shot: {from: testing, to: closed, pace: 0.3}
@@ -139,23 +139,23 @@ beats:
     until:
       - {as: drained, event: breaker.Left node=n8 taken=0, after: opened}
       - {as: served, event: breaker.Left node=n6 kind=LOOK outcome=ANSWERED}
-      - {as: failing, event: breaker.TurnedAway node=n2 kind=LOOK, count: 2}
+      - {as: failing, event: breaker.TurnedAway node=n2 kind=LOOK}
     within_ms: 15000
     readings:
       - {as: lost_without, measure: "count event='breaker.TurnedAway node=n2 kind=LOOK'", from: opened, to: failing}
       - {as: lost_with, measure: "count event='breaker.TurnedAway node=n6 kind=LOOK'", from: opened, to: failing}
     tell:
-      - {of: opened, at: breaker, say: "With the breaker open, new purchases [fail fast] and release their threads."}
-      - {of: failing, at: views, pause: true, check: "{lost_with} < {lost_without}", say: "Without the breaker, page views keep failing. With it, they work again."}
+      - {of: opened, at: breaker, say: "Purchases still fail, but the open breaker makes them [fail fast], so they do not tie up threads."}
+      - {of: failing, at: protected, pause: true, check: "{lost_with} < {lost_without}", say: "Page views work again, while they keep failing in the chain without a breaker."}
     shot: {from: opened, to: failing, pace: 0.25}
 
 exercises:
   - name: hang-opens
     after_beat: 3
-    show: [plain, protected, views]
-    situation: Now the database hangs again, with and without a breaker.
+    show: [protected, results]
+    situation: "Next, the database hangs again instead of returning errors."
     ask: When does the breaker open?
-    choices: [As soon as the thread pool is full, "Never, because the database returns no errors", After about one second]
+    choices: [As soon as the thread pool is full, "Never, because no errors come back", After about one second]
     until:
       - event: breaker.Counted node=n8 outcome=ANSWERED calls=10 failures=0
         then: pause n5,n9
@@ -172,8 +172,8 @@ exercises:
       - A timeout also counts as a failure.
       - ""
     tell:
-      - {of: crowded, at: frontend, say: "The pools fill up, but a call that is still waiting has not failed."}
-      - {of: opened, at: breaker, pause: true, say: "The breaker opens only after five calls time out."}
+      - {of: crowded, at: frontend, pause: true, say: "The pools fill up, but a call that is still waiting has not failed."}
+      - {of: opened, at: results, pause: true, say: "The breaker opens only after five calls time out."}
     shot: {from: stopped, to: opened, pace: 0.25}
 
 goals:

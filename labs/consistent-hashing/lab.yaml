@@ -77,18 +77,18 @@ beats:
       - {as: on_ring, event: hashing.Where node=1, after: start}
     within_ms: 20000
     tell:
-      - {of: located, at: modulo, say: "These 60 keys are split across four servers. This is called [sharding]."}
-      - {at: formula, show: [formula], say: "We divide a key's hash by the number of servers, and the remainder picks its server. This is [hash mod N]."}
+      - {of: located, at: modulo, say: "When data outgrows one server, we split its keys across several. This is called [sharding]."}
+      - {at: formula, show: [formula], say: "We divide each key's hash by the number of servers, and the remainder picks the server. This rule is [hash mod N]."}
     shot: {from: located, to: located, still: true}
 
-  - title: A ring instead
+  - title: The hash ring
     show: [hashring]
     tell:
-      - {of: on_ring, at: hashring, say: "Instead, we hash both the keys and the servers onto a circle, the [hash ring]."}
+      - {of: on_ring, at: hashring, say: "Instead, we arrange all possible hashes in a circle, the [hash ring]. Keys and servers are both placed by their hash."}
       - {at: successor, show: [owners, successor], say: "Each key belongs to the next server clockwise, its [successor]."}
     shot: {from: on_ring, to: on_ring, still: true}
 
-  - title: The same server joins
+  - title: Adding the fifth server
     show: [modulo, hashring, owners, moves]
     do: [do n1 reads photo 60 10 30, do n5 join]
     until:
@@ -114,8 +114,8 @@ beats:
       - {as: most_now, measure: fullest nodes=n1-n5}
       - {as: least_now, measure: emptiest nodes=n1-n5}
     tell:
-      - {of: rebuilt, at: hashring, say: "So we hash each server to 100 positions, called [virtual nodes]."}
-      - {of: balanced, at: bars, pause: true, check: "{most_now} < {most}", say: "Large and small ranges average out, so each server holds {least_now} to {most_now} keys."}
+      - {of: rebuilt, at: hashring, say: "We hash each server under 100 different names, giving it 100 positions called [virtual nodes]."}
+      - {of: balanced, at: bars, pause: true, check: "{most_now} < {most}", say: "Large and small ranges average out, so each server holds {least_now} to {most_now} keys. The cost is a larger routing table."}
     shot: {from: rebuilt, to: balanced, pace: 0.09}
 
 exercises:
@@ -138,18 +138,18 @@ exercises:
     found: "{moved} keys move"
     wrong:
       - "That is the new server's share, but keys also move between the old servers."
-      - "A key stays only if its hash has the same remainder for 4 and 5."
+      - "Far fewer than half of all hashes have the same remainder for 4 and 5."
       - ""
     tell:
-      - {of: joins, at: modulo, show: [remainders], say: "Only one hash in five keeps its remainder."}
-      - {of: all_moved, at: modulo, pause: true, say: "All the other keys must be copied, which makes [rebalancing] expensive."}
+      - {of: joins, at: modulo, show: [remainders], say: "A key stays only if its remainder is unchanged, which is true for one hash in five."}
+      - {of: all_moved, at: modulo, pause: true, say: "The rest must move, so [rebalancing] is expensive."}
     shot: {from: joins, to: all_moved, pace: 0.09}
 
   - name: server-leaves
     after_beat: 3
     situation: Server C leaves the ring.
     ask: Where do its keys go?
-    choices: [To both of its neighbors, All to server D, Evenly to all servers]
+    choices: [Half to B and half to D, All to server D, Evenly to all servers]
     show: [hashring, owners, moves, bars]
     do: do n3 leave
     until:
@@ -168,8 +168,8 @@ exercises:
       - ""
       - All of these keys have the same successor.
     tell:
-      - {of: leaves, at: hashring, say: "Server D inherits the whole range."}
-      - {of: inherited, at: bars, pause: true, say: "It now holds {most} keys, while B holds {least}. Uneven ranges have made D a [hot spot]."}
+      - {of: leaves, at: hashring, say: "Server D is their new successor, so it inherits the whole range."}
+      - {of: inherited, at: bars, pause: true, say: "Server D now holds {most} keys, while B holds {least}. Uneven ranges create a [hot spot]."}
     shot: {from: leaves, to: inherited, pace: 0.09}
 
 goals:

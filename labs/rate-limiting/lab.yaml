@@ -28,7 +28,7 @@ terms:
 ending:
   what: >
     A rate limiter caps how fast each client can send requests. These three algorithms allow the same average rate, but
-    they treat a burst differently.
+    they treat a burst differently. The picture shows what reaches the server from the same traffic.
   alternatives:
     - {name: Token bucket, when: Short bursts are fine. This is the usual default.}
     - {name: Sliding window, when: The limit must hold in every interval.}
@@ -100,28 +100,28 @@ beats:
         then: set n1 shape=silent
     within_ms: 10000
     tell:
-      - {of: burst, at: client, pause: true, say: "One busy client can overload a server, so a [rate limiter] allows each client five requests per second."}
-      - {of: burst, at: bucket, say: "A [burst] of eight requests arrives. Each request needs a token from a bucket that holds five."}
-      - {of: spent, at: rejected, pause: true, show: [name], say: "The tokens run out, so the rest are rejected. This algorithm is the [token bucket]."}
+      - {of: burst, at: client, pause: true, say: "One busy client can overload a server for everyone. This [rate limiter] allows each client five requests per second."}
+      - {of: burst, at: bucket, say: "A [burst] of eight requests arrives. Each request takes a token from a bucket that holds five."}
+      - {of: spent, at: rejected, pause: true, show: [name], say: "The tokens run out, so the rest are rejected. This algorithm is called a [token bucket]."}
     shot: {from: burst, to: spent, pace: 0.008}
     why: Why was the request rejected?
 
   - title: The bucket refills
     show: [bucket, name, refill, axis]
     tell:
-      - {of: spent, at: bucket, say: "A new token is added every 200 ms. The client sends twice that fast, so half of its requests are rejected."}
-      - {of: refilled, at: axis, pause: true, say: "The [refill rate] limits the average rate, and the bucket's size limits the burst."}
+      - {of: spent, at: bucket, say: "The bucket gains a token every 200 ms. The client now sends twice that fast, so every other request is rejected."}
+      - {of: refilled, at: axis, pause: true, say: "The bucket size sets the largest burst. The [refill rate] sets the long-run average."}
     shot: {from: spent, to: refilled, pace: 0.09}
 
   - title: A stricter rule
     show: [window, axis]
     tell:
-      - {of: burst, at: window, say: "A [sliding window] limiter gets the same burst. It records when it accepts each request."}
+      - {of: burst, at: window, say: "Now we send the same burst to a [sliding window] limiter. It records the time of each request that it accepts."}
       - {of: full, at: axis, pause: true, say: "It rejects a request if it has already accepted five within the last second."}
     shot: {from: burst, to: full, pace: 0.008}
     why: Why was the request rejected?
 
-  - title: Waiting instead of failing
+  - title: Queuing instead of rejecting
     show: [leaky, axis]
     do: do n1 burst 5 b # a new key, whose queue is empty
     until:
@@ -130,7 +130,7 @@ beats:
       - {as: last_out, event: limiter.Release node=n3 key=b waiting=0}
     within_ms: 10000
     tell:
-      - {of: crowd, at: leaky, say: "A [leaky bucket] puts a burst in a queue and releases one request every 200 ms."}
+      - {of: crowd, at: leaky, say: "A [leaky bucket] queues a burst and releases one request every 200 ms. It rejects requests only when its queue is full."}
       - {of: last_out, at: axis, pause: true, say: "The server gets an even flow, but the last request waited {last_out.waited_ns}. This is [traffic shaping]."}
     shot: {from: crowd, to: last_out, pace: 0.09}
     why: Why did the request wait?
@@ -155,8 +155,8 @@ exercises:
       - "Rejected requests are not recorded, so they do not keep the window full."
     tell:
       - {of: blocked, at: window, say: "The window stays full until the burst is one second old."}
-      - {of: again, at: bucket, pause: true, show: [busiest], check: "{by_bucket} > 5", say: "The token bucket accepted {by_bucket} in one second, because it spent saved tokens as well as new ones."}
-      - {at: window, pause: true, check: "{by_window} = 5", say: "The sliding window never exceeds five, but it must store a timestamp for each accepted request."}
+      - {of: again, at: bucket, pause: true, show: [busiest], check: "{by_bucket} > 5", say: "In that second, the token bucket accepted {by_bucket}: five saved tokens plus the refills."}
+      - {at: window, pause: true, check: "{by_window} = 5", say: "The window accepted exactly five. It is stricter, but its timestamps take more memory."}
     shot: {from: blocked, to: again, pace: 0.09}
 
 goals:

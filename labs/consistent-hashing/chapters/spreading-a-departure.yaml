@@ -19,6 +19,10 @@ groups:
     roles: [{name: server A}, {name: server B}, {name: server C}, {name: server D}, {name: server E}]
     settings: [points=6, part_keys=1, part_ms=40]
 
+invariants:
+  - {text: No key is lost, checker: hashing, invariant: lost}
+  - {text: Keys move only to a joining server or from a leaving server, checker: hashing, invariant: moves}
+
 beats:
   - title: Six positions each
     show: [hashring, owners, bars]

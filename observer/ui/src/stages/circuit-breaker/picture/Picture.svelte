@@ -2,7 +2,7 @@
 <script lang="ts" module>
     export const parts = [
         ...['plain', 'protected', 'views', 'results', 'states', 'trials', 'cost', 'demand', 'calls', 'bulkhead', 'rule'],
-        ...['frontend', 'inventory', 'breaker', 'database'], // only for markers
+        ...['frontend', 'inventory', 'breaker', 'database', 'half-open', 'reopen'], // only for markers
     ];
 </script>
 
@@ -10,7 +10,7 @@
     import Numeral from '../../../walk/Numeral.svelte';
     import type { Bead, PictureProps } from '../../../walk/picture';
     import { isNarrow, type Point } from '../../shared/geometry';
-    import { markersOf, scaleOf, type Box } from '../../shared/scale';
+    import { markersOf, pie, scaleOf, type Box } from '../../shared/scale';
     import { chainOf, servicesOf, viewsMax, type Chains } from '../breaker';
     import { chainHeight, chainLayout } from './layout';
     import Results from './Results.svelte';
@@ -25,18 +25,23 @@
     const guard = $derived(servicesOf(s, 1)[2]?.guard);
     const hasLegend = $derived(!show.has('states') && !show.has('rule') && (chains.length === 1 || height > 420));
 
+    const poolHeight = $derived.by(() => {
+        const crowded = chains.length > 1 || show.has('trials') || (show.has('views') && show.has('results'));
+        return (crowded ? 62 : show.has('states') || show.has('rule') ? 96 : 140) * unit;
+    });
+
     // The parts are stacked from the top. They share the spare height evenly, or shrink if there is too little.
     const boxes = $derived.by(() => {
         const strip = font * 1.5 + 18 * unit;
         const wanted: [string, number][] = [
             ...chains.map((chain): [string, number] => [
                 `chain ${chain}`,
-                (chains.length > 1 ? font * 1.5 : 0) + chainHeight(scale) + (show.has('views') || show.has('calls') ? strip : 0),
+                (chains.length > 1 ? font * 1.5 : 0) + chainHeight(poolHeight, scale) + (show.has('views') || show.has('calls') ? strip : 0),
             ]),
             ['results', show.has('results') ? strip + 6 * unit : 0],
             ['demand', show.has('demand') ? font * 3 : 0],
-            ['states', show.has('states') ? font * 10 : show.has('rule') ? font * 13 : 0],
-            ['cost', show.has('states') ? font * 1.2 : 0],
+            ['states', show.has('trials') || show.has('rule') ? font * 10.5 : show.has('states') ? font * 3.1 : 0],
+            ['cost', show.has('trials') ? font * 1.2 : 0],
             ['legend', hasLegend ? font * 1.2 : 0],
         ];
         const used = wanted.filter(([, h]) => h > 0);
@@ -58,7 +63,7 @@
     const rows = $derived(
         chains.map((chain) => {
             const box = boxes.get(`chain ${chain}`) ?? page;
-            const layout = chainLayout({ ...box, y: box.y + (chains.length > 1 ? font * 1.5 : 0) }, scale);
+            const layout = chainLayout({ ...box, y: box.y + (chains.length > 1 ? font * 1.5 : 0) }, poolHeight, show.has('protected'), scale);
             const y = layout.below + 2 * unit * unit;
             return { chain, box, layout, strip: { x: box.x + box.w * 0.08, y, w: box.w * 0.92, h: font * 1.5 + 15 * unit } };
         }),
@@ -72,13 +77,15 @@
     }
 
     function spotOf(bead: Bead): Point {
-        const row = rows.find(({ chain }) => chain === chainOf(bead.node)) ?? rows.at(-1);
-        const part = bead.at === 'views' || bead.at === 'calls' ? row?.strip : inset(bead.at);
+        if (states && bead.at === 'half-open') return { x: states.x + states.w - font * 7.6 - 16, y: states.y + states.h - font * 2.7 };
+        if (states && bead.at === 'reopen') return { x: states.x + states.w - font * 7.6 - 16, y: states.y + font * 0.4 };
+        const row = rows.find(({ chain }) => chain === (bead.at === 'protected' ? 1 : chainOf(bead.node))) ?? rows.at(-1);
+        const part = ['views', 'calls', 'protected'].includes(bead.at) ? row?.strip : inset(bead.at);
         if (part) return { x: part.x - 12 - 4 * unit, y: part.y + Math.min(part.h / 2, font * 2) };
         if (!row) return page;
         const { pools, breaker, database, below } = row.layout;
-        if (bead.at === 'database') return { x: database.x + database.w / 2, y: below - font * 0.8 };
-        if (bead.at === 'breaker' || bead.at === 'inventory') return { x: breaker.x + breaker.w / 2, y: below - font * 0.7 };
+        if (bead.at === 'database') return { x: database.x + database.w / 2, y: database.y + database.h + 16 };
+        if (bead.at === 'breaker' || (bead.at === 'inventory' && show.has('protected'))) return { x: breaker.x + breaker.w / 2, y: below - font * 0.7 };
         return { x: (pools[0]?.x ?? 0) - 12 - 4 * unit, y: breaker.y + 6 * unit };
     }
     const markers = $derived(markersOf(width, height, beads, spotOf));
@@ -127,8 +134,9 @@
             {#if show.has('calls')}<circle class="backoff" cx={font * 6.5} r={font * 0.4} />
             {:else}<rect class="view" x={font * 6.1} y={-font * 0.4} width={font * 0.8} height={font * 0.8} rx="2" />{/if}
             <text x={font * 7.5} y={font * 0.33}>{show.has('calls') ? 'in backoff' : 'page view'}</text>
-            <circle class="empty" cx={font * 13.5} r={font * 0.45} />
-            <text x={font * 14.5} y={font * 0.33}>free thread</text>
+            <circle class="purchase" cx={font * 13.5} r={font * 0.45} />
+            <path class="elapsed" d={pie({ x: font * 13.5, y: 0 }, font * 0.34, 0.7)} />
+            <text x={font * 14.5} y={font * 0.33}>time waited</text>
         </g>
     {/if}
     {#each markers as { x, y, bead } (bead.n)}<Numeral {x} {y} {bead} r={isNarrow(width) ? 10.5 : 13} {onbead} />{/each}

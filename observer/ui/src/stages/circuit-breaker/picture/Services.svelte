@@ -34,7 +34,7 @@
     const gaps = $derived([
         [box.x, pools[0]?.x],
         ...[0, 1].map((i) => [(pools[i]?.x ?? 0) + (pools[i]?.w ?? 0), pools[i + 1]?.x]),
-        [guard ? breaker.x + breaker.w : breaker.x, database.x],
+        [guard ? breaker.x + breaker.w : (pools[2]?.x ?? 0) + (pools[2]?.w ?? 0), database.x],
     ] as [number, number][]);
     const calls = $derived(
         s.flights.flatMap((f) => {
@@ -59,7 +59,7 @@
     <rect class="node" class:full x={pool.x} y={pool.y} width={pool.w + (i === 2 && guard ? breaker.w : 0)} height={pool.h} rx="6" />
     <text class="strong" x={pool.x + pool.w / 2} y={pool.y - font * 0.5} font-size={font} text-anchor="middle">{placeNames[i]}</text>
     <text class:bad={full} x={pool.x + pool.w / 2} y={pool.y + pool.h + font * 1.15} font-size={font - 1} text-anchor="middle">
-        {unit > 1.4 ? `${busy} of ${size} threads` : `${busy}/${size} threads`}
+        {unit > 1.4 ? `${busy} of ${size} threads` : `${busy}/${size} busy`}
     </text>
     {#each threadsIn(pool, size) as thread, k (k)}
         {@const call = service?.sitting[k + 1]}
@@ -93,7 +93,7 @@
     {/each}
 </g>
 <g text-anchor="middle" transform="translate({database.x + database.w / 2} 0)">
-    <text class="strong" y={breaker.y - font * 0.5} font-size={font}>database</text>
+    <text class="strong" y={Math.max(breaker.y, database.y - font * 0.2) - font * 0.5} font-size={font}>database</text>
     <text class={fault ? 'bad' : 'soft'} y={y + font * 0.8} font-size={font - 1}>{fault || 'healthy'}</text>
 </g>
 

@@ -14,12 +14,12 @@
     }
     let { box, font, guard, at, complete, marksCurrent }: Props = $props();
 
-    const [w, h] = $derived([font * 7.4, font * 3.1]);
+    const [w, h] = $derived([font * 7.6, font * 3.1]);
     const [left, right, top, bottom] = $derived([box.x, box.x + box.w - w, box.y, box.y + box.h - h]);
     const remaining = $derived(guard.state === State.OPEN && marksCurrent ? (guard.until - at) / 1e9 : 0);
     const states = $derived([
         { state: State.CLOSED, kind: 'closed', name: 'closed', rule: 'calls pass', x: left, y: top },
-        { state: State.OPEN, kind: 'open', name: 'open', rule: 'calls are rejected', x: right, y: top },
+        { state: State.OPEN, kind: 'open', name: 'open', rule: 'calls rejected', x: right, y: top },
         { state: State.HALF_OPEN, kind: 'half', name: 'half-open', rule: `${guard.permitted} trial calls`, x: right, y: bottom },
     ].slice(0, complete ? 3 : 2));
     const between = $derived((top + h + bottom) / 2 + font * 0.3);

@@ -12,18 +12,20 @@ export interface ChainLayout {
 }
 
 /** The height of a chain, without a title or anything under the services. */
-export const chainHeight = ({ unit, font }: Scale): number => font * 3.2 + 66 * unit;
+export const chainHeight = (poolHeight: number, { font }: Scale): number => font * 3.2 + poolHeight;
 
-export function chainLayout(box: Box, { unit, font }: Scale): ChainLayout {
-    const [top, h] = [box.y + font * 1.6, 66 * unit];
+/** `h` is the height of a pool. Without room for a breaker, the services spread out. */
+export function chainLayout(box: Box, h: number, hasBreaker: boolean, { unit, font }: Scale): ChainLayout {
+    const top = box.y + font * 1.6;
+    const databaseHeight = Math.min(h * 0.9, 64 * unit);
     const part = box.w / 100;
     const pool = (x: number): Box => ({ x: box.x + x * part, y: top, w: 16.5 * part, h });
     return {
         box,
         y: top + h / 2,
-        pools: [pool(8), pool(28.5), pool(49)],
+        pools: (hasBreaker ? [8, 28.5, 49] : [8, 34, 60]).map(pool),
         breaker: { x: box.x + 65.5 * part, y: top, w: 16 * part, h },
-        database: { x: box.x + 86 * part, y: top + h * 0.1, w: 14 * part, h: h * 0.8 },
+        database: { x: box.x + 86 * part, y: top + (h - databaseHeight) / 2, w: 14 * part, h: databaseHeight },
         below: top + h + font * 1.6,
     };
 }
@@ -31,7 +33,7 @@ export function chainLayout(box: Box, { unit, font }: Scale): ChainLayout {
 /** The threads of a pool, in the grid that makes them largest. */
 export function threadsIn(pool: Box, count: number): (Point & { r: number })[] {
     const pitchOf = (columns: number): number => Math.min((pool.w - 6) / columns, (pool.h - 6) / Math.ceil(count / columns));
-    const columns = [2, 3, 4, 6].reduce((best, n) => (pitchOf(n) > pitchOf(best) ? n : best));
+    const columns = [2, 4, 8].reduce((best, n) => (pitchOf(n) > pitchOf(best) ? n : best));
     const [pitch, rows] = [pitchOf(columns), Math.ceil(count / columns)];
     return Array.from({ length: count }, (_, i) => ({
         x: pool.x + pool.w / 2 + ((i % columns) - (columns - 1) / 2) * pitch,

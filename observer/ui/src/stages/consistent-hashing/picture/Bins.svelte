@@ -18,6 +18,7 @@
 
     const servers = $derived(insideOf(cluster));
     const cells = $derived(cellsOf(keys));
+    const done = $derived(keys.reduce((sum, key) => sum + key.moved, 0) / Math.max(1, keys.filter((key) => key.from !== key.to).length));
     const step = $derived(box.w / places);
     const [top, wide] = $derived([box.y + font * 1.6, step * 0.88]);
     const room = $derived(box.h - font * (example === undefined ? 1.6 : 3));
@@ -41,7 +42,7 @@
     {/if}
 {/each}
 {#each keys as key, i (key.name)}
-    {@const { x, y } = pointBetween(spot(key.from, cells[i]?.before ?? 0), spot(key.to, cells[i]?.after ?? 0), key.moved)}
+    {@const { x, y } = pointBetween(spot(key.from, cells[i]?.before ?? 0), spot(key.to, cells[i]?.after ?? 0), key.from === key.to ? done : key.moved)}
     <circle class="key" class:stayed={marksMoves && key.moved === 0} style:color={colorOf(cluster, key.owner)} cx={x} cy={y} r={pitch * 0.34} />
     {#if key.name === example}<circle class="example" cx={x} cy={y} r={pitch * 0.52} />{/if}
 {/each}

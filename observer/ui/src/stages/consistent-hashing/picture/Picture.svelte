@@ -21,8 +21,10 @@
 
     let { state: s, end, at, width, height, show, beads, asking, onbead }: PictureProps<Hashing> = $props();
 
-    const { font, page } = $derived(scaleOf(width, height));
+    const { font, page: sheet } = $derived(scaleOf(width, height));
+    const page = $derived({ ...sheet, h: sheet.h - (show.has('moves') ? font * 1.2 : 0) }); // leaves room for the legend
     const isWide = $derived(width > height * 1.15);
+    const sideBySide = $derived(width > height * 1.6);
     const final = $derived(end?.()?.state ?? s);
     const partOf = (c: Cluster): string => (isRemainder(c) ? 'modulo' : (c.ring?.now?.copies ?? 1) > 1 ? 'replicated' : 'hashring');
     const clusters = $derived(['modulo', 'hashring', 'replicated'].flatMap((part) => (show.has(part) && s.clusters.find((c) => partOf(c) === part)) || []));
@@ -33,8 +35,8 @@
         return [{ ...box, h: box.h * share - font / 2 }, { ...box, y: box.y + box.h * share, h: box.h * (1 - share) }];
     }
     const areas = $derived.by((): Box[] => {
-        if (clusters.length > 1) return show.has('modulo') ? split(page, isWide ? 0.46 : 0.34, isWide) : split(page, 0.5, true);
-        return hasSide ? split(page, isWide ? 0.66 : 0.75, isWide) : [page];
+        if (clusters.length > 1) return show.has('modulo') ? split(page, sideBySide ? 0.46 : 0.33, sideBySide) : split(page, 0.5, true);
+        return hasSide ? split(page, isWide ? 0.64 : 0.74, isWide) : [page];
     });
     const side = $derived(hasSide ? areas[1] : undefined);
 
@@ -48,8 +50,8 @@
             const header = clusters.length === 1 && isRemainder(cluster) ? font * 7 : font * 1.6;
             const tallest = isRemainder(cluster) ? area.w * 0.42 + font * 3 : area.w;
             const h = Math.min(area.h - header, tallest);
-            const y = area.y + (clusters.length > 1 && isWide ? Math.max(0, area.h - header - page.w * 0.52) / 2 : (area.h - header - h) / 2);
-            const lower = clusters.length > 1 && isWide && isRemainder(cluster) ? Math.max(0, Math.min(area.h - header, page.w * 0.52) - h) / 2 : 0;
+            const y = area.y + (clusters.length > 1 && sideBySide ? Math.max(0, area.h - header - page.w * 0.52) / 2 : (area.h - header - h) / 2);
+            const lower = clusters.length > 1 && sideBySide && isRemainder(cluster) ? Math.max(0, Math.min(area.h - header, page.w * 0.52) - h) / 2 : 0;
             return { cluster, later, keys, marksMoves, head: { ...area, y, h: header }, body: { ...area, y: y + header + lower, h } };
         }),
     );
@@ -63,12 +65,12 @@
 
     function spotOf(bead: Bead): Point {
         if (side && (bead.at === 'bars' || bead.at === 'requests')) {
-            return isWide ? { x: side.x + 12, y: side.y + side.h / 2 - font * 9 } : { x: side.x + side.w - 12, y: side.y };
+            return isWide ? { x: side.x + side.w - 14, y: side.y + side.h / 2 - font * 5.6 } : { x: side.x + side.w - 12, y: side.y };
         }
         const panel = panels.find(({ cluster }) => partOf(cluster) === bead.at) ?? panels.at(-1);
         if (!panel) return page;
         const { cluster, head, body } = panel;
-        if (isRemainder(cluster)) return { x: head.x + 10, y: head.y + font * (bead.at === 'modulo' ? 0.8 : 2.6) - 2 };
+        if (isRemainder(cluster)) return { x: head.x + head.w / 2 - font * 12.8, y: head.y + font * (bead.at === 'formula' ? 3 : 0.7) };
         return { x: body.x + body.w / 2 - 14, y: body.y + body.h / 2 + font * 2.7 };
     }
     const markers = $derived(markersOf(width, height, beads, spotOf));
@@ -125,6 +127,14 @@
             {/if}
         {/if}
     {/each}
+    {#if panels.some((panel) => panel.marksMoves)}
+        <g font-size={font - 1} transform="translate({width / 2} {sheet.y + sheet.h - font * 0.3})" style:color="var(--ink)">
+            <circle class="key" cx={-font * 4.6} r={font * 0.38} />
+            <text x={-font * 3.8} y={font * 0.33}>moved</text>
+            <circle class="key stayed" cx={font} r={font * 0.38} />
+            <text x={font * 1.8} y={font * 0.33}>not moved</text>
+        </g>
+    {/if}
     {#each markers as { x, y, bead } (bead.n)}<Numeral {x} {y} {bead} r={isNarrow(width) ? 10.5 : 13} {onbead} />{/each}
 </svg>
 
@@ -137,7 +147,7 @@
         .letter { fill: var(--bg-1); font-weight: 500; }
         .bin { fill: var(--bg-2); stroke-width: 1.5; }
         .key { fill: currentColor; stroke: currentColor; stroke-width: 1.2; }
-        .stayed { fill: none; opacity: 0.7; }
+        .stayed { opacity: 0.3; }
         .example, .pointer { fill: none; stroke: var(--brass-g); stroke-width: 2.5; }
         .match { fill: var(--brass-g); fill-opacity: 0.2; stroke: var(--brass-g); }
         .track { fill: none; stroke: var(--line-2); }

@@ -42,6 +42,12 @@
         return slices.map((slice, i) => ({ ...slice, ...onRing(center, distance, turns[i] ?? 0, 2 * Math.PI) }));
     });
 
+    const departed = $derived(
+        (marksMoves && slices.length <= 8 ? (cluster.before?.nodes ?? []) : [])
+            .filter((node) => !insideOf(cluster).includes(node))
+            .map((node) => ({ node, ...spot(cluster.seats.first[node] ?? 0, radius + font * 1.3) })),
+    );
+
     // A key that would cover an earlier key moves one lane inward.
     const dots = $derived.by(() => {
         const lanes: number[] = [];
@@ -70,6 +76,10 @@
     <text class={isDown(node) ? 'strong' : 'letter'} {x} y={y + Math.max(12, disc * 1.2) * 0.35} font-size={Math.max(12, disc * 1.2)} text-anchor="middle">{letterOf(cluster, node)}</text>
     {#if isDown(node)}<path class="cross" d={cross({ x, y }, disc * 0.9)} />{/if}
 {/each}
+{#each departed as { node, x, y } (node)}
+    <circle class="before" cx={x} cy={y} r={disc} />
+    <text class="soft" {x} y={y + disc * 0.42} font-size={disc * 1.2} text-anchor="middle">{letterOf(cluster, node)}</text>
+{/each}
 {#each dots as { key, x, y } (key.name)}
     {@const holder = [key.owner, key.replica].find((node) => node !== undefined && !isDown(node))}
     {#if holder === undefined}<path class="cross" d={cross({ x, y }, r * 0.8)} />
@@ -80,16 +90,21 @@
 
 {#if !showsOwners}
     <path class="pointer" d="M{center.x} {center.y - radius - band}v{2 * band}" />
-    <text x={center.x} y={center.y - radius * 0.62} font-size={font} text-anchor="middle">hash 0 is at the top</text>
-    <text x={center.x} y={center.y} font-size={font} text-anchor="middle">each dot is one key</text>
+    <text x={center.x} y={center.y - radius - font} font-size={font} text-anchor="middle">hash 0</text>
+    <text x={center.x} y={center.y - font * 0.3} font-size={font} text-anchor="middle">Each dot is a key.</text>
+    <text x={center.x} y={center.y + font * 1.1} font-size={font} text-anchor="middle">Each letter is a server.</text>
+{:else if slices.length > 40}
+    <text x={center.x} y={center.y - font * 0.3} font-size={font} text-anchor="middle">Each stripe is the range</text>
+    <text x={center.x} y={center.y + font * 1.1} font-size={font} text-anchor="middle">of one virtual node.</text>
 {:else if sample}
     {@const successor = sliceAt(slices, sample.key.hash)}
     {@const to = successor?.to ?? 0}
-    {@const distance = radius * 0.68}
-    {@const [start, tip] = [spot(sample.key.hash, distance), spot(to, distance)]}
+    {@const distance = radius + font * 1.3}
+    {@const stop = to - ((disc + 4) / distance / (2 * Math.PI)) * whole}
+    {@const [start, tip] = [spot(sample.key.hash, distance), spot(stop, distance)]}
     <circle class="example" cx={sample.x} cy={sample.y} r={r * 1.7} />
-    <path class="pointer" d="M{sample.x} {sample.y}L{start.x} {start.y}{arc(sample.key.hash, to, distance)}" />
-    <path class="pointer" d="M-10 -6L0 0L-10 6" transform="translate({tip.x} {tip.y}) rotate({(360 * to) / whole})" />
-    <text class="note" x={center.x} y={center.y - font * 0.3} font-size={font * 1.1} text-anchor="middle">key {sample.key.name}</text>
+    <path class="pointer" d="M{sample.x} {sample.y}L{start.x} {start.y}{arc(sample.key.hash, stop, distance)}" />
+    <path class="pointer" d="M-10 -6L0 0L-10 6" transform="translate({tip.x} {tip.y}) rotate({(360 * stop) / whole})" />
+    <text class="note" x={center.x} y={center.y - font * 0.3} font-size={font * 1.1} text-anchor="middle">key "{sample.key.name}"</text>
     <text x={center.x} y={center.y + font * 1.1} font-size={font} text-anchor="middle">successor: server {letterOf(cluster, successor?.node ?? 0)}</text>
 {/if}

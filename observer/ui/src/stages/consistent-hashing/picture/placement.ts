@@ -34,16 +34,13 @@ export function placementOf(now: Cluster, end: Cluster, at: number, travel: numb
         .sort((a, b) => a.hash - b.hash);
 }
 
-/** Each key's cell in its server before and after the change. Keys that stay keep their cell. */
+/** Each key's cell in its server before and after the change. The keys that stay end up at the bottom. */
 export function cellsOf(keys: readonly Placed[]): { before: number; after: number }[] {
-    const before = keys.map((key, i) => keys.slice(0, i).filter((other) => other.from === key.from).length);
-    const taken = new Set(keys.flatMap((key, i) => (key.from === key.to ? [`${key.to} ${before[i]}`] : [])));
-    return keys.map((key, i) => {
-        let after = key.from === key.to ? (before[i] ?? 0) : 0;
-        while (key.from !== key.to && taken.has(`${key.to} ${after}`)) after++;
-        taken.add(`${key.to} ${after}`);
-        return { before: before[i] ?? 0, after };
-    });
+    const settled = keys.toSorted((a, b) => Number(a.from !== a.to) - Number(b.from !== b.to));
+    return keys.map((key) => ({
+        before: keys.filter((other) => other.from === key.from).indexOf(key),
+        after: settled.filter((other) => other.to === key.to).indexOf(key),
+    }));
 }
 
 const colors = ['--k-request', '--k-vote', '--k-control', '--k-data', '--ink'];

@@ -14,8 +14,9 @@
         font: number;
         plain: boolean; // draw only the requests that reach the server
         marksBusiest: boolean;
+        explains: boolean; // label the burst and the refills
     }
-    let { track, axis, at, since, font, plain, marksBusiest }: Props = $props();
+    let { track, axis, at, since, font, plain, marksBusiest, explains }: Props = $props();
 
     const { limiter, lane, requests } = $derived(track);
     const { box, x, y, top, r } = $derived(axis);
@@ -23,7 +24,10 @@
     const inSight = (ns: number): boolean => x(ns) < box.x + box.w;
     const times = $derived(forwarded(requests, at).map((v) => v.out));
     const dots = $derived(stack(times.filter(inSight), period * 0.06));
-    const crosses = $derived(plain ? [] : stack(rejected(requests, at).map((v) => v.at).filter(inSight), period * 0.06));
+    // A rejected request is drawn under the accepted requests of the same burst.
+    const column = (ns: number): number => dots.findLast((dot) => dot.ns <= ns && ns - dot.ns < period * 0.06)?.ns ?? ns;
+    const crosses = $derived(plain ? [] : stack(rejected(requests, at).map((v) => column(v.at)).filter(inSight), period * 0.06));
+    const refills = $derived(dots.filter((dot) => dot.row === 0).slice(1));
     const delayed = $derived(plain ? [] : requests.filter((v) => v.fate === 'shp' && v.at <= at));
     const best = $derived(busiest(times, period));
     const clock = $derived(byClock(lane, at));
@@ -52,8 +56,8 @@
 {/each}
 {#if marksBusiest}
     {#if best.count > 0}
-        {@const [left, right] = [x(best.from) - r * 1.5, x(best.from + period) - r * 0.5]}
-        <rect class="window" x={left} y={top} width={right - left} height={y - top} rx="3" />
+        {@const [left, right] = [x(best.from) - r * 1.5, x(best.from + period) - r * 1.1]}
+        <rect class="interval" x={left} y={top} width={right - left} height={y - top} rx="3" />
         <text x={right - 8} y={top + Math.min(font * 2, (y - top) * 0.5)} font-size={font} text-anchor="end">
             <tspan class="strong" font-size={Math.min(font * 1.9, (y - top) * 0.55)}>{best.count}</tspan> in one second
         </text>
@@ -61,8 +65,8 @@
 {:else if limiter === 'window' && !plain}
     {@const right = x(at) + r * 1.4}
     <rect class="window" x={x(at - period)} y={top} width={right - x(at - period)} height={y - top} rx="3" />
-    <text class="note" x={x(at - period)} y={top - font * 0.5} font-size={font}>
-        last second: {count(at - period + 1)} of {limit} accepted
+    <text class="note" x={right} y={top - font * 0.5} font-size={font} text-anchor="end">
+        last second: {count(at - period + 1)} of {limit}
     </text>
 {:else if limiter === 'counter' && !plain && clock.previous > 0}
     {@render frame('overlap', at - period, clock.from)}
@@ -72,7 +76,7 @@
 {/if}
 
 <path class="wire" d="M{box.x} {y}h{box.w}" />
-{#if inSight(at) && !plain && !marksBusiest && limiter !== 'window'}<path class="now" d="M{x(at)} {top}V{y}" />{/if}
+{#if inSight(at) && !plain && !explains && limiter !== 'leaky' && !marksBusiest && limiter !== 'window'}<path class="now" d="M{x(at)} {top}V{y}" />{/if}
 {#each delayed as v, i (v.number)}
     {@const done = v.out > 0 && v.out <= at}
     {@const [left, right, level] = [x(dots[0]?.ns ?? v.at), x(done ? v.out : at), rowY(Math.min(4, i + 1))]}
@@ -82,5 +86,13 @@
         <text class="note" x={(left + right) / 2} y={level - font * 0.6} font-size={font} text-anchor="middle">waited {duration(v.out - v.at)}</text>
     {/if}
 {/each}
+{#if explains && dots[0]}
+    <text class="note" x={x(dots[0].ns) + r * 2} y={rowY(4) + font * 0.35} font-size={font}>burst: up to {lane.rule.burst}, the bucket size</text>
+    {#if refills.length > 1}
+        {@const [left, right] = [x(refills[0]?.ns ?? 0), x(refills.at(-1)?.ns ?? 0)]}
+        <path class="message" d="M{left} {rowY(1) + r * 0.6}v{-r * 0.7}H{right}v{r * 0.7}" />
+        <text class="note" x={left} y={rowY(1) - font * 0.55} font-size={font}>then {limit} per second, the refill rate</text>
+    {/if}
+{/if}
 {#each dots as dot, i (i)}<circle class="request" cx={x(dot.ns)} cy={rowY(dot.row)} {r} />{/each}
 {#each crosses as mark, i (i)}<path class="cross" d={cross({ x: x(mark.ns), y: y + r * (1.3 + 1.7 * mark.row) }, r * 0.55)} />{/each}

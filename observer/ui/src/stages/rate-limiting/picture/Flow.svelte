@@ -38,8 +38,8 @@
     const released = $derived(waiting[0]?.out ? 1 - (waiting[0].out - at) / (interval * 0.6) : 0);
 
     const inServer = (i: number): Point => ({
-        x: server.x + server.w / 2 + ((i % 4) - 1.5) * server.w * 0.225,
-        y: server.y + server.h * (0.22 + 0.28 * Math.min(2, Math.floor(i / 4))),
+        x: server.x + server.w / 2 + ((i % 5) - 2) * server.w * 0.18,
+        y: server.y + server.h * (0.22 + 0.28 * Math.min(2, Math.floor(i / 5))),
     });
     const inRejects = (i: number): Point => ({ x: rejects.x - Math.min(i, 9) * r * 2.3, y: rejects.y });
     const inLine = (place: number): Point => ({ x: gate.x - place * r * 2.25, y: gate.y });
@@ -92,8 +92,8 @@
 {#if lined > 1 && index === 0}
     <text class="accepted" x={inLine((lined + 1.6) / 2).x} y={gate.y + r + font * 1.3} font-size={font} text-anchor="middle">{lined} requests</text>
 {/if}
-{#each { length: Math.min(12, accepted) }, i (i)}
-    <circle class="request" cx={inServer(i).x} cy={inServer(i).y} r={Math.min(r, server.w * 0.1)} />
+{#each { length: Math.min(15, accepted) }, i (i)}
+    <circle class="request" cx={inServer(i).x} cy={inServer(i).y} r={Math.min(r, server.w * 0.08)} />
 {/each}
 {#if accepted > 0}
     <text class="accepted" x={server.x + server.w / 2} y={server.y + server.h + font * 1.2} font-size={font} text-anchor="middle">

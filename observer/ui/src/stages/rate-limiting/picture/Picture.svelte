@@ -47,7 +47,7 @@
     const zero = $derived(usesClock ? Math.floor(since / period) * period : since);
     const range = $derived.by((): [number, number] => {
         if (usesClock) return [zero - period * 0.04, zero + period * 2.04];
-        return [zero - period * (only?.limiter === 'window' ? 1.05 : 0.08), zero + period * 1.15];
+        return [zero - period * (show.has('window') && !plain ? 1.05 : 0.08), zero + period * 1.15];
     });
     const ticks = $derived(
         (range[1] - range[0] > 2 * period ? [-1, -0.5, 0, 0.5, 1, 1.5, 2] : [0, 0.2, 0.4, 0.6, 0.8, 1])
@@ -69,7 +69,7 @@
             const below = plain ? 0.3 : track.limiter === 'leaky' ? 0.5 : 3;
             const axis = axisOf(box, ...range, below, scale);
             const machine = { x: page.x, y: axis.top + 4, w: inset * 0.8, h: axis.y - axis.top - 4 };
-            return { track, axis, machine, title: { x: page.x, y: only ? page.y + font * 1.6 : axis.top - font * 0.45 } };
+            return { track, axis, machine, title: { x: page.x, y: only ? page.y + font * 1.6 : axis.top - font * 0.5 } };
         });
     });
     const last = $derived(rows.at(-1)?.axis);
@@ -93,7 +93,9 @@
         }
         const axis = (rows.find((row) => row.track.limiter === bead.at) ?? rows.find((row) => row.track.node === bead.node) ?? rows[0])?.axis;
         if (!axis) return page;
-        if (show.has('busiest')) return { x: axis.box.x + axis.box.w - 12, y: axis.top + 12 };
+        if (show.has('refill')) return { x: axis.box.x + axis.box.w - 12, y: axis.y - axis.r * 5 };
+        if (!only && !plain) return { x: axis.box.x + gap, y: axis.top + (axis.y - axis.top) / 2 };
+        if (plain) return { x: axis.box.x + 12, y: axis.y - 14 };
         return { x: axis.x(bead.ns) + axis.r + gap, y: axis.top + (axis.y - axis.top) * 0.35 };
     }
     const markers = $derived(markersOf(width, height, beads, spotOf));
@@ -109,7 +111,7 @@
                 <text class="title" x={title.x} y={title.y} font-size={font * (plain ? 1.05 : 1.3)}>{algorithms[track.lane.algorithm]}</text>
             {/if}
             {#if machine.w > 0}<Machine {track} box={machine} {at} {since} {font} r={axis.r} />{/if}
-            <Axis {track} {axis} {at} {since} {font} {plain} marksBusiest={show.has('busiest')} />
+            <Axis {track} {axis} {at} {since} {font} {plain} marksBusiest={show.has('busiest')} explains={show.has('refill')} />
         {/each}
         {#if only?.limiter === 'fixed'}
             <text x={page.x} y={page.y + font * 3.2} font-size={font}>limit: {only.lane.rule.count} requests in each second of the clock</text>
@@ -163,6 +165,7 @@
         .waiting { fill: none; stroke: var(--k-request); stroke-width: 1.5; stroke-dasharray: 3 4; }
         .cross { fill: none; stroke: var(--fault); stroke-width: 2.4; stroke-linecap: round; }
         .window { fill: var(--brass-g); fill-opacity: 0.08; stroke: var(--brass-g); stroke-width: 2; }
+        .interval { fill: var(--k-request); fill-opacity: 0.08; stroke: var(--k-request); stroke-width: 1.5; }
         .overlap { fill: var(--brass-g); fill-opacity: 0.2; }
         .outline { fill: none; stroke: var(--edge); stroke-width: 1.5; stroke-dasharray: 6 4; }
         .now { stroke: var(--line-2); stroke-width: 1.5; }

@@ -15,7 +15,7 @@ export function slotsOf(limiter: Limiter, box: Box, count: number): (Point & { r
     // The bucket widens toward the top, so each row holds one more token than the row below it.
     const rows: number[] = [];
     for (let left = count; left > 0; left -= rows.length + 1) rows.push(Math.min(left, rows.length + 2));
-    const pitch = Math.min((box.w * 0.84) / (rows.length + 1), (box.h * 0.9) / rows.length);
+    const pitch = Math.min((box.w * 0.8) / (rows.length + 1), (box.h * 0.9) / rows.length);
     return rows.flatMap((length, row) =>
         Array.from({ length }, (_, i) => ({
             x: middle + (i - (length - 1) / 2) * pitch,
@@ -37,11 +37,11 @@ export interface FlowLayout {
 
 export function flowOf(box: Box, { unit, font }: Scale): FlowLayout {
     const [above, below] = [font * 3.4, 50 * unit];
-    const high = Math.min(112 * unit, box.h - above - below - 20 * unit);
+    const high = Math.min(124 * unit, box.h - above - below - 20 * unit);
     const top = box.y + (box.h - above - high - 20 * unit - below) / 2 + above;
     const gate = { x: box.x + box.w * 0.52, y: top + high + 20 * unit };
     const [wide, tall] = [54 * unit, 56 * unit];
-    const machineWide = Math.max(84, Math.min(high * 1.25, box.w * 0.3));
+    const machineWide = Math.max(84, Math.min(high * 1.4, box.w * 0.36));
     return {
         client: { x: box.x, y: gate.y - tall * 0.35, w: wide * 0.9, h: tall * 0.7 },
         server: { x: box.x + box.w - wide * 1.2, y: gate.y - tall / 2, w: wide * 1.2, h: tall },
