@@ -52,27 +52,27 @@ groups:
   - name: token-bucket
     protocol: limiter
     count: 1
-    roles: [{name: the token bucket, label: TB}]
+    roles: [{name: limiter 1, label: TB}]
     settings: [role=gateway, algorithm=token-bucket, limit=5, burst=5]
   - name: leaky-bucket
     protocol: limiter
     count: 1
-    roles: [{name: the leaky bucket, label: LB}]
+    roles: [{name: limiter 2, label: LB}]
     settings: [role=gateway, algorithm=leaky-bucket, limit=5, burst=5]
   - name: fixed-window
     protocol: limiter
     count: 1
-    roles: [{name: the fixed window, label: FW}]
+    roles: [{name: limiter 3, label: FW}]
     settings: [role=gateway, algorithm=fixed-window, limit=5, burst=5]
   - name: sliding-log
     protocol: limiter
     count: 1
-    roles: [{name: the sliding window, label: SW}]
+    roles: [{name: limiter 4, label: SW}]
     settings: [role=gateway, algorithm=sliding-log, limit=5, burst=5]
   - name: sliding-counter
     protocol: limiter
     count: 1
-    roles: [{name: the sliding window counter, label: SWC}]
+    roles: [{name: limiter 5, label: SWC}]
     settings: [role=gateway, algorithm=sliding-counter, limit=5, burst=5]
   - name: shared
     protocol: limiter
@@ -81,7 +81,7 @@ groups:
     settings: [role=gateway, share=alone, limit=5, burst=5]
 
 beats:
-  # This step records all the traffic that the next two steps and the question describe.
+  # This step records all the traffic that the next three steps and the question describe.
   - title: A burst arrives
     show: [bucket]
     do: [link all all --delay 5ms, do n1 burst 8]
@@ -90,10 +90,7 @@ beats:
       - as: spent
         event: limiter.Decision node=n2 number=8
         then: set n1 shape=steady load=10
-      - {as: early, event: limiter.Decision node=n2 number=9}
-      - {as: refilled, event: limiter.Decision node=n2 outcome=admitted, count: 3}
-      - {as: logged, event: limiter.Decision node=n5 number=1, after: burst}
-      - {as: full, event: limiter.Decision node=n5 number=8}
+      - {as: full, event: limiter.Decision node=n5 number=8, after: burst}
       - {as: blocked, event: limiter.Decision node=n5 number=9}
       - as: again
         event: limiter.Decision node=n5 outcome=admitted
@@ -108,10 +105,15 @@ beats:
 
   - title: The bucket refills
     show: [bucket, name, refill, axis]
+    until:
+      # The leaky bucket drains one second after the traffic stops, just as the token bucket fills up.
+      - {as: rested, event: limiter.Release node=n3 waiting=0, after: again}
+    within_ms: 10000
     tell:
       - {of: spent, at: bucket, say: "The bucket gains a token every 200 ms. The client now sends twice that fast, so every other request is rejected."}
-      - {of: refilled, at: axis, pause: true, say: "The bucket size sets the largest burst. The [refill rate] sets the long-run average."}
-    shot: {from: spent, to: refilled, pace: 0.09}
+      - {of: again, at: client, say: "When the client stops, tokens build up until the bucket is full."}
+      - {of: rested, at: axis, say: "The bucket size sets the largest burst. The [refill rate] sets the long-run average."}
+    shot: {from: spent, to: rested, pace: 0.2}
 
   - title: A stricter rule
     show: [window, axis]
@@ -120,6 +122,16 @@ beats:
       - {of: full, at: axis, pause: true, say: "It rejects a request if it has already accepted five within the last second."}
     shot: {from: burst, to: full, pace: 0.008}
     why: Why was the request rejected?
+
+  - title: Same limit, different results
+    show: [bucket, window, busiest]
+    readings:
+      - {as: by_bucket, measure: worst-window on=n2, from: burst, to: again}
+      - {as: by_window, measure: worst-window on=n5, from: burst, to: again}
+    tell:
+      - {of: again, at: bucket, check: "{by_bucket} > 5", say: "The token bucket accepted {by_bucket} requests in one second, using five saved tokens plus the refills."}
+      - {at: window, check: "{by_window} = 5", say: "The sliding window never exceeds five, but storing the timestamps takes more memory."}
+    shot: {from: again, to: again, still: true}
 
   - title: Queuing instead of rejecting
     show: [leaky, axis]
@@ -145,19 +157,15 @@ exercises:
     measure: between a=burst b=again
     when: ["< 600 ms", ">= 600 ms and < 5000 ms", ">= 5000 ms"]
     prove: [burst, again]
-    readings:
-      - {as: by_bucket, measure: worst-window on=n2, from: burst, to: again}
-      - {as: by_window, measure: worst-window on=n5, from: burst, to: again}
     found: After about one second
     wrong:
       - That is when the token bucket gets a new token. The window has no tokens.
       - ""
       - "Rejected requests are not recorded, so they do not keep the window full."
     tell:
-      - {of: blocked, at: window, say: "The window stays full until the burst is one second old."}
-      - {of: again, at: bucket, pause: true, show: [busiest], check: "{by_bucket} > 5", say: "In that second, the token bucket accepted {by_bucket}: five saved tokens plus the refills."}
-      - {at: window, pause: true, check: "{by_window} = 5", say: "The window accepted exactly five. It is stricter, but its timestamps take more memory."}
-    shot: {from: blocked, to: again, pace: 0.09}
+      - {of: blocked, at: window, say: "The window stays full as it slides, so every request is rejected."}
+      - {of: again, at: window, pause: true, say: "There is room again only when the burst is one second old."}
+    shot: {from: blocked, to: again, pace: 0.15}
 
 goals:
   - ask: Make the token bucket accept more than ten requests at once.

@@ -13,6 +13,9 @@ ending:
   show: [plain, protected, views, bulkhead]
   at: starved
 
+invariants:
+  - {text: No call holds a thread beyond its timeout, checker: breaker, invariant: seats}
+
 beats:
   - title: Reserving threads
     show: [plain, protected, views, bulkhead]

@@ -20,7 +20,7 @@ ending:
 # The first chain retries without any limit on purpose.
 breaks: [breaker/retries]
 invariants:
-  - {text: No service exceeds its retry budget, checker: breaker, invariant: retries}
+  - {text: A breaker changes state exactly when its thresholds require it, checker: breaker, invariant: threshold}
 
 groups:
   - name: load

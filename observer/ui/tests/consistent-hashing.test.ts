@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { apply, hashing, insideOf, type Cluster, type Hashing } from '../src/stages/consistent-hashing/hashing';
 import { listKeys } from '../src/stages/consistent-hashing/keys';
 import { planOf } from '../src/stages/consistent-hashing/plan';
-import { dotsOf, groundOf, hasMoved, loadsOf, lostOf, markedIn, movesIn, namesOf, nounOf, rulesOf, slicesIn, standsOf, threadsOf, untoldOf } from '../src/stages/consistent-hashing/scene';
+import { dotsOf, groundOf, hasMoved, loadsOf, lostOf, movesIn, namesOf, rulesOf, slicesIn, standsOf, threadsOf, untoldOf } from '../src/stages/consistent-hashing/scene';
 import { sliceAt } from '../src/stages/consistent-hashing/slices';
 import { Way } from '../src/wire/gen/hashing_pb';
 import { happenings } from './recorded';
@@ -31,7 +31,7 @@ describe('four machines', () => {
         expect(insideOf(c)).toEqual([1, 2, 3, 4]);
         expect(movesIn(c)).toEqual({ all: 20, moved: 0 });
         for (const key of listKeys(c.keys)) expect(key.at, key.name).toEqual([sliceAt(slices(c).now, key.place)?.node]);
-        expect([nounOf(c), rulesOf(c).title]).toEqual(['photos', 'On a ring']);
+        expect(rulesOf(c).title).toBe('Hash ring');
     });
     it('are counted whole, though the page was not told of every key', () => {
         const missed = all.filter(h => h.message?.$typeName === 'hashing.Kept').slice(0, 2);
@@ -39,10 +39,9 @@ describe('four machines', () => {
         expect(movesIn(only(s)).all).toBe(18);
         expect(loadsOf(only(s), untoldOf(s, only(s)))).toEqual(loadsOf(only(four)));
     });
-    it('say where a key is, and how far it is to there', () => {
+    it('report where a key is', () => {
         const c = only(four);
         expect(c.sum).toMatchObject({ key: 'photo:14', place: 1511631716, of: 4, owners: [3] });
-        expect(markedIn(c, slices(c))).toEqual({ key: 'photo:14', place: 1511631716, to: 1874081514 });
     });
     it('say it once: told again, it is no news', () => {
         const told = all.find(h => h.message?.$typeName === 'hashing.Where');

@@ -1,9 +1,10 @@
 // The picture of consistent hashing: whose each slice is, and everything inside and apart, at any size.
 import { describe, expect, it } from 'vitest';
-import type { Bead } from '../src/walk/picture';
-import { anchorsOf, type Place } from '../src/stages/consistent-hashing/picture/anchors';
-import { arc, planOf, spotAt, spread, trayOf, traySpot, turnOf, wrapped } from '../src/stages/consistent-hashing/plan';
+import { apply, hashing } from '../src/stages/consistent-hashing/hashing';
+import { cellsOf, placementOf } from '../src/stages/consistent-hashing/picture/placement';
+import { arc, planOf, spotAt, spread, trayOf, traySpot, turnOf } from '../src/stages/consistent-hashing/plan';
 import { chance, changedOf, sliceAt, slicesOf, spreadOf } from '../src/stages/consistent-hashing/slices';
+import { happenings } from './recorded';
 
 /* The first point of each, as memcached's clients place it. */
 const points = { 1: [3956081846], 2: [998573951], 3: [1874081514], 4: [2756781178], 5: [423775301] };
@@ -50,7 +51,6 @@ describe('a plan', () => {
         const plan = planOf(1, 390, 300);
         expect(plan.circles[0]?.r).toBeGreaterThan(105);
         expect([plan.side > 0, planOf(1, 1052, 728).side, planOf(2, 390, 300, false, true).side]).toEqual([true, 0, 0]);
-        expect(wrapped('the next machine clockwise', 16)).toEqual(['the next machine', 'clockwise']);
     });
     it('has trays that do not touch', () => {
         for (const [width, height] of sizes)
@@ -74,19 +74,25 @@ describe('a plan', () => {
         const circle = { x: 100, y: 100 };
         expect(arc(circle, 5, 5, 50)).toMatch(/^M100 50A50 50 0 0 1 100 150A50 50 0 0 1 100 50$/);
     });
-    it('puts numerals inside, and none on another', () => {
-        const bead = (n: number, node: number, at = ''): Bead => ({ n, event: n, ns: n, node, at, now: false });
-        for (const [width, height] of sizes) {
-            const plan = planOf(2, width, height, true);
-            const places = plan.circles.map((circle, i): Place => ({
-                circle, key: spotAt(circle, 2, circle.r), nodeOf: () => 0, wide: 150, discs: new Map(Object.values(points).map((p, k) => [k + 1 + 5 * i, spotAt(circle, turnOf(p[0] ?? 0), circle.r + plan.lead + plan.disc)])),
-            }));
-            const placed = anchorsOf(plan, places, [bead(1, 3), bead(2, 3), bead(3, 8, 'count'), bead(4, 8, 'key'), bead(5, 3, 'reads')]);
-            for (const [i, a] of placed.entries()) {
-                expect(a.x).toBeGreaterThan(0);
-                expect(a.x).toBeLessThan(width);
-                for (const b of placed.slice(i + 1)) expect(Math.hypot(a.x - b.x, a.y - b.y), `${width}x${height}`).toBeGreaterThanOrEqual(20);
-            }
-        }
+});
+
+describe('the keys while server E joins', () => {
+    const events = happenings('hashing.tells.gz');
+    let state = hashing.initial;
+    const clusters = events.flatMap(h => (state = apply(state, h)).clusters);
+    const [before, after] = [1, 2].map(version => clusters.findLast(c => c.ring?.number === version));
+    if (!before || !after) throw new Error('the recording has no join');
+
+    it('know their destination before they move', () => {
+        const moving = placementOf(before, after, 0, 1).filter(key => key.from !== key.to);
+        expect(moving.length).toBeGreaterThan(0);
+        for (const key of moving) expect(key).toMatchObject({ owner: 2, from: 2, to: 5, moved: 0 });
+    });
+    it('each have a cell of their own, before and after', () => {
+        const keys = placementOf(after, after, Infinity, 1);
+        const cells = cellsOf(keys);
+        expect(new Set(keys.map((key, i) => `${key.from} ${cells[i]?.before}`)).size).toBe(keys.length);
+        expect(new Set(keys.map((key, i) => `${key.to} ${cells[i]?.after}`)).size).toBe(keys.length);
+        expect(keys.filter(key => key.moved === 1)).toEqual(keys.filter(key => key.owner === 5));
     });
 });

@@ -5,17 +5,21 @@
     import { duration } from '../../model/format';
     import { lifeWords } from '../../model/processes';
     import EventLink from '../../shell/EventLink.svelte';
+    import { scaleOf } from '../shared/scale';
     import type { StageProps } from '../stage';
-    import { chainOf, servicesOf, type Chains, type Ends } from './breaker';
-    import Chain from './Chain.svelte';
-    import { nameOfPlace, paperOf } from './layout';
+    import { chainOf, placeNames, servicesOf, type Chains, type Ends } from './breaker';
+    import { chainHeight, chainLayout } from './picture/layout';
+    import Recorded from './picture/Recorded.svelte';
+    import Services from './picture/Services.svelte';
 
     let { state: s, at, target, nameOf, onjump, onpick }: StageProps<Chains> = $props();
     const chains = $derived([...new Set(Object.keys(s.nodes).map(Number).filter(n => n > 1).map(chainOf))].sort((a, b) => a - b));
     let measured = $state(560);
     const width = $derived(Math.max(300, measured)); // less is never seen: the page is being laid out
-    const height = $derived((isNarrow(width) ? 16 : 34) + chains.length * (isNarrow(width) ? 146 : 168));
-    const paper = $derived(paperOf(width, height, chains.length));
+    const scale = $derived(scaleOf(width, 520));
+    const poolHeight = $derived(60 * scale.unit);
+    const pitch = $derived(chainHeight(poolHeight, scale) + scale.font * 4);
+    const height = $derived(pitch * chains.length + 8);
     const stateWords = ['closed', 'open', 'half-open', 'disabled', 'metrics only', 'forced open'];
     const [barWidth, barHeight, shown] = [7, 26, 12];
     // Of the newest whole second.
@@ -25,7 +29,7 @@
 </script>
 
 <div class="breakerstage">
-    <ul aria-label="What callers get">
+    <ul aria-label="Results for clients">
         {#each chains as c (c)}
             {@const guard = servicesOf(s, c).find(n => n.guard)?.guard}
             {@const now = newest(s.ends[c])}
@@ -38,23 +42,23 @@
                     {/each}
                 </svg>
                 <span><b>{guard ? `Breaker ${stateWords[guard.state]}` : 'No breaker'}</b> {#if guard}<EventLink id={guard.event} {onjump} />{/if}<br />
-                    {now ? `${now.answered} of ${now.ended} calls answered a second` : 'no calls yet'}{now && now.answered > 0 ? `, in ${duration(now.took / now.answered)}` : ''}</span>
+                    {now ? `${now.answered} of ${now.ended} requests succeeded in the last second` : 'No requests yet'}{now && now.answered > 0 ? `, taking ${duration(now.took / now.answered)} on average` : ''}</span>
             </li>
         {/each}
     </ul>
     <section aria-label="Chains of services" bind:clientWidth={measured}>
-        <svg class="fig" {width} {height} role="group" aria-label={chains.map(c => servicesOf(s, c).map((n, i) => `${nameOf(n.node)}, ${nameOfPlace(i)}: ${lifeWords(n)}, ${Object.keys(n.sitting).length} of ${n.seats} seats taken`).join('; ')).join('. ')}>
+        <svg class="chains" {width} {height} role="group" aria-label={chains.map(c => servicesOf(s, c).map((n, i) => `${nameOf(n.node)}, ${placeNames[i]}: ${lifeWords(n)}, ${Object.keys(n.sitting).length} of ${n.seats} threads busy`).join('; ')).join('. ')}>
             {#each chains as c, i (c)}
-                {@const row = paper.rows[i]}
-                {#if row}
-                    <Chain state={s} {at} chain={c} {row} {paper} {nameOf} shows={part => part !== 'buys' && part !== 'late'} />
+                {@const layout = chainLayout({ x: 2, y: i * pitch, w: width - 8, h: pitch }, poolHeight, true, scale)}
+                {@const guard = servicesOf(s, c).find(n => n.guard)?.guard}
+                    <Services state={s} {at} chain={c} {layout} {scale} nameOf={width > 620 ? nameOf : undefined} />
+                    {#if guard}<Recorded {guard} font={scale.font} box={{ x: width * 0.08, y: layout.below, w: width * 0.9, h: scale.font * 3 }} />{/if}
                     {#each servicesOf(s, c) as n, k (n.node)}
-                        {@const box = row.boxes[k] ?? { x: row.database.x - row.database.r, y: row.database.y - row.database.r, width: 2 * row.database.r, height: 2 * row.database.r }}
-                        <rect class="pick" class:picked={n.node === target} x={box.x - 3} y={box.y - 3} width={box.width + 6} height={box.height + 6} rx="4" role="button" tabindex="0"
-                            aria-label={`${nameOf(n.node)}, ${nameOfPlace(k)}: ${lifeWords(n)}`} data-node={nameOf(n.node)}
+                        {@const box = layout.pools[k] ?? layout.database}
+                        <rect class="pick" class:picked={n.node === target} x={box.x - 3} y={box.y - 3} width={box.w + 6} height={box.h + 6} rx="4" role="button" tabindex="0"
+                            aria-label={`${nameOf(n.node)}, ${placeNames[k]}: ${lifeWords(n)}`} data-node={nameOf(n.node)}
                             onclick={() => onpick(n.node)} onkeydown={e => (e.key === 'Enter' || e.key === ' ') && (e.preventDefault(), e.stopPropagation(), onpick(n.node))} />
                     {/each}
-                {/if}
             {/each}
         </svg>
     </section>

@@ -12,7 +12,7 @@
     import { planOf } from './plan';
     import Reads from './Reads.svelte';
     import Rules from './Rules.svelte';
-    import { movesIn, nounOf, rulesOf } from './scene';
+    import { movesIn, rulesOf } from './scene';
 
     let { state: s, at, target, nameOf, onjump, onpick, act }: StageProps<Hashing> = $props();
     let measured = $state(640);
@@ -24,7 +24,7 @@
 
 <div class="hstage">
     <section aria-label="Where keys are" bind:clientWidth={measured}>
-        <svg class="fig hpic" {width} height={plan.height} role="group" aria-label={`Machines: ${lives.join(', ')}`}>
+        <svg class="fig hpic" {width} height={plan.height} role="group" aria-label={`Servers: ${lives.join(', ')}`}>
             {#each s.clusters as c, i (c.members[0])}
                 {@const circle = plan.circles[i]}
                 {@const { all, moved } = movesIn(c)}
@@ -32,14 +32,14 @@
                     <text class="title" x={circle.title.x} y={circle.title.y} text-anchor={circle.title.anchor}>{rulesOf(c).title}</text>
                     <text class="rule" x={circle.title.x} y={circle.title.y + (plan.small ? 15 : 21)} text-anchor={circle.title.anchor}>{rulesOf(c).short}</text>
                     <Circle state={s} cluster={c} {circle} {plan} {at} loads focus={moved === 0 && c.members.includes(target) ? target : 0} {nameOf} {onpick} />
-                    <text class="rule" x={circle.count.x} y={circle.count.y} text-anchor={circle.count.anchor}>{moved > 0 ? `${moved} of ${all} ${nounOf(c)} moved` : `${all} ${nounOf(c)} drawn`}</text>
+                    <text class="rule" x={circle.count.x} y={circle.count.y} text-anchor={circle.count.anchor}>{moved > 0 ? `${moved} of ${all} keys moved` : `${all} keys`}</text>
                 {/if}
             {/each}
             {#if plan.foot.h > 0}<Reads clusters={s.clusters} {plan} most={0} />{/if}
         </svg>
     </section>
     {#if cluster}
-        <section aria-label="Machines and rules">
+        <section aria-label="Servers and settings">
             <Loads state={s} {cluster} {target} {nameOf} {onpick} {act} />
             <Rules {cluster} {target} {nameOf} {act} />
             <Finder {cluster} {target} {nameOf} {onjump} {act} />

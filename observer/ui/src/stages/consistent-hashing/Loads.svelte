@@ -1,10 +1,10 @@
 <!-- How much each machine has: a bar beside the mean, and how unevenly that would fall by chance. -->
 <script lang="ts">
-    import { grouped } from '../../model/format';
+    import { grouped, nodeName } from '../../model/format';
     import { isAlive } from '../../model/processes';
     import { typed } from '../../model/typed.svelte';
     import { hasRing, insideOf, wayOf, type Cluster, type Hashing } from './hashing';
-    import { loadsOf, nounOf, untoldOf } from './scene';
+    import { loadsOf, untoldOf } from './scene';
     import { chance, spreadOf } from './slices';
 
     let { state: s, cluster: c, target, nameOf, onpick, act }: {
@@ -19,13 +19,13 @@
     const most = $derived(Math.max(1, ...counts));
     const points = $derived(c.ring?.now?.points ?? 1);
     const isEven = $derived((c.ring?.now?.weights ?? []).every(w => w === c.ring?.now?.weights[0]));
-    const percent = (share: number): string => `${Math.round(100 * share)} %`;
+    const percent = (share: number): string => `${Math.round(100 * share)}%`;
     const inside = $derived(insideOf(c).includes(target));
-    const name = $derived(nameOf(target));
-    const deeds = $derived([inside ? ['Leave', `do ${name} leave`] : ['Join', `do ${name} join`], isAlive(s.nodes[target]) ? ['Kill −9', `kill ${name}`] : ['Restart', `restart ${name}`], ['One more machine', 'add']] as const);
+    const name = $derived(nodeName(target));
+    const deeds = $derived([inside ? ['Leave', `do ${name} leave`] : ['Join', `do ${name} join`], isAlive(s.nodes[target]) ? ['Kill −9', `kill ${name}`] : ['Restart', `restart ${name}`], ['Add a server', 'add']] as const);
 </script>
 
-<h2>{grouped(keys)} {nounOf(c)} on {counts.length} machines</h2>
+<h2>{grouped(keys)} keys on {counts.length} servers</h2>
 <table>
     <tbody>{#each loads as [node, n] (node)}
         <tr class:picked={node === target}>
@@ -35,8 +35,8 @@
         </tr>
     {/each}</tbody>
 </table>
-{#if undrawn > 0}<p class="note">{grouped(undrawn)} of them are counted, but not drawn: this page was not told their names.</p>{/if}
+{#if undrawn > 0}<p class="note">{grouped(undrawn)} of these keys are counted but not drawn, because the page has not received their names.</p>{/if}
 {#if keys > 0 && counts.length > 1}
-    <p>Fullest: {(Math.max(...counts) / mean).toFixed(2)} × the mean. They differ by {percent(spreadOf(counts))}{#if hasRing(wayOf(c)) && isEven}; <span class="note">with {points === 1 ? 'one point' : `${points} points`} each, chance makes it about {percent(chance(counts.length, points, keys))}</span>{/if}.</p>
+    <p>The fullest server holds {(Math.max(...counts) / mean).toFixed(2)} times the mean. The standard deviation is {percent(spreadOf(counts))} of the mean{#if hasRing(wayOf(c)) && isEven}; <span class="note">with {points === 1 ? 'one virtual node' : `${points} virtual nodes`} per server, the expected value is about {percent(chance(counts.length, points, keys))}</span>{/if}.</p>
 {/if}
-{#if act}<p class="row">{#each deeds as [title, line] (title)}<button class="b" type="button" title={typed.line(line)} onclick={() => act(line)}>{title}{title === 'One more machine' ? '' : ` ${name}`}</button>{/each}</p>{/if}
+{#if act}<p class="row">{#each deeds as [title, line] (title)}<button class="b" type="button" title={typed.line(line)} onclick={() => act(line)}>{title}{title === 'Add a server' ? '' : ` ${name}`}</button>{/each}</p>{/if}

@@ -14,6 +14,6 @@
 </script>
 
 <g class="hreads" style:--wide={`${Math.max(1, step * 0.6)}px`}>
-    <text {x} y={y + (plan.small ? 11 : 18)} font-size={plan.small ? 12 : 15}>{reads.length} reads meanwhile, <tspan class:bad={wrong > 0}>{wrong} wrong</tspan>{reads.some(r => r.from > 0) ? '. Tall: fetched first' : ''}</text>
+    <text {x} y={y + (plan.small ? 11 : 18)} font-size={plan.small ? 12 : 15}>{reads.length} reads since the ring changed, <tspan class:bad={wrong > 0}>{wrong} wrong</tspan>{reads.some(r => r.from > 0) ? ' (tall bars: fetched from the old owner)' : ''}</text>
     <path class="right" d={marks('right')} /><path class="bad" d={marks('wrong') + marks('refused')} />
 </g>

@@ -70,20 +70,6 @@ export function planOf(n: number, width: number, height: number, foot = false, b
     return { small, width, height, disc, lead, circles, side: !isAside ? 0 : small ? sideSmall : sideLarge, foot: { x: small ? 8 : 24, y: room, w: width - (small ? 16 : 48), h: strip } };
 }
 
-/** In lines of at most so many letters, where no word is longer. */
-export function wrapped(text: string, most: number): string[] {
-    return text.split(' ').reduce<string[]>((lines, word) => {
-        const last = lines.at(-1);
-        return last !== undefined && last.length + word.length < most ? lines.with(-1, `${last} ${word}`) : [...lines, word];
-    }, []);
-}
-
-/** Where the first of the bars stands that tell how many keys each machine has, and how far the next is below it. */
-export function barsOf(plan: Plan, machines: number): Spot & { w: number; pitch: number } {
-    const [x, pitch] = plan.small ? [8, 20] : [24, 40];
-    return { x, y: (plan.foot.y - machines * pitch) / 2 + (plan.small ? 14 : 0), w: plan.side - x, pitch };
-}
-
 /** At the top is 0, and it grows clockwise. */
 export const turnOf = (hash: number): number => (hash / whole) * around;
 
@@ -147,9 +133,4 @@ export const traySpot = (c: Circle, turn: number): Spot => spotAt(c, turn, trayA
 
 export function cellOf(tray: Tray, middle: Spot, i: number): Spot {
     return { x: middle.x + ((i % tray.columns) - (tray.columns - 1) / 2) * tray.pitch, y: middle.y + (Math.floor(i / tray.columns) - (tray.rows - 1) / 2) * tray.pitch };
-}
-
-/** What a client works out stands in the middle. */
-export function boxOf(c: Circle, plan: Plan): { w: number; h: number } {
-    return plan.small ? { w: Math.min(1.8 * c.r, 190), h: Math.min(1.2 * c.r, 124) } : { w: 270, h: 172 };
 }

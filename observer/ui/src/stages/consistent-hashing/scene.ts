@@ -5,7 +5,7 @@ import { isDead } from '../../model/processes';
 import type { Cluster, Flight, Hashing, Seats } from './hashing';
 import { hasRing, insideOf, wayOf } from './hashing';
 import { keyCalled, listKeys, type Key } from './keys';
-import { changedOf, sliceAt, slicesOf, type Slice } from './slices';
+import { changedOf, slicesOf, type Slice } from './slices';
 import { between, cellOf, point, spotAt, spread, thread, trayOf, traySpot, turnOf, type Circle, type Plan, type Spot, type Tray } from './plan';
 
 export interface Stand {
@@ -167,19 +167,6 @@ export function loadsOf(c: Cluster, untold?: ReadonlyMap<number, number>): Map<n
     return loads;
 }
 
-export interface Marked {
-    key: string;
-    place: number;
-    to: number; // where a walk clockwise ends; the place itself, where there is no ring
-}
-
-/** The key that somebody asked for last. */
-export function markedIn(c: Cluster, slices: Slices): Marked | undefined {
-    const { sum } = c;
-    const slice = sum && sliceAt(slices.now, sum.place);
-    return sum && { key: sum.key, place: sum.place, to: slice?.to ?? sum.place };
-}
-
 /** Where that key lies; nowhere, if nobody keeps it and there is no ring. */
 export function markedAt(c: Cluster, { tray, spotOf }: Ground): Spot | undefined {
     const { sum } = c;
@@ -201,27 +188,22 @@ export function kindOf(c: Cluster): string {
     const [first] = c.keys.find(shelf => shelf.size > 0)?.keys() ?? [];
     return first?.includes(':') ? (first.split(':')[0] ?? 'key') : 'key';
 }
-export const nounOf = (c: Cluster): string => `${kindOf(c)}s`;
 
 export interface Rule {
     title: string;
-    say: string;
     short: string;
 }
 
 const others: Partial<Record<Way, Rule>> = {
-    [Way.RENDEZVOUS]: { title: 'Rendezvous', say: 'the machine whose name gives the greatest number with the key’s', short: 'the greatest number' },
-    [Way.JUMP]: { title: 'Jump hash', say: 'a short calculation: no ring, no table', short: 'a short calculation' },
-    [Way.MAGLEV]: { title: 'Maglev', say: 'a table that machines fill in turns', short: 'a table' },
+    [Way.RENDEZVOUS]: { title: 'Rendezvous hashing', short: 'highest score wins' },
+    [Way.JUMP]: { title: 'Jump hash', short: 'no ring or table' },
+    [Way.MAGLEV]: { title: 'Maglev', short: 'a lookup table' },
 };
 
-/** By which rule a name picks a machine. */
+/** The name of the cluster's algorithm, and a short description. */
 export function rulesOf(c: Cluster): Rule {
     const way = wayOf(c);
-    const [many, points] = [insideOf(c).length, c.ring?.now?.points ?? 1];
-    const other = others[way];
-    if (other) return other;
-    if (way === Way.REMAINDER) return { title: 'By remainder', say: `hash ÷ ${many}: the remainder picks the machine`, short: `hash ÷ ${many}` };
-    const next = way === Way.BOUNDED ? 'the next machine clockwise that has room' : 'the next machine clockwise';
-    return { title: way === Way.BOUNDED ? 'Bounded loads' : 'On a ring', say: points > 1 ? `${next.replace('machine', 'point')}; ${points}\u00a0points each` : next, short: points > 1 ? `${points} points each` : 'the next one clockwise' };
+    const points = c.ring?.now?.points ?? 1;
+    if (way === Way.REMAINDER) return { title: 'Hash mod N', short: `N = ${insideOf(c).length}` };
+    return others[way] ?? { title: way === Way.BOUNDED ? 'Bounded loads' : 'Hash ring', short: points > 1 ? `${points} virtual nodes each` : 'next server clockwise' };
 }

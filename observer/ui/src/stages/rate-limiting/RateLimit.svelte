@@ -41,16 +41,16 @@
     {@const lane = g.lanes[key]}
     <section class="half" aria-label={titleOf(g)}>
         <header>
-            <h2>{titleOf(g)} <small>{nameOf(g.node)}{g.life === 'running' ? '' : `, ${lifeWords(g)}`}{g.share === 1 ? ', owner of its keys' : g.share === 2 ? ', counts locally' : ''}</small></h2>
+            <h2>{titleOf(g)} <small>{nameOf(g.node)}{g.life === 'running' ? '' : `, ${lifeWords(g)}`}{g.share === 1 ? ', shared counter' : g.share === 2 ? ', local counter' : ''}</small></h2>
             {#if lane}<div class="tally">
-                <span><svg class="fig" width="14" height="14" viewBox="0 0 14 14" aria-hidden="true"><FateMark fate="acc" x={7} y={7} r={4.5} /></svg> passed <b>{lane.acc}</b></span>
-                {#if lane.shp > 0 || g.algorithm === leakyBucket}<span><svg class="fig" width="14" height="14" viewBox="0 0 14 14" aria-hidden="true"><FateMark fate="shp" x={7} y={7} r={5} /></svg> waited <b>{lane.shp}</b></span>{/if}
-                <span><svg class="fig" width="14" height="14" viewBox="0 0 14 14" aria-hidden="true"><FateMark fate="rej" x={7} y={7} r={4.6} /></svg> refused <b>{lane.rej}</b></span>
+                <span><svg class="fig" width="14" height="14" viewBox="0 0 14 14" aria-hidden="true"><FateMark fate="acc" x={7} y={7} r={4.5} /></svg> accepted <b>{lane.acc}</b></span>
+                {#if lane.shp > 0 || g.algorithm === leakyBucket}<span><svg class="fig" width="14" height="14" viewBox="0 0 14 14" aria-hidden="true"><FateMark fate="shp" x={7} y={7} r={5} /></svg> delayed <b>{lane.shp}</b></span>{/if}
+                <span><svg class="fig" width="14" height="14" viewBox="0 0 14 14" aria-hidden="true"><FateMark fate="rej" x={7} y={7} r={4.6} /></svg> rejected <b>{lane.rej}</b></span>
             </div>{/if}
         </header>
         {#if lane}
             {#if g.algorithm <= leakyBucket}<Vessel {lane} at={Math.max(at, lane.levelAt)} stalled={g.life !== 'running'} />{:else}<WindowRail {lane} at={Math.max(at, lane.levelAt)} />{/if}
-        {:else}<p class="empty">It has judged no request of this key yet.</p>{/if}
+        {:else}<p class="empty">This limiter has not received a request for this key yet.</p>{/if}
     </section>
 {/snippet}
 
@@ -63,4 +63,4 @@
         {#if frame}{@render half(frame)}{/if}
     </div>
     <Ledger {asked} {rows} {key} picked={[bucket?.node ?? 0, frame?.node ?? 0]} {nameOf} onpick={pick} {onjump} />
-{:else}<p class="empty">No gateway has judged a request yet.</p>{/if}
+{:else}<p class="empty">No limiter has received a request yet.</p>{/if}

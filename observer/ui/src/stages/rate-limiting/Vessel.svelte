@@ -24,10 +24,10 @@
     const passed = $derived(lane.verdicts.filter(v => v.out > 0 && v.out <= at && (at - v.out) * speed < 384 - cx));
     const refused = $derived(lane.verdicts.filter(v => v.fate === 'rej' && at - v.at < 340e6 && v.at <= at));
     const status = $derived.by(() => {
-        if (stalled) return 'stands still';
-        if (token) return full ? 'full: new tokens spill' : `next token in ${duration(tokensIn(lane, Math.floor(level) + 1, at))}`;
-        if (queue) return lane.waiting > 0 ? `${lane.waiting} ${lane.waiting === 1 ? 'waits' : 'wait'} inside` : 'empty';
-        return level > 0 ? 'drains' : 'empty';
+        if (stalled) return 'not running';
+        if (token) return full ? 'the bucket is full' : `next token in ${duration(tokensIn(lane, Math.floor(level) + 1, at))}`;
+        if (queue) return lane.waiting > 0 ? `${lane.waiting} queued` : 'empty';
+        return level > 0 ? 'draining' : 'empty';
     });
     function outX(v: Verdict): number {
         return cx + (at - v.out) * speed;
@@ -60,11 +60,11 @@
         {/each}
         <path class="pipe" d={`M${cx - 30} 10h25v18M${cx + 30} 10h-25v18`} />
     {:else}<rect class="water" x={x0 + 2} y={bottom - level * pitch} width={w - 4} height={level * pitch} />{/if}
-    <text x={x0 + w + 20} y="30">{token ? 'refill' : 'drains'} {rate.toFixed(rate < 10 ? 1 : 0)} a second</text><text class="b" x={x0 + w + 20} y="46">{status}</text>
-    <text class="big" x={x0 + w + 20} y={bottom - 18}>{queue ? level : level.toFixed(1)}</text><text x={x0 + w + 20} y={bottom - 2}>{token ? `tokens of ${cap}` : queue ? `of ${cap} places` : `of ${cap}`}</text>
+    <text x={x0 + w + 20} y="30">{token ? 'refills' : 'drains'} {rate.toFixed(rate < 10 ? 1 : 0)} per second</text><text class="b" x={x0 + w + 20} y="46">{status}</text>
+    <text class="big" x={x0 + w + 20} y={bottom - 18}>{queue ? level : level.toFixed(1)}</text><text x={x0 + w + 20} y={bottom - 2}>{token ? `of ${cap} tokens` : queue ? `of ${cap} queue slots` : `of ${cap}`}</text>
 
     <path class="hairl2" d={`M14 ${rail}H390M384 ${rail - 4}l6 4l-6 4`} />
-    <text x="14" y={rail - 9}>arrivals</text><text x="388" y={rail + 20} text-anchor="end">to upstream</text>
+    <text x="14" y={rail - 9}>arrivals</text><text x="388" y={rail + 20} text-anchor="end">to the server</text>
     {#if token}
         {#each Array.from({ length: places }, (_, i) => i) as k (k)}<rect class="slot" x={cx - 33 - k * 20} y={rail - 9} width="18" height="18" />{/each}
         {#if places > 0}<text x={cx - 12} y={rail + 28} text-anchor="end">queue of {lane.rule.queue}</text>{/if}
@@ -73,5 +73,5 @@
     {/if}
     {#each passed as v (v.event)}<FateMark fate={v.fate} x={outX(v)} y={rail} />{/each}
     {#each refused as v (v.event)}<g opacity={Math.max(0, 1 - fall(v) * 2.6)}><FateMark fate="rej" x={entry - 14 - fall(v) * 20} y={rail + 8 + fall(v) * 110} r={4.6} /></g>{/each}
-    <text x={entry - 24} y={rail + 40} text-anchor="end">refused</text><text class="m rejt" x={entry - 16} y={rail + 40}>{lane.rej}</text>
+    <text x={entry - 24} y={rail + 40} text-anchor="end">rejected</text><text class="m rejt" x={entry - 16} y={rail + 40}>{lane.rej}</text>
 </svg>

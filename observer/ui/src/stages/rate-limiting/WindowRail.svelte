@@ -37,10 +37,10 @@
     }
 </script>
 
-<svg class="fig inst" viewBox="0 8 404 316" role="img" aria-label={`${count.toFixed(1)} of ${lane.rule.count} count in the window; ${free} free`}>
+<svg class="fig inst" viewBox="0 8 404 316" role="img" aria-label={`${count.toFixed(1)} of ${lane.rule.count} requests counted in the window; ${free} remaining`}>
     <text x="16" y="30">limit {lane.rule.count} in {log ? 'any' : 'a window of'} {period}</text>
-    <text class="b" x="16" y="46">{next > 0 ? `no place free, next in ${duration(next)}` : `${free} ${free === 1 ? 'place' : 'places'} free`}</text>
-    <text class="big" x="312" y="46" text-anchor="end">{Number.isInteger(count) ? count : count.toFixed(1)}</text><text x="320" y="45">of {lane.rule.count} {log ? 'slots held' : 'counted'}</text>
+    <text class="b" x="16" y="46">{next > 0 ? `full for another ${duration(next)}` : `${free} remaining`}</text>
+    <text class="big" x="312" y="46" text-anchor="end">{Number.isInteger(count) ? count : count.toFixed(1)}</text><text x="320" y="45">of {lane.rule.count} used</text>
 
     {#if log}
         <rect class="frame" x={xNow - width} y={rail - 22} {width} height="58" /><text class="ft" x={xNow - width + 6} y={rail - 27}>window, {period}</text>
@@ -53,14 +53,14 @@
             {@const left = Math.max(8, X(from))}
             <rect class="frame" class:past={i > 0} x={left} y={rail - 22} width={Math.max(0, Math.min(396, X(from + lane.rule.period)) - left)} height="58" />
             <path class="bound" d={`M${X(from)} ${rail - 34}V${rail + 40}`} opacity={X(from) > 8 ? 1 : 0} />
-            <text class="m" x={left + 6} y={rail - 27}>{i === 0 ? clock.current : clock.previous}{sp}{i === 0 ? 'now' : 'before'}</text>
+            <text class="m" x={left + 6} y={rail - 27}>{i === 0 ? clock.current : clock.previous}{sp}{i === 0 ? 'current' : 'previous'}</text>
         {/each}
         {#if lane.algorithm === slidingCounter}
             <rect class="weigh" x={Math.max(8, xNow - width)} y={rail + 44} width={Math.max(0, X(clock.from) - Math.max(8, xNow - width))} height="6" />
             <text x="16" y="92" class="sum">{clock.previous} × {clock.share.toFixed(2)} + {clock.current} = <tspan class="b">{clock.sum.toFixed(2)}</tspan></text>
-            <text x="16" y="112">the last window's count, by the share of it that</text><text x="16" y="127">lies within {period} of now, and this one's</text>
+            <text x="16" y="112">previous count × its overlap with the last {period}</text><text x="16" y="127">+ current count</text>
         {:else}
-            <text x="16" y="92">counts from the boundary on,</text><text x="16" y="107">and forgets all that was before it</text>
+            <text x="16" y="92">The counter resets to zero</text><text x="16" y="107">at each window boundary.</text>
         {/if}
     {/if}
     <path class="hairl2" d={`M10 ${rail}H${xNow}`} />

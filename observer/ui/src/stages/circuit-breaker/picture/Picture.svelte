@@ -7,12 +7,14 @@
 </script>
 
 <script lang="ts">
+    import '../breaker.css';
     import Numeral from '../../../walk/Numeral.svelte';
     import type { Bead, PictureProps } from '../../../walk/picture';
     import { isNarrow, type Point } from '../../shared/geometry';
     import { markersOf, pie, scaleOf, type Box } from '../../shared/scale';
     import { chainOf, servicesOf, viewsMax, type Chains } from '../breaker';
     import { chainHeight, chainLayout } from './layout';
+    import Recorded from './Recorded.svelte';
     import Results from './Results.svelte';
     import Services from './Services.svelte';
     import States from './States.svelte';
@@ -108,13 +110,7 @@
             {/each}
         {/if}
     {/each}
-    {#if guard && results}
-        {@const size = guard.trials ? guard.permitted : Math.min(20, guard.window)}
-        {@const [failed, slow] = [guard.last.filter((r) => !r.good).length, guard.last.filter((r) => r.slow).length]}
-        <Results box={results} {font} label={guard.trials ? 'trial calls' : `last ${guard.window} database calls`} alarming={failed + slow > 0}
-            verdict={slow > failed ? `${slow} of ${size} slow` : `${failed} of ${size} failed`}
-            cells={Array.from({ length: size }, (_, i) => guard.last[i]).map((r) => (!r ? 'empty' : !r.good ? 'failed' : r.slow ? 'slow' : 'ok'))} />
-    {/if}
+    {#if guard && results}<Recorded {guard} box={results} {font} />{/if}
     {#if guard && states}
         <States box={states} {font} {guard} {at} complete={show.has('trials') || show.has('rule')} marksCurrent={!show.has('rule')} />
     {/if}
@@ -141,32 +137,3 @@
     {/if}
     {#each markers as { x, y, bead } (bead.n)}<Numeral {x} {y} {bead} r={isNarrow(width) ? 10.5 : 13} {onbead} />{/each}
 </svg>
-
-<style>
-    .chains :global {
-        .strong { fill: var(--ink); font-weight: 500; }
-        .soft { fill: var(--ink-3); }
-        .note { fill: var(--brass); font-weight: 500; }
-        .bad { fill: var(--fault); font-weight: 500; }
-        .wire { fill: none; stroke: var(--edge); stroke-width: 1.5; }
-        .node { fill: var(--bg-2); stroke: var(--edge); stroke-width: 1.5; }
-        .full { stroke: var(--fault); stroke-width: 2.5; }
-        .empty { fill: none; stroke: var(--edge); stroke-dasharray: 3 3; }
-        .purchase { fill: var(--k-request); }
-        .elapsed { fill: var(--bg-1); opacity: 0.55; }
-        .backoff { fill: none; stroke: var(--brass-g); stroke-width: 3; }
-        .view { fill: var(--k-data); }
-        .ok { fill: var(--k-request); fill-opacity: 0.22; }
-        .tick { fill: none; stroke: var(--k-request); stroke-width: 2.4; }
-        .slow { fill: var(--brass-bg); stroke: var(--brass-g); }
-        .failed { fill: var(--fault-bg); stroke: var(--fault); }
-        .cross { fill: none; stroke: var(--fault); stroke-width: 2.4; stroke-linecap: round; }
-        .closed { --state: var(--ok); }
-        .open { --state: var(--fault); }
-        .half { --state: var(--brass); }
-        .state, .contact { fill: var(--state); font-weight: 500; }
-        .lever { stroke: var(--state); stroke-width: 4; }
-        .half .lever { stroke-dasharray: 5 4; }
-        .current { fill: var(--state); fill-opacity: 0.12; stroke: var(--state); stroke-width: 3; }
-    }
-</style>

@@ -12,8 +12,9 @@
         layout: ChainLayout;
         scale: Scale;
         at: number;
+        nameOf?: ((node: number) => string) | undefined; // adds node names, for the explore view
     }
-    let { state: s, chain, layout, scale, at }: Props = $props();
+    let { state: s, chain, layout, scale, at, nameOf }: Props = $props();
 
     const { box, y, pools, breaker, database } = $derived(layout);
     const { unit, font } = $derived(scale);
@@ -57,9 +58,9 @@
     {@const size = service?.seats ?? 0}
     {@const full = size > 0 && busy >= size}
     <rect class="node" class:full x={pool.x} y={pool.y} width={pool.w + (i === 2 && guard ? breaker.w : 0)} height={pool.h} rx="6" />
-    <text class="strong" x={pool.x + pool.w / 2} y={pool.y - font * 0.5} font-size={font} text-anchor="middle">{placeNames[i]}</text>
+    <text class="strong" x={pool.x + pool.w / 2} y={pool.y - font * 0.5} font-size={font} text-anchor="middle">{placeNames[i]} {service && nameOf?.(service.node)}</text>
     <text class:bad={full} x={pool.x + pool.w / 2} y={pool.y + pool.h + font * 1.15} font-size={font - 1} text-anchor="middle">
-        {unit > 1.4 ? `${busy} of ${size} threads` : `${busy}/${size} busy`}
+        {service && service.life !== 'running' ? service.life : unit > 1.4 ? `${busy} of ${size} threads` : `${busy}/${size} busy`}
     </text>
     {#each threadsIn(pool, size) as thread, k (k)}
         {@const call = service?.sitting[k + 1]}
@@ -93,7 +94,7 @@
     {/each}
 </g>
 <g text-anchor="middle" transform="translate({database.x + database.w / 2} 0)">
-    <text class="strong" y={Math.max(breaker.y, database.y - font * 0.2) - font * 0.5} font-size={font}>database</text>
+    <text class="strong" y={Math.max(breaker.y, database.y - font * 0.2) - font * 0.5} font-size={font}>database {services[3] && nameOf?.(services[3].node)}</text>
     <text class={fault ? 'bad' : 'soft'} y={y + font * 0.8} font-size={font - 1}>{fault || 'healthy'}</text>
 </g>
 

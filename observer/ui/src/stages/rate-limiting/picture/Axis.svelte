@@ -63,9 +63,10 @@
         </text>
     {/if}
 {:else if limiter === 'window' && !plain}
-    {@const right = x(at) + r * 1.4}
-    <rect class="window" x={x(at - period)} y={top} width={right - x(at - period)} height={y - top} rx="3" />
-    <text class="note" x={right} y={top - font * 0.5} font-size={font} text-anchor="end">
+    <!-- Shifted by one radius, so that a request is drawn either inside the window or outside it. -->
+    {@const [left, right] = [x(at - period) + r * 1.1, x(at) + r * 1.1]}
+    <rect class="window" x={left} y={top} width={right - left} height={y - top} rx="3" />
+    <text class="note" x={Math.max(right, box.x + font * 17.5)} y={top - font * 0.5} font-size={font} text-anchor="end">
         last second: {count(at - period + 1)} of {limit}
     </text>
 {:else if limiter === 'counter' && !plain && clock.previous > 0}

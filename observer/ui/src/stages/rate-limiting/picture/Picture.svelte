@@ -47,7 +47,8 @@
     const zero = $derived(usesClock ? Math.floor(since / period) * period : since);
     const range = $derived.by((): [number, number] => {
         if (usesClock) return [zero - period * 0.04, zero + period * 2.04];
-        return [zero - period * (show.has('window') && !plain ? 1.05 : 0.08), zero + period * 1.15];
+        if (show.has('refill')) return [zero - period * 0.08, zero + period * 2.15];
+        return [zero - period * (show.has('window') && !show.has('busiest') ? 1.05 : 0.08), zero + period * 1.15];
     });
     const ticks = $derived(
         (range[1] - range[0] > 2 * period ? [-1, -0.5, 0, 0.5, 1, 1.5, 2] : [0, 0.2, 0.4, 0.6, 0.8, 1])
@@ -93,9 +94,9 @@
         }
         const axis = (rows.find((row) => row.track.limiter === bead.at) ?? rows.find((row) => row.track.node === bead.node) ?? rows[0])?.axis;
         if (!axis) return page;
-        if (show.has('refill')) return { x: axis.box.x + axis.box.w - 12, y: axis.y - axis.r * 5 };
-        if (!only && !plain) return { x: axis.box.x + gap, y: axis.top + (axis.y - axis.top) / 2 };
-        if (plain) return { x: axis.box.x + 12, y: axis.y - 14 };
+        if (show.has('refill')) return { x: axis.x(since) + font * 15.5 + axis.r, y: axis.y - axis.r * 10.1 };
+        if (show.has('busiest')) return { x: axis.box.x + (usesClock ? 12 : axis.box.w - 12), y: axis.top + (axis.y - axis.top) * (usesClock ? 0.5 : 0.2) };
+        if (!only) return { x: axis.x(bead.ns) - gap * 1.2 + (bead.ns - since < period / 2 ? gap * 2.4 : 0), y: axis.top + gap };
         return { x: axis.x(bead.ns) + axis.r + gap, y: axis.top + (axis.y - axis.top) * 0.35 };
     }
     const markers = $derived(markersOf(width, height, beads, spotOf));
