@@ -130,10 +130,10 @@ beats:
       - {as: by_window, measure: worst-window on=n5, from: burst, to: again}
     tell:
       - {of: again, at: bucket, check: "{by_bucket} > 5", say: "The token bucket accepted {by_bucket} requests in one second, using five saved tokens plus the refills."}
-      - {at: window, check: "{by_window} = 5", say: "The sliding window never exceeds five, but storing the timestamps takes more memory."}
+      - {at: window, check: "{by_window} = 5", say: "The sliding window never accepts more than five, but its timestamps take more memory."}
     shot: {from: again, to: again, still: true}
 
-  - title: Queuing instead of rejecting
+  - title: Waiting in line
     show: [leaky, axis]
     do: do n1 burst 5 b # a new key, whose queue is empty
     until:
@@ -142,7 +142,8 @@ beats:
       - {as: last_out, event: limiter.Release node=n3 key=b waiting=0}
     within_ms: 10000
     tell:
-      - {of: crowd, at: leaky, say: "A [leaky bucket] queues a burst and releases one request every 200 ms. It rejects requests only when its queue is full."}
+      - {of: crowd, at: client, say: "A third algorithm, the [leaky bucket], puts a burst in a queue."}
+      - {of: lined_up, at: leaky, say: "It releases one request every 200 ms and rejects requests only when the queue is full."}
       - {of: last_out, at: axis, pause: true, say: "The server gets an even flow, but the last request waited {last_out.waited_ns}. This is [traffic shaping]."}
     shot: {from: crowd, to: last_out, pace: 0.09}
     why: Why did the request wait?
@@ -165,7 +166,7 @@ exercises:
     tell:
       - {of: blocked, at: window, say: "The window stays full as it slides, so every request is rejected."}
       - {of: again, at: window, pause: true, say: "There is room again only when the burst is one second old."}
-    shot: {from: blocked, to: again, pace: 0.15}
+    shot: {from: blocked, to: again, pace: 0.09}
 
 goals:
   - ask: Make the token bucket accept more than ten requests at once.

@@ -24,7 +24,7 @@ beats:
     within_ms: 10000
     tell:
       - {of: burst, say: "The simplest limiter divides time into one-second windows and keeps a counter for each. This is a [fixed window]."}
-      - {of: full, pause: true, say: "When the counter reaches five, the limiter rejects requests until the next window starts at zero."}
+      - {of: full, pause: true, say: "When the counter reaches five, the limiter rejects all further requests in that window."}
     shot: {from: burst, to: full, pace: 0.02}
 
   - title: The same requests in a sliding window

@@ -1,6 +1,6 @@
 title: Several gateways
 promise: Local counters multiply the limit, and a shared counter costs a round trip.
-seconds: 50
+seconds: 45
 
 terms:
   - name: distributed rate limiting
@@ -24,8 +24,8 @@ beats:
       - {as: at_b, event: limiter.Decision node=n8, after: pair}
     within_ms: 10000
     tell:
-      - {of: pair, at: client, say: "A large service spreads each client's requests across several gateways."}
-      - {of: at_b, say: "Both gateways are configured to allow each client five requests per second."}
+      - {of: pair, at: client, say: "A large service spreads each client's requests across several gateways, which forward them to the server."}
+      - {of: at_b, say: "Each gateway runs its own rate limiter, which allows a client five requests per second."}
     shot: {from: pair, to: at_b, pace: 0.005}
 
   - title: One shared counter

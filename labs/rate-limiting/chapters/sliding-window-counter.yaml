@@ -1,6 +1,6 @@
 title: Approximating the window
 promise: Two counters can replace a log of timestamps.
-seconds: 55
+seconds: 50
 
 terms:
   - name: sliding window counter
@@ -47,6 +47,6 @@ beats:
       - {as: by_fixed, measure: worst-window on=n4, from: first, to: quiet}
       - {as: by_counter, measure: worst-window on=n6, from: first, to: quiet}
     tell:
-      - {of: first, at: window, say: "The estimate assumes that requests were evenly spread, so a burst can still exceed the limit."}
-      - {of: quiet, at: counter, pause: true, check: "{by_counter} < {by_fixed} and {by_counter} > 5", say: "On the same traffic, the counter accepted {by_counter} requests in one second, and the fixed window accepted {by_fixed}."}
+      - {of: first, at: counter, say: "The estimate assumes that requests were evenly spread, so a bursty client can still exceed the limit of five."}
+      - {of: quiet, at: fixed, pause: true, check: "{by_counter} < {by_fixed} and {by_counter} > 5", say: "On the same traffic, the counter accepted {by_counter} requests in one second, and the fixed window accepted {by_fixed}."}
     shot: {from: first, to: quiet, pace: 0.2}

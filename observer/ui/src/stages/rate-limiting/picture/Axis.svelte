@@ -41,7 +41,7 @@
 </script>
 
 {#snippet frame(kind: string, from: number, to: number)}
-    <rect class={kind} x={x(from)} y={top} width={x(to) - x(from)} height={y - top} rx="3" />
+    <rect class={kind} x={x(from) - r} y={top} width={x(to) - x(from)} height={y - top} rx="3" />
 {/snippet}
 
 {#each fixed as from, i (from)}
@@ -58,8 +58,8 @@
     {#if best.count > 0}
         {@const [left, right] = [x(best.from) - r * 1.5, x(best.from + period) - r * 1.1]}
         <rect class="interval" x={left} y={top} width={right - left} height={y - top} rx="3" />
-        <text x={right - 8} y={top + Math.min(font * 2, (y - top) * 0.5)} font-size={font} text-anchor="end">
-            <tspan class="strong" font-size={Math.min(font * 1.9, (y - top) * 0.55)}>{best.count}</tspan> in one second
+        <text x={right} y={top - font * 0.4} font-size={font} text-anchor="end">
+            <tspan class="strong" font-size={font * (plain ? 1.2 : 1.5)}>{best.count}</tspan> in one second
         </text>
     {/if}
 {:else if limiter === 'window' && !plain}
@@ -71,13 +71,11 @@
     </text>
 {:else if limiter === 'counter' && !plain && clock.previous > 0}
     {@render frame('overlap', at - period, clock.from)}
-    {@render frame('window', at - period, at)}
-    <text class="note" x={x(at - period) + 6} y={top + font * 1.2} font-size={font}>{Math.round(clock.share * 100)}%</text>
-    <text class="note" x={x(at - period)} y={y + font * 1.2} font-size={font}>last second</text>
+        <path class="message" d="M{x(at - period) - r} {top - font * 1.7}v-6H{x(at) - r}v6" />
+    <text class="note" x={x(at - period / 2) - r} y={top - font * 2.6} font-size={font} text-anchor="middle">last second</text>
 {/if}
 
 <path class="wire" d="M{box.x} {y}h{box.w}" />
-{#if inSight(at) && !plain && !explains && limiter !== 'leaky' && !marksBusiest && limiter !== 'window'}<path class="now" d="M{x(at)} {top}V{y}" />{/if}
 {#each delayed as v, i (v.number)}
     {@const done = v.out > 0 && v.out <= at}
     {@const [left, right, level] = [x(dots[0]?.ns ?? v.at), x(done ? v.out : at), rowY(Math.min(4, i + 1))]}

@@ -46,7 +46,7 @@
 
     const zero = $derived(usesClock ? Math.floor(since / period) * period : since);
     const range = $derived.by((): [number, number] => {
-        if (usesClock) return [zero - period * 0.04, zero + period * 2.04];
+        if (usesClock) return [zero - period * 0.08, zero + period * 2.04];
         if (show.has('refill')) return [zero - period * 0.08, zero + period * 2.15];
         return [zero - period * (show.has('window') && !show.has('busiest') ? 1.05 : 0.08), zero + period * 1.15];
     });
@@ -62,13 +62,15 @@
     const footer = $derived(font * (hasLegend ? 3.2 : 1.5));
     const flow = $derived(flowOf({ ...page, h: hasAxes ? Math.max(190, page.h * 0.56) : page.h }, scale));
     const rows = $derived.by(() => {
-        const top = hasFlow ? flow.gate.y + 46 * unit : only ? page.y + page.h * 0.3 : page.y;
-        const pitch = (page.y + page.h - footer - top) / tracks.length;
+        const top = hasFlow ? flow.gate.y + 46 * unit : only ? page.y + (only.limiter === 'counter' ? page.h * 0.38 : font * 4) : page.y;
+        const pitch = Math.min(260 * unit, (page.y + page.h - footer - top) / tracks.length);
         const inset = !only && !usesClock && unit > 1.4 ? 110 * unit : 0;
         return tracks.map((track, i) => {
             const box = { x: page.x + inset, y: top + i * pitch, w: page.w - inset, h: pitch - (only ? 0 : 4 * unit) };
-            const below = plain ? 0.3 : track.limiter === 'leaky' ? 0.5 : 3;
-            const axis = axisOf(box, ...range, below, scale);
+            const below = plain ? 0.3 : track.limiter === 'leaky' ? 0.5 : track.limiter === 'counter' ? 6 : 3;
+            // Requests that are 100 ms apart must not touch.
+            const largest = only && usesClock ? 24 * unit : Math.min(17 * unit, (box.w * 1e8) / (range[1] - range[0]));
+            const axis = axisOf(box, ...range, below, largest, scale);
             const machine = { x: page.x, y: axis.top + 4, w: inset * 0.8, h: axis.y - axis.top - 4 };
             return { track, axis, machine, title: { x: page.x, y: only ? page.y + font * 1.6 : axis.top - font * 0.5 } };
         });
@@ -117,10 +119,11 @@
         {#if only?.limiter === 'fixed'}
             <text x={page.x} y={page.y + font * 3.2} font-size={font}>limit: {only.lane.rule.count} requests in each second of the clock</text>
         {:else if only?.limiter === 'counter'}
-            {@const { previous, share, current, sum } = byClock(only.lane, at)}
-            {@const terms = [[previous, 'previous'], ['×'], [`${Math.round(share * 100)}%`, 'overlap'], ['+'], [current, 'current'], ['='], [sum.toFixed(1), 'estimate']]}
+            {@const { previous, share, current } = byClock(only.lane, at)}
+            {@const percent = Math.round(share * 100)}
+            {@const terms = [[previous, 'previous'], ['×'], [`${percent}%`, 'overlap'], ['+'], [current, 'current'], ['='], [((previous * percent) / 100 + current).toFixed(2), 'estimate']]}
             {#each previous > 0 ? terms : [] as [value, label], i (i)}
-                <g text-anchor="middle" transform="translate({width / 2 + 8 + (i - 3) * 42 * unit} {page.y + page.h * 0.2})">
+                <g text-anchor="middle" transform="translate({width / 2 + 8 + (i - 3) * 45 * unit} {page.y + page.h * 0.2})">
                     <text class={i === 2 ? 'note' : 'strong'} font-size={font * 2}>{value}</text>
                     <text y={font * 1.4} font-size={font}>{label}</text>
                 </g>
@@ -169,6 +172,5 @@
         .interval { fill: var(--k-request); fill-opacity: 0.08; stroke: var(--k-request); stroke-width: 1.5; }
         .overlap { fill: var(--brass-g); fill-opacity: 0.2; }
         .outline { fill: none; stroke: var(--edge); stroke-width: 1.5; stroke-dasharray: 6 4; }
-        .now { stroke: var(--line-2); stroke-width: 1.5; }
     }
 </style>

@@ -61,9 +61,9 @@ export interface AxisLayout {
     x: (ns: number) => number;
 }
 
-export function axisOf(box: Box, from: number, to: number, rowsBelow: number, { unit, font }: Scale): AxisLayout {
+export function axisOf(box: Box, from: number, to: number, rowsBelow: number, largest: number, { font }: Scale): AxisLayout {
     const room = box.h - font * 1.5 - 10;
-    const pitch = Math.max(5, Math.min(17 * unit, room / (5.3 + rowsBelow * 0.8), (box.w * 1e8) / (to - from)));
+    const pitch = Math.max(5, Math.min(largest, room / (5.3 + rowsBelow * 0.8)));
     const y = box.y + box.h - pitch * rowsBelow * 0.8 - 4;
     return {
         box,
