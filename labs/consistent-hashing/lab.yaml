@@ -14,7 +14,7 @@ terms:
   - {name: sharding, say: "Splitting data across servers, so that each server stores only some of the keys."}
   - {name: hash mod N, say: "A hash function turns a key into a number. The remainder after dividing that number by N picks one of N servers."}
   - {name: rebalancing, say: "Moving keys between servers after a server joins or leaves."}
-  - {name: hash ring, say: "All possible hash values arranged in a circle, so that the largest value wraps around to zero."}
+  - {name: hash ring, say: "The range of all possible hash values, joined at its ends so that the largest value wraps around to zero."}
   - {name: successor, say: "The first server that you reach by going clockwise from a key's position on the ring."}
   - {name: consistent hashing, say: "A way to assign keys to servers so that adding or removing a server moves only that server's share of the keys."}
   - {name: hot spot, say: "A server that gets much more than its share of the data or traffic."}
@@ -84,7 +84,7 @@ beats:
   - title: The hash ring
     show: [hashring]
     tell:
-      - {of: on_ring, at: hashring, say: "Instead, we arrange all possible hashes in a circle, the [hash ring]. Keys and servers are both placed by their hash."}
+      - {of: on_ring, at: hashring, say: "Instead, we bend the range of all hashes into a [hash ring]. Both keys and servers are placed on it by their hashes."}
       - {at: successor, show: [owners, successor], say: "Each key belongs to the next server clockwise, its [successor]."}
     shot: {from: on_ring, to: on_ring, still: true}
 

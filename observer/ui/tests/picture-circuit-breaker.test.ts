@@ -5,7 +5,12 @@ import { chainLayout, threadsIn } from '../src/stages/circuit-breaker/picture/la
 import { scaleOf } from '../src/stages/shared/scale';
 import { happenings } from './recorded';
 
-describe.each([[360, 300], [390, 410], [820, 400], [1400, 760]])('a chain at %i by %i', (width, height) => {
+describe.each([
+    [360, 300],
+    [390, 410],
+    [820, 400],
+    [1400, 760],
+])('a chain at %i by %i', (width, height) => {
     const scale = scaleOf(width, height);
 
     it.each([true, false])('places its parts from left to right (breaker: %s)', (hasBreaker) => {

@@ -3,7 +3,17 @@
 import { render } from 'svelte/server';
 import { describe, expect, it } from 'vitest';
 import Picture from '../src/stages/rate-limiting/picture/Picture.svelte';
-import { busiest, forwarded, latestBurst, limiters, progress, rejected, stack, trackOf, type Limiter } from '../src/stages/rate-limiting/picture/requests';
+import {
+    busiest,
+    forwarded,
+    latestBurst,
+    limiters,
+    progress,
+    rejected,
+    stack,
+    trackOf,
+    type Limiter,
+} from '../src/stages/rate-limiting/picture/requests';
 import type { Verdict } from '../src/stages/rate-limiting/limits';
 import { apply, ratelimit, type RateLimit } from '../src/stages/rate-limiting/ratelimit';
 import { happenings } from './recorded';
@@ -21,12 +31,25 @@ function requestsOf(limiter: Limiter, at: number): Verdict[] {
     return trackOf(limiter, state, state, latestBurst(state))?.requests ?? [];
 }
 const peak = (limiter: Limiter, at: number): number =>
-    busiest(forwarded(requestsOf(limiter, at), at).map((v) => v.out), second).count;
+    busiest(
+        forwarded(requestsOf(limiter, at), at).map((v) => v.out),
+        second,
+    ).count;
 
 function draw(show: string[], at: number, width: number, height: number, asking = false): string {
     const name = (node: number): string => `n${node}`;
     const beads = [1, 2].map((n) => ({ n, event: n, ns: at, node: 2, at: show[0] ?? '', now: n === 2 }));
-    const props = { state: stateAt(at), at, width, height, show: new Set(show), beads, ruler: undefined, asking, term: '' };
+    const props = {
+        state: stateAt(at),
+        at,
+        width,
+        height,
+        show: new Set(show),
+        beads,
+        ruler: undefined,
+        asking,
+        term: '',
+    };
     return render(Picture, { props: { ...props, nameOf: name, roleOf: name, onbead: () => undefined } }).body;
 }
 
@@ -52,7 +75,8 @@ describe('the requests', () => {
 });
 
 it('does not reveal later decisions while the question is open', () => {
-    const crosses = (at: number): number => draw(['bucket', 'window'], at, 1050, 720, true).split('class="cross').length;
+    const crosses = (at: number): number =>
+        draw(['bucket', 'window'], at, 1050, 720, true).split('class="cross').length;
     expect(crosses(burst + 1.1 * second)).toBe(crosses(burst + 0.08 * second));
 });
 
@@ -68,7 +92,11 @@ const scenes: [string[], number][] = [
     [['gateways'], crowd + 0.1 * second],
 ];
 
-describe.each([[360, 300], [390, 410], [1400, 760]])('at %i by %i', (width, height) => {
+describe.each([
+    [360, 300],
+    [390, 410],
+    [1400, 760],
+])('at %i by %i', (width, height) => {
     it.each(scenes)('%j has its markers, valid sizes and legible text', (show, at) => {
         const svg = draw(show, at, width, height);
         expect(svg).toContain('data-bead="2"');

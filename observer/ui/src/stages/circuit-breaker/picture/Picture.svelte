@@ -1,7 +1,19 @@
 <!-- The walkthrough's picture: one chain of services in detail, or two chains that receive the same requests. -->
 <script lang="ts" module>
     export const parts = [
-        ...['plain', 'protected', 'views', 'results', 'states', 'trials', 'cost', 'demand', 'calls', 'bulkhead', 'rule'],
+        ...[
+            'plain',
+            'protected',
+            'views',
+            'results',
+            'states',
+            'trials',
+            'cost',
+            'demand',
+            'calls',
+            'bulkhead',
+            'rule',
+        ],
         ...['frontend', 'inventory', 'breaker', 'database', 'half-open', 'reopen'], // only for markers
     ];
 </script>
@@ -38,7 +50,9 @@
         const wanted: [string, number][] = [
             ...chains.map((chain): [string, number] => [
                 `chain ${chain}`,
-                (chains.length > 1 ? font * 1.5 : 0) + chainHeight(poolHeight, scale) + (show.has('views') || show.has('calls') ? strip : 0),
+                (chains.length > 1 ? font * 1.5 : 0) +
+                    chainHeight(poolHeight, scale) +
+                    (show.has('views') || show.has('calls') ? strip : 0),
             ]),
             ['results', show.has('results') ? strip + 6 * unit : 0],
             ['demand', show.has('demand') ? font * 3 : 0],
@@ -50,44 +64,61 @@
         const spare = page.h - used.reduce((sum, [, h]) => sum + h, 0);
         const gap = Math.min(30 * unit, spare / used.length);
         let y = page.y + Math.max(0, spare - gap * (used.length - 1)) / 2;
-        const placed = new Map<string, Box>();
+        const placed: Record<string, Box> = {};
         for (const [name, h] of used) {
-            placed.set(name, { ...page, y, h });
+            placed[name] = { ...page, y, h };
             y += h + gap;
         }
         return placed;
     });
     /** The box of a part below the chains, which leaves room on its left for a marker. */
     function inset(name: string): Box | undefined {
-        const box = boxes.get(name);
+        const box = boxes[name];
         return box && { ...box, x: box.x + box.w * 0.08, w: box.w * (unit > 1.4 ? 0.84 : 0.92) };
     }
     const rows = $derived(
         chains.map((chain) => {
-            const box = boxes.get(`chain ${chain}`) ?? page;
-            const layout = chainLayout({ ...box, y: box.y + (chains.length > 1 ? font * 1.5 : 0) }, poolHeight, show.has('protected'), scale);
+            const box = boxes[`chain ${chain}`] ?? page;
+            const layout = chainLayout(
+                { ...box, y: box.y + (chains.length > 1 ? font * 1.5 : 0) },
+                poolHeight,
+                show.has('protected'),
+                scale,
+            );
             const y = layout.below + 2 * unit * unit;
-            return { chain, box, layout, strip: { x: box.x + box.w * 0.08, y, w: box.w * 0.92, h: font * 1.5 + 15 * unit } };
+            return {
+                chain,
+                box,
+                layout,
+                strip: { x: box.x + box.w * 0.08, y, w: box.w * 0.92, h: font * 1.5 + 15 * unit },
+            };
         }),
     );
-    const [results, states, demand, cost, legend] = $derived(['results', 'states', 'demand', 'cost', 'legend'].map(inset));
+    const [results, states, demand, cost, legend] = $derived(
+        ['results', 'states', 'demand', 'cost', 'legend'].map(inset),
+    );
 
     function titleOf(chain: number): string {
         if (show.has('bulkhead')) return chain === 0 ? 'Without a bulkhead' : 'With a bulkhead in the frontend';
-        if (show.has('calls')) return chain === 0 ? 'Unlimited, immediate retries' : 'Backoff, retry budget and breaker';
+        if (show.has('calls'))
+            return chain === 0 ? 'Unlimited, immediate retries' : 'Backoff, retry budget and breaker';
         return chain === 0 ? 'Without a circuit breaker' : 'With a circuit breaker';
     }
 
     function spotOf(bead: Bead): Point {
-        if (states && bead.at === 'half-open') return { x: states.x + states.w - font * 7.6 - 16, y: states.y + states.h - font * 2.7 };
-        if (states && bead.at === 'reopen') return { x: states.x + states.w - font * 7.6 - 16, y: states.y + font * 0.4 };
-        const row = rows.find(({ chain }) => chain === (bead.at === 'protected' ? 1 : chainOf(bead.node))) ?? rows.at(-1);
+        if (states && bead.at === 'half-open')
+            return { x: states.x + states.w - font * 7.6 - 16, y: states.y + states.h - font * 2.7 };
+        if (states && bead.at === 'reopen')
+            return { x: states.x + states.w - font * 7.6 - 16, y: states.y + font * 0.4 };
+        const row =
+            rows.find(({ chain }) => chain === (bead.at === 'protected' ? 1 : chainOf(bead.node))) ?? rows.at(-1);
         const part = ['views', 'calls', 'protected'].includes(bead.at) ? row?.strip : inset(bead.at);
         if (part) return { x: part.x - 12 - 4 * unit, y: part.y + Math.min(part.h / 2, font * 2) };
         if (!row) return page;
         const { pools, breaker, database, below } = row.layout;
         if (bead.at === 'database') return { x: database.x + database.w / 2, y: database.y + database.h + 16 };
-        if (bead.at === 'breaker' || (bead.at === 'inventory' && show.has('protected'))) return { x: breaker.x + breaker.w / 2, y: below - font * 0.7 };
+        if (bead.at === 'breaker' || (bead.at === 'inventory' && show.has('protected')))
+            return { x: breaker.x + breaker.w / 2, y: below - font * 0.7 };
         return { x: (pools[0]?.x ?? 0) - 12 - 4 * unit, y: breaker.y + 6 * unit };
     }
     const markers = $derived(markersOf(width, height, beads, spotOf));
@@ -95,40 +126,77 @@
 
 <svg class="picture chains" {width} {height} aria-hidden="true">
     {#each rows as { chain, box, layout, strip } (chain)}
-        {#if rows.length > 1}<text class="strong" x={box.x} y={box.y + font} font-size={font * 1.2}>{titleOf(chain)}</text>{/if}
+        {#if rows.length > 1}<text class="strong" x={box.x} y={box.y + font} font-size={font * 1.2}
+                >{titleOf(chain)}</text
+            >{/if}
         <Services state={s} {chain} {layout} {scale} {at} />
         {#if show.has('views')}
             {@const views = s.ends[chain]?.views ?? []}
             {@const failed = views.filter((ok) => !ok).length}
-            <Results box={strip} {font} label="last {viewsMax} page views" verdict="{failed} failed" alarming={failed > 0}
-                cells={Array.from({ length: viewsMax }, (_, i) => (i >= views.length ? 'empty' : views[i] ? 'view' : 'failed'))} />
+            <Results
+                box={strip}
+                {font}
+                label="last {viewsMax} page views"
+                verdict="{failed} failed"
+                alarming={failed > 0}
+                cells={Array.from({ length: viewsMax }, (_, i) =>
+                    i >= views.length ? 'empty' : views[i] ? 'view' : 'failed',
+                )}
+            />
         {:else if show.has('calls')}
             {@const calls = servicesOf(s, chain)[3]?.calls ?? 0}
-            <text x={strip.x} y={strip.y + font} font-size={font}>database calls: <tspan class="strong">{calls}</tspan></text>
+            <text x={strip.x} y={strip.y + font} font-size={font}
+                >database calls: <tspan class="strong">{calls}</tspan></text
+            >
             {#each { length: Math.min(27, calls) }, i (i)}
-                <circle class="purchase" cx={strip.x + ((i + 0.5) * strip.w) / 27} cy={strip.y + font * 2.1} r={Math.min(6 * unit, strip.w / 66)} />
+                <circle
+                    class="purchase"
+                    cx={strip.x + ((i + 0.5) * strip.w) / 27}
+                    cy={strip.y + font * 2.1}
+                    r={Math.min(6 * unit, strip.w / 66)}
+                />
             {/each}
         {/if}
     {/each}
     {#if guard && results}<Recorded {guard} box={results} {font} />{/if}
     {#if guard && states}
-        <States box={states} {font} {guard} {at} complete={show.has('trials') || show.has('rule')} marksCurrent={!show.has('rule')} />
+        <States
+            box={states}
+            {font}
+            {guard}
+            {at}
+            complete={show.has('trials') || show.has('rule')}
+            marksCurrent={!show.has('rule')}
+        />
     {/if}
     {#if guard && cost && show.has('cost')}
-        <text class="bad" x={cost.x} y={cost.y + font} font-size={font}>{guard.late} purchases rejected after the database recovered</text>
+        <text class="bad" x={cost.x} y={cost.y + font} font-size={font}
+            >{guard.late} purchases rejected after the database recovered</text
+        >
     {:else if cost && show.has('trials')}
-        <text class="soft" x={cost.x} y={cost.y + font} font-size={font - 1}>The wait is shortened here. Resilience4j defaults to 60 s.</text>
+        <text class="soft" x={cost.x} y={cost.y + font} font-size={font - 1}
+            >The wait is shortened here. Resilience4j defaults to 60 s.</text
+        >
     {/if}
     {#if demand}
         {@const seconds = (servicesOf(s, 1)[3]?.takes ?? 0) / 1000}
-        <text class="note" x={demand.x} y={demand.y + font * 1.8} font-size={font * 1.2}>{s.rate} purchases/s × {seconds} s = {Math.round(s.rate * seconds)} threads needed</text>
+        <text class="note" x={demand.x} y={demand.y + font * 1.8} font-size={font * 1.2}
+            >{s.rate} purchases/s × {seconds} s = {Math.round(s.rate * seconds)} threads needed</text
+        >
     {/if}
     {#if legend}
         <g font-size={font - 1} transform="translate({width / 2 - font * 9.5} {legend.y + font * 0.6})">
             <circle class="purchase" r={font * 0.45} />
             <text x={font} y={font * 0.33}>purchase</text>
             {#if show.has('calls')}<circle class="backoff" cx={font * 6.5} r={font * 0.4} />
-            {:else}<rect class="view" x={font * 6.1} y={-font * 0.4} width={font * 0.8} height={font * 0.8} rx="2" />{/if}
+            {:else}<rect
+                    class="view"
+                    x={font * 6.1}
+                    y={-font * 0.4}
+                    width={font * 0.8}
+                    height={font * 0.8}
+                    rx="2"
+                />{/if}
             <text x={font * 7.5} y={font * 0.33}>{show.has('calls') ? 'in backoff' : 'page view'}</text>
             <circle class="purchase" cx={font * 13.5} r={font * 0.45} />
             <path class="elapsed" d={pie({ x: font * 13.5, y: 0 }, font * 0.34, 0.7)} />

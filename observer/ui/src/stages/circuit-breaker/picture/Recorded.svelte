@@ -9,9 +9,15 @@
     const size = $derived(guard.trials ? guard.permitted : guard.window);
     const failed = $derived(guard.last.filter((r) => !r.good).length);
     const slow = $derived(guard.last.filter((r) => r.slow).length);
-    const cellOf = (r: Result | undefined): 'empty' | 'failed' | 'slow' | 'ok' => (!r ? 'empty' : !r.good ? 'failed' : r.slow ? 'slow' : 'ok');
+    const cellOf = (r: Result | undefined): 'empty' | 'failed' | 'slow' | 'ok' =>
+        !r ? 'empty' : !r.good ? 'failed' : r.slow ? 'slow' : 'ok';
 </script>
 
-<Results {box} {font} label={guard.trials ? 'trial calls' : `last ${size} calls through the breaker`} alarming={failed + slow > 0}
+<Results
+    {box}
+    {font}
+    label={guard.trials ? 'trial calls' : `last ${size} calls through the breaker`}
+    alarming={failed + slow > 0}
     verdict={slow > failed ? `${slow} of ${size} slow` : `${failed} of ${size} failed`}
-    cells={Array.from({ length: size }, (_, i) => cellOf(guard.last[i]))} />
+    cells={Array.from({ length: size }, (_, i) => cellOf(guard.last[i]))}
+/>

@@ -16,12 +16,23 @@
 </script>
 
 <text x={box.x} y={box.y + font} font-size={font}>{label}</text>
-<text class={alarming ? 'bad' : 'strong'} x={box.x + box.w} y={box.y + font} font-size={font} text-anchor="end">{verdict}</text>
+<text class={alarming ? 'bad' : 'strong'} x={box.x + box.w} y={box.y + font} font-size={font} text-anchor="end"
+    >{verdict}</text
+>
 {#each cells as cell, i (i)}
     {@const [x, y] = [box.x + i * pitch, box.y + font * 1.5]}
     {@const middle = { x: x + pitch * 0.43, y: y + size / 2 }}
     <rect class={cell} {x} {y} width={pitch * 0.86} height={size} rx="3" />
     {#if cell === 'failed'}<path class="cross" d={cross(middle, size * 0.24)} />
-    {:else if cell === 'ok'}<path class="tick" d="M{middle.x - size * 0.24} {middle.y}l{size * 0.17} {size * 0.18}l{size * 0.3} {-size * 0.38}" />
-    {:else if cell === 'slow' && pitch > 28}<text class="note" x={middle.x} y={middle.y + 4} font-size={Math.max(12, font - 3)} text-anchor="middle">slow</text>{/if}
+    {:else if cell === 'ok'}<path
+            class="tick"
+            d="M{middle.x - size * 0.24} {middle.y}l{size * 0.17} {size * 0.18}l{size * 0.3} {-size * 0.38}"
+        />
+    {:else if cell === 'slow' && pitch > 28}<text
+            class="note"
+            x={middle.x}
+            y={middle.y + 4}
+            font-size={Math.max(12, font - 3)}
+            text-anchor="middle">slow</text
+        >{/if}
 {/each}

@@ -48,7 +48,14 @@
 
 {#snippet request(isPurchase: boolean, spot: Point, size: number)}
     {#if isPurchase}<circle class="purchase" cx={spot.x} cy={spot.y} r={size} />
-    {:else}<rect class="view" x={spot.x - size * 0.85} y={spot.y - size * 0.85} width={size * 1.7} height={size * 1.7} rx="2" />{/if}
+    {:else}<rect
+            class="view"
+            x={spot.x - size * 0.85}
+            y={spot.y - size * 0.85}
+            width={size * 1.7}
+            height={size * 1.7}
+            rx="2"
+        />{/if}
 {/snippet}
 
 {#each gaps as [from, to], i (i)}<path class="wire" d="M{from} {y}H{to}m-6 -4l6 4l-6 4" />{/each}
@@ -57,17 +64,40 @@
     {@const busy = Object.keys(service?.sitting ?? {}).length}
     {@const size = service?.seats ?? 0}
     {@const full = size > 0 && busy >= size}
-    <rect class="node" class:full x={pool.x} y={pool.y} width={pool.w + (i === 2 && guard ? breaker.w : 0)} height={pool.h} rx="6" />
-    <text class="strong" x={pool.x + pool.w / 2} y={pool.y - font * 0.5} font-size={font} text-anchor="middle">{placeNames[i]} {service && nameOf?.(service.node)}</text>
-    <text class:bad={full} x={pool.x + pool.w / 2} y={pool.y + pool.h + font * 1.15} font-size={font - 1} text-anchor="middle">
-        {service && service.life !== 'running' ? service.life : unit > 1.4 ? `${busy} of ${size} threads` : `${busy}/${size} busy`}
+    <rect
+        class="node"
+        class:full
+        x={pool.x}
+        y={pool.y}
+        width={pool.w + (i === 2 && guard ? breaker.w : 0)}
+        height={pool.h}
+        rx="6"
+    />
+    <text class="strong" x={pool.x + pool.w / 2} y={pool.y - font * 0.5} font-size={font} text-anchor="middle"
+        >{placeNames[i]} {service && nameOf?.(service.node)}</text
+    >
+    <text
+        class:bad={full}
+        x={pool.x + pool.w / 2}
+        y={pool.y + pool.h + font * 1.15}
+        font-size={font - 1}
+        text-anchor="middle"
+    >
+        {service && service.life !== 'running'
+            ? service.life
+            : unit > 1.4
+              ? `${busy} of ${size} threads`
+              : `${busy}/${size} busy`}
     </text>
     {#each threadsIn(pool, size) as thread, k (k)}
         {@const call = service?.sitting[k + 1]}
         {#if !call}<circle class="empty" cx={thread.x} cy={thread.y} r={thread.r} />
         {:else if call.again > at}<circle class="backoff" cx={thread.x} cy={thread.y} r={thread.r - 1} />
         {:else}{@render request(call.buy, thread, thread.r)}{/if}
-        {#if call?.buy && call.again <= at}<path class="elapsed" d={pie(thread, thread.r * 0.72, (at - call.since) / (call.until - call.since))} />{/if}
+        {#if call?.buy && call.again <= at}<path
+                class="elapsed"
+                d={pie(thread, thread.r * 0.72, (at - call.since) / (call.until - call.since))}
+            />{/if}
     {/each}
 {/each}
 
@@ -77,11 +107,19 @@
         <path class="wire" d="M{breaker.x} {y}H{from}M{to} {y}H{breaker.x + breaker.w}" />
         <path class="lever" d="M{from} {y}H{to}" transform="rotate({isOpen ? -38 : 0} {from} {y})" />
         {#each [from, to] as x (x)}<circle class="contact" cx={x} cy={y} r={3 * unit} />{/each}
-        <text class="state" x={breaker.x + breaker.w * 0.46} y={y + font * 1.7} font-size={font - 1} text-anchor="middle">
+        <text
+            class="state"
+            x={breaker.x + breaker.w * 0.46}
+            y={y + font * 1.7}
+            font-size={font - 1}
+            text-anchor="middle"
+        >
             {isOpen ? 'open' : isHalfOpen ? 'half-open' : 'closed'}
         </text>
     </g>
-    <text class="note" x={breaker.x + breaker.w / 2} y={breaker.y - font * 0.5} font-size={font} text-anchor="middle">breaker</text>
+    <text class="note" x={breaker.x + breaker.w / 2} y={breaker.y - font * 0.5} font-size={font} text-anchor="middle"
+        >breaker</text
+    >
     {#if isOpen && guard.stops.some((t) => t >= guard.since && at - t < 25e6)}
         <path class="cross" d={cross({ x: (from + to) / 2 + 2 * unit, y }, r * 0.7)} />
     {/if}
@@ -94,7 +132,9 @@
     {/each}
 </g>
 <g text-anchor="middle" transform="translate({database.x + database.w / 2} 0)">
-    <text class="strong" y={Math.max(breaker.y, database.y - font * 0.2) - font * 0.5} font-size={font}>database {services[3] && nameOf?.(services[3].node)}</text>
+    <text class="strong" y={Math.max(breaker.y, database.y - font * 0.2) - font * 0.5} font-size={font}
+        >database {services[3] && nameOf?.(services[3].node)}</text
+    >
     <text class={fault ? 'bad' : 'soft'} y={y + font * 0.8} font-size={font - 1}>{fault || 'healthy'}</text>
 </g>
 

@@ -32,7 +32,8 @@ export function chainLayout(box: Box, h: number, hasBreaker: boolean, { unit, fo
 
 /** The threads of a pool, in the grid that makes them largest. */
 export function threadsIn(pool: Box, count: number): (Point & { r: number })[] {
-    const pitchOf = (columns: number): number => Math.min((pool.w - 6) / columns, (pool.h - 6) / Math.ceil(count / columns));
+    const pitchOf = (columns: number): number =>
+        Math.min((pool.w - 6) / columns, (pool.h - 6) / Math.ceil(count / columns));
     const columns = [2, 4, 8].reduce((best, n) => (pitchOf(n) > pitchOf(best) ? n : best));
     const [pitch, rows] = [pitchOf(columns), Math.ceil(count / columns)];
     return Array.from({ length: count }, (_, i) => ({

@@ -13,11 +13,14 @@
     }
     let { cluster, keys, box, font, showsBefore }: Props = $props();
 
-    const servers = $derived(cluster.members.filter((node) => insideOf(cluster).includes(node) || keys.some((key) => key.owner === node)));
+    const servers = $derived(
+        cluster.members.filter((node) => insideOf(cluster).includes(node) || keys.some((key) => key.owner === node)),
+    );
     const step = $derived(Math.min(font * 2.6, (box.h - font * 1.3) / Math.max(1, servers.length)));
     const top = $derived(box.y + (box.h - step * servers.length + font * 1.3) / 2);
     const left = $derived(box.x + font * 1.3);
-    const length = (count: number): number => Math.min(1, count / Math.max(1, keys.length * 0.45)) * (box.w - font * (showsBefore ? 6.4 : 3.2));
+    const length = (count: number): number =>
+        Math.min(1, count / Math.max(1, keys.length * 0.45)) * (box.w - font * (showsBefore ? 6.4 : 3.2));
 </script>
 
 <text x={box.x} y={top - font * 0.45} font-size={font}>keys per server</text>
@@ -28,5 +31,7 @@
     <text class="strong" x={box.x} y={y + h / 2 + font * 0.35} font-size={font}>{letterOf(cluster, node)}</text>
     <rect style:fill={colorOf(cluster, node)} x={left} {y} width={length(now)} height={h} rx="2" />
     {#if showsBefore}<rect class="before" x={left} y={y - 1} width={length(before)} height={h + 2} rx="2" />{/if}
-    <text class="strong" x={left + length(Math.max(now, before)) + 6} y={y + h / 2 + font * 0.35} font-size={font}>{#if showsBefore && before !== now}{now} <tspan class="soft">(was {before})</tspan>{:else}{now}{/if}</text>
+    <text class="strong" x={left + length(Math.max(now, before)) + 6} y={y + h / 2 + font * 0.35} font-size={font}
+        >{#if showsBefore && before !== now}{now} <tspan class="soft">(was {before})</tspan>{:else}{now}{/if}</text
+    >
 {/each}

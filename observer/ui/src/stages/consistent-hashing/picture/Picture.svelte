@@ -26,16 +26,29 @@
     const isWide = $derived(width > height * 1.15);
     const sideBySide = $derived(width > height * 1.6);
     const final = $derived(end?.()?.state ?? s);
-    const partOf = (c: Cluster): string => (isRemainder(c) ? 'modulo' : (c.ring?.now?.copies ?? 1) > 1 ? 'replicated' : 'hashring');
-    const clusters = $derived(['modulo', 'hashring', 'replicated'].flatMap((part) => (show.has(part) && s.clusters.find((c) => partOf(c) === part)) || []));
+    const partOf = (c: Cluster): string =>
+        isRemainder(c) ? 'modulo' : (c.ring?.now?.copies ?? 1) > 1 ? 'replicated' : 'hashring';
+    const clusters = $derived(
+        ['modulo', 'hashring', 'replicated'].flatMap(
+            (part) => (show.has(part) && s.clusters.find((c) => partOf(c) === part)) || [],
+        ),
+    );
     const hasSide = $derived(show.has('bars') || show.has('requests'));
 
     function split(box: Box, share: number, across: boolean): [Box, Box] {
-        if (across) return [{ ...box, w: box.w * share - font / 2 }, { ...box, x: box.x + box.w * share + font / 2, w: box.w * (1 - share) - font / 2 }];
-        return [{ ...box, h: box.h * share - font / 2 }, { ...box, y: box.y + box.h * share, h: box.h * (1 - share) }];
+        if (across)
+            return [
+                { ...box, w: box.w * share - font / 2 },
+                { ...box, x: box.x + box.w * share + font / 2, w: box.w * (1 - share) - font / 2 },
+            ];
+        return [
+            { ...box, h: box.h * share - font / 2 },
+            { ...box, y: box.y + box.h * share, h: box.h * (1 - share) },
+        ];
     }
     const areas = $derived.by((): Box[] => {
-        if (clusters.length > 1) return show.has('modulo') ? split(page, sideBySide ? 0.46 : 0.33, sideBySide) : split(page, 0.5, true);
+        if (clusters.length > 1)
+            return show.has('modulo') ? split(page, sideBySide ? 0.46 : 0.33, sideBySide) : split(page, 0.5, true);
         return hasSide ? split(page, isWide ? 0.64 : 0.74, isWide) : [page];
     });
     const side = $derived(hasSide ? areas[1] : undefined);
@@ -46,18 +59,37 @@
             const later = final.clusters.find((c) => c.members[0] === cluster.members[0]) ?? cluster;
             const keys = placementOf(cluster, later, at, Math.max(s.usual, 30e6));
             // Until the replayed change begins, an earlier change must not be highlighted.
-            const marksMoves = show.has('moves') && !asking && cluster.ring?.number === later.ring?.number && keys.some((key) => key.from !== key.to);
+            const marksMoves =
+                show.has('moves') &&
+                !asking &&
+                cluster.ring?.number === later.ring?.number &&
+                keys.some((key) => key.from !== key.to);
             const header = clusters.length === 1 && isRemainder(cluster) ? font * 7 : font * 1.6;
             const tallest = isRemainder(cluster) ? area.w * 0.42 + font * 3 : area.w;
             const h = Math.min(area.h - header, tallest);
-            const y = area.y + (clusters.length > 1 && sideBySide ? Math.max(0, area.h - header - page.w * 0.52) / 2 : (area.h - header - h) / 2);
-            const lower = clusters.length > 1 && sideBySide && isRemainder(cluster) ? Math.max(0, Math.min(area.h - header, page.w * 0.52) - h) / 2 : 0;
-            return { cluster, later, keys, marksMoves, head: { ...area, y, h: header }, body: { ...area, y: y + header + lower, h } };
+            const y =
+                area.y +
+                (clusters.length > 1 && sideBySide
+                    ? Math.max(0, area.h - header - page.w * 0.52) / 2
+                    : (area.h - header - h) / 2);
+            const lower =
+                clusters.length > 1 && sideBySide && isRemainder(cluster)
+                    ? Math.max(0, Math.min(area.h - header, page.w * 0.52) - h) / 2
+                    : 0;
+            return {
+                cluster,
+                later,
+                keys,
+                marksMoves,
+                head: { ...area, y, h: header },
+                body: { ...area, y: y + header + lower, h },
+            };
         }),
     );
 
     function titleOf(c: Cluster): string {
-        if (show.has('available')) return `${c.ring?.now?.copies ?? 1} ${partOf(c) === 'replicated' ? 'replicas' : 'replica'} per key`;
+        if (show.has('available'))
+            return `${c.ring?.now?.copies ?? 1} ${partOf(c) === 'replicated' ? 'replicas' : 'replica'} per key`;
         const points = c.ring?.now?.points ?? 1;
         if (isRemainder(c)) return `hash mod ${insideOf(c).length}`;
         return points > 1 ? `hash ring, ${points} virtual nodes per server` : 'hash ring';
@@ -65,12 +97,15 @@
 
     function spotOf(bead: Bead): Point {
         if (side && (bead.at === 'bars' || bead.at === 'requests')) {
-            return isWide ? { x: side.x + side.w - 14, y: side.y + side.h / 2 - font * 5.6 } : { x: side.x + side.w - 12, y: side.y };
+            return isWide
+                ? { x: side.x + side.w - 14, y: side.y + side.h / 2 - font * 5.6 }
+                : { x: side.x + side.w - 12, y: side.y };
         }
         const panel = panels.find(({ cluster }) => partOf(cluster) === bead.at) ?? panels.at(-1);
         if (!panel) return page;
         const { cluster, head, body } = panel;
-        if (isRemainder(cluster)) return { x: head.x + head.w / 2 - font * 12.8, y: head.y + font * (bead.at === 'formula' ? 3 : 0.7) };
+        if (isRemainder(cluster))
+            return { x: head.x + head.w / 2 - font * 12.8, y: head.y + font * (bead.at === 'formula' ? 3 : 0.7) };
         return { x: body.x + body.w / 2 - 14, y: body.y + body.h / 2 + font * 2.7 };
     }
     const markers = $derived(markersOf(width, height, beads, spotOf));
@@ -84,9 +119,21 @@
         {@const count = insideOf(cluster).length}
         {#if isRemainder(cluster)}
             <text class="strong" x={middle} y={head.y + font * 1.1} font-size={font * 1.25} text-anchor="middle">
-                {clusters.length > 1 || example ? titleOf(cluster) : `${keys.length} keys on ${count} servers`}{#if marksMoves}: <tspan class="note">{moved} of {keys.length} keys moved</tspan>{/if}
+                {clusters.length > 1 || example
+                    ? titleOf(cluster)
+                    : `${keys.length} keys on ${count} servers`}{#if marksMoves}: <tspan class="note"
+                        >{moved} of {keys.length} keys moved</tspan
+                    >{/if}
             </text>
-            <Bins {cluster} {keys} box={body} {font} places={Math.max(count, insideOf(later).length)} {marksMoves} example={example?.key} />
+            <Bins
+                {cluster}
+                {keys}
+                box={body}
+                {font}
+                places={Math.max(count, insideOf(later).length)}
+                {marksMoves}
+                example={example?.key}
+            />
             {#if show.has('remainders')}
                 {@const step = (head.w - font * 3.4) / 20}
                 {#each ['hash', 'mod 4', 'mod 5'] as label, row (label)}
@@ -94,41 +141,96 @@
                 {/each}
                 {#each { length: 20 }, hash (hash)}
                     {@const x = head.x + font * 3.4 + (hash + 0.5) * step}
-                    {#if hash % 4 === hash % 5}<rect class="match" x={x - step / 2 + 1} y={head.y + font * 2.2} width={step - 2} height={font * 4} rx="3" />{/if}
+                    {#if hash % 4 === hash % 5}<rect
+                            class="match"
+                            x={x - step / 2 + 1}
+                            y={head.y + font * 2.2}
+                            width={step - 2}
+                            height={font * 4}
+                            rx="3"
+                        />{/if}
                     {#each [hash, hash % 4, hash % 5] as value, row (row)}
-                        <text class={row === 0 ? 'soft' : 'strong'} {x} y={head.y + font * (3.2 + row * 1.3)} font-size={font - 1} text-anchor="middle">{value}</text>
+                        <text
+                            class={row === 0 ? 'soft' : 'strong'}
+                            {x}
+                            y={head.y + font * (3.2 + row * 1.3)}
+                            font-size={font - 1}
+                            text-anchor="middle">{value}</text
+                        >
                     {/each}
                 {/each}
             {:else if example}
-                <text x={middle} y={head.y + font * 3.4} font-size={font * 1.15} text-anchor="middle">hash(<tspan class="note">"{example.key}"</tspan>) = {grouped(example.place)}</text>
+                <text x={middle} y={head.y + font * 3.4} font-size={font * 1.15} text-anchor="middle"
+                    >hash(<tspan class="note">"{example.key}"</tspan>) = {grouped(example.place)}</text
+                >
                 <text x={middle} y={head.y + font * 5.2} font-size={font * 1.15} text-anchor="middle">
-                    {grouped(example.place)} mod {count} = <tspan class="strong">{example.place % count}</tspan>, so it goes to server {letterOf(cluster, insideOf(cluster)[example.place % count] ?? 0)}
+                    {grouped(example.place)} mod {count} = <tspan class="strong">{example.place % count}</tspan>, so it
+                    goes to server {letterOf(cluster, insideOf(cluster)[example.place % count] ?? 0)}
                 </text>
             {/if}
         {:else}
             {@const y = body.y + body.h / 2}
-            <text class="strong" x={middle} y={head.y + font * 1.1} font-size={font * 1.25} text-anchor="middle">{titleOf(cluster)}</text>
-            <Ring state={s} {cluster} {keys} box={body} {font} showsOwners={show.has('owners')} {marksMoves} example={example?.key} />
+            <text class="strong" x={middle} y={head.y + font * 1.1} font-size={font * 1.25} text-anchor="middle"
+                >{titleOf(cluster)}</text
+            >
+            <Ring
+                state={s}
+                {cluster}
+                {keys}
+                box={body}
+                {font}
+                showsOwners={show.has('owners')}
+                {marksMoves}
+                example={example?.key}
+            />
             {#if marksMoves || show.has('available')}
                 {@const lost = marksMoves ? 0 : lostOf(s, cluster)}
-                <text class={lost > 0 ? 'bad' : 'note'} x={middle} y={y - font * 0.1} font-size={font * (body.w < 250 ? 1.3 : 1.8)} text-anchor="middle">{marksMoves ? moved : keys.length - lost} of {keys.length}</text>
-                <text x={middle} y={y + font * 1.2} font-size={font} text-anchor="middle">{marksMoves ? 'keys moved' : 'available'}</text>
+                <text
+                    class={lost > 0 ? 'bad' : 'note'}
+                    x={middle}
+                    y={y - font * 0.1}
+                    font-size={font * (body.w < 250 ? 1.3 : 1.8)}
+                    text-anchor="middle">{marksMoves ? moved : keys.length - lost} of {keys.length}</text
+                >
+                <text x={middle} y={y + font * 1.2} font-size={font} text-anchor="middle"
+                    >{marksMoves ? 'keys moved' : 'available'}</text
+                >
             {/if}
             {#if side && show.has('bars')}
-                <Loads {cluster} {keys} box={side} {font} showsBefore={show.has('before') && cluster.ring?.number === later.ring?.number} />
+                <Loads
+                    {cluster}
+                    {keys}
+                    box={side}
+                    {font}
+                    showsBefore={show.has('before') && cluster.ring?.number === later.ring?.number}
+                />
             {:else if side}
                 {@const { reads } = cluster}
-                {@const counts = [[reads.length, 'reads during the handoff'], [reads.filter((r) => r.from > 0).length, 'fetched from the old owner'], [reads.filter((r) => r.how !== 'right').length, 'wrong or failed']]}
+                {@const counts = [
+                    [reads.length, 'reads during the handoff'],
+                    [reads.filter((r) => r.from > 0).length, 'fetched from the old owner'],
+                    [reads.filter((r) => r.how !== 'right').length, 'wrong or failed'],
+                ]}
                 {#each counts as [value, label], i (label)}
                     {@const line = side.y + side.h / 2 + (i - 0.7) * font * 2}
-                    <text class={i === 1 ? 'note' : 'strong'} x={side.x + font * 2.2} y={line} font-size={font * 1.4} text-anchor="end">{value}</text>
+                    <text
+                        class={i === 1 ? 'note' : 'strong'}
+                        x={side.x + font * 2.2}
+                        y={line}
+                        font-size={font * 1.4}
+                        text-anchor="end">{value}</text
+                    >
                     <text x={side.x + font * 2.7} y={line} font-size={font}>{label}</text>
                 {/each}
             {/if}
         {/if}
     {/each}
     {#if panels.some((panel) => panel.marksMoves)}
-        <g font-size={font - 1} transform="translate({width / 2} {sheet.y + sheet.h - font * 0.3})" style:color="var(--ink)">
+        <g
+            font-size={font - 1}
+            transform="translate({width / 2} {sheet.y + sheet.h - font * 0.3})"
+            style:color="var(--ink)"
+        >
             <circle class="key" cx={-font * 4.6} r={font * 0.38} />
             <text x={-font * 3.8} y={font * 0.33}>moved</text>
             <circle class="key stayed" cx={font} r={font * 0.38} />
@@ -140,21 +242,72 @@
 
 <style>
     .placement :global {
-        .strong { fill: var(--ink); font-weight: 500; }
-        .soft { fill: var(--ink-3); }
-        .note { fill: var(--brass); font-weight: 500; }
-        .bad { fill: var(--fault); font-weight: 500; }
-        .letter { fill: var(--bg-1); font-weight: 500; }
-        .bin { fill: var(--bg-2); stroke-width: 1.5; }
-        .key { fill: currentColor; stroke: currentColor; stroke-width: 1.2; }
-        .stayed { opacity: 0.3; }
-        .example, .pointer { fill: none; stroke: var(--brass-g); stroke-width: 2.5; }
-        .match { fill: var(--brass-g); fill-opacity: 0.2; stroke: var(--brass-g); }
-        .track { fill: none; stroke: var(--line-2); }
-        .range { fill: none; }
-        .down { opacity: 0.25; }
-        .changed { opacity: 0.16; }
-        .before { fill: none; stroke: var(--ink); stroke-width: 1.5; stroke-dasharray: 4 3; }
-        .cross { fill: none; stroke: var(--fault); stroke-width: 2; stroke-linecap: round; }
+        .strong {
+            fill: var(--ink);
+            font-weight: 500;
+        }
+        .soft {
+            fill: var(--ink-3);
+        }
+        .note {
+            fill: var(--brass);
+            font-weight: 500;
+        }
+        .bad {
+            fill: var(--fault);
+            font-weight: 500;
+        }
+        .letter {
+            fill: var(--bg-1);
+            font-weight: 500;
+        }
+        .bin {
+            fill: var(--bg-2);
+            stroke-width: 1.5;
+        }
+        .key {
+            fill: currentColor;
+            stroke: currentColor;
+            stroke-width: 1.2;
+        }
+        .stayed {
+            opacity: 0.3;
+        }
+        .example,
+        .pointer {
+            fill: none;
+            stroke: var(--brass-g);
+            stroke-width: 2.5;
+        }
+        .match {
+            fill: var(--brass-g);
+            fill-opacity: 0.2;
+            stroke: var(--brass-g);
+        }
+        .track {
+            fill: none;
+            stroke: var(--line-2);
+        }
+        .range {
+            fill: none;
+        }
+        .down {
+            opacity: 0.25;
+        }
+        .changed {
+            opacity: 0.16;
+        }
+        .before {
+            fill: none;
+            stroke: var(--ink);
+            stroke-width: 1.5;
+            stroke-dasharray: 4 3;
+        }
+        .cross {
+            fill: none;
+            stroke: var(--fault);
+            stroke-width: 2;
+            stroke-linecap: round;
+        }
     }
 </style>

@@ -25,8 +25,18 @@
     const times = $derived(forwarded(requests, at).map((v) => v.out));
     const dots = $derived(stack(times.filter(inSight), period * 0.06));
     // A rejected request is drawn under the accepted requests of the same burst.
-    const column = (ns: number): number => dots.findLast((dot) => dot.ns <= ns && ns - dot.ns < period * 0.06)?.ns ?? ns;
-    const crosses = $derived(plain ? [] : stack(rejected(requests, at).map((v) => column(v.at)).filter(inSight), period * 0.06));
+    const column = (ns: number): number =>
+        dots.findLast((dot) => dot.ns <= ns && ns - dot.ns < period * 0.06)?.ns ?? ns;
+    const crosses = $derived(
+        plain
+            ? []
+            : stack(
+                  rejected(requests, at)
+                      .map((v) => column(v.at))
+                      .filter(inSight),
+                  period * 0.06,
+              ),
+    );
     const refills = $derived(dots.filter((dot) => dot.row === 0).slice(1));
     const delayed = $derived(plain ? [] : requests.filter((v) => v.fate === 'shp' && v.at <= at));
     const best = $derived(busiest(times, period));
@@ -48,7 +58,13 @@
     {@const active = from === clock.from}
     {@render frame(active && limiter === 'fixed' && !marksBusiest ? 'window' : 'outline', from, from + period)}
     {#if !marksBusiest}
-        <text class:strong={active} x={(x(from) + x(from + period)) / 2} y={top - font * 0.5} font-size={font} text-anchor="middle">
+        <text
+            class:strong={active}
+            x={(x(from) + x(from + period)) / 2}
+            y={top - font * 0.5}
+            font-size={font}
+            text-anchor="middle"
+        >
             {#if limiter === 'fixed'}window {i + 1}: {count(from)} of {limit}
             {:else if from <= clock.from}{active ? 'current' : 'previous'} window: {count(from)}{/if}
         </text>
@@ -71,8 +87,10 @@
     </text>
 {:else if limiter === 'counter' && !plain && clock.previous > 0}
     {@render frame('overlap', at - period, clock.from)}
-        <path class="message" d="M{x(at - period) - r} {top - font * 1.7}v-6H{x(at) - r}v6" />
-    <text class="note" x={x(at - period / 2) - r} y={top - font * 2.6} font-size={font} text-anchor="middle">last second</text>
+    <path class="message" d="M{x(at - period) - r} {top - font * 1.7}v-6H{x(at) - r}v6" />
+    <text class="note" x={x(at - period / 2) - r} y={top - font * 2.6} font-size={font} text-anchor="middle"
+        >last second</text
+    >
 {/if}
 
 <path class="wire" d="M{box.x} {y}h{box.w}" />
@@ -82,16 +100,25 @@
     <path class="waiting" d="M{left} {level}H{right}{done ? `V${rowY(0)}` : ''}" />
     <circle class="arrival" cx={left} cy={level} r={r - 1} />
     {#if done && i === delayed.length - 1}
-        <text class="note" x={(left + right) / 2} y={level - font * 0.6} font-size={font} text-anchor="middle">waited {duration(v.out - v.at)}</text>
+        <text class="note" x={(left + right) / 2} y={level - font * 0.6} font-size={font} text-anchor="middle"
+            >waited {duration(v.out - v.at)}</text
+        >
     {/if}
 {/each}
 {#if explains && dots[0]}
-    <text class="note" x={x(dots[0].ns) + r * 2} y={rowY(4) + font * 0.35} font-size={font}>burst: up to {lane.rule.burst}, the bucket size</text>
+    <text class="note" x={x(dots[0].ns) + r * 2} y={rowY(4) + font * 0.35} font-size={font}
+        >burst: up to {lane.rule.burst}, the bucket size</text
+    >
     {#if refills.length > 1}
         {@const [left, right] = [x(refills[0]?.ns ?? 0), x(refills.at(-1)?.ns ?? 0)]}
         <path class="message" d="M{left} {rowY(1) + r * 0.6}v{-r * 0.7}H{right}v{r * 0.7}" />
-        <text class="note" x={left} y={rowY(1) - font * 0.55} font-size={font}>then {limit} per second, the refill rate</text>
+        <text class="note" x={left} y={rowY(1) - font * 0.55} font-size={font}
+            >then {limit} per second, the refill rate</text
+        >
     {/if}
 {/if}
 {#each dots as dot, i (i)}<circle class="request" cx={x(dot.ns)} cy={rowY(dot.row)} {r} />{/each}
-{#each crosses as mark, i (i)}<path class="cross" d={cross({ x: x(mark.ns), y: y + r * (1.3 + 1.7 * mark.row) }, r * 0.55)} />{/each}
+{#each crosses as mark, i (i)}<path
+        class="cross"
+        d={cross({ x: x(mark.ns), y: y + r * (1.3 + 1.7 * mark.row) }, r * 0.55)}
+    />{/each}

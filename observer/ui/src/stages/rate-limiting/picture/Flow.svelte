@@ -71,7 +71,10 @@
 
 <text class="title" x={gate.x} y={machine.y - font * 2.2} font-size={font * 1.3} text-anchor="middle">{title}</text>
 <text x={gate.x} y={machine.y - font * 0.8} font-size={font} text-anchor="middle">{subtitle}</text>
-<path class="wire" d="M{client.x + client.w} {gate.y}H{server.x - 2}m-8 -5l8 5l-8 5M{gate.x} {machine.y + machine.h}V{gate.y}" />
+<path
+    class="wire"
+    d="M{client.x + client.w} {gate.y}H{server.x - 2}m-8 -5l8 5l-8 5M{gate.x} {machine.y + machine.h}V{gate.y}"
+/>
 <rect class="node" x={gate.x - r * 1.5} y={gate.y - r * 1.5} width={r * 3} height={r * 3} rx="4" />
 <Machine {track} box={machine} {at} {since} {font} {r} leaving={paying || released > 0} />
 {#if level}
@@ -81,28 +84,46 @@
 {/if}
 
 <rect class="node" x={client.x} y={client.y} width={client.w} height={client.h} rx="6" />
-<text class="strong" x={client.x + client.w / 2} y={gate.y + font * 0.35} font-size={font} text-anchor="middle">client</text>
+<text class="strong" x={client.x + client.w / 2} y={gate.y + font * 0.35} font-size={font} text-anchor="middle"
+    >client</text
+>
 <rect class="node" x={server.x} y={server.y} width={server.w} height={server.h} rx="6" />
-<text class="strong" x={server.x + server.w / 2} y={server.y - font * 0.5} font-size={font} text-anchor="middle">server</text>
+<text class="strong" x={server.x + server.w / 2} y={server.y - font * 0.5} font-size={font} text-anchor="middle"
+    >server</text
+>
 
 {#each { length: Math.min(9, lined) }, i (i)}
     {@const spot = inLine(i + 1.3 - Math.min(1, phase / reaches))}
     {#if i > 0 || !current}<circle class="request" cx={spot.x} cy={spot.y} {r} />{/if}
 {/each}
 {#if lined > 1 && index === 0}
-    <text class="accepted" x={inLine((lined + 1.6) / 2).x} y={gate.y + r + font * 1.3} font-size={font} text-anchor="middle">{lined} requests</text>
+    <text
+        class="accepted"
+        x={inLine((lined + 1.6) / 2).x}
+        y={gate.y + r + font * 1.3}
+        font-size={font}
+        text-anchor="middle">{lined} requests</text
+    >
 {/if}
 {#each { length: Math.min(15, accepted) }, i (i)}
     <circle class="request" cx={inServer(i).x} cy={inServer(i).y} r={Math.min(r, server.w * 0.08)} />
 {/each}
 {#if accepted > 0}
-    <text class="accepted" x={server.x + server.w / 2} y={server.y + server.h + font * 1.2} font-size={font} text-anchor="middle">
-        {accepted} {limiter === 'leaky' ? 'received' : 'accepted'}
+    <text
+        class="accepted"
+        x={server.x + server.w / 2}
+        y={server.y + server.h + font * 1.2}
+        font-size={font}
+        text-anchor="middle"
+    >
+        {accepted}
+        {limiter === 'leaky' ? 'received' : 'accepted'}
     </text>
 {/if}
 {#each { length: refused }, i (i)}<path class="cross" d={cross(inRejects(i), r * 0.7)} />{/each}
 {#if refused > 0}
-    <text class="rejected" x={rejects.x + r * 1.8} y={rejects.y + font * 0.35} font-size={font}>{refused} rejected</text>
+    <text class="rejected" x={rejects.x + r * 1.8} y={rejects.y + font * 0.35} font-size={font}>{refused} rejected</text
+    >
 {/if}
 
 {#if paying && moving}
@@ -116,6 +137,9 @@
     <circle class="request" cx={moving.x} cy={moving.y} {r} />
 {/if}
 {#if released > 0}
-    {@const spot = released < 0.3 ? mix(slots[0] ?? gate, gate, released / 0.3) : mix(gate, inServer(accepted), (released - 0.3) / 0.7)}
+    {@const spot =
+        released < 0.3
+            ? mix(slots[0] ?? gate, gate, released / 0.3)
+            : mix(gate, inServer(accepted), (released - 0.3) / 0.7)}
     <circle class="request" cx={spot.x} cy={spot.y} {r} />
 {/if}

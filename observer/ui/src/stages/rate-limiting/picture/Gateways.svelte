@@ -21,7 +21,9 @@
     const r = $derived(6.5 * unit);
     const limit = $derived(s.gateways[nodes[0] ?? 0]?.rule?.count ?? 0);
     const fates = $derived(
-        nodes.map((node) => s.asked.flatMap((a) => (burst && a.number >= burst.from ? (a.verdicts[node]?.fate ?? []) : []))),
+        nodes.map((node) =>
+            s.asked.flatMap((a) => (burst && a.number >= burst.from ? (a.verdicts[node]?.fate ?? []) : [])),
+        ),
     );
     const total = $derived(fates.flat().filter((fate) => fate === 'acc').length);
 </script>
@@ -32,13 +34,21 @@
     {@const accepted = own.filter((fate) => fate === 'acc').length}
     <path class="wire" d="M{client.x + client.w} {middle}L{g.x} {y}M{g.x + g.w} {y}L{server.x} {middle}" />
     <rect class="node" x={g.x} y={g.y} width={g.w} height={g.h} rx="6" />
-    <text class="title" {x} y={g.y + font * 1.6} font-size={font * 1.2} text-anchor="middle">{roleOf(nodes[i] ?? 0)}</text>
+    <text class="title" {x} y={g.y + font * 1.6} font-size={font * 1.2} text-anchor="middle"
+        >{roleOf(nodes[i] ?? 0)}</text
+    >
     <text class="note" {x} y={y + font * 0.3} font-size={font} text-anchor="middle">
-        {#if !shared}local counter: {accepted} of {limit}{:else if i === 0}shared counter: {total} of {limit}{:else}no counter{/if}
+        {#if !shared}local counter: {accepted} of {limit}{:else if i === 0}shared counter: {total} of {limit}{:else}no
+            counter{/if}
     </text>
     {#each own as fate, k (k)}
         {@const spot = { x: x + (k - 3) * r * 2.6, y: g.y + g.h - r * 2.6 }}
-        {#if fate === 'rej'}<path class="cross" d={cross(spot, r * 0.7)} />{:else}<circle class="request" cx={spot.x} cy={spot.y} {r} />{/if}
+        {#if fate === 'rej'}<path class="cross" d={cross(spot, r * 0.7)} />{:else}<circle
+                class="request"
+                cx={spot.x}
+                cy={spot.y}
+                {r}
+            />{/if}
     {/each}
 {/each}
 {#if shared}
@@ -48,7 +58,9 @@
     <text x={x + 2 * r} y={middle + font * 0.35} font-size={font}>Grant</text>
 {/if}
 <rect class="node" x={client.x} y={client.y} width={client.w} height={client.h} rx="6" />
-<text class="strong" x={client.x + client.w / 2} y={middle + font * 0.35} font-size={font} text-anchor="middle">client</text>
+<text class="strong" x={client.x + client.w / 2} y={middle + font * 0.35} font-size={font} text-anchor="middle"
+    >client</text
+>
 <rect class="node" x={server.x} y={server.y} width={server.w} height={server.h} rx="6" />
 <g text-anchor="middle" font-size={font} transform="translate({server.x + server.w / 2} {middle})">
     <text class="strong" y={-font * 1.3}>server</text>

@@ -17,7 +17,9 @@
     let { track, box, at, since, font, r, leaving = false }: Props = $props();
 
     const { limiter, lane, requests } = $derived(track);
-    const slots = $derived(slotsOf(limiter, box, Math.min(20, limiter === 'window' ? lane.rule.count : lane.rule.burst)));
+    const slots = $derived(
+        slotsOf(limiter, box, Math.min(20, limiter === 'window' ? lane.rule.count : lane.rule.burst)),
+    );
     const [middle, bottom] = $derived([box.x + box.w / 2, box.y + box.h]);
     const tokens = $derived(levelAt(lane, at) - Number(leaving));
     const waiting = $derived(queued(requests, at).length - Number(leaving));
@@ -25,14 +27,21 @@
 </script>
 
 {#if limiter === 'bucket'}
-    <path class="vessel" d="M{box.x} {box.y}L{box.x + box.w * 0.14} {bottom}H{box.x + box.w * 0.86}L{box.x + box.w} {box.y}" />
+    <path
+        class="vessel"
+        d="M{box.x} {box.y}L{box.x + box.w * 0.14} {bottom}H{box.x + box.w * 0.86}L{box.x + box.w} {box.y}"
+    />
     {#each slots as slot, i (i)}
         <circle class={tokens >= i + 1 ? 'token' : 'empty'} cx={slot.x} cy={slot.y} r={slot.r} />
         {#if tokens > i && tokens < i + 1}<path class="refilling" d={pie(slot, slot.r, tokens - i)} />{/if}
     {/each}
 {:else if limiter === 'leaky'}
     {#each [-1, 1] as side (side)}
-        <path class="vessel" d="M{middle + side * box.w * 0.4} {box.y}L{middle + side * box.w * 0.26} {bottom}H{middle + side * (r + 3)}v6" />
+        <path
+            class="vessel"
+            d="M{middle + side * box.w * 0.4} {box.y}L{middle + side * box.w * 0.26} {bottom}H{middle +
+                side * (r + 3)}v6"
+        />
     {/each}
     {#each slots as slot, i (i)}
         <circle class={i < waiting ? 'request' : 'empty'} cx={slot.x} cy={slot.y} r={Math.min(r, slot.r - 1)} />
@@ -41,7 +50,14 @@
     <rect class="vessel" x={box.x} y={box.y} width={box.w} height={box.h} rx="4" />
     {#each slots.toReversed() as slot, i (i)}
         {@const entry = log[i]}
-        <rect class={entry ? 'entry' : 'empty'} x={box.x + 5} y={slot.y - slot.r + 1} width={box.w - 10} height={2 * slot.r - 2} rx="3" />
+        <rect
+            class={entry ? 'entry' : 'empty'}
+            x={box.x + 5}
+            y={slot.y - slot.r + 1}
+            width={box.w - 10}
+            height={2 * slot.r - 2}
+            rx="3"
+        />
         {#if entry && slot.r >= 6.5}
             <text class="strong" x={middle} y={slot.y + (font - 1) * 0.35} font-size={font - 1} text-anchor="middle">
                 {((entry.out - since) / 1e9).toFixed(3)} s

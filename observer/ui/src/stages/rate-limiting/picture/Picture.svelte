@@ -23,7 +23,19 @@
     import Machine from './Machine.svelte';
     import { gatewaysOf, latestBurst, trackOf } from './requests';
 
-    let { state: s, end, at: playhead, width, height, show, beads, asking, live, roleOf, onbead }: PictureProps<RateLimit> = $props();
+    let {
+        state: s,
+        end,
+        at: playhead,
+        width,
+        height,
+        show,
+        beads,
+        asking,
+        live,
+        roleOf,
+        onbead,
+    }: PictureProps<RateLimit> = $props();
 
     const scale = $derived(scaleOf(width, height));
     const { unit, font, page } = $derived(scale);
@@ -62,7 +74,11 @@
     const footer = $derived(font * (hasLegend ? 3.2 : 1.5));
     const flow = $derived(flowOf({ ...page, h: hasAxes ? Math.max(190, page.h * 0.56) : page.h }, scale));
     const rows = $derived.by(() => {
-        const top = hasFlow ? flow.gate.y + 46 * unit : only ? page.y + (only.limiter === 'counter' ? page.h * 0.38 : font * 4) : page.y;
+        const top = hasFlow
+            ? flow.gate.y + 46 * unit
+            : only
+              ? page.y + (only.limiter === 'counter' ? page.h * 0.38 : font * 4)
+              : page.y;
         const pitch = Math.min(260 * unit, (page.y + page.h - footer - top) / tracks.length);
         const inset = !only && !usesClock && unit > 1.4 ? 110 * unit : 0;
         return tracks.map((track, i) => {
@@ -72,11 +88,21 @@
             const largest = only && usesClock ? 24 * unit : Math.min(17 * unit, (box.w * 1e8) / (range[1] - range[0]));
             const axis = axisOf(box, ...range, below, largest, scale);
             const machine = { x: page.x, y: axis.top + 4, w: inset * 0.8, h: axis.y - axis.top - 4 };
-            return { track, axis, machine, title: { x: page.x, y: only ? page.y + font * 1.6 : axis.top - font * 0.5 } };
+            return {
+                track,
+                axis,
+                machine,
+                title: { x: page.x, y: only ? page.y + font * 1.6 : axis.top - font * 0.5 },
+            };
         });
     });
     const last = $derived(rows.at(-1)?.axis);
-    const sharers = $derived(gatewaysOf(s).filter((g) => g.algorithm === slidingCounter).slice(-2).map((g) => g.node));
+    const sharers = $derived(
+        gatewaysOf(s)
+            .filter((g) => g.algorithm === slidingCounter)
+            .slice(-2)
+            .map((g) => g.node),
+    );
 
     function spotOf(bead: Bead): Point {
         const gap = 12 + 6 * unit;
@@ -94,11 +120,23 @@
             if (bead.at === 'rejected') return { x: rejects.x - flow.r * 5.3 - gap, y: rejects.y };
             return { x: machine.x - gap, y: machine.y + machine.h * 0.4 };
         }
-        const axis = (rows.find((row) => row.track.limiter === bead.at) ?? rows.find((row) => row.track.node === bead.node) ?? rows[0])?.axis;
+        const axis = (
+            rows.find((row) => row.track.limiter === bead.at) ??
+            rows.find((row) => row.track.node === bead.node) ??
+            rows[0]
+        )?.axis;
         if (!axis) return page;
         if (show.has('refill')) return { x: axis.x(since) + font * 15.5 + axis.r, y: axis.y - axis.r * 10.1 };
-        if (show.has('busiest')) return { x: axis.box.x + (usesClock ? 12 : axis.box.w - 12), y: axis.top + (axis.y - axis.top) * (usesClock ? 0.5 : 0.2) };
-        if (!only) return { x: axis.x(bead.ns) - gap * 1.2 + (bead.ns - since < period / 2 ? gap * 2.4 : 0), y: axis.top + gap };
+        if (show.has('busiest'))
+            return {
+                x: axis.box.x + (usesClock ? 12 : axis.box.w - 12),
+                y: axis.top + (axis.y - axis.top) * (usesClock ? 0.5 : 0.2),
+            };
+        if (!only)
+            return {
+                x: axis.x(bead.ns) - gap * 1.2 + (bead.ns - since < period / 2 ? gap * 2.4 : 0),
+                y: axis.top + gap,
+            };
         return { x: axis.x(bead.ns) + axis.r + gap, y: axis.top + (axis.y - axis.top) * 0.35 };
     }
     const markers = $derived(markersOf(width, height, beads, spotOf));
@@ -111,19 +149,43 @@
         {#if only && hasFlow}<Flow track={only} {burst} {flow} {scale} {at} {show} />{/if}
         {#each hasAxes ? rows : [] as { track, axis, machine, title } (track.limiter)}
             {#if !hasFlow}
-                <text class="title" x={title.x} y={title.y} font-size={font * (plain ? 1.05 : 1.3)}>{algorithms[track.lane.algorithm]}</text>
+                <text class="title" x={title.x} y={title.y} font-size={font * (plain ? 1.05 : 1.3)}
+                    >{algorithms[track.lane.algorithm]}</text
+                >
             {/if}
             {#if machine.w > 0}<Machine {track} box={machine} {at} {since} {font} r={axis.r} />{/if}
-            <Axis {track} {axis} {at} {since} {font} {plain} marksBusiest={show.has('busiest')} explains={show.has('refill')} />
+            <Axis
+                {track}
+                {axis}
+                {at}
+                {since}
+                {font}
+                {plain}
+                marksBusiest={show.has('busiest')}
+                explains={show.has('refill')}
+            />
         {/each}
         {#if only?.limiter === 'fixed'}
-            <text x={page.x} y={page.y + font * 3.2} font-size={font}>limit: {only.lane.rule.count} requests in each second of the clock</text>
+            <text x={page.x} y={page.y + font * 3.2} font-size={font}
+                >limit: {only.lane.rule.count} requests in each second of the clock</text
+            >
         {:else if only?.limiter === 'counter'}
             {@const { previous, share, current } = byClock(only.lane, at)}
             {@const percent = Math.round(share * 100)}
-            {@const terms = [[previous, 'previous'], ['×'], [`${percent}%`, 'overlap'], ['+'], [current, 'current'], ['='], [((previous * percent) / 100 + current).toFixed(2), 'estimate']]}
+            {@const terms = [
+                [previous, 'previous'],
+                ['×'],
+                [`${percent}%`, 'overlap'],
+                ['+'],
+                [current, 'current'],
+                ['='],
+                [((previous * percent) / 100 + current).toFixed(2), 'estimate'],
+            ]}
             {#each previous > 0 ? terms : [] as [value, label], i (i)}
-                <g text-anchor="middle" transform="translate({width / 2 + 8 + (i - 3) * 45 * unit} {page.y + page.h * 0.2})">
+                <g
+                    text-anchor="middle"
+                    transform="translate({width / 2 + 8 + (i - 3) * 45 * unit} {page.y + page.h * 0.2})"
+                >
                     <text class={i === 2 ? 'note' : 'strong'} font-size={font * 2}>{value}</text>
                     <text y={font * 1.4} font-size={font}>{label}</text>
                 </g>
@@ -133,7 +195,9 @@
             {@const y = last.box.y + last.box.h + font * 1.1}
             {#each ticks as ns (ns)}
                 <path class="wire" d="M{last.x(ns)} {last.y}v4" />
-                <text class="soft" x={last.x(ns)} {y} font-size={font - 1} text-anchor="middle">{Number(((ns - zero) / 1e9).toFixed(1))} s</text>
+                <text class="soft" x={last.x(ns)} {y} font-size={font - 1} text-anchor="middle"
+                    >{Number(((ns - zero) / 1e9).toFixed(1))} s</text
+                >
             {/each}
             {#if hasLegend}
                 <g font-size={font - 1} transform="translate({last.box.x + last.box.w / 2} {y + font * 1.35})">
@@ -151,26 +215,105 @@
 
 <style>
     .limiting :global {
-        .title, .strong { fill: var(--ink); font-weight: 500; }
-        .soft { fill: var(--ink-3); }
-        .note { fill: var(--brass); font-weight: 500; }
-        .accepted { fill: var(--k-request); font-weight: 500; }
-        .rejected { fill: var(--fault); font-weight: 500; }
-        .wire { fill: none; stroke: var(--edge); stroke-width: 1.5; }
-        .message { fill: none; stroke: var(--brass-g); stroke-width: 2; }
-        .node { fill: var(--bg-2); stroke: var(--edge); stroke-width: 1.5; }
-        .vessel { fill: none; stroke: var(--ink); stroke-width: 2.5; stroke-linejoin: round; stroke-linecap: round; }
-        .token { fill: var(--brass-g); }
-        .refilling { fill: var(--brass-g); opacity: 0.45; }
-        .empty { fill: none; stroke: var(--edge); stroke-dasharray: 3 4; }
-        .entry { fill: var(--k-request); fill-opacity: 0.25; }
-        .request { fill: var(--k-request); }
-        .arrival { fill: var(--bg-1); stroke: var(--k-request); stroke-width: 2; }
-        .waiting { fill: none; stroke: var(--k-request); stroke-width: 1.5; stroke-dasharray: 3 4; }
-        .cross { fill: none; stroke: var(--fault); stroke-width: 2.4; stroke-linecap: round; }
-        .window { fill: var(--brass-g); fill-opacity: 0.08; stroke: var(--brass-g); stroke-width: 2; }
-        .interval { fill: var(--k-request); fill-opacity: 0.08; stroke: var(--k-request); stroke-width: 1.5; }
-        .overlap { fill: var(--brass-g); fill-opacity: 0.2; }
-        .outline { fill: none; stroke: var(--edge); stroke-width: 1.5; stroke-dasharray: 6 4; }
+        .title,
+        .strong {
+            fill: var(--ink);
+            font-weight: 500;
+        }
+        .soft {
+            fill: var(--ink-3);
+        }
+        .note {
+            fill: var(--brass);
+            font-weight: 500;
+        }
+        .accepted {
+            fill: var(--k-request);
+            font-weight: 500;
+        }
+        .rejected {
+            fill: var(--fault);
+            font-weight: 500;
+        }
+        .wire {
+            fill: none;
+            stroke: var(--edge);
+            stroke-width: 1.5;
+        }
+        .message {
+            fill: none;
+            stroke: var(--brass-g);
+            stroke-width: 2;
+        }
+        .node {
+            fill: var(--bg-2);
+            stroke: var(--edge);
+            stroke-width: 1.5;
+        }
+        .vessel {
+            fill: none;
+            stroke: var(--ink);
+            stroke-width: 2.5;
+            stroke-linejoin: round;
+            stroke-linecap: round;
+        }
+        .token {
+            fill: var(--brass-g);
+        }
+        .refilling {
+            fill: var(--brass-g);
+            opacity: 0.45;
+        }
+        .empty {
+            fill: none;
+            stroke: var(--edge);
+            stroke-dasharray: 3 4;
+        }
+        .entry {
+            fill: var(--k-request);
+            fill-opacity: 0.25;
+        }
+        .request {
+            fill: var(--k-request);
+        }
+        .arrival {
+            fill: var(--bg-1);
+            stroke: var(--k-request);
+            stroke-width: 2;
+        }
+        .waiting {
+            fill: none;
+            stroke: var(--k-request);
+            stroke-width: 1.5;
+            stroke-dasharray: 3 4;
+        }
+        .cross {
+            fill: none;
+            stroke: var(--fault);
+            stroke-width: 2.4;
+            stroke-linecap: round;
+        }
+        .window {
+            fill: var(--brass-g);
+            fill-opacity: 0.08;
+            stroke: var(--brass-g);
+            stroke-width: 2;
+        }
+        .interval {
+            fill: var(--k-request);
+            fill-opacity: 0.08;
+            stroke: var(--k-request);
+            stroke-width: 1.5;
+        }
+        .overlap {
+            fill: var(--brass-g);
+            fill-opacity: 0.2;
+        }
+        .outline {
+            fill: none;
+            stroke: var(--edge);
+            stroke-width: 1.5;
+            stroke-dasharray: 6 4;
+        }
     }
 </style>

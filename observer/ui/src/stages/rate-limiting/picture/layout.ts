@@ -10,7 +10,11 @@ export function slotsOf(limiter: Limiter, box: Box, count: number): (Point & { r
     const [middle, bottom] = [box.x + box.w / 2, box.y + box.h];
     if (limiter !== 'bucket') {
         const pitch = (box.h - 6) / count;
-        return Array.from({ length: count }, (_, i) => ({ x: middle, y: bottom - 3 - (i + 0.5) * pitch, r: pitch / 2 }));
+        return Array.from({ length: count }, (_, i) => ({
+            x: middle,
+            y: bottom - 3 - (i + 0.5) * pitch,
+            r: pitch / 2,
+        }));
     }
     // The bucket widens toward the top, so each row holds one more token than the row below it.
     const rows: number[] = [];
@@ -61,7 +65,14 @@ export interface AxisLayout {
     x: (ns: number) => number;
 }
 
-export function axisOf(box: Box, from: number, to: number, rowsBelow: number, largest: number, { font }: Scale): AxisLayout {
+export function axisOf(
+    box: Box,
+    from: number,
+    to: number,
+    rowsBelow: number,
+    largest: number,
+    { font }: Scale,
+): AxisLayout {
     const room = box.h - font * 1.5 - 10;
     const pitch = Math.max(5, Math.min(largest, room / (5.3 + rowsBelow * 0.8)));
     const y = box.y + box.h - pitch * rowsBelow * 0.8 - 4;
