@@ -198,6 +198,9 @@ class Catalog:
             yield from play(lab, lab)
             for bug in re.findall(r"^  - flaw: (\S+)", file.read_text(), re.M):
                 yield from play(f"{lab}/{bug}", lab, bug)
+        for file in self.find("labs/*/chapters/*.yaml"):
+            lab = file.parents[1].name
+            yield from play(f"{lab}/chapter/{file.stem}", lab, f"--chapter={file.stem}")
         for page in self.find("docs/labs.md"):
             for lab, text in re.findall(r"^```yaml\nname: (\S+)\n(.*?)^```", page.read_text(), re.M | re.S):
                 yield from play(f"docs/{lab}", "--documented", lab)

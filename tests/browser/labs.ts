@@ -8,11 +8,15 @@ import { axe, expectDrawn, go, seed, unsound, visit, type Opened } from './page'
 import { missed, questionsOf, walk, type Walked } from './reader';
 import { paused } from './simulation';
 
-export interface Lab {
+/** A core or a chapter. */
+export interface Part {
     name: string;
     beats: number;
     exercises: number;
     seconds: number;
+}
+export interface Lab extends Part {
+    chapters: Part[];
 }
 
 /** The default suite walks these labs on a desktop screen, and the extended suite walks the others. */
@@ -26,7 +30,7 @@ export function labsOf(observer: Observer): Lab[] {
     return labs;
 }
 
-export function expectWholeWalk(lab: Lab, walked: Walked): void {
+export function expectWholeWalk(lab: Part, walked: Walked): void {
     expect(walked.lost).toEqual([]);
     expect(missed(walked)).toEqual([]);
     const answers = questionsOf(walked).map((scene) => scene.headline);
@@ -34,20 +38,20 @@ export function expectWholeWalk(lab: Lab, walked: Walked): void {
     expect(answers.join(' ')).not.toMatch(/undefined|NaN|…/);
     expect(walked.scenes.map((scene) => scene.caption).join(' ')).not.toMatch(/…|\{|\}|\$|undefined|NaN/);
 
-    // A recording also has the optional scene that the ending offers, which the stated duration leaves out.
-    const told = walked.scenes.filter((scene) => scene.caption !== '' && parseInt(scene.key) <= lab.beats);
-    const liveSeconds = 2; // A scene runs live for about this long before it is replayed.
+    const told = walked.scenes.filter((scene) => scene.caption !== '');
+    const liveSeconds = 2.5; // A scene runs live for about this long before it is replayed.
     const seconds = Math.round(told.reduce((sum, scene) => sum + liveSeconds + scene.ms / 1000, 0));
     const claim = `${lab.name} says that it takes ${lab.seconds} s, and a reader needs ${seconds} s`;
     expect(Math.abs(lab.seconds / seconds - 1), claim).toBeLessThan(0.2);
 }
 
 /** Plays the lab in the simulator, opens its recording in the page, and returns the path of the recording. */
-export async function openRecording(observer: Observer, page: Page, lab: Lab): Promise<string> {
+export async function openRecording(observer: Observer, page: Page, lab: Part): Promise<string> {
     const folder = join(observer.folder, 'orrery', 'recordings');
-    const name = `${lab.name}-${page.viewportSize()?.width}.orr`;
+    const name = `${lab.name.replace('/', '-')}-${page.viewportSize()?.width}.orr`;
     mkdirSync(folder, { recursive: true });
-    observer.orrery('run', lab.name, '--sim', '--headless', '--seed', seed, '--record', join(folder, name));
+    const part = lab.name.includes('/') ? [] : ['--chapter', 'core'];
+    observer.orrery('run', lab.name, ...part, '--sim', '--headless', '--seed', seed, '--record', join(folder, name));
     await visit(page, observer.address, `#/recording/${name}`);
     return join(folder, name);
 }

@@ -91,6 +91,36 @@ describe('a walkthrough', () => {
     });
 });
 
+describe('a chapter', () => {
+    it('starts from the summary of its lab, and the glossary opens the step that shows a term', async () => {
+        const { page, complaints } = await open(browser, desk, 'light', 'no-preference');
+        const lab = labNamed('heartbeat');
+        await openRecording(own, page, lab);
+        await walk(page);
+        expect(await page.locator('.takeaways tbody tr').count()).toBeGreaterThan(1);
+        await page.locator('.takeaways .term', { hasText: 'failover' }).click();
+        await page.locator('.takeaways .gloss').waitFor();
+        const chapters = page.getByRole('navigation', { name: 'Chapters' }).getByRole('link');
+        expect(await chapters.count()).toBe(lab.chapters.length);
+        await chapters.first().click();
+        await page.locator('.say[data-scene^="1"]:not([data-phase="end"])').waitFor();
+        expect(page.url()).toContain(`#/lab/heartbeat/chapter/${lab.chapters[0]!.name}`);
+        own.orrery('end', '--run', await runOf(page));
+
+        await go(page, '#/glossary');
+        await page.getByRole('searchbox').fill('failover');
+        await expectDrawn(page, 'glossary');
+        expect(await axe(page)).toEqual([]);
+        await page.locator('dd a[href^="#/lab/heartbeat/sim"]').first().click();
+        const step = /step=(\d+)/.exec(page.url())?.[1];
+        await page.locator(`.say[data-scene="${step}"]`).waitFor();
+        await readUntil(page, 'held');
+        expect(await page.locator('.told .term').allInnerTexts()).toContain('failover');
+        own.orrery('end', '--run', await runOf(page));
+        expect(complaints).toEqual([]);
+    });
+});
+
 describe('the checks of these tests', () => {
     it('catch a hidden marker, a missing value, a page that is too wide, and unreadable text', async () => {
         const { page } = await open(browser, desk, 'dark', 'no-preference');

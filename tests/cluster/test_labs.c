@@ -115,7 +115,8 @@ static void stripped_labs_fail(void **state)
         char text[32768];
         strip(all_labs[i], folder);
         begin(&l);
-        int code = LAB_RUN(&l, text, "run", all_labs[i], "--headless", "--sim");
+        int code =
+            LAB_RUN(&l, text, "run", all_labs[i], "--headless", "--sim", "--chapter", "core");
         if (code != 1 || !strstr(text, "timed out waiting for"))
             fail_msg("%s: exit %d: %s", all_labs[i], code, text);
         lab_leave(&l);
@@ -163,6 +164,21 @@ static void faults_of_a_lab_are_told(void **state)
     lab_leave(&l);
 }
 
+static void every_lab_is_short_and_has_no_warnings(void **state)
+{
+    (void)state;
+    struct lab l;
+    static char text[65536];
+    char path[600];
+    begin(&l);
+    for (int i = 0; i < n_labs; i++) {
+        snprintf(path, sizeof path, "%s/labs/%s", ORRERY_SOURCE, all_labs[i]);
+        if (LAB_RUN(&l, text, "labs", "check", path) != 0 || strstr(text, "warning"))
+            fail_msg("%s", text);
+    }
+    lab_leave(&l);
+}
+
 static void usage(void **state)
 {
     (void)state;
@@ -189,6 +205,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(usage),
         cmocka_unit_test(faults_of_a_lab_are_told),
+        cmocka_unit_test(every_lab_is_short_and_has_no_warnings),
         cmocka_unit_test(modules),
         cmocka_unit_test(the_same_seed_is_the_same_run),
         cmocka_unit_test(the_environment_can_fix_the_default_seed),

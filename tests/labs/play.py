@@ -10,6 +10,7 @@ from pathlib import Path
 options = argparse.ArgumentParser(description=__doc__)
 options.add_argument("lab")
 options.add_argument("bug", nargs="?")
+options.add_argument("--chapter", default="core")
 options.add_argument("--sim", action="store_true")
 options.add_argument("--documented", action="store_true", help="the lab is an example in docs/labs.md")
 options = options.parse_args()
@@ -25,7 +26,7 @@ else:
     text = (root / "labs" / options.lab / "lab.yaml").read_text()
 
 command = [f"{os.environ['ORRERY_BIN']}/orrery", "run", options.lab, "--headless", "--record", str(scratch / "run.orr")]
-command += ["--sim"] * options.sim + (["--flaw", options.bug] if options.bug else [])
+command += ["--chapter", options.chapter] + ["--sim"] * options.sim + (["--flaw", options.bug] if options.bug else [])
 run = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
 print(*command, f"\nORRERY_SEED={os.environ.get('ORRERY_SEED')}\n{run.stdout}")
 

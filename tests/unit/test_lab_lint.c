@@ -388,9 +388,14 @@ static void what_is_only_warned_of(void **state)
         {"n3 is gone.",
          "n3 is gone, and nobody has said a word of it to n1 or to n2 or to anybody else who "
          "could have told them that it is not there any more.",
-         "27:9: warning: the caption has 38 words: more than 30 are hard to read while watching"},
-        {"watch: Watch n1.", "watch: Watch n1 and n2 and then n3 and the rest.",
-         "15:12: warning: watch has 10 words: more than 8"},
+         "warning: a sentence has 31 words: split it into sentences of at most 25"},
+        {"n3 is gone.",
+         "n3 is gone, and nobody has said a word of it to n1 or to n2. Nor does anybody else know "
+         "that it is not there any more, although it has been gone for a while.",
+         NULL},
+        {"\ngroups:", "\nseconds: 111\ngroups:",
+         "5:10: warning: the core takes at least 111 seconds"},
+        {"\ngroups:", "\nseconds: 110\ngroups:", NULL},
         {"    do: kill n3\n", "    do: pause n3\n",
          "18:17: warning: no command here causes 'exit node=3': expected kill, stop"},
         {"exit node=3,", "operator line='kill n3',", NULL},

@@ -247,7 +247,7 @@ export class Walker {
     again(): void {
         const shown = this.scene?.shown;
         if (!shown) return;
-        this.shot = new Shot(shown, this.nextActionNs(shown.toNs));
+        this.shot = new Shot(shown, this.session.recorded ? this.nextActionNs(shown.toNs) : Infinity);
         this.stopped = false;
         this.waited = 0;
         this.phase = 'again';

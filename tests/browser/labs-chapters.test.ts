@@ -1,0 +1,23 @@
+// Every chapter, walked to its end. Every third one is walked on a phone.
+import { afterAll, describe, expect, it } from 'vitest';
+import { expectWholeWalk, labsOf, openRecording } from './labs';
+import { ownObserver } from './observer';
+import { browse, desk, expectDrawn, hand, open } from './page';
+import { walk } from './reader';
+
+const [own, browser] = await Promise.all([ownObserver(), browse()]);
+afterAll(() => browser.close());
+
+const chapters = labsOf(own).flatMap((lab) => lab.chapters.map((one) => ({ ...one, name: `${lab.name}/${one.name}` })));
+
+describe('the chapter', () => {
+    for (const [i, chapter] of chapters.entries()) {
+        it(`${chapter.name} shows everything that its captions name`, async () => {
+            const { page, complaints } = await open(browser, i % 3 === 0 ? hand : desk, 'dark', 'no-preference');
+            await openRecording(own, page, chapter);
+            expectWholeWalk(chapter, await walk(page));
+            await expectDrawn(page, `walk-${chapter.name.replace('/', '-')}-end`);
+            expect(complaints).toEqual([]);
+        });
+    }
+});
