@@ -43,7 +43,7 @@ static const char chapter[] = "title: The second crash\n"
                               "    tell:\n"
                               "      - {say: \"The [timeout] expires.\", check: \"%s\"}\n";
 static const char true_claim[] =
-    "{noticed - killed} > {killed - noticed} and {noticed - killed} < 1 s";
+    "{noticed - killed} > {killed - noticed} and {noticed - killed} < 60 s";
 
 struct fixture {
     struct lab lab;

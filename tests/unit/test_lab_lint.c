@@ -388,7 +388,7 @@ static void what_is_only_warned_of(void **state)
         {"n3 is gone.",
          "n3 is gone, and nobody has said a word of it to n1 or to n2 or to anybody else who "
          "could have told them that it is not there any more.",
-         "warning: a sentence has 31 words: split it into sentences of at most 25"},
+         "28:14: warning: a sentence has 32 words: split it into sentences of at most 25"},
         {"n3 is gone.",
          "n3 is gone, and nobody has said a word of it to n1 or to n2. Nor does anybody else know "
          "that it is not there any more, although it has been gone for a while.",
