@@ -1,18 +1,20 @@
-<!-- Words of a caption; a term of the field says what it means on touch. -->
+<!-- The words of a caption. Selecting a term shows its definition. -->
 <script lang="ts">
     import type { Part } from '../wire/gen/lab_pb';
+
     let { parts, term, onterm }: { parts: readonly Part[]; term: string; onterm: (name: string) => void } = $props();
-    /* A button may be torn from what follows it, but no line begins with a full stop. */
-    const stopAfter = (i: number): string => (parts[i]?.term && /^[.,;:!?)]+/.exec(parts[i + 1]?.text ?? '')?.[0]) || '';
-    function touch(event: MouseEvent, name: string): void {
+
+    function select(event: MouseEvent | KeyboardEvent, name: string): void {
+        if (event instanceof KeyboardEvent && event.key !== 'Enter' && event.key !== ' ') return;
+        event.preventDefault();
         event.stopPropagation();
         onterm(name === term ? '' : name);
     }
 </script>
 
-{#each parts as part, i (i)}{#if part.term}<span class="whole"><button class="term" type="button" aria-expanded={part.term === term} onclick={e => touch(e, part.term)}>{part.text}</button>{stopAfter(i)}</span>{:else if part.strong}<em>{part.text}</em>{:else}{part.text.slice(stopAfter(i - 1).length)}{/if}{/each}
+<!-- A term is not a <button>, because a button cannot wrap across lines with the text around it. -->
+{#each parts as part, i (i)}{#if part.term}<span class="term" class:strong={part.strong} role="button" tabindex="0" aria-expanded={part.term === term} onclick={e => select(e, part.term)} onkeydown={e => select(e, part.term)}>{part.text}</span>{:else if part.strong}<em>{part.text}</em>{:else}{part.text}{/if}{/each}
 
 <style>
-    .whole { white-space: nowrap; }
-    .term { white-space: normal; }
+    .term.strong { font-style: italic; }
 </style>

@@ -12,6 +12,7 @@
     import { isForOthers } from '../shell/keys.svelte';
     import type { Staged } from '../stages/staged.svelte';
     import Ending from './Ending.svelte';
+    import Onward from './Onward.svelte';
     import type { Bead, End } from './picture';
     import Question from './Question.svelte';
     import { beatOf, hasStrip, isQuiet, partsShown, stepStarts } from './scenes';
@@ -106,7 +107,7 @@
     });
     const added = $derived(playing || (over && !lab?.ending?.show.length) ? told.slice(0, walker.told).flatMap(t => t.show) : []);
     const show = $derived(new Set(lab && scene ? [...partsShown(lab, scene, asking, phase === 'end'), ...added] : []));
-    const timed = $derived(phase !== 'end' && lab !== undefined && scene !== undefined && hasStrip(lab, scene));
+    const timed = $derived(lab !== undefined && scene !== undefined && hasStrip(lab, scene));
     const sentenceOf = (text: string): string => withRoles(lab, text).replace(/^./, first => (/^n\d/.test(text) && withRoles(lab, text) !== text ? first.toUpperCase() : first));
 
     /* Live, the strip fills; then it is the seconds of the shot. */
@@ -185,7 +186,7 @@
         </nav>
         <div class="say" data-phase={phase} data-scene={scene.key} data-ms={Math.round(walker.sceneMs)} bind:this={say}>
             {#if phase === 'end'}
-                <Ending {lab} {session} {term} onterm={touch} {ontry} onplay={() => walker.goToBeat(lab.beats.length + 1)} {onopen} {onguide} />
+                <Ending {lab} {term} onterm={touch} />
             {:else}
                 <p class="k">{scene.beat > lab.beats.length ? 'Extra step' : `${scene.beat} of ${lab.beats.length}`}</p>
                 {#if asked}<Why title={whyWords} {turns} at={walker.at} inWords={sentenceOf} ongo={t => walker.look(t.atNs)} />
@@ -238,7 +239,10 @@
         {/if}
         </div>
     </main>
-    {#if timed}<section class="when" aria-label="Time">
+    {#if phase === 'end'}<section class="onward" aria-label="What to do next">
+        <Onward {lab} {session} {ontry} onplay={() => walker.goToBeat(lab.beats.length + 1)} {onopen} {onguide} />
+    </section>
+    {:else if timed}<section class="when" aria-label="Time">
         <Strip from={span.from} to={span.to} at={walker.at} told={asked ? chain : playing ? told : []} count={asked ? chain.length : walker.told} hidden={asking} all={all || asked}
             ongo={asked ? ns => walker.look(ns) : playing ? ns => walker.goTo(ns) : undefined} onbead={n => (asked ? walker.look(chain[n - 1]?.atNs ?? walker.at) : walker.goToSentence(n))} />
     </section>{/if}

@@ -1,0 +1,72 @@
+<!-- What the reader can do after a summary: open a chapter, break the cluster, or take the next lab. -->
+<script lang="ts">
+    import type { Lab } from '../wire/gen/lab_pb';
+    import { chaptersOf, coreOf } from '../model/chapters';
+    import { routeText } from '../model/route';
+    import type { Session } from '../model/session.svelte';
+    import { typed } from '../model/typed.svelte';
+    import Icon from '../shell/Icon.svelte';
+
+    interface Props {
+        lab: Lab;
+        session: Session;
+        ontry: (lines: string[]) => void;
+        onplay: () => void; // plays the extra step that the ending offers
+        onopen: () => void;
+        onguide: (() => void) | undefined;
+    }
+    let { lab, session, ontry, onplay, onopen, onguide }: Props = $props();
+
+    const ending = $derived(lab.ending);
+    const live = $derived(!session.recorded && !session.ended);
+    const core = $derived(session.labs.find((other) => other.name === coreOf(lab.name)));
+    const chapters = $derived(chaptersOf(coreOf(lab.name), session.chapters).filter((c) => c.name !== lab.name));
+    const suggested = $derived([...(ending?.next ?? []), ...(core?.ending?.next ?? [])]);
+    const next = $derived(suggested.find((one) => session.labs.some((other) => other.name === one.lab)));
+    const simulated = $derived(live && !session.simulatesOnly && !session.module && (session.run?.simulated ?? false));
+    const hrefOf = (name: string): string => routeText({ page: 'lab', name, simulated, nodes: 0 });
+</script>
+
+{#if chapters.length > 0}
+    <h2>Go deeper</h2>
+    <nav class="acts" aria-label="Chapters">
+        {#each chapters as chapter (chapter.name)}
+            <a href={hrefOf(chapter.name)}>
+                <Icon name="resume" /><span>{chapter.title} <span class="qq">{chapter.seconds} s</span><small>{chapter.promise}</small></span>
+            </a>
+        {/each}
+    </nav>
+{/if}
+<div class="acts">
+    {#if ending?.try}
+        {@const action = ending.try}
+        {#if live}
+            <button class="first" type="button" onclick={() => (action.beat ? onplay() : ontry(action.do))}>
+                <Icon name="resume" /><span>{action.say}<small>{action.hint}</small></span>
+            </button>
+        {:else}
+            <p>
+                <Icon name="resume" />
+                <span>
+                    {action.say}
+                    <small>
+                        {action.hint} This requires a live run:
+                        {#if typed.inShell}<code>orrery run {lab.name}</code>
+                        {:else}<a class="lnk" href={hrefOf(lab.name)}>start one</a>{/if}
+                    </small>
+                </span>
+            </p>
+        {/if}
+    {/if}
+    {#if next}
+        <a href={hrefOf(next.lab)}><Icon name="to" /><span>{next.say}<small>{next.hint}</small></span></a>
+    {/if}
+    {#if onguide}
+        <button class="only-phone" type="button" onclick={onguide}>
+            <Icon name="book" /><span>Read the guide<small>Experiments and further reading</small></span>
+        </button>
+    {/if}
+    <button class="only-phone" type="button" onclick={onopen}>
+        <Icon name="set" /><span>Explore<small>Inspect this run on its timeline</small></span>
+    </button>
+</div>
