@@ -146,7 +146,7 @@ beats:
       - {as: lost_with, measure: "count event='breaker.TurnedAway node=n6 kind=LOOK'", from: opened, to: failing}
     tell:
       - {of: opened, at: breaker, say: "Purchases still fail, but the open breaker makes them [fail fast], so they do not tie up threads."}
-      - {of: failing, at: protected, pause: true, check: "{lost_with} < {lost_without}", say: "Page views work again, while they keep failing in the chain without a breaker."}
+      - {of: failing, at: protected, pause: true, check: "{lost_with} < {lost_without}", say: "Without the breaker, page views keep failing. With it, they work again, and the database gets time to recover."}
     shot: {from: opened, to: failing, pace: 0.25}
 
 exercises:

@@ -18,7 +18,7 @@ terms:
   - {name: successor, say: "The first server that you reach by going clockwise from a key's position on the ring."}
   - {name: consistent hashing, say: "A way to assign keys to servers so that adding or removing a server moves only that server's share of the keys."}
   - {name: hot spot, say: "A server that gets much more than its share of the data or traffic."}
-  - {name: virtual nodes, say: "The many positions that one server has on the ring. Each is the hash of the server's name plus a number.", words: [virtual node]}
+  - {name: virtual node, say: "One of the many positions that a server has on the ring. It is the hash of the server's name plus a number.", words: [virtual nodes]}
 
 ending:
   what: >
@@ -84,7 +84,7 @@ beats:
   - title: The hash ring
     show: [hashring]
     tell:
-      - {of: on_ring, at: hashring, say: "Instead, we bend the range of all hashes into a [hash ring]. Both keys and servers are placed on it by their hashes."}
+      - {of: on_ring, at: hashring, say: "Instead, we arrange all possible hash values around a [hash ring]. Hashing gives each key and each server a position on it."}
       - {at: successor, show: [owners, successor], say: "Each key belongs to the next server clockwise, its [successor]."}
     shot: {from: on_ring, to: on_ring, still: true}
 
@@ -103,8 +103,20 @@ beats:
     shot: {from: ring_joins, to: ring_done, pace: 0.09}
     why: Why did these keys move?
 
+  - title: Virtual nodes
+    show: [hashring, owners, bars]
+    do: set n1-n5 points=4
+    until:
+      - {as: split, event: hashing.Follows group=ring, count: 5}
+      - {as: scattered, event: hashing.Settled group=ring, count: 5}
+    within_ms: 30000
+    tell:
+      - {of: split, at: hashring, say: "The fix is to hash each server under several names. Each name gives it another position, called a [virtual node]."}
+      - {of: scattered, at: bars, pause: true, say: "Each server now owns four scattered ranges instead of one."}
+    shot: {from: split, to: scattered, pace: 0.09}
+
   - title: Balancing the load
-    show: [hashring, owners, bars, before]
+    show: [hashring, owners, bars]
     do: set n1-n5 points=100
     until:
       - {as: rebuilt, event: hashing.Follows group=ring, count: 5}
@@ -114,7 +126,7 @@ beats:
       - {as: most_now, measure: fullest nodes=n1-n5}
       - {as: least_now, measure: emptiest nodes=n1-n5}
     tell:
-      - {of: rebuilt, at: hashring, say: "We hash each server under 100 different names, giving it 100 positions called [virtual nodes]."}
+      - {of: rebuilt, at: hashring, say: "A few ranges can still be uneven, so we give each server 100 virtual nodes."}
       - {of: balanced, at: bars, pause: true, check: "{most_now} < {most}", say: "Large and small ranges average out, so each server holds {least_now} to {most_now} keys. The cost is a larger routing table."}
     shot: {from: rebuilt, to: balanced, pace: 0.09}
 
@@ -141,8 +153,8 @@ exercises:
       - "Far fewer than half of all hashes have the same remainder for 4 and 5."
       - ""
     tell:
-      - {of: joins, at: modulo, show: [remainders], say: "A key stays only if its remainder is unchanged, which is true for one hash in five."}
-      - {of: all_moved, at: modulo, pause: true, say: "The rest must move, so [rebalancing] is expensive."}
+      - {of: joins, at: modulo, show: [remainders], say: "A key stays only if its remainder does not change. That is true for just one hash in five."}
+      - {of: all_moved, at: modulo, pause: true, say: "All the other keys must move, so [rebalancing] is expensive."}
     shot: {from: joins, to: all_moved, pace: 0.09}
 
   - name: server-leaves
@@ -168,7 +180,7 @@ exercises:
       - ""
       - All of these keys have the same successor.
     tell:
-      - {of: leaves, at: hashring, say: "Server D is their new successor, so it inherits the whole range."}
+      - {of: leaves, at: hashring, say: "Server D is the next server clockwise, so it inherits C's whole range."}
       - {of: inherited, at: bars, pause: true, say: "Server D now holds {most} keys, while B holds {least}. Uneven ranges create a [hot spot]."}
     shot: {from: leaves, to: inherited, pace: 0.09}
 
