@@ -26,6 +26,7 @@ export class Travel<S> {
     readonly live: Fold<S>;
     turn = 0; // rises when a glance came in
     tookMs = 0; // the last jump, from the question to its state
+    readsWhole = false; // a recording is fetched once, from its start to its end
     private pasts: Past<S>[] = [];
     private asked = false;
     private wanted = NaN;
@@ -71,9 +72,9 @@ export class Travel<S> {
     }
 
     private async glance(at: number): Promise<boolean> {
-        const known = this.live.waypoint(at);
+        const known = this.readsWhole ? { ordinal: 1, ns: 0, state: this.reducer.initial } : this.live.waypoint(at);
         const goesOn = this.pasts.some(p => at > p.to && at < p.to + aheadNs);
-        const to = at + (goesOn ? aheadNs : nearNs);
+        const to = this.readsWhole ? Number.MAX_SAFE_INTEGER : at + (goesOn ? aheadNs : nearNs);
         const began = performance.now();
         const told = await this.fetch({ at, to, from: known?.ordinal ?? 0 });
         if (!told) {
