@@ -69,7 +69,7 @@ groups:
       - {name: orders service 2, label: O2}
       - {name: inventory service 2, label: I2}
       - {name: database 2, label: D2}
-    settings: [look_ms=30, database_ms=20, wait_duration_in_open_state_ms=1500]
+    settings: [look_ms=30, database_ms=20, wait_duration_in_open_state_ms=2000]
 
 beats:
   - title: One failure spreads
@@ -123,6 +123,7 @@ beats:
         then: set n9 database-errors=0
       - {as: recovered, event: operator line='set n9 database-errors=0'}
       - {as: closed, event: breaker.Turned node=n8 state=CLOSED}
+      - {event: breaker.Counted node=n8 outcome=ANSWERED calls=10}
     within_ms: 15000
     readings:
       - {as: needless, measure: "count event='breaker.Stopped node=n8'", from: recovered, to: closed}
@@ -139,7 +140,7 @@ beats:
     until:
       - {as: drained, event: breaker.Left node=n8 taken=0, after: opened}
       - {as: served, event: breaker.Left node=n6 kind=LOOK outcome=ANSWERED}
-      - {as: failing, event: breaker.TurnedAway node=n2 kind=LOOK}
+      - {as: failing, event: breaker.TurnedAway node=n2 kind=LOOK, count: 9}
     within_ms: 15000
     readings:
       - {as: lost_without, measure: "count event='breaker.TurnedAway node=n2 kind=LOOK'", from: opened, to: failing}
@@ -153,14 +154,13 @@ exercises:
   - name: hang-opens
     after_beat: 3
     show: [protected, results]
-    situation: "Next, the database hangs again instead of returning errors."
+    situation: "Next, the database hangs instead of returning errors."
     ask: When does the breaker open?
     choices: [As soon as the thread pool is full, "Never, because no errors come back", After about one second]
+    do: pause n5,n9
     until:
-      - event: breaker.Counted node=n8 outcome=ANSWERED calls=10 failures=0
-        then: pause n5,n9
       - {as: stopped, event: "operator line='pause n5,n9'"}
-      - {as: crowded, event: breaker.Seated node=n6 taken=8}
+      - {as: crowded, event: breaker.Seated node=n8 taken=8}
       - {as: opened, event: breaker.Turned node=n8 state=OPEN}
     within_ms: 15000
     measure: between a=stopped b=opened
@@ -173,7 +173,7 @@ exercises:
       - ""
     tell:
       - {of: crowded, at: frontend, pause: true, say: "The pools fill up, but a call that is still waiting has not failed."}
-      - {of: opened, at: results, pause: true, say: "The breaker opens only after five calls time out."}
+      - {of: opened, at: results, pause: true, say: "A timeout counts as a failure, so the breaker opens once five calls have timed out."}
     shot: {from: stopped, to: opened, pace: 0.25}
 
 goals:

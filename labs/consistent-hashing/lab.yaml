@@ -32,7 +32,7 @@ ending:
   real_systems: >
     Cassandra and Amazon's Dynamo use a hash ring with virtual nodes, as do many memcached clients. Redis Cluster uses
     16,384 fixed hash slots instead.
-  show: [modulo, hashring, owners, moves]
+  show: [hashring, owners, moves]
   at: ring_done
   next:
     - {say: Kafka Topic Partitioning, hint: What changes when the order of records matters too?, lab: kafka-partitioning}
@@ -98,25 +98,26 @@ beats:
     readings:
       - {as: ring_moved, measure: moved nodes=n1-n5}
     tell:
-      - {of: ring_joins, at: hashring, check: "{ring_moved} < {moved}", say: "Server E takes over part of B's range. Only {ring_moved} keys move, instead of {moved}."}
-      - {of: ring_done, at: hashring, pause: true, say: "This is [consistent hashing]. On average, adding an Nth server moves only 1/N of the keys."}
+      - {of: ring_joins, at: hashring, say: "Server E takes over part of B's range. No other server is affected."}
+      - {of: ring_done, at: modulo, pause: true, check: "{ring_moved} < {moved}", say: "Only {ring_moved} keys move, instead of {moved}. This is [consistent hashing]."}
+      - {at: hashring, pause: true, say: "On average, adding an Nth server moves 1/N of the keys."}
     shot: {from: ring_joins, to: ring_done, pace: 0.09}
     why: Why did these keys move?
 
   - title: Virtual nodes
     show: [hashring, owners, bars]
-    do: set n1-n5 points=4
+    do: set n1-n5 points=5
     until:
       - {as: split, event: hashing.Follows group=ring, count: 5}
       - {as: scattered, event: hashing.Settled group=ring, count: 5}
     within_ms: 30000
     tell:
-      - {of: split, at: hashring, say: "The fix is to hash each server under several names. Each name gives it another position, called a [virtual node]."}
-      - {of: scattered, at: bars, pause: true, say: "Each server now owns four scattered ranges instead of one."}
+      - {of: split, at: hashring, say: "The fix is to hash each server under several names, giving it several positions called [virtual nodes]."}
+      - {of: scattered, at: bars, pause: true, say: "Each server now owns five scattered ranges, which helps a little."}
     shot: {from: split, to: scattered, pace: 0.09}
 
   - title: Balancing the load
-    show: [hashring, owners, bars]
+    show: [hashring, owners, bars, before]
     do: set n1-n5 points=100
     until:
       - {as: rebuilt, event: hashing.Follows group=ring, count: 5}
@@ -126,7 +127,7 @@ beats:
       - {as: most_now, measure: fullest nodes=n1-n5}
       - {as: least_now, measure: emptiest nodes=n1-n5}
     tell:
-      - {of: rebuilt, at: hashring, say: "A few ranges can still be uneven, so we give each server 100 virtual nodes."}
+      - {of: rebuilt, at: hashring, say: "Five is too few, so we give each server 100 virtual nodes."}
       - {of: balanced, at: bars, pause: true, check: "{most_now} < {most}", say: "Large and small ranges average out, so each server holds {least_now} to {most_now} keys. The cost is a larger routing table."}
     shot: {from: rebuilt, to: balanced, pace: 0.09}
 

@@ -13,6 +13,31 @@ ending:
   show: [plain, protected, views, bulkhead]
   at: starved
 
+groups:
+  - name: load
+    protocol: breaker
+    count: 1
+    roles: [{name: the client, label: C}]
+    settings: [buys=0, looks=0, timeout_ms=1000]
+  - name: without
+    protocol: breaker
+    count: 4
+    roles:
+      - {name: frontend 1, label: F1}
+      - {name: orders service 1, label: O1}
+      - {name: inventory service 1, label: I1}
+      - {name: database 1, label: D1}
+    settings: [look_ms=30, database_ms=20]
+  - name: with
+    protocol: breaker
+    count: 4
+    roles:
+      - {name: frontend 2, label: F2}
+      - {name: orders service 2, label: O2}
+      - {name: inventory service 2, label: I2}
+      - {name: database 2, label: D2}
+    settings: [look_ms=30, database_ms=20, breaker=nowhere]
+
 invariants:
   - {text: No call holds a thread beyond its timeout, checker: breaker, invariant: seats}
 
@@ -21,17 +46,26 @@ beats:
     show: [plain, protected, views, bulkhead]
     do:
       - link all all --delay 3ms
-      - set n6,n7,n8 breaker=nowhere
       - set n6 max-concurrent-calls=5
       - set n1 buys=25 looks=25
     until:
-      - {as: begun, event: breaker.Ended edge=2 kind=LOOK, count: 12}
+      - {as: begun, event: breaker.Left node=n2 kind=LOOK, count: 12}
       - {as: healthy, event: breaker.Ended edge=6 kind=LOOK, count: 10}
     within_ms: 10000
     tell:
-      - {of: begun, at: frontend, say: "Purchases and page views share the frontend's eight threads. Neither of these chains has a circuit breaker."}
+      - {of: begun, at: views, say: "Purchases and page views share the frontend's eight threads. Neither of these chains has a circuit breaker."}
       - {of: healthy, at: frontend, pause: true, say: "In the lower frontend, at most five threads may wait for the orders service. This limit is a [bulkhead]."}
     shot: {from: begun, to: healthy, pace: 0.09}
+
+  - title: What a bulkhead does not do
+    until:
+      - {as: timed_out, event: breaker.Left node=n6 outcome=LATE, after: hung}
+      - {as: replaced, event: breaker.Seated node=n8, count: 5}
+    within_ms: 15000
+    tell:
+      - {of: timed_out, at: frontend, say: "The five stuck purchases still wait for their full timeout, and new purchases take their place."}
+      - {of: replaced, at: database, pause: true, say: "Calls keep reaching the hung database, so a bulkhead is often combined with a circuit breaker."}
+    shot: {from: timed_out, to: replaced, pace: 0.09}
 
 exercises:
   - name: bulkhead-hang
@@ -43,7 +77,7 @@ exercises:
     until:
       - {as: hung, event: "operator line='pause n5,n9'"}
       - {as: capped, event: breaker.Left node=n6 kind=BUY outcome=NO_SEAT}
-      - {as: starved, event: breaker.TurnedAway node=n2 kind=LOOK, count: 20}
+      - {as: starved, event: breaker.TurnedAway node=n2 kind=LOOK, count: 12}
     within_ms: 15000
     measure: answered edge=n6 kind=look
     when: [">= 50 and < 75", ">= 75", "< 50"]

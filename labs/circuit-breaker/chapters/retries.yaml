@@ -1,6 +1,6 @@
 title: Retries and breakers together
 promise: Retries hide a brief fault, but they multiply the load during a long one.
-seconds: 60
+seconds: 50
 
 terms:
   - name: exponential backoff
@@ -15,7 +15,7 @@ ending:
     Retries and circuit breakers work together. Retries with backoff hide brief faults, while a retry budget and a breaker
     keep them from overwhelming a dependency that stays down.
   show: [plain, protected, calls]
-  at: protected_done
+  at: gave_up
 
 # The first chain retries without any limit on purpose.
 breaks: [breaker/retries]
@@ -66,7 +66,7 @@ beats:
     within_ms: 10000
     tell:
       - {of: sent, at: database, say: "The database fails for a moment, and a purchase gets an error."}
-      - {of: waits, at: inventory, say: "The inventory service waits and retries. It would double the wait after each failure, which is called [exponential backoff]."}
+      - {of: waits, at: inventory, say: "The inventory service waits and retries. With [exponential backoff], the wait doubles after each failure."}
       - {of: answered, at: calls, pause: true, say: "The second attempt succeeds, so the customer never sees the error."}
     shot: {from: sent, to: answered, pace: 0.09}
 
@@ -79,14 +79,15 @@ beats:
     readings:
       - {as: limited, measure: "count event='breaker.Seated node=n9'", from: outage, to: protected_done}
     tell:
-      - {of: outage, at: calls, say: "The lower chain also makes three attempts, but it backs off, and a [retry budget] caps its retries at 20% of its traffic."}
-      - {of: protected_done, at: breaker, pause: true, check: "{limited} < {storm}", say: "In this outage, its breaker opened after {limited} calls. A rejected call is not retried."}
-    shot: {from: outage, to: protected_done, pace: 0.2}
+      - {of: outage, at: breaker, check: "{limited} < {storm}", say: "In the same outage, the lower chain's breaker opens after {limited} calls. Calls that it rejects are not retried."}
+      - {of: gave_up, at: protected, pause: true, say: "Under steady traffic, a [retry budget] also helps by capping retries at a fraction of all requests."}
+    shot: {from: outage, to: gave_up, pace: 0.2}
 
 exercises:
   - name: retry-multiplication
     after_beat: 1
     show: [plain, calls]
+    hide: [calls]
     situation: "In another chain, each of the three services makes up to three attempts. Its database fails every call."
     ask: How many database calls does one purchase cause?
     choices: ["3", "9", "27"]

@@ -1,6 +1,6 @@
 title: Slow calls
 promise: A dependency can exhaust your threads without ever returning an error.
-seconds: 55
+seconds: 50
 
 terms:
   - name: Little's law
@@ -10,8 +10,8 @@ terms:
 
 ending:
   what: >
-    Slow calls hold threads just as hung calls do. By Little's law, a service needs its request rate times its latency in
-    threads. A breaker protects the pool only if it also counts slow calls, or if the timeout is short enough.
+    Slow calls hold threads just as hung calls do. By Little's law, the number of busy threads is the request rate times
+    the latency. A breaker protects the pool only if it also counts slow calls, or if the timeout is short enough.
   show: [protected, views, results]
   at: relieved
 

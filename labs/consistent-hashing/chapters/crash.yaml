@@ -1,6 +1,6 @@
 title: When a server crashes
 promise: A crashed server cannot hand off its keys, so the ring needs replicas.
-seconds: 45
+seconds: 40
 
 terms:
   - name: replication factor
@@ -10,7 +10,7 @@ ending:
   what: >
     Consistent hashing decides where keys go, but only replication keeps them safe. Dynamo and Cassandra store each key on
     its successor and on the next distinct servers clockwise, typically three in total.
-  show: [hashring, replicated, owners, available]
+  show: [replicated, owners, available]
 
 groups:
   - name: ring
@@ -55,7 +55,7 @@ beats:
     shot: {from: filled, to: failed, pace: 0.09}
 
   - title: Two replicas of each key
-    show: [hashring, replicated, owners, available]
+    show: [replicated, owners, available]
     do: "do n5 where photo:14"
     until:
       - as: located
@@ -66,6 +66,6 @@ beats:
       - {as: served, event: hashing.Answered node=5 verb=get}
     within_ms: 20000
     tell:
-      - {of: located, at: replicated, pause: true, say: "The second cluster also stores each key on the next server clockwise. Its [replication factor] is two."}
-      - {of: served, at: replicated, pause: true, say: "Server C crashes here too, but server D has a replica of all of its keys and can serve the reads."}
+      - {of: located, at: replicated, pause: true, say: "We start over and also store each key on the server after its successor, as the thin outer arcs show. The [replication factor] is two."}
+      - {of: served, at: replicated, pause: true, say: "Server C crashes again, but server D has replicas of C's keys and can serve the reads."}
     shot: {from: located, to: served, pace: 0.09}

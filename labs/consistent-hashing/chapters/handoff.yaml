@@ -1,6 +1,6 @@
 title: Reads during rebalancing
 promise: Moving keys takes time, and clients keep reading them while they move.
-seconds: 45
+seconds: 40
 
 terms:
   - name: request routing
@@ -36,14 +36,14 @@ beats:
     within_ms: 30000
     tell:
       - {of: joins, at: hashring, pause: true, say: "Server E joins, and every server gets the new ring. [Request routing] now sends reads for E's range to E."}
-      - {of: first_key, at: hashring, pause: true, say: "But most of those keys are still on server B, which sends them one at a time. This transfer is the [handoff]."}
+      - {of: first_key, at: hashring, pause: true, say: "But most of those keys are still on server B, which sends them to E one at a time. This transfer is the [handoff]."}
     shot: {from: joins, to: first_key, pace: 0.09}
 
   - title: A read arrives too early
     readings:
       - {as: wrong, measure: wrong-reads, from: joins, to: done}
     tell:
-      - {of: fetched, at: requests, pause: true, say: "A client reads a key that has not arrived yet. Answering “not found” would be wrong, so E fetches the key from B first."}
+      - {of: fetched, at: requests, pause: true, say: "A client reads the circled key before the handoff has delivered it. Answering “not found” would be wrong, so E fetches the key from B first."}
       - {of: fetched, at: hashring, say: "Server B keeps its copies until E has stored all of them."}
-      - {of: done, at: requests, pause: true, check: "{wrong} = 0", say: "Every read returned the right value. The handoff protocol guarantees that, not the ring."}
+      - {of: done, at: requests, pause: true, check: "{wrong} = 0", say: "Every read returned the right value. That guarantee comes from the handoff protocol, not from the ring."}
     shot: {from: fetched, to: done, pace: 0.3}

@@ -1,6 +1,6 @@
 title: Spreading a departure
 promise: With virtual nodes, several servers share the keys of a server that leaves.
-seconds: 50
+seconds: 45
 
 terms:
   - name: load imbalance
@@ -37,7 +37,7 @@ beats:
       - {as: most, measure: fullest}
       - {as: least, measure: emptiest}
     tell:
-      - {of: filled, at: hashring, say: "Each of these five servers has six virtual nodes, so it owns six separate ranges."}
+      - {of: filled, at: hashring, say: "Each of these five servers has six virtual nodes, so it owns six ranges."}
       - {at: bars, say: "Six is too few to even out the ranges. The servers hold {least} to {most} keys, which is a large [load imbalance]."}
     shot: {from: filled, to: filled, still: true}
 
@@ -63,6 +63,7 @@ exercises:
     ask: Which servers get its keys?
     choices: [Only the next server, Only the server with the fewest keys, Several different servers]
     show: [hashring, owners, moves, bars, before]
+    hide: [before]
     do: do n3 leave
     until:
       - {as: leaves, event: hashing.Follows node=3 leaves=true}

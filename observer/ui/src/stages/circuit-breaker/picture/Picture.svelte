@@ -40,8 +40,8 @@
     const hasLegend = $derived(!show.has('states') && !show.has('rule') && (chains.length === 1 || height > 420));
 
     const poolHeight = $derived.by(() => {
-        const crowded = chains.length > 1 || show.has('trials') || (show.has('views') && show.has('results'));
-        return (crowded ? 62 : show.has('states') || show.has('rule') ? 96 : 140) * unit;
+        const crowded = chains.length > 1 || show.has('trials') || show.has('rule') || (show.has('views') && show.has('results'));
+        return (crowded ? 62 : show.has('states') ? 96 : 140) * unit;
     });
 
     // The parts are stacked from the top. They share the spare height evenly, or shrink if there is too little.
@@ -99,9 +99,9 @@
     );
 
     function titleOf(chain: number): string {
-        if (show.has('bulkhead')) return chain === 0 ? 'Without a bulkhead' : 'With a bulkhead in the frontend';
+        if (show.has('bulkhead')) return chain === 0 ? 'Without a bulkhead' : 'With a bulkhead: at most 5 purchases';
         if (show.has('calls'))
-            return chain === 0 ? 'Unlimited, immediate retries' : 'Backoff, retry budget and breaker';
+            return chain === 0 ? 'Immediate retries, no breaker' : 'Backoff, retry budget and breaker';
         return chain === 0 ? 'Without a circuit breaker' : 'With a circuit breaker';
     }
 
@@ -109,7 +109,7 @@
         if (states && bead.at === 'half-open')
             return { x: states.x + states.w - font * 7.6 - 16, y: states.y + states.h - font * 2.7 };
         if (states && bead.at === 'reopen')
-            return { x: states.x + states.w - font * 7.6 - 16, y: states.y + font * 0.4 };
+            return { x: states.x + states.w - font * 3.8, y: states.y - 14 };
         const row =
             rows.find(({ chain }) => chain === (bead.at === 'protected' ? 1 : chainOf(bead.node))) ?? rows.at(-1);
         const part = ['views', 'calls', 'protected'].includes(bead.at) ? row?.strip : inset(bead.at);

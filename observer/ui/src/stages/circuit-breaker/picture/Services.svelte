@@ -87,7 +87,7 @@
             ? service.life
             : unit > 1.4
               ? `${busy} of ${size} threads`
-              : `${busy}/${size} busy`}
+              : `${busy}/${size} threads`}
     </text>
     {#each threadsIn(pool, size) as thread, k (k)}
         {@const call = service?.sitting[k + 1]}
@@ -103,7 +103,7 @@
 
 {#if guard}
     {@const [from, to] = [breaker.x + breaker.w * 0.16, breaker.x + breaker.w * 0.8]}
-    <g class={isOpen ? 'open' : isHalfOpen ? 'half' : 'closed'}>
+    <g class={isOpen ? 'tripped' : isHalfOpen ? 'half' : 'closed'}>
         <path class="wire" d="M{breaker.x} {y}H{from}M{to} {y}H{breaker.x + breaker.w}" />
         <path class="lever" d="M{from} {y}H{to}" transform="rotate({isOpen ? -38 : 0} {from} {y})" />
         {#each [from, to] as x (x)}<circle class="contact" cx={x} cy={y} r={3 * unit} />{/each}

@@ -20,7 +20,7 @@
     const states = $derived(
         [
             { state: State.CLOSED, kind: 'closed', name: 'closed', rule: 'calls pass', x: left, y: top },
-            { state: State.OPEN, kind: 'open', name: 'open', rule: 'calls rejected', x: right, y: top },
+            { state: State.OPEN, kind: 'tripped', name: 'open', rule: 'calls rejected', x: right, y: top },
             {
                 state: State.HALF_OPEN,
                 kind: 'half',

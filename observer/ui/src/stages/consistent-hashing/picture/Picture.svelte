@@ -48,7 +48,7 @@
     }
     const areas = $derived.by((): Box[] => {
         if (clusters.length > 1)
-            return show.has('modulo') ? split(page, sideBySide ? 0.46 : 0.33, sideBySide) : split(page, 0.5, true);
+            return split(page, sideBySide ? 0.46 : 0.33, sideBySide);
         return hasSide ? split(page, isWide ? 0.64 : 0.74, isWide) : [page];
     });
     const side = $derived(hasSide ? areas[1] : undefined);
@@ -182,6 +182,7 @@
                 showsOwners={show.has('owners')}
                 {marksMoves}
                 example={example?.key}
+                fetched={show.has('requests') ? cluster.reads.findLast((r) => r.from > 0 && at - r.ns < 100e6)?.key : undefined}
             />
             {#if marksMoves || show.has('available')}
                 {@const lost = marksMoves ? 0 : lostOf(s, cluster)}
@@ -189,7 +190,7 @@
                     class={lost > 0 ? 'bad' : 'note'}
                     x={middle}
                     y={y - font * 0.1}
-                    font-size={font * (body.w < 250 ? 1.3 : 1.8)}
+                    font-size={font * 1.8}
                     text-anchor="middle">{marksMoves ? moved : keys.length - lost} of {keys.length}</text
                 >
                 <text x={middle} y={y + font * 1.2} font-size={font} text-anchor="middle"

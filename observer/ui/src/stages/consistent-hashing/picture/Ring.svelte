@@ -17,8 +17,9 @@
         showsOwners: boolean;
         marksMoves: boolean;
         example: string | undefined;
+        fetched: string | undefined; // a key that was just fetched ahead of its turn
     }
-    let { state: s, cluster, keys, box, font, showsOwners, marksMoves, example }: Props = $props();
+    let { state: s, cluster, keys, box, font, showsOwners, marksMoves, example, fetched }: Props = $props();
 
     const slices = $derived(slicesOf(cluster.seats.now, insideOf(cluster)));
     const changed = $derived(marksMoves ? changedOf(slicesOf(cluster.seats.before, cluster.before?.nodes ?? []), slices) : []);
@@ -69,6 +70,10 @@
 {#each showsOwners ? slices : [] as slice, i (i)}
     <path class="range" class:down={isDown(slice.node)} style:stroke={colorOf(cluster, slice.node)} stroke-width={band * (slices.length > 40 ? 2 : 1)} d={arc(slice.from, slice.to, radius + (slices.length > 40 ? band / 2 : 0))} />
 {/each}
+{#each (cluster.ring?.now?.copies ?? 1) > 1 ? slices : [] as slice, i (i)}
+    {@const next = slices[(i + 1) % slices.length]?.node ?? 0}
+    <path class="range" class:down={isDown(next)} style:stroke={colorOf(cluster, next)} stroke-width={band / 2} d={arc(slice.from, slice.to, radius + band * 1.1)} />
+{/each}
 {#each labels as { node, to, x, y }, i (i)}
     {@const color = colorOf(cluster, node)}
     <path style:stroke={color} stroke-width="2" d="M{spot(to, radius - band).x} {spot(to, radius - band).y}L{spot(to, radius + band * 0.6).x} {spot(to, radius + band * 0.6).y}L{x} {y}" fill="none" />
@@ -86,6 +91,7 @@
     {:else}
         <circle class="key" class:stayed={marksMoves && key.moved < 1} style:color={showsOwners ? colorOf(cluster, holder) : 'var(--edge)'} cx={x} cy={y} {r} />
     {/if}
+    {#if key.name === fetched}<circle class="example" cx={x} cy={y} r={r * 2} />{/if}
 {/each}
 
 {#if !showsOwners}
@@ -94,8 +100,8 @@
     <text x={center.x} y={center.y - font * 0.3} font-size={font} text-anchor="middle">Each dot is a key.</text>
     <text x={center.x} y={center.y + font * 1.1} font-size={font} text-anchor="middle">Each letter is a server.</text>
 {:else if slices.length > 40}
-    <text x={center.x} y={center.y - font * 0.3} font-size={font} text-anchor="middle">Each stripe is the range</text>
-    <text x={center.x} y={center.y + font * 1.1} font-size={font} text-anchor="middle">of one virtual node.</text>
+    <text x={center.x} y={center.y - font * 0.3} font-size={font} text-anchor="middle">one stripe per</text>
+    <text x={center.x} y={center.y + font * 1.1} font-size={font} text-anchor="middle">virtual node</text>
 {:else if sample}
     {@const successor = sliceAt(slices, sample.key.hash)}
     {@const to = successor?.to ?? 0}
