@@ -1,4 +1,4 @@
-// "Who could decide now, if one more died?": asked of a bank whose payment is under way, and answered by forks.
+// "What if a node crashed now?": asked while a payment is in progress, and answered by forks.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Browser } from 'playwright-core';
 import { startObserver, type Observer } from './observer';
@@ -20,7 +20,7 @@ describe('who could decide', () => {
     it('is nobody without the coordinator, once all said yes', async () => {
         const { page, complaints } = await open(browser, desk, 'dark');
         await visit(page, live.address, '#/sandbox/twopc/sim/4?set=vote_timeout_ms=4000');
-        const asked = page.getByRole('main').getByRole('region', { name: 'Who could decide now?' });
+        const asked = page.getByRole('main').getByRole('region', { name: 'What if a node crashed now?' });
         await asked.waitFor();
         const run = await paused(live, page);
         run.orrery('set', 'n5,n6', 'every_ms=0'); // tellers, who would pay by themselves
@@ -28,7 +28,7 @@ describe('who could decide', () => {
             run.orrery('timeline', '--from', '1', '--pattern', `teller.${what}`).split(what).length;
         await run.runUntil(async () => {
             await expect.poll(() => told('Begins') - told('Ends'), { timeout: 60_000 }).toBe(0); // a payment under way would be the one that is asked for
-            await asked.getByText('Nothing waits for a decision').waitFor();
+            await asked.getByText('No transaction is waiting for a decision').waitFor();
         });
         run.orrery('hold', '--only', 'Prepare');
         run.orrery('do', 'n1', 'ask', 'MSET', 'a', '70', 'b', '120', 'c', '110');
@@ -45,9 +45,9 @@ describe('who could decide', () => {
             .getByText(/^in doubt/)
             .nth(2)
             .waitFor();
-        await asked.getByRole('button', { name: /^Ask for T/ }).click();
-        await asked.getByRole('row', { name: /without n1 nobody decides n2, n3 and n4 wait/ }).waitFor();
-        await asked.getByRole('row', { name: /without n4 (commit|abort)/ }).waitFor();
+        await asked.getByRole('button', { name: /^Try each crash for T/ }).click();
+        await asked.getByRole('row', { name: /n1 crashes blocked n2, n3 and n4 wait/ }).waitFor();
+        await asked.getByRole('row', { name: /n4 crashes (commit|abort)/ }).waitFor();
         await expectDrawn(page, 'deciders');
         expect(await axe(page)).toEqual([]);
         expect(complaints).toEqual([]);

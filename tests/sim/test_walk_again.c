@@ -227,8 +227,8 @@ static void test_without_lab(void **state)
     free(link);
 }
 
-/* n2 is to be paused while a message is on its way to it, for 60 ms: at this pace less than a turn
- * of the loop. */
+/* The lab's crashes must happen at the right events even when a whole transaction takes less than
+ * one turn of the loop. */
 static void test_acts_in_time(void **state)
 {
     (void)state;

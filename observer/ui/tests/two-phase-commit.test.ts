@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { partOf, type Database } from '../src/stages/two-phase-commit/database';
 import { answerOf, mortals, openTransaction } from '../src/stages/two-phase-commit/deciders';
-import { coordinatorOf, doing, hasDoor, keepersOf, logOf, moneyOf, namesInOrder, partShown, shutOf } from '../src/stages/two-phase-commit/scene';
+import { clustersOf, lastMessage, moneyOf, partShown, recordOf, statusOf, type Cluster } from '../src/stages/two-phase-commit/scene';
 import { costOf } from '../src/stages/two-phase-commit/textbook';
 import { apply, twoPhaseCommit, type Bank } from '../src/stages/two-phase-commit/two-phase-commit';
 import { Way } from '../src/wire/gen/twopc_pb';
@@ -16,60 +16,40 @@ const killed = all.find(h => h.event.body.case === 'exit')?.ns ?? 0;
 const asked = all.find(h => h.type === 'twopc.Waits')?.ns ?? 0;
 const database = (s: Bank, node: number): Database => s.databases[node] ?? expect.fail(`no n${node}`);
 
-describe('a database', () => {
-    it('is free to undo until its yes is on disk, and bound from then on', () => {
-        const yes = partOf(database(end, 3), 1);
-        if (!yes) return expect.fail('n3 had no part in T1');
-        expect(yes.promised - yes.writes).toBeGreaterThan(9e6);
-        const shut = [yes.writes - 1, (yes.writes + yes.promised) / 2, yes.promised + 1].map(at => {
+const clusterOf = (s: Bank): Cluster => clustersOf(s)[0] ?? expect.fail('no cluster');
+
+describe('a participant', () => {
+    const first = partOf(database(end, 3), 1) ?? expect.fail('n3 had no part in T1');
+
+    it('is in doubt from the moment that its vote is on disk until it learns the decision', () => {
+        const shown = [first.promised - 1, first.promised, first.ended].map(at => {
             const s = until(at);
-            return shutOf(partShown(database(s, 3), at), at, 10e6);
+            const d = database(s, 3);
+            return [statusOf(s, d, partShown(d, 1)), recordOf(d, 1)];
         });
-        expect(shut[0]).toBe(0);
-        expect(shut[1]).toBeCloseTo(0.5, 1);
-        expect(shut[2]).toBe(1);
+        expect(shown).toEqual([['locked', ''], ['in doubt', 'PREPARED'], ['committed', 'COMMITTED']]);
     });
-    it('has a door as long as there is something to undo, and none behind a commit', () => {
-        const yes = partOf(database(end, 3), 1);
-        expect(hasDoor(partOf(database(until(yes?.promised ?? 0), 3), 1))).toBe(true);
-        expect(hasDoor(yes)).toBe(false);
-        expect(hasDoor(partOf(database(end, 2), 2))).toBe(true); // through it went what was undone
-        expect(hasDoor(undefined)).toBe(false);
+    it('keeps the last message on its link in view', () => {
+        const labels = [first.writes, first.ended].map(at => lastMessage(until(at), clusterOf(until(at)), database(until(at), 3), at)?.label);
+        expect(labels).toEqual(['PREPARE', 'COMMIT']);
     });
-    it('has what was committed, and not what was undone', () => {
-        expect(keepersOf(end, false).map(d => d.accounts)).toEqual([{ a: '70' }, { b: '120' }, { c: '110' }]);
+    it('has what was committed, and not what was rolled back', () => {
+        expect(clusterOf(end).participants.map(d => d.accounts)).toEqual([{ a: '70' }, { b: '120' }, { c: '110' }]);
         expect(partOf(database(end, 2), 2)).toMatchObject({ vote: 'no', outcome: 'undone', promised: 0 });
-        expect(moneyOf(end, keepersOf(end, false))).toEqual({ has: 300, of: 300, missing: false });
+        expect(moneyOf(end, clusterOf(end))).toEqual({ total: 300, pending: 0, missing: 0 });
     });
     it('stays locked while its coordinator is dead, and others queue', () => {
         const s = until(asked);
         expect(s.lives[1]?.life).toBe('killed');
         expect(database(s, 2).locks).toMatchObject([{ key: 'a', holders: [3], queue: [{ transaction: 100000001 }] }]);
-        expect(keepersOf(end, false).flatMap(d => d.locks)).toEqual([]);
+        expect(clusterOf(end).participants.flatMap(d => d.locks)).toEqual([]);
     });
 });
 
 describe('the log of the coordinator', () => {
-    it('lacks the line that was not written', () => {
-        const s = until(asked);
-        const c = coordinatorOf(s) ?? expect.fail('nobody coordinates');
-        expect(logOf(s, c, asked, 3).map(l => `T${l.transaction} ${l.words}`)).toEqual(['T1 commit', 'T2 abort', 'T3 no line yet']);
-    });
-    it('is read by nobody while it is dead, where that is what one shall see', () => {
-        const s = until(asked);
-        const c = coordinatorOf(s) ?? expect.fail('nobody coordinates');
-        expect(logOf(s, c, asked, 3, true).map(l => `T${l.transaction} ${l.words}`)).toEqual(['T1 commit', 'T2 abort', 'T3 ?']);
-    });
-    it('agrees with what it has decided, also after a restart without a line', () => {
-        const c = coordinatorOf(end) ?? expect.fail('nobody coordinates');
-        expect(logOf(end, c, Infinity, 1)).toMatchObject([{ transaction: 3, words: 'no line: abort' }]);
-        expect(doing(end, c)).toBe('decided: abort');
-        const back = all.find(h => h.type === 'twopc.Recovered' && h.node === 1 && h.ns > killed)?.ns ?? 0;
-        expect(doing(until(back), c)).toBe('finds no decision'); // nor does it know whom it had heard
-    });
-    it('counts without a gap', () => {
-        const later = { ...end, transactions: end.transactions.map(t => (t.number === 3 ? { ...t, number: 11 } : t)), databases: {} };
-        expect([1, 2, 11].map(namesInOrder(later))).toEqual(['T1', 'T2', 'T3']);
+    it('lacks the record that the crash interrupted, even after a restart', () => {
+        expect([1, 2, 3].map(n => recordOf(database(until(asked), 1), n))).toEqual(['COMMIT', 'ABORT', '']);
+        expect(recordOf(database(end, 1), 3)).toBe('');
     });
 });
 

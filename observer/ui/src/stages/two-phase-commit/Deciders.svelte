@@ -1,4 +1,4 @@
-<!-- "Who could decide now, if one more died?": the run is forked for each who might. -->
+<!-- "What if a node crashed now?": the run is forked once for each node. -->
 <script lang="ts">
     import { list } from '../../model/format';
     import Icon from '../../shell/Icon.svelte';
@@ -30,26 +30,26 @@
             if (mine === asked) trouble = error instanceof Error ? error.message : String(error);
         }
     }
-    const words: Record<Fate, string> = { commits: 'commits', undoes: 'undoes', waits: 'waits', dead: 'is dead' };
-    const verdicts: Record<Answer['verdict'], string> = { commit: 'commit', abort: 'abort', nobody: 'nobody decides', 'not alike': 'they do not end alike' };
+    const words: Record<Fate, string> = { commits: 'commits', undoes: 'aborts', waits: 'waits', dead: 'is down' };
+    const verdicts: Record<Answer['verdict'], string> = { commit: 'commit', abort: 'abort', nobody: 'blocked', 'not alike': 'atomicity violated' };
     const told = (a: Answer): string => {
         const fates = (['commits', 'undoes', 'waits'] as const).map(fate => ({ fate, who: a.fates.filter(f => f.fate === fate && f.node !== a.dies).map(f => nameOf(f.node)) }));
-        return fates.filter(f => f.who.length > 0).map(f => `${list(f.who)} ${f.who.length > 1 ? words[f.fate].replace(/(e?)s$/, f.fate === 'undoes' ? '' : '$1') : words[f.fate]}`).join('; ');
+        return fates.filter(f => f.who.length > 0).map(f => `${list(f.who)} ${f.who.length > 1 ? words[f.fate].slice(0, -1) : words[f.fate]}`).join('; ');
     };
 </script>
 
-<section class="deciders" aria-label="Who could decide now?">
-    <h2 class="bh">Who could decide now, if one more died?</h2>
-    {#if !future}<p class="bnote">Only a simulated run has other futures: <code>orrery sandbox twopc --sim</code></p>
-    {:else if transaction === 0 && answers.length === 0}<p class="bnote">Nothing waits for a decision here{live ? '' : ', at this instant'}.</p>
+<section class="deciders" aria-label="What if a node crashed now?">
+    <h2 class="bh">What if a node crashed now?</h2>
+    {#if !future}<p class="bnote">This experiment needs a simulated run: <code>orrery sandbox twopc --sim</code></p>
+    {:else if transaction === 0 && answers.length === 0}<p class="bnote">No transaction is waiting for a decision{live ? '' : ' at this moment'}.</p>
     {:else}
-        <p><button class="b" type="button" disabled={busy || transaction === 0} onclick={() => void ask()}><Icon name="fork" /> {busy ? 'Each dies in a fork of its own' : `Ask for ${nameOfTransaction(transaction || asked.transaction)}`}</button></p>
+        <p><button class="b" type="button" disabled={busy || transaction === 0} onclick={() => void ask()}><Icon name="fork" /> {busy ? 'Crashing each node in its own fork…' : `Try each crash for ${nameOfTransaction(transaction || asked.transaction)}`}</button></p>
     {/if}
     {#if trouble}<p class="bnote badtext">{trouble}</p>{/if}
     {#if answers.length > 0}
         <table aria-live="polite"><tbody>
             {#each answers as a (a.dies)}
-                <tr class={a.verdict === 'nobody' || a.verdict === 'not alike' ? 'stuck' : ''}><th scope="row">without {nameOf(a.dies)}</th><td><b>{verdicts[a.verdict]}</b><small>{told(a)}</small></td></tr>
+                <tr class={a.verdict === 'nobody' || a.verdict === 'not alike' ? 'stuck' : ''}><th scope="row">{nameOf(a.dies)} crashes</th><td><b>{verdicts[a.verdict]}</b><small>{told(a)}</small></td></tr>
             {/each}
         </tbody></table>
     {/if}

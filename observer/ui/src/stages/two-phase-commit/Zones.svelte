@@ -1,4 +1,4 @@
-<!-- How long each database was free to undo alone, and how long it was in doubt. -->
+<!-- How long each participant was active, and how long it was in doubt. -->
 <script lang="ts">
     import { duration } from '../../model/format';
     import type { Part } from './database';
@@ -18,12 +18,12 @@
 </script>
 
 <div bind:clientWidth={width}>
-    <svg class="fig zones" {width} height={parts.length * pitch + 6} role="img" aria-label={rows.map(r => `${nameOf(r.node)} was free to undo for ${duration(r.freeFor)}${r.bound ? `, and in doubt for ${duration(r.doubtFor)}` : ''}`).join('. ')}>
+    <svg class="fig zones" {width} height={parts.length * pitch + 6} role="img" aria-label={rows.map(r => `${nameOf(r.node)} was active for ${duration(r.freeFor)}${r.bound ? `, and in doubt for ${duration(r.doubtFor)}` : ''}`).join('. ')}>
         <defs><pattern id="zone-doubt" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><path d="M0 0V6" /></pattern></defs>
         {#each rows as r (r.node)}
             <text class="who" x="4" y={r.y + 14}>{nameOf(r.node)}</text>
             <rect class="free" x={r.free[0]} y={r.y} width={Math.max(0, r.free[1] - r.free[0])} height="18" />
-            {#if r.free[1] - r.free[0] > 120}<text x={r.free[0] + 7} y={r.y + 13.5}>free to undo {duration(r.freeFor)}</text>{/if}
+            {#if r.free[1] - r.free[0] > 120}<text x={r.free[0] + 7} y={r.y + 13.5}>active {duration(r.freeFor)}</text>{/if}
             {#if r.bound}
                 <rect class="indoubt" x={r.doubt[0]} y={r.y} width={Math.max(0, r.doubt[1] - r.doubt[0])} height="18" /><path class="yes" d={`M${r.doubt[0]} ${r.y - 2}v22`} />
                 {#if r.doubt[1] - r.doubt[0] > 100}<text class="halo" x={r.doubt[0] + 8} y={r.y + 13.5}>in doubt {duration(r.doubtFor)}</text>{/if}

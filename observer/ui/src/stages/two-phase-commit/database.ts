@@ -50,8 +50,9 @@ export interface Database {
     node: number;
     members: readonly number[]; // of its bank, the coordinator first
     standalone: boolean;
+    replicated: boolean; // decisions are stored in Raft
     accounts: Readonly<Record<string, string>>;
-    opened: number; // what they held together at first
+    initialTotal: number; // of all accounts in its cluster
     locks: readonly Lock[];
     parts: readonly Part[]; // those that are over too, for a while
     log: readonly Line[];
@@ -62,7 +63,7 @@ const linesMax = 24;
 const utf8 = new TextDecoder();
 const textOf = (bytes: Uint8Array): string => utf8.decode(bytes);
 
-export const freshDatabase = (node: number): Database => ({ node, members: [], standalone: false, accounts: {}, opened: 0, locks: [], parts: [], log: [] });
+export const freshDatabase = (node: number): Database => ({ node, members: [], standalone: false, replicated: false, accounts: {}, initialTotal: 0, locks: [], parts: [], log: [] });
 
 export const sumOf = (accounts: Database['accounts']): number => Object.values(accounts).reduce((sum, value) => sum + (Number(value) || 0), 0);
 
@@ -152,7 +153,7 @@ export function onExit(d: Database): Database {
 
 export function onRecovered(d: Database, h: Happening, m: Recovered): Database {
     const next = withAccounts({ ...d, accounts: {} }, m.accounts);
-    const kept = { ...next, opened: d.opened || sumOf(next.accounts), locks: [], parts: d.parts.filter(p => p.ended > 0) };
+    const kept = { ...next, locks: [], parts: d.parts.filter(p => p.ended > 0) };
     return m.inDoubt.reduce<Database>((all, t) => withPart(all, t, h, { ...partOf(d, t), writes: partOf(d, t)?.writes || h.ns, promised: partOf(d, t)?.promised || h.ns, vote: 'yes' }), kept);
 }
 
@@ -172,5 +173,5 @@ export function onView(d: Database, h: Happening, v: NodeView): Database {
         return partOf(d, t.transaction) ?? { ...freshPart(t.transaction, h), since: Number(t.sinceNs), changes: changesOf(t.accounts), writes: promised, promised, vote: promised ? 'yes' : '' };
     });
     const log = v.log.filter(l => !theirs.includes(l.record)).map((l): Line => ({ ...l, at: 0, forced: false, durable: 0, event: h.ordinal }));
-    return { ...d, accounts, opened: d.opened || sumOf(accounts), locks, parts: [...d.parts.filter(p => p.ended > 0), ...open], log: d.log.length > 0 ? d.log : log };
+    return { ...d, accounts, locks, parts: [...d.parts.filter(p => p.ended > 0), ...open], log: d.log.length > 0 ? d.log : log };
 }

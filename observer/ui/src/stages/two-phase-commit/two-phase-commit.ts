@@ -4,24 +4,19 @@ import {
     Outcome, Reason, Record_Kind, type Changed, type Collecting, type Deadlock, type Decided, type Finished, type Locked, type Logged, type Logging,
     type Message, type NodeView, type Recovered, type Voted, type Waits, Choice, Way,
 } from '../../wire/gen/twopc_pb';
-import type { Ends } from '../../wire/gen/teller_pb';
 import type { BodyOf } from '../shared/events';
 import type { Happening } from '../../model/happening';
 import type { Reducer } from '../../model/fold';
 import { afterLife, lifeKinds, unborn, type Process } from '../../model/processes';
+import { afterMessage, flightKinds, hasArrived, type Flight } from '../shared/flights';
 import { afterCommand, type Cuts } from '../shared/links';
 import { freshDatabase, onChanged, onExit, onFinished, onLocked, onLogged, onLogging, onRecovered, onView, onVoted, onWaits, type Database } from './database';
-import { arrive, depart, mannerOf, wish, type Flight } from './flights';
-
-export interface Client {
-    node: number;
-    waits: string; // the command that is not answered yet
-    since: number; // ns
-}
+import { describeMessage, describeRequest, type Details } from './messages';
 
 /** As its coordinator has it, and what it has cost. */
 export interface Transaction {
     number: number;
+    cluster: number; // the first member; each cluster numbers its own transactions
     coordinator: number;
     participants: readonly number[];
     way: Way;
@@ -40,17 +35,15 @@ export interface Transaction {
 export interface Bank {
     lives: Readonly<Record<number, Process>>;
     databases: Record<number, Database>;
-    clients: Record<number, Client>;
     transactions: readonly Transaction[]; // the newest last
-    flights: readonly Flight[];
+    flights: readonly Flight<Details>[];
     deadlock: (Deadlock & { at: number; event: number }) | undefined; // the newest
     cuts: Cuts;
-    usual: number; // how long the last messages took,
-    sync: number; // and the last forced writes
 }
 
 const transactionsMax = 40;
-const initial: Bank = { lives: {}, databases: {}, clients: {}, transactions: [], flights: [], deadlock: undefined, cuts: new Set(), usual: 1e6, sync: 5e6 };
+const defaultAccounts = 'a:100 b:100 c:100';
+const initial: Bank = { lives: {}, databases: {}, transactions: [], flights: [], deadlock: undefined, cuts: new Set() };
 
 export const databasesOf = (s: Bank): Database[] => Object.values(s.databases).sort((a, b) => a.node - b.node);
 
@@ -62,20 +55,23 @@ function put(s: Bank, d: Database): Bank {
 }
 
 function withTransaction(s: Bank, number: number, h: Happening, change: (t: Transaction) => Partial<Transaction>): Bank {
-    const old = s.transactions.find(t => t.number === number) ?? {
-        number, coordinator: h.node, participants: [], way: Way.PRESUMED_ABORT, yes: [], no: [], outcome: 'open', why: Reason.ALL_YES, since: h.ns, asked: 0, decided: 0, event: 0, messages: 0, forced: 0,
+    const cluster = s.databases[h.node]?.members[0] ?? h.node;
+    const known = s.transactions.find(t => t.number === number && t.cluster === cluster);
+    const old = known ?? {
+        number, cluster, coordinator: h.node, participants: [], way: Way.PRESUMED_ABORT, yes: [], no: [], outcome: 'open', why: Reason.ALL_YES, since: h.ns, asked: 0, decided: 0, event: 0, messages: 0, forced: 0,
     };
     const next = { ...old, event: h.ordinal, ...change(old) };
-    const known = s.transactions.some(t => t.number === number);
-    return { ...s, transactions: known ? s.transactions.map(t => (t.number === number ? next : t)) : [...s.transactions.slice(1 - transactionsMax), next] };
+    return { ...s, transactions: known ? s.transactions.map(t => (t === known ? next : t)) : [...s.transactions.slice(1 - transactionsMax), next] };
 }
 
 function onStart(s: Bank, h: Happening, start: BodyOf<'start'>): Bank {
-    if (start.instances.some(i => i.protocol === 'teller')) return { ...s, clients: { ...s.clients, [h.node]: { node: h.node, waits: '', since: h.ns } } };
     const instance = start.instances.find(i => i.protocol === 'twopc');
     if (!instance) return s;
     const members = instance.members.length > 0 ? instance.members : start.members;
-    return put(s, { ...(s.databases[h.node] ?? freshDatabase(h.node)), members, standalone: instance.settings.some(kv => kv.key === 'standalone' && kv.value === 'true') });
+    const accounts = instance.settings.find(kv => kv.key === 'accounts')?.value ?? defaultAccounts;
+    const initialTotal = [...accounts.matchAll(/:(-?\d+)/g)].reduce((sum, match) => sum + Number(match[1]), 0);
+    const replicated = instance.settings.some(kv => ['keeper', 'decision_log'].includes(kv.key) && kv.value === 'raft');
+    return put(s, { ...(s.databases[h.node] ?? freshDatabase(h.node)), members, replicated, initialTotal, standalone: instance.settings.some(kv => kv.key === 'standalone' && kv.value === 'true') });
 }
 
 /* Who coordinated has forgotten whom it had asked, and what it had heard. */
@@ -87,29 +83,24 @@ function forget(s: Bank, node: number): Bank {
 
 const phases = ['prepare', 'vote', 'commit', 'abort', 'ack'];
 
-function onSend(s: Bank, h: Happening, send: BodyOf<'send'>): Bank {
-    if (send.ask) return { ...s, flights: depart(s.flights, wish(send.ask), h.ordinal, h.node, send.to, h.ns) };
+function onMessage(s: Bank, h: Happening): Bank {
+    const body = h.event.body;
     const m = h.message?.$typeName === 'twopc.Message' ? (h.message as Message) : undefined;
-    const manner = m && mannerOf(m);
-    if (!manner || s.databases[h.node]?.standalone) return s; // who asks only himself
-    const next = { ...s, flights: depart(s.flights, manner, h.ordinal, h.node, send.to, h.ns) };
-    if (!phases.includes(m.kind.case ?? '') || !s.transactions.some(t => t.number === manner.transaction)) return next;
-    return withTransaction(next, manner.transaction, h, t => ({ messages: t.messages + send.to.length }));
-}
-
-function onReceive(s: Bank, h: Happening): Bank {
-    const flight = s.flights.findLast(f => f.send === h.cause && f.to === h.node);
-    if (!flight) return s;
-    const next = { ...s, flights: arrive(s.flights, flight, h.ns, false), usual: s.usual + (Math.max(1e5, h.ns - flight.sent) - s.usual) / 4 };
-    const m = h.message?.$typeName === 'twopc.Message' ? (h.message as Message) : undefined;
-    if (m?.kind.case !== 'vote') return next;
-    const { transaction, vote } = m.kind.value;
-    return withTransaction(next, transaction, h, t => (vote === Choice.NO ? { no: [...t.no, flight.from] } : { yes: [...t.yes.filter(n => n !== flight.from), flight.from] }));
-}
-
-function onLost(s: Bank, h: Happening, to: number): Bank {
-    const flight = s.flights.findLast(f => f.send === h.cause && f.to === to);
-    return flight ? { ...s, flights: arrive(s.flights, flight, h.ns, true) } : s;
+    const details = m && !s.databases[h.node]?.standalone ? describeMessage(m) : undefined;
+    let flights = afterMessage(s.flights, h, send => (send.ask ? describeRequest(send.ask) : details));
+    // A recording is folded from each node's newest snapshot, which can be later than a message that the node sent.
+    if (body.case === 'receive' && details && !flights.some(f => f.send === h.cause)) {
+        const last = flights.findLast(hasArrived);
+        const latency = last ? last.ended - last.sent : 1;
+        flights = [...flights, { ...details, send: h.cause, from: body.value.from, to: h.node, sent: h.ns - latency, ended: h.ns, lost: false }];
+    }
+    const next = { ...s, flights };
+    if (!m || !details || !s.transactions.some(t => t.number === details.transaction)) return next;
+    if (body.case === 'send' && phases.includes(m.kind.case ?? ''))
+        return withTransaction(next, details.transaction, h, t => ({ messages: t.messages + body.value.to.length }));
+    if (body.case !== 'receive' || m.kind.case !== 'vote') return next;
+    const [{ from }, { vote }] = [body.value, m.kind.value];
+    return withTransaction(next, details.transaction, h, t => (vote === Choice.NO ? { no: [...t.no, from] } : { yes: [...t.yes.filter(n => n !== from), from] }));
 }
 
 /* --- what nodes tell --- */
@@ -156,29 +147,7 @@ function onTrace(s: Bank, h: Happening): Bank {
     const d = s.databases[h.node];
     if (!d) return s;
     const next = afterTrace(d, h);
-    const line = next.log.findLast(l => l.durable === h.ns);
-    const sync = line && h.message?.$typeName === 'twopc.Logged' ? s.sync + (h.ns - line.at - s.sync) / 4 : s.sync;
-    return ofCoordinator(next === d ? s : { ...put(s, next), sync }, h);
-}
-
-function ofClient(s: Bank, h: Happening, c: Client): Bank {
-    const body = h.event.body;
-    const asks = body.case === 'send' && body.value.ask && !body.value.ask.answer;
-    if (!asks && (h.message?.$typeName !== 'teller.Ends' || (h.message as Ends).number === 0)) return s;
-    return { ...s, clients: { ...s.clients, [h.node]: { ...c, waits: asks ? wish(body.value.ask as never).words : '', since: h.ns } } };
-}
-
-function ofNode(s: Bank, h: Happening): Bank {
-    const body = h.event.body;
-    const client = s.clients[h.node];
-    const next = client ? ofClient(s, h, client) : s;
-    switch (body.case) {
-        case 'send': return onSend(next, h, body.value);
-        case 'receive': return onReceive(next, h);
-        case 'drop': return onLost(next, h, body.value.to);
-        case 'view': case 'trace': return onTrace(next, h);
-        default: return next;
-    }
+    return ofCoordinator(next === d ? s : put(s, next), h);
 }
 
 export function apply(before: Bank, h: Happening): Bank {
@@ -191,10 +160,12 @@ export function apply(before: Bank, h: Happening): Bank {
             return d ? forget(put(s, onExit(d)), d.node) : s;
         }
         case 'operator': return { ...s, cuts: afterCommand(s.cuts, body.value.command, Object.keys(s.lives).map(Number)) };
-        default: return ofNode(s, h);
+        case 'send': case 'receive': case 'drop': return onMessage(s, h);
+        case 'view': case 'trace': return onTrace(s, h);
+        default: return s;
     }
 }
 
 const traces = ['Collecting', 'Logging', 'Logged', 'Decided', 'Deadlock', 'Locked', 'Waits', 'Changed', 'Voted', 'Finished', 'Recovered'].map(name => `twopc.${name}`);
 
-export const twoPhaseCommit: Reducer<Bank> = { kinds: [...lifeKinds, 'send', 'receive', 'drop', ...traces, 'teller.Ends'], initial, apply };
+export const twoPhaseCommit: Reducer<Bank> = { kinds: [...lifeKinds, ...flightKinds, ...traces], initial, apply };

@@ -1,82 +1,217 @@
-<!-- Several databases, and one payment that all of them or none shall make. First each by itself; then with somebody
-     who asks, writes one line, and tells. -->
+<!-- One payment across several databases: without a coordinator, with one, or on two clusters side by side. -->
 <script module lang="ts">
-    export const parts = ['apart', 'sum', 'locks', 'doors', 'log', 'clients', 'door', 'lock', 'account'] as const;
+    export const parts = [
+        'standalone', // the databases that commit on their own
+        'total',
+        'comparison', // the total of the standalone databases
+        'sealed', // the log of a crashed coordinator is unknown
+        'crash-points', // two clusters, headed by when their coordinators crash
+        'decision-logs', // two clusters, headed by where they store decisions
+        'lock-time',
+        'sequence',
+        // Places for a sentence's marker:
+        'record',
+        'last-record', // of the last participant
+        'left-record', // of the left coordinator
+        'right-record',
+        'left-status', // of the last participant on the left
+        'status',
+        'messages',
+        'coordinator',
+        'waiting',
+    ] as const;
 </script>
 
 <script lang="ts">
-    import Disc from '../../../walk/Disc.svelte';
-    import Numeral from '../../../walk/Numeral.svelte';
-    import type { PictureProps } from '../../../walk/picture';
     import { duration } from '../../../model/format';
-    import Coordinator from '../Coordinator.svelte';
-    import Messages from '../Messages.svelte';
-    import { planOf, wayOf } from '../plan';
-    import Room from '../Room.svelte';
-    import { coordinatorOf, keepersOf, logOf, moneyOf, namesInOrder, placesOf } from '../scene';
+    import { anchored, around } from '../../../walk/beads';
+    import Numeral from '../../../walk/Numeral.svelte';
+    import type { Bead, PictureProps } from '../../../walk/picture';
+    import { isNarrow, type Point } from '../../shared/geometry';
+    import Message from '../../shared/Message.svelte';
+    import Cluster from '../Cluster.svelte';
+    import { bottom, centerX, layOut, linkOf, logHeight, type Layout } from '../layout';
+    import {
+        clustersOf,
+        currentNumber,
+        moneyOf,
+        partShown,
+        signed,
+        type Cluster as Members,
+        type Money,
+    } from '../scene';
     import type { Bank } from '../two-phase-commit';
-    import { anchorsOf } from './anchors';
+    import Sequence from './Sequence.svelte';
 
-    let { state: s, at, width, height, show, beads, ruler, term, nameOf, onbead }: PictureProps<Bank> = $props();
-    const apart = $derived(show.has('apart'));
-    const keepers = $derived(keepersOf(s, apart));
-    const coordinator = $derived(apart ? undefined : coordinatorOf(s));
-    const plan = $derived(planOf(keepers.map(d => d.node), width, height, 1, apart));
-    const small = $derived(plan.small);
-    /* Who asks databases that stand alone is on top; else beside the coordinator. */
-    const client = $derived(Math.min(...Object.values(s.clients).map(c => c.node)));
-    const beside = $derived(!apart && show.has('clients') && client < Infinity ? [client] : []);
-    const asking = $derived(apart && client < Infinity ? [client] : beside);
-    const places = $derived(placesOf(plan, coordinator?.node ?? asking[0] ?? 0, beside));
-    const call = $derived(namesInOrder(s));
-    const money = $derived(moneyOf(s, keepers));
-    const lines = $derived(coordinator && show.has('log') ? logOf(s, coordinator, at, plan.lines, true) : []);
-    const numerals = $derived(anchorsOf(plan, places, beads, lines));
-    const gone = $derived(ruler ? Math.max(0, Math.min(at, ruler.toNs) - ruler.fromNs) : 0);
+    let { state: s, end, at, width, height, show, beads, asking, onbead }: PictureProps<Bank> = $props();
+    const narrow = $derived(isNarrow(width));
+    const headings = $derived(
+        show.has('crash-points')
+            ? ['Crash before commit point', 'Crash after commit point']
+            : show.has('decision-logs')
+              ? ['Decision on one disk', 'Decision in Raft']
+              : [],
+    );
+    const standalone = $derived(clustersOf(s).find((c) => !c.coordinator));
+    const panels = $derived.by(() => {
+        const clusters = clustersOf(s)
+            .filter((c) => !c.coordinator === show.has('standalone'))
+            .slice(0, headings.length || 1);
+        const [margin, top] = [narrow ? 3 : 20, headings.length > 0 ? (narrow ? 24 : 50) : 0];
+        const column = width / Math.max(1, clusters.length);
+        return clusters.map((cluster, i) => {
+            const area = {
+                x: column * i + margin,
+                y: top,
+                width: column - 2 * margin,
+                height: height - top - (narrow ? 0 : 16),
+            };
+            return { cluster, layout: layOut(area, cluster.participants.length) };
+        });
+    });
+    // That the participants keep asking for the decision would give away the answer to a question.
+    const visible = $derived(asking ? { ...s, flights: s.flights.filter((f) => f.kind !== 'inquiry') } : s);
+    const known = $derived(end?.()?.state.flights);
+
+    /** The centers of the free areas to the left and to the right of the coordinator. */
+    const corners = ({ area, coordinator }: Layout): [number, number] => [
+        (area.x + coordinator.x) / 2,
+        (area.x + area.width + coordinator.x + coordinator.width) / 2,
+    ];
+
+    function footerOf(cluster: Members): string {
+        const first = cluster.participants[0];
+        const part = first && partShown(first, currentNumber(s, cluster));
+        if (show.has('lock-time') && part?.promised)
+            return `In doubt for ${duration((part.ended || at) - part.promised)}`;
+        return cluster.coordinator ? 'Participants' : '';
+    }
+
+    function markerOf(bead: Bead): Point {
+        const home = panels.find(({ cluster: c }) =>
+            [c.coordinator, ...c.participants].some((d) => d?.node === bead.node),
+        );
+        const panel = /^(right|last)-/.test(bead.at)
+            ? panels.at(-1)
+            : bead.at.startsWith('left-')
+              ? panels[0]
+              : (home ?? panels[0]);
+        if (!panel) return { x: 0, y: 0 };
+        const { layout, cluster } = panel;
+        const k = layout.scale;
+        const own = layout.participants[cluster.participants.findIndex((d) => d.node === bead.node)];
+        const isLast = bead.at === 'last-record' || bead.at === 'left-status';
+        const box =
+            (isLast ? layout.participants.at(-1) : /record|coordinator/.test(bead.at) ? undefined : own) ??
+            layout.coordinator;
+        const right = box.x + box.width;
+        if (bead.at === 'total') return { x: corners(layout)[1] + 44 * k, y: layout.coordinator.y + 38 * k };
+        if (bead.at === 'waiting') return { x: corners(layout)[0] - 44 * k, y: layout.coordinator.y + 38 * k };
+        // A narrow card has no room for a marker beside its text.
+        if (narrow && box !== layout.coordinator && bead.at !== 'messages') return { x: right - 10, y: box.y - 8 };
+        if (bead.at.endsWith('record')) return { x: right, y: bottom(box) - logHeight(layout) * 0.75 };
+        if (bead.at.endsWith('status')) return { x: right, y: box.y + 79 * k };
+        if (bead.at === 'messages') {
+            const { top, foot } = linkOf(layout, layout.participants.length - 1);
+            return { x: foot.x + 14 * k, y: (top.y + foot.y) / 2 };
+        }
+        return box === layout.coordinator ? { x: right - 14 * k, y: box.y + 14 * k } : { x: right, y: box.y + 38 * k };
+    }
+    const frame = $derived({ small: narrow, width, height });
+    const markers = $derived(
+        anchored(frame, beads, (bead) =>
+            around(frame, markerOf(bead), [
+                [0, 1],
+                [0, -1],
+                [0, 2],
+            ]),
+        ),
+    );
 </script>
 
-<svg class="picture bank" {width} {height} class:small data-term={term} aria-hidden="true">
-    <defs><pattern id="door-doubt" width="7" height="7" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><path d="M0 0V7" /></pattern></defs>
-    {#each keepers as d (d.node)}
-        {@const to = plan.rooms.get(d.node)}
-        {#if to}{@const way = wayOf(plan.top, plan.topR, to.disc, plan.r, 1)}<path class="link" d={`M${way.from.x} ${way.from.y}L${way.to.x} ${way.to.y}`} />{/if}
-    {/each}
-    {#each keepers as d (d.node)}
-        {@const room = plan.rooms.get(d.node)}
-        {#if room}<Room database={d} life={s.lives[d.node]} {at} sync={s.sync} {plan} {room} name={nameOf(d.node)} locks={show.has('locks')} doors={show.has('doors')} times={false} {call} />{/if}
-    {/each}
-    {#if coordinator}<Coordinator state={s} database={coordinator} {at} {plan} name={nameOf(coordinator.node)} log={show.has('log') && beside.length === 0} sealed right={beside.length > 0} {call} />{/if}
-    {#each asking as node (node)}
-        {@const place = places.get(node)}
-        {#if place}
-            <g class="client"><Disc x={place.x} y={place.y} r={place.r} name={nameOf(node)} life={s.lives[node]?.life ?? 'starting'} />
-                {#if apart}<text x={place.x - place.r - 12} y={place.y + 5} font-size={small ? 12.5 : 16} text-anchor="end">a client</text>
-                {:else}<text x={small ? 6 : place.x} y={place.y + place.r + (small ? 14 : 20)} font-size={small ? 12 : 15} text-anchor={small ? 'start' : 'middle'}>a client</text>{/if}</g>
+{#snippet total(x: number, y: number, k: number, title: string, money: Money)}
+    <g class="figure" class:bad={money.missing !== 0} text-anchor="middle" font-size={12 * k}>
+        <text {x} y={y + 18 * k}>{title}</text>
+        <text class="number" {x} y={y + 46 * k} font-size={26 * k}>${money.total}</text>
+        {#if money.missing}
+            <text class="note" {x} y={y + 64 * k}>${money.missing} is missing</text>
+        {:else if money.pending}
+            <text {x} y={y + 64 * k}>{signed(money.pending, '$')} pending</text>
+        {/if}
+    </g>
+{/snippet}
+
+<svg class="picture" {width} {height} aria-hidden="true">
+    {#each panels as { cluster, layout }, i (i)}
+        {@const k = layout.scale}
+        {@const [left, right] = corners(layout)}
+        {@const top = layout.coordinator.y}
+        {@const first = layout.participants[0] ?? layout.coordinator}
+        {@const waiting = cluster.participants[0]?.locks[0]?.queue[0]}
+        {#if show.has('sequence')}
+            <Sequence state={s} {cluster} {width} {height} />
+        {:else}
+            {#if i > 0}<path class="divider" d={`M${width / 2} 6V${height - 6}`} />{/if}
+            {#if headings[i]}
+                <text class="heading" x={centerX(layout.area)} y={top - 12 * k} font-size={14 * k} text-anchor="middle"
+                    >{headings[i]}</text
+                >
+            {/if}
+            <Cluster state={visible} {at} {cluster} {layout} {known} sealed={show.has('sealed')} />
+            {#if !layout.compact}
+                <text
+                    class:heading={show.has('lock-time')}
+                    x={centerX(layout.area)}
+                    y={bottom(first) + 19 * k}
+                    font-size={(show.has('lock-time') ? 16 : 13) * k}
+                    text-anchor="middle">{footerOf(cluster)}</text
+                >
+            {/if}
+            {#if show.has('total')}
+                {@render total(
+                    right,
+                    top,
+                    k,
+                    show.has('comparison') ? 'Total with 2PC' : 'Total of all balances',
+                    moneyOf(s, cluster),
+                )}
+            {/if}
+            {#if show.has('comparison') && standalone}
+                {@render total(left, top, k, 'Total without 2PC', moneyOf(s, standalone))}
+            {/if}
+            {#if waiting}
+                {@const x = first.x + 14 * k}
+                <g class="figure bad" text-anchor="middle" font-size={12 * k}>
+                    <text x={left} y={top + 18 * k}>Another transaction</text>
+                    <text class="number" x={left} y={top + 46 * k} font-size={26 * k}
+                        >{((at - waiting.since) / 1e9).toFixed(1)} s</text
+                    >
+                    <text class="note" x={left} y={top + 64 * k}>waiting for the lock</text>
+                </g>
+                <Message
+                    from={{ x: left, y: top + 72 * k }}
+                    to={{ x, y: first.y - 3 }}
+                    progress={1}
+                    dashed
+                    color="var(--fault)"
+                />
+            {/if}
         {/if}
     {/each}
-    <Messages state={s} {at} {places} {small} acks={false} />
-    {#if show.has('sum') && !ruler && !plan.low && money.of > 0}
-        <g class="money" class:missing={money.missing}>
-            <text class="has" x={plan.sum.x} y={plan.sum.y} font-size={small ? 24 : 38}>{money.has}</text>
-            <text x={plan.sum.x} y={plan.sum.y + (small ? 16 : 23)} font-size={small ? 12 : 16}>of {money.of}{small ? '' : ' are there'}</text>
-        </g>
-    {/if}
-    {#if ruler && gone > 0 && !plan.low}
-        <text class="much halo" x={small ? 8 : 24} y={small ? 20 : 40} font-size={small ? 17 : 28}>{duration(gone)}</text>
-        <text class="what halo" x={small ? 8 : 24} y={small ? 36 : 62} font-size={small ? 12.5 : 16}>{ruler.say}</text>
-    {/if}
-    {#each numerals as n (n.bead.n)}<Numeral x={n.x} y={n.y} bead={n.bead} r={small ? 10 : 12} {onbead} />{/each}
+    {#each markers as { x, y, bead } (bead.n)}<Numeral {x} {y} {bead} r={narrow ? 10.5 : 13} {onbead} />{/each}
 </svg>
 
 <style>
-    .link { stroke: var(--line-2); stroke-dasharray: 2 5; fill: none; }
-    #door-doubt path { stroke: var(--edge); stroke-width: 1.3; opacity: 0.4; }
-    .client text { fill: var(--ink-2); }
-    .money .has { fill: var(--ink); font-weight: 500; }
-    .money.missing .has { fill: var(--fault); }
-    .much { fill: var(--brass); font-weight: 500; }
-    .what { font-family: var(--serif); font-style: italic; fill: var(--ink-2); }
-    [data-term='coordinator'] .client, [data-term='coordinator'] :global(.coordinator .crown), [data-term='lock'] :global(.padlock path), [data-term='change'] :global(.change rect) { stroke: var(--brass-g); }
-    [data-term='lock'] :global(.padlock rect) { fill: var(--brass-g); }
-    [data-term='in doubt'] :global(.wall), [data-term='undo'] :global(.wall), [data-term='log'] :global(.line rect), [data-term='coordinator'] :global(.coordinator .body) { stroke: var(--brass-g); stroke-width: 4; }
+    .divider {
+        stroke: var(--line-2);
+    }
+    .picture .heading,
+    .figure .number {
+        fill: var(--ink);
+        font-weight: 500;
+    }
+    .figure.bad .number,
+    .figure.bad .note {
+        fill: var(--fault);
+    }
 </style>

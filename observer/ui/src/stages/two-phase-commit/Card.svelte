@@ -1,0 +1,72 @@
+<!-- A node: its name on top, and at the bottom the record in its log, which is what survives a crash. -->
+<script lang="ts">
+    import { bottom, centerX, logHeight, type Box, type Layout } from './layout';
+
+    interface Props {
+        layout: Layout;
+        box: Box;
+        title: string;
+        crashed?: boolean;
+        inDoubt?: boolean;
+        log?: string | undefined; // undefined hides the log, and '' is an empty log
+        logTitle?: string;
+    }
+
+    let { layout, box, title, crashed = false, inDoubt = false, log, logTitle = 'Log on disk' }: Props = $props();
+    const k = $derived(layout.scale);
+    const logTop = $derived(bottom(box) - logHeight(layout));
+</script>
+
+<g class="card" class:crashed class:in-doubt={inDoubt} text-anchor="middle">
+    <rect class="body" {...box} rx={6 * k} />
+    <text class="title" x={centerX(box)} y={box.y + 18 * k} font-size={13 * k}>{title}</text>
+    {#if log !== undefined}
+        <rect class="log" x={box.x + 3} y={logTop} width={box.width - 6} height={logHeight(layout) - 3} rx={4 * k} />
+        {#if !layout.compact}
+            <text x={centerX(box)} y={logTop + 13 * k} font-size={Math.max(12, 10 * k)}>{logTitle}</text>
+        {/if}
+        <text
+            class="record"
+            class:empty={!log}
+            class:decision={log === 'COMMIT'}
+            x={centerX(box)}
+            y={bottom(box) - 3 - 5 * k}
+            font-size={(log === 'COMMIT' ? 15 : 12) * k}
+        >
+            {log || (layout.compact ? 'empty log' : 'no record')}
+        </text>
+    {/if}
+</g>
+
+<style>
+    .body {
+        fill: var(--bg-2);
+        stroke: var(--edge);
+        stroke-width: 1.6;
+    }
+    .in-doubt .body {
+        stroke: var(--k-vote);
+        stroke-width: 2.6;
+    }
+    .crashed .body {
+        fill: var(--fault-bg);
+        stroke: var(--fault);
+        stroke-width: 2.2;
+        stroke-dasharray: 7 5;
+    }
+    .log {
+        fill: var(--cell);
+    }
+    .card .title,
+    .card .record {
+        fill: var(--ink);
+        font-weight: 500;
+    }
+    .card .decision {
+        fill: var(--ok);
+    }
+    .card .empty {
+        fill: var(--ink-3);
+        font-weight: 400;
+    }
+</style>

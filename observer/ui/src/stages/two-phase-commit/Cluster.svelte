@@ -1,0 +1,242 @@
+<!-- A coordinator, its participants, and the newest message on each link. -->
+<script lang="ts">
+    import { hasArrived, progress, type Trip } from '../shared/flights';
+    import { textWidth } from '../shared/geometry';
+    import { isCut } from '../shared/links';
+    import Message from '../shared/Message.svelte';
+    import Card from './Card.svelte';
+    import type { Database, Part } from './database';
+    import { bottom, centerX, linkOf, logHeight, type Box, type Layout } from './layout';
+    import {
+        currentNumber,
+        currentTransaction,
+        isDown,
+        lastMessage,
+        partShown,
+        recordOf,
+        signed,
+        statusOf,
+        type Cluster,
+        type Status,
+    } from './scene';
+    import type { Bank } from './two-phase-commit';
+
+    interface Props {
+        state: Bank;
+        at: number;
+        cluster: Cluster;
+        layout: Layout;
+        known?: readonly Trip[] | undefined; // the flights at the end of a replay
+        nameOf?: (node: number) => string; // without it, each database is named after its account, in dollars
+        sealed?: boolean; // hide the log of a crashed coordinator, which the participants cannot read
+    }
+
+    let { state: s, at, cluster, layout, known, nameOf, sealed = false }: Props = $props();
+    const k = $derived(layout.scale);
+    const currency = $derived(nameOf ? '' : '$');
+    const number = $derived(currentNumber(s, cluster));
+    const transaction = $derived(currentTransaction(s, cluster));
+    const crashed = (node: number): boolean => isDown(s, node);
+    // The coordinator is down, but its decision survives in Raft.
+    const recovering = $derived(
+        !!cluster.coordinator?.replicated && crashed(cluster.coordinator.node) && transaction?.outcome === 'committed',
+    );
+    const raftY = $derived(bottom(layout.coordinator) + 34 * k);
+    const colors = { work: 'request', prepare: 'vote', vote: 'vote', inquiry: 'vote', decision: 'data', ack: 'data' };
+    const fitting = (box: Box, size: number, long: string, short: string): string =>
+        textWidth(long, size * k) < box.width - 6 ? long : short;
+
+    function titleOf(d: Database, box: Box): string {
+        const owner = Object.keys(d.accounts)[0] ?? '';
+        return nameOf?.(d.node) ?? (owner && fitting(box, 13, `${owner}’s database`, `${owner}’s DB`));
+    }
+
+    function logOf(d: Database, part: Part | undefined, box: Box): string {
+        const record = part ? recordOf(d, part.transaction) : '';
+        const change = part?.changes[0];
+        return record === 'PREPARED' && change
+            ? fitting(box, 12, `${record} ${signed(change.by, currency)}`, record)
+            : record;
+    }
+
+    function decisionOf(coordinator: Database): string {
+        if (sealed && crashed(coordinator.node)) return 'COMMIT or nothing?';
+        return coordinator.replicated && transaction?.outcome === 'committed'
+            ? 'COMMIT'
+            : recordOf(coordinator, number);
+    }
+
+    /** A database may hold more accounts than fit, so those that are changing come first. */
+    function accountsOf(d: Database, part: Part | undefined): { key: string; value: string; change: string }[] {
+        const changes = part?.ended === 0 && !crashed(d.node) ? part.changes : [];
+        const rows = Object.entries(d.accounts).map(([key, value]) => {
+            const change = changes.find((c) => c.key === key);
+            return { key, value, change: change ? signed(change.by, currency) : '' };
+        });
+        return [...rows.filter((r) => r.change), ...rows.filter((r) => !r.change)].slice(0, 3);
+    }
+</script>
+
+{#snippet badge(x: number, y: number, status: Status)}
+    {@const width = (textWidth(status, 13) + 16) * k}
+    <g class="status" data-status={status}>
+        <rect x={x - width / 2} {y} {width} height={19 * k} rx={9.5 * k} />
+        <text {x} y={y + 14 * k} font-size={13 * k}>{status}</text>
+    </g>
+{/snippet}
+
+<g class="cluster" text-anchor="middle">
+    {#if cluster.coordinator}
+        {@const { node, replicated } = cluster.coordinator}
+        {@const box = layout.coordinator}
+        <Card
+            {layout}
+            {box}
+            title={nameOf ? `Coordinator ${nameOf(node)}` : 'Coordinator'}
+            crashed={crashed(node)}
+            log={decisionOf(cluster.coordinator)}
+            logTitle={replicated ? 'Raft log' : 'Log on disk'}
+        />
+        {#if crashed(node)}
+            {@render badge(centerX(box), box.y + 26 * k, 'crashed')}
+        {:else if transaction?.asked}
+            {@const { yes, no, participants } = transaction}
+            <text class="votes" x={centerX(box)} y={box.y + 40 * k} font-size={13 * k}>
+                {no.length > 0 ? `${no.length} voted no` : `${yes.length} of ${participants.length} voted yes`}
+            </text>
+        {:else if (s.lives[node]?.boot ?? 0) > 1 && transaction}
+            <text class="votes" x={centerX(box)} y={box.y + 40 * k} font-size={13 * k}>restarted</text>
+        {/if}
+    {:else if !nameOf}
+        {@const box = layout.coordinator}
+        <Card {layout} {box} title="Banking app" />
+        {#each ['sends three', 'separate updates'] as line, i (i)}
+            <text x={centerX(box)} y={box.y + box.height / 2 + (6 + 17 * i) * k} font-size={13 * k}>{line}</text>
+        {/each}
+    {/if}
+
+    {#each cluster.participants as d, i (d.node)}
+        {@const full = layout.participants[i] ?? layout.coordinator}
+        {@const box = d.standalone ? { ...full, height: full.height - logHeight(layout) + 4 * k } : full}
+        {@const part = partShown(d, number)}
+        {@const status = statusOf(s, d, part)}
+        {@const accounts = accountsOf(d, part)}
+        {@const x = centerX(box)}
+        {@const { top, foot } = linkOf(layout, i)}
+        {@const flight = lastMessage(s, cluster, d, at)}
+        {#if cluster.coordinator || !nameOf}
+            <path
+                class="link"
+                class:cut={isCut(s.cuts, d.node, cluster.coordinator?.node ?? 0)}
+                d={`M${top.x} ${top.y}L${foot.x} ${foot.y}`}
+            />
+        {/if}
+        <Card
+            {layout}
+            {box}
+            title={titleOf(d, box)}
+            crashed={status === 'crashed'}
+            inDoubt={status === 'in doubt'}
+            log={d.standalone ? undefined : logOf(d, part, box)}
+        />
+        {#each accounts as account, row (account.key)}
+            {#if accounts.length > 1}
+                <text class="balance" {x} y={box.y + (35 + 14 * row) * k} font-size={12 * k}
+                    >{account.key}: {account.value} {account.change}</text
+                >
+            {:else}
+                <text class="balance" {x} y={box.y + 45 * k} font-size={(nameOf ? 18 : 24) * k}
+                    >{nameOf ? `${account.key}: ` : currency}{account.value}</text
+                >
+                {#if account.change}
+                    <text class="pending" {x} y={box.y + 62 * k} font-size={13 * k}>{account.change} pending</text>
+                {:else if part?.changes[0] && status === 'committed'}
+                    <text {x} y={box.y + 62 * k} font-size={13 * k}>{signed(part.changes[0].by, currency)} applied</text
+                    >
+                {/if}
+            {/if}
+        {/each}
+        {#if d.locks.some((l) => l.holders.length > 0) && !d.standalone}
+            <g
+                class="padlock"
+                transform={`translate(${Math.max(box.x + 9, x - 45 * k)} ${box.y + 35 * k}) scale(${box.width < 100 ? 0.8 : k})`}
+            >
+                <rect x="-7" y="-1" width="14" height="11" rx="1.5" /><path d="M-4.4 -1V-4.6a4.4 4.4 0 0 1 8.8 0V-1" />
+            </g>
+        {/if}
+        {#if status && !(d.standalone && status === 'locked')}{@render badge(x, box.y + 70 * k, status)}{/if}
+        {#if recovering}
+            {#if status === 'committed'}<Message
+                    from={{ x: top.x, y: raftY }}
+                    to={foot}
+                    progress={1}
+                    color="var(--ok)"
+                />{/if}
+        {:else if flight}
+            {@const down = flight.to === d.node}
+            {@const wasted = crashed(flight.to) && (flight.kind !== 'vote' || !hasArrived(flight))}
+            {@const lost = crashed(flight.to) ? wasted : flight.lost && flight.kind !== 'inquiry'}
+            <Message
+                from={down ? top : foot}
+                to={down ? foot : top}
+                progress={Math.min(lost ? 0.86 : 1, progress({ ...flight, lost: false }, at, known ?? s.flights))}
+                {lost}
+                label={flight.amount === undefined ? flight.label : signed(flight.amount, currency)}
+                color={['ABORT', 'VOTE NO'].includes(flight.label) ? 'var(--fault)' : `var(--k-${colors[flight.kind]})`}
+                fontSize={12 * k}
+                labelAt={down ? 0.55 : 0.42}
+            />
+        {/if}
+    {/each}
+    {#if recovering}
+        <g class="status" data-status="committed">
+            <rect x={centerX(layout.area) - 78 * k} y={raftY - 14 * k} width={156 * k} height={24 * k} rx={5 * k} />
+            <text x={centerX(layout.area)} y={raftY + 2.5 * k} font-size={12.5 * k}>A majority stores COMMIT</text>
+        </g>
+    {/if}
+</g>
+
+<style>
+    .link {
+        stroke: var(--line-2);
+        stroke-dasharray: 2 5;
+    }
+    .link.cut {
+        stroke: var(--fault);
+    }
+    .cluster .balance {
+        fill: var(--ink);
+        font-weight: 500;
+    }
+    .cluster .pending {
+        fill: var(--k-request);
+        font-weight: 500;
+    }
+    .cluster .votes {
+        fill: var(--ink-2);
+    }
+    .padlock rect {
+        fill: var(--ink);
+    }
+    .padlock path {
+        fill: none;
+        stroke: var(--ink);
+        stroke-width: 2;
+    }
+    .status rect {
+        fill: var(--ink-2);
+    }
+    .status[data-status='in doubt'] rect {
+        fill: var(--k-vote);
+    }
+    .status[data-status='committed'] rect {
+        fill: var(--ok);
+    }
+    .status[data-status='crashed'] rect {
+        fill: var(--fault);
+    }
+    .cluster .status text {
+        fill: var(--bg-1);
+        font-weight: 500;
+    }
+</style>

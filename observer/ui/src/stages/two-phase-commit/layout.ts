@@ -1,0 +1,57 @@
+// Where the cards of one cluster go: the coordinator on top, and the participants in a row below it.
+import { clamp, type Point } from '../shared/geometry';
+
+export interface Box extends Point {
+    width: number;
+    height: number;
+}
+
+export interface Layout {
+    area: Box;
+    scale: number; // 1 on a phone, where the smallest text has 12 px
+    compact: boolean; // there is no room for the heading of each log
+    coordinator: Box;
+    participants: Box[];
+}
+
+export const centerX = (box: Box): number => box.x + box.width / 2;
+export const bottom = (box: Box): number => box.y + box.height;
+export const logHeight = (layout: Pick<Layout, 'compact' | 'scale'>): number =>
+    (layout.compact ? 22 : 38) * layout.scale;
+
+export function layOut(area: Box, count: number): Layout {
+    const slot = area.width / Math.max(1, count);
+    const scale = clamp(1, Math.min(slot / 135, area.height / 400), 1.75);
+    const compact = area.height < 330;
+    const log = logHeight({ compact, scale });
+    const [high, low] = [52 * scale + log, 94 * scale + log];
+    const footer = compact ? 4 : 24 * scale;
+    const gap = Math.min(area.height - high - low - footer - 4, 140 * scale);
+    const top = area.y + (area.height - high - gap - low - footer) / 2;
+    const [wide, width] = [Math.min(area.width - 16, 142 * scale), Math.min(slot - 6, 156 * scale)];
+    return {
+        area,
+        scale,
+        compact,
+        coordinator: { x: centerX(area) - wide / 2, y: top, width: wide, height: high },
+        participants: Array.from({ length: count }, (_, i) => ({
+            x: area.x + slot * (i + 0.5) - width / 2,
+            y: top + high + gap,
+            width,
+            height: low,
+        })),
+    };
+}
+
+/** The ends of the link between the coordinator and participant `index`. */
+export function linkOf(layout: Layout, index: number): { top: Point; foot: Point } {
+    const { coordinator, participants } = layout;
+    const card = participants[index] ?? coordinator;
+    return {
+        top: {
+            x: coordinator.x + (coordinator.width * (index + 0.5)) / participants.length,
+            y: bottom(coordinator) + 3,
+        },
+        foot: { x: centerX(card), y: card.y - 3 },
+    };
+}

@@ -1,0 +1,49 @@
+// How the messages of two-phase commit are labeled.
+import type { Question } from '../../wire/gen/event_pb';
+import { Choice, Verb, type Message, type Operation } from '../../wire/gen/twopc_pb';
+
+export interface Details {
+    transaction: number; // 0 for a client's request
+    kind: 'work' | 'prepare' | 'vote' | 'decision' | 'inquiry' | 'ack';
+    label: string;
+    amount?: number; // by which a request changes a balance
+}
+
+const utf8 = new TextDecoder();
+const votes: Record<Choice, string> = { [Choice.NO]: 'VOTE NO', [Choice.YES]: 'VOTE YES', [Choice.READ]: 'READ ONLY' };
+
+function describeWork(transaction: number, operation: Operation | undefined): Details {
+    const label = `${operation?.verb === Verb.GET ? 'read' : 'write'} ${utf8.decode(operation?.key)}`;
+    const amount = operation?.verb === Verb.ADD ? { amount: Number(operation.number) } : {};
+    return { transaction, kind: 'work', label, ...amount };
+}
+
+/** Returns undefined for a message that is not drawn. */
+export function describeMessage({ kind }: Message): Details | undefined {
+    switch (kind.case) {
+        case 'work':
+            return describeWork(kind.value.transaction, kind.value.operations[0]);
+        case 'prepare':
+            return { transaction: kind.value.transaction, kind: 'prepare', label: 'PREPARE' };
+        case 'vote':
+            return { transaction: kind.value.transaction, kind: 'vote', label: votes[kind.value.vote] };
+        case 'commit':
+        case 'abort':
+            return { transaction: kind.value.transaction, kind: 'decision', label: kind.case.toUpperCase() };
+        case 'ack':
+            return { transaction: kind.value.transaction, kind: 'ack', label: 'ACK' };
+        case 'question':
+            return { transaction: kind.value.transaction, kind: 'inquiry', label: 'DECISION?' };
+        default:
+            return undefined;
+    }
+}
+
+/** Of a client's requests, only those that change a balance are drawn. */
+export function describeRequest(ask: Question): Details | undefined {
+    const words = utf8.decode(ask.body).split('\r\n');
+    const [verb = '', key = '', amount = ''] = words.filter((line) => line !== '' && !/^[*$]/.test(line));
+    const sign = { INCRBY: 1, DECRBY: -1 }[verb];
+    if (ask.answer || !sign) return undefined;
+    return { transaction: 0, kind: 'work', label: `write ${key}`, amount: sign * Number(amount) };
+}
