@@ -1,12 +1,9 @@
-// The stage of the CAP theorem over a recorded run of its lab, in which the store Sure, n6 to n10, is Raft.
+// The stage of the CAP theorem over a recorded run with three clusters of five replicas. The CP cluster, n6 to n10, runs Raft.
 import { describe, expect, it } from 'vitest';
 import { written } from '../src/stages/cap/agreed';
 import { apply, cap, heldBy, holdsOld, type Cap, type Store, type Talk } from '../src/stages/cap/cap';
-import { reached } from '../src/stages/cap/flights';
-import { majoritiesOf } from '../src/stages/cap/picture/majorities';
-import { retold } from '../src/stages/cap/picture/retold';
-import { planOf, spotOf } from '../src/stages/cap/plan';
-import { promised, verdictsOf } from '../src/stages/cap/verdicts';
+import { lastRequest, messagesOf, quorumOf, resultOf } from '../src/stages/cap/scene';
+import { verdictsOf } from '../src/stages/cap/verdicts';
 import { Way } from '../src/wire/gen/cap_pb';
 import { happenings } from './recorded';
 
@@ -37,49 +34,22 @@ describe('Raft as the store that asks first', () => {
     });
     it('asks each of the others once, loses three questions at the cut, and reaches two', () => {
         const s = until(read.told);
-        expect(s.flights.filter(f => f.from === 10 && f.lost).map(f => f.to).sort()).toEqual([6, 7, 8]);
-        expect(reached(s.flights, 10, read.told)).toBe(2);
-    });
-    it('has one replica with the newest value in the majority that has least of it', () => {
-        const plan = planOf([sure], 1000, 700, 0);
-        const spots = (...nodes: number[]): unknown[] => nodes.map(n => spotOf(plan, n));
-        expect(majoritiesOf(until(read.told), plan)).toMatchObject({ value: 'zoo', saved: spots(6, 7, 8), asked: spots(9, 10, 8), shared: spots(8) });
-        expect(majoritiesOf(until(0), plan)).toBeUndefined();
-    });
-});
-
-describe('its save of zoo, told once more', () => {
-    const { lastSave } = until(save.told);
-    const told = (read: number): Cap => retold(lastSave, sure.members, read)?.state ?? cap.initial;
-    const flying = (read: number): string[] => told(read).flights.map(f => `${f.from}>${f.to} ${f.words}`);
-
-    it('begins with the wish, and has three copies before it says so', () => {
-        expect(holds(told(0))).toEqual(['pub', 'pub', 'pub', 'pub', 'pub']);
-        const before = Array.from({ length: 50 }, (_, i) => flying(i / 50)).flat();
-        expect(before).toEqual(expect.arrayContaining(['16>7 x = zoo', '7>6 zoo', '7>8 zoo']));
-        expect(before).not.toContain('7>16 saved');
-        expect(holds(told(1))).toEqual(['zoo', 'zoo', 'zoo', 'pub', 'pub']);
-        expect(flying(1)).toContain('7>16 saved');
-    });
-    it('makes the others old only when the client has heard it', () => {
-        expect([1, 2].map(read => holdsOld(told(read), 10))).toEqual([false, true]);
-    });
-    it('is nothing where nothing was saved', () => {
-        expect(retold(until(0).lastSave, sure.members, 1)).toBeUndefined();
+        expect(messagesOf(s, sure, read.told).filter(f => f.lost).map(f => f.to).sort()).toEqual([6, 7, 8]);
+        expect(quorumOf(s, read)).toEqual([10, 9]);
     });
 });
 
 describe('what clients were told of their saves', () => {
     it('is untrue for one of them, once the sides of the store that always answers are one again', () => {
-        const told = (s: Cap): unknown[] => s.stores.slice(0, 2).flatMap(o => [16, 17].map(c => Object.values(promised(s, o, c))));
-        expect(told(until(save.told))).toEqual([['zoo is saved', false], ['sea is saved', false], ['zoo is saved', false], ['sea refused', false]]);
-        expect(told(until(end.talks.find(t => t.asked > save.told)?.asked ?? 0))).toEqual([['zoo is saved', true], ['sea is saved', false], ['zoo is saved', false], ['sea refused', false]]);
+        const told = (s: Cap): string[] => s.stores.slice(0, 2).flatMap(o => [16, 17].map(c => resultOf(s, o, lastRequest(s, o, c, true) ?? save).text));
+        expect(told(until(save.told))).toEqual(['wrote “zoo”', 'wrote “sea”', 'wrote “zoo”', 'cannot write']);
+        expect(told(until(end.talks.find(t => t.asked > save.told)?.asked ?? 0))[0]).toBe('wrote “zoo” (lost)');
     });
 });
 
 describe('the same question to three stores, behind the second cut', () => {
     it('shows that each gives up something else', () => {
         const s = until(last.told);
-        expect(s.stores.map(o => verdictsOf(s, o)).map(v => [v.answers.kept, v.newest.kept])).toEqual([[true, false], [false, true], [false, false]]);
+        expect(s.stores.map(o => verdictsOf(s, o)).map(v => [v.available, v.consistent])).toEqual([[true, false], [false, true], [false, false]]);
     });
 });

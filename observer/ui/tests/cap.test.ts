@@ -3,9 +3,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Happening } from '../src/model/happening';
 import { apply, cap, heldBy, holdsOld, type Cap, type Store } from '../src/stages/cap/cap';
-import { isOver, progress } from '../src/stages/cap/flights';
 import { actsOf, missed, saidOf } from '../src/stages/cap/otherwise';
-import { countOf, twice, verdictsOf, wishOf } from '../src/stages/cap/verdicts';
+import { atPartition, lastRequest, messagesOf, resultOf } from '../src/stages/cap/scene';
+import { countOf, verdictsOf } from '../src/stages/cap/verdicts';
 import type { Asks } from '../src/wire/gen/caller_pb';
 import { happenings } from './recorded';
 
@@ -45,8 +45,7 @@ describe('a store that always answers', () => {
     it('answers below the cut, with what had been replaced', () => {
         expect(old).toMatchObject({ client: 7, value: '1', newest: '2', refused: false });
         const verdicts = verdictsOf(until(old?.told ?? 0), only(end));
-        expect([verdicts.answers.kept, verdicts.newest.kept]).toEqual([true, false]);
-        expect(verdicts.newest.by?.confirmed).toBe(end.talks.find(t => t.saves && t.value === '2')?.event);
+        expect(verdicts).toEqual({ available: true, consistent: false });
         const count = countOf(end, only(end), 7);
         expect(count).toMatchObject({ answered: count.asked, old: 1 });
     });
@@ -58,20 +57,15 @@ describe('a store that always answers', () => {
         expect(overlapping.reduce(apply, cap.initial).talks.filter(t => t.old)).toEqual([]);
         expect(end.talks.filter(t => t.old)).toHaveLength(1);
     });
-    it('has a client want something until that was told, and could be read', () => {
-        const save = end.talks.find(t => t.saves && t.value === '2');
-        if (!save || !old) throw new Error('nobody saved 2, or asked after it');
-        expect(wishOf(until(save.asked), 6, save.asked)).toBe('wants to save x = 2');
-        expect(wishOf(until(save.told), 6, save.told + 2e9)).toBe('');
-        expect(wishOf(until(old.asked), 7, old.asked)).toBe('asks for x');
-        const healed = end.episodes.find(e => e.at > old.told)?.at ?? 0;
-        expect(wishOf(until(healed), 7, healed)).toBe('');
+    it('labels the read as stale', () => {
+        const s = until(old?.told ?? 0);
+        const read = lastRequest(s, only(s), 7) ?? expect.fail('no read');
+        expect(resultOf(s, only(s), read)).toEqual({ text: 'reads “1” (stale)', bad: true });
     });
-    it('loses the news of a save at the cut', () => {
-        const save = end.talks.find(t => t.saves && t.value === '2');
-        const lost = until((save?.told ?? 0) + 1e6).flights.filter(f => f.lost);
-        expect(lost.map(f => [f.from, f.to, f.words])).toEqual([[3, 4, '2'], [3, 5, '2']]);
-        for (const f of lost) expect([isOver(f, f.arrived), progress(f, f.arrived, 1)]).toEqual([false, 1]);
+    it('loses the replication of a write at the partition', () => {
+        const at = (end.talks.find(t => t.saves && t.value === '2')?.told ?? 0) + 1e6;
+        const lost = messagesOf(until(at), only(end), at).filter(f => f.lost);
+        expect(lost.map(f => [f.from, f.to, f.label])).toEqual([[3, 4, '2'], [3, 5, '2']]);
     });
 });
 
@@ -92,8 +86,6 @@ describe('what was not heard', () => {
 describe('the moment of the cut, beside that of the old answer', () => {
     it('is the same to n5, though its value was correct then', () => {
         const s = until(old?.told ?? 0);
-        const moments = twice(s, only(s), 5);
-        expect(moments.map(m => Object.values(m.held).join(''))).toEqual(['11111', '22211']);
-        expect(moments.map(m => [m.saved?.value, m.heard, m.old])).toEqual([[undefined, [], false], ['2', [], true]]);
+        expect([atPartition(s), s].map(m => only(s).members.map(n => heldBy(m, n)).join(''))).toEqual(['11111', '22211']);
     });
 });

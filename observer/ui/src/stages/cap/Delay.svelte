@@ -1,4 +1,4 @@
-<!-- What it costs to be sure where nothing is cut: how long reads took, against how long messages did. -->
+<!-- The cost of consistency without a partition: read latency against network delay. -->
 <script lang="ts">
     import { titles, type Cap } from './cap';
     import { costs } from './verdicts';
@@ -12,20 +12,20 @@
 </script>
 
 {#if lines.some(l => l.points.length > 0)}
-    <h2>A read, without any cut</h2>
-    <svg class="fig" {width} {height} role="img" aria-label={lines.map(l => `${titles[l.way]}: ${l.points.map(p => `${Math.round(p.took)} ms where a message takes ${Math.round(p.way)}`).join(', ')}`).join('; ')}>
+    <h2>Read latency without a partition (ms)</h2>
+    <svg class="fig" {width} {height} role="img" aria-label={lines.map(l => `${titles[l.way]}: ${l.points.map(p => `${Math.round(p.took)} ms at a network delay of ${Math.round(p.way)} ms`).join(', ')}`).join('; ')}>
         <path class="axis" d={`M${left} 10V${low}H${width - 6}`} />
         <text x={left - 4} y="16" text-anchor="end">{Math.round(4 * most)}</text><text x={left - 4} y={low} text-anchor="end">0</text>
-        <text x={width - 6} y={height - 6} text-anchor="end">a message takes (ms)</text>
+        <text x={width - 6} y={height - 6} text-anchor="end">network delay (ms)</text>
         {#each lines as l (l.way)}{#each l.points as p (p.way)}<circle class={`way${l.way}`} cx={x(p.way)} cy={y(p.took)} r="3.5" />{/each}
             {#if l.points.length > 1}<path class={`line way${l.way}`} d={`M${l.points.map(p => `${x(p.way)} ${y(p.took)}`).join('L')}`} />{/if}{/each}
     </svg>
-    <p class="note">Filled: “{titles[0]}”. Hollow: “{titles[1]}”. Change the links’ delay.</p>
+    <p class="note">Filled dots are AP reads, and hollow dots are CP reads. Change the network delay to add more.</p>
 {/if}
 
 <style>
     .axis { fill: none; stroke: var(--line-2); }
-    text { font-size: 11px; fill: var(--ink-3); }
+    text { font-size: 12px; fill: var(--ink-3); }
     .way0 { fill: var(--ink); }
     .way1 { fill: var(--bg-1); stroke: var(--ink); stroke-width: 1.6; }
     .way2 { fill: var(--edge); }

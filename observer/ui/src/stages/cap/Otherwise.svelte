@@ -1,4 +1,4 @@
-<!-- Could a replica have known that what it said was old? Two other courses of the same seconds, in forks. -->
+<!-- Could a replica have known that its value was stale? Two forks replay the same seconds with one change each. -->
 <script lang="ts">
     import Icon from '../../shell/Icon.svelte';
     import type { StageProps } from '../stage';
@@ -22,10 +22,10 @@
             const there = await future?.(actsOf(found, s.key, change, nameOf), save.asked - 1, save.asked + patience);
             const value = there && saidOf(there, found);
             if (mine !== asked) return;
-            says = value === undefined ? `There ${name} was not asked in time.`
-                : value !== said.value ? `There ${name} said “${value}”.`
-                : change === 'unsaved' ? `It said “${value}” there, too: correct, as nobody had saved “${save.value}”.`
-                : `It said “${value}” there, too: the news of “${save.value}” came a moment later.`;
+            says = value === undefined ? `In the fork, the read did not reach ${name} in time.`
+                : value !== said.value ? `In the fork, ${name} returned “${value}”.`
+                : change === 'unsaved' ? `${name} returned “${value}” again. This time it was correct, because “${save.value}” was never written.`
+                : `${name} returned “${value}” again, and “${save.value}” reached it a moment later.`;
         } catch (error) {
             if (mine === asked) says = error instanceof Error ? error.message : String(error);
         }
@@ -34,13 +34,13 @@
 
 {#if found}
     <section aria-label="Could it have known?">
-        <h2>Could {name} have known that “{found.said.value}” is old?</h2>
-        {#if !future}<p class="note">Only a simulated run can live the same seconds again: <code>orrery run cap --sim</code></p>
+        <h2>Could {name} have known that “{found.said.value}” was stale?</h2>
+        {#if !future}<p class="note">This experiment needs a simulated run: <code>orrery run cap --sim</code></p>
         {:else}
-            <p>The same seconds, but
-                <button class="b" type="button" disabled={busy} onclick={() => void ask('unsaved')}><Icon name="fork" /> “{found.save.value}” is never saved</button>
-                <button class="b" type="button" disabled={busy} onclick={() => void ask('late')}><Icon name="fork" /> its news are late, not lost</button></p>
-            {#if asked.event === found.said.event}<p aria-live="polite">{busy ? 'The same past, in a fork' : says}</p>{/if}
+            <p>Replay the same seconds with one change:
+                <button class="b" type="button" disabled={busy} onclick={() => void ask('unsaved')}><Icon name="fork" /> “{found.save.value}” is never written</button>
+                <button class="b" type="button" disabled={busy} onclick={() => void ask('late')}><Icon name="fork" /> Replication is delayed instead of lost</button></p>
+            {#if asked.event === found.said.event}<p aria-live="polite">{busy ? 'Replaying in a fork…' : says}</p>{/if}
         {/if}
     </section>
 {/if}

@@ -4,7 +4,7 @@ import { fromBinary } from '@bufbuild/protobuf';
 import { CommandSchema } from '../../wire/gen/machine_pb';
 import { EntrySchema, type AppendEntries, type Message } from '../../wire/gen/raft_pb';
 import { wordsIn } from '../raft/entry';
-import { drawnAs, type Flight, type Manner } from './flights';
+import { replication, type Details } from './messages';
 
 export interface Save {
     index: number; // in the log
@@ -14,7 +14,6 @@ export interface Save {
 
 /** A question that a replica cannot answer alone. */
 export interface Errand {
-    saves: boolean;
     asked: readonly number[]; // of the others, so far
 }
 
@@ -36,20 +35,23 @@ export function written(saves: readonly Save[], index: number, entry?: Uint8Arra
     return [...saves.filter(s => s.index < index), ...(save ? [{ ...save, index }] : [])].slice(-savesMax);
 }
 
-/** Whom a leader's message is drawn to, and how. Its beats look the same as its questions: the first after a client's counts. */
-export function toFollowers(m: AppendEntries, to: readonly number[], errand: Errand | undefined): { manner: Manner; to: readonly number[] } {
+/**
+ * Which followers an AppendEntries is drawn to, and how. A leader confirms a read with an ordinary heartbeat, so only
+ * the first heartbeat after a client's request is drawn.
+ */
+export function toFollowers(m: AppendEntries, to: readonly number[], errand: Errand | undefined): { details: Details; to: readonly number[] } {
     const save = m.entries.map(saveIn).findLast(s => s !== undefined);
-    if (save) return { manner: drawnAs('news', save.value), to };
-    return { manner: drawnAs('question', errand?.saves ? 'may I save?' : 'newer?'), to: errand ? to.filter(node => !errand.asked.includes(node)) : [] };
+    if (save) return { details: replication(save.value), to };
+    return { details: { kind: 'query', label: 'quorum?' }, to: errand ? to.filter(node => !errand.asked.includes(node)) : [] };
 }
 
-/** How any other message is drawn. `asked`: the question of its receiver that its sender has not answered yet. */
-export function betweenMembers({ kind }: Message, asked: Flight | undefined): Manner | undefined {
+/** How any other Raft message is drawn. `queried` is true if its sender has yet to answer a query from its recipient. */
+export function betweenMembers({ kind }: Message, queried: boolean): Details | undefined {
     switch (kind.case) {
-        case 'readIndex': return drawnAs('question', 'newer?');
-        case 'readIndexAnswer': return drawnAs('question', kind.value.refused ? 'unsure' : 'sure', true);
-        case 'forward': return drawnAs('question', 'save');
-        case 'appended': return asked && !kind.value.refused ? drawnAs('question', asked.words === 'newer?' ? 'none newer' : 'ok', true) : undefined;
+        case 'readIndex': return { kind: 'query', label: 'latest?' };
+        case 'readIndexAnswer': return { kind: 'query', label: kind.value.refused ? 'error' : 'OK', reply: true };
+        case 'forward': return { kind: 'query', label: 'write' };
+        case 'appended': return queried && !kind.value.refused ? { kind: 'query', label: 'OK', reply: true } : undefined;
         default: return undefined;
     }
 }

@@ -7,9 +7,10 @@ import type { Message as RaftMessage } from '../../wire/gen/raft_pb';
 import type { Happening } from '../../model/happening';
 import type { Reducer } from '../../model/fold';
 import { afterLife, lifeKinds, unborn, type Process } from '../../model/processes';
+import { afterMessage, flightKinds, hasArrived, latencyOf, type Flight } from '../shared/flights';
 import { afterCommand, type Cuts } from '../shared/links';
 import { betweenMembers, toFollowers, written, type Errand, type Save } from './agreed';
-import { arrive, depart, isOver, mannerOf, wish, type Flight, type Manner } from './flights';
+import { describeMessage, describeRequest, type Details } from './messages';
 
 export interface Store {
     members: readonly number[];
@@ -40,7 +41,6 @@ export interface Episode {
     at: number;
     cut: boolean;
     held: Cap['held']; // when it began
-    heard: Readonly<Record<number, readonly number[]>>; // by replica: of whom
 }
 
 interface Confirmed {
@@ -49,12 +49,6 @@ interface Confirmed {
     number: number; // of that save: the greater one is the later
     asked: number; // ns: when its save began, and
     at: number; // when it was confirmed
-}
-
-/** What was known at one instant of a save. */
-export interface Step {
-    at: number;
-    state: Cap; // without steps of its own
 }
 
 export interface Cap {
@@ -69,21 +63,17 @@ export interface Cap {
     confirmed: Readonly<Record<string, readonly Confirmed[]>>; // by first member and key
     talks: readonly Talk[];
     episodes: readonly Episode[]; // the newest last
-    flights: readonly Flight[];
-    saved: Readonly<Record<number, number>>; // by replica: when a client last saved something there, ns
-    saving: { talk: Talk; steps: readonly Step[] } | undefined; // the newest save at a store that asks first, while it is open
-    lastSave: readonly Step[]; // the last one of these that was confirmed
+    flights: readonly Flight<Details>[];
+    values: readonly string[]; // the last few that were written, oldest first
     cuts: Cuts;
-    usual: number; // how long the last messages took
 }
 
 const talksMax = 400;
 const episodesMax = 12;
-const stepsMax = 200;
-const atOnce = 150e6; // news leave once their value is on the disk
-const initial: Cap = { lives: {}, stores: [], names: {}, key: 'x', held: {}, numbers: {}, logs: {}, errands: {}, confirmed: {}, talks: [], episodes: [{ at: 0, cut: false, held: {}, heard: {} }], flights: [], saved: {}, saving: undefined, lastSave: [], cuts: new Set(), usual: 1e6 };
+const valuesMax = 12;
+const initial: Cap = { lives: {}, stores: [], names: {}, key: 'x', held: {}, numbers: {}, logs: {}, errands: {}, confirmed: {}, talks: [], episodes: [{ at: 0, cut: false, held: {} }], flights: [], values: [], cuts: new Set() };
 
-export const titles: Record<Way, string> = { [Way.ALWAYS]: 'Quick: always answers', [Way.SURE]: 'Sure: asks first', [Way.PRIMARY]: 'One primary' };
+export const titles: Record<Way, string> = { [Way.ALWAYS]: 'AP: always answers', [Way.SURE]: 'CP: needs a quorum', [Way.PRIMARY]: 'Single primary' };
 export const storeOf = (s: Cap, replica: number): Store | undefined => s.stores.find(o => o.members.includes(replica));
 export const heldBy = (s: Cap, replica: number): string => s.held[replica]?.[s.key] ?? '';
 export const clientsOf = (s: Cap): number[] => Object.keys(s.names).map(Number);
@@ -101,7 +91,7 @@ function onStart(before: Cap, h: Happening, start: BodyOf<'start'>): Cap {
     const s = instance?.protocol === 'raft' && !before.logs[h.node] ? { ...before, logs: { ...before.logs, [h.node]: { log: instance.logs.indexOf('log'), saves: [] } } } : before;
     const members = instance?.members.length ? instance.members : start.members;
     if (!instance || s.stores.some(o => o.members.includes(h.node))) return s;
-    const way = ways[instance.settings.find(kv => kv.key === 'way')?.value ?? 'sure'] ?? Way.SURE;
+    const way = ways[instance.settings.find(kv => kv.key === 'way' || kv.key === 'mode')?.value ?? 'sure'] ?? Way.SURE;
     return { ...s, stores: [...s.stores, { members, way, primary: 0 }].sort((a, b) => (a.members[0] ?? 0) - (b.members[0] ?? 0)) };
 }
 
@@ -138,8 +128,9 @@ function onAsks(s: Cap, h: Happening, m: Asks): Cap {
         const newest = before[before.length - 1];
         return { client: h.node, number: m.number, replica, saves: m.saves, value: utf8.decode(m.value), newest: newest?.value ?? '', rank: before.length, asked: h.ns, told: 0, refused: false, old: false, usual: 0, confirmed: newest?.event ?? 0, event: h.ordinal };
     });
-    const talk = talks.find(t => t.saves && storeOf(s, t.replica)?.way === Way.SURE);
-    return { ...s, key, saving: talk ? { talk, steps: [] } : s.saving, talks: [...s.talks, ...talks].slice(-talksMax) };
+    const value = utf8.decode(m.value);
+    const values = !m.saves || s.values.includes(value) ? s.values : [...(s.values.length < valuesMax ? s.values : s.values.slice(valuesMax / 2)), value];
+    return { ...s, key, values, talks: [...s.talks, ...talks].slice(-talksMax) };
 }
 
 /** Whether its store has confirmed a later save than the one that it holds. */
@@ -167,7 +158,8 @@ function onTold(s: Cap, h: Happening, m: Told): Cap {
     const talk = s.talks[at];
     if (!talk) return s;
     const [key, value, refused] = [utf8.decode(m.key), utf8.decode(m.value), m.outcome !== Outcome.ANSWERED];
-    const talks = s.talks.with(at, { ...talk, value, told: h.ns, refused, old: !m.saves && !refused && isOld(s, talk, key, value), usual: s.usual, event: h.ordinal });
+    const reply = s.flights.findLast(f => f.from === m.replica && f.to === h.node);
+    const talks = s.talks.with(at, { ...talk, value, told: h.ns, refused, old: !m.saves && !refused && isOld(s, talk, key, value), usual: reply ? latencyOf(reply, s.flights) : 0, event: h.ordinal });
     if (!m.saves || refused) return { ...s, talks };
     const name = shelf(s, m.replica, key);
     return { ...s, talks, confirmed: { ...s.confirmed, [name]: [...(s.confirmed[name] ?? []), { value, number: numberOf(s, m.replica, key, value), event: h.ordinal, asked: talk.asked, at: h.ns }] } };
@@ -176,7 +168,7 @@ function onTold(s: Cap, h: Happening, m: Told): Cap {
 function onTrace(s: Cap, h: Happening): Cap {
     const told = h.message;
     switch (told?.$typeName) {
-        case 'cap.Kept': return keep((told as Kept).from === h.node ? { ...s, saved: { ...s.saved, [h.node]: h.ns } } : s, h.node, told as Kept);
+        case 'cap.Kept': return keep(s, h.node, told as Kept);
         case 'cap.NodeView': return onView(s, h, told as NodeView);
         case 'caller.Asks': return onAsks(s, h, told as Asks);
         case 'caller.Told': return onTold(s, h, told as Told);
@@ -187,71 +179,62 @@ function onTrace(s: Cap, h: Happening): Cap {
 
 /* --- messages --- */
 
-/* No event tells of what a stream cannot get across a cut: it stays with its sender. */
-function sent(s: Cap, h: Happening, manner: Manner, all: readonly number[], again = false): Cap {
-    const number = (node: number): number => s.numbers[node]?.[s.key] ?? 0;
-    const leaving = all.filter(to => to !== h.node).map((to): Flight => {
-        const lost = s.cuts.has(`${h.node}>${to}`);
-        const idle = again && (lost || number(to) >= number(h.node) || s.flights.some(f => f.to === to && f.words === manner.words && !f.idle && f.arrived === 0));
-        return { ...manner, send: h.ordinal, from: h.node, to, sent: h.ns, arrived: lost ? h.ns + 1 : 0, lost, idle };
+/* A stream keeps what it cannot send across a partition, so no drop event reports that message. */
+function sent(s: Cap, h: Happening, details: Details | undefined, recipients: readonly number[]): Cap {
+    if (!details) return s;
+    const since = s.episodes.at(-1)?.at ?? 0;
+    const version = (node: number): number => s.numbers[node]?.[s.key] ?? 0;
+    // Replicas retry until they get an acknowledgment. Only a value that is news to its recipient is drawn, and only once.
+    const isRepeat = (to: number): boolean => details.kind === 'replicate' && (
+        (version(to) >= version(h.node) && !s.cuts.has(`${h.node}>${to}`))
+        || s.flights.some(f => f.kind === 'replicate' && f.to === to && f.label === details.label && f.sent >= since && (f.from === h.node || !f.lost || s.cuts.has(`${h.node}>${to}`))));
+    const flights = afterMessage(s.flights, h, () => details).flatMap(f => {
+        if (f.send !== h.ordinal) return [f];
+        if (!recipients.includes(f.to) || isRepeat(f.to)) return [];
+        return [s.cuts.has(`${f.from}>${f.to}`) ? { ...f, lost: true, ended: h.ns + 1 } : f];
     });
-    return { ...s, flights: depart(s.flights, leaving, h.ns) };
+    return { ...s, flights };
 }
 
 function onRaftSend(s: Cap, h: Happening, m: RaftMessage, all: readonly number[]): Cap {
     if (m.kind.case !== 'appendEntries') {
-        const manner = betweenMembers(m, s.flights.findLast(f => f.kind === 'question' && !f.reply && !f.lost && f.arrived > 0 && f.to === h.node && all.includes(f.from) && !isOver(f, h.ns)));
-        return manner ? sent(s, h, manner, all) : s;
+        const last = s.flights.findLast(f => (f.to === h.node && all.includes(f.from)) || (f.from === h.node && all.includes(f.to)));
+        return sent(s, h, betweenMembers(m, last?.kind === 'query' && !last.reply && last.to === h.node && hasArrived(last)), all);
     }
     const errand = s.errands[h.node];
-    const { manner, to } = toFollowers(m.kind.value, all, errand);
+    const { details, to } = toFollowers(m.kind.value, all, errand);
     if (to.length === 0) return s;
-    const errands = errand ? { ...s.errands, [h.node]: { ...errand, asked: [...errand.asked, ...to] } } : s.errands;
-    return sent({ ...s, errands }, h, manner, to, manner.kind === 'news' && !errand?.saves);
+    const errands = errand ? { ...s.errands, [h.node]: { asked: [...errand.asked, ...to] } } : s.errands;
+    return sent({ ...s, errands }, h, details, to);
 }
 
 function onSend(before: Cap, h: Happening, send: BodyOf<'send'>): Cap {
     if (!send.ask && h.message?.$typeName === 'raft.Message') return onRaftSend(before, h, h.message as RaftMessage, send.to);
     const s = send.ask?.answer && before.errands[h.node] ? { ...before, errands: { ...before.errands, [h.node]: undefined } } : before;
     const m = h.message?.$typeName === 'cap.Message' ? (h.message as Message) : undefined;
-    const said = send.ask ? wish(send.ask) : m && mannerOf(m);
-    const toSave = said?.no && s.talks.find(t => t.told === 0 && t.replica === h.node && send.to.includes(t.client))?.saves;
-    const manner = toSave ? { ...said, words: 'cannot save' } : said;
-    const again = manner?.kind === 'news' && h.ns - (s.saved[h.node] ?? 0) > atOnce;
-    return manner ? sent(s, h, manner, send.to, again) : s;
+    return sent(s, h, send.ask ? describeRequest(send.ask) : m && describeMessage(m), send.to);
 }
 
-function onReceive(s: Cap, h: Happening): Cap {
-    const flight = s.flights.findLast(f => f.send === h.cause && f.to === h.node);
-    if (!flight) return s;
-    const errands = flight.kind === 'client' && s.logs[h.node] ? { ...s.errands, [h.node]: { saves: flight.words.includes(' = '), asked: [] } } : s.errands;
-    const next = { ...s, errands, flights: arrive(s.flights, flight, h.ns, false), usual: s.usual + (Math.max(1e5, h.ns - flight.sent) - s.usual) / 4 };
-    const last = s.episodes[s.episodes.length - 1];
-    if (!last || !storeOf(s, h.node)) return next;
-    const heard = [...new Set([...(last.heard[h.node] ?? []), flight.from])];
-    return { ...next, episodes: s.episodes.with(-1, { ...last, heard: { ...last.heard, [h.node]: heard } }) };
-}
-
-function onLost(s: Cap, h: Happening, to: number): Cap {
-    const flight = s.flights.findLast(f => f.send === h.cause && f.to === to);
-    return flight ? { ...s, flights: arrive(s.flights, flight, h.ns, true) } : s;
+function onArrival(s: Cap, h: Happening): Cap {
+    const isRequest = h.event.body.case === 'receive' && h.event.body.value.ask && s.logs[h.node];
+    const errands = isRequest ? { ...s.errands, [h.node]: { asked: [] } } : s.errands;
+    return { ...s, errands, flights: afterMessage(s.flights, h, () => undefined) };
 }
 
 function onOperator(s: Cap, h: Happening, m: BodyOf<'operator'>): Cap {
     const cuts = afterCommand(s.cuts, m.command, Object.keys(s.lives).map(Number));
     if (cuts === s.cuts || (cuts.size === 0 && s.cuts.size === 0)) return s;
-    return { ...s, cuts, flights: [], episodes: [...s.episodes, { at: h.ns, cut: cuts.size > 0, held: s.held, heard: {} }].slice(-episodesMax) };
+    return { ...s, cuts, episodes: [...s.episodes, { at: h.ns, cut: cuts.size > 0, held: s.held }].slice(-episodesMax) };
 }
 
-function onEvent(before: Cap, h: Happening): Cap {
+export function apply(before: Cap, h: Happening): Cap {
     const body = h.event.body;
     const s = { ...before, lives: afterLife(before.lives, h, () => unborn) };
     switch (body.case) {
         case 'start': return onStart(s, h, body.value);
         case 'operator': return onOperator(s, h, body.value);
         case 'send': return onSend(s, h, body.value);
-        case 'receive': return onReceive(s, h);
-        case 'drop': return onLost(s, h, body.value.to);
+        case 'receive': case 'drop': return onArrival(s, h);
         case 'append': return onRecord(s, h.node, body.value, body.value.body);
         case 'recovered': return body.value.last || body.value.snapshot ? s : onRecord(s, h.node, body.value, body.value.body);
         case 'truncate': return body.value.suffix ? onRecord(s, h.node, body.value) : s;
@@ -260,16 +243,4 @@ function onEvent(before: Cap, h: Happening): Cap {
     }
 }
 
-/* A walk shows such a save later than it happens. One that takes too many steps is not kept. */
-function followSave(before: Cap, s: Cap, at: number): Cap {
-    if (!s.saving || (s.flights === before.flights && s.held === before.held && s.talks === before.talks)) return s;
-    const { talk } = s.saving;
-    const steps = [...s.saving.steps, { at, state: { ...s, saving: undefined, lastSave: [] } }];
-    const now = s.talks.findLast(t => t.client === talk.client && t.number === talk.number && t.replica === talk.replica);
-    if (now?.told === 0 && steps.length < stepsMax) return { ...s, saving: { talk, steps } };
-    return { ...s, saving: undefined, lastSave: now?.told && !now.refused ? steps : s.lastSave };
-}
-
-export const apply = (before: Cap, h: Happening): Cap => followSave(before, onEvent(before, h), h.ns);
-
-export const cap: Reducer<Cap> = { kinds: [...lifeKinds, 'send', 'receive', 'drop', 'append', 'recovered', 'truncate', 'cap.Kept', 'caller.Asks', 'caller.Told'], initial, apply };
+export const cap: Reducer<Cap> = { kinds: [...lifeKinds, ...flightKinds, 'append', 'recovered', 'truncate', 'cap.Kept', 'caller.Asks', 'caller.Told'], initial, apply };

@@ -1,0 +1,77 @@
+title: How majorities stay consistent
+promise: Follow a write and a read through a CP cluster while the partition moves.
+seconds: 50
+
+# This cluster is a leaderless quorum register, because it shows the overlap more directly than Raft does. It never
+# resends a write, so replica C stays out of date until Bob reads.
+groups:
+  - name: sure
+    protocol: cap
+    count: 3
+    roles: [{name: replica A}, {name: replica B}, {name: replica C}]
+    settings: [way=sure, timeout_ms=3000, again_ms=600000]
+    peers: [sure, c1, c2]
+  - {name: c1, protocol: caller, count: 1, roles: [{name: Alice, label: Al}], settings: [name=Alice, every_ms=0, patience_ms=10000, "nodes=n1"], peers: [sure, c1, c2]}
+  - {name: c2, protocol: caller, count: 1, roles: [{name: Bob, label: Bob}], settings: [name=Bob, every_ms=0, patience_ms=10000, "nodes=n3"], peers: [sure, c1, c2]}
+
+terms:
+  - {name: quorum intersection, say: "The property that every read quorum shares at least one replica with every write quorum."}
+
+invariants:
+  - {text: The cluster is linearizable, checker: history, invariant: linearizable}
+
+ending:
+  what: >-
+    A write reaches a majority before it is acknowledged, and a read consults a majority before it returns. Any two
+    majorities overlap, so the read finds the write. Only one side of a partition can have a majority.
+  show: [cp, quorums]
+
+beats:
+  - title: The majority keeps working
+    show: [cp]
+    do: [do n4 ask n1 SET x park]
+    until:
+      - {event: cap.Kept, count: 3}
+      - {event: caller.Told node=n4, after: start, then: do n5 ask n3 GET x}
+      - {event: caller.Told node=n5, then: [link all all --delay 50ms, "cut n1,n2/n3"]}
+      - {event: operator command.cut.a>0, as: split, then: do n4 ask n1 SET x zoo}
+      - {event: caller.Told node=n4 value=zoo outcome=ANSWERED, as: wrote}
+    within_ms: 20000
+    tell:
+      - {of: split, at: partition, pause: true, say: "In this CP cluster, every request needs a quorum of two replicas. A partition cuts off replica C."}
+      - {of: wrote, at: alice, pause: true, say: "Alice can still write “zoo”, because A and B form a majority. Replica C misses the write."}
+      - {at: replica-b, pause: true, show: [quorums], say: "The replicas that stored the value before it was acknowledged are the write quorum."}
+    shot: {from: split, to: wrote, pace: 0.1}
+
+  - title: The partition moves
+    show: [cp]
+    do: [cut n1/n2, link n2 n3 --no-cut]
+    until:
+      - {event: operator, count: 2}
+    within_ms: 20000
+
+exercises:
+  - name: other-majority
+    after_beat: 2
+    situation: The partition moves. Replica A is now cut off, but B and C can reach each other.
+    ask: What does Bob get when he reads from C?
+    choices: ["The old value, park", An error, "The new value, zoo"]
+    do: do n5 ask n3 GET x
+    until:
+      - {event: caller.Asks node=n5, as: reads}
+      - {event: receive Found node=n3 from=2, as: found}
+      - {event: caller.Told node=n5 outcome=ANSWERED, as: answered}
+    within_ms: 20000
+    measure: "count event='caller.Told node=n5 value=zoo'"
+    when: ["= 0", "> 1", "= 1"]
+    prove: [wrote, answered]
+    found: The new value
+    wrong:
+      - Replica C consults a quorum before it answers.
+      - Any two replicas form a quorum, so A is not needed.
+      - ""
+    tell:
+      - {of: found, pause: true, say: "Replica C asks the others for their values. It hears from B and takes the newer version."}
+      - {of: answered, at: replica-b, pause: true, show: [quorums], say: "Replica B belongs to both the write quorum and the read quorum."}
+      - {at: bob, pause: true, say: "**Any two majorities overlap.** This [quorum intersection] guarantees that Bob sees Alice's write."}
+    shot: {from: reads, to: answered, pace: 0.06}

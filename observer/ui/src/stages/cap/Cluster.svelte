@@ -1,0 +1,195 @@
+<!-- One cluster: its replicas with their values, a client on each side, the partition, and the current messages. -->
+<script lang="ts">
+    import { isDead } from '../../model/processes';
+    import { progress, type Trip } from '../shared/flights';
+    import { distance, pointBetween, textWidth } from '../shared/geometry';
+    import { isCut } from '../shared/links';
+    import Message from '../shared/Message.svelte';
+    import { clientsOf, heldBy, type Cap, type Store } from './cap';
+    import { linkBetween, type Box, type Layout } from './layout';
+    import { colorOf, lastRequest, messagesOf, replicaOf, resultOf } from './scene';
+
+    interface Props {
+        state: Cap;
+        at: number;
+        store: Store;
+        layout: Layout;
+        nameOf: (node: number) => string;
+        title?: string;
+        known?: readonly Trip[] | undefined; // the flights at the end of a replay
+        writesOnly?: boolean; // clients show their last write instead of their last request
+        quiet?: boolean; // no messages are drawn
+    }
+
+    let { state: s, at, store, layout, nameOf, title = '', known, writesOnly = false, quiet = false }: Props = $props();
+    const k = $derived(layout.scale);
+    const clients = $derived(clientsOf(s).slice(0, 2));
+    const replicas = $derived([...layout.replicas]);
+    const isSplit = $derived(
+        layout.lower.length > 0 && layout.upper.every((a) => layout.lower.every((b) => isCut(s.cuts, a, b))),
+    );
+    const links = $derived(
+        replicas.flatMap(([a, boxA], i) =>
+            replicas
+                .slice(i + 1)
+                .map(([b, boxB]) => ({
+                    ...linkBetween(boxA, boxB),
+                    cut: isCut(s.cuts, a, b),
+                    across: boxA.y !== boxB.y,
+                })),
+        ),
+    );
+
+    /** A client's messages run straight up or down to the replica. */
+    function boxOf(node: number, other: number): Box | undefined {
+        const bar = layout.clients[clients.indexOf(node)];
+        return bar ? { ...bar, x: layout.replicas.get(other)?.x ?? bar.x } : layout.replicas.get(node);
+    }
+
+    const messages = $derived(
+        (quiet ? [] : messagesOf(s, store, at, known)).flatMap((flight, i, all) => {
+            const [a, b] = [boxOf(flight.from, flight.to), boxOf(flight.to, flight.from)];
+            if (!a || !b) return [];
+            const line = linkBetween(a, b);
+            // A label must leave room for the arrowhead, or for the cross in the middle of a lost message.
+            const extent = a.y === b.y ? textWidth(flight.label, 12 * k) + 12 : 12 * k + 8;
+            const fits = distance(line.from, line.to) * (flight.lost ? 0.5 : 1) > extent + (flight.lost ? 20 : 12);
+            const color =
+                flight.label === 'error'
+                    ? 'var(--fault)'
+                    : flight.value
+                      ? colorOf(s, flight.value)
+                      : 'var(--k-request)';
+            // In a narrow column, the two labels of a broadcast would overlap.
+            const isDuplicate =
+                layout.width < 420 &&
+                (flight.lost || flight.label.endsWith('?')) &&
+                all
+                    .slice(i + 1)
+                    .some((f) => f.lost === flight.lost && f.label === flight.label && f.from === flight.from);
+            return [{ flight, line, color, label: fits && !isDuplicate ? flight.label : '' }];
+        }),
+    );
+</script>
+
+{#snippet outline(box: Box, radius: number)}
+    <rect x={box.x - box.width / 2} y={box.y - box.height / 2} width={box.width} height={box.height} rx={radius} />
+{/snippet}
+
+<g class="cluster" text-anchor="middle">
+    <text class="strong" x={layout.x} y={layout.title} font-size={14 * k}>{title}</text>
+    {#each links as { from, to, cut, across }, i (i)}
+        <path class="link" class:cut d={`M${from.x} ${from.y}L${to.x} ${to.y}`} />
+        {#if cut && !(isSplit && across)}
+            {@const middle = pointBetween(from, to, 0.5)}
+            {@const angle = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI}
+            <path
+                class="partition"
+                transform={`translate(${middle.x} ${middle.y}) rotate(${angle})`}
+                d={`M0 ${-24 * k}V${24 * k}`}
+            />
+        {/if}
+    {/each}
+    {#if isSplit}
+        {@const half = Math.min(layout.width / 2 - 5 - 15 * (k - 1), 220 * k)}
+        <path class="partition" d={`M${layout.x - half} ${layout.partition}h${2 * half}`} />
+        <text class="bad" x={layout.x - half} y={layout.partition + 16 * k} font-size={12 * k} text-anchor="start"
+            >partition</text
+        >
+    {/if}
+    {#each clients as client, i (client)}
+        {@const box = layout.clients[i] ?? layout.clients[0]}
+        {@const request = lastRequest(s, store, client, writesOnly)}
+        {@const result = request && resultOf(s, store, request)}
+        {@const replica = layout.replicas.get(replicaOf(s, store, client) ?? 0)}
+        {#if replica}<path class="link" d={`M${replica.x} ${box.y}V${replica.y}`} />{/if}
+        <g class="client" class:failed={result?.bad}>
+            {@render outline(box, box.height / 2)}
+            <text x={box.x} y={box.y + 4.7 * k} font-size={13.5 * k}
+                ><tspan class="strong">{s.names[client]}</tspan>
+                <tspan class:bad={result?.bad}>{result?.text}</tspan></text
+            >
+        </g>
+    {/each}
+    {#each replicas as [node, box] (node)}
+        {@const value = heldBy(s, node)}
+        {@const life = s.lives[node]?.life}
+        {@const name =
+            store.primary === node
+                ? `Primary ${nameOf(node)}`
+                : box.width < 60
+                  ? nameOf(node)
+                  : `Replica ${nameOf(node)}`}
+        <g
+            class="replica"
+            class:down={isDead(life) || life === 'paused'}
+            style:--hue={colorOf(s, value)}
+            data-node={nameOf(node)}
+        >
+            {@render outline(box, 6 * k)}
+            <text x={box.x} y={box.y - 5 * k} font-size={12 * k}
+                >{isDead(life) ? 'crashed' : life === 'paused' ? 'paused' : name}</text
+            >
+            <text class="value" x={box.x} y={box.y + 13 * k} font-size={18 * k}
+                >{value.length > 7 ? `${value.slice(0, 6)}…` : value}</text
+            >
+        </g>
+    {/each}
+    {#each messages as { flight, line, color, label } (`${flight.send} ${flight.to}`)}
+        <Message
+            {...line}
+            progress={progress(flight, at, known ?? s.flights)}
+            lost={flight.lost}
+            {label}
+            {color}
+            fontSize={12 * k}
+            labelAt={flight.lost ? 0.24 : 0.5}
+        />
+    {/each}
+</g>
+
+<style>
+    .cluster .strong {
+        fill: var(--ink);
+        font-weight: 500;
+    }
+    .cluster .bad {
+        fill: var(--fault);
+        font-weight: 500;
+    }
+    .link {
+        stroke: var(--edge);
+        stroke-width: 1.4;
+    }
+    .link.cut {
+        stroke: var(--edge);
+        stroke-dasharray: 2 5;
+    }
+    .partition {
+        stroke: var(--fault);
+        stroke-width: 2.5;
+        stroke-dasharray: 9 5;
+    }
+    .client rect {
+        fill: var(--bg-3);
+        stroke: var(--line-2);
+    }
+    .client.failed rect {
+        fill: var(--fault-bg);
+        stroke: var(--fault);
+    }
+    .replica rect {
+        fill: color-mix(in srgb, var(--hue) 14%, var(--bg-1));
+        stroke: var(--hue);
+        stroke-width: 2;
+    }
+    .replica.down rect {
+        fill: var(--fault-bg);
+        stroke: var(--fault);
+        stroke-dasharray: 5 4;
+    }
+    .replica .value {
+        fill: var(--hue);
+        font-weight: 500;
+    }
+</style>

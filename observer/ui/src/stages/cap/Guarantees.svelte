@@ -1,0 +1,52 @@
+<!-- Whether a cluster has been consistent and available, judging by the responses that its clients received. -->
+<script lang="ts">
+    import type { Cap, Store } from './cap';
+    import { rowHeight, type Layout } from './layout';
+    import { verdictsOf } from './verdicts';
+
+    let { state: s, store, layout }: { state: Cap; store: Store; layout: Layout } = $props();
+    const k = $derived(layout.scale);
+    const verdicts = $derived(verdictsOf(s, store));
+    const rows = $derived([
+        { name: 'Consistent', letter: 'C', kept: verdicts.consistent },
+        { name: 'Available', letter: 'A', kept: verdicts.available },
+    ]);
+</script>
+
+{#each rows as { name, letter, kept }, i (letter)}
+    <g
+        class="guarantee"
+        data-kept={kept}
+        transform={`translate(${layout.x - 56 * k} ${layout.footer + (i + 0.6) * rowHeight * k}) scale(${k})`}
+    >
+        <circle r="8.5" />
+        {#if kept !== undefined}<path d={kept ? 'M-4 0l3 3.4l5.4 -6.6' : 'M-3.4 -3.4l6.8 6.8m0 -6.8l-6.8 6.8'} />{/if}
+        <text x="15" y="5" font-size="14"
+            >{kept === undefined ? `${name}?` : `${kept ? name : `Not ${name.toLowerCase()}`} (${letter})`}</text
+        >
+    </g>
+{/each}
+
+<style>
+    .guarantee {
+        --hue: var(--edge);
+    }
+    .guarantee[data-kept='true'] {
+        --hue: var(--ok);
+    }
+    .guarantee[data-kept='false'] {
+        --hue: var(--fault);
+    }
+    circle {
+        fill: var(--hue);
+    }
+    path {
+        fill: none;
+        stroke: var(--bg-1);
+        stroke-width: 2;
+    }
+    .guarantee text {
+        fill: var(--hue);
+        font-weight: 500;
+    }
+</style>

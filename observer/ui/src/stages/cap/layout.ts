@@ -1,0 +1,78 @@
+// Where the parts of one cluster go. From the top: a title, a client, the majority of the replicas, the minority, and
+// the other client.
+import { clamp, pointBetween, type Point } from '../shared/geometry';
+
+/** A rectangle, given by its center. */
+export interface Box extends Point {
+    width: number;
+    height: number;
+}
+
+export interface Layout {
+    x: number; // the center of the column
+    width: number;
+    scale: number; // 1 on a phone, where the smallest text has 12 px
+    title: number; // the baseline
+    clients: [Box, Box];
+    replicas: Map<number, Box>;
+    upper: number[];
+    lower: number[];
+    partition: number; // the y between the two rows
+    footer: number; // the y at which the space below the cluster begins
+}
+
+export interface Column {
+    left: number;
+    width: number;
+    height: number;
+    titled: boolean;
+    footerRows: number;
+}
+
+export const rowHeight = 22;
+
+export function layOut(members: readonly number[], column: Column): Layout {
+    const upper = members.slice(0, Math.ceil(members.length / 2));
+    const lower = members.slice(upper.length);
+    const [header, footer] = [column.titled ? 24 : 4, column.footerRows * rowHeight + 6];
+    const k = clamp(1, Math.min(column.width / (115 * upper.length), column.height / (350 + header + footer)), 1.8);
+    const height = Math.min(column.height, (400 + header + footer) * k);
+    const top = (column.height - height) / 2;
+    const x = column.left + column.width / 2;
+    const [client, replica] = [26 * k, (height < 300 ? 36 : 44) * k];
+    const gap = (height - (header + footer) * k - 2 * client - 2 * replica) / 3.3;
+    const first = top + header * k + client / 2;
+    const high = first + client / 2 + gap + replica / 2;
+    const low = high + replica + 1.3 * gap;
+    const last = low + replica / 2 + gap + client / 2;
+    const width = Math.min(column.width - 10 - 50 * (k - 1), 310 * k);
+    const card = Math.min(width / (upper.length + 0.75), 84 * k);
+    const row = (nodes: number[], y: number, spread: number): [number, Box][] =>
+        nodes.map((node, i) => {
+            const offset = nodes.length > 1 ? i / (nodes.length - 1) - 0.5 : 0;
+            return [node, { x: x + offset * spread, y, width: card, height: replica }];
+        });
+    return {
+        x,
+        width: column.width,
+        scale: k,
+        title: top + 16 * k,
+        clients: [
+            { x, y: first, width, height: client },
+            { x, y: last, width, height: client },
+        ],
+        replicas: new Map([...row(upper, high, width - card), ...row(lower, low, (width - card) * 0.6)]),
+        upper,
+        lower,
+        partition: (high + low) / 2,
+        footer: last + client / 2 + 4 * k,
+    };
+}
+
+/** The point just outside `box` on the line from its center to `target`. */
+function exit(box: Box, target: Point): Point {
+    const across = (box.width / 2 + 2) / Math.abs(target.x - box.x);
+    return pointBetween(box, target, Math.min(across, (box.height / 2 + 2) / Math.abs(target.y - box.y)));
+}
+
+export const linkBetween = (a: Box, b: Box): { from: Point; to: Point } => ({ from: exit(a, b), to: exit(b, a) });

@@ -1,0 +1,47 @@
+// How the messages between clients and replicas, and among the replicas, are labeled.
+import type { Message } from '../../wire/gen/cap_pb';
+import type { Question } from '../../wire/gen/event_pb';
+
+export interface Details {
+    kind: 'client' | 'replicate' | 'query';
+    label: string;
+    reply?: boolean;
+    value?: string; // the value that it carries, which gives it its color
+}
+
+const utf8 = new TextDecoder();
+
+export const replication = (value: string): Details => ({ kind: 'replicate', label: value, value });
+
+/** Returns undefined for a message that is not drawn. */
+export function describeMessage({ kind }: Message): Details | undefined {
+    switch (kind.case) {
+        case 'ask':
+            return { kind: 'query', label: 'latest?' };
+        case 'found': {
+            const value = utf8.decode(kind.value.copy?.value);
+            return { kind: 'query', label: value, value, reply: true };
+        }
+        case 'news':
+            return replication(utf8.decode(kind.value.copy?.value));
+        case 'pass':
+            return { kind: 'query', label: `write ${utf8.decode(kind.value.value)}` };
+        case 'passed':
+            return { kind: 'query', label: 'OK', reply: true };
+        default:
+            return undefined;
+    }
+}
+
+/** Clients speak the Redis protocol. */
+export function describeRequest(ask: Question): Details {
+    const lines = utf8.decode(ask.body).split('\r\n');
+    const [first = '', value = ''] = lines;
+    if (ask.answer && /^[-+]/.test(first))
+        return { kind: 'client', label: first.startsWith('-') ? 'error' : 'OK', reply: true };
+    if (ask.answer) return { kind: 'client', label: value || 'no value', value, reply: true };
+    const [verb, , written = ''] = lines.filter((line) => line !== '' && !/^[*$]/.test(line));
+    return verb === 'SET'
+        ? { kind: 'client', label: `write ${written}`, value: written }
+        : { kind: 'client', label: 'read' };
+}
