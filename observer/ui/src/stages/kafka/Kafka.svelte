@@ -26,21 +26,21 @@
 
 <div class="kafkastage kafkalist">
     <section aria-label="Topics">
-        {#if names.length === 0}<p class="note">There is no topic yet. Who sends to one, makes it.</p>{/if}
+        {#if names.length === 0}<p class="note">There are no topics yet. A topic is created when a client first uses it.</p>{/if}
         {#each names as name (name)}
             <h2>{name}</h2>
             <table>
                 <thead><tr>
                     <th scope="col">partition</th>
                     {#each brokers as node (node)}<th scope="col"><button type="button" class:picked={node === target} onclick={() => onpick(node)}>{nameOf(node)}</button>{#if !isAlive(s.members[node])}<small>{s.members[node] ? lifeWords(s.members[node]) : ''}</small>{/if}</th>{/each}
-                    <th scope="col">readable</th><th scope="col">unread</th>
+                    <th scope="col">high watermark</th><th scope="col">consumer lag</th>
                 </tr></thead>
                 <tbody>{#each s.partitions.filter(p => p.topic === name) as p (p.index)}
                     <tr>
                         <th scope="row">{p.index} <EventLink id={p.event} {onjump} /></th>
                         {#each brokers as node (node)}
                             <td class:leads={node === p.leader} class:behind={p.inSync.length > 0 && !p.inSync.includes(node)}>
-                                {#if p.copies[node]}<i style:width={`${share(p, node)}%`}></i><span>{p.copies[node].end}{node === p.leader ? ', leads' : p.inSync.includes(node) ? '' : ', behind'}</span>{/if}
+                                {#if p.copies[node]}<i style:width={`${share(p, node)}%`}></i><span>{p.copies[node].end}{node === p.leader ? ', leader' : p.inSync.includes(node) ? '' : ', out of sync'}</span>{/if}
                             </td>
                         {/each}
                         <td>{p.watermark}</td><td>{endOf(p) - p.next}</td>
@@ -50,7 +50,7 @@
             {#if act && asked !== undefined}<p><button class="b" type="button" title={typed.line(grow(name, asked))} onclick={() => act(grow(name, asked))}>Add a partition to {name}</button></p>{/if}
         {/each}
         {#if gone.length > 0}
-            <h2>Forgotten by their producer, and gone</h2>
+            <h2>Records that the producer discarded and the brokers lost</h2>
             <p class="gone">{#each gone as c (c.event)}<span>{c.key ? `${c.key} = ` : ''}{c.value} <EventLink id={c.event} {onjump} /></span>{/each}</p>
         {/if}
         <GroupList state={s} {nameOf} {onjump} {act} />
@@ -58,12 +58,12 @@
     </section>
     <section aria-label="Records">
         <Sender state={s} {target} {nameOf} {act} />
-        <h2>Sent last</h2>
-        {#if sent.length === 0}<p class="note">Nothing yet.</p>{/if}
-        <ul>{#each sent as c (c.event)}<li>{c.client || nameOf(c.node)}: {c.key ? `${c.key} = ` : ''}{c.value} to partition {c.partition}{c.hash ? ` (${c.hash} ÷ ${c.partitions} leaves ${c.hash % c.partitions})` : ''} <EventLink id={c.event} {onjump} /></li>{/each}</ul>
+        <h2>Latest records</h2>
+        {#if sent.length === 0}<p class="note">No records have been sent yet.</p>{/if}
+        <ul>{#each sent as c (c.event)}<li>{c.client || nameOf(c.node)}: {c.key ? `${c.key} = ` : ''}{c.value} to partition {c.partition}{c.hash ? ` (hash ${c.hash} mod ${c.partitions} = ${c.hash % c.partitions})` : ''} <EventLink id={c.event} {onjump} /></li>{/each}</ul>
         {#if refused.length > 0}
-            <h2>Refused</h2>
-            <ul>{#each refused as r (r.event)}<li>{nameOf(r.node)} said {list([r.name])} for {r.topic || 'no topic'} <EventLink id={r.event} {onjump} /></li>{/each}</ul>
+            <h2>Rejected requests</h2>
+            <ul>{#each refused as r (r.event)}<li>{nameOf(r.node)} returned {list([r.name])}{r.topic ? ` for ${r.topic}` : ''} <EventLink id={r.event} {onjump} /></li>{/each}</ul>
         {/if}
     </section>
 </div>

@@ -382,7 +382,7 @@ const byType: Record<string, (s: Topics, h: Happening, m: never) => Topics> = {
 
 export function apply(state: Topics, h: Happening): Topics {
     const told = h.event.body;
-    const begun = told.case === 'start' ? onStart(state, h, told.value) : told.case === 'operator' ? onDeed(state, h, told.value) : told.case === 'exit' ? onExit(state, h.node) : state;
+    const begun = told.case === 'start' ? onStart(state, h, told.value) : told.case === 'operator' ? onDeed(state, h, told.value) : told.case === 'exit' ? onExit(state, told.value.node || h.node) : state;
     const members = afterLife<Member>(begun.members, h, () => ({ ...unborn, role: 'broker', name: '', topic: '', results: '', group: '', sessionMs: 0, cooperates: false }));
     const s = members === begun.members ? begun : { ...begun, members };
     if (h.message && isInternal(h.message)) return s;

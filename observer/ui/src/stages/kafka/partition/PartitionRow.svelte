@@ -25,8 +25,11 @@
             <g data-offset={offset} data-state={record.state}>
                 <RecordBox {record} x={middle} y={row.y + row.height / 2} width={width - gap} height={row.height} />
                 {#if row.offsets && offset % every === 0 && width > row.pitch * 0.7}
-                    <text class="offset" class:gone={record.state === 'removed'} x={middle} y={base + LANE - 1}
-                        >{offset}</text
+                    <text
+                        class="offset"
+                        class:gone={record.state === 'removed' || record.state === 'deleted'}
+                        x={middle}
+                        y={base + LANE - 1}>{offset}</text
                     >
                 {/if}
                 {#if record.note}

@@ -13,12 +13,12 @@
     let { record, x, y, width, height }: Props = $props();
     const value = $derived(record.kind === 'tombstone' ? 'null' : record.value);
     const lines = $derived([record.key, value].filter((line): line is string => !!line));
-    const largest = $derived(Math.min(20, height / (lines.length > 1 ? 2.9 : 2)));
+    const largest = $derived(lines.length > 1 ? Math.min(20, height / 2.9, width / 2.8) : Math.min(20, height / 2));
 
     // Text shrinks to 12 px to fit, and is cut short after that. The condensed font is about 0.45 em wide.
     const sizeOf = (text: string) => Math.max(12, Math.min(largest, (width - 6) / (text.length * 0.47)));
     const fitted = (text: string) => {
-        const most = Math.floor(width / 5.2);
+        const most = Math.floor(width / 5);
         return text.length > most ? `${text.slice(0, Math.max(1, most - 1))}…` : text;
     };
 </script>
@@ -89,12 +89,14 @@
         stroke: var(--ink);
         stroke-dasharray: 5 3;
     }
-    .aborted rect {
+    .aborted rect,
+    .deleted rect {
         fill: var(--bg-1);
         stroke: var(--edge);
         stroke-dasharray: 5 3;
     }
-    .record.aborted text {
+    .record.aborted text,
+    .record.deleted text {
         fill: var(--ink-3);
         text-decoration: line-through;
     }

@@ -10,6 +10,7 @@ export type RecordState =
     | 'aborted'
     | 'duplicate'
     | 'lost'
+    | 'deleted' // like removed, but its contents are still shown
     | 'removed'; // leaves a gap in the offsets
 
 export interface RowRecord {
@@ -19,6 +20,7 @@ export interface RowRecord {
     kind?: 'tombstone' | 'marker';
     state?: RecordState;
     color?: string; // a CSS color that identifies the key; see keyColor()
+    collapse?: number; // from 0 to 1: how far its slot has closed; the other records can then use the room
     note?: string; // a word under the offset, such as "duplicate"
 }
 
@@ -51,6 +53,7 @@ export interface RowOptions {
     label?: string;
     labelWidth?: number; // puts the label in a column of this width on the left, instead of above the row
     start?: number; // the first offset that gets a slot; default: that of the first record, or 0
+    older?: boolean; // marks the offsets before `start` as elided
     end?: number; // reserves slots up to this offset, so that records do not move while the row grows
     first?: number; // the first offset to show if the row is too narrow; default: show the newest records
     minPitch?: number; // records are elided rather than drawn closer together than this
@@ -114,8 +117,10 @@ function layoutSlots(records: readonly RowRecord[], options: RowOptions, left: n
     const gapsIn = (from: number, to: number) => segments.filter((base) => base > from && base < to).length;
 
     let [from, to] = [start, end];
-    let room = right - left - gapsIn(from, to) * SEGMENT_GAP;
-    let pitch = Math.min(maxPitch, room / Math.max(1, end - start));
+    const oldest = options.older ? 0 : start;
+    const closed = records.reduce((sum, record) => sum + (record.collapse ?? 0), 0);
+    let room = right - left - gapsIn(from, to) * SEGMENT_GAP - (start > oldest ? STUB : 0);
+    let pitch = Math.min(maxPitch, room / Math.max(1, end - start - closed));
     if (pitch < minPitch) {
         room = right - left - STUB * (options.first === undefined ? 1 : 2);
         let count = Math.max(1, Math.floor(room / minPitch));
@@ -132,7 +137,7 @@ function layoutSlots(records: readonly RowRecord[], options: RowOptions, left: n
     const byOffset = new Map(records.map((record) => [record.offset, record]));
     const slots: Slot[] = [];
     const boundaries: number[] = [];
-    let x = left + (from > start ? STUB : 0);
+    let x = left + (from > oldest ? STUB : 0);
     for (let offset = from; offset < to; offset++) {
         if (offset > from && segments.includes(offset)) {
             boundaries.push(x + SEGMENT_GAP / 2);
@@ -140,12 +145,12 @@ function layoutSlots(records: readonly RowRecord[], options: RowOptions, left: n
         }
         const record = byOffset.get(offset);
         const gone = record ? record.state === 'removed' : offset < written;
-        const width = gone ? pitch * (1 - collapse) : pitch;
+        const width = pitch * (1 - (record?.collapse ?? (gone ? collapse : 0)));
         slots.push({ offset, x, width, record });
         x += width;
     }
     const elided: Row['elided'] = [];
-    if (from > start) elided.push({ x: left + STUB / 2, count: from - start, side: 'older' });
+    if (from > oldest) elided.push({ x: left + STUB / 2, count: from - oldest, side: 'older' });
     if (to < written) elided.push({ x: x + STUB / 2, count: written - to, side: 'newer' });
     return { slots, boundaries, elided, pitch };
 }
@@ -178,11 +183,11 @@ export function layoutRow(records: readonly RowRecord[], options: RowOptions): R
 
     // Each label takes the first free place: centered on its mark, beside it, or one line further from the row.
     const taken: { side: Side; lane: number; from: number; to: number }[] = [];
-    function place(text: string, x: number, side: Side, shifts: readonly number[]): Label {
+    function place(text: string, x: number, side: Side, shifts: readonly number[], inset = 4): Label {
         const half = textWidth(text, fontSize) / 2;
         for (let lane = 0; ; lane++) {
             for (const shift of shifts) {
-                const middle = clamp(x + shift * (half - 4), options.x + half, right - half);
+                const middle = clamp(x + shift * (half - inset), options.x + half, right - half);
                 const [from, to] = [middle - half - 4, middle + half + 4];
                 if (taken.some((o) => o.side === side && o.lane === lane && o.from < to && from < o.to)) continue;
                 taken.push({ side, lane, from, to });
@@ -199,6 +204,8 @@ export function layoutRow(records: readonly RowRecord[], options: RowOptions): R
             (o, j) => j !== i && (o.side ?? 'below') === side && Math.abs(o.x - pointer.x) < reach(o),
         );
         const away = near && near.x >= pointer.x ? -1 : 1;
+        // Two pointers at the same offset share a stem, with one label on each side of it.
+        if (near?.x === pointer.x) return { ...pointer, caption: place(pointer.label, pointer.x, side, [-1, 1], -5) };
         return { ...pointer, caption: place(pointer.label, pointer.x, side, near ? [away, 0] : [0, 1, -1]) };
     });
     const spans = (options.spans ?? []).flatMap((span) => {

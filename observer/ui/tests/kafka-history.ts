@@ -1,0 +1,43 @@
+// Builds the state of the partitioning and compaction stages from made-up events, and renders their pictures.
+import { render } from 'svelte/server';
+import { history, type History } from '../src/stages/kafka/history';
+import type { Bead } from '../src/walk/picture';
+import type { Told } from './kafka-told';
+
+export const sizes = [
+    [360, 300],
+    [390, 430],
+    [820, 400],
+    [1052, 728],
+    [1400, 760],
+] as const;
+
+export const historyOf = (told: Told, more: Partial<History> = {}): History => ({
+    ...history.initial,
+    ...told.state,
+    ...more,
+});
+
+export function draw(
+    picture: unknown,
+    state: History,
+    show: readonly string[],
+    [width, height]: readonly [number, number],
+    beads: Bead[] = [],
+): string {
+    const props = {
+        state,
+        at: Infinity,
+        width,
+        height,
+        show: new Set(show),
+        beads,
+        asking: false,
+        term: '',
+        onbead: () => undefined,
+    };
+    return render(picture as never, { props: props as never }).body;
+}
+
+export const beadsAt = (parts: readonly string[], event: number): Bead[] =>
+    parts.map((at, i) => ({ n: i + 1, event, ns: 0, node: 5, at, now: false }));
