@@ -1,11 +1,11 @@
-<!-- Partitions in the instrument. -->
+<!-- The explore view of partitioning: the walkthrough's picture above the table of all topics. -->
 <script lang="ts">
+    import type { History } from '../kafka/history';
     import Pictured from '../kafka/Pictured.svelte';
-    import type { Topics } from '../kafka/topics';
     import type { StageProps } from '../stage';
-    import Picture, { parts } from './picture/Picture.svelte';
+    import Picture from './picture/Picture.svelte';
 
-    let stage: StageProps<Topics> = $props();
+    let stage: StageProps<History> = $props();
 </script>
 
-<Pictured picture={Picture} {parts} {stage} />
+<Pictured picture={Picture} parts={['history', 'lag', 'lamps', 'partitioner']} {stage} />

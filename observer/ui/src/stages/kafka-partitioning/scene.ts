@@ -1,56 +1,134 @@
-// What a picture of partitions is about at an instant: one key, how it got its partition, and which lamps burn. Pure.
-import { entriesOf, type Choice, type Reading, type Topics } from '../kafka/topics';
+// What the picture of partitioning shows: the records that one experiment wrote to a topic, how far each consumer has
+// read, and the state of the lamps that the records control.
+import type { History } from '../kafka/history';
+import { endOf, entriesOf, partitionsOf, type Choice, type Entry } from '../kafka/topics';
 
-/** The key that the sentences are about: of the first event that is told. Before that, the last that was sent
- *  since the newest deed began; empty: none was. */
-export function keyOf(s: Topics, events: readonly number[]): string {
-    for (const event of events) {
-        const one = s.choices.find(c => c.event === event) ?? s.readings.find(r => r.event === event) ?? s.partitions.flatMap(entriesOf).find(e => e.event === event);
-        if (one?.key) return one.key;
-    }
-    return s.choices.findLast(c => c.ns >= s.deed && c.key !== '')?.key ?? '';
+/** The time from a command to a producer until the next command that follows its records. */
+export interface Burst {
+    topic: string;
+    from: number;
+    to: number;
 }
 
-const isSame = (a: Choice, b: Choice): boolean => a.hash === b.hash && a.partitions === b.partitions && a.partition === b.partition;
-
-/** The last two ways in which a key got a partition, the newest last: by another formula, or divided by another number. */
-export function sumsOf(s: Topics, key: string): Choice[] {
-    const found: Choice[] = [];
-    for (const c of s.choices.filter(one => one.key === key && one.hash !== 0).reverse()) if (found.length < 2 && !found.some(f => isSame(f, c))) found.unshift(c);
-    return found;
+export interface Lane {
+    partition: number;
+    start: number; // the offset of the burst's first record
+    entries: readonly Entry[];
+    position: number; // the next offset that the consumer will finish
+    lag: number;
+    consumer: 'ready' | 'slow' | 'paused' | 'none';
 }
 
 export interface Lamp {
     key: string;
-    burns: boolean;
-    wrong: boolean; // the last command that was sent says otherwise, and nothing is under way
-    last: string; // that was sent
+    applied: string[]; // the last two commands, in the order in which the consumers applied them
+    on: boolean;
+    wrong: boolean; // every command has been applied, but the last one that was sent did not win
 }
 
-/** What was read last decides whether a lamp burns. */
-export function lampOf(s: Topics, key: string): Lamp {
-    const read = s.read[key];
-    const sent = s.sent[key];
-    return { key, burns: read?.value === 'on', wrong: !!read && !!sent && read.value !== sent.value && read.to > sent.ns && isThrough(s, key), last: sent?.value ?? '' };
+const LAMPS_MAX = 6;
+
+const recordsOf = (s: History, burst: Burst): Entry[] =>
+    partitionsOf(s, burst.topic)
+        .flatMap(entriesOf)
+        .filter((entry) => entry.at >= burst.from && entry.at < burst.to);
+
+export function burstsOf(s: History): Burst[] {
+    const bursts: Burst[] = [];
+    for (const { topic, ns } of s.commands) {
+        const open = bursts.findLast((burst) => burst.topic === topic);
+        if (open && recordsOf(s, { ...open, to: ns }).length === 0) continue;
+        if (open) open.to = ns;
+        bursts.push({ topic, from: ns, to: Infinity });
+    }
+    return bursts;
 }
 
-const isThrough = (s: Topics, key: string): boolean => !s.partitions.some(p => entriesOf(p).some(e => e.offset >= p.next && e.key === key));
-
-export const lampsMax = 12;
-
-/** All that are told something in the end, each at its place from the beginning on. */
-export const lampsOf = (s: Topics, last = s): Lamp[] =>
-    Object.keys(last.sent).filter(key => last.sent[key]?.value === 'on' || last.sent[key]?.value === 'off').slice(0, lampsMax).map(key => lampOf(s, key));
-
-/** The partitions whose reader took more than twice as long for its last record as the quickest one. */
-export function slowOf(s: Topics): Set<number> {
-    const took = new Map(s.readings.map(r => [r.partition, r.to - r.from]));
-    const least = Math.min(...took.values());
-    return new Set([...took].filter(([, ns]) => ns > 2 * least).map(([partition]) => partition));
+/** Everything that was ever written to the lab's main topic. */
+export function wholeTopic(s: History): Burst {
+    const topic = s.partitions.some((p) => p.topic === 'lamps') ? 'lamps' : (s.partitions[0]?.topic ?? '');
+    return { topic, from: 0, to: Infinity };
 }
 
-/** How much of a record is read, 0 to 1: the end of what is played again tells what is under way. */
-export function readAt(ended: readonly Reading[], topic: string, partition: number, offset: number, at: number): number {
-    const one = ended.find(r => r.topic === topic && r.partition === partition && r.offset === offset);
-    return !one || at <= one.from ? 0 : at >= one.to ? 1 : (at - one.from) / (one.to - one.from);
+/** When the burst's last record was appended. Topics are compared at this moment. */
+export const peakOf = (s: History, burst: Burst): number =>
+    Math.max(burst.from, ...recordsOf(s, burst).map((entry) => entry.at));
+
+export const nodesOf = (s: History, role: string, topic: string): number[] =>
+    Object.entries(s.members)
+        .filter(([, member]) => member.role === role && member.topic === topic)
+        .map(([node]) => Number(node));
+
+/** The partitions as they were at `at`, or as they are now. Consumer i reads partition i. */
+export function lanesOf(s: History, burst: Burst, at?: number): Lane[] {
+    const consumers = nodesOf(s, 'consumer', burst.topic);
+    const msOf = (node: number) => Number(s.settings[node]?.record_ms_max ?? 0);
+    const fastest = Math.min(...consumers.map(msOf));
+    const stateOf = (node: number | undefined): Lane['consumer'] => {
+        if (node === undefined) return 'none';
+        if (s.asleep[node] || s.members[node]?.life === 'paused') return 'paused';
+        return msOf(node) > 2 * fastest ? 'slow' : 'ready';
+    };
+    return partitionsOf(s, burst.topic).map((p) => {
+        const start = entriesOf(p).find((entry) => entry.at >= burst.from)?.offset ?? endOf(p);
+        const entries = entriesOf(p).filter((e) => e.offset >= start && e.at < burst.to && e.at <= (at ?? Infinity));
+        const read = s.readings.findLast(
+            (r) => r.topic === p.topic && r.partition === p.index && r.to <= (at ?? Infinity),
+        );
+        const end = (entries.at(-1)?.offset ?? start - 1) + 1;
+        const position = Math.min(end, Math.max(start, at === undefined ? p.next : (read?.offset ?? -1) + 1));
+        return {
+            partition: p.index,
+            start,
+            entries,
+            position,
+            lag: end - position,
+            consumer: stateOf(consumers[p.index]),
+        };
+    });
+}
+
+/** The names in the producer's `keys` setting, followed by any other keys that were sent. */
+export function keysOf(s: History, topic: string): string[] {
+    const named = nodesOf(s, 'producer', topic).flatMap((node) => (s.settings[node]?.keys ?? '').split(' '));
+    return [...new Set([...named.filter((key) => !/^\d*$/.test(key)), ...Object.keys(s.sent)])];
+}
+
+/** Each burst starts with its lamps off. */
+export function lampsOf(s: History, burst: Burst, keys: readonly string[]): Lamp[] {
+    const waiting = lanesOf(s, burst).flatMap((lane) => lane.entries.filter((entry) => entry.offset >= lane.position));
+    const records = recordsOf(s, burst).sort((a, b) => a.event - b.event);
+    return keys.slice(0, LAMPS_MAX).map((key) => {
+        const applied = s.readings
+            .filter((r) => r.topic === burst.topic && r.key === key && r.to >= burst.from && r.to < burst.to)
+            .map((r) => r.value)
+            .filter((value, i, all) => value !== all[i - 1])
+            .slice(-2);
+        const last = applied.at(-1);
+        const sent = records.findLast((entry) => entry.key === key)?.value;
+        const settled = last !== undefined && !waiting.some((entry) => entry.key === key);
+        return { key, applied, on: last === 'on', wrong: settled && last !== sent };
+    });
+}
+
+/** The record that an event is about: the producer chose its partition, or it was appended or read. */
+export function recordOf(
+    s: History,
+    event: number,
+): { topic: string; partition: number; offset: number; key: string } | undefined {
+    const reading = s.readings.find((r) => r.event === event);
+    if (reading) return reading;
+    const choice = s.choices.find((c) => c.event === event);
+    for (const p of s.partitions) {
+        const chosen = choice && choice.partition === p.index && s.members[choice.node]?.topic === p.topic;
+        const entry = entriesOf(p).find((e) => (chosen ? e.key === choice.key && e.event > event : e.event === event));
+        if (entry) return { topic: p.topic, partition: p.index, offset: entry.offset, key: entry.key };
+    }
+    return undefined;
+}
+
+/** A producer's latest choice in the burst, for the given key if there is one. */
+export function choiceOf(s: History, burst: Burst, node: number, key: string): Choice | undefined {
+    const own = s.choices.filter((c) => c.node === node && c.ns >= burst.from);
+    return own.findLast((c) => key !== '' && c.key === key) ?? own.at(-1);
 }

@@ -1,55 +1,172 @@
-<!-- A topic's partitions side by side: which records wait, how a key chose one of them, and whether its lamp burns. -->
+<!-- Producers, the partitions of a topic with their consumers, and the lamps that the records control. -->
 <script module lang="ts">
-    export const parts = ['partitions', 'waiting', 'reader', 'key', 'sum', 'lamp', 'lamps'] as const;
+    export const parts = [
+        'producer',
+        'partitioner', // the producer shows how it chooses a partition
+        'hash-names', // and which hash function it uses
+        'consumer',
+        'topic', // a frame around the partitions
+        'lag',
+        'bracket', // over the unread records
+        'peak', // the picture stops when the last record has been appended
+        'other-topic', // the previous experiment, for comparison
+        'lamps',
+        'other-lamps', // the lamps of the previous experiment
+        'history', // all records, instead of those of the latest experiment
+    ] as const;
 </script>
 
 <script lang="ts">
-    import '../kafka-partitioning.css';
-    import { duration } from '../../../model/format';
+    import { anchored, around } from '../../../walk/beads';
     import Numeral from '../../../walk/Numeral.svelte';
-    import type { PictureProps } from '../../../walk/picture';
-    import { endOf, partitionsOf, type Choice, type Topics } from '../../kafka/topics';
-    import Lamps from '../Lamps.svelte';
-    import { heightOf, planOf } from '../plan';
-    import Producer from '../Producer.svelte';
-    import { keyOf, lampsOf, slowOf, sumsOf } from '../scene';
-    import Stacks from '../Stacks.svelte';
-    import Sums from '../Sums.svelte';
-    import { anchorsOf } from './anchors';
+    import type { Bead, PictureProps } from '../../../walk/picture';
+    import type { History } from '../../kafka/history';
+    import { frameOf } from '../../kafka/partition/frame';
+    import { centerOf, edgeOf, keyColor, type RowRecord } from '../../kafka/partition/layout';
+    import type { Point } from '../../shared/geometry';
+    import { lampAt, layoutOf, singleLayoutOf, type TopicInput } from '../layout';
+    import {
+        burstsOf,
+        choiceOf,
+        keysOf,
+        lampsOf,
+        lanesOf,
+        nodesOf,
+        peakOf,
+        recordOf,
+        wholeTopic,
+        type Burst,
+        type Lane,
+    } from '../scene';
+    import Lamps from './Lamps.svelte';
+    import Producer from './Producer.svelte';
+    import Topic from './Topic.svelte';
 
-    let { state: s, end, at, width, height, show, beads, ruler, live = false, term, nameOf, onbead }: PictureProps<Topics> = $props();
+    let { state: s, end, at, width, height, show, beads, asking, onbead }: PictureProps<History> = $props();
+    const frame = $derived(frameOf(width, height));
+    // The layout is that of the scene's end, so that nothing moves while records arrive.
     const last = $derived(end?.()?.state ?? s);
-    const topic = $derived(last.partitions[0]?.topic ?? '');
-    const rowsMax = 40;
-    const all = $derived(partitionsOf(last, topic).map(p => ({ ...p, since: Math.max(p.since, endOf(p) - rowsMax) }))); // their room is kept from the beginning on, and nothing of the scene before is left
-    const partitions = $derived(partitionsOf(s, topic).map((p, i) => ({ ...p, since: all[i]?.since ?? p.since })));
-    const isBefore = $derived(beads.length === 0 && last !== s); // the first sentence, which says what it is about
-    const about = $derived(!isBefore && (show.has('sum') || show.has('key')) ? keyOf(last, beads.map(b => b.event)) : '');
-    const key = $derived(live && sumsOf(s, about).length === 0 ? '' : about); // that it was sent last is no reason to look at it
-    const lit = $derived(show.has('lamp') || show.has('lamps'));
-    const lamps = $derived(lit ? lampsOf(s, last) : []);
-    const sums = $derived(show.has('sum') && key ? sumsOf(s, key) : []);
-    /* Where only the amount counts, a record is as high as if all were in one log: so three piles are lower than one. */
-    const rows = $derived(lit ? Math.max(0, ...all.map(heightOf)) : all.reduce((sum, p) => sum + heightOf(p), 0));
-    const plan = $derived(planOf(all.length, rows, width, height, lit));
-    const began = $derived(all.filter(p => p.event < (beads[0]?.event ?? 0)).length); // before what is told now
-    const gone = $derived(ruler ? Math.max(0, Math.min(at, ruler.toNs) - ruler.fromNs) : 0);
-    const named = (c: Choice): string => (c.node === 0 ? 'your client' : (s.members[c.node]?.name ?? nameOf(c.node)));
+    const bursts = $derived(show.has('history') ? [] : burstsOf(last));
+    const burst = $derived(bursts.at(-1) ?? wholeTopic(last));
+    const previous = $derived(bursts.at(-2));
+    const keys = $derived(keysOf(last, burst.topic));
+    const focus = $derived(recordOf(last, beads[0]?.event ?? 0)?.key ?? '');
+    const colorOf = (key: string) => keyColor(Math.max(0, keys.indexOf(key)));
+
+    function inputOf(one: Burst): TopicInput {
+        const peak = peakOf(last, one);
+        const lanes = lanesOf(s, one, show.has('peak') && at > peak ? peak : undefined);
+        const recordsOf = (lane: Lane) =>
+            lane.entries.map(({ offset, key, value }): RowRecord => {
+                const read = show.has('peak') && offset < lane.position;
+                const state = read ? 'faded' : key && key === focus && show.has('lamps') ? 'highlighted' : undefined;
+                return {
+                    offset,
+                    key,
+                    value: key && show.has('peak') ? '' : value,
+                    state,
+                    color: key ? colorOf(key) : undefined,
+                };
+            });
+        const counts = (previous && show.has('other-topic') ? [previous, burst] : [one]).flatMap((b) =>
+            lanesOf(last, b),
+        );
+        return { lanes, slots: Math.max(4, ...counts.map((lane) => lane.entries.length)), recordsOf };
+    }
+
+    const compared = $derived(show.has('other-topic') && previous && previous.topic !== burst.topic ? [previous] : []);
+    const topics = $derived([...compared, burst].map(inputOf));
+    const producers = $derived(nodesOf(s, 'producer', burst.topic).slice(0, 2));
+    const lampLines = $derived.by(() => {
+        if (!show.has('lamps')) return [];
+        if (!show.has('other-lamps') || !previous)
+            return [{ title: keys.length > 1 ? 'lamps' : 'lamp', lamps: lampsOf(s, burst, keys) }];
+        return [
+            { title: 'by key', lamps: lampsOf(s, burst, keys) },
+            { title: 'round-robin', lamps: lampsOf(s, previous, keys) },
+        ];
+    });
+    const layout = $derived.by(() => {
+        const [topic] = topics;
+        const lane = topics.length === 1 && topic?.lanes.length === 1 ? topic.lanes[0] : undefined;
+        if (topic && lane) return singleLayoutOf(frame, topic, lane, show.has('bracket'));
+        return layoutOf(frame, topics, producers.length, lampLines.length);
+    });
+    const titleOf = (count: number) =>
+        show.has('topic') ? `topic with ${count} partition${count === 1 ? '' : 's'}` : '';
+
+    function spotOf(bead: Bead): Point {
+        const main = layout.topics.at(-1);
+        const record = recordOf(last, bead.event);
+        const own = main?.rows[record?.partition ?? -1] ?? main?.rows.at(-1);
+        const sender = last.choices.findLast((choice) => choice.event <= bead.event)?.node ?? 0;
+        const producer = layout.producers[Math.max(0, producers.indexOf(sender))];
+        const [line, lamps] = [layout.lamps[0], lampLines[0]?.lamps ?? []];
+        if (bead.at === 'producer' && producer)
+            return { x: producer.x + producer.width - 14, y: producer.y + (frame.small ? 12 : 0) };
+        if (bead.at === 'lamps' && line)
+            return { x: line.x + (frame.small ? 16 : 94), y: lampAt(line, 0, lamps.length).y + (frame.small ? 20 : 0) };
+        if (!main || !own) return { x: 0, y: 0 };
+        if (bead.at === 'topic') return { x: main.box.x + 176, y: main.box.y + 12 };
+        if (main.alone && bead.at === 'consumer')
+            return { x: own.consumer.x - 16, y: own.consumer.y + own.consumer.height / 2 };
+        if (main.alone && bead.at === 'lag')
+            return { x: own.consumer.x + own.consumer.width + 16, y: own.consumer.y + own.consumer.height / 2 };
+        if (main.alone) return { x: own.row.left + (frame.small ? 70 : 88), y: own.row.y - 20 };
+        if (bead.at === 'consumer' || bead.at === 'lag') {
+            const { consumer } =
+                bead.at === 'lag' ? main.rows.reduce((a, b) => (b.lane.lag > a.lane.lag ? b : a)) : own;
+            const crowded = consumer.height < 32;
+            return crowded
+                ? { x: consumer.x - 14, y: consumer.y - 10 }
+                : { x: consumer.x + consumer.width - 14, y: consumer.y - 10 };
+        }
+        const center = centerOf(own.row, record?.offset ?? own.lane.start);
+        const after = edgeOf(own.row, own.lane.position + own.lane.lag) + 14;
+        const isLast = record?.offset === own.lane.entries.at(-1)?.offset && after + 12 < own.row.right;
+        if (isLast) return { x: after, y: center.y };
+        const labeled = (own.row.label?.y ?? Infinity) < own.row.y && center.x < 90; // the row's label is in the way
+        return { x: labeled ? 104 : center.x + own.row.pitch / 2, y: own.row.y - 9 };
+    }
+    const numerals = $derived(
+        anchored(frame, beads, (bead) =>
+            around(frame, spotOf(bead), [
+                [-1, 0],
+                [1, 0],
+                [0, -1],
+            ]),
+        ),
+    );
 </script>
 
-<svg class="picture kpic" {width} {height} data-term={term} aria-hidden="true">
-    <Producer newest={isBefore ? undefined : s.choices.at(-1)} {partitions} {plan} {sums} />
-    <Sums {sums} {partitions} {plan} nameOf={named} />
-    <Stacks {partitions} readings={last.readings} {at} {plan} {key} fresh={began > 0 && began < all.length ? began : 0} waits={show.has('waiting')} readers={Object.values(s.members).filter(m => m.role === 'consumer').length} slow={slowOf(last)} />
-    <Lamps all={lamps} {key} {plan} />
-    {#if ruler && gone > 0}<text class="much halo" x={width - 12} y={plan.small ? 14 : 26} font-size={plan.small ? 14 : 22} text-anchor="end">{duration(gone)}&nbsp;<tspan class="what" font-size={plan.small ? 12 : 16}>{ruler.say}</tspan></text>{/if}
-    {#each anchorsOf(plan, partitions, s, beads, lamps.map(l => l.key), key) as n (n.bead.n)}<Numeral x={n.x} y={n.y} bead={n.bead} r={plan.small ? 10 : 12} {onbead} />{/each}
+<svg class="picture" {width} {height} viewBox="0 0 {frame.width} {frame.height}" aria-hidden="true">
+    {#each layout.topics as topic, i (i)}
+        <Topic
+            layout={topic}
+            title={titleOf(topic.rows.length)}
+            small={frame.small}
+            showLag={show.has('lag')}
+            showPace={show.has('lamps')}
+        />
+    {/each}
+    {#each producers as node, i (node)}
+        {@const [box, topic] = [layout.producers[i], layout.topics.at(-1)]}
+        {#if box && topic}
+            <Producer
+                {box}
+                {topic}
+                name={producers.length > 1 ? (s.members[node]?.name ?? '') : 'producer'}
+                partitioner={show.has('partitioner') ? (s.settings[node]?.partitioner ?? 'murmur2') : ''}
+                choice={asking && !show.has('peak') ? undefined : choiceOf(s, burst, node, focus)}
+                namesHash={show.has('hash-names')}
+                shared={producers.length > 1}
+                small={frame.small}
+            />
+        {/if}
+    {/each}
+    {#each lampLines as { title, lamps }, i (title)}
+        {@const box = layout.lamps[i]}
+        {#if box}<Lamps {lamps} {box} {title} {colorOf} small={frame.small} />{/if}
+    {/each}
+    {#each numerals as { x, y, bead } (bead.n)}<Numeral {x} {y} {bead} r={10.5} {onbead} />{/each}
 </svg>
-
-<style>
-    .much { fill: var(--brass); font-weight: 500; }
-    .what { font-family: var(--serif); font-style: italic; font-weight: 400; fill: var(--ink-2); }
-    [data-term='partition'] :global(.floor) { stroke: var(--brass-g); stroke-width: 4; }
-    [data-term='record'] :global(.cell .edge) { stroke: var(--brass-g); stroke-width: 3; }
-    [data-term='hash'] :global(.hash) { fill: var(--brass); }
-</style>

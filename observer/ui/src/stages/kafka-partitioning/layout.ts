@@ -1,0 +1,161 @@
+// Producers are on the left (on a phone, above), each partition is a row with its consumer on the right, and the lamps
+// are at the bottom. A second topic can be drawn above the first for comparison.
+import type { Frame } from '../kafka/partition/frame';
+import { layoutRow, type Row, type RowRecord } from '../kafka/partition/layout';
+import { clamp } from '../shared/geometry';
+import type { Lane } from './scene';
+
+export interface Box {
+    x: number;
+    y: number;
+    width: number;
+    height: number;
+}
+
+export interface TopicInput {
+    lanes: readonly Lane[];
+    slots: number; // the most records that any of its rows will hold
+    recordsOf: (lane: Lane) => RowRecord[];
+}
+
+export interface TopicLayout {
+    box: Box;
+    alone?: boolean; // a single partition, with its producer above it and its consumer below it
+    rows: { lane: Lane; row: Row; consumer: Box; wire: number }[]; // wire: the y of the line to the consumer's position
+}
+
+export interface Layout {
+    topics: TopicLayout[];
+    producers: Box[];
+    lamps: Box[]; // one for each line of lamps
+}
+
+const TITLE = 24;
+
+/** The picture of one partition, which can use the whole width. */
+export function singleLayoutOf(frame: Frame, topic: TopicInput, lane: Lane, bracket: boolean): Layout {
+    const { small, width, height } = frame;
+    const margin = small ? 8 : 24;
+    const cell = clamp(30, height * 0.15, small ? 52 : 84);
+    const [boxWidth, boxHeight] = [small ? 130 : 180, clamp(36, height * 0.13, 70)];
+    const gap = clamp(44, height * 0.15, 84);
+    const y = (height - cell) / 2;
+    const row = layoutRow(topic.recordsOf(lane), {
+        x: margin,
+        y,
+        width: width - 2 * margin,
+        height: cell,
+        start: lane.start,
+        older: true,
+        end: lane.start + topic.slots + 1, // the producer points at the next free slot
+        minPitch: lane.entries.some((entry) => entry.key) ? 34 : 18,
+        spans: bracket
+            ? [{ from: lane.position, to: lane.position + lane.lag, label: 'consumer lag', tone: 'fault' }]
+            : [],
+    });
+    const box = { x: (width - boxWidth) / 2, width: boxWidth, height: boxHeight };
+    const consumer = { ...box, y: y + cell + gap };
+    return {
+        topics: [
+            {
+                alone: true,
+                box: { x: margin, y, width: width - 2 * margin, height: cell },
+                rows: [{ lane, row, consumer, wire: consumer.y - 16 }],
+            },
+        ],
+        producers: [{ ...box, y: y - gap - boxHeight }],
+        lamps: [],
+    };
+}
+
+export function layoutOf(frame: Frame, topics: readonly TopicInput[], producers: number, lampLines: number): Layout {
+    const { small, width, height } = frame;
+    const margin = small ? 4 : 12;
+    const lampHeight = small ? 50 : clamp(56, height * 0.16, 92);
+    const producerHeight = small ? 40 : 84;
+    const strip = small ? producerHeight + 8 : 0;
+    const count = Math.max(
+        1,
+        topics.reduce((sum, topic) => sum + topic.lanes.length, 0),
+    );
+    const fixed = 2 * margin + strip + lampLines * lampHeight + topics.length * (TITLE + 6);
+    const pitch = clamp(16, (height - fixed) / count, small ? 96 : 112);
+    // Crowded rows drop their offsets, and on a phone their labels move from above the row to its left.
+    const offsets = pitch >= 58;
+    const labelAbove = small && pitch >= 78;
+    const under = offsets ? 28 : 10;
+    const cell = clamp(10, pitch - under - (labelAbove ? 18 : 0) - (small ? 0 : pitch * 0.1), 58);
+
+    const left = small ? 16 : Math.min(width * 0.27, 226);
+    const consumerWidth = small ? 68 : 104;
+    const consumerX = width - margin - 6 - consumerWidth;
+    let y = margin + Math.max(0, height - fixed - pitch * count) / 2;
+    let stripY = y;
+
+    const placed = topics.map((topic, t): TopicLayout => {
+        if (t === topics.length - 1) {
+            stripY = y;
+            y += strip;
+        }
+        const top = y;
+        y += TITLE;
+        const rows = topic.lanes.map((lane) => {
+            const rowY = y + pitch - under - cell;
+            y += pitch;
+
+            const row = layoutRow(topic.recordsOf(lane), {
+                x: left + 6,
+                y: rowY,
+                width: consumerX - left - (small ? 12 : 20),
+                height: cell,
+                label: small && !labelAbove ? `P${lane.partition}` : `partition ${lane.partition}`,
+                labelWidth: labelAbove ? 0 : small ? 22 : 80,
+                start: lane.start,
+                older: offsets,
+                end: lane.start + topic.slots,
+                minPitch: lane.entries.some((entry) => entry.key) ? (small ? 28 : 42) : 18,
+                maxPitch: 84,
+                offsets,
+            });
+            const boxHeight = small ? cell : Math.max(cell, Math.min(30, pitch - 4));
+            const consumer = {
+                x: consumerX,
+                y: rowY + (cell - boxHeight) / 2,
+                width: consumerWidth,
+                height: boxHeight,
+            };
+            return { lane, row, consumer, wire: rowY + cell + (offsets ? 23 : 6) };
+        });
+        y += 6;
+        return { box: { x: left, y: top, width: consumerX - left - (small ? 3 : 8), height: y - top - 4 }, rows };
+    });
+
+    const main = placed.at(-1)?.rows ?? [];
+    const middle = ((main[0]?.row.y ?? y) + (main.at(-1)?.row.y ?? y) + cell) / 2;
+    const share = (width - 2 * margin + 6) / Math.max(1, producers);
+    return {
+        topics: placed,
+        producers: Array.from({ length: producers }, (_, i) =>
+            small
+                ? { x: margin + i * share, y: stripY, width: share - 6, height: producerHeight }
+                : {
+                      x: margin,
+                      y: middle + (i - producers / 2) * (producerHeight + 24) + 12,
+                      width: left - margin - 44,
+                      height: producerHeight,
+                  },
+        ),
+        lamps: Array.from({ length: lampLines }, (_, i) => {
+            const x = small ? margin : Math.max(margin, left - 160);
+            return { x, y: y + (small ? 2 : 12) + i * lampHeight, width: width - margin - x, height: lampHeight };
+        }),
+    };
+}
+
+/** The center of a lamp's bulb. The left part of the line is kept for its title. */
+export function lampAt(box: Box, index: number, count: number): { x: number; y: number; r: number; width: number } {
+    const title = box.width < 500 ? 46 : 116;
+    const width = Math.min(130, (box.width - title) / Math.max(1, count));
+    const r = clamp(9, box.height * 0.24, 21);
+    return { x: box.x + title + width * (index + 0.5), y: box.y + r + 5, r, width };
+}

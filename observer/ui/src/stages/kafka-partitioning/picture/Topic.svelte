@@ -1,0 +1,108 @@
+<!-- A topic's partitions. Each consumer is wired to its position in the partition that it reads. -->
+<script lang="ts">
+    import { edgeOf } from '../../kafka/partition/layout';
+    import PartitionRow from '../../kafka/partition/PartitionRow.svelte';
+    import type { TopicLayout } from '../layout';
+
+    interface Props {
+        layout: TopicLayout;
+        title: string;
+        small: boolean;
+        showLag: boolean;
+        showPace: boolean; // says which consumers are slow or paused
+    }
+
+    let { layout, title, small, showLag, showPace }: Props = $props();
+    const OVERLOADED = 4; // records of lag
+    const box = $derived(layout.box);
+</script>
+
+{#if title}
+    <rect class="topic" {...box} rx="6" />
+    <text class="title" x={box.x + 6} y={box.y + 17} font-size={small ? 13 : 15}>{title}</text>
+{/if}
+{#each layout.rows as { lane, row, consumer, wire } (lane.partition)}
+    <PartitionRow {row} />
+    {#if layout.alone}
+        <text class="title" x={row.left} y={row.y - 14} font-size={small ? 14 : 18}>partition</text>
+        {#if edgeOf(row, lane.position + lane.lag) + 70 < row.right && lane.entries.length > 0}
+            <text x={edgeOf(row, lane.position + lane.lag) + 4} y={row.y + row.height + 17} font-size={row.fontSize}
+                >← offset</text
+            >
+        {/if}
+    {/if}
+    {#if lane.consumer !== 'none'}
+        {@const x = edgeOf(row, lane.position)}
+        {@const middle = consumer.x + consumer.width / 2}
+        {@const hindered = showPace && lane.consumer !== 'ready'}
+        {@const crowded = consumer.height < 32 && small}
+        {@const notes = [hindered ? lane.consumer : '', showLag ? `lag ${lane.lag}` : ''].filter(Boolean)}
+        {@const name = layout.rows.length > 1 ? `consumer ${lane.partition + 1}` : 'consumer'}
+        {@const lines =
+            notes.length === 0
+                ? [name]
+                : crowded || consumer.height < 27
+                  ? [notes.join(', ')]
+                  : [name, notes.join(', ')]}
+        {@const size = layout.alone ? (small ? 15 : 20) : small || consumer.height < 38 ? 12 : 16}
+        <g class="consumer" class:trouble={hindered || (showLag && lane.lag >= OVERLOADED)} data-lag={lane.lag}>
+            {#if !crowded}<path
+                    d="M{x} {row.y + row.height}V{wire}H{layout.alone ? middle : consumer.x + 12}V{consumer.y +
+                        consumer.height}"
+                />{/if}
+            <path class="head" d="M{x} {row.y + row.height - 2}l-5 8h10z" />
+            <rect {...consumer} rx="8" />
+            {#each lines as line, i (i)}
+                <text
+                    class:note={line !== name}
+                    x={middle}
+                    y={consumer.y + consumer.height / 2 + (i - (lines.length - 1) / 2) * (size + 1.5) + size * 0.35}
+                    font-size={size}>{line}</text
+                >
+            {/each}
+        </g>
+    {/if}
+{/each}
+
+<style>
+    .topic {
+        fill: var(--bg-2);
+        stroke: var(--line-2);
+    }
+    text.title {
+        fill: var(--ink);
+        font-weight: 500;
+    }
+    .consumer {
+        color: var(--ink-2);
+    }
+    .trouble {
+        color: var(--fault);
+    }
+    .consumer path {
+        fill: none;
+        stroke: currentColor;
+        stroke-width: 1.4;
+    }
+    .consumer .head {
+        fill: currentColor;
+        stroke: none;
+    }
+    .consumer rect {
+        fill: var(--bg-2);
+        stroke: currentColor;
+        stroke-width: 1.6;
+    }
+    .trouble rect {
+        fill: var(--fault-bg);
+    }
+    .consumer text {
+        fill: var(--ink);
+        font-family: var(--cond);
+        font-weight: 500;
+        text-anchor: middle;
+    }
+    .consumer .note {
+        fill: currentColor;
+    }
+</style>
