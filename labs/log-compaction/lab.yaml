@@ -1,224 +1,216 @@
-# Compaction: one broker keeps a log of prices, a kitchen sends them, tills make a price list of it. Four records fill a file,
-# so that the whole log stays in the picture. The cleaner is slowed down to be watched; a deletion goes with the next cleaning.
+# One broker stores the same prices in two topics: one is compacted, and the other uses retention. Each record is a batch
+# of its own and four batches fill a segment, so the segments are the same in every run. The cleaner is slowed down.
 name: log-compaction
 title: Log Compaction
 group: kafka
-promise: How compaction turns a topic into a key-value table.
-card: Nine prices sent. Which may go?
-question: A log grows and grows. What of it is still needed?
-seconds: 115
+revision: 2
+promise: How Kafka shrinks a log without losing the latest value of any key.
+question: Which records can a log discard and still rebuild the current state?
+seconds: 99
+strip: hide
+chapters: [old-values, inside-the-cleaner]
 
 terms:
-  - {name: log, say: "A list to which one only adds at its end. Kafka keeps a topic in such logs."}
-  - {name: record, say: "A key and a value, here coffee and its price.", words: [records]}
-  - {name: key, say: "What a record is about: here coffee, tea, soup or cake.", words: [keys]}
-  - {name: till, say: "A cash register: a reader of the log, or consumer. It needs the price that holds now, of everything."}
-  - {name: offset, say: "A record's place in the log, counted from 0. It never changes.", words: [offsets]}
-  - {name: cleaner, say: The part of Kafka that compacts a log in the background.}
-  - {name: tombstone, say: "A record with a key and no value: this key is deleted.", words: [tombstones]}
+  - {name: key, say: "The part of a record that identifies its subject. Here, the key is an item and the value is its price.", words: [keys]}
+  - {name: changelog, say: "A log in which each record updates one key. Replaying it rebuilds a table of current values."}
+  - {name: segment, say: One of the files in which Kafka stores a partition., words: [segments]}
+  - {name: active segment, say: "The newest segment, to which the broker appends records. It is never compacted."}
+  - {name: log cleaner, say: The background threads in a broker that compact its logs.}
+  - {name: log compaction, say: Removing each record that a later record with the same key has replaced.}
+  - {name: retention, say: "Deleting the oldest segments when they exceed an age or the log exceeds a size, whatever their keys."}
+  - {name: tombstone, say: "A record with a key and a null value, which means that the key has been deleted.", words: [tombstones]}
 
 ending:
   what: >
-    Compaction keeps at least the latest record of each key. So a short log still makes the whole table. A delete is a tombstone, which goes later: who misses it must begin anew.
-  otherwise: >
-    Where every step counts, as with payments, keep all records, or drop them by age.
-  try:
-    say: Kill the server while it cleans
-    hint: "Is a price missing afterwards?"
-    beat:
-      title: Killed while it cleans
-      seconds: 20
-      watch: Watch the cleaner.
-      show: [lists, files, cleaner]
-      do: break n1 --at kafka.Kept --then kill
-      until:
-        - {event: operator, then: do n2 send tea 2.70 coffee 3.70 tea 2.80 coffee 3.80}
-        - {event: kafka.Noted, as: begins}
-        - {event: exit node=n1, as: dies, then: restart n1}
-        - {event: kafka.Replaced, as: whole}
-      within_ms: 30000
-      tell:
-        - {of: begins, mark: cleaning, say: "The cleaner writes what stays to a new file."}
-        - {of: dies, mark: killed, at: files, say: "The server dies. The old files are all still there."}
-        - {of: whole, mark: cleaned, at: lists, say: "It starts again, and cleans anew. No price is missing."}
-      shot: {from: begins, to: whole, pace: 0.09}
+    Compaction keeps at least the latest record for each key, so a short log can rebuild the current state.
+    It gives up history, and consumers must read each tombstone before it expires.
+  alternatives:
+    - {name: Retention, when: "Every event matters until it expires, as with payments. This is the default, cleanup.policy=delete."}
+    - {name: Compaction, when: "Only the latest value matters, as with balances. Set cleanup.policy=compact."}
+    - {name: Both, when: "Keys that are no longer updated should also expire. Set cleanup.policy=compact,delete."}
+  real_systems: >
+    Kafka compacts its committed offsets and Kafka Streams changelogs. This lab shows Kafka 3. Kafka 4 compacts in
+    the same way, but requires segments of at least 1 MiB. A quiet topic can go uncleaned for days, because by default the
+    active segment is closed only after 1 GiB or seven days.
+  show: [original, table, counts]
+  at: rebuilt
   next:
-    - {say: "Exactly-Once Semantics", hint: "A table from a log. And if a record is sent twice?", lab: exactly-once}
-    - {say: Write-Ahead Log, hint: "There a checkpoint makes the old part unnecessary. What is the difference?", lab: wal}
+    - {say: Exactly-Once Semantics, hint: "What happens when a producer sends the same record twice?", lab: exactly-once}
+    - {say: Write-Ahead Log, hint: "How does a database decide which part of its log it can discard?", lab: wal}
 
-# A batch for each record, and four batches in a file: so the same records share a file in every run.
 groups:
-  - {name: broker, protocol: kafka, count: 1, settings: [default_replication_factor=1, num_partitions=1, segment_bytes=320, min_cleanable_dirty_ratio=0.1, delete_retention_ms=300, cleaner_bytes_per_s=4000], peers: [broker, kitchen, till, you]}
-  - {name: kitchen, protocol: producer, count: 1, settings: [client_id=kitchen, topic=prices, by_itself=false, rate=10, batch_size=1, keys=4, "values="], peers: [broker, kitchen]}
-  - {name: till, protocol: consumer, count: 1, settings: [client_id=till, topic=prices, assignment=all, paused=true, record_ms_min=50, record_ms_max=50, max_poll_records=1], peers: [broker, till]}
-  - {name: you, protocol: consumer, count: 1, settings: [client_id=your till, topic=prices, assignment=all, paused=true, record_ms_min=50, record_ms_max=50, max_poll_records=1], peers: [broker, you]}
+  - name: broker
+    protocol: kafka
+    count: 1
+    roles: [{name: the broker, label: B}]
+    settings: [default_replication_factor=1, num_partitions=1, segment_bytes=320, min_cleanable_dirty_ratio=0.1, delete_retention_ms=200, cleaner_bytes_per_s=4000]
+    peers: [broker, producer, first-consumer, second-consumer, second-producer, third-consumer]
+  - name: producer
+    protocol: producer
+    count: 1
+    roles: [{name: the producer, label: P}]
+    settings: [client_id=producer, topic=prices, by_itself=false, rate=10, batch_size=1, keys=4, "values="]
+    peers: [broker, producer]
+  - name: first-consumer
+    protocol: consumer
+    count: 1
+    roles: [{name: consumer 1, label: C1}]
+    settings: [client_id=consumer 1, topic=prices, assignment=all, paused=true, record_ms_min=50, record_ms_max=50, max_poll_records=1]
+    peers: [broker, first-consumer]
+  - name: second-consumer
+    protocol: consumer
+    count: 1
+    roles: [{name: consumer 2, label: C2}]
+    settings: [client_id=consumer 2, topic=prices, assignment=all, paused=true, record_ms_min=50, record_ms_max=50, max_poll_records=1]
+    peers: [broker, second-consumer]
+  - name: second-producer
+    protocol: producer
+    count: 1
+    roles: [{name: the second producer, label: P2}]
+    settings: [client_id=second producer, topic=retained, by_itself=false, rate=10, batch_size=1]
+    peers: [broker, second-producer]
+  - name: third-consumer
+    protocol: consumer
+    count: 1
+    roles: [{name: consumer 3, label: C3}]
+    settings: [client_id=consumer 3, topic=retained, assignment=all, paused=true, record_ms_min=50, record_ms_max=50, max_poll_records=1]
+    peers: [broker, third-consumer]
 
 beats:
-  - title: Every change is added
-    seconds: 19
-    watch: Watch the log grow.
-    show: [log]
-    do: do n2 send coffee 2.50 tea 2.10 soup 5.00 coffee 2.70 coffee 2.90 tea 2.20 coffee 3.10 tea 2.40 cake 3.90
+  - title: The log keeps growing
+    show: [lanes, table, counts]
+    do:
+      - do n2 send coffee 2.50 tea 2.10 soup 5.00 coffee 2.70 coffee 2.90 tea 2.20 coffee 3.10 tea 2.40 cake 3.90
+      - do n5 send coffee 2.50 tea 2.10 soup 5.00 coffee 2.70 coffee 2.90 tea 2.20 coffee 3.10 tea 2.40 cake 3.90
     until:
-      - {event: kafka.Record key=coffee, as: first}
-      - {event: kafka.Record key=coffee, as: again}
-      - {event: kafka.Record offset=8, as: last}
-    within_ms: 20000
-    tell:
-      - {of: first, mark: coffee, say: "A kitchen adds prices to one [log]. Each [record] has a [key]: here coffee."}
-      - {of: again, mark: a new one, say: "Coffee gets a new price. The old record stays."}
-    shot: {from: first, to: last, pace: 0.09}
-
-  - title: A till wants the list
-    seconds: 15
-    watch: A till begins to read.
-    show: [lists]
-    do: set n3 paused=false
-    until:
+      - {event: kafka.Record topic=prices offset=0, as: first}
+      - event: kafka.Record topic=prices offset=8
+        then: set n3 paused=false
       - {event: consumer.Read node=n3 offset=0, as: starts}
-      - {event: consumer.Read node=n3 offset=3, as: replaced}
       - {event: consumer.Read node=n3 offset=8, as: through}
+      - {event: kafka.Record topic=retained offset=8, after: start}
     within_ms: 20000
     tell:
-      - {of: starts, mark: from 0, say: "A new [till] reads the log from its first place, [offset] 0."}
-      - {of: replaced, mark: replaced, at: lists, say: "In its list, each new price replaces the old."}
-      - {of: through, mark: done, at: lists, say: "Nine records, for a list of four prices."}
-    shot: {from: starts, to: through, pace: 0.09}
+      - {of: first, say: "Each record sets the price for one [key], such as coffee. A log of such updates is a [changelog]."}
+      - {of: starts, at: position, say: "A new consumer replays the log to build a table of the current prices."}
+      - {of: through, at: table, pause: true, say: "The consumer reads nine records to get four prices, and every update makes the replay longer."}
+    shot: {from: first, to: through, pace: 0.09}
 
-  - title: Keep the last of each
-    seconds: 19
+  - title: Shrinking the log
 
-  - title: You ask for record 0
-    seconds: 14
-
-  - title: The newest file is left alone
-    seconds: 12
-    watch: Watch coffee.
-    show: [lists, files, cleaner]
-    do: do n2 send coffee 3.30
+  - title: Compaction versus retention
+    show: [segments, other-topic, table, mistakes]
+    do: do n1 config retained retention.bytes=350
     until:
-      - {event: kafka.Record offset=9, as: twice}
-      - {event: consumer.Read node=n4 offset=9, as: known}
+      - event: kafka.Cleaned topic=retained
+        as: expired
+        then: [set n4 paused=false, set n6 paused=false]
+      - {event: consumer.Read node=n4 offset=8, as: rebuilt}
+      - {event: consumer.Read node=n6 offset=8, after: expired, as: incomplete}
+      - {event: consumer.Read, count: 9, after: expired, as: both}
     within_ms: 20000
     tell:
-      - {of: twice, mark: twice, say: "A new price: coffee is there twice."}
-      - {of: known, mark: newest file, at: files, say: "The cleaner reads only full files. It has not seen 3.30, so 3.10 stays."}
-    shot: {from: twice, to: known, pace: 0.05}
+      - {of: expired, at: other-topic, pause: true, say: "The alternative, [retention], deletes the oldest segments by age or size."}
+      - {of: both, at: mistakes, pause: true, say: "Here it deleted soup's only price, so a new consumer's table is incomplete."}
+      - {of: both, at: segments, pause: true, say: "The compacted log still yields all four prices, but it has lost their history."}
+    shot: {from: expired, to: both, pace: 0.09}
 
-  - title: A delete is a record, too
-    seconds: 18
-    watch: Watch soup.
-    show: [lists, files]
+  - title: Deleting a key
+    show: [lanes, segments, table]
     do: set n4 paused=true
     until:
-      - {event: operator, as: sleeps, then: do n2 delete soup}
+      - event: operator
+        then: do n2 delete soup
       - {event: kafka.Record key=soup tombstone=true, as: deletes}
-      - {event: consumer.Read node=n3 key=soup tombstone=true, as: strikes, then: do n2 send tea 2.50 coffee 3.40}
-      - {event: kafka.Cleaned offset=2, as: old_goes}
-      - {event: kafka.Replaced, as: stays}
+      - event: consumer.Read node=n3 key=soup tombstone=true
+        as: dropped
+        then: do n2 send tea 2.50 coffee 3.20 tea 2.60
+      - {event: kafka.Cleaned topic=prices offset=2, as: price_removed}
+      - event: kafka.Replaced
+        then: do n2 send coffee 3.30 tea 2.70 coffee 3.40 tea 2.80
+      - {event: kafka.Cleaned why=DELETED offset=9, as: tombstone_removed}
+      - {event: kafka.Replaced}
     within_ms: 20000
     tell:
-      - {of: deletes, mark: a tombstone, say: "Soup is deleted, by a record without a price: a [tombstone]."}
-      - {of: strikes, mark: struck out, at: lists, say: "One till strikes soup out. Yours sleeps."}
-      - {of: old_goes, mark: cleaned, say: "The next cleaning takes soup's price. The tombstone stays, for now."}
-    shot: {from: deletes, to: stays, pace: 0.09}
+      - {of: deletes, pause: true, say: "To delete soup, the producer writes a [tombstone], which is a record with a null value."}
+      - {of: dropped, at: table, pause: true, say: "Consumer 1 reads it and drops soup from its table."}
+      - {of: price_removed, pause: true, say: "The cleaner removes soup's price, but keeps the tombstone for a while."}
+      - {of: tombstone_removed, pause: true, say: "The tombstone then expires. That takes a second here, but a day by default."}
+    shot: {from: deletes, to: tombstone_removed, pace: 0.4}
 
-  - title: Your till wakes up
-    seconds: 18
-    watch: More prices fill the next file.
-    show: [lists, files]
-    do: do n2 send coffee 3.45 tea 2.55 coffee 3.50
-    until:
-      - {event: kafka.Record offset=15}
-    within_ms: 20000
+  - title: Consumer 2 returns
 
 exercises:
-  - name: which-may-go
-    after_beat: 3
-    situation: "The log holds nine records, with four keys."
-    ask: Which records could go, so that a new till still gets the same list?
-    choices: [The older half, All but the last of each key, None]
-    show: [lists, left, files, cleaner]
-    hide: [files]
+  - name: removable-records
+    after_beat: 2
+    situation: The next consumer must be able to build the same table.
+    ask: Which records can Kafka remove?
+    choices: [The oldest four, All but the latest for each key, None of them]
+    show: [lanes, segments, table, counts]
+    hide: [segments]
     do: do n1 config prices cleanup.policy=compact
     until:
-      - {event: kafka.Noted, as: notes}
-      - {event: kafka.Cleaned, as: takes}
+      - {event: kafka.Noted, as: scans}
+      - {event: kafka.Noted offset=2, as: marks}
+      - {event: kafka.Cleaned offset=5, as: removes}
       - {event: kafka.Replaced, as: cleaned}
     within_ms: 20000
     measure: field of=cleaned name=kept
     when: ["> 3 and < 8", "= 3", "= 8"]
-    prove: [notes, takes, cleaned]
-    found: "The last of each key stays"
+    prove: [scans, removes, cleaned]
+    found: All but the latest for each key
     wrong:
-      - "Soup's price is old, and needed: no newer one has replaced it."
+      - Soup's only price is among the oldest four, so the table would lose it.
       - ""
-      - "Coffee has a newer price. No list needs the older ones."
+      - A newer price overwrites the older ones, so the table does not depend on them.
     tell:
-      - {of: notes, mark: notes, at: cleaner, say: "A [cleaner] reads all but the log's newest file, and marks each key's last record."}
-      - {of: takes, mark: removes, say: "It removes the older ones: compaction."}
-    shot: {from: notes, to: cleaned, pace: 0.05}
+      - {of: scans, at: segments, pause: true, say: "Kafka stores the log in files called [segments], and appends only to the [active segment]."}
+      - {of: marks, at: cleaner, show: [cleaner], say: "The [log cleaner] scans the older segments to find each key's latest record."}
+      - {of: removes, pause: true, say: "Removing the rest is called [log compaction]."}
+      - {of: cleaned, at: active-segment, pause: true, say: "The remaining records keep their offsets."}
+    shot: {from: scans, to: cleaned, pace: 0.035}
 
-  - name: record-0
-    after_beat: 4
-    situation: "A till of yours is new, and asks for offset 0, as every new till does. That record is gone."
-    ask: What does it get?
-    choices: [An error, "Record 2, the next that is there", "The first that is left: it is record 0 now"]
-    show: [lists]
+  - name: missed-tombstone
+    after_beat: 5
+    situation: Consumer 2 was offline the whole time. It now resumes from offset 9.
+    ask: What will its table show for soup?
+    choices: [The old price, No entry, "Nothing, because its Fetch fails"]
+    show: [lanes, segments, table, mistakes]
     do: set n4 paused=false
     until:
-      - {event: consumer.Read node=n4, as: gets}
-      - {event: consumer.Read node=n4 offset=8, as: has_all}
-    within_ms: 20000
-    measure: field of=gets name=offset
-    when: ["< 0", "> 0", "= 0"]
-    prove: [gets, has_all]
-    found: "It gets record {gets.offset}"
-    wrong:
-      - "Then no new till could ever begin."
-      - ""
-      - "Then every till would lose its place."
-    tell:
-      - {of: gets, mark: the next, say: "It jumps the gap: offsets never change."}
-      - {of: has_all, mark: the same list, at: second, say: "Four records instead of nine, and the same list."}
-    shot: {from: gets, to: has_all, pace: 0.05}
-
-  - name: a-till-sleeps
-    after_beat: 7
-    situation: "Tombstones go after a while, or they would fill the log. Soup's goes now. Then your till wakes up, and reads on."
-    ask: What does its list say of soup?
-    choices: [Soup is struck out, "Soup, at the old price", "An error"]
-    show: [lists, files]
-    do: do n2 send tea 2.60
-    until:
-      - {event: kafka.Cleaned why=DELETED offset=10, as: forgotten}
-      - {event: kafka.Replaced, then: set n4 paused=false}
-      - {event: consumer.Read node=n4, as: wakes}
-      - {event: consumer.Read node=n4 offset=16, as: at_end}
+      - {event: consumer.Read node=n4, as: resumes}
+      - event: consumer.Read node=n4 offset=16
+        as: stale
+        then: kill n4
+      - event: exit node=n4
+        then: restart n4
+      - event: start node=n4
+        then: set n4 paused=false
+      - {event: consumer.Read node=n4 offset=16, as: repaired}
     within_ms: 30000
-    measure: differ of=n4 from=n3
+    measure: count event='consumer.Read node=n4 key=soup'
     when: ["= 0", "> 0", "< 0"]
-    prove: [deletes, forgotten, wakes, at_end]
-    found: "Soup, at the old price"
+    prove: [tombstone_removed, resumes, stale]
+    found: The old price
     wrong:
-      - "The tombstone was gone before your till woke. Here it lasts seconds; Kafka keeps it for a day."
       - ""
-      - "Gaps are usual. So Kafka keeps tombstones for a day."
+      - The tombstone was already gone, so nothing told consumer 2 about the deletion.
+      - Gaps in the offsets are normal in a compacted log, so the consumer just skips them.
     tell:
-      - {of: forgotten, mark: gone, say: "The tombstone goes."}
-      - {of: wakes, mark: awake, at: missed, say: "Your till never hears of it. After so long a sleep, it must begin anew."}
-    shot: {from: forgotten, to: at_end, pace: 0.05}
+      - {of: stale, at: mistakes, pause: true, say: "Consumer 2 missed the tombstone, so it kept a deleted key. Kafka gave no warning."}
+      - {of: repaired, at: table, pause: true, say: "To recover, the consumer must discard its table and rebuild it by replaying the whole log."}
+    shot: {from: resumes, to: repaired, pace: 0.3}
 
 invariants:
-  - {text: "The log keeps what was sent, in its order", checker: kafka, invariant: once}
-  - {text: "The cleaned log makes the same list as the whole one", checker: kafka, invariant: table}
-  - {text: "An offset means the same record, before a cleaning and after", checker: kafka, invariant: readers}
-  - {text: "A tombstone outlives the price that it deletes", checker: kafka, invariant: deletions}
+  - {text: "The log stores the producer's records once and in order", checker: kafka, invariant: once}
+  - {text: The compacted log yields the same table as the full log, checker: kafka, invariant: table}
+  - {text: An offset refers to the same record before and after compaction, checker: kafka, invariant: readers}
+  - {text: A tombstone is kept longer than the records that it deletes, checker: kafka, invariant: deletions}
 
 flaws:
   - flaw: forget-tombstones-early
-    title: A tombstone that goes at once
-    text: "The cleaner takes a tombstone with the price that it deletes. A till that is a little behind never hears of it."
+    title: Remove tombstones immediately
+    text: The cleaner removes a tombstone together with the records that it deletes, so a consumer that is only slightly behind misses the deletion.
     refutes: kafka/deletions
     do: do n2 send coffee 2.50 tea 2.10 cake 3.90 soup 5.00
     until:
@@ -228,8 +220,8 @@ flaws:
       - {event: kafka.Replaced}
 
 goals:
-  - ask: Let the first till miss a deletion.
-    hint: "It must sleep while the kitchen sends and deletes, until a tombstone is gone."
+  - ask: Make consumer 1 miss a deletion.
+    hint: Take it offline, let the producer send prices and tombstones, and bring it back after a tombstone has expired.
     until:
       - {event: operator line='set n3 paused=true'}
       - {event: kafka.Record tombstone=true, unless: operator line='set n3 paused=false', catch: "stone = offset"}
@@ -238,19 +230,19 @@ goals:
 
 figure:
   name: log-compaction
-  caption: How many records stay, against the number of keys.
+  caption: The number of records that remain after compaction, for different numbers of keys.
 
 controls:
-  - {kind: setting, title: By itself, setting: by_itself, choices: ["true", "false"], group: kitchen}
-  - {kind: setting, title: Prices a second, setting: rate, min: 1, max: 100, step: 1, log_scale: true, group: kitchen}
-  - {kind: setting, title: Keys, setting: keys, choices: ["2", "4", "8", "100"], group: kitchen}
-  - {kind: setting, title: Deletions, setting: deletes, min: 0, max: 50, step: 5, group: kitchen}
-  - {kind: setting, title: Bytes of a file, setting: segment_bytes, min: 160, max: 4800, step: 80, group: broker}
-  - {kind: setting, title: Dirty ratio, setting: min_cleanable_dirty_ratio, min: 0, max: 0.9, step: 0.1, group: broker}
-  - {kind: setting, title: "A tombstone stays", setting: delete_retention_ms, min: 0, max: 10000, step: 100, unit: ms, group: broker}
-  - {kind: setting, title: The first till sleeps, setting: paused, choices: ["true", "false"], group: till}
-  - {kind: setting, title: Your till sleeps, setting: paused, choices: ["true", "false"], group: you}
-  - {kind: do, title: Your till from 0, setting: seek start, group: you}
-  - {kind: kill, title: "Kill −9"}
+  - {kind: setting, title: Send automatically, setting: by_itself, choices: ["true", "false"], group: producer}
+  - {kind: setting, title: Records per second, setting: rate, min: 1, max: 100, step: 1, log_scale: true, group: producer}
+  - {kind: setting, title: Number of keys, setting: keys, choices: ["2", "4", "8", "100"], group: producer}
+  - {kind: setting, title: Percentage of tombstones, setting: deletes, min: 0, max: 50, step: 5, group: producer}
+  - {kind: setting, title: Segment size in bytes, setting: segment_bytes, min: 160, max: 4800, step: 80, group: broker}
+  - {kind: setting, title: Minimum dirty ratio, setting: min_cleanable_dirty_ratio, min: 0, max: 0.9, step: 0.1, group: broker}
+  - {kind: setting, title: Tombstone retention, setting: delete_retention_ms, min: 0, max: 10000, step: 100, unit: ms, group: broker}
+  - {kind: setting, title: Consumer 1 is offline, setting: paused, choices: ["true", "false"], group: first-consumer}
+  - {kind: setting, title: Consumer 2 is offline, setting: paused, choices: ["true", "false"], group: second-consumer}
+  - {kind: do, title: Rewind consumer 2, setting: seek start, group: second-consumer}
+  - {kind: kill, title: Kill}
   - {kind: restart, title: Restart}
-  - {kind: pace, title: Pace, min: 0.05, max: 2, step: 0.05, log_scale: true}
+  - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}

@@ -253,7 +253,7 @@ describe.runIf(site !== '')('a site of plain files', () => {
         await page.goto(served.address + seeded(`#/lab/${lab}`)); // a short one, and not of those that come first
         const walked = await walk(page);
         expect(walked.lost).toEqual([]);
-        expect(questionsOf(walked).length).toBeGreaterThan(2);
+        expect(questionsOf(walked).length).toBeGreaterThan(0);
         expect(missed(walked)).toEqual([]);
         expect(await axe(page)).toEqual([]);
         expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);

@@ -1,93 +1,100 @@
-// The picture of compaction: which records are there, which are gone, what readers make of them; and that nothing leaves it.
+// The picture of compaction: segments, removed records, and tables that are out of date.
 import { create } from '@bufbuild/protobuf';
-import { render } from 'svelte/server';
 import { describe, expect, it } from 'vitest';
-import { anchorsOf } from '../src/stages/log-compaction/picture/anchors';
+import type { History } from '../src/stages/kafka/history';
 import Picture, { parts } from '../src/stages/log-compaction/picture/Picture.svelte';
-import { cellAt, planOf } from '../src/stages/log-compaction/plan';
-import { cellsOf, cleanerOf, filesOf, keysOf, offsetsOf, readersOf } from '../src/stages/log-compaction/scene';
-import type { Bead } from '../src/walk/picture';
+import { cellsOf, cleanerOf, keysOf, logsOf, recordsOf, segmentsOf } from '../src/stages/log-compaction/scene';
 import { CleanedSchema, KeptSchema, NotedSchema, ReplacedSchema, RolledSchema } from '../src/wire/gen/kafka_pb';
+import { beadsAt, draw, historyOf, sizes } from './kafka-history';
 import { bytes, ms, Told } from './kafka-told';
 
-const sizes: [number, number][] = [[360, 300], [390, 430], [640, 420], [820, 400], [1052, 728], [1400, 760]];
-const at = { topic: 'lamps', partition: 0 };
+const where = { topic: 'lamps', partition: 0 };
+const prices = [
+    ['coffee', '2.50'],
+    ['tea', '2.10'],
+    ['coffee', '2.70'],
+    ['tea', '2.20'],
+] as const;
 
-/* coffee, tea, coffee in a full file, and a price in the next one; the first coffee goes. */
-function cleaned(): Told {
+/** Three records fill a segment, and the cleaner removes the first coffee. */
+function compacted() {
     const t = new Told();
     t.started(1, 'kafka');
-    t.started(5, 'consumer', 'till');
+    t.started(5, 'consumer', 'consumer 1');
     t.has(1);
-    for (const [i, [key, value]] of [['coffee', '2.50'], ['tea', '2.10'], ['coffee', '2.70'], ['tea', '2.20']].entries()) {
-        if (i === 3) t.tell(1, 40, 'kafka.Rolled', create(RolledSchema, { ...at, offset: 3n }));
-        t.writes(0, i, 10 * i, key ?? '', value ?? '');
+    for (const [offset, [key, value]] of prices.entries()) {
+        if (offset === 3) t.tell(1, 25, 'kafka.Rolled', create(RolledSchema, { ...where, offset: 3n }));
+        t.writes(0, offset, 10 * offset, key, value);
     }
     t.reads(0, 0, 200, 'coffee', '2.50');
-    t.reads(0, 2, 220, 'coffee', '2.70');
-    for (const [offset, key] of [[0, 'coffee'], [1, 'tea'], [2, 'coffee']] as const) t.tell(1, 300 + offset, 'kafka.Noted', create(NotedSchema, { ...at, offset: BigInt(offset), key: bytes(key) }));
-    return t;
+    for (const [offset, [key]] of prices.slice(0, 3).entries()) {
+        t.tell(
+            1,
+            300 + offset,
+            'kafka.Noted',
+            create(NotedSchema, { ...where, offset: BigInt(offset), key: bytes(key) }),
+        );
+    }
+    const scanned = historyOf(t);
+    const removed = t.tell(1, 400, 'kafka.Cleaned', create(CleanedSchema, { ...where, offset: 0n, count: 1 }));
+    const copy = Object.assign(new Told(), { state: t.state });
+    copy.dies(1, 405);
+    const crashed = historyOf(copy);
+    for (const offset of [1n, 2n]) t.tell(1, 410, 'kafka.Kept', create(KeptSchema, { ...where, offset }));
+    t.tell(1, 420, 'kafka.Replaced', create(ReplacedSchema, { ...where, end: 3n, kept: 2, of: 3 }));
+    return { scanned, crashed, done: historyOf(t, { swaps: [420 * ms] }), removed };
 }
 
-const seen = [0, 1, 2, 3];
+function logOf(s: History) {
+    const [log] = logsOf(s);
+    if (!log) throw new Error('there is no log');
+    return log;
+}
 
-describe('the log', () => {
-    it('has each record on the line of its key, and files above', () => {
-        const s = cleaned().state;
-        expect(keysOf(s)).toEqual(['coffee', 'tea']);
-        expect(cellsOf(s, seen, keysOf(s)).map(c => [c.entry.offset, c.key, c.state])).toEqual([[0, 0, 'there'], [1, 1, 'noted'], [2, 0, 'noted'], [3, 1, 'there']]);
-        expect(filesOf(s, seen)).toEqual([{ from: 0, to: 2, kind: 'full' }, { from: 3, to: 3, kind: 'newest' }]);
-        expect(cleanerOf(s, seen)).toBe(2);
-    });
-    it('keeps the places of what goes, and tells how much is left', () => {
-        const t = cleaned();
-        t.tell(1, 400, 'kafka.Cleaned', create(CleanedSchema, { ...at, offset: 0n, count: 1 }));
-        for (const offset of [1n, 2n]) t.tell(1, 401, 'kafka.Kept', create(KeptSchema, { ...at, offset }));
-        t.tell(1, 402, 'kafka.Replaced', create(ReplacedSchema, { ...at, end: 3n, kept: 2, of: 3 }));
-        expect(offsetsOf(t.state, 13)).toEqual(seen);
-        expect(cellsOf(t.state, seen, keysOf(t.state)).map(c => c.state)).toEqual(['gone', 'there', 'there', 'there']);
-        expect(cellsOf(t.state, seen, keysOf(t.state)).map(c => c.replaced)).toEqual([true, true, false, false]);
-        expect(filesOf(t.state, seen).map(f => f.kind)).toEqual(['cleaned', 'newest']);
-        expect(cleanerOf(t.state, seen)).toBe(2);
-        expect(t.state.partitions[0]?.cleaning).toMatchObject({ left: 2, of: 3 });
-    });
-    it('has all again that a cleaning took, if its broker dies before it is through', () => {
-        const t = cleaned();
-        t.tell(1, 400, 'kafka.Cleaned', create(CleanedSchema, { ...at, offset: 0n, count: 1 }));
-        t.dies(1, 401);
-        expect(cellsOf(t.state, seen, keysOf(t.state)).map(c => c.state)).toEqual(['there', 'there', 'there', 'there']);
-        expect(cleanerOf(t.state, seen)).toBe(-1);
-    });
-    it('is a list for who reads it', () => {
-        const s = cleaned().state;
-        expect(readersOf(s, s, seen)).toMatchObject([{ node: 5, place: 2, asleep: false, through: false }]);
-        expect(s.lists[5]).toMatchObject([{ key: 'coffee', value: '2.70', offset: 2 }]);
-    });
-});
+describe('the picture of compaction', () => {
+    const { scanned, crashed, done, removed } = compacted();
 
-describe('the picture', () => {
-    it('has room for records, keys and lists at any size', () => {
-        for (const [width, height] of sizes)
-            for (const [records, keys, lists] of [[4, 2, 1], [26, 8, 2], [13, 4, 2]] as const) {
-                const plan = planOf(records, keys, lists, width, height);
-                const last = cellAt(plan, records - 1, keys - 1);
-                expect(last.x).toBeLessThan(width);
-                expect(last.y).toBeLessThan(height);
-                expect((plan.small ? last.y : last.x) + plan.pitch / 2).toBeLessThanOrEqual(plan.ends + 0.001);
-                for (const list of plan.lists) {
-                    expect(list.x + list.w).toBeLessThanOrEqual(width);
-                    expect(list.y + list.h).toBeLessThanOrEqual(height);
-                }
+    it("highlights each key's latest record in the closed segments", () => {
+        const log = logOf(scanned);
+        expect(recordsOf(log, scanned, 302 * ms).map((record) => record.state)).toEqual([
+            undefined,
+            'highlighted',
+            'highlighted',
+            undefined,
+        ]);
+        expect(segmentsOf(log).map((segment) => segment.kind)).toEqual(['dirty', 'active']);
+        expect(cleanerOf(log)).toBe(2);
+    });
+
+    it('closes the slot of a removed record as the pass ends', () => {
+        expect([400, 410, 420].map((at) => recordsOf(logOf(done), done, at * ms)[0]?.collapse)).toEqual([0, 0.5, 1]);
+        expect(segmentsOf(logOf(done)).map((segment) => segment.kind)).toEqual(['clean', 'active']);
+        expect(cleanerOf(logOf(done))).toBeUndefined();
+    });
+
+    it('shows no record as removed after a crash in the middle of a pass', () => {
+        expect(recordsOf(logOf(crashed), crashed, 405 * ms).map((record) => record.state)).toEqual(
+            Array(4).fill(undefined),
+        );
+    });
+
+    it('marks stale and missing values in a table', () => {
+        const log = logOf(done);
+        expect(cellsOf(done.lists[5] ?? [], keysOf(log), log, true)).toEqual([
+            { text: '2.50', wrong: true },
+            { text: 'missing', wrong: true },
+        ]);
+    });
+
+    it('draws every part with its marker, and no text below 12 px', () => {
+        for (const size of sizes) {
+            for (const part of parts) {
+                const body = draw(Picture, done, ['lanes', 'segments', 'table', part], size, beadsAt([part], removed));
+                expect(body).toContain('data-bead="1"');
+                expect(body).not.toContain('NaN');
+                for (const [, px] of body.matchAll(/font-size="([\d.]+)"/g))
+                    expect(Number(px)).toBeGreaterThanOrEqual(12);
             }
-    });
-    it('draws every part and numeral', () => {
-        const s = cleaned().state;
-        const beads: Bead[] = s.readings.map((r, i) => ({ n: i + 1, event: r.event, ns: r.to, node: 5, at: '', now: i === 1 }));
-        for (const [width, height] of sizes) {
-            const { body } = render(Picture as never, { props: { state: s, at: 400 * ms, width, height, show: new Set(parts), beads, ruler: undefined, asking: false, term: '', nameOf: (n: number) => `n${n}`, onbead: () => undefined } as never });
-            expect(body).toContain('data-reader="till"');
-            expect(body).not.toContain('NaN');
-            expect(anchorsOf(planOf(4, 2, 1, width, height), cellsOf(s, seen, keysOf(s)), s.readings, beads)).toHaveLength(2);
         }
     });
 });

@@ -1,11 +1,11 @@
-<!-- Compaction in the instrument. -->
+<!-- The explore view of compaction: the walkthrough's picture above the table of all topics. -->
 <script lang="ts">
+    import type { History } from '../kafka/history';
     import Pictured from '../kafka/Pictured.svelte';
-    import type { Topics } from '../kafka/topics';
     import type { StageProps } from '../stage';
-    import Picture, { parts } from './picture/Picture.svelte';
+    import Picture from './picture/Picture.svelte';
 
-    let stage: StageProps<Topics> = $props();
+    let stage: StageProps<History> = $props();
 </script>
 
-<Pictured picture={Picture} parts={parts.filter(part => part !== 'cleaner')} {stage} />
+<Pictured picture={Picture} parts={['lanes', 'segments', 'table', 'mistakes']} {stage} />

@@ -1,75 +1,113 @@
-// What a picture of compaction shows at an instant: the records that are there, those that went, files, and readers.
-// Pure. `last` is how the seconds end that are played again, so that nothing changes places meanwhile.
-import { endOf, entriesOf, type Entry, type Partition, type Topics } from '../kafka/topics';
+// What the picture of compaction shows: a log with the records that have been removed from it, and the tables that
+// consumers build from it. `last` is the state at the end of the scene.
+import { Cleaned_Why as Why } from '../../wire/gen/kafka_pb';
+import type { Removed } from '../kafka/cleaning';
+import type { History } from '../kafka/history';
+import type { RowRecord } from '../kafka/partition/layout';
+import { endOf, entriesOf, type Entry, type Listed, type Partition } from '../kafka/topics';
+import { clamp } from '../shared/geometry';
 
-export interface Cell {
-    entry: Entry;
-    place: number; // along the log
-    key: number; // its line
-    state: 'there' | 'gone' | 'noted'; // noted: the newest of its key, as far as a cleaner at work has read
-    replaced: boolean; // a later record has its key
-}
-
-export interface File {
-    from: number; // places, the last one included
+export interface Segment {
+    from: number;
     to: number;
-    kind: 'cleaned' | 'full' | 'newest';
+    kind: 'clean' | 'dirty' | 'active' | 'deleted';
 }
 
-export interface Reader {
-    node: number;
+export interface TableRow {
     name: string;
-    place: number; // of the record that it read last; -1: none that is seen
-    asleep: boolean;
-    through: boolean; // it has read to the end
+    note: string;
+    faint?: boolean;
+    cells: { text: string; wrong?: boolean }[]; // one for each key
 }
 
-const all = (p: Partition | undefined): Entry[] => (p ? [...entriesOf(p), ...p.cleaning.removed].sort((a, b) => a.offset - b.offset) : []);
+const KEYS_MAX = 6;
 
-/** The offsets that are seen, in their order: what the cleaner took keeps its place. */
-export const offsetsOf = (last: Topics, most: number): number[] => [...new Set(all(last.partitions[0]).map(e => e.offset))].slice(-most);
+/** The compacted topic comes first. */
+export const logsOf = (s: History): Partition[] =>
+    s.partitions
+        .filter((p) => p.index === 0)
+        .sort((a, b) => Number(b.topic === 'prices') - Number(a.topic === 'prices'));
 
-/** In the order in which they first came. */
-export const keysOf = (last: Topics): string[] => [...new Set(all(last.partitions[0]).map(e => e.key))].filter(key => key !== '').slice(0, 8);
+/** Every record that was written, including those that are gone. */
+export const writtenTo = (p: Partition | undefined): Entry[] =>
+    p ? [...entriesOf(p), ...p.cleaning.removed].sort((a, b) => a.offset - b.offset) : [];
 
-export function cellsOf(s: Topics, offsets: readonly number[], keys: readonly string[]): Cell[] {
-    const p = s.partitions[0];
-    if (!p) return [];
-    const entries = all(p);
-    const gone = new Set(p.cleaning.removed.map(r => r.offset));
-    const newest = new Map(entries.map(e => [e.key, e.offset]));
-    const stateOf = (e: Entry): Cell['state'] => (gone.has(e.offset) ? 'gone' : p.cleaning.noted[e.key] === e.offset ? 'noted' : 'there');
-    return entries.flatMap(entry => {
-        const [place, key] = [offsets.indexOf(entry.offset), keys.indexOf(entry.key)];
-        return place >= 0 && key >= 0 ? [{ entry, place, key, state: stateOf(entry), replaced: newest.get(entry.key) !== entry.offset }] : [];
+export const keysOf = (p: Partition | undefined): string[] =>
+    [...new Set(writtenTo(p).map((entry) => entry.key))].filter(Boolean).slice(0, KEYS_MAX);
+
+export const plainRecord = ({ offset, key, value, tombstone }: Entry): RowRecord => ({
+    offset,
+    key,
+    value,
+    kind: tombstone ? 'tombstone' : undefined,
+});
+
+const byRetention = (record: Removed) => record.why === Why.TOO_OLD || record.why === Why.TOO_MUCH;
+
+/** A record stays visible until its pass has removed all that it will. Its slot then closes as the pass ends. */
+function collapseOf(record: Removed, last: History, topic: string, at: number): number {
+    const swap = last.swaps.find((ns) => ns >= record.gone);
+    if (swap === undefined || byRetention(record)) return 0;
+    if (at >= swap) return 1;
+    const removed = logsOf(last).find((p) => p.topic === topic)?.cleaning.removed ?? [];
+    const from = Math.max(record.gone, ...removed.filter((r) => r.gone <= swap).map((r) => r.gone));
+    return clamp(0, (at - from) / Math.max(1, swap - from), 1);
+}
+
+export function recordsOf(p: Partition, last: History, at: number): RowRecord[] {
+    const removed = new Map(p.cleaning.removed.map((record) => [record.offset, record]));
+    return writtenTo(p).map((entry): RowRecord => {
+        const gone = removed.get(entry.offset);
+        if (gone) return { ...plainRecord(entry), state: 'deleted', collapse: collapseOf(gone, last, p.topic, at) };
+        return {
+            ...plainRecord(entry),
+            state: p.cleaning.noted[entry.key] === entry.offset ? 'highlighted' : undefined,
+        };
     });
 }
 
-export function filesOf(s: Topics, offsets: readonly number[]): File[] {
-    const p = s.partitions[0];
-    if (!p) return [];
-    const { files, upto } = p.cleaning;
-    return files.flatMap((begins, i): File[] => {
-        const its = offsets.filter(o => o >= begins && o < (files[i + 1] ?? endOf(p)));
-        const [first, final] = [its[0], its.at(-1)];
-        const kind = begins < upto ? 'cleaned' : i === files.length - 1 ? 'newest' : 'full';
-        return first === undefined || final === undefined ? [] : [{ from: offsets.indexOf(first), to: offsets.indexOf(final), kind }];
+export function segmentsOf(p: Partition): Segment[] {
+    const { files, upto, removed } = p.cleaning;
+    return files.map((from, i) => {
+        const to = files[i + 1] ?? endOf(p);
+        if (i === files.length - 1) return { from, to, kind: 'active' };
+        if (removed.some((r) => r.offset === to - 1 && byRetention(r))) return { from, to, kind: 'deleted' };
+        return { from, to, kind: from < upto ? 'clean' : 'dirty' };
     });
 }
 
-/** The place of the last record that the cleaner has read; -1: none that is seen. */
-export function cleanerOf(s: Topics, offsets: readonly number[]): number {
-    const { noted = {}, upto = 0 } = s.partitions[0]?.cleaning ?? {};
-    const reads = Object.values(noted);
-    return offsets.indexOf(reads.length > 0 ? Math.max(...reads) : upto - 1);
+/** The offset that the log cleaner is working on. */
+export const cleanerOf = (p: Partition): number | undefined =>
+    Object.keys(p.cleaning.noted).length > 0 ? p.cleaning.marks.at(-1)?.offset : undefined;
+
+/** The consumers of a topic that have read something by the end of the scene. */
+export const consumersOf = (last: History, topic: string): number[] =>
+    Object.keys(last.members)
+        .map(Number)
+        .filter((node) => last.members[node]?.topic === topic && (last.lists[node] ?? last.discarded[node]));
+
+export const positionOf = (s: History, node: number): number =>
+    Math.max(-1, ...(s.lists[node] ?? []).map((l) => l.offset)) + 1;
+
+/** A consumer's table. With `judged`, a cell is wrong if it differs from the last record written for its key. */
+export function cellsOf(
+    table: readonly Listed[],
+    keys: readonly string[],
+    p: Partition,
+    judged: boolean,
+): TableRow['cells'] {
+    const written = writtenTo(p);
+    return keys.map((key) => {
+        const listed = table.find((one) => one.key === key);
+        const latest = written.findLast((entry) => entry.key === key);
+        const wrong = judged && (listed?.value ?? '') !== (latest?.value ?? '');
+        if (listed?.value) return { text: listed.value, wrong };
+        return { text: wrong ? 'missing' : listed || judged ? 'no entry' : '', wrong };
+    });
 }
 
-/** Readers that know something in the end, ours first; node 0 is one from outside. */
-export function readersOf(s: Topics, last: Topics, offsets: readonly number[]): Reader[] {
-    const nodes = Object.keys(last.lists).map(Number).sort((a, b) => (a === 0 ? 1 : b === 0 ? -1 : a - b)).slice(0, 2);
-    const p = s.partitions[0];
-    return nodes.map(node => {
-        const read = (s.lists[node] ?? []).toSorted((a, b) => a.event - b.event || a.offset - b.offset).at(-1)?.offset ?? -1;
-        return { node, name: s.members[node]?.name ?? 'you', place: offsets.indexOf(read), asleep: s.asleep[node] ?? false, through: !!p && read === endOf(p) - 1 };
-    });
+/** The offset that an event is about: a record was appended, read, or handled by the cleaner. */
+export function offsetOf(last: History, p: Partition, event: number): number | undefined {
+    const all = [...writtenTo(p), ...p.cleaning.marks, ...last.readings.filter((r) => r.topic === p.topic)];
+    return all.find((one) => one.event === event)?.offset;
 }

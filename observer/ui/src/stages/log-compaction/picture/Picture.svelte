@@ -1,47 +1,225 @@
-<!-- A log and the list that its readers make of it, while the cleaner takes what newer records have replaced. -->
+<!-- A log, the cleaner that compacts it, and the tables that consumers build from it. -->
 <script module lang="ts">
-    export const parts = ['log', 'offsets', 'files', 'lists', 'left', 'replaced', 'ages', 'cleaner'] as const;
+    export const parts = [
+        'lanes', // one for each key
+        'segments',
+        'active-segment',
+        'dirty', // which closed segments have not been cleaned yet
+        'cleaner', // instead of the consumers' positions
+        'table',
+        'position', // of a consumer
+        'counts', // how many records each consumer has read
+        'mistakes', // wrong cells of a table are red
+        'other-topic', // the same records under retention
+        'original', // the log before compaction
+        'offset-map',
+        'new-segment', // what the cleaner has copied so far
+        'fetch', // shows where a new consumer starts, and the gap that it skips
+    ] as const;
 </script>
 
 <script lang="ts">
-    import '../log-compaction.css';
-    import { duration } from '../../../model/format';
+    import { anchored, around } from '../../../walk/beads';
     import Numeral from '../../../walk/Numeral.svelte';
-    import type { PictureProps } from '../../../walk/picture';
-    import { endOf, entriesOf, type Topics } from '../../kafka/topics';
-    import Cursor from '../Cursor.svelte';
-    import Lists from '../Lists.svelte';
-    import Log from '../Log.svelte';
-    import { placesOf, planOf } from '../plan';
-    import { cellsOf, cleanerOf, filesOf, keysOf, offsetsOf, readersOf } from '../scene';
-    import { anchorsOf } from './anchors';
+    import type { Bead, PictureProps } from '../../../walk/picture';
+    import type { History } from '../../kafka/history';
+    import { frameOf } from '../../kafka/partition/frame';
+    import { centerOf, keyColor, type Pointer, type RowRecord } from '../../kafka/partition/layout';
+    import { endOf, entriesOf, type Partition } from '../../kafka/topics';
+    import type { Point } from '../../shared/geometry';
+    import { layoutOf, type LogInput } from '../layout';
+    import {
+        cellsOf,
+        cleanerOf,
+        consumersOf,
+        keysOf,
+        logsOf,
+        offsetOf,
+        plainRecord,
+        positionOf,
+        recordsOf,
+        segmentsOf,
+        writtenTo,
+        type TableRow,
+    } from '../scene';
+    import Log from './Log.svelte';
+    import Table from './Table.svelte';
 
-    let { state: s, end, at, width, height, show, beads, ruler, term, onbead }: PictureProps<Topics> = $props();
+    let { state: s, end, at, width, height, show, beads, onbead }: PictureProps<History> = $props();
+    const frame = $derived(frameOf(width, height));
     const last = $derived(end?.()?.state ?? s);
-    const offsets = $derived(offsetsOf(last, placesOf(width)));
-    const keys = $derived(keysOf(last));
-    const readers = $derived(show.has('lists') ? readersOf(s, last, offsets) : []);
-    const plan = $derived(planOf(offsets.length, keys.length, readers.length, width, height));
-    const cells = $derived(cellsOf(s, offsets, keys));
-    /* One kind of line at a time: the cleaner's, or those of the readers. */
-    const cleans = $derived(show.has('cleaner'));
-    const cleaner = $derived(cleans ? cleanerOf(s, offsets) : -1);
-    const log = $derived(s.partitions[0]);
-    const gone = $derived(ruler ? Math.max(0, Math.min(at, ruler.toNs) - ruler.fromNs) : 0);
+    const [main, other] = $derived(logsOf(s));
+    const keys = $derived(keysOf(logsOf(last)[0]));
+    const compares = $derived(show.has('other-topic'));
+    const brokerDown = $derived(!!main && s.members[main.leader]?.life !== 'running');
+
+    const consumerName = (node: number) => s.members[node]?.name ?? 'your consumer';
+    const isOffline = (node: number) => !!s.asleep[node] || s.members[node]?.life !== 'running';
+    // A comparison shows only the newest consumer of each topic.
+    const consumers = (p: Partition) => consumersOf(last, p.topic).slice(compares ? -1 : 0);
+
+    function pointersOf(p: Partition): Pointer[] {
+        if (show.has('fetch')) return [{ offset: 0, label: 'Fetch from offset 0' }];
+        if (show.has('cleaner') || show.has('original') || !show.has('table')) return [];
+        const nodes = consumers(p);
+        const [offset = 0, ...others] = nodes.map((node) => positionOf(s, node));
+        if (others.length === 1 && others[0] === offset && !nodes.some(isOffline))
+            return [{ offset, label: 'both consumers' }];
+        return nodes.map((node) => {
+            const offline = isOffline(node) && positionOf(s, node) > 0;
+            return {
+                offset: positionOf(s, node),
+                label: consumerName(node) + (offline ? ' (offline)' : ''),
+                tone: offline ? 'fault' : 'accent',
+            };
+        });
+    }
+
+    function decorate(record: RowRecord): RowRecord {
+        const color = keyColor(Math.max(0, keys.indexOf(record.key ?? '')));
+        if (brokerDown) return { ...record, state: 'offline' };
+        if (show.has('fetch')) {
+            const returned = main && Object.keys(s.lists).length > 0 && record.offset === entriesOf(main)[0]?.offset;
+            const leading = main && record.offset < (entriesOf(main)[0]?.offset ?? 0);
+            return {
+                ...record,
+                color,
+                collapse: leading ? 0 : record.collapse,
+                state: record.state === 'deleted' ? 'removed' : returned ? 'highlighted' : undefined,
+            };
+        }
+        // Until the swap, the old segments still hold the records that the cleaner has skipped.
+        if (show.has('new-segment') && record.state === 'deleted' && record.collapse !== 1)
+            return { ...record, color, collapse: 0, state: 'faded' };
+        return {
+            ...record,
+            color,
+            state: record.state === 'highlighted' && !show.has('cleaner') ? undefined : record.state,
+        };
+    }
+
+    function logOf(p: Partition, title: string): LogInput {
+        return {
+            title,
+            records: recordsOf(p, last, at).map(decorate),
+            segments: show.has('segments') ? segmentsOf(p) : [],
+            pointers: pointersOf(p),
+            lanes: show.has('lanes') ? keys.length : 0,
+            footer: show.has('original') ? 10 : 32,
+        };
+    }
+
+    const logs = $derived.by((): LogInput[] => {
+        if (!main) return [];
+        const plain = { segments: [], pointers: [], lanes: 0, footer: 10 };
+        if (compares && other) return [logOf(main, 'Compaction'), logOf(other, 'Retention')];
+        if (show.has('original')) {
+            const records = writtenTo(main).map(plainRecord).map(decorate);
+            return [{ ...plain, title: 'Before compaction', records }, logOf(main, 'After compaction')];
+        }
+        if (show.has('new-segment')) {
+            const copied = cleanerOf(main) === undefined ? [] : main.cleaning.kept;
+            const written = writtenTo(main).slice(0, (copied.at(-1) ?? -1) + 1);
+            const records = written.map((entry) => ({
+                ...decorate(plainRecord(entry)),
+                collapse: copied.includes(entry.offset) ? 0 : 1,
+            }));
+            const { began } = main.cleaning;
+            const crashed = began > 0 && (s.members[main.leader]?.since ?? 0) > began;
+            const title = crashed ? 'The log after the crash' : 'The log';
+            return [logOf(main, title), { ...plain, title: "The cleaner's new file", records }];
+        }
+        return [logOf(main, '')];
+    });
+
+    function rowsOf(p: Partition, policy: string): TableRow[] {
+        return consumers(p).flatMap((node): TableRow[] => {
+            const name = consumerName(node);
+            const judged = show.has('mistakes') && positionOf(s, node) === endOf(p);
+            const count = s.readings.filter((reading) => reading.node === node).length;
+            const old = s.discarded[node];
+            const note = old
+                ? 'rebuilt table'
+                : compares
+                  ? policy
+                  : show.has('counts')
+                    ? `read ${count} record${count === 1 ? '' : 's'}`
+                    : 'table';
+            const row = { name, note, cells: cellsOf(s.lists[node] ?? [], keys, p, judged) };
+            return old ? [{ name, note: 'old table', faint: true, cells: cellsOf(old, keys, p, true) }, row] : [row];
+        });
+    }
+
+    const rows = $derived.by((): TableRow[] => {
+        if (!main) return [];
+        if (show.has('offset-map')) {
+            const cells = keys.map((key) => ({ text: String(main.cleaning.noted[key] ?? '') }));
+            return [{ name: 'offset map', note: 'latest offset', cells }];
+        }
+        if (!show.has('table')) return [];
+        return [...rowsOf(main, 'from compaction'), ...(compares && other ? rowsOf(other, 'from retention') : [])];
+    });
+    // Room for a rebuilt table is kept from the start of its scene.
+    const reserved = $derived(rows.length + Object.keys(last.discarded).length - Object.keys(s.discarded).length);
+    const layout = $derived(layoutOf(frame, logs, keys.length, reserved));
+
+    function spotOf(bead: Bead): Point {
+        const { table } = layout;
+        const log = layout.logs[bead.at === 'other-topic' || bead.at === 'new-segment' ? 1 : 0];
+        if (bead.at === 'table' || bead.at === 'offset-map' || bead.at === 'mistakes') {
+            const wrong = rows.findIndex((row) => row.cells.some((cell) => cell.wrong));
+            const column = rows[wrong]?.cells.findIndex((cell) => cell.wrong) ?? 0;
+            if (bead.at === 'mistakes' && wrong >= 0)
+                return { x: table.x + table.cellWidth * (column + 1) - 2, y: table.y + table.rowHeight * wrong + 3 };
+            const own = rows.findLastIndex((row) => row.name === consumerName(bead.node));
+            return {
+                x: table.x - (frame.small ? 8 : 16),
+                y: table.y + table.rowHeight * (Math.max(0, own) + (frame.small ? 0.2 : 0.5)),
+            };
+        }
+        if (!log || !main) return { x: 0, y: 0 };
+        const { row, segments, lanes, laneHeight } = log;
+        const pointer = row.pointers[0];
+        if (bead.at === 'position' && pointer) {
+            const { x, y } = pointer.caption;
+            return { x: x + (x > frame.width / 2 ? -52 : 52), y: y - 2 };
+        }
+        if (bead.at === 'new-segment') return { x: row.left + 190, y: log.top + 10 };
+        const segment =
+            bead.at === 'active-segment' ? segments.at(-1) : bead.at === 'dirty' ? segments.at(-2) : segments[0];
+        if (segment && ['segments', 'active-segment', 'dirty', 'other-topic'].includes(bead.at)) {
+            if (segment.kind !== 'active') return { x: segment.x + 13, y: segment.y + 14 };
+            const right = segment.x + segment.width + 13;
+            return { x: right + 11 < frame.width ? right : segment.x - 15, y: segment.y + 14 };
+        }
+        const offset = offsetOf(last, logsOf(last)[0] ?? main, bead.event) ?? 0;
+        const slot = row.slots.find((one) => one.offset === offset);
+        const lane = lanes[keys.indexOf(slot?.record?.key ?? '')];
+        const x = slot ? slot.x + slot.width : centerOf(row, offset).x;
+        if (lane === undefined) return { x: row.left + (bead.at === 'cleaner' ? 74 : 100), y: log.top + 9 };
+        // Beside the record if that part of its lane is empty, and otherwise in the lane below or above.
+        const next = row.slots.find((one) => one.offset > offset && one.width > 0);
+        const blocked = next?.record?.key === slot?.record?.key || x + 24 > frame.width;
+        return blocked
+            ? { x: centerOf(row, offset).x, y: lane + (lane === lanes[0] ? laneHeight : -laneHeight) }
+            : { x: x + 11, y: lane };
+    }
+    const numerals = $derived(
+        anchored(frame, beads, (bead) =>
+            around(frame, spotOf(bead), [
+                [1, 0],
+                [-1, 0],
+                [0, 1],
+            ]),
+        ),
+    );
 </script>
 
-<svg class="picture logpic" {width} {height} data-term={term} aria-hidden="true">
-    <Log {cells} files={show.has('files') ? filesOf(s, offsets) : []} {keys} {plan} {at} fades={show.has('replaced')} ages={show.has('ages')} />
-    <Lists {readers} lists={s.lists} {keys} {plan} cursors={!cleans} />
-    {#if cleaner >= 0}<Cursor place={cleaner} words="the cleaner is here" {plan} row={Number(plan.small)} above />{/if}
-    {#if show.has('left') && log}<text class="left halo" x={plan.small ? plan.files + 2 : plan.first - plan.pitch / 2} y={plan.small ? 13 : 28} font-size={plan.small ? 12 : 24}>{entriesOf(log).length} of {endOf(log)}{plan.small ? '' : ' records are there'}</text>{/if}
-    {#if ruler && gone > 0}<text class="much halo" x={width - 12} y={plan.small ? 12 : 24} font-size={plan.small ? 13 : 20} text-anchor="end">{duration(gone)}&nbsp;{ruler.say}</text>{/if}
-    {#each anchorsOf(plan, cells, [...s.readings, ...(log?.cleaning.marks ?? [])], beads) as n (n.bead.n)}<Numeral x={n.x} y={n.y} bead={n.bead} r={plan.small ? 10 : 12} {onbead} />{/each}
+<svg class="picture" {width} {height} viewBox="0 0 {frame.width} {frame.height}" aria-hidden="true">
+    {#each layout.logs as log, i (i)}
+        {@const cleaner = main && i === 0 && show.has('cleaner') ? cleanerOf(main) : undefined}
+        <Log layout={log} {keys} {cleaner} namesDirty={show.has('dirty')} small={frame.small} />
+    {/each}
+    {#if rows.length > 0}<Table layout={layout.table} {keys} {rows} small={frame.small} />{/if}
+    {#each numerals as { x, y, bead } (bead.n)}<Numeral {x} {y} {bead} r={10.5} {onbead} />{/each}
 </svg>
-
-<style>
-    .much { fill: var(--brass); font-weight: 500; }
-    [data-term='offset'] :global(.cell .offset) { fill: var(--brass); }
-    [data-term='record'] :global(.cell rect) { stroke: var(--brass-g); stroke-width: 3; }
-    [data-term='tombstone'] :global(.stone) { stroke: var(--brass-g); }
-</style>

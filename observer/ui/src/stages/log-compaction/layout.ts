@@ -1,0 +1,105 @@
+// One or two logs above the consumers' tables. A log can have a lane for each key above its row of records.
+import type { Frame } from '../kafka/partition/frame';
+import { layoutRow, type Pointer, type Row, type RowRecord } from '../kafka/partition/layout';
+import { clamp } from '../shared/geometry';
+import type { Segment } from './scene';
+
+export interface LogInput {
+    title: string;
+    records: readonly RowRecord[];
+    segments: readonly Segment[];
+    pointers: readonly Pointer[];
+    lanes: number;
+    footer: number; // the room under the offsets, for pointers
+}
+
+export interface LogLayout {
+    input: LogInput;
+    top: number;
+    x: number;
+    row: Row;
+    lanes: number[]; // the y of each lane
+    laneHeight: number;
+    segments: (Segment & { x: number; y: number; width: number; height: number })[];
+}
+
+export interface TableLayout {
+    x: number; // where the values begin; the names of the rows are to the left
+    y: number; // of the first row; the keys are above
+    left: number;
+    cellWidth: number;
+    rowHeight: number;
+}
+
+const USUAL_SLOTS = 9;
+const TITLE = 22;
+const TABLE_HEAD = 26;
+
+/** The newest records that fit, not counting those whose slots have closed. */
+function newest(records: readonly RowRecord[], slots: number): readonly RowRecord[] {
+    let used = 0;
+    const tooOld = records.findLastIndex((record) => (used += 1 - (record.collapse ?? 0)) > slots);
+    return records.slice(tooOld + 1);
+}
+
+export function layoutOf(
+    frame: Frame,
+    logs: readonly LogInput[],
+    keys: number,
+    tableRows: number,
+): { logs: LogLayout[]; table: TableLayout } {
+    const { small, width, height } = frame;
+    const margin = small ? 4 : 16;
+    const header = (log: LogInput) => (log.title ? TITLE : 0) + (log.lanes > 0 || log.segments.length > 0 ? 32 : 4);
+    const fixed = logs.reduce((sum, log) => sum + header(log) + 24 + log.footer, 16 + (tableRows > 0 ? TABLE_HEAD : 0));
+    const units = logs.reduce((sum, log) => sum + 1.25 + log.lanes * 0.85, tableRows);
+    const unit = clamp(20, (height - fixed) / Math.max(1, units), small ? 42 : 62);
+    let y = 4 + Math.max(0, height - fixed - unit * units) / 2;
+
+    const placed = logs.map((input): LogLayout => {
+        const top = y;
+        const boxTop = y + (input.title ? TITLE : 0);
+        y += header(input);
+        const laneHeight = unit * 0.85;
+        const lanes = Array.from({ length: input.lanes }, (_, i) => y + laneHeight * (i + 0.5) - 3);
+        y += laneHeight * input.lanes + (input.lanes > 0 ? 6 : 0);
+        const labelWidth = logs.some((log) => log.lanes > 0) ? (small ? 40 : 62) : 0;
+        const room = width - 2 * margin - labelWidth - 2;
+        const records = newest(input.records, Math.floor(room / (small ? 25 : 44)));
+        const row = layoutRow(records, {
+            x: margin,
+            y,
+            width: room + labelWidth,
+            height: unit * 1.25,
+            label: input.lanes > 0 ? 'log' : undefined,
+            labelWidth,
+            older: records.length < input.records.length,
+            minPitch: 1,
+            maxPitch: (room - 20) / USUAL_SLOTS,
+            segments: input.segments.map((segment) => segment.from),
+            pointers: input.pointers,
+        });
+        y += row.height + 24;
+        const segments = input.segments.flatMap((segment) => {
+            const slots = row.slots.filter((slot) => slot.offset >= segment.from && slot.offset < segment.to);
+            const [first, final] = [slots[0], slots.at(-1)];
+            if (!first || !final) return [];
+            return [
+                {
+                    ...segment,
+                    x: first.x - 2,
+                    y: boxTop,
+                    width: final.x + final.width - first.x + 4,
+                    height: y - boxTop - 1,
+                },
+            ];
+        });
+        y += input.footer;
+        return { input, top, x: margin, row, lanes, laneHeight, segments };
+    });
+
+    const names = small ? 104 : 150;
+    const cellWidth = Math.min(124, (width - 2 * margin - names) / Math.max(1, keys));
+    const left = (width - names - cellWidth * keys) / 2;
+    return { logs: placed, table: { left, x: left + names, y: y + TABLE_HEAD, cellWidth, rowHeight: unit } };
+}

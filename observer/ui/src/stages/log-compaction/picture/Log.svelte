@@ -1,0 +1,133 @@
+<!-- A log in its segments. Each record is repeated in the lane of its key, so that a key's latest record stands out. -->
+<script lang="ts">
+    import { centerOf, keyColor, textWidth } from '../../kafka/partition/layout';
+    import PartitionRow from '../../kafka/partition/PartitionRow.svelte';
+    import RecordBox from '../../kafka/partition/RecordBox.svelte';
+    import { clamp } from '../../shared/geometry';
+    import type { LogLayout } from '../layout';
+    import type { Segment } from '../scene';
+
+    interface Props {
+        layout: LogLayout;
+        keys: readonly string[];
+        cleaner: number | undefined; // the offset that the cleaner is at
+        namesDirty: boolean; // closed segments say whether they have been cleaned
+        small: boolean;
+    }
+
+    let { layout, keys, cleaner, namesDirty, small }: Props = $props();
+    const row = $derived(layout.row);
+    const size = $derived(small ? 12 : 14);
+
+    function labelOf({ kind, width }: Segment & { width: number }): string[] {
+        const words = kind === 'active' || kind === 'deleted' || namesDirty ? [kind, 'segment'] : ['segment'];
+        if (width < 50) return words.slice(0, 1);
+        return textWidth(words.join(' '), size) < width ? [words.join(' ')] : words;
+    }
+</script>
+
+{#if layout.input.title}<text class="title" x={layout.x} y={layout.top + 15} font-size={small ? 14 : 16}
+        >{layout.input.title}</text
+    >{/if}
+{#each layout.segments as segment (segment.from)}
+    {@const lines = labelOf(segment)}
+    <g class="segment {segment.kind}">
+        <rect x={segment.x} y={segment.y} width={segment.width} height={segment.height} rx="5" />
+        {#each lines as line, i (i)}
+            <text
+                x={segment.x + segment.width / 2}
+                y={segment.y + (lines.length > 1 ? 13 + i * 12 : 19)}
+                font-size={lines.length > 1 ? 12 : size}>{line}</text
+            >
+        {/each}
+    </g>
+{/each}
+{#if layout.lanes.length > 0}<text class="key" x={layout.x} y={layout.top + 22} font-size={size}>by key</text>{/if}
+{#each layout.lanes as y, i (i)}
+    <path class="lane" d="M{row.left} {y}H{row.right}" />
+    <text class="key" x={layout.x} y={y + 4} font-size={small ? 13 : 16} style:fill={keyColor(i)}
+        >{keys[i]?.slice(0, 7)}</text
+    >
+{/each}
+{#each row.slots as { offset, x, width, record } (offset)}
+    {@const y = layout.lanes[keys.indexOf(record?.key ?? '')]}
+    {#if record && y !== undefined && width > 6}
+        <RecordBox
+            record={{ ...record, key: '' }}
+            x={x + width / 2}
+            {y}
+            width={width - 4}
+            height={layout.laneHeight - 5}
+        />
+        {#if record.kind === 'tombstone' && width > 60}
+            <text class="key" x={x + width / 2} y={y - layout.laneHeight / 2 - 3} font-size={size} text-anchor="middle"
+                >tombstone</text
+            >
+        {/if}
+    {/if}
+{/each}
+<g class:framed={layout.segments.length > 0}><PartitionRow {row} /></g>
+{#if cleaner !== undefined}
+    {@const x = centerOf(row, cleaner).x}
+    {@const top = (layout.lanes[0] ?? row.y + layout.laneHeight / 2) - layout.laneHeight / 2}
+    {@const y = row.y + row.height + 28}
+    {@const middle = clamp(row.left + 44, x, row.right - 44)}
+    <g class="cleaner" data-cleaner={cleaner}>
+        <rect class="beam" x={x - row.pitch / 2} y={top} width={row.pitch} height={y - top} />
+        <rect x={middle - 44} {y} width="88" height="22" rx="11" />
+        <text x={middle} y={y + 15.5} font-size="14">log cleaner</text>
+    </g>
+{/if}
+
+<style>
+    text.title {
+        fill: var(--ink);
+        font-weight: 500;
+    }
+    .segment rect {
+        fill: var(--bg-2);
+        stroke: var(--edge);
+    }
+    .segment text {
+        font-family: var(--cond);
+        text-anchor: middle;
+    }
+    .active rect {
+        stroke: var(--ink);
+        stroke-width: 1.6;
+    }
+    .segment.active text {
+        fill: var(--ink);
+        font-weight: 500;
+    }
+    .deleted rect {
+        fill: none;
+        stroke: var(--fault);
+        stroke-dasharray: 5 3;
+    }
+    .segment.deleted text {
+        fill: var(--fault);
+    }
+    /* The frames of the segments replace the row's own track and boundaries. */
+    .framed :global(:is(.track, .boundary)) {
+        display: none;
+    }
+    .lane {
+        stroke: var(--line-2);
+    }
+    .key {
+        font-family: var(--cond);
+        font-weight: 500;
+    }
+    .cleaner rect {
+        fill: var(--ink);
+    }
+    .cleaner .beam {
+        opacity: 0.13;
+    }
+    .cleaner text {
+        fill: var(--bg-1);
+        font-weight: 500;
+        text-anchor: middle;
+    }
+</style>

@@ -1,0 +1,73 @@
+<!-- The tables that consumers have built: one column for each key, and one row for each consumer. -->
+<script lang="ts">
+    import { keyColor } from '../../kafka/partition/layout';
+    import type { TableLayout } from '../layout';
+    import type { TableRow } from '../scene';
+
+    let {
+        layout,
+        keys,
+        rows,
+        small,
+    }: { layout: TableLayout; keys: readonly string[]; rows: readonly TableRow[]; small: boolean } = $props();
+    const { x, y, left, cellWidth, rowHeight } = $derived(layout);
+</script>
+
+<g class="table" font-size={small ? 13 : 16}>
+    {#each keys as key, i (key)}
+        <text class="value" x={x + cellWidth * (i + 0.5)} y={y - 7} style:fill={keyColor(i)}>{key.slice(0, 8)}</text>
+    {/each}
+    {#each rows as row, r (r)}
+        {@const top = y + r * rowHeight}
+        {@const middle = top + rowHeight / 2}
+        <g class:faint={row.faint} data-table={row.name}>
+            <text class="name" x={left} y={middle + (row.note ? -2 : 5)}>{row.name}</text>
+            <text x={left} y={middle + (small ? 11 : 14)} font-size={small ? 12 : 13}>{row.note}</text>
+            {#each row.cells as cell, i (i)}
+                <g class:wrong={cell.wrong} class:empty={cell.text === 'no entry'}>
+                    <rect x={x + cellWidth * i + 1} y={top + 1} width={cellWidth - 2} height={rowHeight - 2} />
+                    <text
+                        class="value"
+                        x={x + cellWidth * (i + 0.5)}
+                        y={middle + (small ? 5 : 6)}
+                        font-size={small ? 15 : 19}>{cell.text.slice(0, 8)}</text
+                    >
+                </g>
+            {/each}
+        </g>
+    {/each}
+</g>
+
+<style>
+    rect {
+        fill: var(--bg-2);
+        stroke: var(--edge);
+    }
+    .table .name,
+    .table .value {
+        fill: var(--ink);
+        font-weight: 500;
+    }
+    .value {
+        text-anchor: middle;
+    }
+    .wrong rect {
+        fill: var(--fault-bg);
+        stroke: var(--fault);
+        stroke-width: 2;
+    }
+    .table .wrong .value {
+        fill: var(--fault);
+    }
+    .table .empty .value {
+        fill: var(--ink-3);
+        font-weight: 400;
+        font-style: italic;
+    }
+    .faint rect {
+        stroke-dasharray: 4 3;
+    }
+    .faint .value {
+        opacity: 0.75;
+    }
+</style>
