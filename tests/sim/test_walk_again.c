@@ -227,6 +227,32 @@ static void test_without_lab(void **state)
     free(link);
 }
 
+/* These links were made with the first revision of each lab. Opening a link fails if the events
+ * differ. */
+static void test_older_links_replay_without_their_steps(void **state)
+{
+    (void)state;
+    static char line[SHARED_TEXT_MAX];
+    FILE *links = fopen(ORRERY_SOURCE "/tests/sim/first-revision-links.txt", "r");
+    int n = 0;
+    assert_non_null(links);
+    for (; fgets(line, sizeof line, links); n++) {
+        struct page p;
+        print_message("%.*s\n", (int)strcspn(line, " "), line);
+        open_page(&p, "", strchr(line, ' ') + 1);
+        assert_null(p.opened->opened->lab);
+        assert_non_null(strstr(p.opened->opened->note, "another revision of the walkthrough"));
+        Orrery__Ask end = ORRERY__ASK__INIT;
+        Orrery__End run = ORRERY__END__INIT;
+        end.kind_case = ORRERY__ASK__KIND_END;
+        end.end = &run;
+        ask(&p, &end);
+        leave(&p);
+    }
+    assert_true(n > 0);
+    assert_int_equal(fclose(links), 0);
+}
+
 /* The lab's crashes must happen at the right events even when a whole transaction takes less than
  * one turn of the loop. */
 static void test_acts_in_time(void **state)
@@ -251,9 +277,10 @@ int main(void)
     (void)uv_loop_init(&loop);
     runs = runs_new(&loop);
     lab_serve(runs);
-    const struct CMUnitTest tests[] = {cmocka_unit_test(test_goes_on),
-                                       cmocka_unit_test(test_without_lab),
-                                       cmocka_unit_test(test_acts_in_time)};
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(test_goes_on), cmocka_unit_test(test_without_lab),
+        cmocka_unit_test(test_older_links_replay_without_their_steps),
+        cmocka_unit_test(test_acts_in_time)};
     int failed = cmocka_run_group_tests(tests, NULL, NULL);
     bool over = false;
     runs_end(runs, ended, &over);
