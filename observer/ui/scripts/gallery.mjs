@@ -34,7 +34,7 @@ export async function galleryPage(dist, src) {
 <body>
 <svg class="none" width="0" height="0" aria-hidden="true">${drawings.join('')}</svg>
 <main class="wrap">
-<div class="head"><h1>See how it works before you memorize the term.</h1><p>Each card opens a recorded run that you can play, pause and inspect message by message, without a server. To break a cluster yourself, run <code>orrery run heartbeat</code>.</p></div>
+<div class="head"><h1>Understand a system by breaking it.</h1><p>Each card opens a recorded run that you can play, pause and inspect message by message, without a server. To break a cluster yourself, run <code>orrery run heartbeat</code>.</p></div>
 <!--table-->
 ${sections.join('\n')}
 </main>

@@ -5,7 +5,7 @@
     import { routeText, toRun } from '../model/route';
     import { chaptersOf } from '../model/chapters';
     import { list, many } from '../model/format';
-    import { buildsOn, courseOf, courses, inOrder, lessons, nextOf } from './courses';
+    import { alongPath, buildsOn, courseOf, courses, inOrder, lessons, nextOf } from './courses';
     import { groupsOf } from './groups';
     import { isForOthers, keys } from '../shell/keys.svelte';
     import Icon from '../shell/Icon.svelte';
@@ -31,7 +31,7 @@
         return (only === '' || it.group === only) && query.toLowerCase().split(/\s+/).every(word => text.includes(word));
     }
     const groups = $derived(groupsOf(session.labs));
-    const shown = $derived(groups.map(g => ({ ...g, labs: session.labs.filter(l => l.group === g.id && matches(l)) })).filter(g => g.labs.length > 0));
+    const shown = $derived(groups.map(g => ({ ...g, labs: alongPath(session.labs).filter(l => l.group === g.id && matches(l)) })).filter(g => g.labs.length > 0));
     const present = $derived(groups.filter(g => session.labs.some(l => l.group === g.id)));
     const featured = $derived(nextOf(session.labs, isFinished));
     const searches = $derived(query !== '' || only !== '');

@@ -45,6 +45,11 @@ export function inOrder<T extends { name: string }>(course: Pick<Course, 'labs'>
     return course.labs.flatMap(name => labs.filter(l => l.name === name));
 }
 
+/** The labs on the path in its order, followed by any others. */
+export function alongPath<T extends { name: string }>(labs: readonly T[]): T[] {
+    return [...inOrder({ labs: path }, labs), ...labs.filter(lab => !path.includes(lab.name))];
+}
+
 export const buildsOn = <T extends { name: string }>(lab: T, labs: readonly T[]): T[] => inOrder({ labs: needs[lab.name] ?? [] }, labs);
 
 /** What to see next: the first on the path that was not walked to its end; at last the first again. */
