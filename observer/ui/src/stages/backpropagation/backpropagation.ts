@@ -37,16 +37,18 @@ export interface Push {
     to: number;
     from: number;
     by: number; // that the weight was made larger, and smaller
+    weight: number;
+    losses: readonly [number, number]; // with the smaller weight and with the larger one
     slope: number;
     gradient: number;
     event: number;
 }
 
-/** A network that this one took the place of, and what a way back through it left. */
-export interface Former {
-    activation: number;
-    sizes: number[];
-    gradient: number[];
+/** A training step, with the weights that it started from. */
+export interface Update {
+    before: readonly number[];
+    gradient: readonly number[];
+    after: readonly number[];
 }
 
 export interface Net {
@@ -61,8 +63,6 @@ export interface Net {
     values: number[][]; // by layer, [0] the inputs: of the example under way; [] not told
     sums: number[][]; // of each unit, before it is bent
     blame: number[][];
-    products: readonly Product[]; // of the last layer, for that example: forward, gradients, back
-    tick: number; // ns from the product before to the newest
     batch: number[]; // the examples of this step so far
     index: number; // of the example in the set; -1 none is told
     label: number;
@@ -73,9 +73,9 @@ export interface Net {
     lossEvent: number;
     step: number;
     curve: LossPoint[];
-    was: number[]; // weights before the newest step; [] none was made
-    wasLoss: number; // of the whole set with them; NaN: not looked at
-    former: readonly Former[]; // newest last
+    first: Update | undefined;
+    newest: Update | undefined;
+    rate: number;
     health: Health[];
     setLoss: number;
     accuracy: number;
@@ -93,14 +93,12 @@ export interface Backpropagation {
 
 const initial: Backpropagation = { nets: {} };
 const curveMax = 400;
-const formerMax = 2;
-const productsMax = 400; // of a larger layer none are kept
 
 function blank(node: number): Net {
     return {
         node, sizes: [], activation: 0, data: 0, points: [], labels: [], weights: [], gradient: [], values: [], sums: [], blame: [],
-        products: [], tick: 0, batch: [], index: -1, label: 0, phase: 0, layer: 0, product: undefined, loss: NaN, lossEvent: 0, step: 0, curve: [],
-        was: [], wasLoss: NaN, former: [], health: [],
+        batch: [], index: -1, label: 0, phase: 0, layer: 0, product: undefined, loss: NaN, lossEvent: 0, step: 0, curve: [],
+        first: undefined, newest: undefined, rate: NaN, health: [],
         setLoss: NaN, accuracy: NaN, cut: 0, push: undefined, broken: 0, untold: 0, flaws: [], event: 0,
     };
 }
@@ -118,9 +116,8 @@ function grow(curve: readonly LossPoint[], point: LossPoint): LossPoint[] {
 }
 
 function onNetwork(n: Net, m: Network): Net {
-    const former = n.gradient.length > 0 ? [...n.former, { activation: n.activation, sizes: n.sizes, gradient: n.gradient }].slice(-formerMax) : n.former;
     return {
-        ...blank(n.node), former, flaws: n.flaws, cut: n.cut, sizes: m.sizes, activation: m.activation, data: m.data,
+        ...blank(n.node), rate: n.rate, flaws: n.flaws, cut: n.cut, sizes: m.sizes, activation: m.activation, data: m.data,
         points: m.points, labels: m.labels, weights: m.weights,
     };
 }
@@ -144,7 +141,7 @@ function onView(n: Net, v: View): Net {
     const inputs = v.network.points.slice(2 * v.index, 2 * v.index + 2);
     return {
         ...base, weights: v.network.weights, gradient: v.gradient, step: Number(v.step), phase: v.phase, layer: v.layer,
-        cut: v.cut, index: under ? v.index : base.index, label: under ? v.network.labels[v.index] ?? base.label : base.label,
+        cut: v.cut, rate: v.rate, index: under ? v.index : base.index, label: under ? v.network.labels[v.index] ?? base.label : base.label,
         values: under && n.values.length === 0 ? put(unitsOf(v.network.sizes, v.values, 1), 0, inputs) : base.values,
     };
 }
@@ -152,7 +149,7 @@ function onView(n: Net, v: View): Net {
 function onExample(n: Net, m: Example): Net {
     const first = m.place === 0;
     return {
-        ...n, index: m.index, label: m.label, values: [m.inputs], sums: [], blame: [], products: [], loss: NaN, product: undefined, phase: 0, layer: 1,
+        ...n, index: m.index, label: m.label, values: [m.inputs], sums: [], blame: [], loss: NaN, product: undefined, phase: 0, layer: 1,
         batch: first ? [m.index] : [...n.batch, m.index],
         step: Number(m.step), gradient: first && n.step !== Number(m.step) ? [] : n.gradient,
     };
@@ -161,10 +158,7 @@ function onExample(n: Net, m: Example): Net {
 /* A unit's value is known once its last product is in; until then its sum so far stands there. */
 function onMultiply(n: Net, m: Multiply, event: number, ns: number): Net {
     const product = { phase: m.phase, layer: m.layer, to: m.to - 1, from: m.from - 1, a: m.a, b: m.b, product: m.product, sum: m.sum, event, ns };
-    const last = n.sizes.length - 1;
-    const kept = m.layer === last && (n.sizes[last] ?? 0) * (n.sizes[last - 1] ?? 0) <= productsMax;
-    const tick = n.product ? ns - n.product.ns : 0;
-    return { ...n, product, tick, products: kept ? [...n.products, product] : n.products, phase: m.phase, layer: m.layer, step: Number(m.step) };
+    return { ...n, product, phase: m.phase, layer: m.layer, step: Number(m.step) };
 }
 
 function onLayer(n: Net, m: Layer): Net {
@@ -187,13 +181,14 @@ function onStep(n: Net, m: Step, ns: number): Net {
     const step = Number(m.step);
     const stream = n.step < step; // its examples were not told
     const looked = m.setLoss > 0;
+    const newest = { before: n.weights, gradient: m.gradient, after: m.weights };
     return {
         ...n, step, phase: 4, untold: m.untold, product: undefined,
         weights: m.weights.length > 0 ? m.weights : n.weights,
         gradient: m.gradient.length > 0 ? m.gradient : n.gradient,
         values: stream ? [] : n.values, blame: stream ? [] : n.blame, index: stream ? -1 : n.index,
         health: m.layers.map(l => ({ gradient: l.gradient, saturated: l.saturated })),
-        was: n.weights, wasLoss: n.setLoss, batch: stream ? [] : n.batch,
+        first: step === 1 ? newest : n.first, newest, batch: stream ? [] : n.batch,
         setLoss: looked ? m.setLoss : n.setLoss, accuracy: looked ? m.setAccuracy : n.accuracy,
         curve: grow(n.curve, { step, batch: m.loss, set: looked ? m.setLoss : NaN, ns, made: step }),
     };
@@ -225,13 +220,18 @@ function onMessage(n: Net, h: Happening): Net {
             return onBatch(n, m as Batch, h.ns);
         case 'backpropagation.Nudge': {
             const p = m as Nudge;
-            return { ...n, push: { layer: p.layer, to: p.to - 1, from: p.from - 1, by: p.by, slope: p.slope, gradient: p.gradient, event: h.ordinal } };
+            return { ...n, push: { layer: p.layer, to: p.to - 1, from: p.from - 1, by: p.by, weight: p.weight, losses: [p.lossLess, p.lossMore], slope: p.slope, gradient: p.gradient, event: h.ordinal } };
         }
         case 'backpropagation.Broken':
             return { ...n, broken: h.ordinal };
         default:
             return n;
     }
+}
+
+function withSettings(n: Net, settings: readonly { key: string; value: string }[]): Net {
+    const value = (key: string): string | undefined => settings.find(p => p.key === key)?.value;
+    return { ...n, cut: Number(value('cut') ?? n.cut) || 0, rate: Number(value('rate') ?? n.rate) };
 }
 
 export function apply(s: Backpropagation, h: Happening): Backpropagation {
@@ -245,13 +245,9 @@ export function apply(s: Backpropagation, h: Happening): Backpropagation {
     if (body.case === 'start') {
         const instance = body.value.instances.find(i => i.protocol === 'backpropagation');
         if (!instance) return s;
-        return { nets: { ...s.nets, [h.node]: { ...blank(h.node), flaws: instance.flaws, event: h.ordinal } } };
+        return { nets: { ...s.nets, [h.node]: { ...withSettings(blank(h.node), instance.settings), flaws: instance.flaws, event: h.ordinal } } };
     }
-    if (body.case === 'setting') {
-        const cut = body.value.settings.find(p => p.key === 'cut');
-        return cut && old ? { nets: { ...s.nets, [h.node]: { ...old, cut: Number(cut.value) || 0 } } } : s;
-    }
-    return s;
+    return body.case === 'setting' && old ? { nets: { ...s.nets, [h.node]: withSettings(old, body.value.settings) } } : s;
 }
 
 export const backpropagation: Reducer<Backpropagation> = {

@@ -1,0 +1,63 @@
+title: Where the slopes come from
+promise: Derive each slope on the path, and follow the gradient into a hidden neuron.
+seconds: 60
+
+terms:
+  - {name: cross-entropy, say: "The usual loss for classification. It is the negative logarithm of the probability that the network gives to the correct class."}
+  - {name: sigmoid, say: "An S-shaped function that turns any number into a probability between 0 and 1."}
+  - {name: tanh, say: "An S-shaped activation function with outputs between −1 and 1. Its slope is 1 in the middle and nearly 0 at both ends."}
+
+ending:
+  what: Every slope follows from values that the forward pass has already computed. A hidden neuron's gradient is the next neuron's gradient, times the connecting weight, times the slope of its own activation function. If it feeds several neurons, it adds up one such product for each.
+  show: [hidden-chain, first-slope, second-slope, third-slope, product]
+
+beats:
+  - title: The output neuron
+    show: [chain, formulas, third-slope]
+    do: do n1 forward
+    until:
+      - {event: backpropagation.Layer layer=2 phase=forward, as: hidden}
+      - {event: backpropagation.Layer layer=3 phase=forward, as: answer}
+      - {event: backpropagation.Loss, as: wrong}
+    within_ms: 20000
+    tell:
+      - {of: wrong, at: third-slope, say: "The network gives the correct class a probability p of {answer.values.0}. The [cross-entropy] loss, −ln p, has the slope −1/p."}
+      - {at: second-slope, show: [second-slope], say: "That probability comes from a [sigmoid], whose slope is p(1 − p)."}
+      - {at: shared, show: [shared], say: "Their product is p − 1, the prediction minus the label. This shortcut comes from pairing a sigmoid with cross-entropy."}
+    shot: {from: wrong, to: wrong, still: true}
+
+  - title: A hidden neuron
+    show: [hidden-chain, third-slope, second-slope]
+    do: do n1 back 2
+    until:
+      - {event: backpropagation.Layer layer=2 phase=back, as: back}
+    within_ms: 20000
+    tell:
+      - {of: back, at: second-slope, say: "A hidden neuron's output, h, reaches the sum through a weight. That weight is the next slope."}
+      - {at: first-slope, show: [first-slope], say: "The hidden neuron's activation function is [tanh], whose slope is 1 − h²."}
+      - {at: product, show: [product], say: "So the gradient of the hidden neuron's sum is {back.values.0}."}
+    shot: {from: back, to: back, still: true}
+
+exercises:
+  - name: flatter-neuron
+    after_beat: 2
+    situation: "The second hidden neuron has a slightly larger weight, and its output is {hidden.values.1}."
+    ask: "How does its gradient compare with {back.values.0}?"
+    choices: [It is closer to zero, It is more negative, It is positive]
+    show: [hidden-chain, other-neuron, first-slope, second-slope, third-slope, product]
+    hide: [first-slope, product]
+    do: do n1 phase
+    until:
+      - {event: backpropagation.Layer layer=2 phase=gradient, as: second}
+    within_ms: 20000
+    measure: field of=second name=values.1
+    when: ["> -0.4 and <= 0", "<= -0.4", "> 0"]
+    prove: [second]
+    found: It is closer to zero
+    wrong:
+      - ""
+      - The weight is larger, but the slope of tanh is much smaller.
+      - The slope of tanh is positive even where its output is negative.
+    tell:
+      - {of: second, at: first-slope, say: "The tanh curve is flatter here, so this neuron passes back less of the gradient."}
+    shot: {from: second, to: second, still: true}

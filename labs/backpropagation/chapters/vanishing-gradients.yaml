@@ -1,0 +1,85 @@
+title: Vanishing gradients
+promise: See why the early layers of a deep network can stop learning, and how ReLU helps.
+seconds: 55
+
+terms:
+  - {name: saturation, say: "The state of a neuron whose sum lies on a flat part of its activation function, so that it passes back almost no gradient."}
+  - {name: vanishing gradient, say: "A gradient that shrinks in every layer of the backward pass, until the early layers barely learn."}
+  - {name: ReLU, say: "The rectified linear unit, max(0, x). Its slope is 1 for positive sums and 0 for negative ones."}
+
+ending:
+  what: The backward pass multiplies by one activation slope per layer, so small slopes shrink the gradient exponentially. Deep networks therefore rely on ReLU, careful initialization and residual connections, which give the gradient a path around each layer.
+  show: [depth, bars, others]
+
+# The three networks start with the same weights. With this seed, the sigmoid network's gradient shrinks by a typical amount.
+groups:
+  - name: sigmoid
+    protocol: backpropagation
+    count: 1
+    settings: [seed=35, "hidden=6,6,6,6,6", activation=sigmoid, batch=1, grain=phase, every_ms=2, by_hand=true]
+  - name: tanh
+    protocol: backpropagation
+    count: 1
+    settings: [seed=35, "hidden=6,6,6,6,6", activation=tanh, batch=1, grain=phase, every_ms=2, by_hand=true]
+  - name: relu
+    protocol: backpropagation
+    count: 1
+    settings: [seed=35, "hidden=6,6,6,6,6", activation=relu, batch=1, grain=phase, every_ms=2, by_hand=true]
+
+beats:
+  - title: A deep network
+    show: [activations]
+    do: do n1 forward
+    until:
+      - {event: backpropagation.Loss node=n1, as: ready}
+    within_ms: 20000
+    tell:
+      - {of: ready, at: steepest, say: "This network has six layers of sigmoid neurons. In each layer, backpropagation multiplies the gradient by the sigmoid's slope."}
+      - {at: flat, show: [flat], say: "That slope is at most ¼. At both ends it is nearly zero, which is called [saturation]."}
+    shot: {from: ready, to: ready, still: true}
+
+  - title: A steeper function
+    show: [activations, relu]
+    do: [do n2 update, do n3 update]
+    until:
+      - {event: backpropagation.Step node=n2, as: tanh}
+      - {event: backpropagation.Step node=n3, as: relu, after: start}
+    within_ms: 20000
+    tell:
+      - {of: relu, at: relu, say: "[ReLU] has a slope of 1 for every positive sum, so an active neuron passes the gradient back unchanged."}
+    shot: {from: relu, to: relu, still: true}
+
+  - title: Three activation functions
+    show: [depth, bars, others]
+    do: do n1 nudge 1 1 1
+    until:
+      - {event: backpropagation.Nudge node=n1, as: compared}
+    within_ms: 20000
+    tell:
+      - {of: compared, at: others, say: "With the same weights, ReLU and tanh both deliver a useful gradient to layer 1.", check: "{relu.fade} > 0.1 and {tanh.fade} > 0.1"}
+      - {at: tanh, say: "But tanh also saturates when its sums grow, so most deep networks use ReLU or a variant of it."}
+    shot: {from: compared, to: compared, still: true}
+
+exercises:
+  - name: first-layer-gradient
+    after_beat: 1
+    situation: The weights are random, and most of them are between −0.7 and 0.7.
+    ask: How large is the gradient in layer 1, compared with layer 6?
+    choices: [About a quarter, About a twentieth, Less than a five-hundredth]
+    show: [depth, bars]
+    hide: [bars]
+    do: do n1 update
+    until:
+      - {event: backpropagation.Step node=n1, as: sigmoid}
+    within_ms: 20000
+    measure: field of=sigmoid name=fade
+    when: [">= 0.15", ">= 0.002 and < 0.15", "< 0.002"]
+    prove: [sigmoid]
+    found: Less than a five-hundredth
+    wrong:
+      - The factor of ¼ applies again in every layer.
+      - The five slopes multiply, so they shrink the gradient by far more than 5 × 4.
+      - ""
+    tell:
+      - {of: sigmoid, at: bars, say: "Five slopes of ¼ multiply to about 1/1,000, so layer 1 barely learns. This is a [vanishing gradient]."}
+    shot: {from: sigmoid, to: sigmoid, still: true}

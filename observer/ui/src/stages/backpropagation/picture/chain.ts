@@ -1,0 +1,161 @@
+// The chain rule: one path through the network, with a plot of each function on it and that function's slope.
+import { Plot, type Range } from '../../shared/sketch/plot';
+import { around, bottom, center, columns, fixed, inset, rows } from '../../shared/sketch/sketch';
+import type { Box, Sketch } from '../../shared/sketch/sketch';
+import type { Net } from '../backpropagation';
+import { bend, offsetOf, steepness } from '../network';
+import { drawNetwork, outputLayer } from './diagrams';
+
+interface Link {
+    part: string;
+    name: string;
+    f: (x: number) => number;
+    xs: Range;
+    ys: Range;
+    slope: number;
+    formula: string;
+}
+
+interface Chain {
+    values: readonly (readonly [name: string, value: number])[];
+    links: readonly Link[];
+}
+
+const sigmoid = (z: number): number => bend(1, z);
+
+/** The numbers on the path from one neuron of the last hidden layer to the loss, for an example of class 1. */
+function pathOf(net: Net, neuron: number) {
+    const last = outputLayer(net);
+    const [z, p] = [net.sums[last]?.[0], net.values[last]?.[0]];
+    if (z === undefined || p === undefined) return undefined;
+    const weight = net.weights[offsetOf(net.sizes, last) + neuron] ?? 0;
+    return { z, p, weight, input: net.values[last - 1]?.[neuron] ?? 0, sum: net.sums[last - 1]?.[neuron] ?? 0 };
+}
+
+export function weightChain(net: Net, neuron: number, formulas = false): Chain | undefined {
+    const path = pathOf(net, neuron);
+    if (!path) return undefined;
+    const { z, p, weight, input } = path;
+    return {
+        values: [['weight w', weight], ['sum z', z], ['output p', p], ['loss L', -Math.log(p)]],
+        links: [
+            { part: 'first-slope', name: 'w × input + …', f: (w) => z + (w - weight) * input, xs: [weight - 1, weight + 1], ys: [z - 1, z + 1], slope: input, formula: formulas ? 'input' : '∂z/∂w' },
+            { part: 'second-slope', name: formulas ? 'sigmoid' : 'activation', f: sigmoid, xs: [-5, 5], ys: [-0.1, 1.1], slope: p * (1 - p), formula: formulas ? 'p(1 − p)' : '∂p/∂z' },
+            { part: 'third-slope', name: '−ln p', f: (x) => -Math.log(x), xs: [0, 1], ys: [-0.2, 3], slope: -1 / p, formula: formulas ? '−1/p' : '∂L/∂p' },
+        ],
+    };
+}
+
+export function hiddenChain(net: Net, neuron: number): Chain | undefined {
+    const path = pathOf(net, neuron);
+    if (!path) return undefined;
+    const { z, p, weight, input, sum } = path;
+    return {
+        values: [['its sum', sum], ['output h', input], ['sum z', z], ['loss L', -Math.log(p)]],
+        links: [
+            { part: 'first-slope', name: 'tanh', f: (x) => bend(net.activation, x), xs: [-2.5, 2.5], ys: [-1.3, 1.3], slope: steepness(net.activation, input), formula: '1 − h²' },
+            { part: 'second-slope', name: 'weight × h + …', f: (h) => z + (h - input) * weight, xs: [input - 1, input + 1], ys: [z - 1.2, z + 1.2], slope: weight, formula: 'weight' },
+            { part: 'third-slope', name: 'sigmoid, −ln p', f: (x) => -Math.log(sigmoid(x)), xs: [-3, 3], ys: [-0.2, 3.2], slope: p - 1, formula: 'p − 1' },
+        ],
+    };
+}
+
+export const productOf = (links: readonly Link[]): number => links.reduce((product, link) => product * link.slope, 1);
+
+/** Draws the row of values, and returns the horizontal position of each. */
+function drawValues(s: Sketch, chain: Chain, row: Box): (i: number) => number {
+    const width = 4.8 * s.font;
+    const x = (i: number): number => row.x + width / 2 + (i * (row.width - width)) / chain.links.length;
+    const { y } = center(row);
+    chain.values.forEach(([name, value], i) => {
+        s.rect(around({ x: x(i), y }, width, 2.9 * s.font), { tone: 'blue', fill: 0.15 });
+        s.text(x(i), y - 0.65 * s.font, name, { size: 0.9 });
+        s.text(x(i), y + 0.6 * s.font, fixed(value), { tone: 'ink', size: 1.1, bold: true });
+        if (i > 0) s.arrow({ x: x(i - 1) + width / 2, y }, { x: x(i) - width / 2, y }, { tone: 'blue', stroke: 2 });
+    });
+    return x;
+}
+
+function drawFunction(s: Sketch, link: Link, value: number, box: Box): void {
+    s.text(center(box).x, box.y + 0.5 * s.font, link.name, { size: 0.9 });
+    const plot = new Plot(s, inset(box, 1.3 * s.font, 0, 0), link.xs, link.ys);
+    const reach = (link.xs[1] - link.xs[0]) / 4;
+    s.rect(plot.box, { tone: 'faint', stroke: 0.8 });
+    plot.curve(link.f, { tone: 'soft', stroke: 1.6 });
+    const tangent = (x: number): number => link.f(value) + link.slope * (x - value);
+    plot.curve(tangent, { tone: 'accent', stroke: 3 }, [value - reach, value + reach]);
+    s.circle(plot.at(value, link.f(value)), 0.28 * s.font, { tone: 'ink', fill: 1 });
+}
+
+function drawSlopes(s: Sketch, net: Net, chain: Chain, neuron: number, label: string): void {
+    const f = s.font;
+    const last = outputLayer(net);
+    const { r, at } = drawNetwork(s, net, columns(rows(s.area, 0.005, 0.24), s.small ? 0.06 : 0.2, s.small ? 0.76 : 0.74), {
+        fill: 0.62,
+        emphasize: (edge) => (edge.layer === last && edge.from === neuron ? { tone: 'accent', stroke: 3.5 } : undefined),
+    });
+    const [from, to] = [at(last - 1, neuron), at(last, 0)];
+    s.circle(from, r, { tone: 'accent', fill: 1 });
+    s.text(from.x + r + 1.6 * f, from.y + (from.y < to.y ? -0.3 : 0.3) * f, label, { tone: 'accent', align: 'start', halo: true });
+    s.text(to.x + r + 0.4 * f, to.y, 'output neuron', { align: 'start', size: 0.9 });
+
+    const x = drawValues(s, chain, rows(s.area, 0.28, 0.4));
+    const plots = rows(s.area, 0.42, 0.73);
+    const y = bottom(plots) + 1.3 * f;
+    const width = (x(1) - x(0)) * 0.88;
+    chain.links.forEach((link, i) => {
+        if (!s.reveal(link.part)) return;
+        const box = { ...plots, x: x(i + 0.5) - width / 2, width };
+        drawFunction(s, link, chain.values[i]?.[1] ?? 0, box);
+        s.text(x(i + 0.5), y, fixed(link.slope), { tone: 'accent', size: 1.45, bold: true });
+        s.text(x(i + 0.5), y + 1.5 * f, link.formula, { size: 0.9 });
+        s.marker(link.part, box.x + (link.slope > 0 ? f : width - f), box.y + 2.3 * f);
+    });
+    if (chain.links.some((link) => s.has(link.part))) s.text(s.area.x, y, 'slope', { align: 'start' });
+    if (s.reveal('product')) {
+        for (const i of [1, 2]) s.text(x(i), y, '×', { size: 1.45 });
+        const product = productOf(chain.links);
+        const sum = `gradient = ${chain.links.map((link) => fixed(link.slope)).join(' × ')} = ${product > 0 ? '+' : ''}${fixed(product)}`;
+        s.note('product', s.width / 2, bottom(s.area) - f, sum, { tone: 'ink', size: 1.25, bold: true });
+    }
+    if (s.reveal('shared')) {
+        const frame = { x: x(1.5) - width / 2, y: y - f, width: x(1) - x(0) + width, height: 3.3 * f };
+        s.rect(frame, { tone: 'accent', dashed: true });
+        s.marker('shared', frame.x + frame.width + 1.2 * f, y);
+        const sum = `${fixed(productOf(chain.links.slice(1)))} = p − 1 = prediction − label`;
+        if (s.has('formulas')) s.text(s.width / 2, bottom(s.area) - f, sum, { tone: 'ink', size: 1.25, bold: true });
+    }
+}
+
+export function drawChain(s: Sketch, net: Net): void {
+    const neuron = s.has('other-weight') ? (net.sizes.at(-2) ?? 1) - 1 : 0;
+    const chain = weightChain(net, neuron, s.has('formulas'));
+    if (chain) drawSlopes(s, net, chain, neuron, `input ${fixed(chain.links[0]?.slope ?? 0)}`);
+}
+
+export function drawHiddenChain(s: Sketch, net: Net): void {
+    const neuron = s.has('other-neuron') ? 1 : 0;
+    const chain = hiddenChain(net, neuron);
+    if (chain) drawSlopes(s, net, chain, neuron, 'hidden neuron');
+}
+
+/** The summary: values flow to the right, and gradients flow to the left. */
+export function drawRule(s: Sketch, net: Net): void {
+    const chain = weightChain(net, 0);
+    if (!chain) return;
+    const f = s.font;
+    const y = (share: number): number => rows(s.area, share, 1).y;
+    s.text(s.width / 2, y(0.07), 'The forward pass computes values.', { tone: 'blue', size: 1.25 });
+    const x = drawValues(s, chain, rows(s.area, 0.14, 0.28));
+    const width = (x(1) - x(0)) * 0.8;
+    chain.values.forEach((_, i) => {
+        const box = around({ x: x(i), y: y(0.77) }, 4 * f, 2.6 * f);
+        s.chip(box, i < 3 ? fixed(productOf(chain.links.slice(i))) : '1', 'accent', { size: 1.1, bold: true });
+        const link = chain.links[i];
+        if (!link) return;
+        drawFunction(s, link, chain.values[i]?.[1] ?? 0, { ...rows(s.area, 0.31, 0.62), x: x(i + 0.5) - width / 2, width });
+        s.text(x(i + 0.5), y(0.67), `× ${fixed(link.slope)}`, { tone: 'accent', size: 1.15 });
+        s.arrow({ x: x(i + 1) - 2 * f, y: y(0.77) }, { x: x(i) + 2 * f, y: y(0.77) }, { tone: 'accent', stroke: 2 });
+    });
+    s.text(s.width / 2, y(0.91), 'The backward pass multiplies slopes to get gradients.', { tone: 'accent', size: s.small ? 1.1 : 1.25 });
+}

@@ -1,0 +1,98 @@
+// The two diagrams that several scenes share: the network, and the data points with the decision boundary.
+import type { Spot } from '../../../walk/beads';
+import { Plot } from '../../shared/sketch/plot';
+import { fixed, type Box, type PathStyle, type Sketch } from '../../shared/sketch/sketch';
+import type { Net } from '../backpropagation';
+import { edgesOf, lastSum, type Edge } from '../network';
+
+export interface Layout {
+    r: number;
+    at: (layer: number, neuron: number) => Spot;
+}
+
+interface NetworkStyle {
+    /** Returns the style of a weight that should stand out. */
+    emphasize?: (edge: Edge) => PathStyle | undefined;
+    /** The fraction of a row that a neuron fills. */
+    fill?: number;
+    /** Draws an arrowhead that points at the earlier layer on each emphasized weight. */
+    backward?: boolean;
+}
+
+export const outputLayer = (net: Net): number => net.sizes.length - 1;
+
+export function drawNetwork(s: Sketch, net: Net, box: Box, style: NetworkStyle = {}): Layout {
+    const pitch = box.height / Math.max(...net.sizes);
+    const r = Math.min((pitch * (style.fill ?? 0.84)) / 2, 1.6 * s.font, box.width / net.sizes.length / 3);
+    const at = (layer: number, neuron: number): Spot => ({
+        x: box.x + r + (layer * (box.width - 2 * r)) / outputLayer(net),
+        y: box.y + box.height / 2 + (neuron - ((net.sizes[layer] ?? 1) - 1) / 2) * pitch,
+    });
+    for (const edge of edgesOf(net.sizes)) {
+        const [from, to] = [at(edge.layer - 1, edge.from), at(edge.layer, edge.to)];
+        const emphasis = style.emphasize?.(edge);
+        const rim = (r + 1) / Math.hypot(to.x - from.x, to.y - from.y);
+        const tip = { x: from.x + (to.x - from.x) * rim, y: from.y + (to.y - from.y) * rim };
+        if (emphasis && style.backward) s.arrow(to, tip, emphasis);
+        else s.line([from, to], emphasis ?? { tone: 'faint', stroke: 1, opacity: 0.6 });
+    }
+    net.sizes.forEach((size, layer) => {
+        for (let neuron = 0; neuron < size; neuron++) {
+            const [spot, value] = [at(layer, neuron), net.values[layer]?.[neuron]];
+            const known = value !== undefined;
+            s.circle(spot, r, { tone: known ? 'blue' : 'faint', fill: known ? 0.15 : 0, opaque: true });
+            if (known && r >= 16) s.text(spot.x, spot.y, fixed(value), { tone: 'ink', size: r / 2 / s.font + 0.1 });
+        }
+    });
+    return { r, at };
+}
+
+const xs = [-1.8, 1.8] as const;
+const ys = [-1.2, 1.2] as const;
+
+/** Shades each column of the plane where the network predicts `label`. */
+function region(plot: Plot, net: Net, label: number): string {
+    const [across, down] = [110, 24];
+    const sum = (x: number, y: number): number =>
+        (label ? 1 : -1) * lastSum(net.sizes, net.activation, net.weights, [x, y]);
+    let path = '';
+    for (let column = 0; column < across; column++) {
+        const x = xs[0] + ((column + 0.5) * (xs[1] - xs[0])) / across;
+        const step = (ys[1] - ys[0]) / down;
+        let before = sum(x, ys[0]);
+        const edges: number[] = before > 0 ? [ys[0]] : [];
+        for (let row = 1; row <= down; row++) {
+            const now = sum(x, ys[0] + row * step);
+            if (now > 0 !== before > 0) edges.push(ys[0] + (row - now / (now - before)) * step);
+            before = now;
+        }
+        const width = plot.box.width / across;
+        for (let i = 0; i < edges.length; i += 2) {
+            const [low, high] = [plot.at(x, edges[i] ?? 0), plot.at(x, edges[i + 1] ?? ys[1])];
+            path += `M${low.x - width / 2} ${low.y}V${high.y}h${width}V${low.y}z`;
+        }
+    }
+    return path;
+}
+
+export const pointOf = (plot: Plot, net: Net, index: number): Spot =>
+    plot.at(net.points[2 * index] ?? 0, net.points[2 * index + 1] ?? 0);
+
+/** Class 1 is drawn as discs and class 0 as squares, so that the classes differ in more than color. */
+export function drawPoints(s: Sketch, net: Net, box: Box, shaded: boolean): Plot {
+    const plot = new Plot(s, box, xs, ys);
+    const r = Math.max(1.8, Math.min(4.5, box.width / 130));
+    s.rect(box, { tone: 'faint', stroke: 0.8 });
+    for (const [label, tone] of (['orange', 'green'] as const).entries()) {
+        if (shaded) s.path(region(plot, net, label), { tone, fill: 0.2, stroke: 0 });
+        const dots = net.labels.map((its, i) => {
+            if (its !== label) return '';
+            const { x, y } = pointOf(plot, net, i);
+            return label
+                ? `M${x - r} ${y}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`
+                : `M${x - r} ${y - r}h${1.8 * r}v${1.8 * r}h${-1.8 * r}z`;
+        });
+        s.path(dots.join(''), { tone, fill: 0.9, stroke: 0 });
+    }
+    return plot;
+}

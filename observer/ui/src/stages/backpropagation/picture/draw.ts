@@ -1,0 +1,42 @@
+// Chooses the scene that a step of the lab shows.
+import type { Sketch } from '../../shared/sketch/sketch';
+import type { Backpropagation } from '../backpropagation';
+import { drawChain, drawHiddenChain, drawRule } from './chain';
+import { drawActivations, drawDepth } from './depth';
+import { drawBackward, drawForward, drawNudge } from './passes';
+import { drawBatch, drawDescent, drawRates, drawValley } from './training';
+
+/** Each line starts with a scene, followed by the parts that sentences add to it or point at. */
+export const parts = [
+    ['forward', 'point', 'output', 'loss'],
+    ['nudge', 'gradient', 'cost'],
+    ['chain', 'other-weight', 'first-slope', 'second-slope', 'third-slope', 'product', 'shared', 'formulas'],
+    ['hidden-chain', 'other-neuron'],
+    ['backward', 'stored', 'reused', 'passes'],
+    ['descent', 'update', 'boundary'],
+    ['rule'],
+    ['mini-batch', 'average'],
+    ['valley', 'tangent', 'small-step', 'large-step'],
+    ['rates', 'slow', 'fast'],
+    ['activations', 'steepest', 'flat', 'relu'],
+    ['depth', 'bars', 'others', 'tanh'],
+].flat();
+
+export function draw(s: Sketch, state: Backpropagation): Sketch {
+    const nets = Object.values(state.nets).filter((net) => net.sizes.length > 1);
+    const [net] = nets;
+    if (!net) return s;
+    if (s.has('forward')) drawForward(s, net);
+    else if (s.has('nudge')) drawNudge(s, net);
+    else if (s.has('chain')) drawChain(s, net);
+    else if (s.has('hidden-chain')) drawHiddenChain(s, net);
+    else if (s.has('backward')) drawBackward(s, net);
+    else if (s.has('descent')) drawDescent(s, net);
+    else if (s.has('rule')) drawRule(s, net);
+    else if (s.has('mini-batch')) drawBatch(s, net);
+    else if (s.has('valley')) drawValley(s, nets);
+    else if (s.has('rates')) drawRates(s, nets);
+    else if (s.has('activations')) drawActivations(s, net);
+    else if (s.has('depth')) drawDepth(s, nets);
+    return s;
+}

@@ -1,0 +1,112 @@
+// Gradient descent: the update rule, mini-batches, and the effect of the learning rate.
+import { axes, type Plot } from '../../shared/sketch/plot';
+import { bottom, center, columns, fixed, inset, percent, right, rows } from '../../shared/sketch/sketch';
+import type { Box, Sketch, Tone } from '../../shared/sketch/sketch';
+import type { Net, Update } from '../backpropagation';
+import { lastSum, offsetOf } from '../network';
+import { drawPoints, outputLayer, pointOf } from './diagrams';
+
+/** The mean cross-entropy of all points with these weights. */
+export function lossWith(net: Net, weights: readonly number[]): number {
+    const losses = net.labels.map((label, i) => {
+        const z = lastSum(net.sizes, net.activation, weights, net.points.slice(2 * i, 2 * i + 2));
+        return Math.log1p(Math.exp(label ? -z : z));
+    });
+    return losses.reduce((sum, loss) => sum + loss, 0) / losses.length;
+}
+
+/** The loss after an update, had it used this learning rate. */
+export function lossAtRate(net: Net, { before, gradient }: Update, rate: number): number {
+    return lossWith(net, before.map((weight, i) => weight - rate * (gradient[i] ?? 0)));
+}
+
+function drawLossCurve(s: Sketch, plot: Plot, net: Net, tone: Tone): void {
+    const measured = net.curve.filter((point) => !Number.isNaN(point.set));
+    s.line(measured.map((point) => plot.at(point.made, point.set)), { tone, stroke: 2.5 });
+}
+
+function drawUpdateRule(s: Sketch, net: Net, box: Box): void {
+    const at = offsetOf(net.sizes, outputLayer(net));
+    const { first } = net;
+    if (!first) return;
+    const terms = [
+        ['weight', fixed(first.before[at] ?? 0), '−'],
+        ['learning rate', String(net.rate), '×'],
+        ['gradient', fixed(first.gradient[at] ?? 0), '='],
+        ['new weight', fixed(first.after[at] ?? 0), ''],
+    ] as const;
+    terms.forEach(([name, value, operator], i) => {
+        const cell = columns(box, i / 4, (i + 1) / 4);
+        const { x, y } = center(cell);
+        s.text(x, y - 0.8 * s.font, name, { size: 0.9 });
+        s.text(x, y + 0.7 * s.font, value, { tone: i === 2 ? 'accent' : 'ink', size: 1.4, bold: true });
+        s.text(right(cell), y + 0.7 * s.font, operator, { size: 1.4 });
+    });
+    s.marker('update', box.x - 0.3 * s.font, center(box).y + 0.7 * s.font);
+}
+
+export function drawDescent(s: Sketch, net: Net): void {
+    const f = s.font;
+    drawUpdateRule(s, net, columns(rows(s.area, 0, 0.14), s.small ? 0.04 : 0.15, s.small ? 1 : 0.85));
+    const plane = s.small ? rows(s.area, 0.16, 0.68) : columns(rows(s.area, 0.2, 0.96), 0, 0.62);
+    const chart = s.small ? rows(s.area, 0.69, 1) : columns(rows(s.area, 0.2, 0.96), 0.66, 1);
+    drawPoints(s, net, inset(plane, 0, 0, 1.8 * f), true);
+    const status = `Step ${net.curve.at(-1)?.made ?? 0}: ${percent(net.accuracy || 0)} correct (shading = prediction)`;
+    s.note('boundary', center(plane).x, bottom(plane) - 0.7 * f, status, { tone: 'ink' });
+    const plot = axes(s, chart, { name: 'step', range: [0, 300], ticks: [0, 100, 200, 300] }, { name: 'loss', range: [0, 0.8], ticks: [0, 0.8] });
+    drawLossCurve(s, plot, net, 'accent');
+}
+
+export function drawBatch(s: Sketch, net: Net): void {
+    const f = s.font;
+    const plot = drawPoints(s, net, inset(s.area, 0, 0, 4.4 * f), true);
+    for (const index of net.batch) s.circle(pointOf(plot, net, index), 0.55 * f, { tone: 'ink', stroke: 2 });
+    const count = `mini-batch: ${net.batch.length} of the ${net.labels.length} points`;
+    s.note('mini-batch', s.width / 2, bottom(s.area) - 3 * f, count, { tone: 'ink', size: 1.15 });
+    if (s.reveal('average'))
+        s.note('average', s.width / 2, bottom(s.area) - f, 'weight ← weight − learning rate × average gradient', { tone: 'accent' });
+}
+
+/** The loss along the direction of one update. The networks start that update from the same weights. */
+export function drawValley(s: Sketch, [net, bold]: readonly Net[]): void {
+    const update = net?.newest;
+    if (!net || !update) return;
+    const f = s.font;
+    const loss = (rate: number): number => lossAtRate(net, update, rate);
+    const plot = axes(
+        s,
+        s.area,
+        { name: 'learning rate (length of the step)', range: [0, 11], ticks: [0, 2, 4, 6, 8, 10] },
+        { name: 'loss after one step', range: [0, 1.2], ticks: [0, 0.4, 0.8, 1.2] },
+    );
+    const land = (part: string, rate: number, tone: Tone, text: string, dx: number, dy: number): void => {
+        const spot = plot.at(rate, loss(rate));
+        const align = dx < 0 ? 'end' : 'start';
+        const label = `${text}: ${fixed(loss(rate))}`;
+        s.circle(spot, 0.35 * f, { tone, fill: 1 });
+        s.text(spot.x + dx * f, spot.y + dy * f, label, { tone, align, bold: true, halo: true });
+        s.marker(part, spot.x + dx * f + Math.sign(dx) * (s.widthOf(label) + 1.3 * f), spot.y + dy * f);
+    };
+    const slope = (loss(1e-3) - loss(0)) / 1e-3;
+    plot.curve((rate) => loss(0) + slope * rate, { tone: 'accent', dashed: true, stroke: 2 });
+    land('tangent', 0, 'ink', 'start', 0.6, -1.1);
+    if (s.reveal('small-step')) land('small-step', net.rate, 'green', `rate ${net.rate}`, 1.2, -0.2);
+    if (!bold || bold.step !== net.step || !s.reveal('large-step')) return;
+    plot.curve(loss, { tone: 'soft', stroke: 2 });
+    land('large-step', bold.rate, 'fault', `rate ${bold.rate}`, -0.8, -0.8);
+}
+
+export function drawRates(s: Sketch, nets: readonly Net[]): void {
+    const f = s.font;
+    const plot = axes(s, rows(s.area, 0.42, 1), { name: 'step', range: [0, 300], ticks: [0, 100, 200, 300] }, { name: 'loss (clipped at 1.5)', range: [0, 1.5], ticks: [0, 0.5, 1, 1.5] });
+    const tones = ['blue', 'green', 'fault'] as const;
+    [...nets].sort((a, b) => a.rate - b.rate).forEach((net, i) => {
+        const cell = inset(columns(rows(s.area, 0, 0.4), i / nets.length, (i + 1) / nets.length), 0, 0.3 * f);
+        const tone = tones[i] ?? 'ink';
+        const { x } = center(cell);
+        s.note(['slow', 'rates', 'fast'][i] ?? '', x, cell.y + 0.8 * f, `rate ${net.rate}`, { tone, bold: true, size: 1.1 });
+        drawPoints(s, net, inset(cell, 1.9 * f, 0, 1.5 * f), true);
+        s.text(x, bottom(cell) - 0.5 * f, `${percent(net.accuracy || 0)} correct`, { tone });
+        drawLossCurve(s, plot, net, tone);
+    });
+}

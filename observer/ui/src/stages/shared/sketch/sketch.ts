@@ -1,0 +1,178 @@
+// A picture as a list of shapes. The scenes of the AI labs are diagrams and plots without moving messages, so each is a
+// plain function that adds shapes to a sketch. That also lets tests check a scene's layout without a browser.
+import type { Spot } from '../../../walk/beads';
+
+export type Tone = 'ink' | 'soft' | 'faint' | 'accent' | 'blue' | 'green' | 'orange' | 'fault';
+
+export interface Box extends Spot {
+    width: number;
+    height: number;
+}
+
+export interface TextStyle {
+    size?: number; // a multiple of the sketch's font size
+    tone?: Tone;
+    align?: 'start' | 'middle' | 'end';
+    mono?: boolean;
+    bold?: boolean;
+    halo?: boolean; // keeps the text readable on top of lines
+    upright?: boolean; // reads from bottom to top
+}
+
+export interface PathStyle {
+    tone?: Tone;
+    stroke?: number; // px; 0 draws no outline
+    fill?: number; // opacity
+    opacity?: number;
+    dashed?: boolean;
+    opaque?: boolean; // hides whatever is behind the shape
+}
+
+export type Label = Spot & TextStyle & { text: string; px: number };
+export type Shape = Label | (PathStyle & { d: string });
+
+const smallestFont = 12;
+const point = (p: Spot): string => `${p.x.toFixed(1)} ${p.y.toFixed(1)}`;
+
+export class Sketch {
+    /** Shapes by layer, in drawing order. A layer fades in when it first appears. */
+    readonly layers = new Map<string, Shape[]>();
+    /** Where the marker of a sentence goes, by the name of the part in its `at`. */
+    readonly markers = new Map<string, Spot>();
+    readonly small: boolean;
+    readonly font: number;
+    /** The whole picture without its margins. */
+    readonly area: Box;
+    private current = 'base';
+
+    constructor(
+        readonly width: number,
+        readonly height: number,
+        private readonly parts: ReadonlySet<string>,
+    ) {
+        this.small = width < 640 || height < 420;
+        this.font = this.small ? 13 : Math.max(14, Math.min(21, width / 50, height / 33));
+        const [x, y] = this.small ? [12, 6] : [32, 16];
+        this.area = { x, y, width: width - 2 * x, height: height - 2 * y };
+    }
+
+    has(part: string): boolean {
+        return this.parts.has(part);
+    }
+
+    /** Returns whether the lab shows this part. If it does, the shapes that follow go into that part's layer. */
+    reveal(part: string): boolean {
+        if (this.has(part)) this.current = part;
+        return this.has(part);
+    }
+
+    marker(part: string, x: number, y: number): void {
+        this.markers.set(part, { x, y });
+    }
+
+    /** Estimates the width of a text, because nothing can be measured before it is drawn. */
+    widthOf(text: string, style: TextStyle = {}): number {
+        return text.length * this.pixels(style) * (style.mono ? 0.6 : 0.47);
+    }
+
+    /** Draws a text that is centered on `y` and, by default, on `x`. */
+    text(x: number, y: number, text: string, style: TextStyle = {}): void {
+        this.add({ ...style, x, y, text, px: this.pixels(style) });
+    }
+
+    /** Draws a centered text with the marker of `part` in front of it. */
+    note(part: string, x: number, y: number, text: string, style: TextStyle = {}): void {
+        const shift = this.font * 0.9;
+        this.text(x + shift, y, text, style);
+        this.marker(part, x - this.widthOf(text, style) / 2 - shift * 0.4, y);
+    }
+
+    path(d: string, style: PathStyle = {}): void {
+        this.add({ ...style, d });
+    }
+
+    line(points: readonly Spot[], style: PathStyle = {}): void {
+        if (points.length > 1) this.path(`M${points.map(point).join('L')}`, style);
+    }
+
+    arrow(from: Spot, to: Spot, style: PathStyle = {}): void {
+        const size = 5 + 2 * (style.stroke ?? 1.5);
+        const angle = Math.atan2(to.y - from.y, to.x - from.x);
+        const back = (turn: number, far: number): Spot => ({
+            x: to.x - far * Math.cos(angle + turn),
+            y: to.y - far * Math.sin(angle + turn),
+        });
+        this.line([from, back(0, size * 0.8)], style);
+        this.line([to, back(0.45, size), back(-0.45, size)], { ...style, stroke: 0, fill: 1 });
+    }
+
+    rect({ x, y, width, height }: Box, style: PathStyle = {}): void {
+        this.path(`M${point({ x, y })}h${width.toFixed(1)}v${height.toFixed(1)}h${(-width).toFixed(1)}z`, style);
+    }
+
+    circle({ x, y }: Spot, r: number, style: PathStyle = {}): void {
+        this.path(`M${point({ x: x - r, y })}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`, style);
+    }
+
+    /** Draws a text in a tinted box. */
+    chip(box: Box, text: string, tone: Tone, style: TextStyle = {}): void {
+        this.rect(box, { tone, fill: 0.16, stroke: 1.2, opaque: true });
+        this.text(box.x + box.width / 2, box.y + box.height / 2, text, { tone: 'ink', ...style });
+    }
+
+    /** Draws a vector as a row of cells: blue for positive numbers and orange for negative ones. */
+    vector(box: Box, values: readonly number[], opacity = 1): void {
+        const full = 1.6 * Math.sqrt(values.reduce((sum, v) => sum + v * v, 0) / values.length) || 1;
+        const width = box.width / values.length;
+        values.forEach((value, i) => {
+            const fill = opacity * Math.min(1, Math.abs(value) / full);
+            const cell = { ...box, x: box.x + i * width, width: width > 8 ? width - 1 : width };
+            this.rect(cell, { tone: value < 0 ? 'orange' : 'blue', fill, stroke: 0 });
+        });
+        this.rect(box, { tone: 'faint', stroke: 0.6 });
+    }
+
+    private pixels(style: TextStyle): number {
+        return Math.max(smallestFont, this.font * (style.size ?? 1));
+    }
+
+    private add(shape: Shape): void {
+        const layer = this.layers.get(this.current);
+        if (layer) layer.push(shape);
+        else this.layers.set(this.current, [shape]);
+    }
+}
+
+/** The part of a box between two fractions of its height. */
+export function rows(box: Box, from: number, to: number): Box {
+    return { ...box, y: box.y + from * box.height, height: (to - from) * box.height };
+}
+
+/** The part of a box between two fractions of its width. */
+export function columns(box: Box, from: number, to: number): Box {
+    return { ...box, x: box.x + from * box.width, width: (to - from) * box.width };
+}
+
+export function inset(box: Box, top: number, right = top, bottom = top, left = right): Box {
+    return { x: box.x + left, y: box.y + top, width: box.width - left - right, height: box.height - top - bottom };
+}
+
+export function around({ x, y }: Spot, width: number, height: number): Box {
+    return { x: x - width / 2, y: y - height / 2, width, height };
+}
+
+export const center = (box: Box): Spot => ({ x: box.x + box.width / 2, y: box.y + box.height / 2 });
+export const right = (box: Box): number => box.x + box.width;
+export const bottom = (box: Box): number => box.y + box.height;
+
+/** A number with a real minus sign, which is omitted if the number rounds to zero. */
+export function fixed(value: number, places = 2): string {
+    return value
+        .toFixed(places)
+        .replace(/^-(?=[0.]+$)/, '')
+        .replace('-', '−');
+}
+
+export function percent(share: number): string {
+    return share > 0 && share < 0.005 ? '<1%' : `${Math.round(100 * share)}%`;
+}
