@@ -1,340 +1,195 @@
-# Attention: how a network comes to look back, and to take along what matters.
+# Attention: how a transformer finds the earlier words that it needs.
 name: attention
 title: Attention
 group: ai
-promise: How each word looks back at the others, and takes along what matters.
-card: See which word looks at which.
-question: Which of the words before it matters?
-seconds: 200
+revision: 2
+promise: How a transformer finds the earlier words it needs, and why long inputs are expensive.
+question: Which earlier word matters for the next one?
+seconds: 100
+strip: hide
+chapters: [induction-heads, causal-mask, scaling]
 
 terms:
-  - {name: guess, say: "Each word that it knows gets a number, called its logit. Softmax turns these into shares, which say how likely each word is.", words: [guesses]}
-  - {name: training, say: "In each step 16 new texts are guessed. Then all weights move a little towards better guesses.", words: [trained]}
-  - {name: numbers, say: "A word goes into the model as a row of 32 numbers, which training changes. It is called its embedding; here each word is one token."}
-  - {name: weights, say: "Factors that training sets, the same for every word. Each of a word's numbers is multiplied by one, and all are added up: that is one new number. Other factors give the next."}
-  - {name: query, say: "What a word looks for: 32 numbers, made from its own.", words: [queries]}
-  - {name: key, say: "What a word offers to be found by: 32 numbers, too. It is not the key of a table.", words: [keys]}
-  - {name: mask, say: "Hides from each word those that come later."}
-  - {name: share, say: "How much of its attention a word gives to another. The way from matches over points to shares is called softmax; exp is e to the power of a number.", words: [shares]}
-  - {name: values, say: "What a word hands over to whoever looks at it: 32 numbers, made from its own."}
-  - {name: place, say: "How many words come before it. Pairs of numbers in query and key are turned by it, like these clock hands (rotary positions). Hands that point the same way make a large match."}
-  - {name: layer, say: "All words look once, at the same time. The next layer works with what they took along.", words: [layers]}
-  - {name: never saw, say: "This small model knows no English, only which of its 32 words is which. So they can be given any names."}
+  - {name: self-attention, say: "The step in a transformer in which each word gathers information from the words of the same text. In this toy model, every word is one token."}
+  - {name: query, say: "A vector that describes what a word is looking for. The questions in the picture are our interpretation of these numbers.", words: [queries]}
+  - {name: key, say: "A vector that describes what a word has to offer. Queries are compared with it.", words: [keys]}
+  - {name: value, say: "The vector that a word passes on to the words that attend to it.", words: [values]}
+  - {name: dot product, say: "The sum of the products of two vectors' matching entries. It is large when the vectors point in the same direction. Attention divides it by √d, where d is the number of entries."}
+  - {name: softmax, say: "A function that raises e to the power of each score and divides the results by their total."}
+  - {name: attention weights, say: "The fractions that say how much of each value goes into a word's output. They are recomputed for every text."}
+  - {name: causal mask, say: "A rule that stops each word from attending to the words after it."}
+  - {name: sliding window, say: "A limit that lets each word attend only to the most recent words. Distant information can then arrive only indirectly, through further layers."}
 
 ending:
-  what: "Attention: each word looks back, matches its query with every key, and takes a mixture of the values along. A transformer is layers of this."
-  otherwise: "Its work grows with the square of the length. For endless streams, look only at the last few words (a sliding window), or carry one summary from word to word (a recurrent network)."
+  what: Attention compares each query with the keys and returns a weighted sum of the values. In the formula, d is the number of entries in a key. A full transformer runs several such heads in parallel (multi-head attention) and alternates them with feed-forward layers.
+  alternatives:
+    - {name: Full attention, when: Any earlier word may matter.}
+    - {name: Sliding window attention, when: "The input is long, and nearby words matter most."}
+    - {name: Recurrent network, when: "Memory must stay constant, and a lossy summary is enough."}
+  real_systems: GPT and Llama models use causal self-attention. BERT attends in both directions. The first Mistral 7B used a sliding window.
+  show: [formula]
+  at: source
   try:
-    say: Switch layer 2 off
-    hint: "What does it guess then?"
-    beat:
-      title: Layer 2 is off
-      seconds: 14
-      watch: Watch the guess.
-      show: [words, notes, said, guess]
-      do: [set n1 cut=2, do n1 read fox tea moon door salt king fox tea moon]
-      until:
-        - {event: attention.Word node=n1 place=9, as: last_moon}
-        - {event: attention.Guess node=n1, as: blind_guess}
-      within_ms: 10000
-      tell:
-        - {of: last_moon, mark: moon, at: last, say: "Nobody looks for the notes of layer 1 now."}
-        - {of: blind_guess, mark: guess, at: next, say: "So it guesses “yarn”, and “door” has no chance."}
-      shot: {from: last_moon, to: blind_guess, still: true}
+    say: Give the model another text
+    hint: Type any words. The model can predict the next word only if the last word has occurred before.
+    do: [do n1 read the cat sat on a mat and the cat]
   next:
-    - {say: Backpropagation, hint: "It learned where to look. How does a weight learn?", lab: backpropagation}
+    - {say: Tokenization & Embeddings, hint: "Where does each word's vector come from?", lab: tokenization-embeddings}
+    - {say: Backpropagation, hint: "How does training find the matrices?", lab: backpropagation}
 
 groups:
-  - name: two-layers
+  - name: model
     protocol: attention
     count: 1
     settings:
-      - seed=28 # Its look rests on the same word for a while, before it moves on.
-      - learn=0
-      - slow_ms=70
-      - check_every=1000 # Each check records all weights, and the page of a walk is to stay small.
-  - name: one-layer
-    protocol: attention
-    count: 1
-    settings: [seed=28, learn=0, layers=1, check_every=1000]
-  - name: no-mask
-    protocol: attention
-    count: 1
-    settings: [seed=28, learn=0, mask=false, check_every=1000]
+      - text=my aunt zora made pie so we thank aunt
+      - seed=28
+      - learn=420
+      - every_ms=1
+      - slow_ms=2
+      - check_every=1000 # Each check records all weights, which makes the recording large.
 
 beats:
-  - title: What comes next?
-    seconds: 13
-    watch: Watch which words come again.
-    show: [words, steps, said, guess]
-    do: do n1 read
+  - title: A word from far back
+    watch: Which word comes next?
+    show: [problem]
     until:
-      - {event: attention.Word node=n1 place=7, as: again}
-      - event: attention.Guess node=n1
-        as: untrained
-        then: do n3 read # Until it has read, nothing moves: the next scene is not to be seen in this one.
-      - event: attention.Guess node=n3
+      - {event: attention.Guess step=420, as: trained, after: run}
+    within_ms: 120000
     tell:
-      - {of: again, mark: again, at: again, say: "A language model [guesses] the next word. This text repeats itself."}
-      - {of: untrained, mark: guess, at: next, say: "“door” should come. Untrained, it guesses wrong."}
-    shot: {from: untrained, to: untrained, still: true, stand_ms: 3000}
-    within_ms: 10000
+      - {of: trained, at: blank, say: "A language model predicts the next word. Here it needs a name that only this sentence can supply."}
+      - {at: arcs, show: [arcs], say: "So the last word pulls in information from “zora”. This is [self-attention].", check: "{trained.after_share} > 0.5"}
+    shot: {from: trained, to: trained, still: true}
 
-  - title: It trains
-    seconds: 14
-    watch: It practises on other texts. Watch its guess.
-    do: [do n1 learn 420, do n2 learn 420]
-    until:
-      - {event: attention.Step node=n1 step=1, as: begun}
-      - {event: attention.Step node=n1 most=3 most_share>0.5} # It rests on the earlier “moon” first.
-      - {event: attention.Step node=n1 most=4, as: moved}
-      - {event: attention.Step node=n1 step=420, as: learnt}
-      - {event: attention.Step node=n2 step=420, after: start}
-      - {event: attention.Guess node=n1 step=420, after: start}
-    tell:
-      - {of: learnt, mark: trained, at: next, say: "[Trained] to guess every next word, it gets “door” right."}
-      - {at: behind, say: "How? In two steps. First, “door” notes which word stands before it."}
-    shot: {from: learnt, to: learnt, still: true}
-    within_ms: 60000
-
-  - title: Query, key, values
-    seconds: 15
-    watch: Watch “door”.
-    show: [words, made]
-    do: do n1 look 4 1
-    until:
-      - {event: attention.Look node=n1 layer=1, as: look}
-    tell:
-      - {of: look, mark: three rows, at: numbers, say: "Each word is a row of [numbers]."}
-      - {at: wants, say: "Multiplied by learned [weights], they give its [query]."}
-      - {at: offers, say: "Other weights give its [key] and [values]. Every word has all three."}
-    shot: {from: look, to: look, still: true}
-    within_ms: 10000
-
-  - title: A query meets a key
-    seconds: 14
-    show: [words, pair]
-    tell:
-      - {of: look, mark: a match, at: query, say: "This query learned to want the word before."}
-      - {at: key, say: "Each key also carries its word's [place]."}
-      - {at: match, say: "Query times key, added up, is their match: large where they agree."}
-    shot: {from: look, to: look, still: true}
-
-  - title: From matches to shares
-    seconds: 17
-    show: [words, softmax]
-    tell:
-      - {of: look, mark: shares, at: matches, say: "“door” meets every key so far. A [mask] hides later words: it must guess them."}
-      - {at: points, say: "Matches become points: good ones pull ahead."}
-      - {at: shares, say: "Points become [shares]: that is attention."}
-    shot: {from: look, to: look, still: true}
-
-  - title: It takes a mixture
-    seconds: 14
-    show: [words, values]
-    tell:
-      - {of: look, mark: mixture, at: values, say: "Each word hands over its values: they say which word it is."}
-      - {at: mixture, say: "“door” mixes them by share: mostly “moon”."}
-      - {at: note, say: "“door” stays itself, but gains a note: “after moon”."}
-    shot: {from: look, to: look, still: true}
-
-  - title: A note on every word
-    seconds: 26
-    show: [words, backs, notes]
-    tell:
-      - {of: look, mark: layer 1, at: backs, say: "All words do this at once: [layer] 1."}
-      - {at: notes, say: "Layer 2 makes new queries, keys and values. Its keys offer these notes; its mixture will become the guess."}
-    shot: {from: look, to: look, still: true}
-
-  - title: From mixture to guess
-    seconds: 30
-    show: [words, strands, guessing, answer]
-    tell:
-      - {of: found, mark: the guess, at: mixed, say: "So “moon” takes a mixture that is mostly “door”."}
-      - {at: scores, say: "Learned weights turn that into a score for each word. “door” scores highest: the guess."}
-    shot: {from: found, to: found, still: true}
-
-  - title: Nobody told it where to look
-    seconds: 14
-    show: [words, steps, strands, said, curve]
-    tell:
-      - {of: begun, mark: random, at: last, say: "Back to its training. At first, layer 2 looks anywhere."}
-      - {of: moved, mark: door, at: behind, say: "Then it begins to find “door”, and right guesses rise."}
-      - {of: learnt, mark: one layer, at: one, say: "A one-layer model stays far behind."}
-    shot: {from: begun, to: learnt, pace: 1, stand_ms: 3000}
-
-  - title: No looking ahead # The question is its scene.
-    seconds: 16
-
-  - title: Why language needs it
-    seconds: 13
-    watch: Next, a real sentence.
-    show: [words, late, answer]
-    do: [set n1 cut=0, do n1 read my aunt zora made pie so we thank aunt]
-    until:
-      - event: attention.Text node=n1
-      - event: attention.Guess node=n1
-        then: do n1 look 9
-      - event: attention.Look node=n1 most_word=zora
-        as: name
-        then: do n3 read
-      - event: attention.Guess node=n3
-    tell:
-      - {of: name, mark: a name, at: last, say: "Now a sentence that it [never saw]."}
-      - {at: best, say: "Training never told it whose name that is. Attention fetches it from the text."}
-    shot: {from: name, to: name, still: true}
-    within_ms: 10000
-
-  - title: The price
-    seconds: 14
-    watch: Watch the number of squares.
-    show: [price]
-    do: do n1 guess
-    until:
-      - event: attention.Guess node=n1 place=9
-        as: short
-        then: do n1 read my aunt zora made pie so we thank aunt zora and then we ask aunt zora for more
-      - event: attention.Guess node=n1 place=18
-        as: long
-        then: do n3 look 4
-      - event: attention.Look node=n3
-    tell:
-      - {of: short, mark: 9 words, at: price, say: "9 words need {short.matches} matches: a square each, gold if strong."}
-      - {of: long, mark: 18 words, at: long, say: "18 words need {long.matches}: twice the text, almost four times the work."}
-    shot: {from: short, to: long, still: true}
-    within_ms: 10000
-
-exercises:
-  - name: where-it-looks
-    after_beat: 7
-    situation: "Layer 2: the last “moon” looks back."
-    ask: Which word has it learned to look at?
-    choices: [The first moon, Door, Tea]
-    show: [words, strands, notes, asks]
+  - title: Queries, keys and values
+    show: [projections]
     do: do n1 look 9
     until:
-      - event: attention.Look node=n1 layer=2
-        as: found
-        then: do n3 read
-      - event: attention.Guess node=n3
-    within_ms: 10000
-    measure: field of=found name=most
-    when: ["= 3", "= 4", "= 8"]
-    prove: [found]
-    found: "At “door”, by its note"
-    wrong:
-      - "It would then guess “moon”."
-      - ""
-      - "It would then guess “tea”."
+      - event: attention.Look from=9
+        as: look
+        then: do n1 look 3
+      - {event: attention.Look from=3, as: source}
+    within_ms: 20000
     tell:
-      - {of: found, mark: layer 2, at: best, say: "Its query asks: who came after “moon”? The key of “door” matches."}
-    shot: {from: found, to: found, still: true}
+      - {of: source, at: projections, say: "Three learned matrices turn each word's vector into a [query], a [key] and a [value]."}
+      - {at: asks, show: [asks], say: "The query says what a word is looking for."}
+      - {at: answers, show: [answers], say: "The key says what it offers. Here, an earlier layer has told each word what precedes it."}
+    shot: {from: source, to: source, still: true}
 
-  - name: without-layer-one
-    after_beat: 8
-    situation: "Next, layer 1 will be switched off. Layer 2, which found “door”, stays as it is."
-    ask: What happens to the share of “door”?
-    choices: [It stays, It grows, It collapses]
-    show: [words, strands, notes, said, tests]
-    do: do n1 test
-    until:
-      - event: attention.Test node=n1
-        as: whole
-        then: do n3 look 1
-      - event: attention.Look node=n3
-        then: set n1 cut=1
-      - event: attention.Guess node=n1
-        then: do n1 look 9
-      - event: attention.Look node=n1
-        as: off
-        then: do n1 test
-      - event: attention.Test node=n1
-        as: blind
-    within_ms: 10000
-    measure: field of=off name=after
-    when: [">= 0.5 and < 0.96", ">= 0.96", "< 0.5"]
-    prove: [off, blind]
-    found: It collapses
-    wrong:
-      - "Only the note said that “door” follows “moon”."
-      - "The notes were what layer 2 looked for."
-      - ""
+  - title: Score every key
+    show: [scores]
     tell:
-      - {of: off, mark: no notes, at: behind, say: "No key says “after moon” now: the shares go astray."}
-      - {of: blind, mark: other texts, at: tests, say: "Other texts fail, too."}
-    shot: {from: off, to: blind, still: true, stand_ms: 3000}
+      - {of: look, at: scores, say: "The query's [dot product] with each key scores how well they match."}
+      - {at: softmax, show: [softmax], say: "[Softmax] turns the scores into [attention weights] that sum to 100%. “zora” gets almost everything.", check: "{look.after} > 0.9"}
+    shot: {from: source, to: source, still: true}
 
-  - name: without-a-mask
-    after_beat: 10
-    situation: "A new model trains on whole texts, like the first, but without the mask."
-    ask: Afterwards, how well does it guess the missing word?
-    choices: [Better, The same, Worse]
-    show: [words, strands, ahead, answer, chances]
-    do: do n3 learn 200
+  - title: A weighted sum
+    show: [weighted-sum]
+    tell:
+      - {of: look, at: weighted-sum, say: "The output is the weighted sum of the values."}
+      - {at: prediction, show: [prediction], say: "One value dominates, so the model predicts “zora”."}
+    shot: {from: source, to: source, still: true}
+
+  - title: The cost
+    show: [cost]
+    tell:
+      - {of: short, at: cost, say: "Every word has its own query. A [causal mask] hides later words, so ten words need {short.matches} scores."}
+    shot: {from: short, to: short, still: true}
+
+exercises:
+  - name: appended-word
+    after_beat: 4
+    situation: We append “zora”.
+    ask: Which word will it attend to most?
+    choices: [The first “zora”, The “aunt” just before it, “made”]
+    show: [appended, arcs]
+    hide: [arcs]
+    do: do n1 write 1
     until:
-      - event: attention.Guess node=n3 step=200
-        as: empty
-        then: do n3 look 4
-      - event: attention.Look node=n3 most=5
-        as: peek
-    within_ms: 60000
-    measure: field of=empty name=after_share
-    when: [">= 0.85", ">= 0.5 and < 0.85", "< 0.5"]
-    prove: [empty, peek]
-    found: "Worse: it fails"
+      - event: attention.Guess place=10
+        as: short
+        then: do n1 look 10
+      - {event: attention.Look from=10, as: next}
+    within_ms: 20000
+    measure: field of=next name=most
+    when: ["= 3", "= 9", "= 4"]
+    prove: [next]
+    found: It attends to “made”
     wrong:
-      - "Seeing the answers, it never learned to look back."
-      - "The last “moon” has no later words to see, but the model never learned to look back."
+      - That word's key says that it came after “aunt”.
+      - Being close is not enough. The key must match the query.
       - ""
     tell:
-      - {of: peek, mark: cheats, at: strand, say: "In training it cheats: “door” looks ahead, and copies “salt”."}
-      - {at: next, say: "At the end there is nothing to copy: it guesses wrong. Hence the mask."}
-    shot: {from: peek, to: peek, still: true}
+      - {of: next, at: arcs, say: "The new query matches the word that followed “zora”."}
+    shot: {from: next, to: next, still: true}
+
+  - name: twice-the-text
+    after_beat: 5
+    ask: How many scores do 20 words need?
+    choices: ["110", "210", "400"]
+    show: [cost, doubled]
+    hide: [doubled]
+    do: do n1 read my aunt zora made pie so we thank aunt zora and then we ask aunt zora for some more pie
+    until:
+      - {event: attention.Guess place=20, as: long}
+    within_ms: 20000
+    measure: field of=long name=matches
+    when: ["= 110", "= 210", "= 400"]
+    prove: [long]
+    found: "{long.matches} scores"
+    wrong:
+      - The new rows are also longer.
+      - ""
+      - The mask hides almost half of the square.
+    tell:
+      - {of: long, at: doubled, say: "Twice the text takes almost four times the work. The cost is quadratic."}
+      - {at: window, show: [window], say: "A [sliding window] is cheaper, but it misses distant words."}
+    shot: {from: long, to: long, still: true}
 
 goals:
-  - ask: Let it read a text of your own, and see whether it finds what comes next.
-    hint: "orrery do n1 read the cat sat on the mat the cat. Any words will do; some must come again."
+  - ask: Give the model a text of your own in which it predicts the next word with a probability above 50%.
+    hint: "The last word must have occurred before. For example: orrery do n1 read the cat sat on a mat and the cat"
     until:
       - {event: attention.Text, as: goal_text, catch: ["goal_reader = node"]}
       - {event: attention.Guess node=$goal_reader after_share>0.5, as: goal_found}
-  - ask: Teach a network with two heads in each layer.
-    hint: "orrery set n2 layers=2 heads=2 learn=1000. Both find work."
+  - ask: Train a model with two heads in each layer to 90% accuracy on repeated words.
+    hint: "orrery set n1 heads=2 learn=1000"
     until:
       - {event: attention.Text heads=2, as: goal_heads, catch: ["goal_learner = node"]}
       - {event: attention.Step node=$goal_learner again>0.9, as: goal_learnt}
 
 invariants:
-  - text: All shares of a word add up to one
+  - text: Each word's attention weights add up to 1
     checker: attention
     invariant: shares
-  - text: No word looks at a later one
+  - text: With the causal mask, no word attends to a later word
     checker: attention
     invariant: mask
-  - text: "Every share follows from query, key and distance"
+  - text: Every attention weight follows from the query, the keys and their positions
     checker: attention
     invariant: formula
-  - text: Every gradient equals its finite difference
+  - text: Every gradient matches its finite-difference estimate
     checker: attention
     invariant: gradient
 
 flaws:
   - flaw: no-scaling
-    title: No scaling
-    text: "Matches are not made smaller. So one word gets nearly all of a look before anything is learned, and learning hardly moves it."
+    title: Scores are not scaled
+    text: The scores are not divided by √d. Softmax then gives almost all the weight to one arbitrary word, and training can barely change that.
     do: do n1 look 9
     refutes: attention/formula
     until:
       - event: attention.Look node=n1
   - flaw: no-mask
-    title: No mask
-    text: "Words see what comes after them. The curve of right guesses is the best ever seen, and the first word that it writes itself is wrong."
+    title: The causal mask is missing
+    text: Each word can see the words after it. Training accuracy looks perfect, but the model cannot generate text.
     do: do n1 look 4
     refutes: attention/mask
     until:
       - event: attention.Look node=n1
   - flaw: no-positions
-    title: Positions forgotten
-    text: "No word knows how far away another one is. So none finds the word just before it, and the trick needs that."
+    title: The positional encoding is missing
+    text: The model cannot tell how far apart two words are, so the first layer cannot find the previous word.
     do: do n1 look 9
     refutes: attention/formula
     until:
@@ -342,19 +197,19 @@ flaws:
 
 figure:
   name: attention
-  caption: "Guesses that are right where words come again, and how much the last layer looks at what followed last time, while one and two layers learn."
+  caption: Accuracy on repeated words, and the last layer's attention to the word that followed last time, while models with one and two layers train.
 
 controls:
-  - {kind: do, title: Guess, setting: guess}
-  - {kind: do, title: Look, setting: look}
-  - {kind: do, title: Write, setting: write}
-  - {kind: do, title: Test, setting: test}
-  - {kind: setting, title: Layer off, setting: cut, min: 0, max: 2, step: 1}
+  - {kind: do, title: Predict, setting: guess}
+  - {kind: do, title: Compute attention, setting: look}
+  - {kind: do, title: Generate a word, setting: write}
+  - {kind: do, title: Test on new texts, setting: test}
+  - {kind: setting, title: Disabled layer, setting: cut, min: 0, max: 2, step: 1}
   - {kind: setting, title: Layers, setting: layers, min: 1, max: 2, step: 1}
   - {kind: setting, title: Heads, setting: heads, choices: ["1", "2", "4"]}
-  - {kind: setting, title: Mask, setting: mask, choices: ["true", "false"]}
-  - {kind: setting, title: Positions, setting: positions, choices: ["true", "false"]}
-  - {kind: setting, title: Scale, setting: scale, min: 0, max: 2, step: 0.01}
+  - {kind: setting, title: Causal mask, setting: mask, choices: ["true", "false"]}
+  - {kind: setting, title: Positional encoding, setting: positions, choices: ["true", "false"]}
+  - {kind: setting, title: Score scale, setting: scale, min: 0, max: 2, step: 0.01}
   - {kind: setting, title: Temperature, setting: temperature, min: 0.1, max: 5, step: 0.1}
   - {kind: setting, title: Training steps, setting: learn, min: 0, max: 3000, step: 100}
-  - {kind: restart, title: Begin anew}
+  - {kind: restart, title: Restart}

@@ -64,8 +64,8 @@ beats:
       - {event: backpropagation.Loss, as: wrong}
     within_ms: 20000
     tell:
-      - {of: point, at: point, say: "This neural network must classify points."}
-      - {of: answer, at: output, say: "Its [forward pass] gives the correct class only {answer.values.0 as percent}."}
+      - {of: point, at: point, say: "This neural network must tell green points from orange ones."}
+      - {of: answer, at: output, say: "For this green point, its [forward pass] outputs a probability of only {answer.values.0 as percent}."}
       - {of: wrong, at: loss, show: [loss], pause: true, say: "The [loss] measures that error. Which way should each weight move to reduce it?"}
     shot: {from: point, to: wrong, pace: 0.02}
 
@@ -84,7 +84,7 @@ beats:
     show: [chain, first-slope]
     tell:
       - {of: nudged, at: first-slope, say: "Instead, follow the nudge. The weight's input is {hidden.values.0}, so the neuron's sum moves {hidden.values.0} times as much."}
-      - {at: second-slope, show: [second-slope, third-slope], say: "The [activation function] and the loss each scale the change by their own slope."}
+      - {at: second-slope, show: [second-slope, third-slope], say: "The [activation function] turns the sum into a probability. Its slope scales the change, and so does the slope of the loss."}
       - {at: product, show: [product], say: "Multiplying the three slopes gives {nudged.gradient} again. This is the [chain rule]."}
     shot: {from: nudged, to: nudged, still: true}
 
@@ -97,8 +97,9 @@ beats:
       - {event: backpropagation.Layer layer=1 phase=gradient, as: all}
     within_ms: 20000
     tell:
-      - {of: shared, at: stored, pause: true, say: "So we compute that shared product, {shared.values.0}, only once."}
-      - {of: reused, at: reused, show: [reused], say: "Each earlier layer multiplies it by its own slopes and passes it back. This is [backpropagation]."}
+      - {of: shared, at: stored, pause: true, say: "So we multiply the shared slopes once, and store {shared.values.0} at the neuron."}
+      - {at: weights, show: [weights], say: "Each weight's gradient is that number times its input."}
+      - {of: reused, at: reused, show: [reused], say: "Earlier neurons reuse the number too, layer by layer. This is [backpropagation]."}
       - {of: all, at: passes, show: [passes], pause: true, say: "One backward pass yields all 37 gradients, but every neuron's output must stay in memory."}
     shot: {from: shared, to: all, pace: 0.015}
 

@@ -17,7 +17,7 @@ groups:
   - name: networks
     protocol: backpropagation
     count: 3
-    settings: [seed=685868448, data=moons, "hidden=4,4", rate=0.5, batch=16, grain=example, every_ms=5, by_hand=true]
+    settings: [seed=685868448, data=moons, "hidden=4,4", rate=1, batch=16, grain=example, every_ms=5, by_hand=true]
 
 beats:
   - title: One mini-batch
@@ -37,7 +37,7 @@ beats:
     show: [valley]
     tell:
       - {of: small, at: tangent, say: "The dashed line shows the slope of the loss in the direction of the step."}
-      - {at: small-step, show: [small-step], say: "With a learning rate of 0.5, the loss falls from {before.set_loss} to {small.set_loss}.", check: "{small.set_loss} < {before.set_loss}"}
+      - {at: small-step, show: [small-step], say: "With a learning rate of 1, the loss falls from {before.set_loss} to {small.set_loss}.", check: "{small.set_loss} < {before.set_loss}"}
     shot: {from: small, to: small, still: true}
 
   - title: Three learning rates
@@ -51,19 +51,19 @@ beats:
     within_ms: 30000
     tell:
       - {of: begun, at: rates, say: "Three copies of the network now train on the same mini-batches, each with its own learning rate."}
-      - {of: low, at: slow, say: "At 0.01, progress is steady but slow. At 0.5, the loss gets close to zero.", check: "{good.set_loss} < 0.05 and {low.set_loss} > 0.2"}
-      - {at: fast, say: "At 10, the steps keep overshooting, so the loss never settles.", check: "{high.set_loss} > {low.set_loss}"}
+      - {of: low, at: slow, say: "At 0.01, progress is steady but slow. At 1, the loss gets close to zero.", check: "{good.set_loss} < 0.05 and {low.set_loss} > 0.2"}
+      - {at: fast, say: "At 20, the steps keep overshooting, so the loss never settles.", check: "{high.set_loss} > {low.set_loss}"}
     shot: {from: begun, to: low, pace: 0.08}
 
 exercises:
   - name: twenty-times-the-rate
     after_beat: 2
-    situation: We repeat that step from the same start with a learning rate of 10.
+    situation: We repeat that step from the same start with a learning rate of 20.
     ask: Where does the loss end up?
-    choices: [Close to zero, A little lower than with 0.5, Higher than with 0.5]
+    choices: [Close to zero, A little lower than with a rate of 1, Higher than with a rate of 1]
     show: [valley, small-step, large-step]
     hide: [large-step]
-    do: [set n2 rate=10 grain=step, do n2 update]
+    do: [set n2 rate=20 grain=step, do n2 update]
     until:
       - {event: backpropagation.Step node=n2, as: large}
     within_ms: 20000

@@ -10,6 +10,10 @@ terms:
 ending:
   what: Every slope follows from values that the forward pass has already computed. A hidden neuron's gradient is the next neuron's gradient, times the connecting weight, times the slope of its own activation function. If it feeds several neurons, it adds up one such product for each.
   show: [hidden-chain, first-slope, second-slope, third-slope, product]
+  at: back
+
+invariants:
+  - {text: Every gradient matches its finite-difference estimate, checker: backpropagation, invariant: gradient}
 
 beats:
   - title: The output neuron
@@ -48,7 +52,10 @@ exercises:
     hide: [first-slope, product]
     do: do n1 phase
     until:
-      - {event: backpropagation.Layer layer=2 phase=gradient, as: second}
+      - event: backpropagation.Layer layer=2 phase=gradient
+        as: second
+        then: do n1 step # The checker verifies the gradients when a step is complete.
+      - {event: backpropagation.Step}
     within_ms: 20000
     measure: field of=second name=values.1
     when: ["> -0.4 and <= 0", "<= -0.4", "> 0"]

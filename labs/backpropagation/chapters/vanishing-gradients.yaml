@@ -26,6 +26,9 @@ groups:
     count: 1
     settings: [seed=35, "hidden=6,6,6,6,6", activation=relu, batch=1, grain=phase, every_ms=2, by_hand=true]
 
+invariants:
+  - {text: Every gradient matches its finite-difference estimate, checker: backpropagation, invariant: gradient}
+
 beats:
   - title: A deep network
     show: [activations]
@@ -46,7 +49,7 @@ beats:
       - {event: backpropagation.Step node=n3, as: relu, after: start}
     within_ms: 20000
     tell:
-      - {of: relu, at: relu, say: "[ReLU] has a slope of 1 for every positive sum, so an active neuron passes the gradient back unchanged."}
+      - {of: relu, at: relu, say: "[ReLU] has a slope of 1 for every positive sum, so it does not shrink the gradient of an active neuron."}
     shot: {from: relu, to: relu, still: true}
 
   - title: Three activation functions
@@ -56,7 +59,7 @@ beats:
       - {event: backpropagation.Nudge node=n1, as: compared}
     within_ms: 20000
     tell:
-      - {of: compared, at: others, say: "With the same weights, ReLU and tanh both deliver a useful gradient to layer 1.", check: "{relu.fade} > 0.1 and {tanh.fade} > 0.1"}
+      - {of: compared, at: others, say: "With the same weights, ReLU and tanh deliver hundreds of times more of the gradient to layer 1.", check: "{relu.fade} > 0.1 and {tanh.fade} > 0.1 and {sigmoid.fade} < 0.0005"}
       - {at: tanh, say: "But tanh also saturates when its sums grow, so most deep networks use ReLU or a variant of it."}
     shot: {from: compared, to: compared, still: true}
 

@@ -39,9 +39,9 @@ export function weightChain(net: Net, neuron: number, formulas = false): Chain |
     return {
         values: [['weight w', weight], ['sum z', z], ['output p', p], ['loss L', -Math.log(p)]],
         links: [
-            { part: 'first-slope', name: 'w × input + …', f: (w) => z + (w - weight) * input, xs: [weight - 1, weight + 1], ys: [z - 1, z + 1], slope: input, formula: formulas ? 'input' : '∂z/∂w' },
-            { part: 'second-slope', name: formulas ? 'sigmoid' : 'activation', f: sigmoid, xs: [-5, 5], ys: [-0.1, 1.1], slope: p * (1 - p), formula: formulas ? 'p(1 − p)' : '∂p/∂z' },
-            { part: 'third-slope', name: '−ln p', f: (x) => -Math.log(x), xs: [0, 1], ys: [-0.2, 3], slope: -1 / p, formula: formulas ? '−1/p' : '∂L/∂p' },
+            { part: 'first-slope', name: 'w × input + …', f: (w) => z + (w - weight) * input, xs: [weight - 1, weight + 1], ys: [z - 0.65, z + 0.65], slope: input, formula: formulas ? 'input' : '∂z/∂w' },
+            { part: 'second-slope', name: formulas ? 'sigmoid' : 'activation', f: sigmoid, xs: [-4, 4], ys: [-0.6, 1.6], slope: p * (1 - p), formula: formulas ? 'p(1 − p)' : '∂p/∂z' },
+            { part: 'third-slope', name: '−ln p', f: (x) => -Math.log(x), xs: [0, 1], ys: [-0.1, 2.3], slope: -1 / p, formula: formulas ? '−1/p' : '∂L/∂p' },
         ],
     };
 }
@@ -100,9 +100,9 @@ function drawSlopes(s: Sketch, net: Net, chain: Chain, neuron: number, label: st
     s.text(to.x + r + 0.4 * f, to.y, 'output neuron', { align: 'start', size: 0.9 });
 
     const x = drawValues(s, chain, rows(s.area, 0.28, 0.4));
-    const plots = rows(s.area, 0.42, 0.73);
+    const plots = rows(s.area, 0.42, s.small ? 0.75 : 0.78);
     const y = bottom(plots) + 1.3 * f;
-    const width = (x(1) - x(0)) * 0.88;
+    const width = (x(1) - x(0)) * (s.small ? 0.84 : 0.88);
     chain.links.forEach((link, i) => {
         if (!s.reveal(link.part)) return;
         const box = { ...plots, x: x(i + 0.5) - width / 2, width };

@@ -45,7 +45,7 @@ export function drawActivations(s: Sketch, net: Net): void {
 
 /** A ratio as "1/2,800", with two significant digits. */
 export function ratio(value: number): string {
-    return value > 0.1 ? value.toFixed(1) : `1/${Number((1 / value).toPrecision(2)).toLocaleString('en-US')}`;
+    return value > 0.5 ? value.toFixed(1) : `1/${Number((1 / value).toPrecision(2)).toLocaleString('en-US')}`;
 }
 
 export function drawDepth(s: Sketch, nets: readonly Net[]): void {
@@ -70,7 +70,7 @@ export function drawDepth(s: Sketch, nets: readonly Net[]): void {
         for (const spot of spots) s.circle(spot, 0.3 * f, { tone, fill: 1 });
         const label = `${names[net.activation]}: ${ratio((net.health[0]?.gradient ?? 0) / last)}`;
         const { x, y } = spots[0] ?? plot.box;
-        const shift = (net.activation === relu ? -1.4 : 1.4) * f;
+        const shift = (names[net.activation] === 'tanh' ? -1.6 : 1.4) * f;
         s.text(x, y + shift, label, { tone, align: 'start', bold: true, halo: true, size: 1.1 });
         s.marker(names[net.activation] === 'tanh' ? 'tanh' : part, x + s.widthOf(label, { size: 1.1 }) + 1.5 * f, y + shift);
     });

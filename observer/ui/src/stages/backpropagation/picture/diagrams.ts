@@ -1,5 +1,5 @@
 // The two diagrams that several scenes share: the network, and the data points with the decision boundary.
-import type { Spot } from '../../../walk/beads';
+import type { Point } from '../../shared/geometry';
 import { Plot } from '../../shared/sketch/plot';
 import { fixed, type Box, type PathStyle, type Sketch } from '../../shared/sketch/sketch';
 import type { Net } from '../backpropagation';
@@ -7,7 +7,7 @@ import { edgesOf, lastSum, type Edge } from '../network';
 
 export interface Layout {
     r: number;
-    at: (layer: number, neuron: number) => Spot;
+    at: (layer: number, neuron: number) => Point;
 }
 
 interface NetworkStyle {
@@ -24,7 +24,7 @@ export const outputLayer = (net: Net): number => net.sizes.length - 1;
 export function drawNetwork(s: Sketch, net: Net, box: Box, style: NetworkStyle = {}): Layout {
     const pitch = box.height / Math.max(...net.sizes);
     const r = Math.min((pitch * (style.fill ?? 0.84)) / 2, 1.6 * s.font, box.width / net.sizes.length / 3);
-    const at = (layer: number, neuron: number): Spot => ({
+    const at = (layer: number, neuron: number): Point => ({
         x: box.x + r + (layer * (box.width - 2 * r)) / outputLayer(net),
         y: box.y + box.height / 2 + (neuron - ((net.sizes[layer] ?? 1) - 1) / 2) * pitch,
     });
@@ -75,7 +75,7 @@ function region(plot: Plot, net: Net, label: number): string {
     return path;
 }
 
-export const pointOf = (plot: Plot, net: Net, index: number): Spot =>
+export const pointOf = (plot: Plot, net: Net, index: number): Point =>
     plot.at(net.points[2 * index] ?? 0, net.points[2 * index + 1] ?? 0);
 
 /** Class 1 is drawn as discs and class 0 as squares, so that the classes differ in more than color. */

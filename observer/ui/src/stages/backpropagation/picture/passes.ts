@@ -1,6 +1,7 @@
 // One example's way through the network: the forward pass, a finite difference, and the backward pass.
+import { pointBetween } from '../../shared/geometry';
 import { axes } from '../../shared/sketch/plot';
-import { bottom, center, columns, fixed, inset, percent, right, rows } from '../../shared/sketch/sketch';
+import { around, bottom, center, columns, fixed, inset, percent, right, rows } from '../../shared/sketch/sketch';
 import type { Box, Sketch } from '../../shared/sketch/sketch';
 import type { Net } from '../backpropagation';
 import { offsetOf, steepness } from '../network';
@@ -15,7 +16,7 @@ export function drawForward(s: Sketch, net: Net): void {
         emphasize: (edge) => (net.values[edge.layer] ? { tone: 'blue', stroke: 1.3, opacity: 0.8 } : undefined),
     });
     s.text(s.width / 2, s.area.y + 0.5 * f, 'Each circle is a neuron, and each line is a weight.', { size: 0.9 });
-    s.text(at(0, 0).x, at(0, 0).y - r - 0.8 * f, 'input');
+    s.text(at(0, 0).x, at(0, 0).y - r - 0.8 * f, 'input (x, y)');
     const lower = rows(s.area, 0.59, 1);
     const plane = inset(columns(lower, 0, 0.46), 0.4 * f, 0, 1.6 * f);
     const plot = drawPoints(s, net, plane, false);
@@ -31,14 +32,14 @@ export function drawForward(s: Sketch, net: Net): void {
     const p = net.values[last]?.[0];
     if (p === undefined) return;
     const output = at(last, 0);
-    s.text(output.x, output.y - r - 0.8 * f, 'output p');
+    s.text(output.x, output.y - r - 0.8 * f, 'p(green)');
     s.text(output.x, output.y + r + 1.1 * f, percent(p), { tone: 'ink', size: 1.4, bold: true });
     s.marker('output', output.x, output.y - r - 2.4 * f);
     if (!s.reveal('loss')) return;
     const curve = axes(
         s,
         columns(lower, 0.52, 1),
-        { name: 'probability of the true class', range: [0, 1], ticks: [0, 0.5, 1], format: percent },
+        { name: 'p (correct class)', range: [0, 1], ticks: [0, 0.5, 1], format: percent },
         { name: 'loss = −ln p', range: [0, 3], ticks: [0, 3] },
     );
     const spot = curve.at(p, -Math.log(p));
@@ -100,16 +101,16 @@ function drawPassCounts(s: Sketch, net: Net, box: Box): void {
             const tile = { x: row.x + pass * pitch, y: row.y + 1.4 * f, width: 0.75 * pitch, height: 1.1 * f };
             s.rect(tile, { tone: i && pass ? 'accent' : 'blue', fill: 1, stroke: 0 });
         }
-        s.marker('passes', row.x + 2 * pitch + 1.2 * f, row.y + 2.1 * f);
+        s.marker('passes', row.x + 2 * pitch + 1.2 * f, row.y + 2.2 * f);
     });
 }
 
 export function drawBackward(s: Sketch, net: Net): void {
     const f = s.font;
     const last = outputLayer(net);
-    const box = inset(rows(s.area, 0, 0.7), 1.2 * f, 1.5 * f, 0.6 * f);
+    const box = inset(rows(s.area, 0, 0.66), 1.1 * f, 1.5 * f, 0.6 * f);
     const { r, at } = drawNetwork(s, net, box, {
-        fill: 0.66,
+        fill: s.small ? 0.72 : 0.66,
         backward: true,
         emphasize: (edge) => {
             const reached = edge.layer > 1 ? net.blame[edge.layer - 1] : net.gradient[edge.at];
@@ -129,11 +130,23 @@ export function drawBackward(s: Sketch, net: Net): void {
     const output = at(last, 0);
     s.text(right(s.area), output.y + r + 2 * f, `= ${fixed(p * (1 - p))} × ${fixed(-1 / p)}`, { align: 'end', halo: true });
     s.marker('stored', output.x, output.y - r - 1.2 * f);
+    const equations = rows(s.area, 0.685, 1).y;
+    if (s.reveal('weights')) {
+        const inputs = net.values[last - 1] ?? [];
+        inputs.forEach((input, neuron) => {
+            const from = at(last - 1, neuron);
+            const spot = pointBetween(from, output, 0.42);
+            s.chip(around(spot, 3 * f, 1.35 * f), fixed(input * shared), 'accent');
+        });
+        const [input = 0] = inputs;
+        const product = `weight’s gradient = input ${fixed(input)} × ${fixed(shared)} = ${fixed(input * shared)}`;
+        s.note('weights', s.width / 2, equations, product, { tone: 'accent' });
+    }
     if (hidden !== undefined && s.reveal('reused')) {
         const weight = net.weights[offsetOf(net.sizes, last)] ?? 0;
         const slope = steepness(net.activation, net.values[last - 1]?.[0] ?? 0);
-        const sum = `${fixed(shared)} × weight ${fixed(weight)} × activation slope ${fixed(slope)} = ${fixed(hidden)}`;
-        s.note('reused', s.width / 2, rows(s.area, 0.735, 1).y, sum, { tone: 'accent' });
+        const sum = `${s.small ? '' : 'top neuron: '}${fixed(shared)} × weight ${fixed(weight)} × activation slope ${fixed(slope)} = ${fixed(hidden)}`;
+        s.note('reused', s.width / 2, equations + 1.75 * f, sum, { tone: 'accent' });
     }
-    if (s.reveal('passes')) drawPassCounts(s, net, rows(s.area, 0.785, 1));
+    if (s.reveal('passes')) drawPassCounts(s, net, rows(s.area, 0.795, 1));
 }

@@ -76,8 +76,8 @@ export function drawValley(s: Sketch, [net, bold]: readonly Net[]): void {
     const plot = axes(
         s,
         s.area,
-        { name: 'learning rate (length of the step)', range: [0, 11], ticks: [0, 2, 4, 6, 8, 10] },
-        { name: 'loss after one step', range: [0, 1.2], ticks: [0, 0.4, 0.8, 1.2] },
+        { name: 'learning rate (length of the step)', range: [0, 21], ticks: [0, 5, 10, 15, 20] },
+        { name: 'loss after one step', range: [0, 2.2], ticks: [0, 1, 2] },
     );
     const land = (part: string, rate: number, tone: Tone, text: string, dx: number, dy: number): void => {
         const spot = plot.at(rate, loss(rate));
@@ -90,7 +90,7 @@ export function drawValley(s: Sketch, [net, bold]: readonly Net[]): void {
     const slope = (loss(1e-3) - loss(0)) / 1e-3;
     plot.curve((rate) => loss(0) + slope * rate, { tone: 'accent', dashed: true, stroke: 2 });
     land('tangent', 0, 'ink', 'start', 0.6, -1.1);
-    if (s.reveal('small-step')) land('small-step', net.rate, 'green', `rate ${net.rate}`, 1.2, -0.2);
+    if (s.reveal('small-step')) land('small-step', net.rate, 'green', `rate ${net.rate}`, 0.9, -0.5);
     if (!bold || bold.step !== net.step || !s.reveal('large-step')) return;
     plot.curve(loss, { tone: 'soft', stroke: 2 });
     land('large-step', bold.rate, 'fault', `rate ${bold.rate}`, -0.8, -0.8);
@@ -98,7 +98,7 @@ export function drawValley(s: Sketch, [net, bold]: readonly Net[]): void {
 
 export function drawRates(s: Sketch, nets: readonly Net[]): void {
     const f = s.font;
-    const plot = axes(s, rows(s.area, 0.42, 1), { name: 'step', range: [0, 300], ticks: [0, 100, 200, 300] }, { name: 'loss (clipped at 1.5)', range: [0, 1.5], ticks: [0, 0.5, 1, 1.5] });
+    const plot = axes(s, rows(s.area, 0.42, 1), { name: 'step', range: [0, 300], ticks: [0, 100, 200, 300] }, { name: 'loss (clipped at 2)', range: [0, 2], ticks: [0, 1, 2] });
     const tones = ['blue', 'green', 'fault'] as const;
     [...nets].sort((a, b) => a.rate - b.rate).forEach((net, i) => {
         const cell = inset(columns(rows(s.area, 0, 0.4), i / nets.length, (i + 1) / nets.length), 0, 0.3 * f);

@@ -72,6 +72,9 @@
 </svg>
 
 <style>
+    text {
+        word-spacing: 0.1em;
+    }
     .code {
         font-family: var(--mono);
     }

@@ -1,5 +1,5 @@
 // Coordinates, axes and curves for the plots in a sketch.
-import type { Spot } from '../../../walk/beads';
+import type { Point } from '../geometry';
 import { bottom, center, inset, right, type Box, type PathStyle, type Sketch } from './sketch';
 
 export type Range = readonly [number, number];
@@ -20,7 +20,7 @@ export class Plot {
     ) {}
 
     /** Values beyond the vertical range stay on the edge of the plot. */
-    at(x: number, y: number): Spot {
+    at(x: number, y: number): Point {
         const up = Math.max(0, Math.min(1, (y - this.ys[0]) / (this.ys[1] - this.ys[0])));
         return {
             x: this.box.x + ((x - this.xs[0]) / (this.xs[1] - this.xs[0])) * this.box.width,

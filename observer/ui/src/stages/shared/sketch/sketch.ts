@@ -1,10 +1,10 @@
 // A picture as a list of shapes. The scenes of the AI labs are diagrams and plots without moving messages, so each is a
 // plain function that adds shapes to a sketch. That also lets tests check a scene's layout without a browser.
-import type { Spot } from '../../../walk/beads';
+import { isNarrow, textWidth, type Point } from '../geometry';
 
 export type Tone = 'ink' | 'soft' | 'faint' | 'accent' | 'blue' | 'green' | 'orange' | 'fault';
 
-export interface Box extends Spot {
+export interface Box extends Point {
     width: number;
     height: number;
 }
@@ -28,17 +28,17 @@ export interface PathStyle {
     opaque?: boolean; // hides whatever is behind the shape
 }
 
-export type Label = Spot & TextStyle & { text: string; px: number };
+export type Label = Point & TextStyle & { text: string; px: number };
 export type Shape = Label | (PathStyle & { d: string });
 
 const smallestFont = 12;
-const point = (p: Spot): string => `${p.x.toFixed(1)} ${p.y.toFixed(1)}`;
+const point = (p: Point): string => `${p.x.toFixed(1)} ${p.y.toFixed(1)}`;
 
 export class Sketch {
     /** Shapes by layer, in drawing order. A layer fades in when it first appears. */
     readonly layers = new Map<string, Shape[]>();
     /** Where the marker of a sentence goes, by the name of the part in its `at`. */
-    readonly markers = new Map<string, Spot>();
+    readonly markers = new Map<string, Point>();
     readonly small: boolean;
     readonly font: number;
     /** The whole picture without its margins. */
@@ -50,7 +50,7 @@ export class Sketch {
         readonly height: number,
         private readonly parts: ReadonlySet<string>,
     ) {
-        this.small = width < 640 || height < 420;
+        this.small = isNarrow(width) || height < 420;
         this.font = this.small ? 13 : Math.max(14, Math.min(21, width / 50, height / 33));
         const [x, y] = this.small ? [12, 6] : [32, 16];
         this.area = { x, y, width: width - 2 * x, height: height - 2 * y };
@@ -72,7 +72,7 @@ export class Sketch {
 
     /** Estimates the width of a text, because nothing can be measured before it is drawn. */
     widthOf(text: string, style: TextStyle = {}): number {
-        return text.length * this.pixels(style) * (style.mono ? 0.6 : 0.47);
+        return style.mono ? 0.6 * text.length * this.pixels(style) : textWidth(text, this.pixels(style));
     }
 
     /** Draws a text that is centered on `y` and, by default, on `x`. */
@@ -91,14 +91,14 @@ export class Sketch {
         this.add({ ...style, d });
     }
 
-    line(points: readonly Spot[], style: PathStyle = {}): void {
+    line(points: readonly Point[], style: PathStyle = {}): void {
         if (points.length > 1) this.path(`M${points.map(point).join('L')}`, style);
     }
 
-    arrow(from: Spot, to: Spot, style: PathStyle = {}): void {
+    arrow(from: Point, to: Point, style: PathStyle = {}): void {
         const size = 5 + 2 * (style.stroke ?? 1.5);
         const angle = Math.atan2(to.y - from.y, to.x - from.x);
-        const back = (turn: number, far: number): Spot => ({
+        const back = (turn: number, far: number): Point => ({
             x: to.x - far * Math.cos(angle + turn),
             y: to.y - far * Math.sin(angle + turn),
         });
@@ -110,7 +110,7 @@ export class Sketch {
         this.path(`M${point({ x, y })}h${width.toFixed(1)}v${height.toFixed(1)}h${(-width).toFixed(1)}z`, style);
     }
 
-    circle({ x, y }: Spot, r: number, style: PathStyle = {}): void {
+    circle({ x, y }: Point, r: number, style: PathStyle = {}): void {
         this.path(`M${point({ x: x - r, y })}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`, style);
     }
 
@@ -157,11 +157,11 @@ export function inset(box: Box, top: number, right = top, bottom = top, left = r
     return { x: box.x + left, y: box.y + top, width: box.width - left - right, height: box.height - top - bottom };
 }
 
-export function around({ x, y }: Spot, width: number, height: number): Box {
+export function around({ x, y }: Point, width: number, height: number): Box {
     return { x: x - width / 2, y: y - height / 2, width, height };
 }
 
-export const center = (box: Box): Spot => ({ x: box.x + box.width / 2, y: box.y + box.height / 2 });
+export const center = (box: Box): Point => ({ x: box.x + box.width / 2, y: box.y + box.height / 2 });
 export const right = (box: Box): number => box.x + box.width;
 export const bottom = (box: Box): number => box.y + box.height;
 

@@ -1,0 +1,79 @@
+title: Why divide by √d?
+promise: See how unscaled scores saturate the softmax and stall training.
+seconds: 50
+
+terms:
+  - {name: scaled dot-product attention, say: "Attention whose scores are dot products divided by √d, where d is the number of entries in a query or key."}
+  - {name: saturation, say: "The state of a softmax that gives nearly all the weight to one entry. Small changes in the scores then have almost no effect, so their gradients are tiny."}
+
+ending:
+  what: The dot product of two random vectors with d entries typically has a size of about √d. Dividing by √d keeps the first scores near 1, so the softmax starts out soft and gradients can flow through it.
+  show: [scaling, unscaled, unscaled-weights]
+  at: sharp
+
+groups:
+  - name: scaled
+    protocol: attention
+    count: 1
+    settings: [text=my aunt zora made pie so we thank aunt, seed=28, every_ms=1, slow_ms=2, check_every=1000, learn=0]
+  - name: unscaled
+    protocol: attention
+    count: 1
+    settings: [text=my aunt zora made pie so we thank aunt, seed=28, every_ms=1, slow_ms=2, check_every=1000, learn=0, scale=1]
+
+beats:
+  - title: Before training
+    show: [scaling]
+    do: do n1 look
+    until:
+      - event: attention.Look node=n1
+        as: soft
+        then: do n2 look
+      - {event: attention.Look node=n2, as: unscaled}
+    within_ms: 20000
+    tell:
+      - {of: unscaled, at: scaling, say: "In an untrained model, queries and keys are random. Each has d = 32 entries, so their dot product adds up 32 random terms."}
+      - {at: unscaled, show: [unscaled], say: "Such sums grow like √d. [Scaled dot-product attention] divides by √d, but the model on the right does not."}
+    shot: {from: unscaled, to: unscaled, still: true}
+
+  - title: After training
+    watch: Both models train on the same texts.
+    show: [accuracy, rival]
+    do: do all learn 420
+    until:
+      - event: attention.Guess node=n1 step=420
+        then: do n1 test
+      - {event: attention.Test node=n1, as: good}
+      - event: attention.Guess node=n2 step=420
+        after: start
+        then: do n2 test
+      - {event: attention.Test node=n2, as: bad}
+    within_ms: 120000
+    tell:
+      - {of: bad, at: rival, say: "A saturated softmax passes back almost no gradient, so the unscaled model barely learns.", check: "{bad.again} < 0.3"}
+      - {at: accuracy, say: "The scaled model learns the task from the same texts.", check: "{good.again} > 0.8"}
+    shot: {from: bad, to: bad, still: true}
+
+exercises:
+  - name: unscaled-softmax
+    after_beat: 1
+    situation: "With scaling, the largest attention weight is {soft.most_share as percent}."
+    ask: What is the largest weight without scaling?
+    choices: ["About the same, because softmax normalizes", Over 90%, About 60%]
+    show: [scaling, unscaled, unscaled-weights]
+    hide: [unscaled-weights]
+    do: do n2 guess
+    until:
+      - {event: attention.Guess node=n2, as: sharp}
+    within_ms: 20000
+    measure: field of=unscaled name=most_share
+    when: ["< 0.5", "> 0.9", ">= 0.5 and <= 0.9"]
+    prove: [sharp]
+    found: "{unscaled.most_share as percent}"
+    wrong:
+      - Softmax depends on the gaps between the scores, and those gaps have grown.
+      - ""
+      - Each extra point of score multiplies a word's share by about 2.7.
+    tell:
+      - {of: sharp, at: unscaled-weights, say: "Softmax exponentiates the larger gaps, so one arbitrary word gets nearly all the weight. This is [saturation]."}
+    shot: {from: sharp, to: sharp, still: true}

@@ -1,0 +1,44 @@
+// Chooses the scene that a step of the lab shows.
+import type { Sketch } from '../../shared/sketch/sketch';
+import type { Attention } from '../attention';
+import { drawCost, drawMasks } from './matrix';
+import { drawAccuracy, drawCheating, drawLayers, drawRotation, drawScaling } from './models';
+import { drawAppended, drawProblem } from './sentence';
+import { drawFormula, drawProjections, drawScores, drawWeightedSum } from './steps';
+
+/** Each line starts with a scene, followed by the parts that sentences add to it or point at. */
+export const parts = [
+    ['problem', 'blank', 'arcs'],
+    ['projections', 'asks', 'answers'],
+    ['scores', 'softmax', 'weights'],
+    ['weighted-sum', 'prediction'],
+    ['appended'],
+    ['cost', 'doubled', 'window'],
+    ['formula'],
+    ['layers', 'stream', 'second-layer'],
+    ['rotation', 'query'],
+    ['accuracy', 'rival'],
+    ['masks', 'unmasked'],
+    ['cheating', 'last-word'],
+    ['scaling', 'unscaled', 'unscaled-weights'],
+].flat();
+
+export function draw(s: Sketch, state: Attention): Sketch {
+    const nets = Object.values(state.nets).filter((net) => net.words.length > 0);
+    const [net] = nets;
+    if (!net) return s;
+    if (s.has('problem')) drawProblem(s, net);
+    else if (s.has('projections')) drawProjections(s, net);
+    else if (s.has('scores')) drawScores(s, net);
+    else if (s.has('weighted-sum')) drawWeightedSum(s, net);
+    else if (s.has('appended')) drawAppended(s, net);
+    else if (s.has('cost')) drawCost(s, net);
+    else if (s.has('formula')) drawFormula(s, net);
+    else if (s.has('layers')) drawLayers(s, net);
+    else if (s.has('rotation')) drawRotation(s, net);
+    else if (s.has('accuracy')) drawAccuracy(s, nets);
+    else if (s.has('masks')) drawMasks(s, nets);
+    else if (s.has('cheating')) drawCheating(s, nets);
+    else if (s.has('scaling')) drawScaling(s, nets);
+    return s;
+}

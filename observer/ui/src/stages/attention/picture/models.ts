@@ -1,0 +1,135 @@
+// The chapters' scenes: how two layers work together, and comparisons of models that differ in one setting.
+import { axes } from '../../shared/sketch/plot';
+import { bottom, center, columns, fixed, inset, percent, right, rows, type Sketch } from '../../shared/sketch/sketch';
+import { bestOf, guessedFrom, guessOf, isOff, keyOf, type Net } from '../attention';
+import { smooth } from '../layout';
+import { handsOf } from '../trace';
+import { drawArc, drawAttention, drawNotes, drawWords, weightsOf } from './sentence';
+
+export function drawLayers(s: Sketch, net: Net): void {
+    const f = s.font;
+    const y = (share: number): number => rows(s.area, share, 1).y;
+    const last = net.words.length - 1;
+    const off = isOff(net, 0, 0);
+    const title = off ? 'Layer 1 is switched off' : 'Layer 1 attends to the previous word';
+    s.note('layers', s.width / 2, y(0.03), title, { tone: off ? 'fault' : 'green', bold: true, size: 1.1 });
+    const first = drawWords(s, net.words, y(0.22));
+    net.words.forEach((_, from) => {
+        const weights = guessedFrom(net, 0, 0, from);
+        const to = bestOf(weights);
+        if (to >= 0 && to !== from) drawArc(s, first, from, to, weights[to] ?? 0, 0.07 * s.area.height, 'green');
+    });
+    const weights = s.has('second-layer') ? weightsOf(net, last) : [];
+    if (s.reveal('stream')) {
+        drawNotes(s, net, first, bestOf(weights));
+        s.marker('stream', first.x(0), first.foot + 1.5 * f);
+    }
+    if (!s.reveal('second-layer')) return;
+    s.text(s.width / 2, y(0.44), `Layer 2 looks for the word after “${net.words[last]}”`, { tone: 'accent', bold: true, size: 1.1 });
+    const second = drawWords(s, net.words, y(0.84), { [last]: 'blue', [bestOf(weights)]: 'accent' });
+    drawAttention(s, second, last, weights, 0.23 * s.area.height, 'second-layer');
+    const guess = guessOf(net);
+    if (!guess) return;
+    const prediction = `prediction: “${guess.word}” (${percent(guess.share)})`;
+    s.note('prediction', s.width / 2, y(0.96), prediction, { tone: guess.word === guess.after ? 'ink' : 'fault', size: 1.1 });
+}
+
+/** One pair of numbers of each key and of one query in layer 1, drawn as arrows after their rotation. */
+export function drawRotation(s: Sketch, net: Net): void {
+    const look = Object.values(net.looks).findLast((its) => its.layer === 0 && its.shares.length > 0);
+    if (!look) return;
+    const f = s.font;
+    const hands = handsOf(look);
+    const best = bestOf(look.shares);
+    const count = hands.keys.length;
+    const r = Math.min(s.area.width / count / 2.5, s.area.height / 8.5);
+    const dial = (place: number, share: number, angle: number, tone: 'green' | 'blue', label: string): void => {
+        const middle = { x: center(columns(s.area, place / count, (place + 1) / count)).x, y: rows(s.area, share, 1).y };
+        s.circle(middle, r, { tone: place === best ? 'accent' : 'faint', stroke: place === best ? 2.5 : 1.2 });
+        s.arrow(middle, { x: middle.x + 0.92 * r * Math.sin(angle), y: middle.y - 0.92 * r * Math.cos(angle) }, { tone, stroke: 3 });
+        s.text(middle.x, middle.y + r + 0.9 * f, label, { tone: 'ink' });
+        if (tone === 'green') s.text(middle.x, middle.y + r + 2.2 * f, `position ${place + 1}`, { size: 0.9 });
+        else s.marker('query', middle.x + r + 1.3 * f, middle.y);
+    };
+    s.note('rotation', s.width / 2, s.area.y + f, 'keys in layer 1, rotated by position', { tone: 'green', bold: true, size: 1.1 });
+    hands.keys.forEach((angle, place) => dial(place, 0.25, angle + place * hands.step, 'green', net.words[place] ?? ''));
+    s.text(s.width / 2, bottom(s.area) - 0.6 * f, `Each arrow shows 2 of a vector’s ${look.query.length} numbers.`, { size: 0.9 });
+    if (!s.reveal('query')) return;
+    dial(best, 0.69, hands.query + look.from * hands.step, 'blue', `query of “${net.words[look.from]}” (position ${look.from + 1})`);
+}
+
+export function drawAccuracy(s: Sketch, nets: readonly Net[]): void {
+    const f = s.font;
+    const steps = Math.max(420, ...nets.map((net) => net.step));
+    const plot = axes(
+        s,
+        inset(s.area, 0, 0, 4.2 * f),
+        { name: 'training step', range: [0, steps], ticks: [0, 100, 200, 300, 400] },
+        { name: 'accuracy on repeated words', range: [0, 1], ticks: [0, 0.5, 1], format: percent },
+    );
+    const nameOf = (net: Net): string => {
+        if (nets.some((other) => other.layers !== net.layers)) return net.layers === 1 ? 'one layer' : 'two layers';
+        if (nets.some((other) => other.mask !== net.mask)) return net.mask ? 'with the mask' : 'without the mask';
+        return net === nets[0] ? 'divided by √d' : 'not scaled';
+    };
+    nets.forEach((net, i) => {
+        const part = i ? 'rival' : 'accuracy';
+        if (net.curve.length === 0 || !s.reveal(part)) return;
+        const line = { name: part, points: net.curve, of: 'again' } as const;
+        const tone = i ? 'orange' : 'blue';
+        s.line(net.curve.map((point, k) => plot.at(point.step, smooth(line, k))), { tone, stroke: 2.2 });
+        const result = net.tested ? `: ${percent(net.tested.again)} on new texts` : '';
+        s.note(part, s.width / 2, bottom(s.area) - (3 - 2 * i) * f, nameOf(net) + result, { tone, bold: true, size: 1.1 });
+    });
+}
+
+/** The model without a mask: what a word in the middle attends to, and what the last word predicts. */
+export function drawCheating(s: Sketch, nets: readonly Net[]): void {
+    const net = nets.find((its) => !its.mask);
+    if (!net) return;
+    const f = s.font;
+    const y = (share: number): number => rows(s.area, share, 1).y;
+    const look = s.has('arcs') ? net.looks[net.newest] : undefined;
+    const tones = look ? ({ [look.from]: 'blue', [bestOf(look.shares)]: 'accent' } as const) : {};
+    const row = drawWords(s, [...net.words, '?'], y(0.42), tones);
+    s.text(s.width / 2, s.area.y + f, 'the model without the mask', { tone: 'orange', bold: true, size: 1.1 });
+    if (look && s.reveal('arcs')) drawAttention(s, row, look.from, look.shares, 0.4 * s.area.height, 'arcs');
+    if (!s.reveal('last-word')) return;
+    s.note('last-word', s.width / 2, y(0.6), 'predicted next word');
+    nets.forEach((its, i) => {
+        const guess = guessOf(its);
+        const cell = inset(columns(rows(s.area, 0.66, 0.95), i / 2, (i + 1) / 2), 0, 0.5 * f);
+        s.text(center(cell).x, cell.y + f, its.mask ? 'with the mask' : 'without the mask', { tone: i ? 'orange' : 'blue' });
+        if (!guess) return;
+        const correct = guess.word === guess.after;
+        s.chip({ ...cell, y: cell.y + 2.2 * f, height: 3 * f }, `“${guess.word}” (${correct ? 'correct' : 'wrong'})`, correct ? 'green' : 'fault', { size: 1.2 });
+    });
+}
+
+/** The scores and weights of two untrained models that differ only in their scaling. */
+export function drawScaling(s: Sketch, nets: readonly Net[]): void {
+    const f = s.font;
+    nets.forEach((net, i) => {
+        const look = net.looks[keyOf(net.layers - 1, 0, net.words.length - 1)];
+        const part = i ? 'unscaled' : 'scaling';
+        if (!look?.shares.length || !s.reveal(part)) return;
+        const tone = i ? 'orange' : 'blue';
+        const panel = columns(s.area, i * 0.52, 0.48 + i * 0.52);
+        const table = inset(panel, 4.2 * f, 0, 0);
+        const x = table.x + 0.42 * table.width;
+        s.note(part, center(panel).x, panel.y + f, i ? 'q·k' : `q·k/√d, d = ${look.query.length}`, { tone, bold: true, size: 1.15 });
+        s.text(x, table.y - f, 'score', { align: 'end' });
+        s.text(x + f, table.y - f, 'weight', { align: 'start' });
+        if (i) s.marker('unscaled-weights', x + 5.5 * f, table.y - f);
+        net.words.forEach((word, to) => {
+            const line = rows(table, to / net.words.length, (to + 1) / net.words.length);
+            const [weight, { y }] = [look.shares[to] ?? 0, center(line)];
+            s.text(line.x, y, word, { align: 'start', tone: 'ink' });
+            s.text(x, y, fixed(look.matches[to] ?? 0, 1), { align: 'end', tone: 'ink' });
+            if (i && !s.has('unscaled-weights')) return;
+            const bar = { x: x + f, y: y - 0.6 * f, width: 1 + weight * (right(table) - x - 3.4 * f), height: 1.2 * f };
+            s.rect(bar, { tone, fill: 1, stroke: 0 });
+            s.text(right(bar) + 0.3 * f, y, percent(weight), { align: 'start' });
+        });
+    });
+}
