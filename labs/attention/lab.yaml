@@ -101,7 +101,7 @@ exercises:
     after_beat: 4
     situation: We append “zora”.
     ask: Which word will it attend to most?
-    choices: [The first “zora”, The “aunt” just before it, “made”]
+    choices: ["The first “zora”", "The “aunt” just before it", "The word “made”"]
     show: [appended, arcs]
     hide: [arcs]
     do: do n1 write 1

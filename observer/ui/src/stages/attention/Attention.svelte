@@ -44,8 +44,8 @@
     const meeting = $derived(meetingOf(look, to));
     /* Matches as far as they are known, and then the shares. */
     const under = $derived(look?.shares.length === 0
-        ? { met: [...look.matches.keys()], marked: look.matches.length - 1, numbers: look.matches.map(match => signed(match, 1)), note: 'how well they match' }
-        : { numbers: shares.map(percent), note: shares.length > 0 ? `shares of the attention of “${written(net?.words[from] ?? '')}”` : '' });
+        ? { met: [...look.matches.keys()], marked: look.matches.length - 1, numbers: look.matches.map(match => signed(match, 1)), note: 'attention scores' }
+        : { numbers: shares.map(percent), note: shares.length > 0 ? `attention weights of “${written(net?.words[from] ?? '')}”` : '' });
     const off = $derived(net !== undefined && isOff(net, layer, head));
 
     /* What it gets right is counted at once: that is what a head was good for. */
@@ -71,59 +71,59 @@
 
 {#if net}
     <div class="whose">
-        {#if nets.length > 1}<span class="seg" role="group" aria-label="Which network">
+        {#if nets.length > 1}<span class="seg" role="group" aria-label="Model">
             {#each nets as n (n.node)}<button type="button" class="b" aria-pressed={n.node === net.node} onclick={() => onpick(n.node)}>{nameOf(n.node)}</button>{/each}
         </span>{/if}
-        <span class="seg" role="group" aria-label="Which head">
+        <span class="seg" role="group" aria-label="Attention head">
             {#each heads as h (`${h.layer} ${h.head}`)}<button type="button" class="b" aria-pressed={h.layer === layer && h.head === head} onclick={() => (chosen = { ...h, from, to: -1 })}>{titleOf(h)}</button>{/each}
         </span>
-        {#if act}<button type="button" class="b flip" onclick={flip}>Switch it {off ? 'on' : 'off'}</button>{/if}
-        <span>{net.mask ? '' : 'no mask'}{isOff(net, layer, head) ? ` ${titleOf({ layer, head })} is off: it hands nothing on` : net.cut > 0 ? ` layer ${net.cut} off` : ''}{net.flaws.length > 0 ? ` flaw: ${net.flaws.join(', ')}` : ''}</span>
-        {#if net.tested}<b>{percent(net.tested.again)} right where {net.letters ? 'letters' : 'words'} come again</b>{/if}
+        {#if act}<button type="button" class="b flip" onclick={flip}>{off ? 'Enable' : 'Disable'} this head</button>{/if}
+        <span>{net.mask ? '' : 'no causal mask'}{isOff(net, layer, head) ? ` ${titleOf({ layer, head })} is disabled` : net.cut > 0 ? ` layer ${net.cut} is disabled` : ''}{net.flaws.length > 0 ? ` injected bug: ${net.flaws.join(', ')}` : ''}</span>
+        {#if net.tested}<b>{percent(net.tested.again)} accuracy on repeated {net.letters ? 'letters' : 'words'}</b>{/if}
         <span class="end mono">step {net.step}</span>
     </div>
     <div class="at" bind:clientWidth={room}>
         {#if act}<form onsubmit={read}>
-            <input type="text" bind:value={said} placeholder={net.words.join(net.letters ? '' : ' ')} aria-label={`A text of your own, of up to 24 ${net.letters ? 'letters' : 'words'}`} maxlength="240" />
-            <button type="submit" class="b">Read</button>
-            <button type="button" class="b" onclick={() => act?.(`do ${name} write 4`)}>Write on</button>
+            <input type="text" bind:value={said} placeholder={net.words.join(net.letters ? '' : ' ')} aria-label={`Your own text, up to 24 ${net.letters ? 'letters' : 'words'}`} maxlength="240" />
+            <button type="submit" class="b">Predict</button>
+            <button type="button" class="b" onclick={() => act?.(`do ${name} write 4`)}>Generate</button>
         </form>{/if}
-        <svg {width} {height} role="img" aria-label={`${net.words[from]} looks: ${net.words.map((w, i) => `${w} ${percent(shares[i] ?? 0)}`).join(', ')}`}>
+        <svg {width} {height} role="img" aria-label={`Attention weights of ${net.words[from]}: ${net.words.map((w, i) => `${w} ${percent(shares[i] ?? 0)}`).join(', ')}`}>
             <Words {net} {plan} {from} {shares} {...under} said={likeliest} onword={ask} onover={place => (near = place === from ? -1 : place)} />
         </svg>
         <div class="words" role="group" aria-label="Words">
-            <span class="qq">who looks</span>
+            <span class="qq">query</span>
             {#each net.words as word, i (i)}<button type="button" class="b ghost" aria-pressed={i === from} onclick={() => ask(i)}>{written(word)}</button>{/each}
         </div>
         {#if look && shares.length > 0 && look.shares.length > 0}
-            <div class="words" role="group" aria-label="At whom">
-                <span class="qq">at whom</span>
+            <div class="words" role="group" aria-label="Keys">
+                <span class="qq">key</span>
                 {#each shares as share, i (i)}<button type="button" class="b ghost" aria-pressed={i === to} onclick={() => (chosen = { ...chosen, from, to: i })}>{written(net.words[i] ?? '')} {percent(share)}</button>{/each}
             </div>
             <div class="way"><Sum {net} look={keyOf(layer, head, from)} {to} /></div>
-        {:else if act && !off}<p class="qq">Touch a word: it looks, and each share is worked out.</p>{/if}
-        <svg {width} height="140" role="img" aria-label={`Its guess: ${likeliest}`}>
+        {:else if act && !off}<p class="qq">Select a word to see how its attention weights are computed.</p>{/if}
+        <svg {width} height="140" role="img" aria-label={`Prediction: ${likeliest}`}>
             <Columns known={net.known} shares={now} after={guess?.after ?? ''} box={{ ...plan.lower, y: 0, height: 140 }} small={plan.small} />
         </svg>
         <div class="more">
             {#if guess && guess.looks.length > 0}
                 {@const cell = Math.min(18, 200 / guess.n)}
-                <svg width={guess.n * cell + 10} height={guess.n * cell + 34} role="img" aria-label="All words at once: each row is a word that looks">
-                    <Triangle {guess} {net} {layer} {head} x={2} y={24} {cell} title={['All at once']} />
+                <svg width={guess.n * cell + 10} height={guess.n * cell + 34} role="img" aria-label="The attention matrix, with one row for each query">
+                    <Triangle {guess} {net} {layer} {head} x={2} y={24} {cell} title={['Attention matrix']} />
                 </svg>
             {/if}
             {#if meeting && !off}
                 {@const wide = Math.min(760, width)}
-                <svg width={wide} height="240" role="img" aria-label="The query beside the key, number by number">
+                <svg width={wide} height="240" role="img" aria-label="The dot product of the query and the key">
                     <Rows {meeting} from={written(net.words[from] ?? '')} to={written(net.words[meeting.to] ?? '')} box={{ x: 0, y: 4, width: wide, height: 232 }} small={isNarrow(wide)} />
                 </svg>
             {/if}
         </div>
         <Training {net} {width} />
-        {#if act}<OwnText title="Learn letters, from a text of your own" say="It begins anew, with random letters that come again. After 600 steps, half of what it reads are pieces of your text." least={100}
-            back={net.letters ? 'Words again' : ''} onlearn={learn} />{/if}
+        {#if act}<OwnText title="Train on the letters of your own text" say="Training restarts with repeated random letters. After 600 steps, half of the training sequences come from your text." least={100}
+            back={net.letters ? 'Use words again' : ''} onlearn={learn} />{/if}
     </div>
-{:else}<p class="empty">No network has said anything yet.</p>{/if}
+{:else}<p class="empty">No model has reported anything yet.</p>{/if}
 
 <style>
     .at { min-height: 0; overflow: hidden auto; padding: 8px 12px; display: flex; flex-direction: column; gap: 8px; }

@@ -24,7 +24,7 @@
     const line = (i: number): number => Math.min(tip(i) + size * 0.4, base - 4, clear(i)) - (i !== best && Math.abs(i - best) < 7 && Math.abs(tip(i) - tip(best)) < size ? size * 1.1 : 0);
 </script>
 
-<text class="title" x={box.x} y={Math.max(box.y + 13, tip(best) - (small ? 30 : 44))} font-size={small ? 12 : 14}>{small ? `Its guess: how likely each of ${known.length} ${what}s is next` : `Its guess: how likely each of the ${known.length} ${what}s that it knows is next`}</text>
+<text class="title" x={box.x} y={Math.max(box.y + 13, tip(best) - (small ? 30 : 44))} font-size={small ? 12 : 14}>{small ? `Probability of each next ${what}` : `Prediction: the probability that each of the ${known.length} ${what}s comes next`}</text>
 <path class="base" d={`M${box.x} ${base + 0.5}h${box.width}`} />
 {#each known as word, i (i)}
     {@const x = box.x + i * pitch}

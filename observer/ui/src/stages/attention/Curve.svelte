@@ -2,7 +2,7 @@
 <script lang="ts">
     import { curveOf, percent, smooth, type Box, type Line } from './layout';
 
-    let { curves: all, box, small, title = 'Right guesses, step by step', top = 1, say = percent }: {
+    let { curves: all, box, small, title = 'Accuracy during training', top = 1, say = percent }: {
         curves: readonly Line[];
         box: Box;
         small: boolean;

@@ -4,15 +4,12 @@
     import { bandOf, type Box } from './layout';
     import { productsOf, signed } from './sums';
 
-    let { meeting, from, to, box, small, told = 3, wants = 'what it wants', offers = 'what it offers' }: {
+    let { meeting, from, to, box, small }: {
         meeting: Meeting;
         from: string;
         to: string;
         box: Box;
         small: boolean;
-        told?: number; // how many of the three rows there are yet
-        wants?: string;
-        offers?: string;
     } = $props();
     const drawn = 4;
     const size = $derived(small ? 12 : 19);
@@ -21,10 +18,10 @@
     const sums = $derived(productsOf(meeting, drawn));
     const divisor = $derived(Math.abs(sums.divisor ** 2 - meeting.query.length) < 0.01 ? `√${meeting.query.length}` : sums.divisor.toFixed(2));
     const bands = $derived([
-        { of: 'query', name: `query of “${from}”`, does: wants, row: sums.query },
-        { of: 'key', name: `key of “${to}”`, does: offers, row: sums.key },
-        { of: 'both', name: 'multiplied', does: 'pair by pair', row: sums.products },
-    ].slice(0, told).map((band, i) => ({ ...band, ...bandOf(box, i), most: Math.max(1, ...band.row.map(Math.abs)) })));
+        { of: 'query', name: `query of “${from}”`, does: 'what it looks for', row: sums.query },
+        { of: 'key', name: `key of “${to}”`, does: 'what it offers', row: sums.key },
+        { of: 'both', name: 'products', does: 'entry by entry', row: sums.products },
+    ].map((band, i) => ({ ...band, ...bandOf(box, i), most: Math.max(1, ...band.row.map(Math.abs)) })));
     const column = (i: number): number => box.x + names + (i + 0.5) * pitch;
 </script>
 
@@ -40,12 +37,10 @@
     {/each}
     <text class="qq" x={column(drawn)} y={band.middle + (band.of !== 'both' ? 4 : small ? 24 : 36)} font-size={small ? 11 : 15} text-anchor="middle">other {meeting.query.length - drawn}</text>
 {/each}
-{#if told >= 3}
     <text class="qq" x={box.x} y={bandOf(box, 3).middle} font-size={size}>
-        added up: <tspan class="title">{signed(sums.total, 1)}</tspan>
-        <tspan x={box.x + names}>scaled down: ÷ {divisor} =</tspan> <tspan class="sum" font-size={size * 1.2}>match {signed(meeting.match, 2)}</tspan>
+        dot product: <tspan class="title">{signed(sums.total, 1)}</tspan>
+        <tspan x={box.x + names}>scaled: ÷ {divisor} =</tspan> <tspan class="sum" font-size={size * 1.2}>score {signed(meeting.match, 2)}</tspan>
     </text>
-{/if}
 
 <style>
     .title { fill: var(--ink); font-weight: 500; }

@@ -19,12 +19,12 @@
 </script>
 
 {#if net.curve.length > 0}<div>
-    <svg width={wide} height="150" role="img" aria-label="Right guesses, step by step"><Curve curves={right} {box} {small} /></svg>
-    <svg width={wide} height="150" role="img" aria-label="The loss, step by step">
-        <Curve curves={loss} {box} {small} title="How much the right word surprises it: the loss" top={4.5} say={nats => nats.toFixed(2)} />
+    <svg width={wide} height="150" role="img" aria-label="Accuracy during training"><Curve curves={right} {box} {small} /></svg>
+    <svg width={wide} height="150" role="img" aria-label="Loss during training">
+        <Curve curves={loss} {box} {small} title="Cross-entropy loss" top={4.5} say={nats => nats.toFixed(2)} />
     </svg>
-    <svg width={wide} height="150" role="img" aria-label="The induction score, step by step">
-        <Curve curves={[{ name: 'induction score', points: net.curve, of: 'induction' }]} {box} {small} title="How much it looks at what followed last time" />
+    <svg width={wide} height="150" role="img" aria-label="Induction score during training">
+        <Curve curves={[{ name: 'induction score', points: net.curve, of: 'induction' }]} {box} {small} title="Attention to the word that followed last time" />
     </svg>
 </div>{/if}
 

@@ -135,4 +135,4 @@ export function arrow(plan: Plan, to: number, tip: number): string {
 export const written = (word: string): string => (word === ' ' ? '␣' : word);
 
 /** A share as it is written: a little is not nothing. */
-export const percent = (share: number): string => (share > 0 && share < 0.005 ? '<1 %' : `${Math.round(100 * share)} %`);
+export const percent = (share: number): string => (share > 0 && share < 0.005 ? '<1%' : `${Math.round(100 * share)}%`);

@@ -3,7 +3,7 @@ import type { Attention } from './attention';
 import type { Curves } from '../stage';
 
 export const rightCurves: Curves<Attention> = {
-    name: 'right',
+    name: 'accuracy',
     max: 1,
     limit: () => NaN,
     at: s =>

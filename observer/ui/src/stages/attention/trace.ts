@@ -82,25 +82,25 @@ const products = (pairs: readonly (readonly [number, number])[]): string => `${p
 /** What was done, and the numbers that it was done with. */
 export function sayingOf(t: Trace, from: string, to: string): Said[] {
     return [
-        { what: `“${from}” asks, “${to}” offers: ${t.products.length} products, added up`, sum: `${products(t.products)} = ${number(t.sum)}` },
-        { what: 'scaled down: how well they match', sum: `${number(t.sum)} ÷ ${number(t.sum / t.match)} = ${number(t.match)}` },
-        { what: 'e to that, out of the same of all words (softmax)', sum: `${number(t.power)} ÷ ${number(t.powers)} = ${(100 * t.share).toFixed(1)} %` },
+        { what: `dot product of the query of “${from}” and the key of “${to}”`, sum: `${products(t.products)} = ${number(t.sum)}` },
+        { what: 'score after scaling', sum: `${number(t.sum)} ÷ ${number(t.sum / t.match)} = ${number(t.match)}` },
+        { what: 'softmax: exp(score) divided by the total for all words', sum: `${number(t.power)} ÷ ${number(t.powers)} = ${(100 * t.share).toFixed(1)}%` },
     ];
 }
 
 /** The same, with what comes before it and behind it: from the word's own numbers to what it takes along. */
 export function wholeWayOf(look: Looked, to: number, words: readonly string[], mask: boolean): Said[] {
     const [asker, other] = [words[look.from] ?? '', words[to] ?? ''];
-    if (mask && to > look.from && look.shares[to] === 0) return [{ what: `“${other}” comes after “${asker}”: the mask hides it`, sum: 'no match, so 0 %' }];
+    if (mask && to > look.from && look.shares[to] === 0) return [{ what: `the causal mask hides “${other}” because it comes after “${asker}”`, sum: 'no score, so 0%' }];
     const [t, { thread }] = [traceOf(look, to), look];
     if (!t || !thread) return t ? sayingOf(t, asker, other) : [];
     const [first = 0, twin = 0, value = 0] = [look.query[0], look.query[look.query.length / 2], valuesOf(look, to)[0]];
-    const turn = { what: `turned by its place, as each key is: ${look.from} words are before it`, sum: `${number(first)} × cos ${look.from} − ${number(twin)} × sin ${look.from} = ${number(t.products[0]?.[0] ?? 0)}` };
+    const turn = { what: `positional encoding: the entry is rotated by the word’s position, ${look.from}`, sum: `${number(first)} × cos ${look.from} − ${number(twin)} × sin ${look.from} = ${number(t.products[0]?.[0] ?? 0)}` };
     return [
-        { what: `the numbers of “${asker}”, times weights: the first of its query`, sum: `${products(thread.numbers.map((x, i) => [x, thread.weights[i] ?? 0]))} = ${number(first)}` },
+        { what: `first entry of the query: the vector of “${asker}” times the query matrix`, sum: `${products(thread.numbers.map((x, i) => [x, thread.weights[i] ?? 0]))} = ${number(first)}` },
         ...(look.positions ? [turn] : []),
         ...sayingOf(t, asker, other),
-        { what: `so much it takes of the first value of “${other}”`, sum: `${(100 * t.share).toFixed(1)} % of ${number(value)} = ${number(t.share * value)}` },
-        { what: 'with what all others give: the first number of its mixture', sum: `${number(t.share * value)} + ${number(thread.mixture - t.share * value)} = ${number(thread.mixture)}` },
+        { what: `attention weight times the first entry of the value of “${other}”`, sum: `${(100 * t.share).toFixed(1)}% of ${number(value)} = ${number(t.share * value)}` },
+        { what: 'first entry of the output, after adding the other words', sum: `${number(t.share * value)} + ${number(thread.mixture - t.share * value)} = ${number(thread.mixture)}` },
     ];
 }

@@ -9,16 +9,16 @@
     const nets = $derived(Object.values(s.nets).filter(n => n.sizes.length > 0).sort((a, b) => a.node - b.node));
     const net = $derived(nets.find(n => n.node === target) ?? nets[0]);
     const dataNames = ['moons', 'circles', 'spirals', 'xor', 'digits'];
-    const percent = (v: number): string => (Number.isNaN(v) ? '' : `${(100 * v).toFixed(v > 0.995 ? 1 : 0)} % right`);
+    const percent = (v: number): string => (Number.isNaN(v) ? '' : `${(100 * v).toFixed(v > 0.995 ? 1 : 0)}% accuracy`);
 </script>
 
 {#if net}
     <div class="whose">
-        <span class="seg" role="group" aria-label="Which network">
+        <span class="seg" role="group" aria-label="Network">
             {#each nets as n (n.node)}<button type="button" class="b" aria-pressed={n.node === net.node} onclick={() => onpick(n.node)}>{nameOf(n.node)}</button>{/each}
         </span>
-        <span>{net.sizes.join('–')}, {activations[net.activation]}, {dataNames[net.data]}{net.flaws.length > 0 ? `, flaw: ${net.flaws.join(', ')}` : ''}</span>
-        <span class="end mono">step {net.step}{net.untold > 0 ? `, ${net.untold} before it not drawn` : ''}</span>
+        <span>{net.sizes.join('–')}, {activations[net.activation]}, {dataNames[net.data]}{net.flaws.length > 0 ? `, injected bug: ${net.flaws.join(', ')}` : ''}</span>
+        <span class="end mono">step {net.step}{net.untold > 0 ? ` (${net.untold} steps not shown)` : ''}</span>
         <span class="mono">{percent(net.accuracy)}</span>
     </div>
     <div class="bp">
@@ -26,14 +26,14 @@
         <Learning {net} />
     </div>
     <div class="legendrow"><ul class="legend">
-        <li><svg width="34" height="10" aria-hidden="true"><path class="w" d="M0 5h34" /></svg>weight: width</li>
+        <li><svg width="34" height="10" aria-hidden="true"><path class="w" d="M0 5h34" /></svg>weight (thicker is larger)</li>
         <li><svg width="34" height="10" aria-hidden="true"><path class="w neg" d="M0 5h34" /></svg>negative</li>
-        <li><svg width="34" height="10" aria-hidden="true"><path class="g" d="M0 5h34" /></svg>gradient, going back</li>
-        <li class="qq">in a unit its value; below it the gradient of its sum</li>
+        <li><svg width="34" height="10" aria-hidden="true"><path class="g" d="M0 5h34" /></svg>gradient</li>
+        <li class="qq">Each neuron shows its output, with the gradient of its sum below.</li>
         {#if net.gradient.length > 0}<li class="qq">largest gradient {short(Math.max(...net.gradient.map(Math.abs)))}</li>
-        {:else if net.weights.length > 400}<li class="qq">of so large a network gradients are told by layer</li>{/if}
+        {:else if net.weights.length > 400}<li class="qq">This network is large, so gradients are reported per layer.</li>{/if}
     </ul></div>
-{:else}<p class="empty">No network has said anything yet.</p>{/if}
+{:else}<p class="empty">No network has reported anything yet.</p>{/if}
 
 <style>
     .bp { display: grid; grid-template-columns: minmax(0, 1fr) 252px; flex: 1 1 auto; min-height: 0; }

@@ -40,8 +40,8 @@
 <div class="learning">
     {#if plane}
         <figure>
-            <h2>What it answers</h2>
-            <svg viewBox={`0 0 ${size} ${size}`} role="img" aria-label="The plane, divided by the network">
+            <h2>Decision boundary</h2>
+            <svg viewBox={`0 0 ${size} ${size}`} role="img" aria-label="The data points and the decision boundary">
                 <rect class="frame" width={size} height={size} />
                 <path class="faint" d={contour(answers, grid, 0.1, size)} /><path class="faint" d={contour(answers, grid, 0.9, size)} />
                 <path class="ring" d={dots(0)} /><path class="disc" d={dots(1)} />
@@ -51,8 +51,8 @@
         </figure>
     {/if}
     <figure>
-        <h2>Loss <span class="qq">{sets.length > 0 ? `of all ${short(net.setLoss)}` : ''}</span></h2>
-        <svg viewBox={`0 -4 ${wide + 34} ${high + 18}`} role="img" aria-label={`Loss over steps; of the whole set ${short(net.setLoss)}`}>
+        <h2>Loss <span class="qq">{sets.length > 0 ? `on all data: ${short(net.setLoss)}` : ''}</span></h2>
+        <svg viewBox={`0 -4 ${wide + 34} ${high + 18}`} role="img" aria-label={`Loss during training. The loss on all data is ${short(net.setLoss)}`}>
             <path class="axis" d={`M0 ${high}H${wide}`} />
             <path class="batch" d={batches} /><path class="set" d={path(sets.map(p => [across(p.step), down(p.set)]))} />
             <text x={wide + 4} y="4">{short(top)}</text><text x={wide + 4} y={high + 3}>0</text>
@@ -60,14 +60,14 @@
         </svg>
     </figure>
     {#if net.health.length > 0}<figure>
-        <h2>Gradient by layer <span class="qq">typical size</span></h2>
+        <h2>Gradient by layer <span class="qq">root mean square</span></h2>
         <svg viewBox={`0 0 ${wide + 34} ${20 + net.health.length * 15}`} role="img" aria-label={`Gradient by layer: ${net.health.map(h => short(h.gradient)).join(', ')}`}>
             {#each decades as d (d)}<path class="axis" d={`M${34 + along(10 ** d) * 150} 2V${net.health.length * 15 + 4}`} /><text x={34 + along(10 ** d) * 150} y={net.health.length * 15 + 15} text-anchor="middle">{short(10 ** d)}</text>{/each}
             {#each net.health as h, i (i)}
                 <text x="0" y={i * 15 + 13}>layer {i + 1}</text>
                 {#if h.gradient > 0}<path class="bar" d={`M34 ${i * 15 + 9}H${34 + along(h.gradient) * 150}`} /><circle class="dot" cx={34 + along(h.gradient) * 150} cy={i * 15 + 9} r="3.2" />
-                {:else}<text class="none" x="38" y={i * 15 + 13}>0: learns nothing</text>{/if}
-                {#if h.saturated > 0.005}<text x={wide + 34} y={i * 15 + 13} text-anchor="end">{Math.round(100 * h.saturated)} % flat</text>{/if}
+                {:else}<text class="none" x="38" y={i * 15 + 13}>0 (not learning)</text>{/if}
+                {#if h.saturated > 0.005}<text x={wide + 34} y={i * 15 + 13} text-anchor="end">{Math.round(100 * h.saturated)}% saturated</text>{/if}
             {/each}
         </svg>
     </figure>{/if}

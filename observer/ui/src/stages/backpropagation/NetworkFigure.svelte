@@ -51,14 +51,14 @@
     function equation(): string {
         const p = net.product;
         if (!p) return '';
-        const what = p.phase === 0 ? 'weight times value' : p.phase === 2 ? 'gradient times value' : 'weight times gradient';
-        const into = p.phase === 0 ? 'its sum is now' : p.phase === 2 ? 'the gradient is now' : 'the error below is now';
+        const what = p.phase === 0 ? 'weight × input' : p.phase === 2 ? 'gradient × input' : 'weight × gradient';
+        const into = p.phase === 0 ? 'the sum is now' : p.phase === 2 ? 'the gradient is now' : 'the gradient passed back is now';
         return `${what}: ${short(p.a)} × ${short(p.b)} = ${short(p.product)}; ${into} ${short(p.sum)}`;
     }
     const doing = $derived.by(() => {
-        if (net.broken) return 'A number left the range of numbers. Begin anew.';
-        if (net.values.length === 0) return 'A stream of steps: weights and gradients of the newest.';
-        const words = { forward: `forward, layer ${net.layer}`, loss: `loss ${short(net.loss)}, right would be ${net.label}`, gradient: `gradients of layer ${net.layer}`, back: `back to layer ${Math.max(1, net.layer - 1)}`, update: 'weights move' };
+        if (net.broken) return 'Training diverged: a number overflowed. Restart the network.';
+        if (net.values.length === 0) return 'The weights and gradients of the latest training step';
+        const words = { forward: `Forward pass, layer ${net.layer}`, loss: `The loss is ${short(net.loss)}, and the correct class is ${net.label}`, gradient: `Computing the gradients of layer ${net.layer}`, back: `Backward pass to layer ${Math.max(1, net.layer - 1)}`, update: 'Updating the weights' };
         return words[phases[net.phase] ?? 'forward'];
     });
 </script>
@@ -67,7 +67,7 @@
     <svg viewBox={`0 0 ${width} ${height}`} role="img" aria-label={`Network ${net.sizes.join(' ')}: ${doing}`}>
         {#each names as name, l (l)}<text class="name" x={x(l)} y="12" text-anchor="middle">{name}</text>{/each}
         {#if net.cut > 0 && net.cut < last + 1}
-            <path class="cutline" d={`M${x(net.cut) + gap / 2} 22V${height - 8}`} /><text class="cutname" x={x(net.cut) + gap / 2 + 5} y={height - 10}>chain cut: no gradient passes</text>
+            <path class="cutline" d={`M${x(net.cut) + gap / 2} 22V${height - 8}`} /><text class="cutname" x={x(net.cut) + gap / 2 + 5} y={height - 10}>gradient blocked</text>
         {/if}
         <g class:dim={going}>
             {#each edges as e (e.at)}<path class="w" class:neg={(net.weights[e.at] ?? 0) < 0} class:on={isFlowing(e)} d={line(e, 0)} stroke-width={weightWidth(net.weights[e.at] ?? 0)} />{/each}
@@ -103,7 +103,7 @@
     <figcaption>
         <span class="doing">{doing}</span>
         {#if net.product && net.phase !== 4}<span class="eq">{equation()}</span> <EventLink id={net.product.event} {onjump} />{/if}
-        {#if net.push && !net.product}<span class="eq">pushed: slope {short(net.push.slope)}, backpropagation {short(net.push.gradient)}</span> <EventLink id={net.push.event} {onjump} />{/if}
+        {#if net.push && !net.product}<span class="eq">finite differences {short(net.push.slope)}, backpropagation {short(net.push.gradient)}</span> <EventLink id={net.push.event} {onjump} />{/if}
     </figcaption>
 </figure>
 

@@ -24,20 +24,20 @@
 </script>
 
 {#if act}<form class="fields" onsubmit={event => { event.preventDefault(); cut(); }}>
-    <input type="text" aria-label="A text to cut" value={typed} oninput={event => { typed = event.currentTarget.value; cut(); }} maxlength="240" />
-    <button type="submit" class="b">Cut</button>
+    <input type="text" aria-label="Text to tokenize" value={typed} oninput={event => { typed = event.currentTarget.value; cut(); }} maxlength="240" />
+    <button type="submit" class="b">Tokenize</button>
     <button type="button" class="b" onclick={() => act(`do ${node} languages`)}>Five languages</button>
 </form>{/if}
 {#if s.rows.length > 1}<svg class="picture" {width} height="360" role="img" aria-label={s.rows.map(r => `${r.name}: ${r.top.length} tokens`).join(', ')}><Languages rows={s.rows} {width} height={360} /></svg>
 {:else if row}
-    <p class="aside">{row.text.length} bytes{#if row.numbers.length > 0}, {row.numbers.length} {row.numbers.length === 1 ? 'token' : 'tokens'} of {row.list}.{whole || !tree ? '' : ' Touch one to see its joins.'}{:else} join …{/if}</p>
-    <ol aria-label="Tokens and their numbers">
+    <p class="aside">{row.text.length} bytes{#if row.numbers.length > 0}, {row.numbers.length} {row.numbers.length === 1 ? 'token' : 'tokens'} in {row.list}.{whole || !tree ? '' : ' Select a token to see its merges.'}{:else}, merging…{/if}</p>
+    <ol aria-label="Tokens and their IDs">
         {#each pieces.slice(0, shownMost) as piece, i (i)}
             <li><button type="button" class={`tint${i % 4}`} aria-pressed={tree !== undefined && i === chosen} disabled={whole} onclick={() => (touched = i)}>{shown(piece)}<small>{row.numbers[i] ?? ' '}</small></button></li>
         {/each}
     </ol>
     {#if tree}<svg class="picture" {width} height="380" aria-hidden="true"><Tree row={tree} former={whole ? s.former : undefined} {width} height={380} pairs /></svg>{/if}
-{:else}<p class="aside">Nothing was cut yet.</p>{/if}
+{:else}<p class="aside">No text has been tokenized yet.</p>{/if}
 
 <style>
     input { flex: 1 1 140px; }

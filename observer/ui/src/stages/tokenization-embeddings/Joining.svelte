@@ -11,11 +11,11 @@
 
 {#if act}
     <div class="fields">
-        <button type="button" class="b" onclick={() => act(`do ${node} learn 1`)}>One join</button>
-        <button type="button" class="b" onclick={() => act(`do ${node} learn 50`)}>Fifty joins</button>
-        <span class="aside">The most frequent neighbours in {s.own ? 'your text' : 'the Bible'} join.</span>
+        <button type="button" class="b" onclick={() => act(`do ${node} learn 1`)}>Learn one merge</button>
+        <button type="button" class="b" onclick={() => act(`do ${node} learn 50`)}>Learn 50 merges</button>
+        <span class="aside">Each merge turns the most frequent pair in {s.own ? 'your text' : 'the King James Bible'} into a token.</span>
     </div>
-    <OwnText title="Learn from a text of your own" say="The list begins anew, and texts are then cut by it." least={10} back={s.own ? 'The Bible again' : ''}
+    <OwnText title="Learn from your own text" say="BPE starts over on your text, and the new vocabulary is then used for tokenizing." least={10} back={s.own ? 'Use the Bible again' : ''}
         onlearn={text => act(`set ${node} ${quoted(`text=${text}`)} list=${text ? 'own' : 'cl100k'} read=false`)} />
 {/if}
-{#if s.line.length > 0}<svg class="picture" {width} {height} role="img" aria-label={`After ${s.made} joins, the ${s.letters} bytes of the first line are ${s.line.length} pieces`}><Line state={s} {width} {height} /></svg>{/if}
+{#if s.line.length > 0}<svg class="picture" {width} {height} role="img" aria-label={`After ${s.made} merges, the ${s.letters} bytes of the first line are ${s.line.length} tokens`}><Line state={s} {width} {height} /></svg>{/if}

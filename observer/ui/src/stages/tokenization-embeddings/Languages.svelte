@@ -19,7 +19,7 @@
     const bar = ' | ';
 </script>
 
-<text class="qq" x={left} y="15" font-size="12">{rows.some(r => r.numbers.length > 0) ? 'A dot is a token that is only a part of a letter.' : 'At first each byte is a token.'}</text>
+<text class="qq" x={left} y="15" font-size="12">{rows.some(r => r.numbers.length > 0) ? 'A dot is a token that holds only part of a character.' : 'At first, each byte is a token.'}</text>
 {#each rows as r, i (r.name)}
     {@const y = top + i * each + 20}
     <text class="name" x={left} y={y - 5} font-size="12">{r.name}<tspan class="qq sentence" dx="7" font-size="11">{#each beginning(r) as piece, k (k)}{#if k > 0}<tspan class="bar">{bar}</tspan>{/if}{piece}{/each}</tspan></text>

@@ -1,14 +1,12 @@
 <!-- A line of the text, cut into what is one piece so far; and the newest joins. -->
 <script lang="ts">
     import { isNarrow } from '../shared/geometry';
-    import type { Bead } from '../../walk/picture';
-    import Beads from './Beads.svelte';
     import Joins from './Joins.svelte';
-    import { fitted, flowWords, listedOf, shown, type Spot } from './layout';
+    import { fitted, flowWords, listedOf, shown } from './layout';
     import type { Tokenization } from './tokenization';
 
-    let { state: s, width, height, lit = '', beads = [], onbead = () => undefined }: {
-        state: Tokenization; width: number; height: number; lit?: string; beads?: readonly Bead[]; onbead?: (n: number) => void;
+    let { state: s, width, height }: {
+        state: Tokenization; width: number; height: number;
     } = $props();
     const small = $derived(isNarrow(width) || height < 420);
     const [left = 0, top = 0, rows = 0, step = 0] = $derived(small ? [12, 40, 4, 23] : [26, 104, 6, 32]);
@@ -21,19 +19,14 @@
     const most = $derived(placed.at(-1)?.y ?? 0);
     const foot = $derived(Math.min(lowest, top + most + fit.line + (small ? 16 : 50)));
     const listed = $derived(listedOf(s, rows));
-    const places = $derived<Record<string, Spot>>({
-        line: { x: left + (small ? 300 : 420), y: top - (small ? 16 : 28) },
-        ...Object.fromEntries(listed.map((j, i) => [j.event, { x: left + (small ? 318 : 600), y: foot + (i + 1) * step - (small ? 4 : 7) }])),
-    });
 </script>
 
 {#if s.line.length > 0}<text class="head" x={left} y={top - (small ? 12 : 22)} font-size={small ? 13 : 18}>The {s.own ? 'text' : 'book'}'s first line (␣ is a space): {s.line.length} tokens</text>{/if}
 {#each placed as p, i (i)}
-    <rect class:fresh={p.piece === fresh} class:lit={lit === 'token'} x={left + p.x} y={top + p.y} width={p.width} height={fit.size * 1.5} rx="2" />
+    <rect class:fresh={p.piece === fresh} x={left + p.x} y={top + p.y} width={p.width} height={fit.size * 1.5} rx="2" />
     <text class="mono" class:on={p.piece === fresh} x={left + p.x + p.width / 2} y={top + p.y + fit.size * 1.06} text-anchor="middle" font-size={fit.size}>{shown(p.piece)}</text>
 {/each}
-<Joins {listed} made={s.made} {left} {foot} {step} {small} own={s.own} lit={lit === 'list'} />
-<Beads {beads} {places} {width} {height} {onbead} />
+<Joins {listed} made={s.made} {left} {foot} {step} {small} own={s.own} />
 
 <style>
     rect { fill: var(--cell); }

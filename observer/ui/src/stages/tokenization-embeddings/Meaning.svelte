@@ -24,25 +24,25 @@
 {#if act}<div class="fields">
     <form class="fields" onsubmit={watch}>
         <input type="text" aria-label="A word" bind:value={word} maxlength="24" required />
-        <button type="submit" class="b">{learnt ? 'Who is near?' : 'Read, and see who comes near'}</button>
-        {#if learnt}<button type="button" class="b" onclick={() => act(`set ${node} read=true`)}>Read on</button>{/if}
+        <button type="submit" class="b">{learnt ? 'Find similar tokens' : 'Train and find similar tokens'}</button>
+        {#if learnt}<button type="button" class="b" onclick={() => act(`set ${node} read=true`)}>Keep training</button>{/if}
     </form>
     {#if learnt}<form class="fields" onsubmit={add}>
-        {#each ['', '−', '+'] as sign, i (i)}{sign}<input type="text" aria-label={['From this word', 'take this one', 'and add this one'][i]} bind:value={sum[i]} maxlength="24" required />{/each}
-        <button type="submit" class="b" aria-label="What comes closest?">=</button>
+        {#each ['', '−', '+'] as sign, i (i)}{sign}<input type="text" aria-label={['Starting word', 'Word to subtract', 'Word to add'][i]} bind:value={sum[i]} maxlength="24" required />{/each}
+        <button type="submit" class="b" aria-label="Find the closest tokens">=</button>
     </form>{/if}
 </div>{/if}
 {#if s.unknown}<p role="status">{s.unknown}</p>{/if}
-{#if s.like}<p><b>{s.like.sum}</b> comes closest to {listed(s.like.words.slice(0, 5))}</p>{/if}
+{#if s.like}<p><b>{s.like.sum}</b> is closest to {listed(s.like.words.slice(0, 5))}</p>{/if}
 {#if s.near}
     <div class="both">
         <svg class="picture" width={width < 1000 ? width : width - 400} height="400" aria-hidden="true"><Near near={s.near} width={width < 1000 ? width : width - 400} height={400} /></svg>
         <table>
-            <thead><tr><th>Tokens read</th><th>Most like {s.near.word}</th></tr></thead>
+            <thead><tr><th>Training tokens</th><th>Most similar to {s.near.word}</th></tr></thead>
             <tbody>{#each s.near.notebook as page (page.read)}<tr><td class="mono">{grouped(page.read)}</td><td>{page.words.map(([w]) => w).join(', ')}</td></tr>{/each}</tbody>
         </table>
     </div>
-{:else}<p class="aside">Each token has a row of 48 numbers, its embedding. They begin as chance; reading makes those alike that are used alike.</p>{/if}
+{:else}<p class="aside">Each token has an embedding of 48 numbers. Embeddings start out random, and training makes them similar for tokens that appear in similar contexts.</p>{/if}
 
 <style>
     input { width: 76px; }

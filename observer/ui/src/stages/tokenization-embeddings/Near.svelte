@@ -12,7 +12,7 @@
     const dots = $derived(near.others.map((alike, i) => placeOf(i + 0.5, alike, width, height)).filter(d => d.x > 0 && d.x < width && d.y > 20 && d.y < height));
 </script>
 
-<text class="qq" y="12" font-size="12">The nearer, the more alike. The ring is 0.5, where 1 is the same.</text>
+<text class="qq" y="12" font-size="12">Closer means more similar. The ring marks a cosine of 0.5.</text>
 <circle class="ring" cx={width / 2} cy={height / 2} r={placeOf(0, 0.5, width, height).x - width / 2} />
 {#each dots as d, i (i)}<circle class="dot" cx={d.x} cy={d.y} r="1.6" />{/each}
 {#each named as n (n.word)}

@@ -7,23 +7,23 @@
     import type { Tokenization } from './tokenization';
 
     let { state: s, act, target }: StageProps<Tokenization> = $props();
-    const parts = ['Cut a text', 'Learn a list', 'Vectors'] as const;
-    let part = $state<(typeof parts)[number]>('Cut a text');
+    const parts = ['Tokenize', 'Learn a vocabulary', 'Embeddings'] as const;
+    let part = $state<(typeof parts)[number]>('Tokenize');
     let measured = $state(640);
     const width = $derived(Math.max(300, measured - 24)); // without its padding
     const node = $derived(`n${target || 1}`);
 </script>
 
 <div class="whose">
-    <span class="seg" role="group" aria-label="What is shown">
+    <span class="seg" role="group" aria-label="View">
         {#each parts as one (one)}<button type="button" class="b" aria-pressed={one === part} onclick={() => (part = one)}>{one}</button>{/each}
     </span>
     {#each s.missing as m (m)}<span>{m}</span>{/each}
 </div>
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -- it scrolls, so the keyboard must reach it -->
 <section class="tok" aria-label={part} tabindex="0" bind:clientWidth={measured}>
-    {#if part === 'Cut a text'}<Cutting state={s} {width} {node} {act} />
-    {:else if part === 'Learn a list'}<Joining state={s} {width} {node} {act} />
+    {#if part === 'Tokenize'}<Cutting state={s} {width} {node} {act} />
+    {:else if part === 'Learn a vocabulary'}<Joining state={s} {width} {node} {act} />
     {:else}<Meaning state={s} {width} {node} {act} />{/if}
 </section>
 

@@ -1,13 +1,10 @@
 <!-- The bytes of a text, and below them what they were joined into, in the order of the list. -->
 <script lang="ts">
-    import type { Bead } from '../../walk/picture';
-    import Beads from './Beads.svelte';
-    import { shown, treeOf, xOf, type Spot } from './layout';
+    import { shown, treeOf, xOf } from './layout';
     import type { Brick, Row } from './tokenization';
 
-    let { row, former, width, height, whose = '', pairs = false, lit = '', beads = [], onbead = () => undefined }: {
-        row: Row; former: Row | undefined; width: number; height: number; lit?: string; beads?: readonly Bead[]; onbead?: (n: number) => void;
-        whose?: string; // the list that cuts it
+    let { row, former, width, height, pairs = false }: {
+        row: Row; former: Row | undefined; width: number; height: number;
         pairs?: boolean; // the numbers of all pieces, and those that neighbours would have
     } = $props();
     const t = $derived(treeOf(row, width, height, pairs));
@@ -33,29 +30,24 @@
     }
     const size = $derived(Math.min(t.small ? 18 : 30, t.high * (pairs && t.high > 32 ? 0.46 : 0.7), t.wide * 0.7));
     const foot = $derived(t.crown + t.high + (t.small ? 18 : 32));
-    const places = $derived<Record<string, Spot>>({
-        list: { x: t.left + (t.small ? 340 : 540), y: t.roof - (t.small ? 17 : 29) },
-        crown: { x: t.left + (t.small ? 18 : 28), y: t.crown + t.high / 2 },
-    });
 </script>
 
 {#snippet brick(b: Brick)}
     {@const is = row.top.includes(b)}
     {@const now = b === newest && !done}
     {#each b.of as half, i (i)}<path class="stem" class:now d={`M${middle(half)} ${top(half) + t.high}V${top(b)}`} />{/each}
-    <rect class:now class:top={is && done} class:lit={lit === 'token' && is} x={xOf(t, b.from)} y={top(b)} width={wide(b)} height={t.high} rx="2" />
+    <rect class:now class:top={is && done} x={xOf(t, b.from)} y={top(b)} width={wide(b)} height={t.high} rx="2" />
     {@const numbered = b.number >= 0 && pairs}
     {@const beside = t.high <= 32 && numbered && b.of.length > 0}
     <text class:now class:up={is && done} class:under={!is} x={middle(b)} y={top(b) + t.high * (numbered && t.high > 32 ? 0.46 : 0.68)} text-anchor="middle" font-size={Math.max(11, size)}>{shown(row.text.slice(b.from, b.to))}{#if beside}<tspan class="mono" dx="5" font-size="11">{b.number}</tspan>{/if}</text>
     {#if numbered && t.high > 32}<text class="mono" class:now class:up={is && done} class:under={!is} x={middle(b)} y={top(b) + t.high * 0.86} text-anchor="middle" font-size={t.small ? 11 : 14}>{b.number}</text>{/if}
 {/snippet}
 
-{#if whose}<text class="head" class:low={lit === 'list'} x={t.left} y={t.roof - (t.small ? 12 : 22)} font-size={t.small ? 14 : 22}>{whose}</text>{/if}
 {#each bytes as b, i (i)}{#if b}{@render brick(b)}{/if}{/each}
 {#each row.made as b (`${b.from}-${b.to}`)}{@render brick(b)}{/each}
 
 {#if pairs && !done}
-    <text class="qq" x={t.left} y={t.roof - 38} font-size="12">The number that two neighbours would have. The lowest joins next.</text>
+    <text class="qq" x={t.left} y={t.roof - 38} font-size="12">The ID that each pair would get. The lowest merges next.</text>
     {#each seams as seam, i (i)}
         {@const x = xOf(t, seam.at) - t.gap / 2}
         {#if !(spent && i === lowest)}
@@ -71,12 +63,11 @@
         <rect class="id" x={xOf(t, b.from) + 1} y={t.crown} width={wide(b) - 2} height={t.high} rx="2" />
         <text class="mono big" x={middle(b)} y={t.crown + t.high * 0.7} text-anchor="middle" font-size={Math.max(11, Math.min(t.small ? 16 : 27, wide(b) / 3.4, t.high * 0.7))}>{b.number}</text>
     {/each}
-    <text class="head" x={t.left} y={foot} font-size={t.small ? 12 : 17}>All that the model gets</text>
+    <text class="head" x={t.left} y={foot} font-size={t.small ? 12 : 17}>The token IDs that the model receives</text>
 {/if}
 {#if former && former.numbers.length > 0 && former.text !== row.text && former.text.length < 12}
     <text class="qq" x={width - t.left} y={foot} text-anchor="end" font-size={t.small ? 12 : 20}>{shown(former.text)} was {#each former.numbers as number, i (i)}<tspan dx={t.small ? 2 : 8} class="big">{`[${number}]`}</tspan>{/each}</text>
 {/if}
-<Beads {beads} {places} {width} {height} {onbead} />
 
 <style>
     rect { fill: var(--cell); }

@@ -95,26 +95,5 @@ export function placeOf(i: number, alike: number, width: number, height: number,
     return { x: width / 2 + Math.cos(angle) * far, y: height / 2 + Math.sin(angle) * far };
 }
 
-/** The columns of rows of numbers: as many as can be read. */
-export interface Grid {
-    x: number;
-    wide: number;
-    n: number;
-    font: number;
-}
-
-/** `names`: px that stand before each row. */
-export function gridOf(width: number, small: boolean, names: number): Grid {
-    const [left, font] = small ? [12, 12] : [26, 19];
-    const room = width - 2 * left - names - font * 0.6;
-    const n = Math.max(1, Math.min(8, Math.floor(room / (font * 3.6))));
-    return { x: left + names, wide: room / n, n, font };
-}
-
-/** What all bars of some rows are measured by; as long as they are small, they are seen to grow. */
-export const largest = (rows: readonly (readonly number[])[], least: number): number => Math.max(least, ...rows.flat().map(Math.abs));
-
 /** Two places behind the point, and a minus that is one. */
 export const figure = (value: number): string => value.toFixed(2).replace(/^-(?=0\.00)/, '').replace('-', '−');
-
-export const signed = (value: number): string => figure(value).replace(/^(?=\d)(?!0\.00)/, '+');

@@ -4,7 +4,6 @@
 import type { Message } from '@bufbuild/protobuf';
 import type { Company, Count, Encoded, Join, Like, Merge, Missing, Near, Open, Pair, Pull, Ready, Text, Vector } from '../../wire/gen/tokenization_pb';
 import type { Reducer } from '../../model/fold';
-import { grouped } from '../../model/format';
 import type { Happening } from '../../model/happening';
 
 export interface Joined {
@@ -59,8 +58,7 @@ export interface Nearby {
     word: string;
     read: number;
     words: readonly (readonly [string, number])[];
-    rows: readonly { word: string; values: readonly number[]; alike: number }[]; // its own, and of those beside it
-    unread: Nearby['rows']; // the same, before anything was read
+    rows: readonly { word: string; number: number; values: readonly number[]; alike: number }[]; // its own, and of those beside it
     others: readonly number[];
     seats: readonly string[]; // the most alike; each keeps its seat while it is one of them
     notebook: readonly Noted[]; // each after twice as much reading, and the newest
@@ -79,20 +77,20 @@ export interface Tokenization {
     near: Nearby | undefined;
     company: Readonly<Record<string, readonly string[]>>; // by word; without tokens from within a word
     beside: readonly string[]; // words that are compared
-    ready: { list: number; tokens: number } | undefined; // the list that came last
+    sizes: Readonly<Record<string, number>>; // the number of tokens in each vocabulary, by its name
+    distinctWords: number; // in the training text
     like: { sum: string; words: readonly (readonly [string, number])[] } | undefined;
     missing: readonly string[]; // files, and what is done instead
     unknown: string; // the word that was asked for last, if it has no row
     own: boolean; // it learns from a text of the viewer's
 }
 
-const lists = ['cl100k', 'r50k', 'o200k', 'the list that is learnt here'];
-const owners = ["GPT-4's published list", "GPT-2's published list", "GPT-4o's published list", 'our own list'];
+const lists = ['cl100k', 'r50k', 'o200k', 'the locally learned vocabulary'];
 const kept = 40;
 const [seatsMost, notedMost] = [10, 5];
 
 export const initial: Tokenization = {
-    line: [], letters: 0, words: [], joins: [], made: 0, count: [], rows: [], former: undefined, vectors: {}, near: undefined, company: {}, ready: undefined, beside: [], like: undefined, missing: [], unknown: '', own: false,
+    line: [], letters: 0, words: [], joins: [], made: 0, count: [], rows: [], former: undefined, vectors: {}, near: undefined, company: {}, sizes: {}, distinctWords: 0, beside: [], like: undefined, missing: [], unknown: '', own: false,
 };
 
 const raw = (bytes: Uint8Array): string => Array.from(bytes, b => String.fromCharCode(b)).join('');
@@ -171,15 +169,13 @@ function onNear(s: Tokenization, m: Near): Tokenization {
     const [read, words] = [Number(m.read), zip(m.words, m.alike)];
     const seats = seated(was?.seats ?? [], [...new Set(words.map(([word]) => word))].slice(0, seatsMost));
     const notebook = noted(was?.notebook ?? [], { read, words: words.slice(0, notedMost) });
-    return { ...s, unknown: '', near: { word: m.word, read, words, rows: m.rows, unread: read > 0 && was ? was.unread : m.rows, others: m.others, seats, notebook } };
+    return { ...s, unknown: '', near: { word: m.word, read, words, rows: m.rows, others: m.others, seats, notebook } };
 }
 
 function onMissing(s: Tokenization, m: Missing): Tokenization {
     const said = `${m.what}: ${m.instead}`;
     return /\.(json|txt)$/.test(m.what) ? { ...s, missing: [...new Set([...s.missing, said])] } : { ...s, unknown: said };
 }
-
-export const whoseList = (s: Tokenization): string => (s.ready ? `Cut by ${owners[s.ready.list] ?? ''} of ${grouped(s.ready.tokens)} tokens` : '');
 
 /** One token of a text that is cut, as a text of its own: its tree has room where the whole one's has not. */
 export function tokenOf(row: Row, i: number): Row | undefined {
@@ -201,7 +197,7 @@ function onMessage(s: Tokenization, message: Message, event: number): Tokenizati
         case 'tokenization.Text': {
             const line = Array.from(new TextEncoder().encode((message as Text).line), b => String.fromCharCode(b));
             const words = s.beside.map((word, i) => ({ word, times: (message as Text).beside[i] ?? 0, pieces: [' ', ...word] }));
-            return { ...s, line, letters: line.length, words, joins: [], made: 0, count: [] };
+            return { ...s, line, letters: line.length, words, distinctWords: (message as Text).words, joins: [], made: 0, count: [] };
         }
         case 'tokenization.Count':
             return { ...s, count: (message as Count).pairs.map(p => ({ number: 0, left: raw(p.left), right: raw(p.right), count: Number(p.count), event })) };
@@ -224,7 +220,7 @@ function onMessage(s: Tokenization, message: Message, event: number): Tokenizati
         case 'tokenization.Company':
             return { ...s, company: { ...s.company, [(message as Company).word]: (message as Company).words.filter(word => word.startsWith(' ')).map(word => word.trim()) } };
         case 'tokenization.Ready':
-            return { ...s, ready: { list: (message as Ready).list, tokens: (message as Ready).pieces } };
+            return { ...s, sizes: { ...s.sizes, [lists[(message as Ready).list] ?? '']: (message as Ready).pieces } };
         case 'tokenization.Like':
             return { ...s, unknown: '', like: { sum: (message as Like).sum, words: zip((message as Like).words, (message as Like).alike) } };
         case 'tokenization.Missing':

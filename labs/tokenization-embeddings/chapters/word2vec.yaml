@@ -1,0 +1,79 @@
+title: How word2vec learns
+promise: Follow the updates that give similar vectors to words with similar contexts.
+seconds: 70
+
+terms:
+  - {name: skip-gram, say: "The word2vec training task in which each token predicts the tokens around it."}
+  - {name: context vector, say: "A token's second vector, which is used only when the token appears as another token's neighbor."}
+  - {name: negative sampling, say: "Training against a few random tokens instead of against the whole vocabulary."}
+
+ending:
+  what: Word2vec never compares two embeddings directly. Words with the same neighbors are pulled toward the same context vectors, so they end up pointing the same way. Orrery subtracts the mean of all embeddings before it compares them, because training gives them a common component.
+  show: [angle, formula]
+
+invariants:
+  - {text: Decoding the token IDs restores the text exactly, checker: tokenization, invariant: whole}
+  - {text: Encoding applies the merges in the order in which they were learned, checker: tokenization, invariant: lowest}
+
+beats:
+  - title: Predict the neighbors
+    show: [skip-gram]
+    do: do n1 encode ␣vessels of silver and gold
+    until:
+      - event: tokenization.Encoded
+        then: do n1 near
+      - {event: tokenization.Near, as: text}
+    within_ms: 60000
+    tell:
+      - {of: text, at: skip-gram, say: "Word2vec trains each token's embedding to give high scores to the token's real neighbors. This task is called [skip-gram]."}
+      - {at: score, show: [score], say: "A score is the dot product of the embedding and the neighbor's [context vector]."}
+      - {at: negatives, show: [negatives], say: "A few random tokens must also get low scores. This is [negative sampling]."}
+    shot: {from: text, to: text, still: true}
+
+  - title: One neighbor
+    show: [updates, first-word]
+    do: [set n1 every_ms=4, do n1 pull silver gold vessels jewels talents weight precious thousand idols treasures]
+    until:
+      - {event: tokenization.Vector word=gold, as: before}
+      - {event: tokenization.Pull word=silver times=1, as: pull}
+      - {event: tokenization.Pull word=silver times=5, as: pulled}
+      - {event: tokenization.Pull word=gold times=5, as: after}
+      - {event: tokenization.Pull word=gold neighbour=treasures times=5, as: all}
+    within_ms: 60000
+    tell:
+      - {of: pull, at: first-word, say: "To raise the score of “vessels”, each update moves “silver” in the direction of that context vector."}
+      - {of: pulled, at: updates, pause: true, say: "We have enlarged the updates and left out the random tokens."}
+    shot: {from: pull, to: pulled, pace: 0.004}
+
+  - title: Many neighbors
+    show: [angle]
+    tell:
+      - {of: after, at: angle, say: "Every shared neighbor pulls both embeddings the same way, so the angle between them shrinks."}
+      - {of: all, at: formula, show: [formula], pause: true, say: "Cosine similarity is their dot product divided by both lengths, so it depends only on that angle.", check: "{all.alike} > {after.alike}"}
+    shot: {from: after, to: all, pace: 0.06}
+
+exercises:
+  - name: shared-neighbor
+    after_beat: 2
+    situation: In other sentences, “gold” appears near “vessels” too.
+    ask: What do those updates do to the cosine similarity of “silver” and “gold”?
+    choices: ["Nothing, because the two are never compared", "It falls, because they compete", It rises]
+    show: [updates, first-word, second-word]
+    hide: [second-word]
+    do: do n1 encode ␣vessels of gold
+    until:
+      - {event: tokenization.Encoded, as: encoded}
+    within_ms: 30000
+    measure: reading of=gain
+    readings:
+      - {as: gain, measure: field of=after name=alike}
+    when: ["= 0", "< 0", "> 0"]
+    prove: [encoded]
+    found: It rises
+    wrong:
+      - They need no comparison, because they move in the same direction.
+      - Both can have a high score for the same neighbor.
+      - ""
+    tell:
+      - {of: after, at: second-word, say: "Both embeddings have now moved in the same direction, so they are more similar than before.", check: "{after.alike} > {before.alike}"}
+    shot: {from: after, to: after, still: true}

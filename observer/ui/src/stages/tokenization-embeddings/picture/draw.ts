@@ -1,0 +1,36 @@
+// Chooses the scene that a step of the lab shows.
+import type { Sketch } from '../../shared/sketch/sketch';
+import type { Tokenization } from '../tokenization';
+import { drawEmbeddings, drawOpposites, drawPipeline } from './embeddings';
+import { drawLanguages, drawMerges, drawSplits, drawTree, drawWordMerges } from './tokens';
+import { drawAngle, drawSkipGram, drawUpdates } from './word2vec';
+
+/** Each line starts with a scene, followed by the parts that sentences add to it or point at. */
+export const parts = [
+    ['splits', 'characters', 'whole-words', 'subwords', 'ids'],
+    ['merges', 'pairs', 'vocabulary'],
+    ['word-merges', 'rare'],
+    ['table', 'contexts', 'similarity'],
+    ['opposites', 'result', 'spelling', 'neighbors'],
+    ['pipeline'],
+    ['merge-tree'],
+    ['languages', 'longest'],
+    ['skip-gram', 'score', 'negatives'],
+    ['updates', 'first-word', 'second-word'],
+    ['angle', 'formula'],
+].flat();
+
+export function draw(s: Sketch, state: Tokenization): Sketch {
+    if (s.has('splits')) drawSplits(s, state);
+    else if (s.has('merges')) drawMerges(s, state);
+    else if (s.has('word-merges')) drawWordMerges(s, state);
+    else if (s.has('table')) drawEmbeddings(s, state);
+    else if (s.has('opposites')) drawOpposites(s, state);
+    else if (s.has('pipeline')) drawPipeline(s, state);
+    else if (s.has('merge-tree')) drawTree(s, state);
+    else if (s.has('languages')) drawLanguages(s, state);
+    else if (s.has('skip-gram')) drawSkipGram(s, state);
+    else if (s.has('updates')) drawUpdates(s, state);
+    else if (s.has('angle')) drawAngle(s, state);
+    return s;
+}

@@ -1,0 +1,152 @@
+// From text to tokens: three ways to split a phrase, how BPE learns its merges, and how it applies them.
+import { grouped } from '../../../model/format';
+import { bottom, center, columns, inset, right, rows, type Box, type Sketch, type Tone } from '../../shared/sketch/sketch';
+import { fitted, flowWords, shown } from '../layout';
+import type { Brick, Tokenization } from '../tokenization';
+
+export const spaceLegend = '␣ stands for a space.';
+
+/** Draws tokens side by side, each as wide as the bytes it covers, so that different splits of a text line up. */
+export function drawTokens(s: Sketch, box: Box, pieces: readonly string[], tone: (i: number) => Tone, label = shown): Box[] {
+    const pitch = box.width / pieces.join('').length;
+    const size = Math.min(1.5, pitch / s.font / 0.85);
+    let x = box.x;
+    return pieces.map((piece, i) => {
+        const chip = inset({ ...box, x, width: piece.length * pitch }, 0, s.small ? 1.5 : 3);
+        x += piece.length * pitch;
+        s.chip(chip, label(piece), tone(i), { mono: true, size });
+        return chip;
+    });
+}
+
+export function drawIds(s: Sketch, chips: readonly Box[], ids: readonly number[], y: number): void {
+    chips.forEach((chip, i) => {
+        const { x } = center(chip);
+        s.arrow({ x, y: bottom(chip) + 2 }, { x, y: y - 0.9 * s.font }, { tone: 'accent' });
+        s.text(x, y, String(ids[i] ?? ''), { tone: 'accent', mono: true, size: 1.35, bold: true });
+    });
+}
+
+export function drawSplits(s: Sketch, state: Tokenization): void {
+    const [row] = state.rows;
+    if (!row) return;
+    const f = s.font;
+    const share = s.has('subwords') ? 0.245 : 0.36;
+    s.note('splits', s.width / 2, rows(s.area, 0.05, 1).y, `“${row.text}”`, { tone: 'ink', size: 1.8 });
+    const section = (i: number, part: string, name: string, count: number, vocabulary: string): Box => {
+        const box = rows(s.area, 0.14 + i * share + (s.has('subwords') ? 0 : 0.08), 1);
+        s.marker(part, box.x + 0.8 * f, box.y + 0.6 * f);
+        s.text(box.x + 2 * f, box.y + 0.6 * f, `${name}: ${count} tokens`, { align: 'start', tone: 'ink', bold: true, size: 1.1 });
+        s.text(right(box), box.y + 0.6 * f, `vocabulary: ${vocabulary}`, { align: 'end', size: 0.9 });
+        return { ...box, y: box.y + 1.7 * f, height: 2.7 * f };
+    };
+    if (s.reveal('characters'))
+        drawTokens(s, section(0, 'characters', 'Characters', row.text.length, '256 bytes'), [...row.text], () => 'blue');
+    if (s.reveal('whole-words')) {
+        const words = row.text.split(/(?= )/);
+        const known = (word = ''): boolean => state.words.some((its) => its.word === word.trim() && its.times > 0);
+        const box = section(1, 'whole-words', 'Words', words.length, `${grouped(state.distinctWords)} from a book`);
+        drawTokens(s, box, words, (i) => (known(words[i]) ? 'blue' : 'fault'), (word) => (known(word) ? shown(word) : '<unknown>'));
+    }
+    if (row.numbers.length === 0 || !s.reveal('subwords')) return;
+    const box = section(2, 'subwords', 'BPE', row.pieces.length, `${grouped(state.sizes[row.list ?? ''] ?? 0)} tokens`);
+    const chips = drawTokens(s, box, row.pieces, () => 'green');
+    if (!s.reveal('ids')) return;
+    drawIds(s, chips, row.numbers, bottom(box) + 2.6 * f);
+    s.note('ids', s.width / 2, bottom(s.area) - 0.7 * f, 'token IDs: all that the model receives', { tone: 'accent' });
+}
+
+export function drawMerges(s: Sketch, state: Tokenization): void {
+    const f = s.font;
+    const heading = { align: 'start', tone: 'ink', bold: true } as const;
+    const text = inset(rows(s.area, 0, 0.46), 2.2 * f, 0, 0);
+    const fit = fitted([...state.line.join('')], text.width, text.height, 1.6 * f);
+    const newest = state.joins.at(-1);
+    s.marker('merges', s.area.x + 0.8 * f, s.area.y + 0.8 * f);
+    s.text(s.area.x + 2 * f, s.area.y + 0.8 * f, `The book’s first line: ${state.line.length} tokens`, heading);
+    s.text(right(s.area), s.area.y + 0.8 * f, spaceLegend, { align: 'end', size: 0.85 });
+    for (const { x, y, width, piece } of flowWords(state.line, fit.size * 0.62, fit.gap, text.width, fit.line)) {
+        const tone = newest && piece === newest.left + newest.right ? 'accent' : piece.length > 1 ? 'green' : 'faint';
+        const box = { x: text.x + x, y: text.y + y, width, height: 1.6 * fit.size };
+        s.chip(box, shown(piece), tone, { mono: true, size: fit.size / f, tone: tone === 'faint' ? 'soft' : tone });
+    }
+    const lower = rows(s.area, 0.5, 1);
+    const [pairs, learned] = [columns(lower, 0, 0.6), columns(lower, 0.66, 1)];
+    const y = (i: number): number => lower.y + ((i + 1.6) * lower.height) / 6.3;
+    if (state.made === 0 || !s.reveal('pairs')) return;
+    s.marker('pairs', pairs.x + 0.8 * f, lower.y + 0.6 * f);
+    s.text(pairs.x + 2 * f, lower.y + 0.6 * f, `Pair counts before merge ${state.made}`, heading);
+    state.count.forEach((pair, i) => {
+        const tone = i ? 'soft' : 'accent';
+        const width = (pair.count / (state.joins[0]?.count ?? pair.count)) * (pairs.width - 10 * f);
+        s.text(pairs.x, y(i), `${shown(pair.left)} + ${shown(pair.right)}`, { align: 'start', mono: true, tone });
+        s.rect({ x: pairs.x + 5.6 * f, y: y(i) - 0.5 * f, width, height: f }, { tone, fill: i ? 0.5 : 1, stroke: 0 });
+        s.text(pairs.x + 6 * f + width, y(i), grouped(pair.count), { align: 'start', tone, size: 0.9 });
+    });
+    s.marker('vocabulary', learned.x + 0.8 * f, lower.y + 0.6 * f);
+    s.text(learned.x + 2 * f, lower.y + 0.6 * f, 'New tokens', heading);
+    state.joins.slice(-5).forEach((join, i) => {
+        const token = shown(join.left + join.right);
+        s.text(learned.x, y(i), `merge ${join.number}`, { align: 'start', size: 0.9 });
+        s.chip({ x: learned.x + 4.6 * f, y: y(i) - 0.8 * f, width: 4 * f, height: 1.6 * f }, token, join === newest ? 'accent' : 'green', { mono: true });
+    });
+}
+
+export function drawWordMerges(s: Sketch, state: Tokenization): void {
+    const f = s.font;
+    const words = state.words.filter(({ word }) => !state.rows[0]?.text.includes(word));
+    const longest = Math.max(...words.map(({ word }) => word.length + 1));
+    s.text(s.width / 2, s.area.y + f, `After ${state.made} merges`, { tone: 'ink', bold: true, size: 1.3 });
+    words.forEach(({ word, times, pieces }, i) => {
+        const row = rows(s.area, 0.14 + 0.29 * i, 1);
+        const whole = pieces.length === 1;
+        const chips = { ...columns(row, 0, (0.78 * (word.length + 1)) / longest), y: row.y + 1.7 * f, height: 3 * f };
+        s.text(row.x + 3, row.y + 0.6 * f, `“${word}” occurs ${grouped(times)} times in the book`, { align: 'start' });
+        drawTokens(s, chips, pieces, (k) => (whole ? 'accent' : (pieces[k]?.length ?? 0) > 1 ? 'green' : 'faint'));
+        s.text(right(row), center(chips).y, whole ? '1 token' : `${pieces.length} tokens`, { align: 'end', tone: whole ? 'accent' : 'ink', size: 1.1 });
+        s.marker(whole ? 'word-merges' : 'rare', right(row) - f, row.y + 0.6 * f);
+    });
+}
+
+export function drawTree(s: Sketch, state: Tokenization): void {
+    const [row] = state.rows;
+    if (!row) return;
+    const f = s.font;
+    const tree = inset(s.area, 2.2 * f, 0, 6 * f);
+    const step = tree.height / (Math.max(5, ...row.made.map((brick) => brick.up)) + 1);
+    const done = row.numbers.length > 0;
+    s.note('merge-tree', s.width / 2, s.area.y + 0.8 * f, `GPT-4’s merges, from the top down. ${spaceLegend}`, { size: 0.95 });
+    const draw = (brick: Brick, final: boolean): Box => {
+        const box = { ...columns(tree, brick.from / row.text.length, brick.to / row.text.length), y: tree.y + brick.up * step, height: 0.74 * step };
+        for (const half of brick.of.map((its) => draw(its, false)))
+            s.line([{ x: center(half).x, y: bottom(half) }, { x: center(half).x, y: box.y }], { tone: 'faint' });
+        drawTokens(s, box, [row.text.slice(brick.from, brick.to)], () => (final ? 'accent' : brick.up ? 'green' : 'faint'));
+        return box;
+    };
+    const tokens = row.top.map((brick) => draw(brick, done));
+    if (!done) return;
+    drawIds(s, tokens, row.numbers, bottom(tree) + 2 * f);
+    const { former } = state;
+    const note = former?.numbers.length ? `token IDs (“${former.text.trim()}” was ${former.numbers.join(', ')})` : 'token ID';
+    s.note('ids', s.width / 2, bottom(s.area) - 1.4 * f, note, { tone: 'accent' });
+}
+
+export function drawLanguages(s: Sketch, state: Tokenization): void {
+    const f = s.font;
+    const most = Math.max(...state.rows.map((row) => row.top.length));
+    const list = inset(s.area, 4 * f, 0, 0);
+    const english = new TextDecoder().decode(Uint8Array.from(state.rows[0]?.text ?? '', (c) => c.charCodeAt(0)));
+    s.text(s.width / 2, s.area.y + 0.7 * f, `“${english}”`, { tone: 'ink', size: s.small ? 0.9 : 1.1 });
+    s.note('languages', s.width / 2, s.area.y + 2.5 * f, 'Each block is one of GPT-4’s tokens.', { size: 0.9 });
+    state.rows.forEach((row, i) => {
+        const box = rows(list, i / state.rows.length, (i + 1) / state.rows.length);
+        const longest = row.top.length === most;
+        const label = `${row.name}: ${row.top.length} tokens`;
+        s.text(box.x, box.y + 0.7 * f, label, { align: 'start', tone: longest ? 'accent' : 'ink', size: 1.1 });
+        if (longest) s.marker('longest', box.x + s.widthOf(label, { size: 1.1 }) + 1.2 * f, box.y + 0.6 * f);
+        row.top.forEach((_, k) => {
+            const block = { x: box.x + (k * box.width) / most, y: box.y + 1.7 * f, width: (0.75 * box.width) / most, height: 0.42 * box.height };
+            s.rect(block, { tone: longest ? 'accent' : 'green', fill: 1, stroke: 0 });
+        });
+    });
+}

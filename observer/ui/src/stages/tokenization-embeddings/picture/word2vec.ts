@@ -1,0 +1,91 @@
+// How word2vec trains embeddings: its goal, one update, and the effect of many.
+import { axes } from '../../shared/sketch/plot';
+import { bottom, center, columns, fixed, inset, rows, type Sketch } from '../../shared/sketch/sketch';
+import type { Tokenization } from '../tokenization';
+import { drawDial } from './embeddings';
+import { drawTokens } from './tokens';
+
+const dot = (a: readonly number[], b: readonly number[]): number => a.reduce((sum, v, i) => sum + v * (b[i] ?? 0), 0);
+
+function normalized(vector: readonly number[]): number[] {
+    const length = Math.sqrt(dot(vector, vector)) || 1;
+    return vector.map((v) => v / length);
+}
+
+/** Projects vectors onto the plane in which `across` points to the right and `up` has no sideways part left. */
+export function projection(across: readonly number[], up: readonly number[]): (v: readonly number[]) => [number, number] {
+    const x = normalized(across);
+    const y = normalized(up.map((v, i) => v - dot(up, x) * (x[i] ?? 0)));
+    return (vector) => [dot(vector, x), dot(vector, y)];
+}
+
+export function drawSkipGram(s: Sketch, { rows: [row], near }: Tokenization): void {
+    if (!row?.pieces.length || !near) return;
+    const f = s.font;
+    const y = (share: number): number => rows(s.area, share, 1).y;
+    const own = row.pieces.findIndex((piece) => piece.trim() === near.word);
+    const chips = drawTokens(s, { ...s.area, y: y(0.27), height: 2.6 * f }, row.pieces, (i) => (i === own ? 'blue' : 'green'), (piece) => piece.trim());
+    const word = chips[own] ?? s.area;
+    s.note('skip-gram', s.width / 2, y(0.04), 'real neighbors: raise their scores', { tone: 'green', bold: true, size: 1.15 });
+    chips.forEach((chip, i) => {
+        if (i === own) return;
+        const [from, to, top] = [center(word).x, center(chip).x, word.y - (0.09 + 0.05 * Math.abs(i - own)) * s.area.height];
+        s.path(`M${from} ${word.y}C${from} ${top} ${to} ${top} ${to} ${word.y - 8}`, { tone: 'green' });
+        s.arrow({ x: to, y: word.y - 9 }, { x: to, y: word.y - 1 }, { tone: 'green' });
+    });
+    if (s.reveal('score')) s.note('score', s.width / 2, y(0.92), `score = embedding of “${near.word}” · context vector`, { tone: 'ink', size: 1.1 });
+    if (!s.reveal('negatives')) return;
+    // Before training, the nearest tokens are an arbitrary sample of the vocabulary.
+    near.words.filter(([token]) => token.length > 3).slice(0, 3).forEach(([token], i) => {
+        const box = inset({ ...columns(s.area, i / 3, (i + 1) / 3), y: y(0.58), height: 2.6 * f }, 0, 0.6 * f);
+        s.arrow({ x: center(word).x, y: bottom(word) }, { x: center(box).x, y: box.y - 2 }, { tone: 'fault', dashed: true });
+        s.chip(box, token, 'fault', { mono: true, size: 1.1 });
+    });
+    s.note('negatives', s.width / 2, y(0.58) + 4.2 * f, 'random tokens: lower their scores', { tone: 'fault', bold: true, size: 1.15 });
+}
+
+export function drawUpdates(s: Sketch, state: Tokenization): void {
+    const words = Object.entries(state.vectors);
+    const [first, second] = words.map(([, vector]) => vector);
+    if (!first || !second || first.towards.length === 0) return;
+    const f = s.font;
+    const project = projection(first.towards, first.first.map((v, i) => v - (second.first[i] ?? 0)));
+    const plot = axes(
+        s,
+        inset(s.area, 0, 0, 2 * f),
+        { name: `direction of the context vector of “${first.company[0]}” →`, range: [-1, 2.5], ticks: [-1, 0, 1, 2] },
+        { name: `2-D projection of ${first.values.length} dimensions`, range: [-2.5, 2.5], ticks: [0] },
+    );
+    const origin = plot.at(0, 0);
+    words.forEach(([word, vector], i) => {
+        const part = i ? 'second-word' : 'first-word';
+        const moved = s.reveal(part);
+        const [start, end] = [plot.at(...project(vector.first)), plot.at(...project(moved ? vector.values : vector.first))];
+        const tone = i ? 'green' : 'blue';
+        if (end.x > start.x + f) {
+            s.arrow(origin, start, { tone, dashed: true, opacity: 0.6 });
+            s.arrow(start, end, { tone: 'accent', stroke: 2 });
+        }
+        s.arrow(origin, end, { tone, stroke: 3 });
+        s.text(end.x + 0.6 * f, end.y, word, { tone, align: 'start', bold: true, size: 1.15 });
+        s.marker(part, end.x + 4.8 * f, end.y);
+    });
+    if (!s.has('second-word') || second.times === 0) return;
+    const change = `cosine similarity: from ${fixed(second.alikeFirst)} to ${fixed(second.alike)}`;
+    s.text(s.width / 2, bottom(s.area) - 0.6 * f, change, { tone: 'ink', bold: true, size: 1.1 });
+}
+
+export function drawAngle(s: Sketch, state: Tokenization): void {
+    const [first, second] = Object.entries(state.vectors);
+    if (!first || !second) return;
+    const f = s.font;
+    const { company, alike } = first[1].event > second[1].event ? first[1] : second[1];
+    s.note('angle', s.width / 2, s.area.y + 0.8 * f, 'shared neighbors so far', { tone: 'ink', bold: true });
+    company.forEach((word, i) => {
+        const cell = columns(rows(s.area, 0.08 + 0.09 * Math.floor(i / 4), 0.155 + 0.09 * Math.floor(i / 4)), (i % 4) / 4, ((i % 4) + 1) / 4);
+        s.chip(inset(cell, 0, 0.3 * f), word, 'accent');
+    });
+    drawDial(s, rows(s.area, 0.3, 0.88), first[0]).arrow(second[0], alike, 'green');
+    if (s.reveal('formula'))
+        s.note('formula', s.width / 2, bottom(s.area) - f, `cosine similarity = a · b ÷ (|a| × |b|) = ${fixed(alike)}`, { tone: 'ink', bold: true, size: 1.1 });
+}
