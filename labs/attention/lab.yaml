@@ -72,22 +72,25 @@ beats:
     within_ms: 20000
     tell:
       - {of: source, at: projections, say: "Three learned matrices turn each word's vector into a [query], a [key] and a [value]."}
-      - {at: asks, show: [asks], say: "The query says what a word is looking for."}
-      - {at: answers, show: [answers], say: "The key says what it offers. Here, an earlier layer has told each word what precedes it."}
+      - {at: asks, show: [asks], say: "The last word's query asks, roughly, “What came after ‘aunt’?”"}
+      - {at: answers, show: [answers], say: "Thanks to an earlier layer, each key says which word came before it."}
+      - {at: carries, show: [carries], say: "The value is the information that a word passes on."}
     shot: {from: source, to: source, still: true}
 
-  - title: Score every key
-    show: [scores]
+  - title: Compare the query with the keys
+    show: [dot-product]
     tell:
-      - {of: look, at: scores, say: "The query's [dot product] with each key scores how well they match."}
-      - {at: softmax, show: [softmax], say: "[Softmax] turns the scores into [attention weights] that sum to 100%. “zora” gets almost everything.", check: "{look.after} > 0.9"}
+      - {of: look, at: dot-product, say: "Multiply the query and a key entry by entry, and add up the results. This is their [dot product]."}
+      - {at: mismatch, show: [mismatch], say: "It is large for “zora”, whose key matches. For “pie”, the products cancel out."}
+      - {at: score, show: [score], say: "Scaling it down gives each word's score."}
     shot: {from: source, to: source, still: true}
 
   - title: A weighted sum
     show: [weighted-sum]
     tell:
-      - {of: look, at: weighted-sum, say: "The output is the weighted sum of the values."}
-      - {at: prediction, show: [prediction], say: "One value dominates, so the model predicts “zora”."}
+      - {of: look, at: softmax, say: "[Softmax] exponentiates the scores and divides by their sum, which gives the [attention weights]."}
+      - {at: values, show: [values], say: "The output is the sum of the values, each multiplied by its weight."}
+      - {at: prediction, show: [prediction], say: "The value of “zora” dominates, so the model predicts that word.", check: "{look.after} > 0.9"}
     shot: {from: source, to: source, still: true}
 
   - title: The cost
@@ -99,8 +102,8 @@ beats:
 exercises:
   - name: appended-word
     after_beat: 4
-    situation: We append “zora”.
-    ask: Which word will it attend to most?
+    situation: We append the predicted word, “zora”.
+    ask: Which word will the new “zora” attend to most?
     choices: ["The first “zora”", "The “aunt” just before it", "The word “made”"]
     show: [appended, arcs]
     hide: [arcs]
@@ -120,8 +123,8 @@ exercises:
       - Being close is not enough. The key must match the query.
       - ""
     tell:
-      - {of: next, at: arcs, say: "The new query matches the word that followed “zora”."}
-    shot: {from: next, to: next, still: true}
+      - {of: short, at: arcs, say: "The new query asks what came after “zora”, and the key of “made” matches."}
+    shot: {from: short, to: short, still: true}
 
   - name: twice-the-text
     after_beat: 5
@@ -142,8 +145,8 @@ exercises:
       - ""
       - The mask hides almost half of the square.
     tell:
-      - {of: long, at: doubled, say: "Twice the text takes almost four times the work. The cost is quadratic."}
-      - {at: window, show: [window], say: "A [sliding window] is cheaper, but it misses distant words."}
+      - {of: long, at: doubled, say: "Twice the text takes almost four times the work. The cost grows quadratically."}
+      - {at: window, show: [window], say: "A [sliding window] is cheaper, but it cannot see distant words."}
     shot: {from: long, to: long, still: true}
 
 goals:

@@ -97,10 +97,9 @@ beats:
       - {event: backpropagation.Layer layer=1 phase=gradient, as: all}
     within_ms: 20000
     tell:
-      - {of: shared, at: stored, pause: true, say: "So we multiply the shared slopes once, and store {shared.values.0} at the neuron."}
-      - {at: weights, show: [weights], say: "Each weight's gradient is that number times its input."}
-      - {of: reused, at: reused, show: [reused], say: "Earlier neurons reuse the number too, layer by layer. This is [backpropagation]."}
-      - {of: all, at: passes, show: [passes], pause: true, say: "One backward pass yields all 37 gradients, but every neuron's output must stay in memory."}
+      - {of: shared, at: weights, show: [weights], pause: true, say: "That shared product, {shared.values.0}, is the neuron's gradient. Multiplying it by a weight's input gives that weight's gradient."}
+      - {of: reused, at: reused, show: [reused], say: "Each earlier neuron gets its gradient from the layer after it, by the same chain rule. This is [backpropagation]."}
+      - {of: all, at: passes, show: [passes], pause: true, say: "One backward pass replaces 74 forward passes. The catch is that every output must stay in memory."}
     shot: {from: shared, to: all, pace: 0.015}
 
   - title: Walk downhill
@@ -139,7 +138,7 @@ exercises:
       - That would take an input of zero.
     tell:
       - {of: other, at: product, say: "Two negative slopes make the gradient positive.", check: "{other.slope} > 0"}
-      - {at: shared, show: [shared], say: "Both weights share the last two slopes."}
+      - {at: shared, show: [shared], say: "Both weights share the last two slopes, so we need to multiply those only once."}
     shot: {from: other, to: other, still: true}
 
 goals:

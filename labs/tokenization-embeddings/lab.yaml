@@ -40,7 +40,7 @@ groups:
   - protocol: tokenization
     count: 1
     # The run counts how often each word in `beside` occurs in the book, and reports when it becomes one token.
-    settings: [list=cl100k, every_ms=2, watch=silver, "beside=two,gooseberries,ox,gold,children"]
+    settings: [list=cl100k, every_ms=2, watch=two, "beside=two,gooseberries,ox,gold,children"]
 
 beats:
   - title: Characters or words?
@@ -53,38 +53,39 @@ beats:
     within_ms: 60000
     tell:
       - {of: phrase, at: splits, say: "A language model reads text in pieces called [tokens], drawn from a fixed [vocabulary]."}
-      - {at: characters, show: [characters], say: "Single characters can spell anything, but every token costs computation."}
+      - {at: characters, say: "Single characters can spell anything, but they make long sequences, and every token costs computation."}
       - {at: whole-words, show: [whole-words], say: "Whole words are compact, but “gooseberries” is [out-of-vocabulary], so it is lost.", check: "{book.beside.1} = 0"}
     shot: {from: phrase, to: phrase, still: true}
 
   - title: Merge frequent pairs
     show: [merges, pairs]
-    do: [set n1 every_ms=100, do n1 learn 3]
+    do: [set n1 every_ms=100, do n1 learn 4]
     until:
       - {event: order, as: start}
       - {event: tokenization.Join number=1, as: one}
       - {event: tokenization.Join number=2, as: two}
       - {event: tokenization.Join number=3, as: three}
+      - {event: tokenization.Join number=4}
     within_ms: 30000
     tell:
-      - {of: start, at: merges, say: "For a middle ground, we split a book into single bytes."}
-      - {of: one, at: pairs, pause: true, say: "The most frequent adjacent pair, “t” and “h”, becomes a new token."}
+      - {of: start, at: merges, say: "To find a middle ground, we first split a book into single bytes."}
+      - {of: one, at: pairs, pause: true, say: "We count adjacent pairs and merge the most frequent pair into a new token."}
       - {of: three, at: vocabulary, pause: true, say: "Repeating this merge step is [byte-pair encoding] (BPE)."}
     shot: {from: start, to: three, pace: 0.09}
 
   - title: What the model sees
-    show: [splits, characters, whole-words, subwords]
+    show: [splits, whole-words, subwords]
     tell:
-      - {of: last, at: subwords, say: "GPT-4's BPE tokenizer covers our phrase in {phrase.count} tokens and loses nothing."}
+      - {of: phrase, at: subwords, say: "GPT-4's BPE tokenizer covers our phrase in {phrase.count} tokens and loses nothing."}
       - {at: ids, show: [ids], say: "The model receives only [token IDs], so it never sees the letters."}
-    shot: {from: last, to: last, still: true}
+    shot: {from: phrase, to: phrase, still: true}
 
   - title: From IDs to vectors
     show: [table]
-    do: ["set n1 every_ms=1 beside=gold,and", do n1 encode ␣silver and gold, do n1 company]
+    do: ["set n1 every_ms=1 beside=three,or", do n1 encode ␣two or three, do n1 company]
     until:
       - {event: tokenization.Encoded}
-      - event: tokenization.Company word=and
+      - event: tokenization.Company word=or
         after: start
         then: do n1 near
       - event: tokenization.Near read=0
@@ -93,21 +94,24 @@ beats:
       - {event: tokenization.Near read=50000, as: begun}
       - event: tokenization.Near read>=1300000
         as: trained
-        then: ["set n1 read=false watch=south beside=north,mouth"] # The question needs these words in its picture.
-      - {event: tokenization.Near word=south, as: near}
+        then: do n1 company # This lets time pass, so that the words below do not appear in the scene's last frame.
+      - event: tokenization.Company word=or
+        then: ["set n1 read=false watch=south beside=north,mouth", do n1 company]
+      - {event: tokenization.Company word=mouth}
     within_ms: 120000
     tell:
       - {of: random, at: table, pause: true, say: "Each ID selects one row of a table. That vector is the token's [embedding]."}
-      - {of: random, at: contexts, show: [contexts], say: "The rows start out random. We train each one to predict nearby tokens."}
-      - {of: trained, at: similarity, show: [similarity], pause: true, say: "“silver” and “gold” appear in similar contexts, so their vectors align. [Cosine similarity] measures how closely.", check: "{trained.beside.0} > 0.5"}
-    shot: {from: random, to: trained, pace: 0.3}
+      - {of: random, at: dial, show: [dial], pause: true, say: "At first the numbers are random."}
+      - {of: begun, at: contexts, show: [contexts], say: "Training adjusts each embedding to predict the tokens that appear near it in the book."}
+      - {of: trained, at: similarity, show: [similarity], pause: true, say: "“two” and “three” have similar neighbors, so their vectors align. [Cosine similarity] measures this alignment.", check: "{trained.beside.0} > 0.5"}
+    shot: {from: random, to: trained, pace: 0.09}
 
   - title: Context beats spelling
     show: [opposites, result, spelling]
     tell:
-      - {of: contexts, at: spelling, say: "“mouth” is spelled almost like “south”, but its contexts differ, so their vectors are unrelated.", check: "{near.beside.1} < 0.3"}
-      - {at: neighbors, show: [neighbors], say: "That is how a model can tell which words are related."}
-    shot: {from: contexts, to: contexts, still: true}
+      - {of: near, at: spelling, say: "“mouth” is spelled almost like “south”, but it has different neighbors, so their vectors are unrelated.", check: "{near.beside.1} < 0.3"}
+      - {at: neighbors, show: [neighbors], say: "By comparing vectors, a model can therefore find related words."}
+    shot: {from: near, to: near, still: true}
 
 exercises:
   - name: first-whole-word
@@ -115,11 +119,12 @@ exercises:
     ask: As merging continues, which word becomes a single token first?
     choices: [ox, gold, children]
     show: [word-merges]
-    do: [set n1 burst=10 every_ms=5, do n1 learn 237]
+    do: [set n1 burst=10 every_ms=5, do n1 learn 256]
     until:
-      - {event: tokenization.Join number=4, as: merging}
+      - {event: tokenization.Join number=5, as: merging}
       - {event: tokenization.Join beside>2, as: whole}
       - {event: tokenization.Join number=240, as: last}
+      - {event: tokenization.Join number=260}
     within_ms: 60000
     measure: field of=whole name=beside
     when: ["= 3", "= 4", "= 5"]
@@ -130,7 +135,7 @@ exercises:
       - It is shorter, but more frequent pairs merge first.
       - ""
     tell:
-      - {of: last, at: rare, pause: true, say: "“children” is now one token. Rarer words stay split into [subwords]."}
+      - {of: last, at: rare, pause: true, say: "“children” is now one token, while the rarer words stay split into [subwords]."}
     shot: {from: merging, to: last, pace: 0.05}
 
   - name: north-and-south
@@ -139,21 +144,21 @@ exercises:
     choices: [Clearly positive, Near zero, Clearly negative]
     show: [opposites, result]
     hide: [result]
-    do: do n1 company
+    do: do n1 near
     until:
-      - {event: tokenization.Company word=mouth, as: contexts}
+      - {event: tokenization.Near word=south, as: near}
     within_ms: 30000
     measure: field of=near name=beside.0
     when: [">= 0.3", "> -0.3 and < 0.3", "<= -0.3"]
-    prove: [contexts]
+    prove: [near]
     found: Clearly positive
     wrong:
       - ""
-      - The two words have many nearby words in common.
+      - The two words have many neighbors in common.
       - Training sees only contexts, not definitions.
     tell:
-      - {of: contexts, at: result, say: "Opposites appear in similar contexts, so they get similar vectors."}
-    shot: {from: contexts, to: contexts, still: true}
+      - {of: near, at: result, say: "Opposites have similar neighbors, so they get similar vectors."}
+    shot: {from: near, to: near, still: true}
 
 invariants:
   - text: Decoding the token IDs restores the text exactly

@@ -24,7 +24,7 @@ beats:
   - title: Two kinds of attention
     show: [masks]
     until:
-      - {event: attention.Text node=n2, as: text, after: run}
+      - {event: attention.Step node=n1 step=10, as: text, after: run}
     within_ms: 20000
     tell:
       - {of: text, at: masks, say: "During training, every word of a text predicts the next word. With [causal attention], a mask hides the later words."}

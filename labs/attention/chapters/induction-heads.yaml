@@ -39,7 +39,10 @@ beats:
     show: [rotation]
     do: do n1 look 4 1
     until:
-      - {event: attention.Look node=n1 layer=1, as: look}
+      - event: attention.Look node=n1 layer=1
+        as: look
+        then: do n2 look # This lets time pass, so that the next step's setting does not change this scene.
+      - {event: attention.Look node=n2}
     within_ms: 20000
     tell:
       - {of: look, at: rotation, say: "Dot products ignore word order, so the model rotates each query and key by its position. This is a [positional encoding]."}
@@ -50,7 +53,10 @@ beats:
     show: [layers, stream, second-layer]
     do: set n1 cut=1
     until:
-      - {event: attention.Guess node=n1, as: blind}
+      - event: attention.Guess node=n1
+        as: blind
+        then: do n2 look
+      - {event: attention.Look node=n2}
     within_ms: 20000
     tell:
       - {of: blind, at: prediction, say: "Without layer 1, no word is marked “after aunt”. Layer 2 attends to the wrong word, and the prediction fails.", check: "{blind.after_share} < 0.2"}

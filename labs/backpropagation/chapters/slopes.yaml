@@ -54,7 +54,7 @@ exercises:
     until:
       - event: backpropagation.Layer layer=2 phase=gradient
         as: second
-        then: do n1 step # The checker verifies the gradients when a step is complete.
+        then: do n1 update # The checker verifies the gradients when a step is complete.
       - {event: backpropagation.Step}
     within_ms: 20000
     measure: field of=second name=values.1

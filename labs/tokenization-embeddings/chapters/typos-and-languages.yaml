@@ -10,17 +10,16 @@ ending:
   what: Byte-level BPE can encode any text, but it is efficient only on text that resembles its training data. Typos and underrepresented languages fall apart into more tokens. Larger vocabularies, such as GPT-4o's, narrow the gap between languages.
   show: [languages]
 
-invariants:
-  - {text: Decoding the token IDs restores the text exactly, checker: tokenization, invariant: whole}
-  - {text: Encoding applies the merges in the order in which they were learned, checker: tokenization, invariant: lowest}
-
 beats:
   - title: One word, one token
     show: [merge-tree]
     do: [set n1 every_ms=20, do n1 encode ␣strawberry]
     until:
       - {event: tokenization.Open, as: bytes}
-      - {event: tokenization.Encoded, as: word}
+      - event: tokenization.Encoded
+        as: word
+        then: do n1 learn 1 # This lets time pass, so that the next text does not replace this one in the last frame.
+      - {event: tokenization.Join}
     within_ms: 60000
     tell:
       - {of: bytes, at: merge-tree, say: "GPT-4 uses [byte-level BPE]. It splits the text into bytes, and then applies its merges in the order in which it learned them."}
@@ -52,7 +51,10 @@ exercises:
     do: do n1 encode ␣strawbery
     until:
       - {event: tokenization.Open, as: typed}
-      - {event: tokenization.Encoded, as: typo}
+      - event: tokenization.Encoded
+        as: typo
+        then: do n1 learn 1
+      - {event: tokenization.Join}
     within_ms: 30000
     measure: field of=typo name=count
     when: ["= 0", "> 1", "= 1"]

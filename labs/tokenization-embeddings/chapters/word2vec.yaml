@@ -11,9 +11,10 @@ ending:
   what: Word2vec never compares two embeddings directly. Words with the same neighbors are pulled toward the same context vectors, so they end up pointing the same way. Orrery subtracts the mean of all embeddings before it compares them, because training gives them a common component.
   show: [angle, formula]
 
-invariants:
-  - {text: Decoding the token IDs restores the text exactly, checker: tokenization, invariant: whole}
-  - {text: Encoding applies the merges in the order in which they were learned, checker: tokenization, invariant: lowest}
+groups:
+  - protocol: tokenization
+    count: 1
+    settings: [list=cl100k, every_ms=4, watch=silver]
 
 beats:
   - title: Predict the neighbors
@@ -32,13 +33,12 @@ beats:
 
   - title: One neighbor
     show: [updates, first-word]
-    do: [set n1 every_ms=4, do n1 pull silver gold vessels jewels talents weight precious thousand idols treasures]
+    do: do n1 pull silver gold vessels
     until:
       - {event: tokenization.Vector word=gold, as: before}
       - {event: tokenization.Pull word=silver times=1, as: pull}
       - {event: tokenization.Pull word=silver times=5, as: pulled}
       - {event: tokenization.Pull word=gold times=5, as: after}
-      - {event: tokenization.Pull word=gold neighbour=treasures times=5, as: all}
     within_ms: 60000
     tell:
       - {of: pull, at: first-word, say: "To raise the score of “vessels”, each update moves “silver” in the direction of that context vector."}
@@ -47,10 +47,15 @@ beats:
 
   - title: Many neighbors
     show: [angle]
+    do: do n1 pull silver gold jewels talents weight precious thousand idols treasures brass
+    until:
+      - {event: tokenization.Pull, as: more}
+      - {event: tokenization.Pull word=gold neighbour=brass times=5, as: all}
+    within_ms: 60000
     tell:
-      - {of: after, at: angle, say: "Every shared neighbor pulls both embeddings the same way, so the angle between them shrinks."}
+      - {of: more, at: angle, say: "Every shared neighbor pulls both embeddings the same way, so the angle between them shrinks."}
       - {of: all, at: formula, show: [formula], pause: true, say: "Cosine similarity is their dot product divided by both lengths, so it depends only on that angle.", check: "{all.alike} > {after.alike}"}
-    shot: {from: after, to: all, pace: 0.06}
+    shot: {from: more, to: all, pace: 0.06}
 
 exercises:
   - name: shared-neighbor
@@ -60,15 +65,13 @@ exercises:
     choices: ["Nothing, because the two are never compared", "It falls, because they compete", It rises]
     show: [updates, first-word, second-word]
     hide: [second-word]
-    do: do n1 encode ␣vessels of gold
+    do: do n1 learn 1 # This lets time pass, so that the next updates do not appear in this scene.
     until:
-      - {event: tokenization.Encoded, as: encoded}
+      - {event: tokenization.Join}
     within_ms: 30000
-    measure: reading of=gain
-    readings:
-      - {as: gain, measure: field of=after name=alike}
-    when: ["= 0", "< 0", "> 0"]
-    prove: [encoded]
+    measure: field of=after name=alike
+    when: [">= -0.05 and <= 0.05", "< -0.05", "> 0.05"] # With this seed, the similarity starts at zero.
+    prove: [after]
     found: It rises
     wrong:
       - They need no comparison, because they move in the same direction.

@@ -4,14 +4,14 @@ import type { Attention } from '../attention';
 import { drawCost, drawMasks } from './matrix';
 import { drawAccuracy, drawCheating, drawLayers, drawRotation, drawScaling } from './models';
 import { drawAppended, drawProblem } from './sentence';
-import { drawFormula, drawProjections, drawScores, drawWeightedSum } from './steps';
+import { drawDotProducts, drawFormula, drawProjections, drawWeightedSum } from './steps';
 
 /** Each line starts with a scene, followed by the parts that sentences add to it or point at. */
 export const parts = [
     ['problem', 'blank', 'arcs'],
-    ['projections', 'asks', 'answers'],
-    ['scores', 'softmax', 'weights'],
-    ['weighted-sum', 'prediction'],
+    ['projections', 'asks', 'answers', 'carries'],
+    ['dot-product', 'mismatch', 'score'],
+    ['weighted-sum', 'softmax', 'values', 'prediction'],
     ['appended'],
     ['cost', 'doubled', 'window'],
     ['formula'],
@@ -29,7 +29,7 @@ export function draw(s: Sketch, state: Attention): Sketch {
     if (!net) return s;
     if (s.has('problem')) drawProblem(s, net);
     else if (s.has('projections')) drawProjections(s, net);
-    else if (s.has('scores')) drawScores(s, net);
+    else if (s.has('dot-product')) drawDotProducts(s, net);
     else if (s.has('weighted-sum')) drawWeightedSum(s, net);
     else if (s.has('appended')) drawAppended(s, net);
     else if (s.has('cost')) drawCost(s, net);

@@ -32,7 +32,7 @@ function drawMatrix(s: Sketch, size: number, box: Box, shade: (query: number, ke
 }
 
 function nameAxes(s: Sketch, { square }: Matrix, left = 0, below = 0): void {
-    s.text(square.x - left - 0.7 * s.font, center(square).y, 'query', { tone: 'blue', upright: true });
+    s.text(square.x - left - 0.85 * s.font, center(square).y, 'query', { tone: 'blue', upright: true });
     s.text(center(square).x, bottom(square) + below + 0.8 * s.font, 'key', { tone: 'green' });
 }
 
@@ -48,7 +48,8 @@ function drawShortText(s: Sketch, net: Net): void {
     });
     nameAxes(s, matrix, 3.4 * f, 3.1 * f);
     s.text(center(square).x, s.area.y + 0.8 * f, `${net.words.length} words: ${guessOf(net)?.matches ?? 0} scores`, { tone: 'ink', size: 1.25, bold: true });
-    const masked = center(columns(rows(square, 0, 0.4), 0.4, 1));
+    s.text(right(square) - 0.4 * f, square.y + 0.9 * f, 'brighter = larger weight', { align: 'end', tone: 'accent', size: 0.9 });
+    const masked = center(columns(rows(square, 0.1, 0.44), 0.46, 1));
     s.note('cost', masked.x, masked.y - 0.8 * f, 'causal mask', { tone: 'ink' });
     s.text(masked.x + 0.6 * f, masked.y + 0.7 * f, 'hides later words', { size: 0.9 });
 }
@@ -62,11 +63,12 @@ export function drawCost(s: Sketch, net: Net): void {
     // The word that needed the name is the first word that has occurred before.
     const query = net.words.findIndex((word, place) => net.words.indexOf(word) < place);
     const key = twinOf(net.words, query) + 1;
-    const side = Math.min(s.area.width / 2 - 1.8 * f, s.area.height - 9 * f);
-    const panel = (i: number): Box => ({ x: s.area.x + 1.4 * f + (i * s.area.width) / 2, y: center(s.area).y - side / 2, width: side, height: side });
-    const title = (part: string, { square }: Matrix, name: string, count: number): void => {
+    const count = s.has('window') ? 2 : 1;
+    const side = Math.min(s.area.width / count - 1.8 * f, s.area.height - (4 + 2.5 * count) * f);
+    const panel = (i: number): Box => ({ x: s.area.x + 0.7 * f + ((i + 0.5) * s.area.width) / count - side / 2, y: center(s.area).y - side / 2 + f, width: side, height: side });
+    const title = (part: string, { square }: Matrix, name: string, scores: number): void => {
         s.text(center(square).x, square.y - 2.9 * f, name, { tone: 'ink' });
-        s.note(part, center(square).x, square.y - 1.2 * f, `${count} scores`, { tone: 'accent', size: 1.3, bold: true });
+        s.note(part, center(square).x, square.y - 1.2 * f, `${scores} scores`, { tone: 'accent', size: 1.3, bold: true });
     };
     const circle = ({ square, cell }: Matrix, text: string, tone: 'ink' | 'fault'): void => {
         s.circle(center(cell(query, key)), cell(0, 0).width * 0.9, { tone, stroke: 2.2 });

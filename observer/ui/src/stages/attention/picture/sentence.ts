@@ -44,7 +44,7 @@ export function drawAttention(s: Sketch, row: Row, from: number, weights: readon
     const best = bestOf(weights);
     const rise = (to: number): number => room * (0.3 + (0.7 * Math.abs(to - from)) / row.boxes.length);
     weights.forEach((weight, to) => {
-        if (to !== from && to !== best && weight > 0) drawArc(s, row, from, to, weight, rise(to), 'faint');
+        if (to !== from && to !== best && weight > 0) drawArc(s, row, from, to, weight, Math.min(rise(to), rise(best) + 0.02 * room * Math.abs(to - best)) * 0.85, 'faint');
     });
     if (best < 0) return;
     const crown = best === from ? row.top : drawArc(s, row, from, best, weights[best] ?? 0, rise(best), 'accent');
@@ -95,7 +95,12 @@ export function drawAppended(s: Sketch, net: Net): void {
     const last = words.length - 1;
     const weights = s.has('arcs') && net.written > 0 ? weightsOf(net, last) : [];
     const row = drawWords(s, words, rows(s.area, 0.5, 1).y, { [last]: 'blue', [bestOf(weights)]: 'accent' });
-    if (weights.length === 0) return s.text(row.x(last), row.foot + f, 'new', { tone: 'blue' });
+    if (weights.length === 0) {
+        const to = bestOf(weightsOf(net, last - 1));
+        const crown = drawArc(s, row, last - 1, to, 0.4, 0.25 * s.area.height, 'faint');
+        s.text((row.x(last - 1) + row.x(to)) / 2, crown - f, 'previous step');
+        return s.text(row.x(last), row.foot + f, 'new', { tone: 'blue' });
+    }
     s.reveal('arcs');
     drawAttention(s, row, last, weights, 0.45 * s.area.height, 'arcs');
     drawNotes(s, net, row, bestOf(weights));

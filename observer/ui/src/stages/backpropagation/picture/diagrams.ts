@@ -15,6 +15,8 @@ interface NetworkStyle {
     emphasize?: (edge: Edge) => PathStyle | undefined;
     /** The fraction of a row that a neuron fills. */
     fill?: number;
+    /** Makes the gap before the output layer wider than the others, by this fraction of a gap. */
+    extra?: number;
     /** Draws an arrowhead that points at the earlier layer on each emphasized weight. */
     backward?: boolean;
 }
@@ -24,8 +26,9 @@ export const outputLayer = (net: Net): number => net.sizes.length - 1;
 export function drawNetwork(s: Sketch, net: Net, box: Box, style: NetworkStyle = {}): Layout {
     const pitch = box.height / Math.max(...net.sizes);
     const r = Math.min((pitch * (style.fill ?? 0.84)) / 2, 1.6 * s.font, box.width / net.sizes.length / 3);
+    const gaps = outputLayer(net) + (style.extra ?? 0);
     const at = (layer: number, neuron: number): Point => ({
-        x: box.x + r + (layer * (box.width - 2 * r)) / outputLayer(net),
+        x: box.x + r + ((layer === outputLayer(net) ? gaps : layer) * (box.width - 2 * r)) / gaps,
         y: box.y + box.height / 2 + (neuron - ((net.sizes[layer] ?? 1) - 1) / 2) * pitch,
     });
     for (const edge of edgesOf(net.sizes)) {

@@ -12,7 +12,7 @@ export const parts = [
     ['nudge', 'gradient', 'cost'],
     ['chain', 'other-weight', 'first-slope', 'second-slope', 'third-slope', 'product', 'shared', 'formulas'],
     ['hidden-chain', 'other-neuron'],
-    ['backward', 'stored', 'weights', 'reused', 'passes'],
+    ['backward', 'weights', 'reused', 'passes'],
     ['descent', 'update', 'boundary'],
     ['rule'],
     ['mini-batch', 'average'],

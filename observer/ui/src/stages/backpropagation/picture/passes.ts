@@ -91,7 +91,7 @@ function drawPassCounts(s: Sketch, net: Net, box: Box): void {
     const count = 2 * net.weights.length;
     const pitch = box.width / count;
     const methods = [
-        [`Finite differences: ${count} forward passes`, count],
+        [`Finite differences: ${count} forward passes for ${count / 2} gradients`, count],
         ['Backpropagation: 1 forward pass and 1 backward pass', 2],
     ] as const;
     methods.forEach(([name, passes], i) => {
@@ -108,10 +108,11 @@ function drawPassCounts(s: Sketch, net: Net, box: Box): void {
 export function drawBackward(s: Sketch, net: Net): void {
     const f = s.font;
     const last = outputLayer(net);
-    const box = inset(rows(s.area, 0, 0.66), 1.1 * f, 1.5 * f, 0.6 * f);
+    const box = inset(rows(s.area, 0, 0.66), 1.1 * f, 1.5 * f, 0.6 * f, 0);
     const { r, at } = drawNetwork(s, net, box, {
         fill: s.small ? 0.72 : 0.66,
         backward: true,
+        extra: s.small ? 1 : 0.3,
         emphasize: (edge) => {
             const reached = edge.layer > 1 ? net.blame[edge.layer - 1] : net.gradient[edge.at];
             const explained = edge.layer === last && edge.from === 0;
@@ -129,13 +130,12 @@ export function drawBackward(s: Sketch, net: Net): void {
     if (p === undefined || shared === undefined) return;
     const output = at(last, 0);
     s.text(right(s.area), output.y + r + 2 * f, `= ${fixed(p * (1 - p))} × ${fixed(-1 / p)}`, { align: 'end', halo: true });
-    s.marker('stored', output.x, output.y - r - 1.2 * f);
     const equations = rows(s.area, 0.685, 1).y;
     if (s.reveal('weights')) {
         const inputs = net.values[last - 1] ?? [];
         inputs.forEach((input, neuron) => {
             const from = at(last - 1, neuron);
-            const spot = pointBetween(from, output, 0.42);
+            const spot = pointBetween(from, output, 0.4);
             s.chip(around(spot, 3 * f, 1.35 * f), fixed(input * shared), 'accent');
         });
         const [input = 0] = inputs;

@@ -10,7 +10,7 @@ export const parts = [
     ['splits', 'characters', 'whole-words', 'subwords', 'ids'],
     ['merges', 'pairs', 'vocabulary'],
     ['word-merges', 'rare'],
-    ['table', 'contexts', 'similarity'],
+    ['table', 'dial', 'contexts', 'similarity'],
     ['opposites', 'result', 'spelling', 'neighbors'],
     ['pipeline'],
     ['merge-tree'],

@@ -70,19 +70,23 @@ function drawContexts(s: Sketch, state: Tokenization, box: Box, words: readonly 
 export function drawEmbeddings(s: Sketch, state: Tokenization): void {
     const { near } = state;
     const [first, second] = near?.rows ?? [];
-    if (!near || !first || !second) return;
+    // While the step runs live, the node moves on to the next question's words, whose similarity must stay hidden.
+    if (!near || !first || !second || !state.rows[0]?.text.includes(first.word)) return;
     const f = s.font;
     const tones = ['blue', 'green'] as const;
     const table = inset(rows(s.area, 0, 0.27), 1.7 * f, 0, 0);
     s.marker('table', table.x + 0.8 * f, s.area.y + 0.6 * f);
     s.text(table.x + 6.4 * f, s.area.y + 0.6 * f, 'token ID', { align: 'end', tone: 'accent', size: 0.9 });
-    s.text(table.x + 8.4 * f, s.area.y + 0.6 * f, `${first.values.length} numbers per row (our table, not GPT-4’s)`, { align: 'start', size: 0.9 });
+    s.text(table.x + 8.4 * f, s.area.y + 0.6 * f, `${first.values.length} numbers (our own table, not GPT-4’s)`, { align: 'start', size: 0.9 });
     drawTable(s, table, near.rows, tones);
-    if (!s.reveal('contexts')) return;
-    const contexts = columns(rows(s.area, 0.3, 0.43), s.small ? 0 : 0.14, 1);
-    drawContexts(s, state, contexts, [first.word, second.word], tones);
+    if (s.reveal('contexts')) {
+        const contexts = columns(rows(s.area, 0.3, 0.43), s.small ? 0.07 : 0.14, 1);
+        drawContexts(s, state, contexts, [first.word, second.word], tones);
+        s.marker('contexts', contexts.x - 1.1 * f, center(contexts).y);
+    }
+    if (!s.reveal('dial')) return;
     const progress = near.read ? `trained on ${grouped(near.read)} tokens` : 'not trained yet';
-    s.note('contexts', s.width / 2, rows(s.area, 0.465, 1).y, progress, { tone: 'ink' });
+    s.note('dial', s.width / 2, rows(s.area, 0.465, 1).y, progress, { tone: 'ink' });
     const dial = drawDial(s, rows(s.area, 0.48, 0.95), first.word);
     dial.arrow(second.word, second.alike, 'green');
     if (!s.reveal('similarity')) return;

@@ -31,25 +31,35 @@ export function drawSplits(s: Sketch, state: Tokenization): void {
     const [row] = state.rows;
     if (!row) return;
     const f = s.font;
-    const share = s.has('subwords') ? 0.245 : 0.36;
+    const three = s.has('subwords');
     s.note('splits', s.width / 2, rows(s.area, 0.05, 1).y, `“${row.text}”`, { tone: 'ink', size: 1.8 });
-    const section = (i: number, part: string, name: string, count: number, vocabulary: string): Box => {
-        const box = rows(s.area, 0.14 + i * share + (s.has('subwords') ? 0 : 0.08), 1);
+    const section = (i: number, part: string, name: string, vocabulary: string, entries: readonly string[] = []): Box => {
+        const box = rows(s.area, three ? 0.14 + 0.235 * i : 0.18 + 0.43 * i, 1);
+        const tokens = { ...box, y: box.y + 1.7 * f, height: (s.small ? 2.8 : 3.6) * f };
         s.marker(part, box.x + 0.8 * f, box.y + 0.6 * f);
-        s.text(box.x + 2 * f, box.y + 0.6 * f, `${name}: ${count} tokens`, { align: 'start', tone: 'ink', bold: true, size: 1.1 });
-        s.text(right(box), box.y + 0.6 * f, `vocabulary: ${vocabulary}`, { align: 'end', size: 0.9 });
-        return { ...box, y: box.y + 1.7 * f, height: 2.7 * f };
+        s.text(box.x + (three && i < 2 ? 0.2 : 2) * f, box.y + 0.6 * f, name, { align: 'start', tone: 'ink', bold: true, size: 1.15 });
+        if (three) {
+            s.text(right(box), box.y + 0.6 * f, `vocabulary: ${vocabulary}`, { align: 'end', size: 0.9 });
+            return tokens;
+        }
+        const shelf = { x: box.x + 3, y: bottom(tokens) + 0.8 * f, width: box.width - 6, height: 3.7 * f };
+        s.rect(shelf, { tone: 'faint', dashed: true, stroke: 1 });
+        s.text(center(shelf).x, shelf.y + f, `vocabulary: ${vocabulary}`);
+        s.text(center(shelf).x, shelf.y + 2.6 * f, `${entries.join(', ')}, …`, { mono: true, tone: 'blue' });
+        return tokens;
     };
-    if (s.reveal('characters'))
-        drawTokens(s, section(0, 'characters', 'Characters', row.text.length, '256 bytes'), [...row.text], () => 'blue');
+    const letters = [...new Set(row.text.replaceAll(' ', ''))].sort();
+    const characters = section(0, 'characters', `Characters: ${row.text.length} tokens`, '256 bytes', letters);
+    drawTokens(s, characters, [...row.text], () => 'blue');
     if (s.reveal('whole-words')) {
         const words = row.text.split(/(?= )/);
-        const known = (word = ''): boolean => state.words.some((its) => its.word === word.trim() && its.times > 0);
-        const box = section(1, 'whole-words', 'Words', words.length, `${grouped(state.distinctWords)} from a book`);
+        const entries = state.words.filter(({ times }) => times > 0).map(({ word }) => word).sort();
+        const known = (word = ''): boolean => entries.includes(word.trim());
+        const box = section(1, 'whole-words', `Words: ${words.length} tokens`, `${grouped(state.distinctWords)} words${three ? '' : ' from a book'}`, entries);
         drawTokens(s, box, words, (i) => (known(words[i]) ? 'blue' : 'fault'), (word) => (known(word) ? shown(word) : '<unknown>'));
     }
     if (row.numbers.length === 0 || !s.reveal('subwords')) return;
-    const box = section(2, 'subwords', 'BPE', row.pieces.length, `${grouped(state.sizes[row.list ?? ''] ?? 0)} tokens`);
+    const box = section(2, 'subwords', `BPE: ${row.pieces.length} tokens`, `${grouped(state.sizes[row.list ?? ''] ?? 0)} tokens`);
     const chips = drawTokens(s, box, row.pieces, () => 'green');
     if (!s.reveal('ids')) return;
     drawIds(s, chips, row.numbers, bottom(box) + 2.6 * f);
@@ -60,7 +70,7 @@ export function drawMerges(s: Sketch, state: Tokenization): void {
     const f = s.font;
     const heading = { align: 'start', tone: 'ink', bold: true } as const;
     const text = inset(rows(s.area, 0, 0.46), 2.2 * f, 0, 0);
-    const fit = fitted([...state.line.join('')], text.width, text.height, 1.6 * f);
+    const fit = fitted([...state.line.join('')], text.width, text.height, (s.small ? 1.6 : 2) * f);
     const newest = state.joins.at(-1);
     s.marker('merges', s.area.x + 0.8 * f, s.area.y + 0.8 * f);
     s.text(s.area.x + 2 * f, s.area.y + 0.8 * f, `The book’s first line: ${state.line.length} tokens`, heading);
@@ -73,6 +83,9 @@ export function drawMerges(s: Sketch, state: Tokenization): void {
     const lower = rows(s.area, 0.5, 1);
     const [pairs, learned] = [columns(lower, 0, 0.6), columns(lower, 0.66, 1)];
     const y = (i: number): number => lower.y + ((i + 1.6) * lower.height) / 6.3;
+    s.marker('vocabulary', learned.x + 0.8 * f, lower.y + 0.6 * f);
+    s.text(learned.x + 2 * f, lower.y + 0.6 * f, 'Vocabulary', heading);
+    s.chip({ x: learned.x, y: y(0) - 0.8 * f, width: 8.6 * f, height: 1.6 * f }, '256 bytes', 'faint');
     if (state.made === 0 || !s.reveal('pairs')) return;
     s.marker('pairs', pairs.x + 0.8 * f, lower.y + 0.6 * f);
     s.text(pairs.x + 2 * f, lower.y + 0.6 * f, `Pair counts before merge ${state.made}`, heading);
@@ -83,18 +96,16 @@ export function drawMerges(s: Sketch, state: Tokenization): void {
         s.rect({ x: pairs.x + 5.6 * f, y: y(i) - 0.5 * f, width, height: f }, { tone, fill: i ? 0.5 : 1, stroke: 0 });
         s.text(pairs.x + 6 * f + width, y(i), grouped(pair.count), { align: 'start', tone, size: 0.9 });
     });
-    s.marker('vocabulary', learned.x + 0.8 * f, lower.y + 0.6 * f);
-    s.text(learned.x + 2 * f, lower.y + 0.6 * f, 'New tokens', heading);
-    state.joins.slice(-5).forEach((join, i) => {
+    state.joins.slice(-4).forEach((join, i) => {
         const token = shown(join.left + join.right);
-        s.text(learned.x, y(i), `merge ${join.number}`, { align: 'start', size: 0.9 });
-        s.chip({ x: learned.x + 4.6 * f, y: y(i) - 0.8 * f, width: 4 * f, height: 1.6 * f }, token, join === newest ? 'accent' : 'green', { mono: true });
+        s.text(learned.x, y(i + 1), `merge ${join.number}`, { align: 'start', size: 0.9 });
+        s.chip({ x: learned.x + 4.6 * f, y: y(i + 1) - 0.8 * f, width: 4 * f, height: 1.6 * f }, token, join === newest ? 'accent' : 'green', { mono: true });
     });
 }
 
 export function drawWordMerges(s: Sketch, state: Tokenization): void {
     const f = s.font;
-    const words = state.words.filter(({ word }) => !state.rows[0]?.text.includes(word));
+    const words = state.words.slice(-3);
     const longest = Math.max(...words.map(({ word }) => word.length + 1));
     s.text(s.width / 2, s.area.y + f, `After ${state.made} merges`, { tone: 'ink', bold: true, size: 1.3 });
     words.forEach(({ word, times, pieces }, i) => {
@@ -104,7 +115,7 @@ export function drawWordMerges(s: Sketch, state: Tokenization): void {
         s.text(row.x + 3, row.y + 0.6 * f, `“${word}” occurs ${grouped(times)} times in the book`, { align: 'start' });
         drawTokens(s, chips, pieces, (k) => (whole ? 'accent' : (pieces[k]?.length ?? 0) > 1 ? 'green' : 'faint'));
         s.text(right(row), center(chips).y, whole ? '1 token' : `${pieces.length} tokens`, { align: 'end', tone: whole ? 'accent' : 'ink', size: 1.1 });
-        s.marker(whole ? 'word-merges' : 'rare', right(row) - f, row.y + 0.6 * f);
+        if (i < 2 || whole) s.marker(whole ? 'word-merges' : 'rare', right(row) - f, row.y + 0.9 * f);
     });
 }
 

@@ -80,7 +80,7 @@ export function drawAngle(s: Sketch, state: Tokenization): void {
     if (!first || !second) return;
     const f = s.font;
     const { company, alike } = first[1].event > second[1].event ? first[1] : second[1];
-    s.note('angle', s.width / 2, s.area.y + 0.8 * f, 'shared neighbors so far', { tone: 'ink', bold: true });
+    s.note('angle', s.width / 2, s.area.y + 0.8 * f, 'more neighbors that both words share', { tone: 'ink', bold: true });
     company.forEach((word, i) => {
         const cell = columns(rows(s.area, 0.08 + 0.09 * Math.floor(i / 4), 0.155 + 0.09 * Math.floor(i / 4)), (i % 4) / 4, ((i % 4) + 1) / 4);
         s.chip(inset(cell, 0, 0.3 * f), word, 'accent');
