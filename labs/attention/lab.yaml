@@ -5,7 +5,7 @@ group: ai
 revision: 2
 promise: How a transformer finds the earlier words it needs, and why long inputs are expensive.
 question: Which earlier word matters for the next one?
-seconds: 100
+seconds: 98
 strip: hide
 chapters: [induction-heads, causal-mask, scaling]
 
@@ -73,7 +73,7 @@ beats:
     tell:
       - {of: source, at: projections, say: "Three learned matrices turn each word's vector into a [query], a [key] and a [value]."}
       - {at: asks, show: [asks], say: "The last word's query asks, roughly, “What came after ‘aunt’?”"}
-      - {at: answers, show: [answers], say: "Thanks to an earlier layer, each key says which word came before it."}
+      - {at: answers, show: [answers], say: "Thanks to an earlier layer, each word's key describes the word before it."}
       - {at: carries, show: [carries], say: "The value is the information that a word passes on."}
     shot: {from: source, to: source, still: true}
 
@@ -81,14 +81,14 @@ beats:
     show: [dot-product]
     tell:
       - {of: look, at: dot-product, say: "Multiply the query and a key entry by entry, and add up the results. This is their [dot product]."}
-      - {at: mismatch, show: [mismatch], say: "It is large for “zora”, whose key matches. For “pie”, the products cancel out."}
-      - {at: score, show: [score], say: "Scaling it down gives each word's score."}
+      - {at: mismatch, show: [mismatch], say: "The result is large for “zora”, whose key matches. For “pie”, the products cancel out."}
+      - {at: score, show: [score], say: "Dividing by √32, because there are 32 entries, gives each word's score."}
     shot: {from: source, to: source, still: true}
 
   - title: A weighted sum
     show: [weighted-sum]
     tell:
-      - {of: look, at: softmax, say: "[Softmax] exponentiates the scores and divides by their sum, which gives the [attention weights]."}
+      - {of: look, at: softmax, say: "[Softmax] exponentiates the scores and scales them to sum to 100%. These are the [attention weights]."}
       - {at: values, show: [values], say: "The output is the sum of the values, each multiplied by its weight."}
       - {at: prediction, show: [prediction], say: "The value of “zora” dominates, so the model predicts that word.", check: "{look.after} > 0.9"}
     shot: {from: source, to: source, still: true}
@@ -96,7 +96,8 @@ beats:
   - title: The cost
     show: [cost]
     tell:
-      - {of: short, at: cost, say: "Every word has its own query. A [causal mask] hides later words, so ten words need {short.matches} scores."}
+      - {of: short, at: cost, say: "Every word has its own query, so each word needs a row of scores."}
+      - {at: mask, show: [mask], say: "A [causal mask] hides later words, because the model must predict them. Ten words need {short.matches} scores."}
     shot: {from: short, to: short, still: true}
 
 exercises:
@@ -130,7 +131,7 @@ exercises:
     after_beat: 5
     ask: How many scores do 20 words need?
     choices: ["110", "210", "400"]
-    show: [cost, doubled]
+    show: [cost, mask, doubled]
     hide: [doubled]
     do: do n1 read my aunt zora made pie so we thank aunt zora and then we ask aunt zora for some more pie
     until:

@@ -65,7 +65,7 @@ beats:
     within_ms: 20000
     tell:
       - {of: point, at: point, say: "This neural network must tell green points from orange ones."}
-      - {of: answer, at: output, say: "For this green point, its [forward pass] outputs a probability of only {answer.values.0 as percent}."}
+      - {of: answer, at: output, say: "For the circled point, its [forward pass] gives green a probability of only {answer.values.0 as percent}."}
       - {of: wrong, at: loss, show: [loss], pause: true, say: "The [loss] measures that error. Which way should each weight move to reduce it?"}
     shot: {from: point, to: wrong, pace: 0.02}
 
@@ -99,7 +99,7 @@ beats:
     tell:
       - {of: shared, at: weights, show: [weights], pause: true, say: "That shared product, {shared.values.0}, is the neuron's gradient. Multiplying it by a weight's input gives that weight's gradient."}
       - {of: reused, at: reused, show: [reused], say: "Each earlier neuron gets its gradient from the layer after it, by the same chain rule. This is [backpropagation]."}
-      - {of: all, at: passes, show: [passes], pause: true, say: "One backward pass replaces 74 forward passes. The catch is that every output must stay in memory."}
+      - {of: all, at: passes, show: [passes], pause: true, say: "One backward pass replaces 74 forward passes. The catch is that every neuron's output must stay in memory."}
     shot: {from: shared, to: all, pace: 0.015}
 
   - title: Walk downhill
@@ -109,11 +109,13 @@ beats:
       - event: backpropagation.Step step=1
         as: first
         then: [set n1 batch=16 grain=step burst=6 check_every=6 every_ms=8, do n1 update 299]
+      - {event: backpropagation.Step, as: begun}
       - {event: backpropagation.Step step=300, as: trained}
     within_ms: 30000
     tell:
-      - {of: first, at: update, say: "[Gradient descent] repeatedly moves each weight against its gradient. The [learning rate] scales each step."}
-      - {of: trained, at: boundary, pause: true, say: "After {trained.step} steps, the network classifies {trained.set_accuracy as percent} of the points correctly.", check: "{trained.set_accuracy} > 0.95"}
+      - {of: first, at: update, pause: true, say: "Now each weight moves against its gradient, and the [learning rate] sets how far."}
+      - {of: begun, at: curve, say: "Repeating the forward pass, the backward pass and this update is [gradient descent]."}
+      - {of: trained, at: boundary, pause: true, say: "After {trained.step} steps, the network classifies every point correctly.", check: "{trained.set_accuracy} = 1"}
     shot: {from: first, to: trained, pace: 0.08}
 
 exercises:

@@ -40,7 +40,7 @@ groups:
   - protocol: tokenization
     count: 1
     # The run counts how often each word in `beside` occurs in the book, and reports when it becomes one token.
-    settings: [list=cl100k, every_ms=2, watch=two, "beside=two,gooseberries,ox,gold,children"]
+    settings: [list=cl100k, every_ms=2, watch=three, "beside=two,gooseberries,ox,gold,children"]
 
 beats:
   - title: Characters or words?
@@ -82,7 +82,7 @@ beats:
 
   - title: From IDs to vectors
     show: [table]
-    do: ["set n1 every_ms=1 beside=three,or", do n1 encode ␣two or three, do n1 company]
+    do: ["set n1 every_ms=1 beside=four,or", do n1 encode ␣three or four, do n1 company]
     until:
       - {event: tokenization.Encoded}
       - event: tokenization.Company word=or
@@ -100,17 +100,17 @@ beats:
       - {event: tokenization.Company word=mouth}
     within_ms: 120000
     tell:
-      - {of: random, at: table, pause: true, say: "Each ID selects one row of a table. That vector is the token's [embedding]."}
-      - {of: random, at: dial, show: [dial], pause: true, say: "At first the numbers are random."}
-      - {of: begun, at: contexts, show: [contexts], say: "Training adjusts each embedding to predict the tokens that appear near it in the book."}
-      - {of: trained, at: similarity, show: [similarity], pause: true, say: "“two” and “three” have similar neighbors, so their vectors align. [Cosine similarity] measures this alignment.", check: "{trained.beside.0} > 0.5"}
+      - {of: random, at: table, pause: true, say: "Each ID selects a row of numbers from a table. This vector is the token's [embedding]."}
+      - {of: random, at: dial, show: [dial], pause: true, say: "At first the numbers are random, so the vectors point in unrelated directions."}
+      - {of: begun, at: contexts, show: [contexts], say: "Training adjusts each embedding to predict the token's neighbors in the book."}
+      - {of: trained, at: similarity, show: [similarity], pause: true, say: "“three” and “four” have similar neighbors, so their vectors align. [Cosine similarity] measures this alignment.", check: "{trained.beside.0} > 0.5"}
     shot: {from: random, to: trained, pace: 0.09}
 
   - title: Context beats spelling
     show: [opposites, result, spelling]
     tell:
       - {of: near, at: spelling, say: "“mouth” is spelled almost like “south”, but it has different neighbors, so their vectors are unrelated.", check: "{near.beside.1} < 0.3"}
-      - {at: neighbors, show: [neighbors], say: "By comparing vectors, a model can therefore find related words."}
+      - {at: neighbors, show: [neighbors], say: "So by comparing embeddings, a model can tell which words are related."}
     shot: {from: near, to: near, still: true}
 
 exercises:

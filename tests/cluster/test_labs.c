@@ -43,14 +43,16 @@ static void modules(void **state)
     struct lab l;
     char text[32768], path[300];
     begin(&l);
-    snprintf(path, sizeof path, "%s/run.orr", l.home);
-    assert_int_equal(LAB_RUN(&l, text, "run", "backpropagation", "--headless", "--record", path),
-                     0);
-    /* What it learnt can be executed again from the events, to the bit. */
-    for (const char *node = "n1"; node; node = strcmp(node, "n1") == 0 ? "n2" : NULL)
-        if (LAB_RUN(&l, text, "replay", path, "--rerun", node) != 0 ||
+    /* Training can be executed again from the events, bit for bit, also beside other networks. */
+    static const char *const runs[][2] = {{"backpropagation", "n1"},
+                                          {"backpropagation/vanishing-gradients", "n2"}};
+    for (size_t i = 0; i < sizeof runs / sizeof runs[0]; i++) {
+        snprintf(path, sizeof path, "%s/run%zu.orr", l.home, i);
+        assert_int_equal(LAB_RUN(&l, text, "run", runs[i][0], "--headless", "--record", path), 0);
+        if (LAB_RUN(&l, text, "replay", path, "--rerun", runs[i][1]) != 0 ||
             !strstr(text, "all as recorded"))
-            fail_msg("%s: %s", node, text);
+            fail_msg("%s: %s", runs[i][0], text);
+    }
     lab_leave(&l);
 }
 

@@ -117,7 +117,7 @@ static void copy_lab(const char *folder, const char *name, const char *from, con
             fprintf(out, "name: %s\n", renamed);
         else if (strncmp(line, "group:", 6) == 0)
             fprintf(out, "group: Summer course\n");
-        else
+        else if (strncmp(line, "chapters:", 9) != 0) /* The chapters' files are not copied. */
             fputs(line, out);
     fclose(in);
     fclose(out);

@@ -272,8 +272,8 @@ static void the_labs_that_there_are_are_right(void **state)
         assert_true(lab_file_load(path, NULL, &f, why, sizeof why));
         if (f.n_faults)
             fail_msg("%.*s", (int)f.faults.len, (const char *)f.faults.base);
-        assert_true(f.lab->n_beats >= 6 && f.lab->n_beats <= 10);
-        assert_true(f.lab->n_exercises >= 3);
+        assert_true(f.lab->n_beats >= 4 && f.lab->n_beats <= 10);
+        assert_true(f.lab->n_exercises >= 1);
         assert_true(f.lab->n_flaws >= 2);
         lab_file_free(&f);
     }

@@ -1,10 +1,10 @@
 import { create, type Message } from '@bufbuild/protobuf';
 import { describe, expect, it } from 'vitest';
 import { apply, attention, guessedFrom, guessOf, notesOf, sharesOf, twinOf, type Attention, type Net } from '../src/stages/attention/attention';
-import { chartOf, percent, planOf, strand } from '../src/stages/attention/layout';
-import { chainOf, fanOf, placesOf, trianglesOf } from '../src/stages/attention/picture/places';
-import { percentsOf, productsOf, softmaxOf } from '../src/stages/attention/sums';
-import { handsOf, madeOf, mixtureOf, sayingOf, traceOf, valuesOf, wholeWayOf } from '../src/stages/attention/trace';
+import { percent, planOf, strand } from '../src/stages/attention/layout';
+import { inWindow, windowScores } from '../src/stages/attention/picture/matrix';
+import { productsOf } from '../src/stages/attention/sums';
+import { handsOf, mixtureOf, sayingOf, traceOf, valuesOf, wholeWayOf } from '../src/stages/attention/trace';
 import { overflowOf } from '../src/stages/shared/typed';
 import { GuessSchema, LookSchema, MatchSchema, StepSchema, TestSchema, TextSchema, WordSchema, WrittenSchema } from '../src/wire/gen/attention_pb';
 import type { Happening } from '../src/model/happening';
@@ -54,10 +54,10 @@ describe('the stage of attention', () => {
         expect(notesOf(net)).toEqual([-1, 0, 1, 2, 3, 4, 5, 6, 7]);
         expect(notesOf({ ...net, cut: 1 })).toEqual(words.map(() => -1));
     });
-    it('keeps the test of the whole network beside that with a layer off', () => {
+    it('keeps the result of the newest test', () => {
         const whole = after(text, create(TestSchema, { again: 0.9 }));
         const without = apply({ nets: { 1: { ...whole, cut: 1 } } }, { node: 1, body: 'trace', message: create(TestSchema, { again: 0.2 }) } as unknown as Happening);
-        expect(without.nets[1]).toMatchObject({ wholeAgain: 0.9, tested: { again: 0.2 } });
+        expect(without.nets[1]).toMatchObject({ tested: { again: 0.2 } });
     });
     it('says where a text of one’s own is cut', () => {
         expect(overflowOf(`${'a'.repeat(1000)} \n`)).toBe('');
@@ -99,12 +99,11 @@ describe('a share with its arithmetic', () => {
         const look = { layer: 0, head: 0, from: 1, query: [4, 1], keys: [0, 0, 0, Math.log(3), 0, 0], matches: [0, Math.log(3), 0], shares: [0.25, 0.75, 0], scale: 1, positions: true, thread, event: 1 };
         expect(wholeWayOf(look, 1, words, true).map(step => step.sum)).toEqual([
             '2.00 × 0.50 + 3.00 × 1.00 + … = 4.00', '4.00 × cos 1 − 1.00 × sin 1 = 1.32', '1.32 × −0.92 + 3.91 × 0.59 + … = 1.10', '1.10 ÷ 1.00 = 1.10',
-            '3.00 ÷ 4.00 = 75.0 %', '75.0 % of −4.00 = −3.00', '−3.00 + 0.50 = −2.50',
+            '3.00 ÷ 4.00 = 75.0%', '75.0% of −4.00 = −3.00', '−3.00 + 0.50 = −2.50',
         ]);
         expect(valuesOf(look, 1)).toEqual([-4, 8]);
-        expect(madeOf(look)).toEqual({ numbers: [2, 3], query: [4, 1], key: [0, Math.log(3)], values: [-4, 8] });
         expect(mixtureOf(look)).toEqual([thread.mixture, 7.75]);
-        expect(wholeWayOf(look, 2, words, true)).toEqual([{ what: '“moon” comes after “tea”: the mask hides it', sum: 'no match, so 0 %' }]);
+        expect(wholeWayOf(look, 2, words, true)).toEqual([{ what: 'the causal mask hides “moon” because it comes after “tea”', sum: 'no score, so 0%' }]);
     });
 });
 
@@ -115,12 +114,6 @@ describe('sums that are drawn add up as they are written', () => {
         expect(sums).toMatchObject({ query: [2, -0.5], key: [1.6, -1.2], products: [3.2, 0.6, 5.6], total: 9.4 });
         expect(written(sums.products)).toBe('9.4');
         expect(sums.divisor).toBeCloseTo(2, 9);
-    });
-    it('points and shares, of the words that the mask leaves', () => {
-        const matches = [1.04, 1.04, 1.04].map(Math.log);
-        const sums = softmaxOf({ layer: 0, head: 0, from: 2, query: [], keys: [], scale: 1, positions: true, event: 1, matches: [...matches, 0], shares: [...even(3), 0] });
-        expect(sums).toEqual({ matches, points: [1, 1, 1], total: 3, percents: [34, 33, 33] });
-        expect(percentsOf([0.125, 0.004, 0.871])).toEqual([13, 0, 87]);
     });
 });
 
@@ -136,38 +129,18 @@ describe('the picture of attention', () => {
                     expect(box.x + box.width).toBeLessThanOrEqual(width + 0.01);
                     if (i > 0) expect(box.x).toBeGreaterThan(plan.words[i - 1]!.x + plan.words[i - 1]!.width);
                 }
-                const chart = chartOf(plan, 20) ?? plan.lower;
-                expect(chart.y + chart.height).toBeLessThanOrEqual(height + 0.01);
-                expect(chart.y).toBeGreaterThanOrEqual(plan.words[0]!.y + plan.words[0]!.height);
                 expect(plan.font).toBeGreaterThanOrEqual(11);
                 expect(plan.words[0]!.y - plan.over * 0.97).toBeGreaterThan(0);
                 expect(strand(plan, n - 1, 0)).not.toContain('NaN');
             }
         }
     });
-    it.each(rooms)('puts two texts side by side into %i by %i', (width, height) => {
-        const guess = { n: 9, word: '', share: 0, after: '', afterShare: 0, shares: [], looks: [], matches: 45, step: 0, whole: true, event: 1 };
-        const both = trianglesOf([9, 18].map(n => ({ guess: { ...guess, n }, names: words })), width, height);
-        expect(both[1]!.x + 18 * both[1]!.cell).toBeLessThanOrEqual(width);
-        expect(both[1]!.y + 18 * both[1]!.cell).toBeLessThanOrEqual(height);
-        expect(both[0]!.cell).toBe(both[1]!.cell);
-        const plan = planOf(words, width, height, 0.66);
-        const places = placesOf(plan, after(text), { from: 8, shares: even(9), chart: chartOf(plan, 0), triangles: both, curves: [] });
-        for (const spot of Object.values(places)) expect(Number.isFinite(spot.x + spot.y)).toBe(true);
-    });
-    it.each(rooms)('has the rows that are made of a word, and those that make a guess, side by side in %i by %i', (width, height) => {
-        const plan = planOf(words, width, height, 0.66);
-        const chart = chartOf(plan, 20) ?? plan.lower;
-        const [{ own, branches }, { given, mixed, scores }] = [fanOf(plan, chart, 3), chainOf(chart, plan.small)];
-        for (const [upper, lower] of [[[own], branches], [[given, mixed], [scores]]] as const) {
-            expect(upper[0].y + upper[0].height).toBeLessThanOrEqual(lower[0]!.y);
-            for (const row of [upper, lower]) {
-                row.forEach((box, i) => expect(box.x + box.width).toBeLessThan(row[i + 1]?.x ?? width));
-                expect(row[0]!.y + row[0]!.height).toBeLessThanOrEqual(height + 0.01);
-            }
-        }
+    it('counts the scores that it draws for a sliding window', () => {
+        const places = [...Array(20).keys()];
+        const drawn = places.flatMap(query => places.filter(key => inWindow(query, key)));
+        expect([windowScores(20), drawn.length]).toEqual([57, 57]);
     });
     it('says that a little is not nothing', () => {
-        expect([0, 0.001, 0.42, 1].map(percent)).toEqual(['0 %', '<1 %', '42 %', '100 %']);
+        expect([0, 0.001, 0.42, 1].map(percent)).toEqual(['0%', '<1%', '42%', '100%']);
     });
 });

@@ -2,8 +2,9 @@
 import { create, type Message } from '@bufbuild/protobuf';
 import { describe, expect, it } from 'vitest';
 import { paragraphOf, quoted } from '../src/stages/shared/typed';
-import { fitted, flowWords, gridOf, placeOf, shown, signed, treeOf, xOf } from '../src/stages/tokenization-embeddings/layout';
-import { apply, initial, join, tokenOf, whoseList, type Tokenization } from '../src/stages/tokenization-embeddings/tokenization';
+import { fitted, flowWords, placeOf, shown, treeOf, xOf } from '../src/stages/tokenization-embeddings/layout';
+import { projection } from '../src/stages/tokenization-embeddings/picture/word2vec';
+import { apply, initial, join, tokenOf, type Tokenization } from '../src/stages/tokenization-embeddings/tokenization';
 import { CompanySchema, EncodedSchema, JoinSchema, MergeSchema, NearSchema, OpenSchema, PairSchema, PullSchema, ReadySchema, TextSchema, VectorSchema } from '../src/wire/gen/tokenization_pb';
 import type { Happening } from '../src/model/happening';
 
@@ -44,10 +45,9 @@ describe('joins', () => {
             .reduce<Tokenization>((before, message) => apply(before, happened(message, 1)), told);
         expect(s.words).toEqual([{ word: 'the', times: 9, pieces: [' ', 'th', 'e'] }, { word: 'hut', times: 2, pieces: [' ', 'h', 'u', 't'] }]);
     });
-    it('are of a list that says whose it is', () => {
-        const own = create(ReadySchema, { list: 3, pieces: 556 });
-        expect(whoseList(run(own))).toBe('Cut by our own list of 556 tokens');
-        expect(whoseList(run(own, create(ReadySchema, { list: 0, pieces: 100256 })))).toBe("Cut by GPT-4's published list of 100,256 tokens");
+    it('belong to vocabularies whose sizes are kept apart', () => {
+        const ready = [create(ReadySchema, { list: 0, pieces: 100256 }), create(ReadySchema, { list: 3, pieces: 556 })];
+        expect(run(...ready).sizes).toEqual({ cl100k: 100256, 'the locally learned vocabulary': 556 });
     });
     it('are shown as one reads them', () => {
         expect([' the', '\n', '\xe2\x82\xac', '\xe2\x82'].map(shown)).toEqual(['␣the', '↵', '€', 'e2 82']);
@@ -60,16 +60,12 @@ describe('rows of numbers', () => {
         const pull = create(PullSchema, { word: 'gold', neighbour: 'vessels', values: [0.75, 0], towards: [1, 1], alike: 0.5, times: 1 });
         expect(run(vector, pull, pull).vectors.gold).toMatchObject({ number: 6761, values: [0.75, 0], first: [0.5, -0.5], alike: 0.5, alikeFirst: 0.25, company: ['vessels'], towards: [1, 1], times: 1 });
     });
-    it('are written with their signs, unless they round to nothing', () => {
-        expect([0.124, -0.304, -0.004].map(signed)).toEqual(['+0.12', '−0.30', '0.00']);
+    it('are projected onto a plane without distortion', () => {
+        expect(projection([2, 0, 0], [1, 3, 0])([0.5, -1, 7])).toEqual([0.5, -1]);
     });
     it('are known with their company while the text is read', () => {
         const s = run(create(CompanySchema, { word: 'west', words: ['ward', ' side', ' north'] }), create(NearSchema, { word: 'east', rows: [{ word: 'west', values: [0.5], alike: 0.75 }] }));
         expect(s).toMatchObject({ company: { west: ['side', 'north'] }, near: { rows: [{ word: 'west', values: [0.5], alike: 0.75 }] } });
-    });
-    it('are remembered as they were before anything was read', () => {
-        const near = (read: number, value: number): Message => create(NearSchema, { word: 'east', read: BigInt(read), rows: [{ values: [value] }] });
-        expect(run(near(0, 0.5), near(1, 0.75), near(2, 1)).near).toMatchObject({ rows: [{ values: [1] }], unread: [{ values: [0.5] }] });
     });
     it('have a notebook of neighbours, and each of those keeps its seat', () => {
         const near = (read: number, ...words: string[]): Message => create(NearSchema, { word: 'mother', read: BigInt(read), words });
@@ -105,10 +101,6 @@ describe('the pictures', () => {
         expect(t.roof + high.up * t.step + t.high).toBeLessThan(t.crown);
         expect(t.crown + t.high).toBeLessThan(height);
         expect(t.high).toBeGreaterThan(16);
-        const grid = gridOf(width, width < 640, 81);
-        expect(grid.n).toBeGreaterThanOrEqual(5);
-        expect(grid.wide).toBeGreaterThan('+0.00'.length * grid.font * 0.62);
-        expect(grid.x + grid.n * grid.wide + grid.font).toBeLessThanOrEqual(width);
         const far = (i: number, alike: number): number => Math.hypot(placeOf(i, alike, width, height).x - width / 2, placeOf(i, alike, width, height).y - height / 2);
         for (let i = 0; i < 48; i++) expect(far(i, 0.73)).toBeLessThan(far(i + 1, 0.69)); // in whichever direction
     });

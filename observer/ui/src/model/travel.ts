@@ -76,7 +76,7 @@ export class Travel<S> {
         const goesOn = this.pasts.some(p => at > p.to && at < p.to + aheadNs);
         const to = this.readsWhole ? Number.MAX_SAFE_INTEGER : at + (goesOn ? aheadNs : nearNs);
         const began = performance.now();
-        const told = await this.fetch({ at, to, from: known?.ordinal ?? 0 });
+        const told = await this.fetch({ at, to, from: known?.ordinal ?? (this.reducer.needsHistory ? 1 : 0) });
         if (!told) {
             await new Promise(done => setTimeout(done, patienceMs));
             return false;

@@ -80,7 +80,6 @@ export interface Net {
     saying: readonly number[]; // of all known words, while it learns; [] since its newest guess
     curve: readonly Point[];
     tested: { first: number; again: number } | undefined;
-    wholeAgain: number | undefined; // `again` of the newest test in which no layer was off
     mask: boolean;
     cut: number; // a layer that hands nothing on; 0: none
     cutHead: number; // only this head of it; 0: all
@@ -98,7 +97,7 @@ const guessesMax = 3;
 
 const blank = (node: number): Net => ({
     node, layers: 2, heads: 1, words: [], known: [], letters: false, read: 0, written: 0, looks: {}, newest: '', guesses: [], guessed: false, step: 0, shares: [],
-    saying: [], curve: [], tested: undefined, wholeAgain: undefined, mask: true, cut: 0, cutHead: 0, flaws: [], event: 0,
+    saying: [], curve: [], tested: undefined, mask: true, cut: 0, cutHead: 0, flaws: [], event: 0,
 });
 
 export const keyOf = (layer: number, head: number, from: number): string => `${layer} ${head} ${from}`;
@@ -132,9 +131,9 @@ export function guessedFrom(n: Net, layer: number, head: number, from: number): 
 /** The place that gets the largest share; -1: there are none. */
 export const bestOf = (shares: readonly number[]): number => shares.indexOf(Math.max(...shares));
 
-/** Of each word the one that it took most of in the first layer; -1: itself, or that layer is off. */
+/** For each word, the earlier word that it attends to most in the first layer, or -1 if there is none or that layer is off. */
 export function notesOf(n: Net): number[] {
-    return n.words.map((_, from) => bestOf(guessedFrom(n, 0, 0, from))).map((to, from) => (to === from ? -1 : to));
+    return n.words.map((_, from) => bestOf(guessedFrom(n, 0, 0, from).slice(0, from)));
 }
 
 function onText(n: Net, m: Text): Net {
@@ -167,11 +166,11 @@ function onStep(n: Net, m: Step, ns: number): Net {
     const step = Number(m.step);
     const kept = n.curve.length < curveMax ? n.curve : n.curve.filter((_, i) => i % 2 === 0);
     const from = step === 1 ? [] : kept;
-    return { ...n, read: n.words.length, step, tested: undefined, wholeAgain: undefined, shares: m.shares, saying: m.guess, looks: {}, newest: '', curve: [...from, { step, first: m.first, again: m.again, induction: m.induction, firstLoss: m.firstLoss, againLoss: m.againLoss, source: m.source, ns }] };
+    return { ...n, read: n.words.length, step, tested: undefined, shares: m.shares, saying: m.guess, looks: {}, newest: '', curve: [...from, { step, first: m.first, again: m.again, induction: m.induction, firstLoss: m.firstLoss, againLoss: m.againLoss, source: m.source, ns }] };
 }
 
 function onTest(n: Net, { first, again }: Test): Net {
-    return { ...n, tested: { first, again }, wholeAgain: n.cut === 0 ? again : n.wholeAgain };
+    return { ...n, tested: { first, again } };
 }
 
 function onView(n: Net, v: View): Net {
@@ -232,6 +231,7 @@ export function apply(s: Attention, h: Happening): Attention {
 export const attention: Reducer<Attention> = {
     kinds: ['start', 'view', 'setting', 'attention.Text', 'attention.Word', 'attention.Match', 'attention.Look', 'attention.Guess',
         'attention.Written', 'attention.Step', 'attention.Test'],
+    needsHistory: true,
     initial,
     apply,
 };

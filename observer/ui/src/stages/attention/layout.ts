@@ -19,7 +19,6 @@ export interface Plan {
     over: number; // room for strands over the row
     thick: number; // a strand that carries everything
     foot: number; // where the row ends
-    note: number; // how high the note is that hangs on a word
     lower: Box; // all the room under the row
 }
 
@@ -52,16 +51,10 @@ export function planOf(words: readonly string[], width: number, height: number, 
     const over = Math.max(30, Math.min(spare * (1 - below), spare - (small ? 32 : 56), small ? 150 : 330));
     const foot = top + over + tall;
     return {
-        width, height, small, font, turned, over, foot, thick: small ? 12 : 30, note: small ? 30 : 48,
+        width, height, small, font, turned, over, foot, thick: small ? 12 : 30,
         words: Array.from({ length: n }, (_, i) => ({ x: left + i * (w + gap) + (i >= period ? apart : 0), y: top + over, width: w, height: tall })),
         lower: { x: side, y: foot, width: width - 2 * side, height: height - foot },
     };
-}
-
-/** The room for one chart, which leaves `skip` px free under the row; undefined: there is too little. */
-export function chartOf({ lower, small }: Plan, skip: number): Box | undefined {
-    const height = Math.min(lower.height - skip, small ? 190 : 350);
-    return height >= (small ? 56 : 84) ? { ...lower, y: lower.y + skip, height } : undefined;
 }
 
 /** One of three rows in a box, from 0; the fourth is a line of text under them. */
@@ -105,12 +98,6 @@ const middle = (box: Box): number => box.x + box.width / 2;
 function rise(plan: Plan, a: Box, b: Box): number {
     const [first, last] = [plan.words[0] ?? a, plan.words[plan.words.length - 1] ?? a];
     return 0.3 + (0.95 * Math.abs(middle(a) - middle(b))) / Math.max(1, middle(last) - middle(first));
-}
-
-/** How high a strand over the row reaches. */
-export function crown(plan: Plan, from: number, to: number): number {
-    const [a, b] = [plan.words[from], plan.words[to]];
-    return a && b ? a.y - 0.75 * plan.over * rise(plan, a, b) : 0;
 }
 
 /** From the word that looks to the one that it looks at; it ends `tip` before that one. */

@@ -64,12 +64,6 @@ export function valuesOf(look: Looked, to: number): readonly number[] {
 export const mixtureOf = (look: Looked): number[] =>
     look.shares.reduce<number[]>((sum, share, to) => valuesOf(look, to).map((value, i) => (sum[i] ?? 0) + share * value), []);
 
-/** The numbers of the word that looks, and the three rows that weights make of them. */
-export function madeOf(look: Looked): Record<'numbers' | 'query' | 'key' | 'values', readonly number[]> {
-    const { query, keys, from } = look;
-    return { numbers: look.thread?.numbers ?? [], query, key: keys.slice(from * query.length, (from + 1) * query.length), values: valuesOf(look, from) };
-}
-
 const number = (v: number): string => (Math.abs(v) >= 100 ? v.toFixed(0) : v.toFixed(2)).replace('-', '−');
 
 export interface Said {

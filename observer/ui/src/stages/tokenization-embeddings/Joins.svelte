@@ -19,6 +19,6 @@
 <style>
     .head { fill: var(--ink); font-weight: 500; }
     .mono { font-family: var(--mono); fill: var(--ink); }
-    .head.on, .mono.new { fill: var(--brass); }
+    .mono.new { fill: var(--brass); }
     .mono.qq { fill: var(--ink-2); }
 </style>

@@ -31,7 +31,6 @@
 <style>
     rect { fill: var(--cell); }
     rect.fresh { fill: var(--brass-g); }
-    rect.lit { stroke: var(--brass-g); stroke-width: 2; }
     .head { fill: var(--ink); font-weight: 500; }
     .mono { font-family: var(--mono); fill: var(--ink); }
     .mono.on { fill: var(--on-brass); }

@@ -73,7 +73,6 @@
     rect { fill: var(--cell); }
     rect.now { fill: var(--brass-g); }
     rect.top { fill: var(--ink); }
-    rect.lit { stroke: var(--brass-g); stroke-width: 3; }
     rect.id { fill: none; stroke: var(--ink); stroke-width: 1.5; }
     text { fill: var(--ink); }
     text.under, .qq { fill: var(--ink-2); }

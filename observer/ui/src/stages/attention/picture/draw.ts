@@ -13,7 +13,7 @@ export const parts = [
     ['dot-product', 'mismatch', 'score'],
     ['weighted-sum', 'softmax', 'values', 'prediction'],
     ['appended'],
-    ['cost', 'doubled', 'window'],
+    ['cost', 'mask', 'doubled', 'window'],
     ['formula'],
     ['layers', 'stream', 'second-layer'],
     ['rotation', 'query'],

@@ -49,8 +49,10 @@ function drawShortText(s: Sketch, net: Net): void {
     nameAxes(s, matrix, 3.4 * f, 3.1 * f);
     s.text(center(square).x, s.area.y + 0.8 * f, `${net.words.length} words: ${guessOf(net)?.matches ?? 0} scores`, { tone: 'ink', size: 1.25, bold: true });
     s.text(right(square) - 0.4 * f, square.y + 0.9 * f, 'brighter = larger weight', { align: 'end', tone: 'accent', size: 0.9 });
+    s.marker('cost', square.x - 4.25 * f, center(square).y - 2.6 * f);
+    if (!s.reveal('mask')) return;
     const masked = center(columns(rows(square, 0.1, 0.44), 0.46, 1));
-    s.note('cost', masked.x, masked.y - 0.8 * f, 'causal mask', { tone: 'ink' });
+    s.note('mask', masked.x, masked.y - 0.8 * f, 'causal mask', { tone: 'ink' });
     s.text(masked.x + 0.6 * f, masked.y + 0.7 * f, 'hides later words', { size: 0.9 });
 }
 

@@ -1,7 +1,7 @@
 // The chapters' scenes: how two layers work together, and comparisons of models that differ in one setting.
 import { axes } from '../../shared/sketch/plot';
 import { bottom, center, columns, fixed, inset, percent, right, rows, type Sketch } from '../../shared/sketch/sketch';
-import { bestOf, guessedFrom, guessOf, isOff, keyOf, type Net } from '../attention';
+import { bestOf, guessedFrom, guessOf, isOff, keyOf, notesOf, type Net } from '../attention';
 import { smooth } from '../layout';
 import { handsOf } from '../trace';
 import { drawArc, drawAttention, drawNotes, drawWords, weightsOf } from './sentence';
@@ -14,10 +14,8 @@ export function drawLayers(s: Sketch, net: Net): void {
     const title = off ? 'Layer 1 is switched off' : 'Layer 1 attends to the previous word';
     s.note('layers', s.width / 2, y(0.03), title, { tone: off ? 'fault' : 'green', bold: true, size: 1.1 });
     const first = drawWords(s, net.words, y(0.22));
-    net.words.forEach((_, from) => {
-        const weights = guessedFrom(net, 0, 0, from);
-        const to = bestOf(weights);
-        if (to >= 0 && to !== from) drawArc(s, first, from, to, weights[to] ?? 0, 0.07 * s.area.height, 'green');
+    notesOf(net).forEach((to, from) => {
+        if (to >= 0) drawArc(s, first, from, to, guessedFrom(net, 0, 0, from)[to] ?? 0, 0.07 * s.area.height, 'green');
     });
     const weights = s.has('second-layer') ? weightsOf(net, last) : [];
     if (s.reveal('stream')) {

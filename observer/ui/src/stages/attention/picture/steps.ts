@@ -129,7 +129,13 @@ export function drawWeightedSum(s: Sketch, net: Net): void {
     s.text(table.x, center(output).y, 'sum', { align: 'start', tone: 'ink', bold: true });
     s.text(x(0.38), center(output).y, rounded(powers.reduce((sum, power) => sum + power, 0)), { align: 'end', tone: 'ink' });
     s.text(x(0.52), center(output).y, '100%', { align: 'end', tone: 'ink' });
-    if (!s.reveal('values')) return;
+    if (!s.reveal('values')) {
+        lines.forEach((line, to) => {
+            const bar = columns(inset(line, 0.2 * line.height, 0), 0.55, 0.553 + 0.44 * (look.shares[to] ?? 0));
+            s.rect(bar, { tone: 'accent', fill: 1, stroke: 0 });
+        });
+        return;
+    }
     s.text(output.x, table.y - 0.8 * f, 'value', { align: 'start', tone: 'ink', bold: true });
     lines.forEach((line, to) => {
         s.text(x(0.55), center(line).y, '×');

@@ -13,7 +13,7 @@ export const parts = [
     ['chain', 'other-weight', 'first-slope', 'second-slope', 'third-slope', 'product', 'shared', 'formulas'],
     ['hidden-chain', 'other-neuron'],
     ['backward', 'weights', 'reused', 'passes'],
-    ['descent', 'update', 'boundary'],
+    ['descent', 'update', 'curve', 'boundary'],
     ['rule'],
     ['mini-batch', 'average'],
     ['valley', 'tangent', 'small-step', 'large-step'],

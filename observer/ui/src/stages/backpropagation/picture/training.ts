@@ -55,6 +55,7 @@ export function drawDescent(s: Sketch, net: Net): void {
     s.note('boundary', center(plane).x, bottom(plane) - 0.7 * f, status, { tone: 'ink' });
     const plot = axes(s, chart, { name: 'step', range: [0, 300], ticks: [0, 100, 200, 300] }, { name: 'loss', range: [0, 0.8], ticks: [0, 0.8] });
     drawLossCurve(s, plot, net, 'accent');
+    s.marker('curve', center(plot.box).x, plot.box.y + 0.5 * f);
 }
 
 export function drawBatch(s: Sketch, net: Net): void {

@@ -30,7 +30,7 @@ export function drawDial(s: Sketch, box: Box, word: string): Dial {
             const end = tip(cosine, r);
             const label = dashed ? name : `${name}: ${fixed(cosine)}`;
             const side = cosine < 0 ? -1 : 1;
-            const at = { x: end.x + side * 0.7 * f, y: end.y - 0.8 * f };
+            const at = { x: Math.min(end.x + side * 0.7 * f, s.width - s.widthOf(label, { size: 1.15 }) - 4), y: end.y - 0.8 * f };
             s.arrow(origin, end, { tone, stroke: dashed ? 1.5 : 3, dashed });
             s.text(at.x, at.y, label, { tone, bold: true, size: 1.1, align: side < 0 ? 'end' : 'start', halo: true });
             return at;
@@ -40,7 +40,11 @@ export function drawDial(s: Sketch, box: Box, word: string): Dial {
 
 function drawTable(s: Sketch, box: Box, vectors: Nearby['rows'], tones: readonly Tone[]): void {
     vectors.forEach(({ word, number, values }, i) => {
-        const row = inset(rows(box, i / vectors.length, (i + 1) / vectors.length), 2, 0);
+        const line = rows(box, i / vectors.length, (i + 1) / vectors.length);
+        const roomy = line.height > 5 * s.font;
+        const row = inset(line, 2, 0, roomy ? line.height - 3 * s.font : 2);
+        const numbers = `[${values.slice(0, 4).map((value) => fixed(value)).join(', ')}, …]`;
+        if (roomy) s.text(row.x + 8.4 * s.font, bottom(row) + s.font, numbers, { align: 'start', mono: true });
         const { y } = center(row);
         s.text(row.x, y, word, { align: 'start', tone: tones[i] ?? 'soft', bold: true });
         s.text(row.x + 6.4 * s.font, y, String(number), { align: 'end', mono: true, tone: 'accent' });
@@ -74,7 +78,7 @@ export function drawEmbeddings(s: Sketch, state: Tokenization): void {
     if (!near || !first || !second || !state.rows[0]?.text.includes(first.word)) return;
     const f = s.font;
     const tones = ['blue', 'green'] as const;
-    const table = inset(rows(s.area, 0, 0.27), 1.7 * f, 0, 0);
+    const table = inset(rows(s.area, 0, s.has('dial') ? 0.27 : 1), 1.7 * f, 0, 0);
     s.marker('table', table.x + 0.8 * f, s.area.y + 0.6 * f);
     s.text(table.x + 6.4 * f, s.area.y + 0.6 * f, 'token ID', { align: 'end', tone: 'accent', size: 0.9 });
     s.text(table.x + 8.4 * f, s.area.y + 0.6 * f, `${first.values.length} numbers (our own table, not GPT-4’s)`, { align: 'start', size: 0.9 });
@@ -114,7 +118,7 @@ export function drawOpposites(s: Sketch, state: Tokenization): void {
         s.marker('spelling', third.alike < 0 ? rhyme.x - 7.4 * f : rhyme.x + 7.4 * f, rhyme.y);
     }
     if (!s.reveal('neighbors')) return;
-    const nearest = near.words.slice(0, 4).map(([word]) => word).join(', ');
+    const nearest = near.words.slice(0, 3).map(([word]) => word).join(', ');
     s.note('neighbors', s.width / 2, bottom(s.area) - f, `most similar to “${first.word}”: ${nearest}`, { tone: 'ink', bold: true });
 }
 
