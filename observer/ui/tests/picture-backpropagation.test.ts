@@ -49,9 +49,10 @@ describe('the pictures of backpropagation', () => {
     });
 
     it('keep the first and the newest update, and find the loss along the newest', () => {
-        const steps = [[0.5, 0, -1, 0], [0.5, 0, 1, 0]].map((after, i) =>
-            create(StepSchema, { step: BigInt(i + 1), weights: after, gradient: [0, 0, -2, 0] }),
-        );
+        const steps = [
+            [0.5, 0, -1, 0],
+            [0.5, 0, 1, 0],
+        ].map((after, i) => create(StepSchema, { step: BigInt(i + 1), weights: after, gradient: [0, 0, -2, 0] }));
         const trained = run(...forward, ...steps).nets[1]!;
         expect(trained.first).toMatchObject({ before: weights, after: [0.5, 0, -1, 0] });
         expect(lossAtRate(trained, trained.newest!, 1)).toBeCloseTo(lossWith(trained, trained.weights), 12);

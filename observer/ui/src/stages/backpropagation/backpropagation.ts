@@ -98,7 +98,7 @@ function blank(node: number): Net {
     return {
         node, sizes: [], activation: 0, data: 0, points: [], labels: [], weights: [], gradient: [], values: [], sums: [], blame: [],
         batch: [], index: -1, label: 0, phase: 0, layer: 0, product: undefined, loss: NaN, lossEvent: 0, step: 0, curve: [],
-        first: undefined, newest: undefined, rate: NaN, health: [],
+        first: undefined, newest: undefined, rate: 0, health: [],
         setLoss: NaN, accuracy: NaN, cut: 0, push: undefined, broken: 0, untold: 0, flaws: [], event: 0,
     };
 }

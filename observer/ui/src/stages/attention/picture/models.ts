@@ -23,13 +23,20 @@ export function drawLayers(s: Sketch, net: Net): void {
         s.marker('stream', first.x(0), first.foot + 1.5 * f);
     }
     if (!s.reveal('second-layer')) return;
-    s.text(s.width / 2, y(0.44), `Layer 2 looks for the word after “${net.words[last]}”`, { tone: 'accent', bold: true, size: 1.1 });
+    s.text(s.width / 2, y(0.44), `Layer 2 looks for the word after “${net.words[last]}”`, {
+        tone: 'accent',
+        bold: true,
+        size: 1.1,
+    });
     const second = drawWords(s, net.words, y(0.84), { [last]: 'blue', [bestOf(weights)]: 'accent' });
     drawAttention(s, second, last, weights, 0.23 * s.area.height, 'second-layer');
     const guess = guessOf(net);
     if (!guess) return;
     const prediction = `prediction: “${guess.word}” (${percent(guess.share)})`;
-    s.note('prediction', s.width / 2, y(0.96), prediction, { tone: guess.word === guess.after ? 'ink' : 'fault', size: 1.1 });
+    s.note('prediction', s.width / 2, y(0.96), prediction, {
+        tone: guess.word === guess.after ? 'ink' : 'fault',
+        size: 1.1,
+    });
 }
 
 /** One pair of numbers of each key and of one query in layer 1, drawn as arrows after their rotation. */
@@ -42,18 +49,39 @@ export function drawRotation(s: Sketch, net: Net): void {
     const count = hands.keys.length;
     const r = Math.min(s.area.width / count / 2.5, s.area.height / 8.5);
     const dial = (place: number, share: number, angle: number, tone: 'green' | 'blue', label: string): void => {
-        const middle = { x: center(columns(s.area, place / count, (place + 1) / count)).x, y: rows(s.area, share, 1).y };
+        const middle = {
+            x: center(columns(s.area, place / count, (place + 1) / count)).x,
+            y: rows(s.area, share, 1).y,
+        };
         s.circle(middle, r, { tone: place === best ? 'accent' : 'faint', stroke: place === best ? 2.5 : 1.2 });
-        s.arrow(middle, { x: middle.x + 0.92 * r * Math.sin(angle), y: middle.y - 0.92 * r * Math.cos(angle) }, { tone, stroke: 3 });
+        s.arrow(
+            middle,
+            { x: middle.x + 0.92 * r * Math.sin(angle), y: middle.y - 0.92 * r * Math.cos(angle) },
+            { tone, stroke: 3 },
+        );
         s.text(middle.x, middle.y + r + 0.9 * f, label, { tone: 'ink' });
         if (tone === 'green') s.text(middle.x, middle.y + r + 2.2 * f, `position ${place + 1}`, { size: 0.9 });
         else s.marker('query', middle.x + r + 1.3 * f, middle.y);
     };
-    s.note('rotation', s.width / 2, s.area.y + f, 'keys in layer 1, rotated by position', { tone: 'green', bold: true, size: 1.1 });
-    hands.keys.forEach((angle, place) => dial(place, 0.25, angle + place * hands.step, 'green', net.words[place] ?? ''));
-    s.text(s.width / 2, bottom(s.area) - 0.6 * f, `Each arrow shows 2 of a vector’s ${look.query.length} numbers.`, { size: 0.9 });
+    s.note('rotation', s.width / 2, s.area.y + f, 'keys in layer 1, rotated by position', {
+        tone: 'green',
+        bold: true,
+        size: 1.1,
+    });
+    hands.keys.forEach((angle, place) =>
+        dial(place, 0.25, angle + place * hands.step, 'green', net.words[place] ?? ''),
+    );
+    s.text(s.width / 2, bottom(s.area) - 0.6 * f, `Each arrow shows 2 of a vector’s ${look.query.length} numbers.`, {
+        size: 0.9,
+    });
     if (!s.reveal('query')) return;
-    dial(best, 0.69, hands.query + look.from * hands.step, 'blue', `query of “${net.words[look.from]}” (position ${look.from + 1})`);
+    dial(
+        best,
+        0.69,
+        hands.query + look.from * hands.step,
+        'blue',
+        `query of “${net.words[look.from]}” (position ${look.from + 1})`,
+    );
 }
 
 export function drawAccuracy(s: Sketch, nets: readonly Net[]): void {
@@ -75,9 +103,16 @@ export function drawAccuracy(s: Sketch, nets: readonly Net[]): void {
         if (net.curve.length === 0 || !s.reveal(part)) return;
         const line = { name: part, points: net.curve, of: 'again' } as const;
         const tone = i ? 'orange' : 'blue';
-        s.line(net.curve.map((point, k) => plot.at(point.step, smooth(line, k))), { tone, stroke: 2.2 });
+        s.line(
+            net.curve.map((point, k) => plot.at(point.step, smooth(line, k))),
+            { tone, stroke: 2.2 },
+        );
         const result = net.tested ? `: ${percent(net.tested.again)} on new texts` : '';
-        s.note(part, s.width / 2, bottom(s.area) - (3 - 2 * i) * f, nameOf(net) + result, { tone, bold: true, size: 1.1 });
+        s.note(part, s.width / 2, bottom(s.area) - (3 - 2 * i) * f, nameOf(net) + result, {
+            tone,
+            bold: true,
+            size: 1.1,
+        });
     });
 }
 
@@ -97,10 +132,17 @@ export function drawCheating(s: Sketch, nets: readonly Net[]): void {
     nets.forEach((its, i) => {
         const guess = guessOf(its);
         const cell = inset(columns(rows(s.area, 0.66, 0.95), i / 2, (i + 1) / 2), 0, 0.5 * f);
-        s.text(center(cell).x, cell.y + f, its.mask ? 'with the mask' : 'without the mask', { tone: i ? 'orange' : 'blue' });
+        s.text(center(cell).x, cell.y + f, its.mask ? 'with the mask' : 'without the mask', {
+            tone: i ? 'orange' : 'blue',
+        });
         if (!guess) return;
         const correct = guess.word === guess.after;
-        s.chip({ ...cell, y: cell.y + 2.2 * f, height: 3 * f }, `“${guess.word}” (${correct ? 'correct' : 'wrong'})`, correct ? 'green' : 'fault', { size: 1.2 });
+        s.chip(
+            { ...cell, y: cell.y + 2.2 * f, height: 3 * f },
+            `“${guess.word}” (${correct ? 'correct' : 'wrong'})`,
+            correct ? 'green' : 'fault',
+            { size: 1.2 },
+        );
     });
 }
 
@@ -115,7 +157,11 @@ export function drawScaling(s: Sketch, nets: readonly Net[]): void {
         const panel = columns(s.area, i * 0.52, 0.48 + i * 0.52);
         const table = inset(panel, 4.2 * f, 0, 0);
         const x = table.x + 0.42 * table.width;
-        s.note(part, center(panel).x, panel.y + f, i ? 'q·k' : `q·k/√d, d = ${look.query.length}`, { tone, bold: true, size: 1.15 });
+        s.note(part, center(panel).x, panel.y + f, i ? 'q·k' : `q·k/√d, d = ${look.query.length}`, {
+            tone,
+            bold: true,
+            size: 1.15,
+        });
         s.text(x, table.y - f, 'score', { align: 'end' });
         s.text(x + f, table.y - f, 'weight', { align: 'start' });
         if (i) s.marker('unscaled-weights', x + 5.5 * f, table.y - f);

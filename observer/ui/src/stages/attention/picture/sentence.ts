@@ -29,22 +29,50 @@ export function drawWords(s: Sketch, words: readonly string[], y: number, tones:
 }
 
 /** Draws an arc whose thickness is the attention weight. Returns the height of its crown. */
-export function drawArc(s: Sketch, row: Row, from: number, to: number, weight: number, rise: number, tone: Tone): number {
+export function drawArc(
+    s: Sketch,
+    row: Row,
+    from: number,
+    to: number,
+    weight: number,
+    rise: number,
+    tone: Tone,
+): number {
     const stroke = 0.8 + weight * (s.small ? 6 : 11) * Math.min(1, rise / (4 * s.font));
     const head = weight > 0.3 ? 5 + stroke : 0;
     const [x0, x1, y] = [row.x(from), row.x(to), row.top - 2];
     const control = y - (rise * 4) / 3;
-    s.path(`M${x0} ${y}C${x0} ${control} ${x1} ${control} ${x1} ${y - head}`, { tone, stroke, opacity: head ? 1 : 0.6 });
+    s.path(`M${x0} ${y}C${x0} ${control} ${x1} ${control} ${x1} ${y - head}`, {
+        tone,
+        stroke,
+        opacity: head ? 1 : 0.6,
+    });
     if (head) s.path(`M${x1} ${y}l${-0.8 * head} ${-head - 1}h${1.6 * head}z`, { tone, fill: 1, stroke: 0 });
     return y - rise;
 }
 
 /** Draws all attention weights of one word, and labels the largest. */
-export function drawAttention(s: Sketch, row: Row, from: number, weights: readonly number[], room: number, part: string): void {
+export function drawAttention(
+    s: Sketch,
+    row: Row,
+    from: number,
+    weights: readonly number[],
+    room: number,
+    part: string,
+): void {
     const best = bestOf(weights);
     const rise = (to: number): number => room * (0.3 + (0.7 * Math.abs(to - from)) / row.boxes.length);
     weights.forEach((weight, to) => {
-        if (to !== from && to !== best && weight > 0) drawArc(s, row, from, to, weight, Math.min(rise(to), rise(best) + 0.02 * room * Math.abs(to - best)) * 0.85, 'faint');
+        if (to !== from && to !== best && weight > 0)
+            drawArc(
+                s,
+                row,
+                from,
+                to,
+                weight,
+                Math.min(rise(to), rise(best) + 0.02 * room * Math.abs(to - best)) * 0.85,
+                'faint',
+            );
     });
     if (best < 0) return;
     const crown = best === from ? row.top : drawArc(s, row, from, best, weights[best] ?? 0, rise(best), 'accent');
@@ -71,9 +99,15 @@ export function drawProblem(s: Sketch, net: Net): void {
     const last = net.words.length - 1;
     const weights = s.has('arcs') ? weightsOf(net, last) : [];
     const y = rows(s.area, 0.48, 1).y;
-    const row = drawWords(s, [...net.words, '?'], y, { [last]: 'blue', [bestOf(weights)]: 'accent', [last + 1]: 'ink' });
+    const row = drawWords(s, [...net.words, '?'], y, {
+        [last]: 'blue',
+        [bestOf(weights)]: 'accent',
+        [last + 1]: 'ink',
+    });
     s.marker('blank', row.x(last + 1), row.foot + 1.3 * s.font);
-    s.text(s.width / 2, bottom(s.area) - 0.6 * s.font, 'A toy transformer, trained to continue repeated text', { size: 0.9 });
+    s.text(s.width / 2, bottom(s.area) - 0.6 * s.font, 'A toy transformer, trained to continue repeated text', {
+        size: 0.9,
+    });
     if (!s.reveal('arcs')) return;
     drawAttention(s, row, last, weights, 0.42 * s.area.height, 'arcs');
     drawCandidates(s, net, rows(s.area, 0.65, 0.92));

@@ -20,7 +20,12 @@ function drawWordVectors(s: Sketch, net: Net, look: Looked, box: Box, meanings: 
     const strip = (i: number): Box => {
         const row = rows(box, i / 4, (i + 1) / 4);
         const x = row.x + (i ? indent : 0);
-        return { x, y: row.y + 1.5 * f, width: row.width - indent, height: Math.max(f, Math.min(1.9 * f, row.height - 3.7 * f)) };
+        return {
+            x,
+            y: row.y + 1.5 * f,
+            width: row.width - indent,
+            height: Math.max(f, Math.min(1.9 * f, row.height - 3.7 * f)),
+        };
     };
     s.text(box.x, box.y + 0.6 * f, `vector of “${net.words[look.from]}”`, { align: 'start', tone: 'ink' });
     s.vector(strip(0), look.thread?.numbers ?? []);
@@ -55,7 +60,10 @@ export function drawProjections(s: Sketch, net: Net): void {
     const both = inset(s.area, 4.2 * f, 0, 1.4 * f);
     const [left, last] = [columns(both, 0, 0.47), columns(both, 0.53, 1)];
     for (const { from } of [source, look]) s.arrow({ x: row.x(from), y: row.foot }, { x: row.x(from), y: both.y });
-    drawWordVectors(s, net, source, left, { answers: `I came after “${net.words[source.from - 1]}”.`, carries: `I am “${net.words[source.from]}”.` });
+    drawWordVectors(s, net, source, left, {
+        answers: `I came after “${net.words[source.from - 1]}”.`,
+        carries: `I am “${net.words[source.from]}”.`,
+    });
     drawWordVectors(s, net, look, last, { asks: `What came after “${net.words[look.from]}”?` });
     s.marker('projections', right(left), center(rows(left, 0, 0.25)).y - 0.4 * f);
     s.text(s.width / 2, bottom(s.area) - 0.5 * f, legend, { size: 0.85 });
@@ -64,10 +72,19 @@ export function drawProjections(s: Sketch, net: Net): void {
 /** Draws numbers as bars above and below a line. A bar of the size `full` fills half of the box. */
 function drawBars(s: Sketch, box: Box, values: readonly number[], full: number): void {
     const { y } = center(box);
-    s.line([{ x: box.x, y }, { x: right(box), y }], { tone: 'faint', stroke: 0.8 });
+    s.line(
+        [
+            { x: box.x, y },
+            { x: right(box), y },
+        ],
+        { tone: 'faint', stroke: 0.8 },
+    );
     values.forEach((value, i) => {
         const column = columns(box, (i + 0.12) / values.length, (i + 0.88) / values.length);
-        s.rect({ ...column, y, height: (-value / full) * (box.height / 2) }, { tone: value < 0 ? 'orange' : 'blue', fill: 1, stroke: 0 });
+        s.rect(
+            { ...column, y, height: (-value / full) * (box.height / 2) },
+            { tone: value < 0 ? 'orange' : 'blue', fill: 1, stroke: 0 },
+        );
     });
 }
 
@@ -95,9 +112,16 @@ export function drawDotProducts(s: Sketch, net: Net): void {
             s.text(band.x, band.y + 0.7 * f, name, { align: 'start', tone, bold: true, size: 1.1 });
             drawBars(s, inset(band, 1.6 * f, 0, 0.3 * f), values, full);
         });
-        const sum = fixed(products.reduce((total, product) => total + product, 0), 1);
+        const sum = fixed(
+            products.reduce((total, product) => total + product, 0),
+            1,
+        );
         const { x } = center(panel);
-        s.note(part, x, rows(panel, 0.84, 1).y, `dot product: ${sum}`, { tone: i ? 'ink' : 'accent', bold: true, size: 1.2 });
+        s.note(part, x, rows(panel, 0.84, 1).y, `dot product: ${sum}`, {
+            tone: i ? 'ink' : 'accent',
+            bold: true,
+            size: 1.2,
+        });
         if (!s.has('score')) return;
         const score = `score: ${sum} ÷ √${pair.query.length} = ${fixed(pair.match, 1)}`;
         s.note(i ? 'low-score' : 'score', x, rows(panel, 0.94, 1).y, score, { tone: i ? 'ink' : 'accent' });
@@ -115,7 +139,9 @@ export function drawWeightedSum(s: Sketch, net: Net): void {
     const column = (part: string, share: number, name: string, text: (to: number) => string): void => {
         s.text(x(share), table.y - 0.8 * f, name, { align: 'end', tone: 'ink', bold: true });
         s.marker(part, x(share) - f, table.y - 2.4 * f);
-        lines.forEach((line, to) => s.text(x(share), center(line).y, text(to), { align: 'end', tone: to === best ? 'accent' : 'soft' }));
+        lines.forEach((line, to) =>
+            s.text(x(share), center(line).y, text(to), { align: 'end', tone: to === best ? 'accent' : 'soft' }),
+        );
     };
     const rounded = (value: number): string => (value < 10 ? fixed(value, 1) : grouped(Math.round(value)));
     const powers = look.matches.map(Math.exp);
@@ -125,9 +151,18 @@ export function drawWeightedSum(s: Sketch, net: Net): void {
     column('score', 0.22, 'score', (to) => fixed(look.matches[to] ?? 0, 1));
     column('softmax', 0.38, s.small ? 'exp' : 'exp(score)', (to) => rounded(powers[to] ?? 0));
     column('weights', 0.52, 'weight', (to) => percent(look.shares[to] ?? 0));
-    s.line([{ x: table.x, y: bottom(table) + 0.2 * f }, { x: right(table), y: bottom(table) + 0.2 * f }], { tone: 'faint' });
+    s.line(
+        [
+            { x: table.x, y: bottom(table) + 0.2 * f },
+            { x: right(table), y: bottom(table) + 0.2 * f },
+        ],
+        { tone: 'faint' },
+    );
     s.text(table.x, center(output).y, 'sum', { align: 'start', tone: 'ink', bold: true });
-    s.text(x(0.38), center(output).y, rounded(powers.reduce((sum, power) => sum + power, 0)), { align: 'end', tone: 'ink' });
+    s.text(x(0.38), center(output).y, rounded(powers.reduce((sum, power) => sum + power, 0)), {
+        align: 'end',
+        tone: 'ink',
+    });
     s.text(x(0.52), center(output).y, '100%', { align: 'end', tone: 'ink' });
     if (!s.reveal('values')) {
         lines.forEach((line, to) => {
@@ -139,7 +174,11 @@ export function drawWeightedSum(s: Sketch, net: Net): void {
     s.text(output.x, table.y - 0.8 * f, 'value', { align: 'start', tone: 'ink', bold: true });
     lines.forEach((line, to) => {
         s.text(x(0.55), center(line).y, '×');
-        s.vector(inset(columns(line, 0.58, 1), 0.17 * line.height, 0), valuesOf(look, to), 0.25 + 0.75 * (look.shares[to] ?? 0));
+        s.vector(
+            inset(columns(line, 0.58, 1), 0.17 * line.height, 0),
+            valuesOf(look, to),
+            0.25 + 0.75 * (look.shares[to] ?? 0),
+        );
     });
     s.vector(output, mixtureOf(look));
     s.note('values', output.x + 2 * f, bottom(output) + 1.1 * f, 'output', { tone: 'ink', bold: true });
@@ -156,11 +195,20 @@ export function drawFormula(s: Sketch, net: Net): void {
     const last = net.words.length - 1;
     const weights = weightsOf(net, last);
     const y = (share: number): number => rows(s.area, share, 1).y;
-    const row = drawWords(s, [...net.words, guessOf(net)?.word ?? '?'], y(0.36), { [last]: 'blue', [bestOf(weights)]: 'accent', [last + 1]: 'ink' });
+    const row = drawWords(s, [...net.words, guessOf(net)?.word ?? '?'], y(0.36), {
+        [last]: 'blue',
+        [bestOf(weights)]: 'accent',
+        [last + 1]: 'ink',
+    });
     drawAttention(s, row, last, weights, 0.27 * s.area.height, 'arcs');
     const style = { size: 2, mono: true, align: 'start' } as const;
     let x = (s.width - s.widthOf('softmax(QKᵀ/√d)V', style) - 0.6 * f) / 2;
-    for (const [text, tone] of [['softmax(', 'accent'], ['QKᵀ/√d', 'blue'], [')', 'accent'], ['V', 'green']] as const) {
+    for (const [text, tone] of [
+        ['softmax(', 'accent'],
+        ['QKᵀ/√d', 'blue'],
+        [')', 'accent'],
+        ['V', 'green'],
+    ] as const) {
         s.text(x, y(0.54), text, { ...style, tone });
         x += s.widthOf(text, style) + 0.2 * f;
     }

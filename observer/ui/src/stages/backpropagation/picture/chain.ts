@@ -37,11 +37,40 @@ export function weightChain(net: Net, neuron: number, formulas = false): Chain |
     if (!path) return undefined;
     const { z, p, weight, input } = path;
     return {
-        values: [['weight w', weight], ['sum z', z], ['output p', p], ['loss L', -Math.log(p)]],
+        values: [
+            ['weight w', weight],
+            ['sum z', z],
+            ['output p', p],
+            ['loss L', -Math.log(p)],
+        ],
         links: [
-            { part: 'first-slope', name: 'w × input + …', f: (w) => z + (w - weight) * input, xs: [weight - 1, weight + 1], ys: [z - 0.65, z + 0.65], slope: input, formula: formulas ? 'input' : '∂z/∂w' },
-            { part: 'second-slope', name: formulas ? 'sigmoid' : 'activation', f: sigmoid, xs: [-4, 4], ys: [-0.6, 1.6], slope: p * (1 - p), formula: formulas ? 'p(1 − p)' : '∂p/∂z' },
-            { part: 'third-slope', name: '−ln p', f: (x) => -Math.log(x), xs: [0, 1], ys: [-0.1, 2.3], slope: -1 / p, formula: formulas ? '−1/p' : '∂L/∂p' },
+            {
+                part: 'first-slope',
+                name: 'w × input + …',
+                f: (w) => z + (w - weight) * input,
+                xs: [weight - 1, weight + 1],
+                ys: [z - 0.65, z + 0.65],
+                slope: input,
+                formula: formulas ? 'input' : '∂z/∂w',
+            },
+            {
+                part: 'second-slope',
+                name: formulas ? 'sigmoid' : 'activation',
+                f: sigmoid,
+                xs: [-4, 4],
+                ys: [-0.6, 1.6],
+                slope: p * (1 - p),
+                formula: formulas ? 'p(1 − p)' : '∂p/∂z',
+            },
+            {
+                part: 'third-slope',
+                name: '−ln p',
+                f: (x) => -Math.log(x),
+                xs: [0, 1],
+                ys: [-0.1, 2.3],
+                slope: -1 / p,
+                formula: formulas ? '−1/p' : '∂L/∂p',
+            },
         ],
     };
 }
@@ -51,11 +80,40 @@ export function hiddenChain(net: Net, neuron: number): Chain | undefined {
     if (!path) return undefined;
     const { z, p, weight, input, sum } = path;
     return {
-        values: [['its sum', sum], ['output h', input], ['sum z', z], ['loss L', -Math.log(p)]],
+        values: [
+            ['its sum', sum],
+            ['output h', input],
+            ['sum z', z],
+            ['loss L', -Math.log(p)],
+        ],
         links: [
-            { part: 'first-slope', name: 'tanh', f: (x) => bend(net.activation, x), xs: [-2.5, 2.5], ys: [-1.3, 1.3], slope: steepness(net.activation, input), formula: '1 − h²' },
-            { part: 'second-slope', name: 'weight × h + …', f: (h) => z + (h - input) * weight, xs: [input - 1, input + 1], ys: [z - 1.2, z + 1.2], slope: weight, formula: 'weight' },
-            { part: 'third-slope', name: 'sigmoid, −ln p', f: (x) => -Math.log(sigmoid(x)), xs: [-3, 3], ys: [-0.2, 3.2], slope: p - 1, formula: 'p − 1' },
+            {
+                part: 'first-slope',
+                name: 'tanh',
+                f: (x) => bend(net.activation, x),
+                xs: [-2.5, 2.5],
+                ys: [-1.3, 1.3],
+                slope: steepness(net.activation, input),
+                formula: '1 − h²',
+            },
+            {
+                part: 'second-slope',
+                name: 'weight × h + …',
+                f: (h) => z + (h - input) * weight,
+                xs: [input - 1, input + 1],
+                ys: [z - 1.2, z + 1.2],
+                slope: weight,
+                formula: 'weight',
+            },
+            {
+                part: 'third-slope',
+                name: 'sigmoid, −ln p',
+                f: (x) => -Math.log(sigmoid(x)),
+                xs: [-3, 3],
+                ys: [-0.2, 3.2],
+                slope: p - 1,
+                formula: 'p − 1',
+            },
         ],
     };
 }
@@ -90,13 +148,23 @@ function drawFunction(s: Sketch, link: Link, value: number, box: Box): void {
 function drawSlopes(s: Sketch, net: Net, chain: Chain, neuron: number, label: string): void {
     const f = s.font;
     const last = outputLayer(net);
-    const { r, at } = drawNetwork(s, net, columns(rows(s.area, 0.005, 0.24), s.small ? 0.06 : 0.2, s.small ? 0.76 : 0.74), {
-        fill: 0.62,
-        emphasize: (edge) => (edge.layer === last && edge.from === neuron ? { tone: 'accent', stroke: 3.5 } : undefined),
-    });
+    const { r, at } = drawNetwork(
+        s,
+        net,
+        columns(rows(s.area, 0.005, 0.24), s.small ? 0.06 : 0.2, s.small ? 0.76 : 0.74),
+        {
+            fill: 0.62,
+            emphasize: (edge) =>
+                edge.layer === last && edge.from === neuron ? { tone: 'accent', stroke: 3.5 } : undefined,
+        },
+    );
     const [from, to] = [at(last - 1, neuron), at(last, 0)];
     s.circle(from, r, { tone: 'accent', fill: 1 });
-    s.text(from.x + r + 1.6 * f, from.y + (from.y < to.y ? -0.3 : 0.3) * f, label, { tone: 'accent', align: 'start', halo: true });
+    s.text(from.x + r + 1.6 * f, from.y + (from.y < to.y ? -0.3 : 0.3) * f, label, {
+        tone: 'accent',
+        align: 'start',
+        halo: true,
+    });
     s.text(to.x + r + 0.4 * f, to.y, 'output neuron', { align: 'start', size: 0.9 });
 
     const x = drawValues(s, chain, rows(s.area, 0.28, 0.4));
@@ -153,9 +221,16 @@ export function drawRule(s: Sketch, net: Net): void {
         s.chip(box, i < 3 ? fixed(productOf(chain.links.slice(i))) : '1', 'accent', { size: 1.1, bold: true });
         const link = chain.links[i];
         if (!link) return;
-        drawFunction(s, link, chain.values[i]?.[1] ?? 0, { ...rows(s.area, 0.31, 0.62), x: x(i + 0.5) - width / 2, width });
+        drawFunction(s, link, chain.values[i]?.[1] ?? 0, {
+            ...rows(s.area, 0.31, 0.62),
+            x: x(i + 0.5) - width / 2,
+            width,
+        });
         s.text(x(i + 0.5), y(0.67), `× ${fixed(link.slope)}`, { tone: 'accent', size: 1.15 });
         s.arrow({ x: x(i + 1) - 2 * f, y: y(0.77) }, { x: x(i) + 2 * f, y: y(0.77) }, { tone: 'accent', stroke: 2 });
     });
-    s.text(s.width / 2, y(0.91), 'The backward pass multiplies slopes to get gradients.', { tone: 'accent', size: s.small ? 1.1 : 1.25 });
+    s.text(s.width / 2, y(0.91), 'The backward pass multiplies slopes to get gradients.', {
+        tone: 'accent',
+        size: s.small ? 1.1 : 1.25,
+    });
 }

@@ -12,14 +12,26 @@ const [sigmoid, relu] = [1, 2];
 
 function drawSigmoid(s: Sketch, box: Box): void {
     const f = s.font;
-    const plot = axes(s, box, { name: 'sum', range: [-6, 6], ticks: [-6, 0, 6] }, { name: 'sigmoid', range: [0, 1], ticks: [0, 1] });
+    const plot = axes(
+        s,
+        box,
+        { name: 'sum', range: [-6, 6], ticks: [-6, 0, 6] },
+        { name: 'sigmoid', range: [0, 1], ticks: [0, 1] },
+    );
     const middle = plot.at(0, 0.5);
     plot.curve((z) => bend(sigmoid, z), { tone: 'ink', stroke: 2 });
     plot.curve((z) => 0.5 + z / 4, { tone: 'accent', stroke: 3.5 }, [-1.2, 1.2]);
-    s.text(middle.x + f, middle.y + 0.7 * f, s.has('relu') ? 'slope ¼' : 'steepest slope: ¼', { tone: 'accent', align: 'start' });
+    s.text(middle.x + f, middle.y + 0.7 * f, s.has('relu') ? 'slope ¼' : 'steepest slope: ¼', {
+        tone: 'accent',
+        align: 'start',
+    });
     s.marker('steepest', middle.x - 1.8 * f, middle.y - 0.6 * f);
     if (!s.reveal('flat')) return;
-    for (const end of [[-6, -3.5], [3.5, 6]] as const) plot.curve((z) => bend(sigmoid, z), { tone: 'fault', stroke: 4 }, end);
+    for (const end of [
+        [-6, -3.5],
+        [3.5, 6],
+    ] as const)
+        plot.curve((z) => bend(sigmoid, z), { tone: 'fault', stroke: 4 }, end);
     const corner = plot.at(6, 1);
     s.text(corner.x, corner.y - f, 'saturated: slope near 0', { tone: 'fault', align: 'end' });
     s.marker('flat', corner.x - f, corner.y + 1.4 * f);
@@ -28,14 +40,21 @@ function drawSigmoid(s: Sketch, box: Box): void {
 export function drawActivations(s: Sketch, net: Net): void {
     const f = s.font;
     if (!s.has('relu')) {
-        const { at } = drawNetwork(s, { ...net, values: [] }, inset(rows(s.area, 0, 0.36), 0, f, 1.6 * f), { fill: 0.6 });
+        const { at } = drawNetwork(s, { ...net, values: [] }, inset(rows(s.area, 0, 0.36), 0, f, 1.6 * f), {
+            fill: 0.6,
+        });
         for (let layer = 1; layer <= outputLayer(net); layer++)
             s.text(at(layer, 0).x, bottom(rows(s.area, 0, 0.36)) - 0.6 * f, `layer ${layer}`, { size: 0.9 });
         return drawSigmoid(s, rows(s.area, 0.4, 1));
     }
     const both = rows(s.area, 0.15, 0.85);
     drawSigmoid(s, columns(both, 0, 0.48));
-    const plot = axes(s, columns(both, 0.52, 1), { name: 'sum', range: [-6, 6], ticks: [-6, 0, 6] }, { name: 'ReLU', range: [0, 6], ticks: [0, 6] });
+    const plot = axes(
+        s,
+        columns(both, 0.52, 1),
+        { name: 'sum', range: [-6, 6], ticks: [-6, 0, 6] },
+        { name: 'ReLU', range: [0, 6], ticks: [0, 6] },
+    );
     plot.curve((z) => bend(relu, z), { tone: 'ink', stroke: 2 });
     plot.curve((z) => z, { tone: 'green', stroke: 3.5 }, [0, 6]);
     const spot = plot.at(3, 3);
@@ -56,7 +75,12 @@ export function drawDepth(s: Sketch, nets: readonly Net[]): void {
         s,
         s.area,
         { name: 'layer (the backward pass runs from right to left)', range: [0.7, depth + 0.1], ticks: layers },
-        { name: 'gradient relative to the last layer (log scale)', range: [-4, 0.7], ticks: [-4, -3, -2, -1, 0], format: (power) => (power ? `1/${(10 ** -power).toLocaleString('en-US')}` : '1') },
+        {
+            name: 'gradient relative to the last layer (log scale)',
+            range: [-4, 0.7],
+            ticks: [-4, -3, -2, -1, 0],
+            format: (power) => (power ? `1/${(10 ** -power).toLocaleString('en-US')}` : '1'),
+        },
     );
     for (const power of [-3, -2, -1, 0]) plot.curve(() => power, { tone: 'faint', stroke: 0.5 });
     s.circle(plot.at(depth, 0), 0.3 * f, { tone: 'ink', fill: 1 });
@@ -72,6 +96,10 @@ export function drawDepth(s: Sketch, nets: readonly Net[]): void {
         const { x, y } = spots[0] ?? plot.box;
         const shift = (names[net.activation] === 'tanh' ? -1.6 : 1.4) * f;
         s.text(x, y + shift, label, { tone, align: 'start', bold: true, halo: true, size: 1.1 });
-        s.marker(names[net.activation] === 'tanh' ? 'tanh' : part, x + s.widthOf(label, { size: 1.1 }) + 1.5 * f, y + shift);
+        s.marker(
+            names[net.activation] === 'tanh' ? 'tanh' : part,
+            x + s.widthOf(label, { size: 1.1 }) + 1.5 * f,
+            y + shift,
+        );
     });
 }

@@ -26,7 +26,14 @@ export function drawForward(s: Sketch, net: Net): void {
         const input = at(0, 1);
         const bend = plane.y - 0.4 * f;
         s.circle(point, 0.55 * f, { tone: 'ink', stroke: 2 });
-        s.line([{ ...point, y: point.y - 0.55 * f }, { ...point, y: bend }, { ...input, y: bend }], { dashed: true });
+        s.line(
+            [
+                { ...point, y: point.y - 0.55 * f },
+                { ...point, y: bend },
+                { ...input, y: bend },
+            ],
+            { dashed: true },
+        );
         s.arrow({ ...input, y: bend }, { ...input, y: input.y + r + 2 }, { dashed: true });
     }
     const p = net.values[last]?.[0];
@@ -78,12 +85,20 @@ export function drawNudge(s: Sketch, net: Net): void {
         s.text(table.x + 0.62 * table.width, y(row), weight, style);
         s.text(right(table), y(row), loss, style);
     });
-    s.line([{ x: table.x, y: y(2.5) }, { x: right(table), y: y(2.5) }], { tone: 'faint', stroke: 1 });
+    s.line(
+        [
+            { x: table.x, y: y(2.5) },
+            { x: right(table), y: y(2.5) },
+        ],
+        { tone: 'faint', stroke: 1 },
+    );
     const quotient = `gradient = ${lines[3][2]} ÷ ${fixed(2 * nudge.by, 5)} = ${fixed(nudge.slope)}`;
     s.note('gradient', s.width / 2, y(4.3), quotient, { tone: 'ink', size: 1.2, bold: true });
     if (!s.reveal('cost')) return;
     const count = net.weights.length;
-    s.note('cost', s.width / 2, y(5.7), `${count} weights and biases × 2 = ${2 * count} forward passes`, { tone: 'blue' });
+    s.note('cost', s.width / 2, y(5.7), `${count} weights and biases × 2 = ${2 * count} forward passes`, {
+        tone: 'blue',
+    });
 }
 
 function drawPassCounts(s: Sketch, net: Net, box: Box): void {
@@ -129,7 +144,10 @@ export function drawBackward(s: Sketch, net: Net): void {
     const [p, shared, hidden] = [net.values[last]?.[0], net.blame[last]?.[0], net.blame[last - 1]?.[0]];
     if (p === undefined || shared === undefined) return;
     const output = at(last, 0);
-    s.text(right(s.area), output.y + r + 2 * f, `= ${fixed(p * (1 - p))} × ${fixed(-1 / p)}`, { align: 'end', halo: true });
+    s.text(right(s.area), output.y + r + 2 * f, `= ${fixed(p * (1 - p))} × ${fixed(-1 / p)}`, {
+        align: 'end',
+        halo: true,
+    });
     const equations = rows(s.area, 0.685, 1).y;
     if (s.reveal('weights')) {
         const inputs = net.values[last - 1] ?? [];

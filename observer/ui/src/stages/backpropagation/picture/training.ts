@@ -17,12 +17,18 @@ export function lossWith(net: Net, weights: readonly number[]): number {
 
 /** The loss after an update, had it used this learning rate. */
 export function lossAtRate(net: Net, { before, gradient }: Update, rate: number): number {
-    return lossWith(net, before.map((weight, i) => weight - rate * (gradient[i] ?? 0)));
+    return lossWith(
+        net,
+        before.map((weight, i) => weight - rate * (gradient[i] ?? 0)),
+    );
 }
 
 function drawLossCurve(s: Sketch, plot: Plot, net: Net, tone: Tone): void {
     const measured = net.curve.filter((point) => !Number.isNaN(point.set));
-    s.line(measured.map((point) => plot.at(point.made, point.set)), { tone, stroke: 2.5 });
+    s.line(
+        measured.map((point) => plot.at(point.made, point.set)),
+        { tone, stroke: 2.5 },
+    );
 }
 
 function drawUpdateRule(s: Sketch, net: Net, box: Box): void {
@@ -53,7 +59,12 @@ export function drawDescent(s: Sketch, net: Net): void {
     drawPoints(s, net, inset(plane, 0, 0, 1.8 * f), true);
     const status = `Step ${net.curve.at(-1)?.made ?? 0}: ${percent(net.accuracy || 0)} correct (shading = prediction)`;
     s.note('boundary', center(plane).x, bottom(plane) - 0.7 * f, status, { tone: 'ink' });
-    const plot = axes(s, chart, { name: 'step', range: [0, 300], ticks: [0, 100, 200, 300] }, { name: 'loss', range: [0, 0.8], ticks: [0, 0.8] });
+    const plot = axes(
+        s,
+        chart,
+        { name: 'step', range: [0, 300], ticks: [0, 100, 200, 300] },
+        { name: 'loss', range: [0, 0.8], ticks: [0, 0.8] },
+    );
     drawLossCurve(s, plot, net, 'accent');
     s.marker('curve', center(plot.box).x, plot.box.y + 0.5 * f);
 }
@@ -65,7 +76,9 @@ export function drawBatch(s: Sketch, net: Net): void {
     const count = `mini-batch: ${net.batch.length} of the ${net.labels.length} points`;
     s.note('mini-batch', s.width / 2, bottom(s.area) - 3 * f, count, { tone: 'ink', size: 1.15 });
     if (s.reveal('average'))
-        s.note('average', s.width / 2, bottom(s.area) - f, 'weight ← weight − learning rate × average gradient', { tone: 'accent' });
+        s.note('average', s.width / 2, bottom(s.area) - f, 'weight ← weight − learning rate × average gradient', {
+            tone: 'accent',
+        });
 }
 
 /** The loss along the direction of one update. The networks start that update from the same weights. */
@@ -99,15 +112,26 @@ export function drawValley(s: Sketch, [net, bold]: readonly Net[]): void {
 
 export function drawRates(s: Sketch, nets: readonly Net[]): void {
     const f = s.font;
-    const plot = axes(s, rows(s.area, 0.42, 1), { name: 'step', range: [0, 300], ticks: [0, 100, 200, 300] }, { name: 'loss (clipped at 2)', range: [0, 2], ticks: [0, 1, 2] });
+    const plot = axes(
+        s,
+        rows(s.area, 0.42, 1),
+        { name: 'step', range: [0, 300], ticks: [0, 100, 200, 300] },
+        { name: 'loss (clipped at 2)', range: [0, 2], ticks: [0, 1, 2] },
+    );
     const tones = ['blue', 'green', 'fault'] as const;
-    [...nets].sort((a, b) => a.rate - b.rate).forEach((net, i) => {
-        const cell = inset(columns(rows(s.area, 0, 0.4), i / nets.length, (i + 1) / nets.length), 0, 0.3 * f);
-        const tone = tones[i] ?? 'ink';
-        const { x } = center(cell);
-        s.note(['slow', 'rates', 'fast'][i] ?? '', x, cell.y + 0.8 * f, `rate ${net.rate}`, { tone, bold: true, size: 1.1 });
-        drawPoints(s, net, inset(cell, 1.9 * f, 0, 1.5 * f), true);
-        s.text(x, bottom(cell) - 0.5 * f, `${percent(net.accuracy || 0)} correct`, { tone });
-        drawLossCurve(s, plot, net, tone);
-    });
+    [...nets]
+        .sort((a, b) => a.rate - b.rate)
+        .forEach((net, i) => {
+            const cell = inset(columns(rows(s.area, 0, 0.4), i / nets.length, (i + 1) / nets.length), 0, 0.3 * f);
+            const tone = tones[i] ?? 'ink';
+            const { x } = center(cell);
+            s.note(['slow', 'rates', 'fast'][i] ?? '', x, cell.y + 0.8 * f, `rate ${net.rate}`, {
+                tone,
+                bold: true,
+                size: 1.1,
+            });
+            drawPoints(s, net, inset(cell, 1.9 * f, 0, 1.5 * f), true);
+            s.text(x, bottom(cell) - 0.5 * f, `${percent(net.accuracy || 0)} correct`, { tone });
+            drawLossCurve(s, plot, net, tone);
+        });
 }

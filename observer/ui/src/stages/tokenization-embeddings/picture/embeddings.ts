@@ -1,7 +1,18 @@
 // From token IDs to vectors: the embedding table, and the angles between its rows.
 import { grouped } from '../../../model/format';
 import { clamp, type Point } from '../../shared/geometry';
-import { bottom, center, columns, fixed, inset, right, rows, type Box, type Sketch, type Tone } from '../../shared/sketch/sketch';
+import {
+    bottom,
+    center,
+    columns,
+    fixed,
+    inset,
+    right,
+    rows,
+    type Box,
+    type Sketch,
+    type Tone,
+} from '../../shared/sketch/sketch';
 import type { Nearby, Tokenization } from '../tokenization';
 import { drawIds, drawTokens } from './tokens';
 
@@ -30,7 +41,10 @@ export function drawDial(s: Sketch, box: Box, word: string): Dial {
             const end = tip(cosine, r);
             const label = dashed ? name : `${name}: ${fixed(cosine)}`;
             const side = cosine < 0 ? -1 : 1;
-            const at = { x: Math.min(end.x + side * 0.7 * f, s.width - s.widthOf(label, { size: 1.15 }) - 4), y: end.y - 0.8 * f };
+            const at = {
+                x: Math.min(end.x + side * 0.7 * f, s.width - s.widthOf(label, { size: 1.15 }) - 4),
+                y: end.y - 0.8 * f,
+            };
             s.arrow(origin, end, { tone, stroke: dashed ? 1.5 : 3, dashed });
             s.text(at.x, at.y, label, { tone, bold: true, size: 1.1, align: side < 0 ? 'end' : 'start', halo: true });
             return at;
@@ -43,7 +57,10 @@ function drawTable(s: Sketch, box: Box, vectors: Nearby['rows'], tones: readonly
         const line = rows(box, i / vectors.length, (i + 1) / vectors.length);
         const roomy = line.height > 5 * s.font;
         const row = inset(line, 2, 0, roomy ? line.height - 3 * s.font : 2);
-        const numbers = `[${values.slice(0, 4).map((value) => fixed(value)).join(', ')}, …]`;
+        const numbers = `[${values
+            .slice(0, 4)
+            .map((value) => fixed(value))
+            .join(', ')}, …]`;
         if (roomy) s.text(row.x + 8.4 * s.font, bottom(row) + s.font, numbers, { align: 'start', mono: true });
         const { y } = center(row);
         s.text(row.x, y, word, { align: 'start', tone: tones[i] ?? 'soft', bold: true });
@@ -54,9 +71,17 @@ function drawTable(s: Sketch, box: Box, vectors: Nearby['rows'], tones: readonly
 }
 
 /** Lists the words that occur near each word. Those that it shares with the first two words are highlighted. */
-function drawContexts(s: Sketch, state: Tokenization, box: Box, words: readonly string[], tones: readonly Tone[]): void {
+function drawContexts(
+    s: Sketch,
+    state: Tokenization,
+    box: Box,
+    words: readonly string[],
+    tones: readonly Tone[],
+): void {
     const f = s.font;
-    const contexts = words.map((word) => (state.company[word] ?? []).filter((its) => its !== 'the' && !words.includes(its)));
+    const contexts = words.map((word) =>
+        (state.company[word] ?? []).filter((its) => its !== 'the' && !words.includes(its)),
+    );
     const shared = (word: string): boolean => contexts.filter((list) => list.includes(word)).length > 1;
     words.forEach((word, i) => {
         const y = box.y + (i + 0.5) * Math.min(2.1 * f, box.height / words.length);
@@ -65,7 +90,9 @@ function drawContexts(s: Sketch, state: Tokenization, box: Box, words: readonly 
         for (const context of [...(contexts[i] ?? [])].sort((a, b) => Number(shared(b)) - Number(shared(a)))) {
             const width = s.widthOf(context) + 0.6 * f;
             if (x + width > right(box)) break;
-            s.chip({ x, y: y - 0.75 * f, width, height: 1.5 * f }, context, shared(context) ? 'accent' : 'faint', { tone: shared(context) ? 'accent' : 'soft' });
+            s.chip({ x, y: y - 0.75 * f, width, height: 1.5 * f }, context, shared(context) ? 'accent' : 'faint', {
+                tone: shared(context) ? 'accent' : 'soft',
+            });
             x += width + 0.3 * f;
         }
     });
@@ -81,7 +108,10 @@ export function drawEmbeddings(s: Sketch, state: Tokenization): void {
     const table = inset(rows(s.area, 0, s.has('dial') ? 0.27 : 1), 1.7 * f, 0, 0);
     s.marker('table', table.x + 0.8 * f, s.area.y + 0.6 * f);
     s.text(table.x + 6.4 * f, s.area.y + 0.6 * f, 'token ID', { align: 'end', tone: 'accent', size: 0.9 });
-    s.text(table.x + 8.4 * f, s.area.y + 0.6 * f, `${first.values.length} numbers (our own table, not GPT-4’s)`, { align: 'start', size: 0.9 });
+    s.text(table.x + 8.4 * f, s.area.y + 0.6 * f, `${first.values.length} numbers (our own table, not GPT-4’s)`, {
+        align: 'start',
+        size: 0.9,
+    });
     drawTable(s, table, near.rows, tones);
     if (s.reveal('contexts')) {
         const contexts = columns(rows(s.area, 0.3, 0.43), s.small ? 0.07 : 0.14, 1);
@@ -95,7 +125,13 @@ export function drawEmbeddings(s: Sketch, state: Tokenization): void {
     dial.arrow(second.word, second.alike, 'green');
     if (!s.reveal('similarity')) return;
     const angle = Math.round((Math.acos(second.alike) * 180) / Math.PI);
-    s.note('similarity', s.width / 2, bottom(s.area) - 0.6 * f, `cosine similarity = cos ${angle}° = ${fixed(second.alike)}`, { tone: 'ink', bold: true, size: 1.1 });
+    s.note(
+        'similarity',
+        s.width / 2,
+        bottom(s.area) - 0.6 * f,
+        `cosine similarity = cos ${angle}° = ${fixed(second.alike)}`,
+        { tone: 'ink', bold: true, size: 1.1 },
+    );
 }
 
 export function drawOpposites(s: Sketch, state: Tokenization): void {
@@ -112,14 +148,26 @@ export function drawOpposites(s: Sketch, state: Tokenization): void {
     s.marker('result', opposite.x + f, opposite.y - 1.6 * f);
     const words = s.has('spelling') ? [first, second, third] : [first, second];
     const left = s.small ? 0 : 0.14;
-    drawContexts(s, state, columns(rows(s.area, 0.65, 0.65 + 0.075 * words.length), left, 1), words.map(({ word }) => word), ['blue', 'green', 'orange']);
+    drawContexts(
+        s,
+        state,
+        columns(rows(s.area, 0.65, 0.65 + 0.075 * words.length), left, 1),
+        words.map(({ word }) => word),
+        ['blue', 'green', 'orange'],
+    );
     if (s.reveal('spelling')) {
         const rhyme = dial.arrow(third.word, third.alike, 'orange');
         s.marker('spelling', third.alike < 0 ? rhyme.x - 7.4 * f : rhyme.x + 7.4 * f, rhyme.y);
     }
     if (!s.reveal('neighbors')) return;
-    const nearest = near.words.slice(0, 3).map(([word]) => word).join(', ');
-    s.note('neighbors', s.width / 2, bottom(s.area) - f, `most similar to “${first.word}”: ${nearest}`, { tone: 'ink', bold: true });
+    const nearest = near.words
+        .slice(0, 3)
+        .map(([word]) => word)
+        .join(', ');
+    s.note('neighbors', s.width / 2, bottom(s.area) - f, `most similar to “${first.word}”: ${nearest}`, {
+        tone: 'ink',
+        bold: true,
+    });
 }
 
 /** The summary: text, tokens, IDs and vectors. */
@@ -129,7 +177,12 @@ export function drawPipeline(s: Sketch, state: Tokenization): void {
     const f = s.font;
     const y = (share: number): number => rows(s.area, share, 1).y;
     const body = inset(s.area, 0, 0, 0, 6 * f);
-    const steps = [['text', 0.06], ['tokens', 0.24], ['token IDs', 0.42], ['embeddings', 0.76]] as const;
+    const steps = [
+        ['text', 0.06],
+        ['tokens', 0.24],
+        ['token IDs', 0.42],
+        ['embeddings', 0.76],
+    ] as const;
     for (const [name, share] of steps) s.text(s.area.x, y(share), name, { align: 'start', tone: 'ink', bold: true });
     s.text(center(body).x, y(0.06), `“${row.text.trim()}”`, { tone: 'ink', size: 1.6 });
     s.arrow({ x: center(body).x, y: y(0.06) + 1.3 * f }, { x: center(body).x, y: y(0.24) - 1.5 * f });
@@ -142,6 +195,9 @@ export function drawPipeline(s: Sketch, state: Tokenization): void {
         const top = y(0.76) - 4 * size;
         s.arrow({ x, y: y(0.42) + f }, { x, y: top - 4 }, { tone: 'accent' });
         for (let line = 0; line < values.length / 6; line++)
-            s.vector({ x: x - 3 * size, y: top + line * size, width: 6 * size, height: size }, values.slice(6 * line, 6 * line + 6));
+            s.vector(
+                { x: x - 3 * size, y: top + line * size, width: 6 * size, height: size },
+                values.slice(6 * line, 6 * line + 6),
+            );
     });
 }

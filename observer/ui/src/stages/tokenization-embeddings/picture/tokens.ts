@@ -1,13 +1,29 @@
 // From text to tokens: three ways to split a phrase, how BPE learns its merges, and how it applies them.
 import { grouped } from '../../../model/format';
-import { bottom, center, columns, inset, right, rows, type Box, type Sketch, type Tone } from '../../shared/sketch/sketch';
+import {
+    bottom,
+    center,
+    columns,
+    inset,
+    right,
+    rows,
+    type Box,
+    type Sketch,
+    type Tone,
+} from '../../shared/sketch/sketch';
 import { fitted, flowWords, shown } from '../layout';
 import type { Brick, Tokenization } from '../tokenization';
 
 export const spaceLegend = '␣ stands for a space.';
 
 /** Draws tokens side by side, each as wide as the bytes it covers, so that different splits of a text line up. */
-export function drawTokens(s: Sketch, box: Box, pieces: readonly string[], tone: (i: number) => Tone, label = shown): Box[] {
+export function drawTokens(
+    s: Sketch,
+    box: Box,
+    pieces: readonly string[],
+    tone: (i: number) => Tone,
+    label = shown,
+): Box[] {
     const pitch = box.width / pieces.join('').length;
     const size = Math.min(1.5, pitch / s.font / 0.85);
     let x = box.x;
@@ -33,11 +49,22 @@ export function drawSplits(s: Sketch, state: Tokenization): void {
     const f = s.font;
     const three = s.has('subwords');
     s.note('splits', s.width / 2, rows(s.area, 0.05, 1).y, `“${row.text}”`, { tone: 'ink', size: 1.8 });
-    const section = (i: number, part: string, name: string, vocabulary: string, entries: readonly string[] = []): Box => {
+    const section = (
+        i: number,
+        part: string,
+        name: string,
+        vocabulary: string,
+        entries: readonly string[] = [],
+    ): Box => {
         const box = rows(s.area, three ? 0.14 + 0.235 * i : 0.18 + 0.43 * i, 1);
         const tokens = { ...box, y: box.y + 1.7 * f, height: (s.small ? 2.8 : 3.6) * f };
         s.marker(part, box.x + 0.8 * f, box.y + 0.6 * f);
-        s.text(box.x + (three && i < 2 ? 0.2 : 2) * f, box.y + 0.6 * f, name, { align: 'start', tone: 'ink', bold: true, size: 1.15 });
+        s.text(box.x + (three && i < 2 ? 0.2 : 2) * f, box.y + 0.6 * f, name, {
+            align: 'start',
+            tone: 'ink',
+            bold: true,
+            size: 1.15,
+        });
         if (three) {
             s.text(right(box), box.y + 0.6 * f, `vocabulary: ${vocabulary}`, { align: 'end', size: 0.9 });
             return tokens;
@@ -53,13 +80,33 @@ export function drawSplits(s: Sketch, state: Tokenization): void {
     drawTokens(s, characters, [...row.text], () => 'blue');
     if (s.reveal('whole-words')) {
         const words = row.text.split(/(?= )/);
-        const entries = state.words.filter(({ times }) => times > 0).map(({ word }) => word).sort();
+        const entries = state.words
+            .filter(({ times }) => times > 0)
+            .map(({ word }) => word)
+            .sort();
         const known = (word = ''): boolean => entries.includes(word.trim());
-        const box = section(1, 'whole-words', `Words: ${words.length} tokens`, `${grouped(state.distinctWords)} words${three ? '' : ' from a book'}`, entries);
-        drawTokens(s, box, words, (i) => (known(words[i]) ? 'blue' : 'fault'), (word) => (known(word) ? shown(word) : '<unknown>'));
+        const box = section(
+            1,
+            'whole-words',
+            `Words: ${words.length} tokens`,
+            `${grouped(state.distinctWords)} words${three ? '' : ' from a book'}`,
+            entries,
+        );
+        drawTokens(
+            s,
+            box,
+            words,
+            (i) => (known(words[i]) ? 'blue' : 'fault'),
+            (word) => (known(word) ? shown(word) : '<unknown>'),
+        );
     }
     if (row.numbers.length === 0 || !s.reveal('subwords')) return;
-    const box = section(2, 'subwords', `BPE: ${row.pieces.length} tokens`, `${grouped(state.sizes[row.list ?? ''] ?? 0)} tokens`);
+    const box = section(
+        2,
+        'subwords',
+        `BPE: ${row.pieces.length} tokens`,
+        `${grouped(state.sizes[row.list ?? ''] ?? 0)} tokens`,
+    );
     const chips = drawTokens(s, box, row.pieces, () => 'green');
     if (!s.reveal('ids')) return;
     drawIds(s, chips, row.numbers, bottom(box) + 2.6 * f);
@@ -99,7 +146,12 @@ export function drawMerges(s: Sketch, state: Tokenization): void {
     state.joins.slice(-4).forEach((join, i) => {
         const token = shown(join.left + join.right);
         s.text(learned.x, y(i + 1), `merge ${join.number}`, { align: 'start', size: 0.9 });
-        s.chip({ x: learned.x + 4.6 * f, y: y(i + 1) - 0.8 * f, width: 4 * f, height: 1.6 * f }, token, join === newest ? 'accent' : 'green', { mono: true });
+        s.chip(
+            { x: learned.x + 4.6 * f, y: y(i + 1) - 0.8 * f, width: 4 * f, height: 1.6 * f },
+            token,
+            join === newest ? 'accent' : 'green',
+            { mono: true },
+        );
     });
 }
 
@@ -114,7 +166,11 @@ export function drawWordMerges(s: Sketch, state: Tokenization): void {
         const chips = { ...columns(row, 0, (0.78 * (word.length + 1)) / longest), y: row.y + 1.7 * f, height: 3 * f };
         s.text(row.x + 3, row.y + 0.6 * f, `“${word}” occurs ${grouped(times)} times in the book`, { align: 'start' });
         drawTokens(s, chips, pieces, (k) => (whole ? 'accent' : (pieces[k]?.length ?? 0) > 1 ? 'green' : 'faint'));
-        s.text(right(row), center(chips).y, whole ? '1 token' : `${pieces.length} tokens`, { align: 'end', tone: whole ? 'accent' : 'ink', size: 1.1 });
+        s.text(right(row), center(chips).y, whole ? '1 token' : `${pieces.length} tokens`, {
+            align: 'end',
+            tone: whole ? 'accent' : 'ink',
+            size: 1.1,
+        });
         if (i < 2 || whole) s.marker(whole ? 'word-merges' : 'rare', right(row) - f, row.y + 0.9 * f);
     });
 }
@@ -126,19 +182,35 @@ export function drawTree(s: Sketch, state: Tokenization): void {
     const tree = inset(s.area, 2.2 * f, 0, 6 * f);
     const step = tree.height / (Math.max(5, ...row.made.map((brick) => brick.up)) + 1);
     const done = row.numbers.length > 0;
-    s.note('merge-tree', s.width / 2, s.area.y + 0.8 * f, `GPT-4’s merges, from the top down. ${spaceLegend}`, { size: 0.95 });
+    s.note('merge-tree', s.width / 2, s.area.y + 0.8 * f, `GPT-4’s merges, from the top down. ${spaceLegend}`, {
+        size: 0.95,
+    });
     const draw = (brick: Brick, final: boolean): Box => {
-        const box = { ...columns(tree, brick.from / row.text.length, brick.to / row.text.length), y: tree.y + brick.up * step, height: 0.74 * step };
+        const box = {
+            ...columns(tree, brick.from / row.text.length, brick.to / row.text.length),
+            y: tree.y + brick.up * step,
+            height: 0.74 * step,
+        };
         for (const half of brick.of.map((its) => draw(its, false)))
-            s.line([{ x: center(half).x, y: bottom(half) }, { x: center(half).x, y: box.y }], { tone: 'faint' });
-        drawTokens(s, box, [row.text.slice(brick.from, brick.to)], () => (final ? 'accent' : brick.up ? 'green' : 'faint'));
+            s.line(
+                [
+                    { x: center(half).x, y: bottom(half) },
+                    { x: center(half).x, y: box.y },
+                ],
+                { tone: 'faint' },
+            );
+        drawTokens(s, box, [row.text.slice(brick.from, brick.to)], () =>
+            final ? 'accent' : brick.up ? 'green' : 'faint',
+        );
         return box;
     };
     const tokens = row.top.map((brick) => draw(brick, done));
     if (!done) return;
     drawIds(s, tokens, row.numbers, bottom(tree) + 2 * f);
     const { former } = state;
-    const note = former?.numbers.length ? `token IDs (“${former.text.trim()}” was ${former.numbers.join(', ')})` : 'token ID';
+    const note = former?.numbers.length
+        ? `token IDs (“${former.text.trim()}” was ${former.numbers.join(', ')})`
+        : 'token ID';
     s.note('ids', s.width / 2, bottom(s.area) - 1.4 * f, note, { tone: 'accent' });
 }
 
@@ -156,7 +228,12 @@ export function drawLanguages(s: Sketch, state: Tokenization): void {
         s.text(box.x, box.y + 0.7 * f, label, { align: 'start', tone: longest ? 'accent' : 'ink', size: 1.1 });
         if (longest) s.marker('longest', box.x + s.widthOf(label, { size: 1.1 }) + 1.2 * f, box.y + 0.6 * f);
         row.top.forEach((_, k) => {
-            const block = { x: box.x + (k * box.width) / most, y: box.y + 1.7 * f, width: (0.75 * box.width) / most, height: 0.42 * box.height };
+            const block = {
+                x: box.x + (k * box.width) / most,
+                y: box.y + 1.7 * f,
+                width: (0.75 * box.width) / most,
+                height: 0.42 * box.height,
+            };
             s.rect(block, { tone: longest ? 'accent' : 'green', fill: 1, stroke: 0 });
         });
     });

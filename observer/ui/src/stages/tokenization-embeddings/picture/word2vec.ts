@@ -13,7 +13,10 @@ function normalized(vector: readonly number[]): number[] {
 }
 
 /** Projects vectors onto the plane in which `across` points to the right and `up` has no sideways part left. */
-export function projection(across: readonly number[], up: readonly number[]): (v: readonly number[]) => [number, number] {
+export function projection(
+    across: readonly number[],
+    up: readonly number[],
+): (v: readonly number[]) => [number, number] {
     const x = normalized(across);
     const y = normalized(up.map((v, i) => v - dot(up, x) * (x[i] ?? 0)));
     return (vector) => [dot(vector, x), dot(vector, y)];
@@ -24,24 +27,53 @@ export function drawSkipGram(s: Sketch, { rows: [row], near }: Tokenization): vo
     const f = s.font;
     const y = (share: number): number => rows(s.area, share, 1).y;
     const own = row.pieces.findIndex((piece) => piece.trim() === near.word);
-    const chips = drawTokens(s, { ...s.area, y: y(0.27), height: 2.6 * f }, row.pieces, (i) => (i === own ? 'blue' : 'green'), (piece) => piece.trim());
+    const chips = drawTokens(
+        s,
+        { ...s.area, y: y(0.27), height: 2.6 * f },
+        row.pieces,
+        (i) => (i === own ? 'blue' : 'green'),
+        (piece) => piece.trim(),
+    );
     const word = chips[own] ?? s.area;
-    s.note('skip-gram', s.width / 2, y(0.04), 'real neighbors: raise their scores', { tone: 'green', bold: true, size: 1.15 });
+    s.note('skip-gram', s.width / 2, y(0.04), 'real neighbors: raise their scores', {
+        tone: 'green',
+        bold: true,
+        size: 1.15,
+    });
     chips.forEach((chip, i) => {
         if (i === own) return;
-        const [from, to, top] = [center(word).x, center(chip).x, word.y - (0.09 + 0.05 * Math.abs(i - own)) * s.area.height];
+        const [from, to, top] = [
+            center(word).x,
+            center(chip).x,
+            word.y - (0.09 + 0.05 * Math.abs(i - own)) * s.area.height,
+        ];
         s.path(`M${from} ${word.y}C${from} ${top} ${to} ${top} ${to} ${word.y - 8}`, { tone: 'green' });
         s.arrow({ x: to, y: word.y - 9 }, { x: to, y: word.y - 1 }, { tone: 'green' });
     });
-    if (s.reveal('score')) s.note('score', s.width / 2, y(0.92), `score = embedding of “${near.word}” · context vector`, { tone: 'ink', size: 1.1 });
+    if (s.reveal('score'))
+        s.note('score', s.width / 2, y(0.92), `score = embedding of “${near.word}” · context vector`, {
+            tone: 'ink',
+            size: 1.1,
+        });
     if (!s.reveal('negatives')) return;
     // Before training, the nearest tokens are an arbitrary sample of the vocabulary.
-    near.words.filter(([token]) => token.length > 3).slice(0, 3).forEach(([token], i) => {
-        const box = inset({ ...columns(s.area, i / 3, (i + 1) / 3), y: y(0.58), height: 2.6 * f }, 0, 0.6 * f);
-        s.arrow({ x: center(word).x, y: bottom(word) }, { x: center(box).x, y: box.y - 2 }, { tone: 'fault', dashed: true });
-        s.chip(box, token, 'fault', { mono: true, size: 1.1 });
+    near.words
+        .filter(([token]) => token.length > 3)
+        .slice(0, 3)
+        .forEach(([token], i) => {
+            const box = inset({ ...columns(s.area, i / 3, (i + 1) / 3), y: y(0.58), height: 2.6 * f }, 0, 0.6 * f);
+            s.arrow(
+                { x: center(word).x, y: bottom(word) },
+                { x: center(box).x, y: box.y - 2 },
+                { tone: 'fault', dashed: true },
+            );
+            s.chip(box, token, 'fault', { mono: true, size: 1.1 });
+        });
+    s.note('negatives', s.width / 2, y(0.58) + 4.2 * f, 'random tokens: lower their scores', {
+        tone: 'fault',
+        bold: true,
+        size: 1.15,
     });
-    s.note('negatives', s.width / 2, y(0.58) + 4.2 * f, 'random tokens: lower their scores', { tone: 'fault', bold: true, size: 1.15 });
 }
 
 export function drawUpdates(s: Sketch, state: Tokenization): void {
@@ -49,7 +81,10 @@ export function drawUpdates(s: Sketch, state: Tokenization): void {
     const [first, second] = words.map(([, vector]) => vector);
     if (!first || !second || first.towards.length === 0) return;
     const f = s.font;
-    const project = projection(first.towards, first.first.map((v, i) => v - (second.first[i] ?? 0)));
+    const project = projection(
+        first.towards,
+        first.first.map((v, i) => v - (second.first[i] ?? 0)),
+    );
     const plot = axes(
         s,
         inset(s.area, 0, 0, 2 * f),
@@ -60,7 +95,10 @@ export function drawUpdates(s: Sketch, state: Tokenization): void {
     words.forEach(([word, vector], i) => {
         const part = i ? 'second-word' : 'first-word';
         const moved = s.reveal(part);
-        const [start, end] = [plot.at(...project(vector.first)), plot.at(...project(moved ? vector.values : vector.first))];
+        const [start, end] = [
+            plot.at(...project(vector.first)),
+            plot.at(...project(moved ? vector.values : vector.first)),
+        ];
         const tone = i ? 'green' : 'blue';
         if (end.x > start.x + f) {
             s.arrow(origin, start, { tone, dashed: true, opacity: 0.6 });
@@ -80,12 +118,25 @@ export function drawAngle(s: Sketch, state: Tokenization): void {
     if (!first || !second) return;
     const f = s.font;
     const { company, alike } = first[1].event > second[1].event ? first[1] : second[1];
-    s.note('angle', s.width / 2, s.area.y + 0.8 * f, 'more neighbors that both words share', { tone: 'ink', bold: true });
+    s.note('angle', s.width / 2, s.area.y + 0.8 * f, 'more neighbors that both words share', {
+        tone: 'ink',
+        bold: true,
+    });
     company.forEach((word, i) => {
-        const cell = columns(rows(s.area, 0.08 + 0.09 * Math.floor(i / 4), 0.155 + 0.09 * Math.floor(i / 4)), (i % 4) / 4, ((i % 4) + 1) / 4);
+        const cell = columns(
+            rows(s.area, 0.08 + 0.09 * Math.floor(i / 4), 0.155 + 0.09 * Math.floor(i / 4)),
+            (i % 4) / 4,
+            ((i % 4) + 1) / 4,
+        );
         s.chip(inset(cell, 0, 0.3 * f), word, 'accent');
     });
     drawDial(s, rows(s.area, 0.3, 0.88), first[0]).arrow(second[0], alike, 'green');
     if (s.reveal('formula'))
-        s.note('formula', s.width / 2, bottom(s.area) - f, `cosine similarity = a · b ÷ (|a| × |b|) = ${fixed(alike)}`, { tone: 'ink', bold: true, size: 1.1 });
+        s.note(
+            'formula',
+            s.width / 2,
+            bottom(s.area) - f,
+            `cosine similarity = a · b ÷ (|a| × |b|) = ${fixed(alike)}`,
+            { tone: 'ink', bold: true, size: 1.1 },
+        );
 }
