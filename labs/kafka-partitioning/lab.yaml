@@ -102,6 +102,8 @@ beats:
       - {event: consumer.Read node=n7 offset=1, as: reads}
       - {event: kafka.Record topic=small offset=11, after: start, as: last}
     within_ms: 20000
+    readings:
+      - {as: read_by_one, measure: "count event='consumer.Read node=n7'"}
     tell:
       - {of: first, say: "A producer appends records to a log called a [partition]. Each record's position is its [offset]."}
       - {of: reads, at: consumer, say: "A consumer reads the records in order, but does not remove them."}
@@ -119,28 +121,24 @@ beats:
       - {event: kafka.Record topic=lamps value=E, as: rotates}
       - {event: kafka.Record topic=lamps value=L, as: all}
     within_ms: 20000
+    readings:
+      - {as: read_by_three, measure: "count event='consumer.Read offset<4'"}
     tell:
       - {of: spread, at: topic, say: "A [topic] is a named set of partitions. This one has three, each with its own consumer."}
       - {of: rotates, at: producer, say: "The producer rotates through the partitions in [round-robin] order."}
-      - {of: all, at: consumer, pause: true, say: "The input is the same, but the three consumers work in parallel and keep up."}
+      - {of: all, at: consumer, pause: true, check: "{read_by_three} > {read_by_one}", say: "The input is the same, but the three consumers work in parallel and keep up."}
     shot: {from: spread, to: all, pace: 0.09}
 
   - title: Does the order survive?
     show: [topic, partitioner, lamps]
-    do:
-      - set n2 rate=20
-      - set n3 record_ms_min=80 record_ms_max=80
-      - set n4 record_ms_min=700 record_ms_max=700
-      - set n5 record_ms_min=80 record_ms_max=80
+    do: [set n2 rate=20, set n3 record_ms_min=80 record_ms_max=80, set n4 record_ms_min=700 record_ms_max=700, set n5 record_ms_min=80 record_ms_max=80]
     until:
       - {event: consumer.Read node=n5 value=L, after: run}
     within_ms: 20000
 
   - title: Keys preserve order
     show: [topic, partitioner, lamps, other-lamps]
-    do:
-      - set n2 partitioner=murmur2
-      - do n2 send hall on attic on porch on bath on door on hall off attic off porch off bath off door off
+    do: [set n2 partitioner=murmur2, do n2 send hall on attic on porch on bath on door on hall off attic off porch off bath off door off]
     until:
       - {event: kafka.Record key=attic value=on, as: hashed}
       - {event: kafka.Record key=attic value=off, as: follows}
@@ -156,12 +154,7 @@ beats:
 
   - title: One busy key
     show: [topic, partitioner, lag, peak]
-    do:
-      - set n3 record_ms_min=250 record_ms_max=250
-      - set n4 record_ms_min=250 record_ms_max=250
-      - set n5 record_ms_min=250 record_ms_max=250
-      - set n2 rate=15
-      - do n2 send hall on hall off attic on hall on hall off porch on hall on hall off door on hall on hall off
+    do: [set n3 record_ms_min=250 record_ms_max=250, set n4 record_ms_min=250 record_ms_max=250, set n5 record_ms_min=250 record_ms_max=250, set n2 rate=15, do n2 send hall on hall off attic on hall on hall off porch on hall on hall off door on hall on hall off]
     until:
       - {event: kafka.Record topic=lamps, count: 11}
       - {event: consumer.Learned partitions=6, count: 6, after: run}
@@ -171,7 +164,7 @@ beats:
 exercises:
   - name: which-lamps-stay-on
     after_beat: 3
-    situation: Now the records control five lamps. The producer sends five “on” commands and then five “off” commands. Consumer 2 is slow.
+    situation: Now the records control five lamps. The producer turns them all on and then all off, but consumer 2 is slow.
     ask: Which lamps end up on?
     choices: [None of them, Those whose “off” goes to consumer 2, Those whose “on” goes to consumer 2]
     show: [topic, partitioner, lamps]
@@ -205,9 +198,7 @@ exercises:
     choices: [One, Two, All six]
     show: [topic, partitioner, lag, peak, other-topic]
     hide: [other-topic]
-    do:
-      - set n8 rate=15
-      - do n8 send hall on hall off attic on hall on hall off porch on hall on hall off door on hall on hall off
+    do: [set n8 rate=15, do n8 send hall on hall off attic on hall on hall off porch on hall on hall off door on hall on hall off]
     until:
       - {event: kafka.Record topic=large key=hall, as: hot}
       - {event: kafka.Record topic=large, count: 11, after: start, as: piled}

@@ -6,7 +6,7 @@ group: kafka
 revision: 2
 promise: How Kafka shrinks a log without losing the latest value of any key.
 question: Which records can a log discard and still rebuild the current state?
-seconds: 99
+seconds: 98
 strip: hide
 chapters: [old-values, inside-the-cleaner]
 
@@ -79,9 +79,7 @@ groups:
 beats:
   - title: The log keeps growing
     show: [lanes, table, counts]
-    do:
-      - do n2 send coffee 2.50 tea 2.10 soup 5.00 coffee 2.70 coffee 2.90 tea 2.20 coffee 3.10 tea 2.40 cake 3.90
-      - do n5 send coffee 2.50 tea 2.10 soup 5.00 coffee 2.70 coffee 2.90 tea 2.20 coffee 3.10 tea 2.40 cake 3.90
+    do: [do n2 send coffee 2.50 tea 2.10 soup 5.00 coffee 2.70 coffee 2.90 tea 2.20 coffee 3.10 tea 2.40 cake 3.90, do n5 send coffee 2.50 tea 2.10 soup 5.00 coffee 2.70 coffee 2.90 tea 2.20 coffee 3.10 tea 2.40 cake 3.90]
     until:
       - {event: kafka.Record topic=prices offset=0, as: first}
       - event: kafka.Record topic=prices offset=8
