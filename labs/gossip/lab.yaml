@@ -1,14 +1,15 @@
-# Gossip: news, and who is there, told from one to another with nobody in charge.
 name: gossip
-title: Gossip
+title: Gossip Protocols
 group: distributed-systems
-promise: How systems spread information efficiently, epidemic style.
-card: Sixteen nodes, one piece of news, nobody in charge.
-question: Who tells everybody, if nobody is in charge?
-seconds: 156
+revision: 2
+promise: See how an update reaches a whole cluster when each node talks only to a few random peers.
+question: How does an update reach every node without a coordinator?
+seconds: 100
+strip: hide
+seed: 5 # a typical run: the first rounds double the informed nodes, and packet loss costs a few rounds
+chapters: [push-and-pull, swim, split-brain]
 
-# First there is only news; nobody pings before the fifth beat is made ready, or many would be accused while links lose
-# messages.
+# The walkthrough spreads only updates. It turns on SWIM membership at the end, for the explore view.
 groups:
   - name: nodes
     protocol: gossip
@@ -28,264 +29,198 @@ groups:
       - health_max=0
 
 terms:
-  - {name: news, say: Something that one node knows and the others do not yet.}
-  - {name: call, say: "One message to one other node, picked at random. It carries the news.", words: [calls]}
-  - {name: ping, say: "A short question: are you there? Whoever can, answers at once. All nodes ask each other in turn.", words: [pings]}
-  - {name: suspects, say: "It has waited too long for an answer. Silence does not say why: the other may be only slow, so it gets time to contradict.", words: [suspected, suspect]}
-  - {name: number, say: "Each node numbers what it says about itself: #1, then #2. Who hears both believes the higher one."}
+  - name: gossip protocol
+    say: A protocol in which nodes spread updates by sending them to randomly chosen peers. It is also called an epidemic protocol.
+  - name: round
+    say: The period in which each node gossips once. Here a round lasts 100 ms.
+  - name: fanout
+    say: The number of peers that a node contacts in each round.
+  - name: convergence
+    say: The point at which every node has the update.
+  - name: O(log N)
+    say: Growth in proportion to the logarithm of the cluster size N. Doubling N adds only a constant number of rounds.
+  - name: redundancy
+    say: Sending an update more often than strictly necessary, so that no single message or node is essential.
+  - name: anti-entropy
+    say: A background process in which two nodes compare their data and copy whatever is missing.
 
 ending:
   what: >-
-    With nobody in charge, whoever knows tells others at random. Soon, almost surely, all know: news, and who
-    is alive. Spare calls make up for lost ones.
-  otherwise: >-
-    When two must never act on different beliefs, let more than half agree first.
-  try: {say: Cut the group in two, hint: "Each half takes the other for dead. Then heal it.", do: ["cut n1-n8/n9-n16"]}
+    Gossip reaches every node with high probability in O(log N) rounds, and it needs no coordinator. The price is
+    duplicate messages and a period in which nodes disagree.
+  alternatives:
+    - {name: Direct broadcast, when: "The cluster is small, and the sender can retry."}
+    - {name: Gossip, when: "The cluster is large, and brief disagreement is harmless."}
+    - {name: Consensus, when: Nodes must never act on conflicting decisions.}
+  real_systems: >-
+    Cassandra and Redis Cluster spread cluster state by gossip. Consul tracks membership with a protocol based on SWIM.
+  show: [update1, update2, chart, alone, scale]
+  at: survived
+  try: {say: Split the cluster in two, hint: Each half declares the other dead until you heal the network., do: ["cut n1-n8/n9-n16"]}
   next:
-    - {say: "Consistent Hashing", hint: "All know who is there. Who keeps what?", lab: consistent-hashing}
-    - {say: "Heartbeat & Failure Detection", hint: How long should one wait before a suspicion?, lab: heartbeat}
+    - {say: Consistent Hashing, hint: Which node should store which key?, lab: consistent-hashing}
+    - {say: Heartbeats and Failure Detection, hint: How long should a node wait before it suspects a peer?, lab: heartbeat}
 
 beats:
-  - title: One node has news
-    seconds: 13
-    watch: Watch n4.
-    show: [n4]
-    do: link all all --delay 20ms --jitter 8ms
+  - title: One update, sixteen nodes
+    show: [update1]
     until:
-      # Whoever begins compares all it knows with others. Then that is over, and a call can be followed: n4 does not
-      # wait for long, the others do, or all would know before the first question.
-      - {event: gossip.Compared, count: 16, then: [set all exchange-ms=0 interval-ms=1000, set n4 interval-ms=100]}
-      - {event: setting, count: 17, then: do n4 tell the bridge is closed}
-      - {event: gossip.Told node=4, as: news}
-      - {event: send Call node=4, as: calls}
-      - {event: gossip.Heard from=4, as: heard, catch: ["second = node"], then: set n4 interval-ms=1000}
-    within_ms: 10000
+      # Every node compares its state with a peer once when it starts, which must not help the update along.
+      - event: gossip.Compared
+        count: 16
+        after: run
+        then: [link all all --delay 50ms, set all exchange-ms=0 in-step=true]
+      - event: setting
+        count: 16
+        then: do n1 tell gossip
+      - {event: gossip.Told node=1, as: published}
+      - {event: gossip.Heard from=1, as: first}
+      - {event: receive Call from=1 news.number=1, after: published, count: 2, as: second}
+      - {event: gossip.Heard number=1, count: 15, after: published, as: converged}
+    within_ms: 30000
     tell:
-      - {of: news, mark: news, say: "n4 has [news]: “the bridge is closed”. Nobody is in charge."}
-      - {of: calls, mark: a call, say: "It [calls] another node, picked at random."}
-      - {of: heard, mark: heard, say: "Now {second} knows, too, and will call others."}
-    shot: {pace: 0.1, stand_ms: 3000}
+      - {of: published, pause: true, say: "One node has an update that all 16 need. Contacting the others one by one is slow, and the source might crash halfway through."}
+      - {of: first, say: "In a [gossip protocol], every node that has the update forwards it to random peers."}
+      - {of: second, at: round, say: "Here each informed node picks one peer per [round], so the [fanout] is one."}
+    shot: {from: published, to: second, pace: 0.05}
 
-  - title: Everyone who knows calls
-    seconds: 27
-    show: [curve, alone, price, n9]
-
-  - title: Why so many calls?
-    seconds: 14
-    watch: Now three calls in ten get lost.
-    show: [curve, before, price, n2]
-    do:
-      - link all all --loss 30%
-      - do n2 tell the market is open
-    until:
-      - {event: gossip.Told node=2, as: risky}
-      - {event: drop reason=loss, as: lost}
-      - {event: gossip.Heard origin=2, count: 15, after: risky, as: everybody}
-      - {event: receive Call news.origin=2, count: 10, as: onwards}
-      - {event: receive Call news.origin=2, count: 60, as: still}
-    within_ms: 20000
+  - title: The update spreads
+    show: [update1, chart, counts, alone]
+    readings:
+      - {as: rounds, measure: count event='send Call node=1 news.number=1', from: published, to: converged}
     tell:
-      - {of: lost, mark: lost, say: "Now on bad links: three calls in ten get lost."}
-      - {of: everybody, mark: all know, at: curve, say: "Still, after {everybody - risky} all know."}
-      - {of: onwards, mark: calls go on, at: curve, say: "No node can see that, so each makes twenty calls."}
-    shot: {from: risky, to: still, pace: 0.5}
+      - {of: second, at: chart, say: "At first, the number of informed nodes roughly doubles every round."}
+      - {of: converged, at: chart, pause: true, say: "Reaching every node, called [convergence], takes {rounds} rounds. The source alone would need 15."}
+      - {at: scale, show: [scale], pause: true, say: "Doubling the cluster adds only about two rounds, so gossip converges in [O(log N)] rounds."}
+    shot: {from: second, to: converged, pace: 0.09}
 
-  - title: Could one save calls?
-    seconds: 22
-    show: [price, n14]
-
-  - title: A silence is news, too
-    seconds: 17
-    watch: n7 gets killed. Watch who notices.
-    show: [belief, n7]
-    do: set all calls=20
+  - title: Losing messages
+    show: [update1, update2, chart]
     until:
-      - {event: receive Ping, count: 4, then: kill n7}
-      - {event: exit node=7, as: killed}
-      - {event: gossip.Belief about=7 rank=SUSPECTED why=UNANSWERED, as: doubt, catch: ["finder = node"]}
-      - {event: gossip.Unanswered node=$finder about=7, after: start, catch: ["asked = number"]}
-      - {event: send Ping node=$finder number=$asked, after: start, as: vain}
-      - {event: gossip.Belief about=7 rank=DEAD, count: 15, after: killed, as: gone}
-    within_ms: 20000
+      - {event: send Call news.number=1, count: 320, after: published}
+    within_ms: 30000
+
+  - title: The price of reliability
+    show: [update1, update3, chart, cost]
+    until:
+      # With lose-interest, a node answers a duplicate, which shows the lab where the next update stops.
+      - event: send Call news.number=2
+        count: 320
+        after: risky
+        then: [link all all --loss 0, set all calls=1 lose-interest=250]
+      - {event: setting, count: 16}
+    within_ms: 30000
+
+  - title: Repairing the gaps
+    show: [update1, update3, chart]
+    until:
+      - {event: gossip.Heard number=3, after: stalled, as: repaired}
+      - event: gossip.Heard number=3
+        count: 15
+        after: frugal
+        as: complete
+        then: [heal, set all calls=20 lose-interest=0 in-step=false exchange-ms=1000 membership=true]
+      # The invariants are about membership, so a restart after the scene gives them something to check.
+      - event: setting
+        count: 16
+        then: restart n16
+      - event: gossip.Belief about=16
+        then: set all membership=true
+    within_ms: 30000
     tell:
-      - {of: killed, mark: killed, at: n7, say: "n7 is killed."}
-      - {of: vain, mark: a ping, say: "{finder} [pings] it: are you there?"}
-      - {of: doubt, mark: suspected, say: "Silence. So it [suspects] n7, and gossips: “n7?”"}
-      - {of: gone, mark: dead, at: belief, say: "No denial within {doubt.limit_ns}: all think it dead, “n7×”."}
-    shot: {from: vain, to: gone, pace: 0.5, stand_ms: 3000}
-    why: Why does {finder} suspect n7?
-
-  - title: Only the accused can answer
-    seconds: 18
-    watch: n12 is paused, but not dead.
-    show: [belief, n12, numbers]
-    do: pause n12
-    until:
-      - {event: operator line='pause n12', as: paused}
-      - {event: gossip.Belief about=12 rank=SUSPECTED, as: accused}
-      - {event: gossip.Belief about=12 rank=SUSPECTED, count: 12, then: resume n12}
-      - {event: gossip.Said node=12 cause=REFUTED, as: answer, catch: ["higher = incarnation"]}
-      - {event: gossip.Belief about=12 rank=ALIVE incarnation>=$higher, as: cleared}
-      - {event: gossip.Belief about=12 rank=ALIVE incarnation>=$higher, count: 14, after: answer, as: clear}
-    within_ms: 20000
-    tell:
-      - {of: accused, mark: suspected, at: n12, say: "Paused n12 is suspected. Its last word had a [number]: “alive #{accused.incarnation}”."}
-      - {of: answer, mark: answers, say: "It wakes, hears the gossip, and denies it: “alive #{answer.incarnation}”."}
-      - {of: cleared, mark: cleared, say: "Only a higher number ends a suspicion."}
-    shot: {from: accused, to: clear, pace: 0.2, stand_ms: 4000}
-
-  - title: A node that hears nothing
-    seconds: 28
-    show: [belief, n5, speech]
-    until:
-      # All sixteen are there again.
-      - {event: receive Ping, then: restart n7}
-      - {event: gossip.Belief about=7 rank=ALIVE, count: 15, then: set all membership=true}
-      - {event: receive Ping, count: 32}
-    within_ms: 20000
-
-  - title: When disagreement does harm
-    seconds: 17
-    watch: One seat is left to sell.
-    show: [seat]
-    until:
-      - {event: gossip.Belief node=5 rank=DEAD, count: 15, after: deaf, as: alone, then: do n1 tell sold to Ann}
-      - {event: gossip.Told node=1, as: sold}
-      - {event: gossip.Heard origin=1, count: 14, then: do n5 tell sold to Bob}
-      - {event: gossip.Told node=5, as: again}
-      # Some time in which both are sold; then all is healed, and may settle.
-      - {event: receive Ping, count: 16, then: [heal, set all ping-ms=200 ping-timeout-ms=60 helpers=3 interval-ms=50 exchange-ms=300 call-dead-ms=200 health-max=8 suspicion=4]}
-    within_ms: 20000
-    tell:
-      - {of: sold, mark: sold, say: "The first living node may sell the last seat: n1, to Ann."}
-      - {of: again, mark: sold again, say: "n5 thinks it is first, and sells to Bob."}
-      - {of: alone, mark: alone, say: "Asking a majority would have stopped it."}
-    shot: {from: sold, to: again, stand_ms: 4000}
-    why: Why does n5 think others dead?
+      - {of: repaired, at: chart, say: "As a backstop, each node periodically compares its data with a random peer and copies whatever it lacks."}
+      - {of: complete, at: chart, pause: true, say: "This process, called [anti-entropy], eventually reaches every node that gossip missed."}
+    shot: {from: repaired, to: complete, pace: 0.09}
 
 exercises:
-  - name: all-sixteen
-    after_beat: 2
-    situation: "Next, n9 has other news: “the ferry sails at noon”. Whoever knows it calls one other node every 0.1 s. Fifteen calls in a row take 1.5 s."
-    ask: How long until all sixteen know?
-    # The last node is found by chance: in one run of 25 that takes more than a second, in one of thousands 1.5 s.
+  - name: lossy-network
+    after_beat: 3
+    situation: Each node forwards an update for 20 rounds. We publish a new update, but now the network drops 30% of messages.
+    ask: What happens to the update?
     choices:
-      - Less than 1.5 s
-      - "At least 1.5 s"
+      - About 30% of nodes miss it
+      - It takes five times as long
+      - It still spreads quickly
     do:
-      - set all interval-ms=100
-      - do n9 tell the ferry sails at noon
+      - link all all --loss 30%
+      - do n1 tell gossip with 30% loss
     until:
-      - {event: gossip.Told node=9, as: begun}
-      - {event: gossip.Heard origin=9, count: 3, as: four}
-      - {event: gossip.Heard origin=9, count: 4, as: eight}
-      - {event: gossip.Heard origin=9, count: 8, as: sixteen, catch: ["last = node"]}
-      - {event: receive Call, count: 12}
-    within_ms: 20000
-    measure: between a=begun b=sixteen
-    when: ["< 1500 ms", ">= 1500 ms"]
-    prove: [begun, sixteen]
-    found: "All knew after {sixteen - begun}"
-    tell:
-      - {of: four, mark: 4 know, say: "After {four - begun} four knew, and all four called."}
-      - {of: eight, mark: 8 know, say: "After {eight - begun} eight knew."}
-      - {of: sixteen, mark: all, say: "All know. Dashed: if n9 called alone."}
-    wrong:
-      - ""
-      - "Whoever has heard it calls, too: at first they double again and again."
-    shot: {from: begun, to: sixteen}
-
-  - name: only-once
-    after_beat: 4
-    situation: "To save calls, each node now tells news only once, to one other. No call gets lost any more. n14 has news: “the well is dry”."
-    ask: Do all sixteen hear it?
-    choices:
-      - "Yes: fifteen calls are enough"
-      - "No: some never do"
-    do:
-      - link all all --loss 0
-      - set all calls=1 membership=true
-      - do n14 tell the well is dry
-    until:
-      - {event: gossip.Told node=14, as: once}
-      # The last call is the one after which nobody hears it any more.
-      - {event: receive Call news.origin=14, after: once, as: vain_call, catch: ["ender = from", "knower = node"]}
-      - {event: receive Ping, count: 24, unless: gossip.Heard origin=14}
-    within_ms: 20000
-    readings:
-      - {as: unheard, measure: unheard from=n14}
-    measure: unheard from=n14
-    when: ["= 0", "> 0"]
-    prove: [once, vain_call]
-    found: "{unheard} never heard it"
-    wrong:
-      - "Fifteen calls would do if none went to a node that knows. But nobody knows who knows."
-      - ""
-    tell:
-      - {of: once, mark: news, say: "n14 calls once, and so does each who hears it."}
-      - {of: vain_call, mark: the end, say: "{ender} calls {knower}, who knew already. There it ends."}
-    shot: {from: once, to: vain_call, stand_ms: 4000}
-
-  - name: hears-nothing
-    after_beat: 7
-    situation: "n7 has been restarted. Next, n5 hears nothing any more. But it can still speak, and the others hear it."
-    ask: What do they soon think of n5?
-    choices:
-      - "Alive: they hear it"
-      - "Dead"
-    do: link all n5 --cut --one-way
-    until:
-      - {event: operator line='link all n5 --cut --one-way', as: deaf}
-      # From here on n5 asks more often, or one would wait for long until it has asked all; whom it suspects has as much time
-      # as ever.
-      - event: gossip.Belief about=5 rank=SUSPECTED why=UNANSWERED
-        as: doubted
-        catch: ["asker = node"]
-        then: set n5 ping-ms=100 ping-timeout-ms=30 suspicion=12
-      - {event: gossip.Unanswered node=$asker about=5, after: deaf, catch: ["question = number"]}
-      - {event: send Ping node=$asker number=$question, after: start, as: unheard_ping}
-      - {event: gossip.Belief about=5 rank=DEAD, count: 15, after: deaf, as: buried}
-      - {event: gossip.Belief node=5 rank=DEAD, count: 15, after: deaf, as: alone}
+      - {event: gossip.Told node=1, as: risky}
+      - {event: drop reason=loss, as: lost}
+      - {event: gossip.Heard number=2, count: 15, after: risky, as: survived}
     within_ms: 30000
-    measure: count event='gossip.Belief about=5 rank=DEAD'
-    when: ["< 8", ">= 8"]
-    prove: [deaf, buried]
-    found: "Dead, though all hear it speak"
+    readings:
+      - {as: lossy_rounds, measure: count event='send Call node=1 news.number=2', from: risky, to: survived}
+    measure: between a=risky b=survived
+    # The step waits until every node has the update, so no run makes the first choice correct.
+    when: ["< 0 ms", ">= 3000 ms", ">= 0 ms and < 3000 ms"]
+    prove: [risky, survived]
+    found: All 16 nodes still get it
     wrong:
-      - "Only a higher number ends a suspicion, and n5 never learns that it needs one."
+      - A node that misses one message is soon picked again.
+      - Each round still delivers 70% of its messages.
       - ""
     tell:
-      - {of: unheard_ping, mark: a ping, say: "{asker} pings n5, which hears nothing, so answers nothing."}
-      - {of: doubted, mark: suspected, say: "All suspect it. It cannot contradict what it never hears."}
-      - {of: alone, mark: all dead, at: n5, say: "n5 hears no answers either, so it thinks all others dead."}
-    shot: {from: unheard_ping, to: alone, pace: 1, stand_ms: 4000}
+      - {of: lost, at: round, say: "Lost messages are never retried, but every informed node keeps sending the update to new random peers."}
+      - {of: survived, at: chart, pause: true, say: "This [redundancy] makes up for the losses, so the cluster converges in {lossy_rounds} rounds."}
+    shot: {from: risky, to: survived, pace: 0.09}
+
+  - name: forward-once
+    after_beat: 4
+    situation: To save bandwidth, each node will now forward an update only once, to one random peer. The network loses nothing.
+    ask: How far will the update probably spread?
+    choices:
+      - To only some nodes
+      - To all nodes, in 15 rounds
+      - To all nodes, as fast as before
+    do: do n1 tell forwarding once
+    until:
+      - {event: gossip.Told node=1, as: frugal}
+      - event: send Answer
+        as: stalled
+        then: set all exchange-ms=200
+    within_ms: 30000
+    readings:
+      # The last message is a duplicate, so there are as many messages as informed nodes, including the source.
+      - {as: reached, measure: count event='receive Call news.number=3', from: frugal, to: stalled}
+      - {as: cost, measure: count event='send Call news.number=1', from: published, to: stalled}
+    measure: reading of=reached
+    when: ["> 0 and < 16", ">= 16", "= 0"]
+    prove: [frugal, stalled]
+    found: It reaches only {reached} of 16 nodes
+    wrong:
+      - ""
+      - A node cannot tell which peers already have the update.
+      - With only one sender at a time, nothing doubles.
+    tell:
+      - {of: stalled, at: duplicate, pause: true, say: "The chain ends as soon as a node picks a peer that already has the update."}
+      - {at: cost, pause: true, say: "Forwarding 20 times reached every node, but it cost {cost} messages."}
+    shot: {from: frugal, to: stalled, pace: 0.09}
 
 goals:
-  - ask: Have a living node declared dead.
-    hint: A suspicion stands for a few seconds. Who is paused cannot contradict.
+  - ask: Get a running node declared dead, and then let it rejoin.
+    hint: Turn on membership. A paused node cannot refute a suspicion.
     until:
       - {event: gossip.Belief rank=SUSPECTED, as: goal_doubt, catch: ["goal_node = about"]}
       - {event: gossip.Belief about=$goal_node rank=DEAD, unless: exit node=$goal_node, as: goal_dead}
       - {event: gossip.Said node=$goal_node cause=REFUTED, as: goal_back}
 
 invariants:
-  - {text: Nobody speaks for another, checker: gossip, invariant: own-word}
-  - {text: No life uses an earlier one's numbers, checker: gossip, invariant: new-numbers}
-  - {text: Whoever runs has time to contradict, checker: gossip, invariant: time-to-answer}
-  - {text: "Once nothing changes, all believe the same", checker: gossip, invariant: agreement}
+  - {text: Only a node itself raises its incarnation number, checker: gossip, invariant: own-word}
+  - {text: A restarted node never reuses an incarnation number, checker: gossip, invariant: new-numbers}
 
 flaws:
   - flaw: no-suspicion
-    title: The first silence says dead
-    text: A node is paused for a moment, and all think it dead before it can say a word.
+    title: No suspicion period
+    text: One failed probe is enough to declare a node dead, so a brief pause removes a healthy node from the cluster.
     do: set all membership=true
     refutes: gossip/time-to-answer
     until:
       - {event: receive Ping, count: 32, then: pause n12}
       - {event: gossip.Belief about=12 rank=DEAD, count: 3, then: resume n12}
   - flaw: no-incarnation
-    title: The accused has no number
-    text: "It says alive, but nothing tells whether that is later than the accusation: it stays dead."
+    title: No incarnation numbers
+    text: A suspected node says that it is alive, but its peers cannot tell which claim is newer, so they declare it dead.
     do: set all membership=true ping-ms=200 ping-timeout-ms=60 helpers=3 interval-ms=50 exchange-ms=300 call-dead-ms=200 health-max=8
     refutes: gossip/agreement
     until:
@@ -296,20 +231,22 @@ flaws:
 
 figure:
   name: gossip
-  caption: Rounds until all know, against the number of nodes.
+  caption: Rounds until convergence for clusters of different sizes.
 
 controls:
-  - {kind: do, title: Tell news, setting: tell}
+  - {kind: do, title: Publish an update, setting: tell}
   - {kind: kill, title: "Kill −9"}
   - {kind: pause, title: Pause}
   - {kind: resume, title: Resume}
   - {kind: restart, title: Restart}
-  - {kind: cut, title: Cut off}
+  - {kind: cut, title: Isolate}
   - {kind: heal, title: Heal}
   - {kind: link, title: Loss, setting: loss, min: 0, max: 90, step: 5, unit: "%"}
-  - {kind: setting, title: Way, setting: way, choices: [push, pull, push-pull]}
-  - {kind: setting, title: Calls at a time, setting: fanout, min: 1, max: 4, step: 1}
-  - {kind: setting, title: Every, setting: interval_ms, min: 20, max: 1000, step: 10, unit: ms, log_scale: true}
-  - {kind: setting, title: Ping every, setting: ping_ms, min: 50, max: 2000, step: 50, unit: ms, log_scale: true}
-  - {kind: setting, title: Helpers, setting: helpers, min: 0, max: 5, step: 1}
-  - {kind: pace, title: Pace, min: 0.05, max: 2, step: 0.05, log_scale: true}
+  - {kind: setting, title: Mode, setting: way, choices: [push, pull, push-pull]}
+  - {kind: setting, title: Fanout, setting: fanout, min: 1, max: 4, step: 1}
+  - {kind: setting, title: Round length, setting: interval_ms, min: 20, max: 1000, step: 10, unit: ms, log_scale: true}
+  - {kind: setting, title: Sends per node, setting: calls, min: 1, max: 30, step: 1}
+  - {kind: setting, title: Membership, setting: membership, choices: ["true", "false"]}
+  - {kind: setting, title: Probe interval, setting: ping_ms, min: 50, max: 2000, step: 50, unit: ms, log_scale: true}
+  - {kind: setting, title: Indirect probes, setting: helpers, min: 0, max: 5, step: 1}
+  - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}

@@ -1,14 +1,11 @@
 // The picture of gossip's walk: where things stand at any size.
 import { describe, expect, it } from 'vitest';
-import type { Bead } from '../src/walk/picture';
 import type { Piece } from '../src/stages/gossip/gossip';
-import { anchorsOf } from '../src/stages/gossip/picture/anchors';
-import { across, curveIn, stairs, timesOf, up } from '../src/stages/gossip/picture/curve';
+import { expectedRounds, informedByRound } from '../src/stages/gossip/picture/rounds';
 import { cellOf, ringOf, tableOf, wayOf } from '../src/stages/gossip/plan';
 
 const nodes = Array.from({ length: 16 }, (_, i) => i + 1);
 const sizes: [number, number][] = [[360, 300], [390, 430], [640, 420], [820, 400], [1052, 728], [1400, 760], [390, 190]];
-const bead = (n: number, node: number, at = ''): Bead => ({ n, event: n, ns: n, node, at, now: false });
 const ms = 1e6;
 
 describe('the ring', () => {
@@ -53,31 +50,18 @@ describe('the table', () => {
     });
 });
 
-describe('numerals', () => {
-    it('stand inside, none on another, and none on its node', () => {
-        const beads = [bead(1, 4), bead(2, 4), bead(3, 11), bead(4, 0), bead(5, 4, 'curve'), bead(6, 4, 'curve')];
-        for (const [width, height] of sizes) {
-            const plan = ringOf(nodes, width, height);
-            const spots = anchorsOf(plan, beads, () => ({ x: width / 2, y: height - 60 }));
-            expect(spots.map(s => s.bead.n)).toEqual([1, 2, 3, 4, 5, 6]);
-            for (const [i, s] of spots.entries()) {
-                expect(s.x > 9 && s.x < width - 9 && s.y > 9 && s.y < height - 9).toBe(true);
-                for (const o of spots.slice(i + 1)) expect(Math.hypot(s.x - o.x, s.y - o.y), `${width}x${height}`).toBeGreaterThan(15);
-            }
-        }
-    });
-});
+describe('the chart', () => {
+    const hearing = (at: number): Piece['heard'][number] => ({ from: 1, hops: 1, at: at * ms, event: 1 });
+    const heard = { 1: hearing(130), 2: hearing(250), 3: hearing(350), 4: hearing(351) };
+    const update: Piece = { key: '1.1.1', origin: 1, text: '', at: 130 * ms, event: 1, calls: 0, bytes: 0, inVain: 0, lost: [], heard };
 
-describe('the curve', () => {
-    const hearing = (at: number): Piece['heard'][number] => ({ from: 1, hops: 1, at, event: 1 });
-    const piece: Piece = { key: '1.1.1', origin: 1, text: '', at: 100 * ms, event: 1, calls: 0, bytes: 0, inVain: 0, lost: [], heard: { 1: hearing(100 * ms), 2: hearing(400 * ms), 3: hearing(300 * ms) } };
-    it('rises by one where somebody hears, up to the needle', () => {
-        const c = curveIn(1052, 728, 124, piece);
-        expect(timesOf(piece)).toEqual([100 * ms, 300 * ms, 400 * ms]);
-        expect(c.lasts).toBe(1.6e9);
-        expect(across(c, 1700 * ms)).toBe(c.right);
-        expect(stairs(c, piece, 3, 350 * ms).match(/V/g)).toHaveLength(2);
-        expect(stairs(c, piece, 3, 500 * ms)).toContain(`V${up(c, 1)}`);
-        expect(curveIn(390, 430, 84, { ...piece, heard: { ...piece.heard, 4: hearing(2100 * ms) } }).lasts).toBe(2e9);
+    it('ends with the round in which the cluster converged', () => {
+        expect(informedByRound(update, 4, 900 * ms, 100 * ms)).toEqual([1, 2, 4]);
+    });
+    it('stays flat while the update reaches no further node', () => {
+        expect(informedByRound(update, 5, 560 * ms, 100 * ms)).toEqual([1, 2, 4, 4, 4]);
+    });
+    it('expects as many rounds as the figure measures for 100 and 1,000 nodes', () => {
+        expect([100, 1000].map(expectedRounds)).toEqual([12, 18]);
     });
 });

@@ -28,11 +28,11 @@
 
     const heardBy = (p: Piece): number => members.filter(m => isAlive(m) && p.heard[m.node]).length;
     const last = (p: Piece): { at: number; event: number } => Object.values(p.heard).reduce((a, b) => (b.at > a.at ? b : a));
-    const prices = $derived([{ of: 'news', ...s.price.news }, { of: 'who is there', ...s.price.membership }]);
+    const prices = $derived([{ of: 'updates', ...s.price.news }, { of: 'membership', ...s.price.membership }]);
 </script>
 
 <div class="gossipstage">
-    <section aria-label={isTable ? 'What each node believes of each other' : 'Who knows the latest news'} bind:clientWidth={measured}>
+    <section aria-label={isTable ? 'What each node believes about the others' : 'Which nodes have the latest update'} bind:clientWidth={measured}>
         <svg class="fig" {width} {height} role="group" aria-label={`Cluster: ${members.map(m => `${nameOf(m.node)} ${lifeWords(m)}`).join(', ')}`}>
             {#if isTable}<Table {members} {cells} {plan} column={target} {nameOf} {onjump} />{/if}
             <Arcs state={s} {at} {plan} {calls} />
@@ -40,7 +40,7 @@
                 {@const p = plan.places.get(m.node)}
                 {#if p}
                     <g class={`who ${m.life}`} class:dead={isDead(m.life)} class:knows={newest?.heard[m.node]} class:picked={m.node === target} data-node={nameOf(m.node)}
-                        role="button" tabindex="0" aria-label={`${nameOf(m.node)}: ${lifeWords(m)}${newest ? (newest.heard[m.node] ? ', knows the news' : ', has not heard the news') : ''}`}
+                        role="button" tabindex="0" aria-label={`${nameOf(m.node)}: ${lifeWords(m)}${newest ? (newest.heard[m.node] ? ', has the update' : ', does not have the update') : ''}`}
                         onclick={() => onpick(m.node)} onkeydown={e => (e.key === 'Enter' || e.key === ' ') && (e.preventDefault(), e.stopPropagation(), onpick(m.node))}>
                         <rect x={p.x - plan.r - 4} y={p.y - 10} width={plan.r + 44} height="20" />
                         <circle cx={p.x} cy={p.y} r={plan.r} />
@@ -51,30 +51,30 @@
             {/each}
         </svg>
     </section>
-    <section class="newsside" aria-label="News">
-        <h2 class="gh">News <span class="qq">filled: has heard the latest</span></h2>
-        {#if s.pieces.length === 0}<p class="gnote">No news yet: <code>do n1 tell hello</code></p>{/if}
+    <section class="newsside" aria-label="Updates">
+        <h2 class="gh">Updates <span class="qq">Filled nodes have the latest one.</span></h2>
+        {#if s.pieces.length === 0}<p class="gnote">Publish an update with <code>do n1 tell hello</code></p>{/if}
         <ul>
             {#each s.pieces.slice(-4).reverse() as p (p.key)}
                 {@const end = last(p)}
                 <li>
-                    <b>{p.text || 'news'}</b> of {nameOf(p.origin)} <EventLink id={p.event} {onjump} />
-                    <span>{heardBy(p)} of {living} know{heardBy(p) > 1 ? `, the last after ${duration(end.at - p.at)}` : ''} {#if end.event !== p.event}<EventLink id={end.event} {onjump} />{/if}</span>
-                    <span class="qq">{grouped(p.calls)} calls, {bytes(p.bytes)}; {grouped(p.inVain)} told nothing new{p.lost.length > 0 ? `, ${p.lost.length} lost` : ''}</span>
+                    <b>{p.text || 'update'}</b> from {nameOf(p.origin)} <EventLink id={p.event} {onjump} />
+                    <span>{heardBy(p)} of {living} informed{heardBy(p) > 1 ? ` after ${duration(end.at - p.at)}` : ''} {#if end.event !== p.event}<EventLink id={end.event} {onjump} />{/if}</span>
+                    <span class="qq">{grouped(p.calls)} messages ({bytes(p.bytes)}), {grouped(p.inVain)} duplicates{p.lost.length > 0 ? `, ${p.lost.length} lost` : ''}</span>
                 </li>
             {/each}
         </ul>
-        <h2 class="gh">What it cost</h2>
+        <h2 class="gh">Network traffic</h2>
         <table class="price">
-            <thead><tr><th scope="col">messages about</th><th scope="col">number</th><th scope="col">size</th></tr></thead>
+            <thead><tr><th scope="col">purpose</th><th scope="col">messages</th><th scope="col">size</th></tr></thead>
             <tbody>{#each prices as p (p.of)}<tr><th scope="row">{p.of}</th><td>{grouped(p.messages)}</td><td>{bytes(p.bytes)}</td></tr>{/each}</tbody>
         </table>
     </section>
 </div>
-<div class="legendrow"><ul class="legend" aria-label="What the marks say">
-    <li><svg class="fig" width="12" height="12" aria-hidden="true"><circle class="g-alive" cx="6" cy="6" r="2.4" /></svg>alive, or its number</li>
+<div class="legendrow"><ul class="legend" aria-label="Legend">
+    <li><svg class="fig" width="12" height="12" aria-hidden="true"><circle class="g-alive" cx="6" cy="6" r="2.4" /></svg>alive (or its incarnation number)</li>
     <li><svg class="fig" width="14" height="12" aria-hidden="true"><rect class="g-doubt" x="1" y="1" width="12" height="10" /></svg>suspected</li>
     <li><svg class="fig" width="14" height="12" aria-hidden="true"><rect class="g-dead" x="1" y="1" width="12" height="10" /></svg>dead</li>
-    <li><svg class="fig" width="30" height="12" aria-hidden="true"><path class="g-news" d="M0 6H28" /></svg>news</li>
+    <li><svg class="fig" width="30" height="12" aria-hidden="true"><path class="g-news" d="M0 6H28" /></svg>gossip</li>
     <li><svg class="fig" width="30" height="12" aria-hidden="true"><path class="g-ping" d="M0 6H28" /></svg>ping</li>
 </ul></div>

@@ -27,15 +27,15 @@
 
 <g class="table">
     {#if legible}
-        <text class="head" x={left} y={top - (plan.small ? 20 : 32)} font-size={plan.small ? 11 : 14}>{plan.small ? 'believes of …' : 'what each believes of …'}</text>
-        <text class="head" x={left + n * width} y={top - (plan.small ? 20 : 32)} font-size={plan.small ? 11 : 14} text-anchor="end">{about ? '1, 2: its number' : '• alive'}{'\u2002'}<tspan class="red">?</tspan> suspected{'\u2002'}<tspan class="red">×</tspan> dead</text>
+        <text class="head" x={left} y={top - (plan.small ? 20 : 32)} font-size={plan.small ? 11 : 14}>{plan.small ? 'view of …' : 'each row’s view of …'}</text>
+        <text class="head" x={left + n * width} y={top - (plan.small ? 20 : 32)} font-size={plan.small ? 11 : 14} text-anchor="end">{about ? '1, 2: incarnation' : '• alive'}{'\u2002'}<tspan class="red">?</tspan> suspected{'\u2002'}<tspan class="red">×</tspan> dead</text>
     {/if}
     {#each members as m (m.node)}
         {@const head = cellOf(plan, members[0]?.node ?? 0, m.node)}
         <text class="head" class:now={m.node === column} x={head.x} y={top - (plan.small ? 5 : 9)} font-size={plan.small ? 11 : 13} text-anchor="middle">{plan.small ? m.node : nameOf(m.node)}</text>
         {#if isDead(m.life)}
             <rect class="dead" x={left} y={cellOf(plan, m.node, m.node).y - high / 2} width={n * width} height={high} />
-            {#if legible}<text class="head" x={left + 8} y={cellOf(plan, m.node, m.node).y + 4} font-size={plan.small ? 11 : 13}>believes nothing any more</text>{/if}
+            {#if legible}<text class="head" x={left + 8} y={cellOf(plan, m.node, m.node).y + 4} font-size={plan.small ? 11 : 13}>not running</text>{/if}
         {/if}
     {/each}
     {#each cells as c (`${c.row}.${c.column}`)}
@@ -54,7 +54,7 @@
         {/if}
         {#if onjump && c.held.event > 0}
             <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -- the list of events says the same -->
-            <rect class="hit" x={p.x - width / 2} y={p.y - height / 2} {width} {height} onclick={() => onjump(c.held.event)}><title>{nameOf(c.row)} holds {nameOf(c.column)} {rankWords[c.held.rank] ?? ''}, number {c.held.incarnation}</title></rect>
+            <rect class="hit" x={p.x - width / 2} y={p.y - height / 2} {width} {height} onclick={() => onjump(c.held.event)}><title>{nameOf(c.row)} lists {nameOf(c.column)} as {rankWords[c.held.rank] ?? ''}, incarnation {c.held.incarnation}</title></rect>
         {/if}
     {/each}
     {#if column}<rect class="frame" x={left + plan.nodes.indexOf(column) * width} y={top - (plan.small ? 17 : 25)} {width} height={n * height + (plan.small ? 19 : 29)} rx="2" />{/if}
@@ -63,7 +63,7 @@
         <rect class="frame" x={begin} y={top + plan.nodes.indexOf(row) * height} width={left + n * width - begin} {height} rx="2" />
     {/if}
     {#each members.filter(m => isAlive(m)) as m (m.node)}
-        {#if !cells.some(c => c.row === m.node)}<text class="none" x={left + 6} y={cellOf(plan, m.node, m.node).y + 4} font-size="11">has only addresses</text>{/if}
+        {#if !cells.some(c => c.row === m.node)}<text class="none" x={left + 6} y={cellOf(plan, m.node, m.node).y + 4} font-size="11">membership is turned off</text>{/if}
     {/each}
 </g>
 

@@ -8,6 +8,7 @@ export interface Call {
     sent: number; // ns
     arrived: number; // ns; 0: not yet
     lost: boolean; // on its way
+    name: string; // the message type, such as "PingRequest"
     kind: 'news' | 'ping' | 'answer' | 'other';
     carries: readonly string[]; // pieces of news, by their keys
     about: readonly number[]; // members of whom it tells something
@@ -37,7 +38,8 @@ export const keyOf = (n: { origin: number; generation: number; number: number })
 export function leave(m: Message, from: number, to: readonly number[], send: number, ns: number): Call[] {
     const carries = m.kind.case === 'call' || m.kind.case === 'answer' ? m.kind.value.news.map(keyOf) : [];
     const about = [...m.members, ...(m.sender ? [m.sender] : [])].map(s => s.about);
-    return to.map(node => ({ send, from, to: node, sent: ns, arrived: 0, lost: false, kind: kindOf(m), carries, about, told: [], changed: [], events: [send] }));
+    const name = (m.kind.case ?? '').replace(/^./, first => first.toUpperCase());
+    return to.map(node => ({ send, name, from, to: node, sent: ns, arrived: 0, lost: false, kind: kindOf(m), carries, about, told: [], changed: [], events: [send] }));
 }
 
 export const isOver = (c: Call, at: number): boolean => at - (c.arrived || c.sent + patience) > lingers;

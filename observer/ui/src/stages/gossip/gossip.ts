@@ -16,7 +16,6 @@ export interface Held {
     why: Reason;
     at: number; // ns
     event: number; // 0: it is what all began with
-    doubted: Hearing | undefined; // since when it is suspected, also once it is held dead
 }
 
 export interface Member extends Process {
@@ -33,6 +32,7 @@ export interface Member extends Process {
 export interface Hearing {
     from: number; // 0: a user told it
     hops: number;
+    repaired?: boolean; // it came with an anti-entropy exchange
     at: number; // ns
     event: number;
 }
@@ -91,7 +91,7 @@ function configured(m: Member, settings: readonly { key: string; value: string }
         if (key === 'interval_ms') next.interval = Number(value) * 1e6;
     }
     if (next.allKnown && next.membership && Object.keys(next.holds).length === 0)
-        next.holds = Object.fromEntries(next.founders.filter(n => n !== m.node).map(n => [n, { rank: Rank.ALIVE, incarnation: 1, from: 0, why: Reason.HEARSAY, at, event: 0, doubted: undefined }]));
+        next.holds = Object.fromEntries(next.founders.filter(n => n !== m.node).map(n => [n, { rank: Rank.ALIVE, incarnation: 1, from: 0, why: Reason.HEARSAY, at, event: 0 }]));
     return next;
 }
 
@@ -162,14 +162,14 @@ function onTold(s: Gossip, h: Happening, t: Told): Gossip {
 
 function onHeard(s: Gossip, h: Happening, t: Heard): Gossip {
     const key = keyOf(t);
-    const hearing: Hearing = { from: t.from, hops: t.hops, at: h.ns, event: h.ordinal };
+    const carrier = s.calls.findLast(c => c.from === t.from && c.to === h.node && c.arrived > 0 && !c.lost);
+    const hearing: Hearing = { from: t.from, hops: t.hops, repaired: carrier?.name === 'Exchange', at: h.ns, event: h.ordinal };
     return { ...came(s, h, t.from), pieces: s.pieces.map(p => (p.key === key ? { ...p, heard: { ...p.heard, [h.node]: hearing } } : p)) };
 }
 
 function onBelief(s: Gossip, h: Happening, m: Member, b: Belief): Gossip {
     if (b.about === h.node) return s;
-    const doubted = b.rank === Rank.ALIVE ? undefined : (m.holds[b.about]?.doubted ?? { from: b.from, hops: 0, at: h.ns, event: h.ordinal });
-    const held: Held = { rank: b.rank, incarnation: b.incarnation, from: b.from, why: b.why, at: h.ns, event: h.ordinal, doubted };
+    const held: Held = { rank: b.rank, incarnation: b.incarnation, from: b.from, why: b.why, at: h.ns, event: h.ordinal };
     const next = put(s, h.node, { holds: { ...m.holds, [b.about]: held } });
     return b.from === 0 ? next : came(next, h, b.from, c => ({ changed: [...c.changed, b.about] }));
 }
@@ -185,7 +185,7 @@ function onView(s: Gossip, h: Happening, m: Member, v: NodeView): Gossip {
     if (v.members.length === 0) return s;
     const holds = v.members.filter(o => o.member !== h.node && o.state > 0).map((o): [number, Held] => {
         const [rank, old] = [o.state - 1, m.holds[o.member]];
-        return [o.member, old?.rank === rank && old.incarnation === o.incarnation ? old : { rank, incarnation: o.incarnation, from: 0, why: Reason.HEARSAY, at: h.ns, event: h.ordinal, doubted: undefined }];
+        return [o.member, old?.rank === rank && old.incarnation === o.incarnation ? old : { rank, incarnation: o.incarnation, from: 0, why: Reason.HEARSAY, at: h.ns, event: h.ordinal }];
     });
     return put(s, h.node, { holds: Object.fromEntries(holds) });
 }

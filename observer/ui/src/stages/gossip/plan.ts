@@ -37,13 +37,6 @@ export function ringOf(nodes: readonly number[], width: number, height: number, 
     return { table: false, small, width, height, r, places, centre, nodes, cell: noCell, foot: height - below };
 }
 
-/** So far inside a node's rim, on the way to the ring's middle, and further at its sides: words are wider than high. */
-export function inwards(plan: Plan, p: Spot, by: number, aside: number): Spot {
-    const far = Math.max(1, Math.hypot(p.x - plan.centre.x, p.y - plan.centre.y));
-    const share = (plan.r + by + (aside * Math.abs(p.x - plan.centre.x)) / far) / far;
-    return { x: round(p.x + (plan.centre.x - p.x) * share), y: round(p.y + (plan.centre.y - p.y) * share) };
-}
-
 export function tableOf(nodes: readonly number[], width: number, height: number, top = badge + 10): Plan {
     const small = isNarrow(width) || height < 420;
     const n = Math.max(1, nodes.length);

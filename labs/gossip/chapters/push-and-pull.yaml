@@ -1,0 +1,108 @@
+title: Push and pull
+promise: Grow the cluster to 64 nodes, and compare three ways to spread an update.
+seconds: 65
+seed: 5
+
+groups:
+  - name: nodes
+    protocol: gossip
+    count: 64
+    # Rounds are twice as long as in the core, so that a busy machine can keep up with 64 processes.
+    settings: [way=push, interval_ms=200, calls=20, exchange_ms=0, in_step=true, membership=false, seeds=0]
+
+invariants:
+  - {text: A restarted node never reuses an incarnation number, checker: gossip, invariant: new-numbers}
+
+terms:
+  - name: push
+    say: A node that has an update sends it to a random peer.
+  - name: pull
+    say: Every node asks a random peer for new updates, even when there are none.
+  - name: push-pull
+    say: A node sends its own updates and asks for the peer's updates in the same exchange.
+
+ending:
+  what: >-
+    Push starts quickly but is slow to find the last few nodes. Pull finishes quickly, but nodes must keep asking even when
+    nothing has changed. Push-pull combines their strengths, and all three take O(log N) rounds.
+  show: [update1, update2, update3, chart]
+  at: both_done
+
+beats:
+  - title: Four times as many nodes
+    show: [update1, chart]
+    until:
+      - event: gossip.Compared
+        count: 64
+        after: run
+        then: link all all --delay 50ms
+    within_ms: 60000
+
+  - title: Asking instead of waiting
+    show: [update1, update2, chart]
+    do: set all way=pull
+    until:
+      - event: setting
+        count: 64
+        then: do n1 tell pull
+      - {event: gossip.Told node=1, as: pull_start}
+      - {event: gossip.Heard number=2, as: pull_first}
+      - {event: gossip.Heard number=2, count: 40, after: pull_start, as: pull_most}
+      - {event: gossip.Heard number=2, count: 63, after: pull_start, as: pull_done}
+    within_ms: 60000
+    readings:
+      - {as: pull_rounds, measure: count event='send Call node=1', from: pull_start, to: pull_done}
+    tell:
+      - {of: pull_first, at: chart, say: "With [pull], every node asks a random peer for updates in each round."}
+      - {of: pull_most, at: chart, say: "Once most nodes are informed, almost every request succeeds."}
+      - {of: pull_done, at: legend, pause: true, say: "The last nodes do not have to wait to be picked, so pull finishes in {pull_rounds} rounds."}
+    shot: {from: pull_start, to: pull_done, pace: 0.25}
+
+  - title: Doing both
+    show: [update1, update2, update3, chart]
+    do: set all way=push-pull
+    until:
+      - event: setting
+        count: 64
+        then: do n1 tell push-pull
+      - {event: gossip.Told node=1, as: both_start}
+      - {event: gossip.Heard number=3, as: both_first}
+      - {event: gossip.Heard number=3, count: 63, after: both_start, as: both_done}
+      # A restart after the scene gives the invariant something to check.
+      - event: send Call node=1
+        then: restart n64
+      - {event: gossip.Said node=64}
+    within_ms: 60000
+    readings:
+      - {as: both_rounds, measure: count event='send Call node=1', from: both_start, to: both_done}
+    tell:
+      - {of: both_first, at: chart, say: "With [push-pull], each exchange carries updates in both directions."}
+      - {of: both_done, at: legend, pause: true, say: "Push-pull combines the reliable start of push with the fast finish of pull, and takes {both_rounds} rounds."}
+    shot: {from: both_start, to: both_done, pace: 0.25}
+
+exercises:
+  - name: sixty-four-nodes
+    after_beat: 1
+    situation: With a fanout of one, gossip needs about 8 rounds to reach 16 nodes. This cluster has 64 nodes.
+    ask: How many rounds will it need?
+    choices: [Fewer than 8, Between 8 and 20, About 32]
+    do: do n1 tell push
+    until:
+      - {event: gossip.Told node=1, as: push_start}
+      - {event: gossip.Heard number=1, count: 7, as: push_some}
+      - {event: gossip.Heard number=1, count: 63, after: push_start, as: push_done}
+    within_ms: 60000
+    readings:
+      - {as: push_rounds, measure: count event='send Call node=1 news.number=1', from: push_start, to: push_done}
+    measure: reading of=push_rounds
+    when: ["< 8", ">= 8 and <= 20", "> 20"]
+    prove: [push_start, push_done]
+    found: It needs {push_rounds} rounds
+    wrong:
+      - The fanout is unchanged, so more nodes take longer.
+      - ""
+      - The number of senders grows along with the cluster.
+    tell:
+      - {of: push_some, at: chart, say: "Informed nodes [push] the update to random peers, so their number grows exponentially."}
+      - {of: push_done, at: chart, pause: true, say: "Near the end, the curve flattens, because most messages reach nodes that are already informed."}
+    shot: {from: push_start, to: push_done, pace: 0.25}

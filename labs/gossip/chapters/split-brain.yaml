@@ -1,0 +1,102 @@
+title: When nodes disagree
+promise: Break the network in one direction, and see why gossip cannot replace consensus.
+seconds: 65
+
+groups:
+  - name: nodes
+    protocol: gossip
+    count: 5
+    roles: [{name: node A}, {name: node B}, {name: node C}, {name: node D}, {name: node E}]
+    settings:
+      - interval_ms=100
+      - exchange_ms=0
+      - seeds=0
+      - ping_ms=450
+      - ping_timeout_ms=150
+      - indirect_probes=0
+      - suspicion=4
+      - suspicion_max=1
+      - health_max=0
+
+invariants:
+  - {text: Only a node itself raises its incarnation number, checker: gossip, invariant: own-word}
+
+terms:
+  - name: asymmetric partition
+    say: A network failure in which messages get through in one direction but not in the other.
+  - name: split brain
+    say: A state in which two parts of a cluster each believe that they are in charge.
+
+ending:
+  what: >-
+    Gossip converges only while messages get through, and no node can tell when it has converged. A decision that must be
+    made exactly once, such as choosing a leader, needs a consensus protocol such as Raft.
+  show: [members, seat]
+  at: resold
+  next:
+    - {say: Raft, hint: How does a majority agree on one leader?, lab: raft}
+
+beats:
+  - title: A node that cannot receive
+    show: [members, n5, incarnation]
+    until:
+      - {event: gossip.Compared, count: 5, after: run}
+    within_ms: 30000
+
+  - title: Node E suspects the others
+    show: [members, own, incarnation]
+    until:
+      - {event: gossip.Said cause=REFUTED told_by=5, after: deafened, as: refuted}
+      - {event: gossip.Belief node=5 rank=DEAD, count: 4, after: deafened, as: alone}
+    within_ms: 30000
+    tell:
+      - {of: refuted, at: message, pause: true, say: "E gets no Acks, so it suspects its peers. They hear each suspicion and refute it with a higher incarnation number."}
+      - {of: alone, at: n5, pause: true, say: "E never receives the refutations, so it concludes that it is the only node left."}
+    shot: {from: refuted, to: alone, pace: 1}
+
+  - title: One seat is sold twice
+    show: [members, seat]
+    until:
+      - event: send Ping
+        as: unsold
+        then: do n1 tell sold to Ann
+      - {event: gossip.Told node=1}
+      - event: gossip.Heard origin=1
+        count: 3
+        as: sold
+        then: do n5 tell sold to Bob
+      - {event: gossip.Told node=5, as: resold}
+    within_ms: 30000
+    tell:
+      - {of: unsold, at: n1, pause: true, say: "Suppose that only the alphabetically first live node may sell a flight's last seat. Both A and E believe that they qualify."}
+      - {of: resold, pause: true, say: "A sells the seat to Ann, and E sells it to Bob. This is [split brain]."}
+    shot: {from: unsold, to: resold, pace: 0.09}
+
+exercises:
+  - name: cannot-receive
+    after_beat: 1
+    situation: These nodes ping each other to detect failures, as in SWIM. Node E is about to stop receiving messages, but it can still send them.
+    ask: What will the other nodes conclude about E?
+    choices:
+      - It is alive, because they hear it
+      - It stays suspected forever
+      - It is dead
+    do: link all n5 --cut --one-way
+    until:
+      - {event: operator line='link all n5 --cut --one-way', as: deafened}
+      - {event: gossip.Belief about=5 rank=SUSPECTED, count: 4, as: doubted}
+      - {event: gossip.Belief about=5 rank=DEAD, count: 4, after: deafened, as: buried}
+      - {event: receive Ping from=5, after: doubted, as: heard}
+    within_ms: 30000
+    measure: count event='gossip.Belief about=5 rank=DEAD'
+    when: ["= 0", "> 0 and < 4", ">= 4"]
+    prove: [deafened, buried]
+    found: They declare E dead
+    wrong:
+      - Only a higher incarnation number ends a suspicion.
+      - A suspicion times out unless it is refuted.
+      - ""
+    tell:
+      - {of: heard, at: message, pause: true, say: "In this [asymmetric partition], E's own pings arrive, but E answers none, so it is suspected."}
+      - {of: buried, at: n5, pause: true, say: "E never learns of the suspicion, so it cannot refute it."}
+    shot: {from: doubted, to: buried, pace: 0.7}

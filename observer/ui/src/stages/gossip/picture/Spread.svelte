@@ -1,0 +1,225 @@
+<!-- An update spreading through a ring of nodes, beside a chart of informed nodes per round. The lab publishes several
+     updates in turn, and the text of each update labels its curve. -->
+<script lang="ts">
+    import { anchored, around } from '../../../walk/beads';
+    import Numeral from '../../../walk/Numeral.svelte';
+    import type { Bead, PictureProps } from '../../../walk/picture';
+    import { clamp, isNarrow, textWidth, type Point } from '../../shared/geometry';
+    import { progress } from '../calls';
+    import { memberList, type Gossip } from '../gossip';
+    import { ringOf, wayOf } from '../plan';
+    import { expectedRounds, informedByRound, roundAt } from './rounds';
+
+    let { state: s, at, end, width, height, show, beads, asking, onbead }: PictureProps<Gossip> = $props();
+    const source = 1;
+    const colors = ['var(--k-data)', 'var(--k-vote)', 'var(--k-control)'];
+    const small = $derived(isNarrow(width));
+    const font = $derived(small ? 13 : 17);
+    const nodes = $derived(memberList(s).map((member) => member.node));
+    const interval = $derived(s.nodes[source]?.interval ?? 1e8);
+    const shown = $derived([0, 1, 2].filter((i) => show.has(`update${i + 1}`)));
+    const focus = $derived(shown.at(-1) ?? 0);
+    const update = $derived(asking ? undefined : s.pieces[focus]);
+    const informed = $derived(Object.keys(update?.heard ?? {}).length);
+    const round = $derived(update ? roundAt(update, at, interval) : 0);
+
+    // The ring is above the chart on a phone, and beside it otherwise.
+    const charted = $derived(show.has('chart'));
+    const area = $derived.by(() => {
+        if (small) return { top: 0, width, height: charted ? height * 0.5 : height };
+        const wide = charted ? width * 0.52 : width;
+        const high = Math.min(height - (charted ? 40 : 0), wide * 1.2);
+        return { top: (height - high) / 2, width: wide, height: high };
+    });
+    // ringOf() leaves more space for a heading than a phone can spare.
+    const lift = $derived(small ? 20 : 0);
+    const ring = $derived(ringOf(nodes, area.width, area.height + lift + (small ? 14 : 0)));
+    const arrowOf = (from: number, to: number, share: number) => {
+        const [a, b] = [ring.places.get(from), ring.places.get(to)];
+        return a && b ? wayOf(ring, a, b, share) : undefined;
+    };
+    const deliveries = $derived(
+        Object.entries(update?.heard ?? {}).flatMap(([node, hearing]) => {
+            const way = arrowOf(hearing.from, Number(node), 1);
+            return way && nodes.length <= 20 ? [{ ...way, repaired: hearing.repaired }] : [];
+        }),
+    );
+    // The messages of the current round stay in view until the next round starts.
+    const messages = $derived(
+        s.calls.flatMap((call) => {
+            if (!update || !call.carries.includes(update.key)) return [];
+            const isNamed = beads.some((bead) => bead.at === 'duplicate' && call.to === bead.node && call.told.length === 0);
+            if (roundAt(update, call.sent, interval) !== round && !isNamed) return [];
+            const share = call.lost ? Math.min(0.5, (at - call.sent) / s.usual) : progress(call, at, s.usual);
+            const way = arrowOf(call.from, call.to, Math.max(0.05, share));
+            const duplicate = !call.lost && call.arrived > 0 && call.told.length === 0;
+            return way ? [{ ...way, lost: call.lost && share >= 0.5, duplicate, isNamed }] : [];
+        }),
+    );
+
+    const curves = $derived(
+        shown.flatMap((i) => {
+            const one = i === focus ? update : s.pieces[i];
+            if (!one) return [];
+            const counts = informedByRound(one, nodes.length, at, interval);
+            const reached = counts.at(-1) ?? 0;
+            let result = reached === nodes.length ? `${counts.length - 1} rounds` : '';
+            if (show.has('cost')) result = `${one.calls} message${one.calls === 1 ? '' : 's'}`;
+            const repairs = Object.values(one.heard).filter((hearing) => hearing.repaired);
+            const repairedFrom = Math.min(...repairs.map((hearing) => roundAt(one, hearing.at, interval))) - 1;
+            const text = one.text + (repairs.length > 0 ? ', then anti-entropy' : '');
+            return [{ color: colors[i], counts, repairedFrom, label: result ? `${text}: ${result}` : text }];
+        }),
+    );
+    const legend = $derived([
+        ...curves.map(({ color, label }) => ({ color, label, dashed: false })),
+        ...(show.has('alone') ? [{ color: 'var(--ink-3)', label: `source alone: ${nodes.length - 1} rounds`, dashed: true }] : []),
+    ]);
+    const chart = $derived.by(() => {
+        const final = end?.() ?? { state: s, at };
+        const lengths = shown.map((i) => final.state.pieces[i]).map((one) => (one && !asking ? informedByRound(one, nodes.length, final.at, interval).length : 0));
+        const head = small ? area.height + font : area.top + font * 1.6;
+        const lines = shown.length + Number(show.has('alone'));
+        return {
+            head,
+            left: small ? 40 : area.width + 56,
+            right: width - (small ? 14 : 30),
+            top: head + font * (small ? lines * 1.25 + 0.4 : lines * 1.5 + 2.4),
+            bottom: small ? height - font * 1.7 : area.top + area.height - font * 3,
+            rounds: Math.max(16, ...lengths),
+        };
+    });
+    const x = (k: number): number => chart.left + ((chart.right - chart.left) * Math.min(k, chart.rounds)) / chart.rounds;
+    const y = (count: number): number => chart.bottom - ((chart.bottom - chart.top) * count) / Math.max(1, nodes.length);
+    const line = (counts: number[], from = 0): string => `M${counts.map((count, k) => `${x(k)} ${y(count)}`).slice(from).join('L')}`;
+    const ticks = $derived(Array.from({ length: 20 }, (_, k) => k * (chart.rounds > 24 ? 10 : 5)).filter((k) => k <= chart.rounds));
+
+    const sizes = [16, 1000, 1_000_000];
+    const table = $derived.by(() => {
+        const pitch = Math.min(area.height / 5.2, 84);
+        const top = area.top + (area.height - 4.4 * pitch) / 2;
+        return { pitch, top, columns: [0.28, 0.58, 0.66].map((share) => share * area.width) as [number, number, number] };
+    });
+
+    function spotOf(bead: Bead): Point {
+        const counts = curves.at(-1)?.counts ?? [];
+        if (bead.at === 'scale') return { x: area.width - font * 1.6, y: table.top + table.pitch * 0.25 };
+        if (bead.at === 'legend' || bead.at === 'cost') {
+            const i = bead.at === 'cost' ? 0 : curves.length - 1;
+            const after = chart.left + font * 2.8 + textWidth(legend[i]?.label ?? '', font) * 0.9;
+            return { x: after, y: chart.head + font * (i * (small ? 1.25 : 1.5) - 0.35) };
+        }
+        if (bead.at === 'chart' && update) {
+            const k = clamp(0, roundAt(update, bead.ns, interval), counts.length - 1);
+            return { x: x(k) + font * 1.3, y: Math.min(y(counts[k] ?? 0) + font * 1.2, chart.bottom - font) };
+        }
+        const offset = area.top - lift;
+        if (bead.at === 'round') return { x: font * 6.6, y: area.top + font * 1.1 };
+        // Just outside the ring, except at the top, where the source's label is.
+        const place = ring.places.get(bead.node) ?? ring.centre;
+        if (bead.node === source) return { x: place.x + font * 2.9, y: place.y - ring.r - font * 0.75 + offset };
+        const angle = Math.atan2(place.y - ring.centre.y, place.x - ring.centre.x);
+        return { x: place.x + Math.cos(angle) * (ring.r + 15), y: place.y + Math.sin(angle) * (ring.r + 15) + offset };
+    }
+    const frame = $derived({ small, width, height });
+    const markers = $derived(anchored(frame, beads, (bead) => around(frame, spotOf(bead), [[1, 0], [-1, 0]])));
+</script>
+
+{#snippet head(way: { x: number; y: number; turn: number }, size: number)}
+    <path class="head" transform={`translate(${way.x} ${way.y}) rotate(${way.turn}) scale(${small ? size * 0.7 : size})`} d="M1 0L-12 -5.5V5.5Z" />
+{/snippet}
+
+<g font-size={font} style:--update={colors[focus]}>
+    {#if show.has('scale')}
+        {@const [first, second, third] = table.columns}
+        <text class="strong" x={font} y={table.top + table.pitch * 0.35} font-size={font * 1.15}>Average rounds, in theory</text>
+        <text x={first} y={table.top + table.pitch * 1.15} text-anchor="end">nodes</text>
+        <text x={second} y={table.top + table.pitch * 1.15} text-anchor="end">source alone</text>
+        <text x={third} y={table.top + table.pitch * 1.15}>gossip</text>
+        {#each sizes as size, i (size)}
+            {@const row = table.top + table.pitch * (2 + i)}
+            {@const bar = (expectedRounds(size) / 35) * area.width * 0.22}
+            <g font-size={font * 1.25}>
+                <path class="grid" d={`M${font} ${row - table.pitch * 0.6}H${area.width - font}`} />
+                <text class="strong" x={first} y={row} text-anchor="end">{size.toLocaleString('en-US')}</text>
+                <text x={second} y={row} text-anchor="end">{(size - 1).toLocaleString('en-US')}</text>
+                <rect x={third} y={row - font} width={bar} height={font * 1.15} fill={colors[0]} />
+                <text class="strong" x={third + bar + 7} y={row}>{expectedRounds(size)}</text>
+            </g>
+        {/each}
+    {:else}
+        <text class="strong" x={font * 0.8} y={area.top + font * 1.5} font-size={font * 1.15}>Round {round}</text>
+        <text class="strong" x={area.width - font * 0.8} y={area.top + font * 1.5} font-size={font * 1.15} text-anchor="end">{informed} of {nodes.length} informed</text>
+        <g transform={`translate(0 ${area.top - lift})`}>
+            {#each deliveries as way, i (i)}
+                <g class="delivery" class:repaired={way.repaired}><path d={way.path} />{@render head(way, way.repaired ? 1 : 0.7)}</g>
+            {/each}
+            {#each messages as way, i (i)}
+                <g class="message" class:duplicate={way.duplicate} class:named={way.isNamed} class:lost={way.lost} class:many={nodes.length > 20}>
+                    <path d={way.path} />
+                    {#if way.lost}<path class="cross" d={`M${way.x - 6} ${way.y - 6}l12 12m0 -12l-12 12`} />{:else}{@render head(way, nodes.length > 20 ? 0.6 : 1.1)}{/if}
+                </g>
+            {/each}
+            {#each ring.places as [node, place] (node)}
+                <circle class="node" class:informed={update?.heard[node]} class:repaired={update?.heard[node]?.repaired} cx={place.x} cy={place.y} r={ring.r} />
+                {#if node === source}<text x={place.x} y={place.y - ring.r - font * 0.45} text-anchor="middle">source</text>{/if}
+            {/each}
+        </g>
+        {#if !small && !asking}
+            {@const keys = [messages.some((way) => way.lost) && '× lost', messages.some((way) => way.duplicate) && 'gray: duplicate', deliveries.some((way) => way.repaired) && 'blue: copied by anti-entropy']}
+            <text class="note" x={area.width / 2} y={Math.min(height - 8, area.top + area.height + font)} text-anchor="middle">{keys.filter(Boolean).join('\u2003')}</text>
+        {/if}
+    {/if}
+
+    {#if charted}
+        {#each legend as { color, label, dashed }, i (i)}
+            {@const row = chart.head + font * i * (small ? 1.25 : 1.5)}
+            <path class="curve" class:dashed stroke={color} d={`M${chart.left} ${row - font * 0.35}h${font * 1.3}`} />
+            <text class:strong={!dashed} x={chart.left + font * 1.7} y={row}>{label}</text>
+        {/each}
+        {#each [0, nodes.length / 2, nodes.length] as count, i (i)}
+            <path class="grid" d={`M${chart.left} ${y(count)}H${chart.right}`} />
+            <text class="note" x={chart.left - 8} y={y(count) + font * 0.35} text-anchor="end">{Math.round(count)}</text>
+        {/each}
+        {#each ticks as k (k)}
+            <text class="note" x={x(k)} y={chart.bottom + font * 1.25} text-anchor="middle">{small && k === 0 ? 'round 0' : k}</text>
+        {/each}
+        {#if small}
+            <text class="note" transform={`translate(13 ${(chart.top + chart.bottom) / 2}) rotate(-90)`} text-anchor="middle">informed</text>
+        {:else}
+            <text class="note" x={chart.left - font * 1.4} y={chart.top - font * 1.5}>informed nodes</text>
+            <text class="note" x={(chart.left + chart.right) / 2} y={chart.bottom + font * 2.6} text-anchor="middle">round</text>
+        {/if}
+        {#if show.has('alone')}<path class="curve dashed" stroke="var(--ink-3)" d={line(nodes.map((_, i) => i + 1))} />{/if}
+        {#each curves as { color, counts, repairedFrom }, i (i)}
+            <path class="curve" stroke={color} d={line(counts)} />
+            {#if repairedFrom < counts.length}<path class="curve" stroke="var(--k-request)" d={line(counts, repairedFrom)} />{/if}
+            {#each counts as count, k (k)}
+                <circle cx={x(k)} cy={y(count)} r={small ? 3 : 4.5} fill={k > repairedFrom ? 'var(--k-request)' : color} />
+                {#if show.has('counts') && k > 0 && k <= 4}<text class="strong halo" x={x(k) - font * 0.45} y={y(count) - font * 0.35} text-anchor="end">{count}</text>{/if}
+            {/each}
+        {/each}
+    {/if}
+    {#each markers as marker (marker.bead.n)}<Numeral {...marker} r={small ? 10.5 : 13} {onbead} />{/each}
+</g>
+
+<style>
+    g .strong { fill: var(--ink); font-weight: 500; }
+    g .note { fill: var(--ink-3); }
+    .node { fill: var(--bg-2); stroke: var(--ink-2); stroke-width: 1.6; }
+    .node.informed { fill: var(--update); stroke: var(--update); }
+    .node.repaired { fill: var(--k-request); stroke: var(--k-request); }
+    .delivery, .message { color: var(--update); fill: none; stroke: currentColor; }
+    .delivery { stroke-width: 1.4; opacity: 0.4; }
+    .delivery.repaired { color: var(--k-request); stroke-width: 2; opacity: 0.9; }
+    .message { stroke-width: 2.8; }
+    .message.many { stroke-width: 1.2; }
+    .message.duplicate { color: var(--edge); stroke-width: 1.3; }
+    .message.named { color: var(--ink-2); stroke-width: 3; }
+    .message.lost { color: var(--fault); stroke-width: 1.6; }
+    .cross { stroke-width: 3; }
+    .head { fill: currentColor; stroke: none; }
+    .grid { stroke: var(--line-2); }
+    .curve { fill: none; stroke-width: 3; stroke-linejoin: round; }
+    .dashed { stroke-width: 2; stroke-dasharray: 6 5; }
+</style>
