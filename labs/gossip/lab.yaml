@@ -4,7 +4,7 @@ group: distributed-systems
 revision: 2
 promise: See how an update reaches a whole cluster when each node talks only to a few random peers.
 question: How does an update reach every node without a coordinator?
-seconds: 100
+seconds: 97
 strip: hide
 seed: 5 # a typical run: the first rounds double the informed nodes, and packet loss costs a few rounds
 chapters: [push-and-pull, swim, split-brain]
@@ -79,8 +79,8 @@ beats:
       - {event: gossip.Heard number=1, count: 15, after: published, as: converged}
     within_ms: 30000
     tell:
-      - {of: published, pause: true, say: "One node has an update that all 16 need. Contacting the others one by one is slow, and the source might crash halfway through."}
-      - {of: first, say: "In a [gossip protocol], every node that has the update forwards it to random peers."}
+      - {of: published, pause: true, say: "One node has an update that all 16 nodes need. Contacting the others one by one is slow, and the source might crash halfway through."}
+      - {of: first, say: "In a [gossip protocol], every node that has the update forwards it to peers chosen at random."}
       - {of: second, at: round, say: "Here each informed node picks one peer per [round], so the [fanout] is one."}
     shot: {from: published, to: second, pace: 0.05}
 
@@ -128,7 +128,7 @@ beats:
         then: set all membership=true
     within_ms: 30000
     tell:
-      - {of: repaired, at: chart, say: "As a backstop, each node periodically compares its data with a random peer and copies whatever it lacks."}
+      - {of: repaired, at: chart, say: "As a backstop, each node periodically compares its data with a random peer and copies any updates that it lacks."}
       - {of: complete, at: chart, pause: true, say: "This process, called [anti-entropy], eventually reaches every node that gossip missed."}
     shot: {from: repaired, to: complete, pace: 0.09}
 

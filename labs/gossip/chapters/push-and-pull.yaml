@@ -1,7 +1,7 @@
 title: Push and pull
 promise: Grow the cluster to 64 nodes, and compare three ways to spread an update.
-seconds: 65
-seed: 5
+seconds: 54
+seed: 4
 
 groups:
   - name: nodes
@@ -70,8 +70,11 @@ beats:
       - {event: gossip.Heard number=3, count: 63, after: both_start, as: both_done}
       # A restart after the scene gives the invariant something to check.
       - event: send Call node=1
+        then: set all membership=true
+      - event: setting
+        count: 64
         then: restart n64
-      - {event: gossip.Said node=64}
+      - {event: gossip.Belief about=64}
     within_ms: 60000
     readings:
       - {as: both_rounds, measure: count event='send Call node=1', from: both_start, to: both_done}
@@ -85,7 +88,7 @@ exercises:
     after_beat: 1
     situation: With a fanout of one, gossip needs about 8 rounds to reach 16 nodes. This cluster has 64 nodes.
     ask: How many rounds will it need?
-    choices: [Fewer than 8, Between 8 and 20, About 32]
+    choices: [About 6, About 12, About 32]
     do: do n1 tell push
     until:
       - {event: gossip.Told node=1, as: push_start}

@@ -1,6 +1,6 @@
 title: When nodes disagree
 promise: Break the network in one direction, and see why gossip cannot replace consensus.
-seconds: 65
+seconds: 52
 
 groups:
   - name: nodes
@@ -41,12 +41,13 @@ beats:
     show: [members, n5, incarnation]
     until:
       - {event: gossip.Compared, count: 5, after: run}
+      - {event: receive Ack, count: 5}
     within_ms: 30000
 
   - title: Node E suspects the others
     show: [members, own, incarnation]
     until:
-      - {event: gossip.Said cause=REFUTED told_by=5, after: deafened, as: refuted}
+      - {event: gossip.Said cause=REFUTED, after: deafened, as: refuted}
       - {event: gossip.Belief node=5 rank=DEAD, count: 4, after: deafened, as: alone}
     within_ms: 30000
     tell:
@@ -97,6 +98,6 @@ exercises:
       - A suspicion times out unless it is refuted.
       - ""
     tell:
-      - {of: heard, at: message, pause: true, say: "In this [asymmetric partition], E's own pings arrive, but E answers none, so it is suspected."}
+      - {of: heard, at: message, pause: true, say: "In this [asymmetric partition], E's pings still arrive. But E never answers a ping, so its peers suspect it."}
       - {of: buried, at: n5, pause: true, say: "E never learns of the suspicion, so it cannot refute it."}
     shot: {from: doubted, to: buried, pace: 0.7}

@@ -1,6 +1,6 @@
 title: Failure detection with SWIM
 promise: See how a cluster uses gossip to agree on which nodes are alive.
-seconds: 75
+seconds: 53
 
 groups:
   - name: nodes
@@ -83,8 +83,8 @@ exercises:
     ask: What happens to node E?
     choices:
       - The majority declares it dead
-      - It clears the suspicion everywhere
-      - It stays suspected until it restarts
+      - Its peers trust it again
+      - It is suspected until it restarts
     do: pause n5
     until:
       - {event: gossip.Belief about=5 rank=SUSPECTED, as: accused}

@@ -28,7 +28,7 @@
 
     const title = $derived.by(() => {
         if (show.has('seat')) return 'Who got the last seat, according to each node';
-        return show.has('own') ? 'What each node says about itself' : `What each node believes about ${nameOf(about)}`;
+        return show.has('own') ? 'Each node’s own incarnation number' : `What each node believes about ${about ? nameOf(about) : 'its peers'}`;
     });
     function labelOf(member: Member): { text: string; color: string } {
         if (!isAlive(member)) return { text: 'killed', color: 'var(--ink-3)' };
@@ -42,7 +42,8 @@
         const record = member.node === about || show.has('own') ? undefined : member.holds[about];
         const rank = record?.rank ?? Rank.ALIVE;
         const incarnation = record?.incarnation ?? Math.max(1, member.said.incarnation);
-        return { text: `${rankWords[rank]}${show.has('incarnation') ? ` #${incarnation}` : ''}`, color: colorOf(rank) };
+        const subject = record ? `${nameOf(about)}: ` : '';
+        return { text: `${subject}${rankWords[rank]}${show.has('incarnation') ? ` #${incarnation}` : ''}`, color: colorOf(rank) };
     }
 
     // Only the newest sentence's message is drawn, so that it stands out from the constant probing.
@@ -68,10 +69,10 @@
     <text class="title" x={width / 2} y={font * 1.3} font-size={font * 1.1} text-anchor="middle">{title}</text>
     {#each sources as source, i (i)}<Message {...source} progress={1} />{/each}
     {#if named}
-        {@const reply = s.calls.find((call) => call.kind === 'answer' && call.from === named.to && call.to === named.from && call.sent === named.arrived)}
+        {@const reply = s.calls.find((call) => call.kind === 'answer' && !isDeaf(call.to) && call.from === named.to && call.to === named.from && call.sent === named.arrived)}
         {@const accuses = show.has('own')}
-        <Message {...between(named.from, named.to, reply ? 14 : 0)} progress={1} label={accuses ? `${nameOf(named.to)} is suspected` : named.name} fontSize={font} lost={named.lost} />
-        {#if reply && !accuses}<Message {...between(reply.from, reply.to, 14)} progress={1} label="Ack" fontSize={font} dashed />{/if}
+        <Message {...between(named.from, named.to, reply && !accuses ? font * 1.7 : 0)} progress={1} label={accuses ? `${nameOf(named.to)} is suspected` : named.name} fontSize={font} lost={named.lost} />
+        {#if reply && !accuses}<Message {...between(reply.from, reply.to, font * 1.7)} progress={1} label="Ack" fontSize={font} dashed />{/if}
     {/if}
     {#each members as member (member.node)}
         {@const { x, y } = placeOf(member.node)}

@@ -52,7 +52,7 @@
             if (roundAt(update, call.sent, interval) !== round && !isNamed) return [];
             const share = call.lost ? Math.min(0.5, (at - call.sent) / s.usual) : progress(call, at, s.usual);
             const way = arrowOf(call.from, call.to, Math.max(0.05, share));
-            const duplicate = !call.lost && call.arrived > 0 && call.told.length === 0;
+            const duplicate = !call.lost && (call.arrived > 0 ? call.told.length === 0 : call.to in update.heard);
             return way ? [{ ...way, lost: call.lost && share >= 0.5, duplicate, isNamed }] : [];
         }),
     );
@@ -106,12 +106,12 @@
         if (bead.at === 'scale') return { x: area.width - font * 1.6, y: table.top + table.pitch * 0.25 };
         if (bead.at === 'legend' || bead.at === 'cost') {
             const i = bead.at === 'cost' ? 0 : curves.length - 1;
-            const after = chart.left + font * 2.8 + textWidth(legend[i]?.label ?? '', font) * 0.9;
+            const after = chart.left + font * 2.8 + Math.max(...legend.map(({ label }) => textWidth(label, font)));
             return { x: after, y: chart.head + font * (i * (small ? 1.25 : 1.5) - 0.35) };
         }
         if (bead.at === 'chart' && update) {
             const k = clamp(0, roundAt(update, bead.ns, interval), counts.length - 1);
-            return { x: x(k) + font * 1.3, y: Math.min(y(counts[k] ?? 0) + font * 1.2, chart.bottom - font) };
+            return { x: x(k) + font * (k < 3 ? 2.4 : 1.3), y: Math.min(y(counts[k] ?? 0) + font * 1.2, chart.bottom - font) };
         }
         const offset = area.top - lift;
         if (bead.at === 'round') return { x: font * 6.6, y: area.top + font * 1.1 };
@@ -210,7 +210,7 @@
     .node.informed { fill: var(--update); stroke: var(--update); }
     .node.repaired { fill: var(--k-request); stroke: var(--k-request); }
     .delivery, .message { color: var(--update); fill: none; stroke: currentColor; }
-    .delivery { stroke-width: 1.4; opacity: 0.4; }
+    .delivery { stroke-width: 1.6; opacity: 0.6; }
     .delivery.repaired { color: var(--k-request); stroke-width: 2; opacity: 0.9; }
     .message { stroke-width: 2.8; }
     .message.many { stroke-width: 1.2; }
