@@ -1,400 +1,262 @@
-# Raft: one log on five disks, and who may write it.
 name: raft
-title: Raft
+title: Raft Consensus
+revision: 2
 group: distributed-systems
-promise: How nodes elect leaders and agree.
-card: Kill the leader. Find who notices, and who may lead.
-question: One leader, one log; two of five may die.
-seconds: 150
+promise: How five servers keep one log through crashes and partitions without losing a committed write.
+question: How can five servers agree on one log when any of them can crash?
+seconds: 100
+strip: hide
 
-# No clients but those that a step sends. A message takes some 50 ms, so that elections can be followed.
+# The servers start with very long election timeouts, so that each scenario can choose its first leader.
 groups:
   - name: nodes
     protocol: raft
     count: 5
+    roles:
+      - {name: server A}
+      - {name: server B}
+      - {name: server C}
+      - {name: server D}
+      - {name: server E}
     settings:
-      - heartbeat_ms=100
-      - election_ms_min=500
-      - election_ms_max=1500
+      - heartbeat_ms=200
+      - election_ms_min=20000
+      - election_ms_max=40000
       - check_quorum=false
       - pre_vote=false
 
+chapters: [majority, earlier-terms]
+
 terms:
-  - {name: log, say: "A list on the disk to which one only adds at its end: here all writes, in their order."}
-  - {name: leader, say: The one node that may add to the log.}
-  - {name: follower, say: A node that copies what the leader says., words: [followers]}
-  - {name: heartbeat, say: "The leader's short message: I am still here.", words: [heartbeats]}
-  - {name: vote, say: "A yes to one candidate. Each node has one in a term, and writes it to its disk before it says it.", words: [votes]}
-  - {name: term, say: "One try at choosing a leader, counted upwards."}
-  - {name: majority, say: "More than half: of five nodes, three."}
-  - {name: entry, say: One write in the log., words: [entries]}
-  - {name: committed, say: "On a majority's disks, and in the log of every later leader. Only then does the client hear OK."}
+  - {name: consensus, say: "Agreement among several servers on a value, or on a sequence of values, even if some servers fail."}
+  - {name: leader, say: "The server that accepts writes, decides their order and replicates them to the other servers."}
+  - {name: log, say: "The ordered list of writes that each server keeps on disk. Each item in the log is called an entry."}
+  - {name: follower, say: "A server that stores the entries that the leader sends to it.", words: [followers]}
+  - {name: majority, say: "More than half of all servers, including any that are down. In a cluster of five, a majority is three."}
+  - {name: committed, say: "An entry is committed once the leader that created it has stored it on a majority. Every later leader will have that entry."}
+  - {name: election timeout, say: "How long a follower waits without hearing from a leader before it starts an election. Each server picks a random value."}
+  - {name: candidate, say: "A server that has voted for itself and is asking the other servers to elect it as the leader."}
+  - {name: term, say: "A numbered period that begins with an election and has at most one leader. Every message carries its sender's term."}
 
 ending:
   what: >-
-    Several machines keep one log. One leader orders the writes, and confirms none before a majority has it on disk.
-    Any majority can elect the next leader.
-  otherwise: >-
-    When waiting for a majority at each write costs more than losing one now and then. Or when each side must go on
-    writing while the network is cut.
+    Raft elects a leader, which orders all writes and commits each one on a majority, also called a quorum.
+    Every server applies the same log to its state machine, so the replicas agree. Five servers tolerate two failures.
+  alternatives:
+    - {name: "Consensus (Raft, Paxos)", when: Acknowledged writes must survive an automatic failover.}
+    - {name: Asynchronous replication, when: Low latency matters more than keeping the last few writes.}
+    - {name: Leaderless replication with sloppy quorums, when: Both sides of a partition must accept writes.}
+  real_systems: etcd (which stores Kubernetes' state), Consul, CockroachDB and TiKV use Raft.
+  show: [overlap]
+  at: second_win
   try:
-    say: Kill three of the five
-    hint: "Then a client writes: see who says OK."
+    say: Kill three of the five servers
+    hint: A client then sends a write. Does it get an acknowledgment?
     do: ["kill n1,n2,n3", do n4 ask SET x 8]
   next:
-    - {say: "Two-Phase Commit", hint: "One log on five machines. And if each machine has data of its own?", lab: two-phase-commit}
-    - {say: Write-Ahead Log, hint: What is an entry on disk worth?, lab: wal}
+    - {say: Two-Phase Commit, hint: "How do servers commit together when each one holds different data?", lab: two-phase-commit}
+    - {say: Write-Ahead Log, hint: "How does a log on disk survive a crash?", lab: wal}
 
 beats:
-  - title: Five copies, one writer
-    seconds: 12
-    watch: Watch the rings around the nodes.
-    show: [patience]
-    until:
-      - event: receive AppendEntries
-        then: link all all --delay 50ms --jitter 8ms
-      - event: receive AppendEntries
-        count: 24
-        unless: raft.Elected
-      - event: send AppendEntries
-        as: leads
-        catch: ["leader = node"]
-      - event: receive AppendEntries from=$leader
-      - event: send AppendEntries node=$leader
-        as: beats
-      - event: receive AppendEntries from=$leader
-        as: heard
-    tell:
-      - {of: leads, mark: heartbeat, say: "Five nodes keep the same [log]. {leader} is the [leader]: every write goes through it."}
-      - {of: beats, mark: the next, say: "Every 100 ms it sends a [heartbeat]."}
-      - {of: heard, mark: heard, say: "Each [follower] that hears it restarts its timer."}
-    within_ms: 20000
-
-  - title: The leader dies
-    seconds: 20
-    watch: Watch the rings around the other four.
-    show: [patience, votes, terms]
-    do: kill n$leader
-    until:
-      - event: exit node=$leader
-        as: killed
-      - event: raft.Elected
-        as: won
-        catch: ["next = node", "next_term = term"]
-      - event: receive AppendEntries from=$next
-        as: peace
-      - event: raft.Candidacy node=$next term=$next_term
-        after: killed
-        as: asked
-    tell:
-      - {of: killed, mark: killed, say: "{leader} is killed."}
-      - {of: asked, mark: asks, say: "Each ring is a random wait. {next}'s is full: it asks for [votes]."}
-      - {of: won, mark: leads, at: votes, say: "With its own, three of five say yes, a [majority]: {next} leads [term] {won.term}."}
-    shot: {from: killed, to: peace, ruler: {from: killed, to: won, say: without a leader}}
-    why: Why does {next} lead?
-    within_ms: 20000
-
-  - title: Two of five are left
-    seconds: 20
-    until:
-      # Whoever was elected may be overtaken at once, by one that asked a moment later: who is heard for a while leads.
-      - event: receive AppendEntries
-        count: 12
-        unless: raft.Elected
-        catch: ["next = from"]
-        then: kill n$next
-      - event: exit node=$next
-      - event: raft.Elected
-      - event: receive AppendEntries
-        count: 12
-        catch: ["third = from"]
-    within_ms: 30000
-
-  - title: Any three meet
-    seconds: 13
-    show: [groups, shared]
-    until:
-      - event: receive AppendEntries
-        count: 8
-        unless: raft.Elected
-        then: ["restart n$next,n$third"]
-      - event: raft.Recovered
-        count: 2
-      - event: receive AppendEntries node=$next
-        count: 2
-      - event: receive AppendEntries node=$third
-        count: 2
-        catch: ["chosen = from"]
-        as: whole
-    tell:
-      - {of: won, mark: three, at: groups, say: "Term {won.term}: three say yes."}
-      - {of: again, mark: three again, at: groups, say: "Term {again.term}: three say yes."}
-      - {at: shared, say: Any two groups of three share somebody.}
-      - {at: shared, say: "That one has one vote a term: one leader at most."}
-    shot: {to: whole, still: true}
-    within_ms: 20000
-
-  - title: A write on three disks
-    seconds: 18
-    watch: Watch the column x=7.
-    show: [patience, logs, client]
-    # Two are far away, so that one sees that three are enough.
+  - title: One order of writes
+    show: [client]
+    # A follower draws its timeout when it first hears a new leader. B draws from the low end, to avoid a split vote.
     do:
-      - link n$chosen n$next --delay 300ms
-      - link n$chosen n$third --delay 300ms
-      - do n$chosen ask SET x 7
+      - set all election-ms-min=2200 election-ms-max=3000
+      - set n2 election-ms-min=1500 election-ms-max=1700
+      - do n1 campaign
     until:
-      - event: history.Invoke node=$chosen
-        as: asks
-      - event: append log=log node=$chosen
-        as: wrote
-        catch: ["x_at = lsn"]
-      - event: durable log=log lsn>=$x_at
-        count: 3
-        as: on_three
-      - event: history.Complete node=$chosen
-        as: told
-    tell:
-      - {of: wrote, mark: written, at: logs, say: "{chosen} writes x=7 to its disk, and sends it on."}
-      - {of: on_three, mark: three disks, at: logs, say: "Two followers have the [entry] on disk: that makes three."}
-      - {of: told, mark: OK, at: client, say: "A majority has it, in its leader's own term: it is [committed]. OK."}
-    within_ms: 20000
-
-  - title: Who may lead?
-    seconds: 18
-    show: [patience, logs, votes]
-    do: link n$chosen all --delay 50ms --jitter 8ms
-    until:
-      - event: receive AppendEntries
-        count: 8
-        unless: raft.Elected
-        catch: ["chosen = from", "away = node"]
-        then: link n$away all --cut
-      - event: operator
-        then: do n$chosen ask SET x 9
-      - event: append log=log node=$chosen
-        catch: ["missed_at = lsn"]
-      - event: history.Complete node=$chosen
-      - event: raft.Committed index>=$missed_at
-        count: 3
-    within_ms: 20000
-
-  - title: "Three copies: safe?"
-    seconds: 20
-    show: [patience, logs, votes, terms, deleted]
-    until:
-      - event: receive AppendEntries
-        count: 8
-        unless: raft.Elected
-        then: restart n$chosen
-      - event: receive AppendEntries node=$chosen
-        count: 4
-        then: do n1 transfer n1
-      - event: receive AppendEntries
-        count: 20
-        then: do n1 transfer n1
-      - event: receive AppendEntries from=1
-        count: 12
-      - event: receive AppendEntries node=5 from=1
-        count: 2
+      - event: raft.Committed index>=1
+        count: 5
         then:
-          - set all election-ms-max=40000 election-ms-min=20000 batch-bytes=1 inflight=1
-          - link n1 n3 --cut
-          - link n1 n4 --cut
-          - link n1 n5 --cut
-          - do n1 ask SET z 1
+          - link all all --delay 100ms --jitter 0
+          - link n1 n4 --delay 400ms
+          - link n1 n5 --delay 400ms
+      - event: send AppendEntries node=1
+        as: beating
+      - event: receive AppendEntries from=1 node=5
+        then: do n1 ask SET x 7
       - event: append log=log node=1
-        catch: ["z_at = lsn"]
-      - event: durable log=log node=2 lsn>=$z_at
-        then: kill n1
-      - event: exit node=1
-        then:
-          - heal n1
-          - link n1 all --delay 50ms --jitter 8ms
-          - hold n5
-          - do n5 campaign
-      - event: held node=5 to=3
-        then: deliver n5 --to n3
-      - event: held node=5 to=4
-        then: deliver n5 --to n4
-      - event: raft.Elected node=5
-      - event: append log=log node=5
-        then: do n5 ask SET y 2
-      - event: append log=log node=5
-        catch: ["y_at = lsn"]
-      - event: durable log=log node=5 lsn>=$y_at
-        then: kill n5
-      - event: exit node=5
-        then: hold n5 --off
-    within_ms: 40000
-
-  - title: What it costs
-    seconds: 14
-    watch: Watch how long the client waits.
-    show: [patience, logs, client]
-    until:
-      - event: receive AppendEntries
-        then:
-          - restart n1
-          - set all election-ms-max=1500 election-ms-min=500 batch-bytes=262144 inflight=8
-      - event: receive AppendEntries node=1
-        count: 3
-      - event: send AppendEntries
-        catch: ["head = node"]
-      - event: receive AppendEntries from=$head
-        catch: ["near = node"]
-        then:
-          - link n$head all --delay 200ms --jitter 0
-          - link n$head n$near --delay 50ms
-      - event: receive AppendEntries from=$head
-        count: 12
-        then: do n$head ask SET y 1
-      - event: append log=log node=$head
-        as: far
-        catch: ["far_at = lsn"]
-      - event: durable log=log lsn>=$far_at
-        count: 3
-        as: far_third
-      - event: history.Complete node=$head
-        as: far_told
+        as: wrote
+      - event: history.Complete node=1
+        as: acknowledged
+      - event: durable log=log node=4 lsn>=2
+        after: wrote
+      - event: durable log=log node=5 lsn>=2
+        after: wrote
+        then: link n1 all --delay 100ms
+    within_ms: 20000
     tell:
-      - {of: far, mark: written, at: logs, say: "Three followers are far away now: 200 ms."}
-      - {of: far_third, mark: three disks, at: logs, say: "The third disk has y=1 after {far_third - far}."}
-      - {of: far_told, mark: OK, at: client, say: "OK comes after {far_told - far}: every write waits for a majority."}
-    shot: {ruler: {from: far, to: far_told, say: until OK}}
-    within_ms: 30000
+      - {of: beating, say: "These five servers must agree on the order of writes, even if some crash. This problem is called [consensus]."}
+      - {of: wrote, say: "The [leader] appends each write to its [log] and copies it to the [followers]."}
+      - {of: acknowledged, at: client, pause: true, say: "Once a [majority] has stored the entry, it is [committed], and the client gets an acknowledgment."}
+    shot: {pace: 0.09}
+    why: Why did the client get an acknowledgment?
+
+  - title: The leader crashes
+    show: [timers, votes]
+    do: [link n2 n5 --delay 170ms, kill n1]
+    until:
+      - event: exit node=1
+        as: killed
+      - event: raft.Candidacy node=2
+        as: candidacy
+      - event: raft.Ballot candidate=2 node=3 granted=true
+        as: vote
+      - event: raft.Elected node=2
+        as: first_win
+        after: candidacy
+    within_ms: 20000
+    tell:
+      - {of: killed, say: "The leader crashes, so its heartbeats stop resetting the followers' timers."}
+      - {of: candidacy, pause: true, say: "Each [election timeout] is random. B's expires first, so B becomes a [candidate] and starts a new [term]."}
+      - {of: vote, pause: true, say: "Each server votes once per term, and never for a candidate whose log is behind its own."}
+      - {of: first_win, at: count, pause: true, say: "B wins a majority, so it is the only leader of term {first_win.term}."}
+    shot: {pace: 0.4}
+    why: Why did B become the leader?
+
+  - title: Two servers miss a write
+    show: [client]
+    do: [link n2 n5 --delay 100ms, restart n1]
+    until:
+      - event: raft.Committed node=1 index>=3
+      - event: raft.Committed node=4 index>=3
+        after: first_win
+      - event: raft.Committed node=5 index>=3
+        after: first_win
+        then: kill n4,n5
+      - event: exit
+        count: 2
+        after: start
+        then: do n2 ask SET x 9
+      - event: append log=log node=2
+        as: wrote_nine
+      - event: history.Complete node=2
+    within_ms: 20000
+    tell:
+      - {of: wrote_nine, say: "A is back, but now D and E are down. The other three servers still commit x=9."}
+    shot: {pace: 0.06}
+
+  - title: The network splits
+    show: [timers, votes, partition]
+    do: [heal, link all all --delay 100ms --jitter 0, restart n2]
+    until:
+      - event: raft.Committed node=2 index>=5
+      - event: raft.Committed node=3 index>=5
+        after: second_win
+      - event: raft.Committed node=4 index>=5
+        after: second_win
+      - event: raft.Committed node=5 index>=5
+        after: second_win
+        then: partition n1,n5 n2,n3,n4
+      - event: operator
+        as: split
+      - event: raft.Elected node=2
+        as: third_win
+    within_ms: 20000
+    tell:
+      - {of: split, at: partition, say: "B restarts. Then a network partition leaves the leader with only one follower."}
+      - {of: third_win, pause: true, say: "The other three servers elect B in a new term."}
+    shot: {pace: 0.4}
+
+  - title: The partition heals
+    show: [client, partition, overwritten]
+    do:
+      - heal
+      - link all all --delay 100ms --jitter 0
+      - set all election-ms-min=1500 election-ms-max=3000
+    until:
+      - event: raft.SteppedDown node=1
+        as: stepped_down
+      - event: truncate log=log node=1 suffix=true
+      - event: durable log=log node=5 lsn>=$five_at
+        after: start
+      - event: durable log=log node=1 lsn>=$five_at
+        after: start
+      - event: receive AppendEntries from=2 node=1
+        as: repaired
+    within_ms: 20000
+    tell:
+      - {of: stepped_down, say: "A sees the higher term and steps down."}
+      - {of: repaired, pause: true, say: "B overwrites the uncommitted entry. All five logs agree, and **no acknowledged write was lost**."}
+    shot: {pace: 0.09}
 
 exercises:
-  - name: two-are-left
+  - name: votes-for-a-stale-log
     after_beat: 3
-    situation: "{leader} and {next} are dead, and {third} leads. Next, {third} is killed too: two of five are left."
-    ask: Who leads next?
+    situation: Next, D and E restart without x=9, and the leader crashes. E is the first to request votes.
+    ask: How many votes does E get, including its own?
     choices:
-      - Whichever of the two asks first
-      - Nobody, until a third is back
-      - Both, in turn
-    do: kill n$third
+      - One, so E loses
+      - Two, so E loses
+      - Four, so E wins and fetches x=9
+    show: [votes]
+    do: [link n2 n4 --cut, link n2 n5 --cut, "restart n4,n5"]
     until:
-      - event: exit node=$third
-        as: fewer
-      - event: raft.ElectionTimeout
-        as: alone
-      - event: raft.ElectionTimeout
-        count: 4
-      - event: raft.Tally
-        then: restart n$leader
-      - event: spawn node=$leader
-        as: returned
-      - event: raft.Elected
-        as: again
-        catch: ["back = node"]
-    within_ms: 30000
-    readings:
-      - {as: tries, measure: "count event='raft.Candidacy'", from: fewer, to: returned}
-    measure: count event='raft.Elected'
-    when: [">= 2 and < 3", "= 1", ">= 3"]
-    prove: [fewer, returned, again]
-    found: "Nobody, for {again - fewer}"
-    wrong:
-      - "Asking first does not help: it takes three votes of five, and only two are left to give one."
-      - ""
-      - "Neither gets a third vote. So neither leads, not even for a moment."
-    tell:
-      - {of: fewer, mark: killed, say: "{third} is killed."}
-      - {of: alone, mark: no majority, at: votes, say: "The two left ask {tries} times: never three votes."}
-      - {of: returned, mark: a third, say: "{leader} is back."}
-      - {of: again, mark: leads, at: votes, say: "Its vote is the third: {back} leads."}
-    shot: {ruler: {from: fewer, to: again, say: without a leader}}
-
-  - name: who-may-win
-    after_beat: 6
-    situation: "{away} was disconnected while x=9 was written, and confirmed. Now the leader dies; {away} is back, and asks first. Each voter compares {away}'s log with its own."
-    ask: Will it lead?
-    choices:
-      - "Yes: it asked first"
-      - "Yes: its term is the newest"
-      - "No"
-    do: kill n$chosen
-    until:
-      - event: exit node=$chosen
-        as: fell
-        then:
-          - heal n$away
-          - link n$away all --delay 50ms --jitter 8ms
-          - do n$away campaign
-      - event: raft.Candidacy node=$away
-        as: hopes
-      - event: raft.Ballot candidate=$away granted=false refusal=LOG_BEHIND
+      - event: raft.Recovered
         count: 2
+        then: kill n2
+      - event: exit node=2
+        as: crashed
+        then: do n5 campaign
+      - event: raft.Tally node=5
+        count: 3
         as: refused
-      - event: raft.Elected
-        as: elected
-        catch: ["chief = node"]
-    within_ms: 30000
-    measure: count event='raft.Elected node=$away'
-    when: [">= 1 and < 100", ">= 100", "= 0"]
-    prove: [refused, elected]
-    found: "No: {chief} leads"
-    wrong:
-      - "Who asks first is heard first, and no more: nobody votes for a log that is older than its own."
-      - "A new term makes the others listen. It does not make up for a log that lacks x=9."
-      - ""
-    tell:
-      - {of: hopes, mark: asks, say: "{away} asks for votes, but its log lacks x=9."}
-      - {of: refused, mark: "no", say: "Whoever has x=9 says no: its own log is newer."}
-      - {of: elected, mark: leads, at: votes, say: "{chief} has x=9, and gets three votes."}
-
-  - name: is-it-committed
-    after_beat: 7
-    situation: >-
-      n1 led, wrote z=1 to two disks, and died. n5 led, wrote y=2 to its own disk, and died. Next, n1 leads again,
-      copies z=1 to a third disk, and dies. y=2 is the newer entry, and voters follow the newer log.
-    ask: Can z=1 still be lost?
-    choices:
-      - "No: three of five have it"
-      - "Yes"
-    do: restart n1
-    until:
-      - event: raft.Recovered node=1
-        then:
-          - link n1 n4 --cut
-          - break n1 --at 'receive Appended from=3 refused=false match>=$z_at' --then kill
-          - do n1 campaign
-      - event: raft.Ballot candidate=1 granted=false refusal=VOTED
-        then: do n1 campaign
+        then: [link n1 n3 --delay 400ms, do n1 campaign]
       - event: raft.Elected node=1
-      - event: durable log=log node=3 lsn=$z_at
-        as: copied
-      - event: exit node=1
-        then:
-          - heal n1
-          - link n1 all --delay 50ms --jitter 8ms
-          - restart n5
-      - event: raft.Recovered node=5
-        then: do n5 campaign
-      - event: raft.Ballot candidate=5 granted=false refusal=VOTED
-        then: do n5 campaign
-      - event: raft.Elected node=5
-        as: newer
-      - event: truncate log=log node=3 suffix=true
-        as: deleted
-      - event: append log=log node=3
-    within_ms: 60000
-    measure: count event='truncate log=log node=3 suffix=true'
-    when: ["= 0", ">= 1"]
-    prove: [copied, newer, deleted]
-    found: "Yes: z=1 was deleted"
+        as: second_win
+    within_ms: 30000
+    measure: count event='raft.Ballot candidate=5 granted=true'
+    when: ["= 1", "= 2", ">= 3"]
+    prove: [crashed, refused, second_win]
+    found: E gets two votes and loses
     wrong:
-      - "Three had it, but as an entry of an old term. n5's entry is newer: n5 still gets the votes, and replaces it."
+      - D also lacks x=9, so it has no reason to refuse.
+      - ""
+      - Servers that store x=9 will not vote for a candidate that lacks it.
+    tell:
+      - {of: refused, pause: true, say: "D votes for E, but A and C refuse because E's log is behind theirs."}
+      - {of: second_win, pause: true, show: [overlap], say: "A wins instead. **Any two majorities overlap**, so every winner already has every committed entry."}
+    shot: {from: crashed, pace: 0.09}
+
+  - name: two-leaders
+    after_beat: 4
+    situation: A and B now both act as leaders. One client sends x=3 to A, and another client sends x=5 to B.
+    ask: Which writes commit during the partition?
+    choices:
+      - Both writes
+      - Neither write
+      - Only x=3
+      - Only x=5
+    show: [client, partition]
+    do: [do n1 ask SET x 3, do n2 ask SET x 5]
+    until:
+      - event: history.Invoke node=2
+        as: both_sent
+      - event: append log=log node=2
+        catch: ["five_at = lsn"]
+      - event: durable log=log node=5 lsn>=6
+        after: start
+      - event: history.Complete node=2
+        after: start
+        as: five_done
+    within_ms: 20000
+    measure: count event='history.Complete node=1'
+    when: [">= 1 and < 2", ">= 100", ">= 2 and < 100", "= 0"]
+    prove: [both_sent, five_done]
+    found: Only x=5 commits
+    wrong:
+      - A needs a majority of all five servers, not just of those that it can reach.
+      - B does not need all five servers. Three are enough.
+      - A can reach only one follower, and two servers are not a majority of five.
       - ""
     tell:
-      - {of: copied, mark: three disks, at: logs, say: "Three disks have z=1; n1 dies."}
-      - {of: newer, mark: n5 leads, say: "n5's entry is newer: n3 and n4 say yes."}
-      - {of: deleted, mark: deleted, at: logs, say: "z=1 is deleted. It was never committed: a leader counts only its own term's entries."}
+      - {of: five_done, at: client, pause: true, say: "Only B can reach a majority. Raft stays consistent, but the minority side is unavailable."}
+    shot: {from: both_sent, pace: 0.09}
 
 goals:
-  - ask: Have two leaders at once, each believing that it leads.
-    hint: A leader that hears nobody learns nothing, until a newer term reaches it.
+  - ask: Make two servers act as leaders at the same time.
+    hint: A disconnected leader does not step down until it sees a higher term.
     until:
       - event: raft.Elected
         as: goal_first
@@ -402,8 +264,8 @@ goals:
       - event: raft.Elected
         unless: raft.SteppedDown node=$goal_leader
         as: goal_second
-  - ask: Make an election fail, so that another is needed.
-    hint: Two that ask at the same time divide the votes. Waits that hardly differ help.
+  - ask: Cause a split vote, so that an election ends without a leader.
+    hint: Make the range of election timeouts narrow, and then kill the leader.
     until:
       - event: raft.Candidacy pre=false
         as: goal_stood
@@ -412,52 +274,27 @@ goals:
         as: goal_stood_again
 
 invariants:
-  - text: At most one leader in a term
-    checker: raft
-    invariant: election-safety
-  - text: No node votes for two in one term, whatever lives it lives
-    checker: raft
-    invariant: one-vote
-  - text: Who leads never changes its own log, it only adds
-    checker: raft
-    invariant: leader-append-only
-  - text: Same index and term, same log up to there
-    checker: raft
-    invariant: log-matching
-  - text: What is committed is in every later leader's log
-    checker: raft
-    invariant: leader-completeness
-  - text: All apply the same at the same place
-    checker: raft
-    invariant: state-machine-safety
-  - text: What counts as committed is on a majority's disks
-    checker: raft
-    invariant: commit-majority
-  - text: What was said to be on disk is there after a crash
-    checker: raft
-    invariant: durable-log
-  - text: "To its clients, one machine: linearizable"
-    checker: history
-    invariant: linearizable
+  - {text: Each term has at most one leader, checker: raft, invariant: election-safety}
+  - {text: "A server votes at most once per term, even across restarts", checker: raft, invariant: one-vote}
+  - {text: A leader never overwrites or deletes entries in its own log, checker: raft, invariant: leader-append-only}
+  - {text: Two logs that share an entry are identical up to that entry, checker: raft, invariant: log-matching}
+  - {text: Every later leader has every committed entry, checker: raft, invariant: leader-completeness}
+  - {text: All servers apply the same entry at each index, checker: raft, invariant: state-machine-safety}
+  - {text: Every committed entry is stored on a majority, checker: raft, invariant: commit-majority}
+  - {text: An entry that a server has acknowledged survives a crash, checker: raft, invariant: durable-log}
+  - {text: Reads and writes are linearizable, checker: history, invariant: linearizable}
 
 flaws:
   - flaw: vote-not-persisted
-    title: A vote that is not written down
-    text: A node votes, dies, comes back in the same term, and votes again.
-    do: link all all --delay 50ms --jitter 0
+    title: Votes are not persisted
+    text: A server votes, crashes, restarts in the same term, and votes for a second candidate.
+    do: [link all all --delay 50ms --jitter 0, do n5 campaign]
     refutes: raft/one-vote
     tries: 6
     until:
-      - event: receive AppendEntries
-        count: 8
-        then: do n5 transfer n5
-      - event: receive AppendEntries
-        count: 20
-        then: do n5 transfer n5
       - event: receive AppendEntries from=5
         count: 16
         then:
-          - set all election-ms-max=40000 election-ms-min=20000
           - kill n5
       - event: exit node=5
         then:
@@ -476,24 +313,18 @@ flaws:
           - hold n1 --off
           - restart n5
   - flaw: commit-old-terms
-    title: Old entries counted as committed
-    text: A leader counts the copies of an older term's entry as committed. The next leader deletes it.
-    do: link all all --delay 50ms --jitter 0
+    title: Entries from earlier terms are committed by counting replicas
+    text: A leader commits an entry from an earlier term because a majority stores it. The next leader overwrites that entry.
+    do: [link all all --delay 50ms --jitter 0, do n1 campaign]
     refutes: raft/leader-completeness
     tries: 6
     until:
-      - event: receive AppendEntries
-        count: 8
-        then: do n1 transfer n1
-      - event: receive AppendEntries
-        count: 20
-        then: do n1 transfer n1
       - event: receive AppendEntries from=1
         count: 12
       - event: receive AppendEntries node=5 from=1
         count: 2
         then:
-          - set all election-ms-max=40000 election-ms-min=20000 batch-bytes=1 inflight=1
+          - set all batch-bytes=1 inflight=1
           - link n1 n3 --cut
           - link n1 n4 --cut
           - link n1 n5 --cut
@@ -537,32 +368,26 @@ flaws:
       - event: raft.Elected node=5
         then: restart n1
   - flaw: no-election-restriction
-    title: A vote for whoever asks
-    text: A node that missed what was committed becomes leader, and makes the others forget it too.
-    do: link all all --delay 50ms --jitter 8ms
+    title: Voters do not compare logs
+    text: A server that missed a committed entry wins an election, so the entry can be overwritten.
+    do: [link all all --delay 50ms --jitter 8ms, do n5 campaign]
     refutes: raft/leader-completeness
     until:
-      - event: receive AppendEntries
-        count: 8
-        then: do n5 transfer n5
-      - event: receive AppendEntries
-        count: 20
-        then: do n5 transfer n5
       - event: receive AppendEntries from=5
         count: 16
         then:
-          - set n2,n3,n4 election-ms-max=40000 election-ms-min=20000
           - link n1 all --cut
           - do n5 ask SET x 9
       - event: history.Complete node=5
         then:
           - kill n5
           - heal n1
+          - do n1 campaign
       - event: raft.Elected node=1
   - flaw: log-not-synced
-    title: Entries that are only in the kernel's memory
-    text: All say that they have it, a client is told, and the power goes.
-    do: link all all --delay 50ms --jitter 8ms
+    title: The log is not synced to disk
+    text: The servers acknowledge an entry that is only in the page cache, and a power failure erases it.
+    do: [link all all --delay 50ms --jitter 8ms, do n1 campaign]
     refutes: raft/durable-log
     until:
       - event: receive AppendEntries
@@ -577,17 +402,11 @@ flaws:
       - event: raft.Recovered
         count: 5
   - flaw: local-reads
-    title: Whoever is asked, answers
-    text: A node that nobody tells of writes any more answers reads from its own table.
-    do: link all all --delay 50ms --jitter 8ms
+    title: Every server answers reads locally
+    text: A follower that is disconnected from the leader returns a stale read.
+    do: [link all all --delay 50ms --jitter 8ms, do n5 campaign]
     refutes: history/linearizable
     until:
-      - event: receive AppendEntries
-        count: 8
-        then: do n5 transfer n5
-      - event: receive AppendEntries
-        count: 20
-        then: do n5 transfer n5
       - event: receive AppendEntries from=5
         count: 16
         then: do n5 ask SET x 7
@@ -603,21 +422,21 @@ flaws:
 
 figure:
   name: raft
-  caption: Time to find and replace a crashed leader, over ranges of election time-outs.
+  caption: The time to detect and replace a crashed leader, for several ranges of election timeouts.
 
 controls:
   - {kind: kill, title: "Kill −9"}
   - {kind: pause, title: Pause}
   - {kind: restart, title: Restart}
-  - {kind: cut, title: Cut off}
+  - {kind: cut, title: Disconnect}
   - {kind: heal, title: Heal}
-  - {kind: do, title: Stand for election, setting: campaign}
+  - {kind: do, title: Start an election, setting: campaign}
   - {kind: do, title: Snapshot, setting: snapshot}
   - {kind: link, title: Delay, setting: delay, min: 0, max: 500, step: 10, unit: ms}
   - {kind: link, title: Loss, setting: loss, min: 0, max: 50, step: 5, unit: "%"}
-  - {kind: setting, title: Heartbeat, setting: heartbeat_ms, min: 20, max: 1000, step: 10, unit: ms, log_scale: true}
-  - {kind: setting, title: Time-out from, setting: election_ms_min, min: 100, max: 10000, step: 50, unit: ms, log_scale: true}
-  - {kind: setting, title: to, setting: election_ms_max, min: 150, max: 20000, step: 50, unit: ms, log_scale: true}
-  - {kind: setting, title: In flight, setting: inflight, min: 1, max: 64, step: 1, log_scale: true}
+  - {kind: setting, title: Heartbeat interval, setting: heartbeat_ms, min: 20, max: 1000, step: 10, unit: ms, log_scale: true}
+  - {kind: setting, title: Minimum timeout, setting: election_ms_min, min: 100, max: 10000, step: 50, unit: ms, log_scale: true}
+  - {kind: setting, title: Maximum timeout, setting: election_ms_max, min: 150, max: 20000, step: 50, unit: ms, log_scale: true}
+  - {kind: setting, title: Messages in flight, setting: inflight, min: 1, max: 64, step: 1, log_scale: true}
   - {kind: setting, title: Pre-vote, setting: pre_vote, choices: ["true", "false"]}
   - {kind: pace, title: Pace, min: 0.05, max: 2, step: 0.05, log_scale: true}

@@ -35,7 +35,7 @@ describe('raft', () => {
         await page.locator(`.ring-fig .node.dead[data-node="${first}"]`).waitFor();
         const second = await leader(page, first);
         expect(second).toMatch(/^n[1-5]$/);
-        await page.waitForFunction(was => Number(/Ballot of term (\d+).*(?<!not )elected/s.exec(document.querySelector('.ballot h3')?.textContent ?? '')?.[1]) > was, term);
+        await page.waitForFunction(was => Number(/Election for term (\d+).*(?<!not )elected/s.exec(document.querySelector('.ballot h3')?.textContent ?? '')?.[1]) > was, term);
         expect(await page.locator('.ballot li.yes').count()).toBeGreaterThanOrEqual(3);
         expect(await page.locator('.lm tr.dead').count()).toBe(1);
         await page.locator('.lm td.committed').nth(4).waitFor({ state: 'attached' });

@@ -18,21 +18,21 @@
     function majorities(c: Campaign): { title: string; voters: number[] }[] {
         const sorted = (nodes: number[]): number[] => [...nodes].sort((a, b) => rank(c, a) - rank(c, b) || a - b);
         if (c.outgoing.length === 0) return [{ title: 'majority', voters: sorted(c.voters) }];
-        return [{ title: 'majority of the new', voters: sorted(c.voters) }, { title: 'majority of the old', voters: sorted(c.outgoing) }];
+        return [{ title: 'new majority', voters: sorted(c.voters) }, { title: 'old majority', voters: sorted(c.outgoing) }];
     }
     function words(c: Campaign, v: number, a: Answer | undefined): string {
-        if (a?.says === 'granted') return v === c.candidate ? 'itself' : 'granted';
-        if (a?.says === 'grants') return c.outcome === 'open' ? 'on its way' : 'granted too';
+        if (a?.says === 'granted') return v === c.candidate ? 'own vote' : 'granted';
+        if (a?.says === 'grants') return c.outcome === 'open' ? 'on its way' : 'granted late';
         if (a) return (refusals[a.why] ?? 'refused').replace('refused: ', '');
         const m = s.nodes[v];
-        return !isAlive(m) ? (m ? lifeWords(m) : 'not there') : c.outcome === 'open' ? 'asked' : 'not heard';
+        return !isAlive(m) ? (m ? lifeWords(m) : 'absent') : c.outcome === 'open' ? 'requested' : 'no reply';
     }
     const votesOf = (c: Campaign, voters: number[]): number => voters.filter(v => isGranted(c.answers[v])).length;
 </script>
 
 {#each shown as c (c.event)}
-    <section class="ballot" aria-label={`${c.pre ? 'Pre-vote' : 'Ballot'} of term ${c.term}, ${nameOf(c.candidate)}`}>
-        <h3><span>{c.pre ? 'Would you? Pre-vote for' : 'Ballot of'} term {c.term}, candidate <b>{nameOf(c.candidate)}</b> <EventLink id={c.event} {onjump} /></span>
+    <section class="ballot" aria-label={`${c.pre ? 'Pre-vote' : 'Election'} for term ${c.term}, ${nameOf(c.candidate)}`}>
+        <h3><span>{c.pre ? 'Pre-vote for' : 'Election for'} term {c.term}, candidate <b>{nameOf(c.candidate)}</b> <EventLink id={c.event} {onjump} /></span>
             <b>{c.outcome === 'won' && !c.pre ? 'elected' : c.outcome === 'lost' ? 'not elected' : `${votesOf(c, c.voters)} of ${needOf(c.voters)} needed`}{#if c.ended > 0}{' '}<EventLink id={c.ended} {onjump} />{/if}</b></h3>
         {#each majorities(c) as m (m.title)}
             <ol style:--n={Math.max(1, m.voters.length)} style:--need={needOf(m.voters)}>
@@ -46,4 +46,4 @@
             </ol>
         {/each}
     </section>
-{:else}<p class="noballot">No election so far. The first whose arc closes asks for votes.</p>{/each}
+{:else}<p class="noballot">There has been no election yet. The first node whose timer expires will request votes.</p>{/each}

@@ -15,8 +15,8 @@
     const matrix = $derived(matrixOf(s, columns, at));
     const voteOf = (node: number): string => (node === 0 ? '–' : nameOf(node));
     function titleOf(q: Square): string {
-        const what = q.fate === 'snapshot' ? 'a snapshot stands for it' : q.fate === 'committed' ? 'committed' : q.fate === 'strange' ? 'not what was committed here' : 'not committed yet';
-        return `${q.index}: ${q.cell?.long ?? ''}${q.cell ? `, term ${q.cell.term}; ` : ''}${what}${q.durable || q.fate === 'none' ? '' : ', not on disk yet'}${q.was ? `; before, cut off: ${q.was.long}, term ${q.was.term}` : ''}`;
+        const what = q.fate === 'snapshot' ? 'covered by a snapshot' : q.fate === 'committed' ? 'committed' : q.fate === 'strange' ? 'conflicts with the committed entry' : 'not committed yet';
+        return `${q.index}: ${q.cell?.long ?? ''}${q.cell ? `, term ${q.cell.term}; ` : ''}${what}${q.durable || q.fate === 'none' ? '' : ', not on disk yet'}${q.was ? `; overwrote ${q.was.long}, term ${q.was.term}` : ''}`;
     }
 </script>
 
@@ -46,5 +46,5 @@
             {/each}
         </tbody>
     </table>
-    <p class="lmcap"><span>small figure: term of the entry</span><span>solid: committed, dashed: not yet, struck: cut off</span></p>
+    <p class="lmcap"><span>The small number is the entry’s term.</span><span>Solid entries are committed, dashed ones are not, and crossed-out ones were overwritten.</span></p>
 </div>

@@ -52,7 +52,7 @@
     const classOf = (m: Member): string => (!isAlive(m) ? (m.life === 'starting' ? 'starting' : 'dead') : m.life === 'paused' ? 'paused' : m.role === leader ? 'lead' : m.role === candidate ? 'cand' : m.role === preCandidate ? 'cand pre' : '');
     const sayOf = (m: Member): string => (isAlive(m) ? [`${nameOf(m.node)} term ${m.term}`, roleWords(m, nameOf), voteWords(s, m, nameOf)] : [nameOf(m.node), lifeWords(m)]).filter(w => w !== '').join(', ');
     const tip = (f: Flight): string => (f.kind === 'beat' ? 'M0 0' : f.reply ? 'M0 0L-11 -4.9L-11 4.9Z' : 'M0 0L-12 -4.9L-12 4.9Z');
-    const summary = $derived(members.length === 0 ? 'No node yet' : members.map(sayOf).join('; '));
+    const summary = $derived(members.length === 0 ? 'No nodes yet' : members.map(sayOf).join('; '));
 </script>
 
 <svg class="fig ring-fig" viewBox={`0 0 ${shape.width} ${shape.height}`} role="group" aria-label={`Cluster: ${summary}`}>
@@ -108,6 +108,6 @@
         {/if}
     {/each}
     <g class="halo flab" aria-hidden="true">{#each spoken as d, i (`${d.f.send}>${d.f.to}.${i}`)}<text class="a" x={d.words?.x} y={d.words?.y} text-anchor={d.words?.anchor} opacity={d.f.arrived > 0 && d.f.arrived <= at ? Math.min(1, d.fresh * 2.5) : 1}>{d.f.words}</text>{/each}</g>
-    {#if members.length === 0}<text class="a" x={shape.width / 2} y={shape.height / 2} text-anchor="middle">No node has said anything yet.</text>{/if}
-    {#if members.length > 0 && members.every(m => m.role === follower && !m.leader && isAlive(m))}<text class="note" x={shape.width / 2} y="200" text-anchor="middle">nobody leads</text>{/if}
+    {#if members.length === 0}<text class="a" x={shape.width / 2} y={shape.height / 2} text-anchor="middle">No node has started yet.</text>{/if}
+    {#if members.length > 0 && members.every(m => m.role === follower && !m.leader && isAlive(m))}<text class="note" x={shape.width / 2} y="200" text-anchor="middle">no leader</text>{/if}
 </svg>

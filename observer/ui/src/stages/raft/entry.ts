@@ -10,7 +10,10 @@ export interface Said {
     long: string; // on asking
 }
 
-const unsaid = ['', '–', 'client', 'time', 'votes'];
+/** The label of the empty entry with which a leader begins its term. */
+export const noOp = '–';
+
+const unsaid = ['', noOp, 'client', 'time', 'votes'];
 
 /** Whether a client wants it there: not what nodes write for themselves. */
 export const isWrite = (short: string): boolean => !unsaid.includes(short);
@@ -53,7 +56,7 @@ const phrases: Record<string, (...args: string[]) => string> = {
     INCR: step('+'), INCRBY: step('+'), DECR: step('−'), DECRBY: step('−'),
     APPEND: (key, value) => `${key}&${value}`,
     DEL: (...keys) => `${keys.join(',')}=∅`,
-    EXPIRE: key => `${key} ends`,
+    EXPIRE: key => `${key} TTL`,
 };
 
 function shortOf(call: Call): string {
@@ -66,15 +69,15 @@ export function membersInWords(m: Members | undefined): string {
     const names = (nodes: number[]): string => list(nodes.map(n => `n${n}`));
     if (!m) return 'nobody';
     const more = [
-        m.outgoing.length > 0 ? `before: ${names(m.outgoing)}` : '', m.learners.length > 0 ? `learning: ${names(m.learners)}` : '',
+        m.outgoing.length > 0 ? `outgoing: ${names(m.outgoing)}` : '', m.learners.length > 0 ? `learners: ${names(m.learners)}` : '',
     ].filter(words => words !== '');
     return [names(m.voters), ...more].join('; ');
 }
 
 function commandOf(e: Entry): Omit<Said, 'term'> {
-    if (e.opener !== 0n) return { short: 'client', long: 'a session of clients is opened, so that what they repeat happens once' };
+    if (e.opener !== 0n) return { short: 'client', long: 'opens a client session, so that a retried command is applied only once' };
     const calls = fromBinary(CommandSchema, e.command).calls.filter(call => call.frame.length > 0);
-    if (calls.length === 0) return { short: 'time', long: 'time passes' };
+    if (calls.length === 0) return { short: 'time', long: 'advances the time for key expiration' };
     const said = calls.slice(0, 4).map(shortOf);
     const rest = calls.length - said.length;
     return { short: `${said[0] ?? ''}${calls.length > 1 ? '…' : ''}`, long: said.join(', ') + (rest > 0 ? ` and ${many(rest, 'more', 'more')}` : '') };
@@ -86,8 +89,8 @@ export function saidBy(packed: Uint8Array): Said | undefined {
     try {
         const e = fromBinary(EntrySchema, packed);
         const term = Number(e.term);
-        if (e.kind === Kind.NOTHING) return { term, short: '–', long: 'nothing: what a new leader begins its term with' };
-        if (e.kind === Kind.MEMBERS) return { term, short: 'votes', long: `who votes: ${membersInWords(e.members)}` };
+        if (e.kind === Kind.NOTHING) return { term, short: noOp, long: 'a no-op, with which a new leader begins its term' };
+        if (e.kind === Kind.MEMBERS) return { term, short: 'votes', long: `voters: ${membersInWords(e.members)}` };
         return { term, ...commandOf(e) };
     } catch {
         return undefined;

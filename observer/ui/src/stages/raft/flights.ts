@@ -17,19 +17,20 @@ export interface Flight {
     reply: boolean;
     refusal: boolean;
     words: string; // at the stroke; empty for what comes by the dozen
-    writes: boolean; // it carries what a client wrote
+    write: string; // the newest client write that it carries, if any
+    lastIndex: number; // the index of the last entry that it carries
 }
 
-type Manner = Pick<Flight, 'kind' | 'reply' | 'refusal' | 'words' | 'writes'>;
+type Manner = Pick<Flight, 'kind' | 'reply' | 'refusal' | 'words' | 'write' | 'lastIndex'>;
 
 export const refusals: Record<number, string> = {
-    [Refusal.NOT_REFUSED]: 'refused', [Refusal.STALE_TERM]: 'refused: that term is over', [Refusal.VOTED]: 'refused: my vote is given',
-    [Refusal.LOG_BEHIND]: 'refused: my log has more', [Refusal.LEADER_KNOWN]: 'refused: I hear a leader',
+    [Refusal.NOT_REFUSED]: 'refused', [Refusal.STALE_TERM]: 'refused: old term', [Refusal.VOTED]: 'refused: already voted',
+    [Refusal.LOG_BEHIND]: 'refused: log is behind', [Refusal.LEADER_KNOWN]: 'refused: leader is alive',
 };
 
 const entriesRead = 8; // of a message, to know what it carries
 
-const of = (kind: Kind, reply = false, refusal = false, words = ''): Manner => ({ kind, reply, refusal, words, writes: false });
+const of = (kind: Kind, reply = false, refusal = false, words = ''): Manner => ({ kind, reply, refusal, words, write: '', lastIndex: 0 });
 
 /** How a message is drawn. `carries`: entries were sent to its sender, so it may acknowledge them. */
 export function mannerOf(m: Message, carries: boolean): Manner {
@@ -40,11 +41,15 @@ export function mannerOf(m: Message, carries: boolean): Manner {
             const { granted, pre, refusal } = kind.value;
             return of('vote', true, !granted, pre ? '' : granted ? 'vote granted' : (refusals[refusal] ?? 'refused'));
         }
-        case 'appendEntries': return { ...of(kind.value.entries.length > 0 ? 'data' : 'beat'), writes: kind.value.entries.slice(0, entriesRead).some(e => isWrite(saidBy(e)?.short ?? '')) };
+        case 'appendEntries': {
+            const { entries, prevIndex } = kind.value;
+            const write = entries.slice(0, entriesRead).map(e => saidBy(e)?.short ?? '').findLast(isWrite) ?? '';
+            return { ...of(entries.length > 0 ? 'data' : 'beat'), write, lastIndex: Number(prevIndex) + entries.length };
+        }
         case 'appended': return of(carries || kind.value.refused ? 'data' : 'beat', true, kind.value.refused, kind.value.refused ? 'refused' : '');
         case 'installSnapshot': return of('data', false, false, 'snapshot');
         case 'snapshotReceived': return of('data', true);
-        case 'timeoutNow': return of('control', false, false, 'lead now');
+        case 'timeoutNow': return of('control', false, false, 'TimeoutNow');
         case 'leaderOrder': return of('control');
         case 'forwardRefused': return of('request', true, true);
         case 'readIndexAnswer': return of('request', true, kind.value.refused);

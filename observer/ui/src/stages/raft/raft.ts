@@ -6,6 +6,7 @@ import {
     type Message, type NodeView, type Tally, type Timer,
 } from '../../wire/gen/raft_pb';
 import type { BodyOf } from '../shared/events';
+import type { Command } from '../../wire/gen/command_pb';
 import type { Complete, Invoke } from '../../wire/gen/history_pb';
 import type { Happening } from '../../model/happening';
 import type { Reducer } from '../../model/fold';
@@ -15,6 +16,7 @@ import { counts, elects, ends, opens, votes, type Campaign } from './campaign';
 import { depart, end, mannerOf, type Flight } from './flights';
 import { afterCommand, type Cuts } from '../shared/links';
 import { append, cutBefore, cutFrom, emptyLog, fromView, snapshotTo, type Log } from './log';
+import { afterArrival, afterSend, type Replication } from './replication';
 
 export const roles = ['follower', 'pre-candidate', 'candidate', 'leader'] as const;
 export const [follower, preCandidate, candidate, leader] = [0, 1, 2, 3];
@@ -57,14 +59,16 @@ export interface Raft {
     won: Won[]; // the newest last
     asks: Ask[];
     flights: Flight[];
+    replications: Replication[];
     cuts: Cuts;
+    delays: Record<string, number>; // the delay that has been set for each link "a>b"
     usual: number; // how long the last messages took
     told: number; // when the newest happened that is known
 }
 
 const wonMax = 32;
 
-const initial: Raft = { nodes: {}, campaigns: [], won: [], asks: [], flights: [], cuts: new Set(), usual: 1e6, told: 0 };
+const initial: Raft = { nodes: {}, campaigns: [], won: [], asks: [], flights: [], replications: [], cuts: new Set(), delays: {}, usual: 1e6, told: 0 };
 
 function fresh(node: number): Member {
     return {
@@ -105,11 +109,13 @@ function onSend(s: Raft, h: Happening, send: BodyOf<'send'>): Raft {
     if (!m || !me) return s;
     const manner = mannerOf(m, me.carries);
     const flights = send.to.map((to): Flight => ({ send: h.ordinal, from: h.node, to, sent: h.ns, arrived: 0, receive: 0, lost: false, held: false, ...manner }));
-    const next = { ...s, flights: depart(s.flights, flights, h.ns, s.usual) };
+    const match = m.kind.case === 'appended' && !m.kind.value.refused ? Number(m.kind.value.match) : 0;
+    const next = { ...s, flights: depart(s.flights, flights, h.ns, Math.max(s.usual, ...Object.values(s.delays))), replications: afterSend(s.replications, flights, match) };
     return manner.kind === 'data' && m.kind.case === 'appended' ? put(next, h.node, { carries: false }) : next;
 }
 
-function onReceive(s: Raft, h: Happening, from: number): Raft {
+function onReceive(before: Raft, h: Happening, from: number): Raft {
+    const s = { ...before, replications: afterArrival(before.replications, h.cause, h.node, h.ns) };
     const flights = end(s.flights, h.cause, h.node, { arrived: h.ns, receive: h.ordinal, held: false });
     const sent = flights?.findLast(f => f.send === h.cause && f.to === h.node)?.sent ?? 0;
     const next: Raft = flights ? { ...s, flights, usual: s.usual + (Math.max(1e5, h.ns - sent) - s.usual) / 8 } : s;
@@ -124,6 +130,18 @@ function onReceive(s: Raft, h: Happening, from: number): Raft {
 function onLost(s: Raft, h: Happening, to: number): Raft {
     const flights = end(s.flights, h.cause, to, { lost: true, arrived: h.ns, held: false });
     return flights ? { ...s, flights } : s;
+}
+
+function onCommand(s: Raft, command: Command | undefined): Raft {
+    const nodes = Object.keys(s.nodes).map(Number);
+    const next = { ...s, cuts: afterCommand(s.cuts, command, nodes) };
+    const verb = command?.verb;
+    if (verb?.case === 'heal' && verb.value.nodes.length === 0) return { ...next, delays: {} };
+    if (verb?.case !== 'link' || !verb.value.delayNs) return next;
+    const { from, to, delayNs } = verb.value;
+    const delays = { ...s.delays };
+    for (const a of from ? [from] : nodes) for (const b of to ? [to] : nodes) delays[`${a}>${b}`] = delays[`${b}>${a}`] = Number(delayNs);
+    return { ...next, delays };
 }
 
 /* --- disks --- */
@@ -246,7 +264,7 @@ export function apply(before: Raft, h: Happening): Raft {
         case 'start': return onStart(s, h, body.value);
         case 'spawn': return s;
         case 'exit': return s.nodes === before.nodes ? s : onExit(s, h, body.value); // of an older life
-        case 'operator': return { ...s, cuts: afterCommand(s.cuts, body.value.command, Object.keys(s.nodes).map(Number)) };
+        case 'operator': return onCommand(s, body.value.command);
         default: {
             const m = s.nodes[h.node];
             return m ? ofNode({ ...s, told: Math.max(s.told, h.ns) }, h, m) : s;

@@ -7,7 +7,7 @@ import { candidate, leader, preCandidate, roles, type Member, type Raft } from '
 export function roleWords(m: Member, nameOf: (node: number) => string): string {
     const role = roles[m.role] ?? 'follower';
     if (m.life === 'paused') return `paused, ${role}`;
-    if (m.members && !m.members.voters.includes(m.node) && !m.members.outgoing.includes(m.node)) return m.members.learners.includes(m.node) ? 'learner' : 'no member';
+    if (m.members && !m.members.voters.includes(m.node) && !m.members.outgoing.includes(m.node)) return m.members.learners.includes(m.node) ? 'learner' : 'not a member';
     return m.role === 0 && m.leader ? `follows ${nameOf(m.leader)}` : role;
 }
 
@@ -20,7 +20,7 @@ export function voteWords(s: Raft, m: Member, nameOf: (node: number) => string):
         const votes = mine.voters.filter(v => isGranted(mine.answers[v])).length;
         return `${votes} of ${needOf(mine.voters)} ${mine.pre ? 'pre-votes' : 'votes'}`;
     }
-    return m.votedFor === 0 ? 'no vote given' : m.votedFor === m.node ? 'voted itself' : `voted ${nameOf(m.votedFor)}`;
+    return m.votedFor === 0 ? 'has not voted' : m.votedFor === m.node ? 'voted for itself' : `voted for ${nameOf(m.votedFor)}`;
 }
 
 /** "35 of 275 ms" */

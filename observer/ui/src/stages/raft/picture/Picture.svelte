@@ -1,126 +1,139 @@
-<!-- Raft: five nodes in a ring, each with the ring of its own patience; who votes for whom, and how many; the
-     writes on each node's disk; the client that waits for its OK. -->
+<!-- Raft's walkthrough: the servers in a ring, each with its role, its term and its log. -->
 <script module lang="ts">
-    export const parts = ['patience', 'votes', 'groups', 'shared', 'client', 'logs', 'terms', 'deleted'] as const;
+    export const parts = ['client', 'count', 'timers', 'votes', 'overlap', 'partition', 'overwritten', 'latency', 'no-op', 'last-term'] as const;
 </script>
 
 <script lang="ts">
+    import { isAlive } from '../../../model/processes';
+    import { anchored } from '../../../walk/beads';
     import Disc from '../../../walk/Disc.svelte';
     import Numeral from '../../../walk/Numeral.svelte';
-    import type { PictureProps } from '../../../walk/picture';
-    import { duration } from '../../../model/format';
-    import { isAlive } from '../../../model/processes';
-    import { isCut } from '../../shared/links';
-    import { memberList, type Raft } from '../raft';
-    import { anchorsOf } from './anchors';
-    import Centre from './Centre.svelte';
-    import { arcFromTop, measureOf, outline, planOf, wayOf } from './layout';
-    import Logs from './Logs.svelte';
-    import Messages from './Messages.svelte';
-    import { countOf, inAll, messagesOf, roleOf, toldElections, waited, wordOf } from './scene';
-    import { logsOf } from './writes';
+    import type { Bead, PictureProps } from '../../../walk/picture';
+    import { pointBetween, type Point } from '../../shared/geometry';
+    import { needOf } from '../campaign';
+    import { isWrite } from '../entry';
+    import { follower, leader, memberList, type Member, type Raft } from '../raft';
+    import Arrows from './Arrows.svelte';
+    import Client from './Client.svelte';
+    import { cardOf, layoutOf, lineOf, markerSpots } from './layout';
+    import Log from './Log.svelte';
+    import Overlap from './Overlap.svelte';
+    import { bordersOf, electionOf, entriesOf, heartbeats, replicasOf, requestsOf, roleName, timerShare, voteArrows, votesOf, writeArrows } from './scene';
 
-    let { state: s, at, width, height, show, beads, ruler, asking, term, nameOf, onbead }: PictureProps<Raft> = $props();
+    let { state: s, at, width, height, show, beads, asking, term, nameOf, onbead }: PictureProps<Raft> = $props();
     const members = $derived(memberList(s));
-    const nodes = $derived(members.map(m => m.node));
-    const written = $derived(show.has('logs') ? logsOf(s, show.has('deleted')) : undefined);
-    const plan = $derived(planOf(nodes, width, height, written ? Math.max(2, written.columns) : 0));
-    const logs = $derived(plan.rows.length > 0 ? written : undefined);
-    const line = $derived(plan.kind === 'line');
-    const count = $derived(show.has('votes') && !asking && !line ? countOf(s, at, logs?.last ?? 0) : undefined);
-    const messages = $derived(show.has('groups') || line ? [] : messagesOf(s, at, show.has('votes'), show.has('logs'), show.has('client')));
-    const told = $derived(show.has('groups') && !line ? toldElections(s, beads.map(b => b.event)) : []);
-    const shared = $derived(told.length > 1 ? inAll(told) : []);
-    const ask = $derived(s.asks[s.asks.length - 1]);
-    const client = $derived.by(() => {
-        if (!show.has('client') || line) return { x: 0, y: 0 };
-        const row = plan.rows[nodes.indexOf(ask?.node ?? 0)] ?? plan.rows[0];
-        return plan.kind === 'rows' ? { x: plan.client.x, y: (row?.y ?? 0) - 6 } : plan.centre;
-    });
-    const pairs = $derived(plan.kind === 'rows' || line ? [] : nodes.flatMap((a, i) => nodes.slice(i + 1).flatMap(b => {
-        const [p, q] = [plan.places.get(a), plan.places.get(b)];
-        return p && q ? [{ key: `${a}-${b}`, path: wayOf(plan, p, q, 1).path, cut: isCut(s.cuts, a, b) }] : [];
-    })));
-    const yes = $derived(count && plan.kind !== 'rows' ? count.yes.flatMap(n => {
-        const [p, q] = [plan.places.get(n), plan.places.get(count.campaign.candidate)];
-        return p && q && p !== q ? [{ n, ...wayOf(plan, p, q, 1) }] : [];
-    }) : []);
+    const nodes = $derived(members.map((m) => m.node));
+    const layout = $derived(layoutOf(nodes, width, height));
+    const { small, center, rim } = $derived(layout);
+    const placeOf = (node: number): Point => layout.places.get(node) ?? center;
 
-    const measure = $derived(ruler && measureOf(plan, ruler.fromNode, ruler.toNode, width));
-    const gone = $derived(ruler ? Math.max(0, Math.min(at, ruler.toNs) - ruler.fromNs) : 0);
-    const share = $derived(ruler && ruler.toNs > ruler.fromNs ? gone / (ruler.toNs - ruler.fromNs) : 1);
-    const bar = $derived(plan.kind === 'rows' ? { x: 12, y: height - 9 } : plan.small ? { x: 14, y: 66 } : { x: plan.centre.x, y: plan.centre.y + 56 });
-    const numerals = $derived(anchorsOf({ plan, beads, logs, client, told, shared, width, height }));
+    const calm = $derived(asking || show.has('overlap'));
+    const election = $derived(show.has('votes') && !calm ? electionOf(s, at) : []);
+    const requests = $derived((show.has('client') || show.has('latency')) && !asking ? requestsOf(s) : []);
+    const arrows = $derived.by(() => {
+        if (calm) return [];
+        if (election.length > 0) return voteArrows(s, election, at);
+        const writes = show.has('timers') || show.has('overwritten') ? [] : writeArrows(s, at);
+        return writes.length > 0 ? writes : heartbeats(s, at);
+    });
+    const borders = $derived(show.has('partition') ? bordersOf(s).map(([a, b]) => pointBetween(placeOf(a), placeOf(b), 0.5)) : []);
+
+    /** The count in the middle of the ring: votes during an election, and replicas during a write. */
+    const count = $derived.by(() => {
+        const [campaign, request] = [election[0], requests[0]];
+        if (borders.length > 0 || show.has('overwritten') || election.length > 1) return undefined;
+        if (campaign) return { n: votesOf(campaign), what: 'votes', kind: 'votes' };
+        if (!request) return undefined;
+        return { n: replicasOf(s, request.words).length, what: request.answered ? 'committed' : 'stored', kind: 'replicas' };
+    });
+
+    function statusOf(m: Member): { text: string; kind?: string } {
+        const gone = m.log.cut?.cells.find((c) => isWrite(c.short));
+        if (show.has('overwritten') && gone) return { text: `${gone.short} overwritten`, kind: 'fault' };
+        if (show.has('last-term')) return { text: `last entry: term ${m.log.cells.at(-1)?.term ?? 0}` };
+        if (!isAlive(m)) return { text: '' };
+        const own = election.find((c) => c.candidate === m.node);
+        if (own) return { text: `${votesOf(own)} of ${nodes.length} votes`, kind: 'vote' };
+        if (m.votedFor && election.some((c) => c.term === m.term)) return { text: `voted for ${nameOf(m.votedFor)}`, kind: 'vote' };
+        if (m.role === leader) return { text: '' };
+        if (show.has('latency')) {
+            const delay = s.delays[`${m.leader}>${m.node}`] ?? 0;
+            return { text: `${Math.round((2 * delay) / 1e6)} ms round trip` };
+        }
+        return { text: show.has('timers') && m.wait ? `timeout ${(m.wait.lasts / 1e9).toFixed(1)} s` : '' };
+    }
+
+    function spotsOf(bead: Bead): Point[] {
+        const [first] = borders;
+        if (bead.at === 'count' && !small) return [{ x: center.x, y: center.y - 52 }];
+        if (bead.at === 'partition' && first) return [first];
+        if (bead.at !== 'client') return markerSpots(layout, bead.node);
+        const card = cardOf(layout, bead.node);
+        const x = card.x < center.x ? card.x + 12 : card.x + layout.card.width - 12;
+        return [{ x, y: card.y + layout.card.height + (small ? 13 : 18) }];
+    }
 </script>
 
-<svg class="picture" {width} {height} data-kind={plan.kind}>
-    {#each pairs as l (l.key)}<path class="link" class:cut={l.cut} d={l.path} />{/each}
-    {#each told as w, i (w.event)}
-        {@const spots = w.granted.flatMap(n => plan.places.get(n) ?? [])}
-        <path class={`group g${i % 2}`} d={outline(spots, plan.rim + (plan.small ? 5 : 10) + i * (plan.small ? 5 : 9))} />
-    {/each}
-    {#each yes as y (y.n)}<path class="yes" d={y.path} /><path class="tip" transform={`translate(${y.x} ${y.y}) rotate(${y.turn}) scale(${plan.small ? 0.75 : 1})`} d="M0 0L-13 -6L-13 6Z" />{/each}
-    <Messages {messages} {plan} {term} />
+<svg class="picture" class:small {width} {height} data-term={term}>
+    {#if show.has('overlap')}<Overlap state={s} {layout} {nameOf} />{/if}
+    {#if borders[0] && borders[1]}
+        {@const line = lineOf(borders[0], borders[1], 0)}
+        {@const middle = pointBetween(line.a, line.b, 0.5)}
+        {@const points = [pointBetween(center, line.a, small ? 1.4 : 1.8), line.a, line.b, pointBetween(center, line.b, small ? 1.65 : 2.2)]}
+        <polyline class="partition" points={points.map((p) => `${p.x},${p.y}`).join(' ')} />
+        <text class="fault halo" transform={`translate(${middle.x} ${middle.y}) rotate(${line.upright})`} y={small ? -7 : -12} text-anchor="middle">network partition</text>
+    {/if}
+    <Arrows {arrows} {layout} />
+    {#each requests as ask (ask.event)}<Client state={s} {ask} {layout} />{/each}
     {#each members as m (m.node)}
-        {@const p = plan.places.get(m.node)}
-        {@const role = roleOf(m)}
-        {@const word = wordOf(s, m, count, asking)}
+        {@const p = layout.places.get(m.node)}
+        {@const role = roleName(m)}
+        {@const status = statusOf(m)}
         {#if p}
-            <g class="member" class:brass={(term === 'leader' && role === 'leads') || (term === 'follower' && role === '' && isAlive(m)) || shared.includes(m.node)} data-word={word}>
-                {#if show.has('patience') && role !== 'leads' && isAlive(m)}
-                    <circle class="patience" cx={p.x} cy={p.y} r={plan.rim} style:stroke-width={plan.small ? 3 : 5} />
-                    <path class="waited" d={arcFromTop(p, plan.rim, waited(m, at))} style:stroke-width={plan.small ? 3.5 : 5.5} />
-                {/if}
-                <g class="named" class:termed={term === 'term'}><Disc x={p.x} y={p.y} r={plan.disc} name={nameOf(m.node)} life={m.life} {role} under={(term === 'term' || (show.has('terms') && !logs)) && plan.disc > 20 ? `term ${m.term}` : ''} /></g>
-                {#if plan.kind === 'rows'}<text class={`word halo ${role}`} x={p.x + plan.rim + 5} y={p.y + 4} font-size="12">{word === 'asks for votes' ? 'asks' : word === 'disconnected' ? 'cut off' : word}</text>
-                {:else}<text class={`word halo ${role}`} class:dead={!isAlive(m) && m.life !== 'starting'} class:vote={word.startsWith('says')} x={p.x} y={p.y + plan.rim + (plan.small ? 15 : 22)} font-size={plan.small ? 13 : 16} text-anchor="middle">{word}</text>{/if}
+            {#if show.has('timers') && isAlive(m) && m.role !== leader}
+                <circle class="timer" cx={p.x} cy={p.y} r={rim} />
+                <circle class="timer elapsed" cx={p.x} cy={p.y} r={rim} pathLength="1" stroke-dasharray={`${timerShare(m, at)} 2`} transform={`rotate(-90 ${p.x} ${p.y})`} />
+            {/if}
+            <g class="server" class:named={term === role}>
+                <Disc x={p.x} y={p.y} r={layout.disc} name={nameOf(m.node)} life={m.life} role={m.role === leader ? 'leads' : m.role === follower ? '' : 'asks'} under={isAlive(m) ? `term ${m.term}` : ''} />
             </g>
+            <text class={`role halo ${role}`} x={p.role.x} y={p.role.y} text-anchor={p.role.anchor}>{role}</text>
+            <Log state={s} entries={entriesOf(s, m, show.has('no-op'))} place={p} {layout} name={nameOf(m.node)} />
+            <text class={`status ${status.kind ?? ''}`} x={p.status.x} y={p.status.y} text-anchor={p.status.anchor}>{status.text}</text>
         {/if}
     {/each}
-    {#each told as w, i (w.event)}
-        {@const p = plan.places.get(w.leader)}
-        {#if p}<text class={`halo of g${i % 2}`} x={plan.centre.x} y={plan.centre.y + (i - 0.5) * (plan.small ? 22 : 32)} font-size={plan.small ? 14 : 19} text-anchor="middle">term {w.term}: {w.granted.length} yes</text>{/if}
-    {/each}
-    {#if told.length === 0}<Centre {plan} {count} {ask} {client} {term} {nameOf} />{/if}
-    {#if logs}<Logs {logs} {plan} of={nodes.length} {nameOf} terms={show.has('terms') || term === 'term'} {asking} {term} />{/if}
-    {#if ruler && !line}
-        <g class="ruler">
-            {#if measure}
-                <path d={measure.ends[0]} />{#if share >= 1}<path d={measure.ends[1]} />{/if}
-                <path class="long" d={measure.path} pathLength="1" stroke-dasharray={`${share} 2`} />
-                <text class="much halo" x={measure.words.x} y={measure.words.y} font-size="27" text-anchor={measure.words.anchor}>{duration(gone)}{#if measure.inline}&nbsp;<tspan class="what" font-size="16">{ruler.say}</tspan>{/if}</text>
-                {#if !measure.inline}<text class="what halo" x={measure.words.x} y={measure.words.y + 22} font-size="16" text-anchor={measure.words.anchor}>{ruler.say}</text>{/if}
-            {:else if plan.small}
-                <text class="much halo" x={bar.x} y={bar.y} font-size="16">{duration(gone)}{#if plan.kind === 'rows'}&nbsp;<tspan class="what" font-size="13">{ruler.say}</tspan>{/if}</text>
-                {#if plan.kind !== 'rows'}<text class="what halo" x={bar.x} y={bar.y + 16} font-size="13">{ruler.say}</text>{/if}
-            {:else}
-                <path class="long" d={`M${bar.x - 60} ${bar.y}h${120 * share}`} /><path d={`M${bar.x - 60} ${bar.y - 6}v12M${bar.x + 60} ${bar.y - 6}v12`} />
-                <text class="much halo" x={bar.x} y={bar.y + 28} font-size="24" text-anchor="middle">{duration(gone)}&nbsp;<tspan class="what" font-size="16">{ruler.say}</tspan></text>
-            {/if}
+    {#if count}
+        <g class={`count ${count.kind}`} class:enough={count.n >= needOf(nodes)} transform={`translate(${center.x} ${center.y + (small ? 6 : 0)})`}>
+            <text class="halo" font-size={small ? 16 : 36}>{count.n} of {nodes.length}</text>
+            <text class="halo" y={small ? 14 : 26} font-size={small ? 12 : 19}>{count.what}</text>
         </g>
     {/if}
-    {#each numerals as n (n.bead.n)}<Numeral x={n.x} y={n.y} bead={n.bead} r={plan.small ? 10 : 12} {onbead} />{/each}
+    <text class="note" x={width / 2} y={height - (small ? 5 : 14)}>
+        {#if show.has('timers')}Timeouts are slowed to 1.5–3 s (Raft paper: 150–300 ms).
+        {:else if arrows.some((a) => a.kind === 'heartbeat') && members.every((m) => entriesOf(s, m).length === 0)}The dots are the leader’s heartbeats.
+        {:else}Solid entries are committed. Dashed entries are not.{/if}
+    </text>
+    {#each anchored(layout, beads, spotsOf) as { x, y, bead } (bead.n)}<Numeral {x} {y} {bead} r={small ? 10.5 : 12} {onbead} />{/each}
 </svg>
 
 <style>
-    .link { stroke: var(--line); fill: none; }
-    .link.cut { stroke: var(--fault); stroke-dasharray: 2 7; opacity: 0.6; }
-    .patience { fill: none; stroke: var(--line-2); }
-    .waited { fill: none; stroke: var(--brass-g); }
-    .word { fill: var(--ink-2); }
-    .word.leads, .word.asks { font-weight: 500; }
-    .word.asks, .word.vote { fill: var(--k-vote); }
-    .word.dead { fill: var(--fault); }
-    .yes { fill: none; stroke: var(--k-vote); stroke-width: 1.6; opacity: 0.75; }
-    .tip { fill: var(--bg-1); stroke: var(--k-vote); stroke-width: 1.5; }
-    .group { fill: none; stroke: var(--ink-2); stroke-width: 2.5; }
-    .group.g1 { stroke: var(--k-vote); stroke-dasharray: 10 6; }
-    .of { fill: var(--ink); font-weight: 500; stroke-width: 14px; } /* it lies upon an outline */
-    .of.g1 { fill: var(--k-vote); }
-    .ruler path { fill: none; stroke: var(--brass-g); stroke-width: 1.5; }
-    .ruler .long { stroke-width: 2.5; }
-    .much { fill: var(--brass); font-weight: 500; }
-    .what { font-family: var(--serif); font-style: italic; font-weight: 400; fill: var(--ink-2); }
-    .termed :global(.under) { fill: var(--brass); }
-    .brass :global(.body), .brass :global(.crown) { stroke: var(--brass-g); stroke-width: 4; }
+    .picture { font-size: 19px; }
+    .picture.small { font-size: 13px; }
+    .timer { fill: none; stroke: var(--line-2); stroke-width: 7; }
+    .small .timer { stroke-width: 4; }
+    .timer.elapsed { stroke: var(--brass-g); }
+    .partition { fill: none; stroke: var(--fault); stroke-width: 3; stroke-dasharray: 10 7; stroke-linejoin: round; }
+    .picture .leader { fill: var(--ink); font-weight: 500; }
+    .picture .candidate, .picture .vote { fill: var(--k-vote); font-weight: 500; }
+    .picture .crashed, .picture .fault { fill: var(--fault); }
+    .status { font-size: 17px; }
+    .small .status { font: 12px var(--cond); }
+    .small .server :global(.under) { font-size: 12px; }
+    .count text { text-anchor: middle; font-weight: 500; }
+    .enough.votes text { fill: var(--k-vote); }
+    .enough.replicas text { fill: var(--k-data); }
+    .picture .note { fill: var(--ink-3); font-size: 15px; text-anchor: middle; }
+    .small .note { font-size: 12px; }
+    .named :global(.body) { stroke: var(--brass-g); stroke-width: 4; }
+    [data-term='term'] .server :global(.under) { fill: var(--brass-2); }
 </style>

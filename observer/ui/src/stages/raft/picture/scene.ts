@@ -1,95 +1,141 @@
-// What the picture says of the nodes at an instant: who asks, who said yes, and what is on its way.
+// What the picture says about the cluster at one instant.
 import { isAlive } from '../../../model/processes';
-import { isGranted, needOf, shownOf, type Campaign } from '../campaign';
-import { freshness, latest, progress, type Flight } from '../flights';
+import { Refusal } from '../../../wire/gen/raft_pb';
 import { isCut } from '../../shared/links';
-import { candidate, leader, memberList, preCandidate, type Member, type Raft, type Won } from '../raft';
+import type { Ask } from '../asks';
+import { isGranted, type Campaign } from '../campaign';
+import { isWrite, noOp } from '../entry';
+import type { Flight } from '../flights';
+import { cellAt, type Cell } from '../log';
+import { follower, leader, memberList, type Member, type Raft } from '../raft';
 
-const countShown = 1.2e9; // ns that votes stay in sight once somebody has won
+/** How long the votes of an election stay in the picture after it has been won. */
+const votesLingerNs = 300e6;
 
-export interface Count {
-    campaign: Campaign;
-    yes: number[]; // the candidate too
-    no: number[];
-    of: number;
-    need: number;
+export function isCommitted(s: Raft, entry: Cell): boolean {
+    return memberList(s).some((m) => m.log.commit >= entry.index && cellAt(m.log, entry.index)?.term === entry.term);
 }
 
-/** The election that is under way, or was just won and has not led to anything yet: `newest` is the last write. */
-export function countOf(s: Raft, at: number, newest: number): Count | undefined {
-    const won = s.won[s.won.length - 1];
-    const its = won && won.event > newest && at - won.at <= countShown ? s.campaigns.findLast(c => c.candidate === won.leader && c.term === won.term && !c.pre) : undefined;
-    const open = shownOf(s.campaigns).filter(c => c.outcome === 'open' && isAlive(s.nodes[c.candidate]));
-    const campaign = its ?? open.reduce<Campaign | undefined>((best, c) => (!best || yesOf(c).length >= yesOf(best).length ? c : best), undefined);
-    if (!campaign || campaign.voters.length === 0) return undefined;
-    const no = campaign.voters.filter(v => ['refuses', 'refused'].includes(campaign.answers[v]?.says ?? ''));
-    return { campaign, yes: yesOf(campaign), no, of: campaign.voters.length, need: needOf(campaign.voters) };
+/** The writes in a server's log. `withNoOp` adds a final no-op if its term is newer than that of every write. */
+export function entriesOf(s: Raft, m: Member, withNoOp = false): Cell[] {
+    const writesOf = (server: Member): Cell[] => server.log.cells.filter((c) => isWrite(c.short));
+    const last = m.log.cells.at(-1);
+    if (!withNoOp || last?.short !== noOp) return writesOf(m);
+    const isNewest = memberList(s).flatMap(writesOf).every((c) => c.term < last.term);
+    return isNewest ? [...writesOf(m), last] : writesOf(m);
 }
 
-function yesOf(c: Campaign): number[] {
-    return c.voters.filter(v => isGranted(c.answers[v]));
+/** The servers that have a write on disk. */
+export function replicasOf(s: Raft, write: string): number[] {
+    const stores = (m: Member): boolean => m.log.cells.some((c) => c.short === write && c.index <= m.log.durable);
+    return memberList(s)
+        .filter(stores)
+        .map((m) => m.node);
 }
 
-/** Nobody hears it, though it lives. */
-export function isAlone(s: Raft, m: Member): boolean {
-    const others = memberList(s).filter(o => o.node !== m.node);
-    return isAlive(m) && others.length > 0 && others.every(o => isCut(s.cuts, m.node, o.node));
+/** The latest request to each running server since the last election. */
+export function requestsOf(s: Raft): Ask[] {
+    const recent = s.asks.filter((a) => a.event > (s.won.at(-1)?.event ?? 0) && isAlive(s.nodes[a.node]));
+    return recent.filter((a) => a === recent.findLast((other) => other.node === a.node));
 }
 
-export function roleOf(m: Member): '' | 'leads' | 'asks' {
-    if (!isAlive(m)) return '';
-    return m.role === leader ? 'leads' : m.role === candidate || m.role === preCandidate ? 'asks' : '';
+/** The candidacies of the newest term, while its election is open or has just been won. */
+export function electionOf(s: Raft, at: number): Campaign[] {
+    const real = s.campaigns.filter((c) => !c.pre);
+    const term = Math.max(0, ...real.map((c) => c.term));
+    const won = s.won.find((w) => w.term === term);
+    if (won && at - won.at > votesLingerNs) return [];
+    return real.filter((c) => c.term === term && isAlive(s.nodes[c.candidate]));
 }
 
-/** A word below a node; while a question is open only what was told. */
-export function wordOf(s: Raft, m: Member, count: Count | undefined, asking: boolean): string {
-    if (m.life === 'starting') return 'starts';
-    if (!isAlive(m)) return m.life === 'stopped' ? 'stopped' : m.life === 'powerless' ? 'no power' : 'killed';
-    if (isAlone(s, m)) return 'disconnected';
-    if (m.role === leader) return 'leads';
-    if (asking) return '';
-    if (roleOf(m) === 'asks') return 'asks for votes';
-    const says = count?.campaign.answers[m.node]?.says;
-    return says === 'grants' || says === 'granted' ? 'says yes' : says === 'refuses' || says === 'refused' ? 'says no' : '';
+export const votesOf = (c: Campaign): number => c.voters.filter((v) => isGranted(c.answers[v])).length;
+
+export function roleName(m: Member): string {
+    if (!isAlive(m)) return m.life === 'starting' ? 'starting' : 'crashed';
+    return m.role === leader ? 'leader' : m.role === follower ? 'follower' : 'candidate';
 }
 
-/** How much of its patience is used up, 0 to 1. */
-export function waited(m: Member, at: number): number {
+/** How much of a server's election timeout has passed, from 0 to 1. */
+export function timerShare(m: Member, at: number): number {
     if (!m.wait || m.role === leader || !isAlive(m)) return 0;
-    const since = at - m.wait.began;
-    if (roleOf(m) === 'asks' && since < 0.06 * m.wait.lasts) return 1; // it has just run out
-    return Math.min(1, Math.max(0, since / m.wait.lasts));
+    // A new candidate restarts its timer at once. Its ring stays full for a moment, to show why it is a candidate.
+    if (m.role !== follower && at - m.wait.began < 30e6) return 1;
+    return Math.min(1, Math.max(0, (at - m.wait.began) / m.wait.lasts));
 }
 
-export interface Message {
-    flight: Flight;
-    share: number; // of its way
-    lost: boolean;
-    carries: boolean; // a write, or that it is on disk; else it is a heartbeat, whatever it brings along
+export interface Arrow {
+    from: number;
+    to: number;
+    share: number; // how far the message has traveled, from 0 to 1
+    kind: 'heartbeat' | 'entry' | 'ack' | 'request' | 'granted' | 'refused';
+    label: string;
+    token: string; // the write that the message carries
 }
 
-/** What is on its way, without what nobody speaks of: answers to heartbeats, and words to the dead. */
-export function messagesOf(s: Raft, at: number, votes: boolean, writes: boolean, answers: boolean): Message[] {
-    return s.flights.flatMap(flight => {
-        const vote = flight.kind === 'vote';
-        const carries = vote || (writes && flight.kind === 'data' && (flight.writes || flight.reply));
-        const spoken = vote ? votes : flight.reply ? carries && answers : flight.kind === 'beat' || flight.kind === 'data';
-        const done = flight.arrived > 0 && flight.arrived <= at;
-        if (!spoken || flight.held || flight.sent > at || done || freshness(flight, at, s.usual) <= 0) return [];
-        const share = progress(flight, at, s.usual);
-        const deaf = !isAlive(s.nodes[flight.to]) || isCut(s.cuts, flight.from, flight.to);
-        const gone = !isAlive(s.nodes[flight.from]) && at - flight.sent > 2 * s.usual;
-        if (gone || (deaf && (!vote || at - flight.sent > 4 * s.usual))) return [];
-        return [{ flight, share: deaf ? Math.min(share, 0.9) : share, lost: deaf && share >= latest, carries }];
+const refusalLabels: Record<number, string> = {
+    [Refusal.VOTED]: 'already voted',
+    [Refusal.LOG_BEHIND]: 'log is behind',
+    [Refusal.STALE_TERM]: 'old term',
+};
+
+function shareOf(s: Raft, f: Flight, at: number): number {
+    if (f.arrived > 0) return 1;
+    return Math.min(0.97, Math.max(0, at - f.sent) / (s.delays[`${f.from}>${f.to}`] || s.usual));
+}
+
+const isDeliverable = (s: Raft, f: Flight): boolean =>
+    !f.lost && !f.held && isAlive(s.nodes[f.from]) && isAlive(s.nodes[f.to]) && !isCut(s.cuts, f.from, f.to);
+
+/** One arrow between a candidate and each voter: first the request, and then the answer, which stays. */
+export function voteArrows(s: Raft, election: readonly Campaign[], at: number): Arrow[] {
+    const rivals = election.map((c) => c.candidate);
+    return election.flatMap((c) =>
+        c.voters.flatMap((voter): Arrow[] => {
+            if (rivals.includes(voter) || !isAlive(s.nodes[voter])) return [];
+            const answer = c.answers[voter];
+            const [from, to] = answer ? [voter, c.candidate] : [c.candidate, voter];
+            const flight = s.flights.findLast(
+                (f) => f.kind === 'vote' && f.from === from && f.to === to && f.send > c.event,
+            );
+            if (!answer) {
+                if (isCut(s.cuts, from, to) || flight?.lost) return [];
+                const share = flight ? shareOf(s, flight, at) : 0;
+                return [{ from, to, share, kind: 'request', label: 'RequestVote', token: '' }];
+            }
+            const counted = answer.says === 'granted' || answer.says === 'refused';
+            const share = counted ? 1 : flight ? shareOf(s, flight, at) : 0;
+            if (answer.says === 'grants' || answer.says === 'granted')
+                return [{ from, to, share, kind: 'granted', label: '✓ vote', token: '' }];
+            return [{ from, to, share, kind: 'refused', label: `✗ ${refusalLabels[answer.why] ?? 'no'}`, token: '' }];
+        }),
+    );
+}
+
+/** For each follower, the newest write on its way there, or else the acknowledgment of that write. */
+export function writeArrows(s: Raft, at: number): Arrow[] {
+    const since = s.won.at(-1)?.event ?? 0;
+    const newest = Math.max(since, ...s.asks.slice(-1).map((a) => a.event));
+    return s.replications.flatMap(({ entry, ack }): Arrow[] => {
+        const f = ack ?? entry;
+        const stale = entry.send < since || (f.arrived > 0 && entry.send < newest && at - f.arrived > 50e6);
+        if (stale || !isDeliverable(s, f) || f.refusal) return [];
+        const arrow = { from: f.from, to: f.to, share: shareOf(s, f, at) };
+        if (ack) return [{ ...arrow, kind: 'ack', label: '✓ stored', token: '' }];
+        return [{ ...arrow, kind: 'entry', label: 'AppendEntries', token: entry.write }];
     });
 }
 
-/** The elections that sentences have told of, to be laid over each other. */
-export function toldElections(s: Raft, events: readonly number[]): Won[] {
-    return s.won.filter(w => events.includes(w.event));
+export function heartbeats(s: Raft, at: number): Arrow[] {
+    const isHeartbeat = (f: Flight): boolean => (f.kind === 'beat' || f.kind === 'data') && !f.reply && !f.write;
+    return s.flights
+        .filter((f) => isHeartbeat(f) && f.arrived === 0 && isDeliverable(s, f))
+        .map((f): Arrow => ({ ...f, share: shareOf(s, f, at), kind: 'heartbeat', label: '', token: '' }))
+        .filter((arrow) => arrow.share > 0 && arrow.share < 0.97);
 }
 
-/** Who voted in all of them. */
-export function inAll(won: readonly Won[]): number[] {
-    return (won[0]?.granted ?? []).filter(n => won.every(w => w.granted.includes(n)));
+/** The neighbors in the ring that a network partition separates. */
+export function bordersOf(s: Raft): [number, number][] {
+    const nodes = memberList(s).map((m) => m.node);
+    const pairs = nodes.map((node, i): [number, number] => [node, nodes[(i + 1) % nodes.length] ?? node]);
+    return pairs.filter(([a, b]) => isCut(s.cuts, a, b));
 }

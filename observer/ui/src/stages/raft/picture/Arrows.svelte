@@ -1,0 +1,62 @@
+<!-- Messages between the servers. Each arrow grows as its message travels. -->
+<script lang="ts">
+    import { pointBetween } from '../../shared/geometry';
+    import { lineOf, type Layout } from './layout';
+    import type { Arrow } from './scene';
+
+    let { arrows, layout }: { arrows: readonly Arrow[]; layout: Layout } = $props();
+    const small = $derived(layout.small);
+    const drawn = $derived(
+        arrows.flatMap((arrow) => {
+            const [from, to] = [layout.places.get(arrow.from), layout.places.get(arrow.to)];
+            if (!from || !to) return [];
+            const line = lineOf(from, to, layout.rim + 4);
+            const head = pointBetween(line.a, line.b, Math.max(arrow.share, 12 / line.length));
+            const token = pointBetween(line.a, line.b, Math.min(0.86, Math.max(0.14, arrow.share)));
+            // The label moves aside for the write that travels along the same line.
+            return [{ arrow, ...line, head, token, middle: pointBetween(line.a, line.b, 0.5), lift: arrow.token ? 1 : 0 }];
+        }),
+    );
+</script>
+
+{#each drawn as { arrow, a, b, head, token, middle, angle, upright, lift }, i (i)}
+    <g class={arrow.kind} class:small>
+        {#if arrow.kind === 'heartbeat'}
+            <circle cx={head.x} cy={head.y} r={small ? 3 : 5} />
+        {:else}
+            <path class="route" d={`M${a.x} ${a.y}L${b.x} ${b.y}`} />
+            <path class="trail" d={`M${a.x} ${a.y}L${head.x} ${head.y}`} />
+            <path
+                class="head"
+                transform={`translate(${head.x} ${head.y}) rotate(${angle}) scale(${small ? 0.7 : 1})`}
+                d="M3 0L-13 -7V7Z"
+            />
+            <text
+                class="halo"
+                transform={`translate(${middle.x} ${middle.y}) rotate(${upright})`}
+                y={small ? -6 : -10 - 8 * lift}
+                font-size={small ? 12 : 17}>{arrow.label}</text
+            >
+            {#if arrow.token && arrow.share < 1 && !small}
+                <g transform={`translate(${token.x} ${token.y}) rotate(${upright})`}>
+                    <rect x="-22" y="-12" width="44" height="24" rx="5" />
+                    <text class="token" y="5" font-size="16">{arrow.token}</text>
+                </g>
+            {/if}
+        {/if}
+    </g>
+{/each}
+
+<style>
+    .heartbeat { color: var(--k-beat); }
+    .entry { color: var(--k-request); }
+    .ack { color: var(--k-data); }
+    .request, .granted { color: var(--k-vote); }
+    .refused { color: var(--fault); }
+    circle, rect, .head { fill: currentColor; }
+    .route { stroke: currentColor; stroke-dasharray: 2 5; opacity: 0.6; }
+    .trail { stroke: currentColor; stroke-width: 3; }
+    .small .trail { stroke-width: 2; }
+    g text { fill: currentColor; font-weight: 500; text-anchor: middle; }
+    g .token { fill: var(--bg-1); }
+</style>

@@ -1,0 +1,43 @@
+<!-- One server's log. Each entry shows its write and the term in which a leader created it. -->
+<script lang="ts">
+    import { noOp } from '../entry';
+    import type { Cell } from '../log';
+    import type { Raft } from '../raft';
+    import { slots, type Layout, type Place } from './layout';
+    import { isCommitted } from './scene';
+
+    let { state: s, entries, place, layout, name }: { state: Raft; entries: readonly Cell[]; place: Place; layout: Layout; name: string } = $props();
+    const { width, height, step } = $derived(layout.cell);
+    const shown = $derived(entries.slice(-slots));
+</script>
+
+<g transform={`translate(${place.log.x} ${place.log.y})`}>
+    {#if layout.small}<text x="-6" y={height / 2 + 4} font-size="13" text-anchor="end">{name}’s log</text>{/if}
+    {#each { length: slots }, i (i)}
+        {@const entry = shown[i]}
+        <g class:entry class:committed={entry && isCommitted(s, entry)} transform={`translate(${i * step} 0)`}>
+            <rect {width} {height} rx={layout.small ? 3 : 5} />
+            {#if entry}
+                {@const write = entry.short === noOp ? 'no-op' : entry.short}
+                {#if layout.small}
+                    <text class="write" x="4" y={height / 2 + 4.5} font-size="13">{write}</text>
+                    <text class="term" x={width - 4} y={height / 2 + 4.5} font-size="12" text-anchor="end">term {entry.term}</text>
+                {:else}
+                    <text class="write" x={width / 2} y={height * 0.47} font-size={height * 0.4} text-anchor="middle">{write}</text>
+                    <text class="term" x={width / 2} y={height * 0.84} font-size="15" text-anchor="middle">term {entry.term}</text>
+                {/if}
+            {:else if i === 0 && !layout.small}
+                <text x={width / 2} y={height / 2 + 5} font-size="16" text-anchor="middle">log</text>
+            {/if}
+        </g>
+    {/each}
+</g>
+
+<style>
+    rect { fill: none; stroke: var(--line-2); }
+    text { font-family: var(--cond); }
+    .entry rect { fill: var(--bg-2); stroke: var(--k-request); stroke-width: 2; stroke-dasharray: 5 3; }
+    .entry .write { fill: var(--ink); font-weight: 500; }
+    .committed rect { fill: var(--k-data); stroke: none; }
+    .committed .write, .committed .term { fill: var(--bg-1); }
+</style>

@@ -1,0 +1,24 @@
+// The newest write that a leader has sent to each follower, with the follower's answer.
+// Other messages are forgotten soon after they arrive, but the walkthrough keeps these in the picture.
+import { end, type Flight } from './flights';
+
+export interface Replication {
+    entry: Flight;
+    ack?: Flight;
+}
+
+/** `match` is the index that the messages acknowledge, or 0 if they are not acknowledgments. */
+export function afterSend(all: readonly Replication[], flights: readonly Flight[], match: number): Replication[] {
+    const entries = flights.filter((f) => f.write !== '');
+    const kept = all.filter((r) => !entries.some((f) => f.to === r.entry.to));
+    const answered = kept.map((r) => {
+        const ack = flights.find((f) => f.from === r.entry.to && f.to === r.entry.from);
+        return ack && !r.ack && match >= r.entry.lastIndex ? { ...r, ack } : r;
+    });
+    return [...answered, ...entries.map((entry) => ({ entry }))];
+}
+
+export function afterArrival(all: readonly Replication[], send: number, to: number, at: number): Replication[] {
+    const arrive = (f: Flight): Flight => end([f], send, to, { arrived: at })?.[0] ?? f;
+    return all.map((r) => (r.ack ? { ...r, ack: arrive(r.ack) } : { entry: arrive(r.entry) }));
+}
