@@ -4,7 +4,7 @@ revision: 2
 group: distributed-systems
 promise: How five servers keep one log through crashes and partitions without losing a committed write.
 question: How can five servers agree on one log when any of them can crash?
-seconds: 100
+seconds: 104
 strip: hide
 
 # The servers start with very long election timeouts, so that each scenario can choose its first leader.
@@ -87,7 +87,7 @@ beats:
         then: link n1 all --delay 100ms
     within_ms: 20000
     tell:
-      - {of: beating, say: "These five servers must agree on the order of writes, even if some crash. This problem is called [consensus]."}
+      - {of: beating, say: "Five servers must agree on the order of writes, even if some crash. This problem is called [consensus]."}
       - {of: wrote, say: "The [leader] appends each write to its [log] and copies it to the [followers]."}
       - {of: acknowledged, at: client, pause: true, say: "Once a [majority] has stored the entry, it is [committed], and the client gets an acknowledgment."}
     shot: {pace: 0.09}
@@ -99,7 +99,7 @@ beats:
     until:
       - event: exit node=1
         as: killed
-      - event: raft.Candidacy node=2
+      - event: raft.Ballot node=2 candidate=2
         as: candidacy
       - event: raft.Ballot candidate=2 node=3 granted=true
         as: vote
@@ -109,13 +109,13 @@ beats:
     within_ms: 20000
     tell:
       - {of: killed, say: "The leader crashes, so its heartbeats stop resetting the followers' timers."}
-      - {of: candidacy, pause: true, say: "Each [election timeout] is random. B's expires first, so B becomes a [candidate] and starts a new [term]."}
-      - {of: vote, pause: true, say: "Each server votes once per term, and never for a candidate whose log is behind its own."}
+      - {of: candidacy, say: "Each [election timeout] is random. B's expires first, so B becomes a [candidate] and starts a new [term]."}
+      - {of: vote, say: "Each server votes once per term, and never for a candidate whose log is behind its own."}
       - {of: first_win, at: count, pause: true, say: "B wins a majority, so it is the only leader of term {first_win.term}."}
     shot: {pace: 0.4}
     why: Why did B become the leader?
 
-  - title: Two servers miss a write
+  - title: A candidate that fell behind
     show: [client]
     do: [link n2 n5 --delay 100ms, restart n1]
     until:
@@ -129,13 +129,8 @@ beats:
         count: 2
         after: start
         then: do n2 ask SET x 9
-      - event: append log=log node=2
-        as: wrote_nine
       - event: history.Complete node=2
     within_ms: 20000
-    tell:
-      - {of: wrote_nine, say: "A is back, but now D and E are down. The other three servers still commit x=9."}
-    shot: {pace: 0.06}
 
   - title: The network splits
     show: [timers, votes, partition]
@@ -153,21 +148,23 @@ beats:
         as: split
       - event: raft.Elected node=2
         as: third_win
+      - event: raft.Committed node=2 index>=6
     within_ms: 20000
     tell:
-      - {of: split, at: partition, say: "B restarts. Then a network partition leaves the leader with only one follower."}
+      - {of: split, at: partition, say: "B restarts. Then a partition leaves the leader with one follower."}
       - {of: third_win, pause: true, say: "The other three servers elect B in a new term."}
     shot: {pace: 0.4}
 
   - title: The partition heals
     show: [client, partition, overwritten]
-    do:
-      - heal
-      - link all all --delay 100ms --jitter 0
-      - set all election-ms-min=1500 election-ms-max=3000
+    # D's links heal first, so that A steps down before B's entries reach it.
+    do: [set all election-ms-min=1500 election-ms-max=3000, heal n4]
     until:
       - event: raft.SteppedDown node=1
+      - event: durable log=vote node=1
         as: stepped_down
+      - event: send AppendEntries node=2
+        then: [heal, link all all --delay 100ms --jitter 0]
       - event: truncate log=log node=1 suffix=true
       - event: durable log=log node=5 lsn>=$five_at
         after: start
@@ -177,22 +174,24 @@ beats:
         as: repaired
     within_ms: 20000
     tell:
-      - {of: stepped_down, say: "A sees the higher term and steps down."}
-      - {of: repaired, pause: true, say: "B overwrites the uncommitted entry. All five logs agree, and **no acknowledged write was lost**."}
-    shot: {pace: 0.09}
+      - {of: stepped_down, pause: true, say: "A sees a higher term and steps down."}
+      - {of: repaired, pause: true, say: "B overwrites the uncommitted x=3. **No acknowledged write is lost.**"}
+    shot: {pace: 0.2}
 
 exercises:
   - name: votes-for-a-stale-log
     after_beat: 3
-    situation: Next, D and E restart without x=9, and the leader crashes. E is the first to request votes.
+    situation: A is back, but D and E were down when x=9 was committed. Suppose that they restart, the leader crashes, and E requests votes first.
     ask: How many votes does E get, including its own?
     choices:
       - One, so E loses
       - Two, so E loses
       - Four, so E wins and fetches x=9
     show: [votes]
-    do: [link n2 n4 --cut, link n2 n5 --cut, "restart n4,n5"]
+    do: [link n2 n4 --cut, link n2 n5 --cut]
     until:
+      - event: receive AppendEntries
+        then: restart n4,n5
       - event: raft.Recovered
         count: 2
         then: kill n2
@@ -211,18 +210,18 @@ exercises:
     prove: [crashed, refused, second_win]
     found: E gets two votes and loses
     wrong:
-      - D also lacks x=9, so it has no reason to refuse.
+      - D lacks x=9 too.
       - ""
       - Servers that store x=9 will not vote for a candidate that lacks it.
     tell:
-      - {of: refused, pause: true, say: "D votes for E, but A and C refuse because E's log is behind theirs."}
+      - {of: refused, pause: true, say: "D votes for E, but A and C refuse because E's log is behind."}
       - {of: second_win, pause: true, show: [overlap], say: "A wins instead. **Any two majorities overlap**, so every winner already has every committed entry."}
     shot: {from: crashed, pace: 0.09}
 
   - name: two-leaders
     after_beat: 4
-    situation: A and B now both act as leaders. One client sends x=3 to A, and another client sends x=5 to B.
-    ask: Which writes commit during the partition?
+    situation: A and B both act as leaders. Clients send x=3 to A and x=5 to B.
+    ask: Which writes are committed?
     choices:
       - Both writes
       - Neither write
@@ -244,9 +243,9 @@ exercises:
     measure: count event='history.Complete node=1'
     when: [">= 1 and < 2", ">= 100", ">= 2 and < 100", "= 0"]
     prove: [both_sent, five_done]
-    found: Only x=5 commits
+    found: Only x=5 is committed
     wrong:
-      - A needs a majority of all five servers, not just of those that it can reach.
+      - Two of five is not a majority.
       - B does not need all five servers. Three are enough.
       - A can reach only one follower, and two servers are not a majority of five.
       - ""

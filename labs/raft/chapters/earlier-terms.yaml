@@ -1,6 +1,6 @@
 title: Entries from earlier terms
 promise: Replay Figure 8 of the Raft paper, in which an entry reaches a majority and is still overwritten.
-seconds: 75
+seconds: 89
 
 terms:
   - {name: no-op, say: "An empty log entry that a new leader appends at the start of its term."}
@@ -13,6 +13,11 @@ ending:
     entries only indirectly, by committing an entry from its own term.
   show: [no-op, overwritten]
   at: settled
+
+invariants:
+  - {text: Every later leader has every committed entry, checker: raft, invariant: leader-completeness}
+  - {text: A leader counts replicas only for entries from its own term, checker: raft, invariant: commit-own-term}
+  - {text: Two logs that share an entry are identical up to that entry, checker: raft, invariant: log-matching}
 
 beats:
   - title: Two leaders crash in a row
@@ -33,6 +38,7 @@ beats:
         then: kill n1
       - event: exit node=1
         as: first_crash
+      - event: view
         then:
           - heal
           - link all all --delay 100ms --jitter 0
@@ -46,10 +52,11 @@ beats:
       - event: exit node=5
         as: second_crash
         then: hold n5 --off
+      - event: view
     within_ms: 30000
     tell:
       - {of: first_crash, pause: true, say: "In term 1, leader A copies z=1 only to B and then crashes."}
-      - {of: second_leader, pause: true, show: [votes], say: "E wins term 2. B refuses because E lacks z=1, but C and D vote for E."}
+      - {of: second_leader, pause: true, show: [votes], say: "B refuses to vote for E, which lacks z=1, but C and D elect E in term 2."}
       - {of: second_crash, pause: true, say: "E appends y=2 to its own log and crashes before it can copy the entry."}
     shot: {from: first_write, pace: 0.09}
 
@@ -62,7 +69,7 @@ beats:
           - break n1 --at 'receive Appended from=3 refused=false match>=2' --then kill
           - do n1 campaign
       # A has not seen term 2 yet, so its first attempt fails.
-      - event: raft.Tally node=1
+      - event: raft.Ballot candidate=1 refusal=VOTED
         count: 2
         then: do n1 campaign
       - event: raft.Elected node=1
@@ -76,7 +83,7 @@ beats:
     within_ms: 30000
     tell:
       - {of: third_leader, pause: true, say: "A restarts and wins term 3. Like every new leader, it appends an empty entry called a [no-op]."}
-      - {of: copied, pause: true, say: "A copies z=1 to C, so a majority now stores z=1. The no-op has not been copied yet."}
+      - {of: copied, pause: true, say: "A copies z=1 to C, so a majority now stores z=1, but not the no-op."}
       - {of: third_crash, pause: true, show: [last-term], say: "A crashes again. In an election, voters compare the terms of the last entries, and log length only breaks ties."}
     shot: {pace: 0.09}
 
@@ -86,12 +93,13 @@ beats:
       - event: raft.Committed index>=4
         count: 4
         after: fourth_leader
+      - event: send AppendEntries node=5
         as: settled
     within_ms: 30000
     tell:
       - {of: settled, pause: true, say: "E overwrites z=1 with y=2. No acknowledged write is lost, because A never committed z=1."}
       - {say: "A leader counts replicas only for entries from its own term. This is the [commit rule]."}
-      - {say: "Here, y=2 commits only when E's no-op from term 4 does. The rule preserves [leader completeness]."}
+      - {say: "E therefore commits y=2 only by committing its no-op. This preserves [leader completeness]."}
     shot: {from: fourth_leader, pace: 0.2}
 
 exercises:
@@ -100,8 +108,8 @@ exercises:
     situation: E restarts without z=1 and requests votes in a new term. A is still down.
     ask: Which servers vote for E?
     choices:
-      - Only D, because B and C store z=1
-      - None, because a majority stores z=1
+      - Only D
+      - None of them
       - B, C and D
     show: [no-op, last-term]
     do: [heal, link all all --delay 100ms --jitter 0, restart n5]
@@ -114,21 +122,21 @@ exercises:
         then: do n5 campaign
       - event: raft.Candidacy node=5
         as: fourth_election
+      - event: raft.Elected node=5
+        as: fourth_leader
       - event: raft.Ballot candidate=5 term=4
         count: 4
-      - event: raft.Elected node=5
-        after: fourth_election
-        as: fourth_leader
+        after: start
     within_ms: 30000
     measure: count event='raft.Ballot candidate=5 term=4 granted=true'
     when: ["= 2", "= 1", ">= 3"]
     prove: [fourth_election, fourth_leader]
     found: B, C and D vote for E
     wrong:
-      - Voters compare only the last entries, and term 2 is newer than term 1.
+      - Voters compare only the last entries.
       - A voter does not know how many servers store an entry.
       - ""
     tell:
-      - {of: fourth_election, say: "E's last entry is from term 2, but the voters' logs end in term 1.", show: [votes]}
-      - {of: fourth_leader, pause: true, say: "E's log therefore counts as more up to date, and E wins."}
+      - {of: fourth_election, say: "E's log ends in term 2, but the voters' logs end in term 1.", show: [votes]}
+      - {of: fourth_leader, pause: true, say: "E's log is more up to date, so E wins and appends a no-op."}
     shot: {pace: 0.09}

@@ -1,6 +1,6 @@
 title: Why a majority?
 promise: See how a majority prevents two leaders in one term, and what it costs in latency and availability.
-seconds: 75
+seconds: 86
 
 terms:
   - {name: election safety, say: "Raft's guarantee that at most one leader is elected in any term."}
@@ -26,9 +26,8 @@ beats:
       - do n2 campaign
       - do n5 campaign
     until:
-      - event: raft.Tally node=2
-      - event: raft.Tally node=5
-        after: start
+      - event: raft.Tally
+        count: 2
         as: tied
         then:
           - set all election-ms-min=2200 election-ms-max=3000
@@ -59,8 +58,8 @@ beats:
       - restart n2
       - link n3 n2 --delay 50ms
       - link n3 n4 --delay 200ms
-      - link n3 n1 --delay 400ms
-      - link n3 n5 --delay 600ms
+      - link n3 n1 --delay 500ms
+      - link n3 n5 --delay 700ms
     until:
       - event: raft.Committed index>=2
         count: 5
@@ -89,8 +88,8 @@ exercises:
     ask: Who wins this term?
     choices:
       - Neither candidate
-      - A, because the lower ID breaks the tie
-      - Both candidates, because each has half of the votes
+      - The one with the lower ID
+      - Both candidates
     show: [timers, votes]
     do:
       - kill n2
@@ -103,8 +102,10 @@ exercises:
       - event: raft.Candidacy
         as: rivals
       - event: raft.Tally
-        count: 6
+        count: 2
         as: split
+      - event: raft.Tally
+        count: 4
         then: link all all --delay 100ms
       - event: raft.Elected node=3
         as: retried
@@ -115,7 +116,7 @@ exercises:
     found: Neither candidate wins
     wrong:
       - ""
-      - Raft has no tie-breaker. A candidate always needs three votes.
+      - Raft has no tie-breaker.
       - A candidate needs a majority of all five servers, including the one that is down.
     tell:
       - {of: split, pause: true, say: "Each candidate has only two votes, so this term has no leader. This is a [split vote]."}
@@ -124,9 +125,9 @@ exercises:
 
   - name: commit-latency
     after_beat: 3
-    situation: B is back, and C is the leader. The round trips to its followers take 100, 400, 800 and 1,200 ms.
+    situation: B is back, and C is the leader. The round trips to its followers take 100, 400, 1,000 and 1,400 ms.
     ask: About how long does it take to commit a write?
-    choices: [100 ms, 400 ms, 800 ms, "1,200 ms"]
+    choices: [100 ms, 400 ms, "1,000 ms", "1,400 ms"]
     show: [latency]
     do: do n3 ask SET x 7
     until:
@@ -134,9 +135,11 @@ exercises:
         as: sent
       - event: history.Complete node=3
         as: done
+      - event: durable log=log node=5 lsn>=3
+        after: sent
     within_ms: 20000
     measure: between a=sent b=done
-    when: ["< 350", ">= 350 and < 790", ">= 790 and < 1190", ">= 1190"]
+    when: ["< 350", ">= 350 and < 990", ">= 990 and < 1390", ">= 1390"]
     prove: [sent, done]
     found: "The commit takes {done - sent}"
     wrong:

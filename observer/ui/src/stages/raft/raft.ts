@@ -3,7 +3,7 @@
 import { fromBinary } from '@bufbuild/protobuf';
 import {
     SnapshotSchema, TermSchema, type Ballot, type Candidacy, type Committed, type Compacted, type Elected, type Members, type Membership,
-    type Message, type NodeView, type Tally, type Timer,
+    type Message, type NodeView, type SteppedDown, type Tally, type Timer,
 } from '../../wire/gen/raft_pb';
 import type { BodyOf } from '../shared/events';
 import type { Command } from '../../wire/gen/command_pb';
@@ -34,6 +34,7 @@ export interface Member extends Process {
     votedFor: number; // 0: nobody
     leader: number; // 0: none is known
     led: number; // the last term that it led
+    deposedBy: number; // the node whose higher term made it step down, or 0
     wait: Wait | undefined;
     log: Log;
     logs: { vote: number; log: number }; // their indices among the instance's logs
@@ -72,7 +73,7 @@ const initial: Raft = { nodes: {}, campaigns: [], won: [], asks: [], flights: []
 
 function fresh(node: number): Member {
     return {
-        ...unborn, node, role: follower, term: 0, votedFor: 0, leader: 0, led: 0, wait: undefined, log: emptyLog, logs: { vote: 0, log: 1 },
+        ...unborn, node, role: follower, term: 0, votedFor: 0, leader: 0, led: 0, deposedBy: 0, wait: undefined, log: emptyLog, logs: { vote: 0, log: 1 },
         members: undefined, keys: 0, waiting: 0, carries: false, flaws: [],
     };
 }
@@ -228,6 +229,7 @@ function onTrace(s: Raft, h: Happening, m: Member): Raft {
         case 'raft.Ballot': return onBallot(s, h, m, told as Ballot);
         case 'raft.Tally': return { ...s, campaigns: counts(s.campaigns, told as Tally, h.node, h.ordinal) };
         case 'raft.Elected': return onElected(s, h, told as Elected);
+        case 'raft.SteppedDown': return put(s, h.node, { deposedBy: (told as SteppedDown).from });
         case 'history.Invoke': return { ...s, asks: asked(s.asks, told as Invoke, h.node, h.ns, h.ordinal) };
         case 'history.Complete': return { ...s, asks: answered(s.asks, told as Complete, h.node, h.ns, h.ordinal) };
         case 'raft.Committed': {
@@ -275,7 +277,7 @@ export function apply(before: Raft, h: Happening): Raft {
 export const raft: Reducer<Raft> = {
     kinds: [
         ...lifeKinds, 'move', 'send', 'receive', 'drop', 'held', 'append', 'truncate', 'snapshot', 'recovered', 'durable',
-        'raft.Timer', 'raft.ElectionTimeout', 'raft.Candidacy', 'raft.Ballot', 'raft.Tally', 'raft.Elected', 'raft.Committed', 'raft.Membership', 'raft.Compacted',
+        'raft.Timer', 'raft.ElectionTimeout', 'raft.Candidacy', 'raft.Ballot', 'raft.Tally', 'raft.Elected', 'raft.SteppedDown', 'raft.Committed', 'raft.Membership', 'raft.Compacted',
         'history.Invoke', 'history.Complete',
     ],
     initial,

@@ -1,6 +1,6 @@
 <!-- Messages between the servers. Each arrow grows as its message travels. -->
 <script lang="ts">
-    import { pointBetween } from '../../shared/geometry';
+    import { pointBetween, textWidth } from '../../shared/geometry';
     import { lineOf, type Layout } from './layout';
     import type { Arrow } from './scene';
 
@@ -11,15 +11,21 @@
             const [from, to] = [layout.places.get(arrow.from), layout.places.get(arrow.to)];
             if (!from || !to) return [];
             const line = lineOf(from, to, layout.rim + 4);
-            const head = pointBetween(line.a, line.b, Math.max(arrow.share, 12 / line.length));
-            const token = pointBetween(line.a, line.b, Math.min(0.86, Math.max(0.14, arrow.share)));
-            // The label moves aside for the write that travels along the same line.
-            return [{ arrow, ...line, head, token, middle: pointBetween(line.a, line.b, 0.5), lift: arrow.token ? 1 : 0 }];
+            const head = pointBetween(line.a, line.b, Math.max(arrow.share, arrow.token && !small ? 0.1 + 34 / line.length : 12 / line.length));
+            const token = pointBetween(line.a, line.b, Math.max(0.1, arrow.share - 34 / line.length));
+            const middle = pointBetween(line.a, line.b, 0.5);
+            // The label is on the outer side of its line, and it leaves room for the write that travels along the line.
+            const turn = (line.upright * Math.PI) / 180;
+            const above = (middle.x - layout.center.x) * Math.sin(turn) > (middle.y - layout.center.y) * Math.cos(turn);
+            const gap = small ? 5 : arrow.token ? 22 + 10 * Math.abs(Math.sin(turn)) : 10;
+            // On a short line, a label that its neighbors repeat would only cover the servers.
+            const fits = !small || textWidth(arrow.label, 12) < line.length + 20;
+            return [{ arrow, label: fits ? arrow.label : '', ...line, head, token, middle, offset: above ? -gap : gap + (small ? 9 : 12) }];
         }),
     );
 </script>
 
-{#each drawn as { arrow, a, b, head, token, middle, angle, upright, lift }, i (i)}
+{#each drawn as { arrow, label, a, b, head, token, middle, angle, upright, offset }, i (i)}
     <g class={arrow.kind} class:small>
         {#if arrow.kind === 'heartbeat'}
             <circle cx={head.x} cy={head.y} r={small ? 3 : 5} />
@@ -34,11 +40,11 @@
             <text
                 class="halo"
                 transform={`translate(${middle.x} ${middle.y}) rotate(${upright})`}
-                y={small ? -6 : -10 - 8 * lift}
-                font-size={small ? 12 : 17}>{arrow.label}</text
+                y={offset}
+                font-size={small ? 12 : 17}>{label}</text
             >
             {#if arrow.token && arrow.share < 1 && !small}
-                <g transform={`translate(${token.x} ${token.y}) rotate(${upright})`}>
+                <g transform={`translate(${token.x} ${token.y})`}>
                     <rect x="-22" y="-12" width="44" height="24" rx="5" />
                     <text class="token" y="5" font-size="16">{arrow.token}</text>
                 </g>

@@ -11,6 +11,8 @@
     const replicas = $derived(replicasOf(s, ask.words).length);
     const done = $derived(ask.answered > 0);
     const lost = $derived(!!s.nodes[ask.node]?.log.cut?.cells.some((c) => c.short === ask.words));
+    // An arrow to a server in the lower half of the ring would cross another server.
+    const isNear = $derived((layout.places.get(ask.node)?.y ?? 0) <= layout.center.y);
     const line = $derived.by(() => {
         const server = layout.places.get(ask.node) ?? layout.center;
         const x = Math.max(corner.x + 12, Math.min(corner.x + card.width, server.x));
@@ -20,7 +22,7 @@
 </script>
 
 <g class:done class:lost class:small>
-    {#if !lost}
+    {#if !lost && isNear}
         <path d={`M${line.a.x} ${line.a.y}L${line.b.x} ${line.b.y}`} />
         <path class="head" transform={`translate(${line.b.x} ${line.b.y}) rotate(${line.angle})`} d="M2 0L-9 -5V5Z" />
     {/if}

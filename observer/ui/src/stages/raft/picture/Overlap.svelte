@@ -20,10 +20,10 @@
 
 {#each groups as { kind, label, nodes } (kind)}
     {@const spots = spotsOf(nodes)}
-    {@const size = layout.small ? 13 : 22}
+    {@const size = layout.small ? 13 : layout.disc * 0.45}
     <g class={kind}>
         <polygon points={spots.map((p) => `${p.x},${p.y}`).join(' ')} stroke-width={2 * layout.rim + (layout.small ? 4 : 12)} />
-        <g transform={`translate(${mean(spots.map((p) => p.x))} ${mean(spots.map((p) => p.y)) + size / 2})`} font-size={size}>
+        <g transform={`translate(${mean(spots.map((p) => p.x))} ${mean(spots.map((p) => p.y)) + (layout.small ? size : layout.rim)})`} font-size={size}>
             <text>This majority</text>
             <text y={size * 1.2}>{label}</text>
         </g>

@@ -18,22 +18,25 @@
     import { cardOf, layoutOf, lineOf, markerSpots } from './layout';
     import Log from './Log.svelte';
     import Overlap from './Overlap.svelte';
-    import { bordersOf, electionOf, entriesOf, heartbeats, replicasOf, requestsOf, roleName, timerShare, voteArrows, votesOf, writeArrows } from './scene';
+    import { bordersOf, electionOf, entriesOf, heartbeats, repairArrows, replicasOf, requestsOf, roleName, timerShare, voteArrows, votesOf, writeArrows } from './scene';
 
     let { state: s, at, width, height, show, beads, asking, term, nameOf, onbead }: PictureProps<Raft> = $props();
+    const slowLinkNs = 300e6;
     const members = $derived(memberList(s));
     const nodes = $derived(members.map((m) => m.node));
     const layout = $derived(layoutOf(nodes, width, height));
     const { small, center, rim } = $derived(layout);
     const placeOf = (node: number): Point => layout.places.get(node) ?? center;
 
+    const isEmpty = $derived(members.every((m) => entriesOf(s, m).length === 0));
     const calm = $derived(asking || show.has('overlap'));
     const election = $derived(show.has('votes') && !calm ? electionOf(s, at) : []);
     const requests = $derived((show.has('client') || show.has('latency')) && !asking ? requestsOf(s) : []);
     const arrows = $derived.by(() => {
         if (calm) return [];
         if (election.length > 0) return voteArrows(s, election, at);
-        const writes = show.has('timers') || show.has('overwritten') ? [] : writeArrows(s, at);
+        if (show.has('overwritten')) return repairArrows(s, at);
+        const writes = show.has('timers') ? [] : writeArrows(s, at);
         return writes.length > 0 ? writes : heartbeats(s, at);
     });
     const borders = $derived(show.has('partition') ? bordersOf(s).map(([a, b]) => pointBetween(placeOf(a), placeOf(b), 0.5)) : []);
@@ -56,10 +59,9 @@
         if (own) return { text: `${votesOf(own)} of ${nodes.length} votes`, kind: 'vote' };
         if (m.votedFor && election.some((c) => c.term === m.term)) return { text: `voted for ${nameOf(m.votedFor)}`, kind: 'vote' };
         if (m.role === leader) return { text: '' };
-        if (show.has('latency')) {
-            const delay = s.delays[`${m.leader}>${m.node}`] ?? 0;
-            return { text: `${Math.round((2 * delay) / 1e6)} ms round trip` };
-        }
+        const delay = s.delays[`${m.leader}>${m.node}`] ?? 0;
+        if (show.has('latency')) return { text: `${Math.round((2 * delay) / 1e6).toLocaleString('en-US')} ms round trip` };
+        if (show.has('client') && delay >= slowLinkNs) return { text: 'slow link' };
         return { text: show.has('timers') && m.wait ? `timeout ${(m.wait.lasts / 1e9).toFixed(1)} s` : '' };
     }
 
@@ -81,7 +83,7 @@
         {@const middle = pointBetween(line.a, line.b, 0.5)}
         {@const points = [pointBetween(center, line.a, small ? 1.4 : 1.8), line.a, line.b, pointBetween(center, line.b, small ? 1.65 : 2.2)]}
         <polyline class="partition" points={points.map((p) => `${p.x},${p.y}`).join(' ')} />
-        <text class="fault halo" transform={`translate(${middle.x} ${middle.y}) rotate(${line.upright})`} y={small ? -7 : -12} text-anchor="middle">network partition</text>
+        {#if height >= 340}<text class="fault halo" transform={`translate(${middle.x} ${middle.y}) rotate(${line.upright})`} y={small ? -7 : -12} text-anchor="middle">network partition</text>{/if}
     {/if}
     <Arrows {arrows} {layout} />
     {#each requests as ask (ask.event)}<Client state={s} {ask} {layout} />{/each}
@@ -110,8 +112,8 @@
     {/if}
     <text class="note" x={width / 2} y={height - (small ? 5 : 14)}>
         {#if show.has('timers')}Timeouts are slowed to 1.5–3 s (Raft paper: 150–300 ms).
-        {:else if arrows.some((a) => a.kind === 'heartbeat') && members.every((m) => entriesOf(s, m).length === 0)}The dots are the leader’s heartbeats.
-        {:else}Solid entries are committed. Dashed entries are not.{/if}
+        {:else if arrows.some((a) => a.kind === 'heartbeat') && isEmpty}The dots are the leader’s heartbeats.
+        {:else if !isEmpty}Solid entries are committed. Dashed entries are not.{/if}
     </text>
     {#each anchored(layout, beads, spotsOf) as { x, y, bead } (bead.n)}<Numeral {x} {y} {bead} r={small ? 10.5 : 12} {onbead} />{/each}
 </svg>

@@ -36,13 +36,13 @@ function ringOf(count: number, x: number, rx: number, top: number, bottom: numbe
 }
 
 function wideLayout(nodes: readonly number[], width: number, height: number): Layout {
-    const disc = clamp(32, height / 16, 46);
+    const disc = clamp(32, Math.min(height / 16, width / 23), 46);
     const rim = disc + 9;
-    const step = clamp(58, width / 14.5, 84);
+    const step = clamp(52, width / 14.5, 84);
     const cell = { width: step - 5, height: clamp(42, height / 14, 54), step };
     const logWidth = slots * step - 5;
     const rx = Math.min(330, (width / 2 - logWidth - rim - 26) / 0.95);
-    const spare = Math.max(0, height - 800) / 2;
+    const spare = Math.max(0, height - 2.2 * rx - 290) / 2;
     const top = spare + 64 + cell.height + rim;
     const { center, spots } = ringOf(nodes.length, width / 2, rx, top, height - spare - rim - 58);
     const place = (p: Point, i: number): Place => {
@@ -57,7 +57,7 @@ function wideLayout(nodes: readonly number[], width: number, height: number): La
         const role: Label = { x: edge, y: log.y - 10, anchor: right ? 'start' : 'end' };
         return { ...p, log, role, status: { ...role, y: log.y + cell.height + 21 } };
     };
-    const card = { width: 190, height: 84, left: 40, right: width - 230, y: top - (height < 640 ? 120 : 84) };
+    const card = { width: 190, height: 84, left: width / 40, right: width - 190 - width / 40, y: top - (height < 640 ? 120 : 84) };
     const places = new Map(nodes.map((node, i) => [node, place(spots[i] ?? center, i)]));
     return { small: false, width, height, center, disc, rim, cell, card, places };
 }
@@ -71,12 +71,12 @@ function compactLayout(nodes: readonly number[], width: number, height: number):
     const ring = beside ? { width: table.x, height: height - 22 } : { width, height: table.y };
     const disc = clamp(21, ring.height / 12, 30);
     const rim = disc + 5;
-    const rx = Math.min(ring.height * 0.6, ring.width / 2 - rim - 32);
+    const rx = Math.min(ring.height * 0.8, ring.width / 2 - rim - 32);
     const { center, spots } = ringOf(nodes.length, ring.width / 2, rx, rim + 20, ring.height - rim - 8);
     const step = (table.width - 150) / slots;
     const place = (p: Point, i: number): Place => {
         const side = Math.sign(Math.round(p.x - center.x));
-        let role: Label = { x: p.x + side * 18, y: p.y + rim + 15, anchor: 'middle' };
+        let role: Label = { x: p.x + side * 28, y: p.y + rim + 15, anchor: 'middle' };
         if (i === 0) role = { x: p.x, y: p.y - rim - 6, anchor: 'middle' };
         else if (p.y > center.y) role = { x: p.x + side * (rim + 6), y: p.y + 14, anchor: side > 0 ? 'start' : 'end' };
         const log = { x: table.x + 50, y: table.y + i * row };
@@ -89,7 +89,7 @@ function compactLayout(nodes: readonly number[], width: number, height: number):
 }
 
 export function layoutOf(nodes: readonly number[], width: number, height: number): Layout {
-    return width >= 860 && height >= 500 ? wideLayout(nodes, width, height) : compactLayout(nodes, width, height);
+    return width >= 740 && height >= 500 ? wideLayout(nodes, width, height) : compactLayout(nodes, width, height);
 }
 
 /** The line from one spot to another, shortened at each end. `upright` is the angle for a label along the line. */
@@ -112,8 +112,8 @@ export function markerSpots(layout: Layout, node: number): Point[] {
     if (!p) return [layout.center];
     const side = Math.sign(Math.round(p.x - layout.center.x));
     let degrees = layout.small ? [80, 40, 0] : [170, -5, 200];
-    if (side === 0) degrees = [80, 50, -50];
-    else if (p.y > layout.center.y) degrees = layout.small ? [65, -120, 30] : [180, 210, 150];
+    if (side === 0) degrees = layout.small ? [90, 45, -50] : [80, 50, -50];
+    else if (p.y > layout.center.y) degrees = layout.small ? [65, -120, 30] : [225, 150, 185];
     const r = layout.rim + (layout.small ? 12 : 17);
     return degrees.map((d) => ({
         x: p.x + (side || 1) * r * Math.sin((d * Math.PI) / 180),

@@ -59,7 +59,7 @@ export function roleName(m: Member): string {
 export function timerShare(m: Member, at: number): number {
     if (!m.wait || m.role === leader || !isAlive(m)) return 0;
     // A new candidate restarts its timer at once. Its ring stays full for a moment, to show why it is a candidate.
-    if (m.role !== follower && at - m.wait.began < 30e6) return 1;
+    if (m.role !== follower && at - m.wait.began < 95e6) return 1;
     return Math.min(1, Math.max(0, (at - m.wait.began) / m.wait.lasts));
 }
 
@@ -98,7 +98,8 @@ export function voteArrows(s: Raft, election: readonly Campaign[], at: number): 
                 (f) => f.kind === 'vote' && f.from === from && f.to === to && f.send > c.event,
             );
             if (!answer) {
-                if (isCut(s.cuts, from, to) || flight?.lost) return [];
+                const hasVoted = election.some((rival) => rival.answers[voter]);
+                if (hasVoted || isCut(s.cuts, from, to) || flight?.lost) return [];
                 const share = flight ? shareOf(s, flight, at) : 0;
                 return [{ from, to, share, kind: 'request', label: 'RequestVote', token: '' }];
             }
@@ -123,6 +124,15 @@ export function writeArrows(s: Raft, at: number): Arrow[] {
         if (ack) return [{ ...arrow, kind: 'ack', label: '✓ stored', token: '' }];
         return [{ ...arrow, kind: 'entry', label: 'AppendEntries', token: entry.write }];
     });
+}
+
+/** After a partition: the message that made a leader step down, and then the writes that repair the logs. */
+export function repairArrows(s: Raft, at: number): Arrow[] {
+    const repaired = (node: number): boolean => s.nodes[node]?.log.cut !== undefined;
+    const news = memberList(s)
+        .filter((m) => m.deposedBy !== 0 && !repaired(m.node))
+        .map((m): Arrow => ({ from: m.deposedBy, to: m.node, share: 1, kind: 'refused', label: `✗ my term is ${m.term}`, token: '' }));
+    return [...news, ...writeArrows(s, at).filter((a) => repaired(a.from) || repaired(a.to))];
 }
 
 export function heartbeats(s: Raft, at: number): Arrow[] {
