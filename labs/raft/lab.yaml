@@ -4,7 +4,7 @@ revision: 2
 group: distributed-systems
 promise: How five servers keep one log through crashes and partitions without losing a committed write.
 question: How can five servers agree on one log when any of them can crash?
-seconds: 104
+seconds: 100
 strip: hide
 
 # The servers start with very long election timeouts, so that each scenario can choose its first leader.
@@ -119,15 +119,12 @@ beats:
     show: [client]
     do: [link n2 n5 --delay 100ms, restart n1]
     until:
-      - event: raft.Committed node=1 index>=3
-      - event: raft.Committed node=4 index>=3
-        after: first_win
-      - event: raft.Committed node=5 index>=3
-        after: first_win
+      - event: receive Appended from=1 refused=false match>=3
+      - event: receive Appended from=4 refused=false match>=3
+      - event: receive Appended from=5 refused=false match>=3
         then: kill n4,n5
       - event: exit
         count: 2
-        after: start
         then: do n2 ask SET x 9
       - event: history.Complete node=2
     within_ms: 20000
@@ -136,19 +133,16 @@ beats:
     show: [timers, votes, partition]
     do: [heal, link all all --delay 100ms --jitter 0, restart n2]
     until:
-      - event: raft.Committed node=2 index>=5
-      - event: raft.Committed node=3 index>=5
-        after: second_win
-      - event: raft.Committed node=4 index>=5
-        after: second_win
-      - event: raft.Committed node=5 index>=5
-        after: second_win
+      - event: receive Appended from=2 refused=false match>=5
+      - event: receive Appended from=3 refused=false match>=5
+      - event: receive Appended from=4 refused=false match>=5
+      - event: receive Appended from=5 refused=false match>=5
         then: partition n1,n5 n2,n3,n4
       - event: operator
         as: split
       - event: raft.Elected node=2
         as: third_win
-      - event: raft.Committed node=2 index>=6
+      - event: send AppendEntries node=2 commit>=6
     within_ms: 20000
     tell:
       - {of: split, at: partition, say: "B restarts. Then a partition leaves the leader with one follower."}

@@ -38,7 +38,6 @@ beats:
         then: kill n1
       - event: exit node=1
         as: first_crash
-      - event: view
         then:
           - heal
           - link all all --delay 100ms --jitter 0
@@ -52,7 +51,6 @@ beats:
       - event: exit node=5
         as: second_crash
         then: hold n5 --off
-      - event: view
     within_ms: 30000
     tell:
       - {of: first_crash, pause: true, say: "In term 1, leader A copies z=1 only to B and then crashes."}
@@ -90,10 +88,10 @@ beats:
   - title: The commit rule
     show: [no-op, overwritten]
     until:
-      - event: raft.Committed index>=4
-        count: 4
-        after: fourth_leader
-      - event: send AppendEntries node=5
+      - event: receive Appended from=2 refused=false match>=4
+      - event: receive Appended from=3 refused=false match>=4
+      - event: receive Appended from=4 refused=false match>=4
+      - event: send AppendEntries node=5 commit>=4
         as: settled
     within_ms: 30000
     tell:

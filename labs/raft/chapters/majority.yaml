@@ -1,6 +1,6 @@
 title: Why a majority?
 promise: See how a majority prevents two leaders in one term, and what it costs in latency and availability.
-seconds: 86
+seconds: 80
 
 terms:
   - {name: election safety, say: "Raft's guarantee that at most one leader is elected in any term."}
@@ -48,9 +48,10 @@ beats:
 
   - title: A tie
     until:
-      - event: raft.Committed index>=1
-        count: 5
-        after: won
+      - event: receive Appended from=1 refused=false match>=1
+      - event: receive Appended from=3 refused=false match>=1
+      - event: receive Appended from=4 refused=false match>=1
+      - event: receive Appended from=5 refused=false match>=1
     within_ms: 20000
 
   - title: Waiting for a quorum
@@ -61,9 +62,10 @@ beats:
       - link n3 n1 --delay 500ms
       - link n3 n5 --delay 700ms
     until:
-      - event: raft.Committed index>=2
-        count: 5
-        after: retried
+      - event: receive Appended from=2 refused=false match>=2
+      - event: receive Appended from=4 refused=false match>=2
+      - event: receive Appended from=1 refused=false match>=2
+      - event: receive Appended from=5 refused=false match>=2
     within_ms: 20000
 
   - title: No majority is left

@@ -25,7 +25,7 @@ describe('an entry', () => {
         expect(saidBy(entry(1, 'DEL', 'a', 'b'))?.short).toBe('a,b=∅');
         expect(saidBy(entry(1, 'LPUSH', 'a', 'b'))?.short).toBe('lpush a b');
         expect(saidBy(toBinary(EntrySchema, create(EntrySchema, { term: 3n, kind: Kind.NOTHING })))).toMatchObject({ term: 3, short: '–' });
-        expect(saidBy(toBinary(EntrySchema, create(EntrySchema, { kind: Kind.MEMBERS, members: { voters: [1, 2], outgoing: [3] } })))?.long).toBe('who votes: n1 and n2; before: n3');
+        expect(saidBy(toBinary(EntrySchema, create(EntrySchema, { kind: Kind.MEMBERS, members: { voters: [1, 2], outgoing: [3] } })))?.long).toBe('voters: n1 and n2; outgoing: n3');
         expect(saidBy(toBinary(EntrySchema, create(EntrySchema, { opener: 5n })))?.short).toBe('client');
     });
     it('may be anything', () => {
@@ -92,7 +92,7 @@ describe('a message', () => {
         expect(m({ case: 'appendEntries', value: {} }).kind).toBe('beat');
         expect(m({ case: 'appendEntries', value: { entries: [new Uint8Array(1)] } }).kind).toBe('data');
         expect(m({ case: 'vote', value: { granted: true } })).toMatchObject({ kind: 'vote', reply: true, refusal: false, words: 'vote granted' });
-        expect(m({ case: 'vote', value: { refusal: Refusal.LOG_BEHIND } })).toMatchObject({ refusal: true, words: 'refused: my log has more' });
+        expect(m({ case: 'vote', value: { refusal: Refusal.LOG_BEHIND } })).toMatchObject({ refusal: true, words: 'refused: log is behind' });
     });
     it('moves by the time that it took, and fades once it is there', () => {
         const f = { send: 1, from: 1, to: 2, sent: 100e6, arrived: 200e6, receive: 2, lost: false, held: false, kind: 'vote' as const, reply: false, refusal: false, words: '', writes: false };

@@ -97,7 +97,7 @@
                 <circle class="timer elapsed" cx={p.x} cy={p.y} r={rim} pathLength="1" stroke-dasharray={`${timerShare(m, at)} 2`} transform={`rotate(-90 ${p.x} ${p.y})`} />
             {/if}
             <g class="server" class:named={term === role}>
-                <Disc x={p.x} y={p.y} r={layout.disc} name={nameOf(m.node)} life={m.life} role={m.role === leader ? 'leads' : m.role === follower ? '' : 'asks'} under={isAlive(m) ? `term ${m.term}` : ''} />
+                <Disc x={p.x} y={p.y} r={layout.disc} name={nameOf(m.node)} life={role === 'crashed' ? 'killed' : m.life} role={m.role === leader ? 'leads' : m.role === follower ? '' : 'asks'} under={isAlive(m) ? `term ${m.term}` : ''} />
             </g>
             <text class={`role halo ${role}`} x={p.role.x} y={p.role.y} text-anchor={p.role.anchor}>{role}</text>
             <Log state={s} entries={entriesOf(s, m, show.has('no-op'))} place={p} {layout} name={nameOf(m.node)} />

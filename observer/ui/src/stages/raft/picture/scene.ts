@@ -51,7 +51,7 @@ export function electionOf(s: Raft, at: number): Campaign[] {
 export const votesOf = (c: Campaign): number => c.voters.filter((v) => isGranted(c.answers[v])).length;
 
 export function roleName(m: Member): string {
-    if (!isAlive(m)) return m.life === 'starting' ? 'starting' : 'crashed';
+    if (!isAlive(m)) return m.life === 'starting' && m.term === 0 ? 'starting' : 'crashed';
     return m.role === leader ? 'leader' : m.role === follower ? 'follower' : 'candidate';
 }
 
