@@ -160,15 +160,12 @@ beats:
       - event: send AppendEntries node=2
         then: [heal, link all all --delay 100ms --jitter 0]
       - event: truncate log=log node=1 suffix=true
-      - event: durable log=log node=5 lsn>=$five_at
-        after: start
-      - event: durable log=log node=1 lsn>=$five_at
-        after: start
-      - event: receive AppendEntries from=2 node=1
+      - event: receive Appended from=1 refused=false match>=$five_at
+      - event: receive Appended from=5 refused=false match>=$five_at
         as: repaired
     within_ms: 20000
     tell:
-      - {of: stepped_down, pause: true, say: "A sees a higher term and steps down."}
+      - {of: stepped_down, pause: true, say: "The old leader learns of a higher term and steps down."}
       - {of: repaired, pause: true, say: "B overwrites the uncommitted x=3. **No acknowledged write is lost.**"}
     shot: {pace: 0.2}
 
