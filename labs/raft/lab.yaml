@@ -131,7 +131,7 @@ beats:
 
   - title: The network splits
     show: [timers, votes, partition]
-    do: [heal, link all all --delay 100ms --jitter 0, restart n2]
+    do: [link n1 n3 --delay 100ms, restart n2]
     until:
       - event: receive Appended from=2 refused=false match>=5
       - event: receive Appended from=3 refused=false match>=5
@@ -172,22 +172,21 @@ beats:
 exercises:
   - name: votes-for-a-stale-log
     after_beat: 3
-    situation: A is back, but D and E were down when x=9 was committed. Suppose that they restart, the leader crashes, and E requests votes first.
+    situation: A is back, but D and E were down when x=9 was committed. Next, the leader crashes, D and E restart, and E requests votes first.
     ask: How many votes does E get, including its own?
     choices:
       - One, so E loses
       - Two, so E loses
       - Four, so E wins and fetches x=9
     show: [votes]
-    do: [link n2 n4 --cut, link n2 n5 --cut]
     until:
       - event: receive AppendEntries
-        then: restart n4,n5
-      - event: raft.Recovered
-        count: 2
         then: kill n2
       - event: exit node=2
         as: crashed
+        then: restart n4,n5
+      - event: raft.Recovered
+        count: 2
         then: do n5 campaign
       - event: raft.Tally node=5
         count: 3

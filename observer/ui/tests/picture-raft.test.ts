@@ -8,7 +8,15 @@ import { apply, memberList, raft, type Raft } from '../src/stages/raft/raft';
 import { afterArrival, afterSend } from '../src/stages/raft/replication';
 import { happenings } from './recorded';
 
-const sizes = [[360, 300], [390, 430], [640, 420], [780, 800], [820, 400], [1052, 728], [1400, 760]] as const;
+const sizes = [
+    [360, 300],
+    [390, 430],
+    [640, 420],
+    [780, 800],
+    [820, 400],
+    [1052, 728],
+    [1400, 760],
+] as const;
 
 describe('the layout', () => {
     it.each(sizes)('keeps servers apart and logs inside a picture of %i by %i', (width, height) => {
@@ -54,7 +62,20 @@ describe('a recorded run', () => {
 
 describe('a replicated write', () => {
     const flight = (send: number, from: number, to: number, write = ''): Flight => ({
-        send, from, to, write, lastIndex: 2, sent: send, arrived: 0, receive: 0, lost: false, held: false, kind: 'data', reply: write === '', refusal: false, words: '',
+        send,
+        from,
+        to,
+        write,
+        lastIndex: 2,
+        sent: send,
+        arrived: 0,
+        receive: 0,
+        lost: false,
+        held: false,
+        kind: 'data',
+        reply: write === '',
+        refusal: false,
+        words: '',
     });
 
     it('is acknowledged only by a reply that covers its index', () => {

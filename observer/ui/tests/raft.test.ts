@@ -95,7 +95,7 @@ describe('a message', () => {
         expect(m({ case: 'vote', value: { refusal: Refusal.LOG_BEHIND } })).toMatchObject({ refusal: true, words: 'refused: log is behind' });
     });
     it('moves by the time that it took, and fades once it is there', () => {
-        const f = { send: 1, from: 1, to: 2, sent: 100e6, arrived: 200e6, receive: 2, lost: false, held: false, kind: 'vote' as const, reply: false, refusal: false, words: '', writes: false };
+        const f = { send: 1, from: 1, to: 2, sent: 100e6, arrived: 200e6, receive: 2, lost: false, held: false, kind: 'vote' as const, reply: false, refusal: false, words: '', write: '', lastIndex: 0 };
         expect(progress(f, 150e6, 1)).toBe(0.5);
         expect(progress({ ...f, arrived: 0 }, 150e6, 100e6)).toBe(0.5);
         expect(progress({ ...f, arrived: 0 }, 900e6, 100e6)).toBeLessThan(1);

@@ -11,7 +11,11 @@
             const [from, to] = [layout.places.get(arrow.from), layout.places.get(arrow.to)];
             if (!from || !to) return [];
             const line = lineOf(from, to, layout.rim + 4);
-            const head = pointBetween(line.a, line.b, Math.max(arrow.share, arrow.token && !small ? 0.1 + 34 / line.length : 12 / line.length));
+            const head = pointBetween(
+                line.a,
+                line.b,
+                Math.max(arrow.share, arrow.token && !small ? 0.1 + 34 / line.length : 12 / line.length),
+            );
             const token = pointBetween(line.a, line.b, Math.max(0.1, arrow.share - 34 / line.length));
             const middle = pointBetween(line.a, line.b, 0.5);
             // The label is on the outer side of its line, and it leaves room for the write that travels along the line.
@@ -20,7 +24,17 @@
             const gap = small ? 5 : arrow.token ? 22 + 10 * Math.abs(Math.sin(turn)) : 10;
             // On a short line, a label that its neighbors repeat would only cover the servers.
             const fits = !small || textWidth(arrow.label, 12) < line.length + 20;
-            return [{ arrow, label: fits ? arrow.label : '', ...line, head, token, middle, offset: above ? -gap : gap + (small ? 9 : 12) }];
+            return [
+                {
+                    arrow,
+                    label: fits ? arrow.label : '',
+                    ...line,
+                    head,
+                    token,
+                    middle,
+                    offset: above ? -gap : gap + (small ? 9 : 12),
+                },
+            ];
         }),
     );
 </script>
@@ -54,15 +68,45 @@
 {/each}
 
 <style>
-    .heartbeat { color: var(--k-beat); }
-    .entry { color: var(--k-request); }
-    .ack { color: var(--k-data); }
-    .request, .granted { color: var(--k-vote); }
-    .refused { color: var(--fault); }
-    circle, rect, .head { fill: currentColor; }
-    .route { stroke: currentColor; stroke-dasharray: 2 5; opacity: 0.6; }
-    .trail { stroke: currentColor; stroke-width: 3; }
-    .small .trail { stroke-width: 2; }
-    g text { fill: currentColor; font-weight: 500; text-anchor: middle; }
-    g .token { fill: var(--bg-1); }
+    .heartbeat {
+        color: var(--k-beat);
+    }
+    .entry {
+        color: var(--k-request);
+    }
+    .ack {
+        color: var(--k-data);
+    }
+    .request,
+    .granted {
+        color: var(--k-vote);
+    }
+    .refused {
+        color: var(--fault);
+    }
+    circle,
+    rect,
+    .head {
+        fill: currentColor;
+    }
+    .route {
+        stroke: currentColor;
+        stroke-dasharray: 2 5;
+        opacity: 0.6;
+    }
+    .trail {
+        stroke: currentColor;
+        stroke-width: 3;
+    }
+    .small .trail {
+        stroke-width: 2;
+    }
+    g text {
+        fill: currentColor;
+        font-weight: 500;
+        text-anchor: middle;
+    }
+    g .token {
+        fill: var(--bg-1);
+    }
 </style>

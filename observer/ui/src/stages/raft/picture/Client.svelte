@@ -30,20 +30,50 @@
         <rect x={-card.width / 2} width={card.width} height={card.height} rx="6" />
         <text class="title" y={card.height * 0.31}>Client writes {ask.words}</text>
         <text y={card.height * 0.59}>stored on {replicas} of {layout.places.size}</text>
-        <text class="outcome" y={card.height * 0.87}>{done ? '✓ acknowledged' : lost ? 'never acknowledged' : 'waiting'}</text>
+        <text class="outcome" y={card.height * 0.87}
+            >{done ? '✓ acknowledged' : lost ? 'never acknowledged' : 'waiting'}</text
+        >
     </g>
 </g>
 
 <style>
-    g { color: var(--k-request); }
-    g g { color: inherit; }
-    .done { color: var(--k-data); }
-    .lost { color: var(--fault); }
-    rect { fill: var(--bg-2); stroke: currentColor; stroke-width: 1.5; }
-    path { stroke: currentColor; stroke-width: 2; }
-    .head { fill: currentColor; }
-    text { font-size: 18px; text-anchor: middle; }
-    .small text { font-size: 12px; }
-    g .title { fill: var(--ink); font-weight: 500; }
-    g .outcome { fill: currentColor; font-weight: 500; }
+    g {
+        color: var(--k-request);
+    }
+    g g {
+        color: inherit;
+    }
+    .done {
+        color: var(--k-data);
+    }
+    .lost {
+        color: var(--fault);
+    }
+    rect {
+        fill: var(--bg-2);
+        stroke: currentColor;
+        stroke-width: 1.5;
+    }
+    path {
+        stroke: currentColor;
+        stroke-width: 2;
+    }
+    .head {
+        fill: currentColor;
+    }
+    text {
+        font-size: 18px;
+        text-anchor: middle;
+    }
+    .small text {
+        font-size: 12px;
+    }
+    g .title {
+        fill: var(--ink);
+        font-weight: 500;
+    }
+    g .outcome {
+        fill: currentColor;
+        font-weight: 500;
+    }
 </style>

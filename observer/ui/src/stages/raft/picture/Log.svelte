@@ -6,7 +6,13 @@
     import { slots, type Layout, type Place } from './layout';
     import { isCommitted } from './scene';
 
-    let { state: s, entries, place, layout, name }: { state: Raft; entries: readonly Cell[]; place: Place; layout: Layout; name: string } = $props();
+    let {
+        state: s,
+        entries,
+        place,
+        layout,
+        name,
+    }: { state: Raft; entries: readonly Cell[]; place: Place; layout: Layout; name: string } = $props();
     const { width, height, step } = $derived(layout.cell);
     const shown = $derived(entries.slice(-slots));
 </script>
@@ -21,10 +27,16 @@
                 {@const write = entry.short === noOp ? 'no-op' : entry.short}
                 {#if layout.small}
                     <text class="write" x="4" y={height / 2 + 4.5} font-size="13">{write}</text>
-                    <text class="term" x={width - 4} y={height / 2 + 4.5} font-size="12" text-anchor="end">term {entry.term}</text>
+                    <text class="term" x={width - 4} y={height / 2 + 4.5} font-size="12" text-anchor="end"
+                        >term {entry.term}</text
+                    >
                 {:else}
-                    <text class="write" x={width / 2} y={height * 0.47} font-size={height * 0.4} text-anchor="middle">{write}</text>
-                    <text class="term" x={width / 2} y={height * 0.84} font-size="15" text-anchor="middle">term {entry.term}</text>
+                    <text class="write" x={width / 2} y={height * 0.47} font-size={height * 0.4} text-anchor="middle"
+                        >{write}</text
+                    >
+                    <text class="term" x={width / 2} y={height * 0.84} font-size="15" text-anchor="middle"
+                        >term {entry.term}</text
+                    >
                 {/if}
             {:else if i === 0 && !layout.small}
                 <text x={width / 2} y={height / 2 + 5} font-size="16" text-anchor="middle">log</text>
@@ -34,10 +46,29 @@
 </g>
 
 <style>
-    rect { fill: none; stroke: var(--line-2); }
-    text { font-family: var(--cond); }
-    .entry rect { fill: var(--bg-2); stroke: var(--k-request); stroke-width: 2; stroke-dasharray: 5 3; }
-    .entry .write { fill: var(--ink); font-weight: 500; }
-    .committed rect { fill: var(--k-data); stroke: none; }
-    .committed .write, .committed .term { fill: var(--bg-1); }
+    rect {
+        fill: none;
+        stroke: var(--line-2);
+    }
+    text {
+        font-family: var(--cond);
+    }
+    .entry rect {
+        fill: var(--bg-2);
+        stroke: var(--k-request);
+        stroke-width: 2;
+        stroke-dasharray: 5 3;
+    }
+    .entry .write {
+        fill: var(--ink);
+        font-weight: 500;
+    }
+    .committed rect {
+        fill: var(--k-data);
+        stroke: none;
+    }
+    .committed .write,
+    .committed .term {
+        fill: var(--bg-1);
+    }
 </style>

@@ -14,7 +14,8 @@
             { kind: 'voted', label: `elected ${nameOf(won.leader)}`, nodes: won.granted },
         ];
     });
-    const spotsOf = (nodes: readonly number[]): Point[] => nodes.toSorted((a, b) => a - b).flatMap((n) => layout.places.get(n) ?? []);
+    const spotsOf = (nodes: readonly number[]): Point[] =>
+        nodes.toSorted((a, b) => a - b).flatMap((n) => layout.places.get(n) ?? []);
     const mean = (values: number[]): number => values.reduce((sum, value) => sum + value, 0) / (values.length || 1);
 </script>
 
@@ -22,8 +23,14 @@
     {@const spots = spotsOf(nodes)}
     {@const size = layout.small ? 13 : layout.disc * 0.45}
     <g class={kind}>
-        <polygon points={spots.map((p) => `${p.x},${p.y}`).join(' ')} stroke-width={2 * layout.rim + (layout.small ? 4 : 12)} />
-        <g transform={`translate(${mean(spots.map((p) => p.x))} ${mean(spots.map((p) => p.y)) + (layout.small ? size : layout.rim)})`} font-size={size}>
+        <polygon
+            points={spots.map((p) => `${p.x},${p.y}`).join(' ')}
+            stroke-width={2 * layout.rim + (layout.small ? 4 : 12)}
+        />
+        <g
+            transform={`translate(${mean(spots.map((p) => p.x))} ${mean(spots.map((p) => p.y)) + (layout.small ? size : layout.rim)})`}
+            font-size={size}
+        >
             <text>This majority</text>
             <text y={size * 1.2}>{label}</text>
         </g>
@@ -31,8 +38,21 @@
 {/each}
 
 <style>
-    .stored { color: var(--k-data); }
-    .voted { color: var(--k-vote); }
-    polygon { fill: currentColor; stroke: currentColor; stroke-linejoin: round; opacity: 0.24; }
-    g text { fill: var(--ink); font-weight: 500; text-anchor: middle; }
+    .stored {
+        color: var(--k-data);
+    }
+    .voted {
+        color: var(--k-vote);
+    }
+    polygon {
+        fill: currentColor;
+        stroke: currentColor;
+        stroke-linejoin: round;
+        opacity: 0.24;
+    }
+    g text {
+        fill: var(--ink);
+        font-weight: 500;
+        text-anchor: middle;
+    }
 </style>

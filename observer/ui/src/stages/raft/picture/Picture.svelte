@@ -1,6 +1,17 @@
 <!-- Raft's walkthrough: the servers in a ring, each with its role, its term and its log. -->
 <script module lang="ts">
-    export const parts = ['client', 'count', 'timers', 'votes', 'overlap', 'partition', 'overwritten', 'latency', 'no-op', 'last-term'] as const;
+    export const parts = [
+        'client',
+        'count',
+        'timers',
+        'votes',
+        'overlap',
+        'partition',
+        'overwritten',
+        'latency',
+        'no-op',
+        'last-term',
+    ] as const;
 </script>
 
 <script lang="ts">
@@ -18,7 +29,20 @@
     import { cardOf, layoutOf, lineOf, markerSpots } from './layout';
     import Log from './Log.svelte';
     import Overlap from './Overlap.svelte';
-    import { bordersOf, electionOf, entriesOf, heartbeats, repairArrows, replicasOf, requestsOf, roleName, timerShare, voteArrows, votesOf, writeArrows } from './scene';
+    import {
+        bordersOf,
+        electionOf,
+        entriesOf,
+        heartbeats,
+        repairArrows,
+        replicasOf,
+        requestsOf,
+        roleName,
+        timerShare,
+        voteArrows,
+        votesOf,
+        writeArrows,
+    } from './scene';
 
     let { state: s, at, width, height, show, beads, asking, term, nameOf, onbead }: PictureProps<Raft> = $props();
     const slowLinkNs = 300e6;
@@ -39,7 +63,9 @@
         const writes = show.has('timers') ? [] : writeArrows(s, at);
         return writes.length > 0 ? writes : heartbeats(s, at);
     });
-    const borders = $derived(show.has('partition') ? bordersOf(s).map(([a, b]) => pointBetween(placeOf(a), placeOf(b), 0.5)) : []);
+    const borders = $derived(
+        show.has('partition') ? bordersOf(s).map(([a, b]) => pointBetween(placeOf(a), placeOf(b), 0.5)) : [],
+    );
 
     /** The count in the middle of the ring: votes during an election, and replicas during a write. */
     const count = $derived.by(() => {
@@ -47,7 +73,11 @@
         if (borders.length > 0 || show.has('overwritten') || election.length > 1) return undefined;
         if (campaign) return { n: votesOf(campaign), what: 'votes', kind: 'votes' };
         if (!request) return undefined;
-        return { n: replicasOf(s, request.words).length, what: request.answered ? 'committed' : 'stored', kind: 'replicas' };
+        return {
+            n: replicasOf(s, request.words).length,
+            what: request.answered ? 'committed' : 'stored',
+            kind: 'replicas',
+        };
     });
 
     function statusOf(m: Member): { text: string; kind?: string } {
@@ -57,10 +87,12 @@
         if (!isAlive(m)) return { text: '' };
         const own = election.find((c) => c.candidate === m.node);
         if (own) return { text: `${votesOf(own)} of ${nodes.length} votes`, kind: 'vote' };
-        if (m.votedFor && election.some((c) => c.term === m.term)) return { text: `voted for ${nameOf(m.votedFor)}`, kind: 'vote' };
+        if (m.votedFor && election.some((c) => c.term === m.term))
+            return { text: `voted for ${nameOf(m.votedFor)}`, kind: 'vote' };
         if (m.role === leader) return { text: '' };
         const delay = s.delays[`${m.leader}>${m.node}`] ?? 0;
-        if (show.has('latency')) return { text: `${Math.round((2 * delay) / 1e6).toLocaleString('en-US')} ms round trip` };
+        if (show.has('latency'))
+            return { text: `${Math.round((2 * delay) / 1e6).toLocaleString('en-US')} ms round trip` };
         if (show.has('client') && delay >= slowLinkNs) return { text: 'slow link' };
         return { text: show.has('timers') && m.wait ? `timeout ${(m.wait.lasts / 1e9).toFixed(1)} s` : '' };
     }
@@ -81,9 +113,19 @@
     {#if borders[0] && borders[1]}
         {@const line = lineOf(borders[0], borders[1], 0)}
         {@const middle = pointBetween(line.a, line.b, 0.5)}
-        {@const points = [pointBetween(center, line.a, small ? 1.4 : 1.8), line.a, line.b, pointBetween(center, line.b, small ? 1.65 : 2.2)]}
+        {@const points = [
+            pointBetween(center, line.a, small ? 1.4 : 1.8),
+            line.a,
+            line.b,
+            pointBetween(center, line.b, small ? 1.65 : 2.2),
+        ]}
         <polyline class="partition" points={points.map((p) => `${p.x},${p.y}`).join(' ')} />
-        {#if height >= 340}<text class="fault halo" transform={`translate(${middle.x} ${middle.y}) rotate(${line.upright})`} y={small ? -7 : -12} text-anchor="middle">network partition</text>{/if}
+        {#if height >= 340}<text
+                class="fault halo"
+                transform={`translate(${middle.x} ${middle.y}) rotate(${line.upright})`}
+                y={small ? -7 : -12}
+                text-anchor="middle">network partition</text
+            >{/if}
     {/if}
     <Arrows {arrows} {layout} />
     {#each requests as ask (ask.event)}<Client state={s} {ask} {layout} />{/each}
@@ -94,18 +136,40 @@
         {#if p}
             {#if show.has('timers') && isAlive(m) && m.role !== leader}
                 <circle class="timer" cx={p.x} cy={p.y} r={rim} />
-                <circle class="timer elapsed" cx={p.x} cy={p.y} r={rim} pathLength="1" stroke-dasharray={`${timerShare(m, at)} 2`} transform={`rotate(-90 ${p.x} ${p.y})`} />
+                <circle
+                    class="timer elapsed"
+                    cx={p.x}
+                    cy={p.y}
+                    r={rim}
+                    pathLength="1"
+                    stroke-dasharray={`${timerShare(m, at)} 2`}
+                    transform={`rotate(-90 ${p.x} ${p.y})`}
+                />
             {/if}
             <g class="server" class:named={term === role}>
-                <Disc x={p.x} y={p.y} r={layout.disc} name={nameOf(m.node)} life={role === 'crashed' ? 'killed' : m.life} role={m.role === leader ? 'leads' : m.role === follower ? '' : 'asks'} under={isAlive(m) ? `term ${m.term}` : ''} />
+                <Disc
+                    x={p.x}
+                    y={p.y}
+                    r={layout.disc}
+                    name={nameOf(m.node)}
+                    life={role === 'crashed' ? 'killed' : m.life}
+                    role={m.role === leader ? 'leads' : m.role === follower ? '' : 'asks'}
+                    under={isAlive(m) ? `term ${m.term}` : ''}
+                />
             </g>
             <text class={`role halo ${role}`} x={p.role.x} y={p.role.y} text-anchor={p.role.anchor}>{role}</text>
             <Log state={s} entries={entriesOf(s, m, show.has('no-op'))} place={p} {layout} name={nameOf(m.node)} />
-            <text class={`status ${status.kind ?? ''}`} x={p.status.x} y={p.status.y} text-anchor={p.status.anchor}>{status.text}</text>
+            <text class={`status ${status.kind ?? ''}`} x={p.status.x} y={p.status.y} text-anchor={p.status.anchor}
+                >{status.text}</text
+            >
         {/if}
     {/each}
     {#if count}
-        <g class={`count ${count.kind}`} class:enough={count.n >= needOf(nodes)} transform={`translate(${center.x} ${center.y + (small ? 6 : 0)})`}>
+        <g
+            class={`count ${count.kind}`}
+            class:enough={count.n >= needOf(nodes)}
+            transform={`translate(${center.x} ${center.y + (small ? 6 : 0)})`}
+        >
             <text class="halo" font-size={small ? 16 : 36}>{count.n} of {nodes.length}</text>
             <text class="halo" y={small ? 14 : 26} font-size={small ? 12 : 19}>{count.what}</text>
         </g>
@@ -115,27 +179,85 @@
         {:else if arrows.some((a) => a.kind === 'heartbeat') && isEmpty}The dots are the leader’s heartbeats.
         {:else if !isEmpty}Solid entries are committed. Dashed entries are not.{/if}
     </text>
-    {#each anchored(layout, beads, spotsOf) as { x, y, bead } (bead.n)}<Numeral {x} {y} {bead} r={small ? 10.5 : 12} {onbead} />{/each}
+    {#each anchored(layout, beads, spotsOf) as { x, y, bead } (bead.n)}<Numeral
+            {x}
+            {y}
+            {bead}
+            r={small ? 10.5 : 12}
+            {onbead}
+        />{/each}
 </svg>
 
 <style>
-    .picture { font-size: 19px; }
-    .picture.small { font-size: 13px; }
-    .timer { fill: none; stroke: var(--line-2); stroke-width: 7; }
-    .small .timer { stroke-width: 4; }
-    .timer.elapsed { stroke: var(--brass-g); }
-    .partition { fill: none; stroke: var(--fault); stroke-width: 3; stroke-dasharray: 10 7; stroke-linejoin: round; }
-    .picture .leader { fill: var(--ink); font-weight: 500; }
-    .picture .candidate, .picture .vote { fill: var(--k-vote); font-weight: 500; }
-    .picture .crashed, .picture .fault { fill: var(--fault); }
-    .status { font-size: 17px; }
-    .small .status { font: 12px var(--cond); }
-    .small .server :global(.under) { font-size: 12px; }
-    .count text { text-anchor: middle; font-weight: 500; }
-    .enough.votes text { fill: var(--k-vote); }
-    .enough.replicas text { fill: var(--k-data); }
-    .picture .note { fill: var(--ink-3); font-size: 15px; text-anchor: middle; }
-    .small .note { font-size: 12px; }
-    .named :global(.body) { stroke: var(--brass-g); stroke-width: 4; }
-    [data-term='term'] .server :global(.under) { fill: var(--brass-2); }
+    .picture {
+        font-size: 19px;
+    }
+    .picture.small {
+        font-size: 13px;
+    }
+    .timer {
+        fill: none;
+        stroke: var(--line-2);
+        stroke-width: 7;
+    }
+    .small .timer {
+        stroke-width: 4;
+    }
+    .timer.elapsed {
+        stroke: var(--brass-g);
+    }
+    .partition {
+        fill: none;
+        stroke: var(--fault);
+        stroke-width: 3;
+        stroke-dasharray: 10 7;
+        stroke-linejoin: round;
+    }
+    .picture .leader {
+        fill: var(--ink);
+        font-weight: 500;
+    }
+    .picture .candidate,
+    .picture .vote {
+        fill: var(--k-vote);
+        font-weight: 500;
+    }
+    .picture .crashed,
+    .picture .fault {
+        fill: var(--fault);
+    }
+    .status {
+        font-size: 17px;
+    }
+    .small .status {
+        font: 12px var(--cond);
+    }
+    .small .server :global(.under) {
+        font-size: 12px;
+    }
+    .count text {
+        text-anchor: middle;
+        font-weight: 500;
+    }
+    .enough.votes text {
+        fill: var(--k-vote);
+    }
+    .enough.replicas text {
+        fill: var(--k-data);
+    }
+    .picture .note {
+        fill: var(--ink-3);
+        font-size: 15px;
+        text-anchor: middle;
+    }
+    .small .note {
+        font-size: 12px;
+    }
+    .named :global(.body) {
+        stroke: var(--brass-g);
+        stroke-width: 4;
+    }
+    [data-term='term'] .server :global(.under) {
+        fill: var(--brass-2);
+    }
 </style>

@@ -57,7 +57,13 @@ function wideLayout(nodes: readonly number[], width: number, height: number): La
         const role: Label = { x: edge, y: log.y - 10, anchor: right ? 'start' : 'end' };
         return { ...p, log, role, status: { ...role, y: log.y + cell.height + 21 } };
     };
-    const card = { width: 190, height: 84, left: width / 40, right: width - 190 - width / 40, y: top - (height < 640 ? 120 : 84) };
+    const card = {
+        width: 190,
+        height: 84,
+        left: width / 40,
+        right: width - 190 - width / 40,
+        y: top - (height < 640 ? 120 : 84),
+    };
     const places = new Map(nodes.map((node, i) => [node, place(spots[i] ?? center, i)]));
     return { small: false, width, height, center, disc, rim, cell, card, places };
 }

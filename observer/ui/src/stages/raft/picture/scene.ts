@@ -21,7 +21,9 @@ export function entriesOf(s: Raft, m: Member, withNoOp = false): Cell[] {
     const writesOf = (server: Member): Cell[] => server.log.cells.filter((c) => isWrite(c.short));
     const last = m.log.cells.at(-1);
     if (!withNoOp || last?.short !== noOp) return writesOf(m);
-    const isNewest = memberList(s).flatMap(writesOf).every((c) => c.term < last.term);
+    const isNewest = memberList(s)
+        .flatMap(writesOf)
+        .every((c) => c.term < last.term);
     return isNewest ? [...writesOf(m), last] : writesOf(m);
 }
 
@@ -131,7 +133,14 @@ export function repairArrows(s: Raft, at: number): Arrow[] {
     const repaired = (node: number): boolean => s.nodes[node]?.log.cut !== undefined;
     const news = memberList(s)
         .filter((m) => m.deposedBy !== 0 && !repaired(m.node))
-        .map((m): Arrow => ({ from: m.deposedBy, to: m.node, share: 1, kind: 'refused', label: `✗ my term is ${m.term}`, token: '' }));
+        .map((m): Arrow => ({
+            from: m.deposedBy,
+            to: m.node,
+            share: 1,
+            kind: 'refused',
+            label: `✗ my term is ${m.term}`,
+            token: '',
+        }));
     return [...news, ...writeArrows(s, at).filter((a) => repaired(a.from) || repaired(a.to))];
 }
 
