@@ -70,7 +70,7 @@ describe('the lanes of clocks', () => {
         await run.runUntil(() => of('n3').waitFor());
         await pick('n1');
         await pick('n2');
-        await page.getByText('1 message led there: n1 told n2.').waitFor();
+        await page.getByText('The chain has 1 message: n1 to n2.').waitFor();
         await pick('n3');
         await page.getByText(/^n2 .* and n3 “price” are concurrent/).waitFor();
         // n1 can be pulled to where its message arrives, and no further; then, once arrows may point back.
@@ -87,8 +87,8 @@ describe('the lanes of clocks', () => {
         await pull();
         await page.locator('.machine.pulled[data-lane="n1"]').waitFor();
         expect(await page.locator('.tells.back').count()).toBe(0);
-        await page.getByLabel('Arrows may not point back').uncheck();
-        await (size === hand ? pull() : page.getByLabel('Pull the line of n1').press('End'));
+        await page.getByLabel('Messages cannot go back in time').uncheck();
+        await (size === hand ? pull() : page.getByLabel('Shift the lane of n1').press('End'));
         await page.locator('.lpic .early').waitFor();
         expect(await labels()).toEqual(numbers);
         await expectDrawn(page, `pulled-${size.width}`);

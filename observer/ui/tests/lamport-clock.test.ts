@@ -5,7 +5,7 @@ import type { Happening } from '../src/model/happening';
 import { EventSchema } from '../src/wire/gen/event_pb';
 import { HappenedSchema } from '../src/wire/gen/lamport_pb';
 import { apply, lamportClock, type LamportClock } from '../src/stages/lamport-clock/lamport-clock';
-import { arrowsOf, clockOf, misplaced, newestScene, relation, sorted, type Mark } from '../src/stages/lamport-clock/marks';
+import { arrowsOf, clockOf, misplaced, relation, sorted, type Mark } from '../src/stages/lamport-clock/marks';
 import { readNumbers } from '../src/stages/lamport-clock/reckoned';
 import { happenings } from './recorded';
 
@@ -16,12 +16,12 @@ const of = (word: string, nth = 0): Mark => end.marks.filter(m => m.word === wor
 
 describe('a recorded walk', () => {
     it('has each event with its number, and whom it heard', () => {
-        const first = newestScene(until(of('ordered', 1).ns - 1).marks);
+        const first = until(of('ordered', 1).ns - 1).marks;
         expect(first.map(m => [m.node, m.number])).toEqual([[1, 1], [2, 2], [2, 3], [3, 4], [3, 5], [1, 6]]);
         expect(arrowsOf(first).map(([a, b]) => [a.number, b.number])).toEqual([[1, 2], [3, 4], [5, 6]]);
     });
     it('has what the clocks said: shipped, then paid', () => {
-        const second = newestScene(until(of('shipped', 1).ns).marks);
+        const second = until(of('shipped', 1).ns).marks.slice(6);
         const said = second.filter(m => m.kind === 'send');
         expect(sorted(said, clockOf).map(m => m.word)).toEqual(['ordered', 'shipped', 'paid']);
         expect(misplaced(second, sorted(said, clockOf))?.map(m => m.word)).toEqual(['paid', 'shipped']);

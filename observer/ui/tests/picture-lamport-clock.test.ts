@@ -1,18 +1,17 @@
 // The sheet of the Lamport clock: who told whom decides what is before what, and a pulled lane changes times only.
 import { describe, expect, it } from 'vitest';
-import type { Bead } from '../src/walk/picture';
-import { allowed, arrowsOf, builtOf, chain, misplaced, newestScene, relation, sorted, stopsOf, clockOf, type Mark } from '../src/stages/lamport-clock/marks';
+import { allowed, arrowsOf, builtOf, chain, misplaced, relation, sorted, stopsOf, clockOf, type Mark } from '../src/stages/lamport-clock/marks';
 import { laneAt, pulledBy } from '../src/stages/lamport-clock/gestures';
-import { framesOf } from '../src/stages/lamport-clock/picture/frames';
-import { byClocks } from '../src/stages/lamport-clock/picture/pulling';
-import { decides, firstPaid, forTheVan, lastBook } from '../src/stages/lamport-clock/picture/scenes';
+import { columnsOf, diagramOf } from '../src/stages/lamport-clock/picture/diagram';
+import { rowsOf } from '../src/stages/lamport-clock/picture/rows';
+import { lamportClock } from '../src/stages/lamport-clock/lamport-clock';
 import { across, sheetOf, spotOf, wayOf } from '../src/stages/lamport-clock/sheet';
 
 const sizes: [number, number][] = [[360, 300], [390, 430], [640, 420], [820, 400], [1052, 728], [1400, 760]];
 
 /* One order of a book: ordered, paid, shipped; n2's clock is 180 ms fast. Then two notes, of which nobody tells. */
 const mark = (id: number, node: number, ms: number, number: number, word = '', from = 0): Mark => ({
-    id, node, ns: ms * 1e6, ahead: node === 2 ? 180e6 : 0, kind: from ? 'receive' : id > 6 ? 'note' : 'send', word, from, phoned: 0, own: number - 1, heard: 0, number, vector: [], hybrid: [0, 0], opens: false,
+    id, node, ns: ms * 1e6, ahead: node === 2 ? 180e6 : 0, kind: from ? 'receive' : id > 6 ? 'note' : 'send', word, from, phoned: 0, own: number - 1, heard: 0, number, vector: [], hybrid: [0, 0],
 });
 const round = [mark(1, 1, 8130, 7, 'ordered'), mark(2, 2, 8178, 8, '', 1), mark(3, 2, 8236, 9, 'paid'), mark(4, 3, 8290, 10, '', 3), mark(5, 3, 8352, 11, 'shipped'), mark(6, 1, 8408, 12, '', 5)];
 const notes = [mark(7, 1, 8410, 13, 'price'), mark(8, 2, 8440, 10, 'hours')];
@@ -54,26 +53,25 @@ describe('a lane that is pulled', () => {
         expect([low - 5e6, low + 1e6, 0, high - 1e6, high + 5e6].map(backs)).toEqual([1, 0, 0, 0, 1]);
         expect(allowed(round, { 2: 300e6, 3: 20e6 })).toEqual({ 2: high, 3: 20e6 });
     });
-    it('slides to where its clock puts it while the first sentence is read', () => {
-        expect(byClocks(round, 1)[2]).toBe(0);
-        expect(byClocks(round, 2)).toEqual({ 1: 0, 2: 180e6, 3: 0 });
-        expect(byClocks(round, 1.5)[2]).toBeGreaterThan(1e6);
-    });
 });
 
-describe('a scene of the walk', () => {
-    const van = [{ ...mark(9, 1, 9000, 14, 'asks'), opens: true }, mark(10, 3, 9080, 15, 'asks', 9), mark(11, 3, 9081, 16, 'answers'), mark(12, 1, 9160, 17, 'answers', 11), mark(13, 1, 9161, 18, 'enters')];
-    it('has of the van the requests, who drives and what it waited for, and a number only where it decides', () => {
-        expect(forTheVan([...all, ...van], [1, 2, 3]).map(m => [m.word, decides(m)])).toEqual([['asks', true], ['asks', false], ['answers', true], ['answers', false], ['drives', false]]);
+describe('the diagram of the walkthrough', () => {
+    it('puts every event to the right of its causes', () => {
+        const columns = columnsOf(all, 0.25);
+        for (const [send, receive] of arrowsOf(all)) expect(columns.get(receive.id)).toBeGreaterThanOrEqual((columns.get(send.id) ?? 0) + 1);
     });
-    it('has what each has counted to, until somebody asks', () => {
-        expect(forTheVan(all, [1, 2, 3]).filter(decides).map(m => m.number)).toEqual([13, 10, 11]);
+    it('points one message backward when the events move to their wall-clock order', () => {
+        const backward = (slide: number): string[] => {
+            const { spots } = diagramOf([1, 2, 3], round, 390, 410, { gap: 1, slide });
+            return arrowsOf(round).filter(([a, b]) => (spots.get(b.id)?.x ?? 0) < (spots.get(a.id)?.x ?? 0)).map(([a]) => a.word);
+        };
+        expect([backward(0), backward(1)]).toEqual([[], ['paid']]);
     });
-    it('compares a cause with its effect in the first book', () => {
-        expect(firstPaid([...all, ...van])).toEqual(round.slice(0, 3));
-    });
-    it('goes back to the last book in the end', () => {
-        expect(lastBook([...all, ...van])).toEqual(round.slice(0, 5));
+    it('judges each sorted log by the chains of messages', () => {
+        const state = { ...lamportClock.initial, machines: [1, 2, 3] };
+        const show = new Set(['wall-log', 'lamport-log']);
+        const rows = rowsOf({ state, marks: round, show, focus: undefined, nameOf: String, small: false, asking: false });
+        expect(rows.map((row) => row.verdict)).toEqual([{ text: 'shipped before paid', ok: false }, { text: 'causes come first', ok: true }]);
     });
 });
 
@@ -108,24 +106,7 @@ describe('the sheet', () => {
     });
     it('folds silence away, and what was noted after it stands beside what was before', () => {
         const later = mark(9, 3, 60_000, 12, 'note');
-        expect(newestScene([...all, later])).toEqual([later]);
         const sheet = sheetOf([1, 2, 3], [...all, later], 1052, 600, { rows: 0, queues: false });
         expect(across(sheet, later.ns) - across(sheet, notes[1]?.ns ?? 0)).toBeLessThan(250);
-        expect(newestScene(all)).toEqual(all);
-    });
-    it('frames what each sentence is about, and hides nothing by it', () => {
-        const bead = (n: number, event: number, node: number, at = ''): Bead => ({ n, event, ns: n, node, at, now: false });
-        const beads = [bead(1, 2, 2), bead(2, 3, 2), bead(3, 99, 3), bead(4, 5, 3, 'list'), bead(5, 5, 3, 'order'), bead(6, 5, 3, 'queues')];
-        for (const [width, height] of sizes) {
-            const sheet = sheetOf([1, 2, 3], round, width, height, { rows: 2, queues: true });
-            const frames = framesOf(sheet, round, {}, beads, m => `${m.number}`);
-            expect(frames.map(f => f.bead.n)).toEqual([1, 2, 3, 4, 5, 6]);
-            for (const a of frames) {
-                expect(Math.min(a.x, a.y, width - a.x - a.width, height - a.y - a.height), `${width}x${height}, ${a.bead.n}`).toBeGreaterThanOrEqual(0);
-                const [x, y] = [a.x + a.width / 2, a.y + a.height / 2];
-                for (const b of frames) expect(a === b || x < b.x || x > b.x + b.width || y < b.y || y > b.y + b.height, `${width}x${height}, ${a.bead.n} and ${b.bead.n}`).toBe(true);
-            }
-        }
-        expect(framesOf(sheetOf([1], round, 800, 400, { rows: 0, queues: false }), round, {}, [bead(1, 99, 0)], () => '')).toEqual([]); // a command has no place
     });
 });

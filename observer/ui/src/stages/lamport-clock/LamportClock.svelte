@@ -34,7 +34,7 @@
     const waits = $derived(Object.values(s.queues).some(q => q.waits.length > 0));
     const sheet = $derived(grip?.sheet ?? sheetOf(s.machines, marks, width, height, { rows: 0, queues: waits }, [pulls]));
     const way = $derived(picked.length === 2 ? (chain(s.marks, picked[0] ?? 0, picked[1] ?? 0) ?? chain(s.marks, picked[1] ?? 0, picked[0] ?? 0))?.map(m => m.id) ?? picked : picked);
-    const label = (m: Mark): string => `${nameOf(m.node)} ${m.word || m.kind}, number ${m.number}`;
+    const label = (m: Mark): string => `${nameOf(m.node)} ${m.word || m.kind}, timestamp ${m.number}`;
 
     const pick = (id: number): void => void (picked = picked.includes(id) ? picked.filter(o => o !== id) : [...picked.slice(-1), id]);
     const pull = (node: number, ns: number): void => void (wished = { ...pulls, [node]: Math.abs(ns) < 1e6 ? 0 : ns });
@@ -89,15 +89,15 @@
         </svg>
         <Between marks={s.marks} {picked} {nameOf} {onjump} />
     </section>
-    <section aria-label="What can be done">
+    <section aria-label="Actions">
         <Orders state={s} {target} picked={s.marks.find(m => m.id === picked[picked.length - 1])} {nameOf} {act} />
-        <h2>Pull a line</h2>
+        <h2>Shift a lane in time</h2>
         {#each s.machines as node (node)}
-            <label class="pull"><span>{nameOf(node)}</span><input type="range" min="-300" max="300" step="5" value={(pulls[node] ?? 0) / 1e6} aria-label={`Pull the line of ${nameOf(node)}`}
+            <label class="pull"><span>{nameOf(node)}</span><input type="range" min="-300" max="300" step="5" value={(pulls[node] ?? 0) / 1e6} aria-label={`Shift the lane of ${nameOf(node)}`}
                 oninput={e => pull(node, e.currentTarget.valueAsNumber * 1e6)} /><output>{s.evenly ? '' : `${Math.round((pulls[node] ?? 0) / 1e6)} ms`}</output></label>
         {/each}
-        <label class="stops"><input type="checkbox" bind:checked={stopped} /> Arrows may not point back</label>
-        <p class="row">{#if marks.some(m => m.ahead !== 0)}<button class="b" type="button" onclick={() => { stopped = false; wished = Object.fromEntries(marks.map(m => [m.node, m.ahead])); }}>To what the clocks say</button>{/if}<button class="b" type="button" onclick={() => (wished = {})}>Back</button></p>
+        <label class="stops"><input type="checkbox" bind:checked={stopped} /> Messages cannot go back in time</label>
+        <p class="row">{#if marks.some(m => m.ahead !== 0)}<button class="b" type="button" onclick={() => { stopped = false; wished = Object.fromEntries(marks.map(m => [m.node, m.ahead])); }}>Use wall-clock times</button>{/if}<button class="b" type="button" onclick={() => (wished = {})}>Reset</button></p>
     </section>
 </div>
 

@@ -75,7 +75,7 @@
         {/if}
         <path class="line" d={`M${sheet.left} ${y}H${sheet.right}`} />
         <text class="name" x={small ? 8 : 24} y={y + size * 0.36} font-size={size + 2}>{nameOf(node)}</text>
-        {#if under}<text class={`${under.skew ? 'skew' : 'counted'} halo`} x={small ? 8 : 24} y={y + size * (small ? 2 : 1.7)} font-size={small ? 13 : 17}>{under.skew ? `${under.skew > 0 ? '+' : '−'}${Math.abs(under.skew)} ms` : `has ${under.count}`}</text>{/if}
+        {#if under}<text class={`${under.skew ? 'skew' : 'counted'} halo`} x={small ? 8 : 24} y={y + size * (small ? 2 : 1.7)} font-size={small ? 13 : 17}>{under.skew ? `${under.skew > 0 ? '+' : '−'}${Math.abs(under.skew)} ms` : `at ${under.count}`}</text>{/if}
     </g>
 {/each}
 {#each arrows as a (a.to.id)}
@@ -92,7 +92,7 @@
 {#each due as m (m.id)}
     {@const news = due.find(o => o.id === m.phoned)}
     {#if news}{@const [a, b] = [spotOf(sheet, news, pulls), spotOf(sheet, m, pulls)]}<path class="phone" d={`M${a.x} ${a.y}L${b.x} ${b.y}`} />
-        <text class="call halo" x={a.x + (b.x - a.x) * 0.7 - size} y={a.y + (b.y - a.y) * 0.7 + size} font-size={size} text-anchor="end">by phone: no number</text>
+        <text class="call halo" x={a.x + (b.x - a.x) * 0.7 - size} y={a.y + (b.y - a.y) * 0.7 + size} font-size={size} text-anchor="end">phone call: no timestamp</text>
     {/if}
 {/each}
 {#each due.filter(isAside) as m (m.id)}{@const p = spotOf(sheet, m, pulls)}<circle class="lesser" cx={p.x} cy={p.y} r={small ? 2.5 : 4} />{#if !small && !carries}<text class="listed halo" x={p.x} y={p.y - 9} font-size="13" text-anchor="middle">{stamp(m)}</text>{/if}{/each}
@@ -119,7 +119,7 @@
     </g>
 {/each}
 {#each early as a (a.to.id)}
-    {@const text = small ? `${Math.round(a.ns / 1e6)} ms early` : `heard ${Math.round(a.ns / 1e6)} ms before it was said`}
+    {@const text = small ? `${Math.round(a.ns / 1e6)} ms early` : `received ${Math.round(a.ns / 1e6)} ms before it was sent`}
     {@const middle = (a.w.a.x + a.w.b.x) / 2}
     {@const side = middle > sheet.width / 2 ? -1 : 1}
     <text class="early halo" x={middle + side * (small ? 12 : 24)} text-anchor={side < 0 ? 'end' : 'start'} y={(a.w.a.y + a.w.b.y) / 2 + 4} font-size={small ? 12 : 16}>{text}</text>

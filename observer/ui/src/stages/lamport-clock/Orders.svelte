@@ -1,4 +1,4 @@
-<!-- What can be done by hand, each as one would type it: send, note, phone, and ask for the one van. -->
+<!-- What can be done by hand, each as one would type it: send, note, phone, and ask for the lock. -->
 <script lang="ts">
     import type { LamportClock } from './lamport-clock';
     import type { Mark } from './marks';
@@ -15,19 +15,19 @@
 {#snippet button(line: string, title: string)}<button class="b" type="button" title={typed.line(line)} onclick={() => act?.(line)}>{title}</button>{/snippet}
 
 {#if act}
-    <h2>{nameOf(target)} <span class="qq">or drag from line to line</span></h2>
+    <h2>{nameOf(target)} <span class="qq">or drag from one lane to another</span></h2>
     <p class="row">
-        {#each others as to (to)}{@render button(`do ${nameOf(target)} send ${nameOf(to)}`, `tells ${nameOf(to)}`)}{/each}
-        {@render button(`do ${nameOf(target)} note price`, 'notes a price')}
-        {@render button(`do ${nameOf(target)} order`, 'takes an order')}
+        {#each others as to (to)}{@render button(`do ${nameOf(target)} send ${nameOf(to)}`, `Send to ${nameOf(to)}`)}{/each}
+        {@render button(`do ${nameOf(target)} note price`, 'Record a local event')}
+        {@render button(`do ${nameOf(target)} order`, 'Place an order')}
     </p>
     {#if picked && picked.node !== target && picked.word}
-        <p class="row">{@render button(`do ${nameOf(target)} call ${nameOf(picked.node)} ${picked.word}`, `Phone ${nameOf(target)}: ${nameOf(picked.node)} has “${picked.word}”`)}</p>
-        <p class="lnote">You are the telephone: no clock of the system will know why {nameOf(target)} knows.</p>
+        <p class="row">{@render button(`do ${nameOf(target)} call ${nameOf(picked.node)} ${picked.word}`, `Phone ${nameOf(target)} about “${picked.word}”`)}</p>
+        <p class="lnote">A phone call carries no timestamp, so the clocks cannot see this cause.</p>
     {/if}
 {/if}
 {#if Object.keys(s.queues).length > 0}
-    <h2>Who gets the van?</h2>
-    {#if act}<p class="row">{#if queue?.inside}{@render button(`do ${nameOf(target)} release`, `${nameOf(target)} gives it back`)}{:else}{@render button(`do ${nameOf(target)} request`, `${nameOf(target)} asks for it`)}{/if}</p>{/if}
-    <p role="status">{driver ? `${nameOf(driver)} has it. ` : ''}{heads.length > 1 ? 'Not all have heard of all requests yet.' : next ? `Next: ${nameOf(next.node)}, whose request has the smallest number, ${next.number}.` : driver ? 'Nobody else waits.' : 'Nobody asks for it.'}</p>
+    <h2>Distributed lock</h2>
+    {#if act}<p class="row">{#if queue?.inside}{@render button(`do ${nameOf(target)} release`, 'Release the lock')}{:else}{@render button(`do ${nameOf(target)} request`, 'Request the lock')}{/if}</p>{/if}
+    <p role="status">{driver ? `${nameOf(driver)} holds the lock. ` : ''}{heads.length > 1 ? 'Some requests are still in flight.' : next ? `${nameOf(next.node)} is next, because its request has the smallest timestamp, ${next.number}.` : driver ? 'No other node is waiting.' : 'The lock is free.'}</p>
 {/if}

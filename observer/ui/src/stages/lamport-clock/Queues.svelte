@@ -9,7 +9,7 @@
     const first = $derived(queueAt(sheet, [...sheet.lanes.values()][0] ?? 0));
 </script>
 
-<text class="listed" x={first.x + 4} y={first.y - 7} font-size={small ? 11 : 14}>{small ? 'van list' : 'its list for the van'}</text>
+<text class="listed" x={first.x + 4} y={first.y - 7} font-size={small ? 12 : 14}>lock queue</text>
 {#each [...sheet.lanes] as [node, y] (node)}
     {@const queue = queues[node]}
     {@const { x, y: top, width: w, height } = queueAt(sheet, y)}
@@ -20,7 +20,7 @@
             <g class="wish" class:first={i === 0} class:inside={queue?.inside && wish.node === node}>
                 <rect x={x + 4} y={top + i * high + 1} width={w - 4} height={high - 3} rx="2" />
                 <text x={x + (small ? 9 : 14)} y={top + i * high + high / 2 + size * 0.35} font-size={size}>{wish.number}</text>
-                <text x={x + w - (small ? 5 : 10)} y={top + i * high + high / 2 + size * 0.35} font-size={size} text-anchor="end">{nameOf(wish.node)}{queue?.inside && wish.node === node ? (small ? ' ✓' : ' drives') : ''}</text>
+                <text x={x + w - (small ? 5 : 10)} y={top + i * high + high / 2 + size * 0.35} font-size={size} text-anchor="end">{nameOf(wish.node)}{queue?.inside && wish.node === node ? (small ? ' ✓' : ' holds') : ''}</text>
             </g>
         {/each}
     </g>

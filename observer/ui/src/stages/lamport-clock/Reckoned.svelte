@@ -23,7 +23,7 @@
     onMount(() => void reckon());
 </script>
 
-<p class="whose">Which message was before which, up to the needle. {#if !session.recorded}<button class="b" type="button" onclick={() => void reckon()}>Read on</button>{/if} <button class="b end" type="button" onclick={onclose}>Back to the stage <kbd>Esc</kbd></button></p>
+<p class="whose">This view shows the happens-before order of the messages up to the playhead. {#if !session.recorded}<button class="b" type="button" onclick={() => void reckon()}>Refresh</button>{/if} <button class="b end" type="button" onclick={onclose}>Close <kbd>Esc</kbd></button></p>
 {#if trouble}<p class="badtext" role="alert">{trouble}</p>
 {:else if known}<LamportClock state={known} {at} live={false} {target} nameOf={n => session.nameOf(n)} {onjump} {onpick} />
-{:else}<p class="qq" role="status">The numbers are being reckoned.</p>{/if}
+{:else}<p class="qq" role="status">Computing Lamport timestamps…</p>{/if}

@@ -25,12 +25,11 @@ export interface LamportClock {
     set: Readonly<Record<number, number>>; // ns by which somebody set clocks wrong; NaN: they drift
     marks: readonly Mark[]; // the newest last
     queues: Readonly<Record<number, Queue>>;
-    rounds: Readonly<Record<number, number>>; // by machine: the last order of a book that it had to do with
     evenly?: boolean; // marks stand one after the other, as messages may take microseconds, or minutes
 }
 
 const marksMax = 400;
-const initial: LamportClock = { lives: {}, machines: [], epochMs: 0, late: 0, set: {}, marks: [], queues: {}, rounds: {} };
+const initial: LamportClock = { lives: {}, machines: [], epochMs: 0, late: 0, set: {}, marks: [], queues: {} };
 const nobody: Queue = { waits: [], lacks: [], inside: false };
 const kinds = { [What.DO]: 'note', [What.SEND]: 'send', [What.RECEIVE]: 'receive', [What.CALL]: 'call' } as const;
 
@@ -39,16 +38,14 @@ function onHappened(s: LamportClock, h: Happening, m: Happened): LamportClock {
     /* What somebody did was told while time still stood: a clock that was set by it says for how long. */
     const wrong = s.set[h.node] ?? NaN;
     const late = Number.isNaN(wrong) ? s.late : Number(m.clockNs) - h.ns - wrong;
-    const asksFirst = m.word === 'asks' && Object.values(s.queues).every(q => q.waits.length === 0);
     const mark: Mark = {
-        opens: m.what === What.SEND && (asksFirst || (m.round > 0 && s.rounds[h.node] !== m.round)),
-        id: h.ordinal, node: h.node, ns: h.ns, ahead: Math.round((Number(m.clockNs) - h.ns - late) / 1e6) * 1e6, kind: kinds[m.what] ?? 'note', word: m.word,
+        id: h.ordinal, node: h.node, ns: h.ns, wallNs: Number(m.clockNs), ahead: Math.round((Number(m.clockNs) - h.ns - late) / 1e6) * 1e6, kind: kinds[m.what] ?? 'note', word: m.word,
         from: m.what === What.RECEIVE ? newest(o => o.number === Number(m.heard)) : 0,
         phoned: m.what === What.CALL ? newest(o => o.word === m.word) : 0,
         own: Number(m.own), heard: Number(m.heard), number: Number(m.number), vector: m.vector.map(Number),
         hybrid: [Math.floor(Number(m.clockNs + m.aheadNs) / 1e6), m.count],
     };
-    return { ...s, late, marks: [...s.marks.slice(-marksMax), mark], rounds: m.round > 0 ? { ...s.rounds, [h.node]: m.round } : s.rounds };
+    return { ...s, late, marks: [...s.marks.slice(-marksMax), mark] };
 }
 
 function onOperator(s: LamportClock, h: Happening, did: Operator): LamportClock {

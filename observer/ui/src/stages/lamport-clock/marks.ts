@@ -5,6 +5,7 @@ export interface Mark {
     node: number;
     ns: number; // when it happened
     ahead: number; // ns by which the machine's own clock was ahead then
+    wallNs?: number; // the machine's own clock, which keeps running while the cluster is paused
     kind: 'note' | 'send' | 'receive' | 'call';
     word: string;
     from: number; // id of the mark whose message it heard; 0: none
@@ -13,7 +14,6 @@ export interface Mark {
     heard: number; // that came with the message; 0: none
     number: number; // Lamport's
     vector: readonly number[];
-    opens: boolean; // with it begins something new: an order of a book, or a wait for the van
     hybrid: readonly [number, number]; // ms and count
 }
 
@@ -92,14 +92,6 @@ export const countOf = (marks: readonly Mark[], node: number, at = Infinity): nu
 export function builtOf(marks: readonly Mark[], m: Mark): { had: readonly number[]; heard: readonly number[] | undefined } {
     const before = marks.findLast(o => o.node === m.node && o.number < m.number);
     return { had: before?.vector ?? m.vector.map(() => 0), heard: marks.find(o => o.id === m.from)?.vector };
-}
-
-const quietNs = 400e6; // longer than anything that belongs together waits
-
-/** The newest that belong together. */
-export function newestScene(marks: readonly Mark[]): Mark[] {
-    const first = marks.findLastIndex((m, i) => i === 0 || m.opens || (m.from === 0 && m.ns - (marks[i - 1]?.ns ?? 0) > quietNs));
-    return marks.slice(Math.max(0, first));
 }
 
 /** As one would write them into one list: by a key, and what is equal by the machine's name. */

@@ -28,8 +28,8 @@ export function readNumbers(lines: string, lanes: readonly { node: number; name:
         const node = nodes.get(l.node);
         return node === undefined ? [] : [{
             id: l.event, node, ns: l.ms * 1e6, ahead: 0, kind: l.kind === 'receive' ? 'receive' : 'send', word: wordOf(l.text), from: l.from, phoned: 0,
-            own: l.own, heard: l.heard, number: l.number, vector: lanes.map(o => l.vector[o.name] ?? 0), hybrid: [0, 0], opens: false,
+            own: l.own, heard: l.heard, number: l.number, vector: lanes.map(o => l.vector[o.name] ?? 0), hybrid: [0, 0],
         }];
     });
-    return { lives: {}, machines: lanes.map(l => l.node), epochMs: 0, late: 0, set: {}, marks, queues: {}, rounds: {}, evenly: true };
+    return { lives: {}, machines: lanes.map(l => l.node), epochMs: 0, late: 0, set: {}, marks, queues: {}, evenly: true };
 }

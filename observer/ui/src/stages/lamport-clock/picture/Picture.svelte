@@ -1,83 +1,232 @@
-<!-- Who told whom, on lanes that can be pulled along the time; and the lists that clocks and numbers make of it. -->
+<!-- The walkthrough of logical clocks: a space-time diagram with one lane for each service, above rows of cards. -->
 <script module lang="ts">
-    export const parts = ['clocks', 'numbers', 'sums', 'vectors', 'built', 'compared', 'list', 'order', 'pull', 'sealed', 'twice', 'queues', 'book'] as const;
+    export const parts = [
+        ...['clocks', 'timestamps', 'vectors', 'hybrid', 'carried', 'sums', 'last-sum', 'skew'], // what the events show
+        ...['chain', 'concurrent', 'by-wall-clock', 'last-order', 'since-release'], // how they are selected and arranged
+        ...[
+            'wall-log',
+            'lamport-log',
+            'hybrid-log',
+            'rules',
+            'new-events',
+            'total-order',
+            'merge',
+            'compare-sends',
+            'compare-notes',
+            'queues',
+        ], // the rows
+    ] as const;
 </script>
 
 <script lang="ts">
-    import '../lamport.css';
-    import { duration } from '../../../model/format';
-    import type { PictureProps } from '../../../walk/picture';
-    import Built from '../Built.svelte';
+    import type { Bead, PictureProps } from '../../../walk/picture';
+    import { clamp, pointBetween } from '../../shared/geometry';
     import type { LamportClock } from '../lamport-clock';
-    import Lanes from '../Lanes.svelte';
-    import Lists from '../Lists.svelte';
-    import { countOf, newestScene, type Mark } from '../marks';
-    import Queues from '../Queues.svelte';
-    import { across, sheetOf } from '../sheet';
-    import { stampOf } from '../stamps';
-    import Vectors from '../Vectors.svelte';
-    import { framesOf } from './frames';
-    import { byClocks } from './pulling';
-    import { decides, firstPaid, forTheVan, lastBook } from './scenes';
+    import { chain, countOf, relation } from '../marks';
+    import { diagramOf, type Box } from './diagram';
+    import Events from './Events.svelte';
+    import { colorOf, titleOf } from './labels';
+    import Row from './Row.svelte';
+    import { rowsOf } from './rows';
 
-    let { state: s, end, at, width, height, show, beads, ruler, read = 0, asking, term, nameOf, onbead }: PictureProps<LamportClock> = $props();
-    const known = $derived(end?.()?.state.marks ?? s.marks);
-    const van = $derived(show.has('queues'));
-    const book = $derived(show.has('book'));
-    const compared = $derived(show.has('compared')); // first two events of which one knew the other, then the newest two
-    const newest = $derived(van ? forTheVan(known, s.machines) : book ? lastBook(known) : compared && read < 2 ? firstPaid(known) : newestScene(known));
-    /* What was noted now, and the time before. */
-    const shown = $derived(show.has('twice') && !asking ? [...newestScene(known.slice(0, known.length - newest.length)), ...newest].filter(m => m.kind === 'note') : newest);
-    /* What was noted, but not when. */
-    const sealed = $derived(asking && show.has('sealed'));
-    const sealedNs = $derived(Math.max(0, ...shown.filter(m => m.kind !== 'note').map(m => m.ns)) + 60e6);
-    const marks = $derived(sealed ? shown.map(m => (m.kind === 'note' ? { ...m, ns: sealedNs } : m)) : shown);
-    const twice = $derived(show.has('twice') && !asking && marks.length === 4);
-    const needle = $derived(sealed ? sealedNs : twice && read < 2 ? (marks[1]?.ns ?? at) : at); // each try comes with its sentence
+    let {
+        state: s,
+        end,
+        at,
+        width,
+        height,
+        show,
+        beads,
+        read = 0,
+        asking,
+        roleOf,
+        onbead,
+    }: PictureProps<LamportClock> = $props();
+    const nameOf = (node: number): string => titleOf(roleOf(node));
 
-    const pulls = $derived(show.has('pull') ? byClocks(marks, book ? 9 : read) : {});
-    const reach = $derived(show.has('pull') ? [byClocks(marks, 9)] : []);
-    const lists = $derived([...(show.has('list') ? ['clock' as const] : []), ...(show.has('order') ? ['number' as const] : [])]);
-    /* The list by number comes with its sentence; in the end it is what counts, and stands first. */
-    const listed = $derived(book ? [...lists].reverse() : lists.filter(by => by === 'clock' || beads.some(b => b.at === 'order')));
-    const notes = $derived(compared ? marks.filter(m => m.kind !== 'receive').slice(-2) : []);
-    /* The event that is being told: its sum stands while others happen. */
-    const built = $derived(show.has('built') ? marks.find(m => m.id === beads.at(-1)?.event) : undefined);
-    const rows = $derived(show.has('built') ? (height < 420 ? 2 : 3) : lists.length + notes.length);
-    const sheet = $derived(sheetOf(s.machines, marks, width, height, { rows, queues: van }, reach));
-    const stamp = $derived((m: Mark): string => (show.has('vectors') ? stampOf(m, 'vector') : show.has('numbers') && (!van || decides(m)) ? `${m.number}` : ''));
-    const tries = $derived(twice ? (read < 2 ? [0] : [0, 2]).map(i => marks.slice(i, i + 2).map(m => across(sheet, m.ns))) : []);
-    const between = $derived((sheet.lanes.get(s.machines[0] ?? 0) ?? 0) + sheet.pitch / 2); // the first two lanes
-    const gone = $derived(ruler ? Math.max(0, Math.min(at, ruler.toNs) - ruler.fromNs) : 0);
+    /** The events of the scene, including those that the replay has not reached yet. */
+    const marks = $derived.by(() => {
+        const all = end?.()?.state.marks ?? s.marks;
+        if (show.has('last-order'))
+            return all.slice(
+                Math.max(
+                    0,
+                    all.findLastIndex((m) => m.word === 'ordered' && m.kind === 'send'),
+                ),
+            );
+        return show.has('since-release')
+            ? all.slice(all.findLastIndex((m) => m.word === 'leaves') + 1)
+            : all.slice(-24);
+    });
+    // While the question about two new events is open, their places on the lanes would give the answer away.
+    const drawn = $derived(asking && show.has('new-events') ? marks.filter((m) => m.kind !== 'note') : marks);
+    // The events slide to their wall-clock order at the start of the sentence that describes it.
+    const slide = $derived(clamp(0, (read - (beads.find((b) => b.at === 'by-wall-clock')?.n ?? Infinity)) * 6, 1));
+    const diagram = $derived(
+        diagramOf(s.machines, drawn, width, height, { gap: show.has('queues') ? 0.25 : 1, slide }),
+    );
+    const { small, font, radius, left, axis, panel } = $derived(diagram);
+    const half = $derived.by(() => {
+        if (show.has('vectors')) return { x: radius * 0.8, y: small ? 21 : 38 };
+        if (show.has('hybrid')) return { x: font * 1.9, y: radius * 0.85 };
+        return show.has('timestamps') ? { x: radius, y: radius } : { x: radius * 0.6, y: radius * 0.6 };
+    });
+
+    const highlighted = $derived.by(() => {
+        const [paid, shipped] = ['paid', 'shipped'].map((word) =>
+            marks.find((m) => m.word === word && m.kind === 'send'),
+        );
+        return (show.has('chain') && paid && shipped && chain(marks, paid.id, shipped.id)) || [];
+    });
+    const concurrent = $derived.by(() => {
+        const [a, b] = drawn.filter((m) => m.kind === 'note');
+        if (!show.has('concurrent') || !a || !b || relation(marks, a.id, b.id) !== 'concurrent') return undefined;
+        const [p, q] = [diagram.spots.get(a.id), diagram.spots.get(b.id)];
+        return p && q && { from: p, to: q };
+    });
+
+    const focus = $derived(marks.find((m) => m.id === beads.at(-1)?.event));
+    const rows = $derived(
+        rowsOf({ state: s, marks: marks.filter((m) => m.ns <= at), show, focus, nameOf, small, asking }),
+    );
+    function boxOf(row: number): Box {
+        const count = Math.max(1, rows.length);
+        const step = (panel.width + 10) / count;
+        if (show.has('queues')) return { ...panel, x: panel.x + row * step, width: step - 10 };
+        const high = Math.min(panel.height / count, show.has('total-order') && small ? Infinity : small ? 66 : 116);
+        return { ...panel, y: panel.y + row * high + (panel.height - count * high) / 2, height: high };
+    }
+
+    function noteOf(node: number): string {
+        const skew = s.set[node] ?? 0;
+        if (show.has('skew')) return skew > 0 ? `${small ? '' : 'clock '}${skew / 1e9} s fast` : '';
+        return show.has('timestamps') ? `counter ${countOf(s.marks, node, at)}` : '';
+    }
+
+    const isAtEvent = (bead: Bead): boolean => bead.at === '' || bead.at === 'by-wall-clock';
+
+    /** A sentence is marked with a frame, because a numeral could be mistaken for a timestamp. */
+    function frameOf(bead: Bead): Box {
+        const grow = (box: Box, by: number): Box => ({
+            x: box.x - by,
+            y: box.y - by,
+            width: box.width + 2 * by,
+            height: box.height + 2 * by,
+        });
+        const spot = diagram.spots.get(bead.event);
+        const lane = diagram.lanes.get(s.machines.find((node) => s.set[node]) ?? bead.node) ?? 0;
+        if (bead.at === 'skew')
+            return { x: small ? 2 : 20, y: lane - font * 1.5, width: left - (small ? 6 : 24), height: font * 3.2 };
+        if (!isAtEvent(bead) || !spot)
+            return grow(show.has('queues') ? panel : boxOf(Math.max(0, rows.length - 1)), small ? 2 : 5);
+        return grow({ x: spot.x - half.x, y: spot.y - half.y, width: 2 * half.x, height: 2 * half.y }, small ? 3.5 : 6);
+    }
 </script>
 
-<svg class="picture lpic" {width} {height} class:small={sheet.small} data-term={term} aria-hidden="true">
-    <Lanes {sheet} {marks} at={needle} {pulls} {stamp} below={sealed ? 'none' : show.has('sums') && read >= 1 ? 'sum' : show.has('clocks') ? 'clock' : 'none'} counted={show.has('numbers') && !van && !book ? node => countOf(known, node, sealed ? at : needle) : undefined} carries={show.has('built') || (show.has('numbers') && !show.has('pull'))} along={van ? 0.3 : undefined} split={show.has('vectors')} {nameOf} />
-    {#if sealed}<text class="when halo" x={across(sheet, sealedNs)} y={between} font-size={sheet.small ? 15 : 22} text-anchor="middle">← when? →</text>{/if}
-    {#each tries as [a = 0, b = 0], i (i)}
-        {#if i > 0}<path class="apart" d={`M${((tries[0]?.[1] ?? 0) + a) / 2} 8V${between + sheet.pitch}`} />{/if}
-        <text class="when halo" x={(a + b) / 2} y={between} font-size={sheet.small ? 15 : 22} text-anchor="middle">{i === 0 ? 'first' : 'second'} try</text>
+<svg class="picture" {width} {height}>
+    {#each [...diagram.lanes] as [node, y] (node)}
+        {@const note = noteOf(node)}
+        <g style:color={colorOf(s.machines, node)}>
+            <path class="lane" d={`M${left} ${y}H${width - panel.x}`} />
+            <text class="service" x={small ? 6 : 30} y={y + (note ? -3 : font * 0.35)} font-size={font + 2}
+                >{nameOf(node)}</text
+            >
+            <text x={small ? 6 : 30} y={y + font * 1.1} font-size={small ? 12 : 18}>{note}</text>
+        </g>
     {/each}
-    {#if lists.length > 0 && !asking}<Lists {sheet} {marks} {at} by={listed} />{/if}
-    <Vectors {sheet} marks={notes} machines={s.machines} {nameOf} />
-    {#if built}<Built {sheet} marks={known} mark={built} machines={s.machines} {nameOf} />{/if}
-    {#if van && !asking}<Queues {sheet} queues={s.queues} {nameOf} />{/if}
-    {#if ruler && gone > 0}
-        {@const [a, b] = [across(sheet, ruler.fromNs), across(sheet, ruler.fromNs + gone)]}
-        <path class="span" d={`M${a} 4v10M${a} 9H${b}M${b} 4v10`} />
-        <text class="much halo" x={b + 8} y="14" font-size={sheet.small ? 13 : 18}>{duration(gone)} {ruler.say}</text>
+    <path class="axis" d={`M${left} ${axis}H${width - panel.x}m-7 -4l7 4l-7 4`} />
+    <text
+        class="halo"
+        class:wrong={slide > 0}
+        x={width - panel.x - 16}
+        y={axis + font * 0.3}
+        font-size={small ? 12 : 17}
+        text-anchor="end"
+    >
+        {slide > 0 ? 'order according to the wall clocks' : 'real time'}
+    </text>
+    <Events state={s} marks={drawn} {at} {diagram} {show} {half} chain={highlighted} />
+    {#if highlighted[0] && highlighted[1] && slide === 0}
+        {@const [a, b] = [diagram.spots.get(highlighted[0].id), diagram.spots.get(highlighted[1].id)]}
+        {#if a && b}<text
+                class="relation halo"
+                x={(a.x + b.x) / 2 - radius * 2}
+                y={(a.y + b.y) / 2 + font}
+                font-size={font}
+                text-anchor="end">happens-before</text
+            >{/if}
     {/if}
-    {#each framesOf(sheet, marks, pulls, beads, stamp) as { bead, ...box } (bead.n)}
+    {#if concurrent}
+        {@const middle = pointBetween(concurrent.from, concurrent.to, 0.5)}
+        {#each [concurrent.from, concurrent.to] as p, i (i)}
+            <rect
+                class="unrelated"
+                x={p.x - half.x - 4}
+                y={p.y - half.y - 4}
+                width={2 * half.x + 8}
+                height={2 * half.y + 8}
+                rx={show.has('vectors') ? 6 : 30}
+            />
+        {/each}
+        <text
+            class="relation halo"
+            x={middle.x + (small ? 10 : 0)}
+            y={middle.y + font * 0.35}
+            font-size={font}
+            text-anchor="middle">concurrent</text
+        >
+    {/if}
+    {#each rows as row, i (i)}<Row {row} box={boxOf(i)} {small} />{/each}
+    {#each beads as bead (bead.n)}
         <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -- the sentence is its button -->
-        <rect class="about" class:now={bead.now} data-bead={bead.n} {...box} rx={sheet.small ? 3 : 5} onclick={() => onbead(bead.n)} />
+        <rect
+            class="frame"
+            class:now={bead.n === beads.length}
+            data-bead={bead.n}
+            {...frameOf(bead)}
+            rx={isAtEvent(bead) && !show.has('vectors') ? 30 : 6}
+            onclick={() => onbead(bead.n)}
+        />
     {/each}
 </svg>
 
 <style>
-    .span { stroke: var(--brass-g); stroke-width: 2; fill: none; }
-    .apart { stroke: var(--ink-2); stroke-width: 2; }
-    .much { fill: var(--brass); font-weight: 500; }
-    [data-term='number'] :global(.stamp) { stroke: var(--brass-g); stroke-width: 4; }
-    [data-term='event'] :global(.dot) { fill: var(--brass-g); }
-    [data-term='wall clock'] :global(.mark .hour), [data-term='wall clock'] :global(.chip .hour) { fill: var(--brass); font-weight: 500; }
+    .lane {
+        stroke: currentColor;
+        stroke-width: 2;
+        opacity: 0.55;
+    }
+    .picture .service {
+        fill: currentColor;
+        font-weight: 500;
+    }
+    .axis {
+        fill: none;
+        stroke: var(--line-2);
+    }
+    .axis + .halo {
+        stroke-width: 12px;
+    }
+    .picture .wrong {
+        fill: var(--fault);
+    }
+    .picture .relation {
+        fill: var(--brass);
+        font-weight: 500;
+    }
+    .unrelated {
+        fill: none;
+        stroke: var(--brass-g);
+        stroke-width: 4;
+    }
+    .frame {
+        fill: transparent;
+        stroke: var(--brass-g);
+        stroke-opacity: 0.35;
+        cursor: pointer;
+    }
+    .frame.now {
+        stroke-width: 2.5;
+        stroke-opacity: 1;
+    }
 </style>

@@ -1,0 +1,79 @@
+title: A distributed lock
+promise: Use the total order of Lamport timestamps to share a lock without a coordinator.
+seconds: 54
+
+terms:
+  - {name: mutual exclusion, say: "The guarantee that at most one process holds a lock at any time."}
+  - {name: FIFO channel, say: "A connection that delivers messages in the order in which they were sent, as TCP does.", words: [FIFO channels]}
+
+invariants:
+  - {text: No two services hold the lock at the same time, checker: lamport, invariant: exclusion}
+  - {text: A cause always has a smaller timestamp than its effect, checker: lamport, invariant: clock-condition}
+
+ending:
+  what: >-
+    Every service sorts the requests in the same total order, so they all agree on which one is next. The algorithm needs
+    in-order delivery and a reply from every service, so a single crash blocks the lock.
+  show: [timestamps, queues]
+  at: acquired
+
+beats:
+  - title: Two requests for one lock
+    show: [timestamps, queues]
+    do:
+      - link all all --delay 400ms --jitter 0
+      - set all hold-ms=0 retry-ms=60000
+      - do n3 request after 100
+      - do n1 request after 200
+    until:
+      - {event: lamport.Happened node=n1 word=asks what=SEND, as: requested}
+      - {event: lamport.Happened word=answers what=SEND, count: 4, as: queued}
+      - {event: lamport.Entered node=n1, as: acquired}
+      - {event: lamport.Happened node=n1 word=enters, as: entered, after: start}
+    within_ms: 10000
+    tell:
+      - {of: requested, pause: true, say: "Shipping and the store both need a lock. Each one sends a timestamped request to the other services."}
+      - {of: queued, at: queues, pause: true, say: "Every service replies and sorts its queue by timestamp. These two requests tie, so the store's lower node ID decides."}
+      - {of: entered, pause: true, say: "The store takes the lock once its request is first and it has received a later timestamp from every other service."}
+      - {at: queues, pause: true, say: "On [FIFO channels], no earlier request can still be on its way. This guarantees [mutual exclusion]."}
+    shot: {pace: 0.09}
+
+  - title: The next two requests
+    show: [timestamps, queues, since-release]
+    do: do n1 note work after 100
+    until:
+      - event: lamport.Happened word=work
+        then: [link all all --delay 20ms, do n1 release]
+      - event: lamport.Entered node=n3
+        then: do n3 release
+      - event: lamport.Happened word=leaves what=RECEIVE from=3
+        count: 2
+        then: [link all all --delay 400ms, do n1 note sale, do n1 note sale after 20]
+      - {event: lamport.Happened word=sale, count: 2}
+    within_ms: 10000
+
+exercises:
+  - name: next-lock-holder
+    after_beat: 2
+    situation: The lock is free again. The store requests it, and Billing requests it just before the store's request arrives.
+    ask: Given the counters in the picture, which service gets the lock first?
+    choices: [The store, Billing, Both services]
+    show: [timestamps, queues, since-release]
+    do: [do n1 request after 100, do n2 request after 200]
+    until:
+      - {event: lamport.Happened node=n1 word=asks what=SEND, as: store_request}
+      - {event: lamport.Happened node=n2 word=asks what=SEND, as: billing_request, after: start}
+      - {event: lamport.Entered, as: winner}
+      - {event: lamport.Happened word=enters, as: second_entry, after: start}
+    within_ms: 10000
+    measure: count event='lamport.Entered node=2'
+    when: ["= 0", "= 1", "> 1"]
+    prove: [store_request, billing_request, winner]
+    found: Billing gets the lock
+    wrong:
+      - The queues are sorted by timestamp, not by real time.
+      - ""
+      - Every queue has the same order, so only one request can be first.
+    tell:
+      - {of: second_entry, pause: true, check: "{billing_request.number} < {store_request.number}", say: "The store asked first, but with timestamp {store_request.number}. Billing's request has timestamp {billing_request.number}, so it is first in every queue."}
+    shot: {from: store_request, pace: 0.09}

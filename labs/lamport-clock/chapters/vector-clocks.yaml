@@ -1,0 +1,73 @@
+title: Vector clocks
+promise: Keep one counter for each service, so that the timestamps reveal which events are concurrent.
+seconds: 54
+
+terms:
+  - {name: vector clock, say: "A list with one counter for each node. Each entry counts the events at that node that lead up to the current event."}
+  - {name: partial order, say: "An order in which some pairs of events are not ordered at all."}
+
+ending:
+  what: >-
+    Comparing two vectors tells you whether one event happens before the other or whether the events are concurrent.
+    The cost is size, because every message carries one counter for each node.
+  show: [vectors, concurrent, compare-notes]
+  at: refund
+
+beats:
+  - title: One counter for each service
+    show: [vectors, merge]
+    do: [link all all --delay 200ms --jitter 0, set all work-ms=150, do n1 order after 100]
+    until:
+      - {event: lamport.Happened node=n1 word=ordered, as: ordered}
+      - {event: lamport.Happened node=n2 word=ordered, as: order_received}
+      - {event: lamport.Happened node=n2 word=paid, as: paid}
+      - {event: lamport.Happened node=n3 word=shipped, as: shipped}
+      - {event: lamport.Happened node=n1 word=shipped, as: done}
+    within_ms: 10000
+    tell:
+      - {of: ordered, pause: true, say: "Lamport timestamps cannot reveal concurrency. A [vector clock] can, because it keeps one counter for each service."}
+      - {of: paid, pause: true, say: "At every event, a service increments only its own entry. Each message carries the whole vector."}
+      - {of: done, pause: true, say: "The receiver takes the maximum of each pair of entries, and then increments its own entry."}
+    shot: {pace: 0.09}
+
+  - title: Comparing two vectors
+    show: [vectors, compare-sends]
+    tell:
+      - {of: shipped, at: compare-sends, say: "One event happens before another if none of its entries is larger and at least one is smaller."}
+      - {of: shipped, say: "The vectors alone therefore show that the payment happens before the shipment."}
+    shot: {to: done, still: true}
+
+  - title: Two more events
+    show: [vectors]
+    do: do n2 send n1 receipt after 100
+    until:
+      - event: lamport.Happened node=n1 word=receipt
+        then: do n1 note price-change after 100
+      - event: lamport.Happened word=price-change
+        as: price
+        then: do n2 note refund after 100
+      - {event: lamport.Happened word=refund, as: refund}
+    within_ms: 10000
+
+exercises:
+  - name: compare-vectors
+    after_beat: 3
+    situation: A price change has the vector (4, 3, 2), and a refund has the vector (1, 4, 0).
+    ask: How are the two events related?
+    choices:
+      - The refund happens before the price change
+      - The price change happens before the refund
+      - They are concurrent
+    show: [vectors, compare-notes]
+    measure: count event='lamport.Happened what=RECEIVE heard>=5 word!=shipped'
+    when: ["= 1", "> 1", "= 0"]
+    prove: [price, refund]
+    found: They are concurrent
+    wrong:
+      - The refund has the larger entry for Billing.
+      - The price change has the larger entries for the store and for Shipping.
+      - ""
+    tell:
+      - {of: refund, show: [concurrent], say: "Each vector is ahead in at least one entry, so neither event happens before the other."}
+      - {at: compare-notes, say: "The Lamport timestamps {price.number} and {refund.number} hide this. Vectors preserve the [partial order] of happens-before."}
+    shot: {still: true}

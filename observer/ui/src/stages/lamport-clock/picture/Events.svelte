@@ -1,0 +1,206 @@
+<!-- The events on their lanes, and the messages between them. -->
+<script lang="ts">
+    import { clamp, edgeToEdge, pointBetween, textWidth, type Point } from '../../shared/geometry';
+    import type { LamportClock } from '../lamport-clock';
+    import { arrowsOf, isAside, type Mark } from '../marks';
+    import type { Diagram } from './diagram';
+    import { colorOf, hybridOf, wallTimeOf, wordOf } from './labels';
+
+    let {
+        state: s,
+        marks,
+        at,
+        diagram,
+        show,
+        chain,
+        half,
+    }: {
+        state: LamportClock;
+        marks: readonly Mark[];
+        at: number;
+        diagram: Diagram;
+        show: ReadonlySet<string>;
+        chain: readonly Mark[]; // the events to highlight
+        half: Point; // half the size of an event
+    } = $props();
+    const { small, font } = $derived(diagram);
+    const spotOf = (m: Mark): Point => diagram.spots.get(m.id) ?? { x: 0, y: 0 };
+    const past = $derived(marks.filter((m) => m.ns <= at));
+    const pairs = $derived(arrowsOf(marks));
+    const arrows = $derived(
+        pairs
+            .filter(([send]) => send.ns <= at)
+            .map(([send, receive]) => {
+                const gap = half.y + 4;
+                const { from, to } = edgeToEdge(spotOf(send), gap, spotOf(receive), gap);
+                const share = clamp(0.06, (at - send.ns) / Math.max(1, receive.ns - send.ns), 1);
+                const angle = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
+                const isLong = Math.abs(receive.node - send.node) > 1;
+                const token = pointBetween(from, to, clamp(0.2, share - 0.15, isLong ? 0.75 : 0.48));
+                const ignored = show.has('hybrid') && share === 1 && receive.hybrid[0] < send.hybrid[0];
+                return {
+                    send,
+                    receive,
+                    from,
+                    head: pointBetween(from, to, share),
+                    token,
+                    angle,
+                    ignored,
+                    backward: to.x < from.x,
+                };
+            }),
+    );
+
+    function linesOf(m: Mark): string[] {
+        if (m.kind !== 'receive') {
+            const time = show.has('clocks') ? [wallTimeOf(m, s.epochMs)] : [];
+            return isAside(m) && small ? [] : [wordOf(m), ...time];
+        }
+        const isLatest = m === marks.findLast((other) => other.kind === 'receive');
+        return show.has('sums') || (show.has('last-sum') && isLatest) ? [`max(${m.own}, ${m.heard}) + 1`] : [];
+    }
+
+    /** A label goes on the side of its lane that the event's message does not use. */
+    function isAbove(m: Mark): boolean {
+        if (m.node === s.machines[0] || m.node === s.machines.at(-1)) return m.node === s.machines[0];
+        const other = pairs.find((pair) => pair.includes(m))?.find((end) => end !== m);
+        return other !== undefined && other.node > m.node;
+    }
+
+    /** A receive is followed by a send, so its longer label extends to the left. */
+    function labelX(m: Mark, line: string): number {
+        const room = textWidth(line, font) / 2;
+        const x = spotOf(m).x - (m.kind === 'receive' && small ? room - half.x - 6 : 0);
+        return Math.min(x, diagram.width - room - 2);
+    }
+</script>
+
+{#each chain.slice(1) as m, i (m.id)}
+    {@const [a, b] = [spotOf(chain[i] ?? m), spotOf(m)]}
+    <path class="chain" d={`M${a.x} ${a.y}L${b.x} ${b.y}`} stroke-width={2 * half.y + (small ? 8 : 14)} />
+{/each}
+{#each arrows as a (a.receive.id)}
+    <g class="message" class:wrong={a.backward || a.ignored} class:aside={isAside(a.send)}>
+        <path d={`M${a.from.x} ${a.from.y}L${a.head.x} ${a.head.y}`} stroke-width={small ? 1.6 : 2.6} />
+        <path
+            class="head"
+            transform={`translate(${a.head.x} ${a.head.y}) rotate(${a.angle}) scale(${small ? 0.7 : 1.2})`}
+            d="M2 0L-11 -5V5Z"
+        />
+        {#if a.ignored}
+            <text class="halo" x={a.token.x - font} y={a.token.y + font / 2} font-size={font} text-anchor="end"
+                >too far ahead: ignored</text
+            >
+        {:else if show.has('carried')}
+            {@const text = small ? `${a.send.number}` : `timestamp ${a.send.number}`}
+            {@const room = small ? 9 : 56}
+            <rect x={a.token.x - room} y={a.token.y - font * 0.7} width={2 * room} height={font * 1.4} rx="4" />
+            <text class="carried" x={a.token.x} y={a.token.y + font * 0.32} font-size={small ? 12 : 17}>{text}</text>
+        {/if}
+    </g>
+{/each}
+{#each past as m (m.id)}
+    {@const news = past.find((other) => other.id === m.phoned)}
+    {#if news}
+        {@const { from, to } = edgeToEdge(spotOf(news), half.y + 4, spotOf(m), half.y + 4)}
+        {@const label = pointBetween(from, to, 0.25)}
+        <path class="phone" d={`M${from.x} ${from.y}L${to.x} ${to.y}`} />
+        <text class="call halo" x={label.x + font} y={label.y} font-size={font}>phone call</text>
+    {/if}
+{/each}
+{#each past as m (m.id)}
+    {@const p = spotOf(m)}
+    {@const lines = linesOf(m)}
+    <g class="event" style:color={colorOf(s.machines, m.node)}>
+        {#if show.has('vectors')}
+            {@const row = (2 * half.y) / m.vector.length}
+            {#each m.vector as entry, i (i)}
+                <rect
+                    x={p.x - half.x}
+                    y={p.y - half.y + i * row}
+                    width={2 * half.x}
+                    height={row - 1}
+                    rx="2"
+                    style:color={colorOf(s.machines, s.machines[i] ?? 0)}
+                />
+                <text class="stamp" x={p.x} y={p.y - half.y + (i + 0.76) * row} font-size={font}>{entry}</text>
+            {/each}
+        {:else if show.has('timestamps') || show.has('hybrid')}
+            <rect x={p.x - half.x} y={p.y - half.y} width={2 * half.x} height={2 * half.y} rx={half.y} />
+            {@const size = show.has('hybrid') ? font : font * 1.25}
+            <text class="stamp" x={p.x} y={p.y + size * 0.35} font-size={size}
+                >{show.has('hybrid') ? hybridOf(m, s.epochMs) : m.number}</text
+            >
+        {:else}
+            <circle cx={p.x} cy={p.y} r={half.y * (m.kind === 'receive' ? 0.55 : 0.9)} />
+        {/if}
+        {#each lines as line, i (i)}
+            {@const y = isAbove(m)
+                ? p.y - half.y - font * (0.7 + 1.15 * (lines.length - 1 - i))
+                : p.y + half.y + font * (1.4 + 1.15 * i)}
+            <text class="label halo" class:time={i > 0} x={labelX(m, line)} {y} font-size={font}>{line}</text>
+        {/each}
+    </g>
+{/each}
+
+<style>
+    .chain {
+        stroke: color-mix(in srgb, var(--brass-g) 30%, var(--bg-1));
+        stroke-linecap: round;
+    }
+    .message {
+        color: var(--ink-2);
+    }
+    .message.aside {
+        color: var(--edge);
+        stroke-dasharray: 5 4;
+    }
+    .message.wrong {
+        color: var(--fault);
+    }
+    .message path {
+        stroke: currentColor;
+    }
+    .message .head {
+        fill: currentColor;
+        stroke: none;
+    }
+    .message rect {
+        fill: var(--bg-2);
+        stroke: var(--edge);
+    }
+    .message text {
+        fill: currentColor;
+        font-weight: 500;
+    }
+    .message .carried {
+        fill: var(--ink);
+        text-anchor: middle;
+    }
+    .phone {
+        stroke: var(--fault);
+        stroke-width: 2.5;
+        stroke-dasharray: 2 6;
+        stroke-linecap: round;
+    }
+    text.call {
+        fill: var(--fault);
+    }
+    .event rect,
+    .event circle {
+        fill: currentColor;
+    }
+    .event text {
+        font-weight: 500;
+        text-anchor: middle;
+    }
+    .event .stamp {
+        fill: var(--bg-1);
+    }
+    .event .label {
+        fill: var(--ink);
+    }
+    .event .time {
+        fill: currentColor;
+    }
+</style>

@@ -1,0 +1,73 @@
+// The space-time diagram of the walkthrough. Events are spaced by their order and not by their exact time,
+// so the diagram looks the same on a busy machine and however long the reader thinks.
+import { clamp, isNarrow, lerp, type Point } from '../../shared/geometry';
+import { clockOf, sorted, type Mark } from '../marks';
+
+export interface Box extends Point {
+    width: number;
+    height: number;
+}
+
+export interface Diagram {
+    small: boolean;
+    width: number;
+    font: number;
+    radius: number;
+    left: number; // where the lanes begin
+    lanes: Map<number, number>; // the y of each service
+    spots: Map<number, Point>; // by event
+    axis: number; // the y of the time axis
+    panel: Box; // below the lanes
+}
+
+/** Gives each event a column after its causes, and at least `gap` columns after the event before it. */
+export function columnsOf(marks: readonly Mark[], gap: number): Map<number, number> {
+    const columns = new Map<number, number>();
+    const lastInLane = new Map<number, number>();
+    let previous = -gap;
+    for (const m of marks) {
+        previous = Math.max(previous + gap, (lastInLane.get(m.node) ?? -1) + 1, (columns.get(m.from) ?? -1) + 1);
+        columns.set(m.id, previous);
+        lastInLane.set(m.node, previous);
+    }
+    return columns;
+}
+
+export interface Spacing {
+    gap: number;
+    slide: number; // from 0 for the real order to 1 for the order of the wall clocks
+}
+
+export function diagramOf(
+    nodes: readonly number[],
+    marks: readonly Mark[],
+    width: number,
+    height: number,
+    { gap, slide }: Spacing,
+): Diagram {
+    const small = isNarrow(width) || height < 480;
+    const panelHeight = small ? clamp(96, height * 0.31, 130) : clamp(170, height * 0.3, 240);
+    const axis = height - panelHeight - (small ? 10 : 26);
+    const [top, bottom] = small ? [height < 340 ? 34 : 52, axis - (height < 340 ? 38 : 50)] : [96, axis - 100];
+    const lanes = new Map(nodes.map((node, i) => [node, lerp(top, bottom, i / Math.max(1, nodes.length - 1))]));
+    const left = small ? 68 : 150;
+    const columns = columnsOf(marks, gap);
+    const last = Math.max(5, ...columns.values());
+    const byClock = sorted(marks, clockOf);
+    const spotOf = (m: Mark): Point => {
+        const column = lerp(columns.get(m.id) ?? 0, byClock.indexOf(m), slide);
+        return {
+            x: lerp(left + (small ? 22 : 56), width - (small ? 32 : 80), column / last),
+            y: lanes.get(m.node) ?? top,
+        };
+    };
+    const margin = small ? 8 : 32;
+    const panel = {
+        x: margin,
+        y: height - panelHeight,
+        width: width - 2 * margin,
+        height: panelHeight - (small ? 4 : 16),
+    };
+    const spots = new Map(marks.map((m) => [m.id, spotOf(m)]));
+    return { small, width, font: small ? 12 : 20, radius: small ? 12 : 23, left, lanes, spots, axis, panel };
+}

@@ -1,0 +1,169 @@
+// The rows of cards below the diagram: sorted logs, the clock's rules, vectors and lock queues.
+import type { LamportClock } from '../lamport-clock';
+import { builtOf, clockOf, misplaced, sorted, type Mark } from '../marks';
+import { colorOf, hybridOf, wallTimeOf, wordOf } from './labels';
+
+export interface Card {
+    text: string;
+    detail?: string;
+    color: string;
+    strong?: boolean;
+}
+
+export interface CardRow {
+    title: string;
+    verdict?: { text: string; ok: boolean };
+    cards: Card[];
+    columns: number;
+}
+
+export interface Scene {
+    state: LamportClock;
+    marks: readonly Mark[]; // the events in the picture so far
+    show: ReadonlySet<string>;
+    focus: Mark | undefined; // the event of the current sentence
+    nameOf: (node: number) => string;
+    small: boolean;
+    asking: boolean;
+}
+
+function logRow(
+    { state, marks }: Scene,
+    title: string,
+    key: (m: Mark) => number,
+    detail: (m: Mark) => string,
+): CardRow {
+    const log = sorted(
+        marks.filter((m) => m.kind !== 'receive'),
+        key,
+    );
+    const cards = log.map((m) => ({ text: wordOf(m), detail: detail(m), color: colorOf(state.machines, m.node) }));
+    const wrong = misplaced(marks, log);
+    const row = { title, cards, columns: Math.max(3, cards.length) };
+    if (wrong) return { ...row, verdict: { text: `${wordOf(wrong[1])} before ${wordOf(wrong[0])}`, ok: false } };
+    const call = log.find((m, i) => log.slice(i).some((later) => later.id === m.phoned));
+    if (call) return { ...row, verdict: { text: 'effect before cause', ok: false } };
+    return log.length >= 3 && log.every((m) => m.kind === 'send')
+        ? { ...row, verdict: { text: 'causes come first', ok: true } }
+        : row;
+}
+
+function ruleRow({ focus }: Scene): CardRow {
+    const color = 'var(--ink-2)';
+    const receives = focus?.kind === 'receive';
+    const cards = [
+        { text: 'Local event or send', detail: 'counter + 1', color, strong: focus !== undefined && !receives },
+        { text: 'Receive', detail: 'max(counter, timestamp) + 1', color, strong: receives },
+    ];
+    return { title: 'How a service updates its counter', cards, columns: 2 };
+}
+
+const notesOf = (marks: readonly Mark[]): Mark[] => marks.filter((m) => m.kind === 'note');
+
+function newEventsRow({ state, marks, nameOf }: Scene): CardRow {
+    const cards = notesOf(marks).map((m) => ({
+        text: `${nameOf(m.node)}: ${wordOf(m)}`,
+        detail: `timestamp ${m.number}`,
+        color: colorOf(state.machines, m.node),
+    }));
+    return { title: 'Two new events', cards, columns: 2 };
+}
+
+function totalOrderRow({ state, marks, small }: Scene): CardRow {
+    const cards = sorted(marks, (m) => m.number).map((m) => ({
+        text: `${m.number}`,
+        detail: wordOf(m).split(' ')[0] ?? '',
+        color: colorOf(state.machines, m.node),
+        strong: m.kind === 'note',
+    }));
+    return { title: 'Total order: by timestamp, then by node ID', cards, columns: small ? 5 : cards.length };
+}
+
+function vectorRow(
+    scene: Scene,
+    title: string,
+    vector: readonly number[],
+    other: readonly number[] | undefined,
+): CardRow {
+    const { machines } = scene.state;
+    const cards = machines.map((node, i): Card => {
+        const entry = vector[i] ?? 0;
+        return {
+            text: `${scene.nameOf(node)}: ${entry}`,
+            color: colorOf(machines, node),
+            strong: entry > (other?.[i] ?? Infinity),
+        };
+    });
+    return { title, cards, columns: machines.length };
+}
+
+function mergeRows(scene: Scene, m: Mark): CardRow[] {
+    const { had, heard } = builtOf(scene.marks, m);
+    const name = scene.nameOf(m.node);
+    const before = vectorRow(scene, `${name}’s vector before the event`, had, heard);
+    return [
+        before,
+        heard
+            ? vectorRow(scene, 'The vector in the message', heard, had)
+            : vectorRow(scene, `${name}’s vector after the event`, m.vector, had),
+    ];
+}
+
+function comparisonRows(scene: Scene, [a, b]: readonly Mark[]): CardRow[] {
+    const rowOf = (m: Mark, other: Mark): CardRow =>
+        vectorRow(
+            scene,
+            `“${wordOf(m)}” (Lamport timestamp ${m.number})`,
+            m.vector,
+            scene.asking ? undefined : other.vector,
+        );
+    return a && b ? [rowOf(a, b), rowOf(b, a)] : [];
+}
+
+function queueRow({ state, nameOf }: Scene, node: number): CardRow {
+    const queue = state.queues[node];
+    const cards = (queue?.waits ?? []).map((wish) => {
+        const holds = wish.node === node && (queue?.inside ?? false);
+        const text = `${nameOf(wish.node)}, ${wish.number}`;
+        return {
+            text,
+            ...(holds ? { detail: 'holds the lock' } : {}),
+            color: colorOf(state.machines, wish.node),
+            strong: holds,
+        };
+    });
+    return { title: `${nameOf(node)}’s queue`, cards, columns: 1 };
+}
+
+export function rowsOf(scene: Scene): CardRow[] {
+    const { state, marks, show, focus } = scene;
+    if (show.has('queues')) return state.machines.map((node) => queueRow(scene, node));
+    if (show.has('total-order')) return [totalOrderRow(scene)];
+    if (show.has('new-events')) return [newEventsRow(scene)];
+    if (show.has('compare-notes')) return comparisonRows(scene, notesOf(marks));
+    if (show.has('compare-sends')) return comparisonRows(scene, marks.filter((m) => m.kind === 'send').slice(1));
+    if (show.has('merge')) return focus ? mergeRows(scene, focus) : [];
+    if (show.has('rules')) return [ruleRow(scene)];
+    const rows: CardRow[] = [];
+    if (show.has('wall-log'))
+        rows.push(logRow(scene, 'Log sorted by wall clock', clockOf, (m) => wallTimeOf(m, state.epochMs)));
+    if (show.has('lamport-log'))
+        rows.push(
+            logRow(
+                scene,
+                'Log sorted by timestamp',
+                (m) => m.number,
+                (m) => `timestamp ${m.number}`,
+            ),
+        );
+    if (show.has('hybrid-log'))
+        rows.push(
+            logRow(
+                scene,
+                'Log sorted by hybrid timestamp',
+                (m) => m.hybrid[0] * 1000 + m.hybrid[1],
+                (m) => hybridOf(m, state.epochMs),
+            ),
+        );
+    return rows;
+}
