@@ -13,6 +13,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 enum { WORDS_IN_LINE_MAX = 24 };
 
@@ -105,6 +106,14 @@ static void take_event(struct run *run, uint32_t node, uint32_t boot, struct byt
     take_entry(run, &e);
 }
 
+/* kv declared its last command, `ask`, after its hashes were published, and declaring it changes
+ * nothing in a run. */
+static void omit_later_orders(Orrery__Instance *instance)
+{
+    if (strcmp(instance->protocol, "kv") == 0 && instance->n_orders == 2)
+        free(instance->orders[--instance->n_orders]);
+}
+
 /* What a node declares for those who look on, what its states mean and its messages are made of, is
  * no part of the hash. */
 static struct bytes undeclared(struct bytes event, const struct event_head *head,
@@ -116,9 +125,11 @@ static struct bytes undeclared(struct bytes event, const struct event_head *head
     if (!e)
         return event;
     e->start->schemas.len = 0;
-    for (size_t i = 0; i < e->start->n_instances; i++)
+    for (size_t i = 0; i < e->start->n_instances; i++) {
+        omit_later_orders(e->start->instances[i]);
         for (size_t k = 0; k < e->start->instances[i]->n_machines; k++)
             e->start->instances[i]->machines[k]->n_means = 0;
+    }
     orrery__event__pack(e, buf_extend(memory, orrery__event__get_packed_size(e)));
     orrery__event__free_unpacked(e, NULL);
     return buf_bytes(memory);

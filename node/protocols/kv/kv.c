@@ -3,6 +3,7 @@
 #include "base/check.h"
 #include "history.pb-c.h"
 #include "kv_impl.h"
+#include "machine/order.h"
 #include "schema_kv.h"
 
 #include <stdio.h>
@@ -96,8 +97,15 @@ static void order(struct kv *kv, const struct input *in, struct out *out)
         checkpoint_begin(kv, out);
         return;
     }
+    struct input request;
+    if (bytes_equal(in->order.verb, bytes_str("ask")) &&
+        order_request(in, kv->asked + 1, &request, out)) {
+        kv->asked++;
+        kv_request(kv, &request, out);
+        return;
+    }
     Kv__OrderRefused m = KV__ORDER_REFUSED__INIT;
-    m.why = (char *)(uintptr_t) "the only command is checkpoint, and it takes no arguments";
+    m.why = (char *)(uintptr_t) "expected checkpoint without arguments, or ask SET x 7";
     m.number = in->order.number;
     out_trace(out, &m.base);
 }
@@ -236,7 +244,7 @@ static const ProtobufCMessageDescriptor *const traces[] = {
 };
 
 static const char *const logs[] = {[LOG_PAGES] = "pages", [LOG_WAL] = "wal", NULL};
-static const char *const orders[] = {"checkpoint", NULL};
+static const char *const orders[] = {"checkpoint", "ask", NULL};
 static const struct fsm_table *const machines[] = {&kv_checkpoint_table, NULL};
 
 const struct core_ops kv_ops = {

@@ -48,6 +48,7 @@ struct kv {
     lsn durable[2];      /* on disk. */
     uint64_t waiting[2]; /* Bytes of held replies: those up to waiting_until, and later ones. */
     lsn waiting_until;
+    uint64_t asked; /* Requests that came from the `ask` command in this incarnation. */
     struct {
         uint64_t replayed;
         uint64_t skipped;
