@@ -1,0 +1,28 @@
+<!-- The numbered markers of a picture's sentences. Markers that share a spot line up beside each other. -->
+<script lang="ts">
+    import { anchored, beadSize } from '../../walk/beads';
+    import Numeral from '../../walk/Numeral.svelte';
+    import type { Bead } from '../../walk/picture';
+    import { distance, isNarrow, type Point } from './geometry';
+
+    interface Props {
+        beads: readonly Bead[];
+        width: number;
+        height: number;
+        spotOf: (bead: Bead) => Point;
+        onbead: (n: number) => void;
+    }
+
+    let { beads, width, height, spotOf, onbead }: Props = $props();
+
+    const frame = $derived({ small: isNarrow(width), width, height });
+    const markers = $derived(anchored(frame, beads, (bead) => [placeOf(bead)]));
+
+    function placeOf(bead: Bead): Point {
+        const spot = spotOf(bead);
+        const later = beads.filter((other) => other.n > bead.n && distance(spotOf(other), spot) < 1);
+        return { x: spot.x - later.length * (beadSize(frame) + 1), y: spot.y };
+    }
+</script>
+
+{#each markers as { x, y, bead } (bead.n)}<Numeral {x} {y} {bead} r={frame.small ? 10.5 : 12} {onbead} />{/each}
