@@ -19,7 +19,7 @@ describe('a write and a read that wait for two', () => {
         expect(sharedBy(write, read).length).toBeGreaterThanOrEqual(1);
     });
     it('say what their clients were told', () => {
-        expect([write, read, read && { ...read, writes: 0 }, write && { ...write, failed: true }].map(r => outcomeOf(end, r))).toEqual(['v1 confirmed', 'got v1', 'got nothing: old', 'v1 failed']);
+        expect([write, read, read && { ...read, writes: 0 }, write && { ...write, failed: true }].map(r => outcomeOf(end, r))).toEqual(['v1 acknowledged', 'got v1', 'got nothing (stale)', 'v1 failed']);
     });
     it('stay drawn, however many requests of others follow', () => {
         const other = all.find(h => h.message?.$typeName === 'quorum.Asked');

@@ -23,7 +23,7 @@
             const found = await future?.([`do ${nameOf(dot.reader)} ask GET ${dot.key}`], from, from + patience);
             const read = found?.requests.findLast(r => !r.write && r.key === dot.key && r.coordinator === dot.reader && r.asked >= from);
             if (mine !== asked) return;
-            says = !read || read.over === 0 || read.failed ? `too few replicas answered within ${duration(patience)}` : `${nameOfVersion(read.writes)}, ${read.writes < dot.newest ? 'still old' : 'the new one'}`;
+            says = !read || read.over === 0 || read.failed ? `too few replicas replied within ${duration(patience)}` : `${nameOfVersion(read.writes)}, ${read.writes < dot.newest ? 'still stale' : 'fresh'}`;
         } catch (error) {
             if (mine === asked) says = error instanceof Error ? error.message : String(error);
         }
@@ -31,11 +31,11 @@
 </script>
 
 <section aria-label="One read">
-    <h2 class="qh">{dot.old ? 'An old answer' : 'A new answer'}, asked {Math.round(dot.waited / 1e6)} ms after the confirmation</h2>
-    {#if dot.old && dot.replica > 0}<p class="qnote">{nameOf(dot.replica)} said {nameOfVersion(dot.found)}: the question <EventLink id={dot.event} {onjump} /> had overtaken the write <EventLink id={dot.overtaken} {onjump} />.</p>{/if}
-    {#if dot.old && !future}<p class="qnote">Only a simulated run can ask again: <code>orrery run quorum --sim</code></p>
+    <h2 class="qh">{dot.old ? 'A stale read' : 'A fresh read'}, started {Math.round(dot.waited / 1e6)} ms after the acknowledgment</h2>
+    {#if dot.old && dot.replica > 0}<p class="qnote">{nameOf(dot.replica)} returned {nameOfVersion(dot.found)}, because the read <EventLink id={dot.event} {onjump} /> overtook the write <EventLink id={dot.overtaken} {onjump} />.</p>{/if}
+    {#if dot.old && !future}<p class="qnote">Only a simulated run can repeat the read: <code>orrery run quorum --sim</code></p>
     {:else if dot.old}
-        <p>Ask later: {#each waits as later (later)}<button class="b" type="button" disabled={busy} onclick={() => void ask(later)}><Icon name="fork" /> {later} ms</button>{' '}{/each}</p>
-        {#if asked.event === dot.event}<p aria-live="polite">{busy ? 'The same past, in a fork' : `${asked.later} ms later: ${says}`}</p>{/if}
+        <p>Read later by: {#each waits as later (later)}<button class="b" type="button" disabled={busy} onclick={() => void ask(later)}><Icon name="fork" /> {later} ms</button>{' '}{/each}</p>
+        {#if asked.event === dot.event}<p aria-live="polite">{busy ? 'Repeating the read in a fork…' : `${asked.later} ms later: ${says}`}</p>{/if}
     {/if}
 </section>

@@ -11,7 +11,7 @@
     const orders = $derived([
         ['Write', `do ${writer} ask SET x ${next}`],
         ['Read', `do ${reader} ask GET x`],
-        ['Write, having seen nothing', `do ${reader} ask SET x ${next} CONTEXT 0`],
+        ['Write a concurrent version', `do ${reader} ask SET x ${next} CONTEXT 0`],
         ['Race reads against writes', `do ${writer} race 8 ${reader} 0 50 100 150`],
     ] as const);
 </script>

@@ -36,22 +36,22 @@
     const meet = $derived(s.rules.r + s.rules.w > s.rules.n);
 
     const became = (r: Request): string => {
-        if (r.over === 0) return 'waits';
-        if (r.failed) return r.write ? 'failed; it may appear later' : 'failed';
-        return r.write ? `confirmed after ${duration(r.over - r.asked)}` : r.values.length > 1 ? `${list(r.values.map(v => `“${v.length > 12 ? `${v.slice(0, 11)}…` : v}”`))} side by side` : `${nameOfVersion(r.writes)}${r.old ? ', which is old' : ''}`;
+        if (r.over === 0) return 'waiting';
+        if (r.failed) return r.write ? 'failed, but may still take effect' : 'failed';
+        return r.write ? `acknowledged after ${duration(r.over - r.asked)}` : r.values.length > 1 ? `siblings ${list(r.values.map(v => `“${v.length > 12 ? `${v.slice(0, 11)}…` : v}”`))}` : `${nameOfVersion(r.writes)}${r.old ? ' (stale)' : ''}`;
     };
 </script>
 
 <div class="quorumstage">
     <section aria-label="Replicas" bind:clientWidth={measured}>
         {#if s.dots.length > 0}
-            <svg class="fig qpic" {width} height="280" role="group" aria-label={`${s.dots.length} reads, ${s.dots.filter(d => d.old).length} of them old`}><Race state={s} {at} {width} height={280} foretold={!s.rules.sloppy} picked={dot?.event ?? 0} onpick={event => (picked = event)} /></svg>
+            <svg class="fig qpic" {width} height="280" role="group" aria-label={`${s.dots.length} reads, ${s.dots.filter(d => d.old).length} of them stale`}><Race state={s} {at} {width} height={280} foretold={!s.rules.sloppy} picked={dot?.event ?? 0} onpick={event => (picked = event)} /></svg>
             {#if dot}<Later {dot} {future} {nameOf} {onjump} />{/if}
         {/if}
         <svg class="fig qpic" {width} height={plan.height} role="group" aria-label={`Replicas: ${replicasOf(s).map(n => `${nameOf(n)} ${s.lives[n] ? lifeWords(s.lives[n] as never) : ''}`).join(', ')}`}>
             <Replicas state={s} {at} {plan} {key} {shared} {nameOf} />
             <Substitutes state={s} {plan} {key} {nameOf} />
-            {#each [{ r: write, p: plan.writer, does: 'writes' }, { r: read, p: plan.reader, does: 'reads' }] as { r, p, does } (does)}
+            {#each [{ r: write, p: plan.writer, does: 'writer' }, { r: read, p: plan.reader, does: 'reader' }] as { r, p, does } (does)}
                 {#if r}<Disc x={p.x} y={p.y} r={plan.r} name={nameOf(r.coordinator)} life={s.lives[r.coordinator]?.life ?? 'starting'} /><text class="says" x={p.x} y={p.y - plan.r - 8} font-size="13" text-anchor="middle">{does}</text><Outcome state={s} request={r} {plan} below={p} />{/if}
             {/each}
             <List state={s} request={write} {at} tray={plan.stored} small={plan.small} needed={write?.needed ?? s.rules.w} {nameOf} />
@@ -65,16 +65,16 @@
         </svg>
     </section>
     <section aria-label="Requests">
-        <p class="qnote">N = {s.rules.n}, R = {s.rules.r}, W = {s.rules.w}: {s.rules.sloppy ? 'substitutes count, so reads may be old' : meet ? 'both groups share a replica' : 'the groups need not meet'}</p>
-        {#if shared.length > 0}<p class="qnote">{list(shared.map(nameOf))} stored it and answered.</p>{/if}
+        <p class="qnote">N = {s.rules.n}, R = {s.rules.r}, W = {s.rules.w}. {s.rules.sloppy ? 'The quorums are sloppy, so reads may be stale.' : meet ? 'The quorums always overlap.' : 'The quorums may not overlap.'}</p>
+        {#if shared.length > 0}<p class="qnote">{list(shared.map(nameOf))} {shared.length === 1 ? 'is' : 'are'} in both quorums.</p>{/if}
         {#if act}<Orders state={s} {nameOf} {act} />{/if}
         {#if !s.rules.sloppy}<Sets state={s} />{/if}
-        <h2 class="qh">Last requests</h2>
+        <h2 class="qh">Recent requests</h2>
         {#if newest.length === 0}<p class="qnote">None yet.</p>{/if}
         <ul>{#each newest as r (`${r.coordinator} ${r.call} ${r.asked}`)}<li>{r.write ? 'write' : 'read'} {r.key} by {nameOf(r.coordinator)}: {became(r)}{r.repaired.length > 0 ? `; it repaired ${list(r.repaired.map(nameOf))}` : ''} <EventLink id={r.event} {onjump} /></li>{/each}</ul>
         {#if hints.length > 0}
-            <h2 class="qh">Hints</h2>
-            <ul>{#each hints as h (`${h.keeper} ${h.owner} ${h.key}`)}<li>{nameOf(h.keeper)} {h.home ? 'carried' : 'keeps'} {nameOfVersion(h.writes)} of {h.key} {h.home ? 'home to' : 'for'} {nameOf(h.owner)} <EventLink id={h.event} {onjump} /></li>{/each}</ul>
+            <h2 class="qh">Hinted handoff</h2>
+            <ul>{#each hints as h (`${h.keeper} ${h.owner} ${h.key}`)}<li>{nameOf(h.keeper)} {h.home ? 'delivered' : 'holds'} {nameOfVersion(h.writes)} of {h.key} {h.home ? 'to' : 'for'} {nameOf(h.owner)} <EventLink id={h.event} {onjump} /></li>{/each}</ul>
         {/if}
     </section>
 </div>

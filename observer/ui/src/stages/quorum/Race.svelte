@@ -4,7 +4,7 @@
     import type { Quorum } from './quorum';
     import { oldAfter } from './scene';
 
-    let { state: s, at, width, height, foretold, picked = 0, onpick, says }: { state: Quorum; at: number; width: number; height: number; foretold: boolean; picked?: number; onpick?: ((event: number) => void) | undefined; says?: [string, string] | undefined } = $props();
+    let { state: s, at, width, height, foretold, picked = 0, onpick }: { state: Quorum; at: number; width: number; height: number; foretold: boolean; picked?: number; onpick?: ((event: number) => void) | undefined } = $props();
     const f = $derived(fieldOf(s, width, height));
     const placed = $derived(placesOf(s, f, at));
     const columns = $derived(Array.from({ length: f.columns }, (_, i) => i));
@@ -12,18 +12,18 @@
 </script>
 
 <g class="race">
-    {#each says ?? ['Each dot is a read.', 'A ring is an old answer: touch one.'] as line, i (i)}<text class="title" class:said={says} x={f.left} y={(f.small ? 15 : 24) + i * (f.small ? 15 : 22)} font-size={f.small ? 12 : 17}>{line}</text>{/each}
+    {#each ['Each dot is a read.', 'A red ring is a stale read. Select one for details.'] as line, i (i)}<text class="title" x={f.left} y={(f.small ? 15 : 24) + i * (f.small ? 15 : 22)} font-size={f.small ? 12 : 17}>{line}</text>{/each}
     <path class="rule" d={`M${f.left} ${f.bottom}H${f.right}`} />
     {#each columns.filter(i => i % (f.small ? 4 : 2) === 0) as i (i)}
-        <text class="tick" x={across(f, i * step)} y={f.bottom + (f.small ? 13 : 19)} font-size={f.small ? 11 : 13} text-anchor="middle">{(i * step) / 1e6}{i === 0 && !f.small ? ' ms' : ''}</text>
+        <text class="tick" x={across(f, i * step)} y={f.bottom + (f.small ? 13 : 19)} font-size={f.small ? 12 : 13} text-anchor="middle">{(i * step) / 1e6}{i === 0 && !f.small ? ' ms' : ''}</text>
     {/each}
-    <text class="title" x={(f.left + f.right) / 2} y={f.bottom + (f.small ? 28 : 42)} font-size={f.small ? 12 : 15} text-anchor="middle">wait between confirmation and question{f.small ? ', ms' : ''}</text>
+    <text class="title" x={(f.left + f.right) / 2} y={f.bottom + (f.small ? 28 : 42)} font-size={f.small ? 12 : 15} text-anchor="middle">time from acknowledgment to read{f.small ? ' (ms)' : ''}</text>
     {#each placed as p (`${p.dot.reader} ${p.dot.read} ${p.dot.asked}`)}
         {#if onpick && !p.flies}
-            <circle class="dot" class:old={p.dot.old} class:picked={p.dot.event === picked} cx={p.x} cy={p.y} r={f.r} role="button" tabindex={p.dot.old ? 0 : -1} aria-label={`${p.dot.old ? 'old' : 'new'} answer after ${Math.round(p.dot.waited / 1e6)} ms`}
+            <circle class="dot" class:old={p.dot.old} class:picked={p.dot.event === picked} cx={p.x} cy={p.y} r={f.r} role="button" tabindex={p.dot.old ? 0 : -1} aria-label={`${p.dot.old ? 'stale' : 'fresh'} read after ${Math.round(p.dot.waited / 1e6)} ms`}
                 onclick={() => onpick?.(p.dot.event)} onkeydown={e => (e.key === 'Enter' || e.key === ' ') && (e.preventDefault(), e.stopPropagation(), onpick?.(p.dot.event))} />
         {:else}<circle class="dot" class:old={p.dot.old && !p.flies} class:flies={p.flies} cx={p.x} cy={p.y} r={f.r} />{/if}
     {/each}
-    {#if foretold}<path class="foretold" d={line} /><text class="tick halo" x={f.right} y={up(f, oldAfter(s, (f.columns - 1) * step)) - 8} font-size={f.small ? 11 : 14} text-anchor="end">as calculated</text>{/if}
-    <text class="tick" x={f.left - 6} y={f.bottom - 6} font-size={f.small ? 11 : 14} text-anchor="end">old</text>
+    {#if foretold}<path class="foretold" d={line} /><text class="tick halo" x={f.right} y={up(f, oldAfter(s, (f.columns - 1) * step)) - 8} font-size={f.small ? 12 : 14} text-anchor="end">predicted</text>{/if}
+    <text class="tick" x={f.left - 6} y={f.bottom - 6} font-size={f.small ? 12 : 14} text-anchor="end">stale</text>
 </g>

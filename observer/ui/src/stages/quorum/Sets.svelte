@@ -13,8 +13,8 @@
 </script>
 
 {#if sets && sets.pairs.length > 0}
-    <h2 class="qh">Who stored it, and who answered</h2>
-    <svg class="fig qsets" width={left + cell * sets.reads.length + 2} height={top + cell * sets.writes.length + 2} role="img" aria-label={`${sets.pairs.length} pairs of groups, of which ${apart} share no replica`}>
+    <h2 class="qh">Write quorums (rows) and read quorums (columns)</h2>
+    <svg class="fig qsets" width={left + cell * sets.reads.length + 2} height={top + cell * sets.writes.length + 2} role="img" aria-label={`${sets.pairs.length} pairs of quorums, of which ${apart} share no replica`}>
         {#each sets.reads as r, i (text(r))}<text x={left + (i + 0.5) * cell} y={top - 7} text-anchor="middle" font-size={r.length > 3 ? 9 : 11}>{text(r)}</text>{/each}
         {#each sets.writes as w, i (text(w))}<text x={left - 7} y={top + (i + 0.5) * cell + 4} text-anchor="end">{text(w)}</text>{/each}
         {#each sets.pairs as p (`${p.write} ${p.read}`)}
@@ -22,7 +22,7 @@
             {#if p.old > 0}<path d={`M${left + p.read * cell + 7} ${top + p.write * cell + 7}l${cell - 14} ${cell - 14}m0 ${14 - cell}l${14 - cell} ${cell - 14}`} />{/if}
         {/each}
     </svg>
-    <p class="qnote">{apart === 0 ? 'Each pair shares a replica' : `${apart} of ${sets.pairs.length} pairs (dashed) share no replica`}. This run has had {had}.</p>
+    <p class="qnote">{apart === 0 ? 'Every pair overlaps' : `${apart} of ${sets.pairs.length} pairs (dashed) do not overlap`}. This run has used {had} of the pairs.</p>
 {/if}
 
 <style>

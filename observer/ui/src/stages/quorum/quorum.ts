@@ -74,6 +74,14 @@ export interface Hint {
     event: number;
 }
 
+/** The trials of one `race` command. Each trial is a write followed by a read. */
+export interface Batch {
+    w: number;
+    r: number;
+    wait: number; // ms between the acknowledgment and the read
+    stale: readonly boolean[]; // in the order in which the reads finished
+}
+
 export interface Rules {
     n: number;
     r: number;
@@ -93,6 +101,8 @@ export interface Quorum {
     example: string; // the key of a race that is drawn: of the first old answer, or of the first answers that differed
     hints: readonly Hint[]; // the newest last
     took: Readonly<Record<string, { sum: number; writes: number }>>; // until writes of races were confirmed, by `sizeOf` them
+    batches: readonly Batch[]; // the newest last
+    slow: readonly number[]; // replicas whose disk is set to take longer than any request waits
     cuts: Cuts;
     usual: number; // how long the last messages took
 }
@@ -101,9 +111,11 @@ const requestsMax = 300; // as many as run at once in a race
 const dotsMax = 600;
 const keysMax = 24;
 const hintsMax = 48;
+const batchesMax = 4;
+const stalledMs = 60_000;
 const attention = 30e9; // ns
 const usualRules: Rules = { n: 3, r: 2, w: 2, store: 0, sloppy: false };
-const initial: Quorum = { lives: {}, members: [], rules: usualRules, kept: {}, requests: [], dots: [], ordered: { key: '', until: 0 }, example: '', hints: [], took: {}, cuts: new Set(), usual: 1e6 };
+const initial: Quorum = { lives: {}, members: [], rules: usualRules, kept: {}, requests: [], dots: [], ordered: { key: '', until: 0 }, example: '', hints: [], took: {}, batches: [], slow: [], cuts: new Set(), usual: 1e6 };
 
 /** Keys of a race are as many as its reads: these are drawn as dots, and not one by one. */
 export const isRaced = (key: string): boolean => /^n\d+-\d+$/.test(key);
@@ -206,12 +218,18 @@ function raceOf(s: Quorum, h: Happening, m: Raced): Partial<Dot> {
     return { newest: write?.writes ?? 0, found: read?.writes ?? 0, replica, witnesses, overtaken: write?.legs.find(l => l.node === replica)?.event ?? 0 };
 }
 
+function withTrial(s: Quorum, stale: boolean): readonly Batch[] {
+    const batch = s.batches.at(-1);
+    if (!batch || batch.stale.length >= dotsMax) return s.batches;
+    return s.batches.with(-1, { ...batch, w: s.rules.w, r: s.rules.r, stale: [...batch.stale, stale] });
+}
+
 function onRaced(s: Quorum, h: Happening, m: Raced): Quorum {
     const race = raceOf(s, h, m);
     const next = change(s, h.node, Number(m.read), () => ({ old: m.old, event: h.ordinal }));
     const key = utf8.decode(m.key);
     const example = m.old && isRaced(key) && !s.dots.some(d => d.old) ? key : s.example;
-    return { ...next, example, dots: next.dots.map(d => (d.reader === h.node && d.read === Number(m.read) ? { ...d, ...race, answered: h.ns, old: m.old, event: h.ordinal } : d)) };
+    return { ...next, example, batches: withTrial(s, m.old), dots: next.dots.map(d => (d.reader === h.node && d.read === Number(m.read) ? { ...d, ...race, answered: h.ns, old: m.old, event: h.ordinal } : d)) };
 }
 
 /* --- messages --- */
@@ -288,7 +306,17 @@ function onTrace(s: Quorum, h: Happening): Quorum {
     }
 }
 
-function onOrder(s: Quorum, h: Happening, line: string): Quorum {
+function onSetting(s: Quorum, node: number, settings: readonly { key: string; value: string }[]): Quorum {
+    const delay = settings.find(({ key }) => key.replaceAll('-', '_') === 'store_ms');
+    const others = s.slow.filter(n => n !== node);
+    const slow = !delay ? s.slow : Number(delay.value) > stalledMs ? [...others, node] : others;
+    return { ...s, slow, rules: configured(s.rules, settings) };
+}
+
+function onOrder(before: Quorum, h: Happening, line: string): Quorum {
+    const race = / race \d+(?: n\d+)?(?: (\d+))?/.exec(line);
+    const batch = { w: 0, r: 0, wait: Number(race?.[1] ?? 0), stale: [] };
+    const s = race ? { ...before, batches: [...before.batches.slice(1 - batchesMax), batch] } : before;
     const order = / (?:race |(?:series|(ask) \w+) (\S+))/.exec(line);
     return order ? { ...s, ordered: { key: order[2] ?? s.ordered.key, until: h.ns + attention }, example: '', dots: order[1] ? s.dots : [] } : s;
 }
@@ -299,7 +327,7 @@ export function apply(before: Quorum, h: Happening): Quorum {
     const message = h.message?.$typeName === 'quorum.Message' ? (h.message as Message) : undefined;
     switch (body.case) {
         case 'start': return onStart(s, body.value);
-        case 'setting': return { ...s, rules: configured(s.rules, body.value.settings) };
+        case 'setting': return onSetting(s, h.node, body.value.settings);
         case 'operator': return onOrder({ ...s, cuts: afterCommand(s.cuts, body.value.command, Object.keys(s.lives).map(Number)) }, h, body.value.line);
         case 'send': return message ? onSend(s, h, body.value.to, message) : s;
         case 'receive': return message ? onReceive(s, h, body.value.from, message) : s;
@@ -310,4 +338,4 @@ export function apply(before: Quorum, h: Happening): Quorum {
 
 const traces = ['Asked', 'Writes', 'Stored', 'Confirmed', 'Answered', 'Failed', 'Raced', 'HandedOff', 'Forgotten'].map(name => `quorum.${name}`);
 
-export const quorum: Reducer<Quorum> = { kinds: [...lifeKinds, 'send', 'receive', 'setting', ...traces], initial, apply };
+export const quorum: Reducer<Quorum> = { kinds: [...lifeKinds, 'send', 'receive', 'setting', ...traces], initial, apply, needsHistory: true };

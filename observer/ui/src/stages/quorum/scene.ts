@@ -1,6 +1,6 @@
 // What is drawn at an instant: the last write, the read that followed it, and how far each message is. Pure.
 import type { End } from '../../walk/picture';
-import { isRaced, type Dot, type Leg, type Quorum, type Request } from './quorum';
+import { isRaced, type Leg, type Quorum, type Request } from './quorum';
 
 /** What the user asked for; else what was written last, outside of races. */
 export const ownKeyOf = (s: Quorum): string => s.ordered.key || ((s.requests.findLast(r => r.write && !isRaced(r.key)) ?? s.requests.findLast(r => !isRaced(r.key)))?.key ?? '');
@@ -64,8 +64,8 @@ export const isOld = (s: Quorum, r: Request): boolean => !r.write && r.writes < 
 /** What its client was told; empty: nothing yet. */
 export function outcomeOf(s: Quorum, r: Request | undefined): string {
     if (!r || r.over === 0) return '';
-    if (r.write) return `${nameOfVersion(r.writes)} ${r.failed ? 'failed' : 'confirmed'}`;
-    return r.failed ? 'gave up' : `got ${nameOfVersion(r.writes)}${isOld(s, r) ? ': old' : ''}`;
+    if (r.write) return `${nameOfVersion(r.writes)} ${r.failed ? 'failed' : 'acknowledged'}`;
+    return r.failed ? 'read failed' : `got ${nameOfVersion(r.writes)}${isOld(s, r) ? ' (stale)' : ''}`;
 }
 
 export interface Copy {
@@ -108,12 +108,6 @@ export const heardBy = (r: Request | undefined, at: number): Leg[] => (r?.legs ?
 export function sharedBy(write: Request | undefined, read: Request | undefined): number[] {
     if (!write || !read || write.over === 0 || read.over === 0 || read.key !== write.key) return [];
     return read.counted.filter(n => write.counted.includes(n));
-}
-
-/** What happened to a read, in two lines. */
-export function storyOf(d: Dot, nameOf: (node: number) => string): [string, string] {
-    const asked = `Asked ${Math.round(d.waited / 1e6)} ms after the confirmation:`;
-    return [asked, !d.old ? 'the new version' : d.replica > 0 ? `${nameOf(d.replica)} said ${nameOfVersion(d.found)}, and was still writing ${nameOfVersion(d.newest)}` : 'an old version'];
 }
 
 function choose(n: number, k: number): number {

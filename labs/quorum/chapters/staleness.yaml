@@ -1,0 +1,68 @@
+title: How often is a read stale?
+promise: Measure stale reads with small quorums, and see whether waiting helps.
+seconds: 55
+
+terms:
+  - {name: replication lag, say: The time for which a replica lacks a write that has already been acknowledged.}
+
+ending:
+  what: >-
+    With R + W ≤ N, a read can be stale for as long as the replication lag lasts. Waiting makes stale reads less likely,
+    but the lag has no upper limit. Only overlapping quorums rule them out.
+
+beats:
+  - title: Reading right away
+    watch: We run 30 writes, each followed by a read.
+    show: [trials]
+    do:
+      - link all all --delay 5ms --jitter 3ms
+      - link n6 n7 --delay 0ms --jitter 0ms
+      - set all store-ms=250
+      - do n6 race 30 n7
+    until:
+      - {event: quorum.Raced node=n7, count: 30, as: at_once}
+    within_ms: 60000
+    readings:
+      - {as: often, measure: "count event='quorum.Raced old=true'"}
+    tell:
+      - {of: at_once, at: row1, say: "With three replicas and W = 1, a write is acknowledged while two replicas still lack it."}
+      - {at: row1, say: "On our slowed disks, each of them needs another 250 ms on average. This delay is the [replication lag]."}
+      - {at: row1, check: "{often} > 1", say: "With R = 1, {often} of 30 immediate reads were stale."}
+    shot: {from: at_once, to: at_once, still: true}
+
+  - title: Overlapping quorums
+    watch: Now writes and reads wait for two replicas.
+    do: [set all w=2 r=2, do n6 race 30 n7]
+    until:
+      - {event: quorum.Raced node=n7, count: 30, as: overlapping}
+    within_ms: 60000
+    readings:
+      - {as: never, measure: "count event='quorum.Raced old=true'"}
+    tell:
+      - {of: overlapping, at: row3, check: "{never} = 0", say: "With W = 2 and R = 2, no read is stale, even without waiting."}
+      - {at: row3, say: "The lag is still there, but **every read reaches a replica that has the write.**"}
+    shot: {from: overlapping, to: overlapping, still: true}
+
+exercises:
+  - name: wait-for-the-lag
+    after_beat: 1
+    situation: Now the reader waits 250 ms, the average lag, before each read.
+    ask: How many of the reads will be stale?
+    choices: [None, About a quarter, Most of them]
+    do: do n6 race 30 n7 250
+    until:
+      - {event: quorum.Raced node=n7, count: 30, as: waited}
+    within_ms: 60000
+    readings:
+      - {as: fewer, measure: "count event='quorum.Raced old=true'"}
+    measure: "count event='quorum.Raced old=true'"
+    when: ["= 0", "> 0 and <= 15", "> 15"]
+    prove: [waited]
+    found: "{fewer} of 30 are stale"
+    wrong:
+      - A replica often takes longer than the average.
+      - ""
+      - Most replicas have caught up after the average lag.
+    tell:
+      - {of: waited, at: row2, say: "Waiting helps, but some replicas take much longer than the average. No fixed delay is long enough for every read."}
+    shot: {from: waited, to: waited, still: true}

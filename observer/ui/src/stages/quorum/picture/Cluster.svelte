@@ -1,0 +1,214 @@
+<!-- The latest write and read of one key: their messages, the replicas' versions, and the two quorums. -->
+<script lang="ts">
+    import { isDead } from '../../../model/processes';
+    import type { End } from '../../../walk/picture';
+    import { clamp, edgeToEdge, pointBetween, type Point } from '../../shared/geometry';
+    import { replicasOf, type Leg, type Quorum, type Request } from '../quorum';
+    import { nameOfVersion, newestOf, readOf, sharedBy, writeOf } from '../scene';
+    import { frameOf, type Box, type Layout } from './layout';
+
+    interface Props {
+        state: Quorum;
+        end: End<Quorum> | undefined;
+        at: number;
+        layout: Layout;
+        show: ReadonlySet<string>;
+        asking: boolean;
+        nameOf: (node: number) => string;
+    }
+
+    let { state: s, end, at, layout, show, asking, nameOf }: Props = $props();
+
+    const { font, radius } = $derived(layout);
+    const replicas = $derived(replicasOf(s));
+    const sides = $derived<('write' | 'read')[]>(show.has('reader') ? ['write', 'read'] : ['write']);
+    const key = $derived(s.ordered.key);
+    const write = $derived(writeOf(s, key));
+    const read = $derived(show.has('reader') && !(asking && !show.has('history')) ? readOf(s, key) : undefined);
+    const reads = $derived(s.requests.filter((r) => !r.write && r.key === key && r.over > 0));
+    // The first write of a key only prepares a scene.
+    const current = $derived(write && write.writes > 1 ? write : undefined);
+    const shared = $derived(show.has('overlap') ? sharedBy(write, read) : []);
+    const isDone = (r: Request | undefined): r is Request => r !== undefined && r.over > 0 && !r.failed;
+    const isStale = (r: Request): boolean => r.writes < newestOf(s, key);
+    const rowsOf = (r: Request): number[] => r.counted.map((node) => replicas.indexOf(node));
+
+    const writeLines = $derived.by((): string[] => {
+        if (!current) return [];
+        const acks = `${current.over ? current.counted.length : current.legs.filter((l) => l.heard).length} of ${current.needed} acks`;
+        return [
+            nameOfVersion(current.writes),
+            current.failed ? 'failed' : current.over ? 'acknowledged' : 'waiting',
+            ...(isDone(current) ? [] : [acks]),
+        ];
+    });
+    const readLines = $derived.by((): string[] => {
+        if (show.has('crash')) return reads.length > 0 ? ['read', 'succeeded'] : [];
+        if (!isDone(read)) return [];
+        return [nameOfVersion(read.writes), isStale(read) ? 'stale read' : 'returned'];
+    });
+
+    function linkOf(request: 'write' | 'read', box: Box): { from: Point; to: Point } {
+        const side = { x: request === 'write' ? box.x : box.x + box.width, y: box.y + box.height / 2 };
+        return edgeToEdge(request === 'write' ? layout.writer : layout.reader, radius, side, 0);
+    }
+
+    /** The message on a link. A reply that counted stays beside its client, so that the result can be checked. */
+    function messageOf(request: Request, leg: Leg): { share: number; text: string; tone: string } | undefined {
+        const full = end?.state.requests.findLast(
+            (r) => r.asked === request.asked && r.coordinator === request.coordinator,
+        );
+        const known = full?.legs.find((l) => l.node === leg.node) ?? leg;
+        const part = (from: number, to: number): number => clamp(0, (at - from) / Math.max(1, to - from), 1);
+        if (!leg.arrived) {
+            if (at > leg.sent + 2 * s.usual || isDead(s.lives[leg.node]?.life ?? 'running')) return undefined;
+            const text = request.write ? nameOfVersion(request.writes) : 'read';
+            return { share: 0.2 + 0.6 * part(leg.sent, known.arrived || leg.sent + s.usual), text, tone: '' };
+        }
+        if (!leg.done) return undefined;
+        const counts = (full ?? request).over === 0 || (full ?? request).counted.includes(leg.node);
+        if (!counts) return undefined;
+        const text = request.write ? 'ack' : nameOfVersion(leg.writes);
+        const arrival = Math.max(known.heard, leg.done + 1);
+        const share = 0.8 - 0.27 * (leg.heard ? 1 : part(leg.done, known.heard ? arrival : leg.done + s.usual));
+        return { share, text, tone: !request.write && leg.writes < (write?.writes ?? 0) ? 'old' : '' };
+    }
+</script>
+
+{#snippet client(center: Point, name: string, lines: string[], tone: string)}
+    {@const left = center.x < layout.sizes.x}
+    {@const tight = font < 14}
+    <circle class="client" cx={center.x} cy={center.y} r={radius} />
+    <text class="strong" x={center.x} y={center.y + font * 0.35} text-anchor="middle">{name}</text>
+    {#each lines as line, i (i)}
+        <text
+            class={`halo ${tone}`}
+            x={tight ? center.x + (left ? -radius : radius) : center.x}
+            y={center.y + radius + font * (1.9 + i * 1.3)}
+            font-size={i === 0 && line.length < 4 ? font * 1.5 : font}
+            text-anchor={tight ? (left ? 'start' : 'end') : 'middle'}>{line}</text
+        >
+    {/each}
+{/snippet}
+
+{#snippet quorum(request: Request, side: 'write' | 'read')}
+    {@const rows = rowsOf(request)}
+    {@const frame = frameOf(layout, rows, side)}
+    {#if frame}
+        {@const above = side === 'write' || !rows.includes(replicas.length - 1)}
+        <rect class={`frame ${side}`} {...frame} rx="10" />
+        <text
+            class={side}
+            x={frame.x + frame.width / 2}
+            y={above ? frame.y - font * 0.5 : frame.y + frame.height + font * 1.2}
+            text-anchor="middle"
+        >
+            {side} quorum{show.has('sizes') ? `, ${side === 'write' ? 'W' : 'R'} = ${request.needed}` : ''}
+        </text>
+    {/if}
+{/snippet}
+
+{#snippet messages(request: Request, side: 'write' | 'read')}
+    {#each request.legs as leg (`${leg.node} ${leg.owner}`)}
+        {@const box = layout.boxes[replicas.indexOf(leg.node)]}
+        {@const message = messageOf(request, leg)}
+        {#if box && message}
+            {@const link = linkOf(side, box)}
+            {@const p = pointBetween(link.from, link.to, message.share)}
+            <g class={`pill ${side} ${message.tone}`}>
+                <rect
+                    x={p.x - font * 1.3}
+                    y={p.y - font * 0.8}
+                    width={font * 2.6}
+                    height={font * 1.6}
+                    rx={font * 0.8}
+                />
+                <text class="strong" x={p.x} y={p.y + font * 0.35} text-anchor="middle">{message.text}</text>
+            </g>
+        {/if}
+    {/each}
+{/snippet}
+
+<g font-size={font}>
+    {#each layout.boxes as box, i (i)}
+        {#each sides as side (side)}
+            {@const { from, to } = linkOf(side, box)}
+            {@const request = side === 'write' ? current : read}
+            <path
+                class={`wire ${side}`}
+                class:used={request?.counted.includes(replicas[i] ?? 0)}
+                d={`M${from.x} ${from.y}L${to.x} ${to.y}`}
+            />
+        {/each}
+    {/each}
+    {#if show.has('quorums')}
+        {#if isDone(current)}{@render quorum(current, 'write')}{/if}
+        {#if isDone(read)}{@render quorum(read, 'read')}{/if}
+    {/if}
+    {#each replicas as node, i (node)}
+        {@const box = layout.boxes[i]}
+        {@const version = s.kept[node]?.[key] ?? 0}
+        {@const dead = isDead(s.lives[node]?.life ?? 'running')}
+        {@const repaired = reads.some((r) => r.repaired.includes(node))}
+        {@const note = dead
+            ? 'crashed'
+            : shared.includes(node)
+              ? 'in both'
+              : repaired
+                ? 'repaired'
+                : s.slow.includes(node)
+                  ? 'slow disk'
+                  : ''}
+        {#if box}
+            {@const y = box.y + box.height / 2}
+            {@const twoLines = note !== '' && box.height > font * 2.7}
+            <g
+                class="replica"
+                class:dead
+                class:newest={version > 0 && version >= (write?.writes ?? 0)}
+                class:shared={shared.includes(node)}
+            >
+                <rect {...box} rx="6" />
+                <text class="strong" x={box.x + font * 0.6} y={y + font * (twoLines ? -0.2 : 0.35)}
+                    >replica {nameOf(node)}</text
+                >
+                {#if twoLines}<text class:bad={dead} x={box.x + font * 0.6} y={y + font}>{note}</text>{/if}
+                <text
+                    class="strong"
+                    x={box.x + box.width - font * 0.6}
+                    y={y + Math.min(font * 2, box.height * 0.7) * 0.35}
+                    font-size={Math.max(12, Math.min(font * 2, box.height * 0.7))}
+                    text-anchor="end"
+                >
+                    {version > 0 && !dead ? nameOfVersion(version) : ''}
+                </text>
+            </g>
+        {/if}
+    {/each}
+    {#if current && !asking}{@render messages(current, 'write')}{/if}
+    {#if read}{@render messages(read, 'read')}{/if}
+    {@render client(layout.writer, 'writer', writeLines, current?.failed ? 'bad' : 'write')}
+    {#if show.has('history')}
+        {@render client(
+            layout.reader,
+            'reader',
+            reads.map((r, i) => `read ${i + 1}: ${nameOfVersion(r.writes)}`),
+            'read',
+        )}
+    {:else if show.has('reader')}
+        {@render client(layout.reader, 'reader', readLines, isDone(read) && isStale(read) ? 'bad' : 'read')}
+    {/if}
+    {#if show.has('sizes') || show.has('rule')}
+        {@const r = read?.needed ?? s.rules.r}
+        <text class="strong" {...layout.sizes} font-size={font * 1.35} text-anchor="middle">
+            {#if show.has('rule')}
+                <tspan class="read">R</tspan> + <tspan class="write">W</tspan> > N, since
+                <tspan class="read">{r}</tspan>
+                + <tspan class="write">{s.rules.w}</tspan> > {s.rules.n}
+            {:else}
+                N = {s.rules.n}, <tspan class="write">W = {s.rules.w}</tspan>,
+                <tspan class="read">R = {show.has('unknown') && !read ? '?' : r}</tspan>
+            {/if}
+        </text>
+    {/if}
+</g>

@@ -1,0 +1,68 @@
+// The replicas form a column between the writer and the reader, so that a quorum is a frame around adjacent rows.
+import { clamp, isNarrow, type Point } from '../../shared/geometry';
+
+export interface Box extends Point {
+    width: number;
+    height: number;
+}
+
+export interface Layout {
+    font: number;
+    radius: number;
+    writer: Point;
+    reader: Point;
+    boxes: Box[];
+    gap: number; // between two replicas
+    sizes: Point; // the center of the line that gives N, W and R
+}
+
+export const fontFor = (width: number, height: number): number =>
+    isNarrow(width) ? 13 : clamp(14, Math.min(width / 48, height / 30), 21);
+
+export function layoutOf(count: number, width: number, height: number): Layout {
+    const font = fontFor(width, height);
+    const narrow = isNarrow(width);
+    const [top, bottom] = [font * 4.6, font * 2.6];
+    const pitch = Math.min(font * 9, (height - top - bottom) / Math.max(1, count));
+    const gap = clamp(8, pitch * 0.24, font * 1.7);
+    const middle = (top + height - bottom) / 2;
+    const boxWidth = narrow ? 112 : font * 11;
+    const boxes = Array.from({ length: count }, (_, i) => ({
+        x: (width - boxWidth) / 2,
+        y: middle + (i - count / 2) * pitch + gap / 2,
+        width: boxWidth,
+        height: pitch - gap,
+    }));
+    const radius = narrow ? 27 : font * 2.3;
+    const reach = Math.min(font * 21, width / 2 - radius - (narrow ? 6 : font * 3));
+    const [writer, reader] = [-reach, reach].map((dx) => ({ x: width / 2 + dx, y: middle })) as [Point, Point];
+    return { font, radius, writer, reader, boxes, gap, sizes: { x: width / 2, y: font * 1.7 } };
+}
+
+/** The frame around some rows. It reaches toward its own side, so that two frames stay distinct where they overlap. */
+export function frameOf(layout: Layout, rows: readonly number[], side: 'write' | 'read'): Box | undefined {
+    const [first, last] = [layout.boxes[Math.min(...rows)], layout.boxes[Math.max(...rows)]];
+    if (!first || !last) return undefined;
+    const [near, far, pad] = [layout.font * 1.1, layout.font * 0.45, layout.gap * 0.4];
+    return {
+        x: first.x - (side === 'write' ? near : far),
+        y: first.y - pad,
+        width: first.width + near + far,
+        height: last.y + last.height - first.y + 2 * pad,
+    };
+}
+
+export interface Table {
+    font: number;
+    left: number;
+    width: number;
+    top: number;
+    pitch: number;
+}
+
+export function tableOf(width: number, height: number): Table {
+    const font = fontFor(width, height);
+    const inner = Math.min(1000, width - (isNarrow(width) ? 24 : 80));
+    const pitch = Math.min(font * 10, (height - font * 2.6) / 3);
+    return { font, left: (width - inner) / 2, width: inner, top: font * 2.2, pitch };
+}
