@@ -104,9 +104,9 @@ describe('copies', () => {
         await page.getByRole('button', { name: 'n1', exact: true }).first().click();
         order('cut n1/n2,n3');
         await page.getByRole('button', { name: 'Like at n1, and read at n2' }).click();
-        await page.getByText(/n2 has not heard all of n1: it waits/).waitFor();
+        await page.getByText(/n2 has been waiting .* for an update from n1/).waitFor();
         order('heal');
-        await page.getByText(/n2 said 1, after a wait of \d/).waitFor();
+        await page.getByText(/n2 returned 1 after waiting \d/).waitFor();
         await expectDrawn(page, 'session');
         expect(complaints).toEqual([]);
     });
@@ -116,11 +116,11 @@ describe('copies', () => {
         const askLater = async (): Promise<void> => {
             await page
                 .getByRole('main')
-                .getByRole('button', { name: /^old answer/ })
+                .getByRole('button', { name: /^stale read/ })
                 .first()
                 .press('Enter');
             await page.getByRole('main').getByRole('button', { name: '300 ms' }).click();
-            expect(await page.getByText(/^300 ms later: /).textContent()).toBe('300 ms later: v2, the new one');
+            expect(await page.getByText(/^300 ms later: /).textContent()).toBe('300 ms later: v2, fresh');
         };
         await visit(page, address, '#/sandbox/quorum/sim/5?seed=1&set=r=1&set=w=1&set=store_ms=20');
         const race = page.getByRole('button', { name: 'Race reads against writes' });
@@ -154,7 +154,7 @@ describe('copies', () => {
         await page.locator('.copy.substitute').scrollIntoViewIfNeeded();
         await expectDrawn(page, 'substitute');
         order('restart n3');
-        await page.getByText(/carried v1 of x home to n3/).waitFor();
+        await page.getByText(/delivered v1 of x to n3/).waitFor();
         await page.locator('.copy.substitute').first().waitFor({ state: 'detached' });
         expect(complaints).toEqual([]);
     });

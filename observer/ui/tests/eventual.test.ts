@@ -4,7 +4,8 @@ import { create } from '@bufbuild/protobuf';
 import { describe, expect, it } from 'vitest';
 import { boardOf, flightsOf, isSame, kindOf, saysOf, signOf, tallyOf, type Laid } from '../src/stages/eventual-consistency/boards';
 import { apply, eventual, type Eventual, type Flight } from '../src/stages/eventual-consistency/eventual';
-import { noteOf, saleOf } from '../src/stages/eventual-consistency/said';
+import { noteOf as pictureNote } from '../src/stages/eventual-consistency/picture/labels';
+import { noteOf } from '../src/stages/eventual-consistency/said';
 import { AnsweredSchema, AskSchema, KeptSchema, MessageSchema, RefusedSchema } from '../src/wire/gen/cap_pb';
 import { EventSchema } from '../src/wire/gen/event_pb';
 import { ChangedSchema, DealtSchema, Kind, ToldSchema, WaitsSchema } from '../src/wire/gen/eventual_pb';
@@ -70,14 +71,12 @@ describe('a counter', () => {
     it('can fall below zero', () => {
         expect(nodes.map(n => saysOf(end, 'tickets', n))).toEqual(['-1', '-1', '-1']);
         expect(tilesOf(end, 'tickets', 1, 0).filter(t => t.minus)).toHaveLength(2);
-        const sold = until(since('tickets', ['-1', '-1', '-1']));
-        expect(nodes.map(n => saleOf(sold, 'tickets', n)?.text)).toEqual(['✓ gets it', '✓ gets it', undefined]);
     });
     it('shows what a reader was told only while that is so', () => {
         const key = utf8.encode('likes');
         const read = apply(eventual.initial, told(2, 1, create(ToldSchema, { now: { key, absent: true } })));
         const liked = apply(read, told(2, 2, create(ChangedSchema, { now: { key, number: 1n } })));
-        expect([read, liked].map(s => noteOf(s, 'likes', Kind.COUNTER, 2, 3, String)?.text)).toEqual(['says 0', undefined]);
+        expect([read, liked].map(s => noteOf(s, 'likes', Kind.COUNTER, 2, 3, String)?.text)).toEqual(['returned 0', undefined]);
     });
 });
 
@@ -129,9 +128,9 @@ describe('a store that asks first', () => {
             told(4, 3, create(RefusedSchema, { key })),
         ].reduce(apply, eventual.initial);
         expect([s.members, s.asks.members, saysOf(s, 'seat', 4)]).toEqual([[], [4, 5, 6], '1']);
-        expect([s.asks.questions.map(q => `${q.from}>${q.to}`), saleOf(s, 'seat', 4)?.text]).toEqual([['5>4', '5>6'], '✗ not now']);
-        const after = (saves: boolean, value: string): string | undefined => saleOf(apply(s, told(5, 4, create(AnsweredSchema, { key, saves, value: utf8.encode(value) }))), 'seat', 5)?.text;
-        expect([after(false, '1'), after(true, '0'), after(false, '0'), after(true, '1')]).toEqual(['waits', '✓ gets it', '✗ none left', undefined]);
+        expect([s.asks.flights.map(f => `${f.from}>${f.to}`), pictureNote(s, 'majority', 4)?.text]).toEqual([['4>5', '4>6', '5>4', '5>6'], 'refused its buyer']);
+        const after = (saves: boolean, value: string): string | undefined => pictureNote(apply(s, told(5, 4, create(AnsweredSchema, { key, saves, value: utf8.encode(value) }))), 'majority', 5)?.text;
+        expect([after(false, '1'), after(true, '0'), after(false, '0'), after(true, '1')]).toEqual([undefined, 'sold the ticket', 'replied “sold out”', undefined]);
     });
 });
 

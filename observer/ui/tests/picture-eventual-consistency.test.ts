@@ -1,7 +1,6 @@
 // The picture of three replicas that write alone: everything inside, and nothing on another, at any size.
 import { describe, expect, it } from 'vitest';
-import type { Bead } from '../src/walk/picture';
-import { anchorsOf } from '../src/stages/eventual-consistency/picture/anchors';
+import { layoutOf } from '../src/stages/eventual-consistency/picture/layout';
 import { planOf, wayOf } from '../src/stages/eventual-consistency/plan';
 
 const sizes: [number, number][] = [[390, 200], [360, 300], [390, 430], [640, 420], [820, 400], [1052, 728], [1400, 760]];
@@ -36,18 +35,15 @@ describe('replicas, what they say, and their boards', () => {
     });
 });
 
-describe('numerals', () => {
-    it('stand inside, and none on another', () => {
-        const bead = (n: number, node: number, at = ''): Bead => ({ n, event: n, ns: n, node, at, now: false });
-        const beads = [bead(1, 0, 'links'), bead(2, 1), bead(3, 1), bead(4, 3), bead(5, 2, 'n2')];
-        for (const [width, height] of sizes)
-            for (const orders of [false, true]) {
-                const placed = anchorsOf(planOf([1, 2, 3], width, height), beads, orders);
-                for (const [i, a] of placed.entries()) {
-                    expect(a.x).toBeGreaterThan(0);
-                    expect(a.x).toBeLessThan(width);
-                    for (const b of placed.slice(i + 1)) expect(Math.hypot(a.x - b.x, a.y - b.y), `${width}x${height}`).toBeGreaterThanOrEqual(19);
-                }
+describe('the triangle of the walkthrough', () => {
+    it('keeps the replicas apart, and the tally inside the picture', () => {
+        for (const [width, height] of sizes.slice(1))
+            for (const rows of [1, 2]) {
+                const { cards: [top, left, right], tally, font } = layoutOf(width, height, rows);
+                expect(top.y + top.height).toBeLessThan(left.y);
+                expect(left.x + left.width).toBeLessThan(right.x);
+                expect(right.x + right.width).toBeLessThanOrEqual(width);
+                expect(tally.y + (rows - 1) * font * 1.7).toBeLessThan(height);
             }
     });
 });

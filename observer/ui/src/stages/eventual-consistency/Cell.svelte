@@ -18,7 +18,7 @@
 </script>
 
 <g class="cell">
-    {#if rows.length > 0}<text class="by" x={box.x + box.w - 8} y={box.y - (small ? 8 : 11)} font-size={small ? 11 : 14} text-anchor="end">written at</text>{/if}
+    {#if rows.length > 0}<text class="by" x={box.x + box.w - 8} y={box.y - (small ? 8 : 11)} font-size={small ? 11 : 14} text-anchor="end">timestamp</text>{/if}
     {#each rows as { p, lost }, i (p.id)}
         {@const y = box.y + i * plan.row}
         {@const middle = y + h / 2}

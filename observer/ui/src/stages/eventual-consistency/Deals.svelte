@@ -33,7 +33,7 @@
 </script>
 
 <g class="field">
-    <text class="of" x={edge} y={small ? 14 : 30} font-size={small ? 12 : 16}>{small ? '' : `${nameOf(deal.node)} merges `}its own changes and the others’ boards{small ? '' : ', in this order'}:</text>
+    <text class="of" x={edge} y={small ? 14 : 30} font-size={small ? 12 : 16}>{nameOf(deal.node)} merges the updates in this order:</text>
     {#each deal.last as from, i (i)}
         {@const x = edge + i * chip}
         <rect class="chip" {x} y={row} width={chip * 0.84} height={chip * 0.84} />

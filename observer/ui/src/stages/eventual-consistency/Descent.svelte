@@ -16,7 +16,7 @@
     const xOf = (n: number, w: number): number => (n + 0.5) * w;
 </script>
 
-<h2 class="eh">How {nameOf(of.node)} and {nameOf(of.with)} found what differs <EventLink id={of.event} {onjump} /></h2>
+<h2 class="eh">How {nameOf(of.node)} and {nameOf(of.with)} compared their Merkle trees <EventLink id={of.event} {onjump} /></h2>
 <svg class="fig evtree" {width} height={20 + row * (levels.length + 1)} role="img" aria-label={`${levels.length} levels of hashes compared`}>
     <rect class="differs" x={width / 2 - 12} y="4" width="24" height="14" />
     {#each levels as level, i (i)}
@@ -26,4 +26,4 @@
         {#each level.cells as c (c.n)}<rect class:differs={c.differs} x={xOf(c.n, level.w) - Math.max(1, level.w * 0.4)} y={level.y} width={Math.max(2, level.w * 0.8)} height="14" />{/each}
     {/each}
 </svg>
-<p class="enote">{many(of.keys, 'key')} came, in {bytes(of.bytes)} of messages.</p>
+<p class="enote">The comparison transferred {many(of.keys, 'key')} and used {bytes(of.bytes)} of messages.</p>

@@ -28,7 +28,7 @@
 
 <div class="evstage">
     <section aria-label="Replicas" bind:clientWidth={measured}>
-        <svg class="picture evpic" {width} height={plan.height} role="group" aria-label={`${key}: ${s.members.map(n => `${nameOf(n)} ${s.lives[n] ? lifeWords(s.lives[n] as never) : ''} says ${saysOf(s, key, n)}`).join('; ')}`}>
+        <svg class="picture evpic" {width} height={plan.height} role="group" aria-label={`${key}: ${s.members.map(n => `${nameOf(n)} ${s.lives[n] ? lifeWords(s.lives[n] as never) : ''} returns ${saysOf(s, key, n)}`).join('; ')}`}>
             <Replicas state={s} {at} of={key} {kind} {plan} {nameOf} />
             {#each [...plan.boards] as [node, box] (node)}
                 {#if kind === Kind.LATEST}<Cell state={s} of={key} {node} {box} {plan} />
@@ -43,7 +43,7 @@
         {#if s.deal?.key === key}<Shuffled state={s} deal={s.deal} {at} {width} {nameOf} {onjump} />{/if}
         {#if s.compared}<Descent of={s.compared} {width} {nameOf} {onjump} />{/if}
     </section>
-    <section aria-label="What can be done">
+    <section aria-label="Actions">
         <Writes state={s} {target} picked={key} {nameOf} {act} onkey={k => (picked = k)} />
         <Session state={s} {at} {target} {nameOf} {act} {onjump} />
     </section>

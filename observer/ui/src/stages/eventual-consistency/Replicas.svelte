@@ -7,21 +7,13 @@
     import { shortened } from './copies';
     import type { Eventual } from './eventual';
     import type { Plan } from './plan';
-    import { noteOf, saleOf } from './said';
+    import { noteOf } from './said';
 
-    let { state: s, at, of, kind, plan, unit = '', nameOf }: { state: Eventual; at: number; of: string; kind: Kind; plan: Plan; unit?: string; nameOf: (node: number) => string } = $props();
-    const sells = $derived(unit === 'left');
-    const noteSize = $derived(plan.small ? (sells ? 13 : 12) : sells ? 20 : 16);
+    let { state: s, at, of, kind, plan, nameOf }: { state: Eventual; at: number; of: string; kind: Kind; plan: Plan; nameOf: (node: number) => string } = $props();
+    const noteSize = $derived(plan.small ? 12 : 16);
     const nodes = $derived([...plan.discs.keys()]);
     const pairs = $derived(nodes.flatMap((a, i) => nodes.slice(i + 1).map((b): [number, number] => [a, b])));
     const sizeOf = (text: string): number => Math.max(12, plan.size * Math.min(1, 3.2 / Math.max(1, text.length)));
-    const besides = (text: string): number => plan.size * (0.1 + 0.27 * text.length);
-    const unitSize = $derived(plan.small ? 12 : 16);
-    /* Of a number, where it does not reach the sign between two replicas. */
-    const unitOf = (text: string): string => {
-        const room = plan.width / Math.max(1, nodes.length) / 2 - plan.size * 0.25 - besides(text);
-        return !/^-?\d+$/.test(text) || room < unit.length * unitSize * 0.48 ? '' : text === '1' ? unit.replace(/s$/, '') : unit;
-    };
 </script>
 
 {#each pairs as [a, b] (`${a} ${b}`)}
@@ -32,18 +24,15 @@
     {/if}
 {/each}
 {#each [...plan.discs] as [node, p], i (node)}
-    {@const note = sells ? saleOf(s, of, node) : noteOf(s, of, kind, node, at, nameOf)}
+    {@const note = noteOf(s, of, kind, node, at, nameOf)}
     {@const text = shortened(saysOf(s, of, node, kind), 12)}
     {@const next = plan.discs.get(nodes[i + 1] ?? 0)}
     <Disc x={p.x} y={p.y} r={plan.r} name={nameOf(node)} life={s.lives[node]?.life ?? 'starting'} />
     {#if note}
         {@const y = p.y - plan.r - (plan.small ? 5 : 8)}
-        {@const left = p.x - noteSize * (note.text.length * 0.23 - 0.5)}
-        {#if sells}<path class={`buyer ${note.tone}`} transform={`translate(${left - noteSize * 0.8} ${y + 1}) scale(${noteSize / 20})`} d="M-8 0a8 9 0 0 1 16 0zM0 -10.5a4.6 4.6 0 1 1 0.01 0z" />{/if}
-        <text class={`told halo ${note.tone}`} x={sells ? left : p.x} {y} font-size={noteSize} text-anchor={sells ? 'start' : 'middle'}>{note.text}</text>
+        <text class={`told halo ${note.tone}`} x={p.x} {y} font-size={noteSize} text-anchor="middle">{note.text}</text>
     {/if}
-    <text class="says" class:short={sells && text.startsWith('-')} x={p.x} y={plan.answer} font-size={sizeOf(text)} text-anchor="middle">{text}</text>
-    <text class="unit" x={p.x + besides(text)} y={plan.answer} font-size={unitSize}>{unitOf(text)}</text>
+    <text class="says" x={p.x} y={plan.answer} font-size={sizeOf(text)} text-anchor="middle">{text}</text>
     {#if next}
         {@const sign = signOf(s, of, node, nodes[i + 1] ?? 0, kind)}
         <text class="equal" class:same={sign === '='} x={(p.x + next.x) / 2} y={plan.answer - plan.size * 0.04} font-size={plan.size * 0.7} text-anchor="middle">{sign}</text>

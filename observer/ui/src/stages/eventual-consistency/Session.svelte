@@ -29,13 +29,13 @@
 
 {#if act}
     <h2 class="eh">Read your own writes</h2>
-    <p><label><input type="checkbox" bind:checked={own} /> {nameOf(other)} waits until it has heard of what you wrote</label></p>
+    <p><label><input type="checkbox" bind:checked={own} /> {nameOf(other)} waits until it has received your write</label></p>
     <p><button class="b" type="button" onclick={go}>Like at {nameOf(target)}, and read at {nameOf(other)}</button></p>
 {/if}
 {#if told && told.kind !== 'confirmed'}
     <p class="enote" aria-live="polite">
-        {#if told.kind === 'waits'}{nameOf(other)} has not heard all of {nameOf(told.lacks)}: it waits, for {duration(Math.max(0, at - told.at))} now.
-        {:else if told.kind === 'gave up'}{nameOf(other)} waited for {duration(told.waited)} in vain, and said: try again.
-        {:else}{nameOf(other)} said {told.text || 'that there is nothing'}{told.waited > 0 ? `, after a wait of ${duration(told.waited)}` : own ? ', at once: it had heard of all that' : ', at once'}.
+        {#if told.kind === 'waits'}{nameOf(other)} has been waiting {duration(Math.max(0, at - told.at))} for an update from {nameOf(told.lacks)}.
+        {:else if told.kind === 'gave up'}{nameOf(other)} timed out after {duration(told.waited)} and returned an error.
+        {:else}{nameOf(other)} returned {told.text || 'no value'}{told.waited > 0 ? ` after waiting ${duration(told.waited)}` : ' immediately'}.
         {/if} <EventLink id={told.event} {onjump} /></p>
 {/if}

@@ -11,8 +11,8 @@
     } = $props();
     const usual: Record<string, Kind> = { likes: Kind.COUNTER, tags: Kind.SET, title: Kind.LATEST, note: Kind.SIBLINGS, profile: Kind.MAP };
     const rules: Record<Kind, string> = {
-        [Kind.COUNTER]: 'all changes add up', [Kind.SET]: 'a remove takes what it has seen', [Kind.SIBLINGS]: 'both values stay, and the reader chooses',
-        [Kind.LATEST]: 'the last writer wins', [Kind.MAP]: 'in each field the last writer wins', [Kind.CLEARED]: '',
+        [Kind.COUNTER]: 'a counter that adds up all updates', [Kind.SET]: 'an observed-remove set', [Kind.SIBLINGS]: 'a multi-value register that keeps concurrent writes',
+        [Kind.LATEST]: 'a last-write-wins register', [Kind.MAP]: 'a map with last write wins for each field', [Kind.CLEARED]: '',
     };
     const orders: Record<Kind, readonly (readonly [string, string])[]> = {
         [Kind.COUNTER]: [['+1', 'INCR $'], ['−1', 'DECR $']], [Kind.SET]: [['add cat', 'SADD $ cat'], ['add dog', 'SADD $ dog'], ['remove cat', 'SREM $ cat']],
@@ -26,10 +26,10 @@
     const agree = $derived(isSettled(s, picked));
 </script>
 
-<h2 class="eh">Keys {#if act}<span class="qq">what you write goes to {nameOf(target)}</span>{/if}</h2>
-{#if keys.length === 0}<p class="enote">Nothing was written.</p>{/if}
+<h2 class="eh">Keys {#if act}<span class="qq">Your writes go to {nameOf(target)}</span>{/if}</h2>
+{#if keys.length === 0}<p class="enote">Nothing has been written yet.</p>{/if}
 <p class="row">{#each keys as key (key)}<button class="b" type="button" aria-pressed={key === picked} onclick={() => onkey(key)}>{key}</button>{/each}</p>
-<p><b>{picked}</b>: {rules[kind]}{#if isHeld}. <span class:ok={agree} role="status">{agree ? 'All say the same' : 'Replicas differ'}</span>{/if}</p>
+<p><b>{picked}</b> is {rules[kind]}{#if isHeld}. <span class:ok={agree} role="status">{agree ? 'The replicas have converged.' : 'The replicas differ.'}</span>{/if}</p>
 {#if act}
     <p class="row">
         {#each orders[kind] as [title, words] (title)}{@const line = `do ${nameOf(target)} ask ${words.replace('$', picked)}`}<button class="b" type="button" title={typed.line(line)} onclick={() => act(line)}>{title}</button>{/each}

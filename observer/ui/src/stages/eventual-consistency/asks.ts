@@ -1,48 +1,50 @@
-// Another store, whose replicas ask the others before they answer: what its clients are told, and which questions are on
-// their way. It is shown beside those that write alone, under the same cut.
+// A second store, whose replicas need a majority for each request: what its clients are told, and its messages.
 import type { Event } from '../../wire/gen/event_pb';
 import type { Answered, Asked, Kept, Message, Refused } from '../../wire/gen/cap_pb';
 import { Kind } from '../../wire/gen/eventual_pb';
 import type { Happening } from '../../model/happening';
+import { afterMessage, type Flight } from '../shared/flights';
 import { textOf } from './copies';
 import type { Eventual, Said } from './eventual';
 
-export interface Question {
-    from: number;
-    to: number;
-    sent: number;
-}
-
 export interface Askers {
     members: readonly number[];
-    questions: readonly Question[]; // of requests that are not answered yet
+    flights: readonly Flight<{ label: string }>[];
 }
 
-const copyOf = (m: Kept, event: number): Eventual['copies'][number][string] =>
-    ({ kind: Kind.LATEST, says: textOf(m.value), places: [], emptied: [], digest: textOf(m.value), event });
+const labels: Record<string, string> = { ask: 'read', found: 'reply', news: 'write', have: 'ack' };
 
-/* Whatever a replica tells its client, its questions are over. */
 function say(s: Eventual, h: Happening, key: Uint8Array, kind: Said['kind'], text = ''): Eventual {
-    const said = { ...s.said, [h.node]: { at: h.ns, key: textOf(key), kind, text, waited: 0, lacks: 0, event: h.ordinal } };
-    return { ...s, said, asks: { ...s.asks, questions: s.asks.questions.filter(q => q.from !== h.node) } };
+    const said = { at: h.ns, key: textOf(key), kind, text, waited: 0, lacks: 0, event: h.ordinal };
+    return { ...s, said: { ...s.said, [h.node]: said } };
 }
 
-/** What an event of that store changes; undefined: it is none of its own. */
+function keep(s: Eventual, h: Happening, m: Kept): Eventual {
+    const says = textOf(m.value);
+    const copy = { kind: Kind.LATEST, says, places: [], emptied: [], digest: says, event: h.ordinal };
+    return { ...s, copies: { ...s.copies, [h.node]: { ...s.copies[h.node], [textOf(m.key)]: copy } } };
+}
+
+/** Applies an event of that store. The result is undefined for any other event. */
 export function afterAsking(s: Eventual, h: Happening, body: Event['body']): Eventual | undefined {
     const told = h.message;
     switch (told?.$typeName) {
-        case 'cap.Kept': return { ...s, copies: { ...s.copies, [h.node]: { ...s.copies[h.node], [textOf((told as Kept).key)]: copyOf(told as Kept, h.ordinal) } } };
-        case 'cap.Asked': return say(s, h, (told as Asked).key, 'asks');
+        case 'cap.Kept':
+            return keep(s, h, told as Kept);
+        case 'cap.Asked':
+            return say(s, h, (told as Asked).key, 'asks');
         case 'cap.Answered': {
             const { key, saves, value } = told as Answered;
             return say(s, h, key, saves ? 'confirmed' : 'told', textOf(value));
         }
-        case 'cap.Refused': return say(s, h, (told as Refused).key, 'refuses');
+        case 'cap.Refused':
+            return say(s, h, (told as Refused).key, 'refuses');
         case 'cap.Message': {
-            if (body.case !== 'send' || (told as Message).kind.case !== 'ask') return s;
-            const others = s.asks.questions.filter(q => q.from !== h.node);
-            return { ...s, asks: { ...s.asks, questions: [...others, ...body.value.to.map(to => ({ from: h.node, to, sent: h.ns }))] } };
+            if (body.case !== 'send' && body.case !== 'receive') return s;
+            const label = labels[(told as Message).kind.case ?? ''] ?? '';
+            return { ...s, asks: { ...s.asks, flights: afterMessage(s.asks.flights, h, () => ({ label }), 32) } };
         }
-        default: return undefined;
+        default:
+            return undefined;
     }
 }

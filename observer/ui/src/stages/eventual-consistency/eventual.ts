@@ -73,6 +73,7 @@ export interface Comparison {
 export interface Eventual {
     lives: Readonly<Record<number, Process>>;
     members: readonly number[];
+    rivals: readonly number[]; // a second cluster of the same protocol, which a walkthrough compares with the first
     copies: Copies;
     before: Copies; // as it was when a link was cut last
     landed: Readonly<Record<number, Landing>>; // by node, the newest
@@ -86,6 +87,7 @@ export interface Eventual {
     written: Readonly<Record<string, number>>; // by place: ns of cluster time, as its writer's clock had it
     epochMs: number; // Unix time at cluster time 0
     late: number; // ns by which cluster time is behind the wall clock since then: it stands while somebody reads
+    skews: Readonly<Record<number, string>>; // by node: how far its clock was set ahead, as in "10s"
     asks: Askers;
     deal: Deal | undefined;
     ordered: string; // the key that the user wrote to last
@@ -101,8 +103,8 @@ export const patience = 4; // times as long as usual: then a message will not ar
 const inputsMax = 64;
 const changesMax = 32;
 const initial: Eventual = {
-    lives: {}, members: [], copies: {}, before: {}, landed: {}, inputs: {}, flights: [], said: {}, own: {}, confirmed: {}, token: undefined, changes: {},
-    written: {}, epochMs: 0, late: 0, asks: { members: [], questions: [] },
+    lives: {}, members: [], rivals: [], copies: {}, before: {}, landed: {}, inputs: {}, flights: [], said: {}, own: {}, confirmed: {}, token: undefined, changes: {},
+    written: {}, epochMs: 0, late: 0, skews: {}, asks: { members: [], flights: [] },
     deal: undefined, ordered: '', comparing: {}, compared: undefined, cuts: new Set(), usual: 1e6,
 };
 
@@ -240,13 +242,15 @@ function onTrace(s: Eventual, h: Happening): Eventual {
     }
 }
 
-function onOperator(s: Eventual, h: Happening, command: BodyOf<'operator'>['command']): Eventual {
+function onOperator(s: Eventual, h: Happening, { command, line }: BodyOf<'operator'>): Eventual {
+    const [, node, skew] = /clock n(\d+) --skew (\S+)/.exec(line) ?? [];
+    const skews = node && skew ? { ...s.skews, [node]: skew } : s.skews;
     const cuts = afterCommand(s.cuts, command, Object.keys(s.lives).map(Number));
     const isCut = [...cuts].some(c => !s.cuts.has(c));
     const delay = command?.verb.case === 'link' ? Number(command.verb.value.delayNs ?? 0n) : 0;
     const next = delay > 0 ? { ...s, usual: delay } : s;
     const late = Number(h.event.wallNs - BigInt(s.epochMs) * 1_000_000n) - h.ns;
-    return { ...next, cuts, late, before: isCut ? s.copies : s.before };
+    return { ...next, cuts, late, skews, before: isCut ? s.copies : s.before };
 }
 
 export function apply(old: Eventual, h: Happening): Eventual {
@@ -261,9 +265,11 @@ export function apply(old: Eventual, h: Happening): Eventual {
             const [alone, asks] = ['eventual', 'cap'].map(of => instances.find(i => i.protocol === of));
             const its = (alone ?? asks)?.members ?? [];
             const all = its.length > 0 ? its : members;
+            const [first, second = []] = [s.members, all].filter(m => m.length > 0).sort((a, b) => Math.min(...a) - Math.min(...b));
+            if (alone && first && second.length > 0 && !second.some(n => first.includes(n))) return { ...s, members: first, rivals: second };
             return alone ? { ...s, members: all, epochMs: Number(epochMs) } : asks ? { ...s, asks: { ...s.asks, members: all } } : s;
         }
-        case 'operator': return onOperator(s, h, body.value.command);
+        case 'operator': return onOperator(s, h, body.value);
         case 'send': return message ? onSend(s, h, body.value.to, message) : s;
         case 'receive': return message ? onReceive(s, h, body.value.from, message) : s;
         case 'view': case 'trace': return onTrace(s, h);
@@ -273,4 +279,4 @@ export function apply(old: Eventual, h: Happening): Eventual {
 
 const traces = ['Changed', 'Confirmed', 'Told', 'Waits', 'Merged', 'Dealt', 'Compared'].map(name => `eventual.${name}`);
 
-export const eventual: Reducer<Eventual> = { kinds: [...lifeKinds, 'send', 'receive', ...traces, 'cap.Kept', 'cap.Asked', 'cap.Answered', 'cap.Refused'], initial, apply };
+export const eventual: Reducer<Eventual> = { kinds: [...lifeKinds, 'send', 'receive', ...traces, 'cap.Kept', 'cap.Asked', 'cap.Answered', 'cap.Refused'], initial, apply, needsHistory: true };

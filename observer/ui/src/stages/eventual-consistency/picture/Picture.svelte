@@ -1,67 +1,139 @@
-<!-- Replicas that write alone: under each what it answers, and the board that it counts from. Or what became of the same
-     boards, merged in other orders. -->
+<!-- Three replicas of one key, the messages between them, and how many acknowledged likes each merge rule has kept. -->
 <script module lang="ts">
-    export const parts = ['likes', 'plain', 'tags', 'tickets', 'title', 'seat', 'missing', 'orders', 'links', 'n1', 'n2', 'n3'] as const;
+    export const parts = [
+        ...['register', 'counter', 'tickets', 'title', 'set', 'majority'], // which key is shown
+        ...['timestamps', 'tally', 'second'],
+        ...['n1', 'n2', 'n3', 'links', 'status', 'merge'], // places for markers
+    ] as const;
 </script>
 
 <script lang="ts">
-    import '../eventual.css';
-    import { Kind } from '../../../wire/gen/eventual_pb';
-    import { duration } from '../../../model/format';
-    import Numeral from '../../../walk/Numeral.svelte';
-    import type { PictureProps } from '../../../walk/picture';
-    import Asks from '../Asks.svelte';
-    import Board from '../Board.svelte';
-    import Cell from '../Cell.svelte';
-    import Deals from '../Deals.svelte';
-    import type { Eventual } from '../eventual';
-    import Flights from '../Flights.svelte';
-    import { planOf } from '../plan';
-    import Replicas from '../Replicas.svelte';
-    import { anchorsOf } from './anchors';
-    import Tally from './Tally.svelte';
+    import './picture.css';
+    import type { Bead, PictureProps } from '../../../walk/picture';
+    import { inFlight, progress } from '../../shared/flights';
+    import { pointBetween, type Point } from '../../shared/geometry';
+    import { isCut } from '../../shared/links';
+    import Markers from '../../shared/Markers.svelte';
+    import Message from '../../shared/Message.svelte';
+    import { flightsOf, isSettled, partOf, tallyOf } from '../boards';
+    import type { Eventual, Flight } from '../eventual';
+    import { heart } from '../plan';
+    import { columnsOf, keys, timestampOf, type View } from './labels';
+    import { layoutOf, linkOf } from './layout';
+    import Merge from './Merge.svelte';
+    import Replica from './Replica.svelte';
 
-    let { state: s, at, width, height, show, beads, ruler, term, nameOf, onbead }: PictureProps<Eventual> = $props();
-    const keys: Record<string, { unit: string; rows: number; kind: Kind }> = {
-        likes: { unit: 'likes', rows: 4, kind: Kind.COUNTER }, plain: { unit: 'likes', rows: 3, kind: Kind.LATEST }, tags: { unit: '', rows: 1, kind: Kind.SET },
-        tickets: { unit: 'left', rows: 1, kind: Kind.COUNTER }, title: { unit: '', rows: 2, kind: Kind.LATEST }, seat: { unit: 'left', rows: 0, kind: Kind.LATEST },
-    };
-    const key = $derived(Object.keys(keys).find(k => show.has(k)) ?? 'likes');
-    const rules: Record<string, string> = { likes: 'keep every like', plain: 'the later one wins', tags: 'remove what was seen', tickets: 'keep every sale', title: 'the later one wins', seat: 'ask first' };
-    const kind = $derived(keys[key]?.kind ?? Kind.COUNTER);
-    const plan = $derived(planOf(show.has('seat') ? s.asks.members : s.members, width, height, keys[key]?.rows));
-    const deal = $derived(show.has('orders') && s.deal?.key === key ? s.deal : undefined);
-    const numerals = $derived(anchorsOf(plan, beads, deal !== undefined));
-    const gone = $derived(ruler ? Math.max(0, Math.min(at, ruler.toNs) - ruler.fromNs) : 0);
-    const tallies = $derived(key === 'plain'); // in the last row
-    const roomy = $derived((plan.boards.get(s.members[0] ?? 0)?.h ?? 0) > 24);
+    let { state, at, width, height, show, beads, nameOf, onbead }: PictureProps<Eventual> = $props();
+
+    const s = $derived(show.has('second') ? { ...state, members: state.rivals } : state);
+    const view = $derived((Object.keys(keys) as View[]).find((name) => show.has(name)) ?? 'counter');
+    const key = $derived(keys[view]);
+    const nodes = $derived((view === 'majority' ? s.asks.members : s.members).slice(0, 3));
+    const rules = $derived([
+        { name: 'Last write wins', key: keys.register },
+        ...(view === 'counter' ? [{ name: 'G-counter', key: keys.counter }] : []),
+    ]);
+    // The room for the tally is kept from the start of a scene, so that the replicas do not move when it appears.
+    const layout = $derived(layoutOf(width, height, view === 'counter' || view === 'register' ? rules.length : 0));
+    const font = $derived(layout.font);
+    const pairs = [
+        [0, 1],
+        [0, 2],
+        [1, 2],
+    ] as const;
+    const cuts = $derived(pairs.map(([a, b]) => isCut(s.cuts, nodes[a] ?? 0, nodes[b] ?? 0)));
+    const merging = $derived(beads.find((bead) => bead.at === 'merge'));
+
+    const status = $derived.by(() => {
+        if (cuts.some(Boolean)) return { text: 'network partition', tone: 'bad' };
+        if (view === 'majority' || !s.copies[nodes[0] ?? 0]?.[key]) return { text: '', tone: '' };
+        return isSettled(s, key) ? { text: 'converged', tone: 'good' } : { text: 'replicas differ', tone: '' };
+    });
+
+    function labelOf(flight: Flight): string {
+        const places = flight.places[key] ?? [];
+        if (view === 'counter' || view === 'tickets') return `(${columnsOf(s, places).join(', ')})`;
+        if (view === 'set') return flight.whole ? 'anti-entropy' : places.length > 0 ? 'add' : 'remove';
+        if (!places[0]) return '';
+        if (view === 'title') return places[0].word;
+        return show.has('timestamps')
+            ? `${places[0].word}, t = ${timestampOf(s, key, places[0])}`
+            : `likes = ${places[0].word}`;
+    }
+
+    const messages = $derived(
+        view === 'majority'
+            ? inFlight(s.asks.flights, at)
+                  .filter((f) => !isCut(s.cuts, f.from, f.to))
+                  .map((f) => ({ ...f, id: `${f.send} ${f.to}`, share: progress(f, at, s.asks.flights) }))
+            : flightsOf(s, key, at).map((f) => ({ ...f, label: labelOf(f), share: partOf(s, f, at) })),
+    );
+
+    function markerAt(bead: Bead): Point {
+        if (merging) return { x: width / 2, y: Math.max(font, height / 2 - font * 10.5) };
+        if (bead.at === 'status') return { x: layout.center.x, y: layout.center.y - font * 2 };
+        if (bead.at === 'tally')
+            return { x: layout.tally.x + font * 27.4, y: layout.tally.y + font * (1.7 * rules.length - 2.05) };
+        if (bead.at === 'links') return { x: layout.center.x, y: layout.cards[1].y + layout.cards[1].height * 0.85 };
+        const card = layout.cards[{ n1: 0, n2: 1, n3: 2 }[bead.at] ?? nodes.indexOf(bead.node)] ?? layout.cards[0];
+        return { x: card.x + card.width - font * 1.1, y: card.y + font * 1.1 };
+    }
 </script>
 
-<svg class="picture evpic" {width} {height} class:small={plan.small} data-term={term} aria-hidden="true">
-    {#if deal}<Deals state={s} {deal} {at} {width} {height} {nameOf} />
-    {:else}
-        <text class="merges" x={plan.small ? 6 : 24} y={plan.small ? 13 : 26} font-size={plan.small ? 13 : 22}>Rule: {rules[key]}</text>
-        {#each [...plan.boards.values()].slice(1).filter(box => box.h > 0) as box, i (i)}<path class="wall" d={`M${(width * (i + 1)) / plan.boards.size} ${box.y - 20}v${box.h + 20 - (tallies ? plan.row : 0)}`} />{/each}
-        <Replicas state={s} {at} of={key} {plan} {kind} unit={keys[key]?.unit} {nameOf} />
-        {#if roomy}
-            {#each [...plan.boards] as [node, box] (node)}
-                {#if kind === Kind.LATEST}<Cell state={s} of={key} {node} box={tallies ? { ...box, h: 2 * plan.row } : box} {plan} />
-                {:else}<Board state={s} {at} of={key} {node} {box} {plan} whole={show.has('missing')} yours={key === 'likes' ? s.members[0] : 0} {nameOf} />{/if}
+<svg class="picture eventualpic" {width} {height} aria-hidden="true">
+    <g font-size={font}>
+        {#if merging}
+            <Merge state={s} node={merging.node} {width} {height} {font} {nameOf} />
+        {:else}
+            {#each pairs as [a, b], i (i)}
+                {@const { from, to } = linkOf(layout, a, b)}
+                {@const { x, y } = pointBetween(from, to, 0.5)}
+                <path class="wire" class:cut={cuts[i]} d={`M${from.x} ${from.y}L${to.x} ${to.y}`} />
+                {#if cuts[i]}<path class="cross" d={`M${x - 8} ${y - 8}l16 16m0 -16l-16 16`} />{/if}
             {/each}
-            {#if tallies}<Tally state={s} of={key} {plan} y={(plan.boards.get(s.members[0] ?? 0)?.y ?? 0) + 2.5 * plan.row} />{/if}
+            <text class={status.tone} {...layout.center} font-size={font * 1.1} text-anchor="middle">{status.text}</text
+            >
+            {#each nodes as node, i (node)}
+                <Replica
+                    state={s}
+                    {view}
+                    {node}
+                    box={layout.cards[i] ?? layout.cards[0]}
+                    {font}
+                    noteAbove={i === 0}
+                    timestamps={show.has('timestamps')}
+                    {nameOf}
+                />
+            {/each}
+            {#each messages as { id, from, to, label, share } (id)}
+                {@const shared = messages.some((other) => other.from === to && other.to === from)}
+                {#if nodes.includes(from) && nodes.includes(to)}
+                    <Message
+                        {...linkOf(layout, nodes.indexOf(from), nodes.indexOf(to), shared ? font : 0)}
+                        progress={0.42 + 0.58 * share}
+                        {label}
+                        fontSize={font}
+                    />
+                {/if}
+            {/each}
+            {#each show.has('tally') ? rules : [] as rule, row (rule.key)}
+                {@const { confirmed, lost } = tallyOf(s, rule.key)}
+                {@const [x, y] = [layout.tally.x, layout.tally.y + row * font * 1.7]}
+                <text class="strong" {x} {y}>{view === 'counter' || lost > 0 ? rule.name : 'Acknowledged'}</text>
+                {#each { length: Math.min(confirmed, 7) }, i (i)}
+                    <path
+                        class="heart"
+                        class:lost={i >= confirmed - lost}
+                        d={heart(x + font * (8.8 + i * 1.55), y - font * 0.35, font * 0.55)}
+                    />
+                {/each}
+                <text class={lost > 0 ? 'bad' : 'good'} x={x + font * 19.6} {y}>
+                    {isSettled(s, rule.key) && confirmed > 1
+                        ? `keeps ${confirmed - lost} of ${confirmed}`
+                        : `${confirmed} in total`}
+                </text>
+            {/each}
         {/if}
-        {#if show.has('seat')}<Asks state={s} {at} {plan} />{:else}<Flights state={s} {at} of={key} {plan} />{/if}
-    {/if}
-    {#if ruler && gone > 0 && height > 230}
-        <text class="much halo" x={width - 12} y={plan.small ? 14 : 28} font-size={plan.small ? 14 : 22} text-anchor="end">{duration(gone)}&nbsp;<tspan class="what" font-size={plan.small ? 12 : 16}>{ruler.say}</tspan></text>
-    {/if}
-    {#each numerals as n (n.bead.n)}<Numeral x={n.x} y={n.y} bead={n.bead} r={plan.small ? 10 : 12} {onbead} />{/each}
+    </g>
+    <Markers {beads} {width} {height} spotOf={markerAt} {onbead} />
 </svg>
-
-<style>
-    .merges { fill: var(--ink); font-weight: 500; }
-    .wall { stroke: var(--edge); stroke-width: 1.5; }
-    .much { fill: var(--brass); font-weight: 500; }
-    .what { font-family: var(--serif); font-style: italic; font-weight: 400; fill: var(--ink-2); }
-    [data-term='replica'] :global(.pdisc .body), [data-term='confirmed'] :global(.told), [data-term='merge'] :global(.flight rect) { stroke: var(--brass-g); stroke-width: 4; }
-</style>

@@ -1,0 +1,97 @@
+# The first cluster uses plain wall clocks, through an injected bug. The second uses hybrid logical clocks.
+title: When clocks disagree
+promise: See how a fast clock lets an older write win, and how much a hybrid logical clock helps.
+seconds: 65
+
+groups:
+  - name: alone
+    peers: alone
+    protocol: eventual
+    count: 3
+    settings: [board_ms=0]
+    flaws: [skewed-clocks]
+    roles: [{name: replica A}, {name: replica B}, {name: replica C}]
+  - name: hybrid
+    peers: hybrid
+    protocol: eventual
+    count: 3
+    settings: [board_ms=0]
+    roles: [{name: the second replica A}, {name: the second replica B}, {name: the second replica C}]
+
+invariants:
+  - {text: No replica crashes on its own, checker: lives, invariant: survival}
+breaks: [eventual/replaced]
+
+terms:
+  - {name: clock skew, say: The difference between two servers' clocks at the same moment.}
+  - {name: hybrid logical clock, say: "A clock that follows the wall clock, but always stays ahead of every timestamp that its server has seen."}
+
+ending:
+  what: >-
+    Last write wins keeps the highest timestamp, which does not always belong to the last write. A hybrid logical clock
+    orders a write after everything that its replica has seen. Between concurrent writes, the faster clock still wins.
+
+beats:
+  - title: The older write wins
+    watch: We set replica A's clock ahead.
+    show: [title, timestamps]
+    do: [clock n1 --skew 60s, link all all --delay 200ms --jitter 1ms, do n1 ask SET title Dawn]
+    until:
+      - {event: eventual.Changed node=n1, as: dawn}
+      - event: eventual.Merged now.key=title
+        count: 2
+        as: spread
+        then: do n2 ask SET title Dusk
+      - {event: eventual.Confirmed node=n2, as: dusk}
+    within_ms: 20000
+    tell:
+      - {of: dawn, at: n1, say: "Replica A's clock is a minute ahead, which is called [clock skew]. A client sets a photo's title to “Dawn” there."}
+      - {of: dusk, at: n2, pause: true, say: "Later, a client writes “Dusk” at replica B. That write gets a lower timestamp, so last write wins discards it."}
+    shot: {from: dawn, to: dusk, pace: 0.04}
+
+  - title: A hybrid logical clock
+    watch: We switch to a better clock.
+    show: [title, timestamps, second]
+    do: [clock n4 --skew 60s, do n4 ask SET title Dawn]
+    until:
+      - event: eventual.Merged group=hybrid
+        count: 2
+        then: do n5 ask SET title Dusk
+      - {event: eventual.Changed node=n5, as: hybrid_dusk}
+      - {event: eventual.Merged now.value=Dusk, count: 2, as: replaced}
+    within_ms: 20000
+    tell:
+      - {of: hybrid_dusk, at: n2, pause: true, say: "We repeat this with a [hybrid logical clock], which always stays ahead of every timestamp that its replica has seen."}
+      - {of: replaced, at: status, pause: true, say: "Replica B has seen “Dawn,” so “Dusk” gets a higher timestamp and wins everywhere."}
+    shot: {from: hybrid_dusk, to: replaced, pace: 0.1}
+
+exercises:
+  - name: concurrent-with-skew
+    after_beat: 2
+    situation: During a partition, replica A writes “Sun.” Afterward, replica B writes “Moon.” Both use hybrid logical clocks.
+    ask: Which title wins when they reconnect?
+    choices: [Moon, Sun, Each replica keeps its own]
+    do: [link all all --cut, do n4 ask SET title Sun]
+    until:
+      - event: eventual.Confirmed node=n4
+        then: do n5 ask SET title Moon
+      - event: eventual.Confirmed node=n5
+        as: moon
+      - event: drop from=5
+        count: 2
+        after: start
+        then: [heal, link all all --delay 200ms --jitter 1ms, set n4 board-ms=200]
+      - {event: eventual.Merged now.value=Sun, count: 2, as: sun}
+    within_ms: 20000
+    measure: count event='eventual.Merged node=n5 now.value=Sun'
+    when: ["= 0", "= 1", "> 1"]
+    prove: [moon, sun]
+    found: The older title wins
+    wrong:
+      - Replica B has not seen “Sun,” so its clock has no reason to move past that timestamp.
+      - ""
+      - Every replica compares the same two timestamps, so all of them choose the same title.
+    tell:
+      - {of: moon, at: n2, pause: true, say: "Replica B has not seen “Sun,” so “Moon” gets a lower timestamp."}
+      - {of: sun, at: status, pause: true, say: "**Between concurrent writes, the faster clock still wins.**"}
+    shot: {from: moon, to: sun, pace: 0.2}

@@ -1,0 +1,69 @@
+<!-- One replica: the value that it would return, and below it the state that the value comes from. -->
+<script lang="ts">
+    import type { Eventual } from '../eventual';
+    import Columns from './Columns.svelte';
+    import { columnsOf, keys, noteOf, timestampOf, valueOf, type View } from './labels';
+    import type { Box } from './layout';
+
+    interface Props {
+        state: Eventual;
+        view: View;
+        node: number;
+        box: Box;
+        font: number;
+        noteAbove: boolean;
+        timestamps: boolean;
+        nameOf: (node: number) => string;
+    }
+
+    let { state: s, view, node, box, font, noteAbove, timestamps, nameOf }: Props = $props();
+
+    const copy = $derived(s.copies[node]?.[keys[view]]);
+    const { value, unit } = $derived(valueOf(s, view, node));
+    const note = $derived(noteOf(s, view, node));
+    const hasState = $derived(timestamps || view === 'counter' || view === 'tickets' || view === 'set');
+    const row = $derived({
+        x: box.x + 5,
+        y: box.y + box.height * 0.68,
+        width: box.width - 10,
+        height: box.height * 0.32 - 5,
+    });
+    const middle = $derived(box.x + box.width / 2);
+    const size = $derived(Math.min(font * (unit ? 2.5 : 1.9), box.height * 0.37));
+    const adds = $derived([...(copy?.emptied ?? []), ...(copy?.places ?? [])].slice(-2));
+</script>
+
+<rect class="replica" {...box} rx="8" />
+<text x={middle} y={box.y + font * 1.25} text-anchor="middle">replica {nameOf(node)}</text>
+<text x={middle} y={box.y + box.height * (hasState ? 0.59 : 0.72)} text-anchor="middle">
+    <tspan class="strong" class:bad={view === 'tickets' && Number(value) > 1} font-size={size}>{value}</tspan>{unit
+        ? ` ${unit}`
+        : ''}
+</text>
+{#if view === 'counter' || view === 'tickets'}
+    <Columns box={row} {font} counts={columnsOf(s, copy?.places)} names={s.members.map(nameOf)} />
+{:else if view === 'set'}
+    {#each adds as add, i (add.id)}
+        {@const width = row.width / 2 - 2}
+        {@const x = adds.length === 1 ? middle - width / 2 : row.x + i * (width + 4)}
+        <g class={`column c${s.members.indexOf(add.by)}`} class:faded={!copy?.places.includes(add)}>
+            <rect {...row} {x} {width} rx="4" />
+            <text class="strong tag" x={x + width / 2} y={row.y + row.height / 2 + font * 0.35} text-anchor="middle"
+                >{add.word} {nameOf(add.by)}{add.count}</text
+            >
+        </g>
+    {/each}
+{:else if timestamps && copy?.places[0]}
+    <rect class="stamp" {...row} rx="4" />
+    <text class="strong" x={middle} y={row.y + row.height / 2 + font * 0.35} text-anchor="middle">
+        t = {timestampOf(s, keys[view], copy.places[0])}
+    </text>
+{/if}
+{#if note}
+    <text
+        class={note.tone}
+        x={middle}
+        y={noteAbove ? box.y - font * 0.55 : box.y + box.height + font * 1.25}
+        text-anchor="middle">{note.text}</text
+    >
+{/if}

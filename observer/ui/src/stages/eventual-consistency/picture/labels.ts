@@ -1,0 +1,92 @@
+// The words and numbers that the picture shows for one key.
+import { Kind } from '../../../wire/gen/eventual_pb';
+import { saysOf } from '../boards';
+import type { Place } from '../copies';
+import type { Eventual } from '../eventual';
+
+export type View = 'register' | 'counter' | 'tickets' | 'title' | 'set' | 'majority';
+
+export const keys: Record<View, string> = {
+    register: 'plain',
+    counter: 'likes',
+    tickets: 'tickets',
+    title: 'title',
+    set: 'tags',
+    majority: 'seat',
+};
+
+export interface Note {
+    text: string;
+    tone: 'good' | 'bad' | '';
+}
+
+/** A counter's count for each replica. */
+export const columnsOf = (s: Eventual, places: readonly Place[] = []): number[] =>
+    s.members.map((node) => places.reduce((sum, p) => sum + (p.by === node ? p.sum : 0), 0));
+
+/** A hybrid logical clock that is behind adds one tick to the newest timestamp that it has seen. */
+export function timestampOf(s: Eventual, key: string, place: Place): string {
+    const seen = Object.values(s.copies).flatMap((of) => [...(of[key]?.places ?? []), ...(of[key]?.emptied ?? [])]);
+    const base = seen.find((p) => p.time < place.time && place.time - p.time < 1000);
+    const seconds = ((s.written[(base ?? place).id] ?? place.time) / 1e9).toFixed(3);
+    return base ? `${seconds} s + 1 tick` : `${seconds} s`;
+}
+
+export function valueOf(s: Eventual, view: View, node: number): { value: string; unit: string } {
+    const value = saysOf(s, keys[view], node, Kind.COUNTER);
+    const isEmpty = !s.copies[node]?.[keys[view]]?.says;
+    if (view === 'title') return { value: isEmpty ? '–' : value, unit: '' };
+    if (view === 'set') return { value: `{${isEmpty ? '' : value}}`, unit: '' };
+    if (view === 'tickets') return { value, unit: 'sold' };
+    const [one, many] = view === 'majority' ? ['ticket', 'tickets'] : ['like', 'likes'];
+    return isEmpty ? { value: '0', unit: many } : { value, unit: value === '1' ? one : many };
+}
+
+function likesNote(s: Eventual, key: string, node: number): Note | undefined {
+    const copy = s.copies[node]?.[key];
+    const said = s.own[node]?.key === key ? s.own[node] : undefined;
+    const discarded = copy?.emptied.findLast((p) => p.by === node && Number(p.word) > Number(copy.says));
+    if (discarded) return { text: `discarded its ${discarded.word}`, tone: 'bad' };
+    if (Object.keys(s.before).length === 0) {
+        if (said?.kind === 'told') return { text: `stale read returned ${said.text || 0}`, tone: 'bad' };
+        return said && { text: 'acknowledged your like', tone: 'good' };
+    }
+    const own = (of = copy): number =>
+        of?.places.find((p) => p.by === node)?.[of.kind === Kind.COUNTER ? 'sum' : 'count'] ?? 0;
+    const before = s.before[node]?.[key];
+    const added =
+        copy?.kind === Kind.COUNTER ? own() - (before ? own(before) : 0) : Number(copy?.says) - Number(before?.says);
+    return before && added > 0 && s.cuts.size > 0
+        ? { text: `accepted ${added} more ${added === 1 ? 'like' : 'likes'}`, tone: 'good' }
+        : undefined;
+}
+
+/** What a replica has done for its clients. */
+export function noteOf(s: Eventual, view: View, node: number): Note | undefined {
+    const key = keys[view];
+    const copy = s.copies[node]?.[key];
+    const said = s.said[node]?.key === key ? s.said[node] : undefined;
+    switch (view) {
+        case 'register':
+        case 'counter':
+            return likesNote(s, key, node);
+        case 'tickets':
+            return copy?.places.some((p) => p.by === node) ? { text: 'sold the last ticket', tone: 'good' } : undefined;
+        case 'title': {
+            const discarded = copy?.emptied.findLast((p) => p.by === node && p.time > 0);
+            if (s.skews[node]) return { text: `clock is ${s.skews[node]?.replace(/s$/, ' s')} ahead`, tone: 'bad' };
+            return discarded && copy?.places[0]?.by !== node && discarded === copy?.emptied.at(-1)
+                ? { text: `lost: ${discarded.word}, t = ${timestampOf(s, key, discarded)}`, tone: 'bad' }
+                : undefined;
+        }
+        case 'set':
+            return undefined;
+        case 'majority':
+            if (said?.kind === 'refuses') return { text: 'refused its buyer', tone: 'bad' };
+            if (said?.kind === 'asks') return { text: 'waits for a majority', tone: '' };
+            if (said?.text !== '0') return undefined;
+            return said.kind === 'told'
+                ? { text: 'replied “sold out”', tone: '' }
+                : { text: 'sold the ticket', tone: 'good' };
+    }
+}

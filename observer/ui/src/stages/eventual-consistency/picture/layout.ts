@@ -1,0 +1,49 @@
+// Three replicas in a triangle, with what they told their clients on the outside and a tally below.
+import { clamp, edgeToEdge, isNarrow, type Point } from '../../shared/geometry';
+
+export interface Box extends Point {
+    width: number;
+    height: number;
+}
+
+export interface Layout {
+    font: number;
+    cards: [Box, Box, Box];
+    center: Point;
+    tally: Point; // the left end of its first row
+}
+
+export function layoutOf(width: number, height: number, tallyRows: number): Layout {
+    const narrow = isNarrow(width);
+    const font = narrow ? 13 : clamp(14, Math.min(width / 46, height / 31), 22);
+    const span = Math.min(width - 12, font * 42);
+    const top = font * 1.8;
+    const bottom = Math.min(height - 4, font * 38) - font * (1.9 + 1.7 * tallyRows);
+    const size = {
+        width: font * (narrow ? 10 : 12),
+        height: Math.min(font * (narrow ? 7 : 7.8), (bottom - top) * 0.42),
+    };
+    const [left, right] = [(width - span) / 2, (width + span) / 2 - size.width];
+    const lower = bottom - size.height;
+    return {
+        font,
+        cards: [
+            { x: (width - size.width) / 2, y: top, ...size },
+            { x: left, y: lower, ...size },
+            { x: right, y: lower, ...size },
+        ],
+        center: { x: width / 2, y: top + size.height + (lower - top - size.height) * 0.6 },
+        tally: { x: Math.max(left, width / 2 - font * 14), y: bottom + font * 3.1 },
+    };
+}
+
+/** The link between two cards, by their index. `shift` keeps messages in opposite directions apart. */
+export function linkOf({ cards }: Layout, a: number, b: number, shift = 0): { from: Point; to: Point } {
+    const endOf = (own: number, other: number): Point => {
+        const { x, y, width, height } = cards[own] ?? cards[0];
+        if (own === 0) return { x: other === 1 ? x : x + width, y: y + height * 0.7 };
+        if (other === 0) return { x: x + width * (own === 1 ? 0.35 : 0.65), y };
+        return { x: own === 1 ? x + width : x, y: y + height / 2 };
+    };
+    return edgeToEdge(endOf(a, b), 0, endOf(b, a), 0, shift);
+}
