@@ -40,15 +40,18 @@ describe('on real processes', () => {
     it('wal: cuts the power with one click, and replays what was synced', async () => {
         const { page, complaints } = await open(browser, desk, 'dark');
         await visit(page, address, '#/lab/wal?instrument');
-        await page.locator('.store').first().locator('.rec.durable').first().waitFor();
+        // The first step of the lab ends with a power failure of its own.
+        await page.getByText(/records? (was|were) lost, /).waitFor();
         await pauseLab(page);
+        await page.getByRole('button', { name: 'Increment x' }).click();
+        await page.locator('.rec.durable', { hasText: 'x = 2' }).waitFor();
         await page.getByRole('button', { name: /Cut the power/ }).click();
         await page.getByRole('article', { name: /n1: without power/ }).waitFor();
-        await page.getByText(/took .* not synced/).waitFor();
+        await page.getByText(/lost .* of unsynced data/).first().waitFor();
         await expectDrawn(page, 'real-power-cut');
         await page.getByRole('button', { name: /Restart/ }).click();
         await page.getByRole('article', { name: /n1: running/ }).waitFor();
-        await page.getByText(/Replay: [1-9]\d* records? read again/).waitFor();
+        await page.getByText(/Recovery replayed [1-9]\d* records?/).waitFor();
         await expectDrawn(page, 'real-replayed');
         expect(complaints).toEqual([]);
     });
@@ -61,7 +64,7 @@ describe('on real processes', () => {
         await page.getByRole('article', { name: /n1: killed −9/ }).waitFor();
         await page.getByRole('button', { name: /Restart/ }).tap();
         await page.getByRole('article', { name: /n1: running/ }).waitFor();
-        await page.getByText(/Replay: 0 records/).waitFor();
+        await page.getByText(/Recovery replayed 0 records/).waitFor();
         await expectDrawn(page, 'real-phone-store', true);
         expect(await axe(page)).toEqual([]);
         expect(complaints).toEqual([]);

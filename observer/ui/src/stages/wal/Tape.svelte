@@ -41,15 +41,15 @@
     });
 
     const words: Record<LogRecord['fate'], string> = {
-        appended: 'on its way', written: 'written', durable: 'synced', doubtful: 'not synced', lost: 'lost',
+        appended: 'not written yet', written: 'in the page cache', durable: 'synced', doubtful: 'not synced', lost: 'lost',
     };
-    const titles = { crc: 'CRC-32C of all that follows', length: 'length of the body', lsn: 'number of the record', behind: 'records before it not yet known to be synced', type: '1 a change, 2 the end of a checkpoint', body: 'body' };
+    const titles = { crc: 'CRC-32C of the rest of the record', length: 'length of the body', lsn: 'log sequence number', behind: 'number of earlier records that may not be synced', type: '1 for a change, 2 for the end of a checkpoint', body: 'body' };
     function short(r: LogRecord): string {
         return r.type === 2 ? 'checkpoint' : (r.words.split(' = ')[0] ?? '');
     }
     const why = $derived(
-        store.death?.how === 'powerless' ? `Cut at record ${cut || store.gone[0]?.lsn}: what follows is not whole by its checksum, or not there.`
-        : 'Not yet handed to the kernel when the process died:',
+        store.death?.how === 'powerless' ? `From LSN ${cut || store.gone[0]?.lsn} on, the records are missing or fail their checksum:`
+        : 'These records had not reached the page cache when the process died:',
     );
     // The replay passes each record in the order in which it was read; all of them in less than a second.
     function passes(i: number): string {
@@ -60,7 +60,7 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -- it scrolls, so the keyboard must reach it -->
 <div class="tape" bind:this={strip} bind:clientWidth={wide} role="region" aria-label={`The log of ${name}, to scale`} tabindex="0">
     <ol>
-        {#if before > 0}<li class="more">{before} before</li>{/if}
+        {#if before > 0}<li class="more">{before} earlier</li>{/if}
         {#each shown as r, i (r.lsn)}
             {#if r.lsn === cut && r.fate === 'lost'}<li class="cutmark"><span>log ends here</span></li>{/if}
             <li data-lsn={r.lsn}>
@@ -68,31 +68,31 @@
                     style:width={`${Math.max(leastWidth, r.size * scale)}px`} style:--pass={passes(i)} title={`${r.size} bytes at ${r.offset}: ${r.words}`}
                     onclick={() => (picked = picked === r.lsn ? 0 : r.lsn)}>
                     <span class="head">{r.lsn}</span><span class="what">{short(r)}</span>
-                    {#if r.acked}<span class="ack" title="its client has the answer">OK</span>{/if}
-                    <span class="sr">{r.words}, {words[r.fate]}{r.acked ? ', answered' : ''}</span>
+                    {#if r.acked}<span class="ack" title="acknowledged to the client">OK</span>{/if}
+                    <span class="sr">{r.words}, {words[r.fate]}{r.acked ? ', acknowledged' : ''}</span>
                 </button>
             </li>
             {#if r.lsn === lastSynced}<li class="syncline"><span>synced</span></li>{/if}
-        {:else}<li class="more">The log is empty: nothing was written yet.</li>{/each}
+        {:else}<li class="more">The log is empty.</li>{/each}
     </ol>
 </div>
 {#if store.gone.length > 0}
     <p class="gone"><span class="badtext">{why}</span>
-        {#each store.gone.slice(0, 6) as r (r.lsn)}<span class="chip" title={r.words}><s>{r.lsn} {short(r)}</s> {bytes(r.size)}{r.acked ? ', was answered' : ', not answered'} <EventLink id={r.event} {onjump} /></span>{/each}
+        {#each store.gone.slice(0, 6) as r (r.lsn)}<span class="chip" title={r.words}><s>{r.lsn} {short(r)}</s> {bytes(r.size)}{r.acked ? ', acknowledged' : ', not acknowledged'} <EventLink id={r.event} {onjump} /></span>{/each}
         {#if store.gone.length > 6}<span class="qq">and {store.gone.length - 6} more</span>{/if}</p>
 {/if}
 {#if rows.length > 0}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -- it scrolls, so the keyboard must reach it -->
     <div class="hexes" role="region" aria-label="Bytes of the log" tabindex="0">
         <table>
-            <thead><tr><th scope="col">at</th><th scope="col">says</th><th scope="col">how far</th>{#each partsOf(headerBytes + 1) as [part] (part)}<th scope="col" title={titles[part]}>{part}</th>{/each}
-                <th scope="col" class="ruler"><i style:width={`${bar.width}px`}></i> {bytes(bar.bytes)} on the tape</th></tr></thead>
+            <thead><tr><th scope="col">offset</th><th scope="col">change</th><th scope="col">state</th>{#each partsOf(headerBytes + 1) as [part] (part)}<th scope="col" title={titles[part]}>{part}</th>{/each}
+                <th scope="col" class="ruler"><i style:width={`${bar.width}px`}></i> {bytes(bar.bytes)} in the log above</th></tr></thead>
             <tbody>
                 {#each rows as r (r.lsn)}
                     <tr class={r.fate} class:now={replaying && store.replay?.at === r.lsn}>
                         <th scope="row">{r.offset}</th>
                         <td class="says" title={r.bytes ? ascii(r.bytes.subarray(headerBytes)) : ''}>{r.words}</td>
-                        <td class="fate">{words[r.fate]}{r.acked ? ', answered' : ''} <EventLink id={r.event} {onjump} /></td>
+                        <td class="fate">{words[r.fate]}{r.acked ? ', acknowledged' : ''} <EventLink id={r.event} {onjump} /></td>
                         {#each partsOf(Math.min(r.size, headerBytes + bodyShown)) as [part, from, to] (part)}
                             <td class={part}>{r.bytes ? hex(r.bytes.subarray(from, to)) : '··'}{part === 'body' && r.size > headerBytes + bodyShown ? ' …' : ''}</td>
                         {/each}

@@ -8,11 +8,11 @@
     import type { Store, Wal } from './wal';
     import type { StageProps } from '../stage';
 
-    let { state: s, target, nameOf, onjump, onpick }: StageProps<Wal> = $props();
+    let { state: s, target, nameOf, onjump, onpick, act }: StageProps<Wal> = $props();
     const stores = $derived(Object.values(s.stores).sort((a, b) => a.node - b.node).slice(0, 4));
 
     function lifeOf(st: Store): string {
-        return st.life === 'starting' && st.replay && !st.replay.done ? 'reads its log' : lifeWords(st);
+        return st.life === 'starting' && st.replay && !st.replay.done ? 'recovering' : lifeWords(st);
     }
     function unsynced(st: Store): number {
         return st.records.filter(r => r.fate === 'written').reduce((sum, r) => sum + r.size, 0);
@@ -22,14 +22,14 @@
     }
     function took(st: Store): string {
         if (!st.death) return '';
-        if (st.death.how !== 'powerless') return 'took no written byte: the kernel keeps them';
-        return `took ${bytes(st.death.lostBytes)}${st.death.unsynced >= st.death.lostBytes && st.death.unsynced > 0 ? ` of ${bytes(st.death.unsynced)}` : ''} that ${st.death.lostBytes === 1 ? 'was' : 'were'} not synced`;
+        if (st.death.how !== 'powerless') return 'lost nothing from the page cache';
+        return `lost ${bytes(st.death.lostBytes)} of unsynced data`;
     }
     function ending(st: Store): string {
         const n = st.gone.length;
-        if (n === 0) return '; nothing is missing';
+        if (n === 0) return '. No record was lost';
         const acknowledged = told(st) > 0 ? `${told(st)} of them acknowledged` : 'none of them acknowledged';
-        return `; the tail ends before record ${st.gone[0]?.lsn ?? 0}: ${many(n, 'record is', 'records are')} gone, ${acknowledged}`;
+        return `. The log ends before LSN ${st.gone[0]?.lsn ?? 0}, so ${many(n, 'record was', 'records were')} lost, ${acknowledged}`;
     }
 </script>
 
@@ -39,24 +39,27 @@
             <header>
                 <LifeMark life={st.life} />
                 <button type="button" class="nm" onclick={() => onpick(st.node)}>{nameOf(st.node)}</button>
-                <span class="truth">{lifeOf(st)}{st.slow ? `, disk ${st.slow}` : ''}{st.flaws.length > 0 ? `, flaw: ${st.flaws.join(', ')}` : ''}</span>
+                <span class="truth">{lifeOf(st)}{st.slow ? `, disk ${st.slow}` : ''}{st.flaws.length > 0 ? `, injected bug: ${st.flaws.join(', ')}` : ''}</span>
                 <span class="end">
                     {#if st.death && (isDead(st.life) || st.replay)}
-                        <span class="badtext">{st.death.how === 'powerless' ? 'power cut' : st.death.how === 'killed' ? 'kill −9' : 'stop'}</span> <EventLink id={st.death.event} {onjump} />
+                        <span class="badtext">{st.death.how === 'powerless' ? 'power failure' : st.death.how === 'killed' ? 'kill −9' : 'stop'}</span> <EventLink id={st.death.event} {onjump} />
                         <span>{took(st)}</span>
-                    {:else if unsynced(st) > 0}<span class="brass">{bytes(unsynced(st))} written, not synced</span>
-                    {:else if st.syncNs > 0}<span class="qq">last sync {duration(st.syncNs)}</span>{/if}
+                    {:else if unsynced(st) > 0}<span class="brass">{bytes(unsynced(st))} in the page cache</span>
+                    {:else if st.syncNs > 0}<span class="qq">last fsync {duration(st.syncNs)}</span>{/if}
                 </span>
             </header>
+            {#if act}
+                <p><button class="b" type="button" disabled={isDead(st.life)} onclick={() => act(`do n${st.node} ask INCR x`)}>Increment x</button></p>
+            {/if}
             <Tape store={st} name={nameOf(st.node)} {onjump} />
             {#if st.replay}
                 <p class="replay" role="status">
-                    {#if st.replay.done}Replay: {st.replay.replayed} {st.replay.replayed === 1 ? 'record' : 'records'} read again{st.replay.skipped > 0 ? `, ${st.replay.skipped} of them already in their pages` : ''}{ending(st)}. <EventLink id={st.replay.event} {onjump} />
-                    {:else}Replay: at record {st.replay.at || 'one'}, read again one by one.{/if}
+                    {#if st.replay.done}Recovery replayed {many(st.replay.replayed, 'record')}{st.replay.skipped > 0 ? ` and skipped ${st.replay.skipped} that the pages already contained` : ''}{ending(st)}. <EventLink id={st.replay.event} {onjump} />
+                    {:else}Recovery has reached LSN {st.replay.at || 1}.{/if}
                 </p>
             {/if}
             <div class="pages">
-                <h2 class="ph2">Pages <span class="qq">{many(st.keys, 'key')}; newest record in memory and on disk; a replay would begin at record {Math.max(1, st.replayFrom)}</span></h2>
+                <h2 class="ph2">Pages <span class="qq">{many(st.keys, 'key')}. Each page shows its latest LSN. Redo would start at LSN {Math.max(1, st.replayFrom)}.</span></h2>
                 <ul>
                     {#each st.pages.slice(0, 16) as p (p.number)}
                         <li class:dirty={p.dirty} title={p.entries.join('\n')}>
@@ -64,13 +67,13 @@
                             <span>memory <span class="mono">{p.lsn || '–'}</span></span>
                             <span class="qq">disk <span class="mono">{p.disk || (p.image > 0 ? '?' : '–')}</span></span>
                         </li>
-                    {:else}<li class="qq">It has not told of its pages yet.</li>{/each}
+                    {:else}<li class="qq">The database has not reported its pages yet.</li>{/each}
                 </ul>
             </div>
         </article>
-    {:else}<p class="empty">No store has said anything yet.</p>{/each}
+    {:else}<p class="empty">No database has started yet.</p>{/each}
 </div>
 <div class="legendrow"><ul class="legend">
-    <li><span class="sw durable"></span>synced: survives a power cut</li><li><span class="sw written"></span>written: the kernel has it</li>
-    <li><span class="sw appended"></span>on its way</li><li><span class="sw lost"></span>lost</li><li><span class="sw sync"></span>sync line</li><li><span class="sw dirtyp"></span>page ahead of its image on disk</li>
+    <li><span class="sw durable"></span>synced to disk</li><li><span class="sw written"></span>in the page cache</li>
+    <li><span class="sw appended"></span>not written yet</li><li><span class="sw lost"></span>lost</li><li><span class="sw sync"></span>last fsync</li><li><span class="sw dirtyp"></span>dirty page</li>
 </ul></div>

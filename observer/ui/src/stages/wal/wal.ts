@@ -38,6 +38,16 @@ export interface LogRecord {
     given: number; // the event by which it reached the kernel, with all that went together; 0: it did not
     steps: number[]; // the events that moved it
     taken: [number, number][]; // of its bytes, by the last power cut
+    policy: string; // the sync policy under which it was written
+    latency: number; // ns from the append to the reply; 0 until then
+    survived: boolean; // a recovery has read it back
+}
+
+/** One fsync of the log, in ns of cluster time, and the number of records that it made durable. */
+export interface Sync {
+    from: number;
+    to: number;
+    records: number;
 }
 
 export type Floor = 'program' | 'kernel' | 'disk';
@@ -72,6 +82,7 @@ export interface Death {
     unsynced: number; // bytes of records that were written and not synced
     at: number;
     event: number;
+    pages: PageState[]; // that were in memory
     lastAcked: number; // newest lsn that some client was told of
 }
 
@@ -105,6 +116,9 @@ export interface Store extends Process {
     asking: string; // whose request is being carried out; empty: nobody's
     half: Half | undefined;
     checkpoint: 'none' | 'runs' | 'done'; // of this life, the newest
+    unflushed: PageState[]; // the pages when that checkpoint began, since its images are not durable until it is done
+    asks: number; // `ask` commands in this incarnation, which are the requests of client 0
+    syncs: Sync[];
 }
 
 export interface Wal {
@@ -112,13 +126,14 @@ export interface Wal {
 }
 
 const recordsMax = 400;
+const syncsMax = 64;
 const text = new TextDecoder('utf-8', { fatal: false });
 
 function fresh(node: number): Store {
     return {
         ...unborn, node, log: 0, records: [], written: 0, durable: 0, replayFrom: 0, keys: 0,
         pages: [], death: undefined, replay: undefined, gone: [], acked: 0, syncNs: 0, slow: '', flaws: [], sync: '',
-        tables: 0, asking: '', half: undefined, checkpoint: 'none',
+        tables: 0, asking: '', half: undefined, checkpoint: 'none', unflushed: [], asks: 0, syncs: [],
     };
 }
 
@@ -186,7 +201,7 @@ function onAppend(st: Store, h: Happening): Store {
         words: told ? wordsOf(a.type, a.body) : '',
         fate: 'appended', replayed: false, acked: false, event: h.ordinal,
         floor: 'program', born: h.ns, change: changeOf(writes, lsn), asked: a.type === 1 ? st.asking : '',
-        heard: 0, given: 0, steps: [h.ordinal], taken: [],
+        heard: 0, given: 0, steps: [h.ordinal], taken: [], policy: st.sync, latency: 0, survived: false,
     };
     return { ...st, records: [...st.records.filter(r => r.lsn < lsn), record].slice(-recordsMax), pages: changed(st, writes, lsn, h.ordinal) };
 }
@@ -200,6 +215,11 @@ function changeOf(writes: readonly Write[], lsn: number): Entry | undefined {
 function onRequest(st: Store, h: Happening): Store {
     if (h.event.body.case !== 'request') return st;
     return { ...st, asking: `${h.event.body.value.client}:${h.event.body.value.request}` };
+}
+
+function onOrder(st: Store, h: Happening): Store {
+    if (h.event.body.case !== 'order' || h.event.body.value.verb.toLowerCase() !== 'ask') return st;
+    return { ...st, asks: st.asks + 1, asking: `0:${st.asks + 1}` };
 }
 
 /* With `never`, durable is what replies need not wait for, and nothing is known to be synced. */
@@ -221,16 +241,20 @@ function onReach(st: Store, h: Happening): Store {
         return { ...r, fate: synced ? 'durable' : 'written', floor: synced ? 'disk' : 'kernel', given: r.given || h.ordinal, steps: [...r.steps, h.ordinal] };
     });
     const next = { ...st, records, written: Math.max(st.written, lsn), asking: '' };
-    if (body.case === 'durable') return { ...next, durable: lsn, syncNs: Number(body.value.syncNs) };
-    return next;
+    if (body.case === 'written') return next;
+    const syncNs = Number(body.value.syncNs);
+    const syncs = synced ? [...st.syncs.slice(1 - syncsMax), { from: h.ns - syncNs, to: h.ns, records: lsn - st.durable }] : st.syncs;
+    return { ...next, durable: lsn, syncNs, syncs };
 }
 
 function onReply(st: Store, h: Happening): Store {
     if (h.event.body.case !== 'reply' || h.event.body.value.more) return st;
     const { client, request } = h.event.body.value;
     const whose = `${client}:${request}`;
-    const records = st.records.some(r => r.asked === whose && !r.heard)
-        ? mark(st.records, r => (r.asked === whose ? { ...r, heard: h.ordinal, steps: [...r.steps, h.ordinal] } : r))
+    // Request numbers start again in each incarnation, so only the newest match counts.
+    const answered = st.records.findLast(r => r.asked === whose);
+    const records = answered && !answered.heard && !answered.survived && answered.fate !== 'lost'
+        ? mark(st.records, r => (r === answered ? { ...r, heard: h.ordinal, latency: h.ns - r.born, steps: [...r.steps, h.ordinal] } : r))
         : st.records;
     return onAnswered({ ...st, records });
 }
@@ -252,7 +276,7 @@ function onExit(st: Store, h: Happening): Store {
         if (r.fate === 'appended') return { ...r, fate: 'doubtful' };
         return power && r.fate === 'written' ? { ...r, fate: 'doubtful', taken: takenOf(r, taken) } : r;
     });
-    const death: Death = { how: st.life, lostBytes: Number(lostBytes), unsynced, at: h.ns, event: h.ordinal, lastAcked: st.acked };
+    const death: Death = { how: st.life, lostBytes: Number(lostBytes), unsynced, at: h.ns, event: h.ordinal, pages: st.pages, lastAcked: st.acked };
     return { ...st, records, death, replay: undefined, gone: [] };
 }
 
@@ -287,7 +311,7 @@ function onStart(s: Wal, h: Happening): Wal {
         records: mark(old.records, r => (r.replayed ? { ...r, replayed: false } : r)),
         written: 0, durable: 0, pages: h.boot > 1 ? mark2(old.pages) : [],
         tables: old.tables || Number(settings.get('pages') ?? 0),
-        asking: '', half: undefined, checkpoint: 'none',
+        asking: '', half: undefined, checkpoint: 'none', asks: 0,
     });
 }
 
@@ -307,11 +331,12 @@ function onRecovered(st: Store, h: Happening): Store {
     const known = st.records.find(one => one.lsn === lsn);
     const writes = writesOf(r.type, r.body);
     const record: LogRecord = known
-        ? { ...known, fate: 'durable', replayed: true, event: h.ordinal, floor: 'disk', steps: [...known.steps, h.ordinal] }
+        ? { ...known, fate: 'durable', replayed: true, survived: true, event: h.ordinal, floor: 'disk', steps: [...known.steps, h.ordinal] }
         : {
             lsn, type: r.type, offset: Number(r.offset), segment: Number(r.segment), size: r.size,
             bytes: undefined, words: wordsOf(r.type, r.body), fate: 'durable', replayed: true, acked: true, event: h.ordinal,
             floor: 'disk', born: h.ns, change: changeOf(writes, lsn), asked: '', heard: 0, given: 0, steps: [h.ordinal], taken: [],
+            policy: '', latency: 0, survived: true,
         };
     const records = known ? st.records.map(one => (one.lsn === lsn ? record : one)) : [...st.records, record].sort((a, b) => a.lsn - b.lsn);
     return { ...st, records: records.slice(-recordsMax), pages: changed(st, writes, lsn, h.ordinal), replay: { ...replay, at: lsn, replayed: replay.replayed + 1, event: h.ordinal } };
@@ -362,7 +387,7 @@ function onTrace(st: Store, h: Happening): Store {
         case 'kv.Checkpoint': {
             const c = h.message as Checkpoint;
             if (c.done) return { ...st, replayFrom: Number(c.replayFrom), checkpoint: 'done' };
-            return { ...st, checkpoint: 'runs', pages: st.pages.map(p => ({ ...p, packed: p.held })) };
+            return { ...st, checkpoint: 'runs', unflushed: st.pages, pages: st.pages.map(p => ({ ...p, packed: p.held })) };
         }
         case 'kv.RecoveryDone': {
             const d = h.message as RecoveryDone;
@@ -418,6 +443,7 @@ function onStore(st: Store, h: Happening): Store {
         case 'durable': return onReach(st, h);
         case 'recovered': return onRecovered(st, h);
         case 'request': return onRequest(st, h);
+        case 'order': return onOrder(st, h);
         case 'torn': return onTorn(st, h);
         case 'reply': return onReply(st, h);
         case 'view': return onView(st, h);
@@ -448,9 +474,10 @@ export function apply(before: Wal, h: Happening): Wal {
 
 export const wal: Reducer<Wal> = {
     kinds: [
-        ...lifeKinds, 'append', 'written', 'durable', 'recovered', 'request', 'reply', 'torn',
+        ...lifeKinds, 'append', 'written', 'durable', 'recovered', 'request', 'order', 'reply', 'torn',
         'kv.PageFlush', 'kv.Checkpoint', 'kv.RecoveryDone',
     ],
     initial: { stores: {} },
+    needsHistory: true,
     apply,
 };

@@ -1,0 +1,63 @@
+# A disk writes whole blocks of 512 bytes. The values are long enough for the third record to span two blocks.
+title: Half a record
+promise: See how recovery uses checksums to detect a record that was only partly written.
+seconds: 50
+
+invariants:
+  - {text: Every acknowledged write survives a crash, checker: history, invariant: durability}
+
+terms:
+  - {name: log sequence number, say: "The position of a record in the log, usually abbreviated to LSN."}
+  - {name: checksum, say: "A short number computed from all the bytes of a record. It almost certainly changes if any byte changes."}
+  - {name: torn write, say: A write of which only some parts reached the disk.}
+
+ending:
+  what: >-
+    A power failure can leave a partial record at the end of the log. Recovery verifies each checksum and stops at the first
+    mismatch. No acknowledged write is lost, because the database replies only after the whole record is on disk.
+
+beats:
+  - title: A torn write
+    watch: The database logs three writes.
+    show: [checksums]
+    do:
+      - disk n1 --slow 200ms
+      - do n1 ask SET x abcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghij
+    until:
+      - event: history.Complete ops.f=set
+        then: do n1 ask SET y abcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghij
+      - event: history.Complete ops.f=set
+        as: two
+        then:
+          - break n1 --at 'written log=wal' --then power --lose half
+          - do n1 ask SET z abcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghijabcdefghij
+      - {event: exit, as: dark}
+    within_ms: 30000
+    tell:
+      - {of: two, pause: true, say: "The database has logged two writes. Each record has a [log sequence number], or LSN, which gives its position in the log."}
+      - {say: "Each record also stores a [checksum], which is computed from all of its bytes and changes if any byte does."}
+      - {of: dark, at: torn, pause: true, say: "The power fails while the third record is being written, and only part of it reaches the disk. This is a [torn write]."}
+    shot: {from: two, to: dark, pace: 0.09}
+
+exercises:
+  - name: torn-record
+    after_beat: 1
+    ask: What should recovery do with this log?
+    choices: [Replay all three records, Reject the whole log as corrupt, Replay the first two records]
+    do: restart n1
+    until:
+      - {event: torn log=wal, as: mismatch}
+      - {event: kv.RecoveryDone, as: recovered, after: start}
+    within_ms: 30000
+    measure: field of=recovered name=replayed
+    when: ["= 3", "= 0", "= 2"]
+    prove: [mismatch, recovered]
+    found: It replays two records
+    wrong:
+      - Part of the third record is missing, so replaying it would store corrupt data.
+      - The first two records are intact, and their writes were acknowledged.
+      - ""
+    tell:
+      - {of: recovered, at: torn, pause: true, say: "Recovery computes each checksum again and replays the records that match. The third does not match, so recovery stops there."}
+      - {at: torn, say: "**Discarding the record is safe, because its fsync never finished and its write was never acknowledged.**"}
+    shot: {from: recovered, to: recovered, still: true}

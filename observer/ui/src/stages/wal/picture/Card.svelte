@@ -1,0 +1,30 @@
+<!-- A page or a log record. It slides when its box changes, so a record can be followed to the disk. -->
+<script lang="ts">
+    import type { Entry } from '../table';
+    import type { Box } from './layout';
+
+    interface Props {
+        box: Box;
+        font: number;
+        entry: Entry | undefined;
+        tone: 'clean' | 'dirty' | 'safe' | 'lost' | 'discarded';
+        note?: string;
+        noteTone?: string;
+    }
+
+    let { box, font, entry, tone, note = '', noteTone = tone }: Props = $props();
+
+    const text = $derived(entry ? `${entry.key} = ${entry.value}` : '');
+    const size = $derived(Math.max(12, Math.min(font * 1.7, box.height * 0.6, (box.width * 1.85) / text.length)));
+    const fitted = $derived(text.length * size * 0.5 > box.width ? (entry?.key ?? '') : text);
+</script>
+
+<g class={`card ${tone}`} style:transform={`translate(${box.x}px, ${box.y}px)`}>
+    <rect width={box.width} height={box.height} rx="5" />
+    <text class="strong" x={box.width / 2} y={box.height / 2 + size * 0.35} font-size={size} text-anchor="middle">
+        {fitted}
+    </text>
+    <text class={noteTone} x={box.width / 2} y={box.height + font * 1.2} font-size={font} text-anchor="middle">
+        {note}
+    </text>
+</g>

@@ -1,0 +1,195 @@
+<!-- One database: its client's writes, what is in memory, and what is on disk. -->
+<script lang="ts">
+    import type { LogRecord, PageState, Store } from '../wal';
+    import Card from './Card.svelte';
+    import {
+        arrowOf,
+        deathOf,
+        isLost,
+        newestChanges,
+        pagesOf,
+        slotOf,
+        slots,
+        type Column,
+        type Layout,
+    } from './layout';
+
+    interface Props {
+        store: Store;
+        layout: Layout;
+        show: ReadonlySet<string>;
+        asking?: boolean;
+    }
+
+    let { store, layout, show, asking = false }: Props = $props();
+
+    const { font, client, memory, disk } = $derived(layout);
+    const hasPages = $derived(layout.pages.width > 0);
+    const hasLog = $derived(layout.log.width > 0);
+    const down = $derived(deathOf(store) !== undefined);
+    const powerless = $derived(deathOf(store)?.how === 'powerless');
+    const records = $derived(
+        newestChanges(store).filter(
+            (r) => (show.has('checkpoint') || r.lsn >= store.replayFrom) && (show.has('lost') || !isLost(r)),
+        ),
+    );
+    const first = $derived(show.has('recovery') ? 1 : 0); // the slot before it marks the checkpoint
+    const marker = $derived(
+        first > 0 ? 0 : show.has('checkpoint') && (records.at(-1)?.lsn ?? 0) < store.replayFrom ? slots - 1 : -1,
+    );
+    const pages = $derived(hasPages ? pagesOf(store) : []);
+    const redone = $derived(show.has('redo') ? records.findIndex((r) => r.replayed) : -1);
+    const requests = $derived(records.slice(hasPages ? -2 : -1));
+    const requestWidth = $derived(Math.min(font * 11.5, client.width - font * 3.6));
+
+    function replyTo(record: LogRecord): string {
+        if (record.heard) return 'OK';
+        return down || isLost(record) || record.survived ? 'no reply' : 'waiting';
+    }
+
+    function noteOf(page: PageState): { note: string; noteTone: string } {
+        if (down) return { note: page.dirty ? 'lost' : '', noteTone: 'lost' };
+        const lost = hasLog ? undefined : records.find((r) => isLost(r) && r.change?.key === page.held[0]?.key);
+        if (lost) return { note: `${lost.change?.key} = ${lost.change?.value} is lost`, noteTone: 'lost' };
+        if (redone >= 0 && page.dirty) return { note: `was ${page.copy[0]?.value}`, noteTone: 'safe' };
+        return { note: page.dirty ? 'dirty' : '', noteTone: 'dirty' };
+    }
+
+    function toneOf(record: LogRecord): 'lost' | 'discarded' | 'safe' | 'dirty' {
+        if (isLost(record)) return 'lost';
+        if (record.lsn < store.replayFrom) return 'discarded';
+        return record.floor === 'disk' ? 'safe' : 'dirty';
+    }
+</script>
+
+{#snippet arrow(column: Column, label: string, active: boolean)}
+    {@const { x, y } = arrowOf(layout, column)}
+    {@const reach = disk.y - y - 3}
+    <g class="arrow" class:active>
+        <path d={`M${x} ${y - reach}V${y + reach}m-7 -9l7 9l7 -9`} />
+        <text x={x + font * 0.9} y={y + font * 0.4} font-size={font * 1.1}>{label}</text>
+    </g>
+{/snippet}
+
+<g font-size={font}>
+    <text x={client.x} y={client.y + client.height / 2 + font * 0.35}>Client</text>
+    {#each requests as record, i (record.lsn)}
+        {@const x = client.x + font * 3.3 + i * (requestWidth + font * 0.5)}
+        {@const y = client.y + client.height / 2}
+        <rect class="request" {x} y={y - font * 1.1} width={requestWidth} height={font * 2.2} rx={font * 1.1} />
+        <text class="strong" x={x + requestWidth / 2} y={y + font * 0.35} text-anchor="middle">
+            {#if record.change && record.change.value.length < 4}SET {record.change.key} = {record.change
+                    .value}{:else}write{/if} →
+            <tspan class={record.heard ? 'safe' : 'dirty'}>{replyTo(record)}</tspan>
+        </text>
+    {/each}
+
+    <rect
+        class="band volatile"
+        class:down={powerless}
+        x={memory.x}
+        y={memory.y}
+        width={memory.width}
+        height={memory.height}
+        rx="8"
+    />
+    <text class="heading" class:lost={down} x={memory.x + font * 0.6} y={memory.y + font * 1.4}>
+        {powerless ? 'Memory: power failure' : down ? 'Memory: process crash' : 'Memory'}
+    </text>
+    <rect class="band" x={disk.x} y={disk.y} width={disk.width} height={disk.height} rx="8" />
+    <text class="heading" x={disk.x + font * 0.6} y={disk.y + font * 1.4}>Disk</text>
+    {#if hasPages && hasLog}
+        {#each [memory, disk] as band (band.y)}
+            <path
+                class="divider"
+                d={`M${layout.log.x - font * 0.6} ${band.label - font}V${band.y + band.height - font * 0.6}`}
+            />
+        {/each}
+    {/if}
+
+    {#if hasPages}
+        <text x={layout.pages.x} y={memory.label}>Buffer pool</text>
+        <text x={layout.pages.x} y={disk.label}>Data file</text>
+        {#each pages as page, i (page.number)}
+            {#if page.held.length > 0}
+                <Card
+                    box={slotOf(layout, layout.pages, memory, i)}
+                    {font}
+                    entry={page.held[0]}
+                    tone={down ? 'lost' : page.dirty ? 'dirty' : 'clean'}
+                    {...noteOf(page)}
+                />
+            {/if}
+            <Card
+                box={slotOf(layout, layout.pages, disk, i)}
+                {font}
+                entry={page.copy[0]}
+                tone="clean"
+                note={page.dirty && !down ? 'outdated' : ''}
+            />
+        {/each}
+        {#if show.has('checkpoint') || show.has('order')}
+            {@render arrow(layout.pages, show.has('order') ? 'later: checkpoint' : 'checkpoint', true)}
+        {/if}
+    {/if}
+
+    {#if hasLog}
+        <text x={layout.log.x} y={memory.label}>OS page cache</text>
+        <text x={layout.log.x} y={disk.label}>Write-ahead log</text>
+        {#if redone < 0}
+            {@render arrow(
+                layout.log,
+                show.has('order') ? 'first: fsync' : 'fsync',
+                show.has('order') || show.has('fsync'),
+            )}
+        {/if}
+        {#each { length: slots }, i (i)}
+            {#if i !== marker}<rect class="slot" {...slotOf(layout, layout.log, disk, i)} rx="5" />{/if}
+        {/each}
+        {#if marker >= 0}
+            {@const box = slotOf(layout, layout.log, disk, marker)}
+            <path
+                class="flag"
+                d={`M${box.x + box.width * 0.4} ${box.y + box.height}V${box.y}l${font * 1.3} ${font * 0.5}l${-font * 1.3} ${font * 0.5}`}
+            />
+            <text
+                class="strong"
+                x={box.x + box.width / 2}
+                y={box.y + box.height + font * 1.2}
+                font-size={Math.max(12, font * 0.9)}
+                text-anchor="middle">checkpoint</text
+            >
+        {/if}
+        {#each records.slice(0, slots - first) as record, i (record.lsn)}
+            {@const tone = toneOf(record)}
+            <Card
+                box={slotOf(layout, layout.log, record.floor === 'disk' ? disk : memory, first + i)}
+                {font}
+                entry={record.change}
+                {tone}
+                note={asking ? '' : { lost: 'lost', discarded: 'obsolete', safe: 'durable', dirty: 'unsynced' }[tone]}
+            />
+        {/each}
+    {/if}
+
+    {#if redone >= 0}
+        {@const from = slotOf(layout, layout.log, disk, first + redone)}
+        {@const to = slotOf(
+            layout,
+            layout.pages,
+            memory,
+            pages.findIndex((p) => p.dirty),
+        )}
+        {@const [x, y, end] = [to.x + to.width / 2, arrowOf(layout, layout.log).y, to.y + to.height + font * 1.6]}
+        <g class="arrow active">
+            <path d={`M${from.x + from.width - font * 0.4} ${from.y}V${y}H${x}V${end}m-7 9l7 -9l7 9`} />
+            <text
+                class="halo"
+                x={layout.pages.x + layout.pages.width}
+                y={y + font * 0.4}
+                font-size={font * 1.2}
+                text-anchor="middle">redo</text
+            >
+        </g>
+    {/if}
+</g>

@@ -1,0 +1,120 @@
+// The database as a grid: memory above the disk, and pages to the left of the log.
+import { clamp, isNarrow, type Point } from '../../shared/geometry';
+import type { Death, LogRecord, PageState, Store } from '../wal';
+
+export interface Box extends Point {
+    width: number;
+    height: number;
+}
+
+export interface Band extends Box {
+    label: number; // the baseline of the labels of its two halves
+    cards: number; // the top of its pages and records
+}
+
+export interface Column {
+    x: number;
+    width: number;
+}
+
+export interface Layout {
+    font: number;
+    client: Box;
+    memory: Band;
+    disk: Band;
+    pages: Column;
+    log: Column;
+    cardHeight: number;
+}
+
+export const slots = 3;
+
+export const fontFor = (width: number, height: number): number =>
+    isNarrow(width) ? 13 : clamp(14, Math.min(width / 48, height / 30), 21);
+
+/** The part of the picture that is used, so that a large screen does not stretch it. */
+export function areaOf(width: number, height: number): Box {
+    const margin = isNarrow(width) ? 6 : 28;
+    const [w, h] = [Math.min(1080, width - 2 * margin), Math.min(700, height - margin - 4)];
+    return { x: (width - w) / 2, y: Math.max(2, (height - margin - h) / 2), width: w, height: h };
+}
+
+/** `share` is the part of the width that the pages take. The log gets the rest. */
+export function layoutOf(area: Box, font: number, share: number): Layout {
+    const client = { ...area, height: clamp(2.6 * font, area.height * 0.12, 3.6 * font) };
+    const between = clamp(2 * font, area.height * 0.12, 4 * font);
+    const top = area.y + client.height + font * 0.6;
+    const height = (area.y + area.height - top - between) / 2;
+    const cardHeight = clamp(1.6 * font, height - 5.6 * font, 4.6 * font);
+    const spare = Math.max(0, height - 5.6 * font - cardHeight) / 2;
+    const band = (y: number): Band => ({
+        ...area,
+        y,
+        height,
+        label: y + 3 * font + spare,
+        cards: y + 3.6 * font + spare,
+    });
+    const pad = font * 0.6;
+    const column = (from: number, to: number): Column => ({
+        x: area.x + area.width * from + pad,
+        width: Math.max(0, area.width * (to - from) - 2 * pad),
+    });
+    const [pages, log] = [column(0, share), column(share, 1)];
+    return { font, client, memory: band(top), disk: band(top + height + between), pages, log, cardHeight };
+}
+
+export function slotOf(layout: Layout, column: Column, band: Band, index: number): Box {
+    const gap = layout.font * 0.4;
+    const width = (column.width - (slots - 1) * gap) / slots;
+    // A log record is much smaller than a page.
+    const height = column === layout.log ? Math.max(layout.font * 1.6, layout.cardHeight * 0.55) : layout.cardHeight;
+    return { x: column.x + index * (width + gap), y: band.cards + (layout.cardHeight - height) / 2, width, height };
+}
+
+/** Where the arrow from memory to the disk runs in a column. */
+export const arrowOf = (layout: Layout, column: Column): Point => ({
+    x: column.x + layout.font * 2.4,
+    y: (layout.memory.y + layout.memory.height + layout.disk.y) / 2,
+});
+
+export function spotOf(layout: Layout, part: string): Point {
+    const { font, memory, disk, pages, log } = layout;
+    const atEnd = (column: Column, y: number): Point => ({ x: column.x + column.width - 11, y: y - font * 0.45 });
+    const beside = (column: Column): Point => ({ ...arrowOf(layout, column), x: column.x + font * 0.7 });
+    const corner = (box: Box): Point => ({ x: box.x + box.width - 4, y: box.y + 2 });
+    const spots: Record<string, Point> = {
+        pool: { ...atEnd(pages, memory.label), x: pages.x + font * 6.6 },
+        dirty: { ...corner(slotOf(layout, pages, memory, 0)), y: memory.cards + layout.cardHeight - 2 },
+        power: atEnd(log.width > 0 ? log : pages, memory.y + font * 1.7),
+        page: corner(slotOf(layout, pages, disk, 0)),
+        cache: { ...atEnd(log, memory.label), x: log.x + font * 8.2 },
+        log: { ...atEnd(log, disk.label), x: log.x + font * 8.6 },
+        fsync: beside(log),
+        flush: beside(pages),
+        redo: { ...arrowOf(layout, pages), x: pages.x + pages.width + font * 3.5 },
+    };
+    return spots[part] ?? atEnd(log.width > 0 ? log : pages, memory.y + font * 1.7);
+}
+
+/** The newest changes that no checkpoint separates from each other. */
+export function newestChanges(store: Store): LogRecord[] {
+    const end = store.records.findLastIndex((r) => r.type === 1) + 1;
+    const start = store.records.slice(0, end).findLastIndex((r) => r.type !== 1) + 1;
+    return store.records.slice(start, end).slice(-slots);
+}
+
+/** The failure from which the database has not recovered yet. A restart can follow it in the same instant. */
+export const deathOf = (store: Store): Death | undefined =>
+    store.life === 'running' || store.life === 'paused' ? undefined : store.death;
+
+/** The pages that hold a key, in the order of their keys. A running checkpoint has not changed the disk yet. */
+export function pagesOf(store: Store): PageState[] {
+    const keyOf = (page: PageState): string => (page.copy[0] ?? page.held[0])?.key ?? '';
+    const pages = deathOf(store)?.pages ?? (store.checkpoint === 'runs' ? store.unflushed : store.pages);
+    return pages
+        .filter((page) => keyOf(page) !== '')
+        .sort((a, b) => keyOf(a).localeCompare(keyOf(b)))
+        .slice(0, slots);
+}
+
+export const isLost = (record: LogRecord): boolean => record.fate === 'lost' || record.fate === 'doubtful';
