@@ -5,7 +5,7 @@ group: ai
 revision: 2
 promise: How a language model splits text into tokens, and why related tokens end up with similar vectors.
 question: How does text become numbers?
-seconds: 100
+seconds: 98
 seed: 5
 strip: hide
 chapters: [typos-and-languages, word2vec]

@@ -1,6 +1,6 @@
 title: Why mask?
 promise: Train a model that can see later words, and find out what it learns.
-seconds: 50
+seconds: 42
 
 terms:
   - {name: causal attention, say: "Attention in which each word sees only itself and earlier words."}
@@ -14,7 +14,7 @@ groups:
   - name: causal
     protocol: attention
     count: 1
-    settings: [text=my aunt zora made pie so we thank aunt, seed=28, every_ms=1, slow_ms=2, check_every=1000, learn=420]
+    settings: [text=my aunt zora made pie so we thank aunt, seed=28, every_ms=1, slow_ms=2, check_every=1000, learn=0]
   - name: bidirectional
     protocol: attention
     count: 1
@@ -23,8 +23,9 @@ groups:
 beats:
   - title: Two kinds of attention
     show: [masks]
+    do: do n1 look
     until:
-      - {event: attention.Step node=n1 step=10, as: text, after: run}
+      - {event: attention.Look node=n1, as: text}
     within_ms: 20000
     tell:
       - {of: text, at: masks, say: "During training, every word of a text predicts the next word. With [causal attention], a mask hides the later words."}
@@ -34,16 +35,14 @@ beats:
   - title: Train both models
     watch: Both models train on the same texts.
     show: [accuracy, rival]
-    do: do n2 learn 200
+    do: [do n1 learn 420, do n2 learn 200]
     until:
-      - {event: attention.Guess node=n1 step=420, as: masked, after: run}
-      - {event: attention.Step node=n2 step=200, as: unmasked, after: start}
-      - event: attention.Guess node=n2 step=200
-        then: do n1 guess
-      - {event: attention.Guess node=n1, as: both}
+      - {event: attention.Step node=n2 step=200, as: unmasked}
+      - {event: attention.Guess node=n1 step=420, as: both, after: start}
     within_ms: 120000
     tell:
-      - {of: both, at: rival, say: "The model without the mask learns much faster. Its accuracy is so high that we stop its training early.", check: "{unmasked.again} > 0.98"}
+      - {of: both, at: accuracy, say: "We train one model of each kind to continue repeated text. The masked model needs about 400 steps."}
+      - {at: rival, say: "The model without the mask learns much faster. Its accuracy is so high that we stop its training early.", check: "{unmasked.again} > 0.98"}
     shot: {from: both, to: both, still: true}
 
 exercises:
@@ -51,7 +50,7 @@ exercises:
     after_beat: 2
     situation: Now both models must continue this sentence.
     ask: How well does the model without the mask predict the next word?
-    choices: [Better than the masked model, About as well, It gets the word wrong]
+    choices: [Better than the masked model, About as well, Much worse]
     show: [cheating, arcs]
     hide: [arcs]
     do: [do n1 look 3, do n2 guess, do n2 look 3]
@@ -63,7 +62,7 @@ exercises:
     measure: field of=wrong name=after_share
     when: [">= 0.85", ">= 0.5 and < 0.85", "< 0.5"]
     prove: [wrong, peek]
-    found: It gets the word wrong
+    found: Much worse
     wrong:
       - Its training accuracy came from seeing the answers.
       - It never needed to learn how to look back.

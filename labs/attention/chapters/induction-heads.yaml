@@ -1,6 +1,6 @@
 title: Induction heads
 promise: See how two layers work together to continue a repeated text.
-seconds: 75
+seconds: 53
 
 terms:
   - {name: residual stream, say: "The vector that each word carries through the model. Every layer adds its output to this vector instead of replacing it."}
@@ -32,7 +32,7 @@ beats:
     tell:
       - {of: trained, at: layers, say: "In this trained model, layer 1 makes each word attend to the word before it."}
       - {at: stream, show: [stream], say: "The result is added to the word's vector, which is called the [residual stream]."}
-      - {at: second-layer, show: [second-layer], say: "Layer 2 then finds the word marked “after aunt” and copies it. A head that does this is an [induction head]."}
+      - {at: second-layer, show: [second-layer], say: "Layer 2 then finds the word marked “after aunt” and copies it. This pattern of attention is called an [induction head]."}
     shot: {from: trained, to: trained, still: true}
 
   - title: Finding the previous word

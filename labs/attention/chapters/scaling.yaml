@@ -1,6 +1,6 @@
 title: Why divide by √d?
 promise: See how unscaled scores saturate the softmax and stall training.
-seconds: 50
+seconds: 41
 
 terms:
   - {name: scaled dot-product attention, say: "Attention whose scores are dot products divided by √d, where d is the number of entries in a query or key."}
@@ -29,7 +29,10 @@ beats:
       - event: attention.Look node=n1
         as: soft
         then: do n2 look
-      - {event: attention.Look node=n2, as: unscaled}
+      - event: attention.Look node=n2
+        as: unscaled
+        then: do n1 look 1 # This lets time pass, so that the question's picture includes both models.
+      - {event: attention.Look node=n1}
     within_ms: 20000
     tell:
       - {of: unscaled, at: scaling, say: "In an untrained model, queries and keys are random. Each has d = 32 entries, so their dot product adds up 32 random terms."}
@@ -50,14 +53,14 @@ beats:
       - {event: attention.Test node=n2, as: bad}
     within_ms: 120000
     tell:
-      - {of: bad, at: rival, say: "A saturated softmax passes back almost no gradient, so the unscaled model barely learns.", check: "{bad.again} < 0.3"}
-      - {at: accuracy, say: "The scaled model learns the task from the same texts.", check: "{good.again} > 0.8"}
+      - {of: bad, at: accuracy, say: "We train both models to continue repeated text. The scaled model learns the task in about 400 steps.", check: "{good.again} > 0.8"}
+      - {at: rival, say: "A saturated softmax passes back almost no gradient, so the unscaled model cannot adjust its attention and barely learns.", check: "{bad.again} < 0.3"}
     shot: {from: bad, to: bad, still: true}
 
 exercises:
   - name: unscaled-softmax
     after_beat: 1
-    situation: "With scaling, the largest attention weight is {soft.most_share as percent}."
+    situation: "With scaling, the largest attention weight is about a quarter."
     ask: What is the largest weight without scaling?
     choices: ["About the same, because softmax normalizes", Over 90%, About 60%]
     show: [scaling, unscaled, unscaled-weights]
@@ -69,11 +72,11 @@ exercises:
     measure: field of=unscaled name=most_share
     when: ["< 0.5", "> 0.9", ">= 0.5 and <= 0.9"]
     prove: [sharp]
-    found: "{unscaled.most_share as percent}"
+    found: Over 90%
     wrong:
       - Softmax depends on the gaps between the scores, and those gaps have grown.
       - ""
-      - Each extra point of score multiplies a word's share by about 2.7.
+      - Each extra point of score multiplies a word's weight by about 2.7, relative to the others.
     tell:
       - {of: sharp, at: unscaled-weights, say: "Softmax exponentiates the larger gaps, so one arbitrary word gets nearly all the weight. This is [saturation]."}
     shot: {from: sharp, to: sharp, still: true}

@@ -1,6 +1,6 @@
 title: Choosing the learning rate
 promise: See why small steps are slow and large steps overshoot.
-seconds: 60
+seconds: 52
 
 terms:
   - {name: mini-batch, say: "A small sample of the training data, whose gradients are averaged for one step."}
@@ -26,7 +26,10 @@ beats:
     until:
       - {event: backpropagation.Example node=n1, as: first}
       - {event: backpropagation.Batch node=n1, as: before}
-      - {event: backpropagation.Step node=n1, as: small}
+      - event: backpropagation.Step node=n1
+        as: small
+        then: do n3 forward # This lets time pass, so that the question's picture includes the step.
+      - {event: backpropagation.Loss node=n3}
     within_ms: 20000
     tell:
       - {of: first, at: mini-batch, say: "Computing gradients for a whole data set is slow, so each step uses a small sample, called a [mini-batch]."}
@@ -37,7 +40,7 @@ beats:
     show: [valley]
     tell:
       - {of: small, at: tangent, say: "The dashed line shows the slope of the loss in the direction of the step."}
-      - {at: small-step, show: [small-step], say: "With a learning rate of 1, the loss falls from {before.set_loss} to {small.set_loss}.", check: "{small.set_loss} < {before.set_loss}"}
+      - {at: small-step, show: [small-step], say: "With a learning rate of 1, the loss falls about as much as that slope predicts.", check: "{small.set_loss} < {before.set_loss}"}
     shot: {from: small, to: small, still: true}
 
   - title: Three learning rates
@@ -60,17 +63,17 @@ exercises:
     after_beat: 2
     situation: We repeat that step from the same start with a learning rate of 20.
     ask: Where does the loss end up?
-    choices: [Close to zero, A little lower than with a rate of 1, Higher than with a rate of 1]
+    choices: [Close to zero, A little below 0.58, Above where it started]
     show: [valley, small-step, large-step]
     hide: [large-step]
     do: [set n2 rate=20 grain=step, do n2 update]
     until:
       - {event: backpropagation.Step node=n2, as: large}
     within_ms: 20000
-    measure: ratio of=large to=small name=set_loss
-    when: ["< 0.3", ">= 0.3 and <= 1", "> 1"]
+    measure: field of=large name=set_loss
+    when: ["< 0.2", ">= 0.2 and <= 0.79", "> 0.79"]
     prove: [large]
-    found: "It ends up higher, at {large.set_loss}"
+    found: "The loss rises to {large.set_loss}"
     wrong:
       - The loss follows the dashed line only near the start.
       - The step does not stop at the lowest point.

@@ -1,6 +1,6 @@
 title: Where the slopes come from
 promise: Derive each slope on the path, and follow the gradient into a hidden neuron.
-seconds: 60
+seconds: 44
 
 terms:
   - {name: cross-entropy, say: "The usual loss for classification. It is the negative logarithm of the probability that the network gives to the correct class."}
@@ -37,16 +37,16 @@ beats:
       - {event: backpropagation.Layer layer=2 phase=back, as: back}
     within_ms: 20000
     tell:
-      - {of: back, at: second-slope, say: "A hidden neuron's output, h, reaches the sum through a weight. That weight is the next slope."}
+      - {of: back, at: second-slope, say: "A hidden neuron's output, h, is multiplied by a weight on its way into the sum. The slope of that link is the weight itself."}
       - {at: first-slope, show: [first-slope], say: "The hidden neuron's activation function is [tanh], whose slope is 1 − h²."}
-      - {at: product, show: [product], say: "So the gradient of the hidden neuron's sum is {back.values.0}."}
+      - {at: product, show: [product], say: "Multiplying the three slopes gives the gradient of the hidden neuron's sum."}
     shot: {from: back, to: back, still: true}
 
 exercises:
   - name: flatter-neuron
     after_beat: 2
-    situation: "The second hidden neuron has a slightly larger weight, and its output is {hidden.values.1}."
-    ask: "How does its gradient compare with {back.values.0}?"
+    situation: "The second hidden neuron has a slightly larger weight, and its output is −0.8 instead of 0.6."
+    ask: "How does its gradient compare with the first neuron's −0.4?"
     choices: [It is closer to zero, It is more negative, It is positive]
     show: [hidden-chain, other-neuron, first-slope, second-slope, third-slope, product]
     hide: [first-slope, product]

@@ -1,6 +1,6 @@
 title: Vanishing gradients
 promise: See why the early layers of a deep network can stop learning, and how ReLU helps.
-seconds: 55
+seconds: 47
 
 terms:
   - {name: saturation, say: "The state of a neuron whose sum lies on a flat part of its activation function, so that it passes back almost no gradient."}
@@ -66,9 +66,9 @@ beats:
 exercises:
   - name: first-layer-gradient
     after_beat: 1
-    situation: The weights are random, and most of them are between −0.7 and 0.7.
+    situation: The random starting weights neither amplify nor shrink the gradient much.
     ask: How large is the gradient in layer 1, compared with layer 6?
-    choices: [About a quarter, About a twentieth, Less than a five-hundredth]
+    choices: [About 1/4 as large, About 1/20 as large, Less than 1/500 as large]
     show: [depth, bars]
     hide: [bars]
     do: do n1 update
@@ -78,11 +78,11 @@ exercises:
     measure: field of=sigmoid name=fade
     when: [">= 0.15", ">= 0.002 and < 0.15", "< 0.002"]
     prove: [sigmoid]
-    found: Less than a five-hundredth
+    found: Less than 1/500 as large
     wrong:
       - The factor of ¼ applies again in every layer.
       - The five slopes multiply, so they shrink the gradient by far more than 5 × 4.
       - ""
     tell:
-      - {of: sigmoid, at: bars, say: "Five slopes of ¼ multiply to about 1/1,000, so layer 1 barely learns. This is a [vanishing gradient]."}
+      - {of: sigmoid, at: bars, say: "Five slopes of at most ¼ multiply to less than 1/1,000, so layer 1 barely learns. This is a [vanishing gradient]."}
     shot: {from: sigmoid, to: sigmoid, still: true}

@@ -1,6 +1,6 @@
 title: Typos and other languages
 promise: See what a typo does to the token IDs, and why some languages need more tokens.
-seconds: 55
+seconds: 45
 
 terms:
   - {name: byte-level BPE, say: "Byte-pair encoding that starts from the 256 possible bytes, so that it can encode any text."}

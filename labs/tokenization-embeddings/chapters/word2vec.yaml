@@ -1,6 +1,6 @@
 title: How word2vec learns
 promise: Follow the updates that give similar vectors to words with similar contexts.
-seconds: 70
+seconds: 53
 
 terms:
   - {name: skip-gram, say: "The word2vec training task in which each token predicts the tokens around it."}

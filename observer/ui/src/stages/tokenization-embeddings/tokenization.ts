@@ -59,6 +59,7 @@ export interface Nearby {
     read: number;
     words: readonly (readonly [string, number])[];
     rows: readonly { word: string; number: number; values: readonly number[]; alike: number }[]; // its own, and of those beside it
+    untrained: Nearby['rows']; // the same rows before training; [] if they were not reported
     others: readonly number[];
     seats: readonly string[]; // the most alike; each keeps its seat while it is one of them
     notebook: readonly Noted[]; // each after twice as much reading, and the newest
@@ -169,7 +170,7 @@ function onNear(s: Tokenization, m: Near): Tokenization {
     const [read, words] = [Number(m.read), zip(m.words, m.alike)];
     const seats = seated(was?.seats ?? [], [...new Set(words.map(([word]) => word))].slice(0, seatsMost));
     const notebook = noted(was?.notebook ?? [], { read, words: words.slice(0, notedMost) });
-    return { ...s, unknown: '', near: { word: m.word, read, words, rows: m.rows, others: m.others, seats, notebook } };
+    return { ...s, unknown: '', near: { word: m.word, read, words, rows: m.rows, untrained: read > 0 ? (was?.untrained ?? []) : m.rows, others: m.others, seats, notebook } };
 }
 
 function onMissing(s: Tokenization, m: Missing): Tokenization {

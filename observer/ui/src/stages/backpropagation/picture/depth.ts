@@ -1,6 +1,6 @@
 // Vanishing gradients: the slopes of activation functions, and the gradient that reaches each layer.
 import { axes } from '../../shared/sketch/plot';
-import { bottom, columns, inset, rows } from '../../shared/sketch/sketch';
+import { bottom, inset, rows } from '../../shared/sketch/sketch';
 import type { Box, Sketch, Tone } from '../../shared/sketch/sketch';
 import type { Net } from '../backpropagation';
 import { bend } from '../network';
@@ -21,7 +21,7 @@ function drawSigmoid(s: Sketch, box: Box): void {
     const middle = plot.at(0, 0.5);
     plot.curve((z) => bend(sigmoid, z), { tone: 'ink', stroke: 2 });
     plot.curve((z) => 0.5 + z / 4, { tone: 'accent', stroke: 3.5 }, [-1.2, 1.2]);
-    s.text(middle.x + f, middle.y + 0.7 * f, s.has('relu') ? 'slope ¼' : 'steepest slope: ¼', {
+    s.text(middle.x + f, middle.y + 0.7 * f, 'steepest slope: ¼', {
         tone: 'accent',
         align: 'start',
     });
@@ -47,19 +47,18 @@ export function drawActivations(s: Sketch, net: Net): void {
             s.text(at(layer, 0).x, bottom(rows(s.area, 0, 0.36)) - 0.6 * f, `layer ${layer}`, { size: 0.9 });
         return drawSigmoid(s, rows(s.area, 0.4, 1));
     }
-    const both = rows(s.area, 0.15, 0.85);
-    drawSigmoid(s, columns(both, 0, 0.48));
     const plot = axes(
         s,
-        columns(both, 0.52, 1),
-        { name: 'sum', range: [-6, 6], ticks: [-6, 0, 6] },
-        { name: 'ReLU', range: [0, 6], ticks: [0, 6] },
+        s.area,
+        { name: 'sum', range: [-4, 4], ticks: [-4, 0, 4] },
+        { name: 'output', range: [0, 4], ticks: [0, 1, 4] },
     );
-    plot.curve((z) => bend(relu, z), { tone: 'ink', stroke: 2 });
-    plot.curve((z) => z, { tone: 'green', stroke: 3.5 }, [0, 6]);
-    const spot = plot.at(3, 3);
-    s.text(spot.x - f, spot.y, 'slope 1', { tone: 'green', align: 'end' });
-    s.marker('relu', spot.x - 2 * f, spot.y - 1.8 * f);
+    const [steep, flat] = [plot.at(2.5, 2.5), plot.at(4, 0.6)];
+    plot.curve((z) => bend(sigmoid, z), { tone: 'fault', stroke: 2.5 });
+    plot.curve((z) => bend(relu, z), { tone: 'green', stroke: 3.5 });
+    s.text(flat.x, flat.y, 'sigmoid: slope ≤ ¼', { tone: 'fault', align: 'end', size: 1.1 });
+    s.text(steep.x - f, steep.y, 'ReLU: slope 1', { tone: 'green', align: 'end', size: 1.1 });
+    s.marker('relu', steep.x - 9 * f, steep.y);
 }
 
 /** A ratio as "1/2,800", with two significant digits. */
@@ -94,7 +93,7 @@ export function drawDepth(s: Sketch, nets: readonly Net[]): void {
         for (const spot of spots) s.circle(spot, 0.3 * f, { tone, fill: 1 });
         const label = `${names[net.activation]}: ${ratio((net.health[0]?.gradient ?? 0) / last)}`;
         const { x, y } = spots[0] ?? plot.box;
-        const shift = (names[net.activation] === 'tanh' ? -1.6 : 1.4) * f;
+        const shift = (names[net.activation] === 'tanh' ? -1.1 : 1.9) * f;
         s.text(x, y + shift, label, { tone, align: 'start', bold: true, halo: true, size: 1.1 });
         s.marker(
             names[net.activation] === 'tanh' ? 'tanh' : part,

@@ -122,6 +122,8 @@ export function drawEmbeddings(s: Sketch, state: Tokenization): void {
     const progress = near.read ? `trained on ${grouped(near.read)} tokens` : 'not trained yet';
     s.note('dial', s.width / 2, rows(s.area, 0.465, 1).y, progress, { tone: 'ink' });
     const dial = drawDial(s, rows(s.area, 0.48, 0.95), first.word);
+    const start = near.untrained[1]?.alike ?? second.alike;
+    if (second.alike - start > 0.3) dial.arrow('at first', start, 'soft', true);
     dial.arrow(second.word, second.alike, 'green');
     if (!s.reveal('similarity')) return;
     const angle = Math.round((Math.acos(second.alike) * 180) / Math.PI);
