@@ -22,7 +22,7 @@ beats:
       - {event: tokenization.Join}
     within_ms: 60000
     tell:
-      - {of: bytes, at: merge-tree, say: "GPT-4 uses [byte-level BPE]. It splits the text into bytes, and then applies its merges in the order in which it learned them."}
+      - {of: bytes, at: merge-tree, say: "GPT-4's tokenizer uses [byte-level BPE]. It splits the text into bytes, and then applies its merges in the order in which it learned them."}
       - {of: word, at: ids, pause: true, say: "This common word ends up as a single token, {word.numbers.0}. That is one reason why models miscount its letters.", check: "{word.count} = 1"}
     shot: {from: bytes, to: word, pace: 0.04}
 
@@ -37,7 +37,7 @@ beats:
       - {event: tokenization.Encoded name=Hindi, as: hindi, after: start}
     within_ms: 60000
     tell:
-      - {of: hindi, at: languages, say: "GPT-4's merges were learned mostly from English, so this English sentence takes only {english.count} tokens."}
+      - {of: hindi, at: languages, say: "GPT-4's vocabulary favors English, so this sentence takes only {english.count} tokens."}
       - {at: longest, say: "The Hindi translation takes {hindi.count}. It costs more to process and fills the model's [context window] sooner.", check: "{hindi.count} > {english.count}"}
     shot: {from: hindi, to: hindi, still: true}
 
@@ -59,7 +59,7 @@ exercises:
     measure: field of=typo name=count
     when: ["= 0", "> 1", "= 1"]
     prove: [typo]
-    found: "{typo.count} unrelated IDs"
+    found: A few unrelated IDs
     wrong:
       - Every byte is in the vocabulary, so no text is unknown.
       - ""

@@ -37,12 +37,12 @@ beats:
     until:
       - {event: tokenization.Vector word=gold, as: before}
       - {event: tokenization.Pull word=silver times=1, as: pull}
-      - {event: tokenization.Pull word=silver times=5, as: pulled}
+      - {event: tokenization.Pull word=silver times=5, as: pulled, catch: ["similarity = alike"]}
       - {event: tokenization.Pull word=gold times=5, as: after}
     within_ms: 60000
     tell:
       - {of: pull, at: first-word, say: "To raise the score of “vessels”, each update moves “silver” in the direction of that context vector."}
-      - {of: pulled, at: updates, pause: true, say: "We have enlarged the updates and left out the random tokens."}
+      - {of: pulled, at: updates, pause: true, say: "For this picture, we enlarged the updates and left out negative sampling."}
     shot: {from: pull, to: pulled, pace: 0.004}
 
   - title: Many neighbors
@@ -69,8 +69,10 @@ exercises:
     until:
       - {event: tokenization.Join}
     within_ms: 30000
-    measure: field of=after name=alike
-    when: [">= -0.05 and <= 0.05", "< -0.05", "> 0.05"] # With this seed, the similarity starts at zero.
+    readings: # How many updates of "gold" leave the similarity higher than it was before them
+      - {as: higher, measure: "count event='tokenization.Pull word=gold alike>$similarity'", from: pulled, to: after}
+    measure: reading of=higher
+    when: ["> 0 and < 3", "= 0", ">= 3"]
     prove: [after]
     found: It rises
     wrong:

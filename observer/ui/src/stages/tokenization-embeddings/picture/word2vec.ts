@@ -92,6 +92,7 @@ export function drawUpdates(s: Sketch, state: Tokenization): void {
         { name: `2-D projection of ${first.values.length} dimensions`, range: [-2.5, 2.5], ticks: [0] },
     );
     const origin = plot.at(0, 0);
+    s.note('updates', center(plot.box).x, plot.box.y + 1.2 * f, 'enlarged updates', { tone: 'accent' });
     words.forEach(([word, vector], i) => {
         const part = i ? 'second-word' : 'first-word';
         const moved = s.reveal(part);
