@@ -5,7 +5,7 @@ group: ai
 revision: 2
 promise: How a transformer finds the earlier words it needs, and why long inputs are expensive.
 question: Which earlier word matters for the next one?
-seconds: 98
+seconds: 97
 strip: hide
 chapters: [induction-heads, causal-mask, scaling]
 
@@ -71,7 +71,7 @@ beats:
       - {event: attention.Look from=3, as: source}
     within_ms: 20000
     tell:
-      - {of: source, at: projections, say: "Three learned matrices turn each word's vector into a [query], a [key] and a [value]."}
+      - {of: source, at: projections, say: "Each word is represented by a vector. Three learned matrices turn it into a [query], a [key] and a [value]."}
       - {at: asks, show: [asks], say: "The last word's query asks, roughly, “What came after ‘aunt’?”"}
       - {at: answers, show: [answers], say: "Thanks to an earlier layer, each word's key describes the word before it."}
       - {at: carries, show: [carries], say: "The value is the information that a word passes on."}
@@ -147,7 +147,7 @@ exercises:
       - The mask hides almost half of the square.
     tell:
       - {of: long, at: doubled, say: "Twice the text takes almost four times the work. The cost grows quadratically."}
-      - {at: window, show: [window], say: "A [sliding window] is cheaper, but it cannot see distant words."}
+      - {at: window, show: [window], say: "A [sliding window] scores only the nearest words. It is cheaper, but it misses “zora”."}
     shot: {from: long, to: long, still: true}
 
 goals:

@@ -5,7 +5,7 @@ group: ai
 revision: 2
 promise: How a neural network works out which way to adjust every weight, all in one backward pass.
 question: Which way should each weight move?
-seconds: 100
+seconds: 101
 seed: 5
 strip: hide
 chapters: [slopes, learning-rate, vanishing-gradients]
@@ -65,7 +65,7 @@ beats:
     within_ms: 20000
     tell:
       - {of: point, at: point, say: "This neural network must tell green points from orange ones."}
-      - {of: answer, at: output, say: "For the circled point, its [forward pass] gives green a probability of only {answer.values.0 as percent}."}
+      - {of: answer, at: output, say: "The circled point is green, but the [forward pass] gives green a probability of only {answer.values.0 as percent}."}
       - {of: wrong, at: loss, show: [loss], pause: true, say: "The [loss] measures that error. Which way should each weight move to reduce it?"}
     shot: {from: point, to: wrong, pace: 0.02}
 
@@ -76,14 +76,14 @@ beats:
       - {event: backpropagation.Nudge, as: nudged}
     within_ms: 20000
     tell:
-      - {of: nudged, at: gradient, say: "Nudge one weight up, and the loss falls. The ratio of the changes, {nudged.slope}, is the weight's [gradient]."}
+      - {of: nudged, at: gradient, say: "Nudge one weight up, and the loss falls. The ratio of the changes, {nudged.slope}, is a derivative called the [gradient]."}
       - {at: cost, show: [cost], say: "This method, [finite differences], takes two forward passes per weight. Large models have billions of weights."}
     shot: {from: nudged, to: nudged, still: true}
 
   - title: Multiply the slopes
     show: [chain, first-slope]
     tell:
-      - {of: nudged, at: first-slope, say: "Instead, follow the nudge. The weight's input is {hidden.values.0}, so the neuron's sum moves {hidden.values.0} times as much."}
+      - {of: nudged, at: first-slope, say: "Instead, follow the nudge. A neuron sums its weighted inputs. This input is {hidden.values.0}, so the sum moves {hidden.values.0} times as much."}
       - {at: second-slope, show: [second-slope, third-slope], say: "The [activation function] turns the sum into a probability. Its slope scales the change, and so does the slope of the loss."}
       - {at: product, show: [product], say: "Multiplying the three slopes gives {nudged.gradient} again. This is the [chain rule]."}
     shot: {from: nudged, to: nudged, still: true}

@@ -46,7 +46,7 @@ export function weightChain(net: Net, neuron: number, formulas = false): Chain |
         links: [
             {
                 part: 'first-slope',
-                name: 'w × input + …',
+                name: 'z = w·input + …',
                 f: (w) => z + (w - weight) * input,
                 xs: [weight - 1, weight + 1],
                 ys: [z - 0.65, z + 0.65],
@@ -55,7 +55,7 @@ export function weightChain(net: Net, neuron: number, formulas = false): Chain |
             },
             {
                 part: 'second-slope',
-                name: formulas ? 'sigmoid' : 'activation',
+                name: formulas ? 'p = sigmoid(z)' : 'p = activation(z)',
                 f: sigmoid,
                 xs: [-4, 4],
                 ys: [-0.6, 1.6],
@@ -64,7 +64,7 @@ export function weightChain(net: Net, neuron: number, formulas = false): Chain |
             },
             {
                 part: 'third-slope',
-                name: '−ln p',
+                name: 'L = −ln p',
                 f: (x) => -Math.log(x),
                 xs: [0, 1],
                 ys: [-0.1, 2.3],

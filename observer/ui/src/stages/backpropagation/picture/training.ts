@@ -36,7 +36,7 @@ function drawUpdateRule(s: Sketch, net: Net, box: Box): void {
     const { first } = net;
     if (!first) return;
     const terms = [
-        ['weight', fixed(first.before[at] ?? 0), '−'],
+        ['old weight', fixed(first.before[at] ?? 0), '−'],
         ['learning rate', String(net.rate), '×'],
         ['gradient', fixed(first.gradient[at] ?? 0), '='],
         ['new weight', fixed(first.after[at] ?? 0), ''],
