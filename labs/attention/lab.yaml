@@ -82,7 +82,7 @@ beats:
     tell:
       - {of: look, at: dot-product, say: "Multiply the query and a key entry by entry, and add up the results. This is their [dot product]."}
       - {at: mismatch, show: [mismatch], say: "The result is large for “zora”, whose key matches. For “pie”, the products cancel out."}
-      - {at: score, show: [score], say: "Dividing by √32, because there are 32 entries, gives each word's score."}
+      - {at: score, show: [score], say: "These vectors have 32 entries, so we divide by √32 to get the score."}
     shot: {from: source, to: source, still: true}
 
   - title: A weighted sum

@@ -185,6 +185,7 @@ export function drawWeightedSum(s: Sketch, net: Net): void {
     if (!s.reveal('prediction')) return;
     const card = { x: right(table) - 14 * f, y: bottom(s.area) - 2.3 * f, width: 14 * f, height: 2.2 * f };
     s.arrow({ x: right(table) - 3 * f, y: bottom(output) + 3 }, { x: right(table) - 3 * f, y: card.y - 2 });
+    s.text(right(table) - 3.5 * f, card.y - 0.9 * f, 'rest of the model', { align: 'end', size: 0.9 });
     s.chip(card, `next word: “${guess.word}” (${percent(guess.share)})`, 'accent', { size: 1.15, bold: true });
     s.marker('prediction', card.x - 1.3 * f, center(card).y);
 }
