@@ -4,7 +4,7 @@ revision: 2
 group: distributed-systems
 promise: How a simple counter keeps causes ahead of their effects when machines disagree about the time.
 question: How can machines order their events when their clocks disagree?
-seconds: 100
+seconds: 97
 strip: hide
 
 groups:
@@ -69,8 +69,8 @@ beats:
     tell:
       - {of: ordered, pause: true, say: "A [logical clock] counts events instead of seconds. Each service increments its counter at every event."}
       - {of: paid, show: [carried], say: "Every message carries the sender's counter as a [timestamp]."}
-      - {of: payment_received, show: [sums], say: "The receiver takes the larger of that timestamp and its own counter, and adds one."}
-      - {of: done, pause: true, say: "This is a [Lamport clock]. It needs no synchronized clocks, only one integer in each message."}
+      - {of: payment_received, show: [sums], say: "The receiver takes the larger of that timestamp and its own counter, plus one."}
+      - {of: done, pause: true, say: "This is a [Lamport clock]. It costs only one integer per message."}
     shot: {pace: 0.15}
     why: Why is the store's counter {done.number}?
 
@@ -97,28 +97,28 @@ beats:
 exercises:
   - name: receiver-is-ahead
     after_beat: 4
-    situation: Billing sends the store a receipt with timestamp 4. The store's counter is {done.number}.
-    ask: What is the store's counter after it receives the receipt?
+    situation: Billing sends the store an invoice with timestamp 4. The store's counter is {done.number}.
+    ask: What is the store's counter after it receives the invoice?
     choices: ["5", "6", "7", "11"]
     show: [timestamps, carried, last-sum, rules]
     hide: [rules, last-sum]
-    do: do n2 send n1 receipt after 150
+    do: do n2 send n1 invoice after 150
     until:
-      - {event: lamport.Happened node=n2 word=receipt, as: receipt}
-      - {event: lamport.Happened node=n1 word=receipt, as: receipt_received}
+      - {event: lamport.Happened node=n2 word=invoice, as: invoice}
+      - {event: lamport.Happened node=n1 word=invoice, as: invoice_received}
     within_ms: 10000
-    measure: field of=receipt_received name=number
+    measure: field of=invoice_received name=number
     when: ["= 5", "= 6", "= 7", "= 11"]
-    prove: [receipt, receipt_received]
-    found: The counter is {receipt_received.number}
+    prove: [invoice, invoice_received]
+    found: The counter is {invoice_received.number}
     wrong:
       - A Lamport clock never goes backward.
       - Receiving a message is an event too, so the counter must increase.
       - ""
       - The receiver takes the maximum, not the sum.
     tell:
-      - {of: receipt_received, pause: true, say: "The store's own counter is larger, so it advances from {receipt_received.own} to {receipt_received.number}."}
-    shot: {from: receipt, pace: 0.09}
+      - {of: invoice_received, pause: true, say: "The store's own counter is larger, so it advances from {invoice_received.own} to {invoice_received.number}. Taking the maximum keeps a counter from going backward."}
+    shot: {from: invoice, pace: 0.09}
 
   - name: what-timestamps-imply
     after_beat: 5
@@ -139,7 +139,7 @@ exercises:
       - A smaller timestamp does not imply happens-before.
     tell:
       - {of: price, check: "{price.number} > {refund.number}", say: "A cause must have the smaller timestamp, and {price.number} is larger than {refund.number}."}
-      - {of: refund, show: [concurrent], say: "The price change actually occurred first, but no chain links the two events. They are [concurrent]."}
+      - {of: refund, show: [concurrent], say: "The price change actually occurred first, but no chain links the two events. They are [concurrent], which timestamps alone cannot reveal."}
       - {at: total-order, show: [total-order], say: "Sorting by timestamp, with ties broken by node ID, gives a [total order]. It respects causality, but not real time."}
     shot: {still: true}
 

@@ -33,23 +33,24 @@ beats:
     within_ms: 10000
     tell:
       - {of: requested, pause: true, say: "Shipping and the store both need a lock. Each one sends a timestamped request to the other services."}
-      - {of: queued, at: queues, pause: true, say: "Every service replies and sorts its queue by timestamp. These two requests tie, so the store's lower node ID decides."}
+      - {of: queued, at: queues, pause: true, say: "Every service replies and sorts its queue by timestamp. These two requests tie, so the store wins with its lower node ID."}
       - {of: entered, pause: true, say: "The store takes the lock once its request is first and it has received a later timestamp from every other service."}
       - {at: queues, pause: true, say: "On [FIFO channels], no earlier request can still be on its way. This guarantees [mutual exclusion]."}
     shot: {pace: 0.09}
 
   - title: The next two requests
     show: [timestamps, queues, since-release]
-    do: do n1 note work after 100
+    do: [link all all --delay 20ms, do n1 release after 100]
     until:
-      - event: lamport.Happened word=work
-        then: [link all all --delay 20ms, do n1 release]
       - event: lamport.Entered node=n3
         then: do n3 release
       - event: lamport.Happened word=leaves what=RECEIVE from=3
         count: 2
         then: [link all all --delay 400ms, do n1 note sale, do n1 note sale after 20]
-      - {event: lamport.Happened word=sale, count: 2}
+      - event: lamport.Happened word=sale
+        count: 2
+        then: do n3 note pack after 50
+      - {event: lamport.Happened word=pack}
     within_ms: 10000
 
 exercises:

@@ -39,9 +39,9 @@ beats:
 
   - title: Two more events
     show: [vectors]
-    do: do n2 send n1 receipt after 100
+    do: do n2 send n1 invoice after 100
     until:
-      - event: lamport.Happened node=n1 word=receipt
+      - event: lamport.Happened node=n1 word=invoice
         then: do n1 note price-change after 100
       - event: lamport.Happened word=price-change
         as: price
