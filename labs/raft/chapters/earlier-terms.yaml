@@ -1,6 +1,6 @@
 title: Entries from earlier terms
 promise: Replay Figure 8 of the Raft paper, in which an entry reaches a majority and is still overwritten.
-seconds: 89
+seconds: 83
 
 terms:
   - {name: no-op, say: "An empty log entry that a new leader appends at the start of its term."}
