@@ -1,12 +1,12 @@
-# The lines that two labs offer for a program of one's own, as they stand there: each reads, and a member says goodbye at Ctrl-C.
+# Runs the client commands that two chapters offer. Each must read records, and a group member must leave on Ctrl-C.
 # shellcheck source=tests/client/cluster.sh
 source "${ORRERY_ROOT:?}/tests/client/cluster.sh"
 need kcat kcat
 begin_brokers --set num_partitions=1 --set group_initial_rebalance_delay_ms=0
 export NODE_PATH=${ORRERY_BUILD:?}/page/node_modules PYTHONUNBUFFERED=1 PATH=/usr/bin:$PATH
 
-line_of() { # LAB PROGRAM
-    sed -n "s/^ *- {with: $2, line: \(\".*\"\)}\$/\1/p" "$ORRERY_ROOT/labs/$1/lab.yaml" |
+line_of() { # CHAPTER PROGRAM
+    sed -n "s/^ *- {with: $2, line: \(\".*\"\)}\$/\1/p" "$ORRERY_ROOT/labs/$1.yaml" |
         python3 -c 'import json, sys; print(json.load(sys.stdin).replace("BROKER", sys.argv[1]))' "${brokers[1]}"
 }
 
@@ -22,9 +22,9 @@ reads() { # TOPIC: a member begins with what is new.
     grep -q '^[0-9]\|Ann' "$scratch/read"
 }
 
-has_left() { [ "$("$orrery" timeline --from 1 --pattern 'kafka.Member group=billing client=you what=LEFT' | grep -c LEFT)" = "$1" ]; }
+has_left() { [ "$("$orrery" timeline --from 1 --pattern 'kafka.Member group=analytics client=you what=LEFT' | grep -c LEFT)" = "$1" ]; }
 
-start() { # LAB PROGRAM
+start() { # CHAPTER PROGRAM
     local line
     line=$(line_of "$1" "$2")
     : >"$scratch/read"
@@ -33,18 +33,18 @@ start() { # LAB PROGRAM
 }
 
 members=0
-for topic in orders ledger; do reads "$topic" 2>/dev/null; done
+for topic in clicks ledger; do reads "$topic" 2>/dev/null; done
 for program in kcat Python Node; do
     is_here "$program" || {
         echo "skip the lines for $program: its Kafka library is missing"
         continue
     }
-    start consumer-groups "$program"
-    ok "the line for $program reads as a member of the group" until_so 30 reads orders
+    start consumer-groups/chapters/your-own-consumer "$program"
+    ok "the line for $program reads as a member of the group" until_so 30 reads clicks
     kill -INT "$mine"
     wait "$mine"
     ok "and says goodbye" until_so 10 has_left $((++members))
-    start exactly-once "$program"
+    start exactly-once/chapters/open-transactions "$program"
     ok "the line for $program reads the ledger" until_so 30 reads ledger
     kill "$mine"
     wait "$mine"

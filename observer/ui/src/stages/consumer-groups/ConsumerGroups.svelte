@@ -1,49 +1,57 @@
-<!-- A group as the instrument has it: its state machine, its readers with their partitions, and its last seconds as lines of time. -->
+<!-- The explore view: one group with its partitions, who owned each partition recently, and the list of all groups. -->
 <script lang="ts">
     import '../kafka/kafka.css';
-    import './consumer-groups.css';
-    import { Group_State as State } from '../../wire/gen/kafka_pb';
     import GroupList from '../kafka/GroupList.svelte';
-    import type { Topics } from '../kafka/topics';
+    import { canvasOf } from '../kafka/diagram/shapes';
     import type { StageProps } from '../stage';
-    import Coordinator from './Coordinator.svelte';
-    import Lanes from './Lanes.svelte';
-    import Partitions from './Partitions.svelte';
-    import { planOf } from './plan';
-    import Readers from './Readers.svelte';
-    import { clientsOf, groupNames, nameIn, seatOf, type Moment } from './scene';
+    import { groupNames, type Ownership } from './ownership';
+    import Members from './picture/Members.svelte';
+    import Timeline from './picture/Timeline.svelte';
 
-    let { state: s, at, nameOf, onjump, onpick, act }: StageProps<Topics> = $props();
-    const seenNs = 8e9;
+    let { state: s, at, nameOf, onjump, act }: StageProps<Ownership> = $props();
+    const RECENT_NS = 8e9;
+    const show = new Set(['coordinator', 'heartbeats', 'commits', 'repeats']);
     let width = $state(900);
     let chosen = $state('');
     const names = $derived(groupNames(s));
     const name = $derived(names.includes(chosen) ? chosen : (names[0] ?? ''));
-    const group = $derived(s.groups.all.find(g => g.name === name));
-    const last = $derived<Moment>({ state: s, at });
-    const clients = $derived(clientsOf(s, name));
-    const topic = $derived(group?.lanes[0]?.topic ?? s.partitions[0]?.topic ?? '');
-    const partitions = $derived(s.partitions.filter(p => p.topic === topic));
-    const rows = $derived(Math.max(partitions.length, clients.length, 1));
-    const lines = $derived(partitions.length + clients.length);
-    const height = $derived(rows * (rows > 6 ? 46 : 72) + lines * 18 + 46);
-    const plan = $derived(planOf(1, partitions.length, clients.length, lines, width, height));
-    const words: [State, string][] = [[State.EMPTY, 'empty'], [State.PREPARING, 'all join'], [State.COMPLETING, 'a plan is made'], [State.STABLE, 'all read']];
-    const named = (client: string): string => nameIn(s, client, nameOf);
+    const common = $derived({ state: s, at, names: [name], nameOf, beads: [], onbead: () => undefined });
+    const partitions = $derived(Math.max(3, s.partitions.length));
 </script>
 
 <div class="groupstage kafkalist">
-    <div class="row heads">
-        {#if names.length > 1}{#each names as one (one)}<button class="b" type="button" aria-pressed={one === name} onclick={() => (chosen = one)}>group {one}</button>{/each}{/if}
-        {#if name}<ol class="states" aria-label={`State of group ${name}`}>{#each words as [state, word] (state)}<li class:now={group?.state === state} aria-current={group?.state === state ? 'step' : undefined}>{word}</li>{/each}</ol>{/if}
-    </div>
-    <div bind:clientWidth={null, w => { width = w || width; }}>
-        <svg class="picture gpic" {width} {height} aria-hidden="true">
-            <Coordinator {group} {clients} list deed={s.deed} {at} beats {plan} nameOf={named} />
-            <Readers seats={clients.map(client => seatOf(s, last, name, client, at))} {partitions} {plan} nameOf={seat => named(seat.client)} {onpick} />
-            <Partitions {last} {at} {partitions} groups={[group]} {plan} unread waited={false} />
-            {#if group}<Lanes {last} {at} from={at - seenNs} to={at} {partitions} groups={[group]} readers={clients} nameOf={named} {plan} />{/if}
-        </svg>
+    {#if names.length > 1}
+        <div class="row">
+            {#each names as one (one)}
+                <button class="b" type="button" aria-pressed={one === name} onclick={() => (chosen = one)}
+                    >Group {one}</button
+                >
+            {/each}
+        </div>
+    {/if}
+    <div class="kafkapicture" bind:clientWidth={null, (measured) => (width = measured || width)}>
+        <Members {...common} last={s} {show} frame={canvasOf(Math.min(width, 820), 100 + 100 * partitions)} />
+        <Timeline
+            {...common}
+            from={at - RECENT_NS}
+            to={at}
+            frame={canvasOf(Math.min(width, 820), 60 + 34 * partitions)}
+        />
     </div>
     <GroupList state={s} {nameOf} {onjump} {act} />
 </div>
+
+<style>
+    .groupstage {
+        padding: 8px 12px;
+        overflow-x: auto;
+    }
+    .row {
+        margin-bottom: 8px;
+    }
+    @media (max-width: 700px) {
+        .groupstage :global(.b) {
+            min-height: 44px;
+        }
+    }
+</style>

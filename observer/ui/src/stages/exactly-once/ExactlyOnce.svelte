@@ -1,24 +1,28 @@
-<!-- Repeats and transactions as the instrument has them: mishaps to be caused, one log with its writers and readers, and all topics. -->
+<!-- The explore view: buttons that inject faults, one of the pictures, and the list of all topics. -->
 <script lang="ts">
     import { typed } from '../../model/typed.svelte';
     import Kafka from '../kafka/Kafka.svelte';
-    import type { Topics } from '../kafka/topics';
     import type { StageProps } from '../stage';
     import { deedsOf, type Deed, type Sight, type Step } from './deeds';
     import Picture from './picture/Picture.svelte';
+    import type { Pipeline } from './pipeline';
 
-    let { state: s, at, live, target, nameOf, onjump, onpick, act }: StageProps<Topics> = $props();
-    const sights: Record<Sight, { title: string; show: ReadonlySet<string>; height: number }> = {
-        orders: { title: 'Orders', show: new Set(['log', 'numbers']), height: 220 },
-        money: { title: 'Two readers', show: new Set(['log', 'readers', 'sums', 'line']), height: 320 },
-        bills: { title: 'Workers', show: new Set(['log', 'orders', 'readers', 'line', 'second', 'epochs']), height: 360 },
-    };
-    let sight = $state<Sight>('money');
+    let stage: StageProps<Pipeline> = $props();
+    const { state: s, live, act } = $derived(stage);
+    const sights: { name: Sight; title: string; parts: string[] }[] = [
+        { name: 'producers', title: 'Producers', parts: ['plain-producer', 'idempotent-producer'] },
+        { name: 'workers', title: 'Workers', parts: ['plain-worker', 'transactional-worker'] },
+        { name: 'consumers', title: 'Consumers', parts: ['consumers', 'stable'] },
+        { name: 'fencing', title: 'Fencing', parts: ['fencing'] },
+    ];
+    let sight = $state<Sight>('consumers');
     let width = $state(900);
     let steps = $state.raw<readonly Step[]>([]);
     let given = $state.raw<readonly string[]>([]);
+    const show = $derived(new Set(sights.find((one) => one.name === sight)?.parts));
     const deeds = $derived(act ? deedsOf(s) : []);
-    const linesOf = (deed: Deed): string => deed.steps.flatMap(step => step.lines).map(line => typed.line(line)).join('\n');
+    const linesOf = (deed: Deed): string =>
+        deed.steps.flatMap((step) => step.lines.map((line) => typed.line(line))).join('\n');
 
     function begin(deed: Deed): void {
         [sight, steps, given] = [deed.sight, deed.steps, []];
@@ -32,15 +36,58 @@
 </script>
 
 <div class="oncestage kafkalist">
-    <div class="row heads">
-        <span class="seg" role="group" aria-label="What is drawn">{#each ['orders', 'money', 'bills'] as const as one (one)}<button class="b" type="button" aria-pressed={one === sight} onclick={() => (sight = one)}>{sights[one].title}</button>{/each}</span>
+    <div class="row">
+        <span class="seg" role="group" aria-label="Picture">
+            {#each sights as { name, title } (name)}
+                <button class="b" type="button" aria-pressed={name === sight} onclick={() => (sight = name)}
+                    >{title}</button
+                >
+            {/each}
+        </span>
         {#each deeds as deed (deed.title)}
-            <button class="b" type="button" title={linesOf(deed)} disabled={!live || deed.needs.some(node => s.members[node]?.life !== 'running')} onclick={() => begin(deed)}>{deed.title}</button>
+            {@const ready = live && deed.needs.every((node) => s.members[node]?.life === 'running')}
+            <button class="b" type="button" title={linesOf(deed)} disabled={!ready} onclick={() => begin(deed)}
+                >{deed.title}</button
+            >
         {/each}
     </div>
-    <div bind:clientWidth={null, w => { width = w || width; }}>
-        <Picture state={s} {at} {width} height={sights[sight].height} show={sights[sight].show} beads={[]} ruler={undefined} asking={false} term="" {nameOf} onbead={() => undefined} />
+    <div class="kafkapicture" bind:clientWidth={null, (measured) => (width = measured || width)}>
+        <Picture
+            {...stage}
+            width={Math.min(width, 820)}
+            height={400}
+            {show}
+            beads={[]}
+            ruler={undefined}
+            asking={false}
+            term=""
+            roleOf={stage.nameOf}
+            onbead={() => undefined}
+        />
     </div>
-    <output class="given">{#each given as line, i (i)}<code>{typed.prompted(line)}</code>{/each}</output>
+    <output
+        >{#each given as line, i (i)}<code>{typed.prompted(line)}</code>{/each}</output
+    >
 </div>
-<Kafka state={s} {at} {live} {target} {nameOf} {onjump} {onpick} {act} />
+<Kafka {...stage} />
+
+<style>
+    .oncestage {
+        padding: 8px 12px 0;
+    }
+    .seg {
+        margin-right: auto;
+    }
+    output {
+        display: flex;
+        flex-wrap: wrap;
+        gap: 2px 18px;
+        font-size: 12.5px;
+        color: var(--ink-2);
+    }
+    @media (max-width: 700px) {
+        .b {
+            min-height: 44px;
+        }
+    }
+</style>

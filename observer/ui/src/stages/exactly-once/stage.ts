@@ -1,7 +1,7 @@
 import { stage } from '../stage';
 
 export default stage({
-    reducer: async () => (await import('../kafka/topics')).topics,
+    reducer: async () => (await import('./pipeline')).pipeline,
     view: () => import('./ExactlyOnce.svelte'),
     picture: () => import('./picture/Picture.svelte'),
 });

@@ -23,8 +23,6 @@ export interface Stint {
     ns: number;
     offset: number;
     event: number;
-    bookmark: number; // where its group stood then; -1: nowhere
-    again: number; // records that somebody before it had been given, too
     waited: number; // ns for which nobody was given any, though there were some
 }
 
@@ -35,7 +33,6 @@ export interface Lane {
     next: number; // behind the last record that was delivered; -1: none was
     last: number; // ns, when
     stints: readonly Stint[]; // the newest last
-    given: readonly { ns: number; offset: number; end: number }[]; // the newest deliveries
     bookmark: number; // -1: there is none
     marked: number; // ns, when it was set; its event:
     event: number;
@@ -52,34 +49,23 @@ export interface Group {
     lanes: readonly Lane[]; // by topic and partition
 }
 
-/** Where an event belongs that a sentence may be about. */
-export interface Place {
-    event: number;
-    group: string;
-    client: string;
-    partition: number; // -1: none
-}
-
 export interface Groups {
     all: readonly Group[];
-    places: readonly Place[]; // the newest last
 }
 
 /** Shorter than this, readers only fetch as usual. */
-export const pauseNs = 120e6;
+const pauseNs = 120e6;
 const groupsMax = 32;
 const readersMax = 64;
 const stintsMax = 64;
-const givenMax = 24;
-const placesMax = 256;
-export const noGroups: Groups = { all: [], places: [] };
+export const noGroups: Groups = { all: [] };
 
-const put = (s: Groups, h: Happening, name: string, change: (g: Group) => Partial<Group>, place?: Omit<Place, 'event' | 'group'>): Groups => {
+const put = (s: Groups, h: Happening, name: string, change: (g: Group) => Partial<Group>): Groups => {
     const at = s.all.findIndex(g => g.name === name);
     const old: Group = s.all[at] ?? { name, coordinator: h.node, state: State.EMPTY, generation: 0, why: '', since: h.ns, readers: [], lanes: [] };
     const next = { ...old, coordinator: h.node, ...change(old) };
     const all = at < 0 ? [...s.all, next].slice(-groupsMax) : s.all.with(at, next);
-    return { all, places: place ? [...s.places, { event: h.ordinal, group: name, ...place }].slice(-placesMax) : s.places };
+    return { all };
 };
 
 export const laneOf = (g: Group, topic: string, partition: number): Lane | undefined => g.lanes.find(l => l.partition === partition && l.topic === topic);
@@ -87,26 +73,25 @@ export const laneOf = (g: Group, topic: string, partition: number): Lane | undef
 function putLane(g: Group, topic: string, partition: number, change: (l: Lane) => Partial<Lane>): readonly Lane[] {
     const old = laneOf(g, topic, partition);
     if (old) return g.lanes.map(l => (l === old ? { ...l, ...change(l) } : l));
-    const fresh: Lane = { topic, partition, next: -1, last: 0, stints: [], given: [], bookmark: -1, marked: 0, event: 0 };
+    const fresh: Lane = { topic, partition, next: -1, last: 0, stints: [], bookmark: -1, marked: 0, event: 0 };
     return [...g.lanes, { ...fresh, ...change(fresh) }].sort((a, b) => (a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1));
 }
 
 export const onGroup = (s: Groups, h: Happening, m: Moved): Groups =>
-    put(s, h, m.group, () => ({ state: m.state, generation: m.generation, why: m.why, since: h.ns }), { client: '', partition: -1 });
+    put(s, h, m.group, () => ({ state: m.state, generation: m.generation, why: m.why, since: h.ns }));
 
 /** Who comes again is given another name by its coordinator, and takes its own old place. `ours`: a process that is there
  *  only once, while programs of others may all call themselves alike. */
 export function onMember(s: Groups, h: Happening, m: Came, ours: boolean): Groups {
-    const place = { client: m.client, partition: -1 };
     if (m.what === What.JOINED)
         return put(s, h, m.group, g => {
             const at = g.readers.findIndex(r => r.member === m.member || (r.client === m.client && (ours || r.gone !== undefined)));
             const old = g.readers[at];
             const one: Reader = { client: m.client, member: m.member, joined: h.ns, heard: 0, gone: undefined, goneNs: 0, silentNs: 0, has: old?.gone === undefined ? (old?.has ?? []) : [], plan: old?.plan ?? -1, event: h.ordinal };
             return { readers: old ? g.readers.with(at, one) : [...g.readers, one].slice(-readersMax) };
-        }, place);
+        });
     const gone = { gone: m.what, goneNs: h.ns, silentNs: Number(m.silentNs), has: [], event: h.ordinal };
-    return put(s, h, m.group, g => ({ readers: g.readers.map(r => (r.member === m.member ? { ...r, ...gone } : r)) }), place);
+    return put(s, h, m.group, g => ({ readers: g.readers.map(r => (r.member === m.member ? { ...r, ...gone } : r)) }));
 }
 
 export const onHeard = (s: Groups, h: Happening, m: Heard): Groups =>
@@ -116,11 +101,11 @@ export function onPlan(s: Groups, h: Happening, m: Plan): Groups {
     const its = m.partitions.map(partition => ({ topic: m.topic, partition }));
     return put(s, h, m.group, g => ({
         readers: g.readers.map(r => (r.member === m.member ? { ...r, plan: m.generation, has: r.plan === m.generation ? [...r.has.filter(p => p.topic !== m.topic), ...its] : its } : r)),
-    }), { client: m.client, partition: -1 });
+    }));
 }
 
 export const onBookmark = (s: Groups, h: Happening, m: Bookmark): Groups =>
-    put(s, h, m.group, g => ({ lanes: putLane(g, m.topic, m.partition, () => ({ bookmark: Number(m.offset), marked: h.ns, event: h.ordinal })) }), { client: '', partition: m.partition });
+    put(s, h, m.group, g => ({ lanes: putLane(g, m.topic, m.partition, () => ({ bookmark: Number(m.offset), marked: h.ns, event: h.ordinal })) }));
 
 /** Records of a partition are on their way to a client. `since`: when the first came that its group has not been given. */
 export function onDelivery(s: Groups, h: Happening, client: string, m: { topic: string; partition: number; offset: bigint; count: number }, since: (next: number) => number): Groups {
@@ -130,23 +115,13 @@ export function onDelivery(s: Groups, h: Happening, client: string, m: { topic: 
     const change = (l: Lane): Partial<Lane> => {
         const waited = l.next < 0 ? 0 : h.ns - Math.max(l.last, since(l.next));
         const begins = l.stints.at(-1)?.client !== client || waited > pauseNs;
-        const stint: Stint = { client, ns: h.ns, offset, event: h.ordinal, bookmark: l.bookmark, again: Math.max(0, l.next - offset), waited: waited > pauseNs ? waited : 0 };
-        return { next: Math.max(l.next, offset + m.count), last: h.ns, given: [...l.given, { ns: h.ns, offset, end: offset + m.count }].slice(-givenMax), stints: begins ? [...l.stints, stint].slice(-stintsMax) : l.stints };
+        const stint: Stint = { client, ns: h.ns, offset, event: h.ordinal, waited: waited > pauseNs ? waited : 0 };
+        return { next: Math.max(l.next, offset + m.count), last: h.ns, stints: begins ? [...l.stints, stint].slice(-stintsMax) : l.stints };
     };
     const lanes = putLane(group, m.topic, m.partition, change);
-    const fresh = lanes.find(l => l.stints.at(-1)?.event === h.ordinal);
     return {
         all: s.all.map(g => (g === group ? { ...g, lanes } : g)),
-        places: fresh ? [...s.places, { event: h.ordinal, group: group.name, client, partition: m.partition }].slice(-placesMax) : s.places,
     };
-}
-
-/** Since when records wait that nobody of the group was given, ns; 0: none wait for longer than usual. */
-export function waitsSince(l: Lane, first: number | undefined, at: number): number {
-    const since = first === undefined || l.next < 0 ? at : Math.max(l.last, first);
-    return at - since > pauseNs ? since : 0;
 }
 
 export const isIn = (r: Reader): boolean => r.gone === undefined;
-/** Who reads a partition: was given its records last, and is not waited for. */
-export const readerOf = (l: Lane): string => l.stints.at(-1)?.client ?? '';

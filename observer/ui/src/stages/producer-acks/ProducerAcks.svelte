@@ -1,11 +1,11 @@
-<!-- Confirmations in the instrument. -->
+<!-- The explore view: the producer and its replicas, above the list of all topics. -->
 <script lang="ts">
     import Pictured from '../kafka/Pictured.svelte';
-    import type { Topics } from '../kafka/topics';
     import type { StageProps } from '../stage';
-    import Picture, { parts } from './picture/Picture.svelte';
+    import type { Acks } from './acks';
+    import Picture from './picture/Picture.svelte';
 
-    let stage: StageProps<Topics> = $props();
+    let stage: StageProps<Acks> = $props();
 </script>
 
-<Pictured picture={Picture} {parts} {stage} />
+<Pictured picture={Picture} parts={['replicas', 'isr', 'acks', 'buffer']} {stage} />

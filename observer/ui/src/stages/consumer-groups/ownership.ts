@@ -1,0 +1,98 @@
+// Adds to the state of the topics which consumer has owned each partition, and how far it has processed it.
+import type { Reducer } from '../../model/fold';
+import type { Happening } from '../../model/happening';
+import type { Began, GaveBack, Read } from '../../wire/gen/consumer_pb';
+import { isIn, laneOf, type Group } from '../kafka/groups';
+import { topics, type Topics } from '../kafka/topics';
+
+/** The time for which one consumer owned one partition. */
+export interface Tenure {
+    node: number; // 0 for a consumer outside the cluster
+    client: string;
+    group: string;
+    partition: number;
+    from: number; // ns
+    to: number; // ns; 0 while it lasts
+    start: number; // the first offset
+    position: number; // the next offset to process
+    crashed: boolean;
+}
+
+export interface Ownership extends Topics {
+    tenures: readonly Tenure[]; // the newest last
+    delay: string; // of the links that were slowed last; empty if none were
+}
+
+const KEPT = 256;
+
+function change(s: Ownership, node: number, partition: number | undefined, to: Partial<Tenure>): Ownership {
+    const matches = (t: Tenure) => t.node === node && t.to === 0 && (partition ?? t.partition) === t.partition;
+    return s.tenures.some(matches) ? { ...s, tenures: s.tenures.map((t) => (matches(t) ? { ...t, ...to } : t)) } : s;
+}
+
+function onBegan(s: Ownership, h: Happening, { partition, offset }: Began): Ownership {
+    const { name = '', group = '' } = s.members[h.node] ?? {};
+    const [start, position] = [Number(offset), Number(offset)];
+    const tenure = { node: h.node, client: name, group, partition, from: h.ns, to: 0, start, position, crashed: false };
+    return { ...s, tenures: [...change(s, h.node, partition, { to: h.ns }).tenures, tenure].slice(-KEPT) };
+}
+
+function apply(before: Ownership, h: Happening): Ownership {
+    const after = topics.apply(before, h);
+    const s = after === before ? before : { ...before, ...after };
+    if (h.body === 'exit') {
+        const body = h.event.body;
+        return body.case === 'exit' ? change(s, body.value.node, undefined, { to: h.ns, crashed: true }) : s;
+    }
+    if (h.body === 'operator') {
+        const body = h.event.body;
+        const delay = body.case === 'operator' ? /--delay (\d+)ms/.exec(body.value.line)?.[1] : undefined;
+        return delay ? { ...s, delay: `${delay} ms` } : s;
+    }
+    if (h.type === 'consumer.Began') return onBegan(s, h, h.message as Began);
+    if (h.type === 'consumer.GaveBack') return change(s, h.node, (h.message as GaveBack).partition, { to: h.ns });
+    if (h.type !== 'consumer.Read') return s;
+    const { partition, offset } = h.message as Read;
+    return change(s, h.node, partition, { position: Number(offset) + 1 });
+}
+
+const unused = /^producer\.|\.(Watermark|Confirmed|InSync|Refused)$/;
+
+export const ownership: Reducer<Ownership> = {
+    kinds: [...topics.kinds.filter((kind) => !unused.test(kind)), 'consumer.Began', 'consumer.GaveBack'],
+    initial: { ...topics.initial, tenures: [], delay: '' },
+    apply,
+    needsHistory: true,
+};
+
+export const nodeOf = (s: Topics, client: string): number =>
+    Number(Object.entries(s.members).find(([, m]) => m.role === 'consumer' && m.name === client)?.[0] ?? 0);
+
+/** The groups that the cluster's consumers are configured for, in the order of their nodes. */
+export const groupNames = (s: Topics): string[] => [
+    ...new Set([...Object.values(s.members).map((m) => m.group), ...s.groups.all.map((g) => g.name)].filter(Boolean)),
+];
+
+/** A consumer outside the cluster emits no events, so its tenure follows from its assignment and its fetches. */
+function outsiderOf(s: Ownership, group: Group, partition: number): Tenure | undefined {
+    const owner = group.readers.find((r) => isIn(r) && r.has.some((one) => one.partition === partition));
+    if (!owner || nodeOf(s, owner.client) !== 0) return undefined;
+    const position = Math.max(0, laneOf(group, owner.has[0]?.topic ?? '', partition)?.next ?? 0);
+    const times = { from: owner.joined, to: 0, crashed: false };
+    return { node: 0, client: owner.client, group: group.name, partition, start: position, position, ...times };
+}
+
+export function tenuresOf(s: Ownership, name: string, partition: number): Tenure[] {
+    const own = s.tenures.filter((t) => t.group === name && t.partition === partition);
+    const group = s.groups.all.find((g) => g.name === name);
+    const outsider = group && outsiderOf(s, group, partition);
+    return outsider ? [...own, outsider] : own;
+}
+
+/** The offsets that the newest owner has processed although a crashed owner had processed them already. */
+export function repeatsOf(tenures: readonly Tenure[]): { from: number; to: number } | undefined {
+    const [previous, current] = [tenures.at(-2), tenures.at(-1)];
+    if (!previous?.crashed || !current) return undefined;
+    const to = Math.min(previous.position, current.position);
+    return to > current.start ? { from: current.start, to } : undefined;
+}

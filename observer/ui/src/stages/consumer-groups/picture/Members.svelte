@@ -1,0 +1,232 @@
+<!-- The partitions on the left, the consumers that own them on the right, and their coordinator above both. -->
+<script lang="ts">
+    import { isDead } from '../../../model/processes';
+    import Disc from '../../../walk/Disc.svelte';
+    import type { Bead } from '../../../walk/picture';
+    import { Group_State as State, Member_What as What } from '../../../wire/gen/kafka_pb';
+    import Canvas from '../../kafka/diagram/Canvas.svelte';
+    import { pathOf, type Spots } from '../../kafka/diagram/shapes';
+    import Wire from '../../kafka/diagram/Wire.svelte';
+    import { isIn, type Reader } from '../../kafka/groups';
+    import type { Frame } from '../../kafka/partition/frame';
+    import { edgeOf, layoutRow } from '../../kafka/partition/layout';
+    import PartitionRow from '../../kafka/partition/PartitionRow.svelte';
+    import { clamp } from '../../shared/geometry';
+    import { nodeOf, type Ownership, tenuresOf } from '../ownership';
+    import { progressOf } from './rows';
+
+    interface Props {
+        state: Ownership;
+        last: Ownership;
+        at: number;
+        names: readonly string[]; // a second group appears only as a position in each partition
+        frame: Frame;
+        show: ReadonlySet<string>;
+        nameOf: (node: number) => string;
+        beads: readonly Bead[];
+        onbead: (n: number) => void;
+    }
+
+    let { state: s, last, at, names, frame, show, nameOf, beads, onbead }: Props = $props();
+    const PULSE_NS = 110e6;
+    const { small, width, height } = $derived(frame);
+    const groupOf = (state: Ownership, name: string | undefined) => state.groups.all.find((g) => g.name === name);
+    const group = $derived(groupOf(s, names[0]));
+    const labelOf = (one: { client: string }): string =>
+        nodeOf(s, one.client) ? nameOf(nodeOf(s, one.client)) : one.client.slice(0, 4);
+
+    const coordinator = $derived({ x: 4, y: 4, width: width - 8, height: small ? 62 : 80 });
+    const top = $derived(coordinator.height + (small ? 14 : 22));
+    const pitch = $derived((height - top) / Math.max(1, s.partitions.length));
+    const column = $derived(width - (small ? 48 : 120));
+    const rowEnd = $derived(column - (small ? 58 : 116));
+    const labelWidth = $derived(small ? 22 : 82);
+    const slots = $derived(Math.max(4, Math.min(14, Math.floor((rowEnd - labelWidth - 4) / 19))));
+    const rows = $derived(
+        s.partitions.map((p, i) => {
+            const { records, ...marks } = progressOf(s, p, {
+                group: names[0] ?? '',
+                other: names[1],
+                slots,
+                show,
+                labelOf,
+            });
+            const cell = clamp(12, pitch - 74, 56);
+            return layoutRow(records, {
+                ...marks,
+                x: 4,
+                y: top + i * pitch + (pitch - cell - 68) / 2 + 25,
+                width: rowEnd - 4,
+                height: cell,
+                label: `${small ? 'P' : 'Partition '}${p.index}`,
+                labelWidth,
+                end: marks.start + slots,
+                minPitch: 10,
+            });
+        }),
+    );
+
+    // Every consumer that joins during a replay has its place from the start, so that the others do not move.
+    const seats = $derived(
+        (groupOf(last, names[0])?.readers ?? [])
+            .map(({ client }) => ({ client, node: nodeOf(s, client) }))
+            .sort((a, b) => (a.node || 1e6) - (b.node || 1e6)),
+    );
+    const seatPitch = $derived((height - top - 22) / Math.max(3, seats.length));
+    const radius = $derived(clamp(13, seatPitch * 0.25, small ? 20 : 32));
+    const consumers = $derived(
+        seats.flatMap((seat, i) => {
+            const reader = group?.readers.find((r) => r.client === seat.client);
+            if (!reader) return [];
+            const row = seats.length <= rows.length ? rows[i] : undefined;
+            const y = row ? row.y + row.height / 2 : top + 14 + (i + 0.45) * seatPitch;
+            const owns = s.partitions.flatMap((p, k) =>
+                tenuresOf(s, names[0] ?? '', p.index).some((t) => t.client === seat.client && t.to === 0) ? [k] : [],
+            );
+            return [
+                { ...seat, reader, y, owns: isIn(reader) ? owns : [], life: s.members[seat.node]?.life ?? 'running' },
+            ];
+        }),
+    );
+    type Consumer = (typeof consumers)[number];
+    const outline = $derived.by(() => {
+        const ys = consumers.filter((c) => isIn(c.reader)).map((c) => c.y);
+        if (ys.length === 0) return undefined;
+        const [x, y] = [column - radius - 9, Math.min(...ys) - radius - (small ? 12 : 16)];
+        return { x, y, width: 2 * radius + 18, height: Math.max(...ys) + radius + 20 - y };
+    });
+
+    function noteOf({ reader, life, owns }: Consumer): string {
+        if (isDead(life)) return 'crashed';
+        if (!isIn(reader)) return reader.gone === What.LEFT ? 'left' : 'removed';
+        if (owns.length > 0) return '';
+        return reader.plan >= 0 && reader.has.length === 0 && group?.state === State.STABLE ? 'idle' : 'waits';
+    }
+
+    const rebalancing = $derived(group?.state === State.PREPARING || group?.state === State.COMPLETING);
+    function entryOf(reader: Reader): string {
+        if (!isIn(reader)) return reader.gone === What.LEFT ? 'left' : 'removed';
+        if (rebalancing && (reader.joined >= (group?.since ?? 0) || group?.state === State.COMPLETING))
+            return 'joining';
+        return reader.has.map((one) => `P${one.partition}`).join(', ') || 'none';
+    }
+    const entryWidth = $derived((coordinator.width - 16) / Math.max(3, consumers.length));
+    const timeoutMs = $derived(s.members[consumers[0]?.node ?? 0]?.sessionMs || 1);
+    const silenceOf = ({ reader }: Consumer): number =>
+        isIn(reader)
+            ? (at - Math.max(reader.heard, reader.joined)) / (timeoutMs * 1e6)
+            : reader.gone === What.EXPIRED
+              ? 1
+              : 0;
+    const heading = $derived.by(() => {
+        if (show.has('heartbeats'))
+            return `${small ? '' : 'time since the last heartbeat, up to the '}session timeout of ${timeoutMs / 1000} s`;
+        return rebalancing ? 'rebalancing' : 'assignment';
+    });
+
+    const spots = $derived.by((): Spots => {
+        const [first, final] = [rows[0], rows.at(-1)];
+        const flag = final?.pointers.find((pointer) => pointer.shape === 'flag')?.caption;
+        const failed = consumers.find((c) => isDead(c.life) || !isIn(c.reader)) ?? consumers.at(-1);
+        return {
+            ...Object.fromEntries(consumers.map((c) => [c.node, { x: column - radius, y: c.y - radius }])),
+            coordinator: { x: small ? 144 : 180, y: small ? 18 : 23 },
+            lag: first && { x: 14, y: first.y - 12 },
+            group: outline && { x: outline.x + outline.width, y: (consumers[0]?.y ?? 0) + seatPitch / 2 },
+            second: final && { x: 14, y: final.y + final.height + 32 },
+            assignment: rows[1] && { x: (rowEnd + column - radius) / 2 - 4, y: rows[1].y - 8 },
+            commit: final && flag && { x: flag.x + (flag.x < rowEnd - 70 ? 68 : -68), y: flag.y - 4 },
+            repeats: final && { x: edgeOf(final, final.spans[0]?.to ?? 0) + 40, y: final.y - 18 },
+            crashed: failed && { x: column - radius - 14, y: failed.y + radius },
+        };
+    });
+</script>
+
+<Canvas {frame} {spots} {beads} {onbead}>
+    {#if show.has('coordinator')}
+        <rect class="box" {...coordinator} rx="6" />
+        <text class="title" x="13" y={small ? 22 : 29}>Group coordinator</text>
+        <text class:accent-text={rebalancing} x={width - 14} y={small ? 22 : 28} text-anchor="end">{heading}</text>
+        {#each consumers as consumer, i (consumer.client)}
+            {@const [x, y] = [13 + i * entryWidth, small ? 44 : 57]}
+            {@const silence = clamp(0, silenceOf(consumer), 1)}
+            <text class:fault-text={!isIn(consumer.reader)} {x} {y} font-size={small ? 13 : 16}
+                >{labelOf(consumer)}: {entryOf(consumer.reader)}</text
+            >
+            {#if show.has('heartbeats')}
+                <rect class="timer" {x} y={y + 8} width={entryWidth - 16} height="7" />
+                <rect
+                    class="silence"
+                    class:long={silence > 0.3}
+                    {x}
+                    y={y + 8}
+                    width={silence * (entryWidth - 16)}
+                    height="7"
+                />
+            {/if}
+        {/each}
+    {/if}
+
+    {#each rows as row, i (i)}<PartitionRow {row} />{/each}
+    {#if outline && show.has('coordinator')}
+        <rect class="outline" {...outline} rx="10" />
+        <text class="accent-text halo" x={column} y={outline.y + 3} text-anchor="middle"
+            >{names.length > 1 ? names[0] : small ? 'group' : 'consumer group'}</text
+        >
+    {/if}
+    {#each consumers as consumer (consumer.client)}
+        {@const { y, life, reader } = consumer}
+        {@const note = noteOf(consumer)}
+        {#each consumer.owns.flatMap((i) => rows[i] ?? []) as row, i (i)}
+            <Wire
+                points={[
+                    { x: row.right + 2, y: row.y + row.height / 2 },
+                    { x: column - radius - 2, y: y + clamp(-9, (row.y + row.height / 2 - y) / 10, 9) },
+                ]}
+            />
+        {/each}
+        {#if show.has('heartbeats') && isIn(reader) && !isDead(life)}
+            {@const x = column + radius + (small ? 18 : 62)}
+            {@const points = [
+                { x: column + radius, y },
+                { x, y },
+                { x, y: coordinator.height + 5 },
+            ]}
+            <path class="heartbeat" d={pathOf(points)} />
+            <g opacity={at - reader.heard < PULSE_NS ? 1 : 0.25}><Wire {points} color="var(--k-control)" /></g>
+        {/if}
+        <Disc x={column} {y} r={radius} name={labelOf(consumer)} {life} />
+        <text class:fault-text={isDead(life) || !isIn(reader)} x={column} y={y + radius + 14} text-anchor="middle"
+            >{note}</text
+        >
+    {/each}
+    {#if show.has('heartbeats') && consumers[0]}
+        {@const [x, y] = [column + radius + (small ? 18 : 62), consumers[0].y + pitch / 2]}
+        <text
+            class="beat halo"
+            {x}
+            y={y + 4}
+            text-anchor="middle"
+            transform={small ? `rotate(-90 ${x} ${y})` : undefined}>Heartbeat</text
+        >
+    {/if}
+</Canvas>
+
+<style>
+    .timer {
+        fill: var(--bg-0);
+        stroke: var(--line-2);
+    }
+    .silence,
+    text.beat {
+        fill: var(--k-control);
+    }
+    .long {
+        fill: var(--fault);
+    }
+    .heartbeat {
+        fill: none;
+        stroke: var(--k-control);
+        stroke-dasharray: 2 4;
+    }
+</style>

@@ -1,0 +1,114 @@
+<!-- For each group and partition, a bar that shows which consumer owned the partition and when nobody did. -->
+<script lang="ts">
+    import type { Bead } from '../../../walk/picture';
+    import Canvas from '../../kafka/diagram/Canvas.svelte';
+    import { roughly } from '../../kafka/diagram/shapes';
+    import type { Frame } from '../../kafka/partition/frame';
+    import { clamp, textWidth } from '../../shared/geometry';
+    import { tenuresOf, type Ownership } from '../ownership';
+    import { pausesOf } from './pauses';
+
+    interface Props {
+        state: Ownership;
+        at: number;
+        from: number;
+        to: number;
+        names: readonly string[];
+        frame: Frame;
+        nameOf: (node: number) => string;
+        beads: readonly Bead[];
+        onbead: (n: number) => void;
+    }
+
+    let { state: s, at, from, to, names, frame, nameOf, beads, onbead }: Props = $props();
+    const { small, width, height } = $derived(frame);
+    const fontSize = $derived(small ? 12 : 15);
+    const [left, right] = $derived([small ? 28 : 96, width - 8]);
+    const panel = $derived((height - 20) / Math.max(1, names.length));
+    const head = $derived(small ? 32 : 48);
+    const pitch = $derived((panel - head - 6) / Math.max(1, s.partitions.length));
+    const bar = $derived(Math.min(58, pitch - 7));
+    const xOf = (ns: number): number => left + clamp(0, (ns - from) / (to - from), 1) * (right - left);
+    const fitting = (texts: string[], room: number): string =>
+        texts.find((text) => textWidth(text, fontSize) * 0.92 <= room) ?? '';
+    const titleOf = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1).replaceAll('-', ' ');
+
+    const groups = $derived(
+        names.map((name, g) => ({
+            name,
+            top: g * panel,
+            lanes: s.partitions.map(({ index }, i) => {
+                const tenures = tenuresOf(s, name, index);
+                const pauses = pausesOf(s, tenures, at).filter((pause) => pause.to > from);
+                const shown = tenures.filter((t) => (t.to || at) > from);
+                return { index, y: g * panel + head + i * pitch, tenures: shown, pauses };
+            }),
+        })),
+    );
+    const spots = $derived.by(() => {
+        const beside = (g: number) => ({
+            x: textWidth(`${titleOf(names[g] ?? '')} group`, fontSize * 1.15) + 22,
+            y: g * panel + head - (small ? 17 : 22),
+        });
+        const lane = groups[0]?.lanes.find((one) => one.pauses.some((pause) => pause.orphaned));
+        const orphan = lane && { x: xOf(lane.pauses[0]?.from ?? from), y: lane.y + bar - 2 };
+        return { first: beside(0), second: beside(1), orphan };
+    });
+</script>
+
+<Canvas {frame} {spots} {beads} {onbead}>
+    {#each groups as { name, top, lanes } (name)}
+        {@const paused = lanes.filter((lane) => lane.pauses.length > 0).length}
+        <text class="title" x="4" y={top + head - (small ? 12 : 16)}>{titleOf(name)} group</text>
+        {#if paused > 0}
+            <text class="accent-text" x={right} y={top + head - (small ? 12 : 16)} text-anchor="end"
+                >{paused} of {lanes.length} partitions paused</text
+            >
+        {/if}
+        {#each lanes as { index, y, tenures, pauses } (index)}
+            {@const baseline = y + bar / 2 + fontSize * 0.35}
+            <text x="4" y={baseline}>{small ? 'P' : 'Partition '}{index}</text>
+            <rect class="track" x={left} {y} width={right - left} height={bar} rx="3" />
+            {#each tenures as tenure, i (i)}
+                {@const [x, room] = [xOf(tenure.from), xOf(tenure.to || at) - xOf(tenure.from)]}
+                {@const owner = tenure.node ? nameOf(tenure.node) : tenure.client}
+                <rect class="owned" {x} {y} width={Math.max(0, room - 1)} height={bar} rx="3" />
+                <text class="inside" x={x + 6} y={baseline}>{fitting([`${owner} reads`, owner], room - 8)}</text>
+            {/each}
+            {#each pauses as pause, i (i)}
+                {@const [x, room] = [xOf(pause.from), xOf(pause.to) - xOf(pause.from)]}
+                {@const time = roughly(pause.to - pause.from)}
+                {@const seconds = `${((pause.to - pause.from) / 1e9).toFixed(1)} s`}
+                <rect class="pause" class:orphaned={pause.orphaned} {x} {y} width={room} height={bar} rx="3" />
+                <text class={pause.orphaned ? 'fault-text' : 'accent-text'} x={x + room / 2} y={baseline} text-anchor="middle"
+                    >{fitting([`no consumer for ${time}`, seconds], room)}</text
+                >
+            {/each}
+        {/each}
+    {/each}
+    {#if s.delay}<text x="4" y={height - 6} font-size="12">The links are slowed to {s.delay}.</text>{/if}
+    <text x={right} y={height - 6} text-anchor="end">time →</text>
+</Canvas>
+
+<style>
+    .track {
+        fill: var(--bg-0);
+        stroke: var(--line);
+    }
+    .owned {
+        fill: color-mix(in srgb, var(--k-request) 30%, var(--bg-1));
+        stroke: var(--k-request);
+    }
+    text.inside {
+        fill: var(--ink);
+    }
+    .pause {
+        fill: var(--brass-bg);
+        stroke: var(--brass-g);
+        stroke-dasharray: 4 3;
+    }
+    .orphaned {
+        fill: var(--fault-bg);
+        stroke: var(--fault);
+    }
+</style>

@@ -1,0 +1,40 @@
+// The times at which a group's partitions had no consumer.
+import { isDead } from '../../../model/processes';
+import { Member_What as What } from '../../../wire/gen/kafka_pb';
+import type { Ownership, Tenure } from '../ownership';
+
+export interface Pause {
+    from: number;
+    to: number;
+    orphaned: boolean; // its consumer crashed or left, so the pause could not have been avoided
+}
+
+const LEAD_NS = 0.9e9;
+const SPAN_NS = 4.4e9;
+
+/** When a consumer crashed or left its group, or undefined if it has done neither. */
+function departure(s: Ownership, node: number): number | undefined {
+    const member = s.members[node];
+    if (isDead(member?.life)) return member?.since;
+    const readers = s.groups.all.flatMap((g) => g.readers);
+    return readers.find((r) => r.client === member?.name && r.gone === What.LEFT)?.goneNs;
+}
+
+export function pausesOf(s: Ownership, tenures: readonly Tenure[], at: number): Pause[] {
+    return tenures.flatMap((tenure, i) => {
+        const to = tenures[i + 1]?.from ?? at;
+        const orphaned = tenure.crashed || (departure(s, tenure.node) ?? Infinity) <= to;
+        return tenure.to > 0 && to > tenure.to ? [{ from: tenure.to, to, orphaned }] : [];
+    });
+}
+
+/** The time axis starts shortly before the groups lose a consumer. Until then, it shows the last moments. */
+export function windowOf(s: Ownership, names: readonly string[], at: number): { from: number; to: number } {
+    const nodes = Object.keys(s.members).map(Number);
+    const departures = nodes
+        .filter((node) => names.includes(s.members[node]?.group ?? ''))
+        .map((node) => departure(s, node) ?? Infinity);
+    const first = Math.min(...departures);
+    if (first === Infinity) return { from: at - LEAD_NS, to: at - LEAD_NS + SPAN_NS };
+    return { from: first - LEAD_NS, to: Math.max(at, first - LEAD_NS + SPAN_NS) };
+}

@@ -1,0 +1,55 @@
+// The newest records of a partition, with a group's position, lag and committed offset.
+import { laneOf } from '../../kafka/groups';
+import type { Pointer, RowRecord, Span } from '../../kafka/partition/layout';
+import { endOf, type Partition } from '../../kafka/topics';
+import { repeatsOf, tenuresOf, type Ownership, type Tenure } from '../ownership';
+
+export interface Progress {
+    start: number; // the first offset that is drawn
+    records: RowRecord[];
+    pointers: Pointer[];
+    spans: Span[];
+}
+
+const SCROLL = 4;
+
+interface View {
+    group: string;
+    other?: string; // a second group that reads the partition
+    slots: number;
+    show: ReadonlySet<string>;
+    labelOf: (tenure: Tenure) => string;
+}
+
+function positionOf(tenure: Tenure, lag: number, owner: string): Pointer {
+    const pointer = { offset: tenure.position, side: 'above' } as const;
+    if (tenure.crashed) return { ...pointer, label: `${owner} stopped here · lag ${lag}`, tone: 'fault' };
+    if (tenure.to > 0) return { ...pointer, label: `no consumer · lag ${lag}`, tone: 'plain' };
+    return { ...pointer, label: `${owner} · lag ${lag}` };
+}
+
+export function progressOf(s: Ownership, p: Partition, { group, other, slots, show, labelOf }: View): Progress {
+    const end = endOf(p);
+    const tenures = tenuresOf(s, group, p.index);
+    const tenure = tenures.at(-1);
+    const position = tenure?.position ?? 0;
+    const its = s.groups.all.find((g) => g.name === group);
+    const committed = show.has('commits') && its ? (laneOf(its, p.topic, p.index)?.bookmark ?? -1) : -1;
+    const repeats = show.has('repeats') ? repeatsOf(tenures) : undefined;
+
+    // The row scrolls by several records at a time, but it never hides the committed offset or the position.
+    const oldest = Math.min(position, committed < 0 ? position : committed, repeats?.from ?? position);
+    const start = Math.max(0, Math.min(Math.ceil((end - slots) / SCROLL) * SCROLL, oldest - 1));
+    const records = Array.from({ length: Math.max(0, Math.min(slots, end - start)) }, (_, i): RowRecord => {
+        const offset = start + i;
+        if (repeats && offset >= repeats.from && offset < repeats.to) return { offset, state: 'duplicate' };
+        return offset < position ? { offset, state: 'faded' } : { offset, color: 'var(--k-request)' };
+    });
+    const twice = repeats && repeats.to > start;
+    const pointers = tenure && !twice ? [positionOf(tenure, Math.max(0, end - position), labelOf(tenure))] : [];
+    if (committed >= 0)
+        pointers.push({ offset: committed, label: `committed offset ${committed}`, shape: 'flag', tone: 'ok' });
+    const guest = other ? tenuresOf(s, other, p.index).at(-1) : undefined;
+    if (guest) pointers.push({ offset: guest.position, label: `${labelOf(guest)} in group ${other}`, tone: 'ok' });
+    return { start, records, pointers, spans: twice ? [{ ...repeats, label: 'processed twice', tone: 'accent' }] : [] };
+}

@@ -1,0 +1,84 @@
+<!-- A partition, and below it the records that a consumer has received at each isolation level. -->
+<script lang="ts">
+    import type { Bead } from '../../../walk/picture';
+    import Canvas from '../../kafka/diagram/Canvas.svelte';
+    import { roughly } from '../../kafka/diagram/shapes';
+    import { placeName } from '../../kafka/letters';
+    import type { Frame } from '../../kafka/partition/frame';
+    import { layoutRow, type Pointer, type RowRecord } from '../../kafka/partition/layout';
+    import PartitionRow from '../../kafka/partition/PartitionRow.svelte';
+    import { entriesOf, partitionsOf } from '../../kafka/topics';
+    import { clamp, textWidth } from '../../shared/geometry';
+    import { nodesOf, recordsOf, type Pipeline } from '../pipeline';
+
+    interface Props {
+        state: Pipeline;
+        last: Pipeline;
+        frame: Frame;
+        stable: boolean; // draws the last stable offset
+        beads: readonly Bead[];
+        onbead: (n: number) => void;
+    }
+
+    let { state: s, last, frame, stable, beads, onbead }: Props = $props();
+    const { small, width, height } = $derived(frame);
+    const topic = $derived(s.members[nodesOf(s, 'consumer')[0] ?? 0]?.topic ?? '');
+    const records = $derived(recordsOf(s, topic));
+    const pitch = $derived((height - 24) / 3);
+    const cell = $derived(clamp(24, pitch - 66, small ? 48 : 70));
+    const end = $derived(Math.max(4, (recordsOf(last, topic).at(-1)?.offset ?? 0) + 1));
+    const shape = $derived({
+        x: 6,
+        width: width - 12,
+        height: cell,
+        start: Math.max(0, end - (small ? 6 : 10)),
+        end,
+        maxPitch: 150,
+    });
+    const log = $derived.by(() => {
+        const offset = s.letters.stable[placeName(topic, 0)] ?? records.find((r) => r.state === 'uncommitted')?.offset;
+        const pointers: Pointer[] =
+            stable && offset !== undefined
+                ? [{ offset, label: 'last stable offset', shape: 'line', side: 'above' }]
+                : [];
+        return layoutRow(records, { ...shape, y: 50, pointers });
+    });
+
+    function receivedBy(node: number | undefined): RowRecord[] {
+        const p = partitionsOf(s, topic)[0];
+        const readings = s.readings.filter((reading) => reading.node === node);
+        return (p ? entriesOf(p) : []).flatMap(({ offset, key, value, at }): RowRecord[] => {
+            const reading = readings.find((one) => one.offset === offset);
+            const skipped = readings.some((one) => one.offset > offset);
+            if (!reading) return skipped ? [{ offset, state: 'removed', note: 'skipped' }] : [];
+            const repeated = readings.some((one) => one.offset < offset && one.key === key && one.value === value);
+            const record = { offset, value, note: `+${roughly(reading.to - at)}` };
+            return [repeated ? { ...record, value: small ? value : `${value} again`, state: 'duplicate' } : record];
+        });
+    }
+    const consumers = $derived(
+        ['uncommitted', 'committed'].map((level, i) => {
+            const received = receivedBy(nodesOf(s, 'consumer', 'isolation_level', `read-${level}`)[0]);
+            const row = layoutRow(received, { ...shape, y: 66 + (i + 1) * pitch - i * 14, offsets: false });
+            return { level, title: `read_${level} consumer`, row };
+        }),
+    );
+    const beside = (title: string, y: number) => ({ x: textWidth(title, small ? 14 : 17) + 22, y });
+    const spots = $derived({
+        log: beside(`Topic ${topic}`, stable ? 13 : 34),
+        stable: log.pointers[0] && { x: log.pointers[0].caption.x + 70, y: 31 },
+        ...Object.fromEntries(consumers.map(({ level, title, row }) => [level, beside(title, row.y - 15)])),
+    });
+</script>
+
+<Canvas {frame} {spots} {beads} {onbead}>
+    <text class="title" x="6" y={stable ? 19 : 40}>Topic {topic}</text>
+    <PartitionRow row={log} />
+    {#each consumers as { level, title, row } (level)}
+        <text class="title" x="6" y={row.y - 10}>{title}</text>
+        <PartitionRow {row} />
+    {/each}
+    <text x={width - 6} y={height - 5} font-size="12" text-anchor="end"
+        >The times show the delay from write to delivery.</text
+    >
+</Canvas>

@@ -1,0 +1,46 @@
+<!-- The bills that the same crash left behind under each processing guarantee. -->
+<script lang="ts">
+    import type { Frame } from '../../kafka/partition/frame';
+    import { layoutRow } from '../../kafka/partition/layout';
+    import PartitionRow from '../../kafka/partition/PartitionRow.svelte';
+    import { clamp } from '../../shared/geometry';
+    import { recordsOf, workersOf, type Pipeline } from '../pipeline';
+
+    let { state: s, frame }: { state: Pipeline; frame: Frame } = $props();
+    const { small, width, height } = $derived(frame);
+    const guarantees = [
+        { name: 'At-most-once', rule: 'Commit the offset before producing the bill.' },
+        { name: 'At-least-once', rule: 'Commit the offset after producing the bill.' },
+        { name: 'Exactly-once', rule: 'Commit the offset and the bill in one transaction.' },
+    ];
+    const pitch = $derived(height / guarantees.length);
+    const head = $derived(small ? 42 : 64);
+    const rows = $derived(
+        guarantees.map((guarantee, i) => {
+            const { topic = '', results = '' } = s.members[workersOf(s, guarantee.name.toLowerCase())[0] ?? 0] ?? {};
+            const order = recordsOf(s, topic).at(-1)?.value;
+            const bills = recordsOf(s, results).map((bill) => ({ ...bill, note: undefined }));
+            const count = bills.filter((bill) => bill.value === order && bill.state !== 'aborted').length;
+            const cell = clamp(20, pitch - head - 30, 60);
+            const row = layoutRow(bills, {
+                x: 6,
+                y: i * pitch + head,
+                width: width - 12,
+                height: cell,
+                end: 6,
+                maxPitch: 150,
+            });
+            return { ...guarantee, order, count, row, top: i * pitch };
+        }),
+    );
+</script>
+
+{#each rows as { name, rule, order, count, row, top } (name)}
+    <text class="title" x="6" y={top + (small ? 17 : 28)}>{name}</text>
+    <text class={count === 1 ? 'ok-text' : 'fault-text'} x={width - 6} y={top + (small ? 17 : 28)} text-anchor="end"
+        >{order}
+        {['was never billed', 'was billed once', 'was billed twice'][count] ?? `was billed ${count} times`}</text
+    >
+    <text x="6" y={top + head - (small ? 9 : 13)}>{rule}</text>
+    <PartitionRow {row} />
+{/each}

@@ -1,0 +1,121 @@
+// Adds to the state of the topics each client's guarantee, the order that each worker is processing, and the epoch
+// that the transaction coordinator holds.
+import type { Reducer } from '../../model/fold';
+import type { Happening } from '../../model/happening';
+import type { Marker, Transaction } from '../../wire/gen/kafka_pb';
+import type { Marked, Took } from '../../wire/gen/worker_pb';
+import { laneOf } from '../kafka/groups';
+import { fateOf } from '../kafka/letters';
+import type { RowRecord } from '../kafka/partition/layout';
+import { entriesOf, partitionsOf, topics, type Role, type Topics } from '../kafka/topics';
+
+export interface Pipeline extends Topics {
+    settings: Readonly<Record<number, Readonly<Record<string, string>>>>; // with which each node started
+    started: Readonly<Record<number, number>>; // ns
+    working: Readonly<Record<number, { offset: number; ns: number } | undefined>>; // since the worker's last start
+    pending: Readonly<Record<string, number | undefined>>; // by group: the offset in its open transaction
+    epoch: number; // -1 until a producer has registered a transactional ID
+}
+
+function onTrace(s: Pipeline, h: Happening): Pipeline {
+    switch (h.type) {
+        case 'worker.Took': {
+            const offset = Number((h.message as Took).offsets[0]);
+            return { ...s, working: { ...s.working, [h.node]: { offset, ns: h.ns } } };
+        }
+        case 'worker.Marked': {
+            const group = s.members[h.node]?.group ?? '';
+            const transactional = s.letters.standings[h.node] !== undefined;
+            return transactional
+                ? { ...s, pending: { ...s.pending, [group]: Number((h.message as Marked).offset) } }
+                : s;
+        }
+        case 'kafka.Marker':
+            return (h.message as Marker).topic.startsWith('__') ? { ...s, pending: {} } : s;
+        case 'kafka.Transaction':
+            return { ...s, epoch: (h.message as Transaction).epoch };
+        default:
+            return s;
+    }
+}
+
+function apply(before: Pipeline, h: Happening): Pipeline {
+    const after = topics.apply(before, h);
+    const s = after === before ? before : { ...before, ...after };
+    const body = h.event.body;
+    if (body.case !== 'start') return h.message ? onTrace(s, h) : s;
+    const pairs = body.value.instances.flatMap((one) => one.settings).map(({ key, value }) => [key, value] as const);
+    return {
+        ...s,
+        settings: { ...s.settings, [h.node]: Object.fromEntries(pairs) },
+        started: { ...s.started, [h.node]: h.ns },
+        working: { ...s.working, [h.node]: undefined },
+    };
+}
+
+export const pipeline: Reducer<Pipeline> = {
+    kinds: topics.kinds,
+    initial: { ...topics.initial, settings: {}, started: {}, working: {}, pending: {}, epoch: -1 },
+    apply,
+    needsHistory: true,
+};
+
+// A start event lists only the settings that differ from these defaults.
+const defaults: Record<string, string> = {
+    enable_idempotence: 'true',
+    isolation_level: 'read-uncommitted',
+    processing_guarantee: 'at-least-once',
+};
+
+export const settingOf = (s: Pipeline, node: number, key: string): string =>
+    (s.settings[node]?.[key] ?? defaults[key] ?? '').toLowerCase().replaceAll('_', '-');
+
+/** The nodes that have a role and, if `key` is given, started with that value for the setting. */
+export const nodesOf = (s: Pipeline, role: Role, key = '', value?: string): number[] =>
+    Object.keys(s.members)
+        .map(Number)
+        .filter((node) => s.members[node]?.role === role)
+        .filter((node) => !key || settingOf(s, node, key) === value);
+
+export const workersOf = (s: Pipeline, guarantee: string): number[] =>
+    nodesOf(s, 'worker', 'processing_guarantee', guarantee);
+
+/** The offset from which a worker would resume. Without a committed offset, it starts at the beginning. */
+export function committedOf(s: Pipeline, node: number): number {
+    const { group: name, topic = '' } = s.members[node] ?? {};
+    const group = s.groups.all.find((g) => g.name === name);
+    return Math.max(0, (group && laneOf(group, topic, 0)?.bookmark) ?? 0);
+}
+
+/** The records and transaction markers of a topic. A record that repeats an earlier, valid one is a duplicate. */
+export function recordsOf(s: Pipeline, topic: string): RowRecord[] {
+    const p = partitionsOf(s, topic)[0];
+    const seen = new Set<string>();
+    const records = (p ? entriesOf(p) : []).map(({ offset, key, value }): RowRecord => {
+        const fate = fateOf(s.letters, topic, 0, offset);
+        if (fate === 'aborted') return { offset, value, state: 'aborted', note: 'aborted' };
+        if (fate === 'open') return { offset, value, state: 'uncommitted', note: 'open' };
+        if (seen.has(`${key} ${value}`)) return { offset, value, state: 'duplicate', note: 'duplicate' };
+        seen.add(`${key} ${value}`);
+        return { offset, value };
+    });
+    const markers = s.letters.marks
+        .filter((mark) => mark.topic === topic)
+        .map((mark): RowRecord => ({
+            offset: mark.offset,
+            kind: 'marker',
+            value: mark.committed ? 'COMMIT' : 'ABORT',
+        }));
+    return [...records, ...markers].sort((a, b) => a.offset - b.offset);
+}
+
+/** Real producer IDs have seven digits, so the picture numbers those that it shows from 101. */
+export function shortIdOf(s: Pipeline, producer: number): string {
+    const hidden = [...workersOf(s, 'at-most-once'), ...workersOf(s, 'exactly-once')];
+    const used = s.letters.all.filter((l) => l.kind === 'records' && l.producer >= 0 && !hidden.includes(l.node));
+    const index = [...new Set(used.map((l) => l.producer))].indexOf(producer);
+    return index < 0 ? '?' : String(101 + index);
+}
+
+/** The variants of a topic, such as `bills.at-least-once`, are all shown under their common name. */
+export const titleOf = (topic: string): string => topic.split('.')[0] ?? '';

@@ -1,0 +1,72 @@
+<!-- An arrow with corners that grows as its message travels, and stays after the message has arrived. -->
+<script lang="ts">
+    import { textWidth, type Point } from '../../shared/geometry';
+    import { partOf, pathOf } from './shapes';
+
+    interface Props {
+        points: readonly Point[];
+        progress?: number;
+        color?: string;
+        lost?: boolean; // a cross replaces the arrowhead
+        cargo?: string; // rides on the tip while the message travels
+        label?: string;
+        labelAt?: Point; // the label's center
+        fontSize?: number;
+    }
+
+    let {
+        points,
+        progress = 1,
+        color = 'var(--k-request)',
+        lost = false,
+        cargo = '',
+        label = '',
+        labelAt,
+        fontSize = 14,
+    }: Props = $props();
+    const part = $derived(partOf(points, Math.max(0.001, progress)));
+    const tip = $derived(part.at(-1) ?? { x: 0, y: 0 });
+    const before = $derived(part.at(-2) ?? tip);
+    const angle = $derived((Math.atan2(tip.y - before.y, tip.x - before.x) * 180) / Math.PI);
+    const half = $derived(textWidth(cargo, fontSize) / 2 + 6);
+</script>
+
+<g class="wire" style:color data-wire={label} font-size={fontSize} text-anchor="middle">
+    <path class="line" d={pathOf(part)} />
+    {#if lost}
+        <path class="cross" d="M{tip.x - 7} {tip.y - 7}l14 14m0 -14l-14 14" />
+    {:else if cargo && progress < 1}
+        <rect x={tip.x - half} y={tip.y - 11} width={2 * half} height="22" rx="3" />
+        <text class="cargo" x={tip.x} y={tip.y + fontSize * 0.35}>{cargo}</text>
+    {:else}
+        <path class="head" transform="translate({tip.x} {tip.y}) rotate({angle})" d="M1 0L-9 -5V5Z" />
+    {/if}
+    {#if label && labelAt}<text class="halo" x={labelAt.x} y={labelAt.y + fontSize * 0.35}>{label}</text>{/if}
+</g>
+
+<style>
+    .line,
+    .cross {
+        fill: none;
+        stroke: currentColor;
+        stroke-width: 2;
+        stroke-linejoin: round;
+    }
+    .cross {
+        stroke: var(--fault);
+        stroke-width: 3;
+    }
+    .head,
+    .wire text {
+        fill: currentColor;
+        font-weight: 500;
+    }
+    rect {
+        fill: var(--bg-1);
+        stroke: currentColor;
+        stroke-width: 1.6;
+    }
+    .wire .cargo {
+        fill: var(--ink);
+    }
+</style>

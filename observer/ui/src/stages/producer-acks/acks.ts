@@ -1,0 +1,57 @@
+// Adds to the state of the topics what the picture needs to know about the producer and the cluster's settings.
+import type { Reducer } from '../../model/fold';
+import type { Happening } from '../../model/happening';
+import type { Appended } from '../../wire/gen/kafka_pb';
+import { DropReason } from '../../wire/gen/event_pb';
+import { topics, type Topics } from '../kafka/topics';
+
+export interface Acks extends Topics {
+    settings: Readonly<Record<string, string>>; // of the producer and the brokers, which share no key that is shown
+    drops: readonly number[]; // when the network dropped a message from the producer, ns
+    epochs: Readonly<Record<string, number>>; // the leader epoch of the batch at "broker/offset"
+    delay: string; // of the links between the replicas; empty if they have not been slowed
+    outages: Readonly<Record<number, number>>; // when each broker last lost power, ns
+    flushedSince: number; // when the topic began to sync every record, ns
+}
+
+const KEPT = 64;
+
+function withSettings(s: Acks, pairs: readonly { key: string; value: string }[]): Acks {
+    const changes = Object.fromEntries(pairs.map(({ key, value }) => [key.replaceAll('-', '_'), value]));
+    return { ...s, settings: { ...s.settings, ...changes } };
+}
+
+function onCommand(s: Acks, line: string, ns: number): Acks {
+    const delay = /link n1 n2 --delay (\d+)ms/.exec(line)?.[1];
+    if (delay) return { ...s, delay: `${delay} ms` };
+    return /flush\.messages=1\b/.test(line) ? { ...s, flushedSince: ns } : s;
+}
+
+function apply(before: Acks, h: Happening): Acks {
+    const after = topics.apply(before, h);
+    const s = after === before ? before : { ...before, ...after };
+    if (h.type === 'kafka.Appended' && h.message) {
+        const { topic, offset, leaderEpoch } = h.message as Appended;
+        if (topic.startsWith('__') || offset >= KEPT) return s;
+        return { ...s, epochs: { ...s.epochs, [`${h.node}/${offset}`]: leaderEpoch } };
+    }
+    const body = h.event.body;
+    if (body.case === 'start')
+        return withSettings(
+            s,
+            body.value.instances.flatMap((one) => one.settings),
+        );
+    if (body.case === 'exit' && s.members[body.value.node]?.life === 'powerless')
+        return { ...s, outages: { ...s.outages, [body.value.node]: h.ns } };
+    if (body.case === 'setting') return withSettings(s, body.value.settings);
+    if (body.case === 'operator') return onCommand(s, body.value.line, h.ns);
+    const dropped = body.case === 'drop' && body.value.reason === DropReason.DROP_LOSS;
+    return dropped && s.members[h.node]?.role === 'producer' ? { ...s, drops: [...s.drops, h.ns].slice(-KEPT) } : s;
+}
+
+export const acks: Reducer<Acks> = {
+    kinds: [...topics.kinds, 'setting'],
+    initial: { ...topics.initial, settings: {}, drops: [], epochs: {}, delay: '', outages: {}, flushedSince: Infinity },
+    apply,
+    needsHistory: true,
+};

@@ -1,0 +1,257 @@
+<!-- The producer, one row of records for each replica, and the messages that carry the newest records. -->
+<script lang="ts">
+    import { isDead } from '../../../model/processes';
+    import type { Bead } from '../../../walk/picture';
+    import Canvas from '../../kafka/diagram/Canvas.svelte';
+    import { traveled, type Rect, type Spots } from '../../kafka/diagram/shapes';
+    import Wire from '../../kafka/diagram/Wire.svelte';
+    import type { Frame } from '../../kafka/partition/frame';
+    import { centerOf, layoutRow, type Pointer } from '../../kafka/partition/layout';
+    import PartitionRow from '../../kafka/partition/PartitionRow.svelte';
+    import RecordBox from '../../kafka/partition/RecordBox.svelte';
+    import { clamp } from '../../shared/geometry';
+    import type { Acks } from '../acks';
+    import { newestOf, recordsOf, replicasOf, statusOf, writeOf } from '../writes';
+    import { clientWire, fetchWire, layoutOf, outlinesOf } from './layout';
+
+    interface Props {
+        state: Acks;
+        last: Acks;
+        at: number;
+        frame: Frame;
+        show: ReadonlySet<string>;
+        beads: readonly Bead[];
+        onbead: (n: number) => void;
+    }
+
+    let { state: s, last, at, frame, show, beads, onbead }: Props = $props();
+    const { small } = $derived(frame);
+    const fontSize = $derived(small ? 12 : 15);
+    const p = $derived(s.partitions[0]);
+    const nodes = $derived(replicasOf(last));
+    const layout = $derived(layoutOf(frame, nodes.length));
+    const { producer, controller } = $derived(layout);
+    const boxOf = (node: number | undefined): Rect | undefined => layout.brokers[nodes.indexOf(node ?? 0)];
+    const isDown = (node: number | undefined): boolean => isDead(s.members[node ?? 0]?.life);
+
+    function roleOf(node: number): string {
+        const life = s.members[node]?.life;
+        if (isDead(life)) return life === 'powerless' ? 'no power' : 'crashed';
+        if (life === 'paused') return 'stalled';
+        return p?.leader === node ? 'leader' : 'follower';
+    }
+
+    const brokers = $derived(
+        layout.brokers.map((box, i) => {
+            const node = nodes[i] ?? 0;
+            const noted = show.has('epochs') || show.has('memory');
+            const marked = show.has('watermark') && node === p?.leader;
+            const pointers: Pointer[] = marked
+                ? [{ offset: p?.watermark ?? 0, label: 'high watermark', shape: 'line', side: 'above' }]
+                : [];
+            const offsets = !noted || box.height > 64;
+            const [above, below] = [show.has('watermark') ? 22 : 0, noted && offsets ? 33 : 18];
+            const height = clamp(18, box.height - above - below - 14, 70);
+            const row = layoutRow(recordsOf(s, node, show), {
+                x: box.x + layout.labelWidth,
+                y: box.y + above + (box.height - height - above - below) / 2 + 2,
+                width: box.width - layout.labelWidth - 8,
+                height,
+                start: 0,
+                end: noted ? 3 : 5,
+                maxPitch: 96,
+                pointers,
+                offsets,
+            });
+            return { node, box, row, role: roleOf(node) };
+        }),
+    );
+    const inSync = $derived(nodes.map((node) => p?.inSync.includes(node) ?? false));
+    const outlines = $derived(show.has('isr') ? outlinesOf(layout.brokers, inSync, small ? 5 : 8) : []);
+
+    const newest = $derived(newestOf(s));
+    const record = $derived(newest.findLast((c) => c.left > 0));
+    const write = $derived(record && writeOf(last, record));
+    const cargo = $derived(newest.map((c) => c.value.slice(0, 3)).join(' '));
+    const acks = $derived(!record ? s.settings.acks : record.acks < 0 ? 'all' : record.acks);
+    const status = $derived(record && statusOf(s, record));
+    const leader = $derived(boxOf(p?.leader));
+    // The wires of a write disappear when its leader does.
+    const wired = $derived(!isDown(p?.leader) && (write?.leader ?? (record?.confirmed ? 0 : p?.leader)) === p?.leader);
+    const fetches = $derived(
+        write?.copies.filter((copy) => copy.sent <= at && s.members[copy.node]?.life === 'running') ?? [],
+    );
+    const port = $derived(producer.y + Math.min(78, (layout.brokers[0]?.height ?? 0) / 2));
+    const rejected = $derived(s.refusals.some((r) => r.name === 'NOT_ENOUGH_REPLICAS' && record && r.ns >= record.ns));
+    const dropped = $derived(write?.dropped !== undefined && write.dropped <= at);
+    const produced = $derived.by(() => {
+        if (!write || rejected) return 1;
+        return write.dropped ? traveled(write.sent, write.dropped, at) * 0.6 : traveled(write.sent, write.appended, at);
+    });
+    const labels = $derived(
+        small
+            ? { produce: { x: 66, y: 81 }, ack: { x: rejected ? 196 : 146, y: 81 } }
+            : {
+                  produce: { x: producer.x + producer.width + 48, y: port - 38 },
+                  ack: { x: producer.x + producer.width + 36, y: port + 34 },
+              },
+    );
+
+    const controllerText = $derived.by(() => {
+        if (isDown(p?.leader) || !p?.leader) return [`timeout: ${s.settings.session_ms} ms`, '(normally 9 s)'];
+        return [`elected broker ${p.leader}`];
+    });
+    const spots = $derived.by((): Spots => {
+        const corners = brokers.map(({ node, box }) => [node, { x: box.x + 2, y: box.y + 2 }] as const);
+        const stale = brokers.find(({ row }) => row.slots.some((slot) => slot.record?.state === 'lost'));
+        const lost = stale?.row.slots.findLast((slot) => slot.record);
+        const leading = brokers.find(({ node }) => node === p?.leader);
+        const isr = outlines[0] && { x: outlines[0].x + outlines[0].width - 8, y: outlines[0].y };
+        return {
+            ...Object.fromEntries(corners),
+            ...Object.fromEntries(corners.map(([node, corner]) => [`broker-${node}`, corner])),
+            replicas: corners[0]?.[1],
+            isr,
+            minimum: isr,
+            producer: { x: producer.x + producer.width - 16, y: producer.y + 16 },
+            produce: small ? { x: 112, y: 81 } : { x: labels.produce.x, y: labels.produce.y - 24 },
+            ack: small ? { x: rejected ? 286 : 178, y: 81 } : { x: labels.ack.x, y: labels.ack.y + 24 },
+            controller: { x: controller.x + controller.width - 14, y: controller.y + 14 },
+            lost: stale && lost && { x: lost.x + lost.width, y: stale.row.y },
+            watermark: leading && { x: leading.box.x + leading.box.width - 14, y: centerOf(leading.row, 0).y },
+        };
+    });
+</script>
+
+<Canvas {frame} {spots} {beads} {onbead}>
+    <rect class="box" {...producer} rx="6" />
+    <text class="title" x={producer.x + 10} y={producer.y + (small ? 19 : 26)}>Producer</text>
+    {#if show.has('acks')}
+        <text
+            class="accent-text"
+            x={producer.x + (small ? 74 : 10)}
+            y={producer.y + (small ? 19 : 54)}
+            font-size={small ? 14 : 21}>acks={acks}</text
+        >
+    {/if}
+    {#if status && show.has('buffer')}
+        {@const size = small ? 26 : 38}
+        {@const y = producer.y + (small ? 43 : 92)}
+        {#each newest as one, i (one.event)}
+            <RecordBox
+                record={{ value: one.value, state: statusOf(s, one).kept ? 'highlighted' : 'faded' }}
+                x={producer.x + 10 + size / 2 + i * (size + 5)}
+                {y}
+                width={size}
+                height={size}
+            />
+        {/each}
+        <text
+            class={status.tone}
+            x={producer.x + 10 + (small ? newest.length * (size + 5) + 2 : 0)}
+            y={y + (small ? 4 : 42)}
+            font-size={small ? 12 : 14}>{status.text}</text
+        >
+    {/if}
+
+    {#if show.has('controller')}
+        <rect class="box" {...controller} rx="6" />
+        <text class="title" x={controller.x + 8} y={controller.y + 19}>Controller</text>
+        {#each small ? controllerText : [controllerText.join(' ')] as line, i (i)}
+            <text x={controller.x + 8} y={controller.y + 38 + i * 16} font-size="12">{line}</text>
+        {/each}
+    {/if}
+
+    {#each outlines as outline, i (i)}
+        <rect class="outline" {...outline} rx="9" />
+        <text
+            class="accent-text halo"
+            x={outline.x + outline.width - 26}
+            y={outline.y + (small ? 1 : 3)}
+            text-anchor="end"
+            >{show.has('minimum')
+                ? `ISR (min.insync.replicas=${s.settings.min_insync_replicas})`
+                : 'in-sync replicas (ISR)'}</text
+        >
+    {/each}
+    {#each brokers as { node, box, row, role } (node)}
+        {@const middle = box.y + box.height / 2}
+        {@const failed = role !== 'leader' && role !== 'follower'}
+        <g data-broker={node}>
+            <rect class="box" class:strong={role === 'leader'} class:down={isDown(node)} {...box} rx="6" />
+            <text class="title" x={box.x + (small ? 8 : 14)} y={middle - 3}>Broker {node}</text>
+            <text
+                class:fault-text={failed}
+                class:accent-text={role === 'leader'}
+                x={box.x + (small ? 8 : 14)}
+                y={middle + fontSize + 2}>{role}</text
+            >
+            <PartitionRow {row} />
+        </g>
+    {/each}
+
+    {#if write && leader && wired}
+        <Wire
+            points={clientWire(layout, leader)}
+            progress={produced}
+            lost={dropped}
+            {cargo}
+            label={dropped ? `${cargo} dropped` : small ? '↓ Produce' : 'Produce'}
+            color={dropped ? 'var(--fault)' : undefined}
+            labelAt={labels.produce}
+            {fontSize}
+        />
+        {#if rejected && !record?.confirmed}
+            <Wire
+                points={clientWire(layout, leader, true)}
+                color="var(--fault)"
+                label={small ? '↑ NOT_ENOUGH_REPLICAS' : 'rejected'}
+                labelAt={labels.ack}
+                {fontSize}
+            />
+        {:else if write.replied && write.replied <= at}
+            <Wire
+                points={clientWire(layout, leader, true)}
+                progress={traveled(write.replied, write.acknowledged, at)}
+                color="var(--ok)"
+                label={small ? '↑ ack' : 'ack'}
+                labelAt={labels.ack}
+                {fontSize}
+            />
+        {/if}
+        {#each fetches as copy (copy.node)}
+            <Wire
+                points={fetchWire(layout, leader, boxOf(copy.node) ?? leader)}
+                progress={traveled(copy.sent, copy.appended, at)}
+                color="var(--k-data)"
+                cargo={small ? '' : record?.value.slice(0, 1)}
+                {fontSize}
+            />
+        {/each}
+        {#if fetches.length > 0}
+            {@const [x, y] = [leader.x + leader.width + (small ? 22 : 40), leader.y + leader.height / 2]}
+            <text
+                class="fetch"
+                {x}
+                y={small ? y : y + 5}
+                text-anchor={small ? 'middle' : 'start'}
+                transform={small ? `rotate(90 ${x} ${y})` : undefined}>Fetch</text
+            >
+        {/if}
+    {/if}
+    {#if s.delay}
+        <text
+            x={small ? frame.width / 2 : (layout.brokers[0]?.x ?? 0)}
+            y={frame.height - 6}
+            font-size="12"
+            text-anchor={small ? 'middle' : 'start'}>The links between brokers are slowed to {s.delay}.</text
+        >
+    {/if}
+</Canvas>
+
+<style>
+    text.fetch {
+        fill: var(--k-data);
+        font-weight: 500;
+    }
+</style>

@@ -1,0 +1,82 @@
+// Where the producer, the brokers and the wires between them go. On a phone, the producer is above the brokers.
+import type { Rect } from '../../kafka/diagram/shapes';
+import type { Frame } from '../../kafka/partition/frame';
+import type { Point } from '../../shared/geometry';
+
+export interface Layout {
+    small: boolean;
+    producer: Rect;
+    controller: Rect;
+    brokers: Rect[];
+    labelWidth: number;
+}
+
+export function layoutOf({ small, width, height }: Frame, count: number): Layout {
+    const top = small ? 104 : 72;
+    const pitch = Math.min(190, (height - top - (small ? 14 : 16)) / Math.max(1, count));
+    const [left, right] = small ? [42, width - 36] : [Math.min(310, width * 0.385), width - 76];
+    const gap = small ? 16 : 28;
+    const brokers = Array.from({ length: count }, (_, i) => ({
+        x: left,
+        y: top + i * pitch + gap / 4,
+        width: right - left,
+        height: pitch - gap,
+    }));
+    return {
+        small,
+        brokers,
+        labelWidth: small ? 70 : 100,
+        producer: small
+            ? { x: 4, y: 4, width: width - 138, height: 64 }
+            : { x: 10, y: top + 7, width: left - 128, height: Math.min(156, pitch * 2 - gap) },
+        controller: small
+            ? { x: width - 126, y: 4, width: 122, height: 64 }
+            : { x: right - 250, y: 4, width: 250, height: 46 },
+    };
+}
+
+/** The wire of a Produce request. With `back`, it is the wire of the response. */
+export function clientWire({ small, producer }: Layout, broker: Rect, back = false): Point[] {
+    const middle = broker.y + broker.height / 2;
+    const points = ((): Point[] => {
+        if (small) {
+            const [x, y] = back ? [28, middle - 9] : [14, middle + 9];
+            return [
+                { x, y: producer.y + producer.height },
+                { x, y },
+                { x: broker.x, y },
+            ];
+        }
+        const shift = back ? 18 : -18;
+        const from = { x: producer.x + producer.width, y: producer.y + Math.min(78, broker.height / 2) + shift };
+        const to = { x: broker.x, y: middle + shift };
+        if (Math.abs(to.y - from.y) < 30) return [from, { x: to.x, y: from.y }];
+        const corner = broker.x - (back ? 52 : 30);
+        return [from, { x: corner, y: from.y }, { x: corner, y: to.y }, to];
+    })();
+    return back ? points.reverse() : points;
+}
+
+/** The wire on which a Fetch response carries records from the leader to a follower. */
+export function fetchWire({ small }: Layout, leader: Rect, follower: Rect): Point[] {
+    const edge = leader.x + leader.width;
+    const x = edge + (small ? 16 : 26);
+    const [from, to] = [leader.y + leader.height / 2, follower.y + follower.height / 2];
+    return [
+        { x: edge, y: from },
+        { x, y: from },
+        { x, y: to },
+        { x: edge, y: to },
+    ];
+}
+
+/** One outline for each run of neighboring brokers that are in the ISR. */
+export function outlinesOf(brokers: readonly Rect[], inSync: readonly boolean[], margin: number): Rect[] {
+    return brokers.flatMap((first, i) => {
+        if (!inSync[i] || inSync[i - 1]) return [];
+        const end = inSync.indexOf(false, i);
+        const last = brokers.at(end < 0 ? -1 : end - 1) ?? first;
+        const height = last.y + last.height - first.y + 2 * margin;
+        return [{ x: first.x - margin, y: first.y - margin, width: first.width + 2 * margin, height }];
+    });
+}
