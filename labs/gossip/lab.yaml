@@ -4,7 +4,7 @@ group: distributed-systems
 revision: 2
 promise: See how an update reaches a whole cluster when each node talks only to a few random peers.
 question: How does an update reach every node without a coordinator?
-seconds: 97
+seconds: 96
 strip: hide
 seed: 5 # a typical run: the first rounds double the informed nodes, and packet loss costs a few rounds
 chapters: [push-and-pull, swim, split-brain]

@@ -4,7 +4,7 @@ group: distributed-systems
 revision: 2
 promise: Kill a server, watch the cluster notice, and see why a slow server looks just like a dead one.
 question: Is the server dead or just slow?
-seconds: 98
+seconds: 97
 strip: hide
 chapters: [phi-accrual, guarantees]
 
@@ -120,6 +120,7 @@ beats:
         pause: true
         say: The shorter timeout cuts the [detection time] from {slow - crash} to {fast - crash}.
         check: "{fast - crash} < {slow - crash}"
+      - {at: belief, pause: true, say: "Detecting a crash sooner shortens the outage, because the failover can start earlier."}
     shot: {from: crash, to: slow, pace: 0.25}
 
   - title: The price of a short timeout
@@ -158,7 +159,7 @@ exercises:
     tell:
       - {of: paused, at: n3, say: "Server B freezes, as it might during a long [garbage collection pause]."}
       - {of: frozen, at: silence, pause: true, say: "**To the monitor, a pause looks exactly like a crash.**"}
-      - {of: cleared, at: suspicion, say: "B was alive all along, so this [false positive] caused a needless failover."}
+      - {of: cleared, at: suspicion, say: "B resumes. It was alive all along, so the suspicion was a [false positive], and the failover was unnecessary."}
     shot: {from: paused, to: cleared, pace: 0.5}
 
   - name: lossy-link
@@ -189,14 +190,14 @@ exercises:
     # The step waits until the second monitor has suspected B, so no run makes the second choice correct.
     when: ["> 0", "< 0", "= 0"]
     prove: [lossy, fooled]
-    found: The short timeout misfires
+    found: The short timeout expires by mistake
     wrong:
       - A one-second gap would take nine losses in a row.
       - Most heartbeats arrive, but two in a row are often lost.
       - ""
     tell:
-      - {of: fooled, at: suspicion, pause: true, say: "Two losses in a row leave a 300 ms gap, which exceeds the short timeout."}
-      - {of: enough, at: monitor, if: "{patient} = 0", pause: true, say: "The one-second timeout tolerates every gap."}
+      - {of: fooled, at: suspicion, pause: true, say: "Losing two heartbeats in a row leaves a 300 ms gap, which exceeds the short timeout."}
+      - {of: enough, at: monitor, if: "{patient} = 0", pause: true, say: "The one-second timeout is long enough to tolerate every gap."}
       - {of: enough, at: belief, pause: true, say: "**A shorter timeout detects crashes sooner, but it causes more false positives.**", check: "{hasty} > {patient}"}
     shot: {from: lossy, to: enough, pace: 2}
 

@@ -1,6 +1,6 @@
 title: What a detector can guarantee
 promise: Partition the network, and see why no failure detector can be both complete and accurate.
-seconds: 65
+seconds: 56
 
 groups:
   - name: nodes

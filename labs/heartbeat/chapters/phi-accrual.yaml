@@ -1,6 +1,6 @@
 title: The phi accrual detector
 promise: See how a detector learns a separate timeout for each link from the heartbeats that it has received.
-seconds: 86
+seconds: 80
 
 groups:
   - name: nodes
