@@ -5,7 +5,7 @@
  *   {done.replayed}         is a number that the event tells, {done.sizes.0} one of a list of them:
  *                           fields in _ns are said as times, those in _milli in whole units
  *   {victim}                is a caught value, or a reading; a node appears by its role
- *   {loss as percent}, {grad.share as fraction}   "98.5 %", "one 900th"
+ *   {loss as percent}, {grad.share as fraction}   "98.5%", "one 900th"
  *   {pairs.count as count}  "153,375"
  *   **...**                 is the sentence to remember
  *   [time-out]              is a word that the lab's terms explain

@@ -67,7 +67,7 @@ static void say_percent(double percent, char into[NUMBER_TEXT_MAX])
     while (most < 6 && ((room > 0 && room < 0.5 * pow(10, -most)) ||
                         (first > 0 && first < 0.5 * pow(10, -most))))
         most++;
-    decimals(percent, most, " %", into);
+    decimals(percent, most, "%", into);
 }
 
 /* Half, a third, three quarters; false: it is near none of them. */

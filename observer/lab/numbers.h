@@ -1,4 +1,4 @@
-/* Numbers as people say them: "316 ms", "4.7 s", "98.5 %", "one 900th". */
+/* Numbers as people say them: "316 ms", "4.7 s", "98.5%", "one 900th". */
 #ifndef ORRERY_LAB_NUMBERS_H
 #define ORRERY_LAB_NUMBERS_H
 

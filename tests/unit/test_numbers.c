@@ -31,24 +31,24 @@ static void shares(void **state)
     static const struct {
         double share;
         const char *percent, *fraction;
-    } all[] = {{0.985, "98.5 %", "98.5 %"},
-               {0.5, "50 %", "one half"},
-               {0.3333, "33.3 %", "one third"},
-               {0.75, "75 %", "three quarters"},
-               {0.00109, "0.11 %", "one 900th"},
-               {0.0123, "1.23 %", "one 80th"},
-               {0.05, "5 %", "one 20th"},
-               {0.0466, "4.66 %", "one 21st"},
-               {0.99997, "99.997 %", "99.997 %"},
-               {1, "100 %", "100 %"},
-               {0, "0 %", "0 %"},
-               {0.0000008, "0.0001 %", "one 1300000th"}};
+    } all[] = {{0.985, "98.5%", "98.5%"},
+               {0.5, "50%", "one half"},
+               {0.3333, "33.3%", "one third"},
+               {0.75, "75%", "three quarters"},
+               {0.00109, "0.11%", "one 900th"},
+               {0.0123, "1.23%", "one 80th"},
+               {0.05, "5%", "one 20th"},
+               {0.0466, "4.66%", "one 21st"},
+               {0.99997, "99.997%", "99.997%"},
+               {1, "100%", "100%"},
+               {0, "0%", "0%"},
+               {0.0000008, "0.0001%", "one 1300000th"}};
     for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
         says(all[i].share, NUMBER_PLAIN, NUMBER_AS_PERCENT, all[i].percent);
         says(all[i].share, NUMBER_PLAIN, NUMBER_AS_FRACTION, all[i].fraction);
     }
-    says(985, NUMBER_MILLI, NUMBER_AS_PERCENT, "98.5 %");
-    says(98.5, NUMBER_PERCENT, NUMBER_AS_PERCENT, "98.5 %");
+    says(985, NUMBER_MILLI, NUMBER_AS_PERCENT, "98.5%");
+    says(98.5, NUMBER_PERCENT, NUMBER_AS_PERCENT, "98.5%");
 }
 
 static void others(void **state)
@@ -63,7 +63,7 @@ static void others(void **state)
     says(153375, NUMBER_PLAIN, NUMBER_AS_COUNT, "153,375");
     says(-1234567, NUMBER_PLAIN, NUMBER_AS_COUNT, "−1,234,567");
     says(0.00076884, NUMBER_PLAIN, NUMBER_AS_IT_IS, "0.000769");
-    says(33.333, NUMBER_PERCENT, NUMBER_AS_IT_IS, "33.3 %");
+    says(33.333, NUMBER_PERCENT, NUMBER_AS_IT_IS, "33.3%");
 }
 
 static void units_of_names(void **state)

@@ -2,7 +2,7 @@
 import { create, type MessageInitShape } from '@bufbuild/protobuf';
 import { describe, expect, it } from 'vitest';
 import { AnswerState, BeatPhase, ExerciseSchema, ExerciseStateSchema, EndingSchema, LabSchema, LabStateSchema, ShownSchema, ToldSchema, type Exercise } from '../src/wire/gen/lab_pb';
-import { questionOf, whyNot, whyWrong } from '../src/model/answer';
+import { questionOf, whyWrong } from '../src/model/answer';
 import { canWalk, isQuiet, partsShown, scenesOf } from '../src/walk/scenes';
 import { Shot } from '../src/walk/shot';
 import { Walker } from '../src/walk/walker.svelte';
@@ -114,7 +114,6 @@ describe('the scenes of a walk', () => {
         const of = (x: Exercise | undefined, choice: number, number: number): string => (x ? whyWrong(x, state, { choice, number }) : 'no exercise');
         expect([of(chosen, 0, 0), of(chosen, 1, 0), of(low, -1, 4), of(low, -1, 6), of(low, -1, 16)]).toEqual(['not so', '', 'not so', '', '']);
         expect(chosen && whyWrong(chosen, create(ExerciseStateSchema, { measured: 1 }), { choice: 0, number: 0 })).toBe(''); // the lab does not say
-        expect(chosen && [whyNot(chosen, state, { choice: 1, number: 0 }), whyNot(chosen, state, { choice: 0, number: 0 })]).toEqual(['', 'Why not A? not so']);
     });
     it('cannot be walked in a recording that has no shots', () => {
         expect(canWalk(create(LabStateSchema, { beats: [{ done: true }] }))).toBe(false);

@@ -22,12 +22,6 @@ export function whyWrong(exercise: Exercise, state: ExerciseState, said: Predict
 
 export const letters = 'ABCDEFGH';
 
-/** The same, to stand below all choices, where it must say which one it means. */
-export function whyNot(exercise: Exercise, state: ExerciseState, said: Prediction): string {
-    const why = whyWrong(exercise, state, said);
-    return why && !exercise.number ? `Why not ${letters.charAt(said.choice)}? ${why}` : why;
-}
-
 /* Of measures whose name is not what is counted. */
 const sayings: Record<string, (n: number) => string> = {
     'at-once': n => `${n} at once`,

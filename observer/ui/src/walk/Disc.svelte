@@ -9,13 +9,14 @@
     } = $props();
     const dead = $derived(isDead(life));
     const size = $derived(Math.max(13, Math.min(23, r * (name.length === 1 ? 0.75 : 0.5)) * (under ? 0.84 : 1)));
-    const arm = $derived(r * 0.6);
+    // The cross leaves its center open, so that the name stays legible.
+    const cross = $derived([-1, 1].flatMap(dx => [-1, 1].map(dy => `M${x + dx * r * 0.36} ${y + dy * r * 0.36}l${dx * r * 0.34} ${dy * r * 0.34}`)).join(''));
 </script>
 
 <g class={`pdisc ${life} ${dead ? '' : role}`} class:dead data-node={name}>
     {#if role === 'leads' && !dead}<circle class="crown" cx={x} cy={y} r={r + 7} />{/if}
     <circle class="body" cx={x} cy={y} {r} />
-    {#if dead}<path class="cross" d={`M${x - arm} ${y - arm}l${2 * arm} ${2 * arm}m0 ${-2 * arm}l${-2 * arm} ${2 * arm}`} />{/if}
+    {#if dead}<path class="cross" d={cross} />{/if}
     {#if life === 'paused'}<path class="bars" d={`M${x - r * 0.16} ${y + r * 0.42}v${r * 0.36}M${x + r * 0.16} ${y + r * 0.42}v${r * 0.36}`} />{/if}
     <text class="name" {x} y={y + (under || life === 'paused' ? -1 : size * 0.35)} font-size={size} text-anchor="middle">{name}</text>
     {#if under}<text class="under" {x} y={y + Math.max(13, size)} font-size={Math.max(12, size * 0.72)} text-anchor="middle">{under}</text>{/if}

@@ -4,6 +4,9 @@
 
     let { parts, term, onterm }: { parts: readonly Part[]; term: string; onterm: (name: string) => void } = $props();
 
+    /** Keeps a number on the same line as its unit. */
+    const unbroken = (text: string): string => text.replace(/(\d) (?=(?:ms|µs|s|KB|MB)\b)/g, '$1\u00a0');
+
     function select(event: MouseEvent | KeyboardEvent, name: string): void {
         if (event instanceof KeyboardEvent && event.key !== 'Enter' && event.key !== ' ') return;
         event.preventDefault();
@@ -13,7 +16,7 @@
 </script>
 
 <!-- A term is not a <button>, because a button cannot wrap across lines with the text around it. -->
-{#each parts as part, i (i)}{#if part.term}<span class="term" class:strong={part.strong} role="button" tabindex="0" aria-expanded={part.term === term} onclick={e => select(e, part.term)} onkeydown={e => select(e, part.term)}>{part.text}</span>{:else if part.strong}<em>{part.text}</em>{:else}{part.text}{/if}{/each}
+{#each parts as part, i (i)}{#if part.term}<span class="term" class:strong={part.strong} role="button" tabindex="0" aria-expanded={part.term === term} onclick={e => select(e, part.term)} onkeydown={e => select(e, part.term)}>{part.text}</span>{:else if part.strong}<em>{unbroken(part.text)}</em>{:else}{unbroken(part.text)}{/if}{/each}
 
 <style>
     .term.strong { font-style: italic; }

@@ -220,11 +220,11 @@
             {:else if phase === 'held' || walker.stopped}<button class="b main pri" type="button" onclick={goOn}><Icon name="resume" fill /> Continue <kbd>Space</kbd>{#if walker.waiting && phase === 'held'}<u style:width={`${100 * walker.waited}%`}></u>{/if}</button>
             {:else}<button class="b main" type="button" onclick={goOn}><Icon name="pause" /> Pause <kbd>Space</kbd></button>{/if}
             <button class="b only-phone" type="button" aria-label={whyWords} disabled={phase !== 'held' || !about || asked} onclick={() => void why()}>Why?</button>
-            <button class="b" type="button" aria-label="Replay this step" disabled={!scene.shown || asking} onclick={() => walker.again()}><Icon name="again" /></button>
+            {#if phase !== 'end'}<button class="b" type="button" aria-label="Replay this step" disabled={!scene.shown || asking} onclick={() => walker.again()}><Icon name="again" /></button>{/if}
         </div>
     </section>
     <main class="pic" id="main" aria-label="Picture">
-        <p class="badge" class:live={walker.isNow} role="status"><Icon name={badge.icon} />{badge.text} <span class="mono" aria-hidden="true">{instant(at)} s</span></p>
+        <p class="badge" class:live={walker.isNow} role="status"><Icon name={badge.icon} />{badge.text} {#if timed && phase !== 'end'}<span class="mono" aria-hidden="true">{instant(at)} s</span>{/if}</p>
         <div class="open">
             {#if onguide}<button class="b" type="button" onclick={onguide}><Icon name="book" /> Guide</button>{/if}
             <button class="b" type="button" onclick={onopen}>Explore <kbd>I</kbd></button>

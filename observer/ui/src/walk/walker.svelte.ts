@@ -1,7 +1,7 @@
 // The one clock of a walk: picture, sentences, numerals, ruler and strip are functions of its needle. A scene
 // is done live, then played again from the recording, then held; nothing runs on behind the reader.
 import { AnswerState, BeatPhase, type Beat, type Exercise, type Lab, type LabState } from '../wire/gen/lab_pb';
-import { whyNot, type Prediction } from '../model/answer';
+import { whyWrong, type Prediction } from '../model/answer';
 import type { Session } from '../model/session.svelte';
 import { beatOf, scenesOf, type Scene } from './scenes';
 import { readingMs, Shot } from './shot';
@@ -73,11 +73,11 @@ export class Walker {
         return this.session.recorded ? this.given[exercise] : its && { choice: its.mine, number: its.mineNumber };
     }
 
-    /** Why that is wrong, or another answer, once it was measured. */
+    /** Why that is wrong, once it was measured. */
     get reason(): string {
         const exercise = this.lab?.exercises[this.scene?.exercise ?? -1];
         const its = this.its?.exercises[this.scene?.exercise ?? -1];
-        return exercise && its?.state === AnswerState.ANSWER_MEASURED && this.mine ? whyNot(exercise, its, this.mine) : '';
+        return exercise && its?.state === AnswerState.ANSWER_MEASURED && this.mine ? whyWrong(exercise, its, this.mine) : '';
     }
 
     private get holdMs(): number {
