@@ -4,7 +4,7 @@ title: CAP Theorem
 group: distributed-systems
 promise: When the network splits, a replica must either risk a stale answer or refuse to answer.
 question: Should a replica answer when it cannot reach the others?
-seconds: 100
+seconds: 101
 strip: hide
 chapters: [quorum-intersection, latency, single-primary]
 
@@ -86,7 +86,7 @@ beats:
     within_ms: 20000
     tell:
       - {of: stored, at: replica-b, pause: true, say: "Alice and Bob store their meeting place, “park”, on three [replicas]."}
-      - {of: split, at: partition, pause: true, say: "A [network partition] cuts off Bob and replica C."}
+      - {of: split, at: partition, pause: true, say: "A [network partition] cuts off Bob and replica C from the others."}
       - {of: wrote_zoo, at: alice, pause: true, say: "Alice changes the place to “zoo”, but the update cannot reach C."}
     shot: {from: stored, to: wrote_zoo, pace: 0.12}
 
@@ -94,8 +94,8 @@ beats:
     show: [ap, two-cases]
     tell:
       - {of: wrote_zoo, at: partition, say: "Replica C hears only silence before and after Alice's update, so it cannot tell the two cases apart."}
-      - {at: footer-2, say: "If C answers Bob, it risks returning an outdated value, a [stale read]."}
-      - {at: bob, say: "Its only other choice is to wait or refuse."}
+      - {at: footer-2, say: "If C answers Bob, it risks returning an outdated value. This is a [stale read]."}
+      - {at: bob, say: "The only alternative is to wait or refuse."}
     shot: {from: wrote_zoo, to: wrote_zoo, still: true}
 
   - title: Answer or refuse
@@ -130,7 +130,7 @@ beats:
       - {event: operator command.set.nodes>0, count: 2, after: diverged, as: healed}
     within_ms: 20000
     tell:
-      - {of: diverged, at: bob, pause: true, say: "While he is still cut off, Bob writes “beach”. Only the AP cluster accepts this."}
+      - {of: diverged, at: bob, pause: true, say: "A and B reconnect, but Bob is still cut off when he writes “beach”. Only the AP cluster accepts his write."}
       - {of: healed, at: alice, pause: true, say: "When the partition heals, the AP replicas must resolve the conflict. The last write wins, so Alice's “zoo” is lost."}
     shot: {from: writes_beach, to: healed, pace: 0.2}
 
@@ -144,7 +144,7 @@ beats:
 exercises:
   - name: no-majority
     after_beat: 3
-    situation: In the CP cluster, replicas A and B briefly lose contact too.
+    situation: In the CP cluster, replicas A and B now lose contact too.
     ask: What does Alice get when she reads from A?
     choices: ["The new value, zoo", An error, "The old value, park"]
     show: [cp, reached]

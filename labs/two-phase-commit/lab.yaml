@@ -4,7 +4,7 @@ title: Two-Phase Commit
 group: distributed-systems
 promise: How several databases commit a transaction together, and why one crash can leave them all waiting.
 question: How can several databases commit all of a payment or none of it?
-seconds: 100
+seconds: 97
 strip: hide
 chapters: [voting-no, recovery, replicated-decision]
 
@@ -57,8 +57,8 @@ terms:
 ending:
   what: >-
     Two-phase commit (2PC) makes a transaction atomic across databases. A participant that votes yes gives up its right
-    to abort on its own, and the coordinator's log decides the outcome. If the coordinator fails, participants that are
-    in doubt block.
+    to abort on its own, and the coordinator's log decides the outcome. If the coordinator fails, every participant that is
+    in doubt must wait.
   alternatives:
     - {name: Local transaction, when: The data fits in one database.}
     - {name: 2PC, when: You need atomicity and can tolerate blocking.}
@@ -93,7 +93,7 @@ beats:
     within_ms: 20000
     tell:
       - {of: sent, at: messages, pause: true, say: "Amy pays Bob $20 and Cleo $10, but each account is in a different database."}
-      - {of: half, at: left-status, pause: true, say: "Cleo's database crashes before it commits, so $10 vanishes."}
+      - {of: half, at: left-status, pause: true, say: "Amy's and Bob's databases commit, but Cleo's crashes before it can, so $10 vanishes."}
       - {at: total, pause: true, say: "The transaction needs [atomicity]: either every database commits or none does."}
     shot: {from: sent, to: half, pace: 0.08}
 
@@ -111,7 +111,7 @@ beats:
       - {event: teller.Ends node=5, after: logged}
     within_ms: 20000
     tell:
-      - {of: locked, at: coordinator, pause: true, say: "We start over, and a [coordinator] runs the payment. Each database, called a [participant], locks its account."}
+      - {of: locked, at: coordinator, pause: true, say: "We start over with two-phase commit (2PC). A [coordinator] runs the payment, and each database, called a [participant], locks its account."}
       - {of: asked, at: messages, pause: true, say: "In the [prepare phase], the coordinator asks every participant whether it can commit."}
       - {of: votes, pause: true, at: last-record, say: "Each participant saves its change to disk and votes yes. It is now [in doubt], because it does not know the outcome."}
     shot: {from: locked, to: votes, pace: 0.08}
@@ -151,7 +151,7 @@ exercises:
     after_beat: 4
     situation: In a second payment, Cleo's database votes yes but crashes before it commits.
     ask: What happens to Cleo's $10?
-    choices: ["It is lost, as before", It goes back to Amy, It arrives after a restart]
+    choices: ["It is lost, as before", It goes back to Amy, It reaches her later]
     show: [total, comparison]
     hide: [total, comparison]
     do: restart n4
@@ -163,14 +163,15 @@ exercises:
     measure: "count event='twopc.Finished node=4 outcome=COMMITTED'"
     when: ["= 0", "> 1", "= 1"]
     prove: [inquired, caught_up]
-    found: It arrives after a restart
+    found: It reaches her later
     wrong:
       - The database saved the change to disk before it voted yes.
       - After the commit point, the decision is final.
       - ""
     tell:
-      - {of: inquired, pause: true, at: last-record, say: "The restarted database finds its prepared change and asks for the decision."}
-      - {of: caught_up, pause: true, at: total, say: "It learns the outcome and commits, so no money is lost."}
+      - {of: recovered, pause: true, at: last-record, say: "A yes vote is a promise that must survive a crash, so the change is still on disk."}
+      - {of: inquired, pause: true, at: messages, say: "The restarted database asks the coordinator for the decision."}
+      - {of: caught_up, pause: true, at: total, say: "The answer is COMMIT, so this time no money is lost."}
     shot: {from: recovered, to: caught_up, pace: 0.06}
 
   - name: coordinator-crash

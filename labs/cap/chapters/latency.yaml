@@ -1,6 +1,6 @@
 title: The cost without a partition
 promise: Even on a healthy network, consistency costs a round trip.
-seconds: 55
+seconds: 50
 
 # Both clusters are leaderless, so that the only difference between them is whether a request waits for a quorum.
 groups:
@@ -47,7 +47,7 @@ beats:
       - {event: caller.Told node=n8 replica=6 outcome=ANSWERED, after: reads, as: slow}
     within_ms: 20000
     tell:
-      - {of: arrived, at: bob, pause: true, say: "There is no partition, but the replicas are far apart. Messages take 400 ms, several times longer than across an ocean."}
+      - {of: arrived, at: bob, pause: true, say: "There is no partition, but the replicas are far apart. We exaggerate the delay between them to 400 ms."}
       - {of: fast, at: footer, pause: true, say: "Bob's nearest AP replica answers from its own copy, so his read takes only {fast - reads}."}
       - {of: slow, at: footer-2, pause: true, check: "{fast - reads} < {slow - reads}", say: "The CP replica must first hear from a quorum, so the same read takes {slow - reads}."}
     shot: {from: reads, to: slow, pace: 0.2}
@@ -76,7 +76,7 @@ exercises:
       - An AP replica answers without waiting, even if a write is still on its way.
       - The CP cluster waits for a quorum on both the write and the read.
     tell:
-      - {of: stale, at: bob, pause: true, say: "In the AP cluster, Bob's read reaches C before the update does, so it is stale."}
+      - {of: stale, at: bob, pause: true, say: "In the AP cluster, Bob's read reaches C before the update does, so it returns the stale “park”."}
       - {of: fresh, at: bob-2, pause: true, say: "The CP cluster is slower, but it returns “zoo”."}
       - {at: title-2, pause: true, say: "**Without a partition, the tradeoff is between latency and consistency.** This extension of CAP is called [PACELC]."}
     shot: {from: writes, to: fresh, pace: 0.4}

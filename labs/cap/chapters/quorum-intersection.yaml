@@ -1,6 +1,6 @@
 title: How majorities stay consistent
 promise: Follow a write and a read through a CP cluster while the partition moves.
-seconds: 50
+seconds: 42
 
 # This cluster is a leaderless quorum register, because it shows the overlap more directly than Raft does. It never
 # resends a write, so replica C stays out of date until Bob reads.

@@ -1,6 +1,6 @@
 title: What about a single primary?
 promise: See how a common design, one primary with read replicas, behaves during a partition.
-seconds: 50
+seconds: 49
 
 groups:
   - name: primary

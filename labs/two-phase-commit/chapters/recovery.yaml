@@ -1,6 +1,6 @@
 title: Coordinator recovery
 promise: See how a restarted coordinator finishes the transactions that its crash interrupted.
-seconds: 55
+seconds: 42
 
 # Each cluster has only two participants, so that both fit side by side on a phone.
 groups:

@@ -1,6 +1,6 @@
 title: Replicating the decision
 promise: If Raft stores the decision, the participants can finish without the coordinator.
-seconds: 55
+seconds: 48
 
 # Each cluster has only two participants, so that both fit side by side on a phone.
 groups:

@@ -1,6 +1,6 @@
 <!-- A coordinator, its participants, and the newest message on each link. -->
 <script lang="ts">
-    import { hasArrived, progress, type Trip } from '../shared/flights';
+    import { progress, type Trip } from '../shared/flights';
     import { textWidth } from '../shared/geometry';
     import { isCut } from '../shared/links';
     import Message from '../shared/Message.svelte';
@@ -11,6 +11,7 @@
         currentNumber,
         currentTransaction,
         isDown,
+        isWasted,
         lastMessage,
         partShown,
         recordOf,
@@ -174,8 +175,7 @@
                 />{/if}
         {:else if flight}
             {@const down = flight.to === d.node}
-            {@const wasted = crashed(flight.to) && (flight.kind !== 'vote' || !hasArrived(flight))}
-            {@const lost = crashed(flight.to) ? wasted : flight.lost && flight.kind !== 'inquiry'}
+            {@const lost = isWasted(s, flight, part)}
             <Message
                 from={down ? top : foot}
                 to={down ? foot : top}

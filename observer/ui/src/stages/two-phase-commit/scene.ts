@@ -1,7 +1,7 @@
 // What the drawing shows of a cluster at one instant.
 import { isDead } from '../../model/processes';
 import { Record_Kind } from '../../wire/gen/twopc_pb';
-import { progress, type Flight } from '../shared/flights';
+import { hasArrived, progress, type Flight } from '../shared/flights';
 import { partOf, sumOf, type Database, type Line, type Part } from './database';
 import type { Details } from './messages';
 import { databasesOf, isCoordinator, type Bank, type Transaction } from './two-phase-commit';
@@ -109,4 +109,12 @@ export function lastMessage(s: Bank, cluster: Cluster, d: Database, at: number):
     return messages.findLast(
         (f, i) => (f.kind === 'work' || f.label !== messages[i - 1]?.label) && progress(f, at, s.flights) > 0.1,
     );
+}
+
+/** Whether a message had no effect, because it was dropped or because its recipient crashed before acting on it. */
+export function isWasted(s: Bank, flight: Flight<Details>, part: Part | undefined): boolean {
+    if (isDown(s, flight.to)) return flight.kind !== 'vote' || !hasArrived(flight);
+    const hasRestarted = (s.lives[flight.to]?.since ?? 0) > flight.sent;
+    if (flight.kind === 'decision' && hasRestarted) return isInDoubt(part);
+    return flight.lost && !hasRestarted;
 }

@@ -52,13 +52,13 @@
                       { store, state: atPartition(s), title: 'Before Alice’s update' },
                       { store, state: s, title: 'After Alice’s update' },
                   ]
-                : [{ store, state: s, title: stores.length > 1 ? titles[store.way] : '' }],
+                : [{ store, state: s, title: stores.length > 1 || show.has('reached') ? titles[store.way] : '' }],
         );
         const margin = narrow ? 0 : 16;
         const column = {
             width: (width - 2 * margin) / views.length,
             height: height - margin,
-            titled: views.length > 1,
+            titled: views.some((view) => view.title),
             footerRows,
         };
         return views.map((view, i) => ({

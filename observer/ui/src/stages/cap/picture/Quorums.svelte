@@ -45,7 +45,7 @@
     {/if}
 {/snippet}
 
-{#if write}{@render band(write, 'write quorum', colorOf(s, write.value))}{/if}
+{#if write}{@render band(write, read ? 'earlier write quorum' : 'write quorum', colorOf(s, write.value))}{/if}
 {#if read}{@render band(read, 'read quorum', 'var(--k-request)')}{/if}
 
 <style>

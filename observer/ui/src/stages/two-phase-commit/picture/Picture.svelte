@@ -83,7 +83,7 @@
         const first = cluster.participants[0];
         const part = first && partShown(first, currentNumber(s, cluster));
         if (show.has('lock-time') && part?.promised)
-            return `In doubt for ${duration((part.ended || at) - part.promised)}`;
+            return `${part.ended ? 'Unlocked' : 'Still blocked'} after ${duration((part.ended || at) - part.promised)}`;
         return cluster.coordinator ? 'Participants' : '';
     }
 
@@ -163,7 +163,7 @@
                     class:heading={show.has('lock-time')}
                     x={centerX(layout.area)}
                     y={bottom(first) + 19 * k}
-                    font-size={(show.has('lock-time') ? 16 : 13) * k}
+                    font-size={(show.has('lock-time') ? 14 : 13) * k}
                     text-anchor="middle">{footerOf(cluster)}</text
                 >
             {/if}
