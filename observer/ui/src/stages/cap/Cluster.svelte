@@ -60,13 +60,9 @@
                     : flight.value
                       ? colorOf(s, flight.value)
                       : 'var(--k-request)';
-            // In a narrow column, the two labels of a broadcast would overlap.
-            const isDuplicate =
-                layout.width < 420 &&
-                (flight.lost || flight.label.endsWith('?')) &&
-                all
-                    .slice(i + 1)
-                    .some((f) => f.lost === flight.lost && f.label === flight.label && f.from === flight.from);
+            // The labels of a broadcast would overlap where its arrows are close together, so only one is drawn.
+            const isTight = flight.label.endsWith('?') ? layout.lower.includes(flight.from) : flight.lost && layout.width < 420;
+            const isDuplicate = isTight && all.slice(i + 1).some((f) => f.label === flight.label && f.from === flight.from);
             return [{ flight, line, color, label: fits && !isDuplicate ? flight.label : '' }];
         }),
     );
