@@ -30,13 +30,11 @@
     );
     const links = $derived(
         replicas.flatMap(([a, boxA], i) =>
-            replicas
-                .slice(i + 1)
-                .map(([b, boxB]) => ({
-                    ...linkBetween(boxA, boxB),
-                    cut: isCut(s.cuts, a, b),
-                    across: boxA.y !== boxB.y,
-                })),
+            replicas.slice(i + 1).map(([b, boxB]) => ({
+                ...linkBetween(boxA, boxB),
+                cut: isCut(s.cuts, a, b),
+                across: boxA.y !== boxB.y,
+            })),
         ),
     );
 
@@ -61,8 +59,11 @@
                       ? colorOf(s, flight.value)
                       : 'var(--k-request)';
             // The labels of a broadcast would overlap where its arrows are close together, so only one is drawn.
-            const isTight = flight.label.endsWith('?') ? layout.lower.includes(flight.from) : flight.lost && layout.width < 420;
-            const isDuplicate = isTight && all.slice(i + 1).some((f) => f.label === flight.label && f.from === flight.from);
+            const isTight = flight.label.endsWith('?')
+                ? layout.lower.includes(flight.from)
+                : flight.lost && layout.width < 420;
+            const isDuplicate =
+                isTight && all.slice(i + 1).some((f) => f.label === flight.label && f.from === flight.from);
             return [{ flight, line, color, label: fits && !isDuplicate ? flight.label : '' }];
         }),
     );
@@ -112,7 +113,7 @@
         {@const life = s.lives[node]?.life}
         {@const name =
             store.primary === node
-                ? `Primary ${nameOf(node)}`
+                ? `Primary${box.width < 60 ? '' : ` ${nameOf(node)}`}`
                 : box.width < 60
                   ? nameOf(node)
                   : `Replica ${nameOf(node)}`}

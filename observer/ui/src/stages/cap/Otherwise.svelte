@@ -19,7 +19,7 @@
         const mine = (asked = { event: said.event });
         says = '';
         try {
-            const there = await future?.(actsOf(found, s.key, change, nameOf), save.asked - 1, save.asked + patience);
+            const there = await future?.(actsOf(found, s.key, change, node => `n${node}`), save.asked - 1, save.asked + patience);
             const value = there && saidOf(there, found);
             if (mine !== asked) return;
             says = value === undefined ? `In the fork, the read did not reach ${name} in time.`

@@ -160,7 +160,7 @@
         {#if d.locks.some((l) => l.holders.length > 0) && !d.standalone}
             <g
                 class="padlock"
-                transform={`translate(${Math.max(box.x + 9, x - 45 * k)} ${box.y + 35 * k}) scale(${box.width < 100 ? 0.8 : k})`}
+                transform={`translate(${Math.max(box.x + 9, x - (nameOf ? 54 : 45) * k)} ${box.y + 35 * k}) scale(${box.width < 100 ? 0.8 : k})`}
             >
                 <rect x="-7" y="-1" width="14" height="11" rx="1.5" /><path d="M-4.4 -1V-4.6a4.4 4.4 0 0 1 8.8 0V-1" />
             </g>
@@ -176,12 +176,15 @@
         {:else if flight}
             {@const down = flight.to === d.node}
             {@const lost = isWasted(s, flight, part)}
+            {@const share = Math.min(lost ? 0.86 : 1, progress({ ...flight, lost: false }, at, known ?? s.flights))}
+            {@const label = flight.amount === undefined ? flight.label : signed(flight.amount, currency)}
+            <!-- The links are too close for labels near the coordinator. -->
             <Message
                 from={down ? top : foot}
                 to={down ? foot : top}
-                progress={Math.min(lost ? 0.86 : 1, progress({ ...flight, lost: false }, at, known ?? s.flights))}
+                progress={share}
                 {lost}
-                label={flight.amount === undefined ? flight.label : signed(flight.amount, currency)}
+                label={down && share < 0.5 ? '' : label}
                 color={['ABORT', 'VOTE NO'].includes(flight.label) ? 'var(--fault)' : `var(--k-${colors[flight.kind]})`}
                 fontSize={12 * k}
                 labelAt={down ? 0.55 : 0.42}

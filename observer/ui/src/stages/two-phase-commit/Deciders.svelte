@@ -22,7 +22,7 @@
         [answers, trouble] = [[], ''];
         try {
             for (const node of of) {
-                const found = await future?.([`kill ${nameOf(node)}`], mine.at, mine.at + later);
+                const found = await future?.([`kill n${node}`], mine.at, mine.at + later);
                 if (mine !== asked || !found) return;
                 answers = [...answers, answerOf(found, mine.transaction, node)];
             }

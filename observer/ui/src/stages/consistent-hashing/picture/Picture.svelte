@@ -47,8 +47,7 @@
         ];
     }
     const areas = $derived.by((): Box[] => {
-        if (clusters.length > 1)
-            return split(page, sideBySide ? 0.46 : 0.33, sideBySide);
+        if (clusters.length > 1) return split(page, sideBySide ? 0.46 : 0.33, sideBySide);
         return hasSide ? split(page, isWide ? 0.64 : 0.74, isWide) : [page];
     });
     const side = $derived(hasSide ? areas[1] : undefined);
@@ -182,7 +181,9 @@
                 showsOwners={show.has('owners')}
                 {marksMoves}
                 example={example?.key}
-                fetched={show.has('requests') ? cluster.reads.findLast((r) => r.from > 0 && at - r.ns < 100e6)?.key : undefined}
+                fetched={show.has('requests')
+                    ? cluster.reads.findLast((r) => r.from > 0 && at - r.ns < 100e6)?.key
+                    : undefined}
             />
             {#if marksMoves || show.has('available')}
                 {@const lost = marksMoves ? 0 : lostOf(s, cluster)}
