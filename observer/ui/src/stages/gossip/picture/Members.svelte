@@ -20,34 +20,54 @@
     const center = $derived({ x: width / 2, y: height / 2 + font });
     const placeOf = (node: number): Point =>
         onRing(center, Math.min(width / 2 - font * 4.6, 330), node - 1, members.length, height / 2 - r - font * 3.2);
-    const between = (from: number, to: number, shift = 0) => edgeToEdge(placeOf(from), r + 3, placeOf(to), r + 3, shift);
-    const colorOf = (rank: Rank): string => (rank === Rank.ALIVE ? 'var(--k-data)' : rank === Rank.SUSPECTED ? 'var(--k-vote)' : 'var(--fault)');
-    const isDeaf = (node: number): boolean => members.every((other) => other.node === node || s.cuts.has(`${other.node}>${node}`));
-    const deadFor = (member: Member): number[] => members.map((other) => other.node).filter((node) => member.holds[node]?.rank === Rank.DEAD);
-    const sells = (member: Member): boolean => members.every(({ node }) => node >= member.node || deadFor(member).includes(node));
+    const between = (from: number, to: number, shift = 0) =>
+        edgeToEdge(placeOf(from), r + 3, placeOf(to), r + 3, shift);
+    const colorOf = (rank: Rank): string =>
+        rank === Rank.ALIVE ? 'var(--k-data)' : rank === Rank.SUSPECTED ? 'var(--k-vote)' : 'var(--fault)';
+    const isDeaf = (node: number): boolean =>
+        members.every((other) => other.node === node || s.cuts.has(`${other.node}>${node}`));
+    const deadFor = (member: Member): number[] =>
+        members.map((other) => other.node).filter((node) => member.holds[node]?.rank === Rank.DEAD);
+    const sells = (member: Member): boolean =>
+        members.every(({ node }) => node >= member.node || deadFor(member).includes(node));
 
     const title = $derived.by(() => {
         if (show.has('seat')) return 'Who got the last seat, according to each node';
-        return show.has('own') ? 'Each node’s own incarnation number' : `What each node believes about ${about ? nameOf(about) : 'its peers'}`;
+        return show.has('own')
+            ? 'Each node’s own incarnation number'
+            : `What each node believes about ${about ? nameOf(about) : 'its peers'}`;
     });
     function labelOf(member: Member): { text: string; color: string } {
         if (!isAlive(member)) return { text: 'killed', color: 'var(--ink-3)' };
         if (show.has('seat')) {
             const sale = s.pieces.find((piece) => piece.heard[member.node]);
-            return { text: sale?.text ?? 'unsold', color: sale ? colorOf(sale === s.pieces[0] ? Rank.ALIVE : Rank.DEAD) : 'var(--ink-3)' };
+            return {
+                text: sale?.text ?? 'unsold',
+                color: sale ? colorOf(sale === s.pieces[0] ? Rank.ALIVE : Rank.DEAD) : 'var(--ink-3)',
+            };
         }
         if (show.has('own') && isDeaf(member.node) && deadFor(member).length > 0)
-            return { text: `${deadFor(member).map((node) => nameOf(node)).join(', ')}: dead`, color: colorOf(Rank.DEAD) };
+            return {
+                text: `${deadFor(member)
+                    .map((node) => nameOf(node))
+                    .join(', ')}: dead`,
+                color: colorOf(Rank.DEAD),
+            };
         if (member.life === 'paused') return { text: 'paused', color: 'var(--ink-3)' };
         const record = member.node === about || show.has('own') ? undefined : member.holds[about];
         const rank = record?.rank ?? Rank.ALIVE;
         const incarnation = record?.incarnation ?? Math.max(1, member.said.incarnation);
         const subject = record ? `${nameOf(about)}: ` : '';
-        return { text: `${subject}${rankWords[rank]}${show.has('incarnation') ? ` #${incarnation}` : ''}`, color: colorOf(rank) };
+        return {
+            text: `${subject}${rankWords[rank]}${show.has('incarnation') ? ` #${incarnation}` : ''}`,
+            color: colorOf(rank),
+        };
     }
 
     // Only the newest sentence's message is drawn, so that it stands out from the constant probing.
-    const named = $derived(s.calls.find((call) => beads.at(-1)?.at === 'message' && call.events.includes(beads.at(-1)?.event ?? 0)));
+    const named = $derived(
+        s.calls.find((call) => beads.at(-1)?.at === 'message' && call.events.includes(beads.at(-1)?.event ?? 0)),
+    );
     const sources = $derived(
         members.filter(isAlive).flatMap((member) => {
             const record = member.holds[about];
@@ -60,7 +80,9 @@
     const markers = $derived(
         anchored(frame, beads, (bead) => {
             const { x, y } = placeOf(members.find(({ node }) => bead.at === `n${node}`)?.node ?? (bead.node || about));
-            return around(frame, { x: x + (x < center.x - 1 ? -1 : 1) * (r + font * 1.25), y }, [[x < center.x - 1 ? -1 : 1, 0]]);
+            return around(frame, { x: x + (x < center.x - 1 ? -1 : 1) * (r + font * 1.25), y }, [
+                [x < center.x - 1 ? -1 : 1, 0],
+            ]);
         }),
     );
 </script>
@@ -69,30 +91,66 @@
     <text class="title" x={width / 2} y={font * 1.3} font-size={font * 1.1} text-anchor="middle">{title}</text>
     {#each sources as source, i (i)}<Message {...source} progress={1} />{/each}
     {#if named}
-        {@const reply = s.calls.find((call) => call.kind === 'answer' && !isDeaf(call.to) && call.from === named.to && call.to === named.from && call.sent === named.arrived)}
+        {@const reply = s.calls.find(
+            (call) =>
+                call.kind === 'answer' &&
+                !isDeaf(call.to) &&
+                call.from === named.to &&
+                call.to === named.from &&
+                call.sent === named.arrived,
+        )}
         {@const accuses = show.has('own')}
-        <Message {...between(named.from, named.to, reply && !accuses ? font * 1.7 : 0)} progress={1} label={accuses ? `${nameOf(named.to)} is suspected` : named.name} fontSize={font} lost={named.lost} />
-        {#if reply && !accuses}<Message {...between(reply.from, reply.to, font * 1.7)} progress={1} label="Ack" fontSize={font} dashed />{/if}
+        <Message
+            {...between(named.from, named.to, reply && !accuses ? font * 1.7 : 0)}
+            progress={1}
+            label={accuses ? `${nameOf(named.to)} is suspected` : named.name}
+            fontSize={font}
+            lost={named.lost}
+        />
+        {#if reply && !accuses}<Message
+                {...between(reply.from, reply.to, font * 1.7)}
+                progress={1}
+                label="Ack"
+                fontSize={font}
+                dashed
+            />{/if}
     {/if}
     {#each members as member (member.node)}
         {@const { x, y } = placeOf(member.node)}
         {@const { text, color } = labelOf(member)}
         {@const deaf = isDeaf(member.node)}
-        {@const notes = [show.has('seat') && sells(member) ? 'seller' : '', deaf ? 'cannot receive' : ''].filter(Boolean)}
+        {@const notes = [show.has('seat') && sells(member) ? 'seller' : '', deaf ? 'cannot receive' : ''].filter(
+            Boolean,
+        )}
         {@const [row, step] = y < center.y ? [y - r - font * 0.75, -1.2] : [y + r + font * 1.4, 1.2]}
         {#if deaf}<circle class="deaf" cx={x} cy={y} r={r + 5} />{/if}
         <Disc {x} {y} {r} name={nameOf(member.node)} life={member.life} />
         <text class="record halo" {x} y={row} style:fill={color} text-anchor="middle">{text}</text>
         {#each notes as note, i (note)}
             {@const beside = member.node === 1}
-            <text class="halo" x={beside ? x - r - 8 : x} y={beside ? y + font * 0.35 : row + font * step * (i + 1)} text-anchor={beside ? 'end' : 'middle'}>{note}</text>
+            <text
+                class="halo"
+                x={beside ? x - r - 8 : x}
+                y={beside ? y + font * 0.35 : row + font * step * (i + 1)}
+                text-anchor={beside ? 'end' : 'middle'}>{note}</text
+            >
         {/each}
     {/each}
     {#each markers as marker (marker.bead.n)}<Numeral {...marker} r={small ? 10.5 : 13} {onbead} />{/each}
 </g>
 
 <style>
-    g .title { fill: var(--ink); font-weight: 500; }
-    .record { font-weight: 500; }
-    .deaf { fill: none; stroke: var(--fault); stroke-width: 2.5; stroke-dasharray: 4 4; }
+    g .title {
+        fill: var(--ink);
+        font-weight: 500;
+    }
+    .record {
+        font-weight: 500;
+    }
+    .deaf {
+        fill: none;
+        stroke: var(--fault);
+        stroke-width: 2.5;
+        stroke-dasharray: 4 4;
+    }
 </style>

@@ -48,7 +48,9 @@
     const messages = $derived(
         s.calls.flatMap((call) => {
             if (!update || !call.carries.includes(update.key)) return [];
-            const isNamed = beads.some((bead) => bead.at === 'duplicate' && call.to === bead.node && call.told.length === 0);
+            const isNamed = beads.some(
+                (bead) => bead.at === 'duplicate' && call.to === bead.node && call.told.length === 0,
+            );
             if (roundAt(update, call.sent, interval) !== round && !isNamed) return [];
             const share = call.lost ? Math.min(0.5, (at - call.sent) / s.usual) : progress(call, at, s.usual);
             const way = arrowOf(call.from, call.to, Math.max(0.05, share));
@@ -73,11 +75,15 @@
     );
     const legend = $derived([
         ...curves.map(({ color, label }) => ({ color, label, dashed: false })),
-        ...(show.has('alone') ? [{ color: 'var(--ink-3)', label: `source alone: ${nodes.length - 1} rounds`, dashed: true }] : []),
+        ...(show.has('alone')
+            ? [{ color: 'var(--ink-3)', label: `source alone: ${nodes.length - 1} rounds`, dashed: true }]
+            : []),
     ]);
     const chart = $derived.by(() => {
         const final = end?.() ?? { state: s, at };
-        const lengths = shown.map((i) => final.state.pieces[i]).map((one) => (one && !asking ? informedByRound(one, nodes.length, final.at, interval).length : 0));
+        const lengths = shown
+            .map((i) => final.state.pieces[i])
+            .map((one) => (one && !asking ? informedByRound(one, nodes.length, final.at, interval).length : 0));
         const head = small ? area.height + font : area.top + font * 1.6;
         const lines = shown.length + Number(show.has('alone'));
         return {
@@ -89,16 +95,28 @@
             rounds: Math.max(16, ...lengths),
         };
     });
-    const x = (k: number): number => chart.left + ((chart.right - chart.left) * Math.min(k, chart.rounds)) / chart.rounds;
-    const y = (count: number): number => chart.bottom - ((chart.bottom - chart.top) * count) / Math.max(1, nodes.length);
-    const line = (counts: number[], from = 0): string => `M${counts.map((count, k) => `${x(k)} ${y(count)}`).slice(from).join('L')}`;
-    const ticks = $derived(Array.from({ length: 20 }, (_, k) => k * (chart.rounds > 24 ? 10 : 5)).filter((k) => k <= chart.rounds));
+    const x = (k: number): number =>
+        chart.left + ((chart.right - chart.left) * Math.min(k, chart.rounds)) / chart.rounds;
+    const y = (count: number): number =>
+        chart.bottom - ((chart.bottom - chart.top) * count) / Math.max(1, nodes.length);
+    const line = (counts: number[], from = 0): string =>
+        `M${counts
+            .map((count, k) => `${x(k)} ${y(count)}`)
+            .slice(from)
+            .join('L')}`;
+    const ticks = $derived(
+        Array.from({ length: 20 }, (_, k) => k * (chart.rounds > 24 ? 10 : 5)).filter((k) => k <= chart.rounds),
+    );
 
     const sizes = [16, 1000, 1_000_000];
     const table = $derived.by(() => {
         const pitch = Math.min(area.height / 5.2, 84);
         const top = area.top + (area.height - 4.4 * pitch) / 2;
-        return { pitch, top, columns: [0.28, 0.58, 0.66].map((share) => share * area.width) as [number, number, number] };
+        return {
+            pitch,
+            top,
+            columns: [0.28, 0.58, 0.66].map((share) => share * area.width) as [number, number, number],
+        };
     });
 
     function spotOf(bead: Bead): Point {
@@ -111,7 +129,10 @@
         }
         if (bead.at === 'chart' && update) {
             const k = clamp(0, roundAt(update, bead.ns, interval), counts.length - 1);
-            return { x: x(k) + font * (k < 3 ? 2.4 : 1.3), y: Math.min(y(counts[k] ?? 0) + font * 1.2, chart.bottom - font) };
+            return {
+                x: x(k) + font * (k < 3 ? 2.4 : 1.3),
+                y: Math.min(y(counts[k] ?? 0) + font * 1.2, chart.bottom - font),
+            };
         }
         const offset = area.top - lift;
         if (bead.at === 'round') return { x: font * 6.6, y: area.top + font * 1.1 };
@@ -122,17 +143,30 @@
         return { x: place.x + Math.cos(angle) * (ring.r + 15), y: place.y + Math.sin(angle) * (ring.r + 15) + offset };
     }
     const frame = $derived({ small, width, height });
-    const markers = $derived(anchored(frame, beads, (bead) => around(frame, spotOf(bead), [[1, 0], [-1, 0]])));
+    const markers = $derived(
+        anchored(frame, beads, (bead) =>
+            around(frame, spotOf(bead), [
+                [1, 0],
+                [-1, 0],
+            ]),
+        ),
+    );
 </script>
 
 {#snippet head(way: { x: number; y: number; turn: number }, size: number)}
-    <path class="head" transform={`translate(${way.x} ${way.y}) rotate(${way.turn}) scale(${small ? size * 0.7 : size})`} d="M1 0L-12 -5.5V5.5Z" />
+    <path
+        class="head"
+        transform={`translate(${way.x} ${way.y}) rotate(${way.turn}) scale(${small ? size * 0.7 : size})`}
+        d="M1 0L-12 -5.5V5.5Z"
+    />
 {/snippet}
 
 <g font-size={font} style:--update={colors[focus]}>
     {#if show.has('scale')}
         {@const [first, second, third] = table.columns}
-        <text class="strong" x={font} y={table.top + table.pitch * 0.35} font-size={font * 1.15}>Average rounds, in theory</text>
+        <text class="strong" x={font} y={table.top + table.pitch * 0.35} font-size={font * 1.15}
+            >Average rounds, in theory</text
+        >
         <text x={first} y={table.top + table.pitch * 1.15} text-anchor="end">nodes</text>
         <text x={second} y={table.top + table.pitch * 1.15} text-anchor="end">source alone</text>
         <text x={third} y={table.top + table.pitch * 1.15}>gossip</text>
@@ -149,25 +183,60 @@
         {/each}
     {:else}
         <text class="strong" x={font * 0.8} y={area.top + font * 1.5} font-size={font * 1.15}>Round {round}</text>
-        <text class="strong" x={area.width - font * 0.8} y={area.top + font * 1.5} font-size={font * 1.15} text-anchor="end">{informed} of {nodes.length} informed</text>
+        <text
+            class="strong"
+            x={area.width - font * 0.8}
+            y={area.top + font * 1.5}
+            font-size={font * 1.15}
+            text-anchor="end">{informed} of {nodes.length} informed</text
+        >
         <g transform={`translate(0 ${area.top - lift})`}>
             {#each deliveries as way, i (i)}
-                <g class="delivery" class:repaired={way.repaired}><path d={way.path} />{@render head(way, way.repaired ? 1 : 0.7)}</g>
+                <g class="delivery" class:repaired={way.repaired}
+                    ><path d={way.path} />{@render head(way, way.repaired ? 1 : 0.7)}</g
+                >
             {/each}
             {#each messages as way, i (i)}
-                <g class="message" class:duplicate={way.duplicate} class:named={way.isNamed} class:lost={way.lost} class:many={nodes.length > 20}>
+                <g
+                    class="message"
+                    class:duplicate={way.duplicate}
+                    class:named={way.isNamed}
+                    class:lost={way.lost}
+                    class:many={nodes.length > 20}
+                >
                     <path d={way.path} />
-                    {#if way.lost}<path class="cross" d={`M${way.x - 6} ${way.y - 6}l12 12m0 -12l-12 12`} />{:else}{@render head(way, nodes.length > 20 ? 0.6 : 1.1)}{/if}
+                    {#if way.lost}<path
+                            class="cross"
+                            d={`M${way.x - 6} ${way.y - 6}l12 12m0 -12l-12 12`}
+                        />{:else}{@render head(way, nodes.length > 20 ? 0.6 : 1.1)}{/if}
                 </g>
             {/each}
             {#each ring.places as [node, place] (node)}
-                <circle class="node" class:informed={update?.heard[node]} class:repaired={update?.heard[node]?.repaired} cx={place.x} cy={place.y} r={ring.r} />
-                {#if node === source}<text x={place.x} y={place.y - ring.r - font * 0.45} text-anchor="middle">source</text>{/if}
+                <circle
+                    class="node"
+                    class:informed={update?.heard[node]}
+                    class:repaired={update?.heard[node]?.repaired}
+                    cx={place.x}
+                    cy={place.y}
+                    r={ring.r}
+                />
+                {#if node === source}<text x={place.x} y={place.y - ring.r - font * 0.45} text-anchor="middle"
+                        >source</text
+                    >{/if}
             {/each}
         </g>
         {#if !small && !asking}
-            {@const keys = [messages.some((way) => way.lost) && '× lost', messages.some((way) => way.duplicate) && 'gray: duplicate', deliveries.some((way) => way.repaired) && 'blue: copied by anti-entropy']}
-            <text class="note" x={area.width / 2} y={Math.min(height - 8, area.top + area.height + font)} text-anchor="middle">{keys.filter(Boolean).join('\u2003')}</text>
+            {@const keys = [
+                messages.some((way) => way.lost) && '× lost',
+                messages.some((way) => way.duplicate) && 'gray: duplicate',
+                deliveries.some((way) => way.repaired) && 'blue: copied by anti-entropy',
+            ]}
+            <text
+                class="note"
+                x={area.width / 2}
+                y={Math.min(height - 8, area.top + area.height + font)}
+                text-anchor="middle">{keys.filter(Boolean).join('\u2003')}</text
+            >
         {/if}
     {/if}
 
@@ -179,24 +248,51 @@
         {/each}
         {#each [0, nodes.length / 2, nodes.length] as count, i (i)}
             <path class="grid" d={`M${chart.left} ${y(count)}H${chart.right}`} />
-            <text class="note" x={chart.left - 8} y={y(count) + font * 0.35} text-anchor="end">{Math.round(count)}</text>
+            <text class="note" x={chart.left - 8} y={y(count) + font * 0.35} text-anchor="end">{Math.round(count)}</text
+            >
         {/each}
         {#each ticks as k (k)}
-            <text class="note" x={x(k)} y={chart.bottom + font * 1.25} text-anchor="middle">{small && k === 0 ? 'round 0' : k}</text>
+            <text class="note" x={x(k)} y={chart.bottom + font * 1.25} text-anchor="middle"
+                >{small && k === 0 ? 'round 0' : k}</text
+            >
         {/each}
         {#if small}
-            <text class="note" transform={`translate(13 ${(chart.top + chart.bottom) / 2}) rotate(-90)`} text-anchor="middle">informed</text>
+            <text
+                class="note"
+                transform={`translate(13 ${(chart.top + chart.bottom) / 2}) rotate(-90)`}
+                text-anchor="middle">informed</text
+            >
         {:else}
             <text class="note" x={chart.left - font * 1.4} y={chart.top - font * 1.5}>informed nodes</text>
-            <text class="note" x={(chart.left + chart.right) / 2} y={chart.bottom + font * 2.6} text-anchor="middle">round</text>
+            <text class="note" x={(chart.left + chart.right) / 2} y={chart.bottom + font * 2.6} text-anchor="middle"
+                >round</text
+            >
         {/if}
-        {#if show.has('alone')}<path class="curve dashed" stroke="var(--ink-3)" d={line(nodes.map((_, i) => i + 1))} />{/if}
+        {#if show.has('alone')}<path
+                class="curve dashed"
+                stroke="var(--ink-3)"
+                d={line(nodes.map((_, i) => i + 1))}
+            />{/if}
         {#each curves as { color, counts, repairedFrom }, i (i)}
             <path class="curve" stroke={color} d={line(counts)} />
-            {#if repairedFrom < counts.length}<path class="curve" stroke="var(--k-request)" d={line(counts, repairedFrom)} />{/if}
+            {#if repairedFrom < counts.length}<path
+                    class="curve"
+                    stroke="var(--k-request)"
+                    d={line(counts, repairedFrom)}
+                />{/if}
             {#each counts as count, k (k)}
-                <circle cx={x(k)} cy={y(count)} r={small ? 3 : 4.5} fill={k > repairedFrom ? 'var(--k-request)' : color} />
-                {#if show.has('counts') && k > 0 && k <= 4}<text class="strong halo" x={x(k) - font * 0.45} y={y(count) - font * 0.35} text-anchor="end">{count}</text>{/if}
+                <circle
+                    cx={x(k)}
+                    cy={y(count)}
+                    r={small ? 3 : 4.5}
+                    fill={k > repairedFrom ? 'var(--k-request)' : color}
+                />
+                {#if show.has('counts') && k > 0 && k <= 4}<text
+                        class="strong halo"
+                        x={x(k) - font * 0.45}
+                        y={y(count) - font * 0.35}
+                        text-anchor="end">{count}</text
+                    >{/if}
             {/each}
         {/each}
     {/if}
@@ -204,22 +300,76 @@
 </g>
 
 <style>
-    g .strong { fill: var(--ink); font-weight: 500; }
-    g .note { fill: var(--ink-3); }
-    .node { fill: var(--bg-2); stroke: var(--ink-2); stroke-width: 1.6; }
-    .node.informed { fill: var(--update); stroke: var(--update); }
-    .node.repaired { fill: var(--k-request); stroke: var(--k-request); }
-    .delivery, .message { color: var(--update); fill: none; stroke: currentColor; }
-    .delivery { stroke-width: 1.6; opacity: 0.6; }
-    .delivery.repaired { color: var(--k-request); stroke-width: 2; opacity: 0.9; }
-    .message { stroke-width: 2.8; }
-    .message.many { stroke-width: 1.2; }
-    .message.duplicate { color: var(--edge); stroke-width: 1.3; }
-    .message.named { color: var(--ink-2); stroke-width: 3; }
-    .message.lost { color: var(--fault); stroke-width: 1.6; }
-    .cross { stroke-width: 3; }
-    .head { fill: currentColor; stroke: none; }
-    .grid { stroke: var(--line-2); }
-    .curve { fill: none; stroke-width: 3; stroke-linejoin: round; }
-    .dashed { stroke-width: 2; stroke-dasharray: 6 5; }
+    g .strong {
+        fill: var(--ink);
+        font-weight: 500;
+    }
+    g .note {
+        fill: var(--ink-3);
+    }
+    .node {
+        fill: var(--bg-2);
+        stroke: var(--ink-2);
+        stroke-width: 1.6;
+    }
+    .node.informed {
+        fill: var(--update);
+        stroke: var(--update);
+    }
+    .node.repaired {
+        fill: var(--k-request);
+        stroke: var(--k-request);
+    }
+    .delivery,
+    .message {
+        color: var(--update);
+        fill: none;
+        stroke: currentColor;
+    }
+    .delivery {
+        stroke-width: 1.6;
+        opacity: 0.6;
+    }
+    .delivery.repaired {
+        color: var(--k-request);
+        stroke-width: 2;
+        opacity: 0.9;
+    }
+    .message {
+        stroke-width: 2.8;
+    }
+    .message.many {
+        stroke-width: 1.2;
+    }
+    .message.duplicate {
+        color: var(--edge);
+        stroke-width: 1.3;
+    }
+    .message.named {
+        color: var(--ink-2);
+        stroke-width: 3;
+    }
+    .message.lost {
+        color: var(--fault);
+        stroke-width: 1.6;
+    }
+    .cross {
+        stroke-width: 3;
+    }
+    .head {
+        fill: currentColor;
+        stroke: none;
+    }
+    .grid {
+        stroke: var(--line-2);
+    }
+    .curve {
+        fill: none;
+        stroke-width: 3;
+        stroke-linejoin: round;
+    }
+    .dashed {
+        stroke-width: 2;
+        stroke-dasharray: 6 5;
+    }
 </style>
