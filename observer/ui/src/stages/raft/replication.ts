@@ -9,7 +9,10 @@ export interface Replication {
 
 /** `match` is the index that the messages acknowledge, or 0 if they are not acknowledgments. */
 export function afterSend(all: readonly Replication[], flights: readonly Flight[], match: number): Replication[] {
-    const entries = flights.filter((f) => f.write !== '');
+    // A leader may resend a write whose acknowledgment is already on its way.
+    const isResent = (f: Flight): boolean =>
+        all.some(({ entry, ack }) => ack && entry.from === f.from && entry.to === f.to && entry.write === f.write);
+    const entries = flights.filter((f) => f.write !== '' && !isResent(f));
     const kept = all.filter((r) => !entries.some((f) => f.to === r.entry.to));
     const answered = kept.map((r) => {
         const ack = flights.find((f) => f.from === r.entry.to && f.to === r.entry.from);

@@ -59,7 +59,11 @@
             : all.slice(-24);
     });
     // While the question about two new events is open, their places on the lanes would give the answer away.
-    const drawn = $derived(asking && (show.has('new-events') || show.has('compare-notes')) ? marks.filter((m) => m.kind !== 'note') : marks);
+    const drawn = $derived(
+        asking && (show.has('new-events') || show.has('compare-notes'))
+            ? marks.filter((m) => m.kind !== 'note')
+            : marks,
+    );
     // The events slide to their wall-clock order at the start of the sentence that describes it.
     const slide = $derived(clamp(0, (read - (beads.find((b) => b.at === 'by-wall-clock')?.n ?? Infinity)) * 6, 1));
     const diagram = $derived(

@@ -23,7 +23,7 @@
             const above = (middle.x - layout.center.x) * Math.sin(turn) > (middle.y - layout.center.y) * Math.cos(turn);
             const gap = small ? 5 : arrow.token ? 22 + 10 * Math.abs(Math.sin(turn)) : 10;
             // On a short line, a label that its neighbors repeat would only cover the servers.
-            const fits = !small || textWidth(arrow.label, 12) < line.length + 20;
+            const fits = !small || textWidth(arrow.label, 12) < line.length + (arrow.kind === 'request' ? -8 : 20);
             return [
                 {
                     arrow,
