@@ -6,7 +6,7 @@ title: Eventual Consistency
 group: distributed-systems
 promise: How replicas that accept writes independently come to agree, and which writes survive.
 question: Three replicas count likes on their own. What do they agree on in the end?
-seconds: 100
+seconds: 97
 strip: hide
 
 groups:
@@ -128,11 +128,11 @@ beats:
   - title: No like is lost
     watch: The remaining replicas merge.
     show: [counter]
-    do: set n3 board-ms=200
+    do: [heal, link all all --delay 200ms --jitter 1ms, set n3 board-ms=200]
     until:
       - {event: send Board node=n3, as: resumed}
       - event: eventual.Merged node=n1 now.key=likes now.number=7
-        then: [set n3 board-ms=0, heal, link all all --delay 200ms --jitter 1ms, set n1 board-ms=200]
+        then: [set n3 board-ms=0, set n1 board-ms=200]
       - event: eventual.Merged now.key=likes now.number=7
         count: 2
         as: all_seven

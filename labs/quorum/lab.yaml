@@ -6,7 +6,7 @@ title: Majority Quorum
 group: distributed-systems
 promise: How many replicas a write and a read must wait for, so that the read sees the write.
 question: Only some replicas have the latest write. How many must a read ask?
-seconds: 100
+seconds: 99
 strip: hide
 
 groups:

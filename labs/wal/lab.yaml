@@ -8,7 +8,7 @@ title: Write-Ahead Log
 group: system-design
 promise: How a database keeps every acknowledged write, even if the power fails a moment later.
 question: The database replied OK. Will the write survive a power failure?
-seconds: 100
+seconds: 98
 strip: hide
 
 groups:
@@ -199,7 +199,7 @@ exercises:
       - ""
       - That record was only in the page cache, which does not survive a power failure.
     tell:
-      - {of: unplugged, at: cache, pause: true, say: "The last write is lost with the page cache, but it was never acknowledged."}
+      - {of: unplugged, at: cache, pause: true, say: "The last write is lost along with the page cache, but it was never acknowledged."}
       - {of: recovered, at: redo, pause: true, show: [redo], say: "Recovery loads the old pages and replays the log from the checkpoint, which restores x = 3. This step is called [redo]."}
     shot: {from: unplugged, to: recovered, pace: 0.09}
 

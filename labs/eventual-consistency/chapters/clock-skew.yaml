@@ -1,7 +1,7 @@
 # The first cluster uses plain wall clocks, through an injected bug. The second uses hybrid logical clocks.
 title: When clocks disagree
 promise: See how a fast clock lets an older write win, and how much a hybrid logical clock helps.
-seconds: 65
+seconds: 45
 
 groups:
   - name: alone

@@ -1,6 +1,6 @@
 title: Coordinating first
 promise: See how a majority quorum avoids selling a ticket twice, and what that costs during a partition.
-seconds: 55
+seconds: 48
 
 groups:
   - {name: alone, protocol: eventual, count: 3, settings: [board_ms=0]}

@@ -1,6 +1,6 @@
 title: Merging sets
 promise: See what happens when one replica removes an element while another adds it.
-seconds: 55
+seconds: 40
 
 invariants:
   - {text: A remove affects only the adds that it has observed, checker: eventual, invariant: removed}

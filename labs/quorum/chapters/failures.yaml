@@ -1,6 +1,6 @@
 title: When replicas fail
 promise: See how many failures a majority tolerates, and what happens to a write that fails.
-seconds: 55
+seconds: 45
 
 terms:
   - {name: fault tolerance, say: The ability of a system to keep working when some of its parts fail.}

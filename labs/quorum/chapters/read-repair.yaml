@@ -1,7 +1,7 @@
 # The write of version 2 stays in progress throughout, and `hold` chooses the quorum of each read.
 title: Repairing a replica
 promise: See how two quorum reads can go back in time, and how read repair prevents it.
-seconds: 60
+seconds: 50
 
 terms:
   - {name: linearizability, say: "The guarantee that the replicas behave like a single copy. Once a read has returned a value, no later read returns an older one."}

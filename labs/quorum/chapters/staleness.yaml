@@ -1,6 +1,6 @@
 title: How often is a read stale?
 promise: Measure stale reads with small quorums, and see whether waiting helps.
-seconds: 55
+seconds: 42
 
 terms:
   - {name: replication lag, say: The time for which a replica lacks a write that has already been acknowledged.}

@@ -1,7 +1,7 @@
 # The slow disk keeps the fsync from finishing before the breakpoint has paused each database.
 title: Process crash or power failure?
 promise: See which failures the page cache survives, and how a write can commit without a reply.
-seconds: 50
+seconds: 44
 
 groups:
   - {name: killed, protocol: kv, count: 1, peers: killed, settings: [pages=3, checkpoint_bytes=0], roles: [{name: database A}]}

@@ -1,6 +1,6 @@
 title: Sharing an fsync
 promise: See how group commit raises throughput without giving up durability.
-seconds: 50
+seconds: 40
 
 groups:
   - {name: single, protocol: kv, count: 1, peers: single, settings: [sync=each, pages=3, checkpoint_bytes=0]}

@@ -1,7 +1,7 @@
 # A disk writes whole blocks of 512 bytes. The values are long enough for the third record to span two blocks.
 title: Half a record
 promise: See how recovery uses checksums to detect a record that was only partly written.
-seconds: 50
+seconds: 41
 
 invariants:
   - {text: Every acknowledged write survives a crash, checker: history, invariant: durability}
@@ -35,7 +35,7 @@ beats:
     within_ms: 30000
     tell:
       - {of: two, pause: true, say: "The database has logged two writes. Each record has a [log sequence number], or LSN, which gives its position in the log."}
-      - {say: "Each record also stores a [checksum], which is computed from all of its bytes and changes if any byte does."}
+      - {say: "Each record also stores a [checksum], which is computed from all of its bytes and will not match if any are damaged."}
       - {of: dark, at: torn, pause: true, say: "The power fails while the third record is being written, and only part of it reaches the disk. This is a [torn write]."}
     shot: {from: two, to: dark, pace: 0.09}
 
@@ -59,5 +59,5 @@ exercises:
       - ""
     tell:
       - {of: recovered, at: torn, pause: true, say: "Recovery computes each checksum again and replays the records that match. The third does not match, so recovery stops there."}
-      - {at: torn, say: "**Discarding the record is safe, because its fsync never finished and its write was never acknowledged.**"}
+      - {at: torn, say: "**Discarding the torn record is safe.** Its fsync never finished, so the client was never told that the write had succeeded."}
     shot: {from: recovered, to: recovered, still: true}

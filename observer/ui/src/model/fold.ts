@@ -6,7 +6,6 @@ export interface Reducer<S> {
     kinds: string[]; // what it asks the observer for
     needsHistory?: boolean; // The protocol's views hold too little to start from, so a jump folds the run from its start.
     initial: S;
-    needsHistory?: boolean; // its state cannot be rebuilt from the nodes' views, so a short recording is read from its start
     apply(state: S, h: Happening): S; // pure: gives a new state, leaves the old one as it was
 }
 

@@ -45,7 +45,7 @@
     const merging = $derived(beads.find((bead) => bead.at === 'merge'));
 
     const status = $derived.by(() => {
-        if (cuts.some(Boolean)) return { text: 'network partition', tone: 'bad' };
+        if (cuts.filter(Boolean).length > 1) return { text: 'network partition', tone: 'bad' };
         if (view === 'majority' || !s.copies[nodes[0] ?? 0]?.[key]) return { text: '', tone: '' };
         return isSettled(s, key) ? { text: 'converged', tone: 'good' } : { text: 'replicas differ', tone: '' };
     });

@@ -1,4 +1,5 @@
 // The words and numbers that the picture shows for one key.
+import { many } from '../../../model/format';
 import { Kind } from '../../../wire/gen/eventual_pb';
 import { saysOf } from '../boards';
 import type { Place } from '../copies';
@@ -27,9 +28,10 @@ export const columnsOf = (s: Eventual, places: readonly Place[] = []): number[] 
 /** A hybrid logical clock that is behind adds one tick to the newest timestamp that it has seen. */
 export function timestampOf(s: Eventual, key: string, place: Place): string {
     const seen = Object.values(s.copies).flatMap((of) => [...(of[key]?.places ?? []), ...(of[key]?.emptied ?? [])]);
-    const base = seen.find((p) => p.time < place.time && place.time - p.time < 1000);
+    const earlier = seen.filter((p) => p.time < place.time && place.time - p.time < 1000);
+    const base = earlier.sort((a, b) => a.time - b.time)[0];
     const seconds = ((s.written[(base ?? place).id] ?? place.time) / 1e9).toFixed(3);
-    return base ? `${seconds} s + 1 tick` : `${seconds} s`;
+    return base ? `${seconds} + ${many(place.time - base.time, 'tick')}` : `${seconds} s`;
 }
 
 export function valueOf(s: Eventual, view: View, node: number): { value: string; unit: string } {
@@ -38,8 +40,8 @@ export function valueOf(s: Eventual, view: View, node: number): { value: string;
     if (view === 'title') return { value: isEmpty ? '–' : value, unit: '' };
     if (view === 'set') return { value: `{${isEmpty ? '' : value}}`, unit: '' };
     if (view === 'tickets') return { value, unit: 'sold' };
-    const [one, many] = view === 'majority' ? ['ticket', 'tickets'] : ['like', 'likes'];
-    return isEmpty ? { value: '0', unit: many } : { value, unit: value === '1' ? one : many };
+    const [one, several] = view === 'majority' ? ['ticket', 'tickets'] : ['like', 'likes'];
+    return isEmpty ? { value: '0', unit: several } : { value, unit: value === '1' ? one : several };
 }
 
 function likesNote(s: Eventual, key: string, node: number): Note | undefined {
@@ -76,7 +78,7 @@ export function noteOf(s: Eventual, view: View, node: number): Note | undefined 
             const discarded = copy?.emptied.findLast((p) => p.by === node && p.time > 0);
             if (s.skews[node]) return { text: `clock is ${s.skews[node]?.replace(/s$/, ' s')} ahead`, tone: 'bad' };
             return discarded && copy?.places[0]?.by !== node && discarded === copy?.emptied.at(-1)
-                ? { text: `lost: ${discarded.word}, t = ${timestampOf(s, key, discarded)}`, tone: 'bad' }
+                ? { text: `${discarded.word} lost (${timestampOf(s, key, discarded).replace(/ \+.*/, ' s')})`, tone: 'bad' }
                 : undefined;
         }
         case 'set':
