@@ -78,7 +78,10 @@ export function noteOf(s: Eventual, view: View, node: number): Note | undefined 
             const discarded = copy?.emptied.findLast((p) => p.by === node && p.time > 0);
             if (s.skews[node]) return { text: `clock is ${s.skews[node]?.replace(/s$/, ' s')} ahead`, tone: 'bad' };
             return discarded && copy?.places[0]?.by !== node && discarded === copy?.emptied.at(-1)
-                ? { text: `${discarded.word} lost (${timestampOf(s, key, discarded).replace(/ \+.*/, ' s')})`, tone: 'bad' }
+                ? {
+                      text: `${discarded.word} lost (${timestampOf(s, key, discarded).replace(/ \+.*/, ' s')})`,
+                      tone: 'bad',
+                  }
                 : undefined;
         }
         case 'set':
