@@ -5,7 +5,7 @@ group: ai
 revision: 2
 promise: How a neural network works out which way to adjust every weight, all in one backward pass.
 question: Which way should each weight move?
-seconds: 101
+seconds: 100
 seed: 5
 strip: hide
 chapters: [slopes, learning-rate, vanishing-gradients]

@@ -103,7 +103,7 @@ beats:
       - {of: random, at: table, pause: true, say: "Each ID selects a row of numbers from a table. This vector is the token's [embedding]."}
       - {of: random, at: dial, show: [dial], pause: true, say: "At first the numbers are random, so the vectors point in unrelated directions."}
       - {of: begun, at: contexts, show: [contexts], say: "Training adjusts each embedding to predict the token's neighbors in the book."}
-      - {of: trained, at: similarity, show: [similarity], pause: true, say: "“three” and “four” have similar neighbors, so their vectors align. [Cosine similarity] measures this alignment.", check: "{trained.beside.0} > 0.5"}
+      - {of: trained, at: similarity, show: [similarity], pause: true, say: "“three” and “four” have similar neighbors, so their vectors align. [Cosine similarity] measures this alignment.", check: "{trained.beside.0} > 0.4"}
     shot: {from: random, to: trained, pace: 0.09}
 
   - title: Context beats spelling

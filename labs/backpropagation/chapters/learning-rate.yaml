@@ -1,6 +1,6 @@
 title: Choosing the learning rate
 promise: See why small steps are slow and large steps overshoot.
-seconds: 52
+seconds: 53
 
 terms:
   - {name: mini-batch, say: "A small sample of the training data, whose gradients are averaged for one step."}
