@@ -66,11 +66,11 @@ describe('time travel', () => {
                     expect(a.beliefs[node]?.[peer.peer]).toMatchObject({ state: peer.state, heardAt: peer.heardAt, lastBeat: peer.lastBeat, suspectedBy: peer.suspectedBy });
         }
     });
-    it('folds a recording from its start for a reducer that needs the history', async () => {
-        const reducer = { ...heartbeat, needsHistory: true };
-        const travel = new Travel(reducer, g => Promise.resolve(glance(all, g)), () => undefined, Infinity);
+    it('can read a whole recording with one request', async () => {
+        const travel = new Travel(heartbeat, g => Promise.resolve(glance(all, g)), () => undefined, Infinity);
+        travel.readsWhole = true;
         await travel.jump(end * 0.8);
-        expect(travel.at(end * 0.8)).toEqual(straight(end * 0.8));
+        for (const ns of [end * 0.2, end * 0.8, end]) expect(travel.at(ns)).toEqual(straight(ns));
     });
     it('asks once for the newest wish, however fast one scrubs', async () => {
         const asked: Glance[] = [];

@@ -4,7 +4,6 @@ import type { Happening } from './happening';
 
 export interface Reducer<S> {
     kinds: string[]; // what it asks the observer for
-    needsHistory?: boolean; // The protocol's views hold too little to start from, so a jump folds the run from its start.
     initial: S;
     apply(state: S, h: Happening): S; // pure: gives a new state, leaves the old one as it was
 }

@@ -26,7 +26,7 @@ export class Travel<S> {
     readonly live: Fold<S>;
     turn = 0; // rises when a glance came in
     tookMs = 0; // the last jump, from the question to its state
-    readsWhole = false; // a recording is fetched once, from its start to its end
+    readsWhole = false; // The recording is fetched once, from its start to its end.
     private pasts: Past<S>[] = [];
     private asked = false;
     private wanted = NaN;
@@ -76,7 +76,7 @@ export class Travel<S> {
         const goesOn = this.pasts.some(p => at > p.to && at < p.to + aheadNs);
         const to = this.readsWhole ? Number.MAX_SAFE_INTEGER : at + (goesOn ? aheadNs : nearNs);
         const began = performance.now();
-        const told = await this.fetch({ at, to, from: known?.ordinal ?? (this.reducer.needsHistory ? 1 : 0) });
+        const told = await this.fetch({ at, to, from: known?.ordinal ?? 0 });
         if (!told) {
             await new Promise(done => setTimeout(done, patienceMs));
             return false;

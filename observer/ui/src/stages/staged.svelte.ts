@@ -13,7 +13,7 @@ import { stageOf } from './all';
 import { futureOf } from './future';
 import type { Curves, StageProps } from './stage';
 
-const shortRecording = 20_000n; // events
+const wholeRecordingMax = 300_000n; // events
 const restShare = 1; // a stage that is slow to draw leaves the page as much time for the rest
 
 export class Staged {
@@ -42,7 +42,8 @@ export class Staged {
         this.kinds = reducer.kinds;
         this.reducer = reducer;
         this.travel = new Travel(reducer, glance => this.fetch(reducer.kinds, glance), () => this.turn++, from);
-        this.travel.readsWhole = !!reducer.needsHistory && session.recorded && (session.status?.newest ?? 0n) <= shortRecording;
+        // A lab's pictures show earlier messages and counts, which the nodes' views do not contain.
+        this.travel.readsWhole = session.recorded && session.lab !== undefined && (session.status?.newest ?? 0n) <= wholeRecordingMax;
         this.view = view.default;
         // A lab that was written for an earlier picture gets the explore view's drawing instead of a wrong one.
         this.picture = partsNamed(session.lab).every(part => picture?.parts.includes(part)) ? picture?.default : undefined;

@@ -231,7 +231,6 @@ export function apply(s: Attention, h: Happening): Attention {
 export const attention: Reducer<Attention> = {
     kinds: ['start', 'view', 'setting', 'attention.Text', 'attention.Word', 'attention.Match', 'attention.Look', 'attention.Guess',
         'attention.Written', 'attention.Step', 'attention.Test'],
-    needsHistory: true,
     initial,
     apply,
 };

@@ -290,6 +290,5 @@ export const progress = (f: Flight, at: number, usual: number): number => Math.m
 export const breaker: Reducer<Chains> = {
     kinds: [...lifeKinds, 'send', 'receive', 'trace'],
     initial,
-    needsHistory: true,
     apply,
 };

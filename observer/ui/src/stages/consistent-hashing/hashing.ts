@@ -278,4 +278,4 @@ export function apply(before: Hashing, h: Happening): Hashing {
 }
 
 const traces = ['Follows', 'Settled', 'Kept', 'Dropped', 'Where', 'Asked', 'Answered', 'Refused'].map(name => `hashing.${name}`);
-export const hashing: Reducer<Hashing> = { kinds: [...lifeKinds, 'send', 'receive', 'drop', ...traces, 'caller.Asks', 'caller.Told'], initial, needsHistory: true, apply };
+export const hashing: Reducer<Hashing> = { kinds: [...lifeKinds, 'send', 'receive', 'drop', ...traces, 'caller.Asks', 'caller.Told'], initial, apply };

@@ -62,7 +62,6 @@ export const ownership: Reducer<Ownership> = {
     kinds: [...topics.kinds.filter((kind) => !unused.test(kind)), 'consumer.Began', 'consumer.GaveBack'],
     initial: { ...topics.initial, tenures: [], delay: '' },
     apply,
-    needsHistory: true,
 };
 
 export const nodeOf = (s: Topics, client: string): number =>

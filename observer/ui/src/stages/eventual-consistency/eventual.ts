@@ -279,4 +279,4 @@ export function apply(old: Eventual, h: Happening): Eventual {
 
 const traces = ['Changed', 'Confirmed', 'Told', 'Waits', 'Merged', 'Dealt', 'Compared'].map(name => `eventual.${name}`);
 
-export const eventual: Reducer<Eventual> = { kinds: [...lifeKinds, 'send', 'receive', ...traces, 'cap.Kept', 'cap.Asked', 'cap.Answered', 'cap.Refused'], initial, apply, needsHistory: true };
+export const eventual: Reducer<Eventual> = { kinds: [...lifeKinds, 'send', 'receive', ...traces, 'cap.Kept', 'cap.Asked', 'cap.Answered', 'cap.Refused'], initial, apply };

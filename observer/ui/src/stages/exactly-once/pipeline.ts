@@ -57,7 +57,6 @@ export const pipeline: Reducer<Pipeline> = {
     kinds: topics.kinds,
     initial: { ...topics.initial, settings: {}, started: {}, working: {}, pending: {}, epoch: -1 },
     apply,
-    needsHistory: true,
 };
 
 // A start event lists only the settings that differ from these defaults.

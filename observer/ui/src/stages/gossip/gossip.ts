@@ -230,7 +230,6 @@ export function apply(before: Gossip, h: Happening): Gossip {
 
 export const gossip: Reducer<Gossip> = {
     kinds: [...lifeKinds, 'send', 'receive', 'drop', 'setting', 'gossip.Told', 'gossip.Heard', 'gossip.Belief', 'gossip.Said'],
-    needsHistory: true,
     initial,
     apply,
 };

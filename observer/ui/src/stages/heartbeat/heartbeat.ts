@@ -391,7 +391,6 @@ export function apply(before: Heartbeats, h: Happening): Heartbeats {
 
 export const heartbeat: Reducer<Heartbeats> = {
     kinds: [...lifeKinds, 'move', 'send', 'drop', 'heartbeat.Opinion', 'heartbeat.Gap', 'heartbeat.Rebirth'],
-    needsHistory: true,
     initial,
     apply,
 };

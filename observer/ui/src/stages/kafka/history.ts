@@ -39,7 +39,6 @@ function apply(before: History, h: Happening): History {
 
 export const history: Reducer<History> = {
     kinds: topics.kinds,
-    needsHistory: true,
     initial: { ...topics.initial, settings: {}, commands: [], swaps: [], discarded: {} },
     apply,
 };

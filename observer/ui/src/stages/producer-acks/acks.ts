@@ -53,5 +53,4 @@ export const acks: Reducer<Acks> = {
     kinds: [...topics.kinds, 'setting'],
     initial: { ...topics.initial, settings: {}, drops: [], epochs: {}, delay: '', outages: {}, flushedSince: Infinity },
     apply,
-    needsHistory: true,
 };

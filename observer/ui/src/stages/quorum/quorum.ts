@@ -338,4 +338,4 @@ export function apply(before: Quorum, h: Happening): Quorum {
 
 const traces = ['Asked', 'Writes', 'Stored', 'Confirmed', 'Answered', 'Failed', 'Raced', 'HandedOff', 'Forgotten'].map(name => `quorum.${name}`);
 
-export const quorum: Reducer<Quorum> = { kinds: [...lifeKinds, 'send', 'receive', 'setting', ...traces], initial, apply, needsHistory: true };
+export const quorum: Reducer<Quorum> = { kinds: [...lifeKinds, 'send', 'receive', 'setting', ...traces], initial, apply };

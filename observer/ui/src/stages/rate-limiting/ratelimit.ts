@@ -231,6 +231,5 @@ export function isQueue(lane: Lane): boolean {
 export const ratelimit: Reducer<RateLimit> = {
     kinds: [...lifeKinds, 'setting', 'trace'],
     initial: { gateways: {}, asked: [], burst: { from: 0, to: 0, event: 0 }, bursts: [], keys: [] },
-    needsHistory: true,
     apply,
 };

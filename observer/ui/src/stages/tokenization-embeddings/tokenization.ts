@@ -251,7 +251,6 @@ export function apply(s: Tokenization, h: Happening): Tokenization {
 
 export const tokenization: Reducer<Tokenization> = {
     kinds: ['start', 'setting', ...['Ready', 'Text', 'Count', 'Join', 'Open', 'Pair', 'Merge', 'Encoded', 'Vector', 'Pull', 'Near', 'Company', 'Like', 'Missing'].map(name => `tokenization.${name}`)],
-    needsHistory: true,
     initial,
     apply,
 };

@@ -478,6 +478,5 @@ export const wal: Reducer<Wal> = {
         'kv.PageFlush', 'kv.Checkpoint', 'kv.RecoveryDone',
     ],
     initial: { stores: {} },
-    needsHistory: true,
     apply,
 };
