@@ -1,5 +1,5 @@
 // Reads a walkthrough from caption to caption, on a clock that only the reader advances. It checks that each sentence
-// and its marker in the picture are on the screen when the sentence appears, and still are two seconds later.
+// and its marker in the picture are on the screen when the sentence appears, and still are 1.4 seconds later.
 // The site benchmark loads this file by itself, so it imports only types.
 import type { Page } from 'playwright-core';
 
@@ -32,7 +32,7 @@ export async function stopReaderClock(page: Page): Promise<void> {
 /** Runs in the page until the walkthrough reaches one of the phases in `until`, other than the stop that it `left`. */
 async function readOn({ until, left, deadline }: { until: string[]; left: string; deadline: number }): Promise<Stop> {
     const hooks = window as unknown as Hooks;
-    const [glanceMs, restMs] = [2000, 1e6];
+    const [glanceMs, restMs] = [1400, 1e6];
     const find = (selector: string) => document.querySelector<HTMLElement>(selector);
     const press = (key: string) => document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
     const nextTask = () => new Promise((done) => setTimeout(done));

@@ -99,7 +99,7 @@
     const beads = $derived<Bead[]>(asked ? chain.flatMap((t, i) => (t.event && t.atNs <= walker.at ? [{
         n: i + 1, event: Number(t.event), ns: t.atNs, node: t.node, at: '', now: t.atNs === walker.at,
     }] : [])) : playing ? told.slice(0, walker.told).map((t, i) => ({
-        n: i + 1, event: Number(t.event), ns: t.atNs, node: t.node, at: t.at, now: i === walker.told - 1 && !all,
+        n: i + 1, event: Number(t.event), ns: t.atNs, node: t.node, at: t.at, now: i === walker.told - 1,
     })) : []);
     const ruler = $derived.by(() => {
         const r = shown?.ruler;
@@ -143,7 +143,7 @@
         if (phase === 'live') return { icon: 'live', text: session.run?.simulated && !session.module ? `simulated, seed ${session.run.seed}` : 'live' };
         const pace = walker.shot?.paceAt(walker.ms) ?? 1;
         const slower = Number((1 / pace).toPrecision(1));
-        return { icon: 'tape', text: pace <= 0 ? 'replay, paused at this moment' : slower > 500 ? 'replay, step by step' : slower > 1 ? `replay, ${slower} times slower` : 'replay' };
+        return { icon: 'tape', text: pace <= 0 ? 'replay, freeze frame' : slower > 500 ? 'replay, step by step' : slower > 1 ? `replay, ${slower} times slower` : 'replay' };
     });
 
     function touch(name: string): void {
@@ -229,7 +229,7 @@
             {#if onguide}<button class="b" type="button" onclick={onguide}><Icon name="book" /> Guide</button>{/if}
             <button class="b" type="button" onclick={onopen}>Explore <kbd>I</kbd></button>
         </div>
-        <div class="drawn" aria-busy={walker.late || staged.fetching > 0} bind:clientWidth={null, w => { width = w || width; }} bind:clientHeight={null, h => { height = h || height; }}>
+        <div class="drawn" class:narrating={!asked} aria-busy={walker.late || staged.fetching > 0} bind:clientWidth={null, w => { width = w || width; }} bind:clientHeight={null, h => { height = h || height; }}>
         {#if folded !== undefined && picture}
             {@const View = picture}
             <View state={folded} {end} {at} {width} {height} {show} {beads} {ruler} read={over ? (walker.shot?.readBy(walker.ms) ?? 0) : 0} {asking} live={phase === 'live'} {term} nameOf={n => labelOf(lab, n) || session.nameOf(n)} roleOf={n => roleOf(lab, n) || session.nameOf(n)} onbead={n => walker.goToSentence(n)} />
