@@ -39,9 +39,9 @@ ending:
     If R + W > N, every read quorum overlaps every write quorum. A read therefore returns the last acknowledged write or a
     newer one. Smaller quorums are faster and tolerate more failures.
   alternatives:
-    - {name: "W = 2, R = 2 (of 3)", when: "Reads must be fresh, and one replica may fail."}
+    - {name: "W = 2, R = 2", when: "Reads must be fresh, and one replica may fail."}
     - {name: "W = 1, R = 1", when: "Latency matters most, and stale reads are harmless."}
-    - {name: "W = 3, R = 1", when: "Reads must be fast and fresh, and writes can wait for a repair."}
+    - {name: "W = 3, R = 1", when: "Reads must be fast and fresh, and writes may stop during a failure."}
   real_systems: >-
     Cassandra offers the consistency levels ONE, QUORUM and ALL for each request. Riak lets clients set R and W, following
     Amazon's Dynamo design.

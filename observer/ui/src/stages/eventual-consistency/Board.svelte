@@ -37,6 +37,6 @@
                 {:else if isHeart && tile.mark === 'here'}<path class="heart" d={heart(x + w / 2, y + h / 2, Math.min(h, w) * 0.2)} />{/if}
             </g>
         {/each}
-        <text class="by" class:own={column.by === node} x={x + w / 2} y={box.y - (small ? 8 : 11)} font-size={small ? 11 : 14} text-anchor="middle">{w > 32 ? 'from ' : ''}{nameOf(column.by)}</text>
+        <text class="by" class:own={column.by === node} x={x + w / 2} y={box.y - (small ? 8 : 11)} font-size={small ? 11 : 14} text-anchor="middle">{w > 32 ? 'via ' : ''}{nameOf(column.by)}</text>
     {/each}
 </g>

@@ -104,8 +104,10 @@ export function newestChanges(store: Store): LogRecord[] {
 }
 
 /** The failure from which the database has not recovered yet. A restart can follow it in the same instant. */
-export const deathOf = (store: Store): Death | undefined =>
-    store.life === 'running' || store.life === 'paused' ? undefined : store.death;
+export function deathOf({ life, death }: Store): Death | undefined {
+    const failed = death?.how === 'killed' || death?.how === 'powerless';
+    return failed && life !== 'running' && life !== 'paused' && life !== 'stopped' ? death : undefined;
+}
 
 /** The pages that hold a key, in the order of their keys. A running checkpoint has not changed the disk yet. */
 export function pagesOf(store: Store): PageState[] {
