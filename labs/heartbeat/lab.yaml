@@ -2,9 +2,9 @@ name: heartbeat
 title: Heartbeats and Failure Detection
 group: distributed-systems
 revision: 2
-promise: Kill a server, watch the cluster notice, and see why a slow server looks just like a dead one.
+promise: Kill a server, watch a monitor notice, and see why a slow server looks just like a dead one.
 question: Is the server dead or just slow?
-seconds: 97
+seconds: 102
 strip: hide
 chapters: [phi-accrual, guarantees]
 
@@ -30,35 +30,43 @@ groups:
 
 terms:
   - name: heartbeat
-    say: A small message that a node sends at regular intervals to show that it is still running.
+    say: A small message that a server sends at regular intervals to show that it is still running.
   - name: timeout
     say: How long a monitor waits for the next heartbeat before it suspects the sender.
   - name: failure detector
-    say: The component that decides which nodes have probably crashed. Its verdict is only a suspicion, because it can be wrong.
+    say: The component that decides which servers have probably crashed. Its verdict can be wrong, so it is called a suspicion.
+  - name: primary
+    say: The one server that is allowed to accept writes.
   - name: failover
-    say: Moving the work of a failed server, such as the primary that handles writes, to another server.
+    say: Moving the work of a suspected server to another server.
   - name: garbage collection pause
     say: A period in which a runtime such as the JVM stops the whole program to reclaim memory.
   - name: false positive
-    say: A suspicion of a node that has not crashed.
+    say: A suspicion of a server that has not crashed.
+  - name: split brain
+    say: A state in which two servers both believe that they are the primary, so they can accept conflicting writes.
+  - name: fencing
+    say: Blocking a former primary. For example, the storage system can reject writes that carry an outdated token.
   - name: detection time
-    say: The time from a crash until the failure detector suspects the crashed node.
+    say: The time from a crash until the failure detector suspects the crashed server.
+  - name: adaptive timeout
+    say: A timeout that the monitor computes from the recent gaps between a server's heartbeats.
 
 ending:
   what: >-
-    A failure detector suspects a node whose heartbeats stop. Silence never proves a crash, so every timeout trades
-    detection time against false positives.
+    A failure detector suspects a server whose heartbeats stop. Silence never proves a crash, so choosing a timeout is a
+    tradeoff between detection time and false positives.
   alternatives:
-    - {name: Short timeout, when: "A mistake is cheap, such as retrying on another replica."}
-    - {name: Long timeout, when: "A failover is expensive, such as copying a disk."}
-    - {name: Adaptive timeout, when: Latency differs between links or changes over time.}
-    - {name: Gossip-based probing (SWIM), when: The cluster is too large for all-to-all heartbeats.}
+    - {name: Short timeout, when: An unnecessary failover costs little.}
+    - {name: Long timeout, when: An unnecessary failover costs more than a longer outage.}
+    - {name: Adaptive timeout, when: Network delays change over time.}
+    - {name: Servers check each other (SWIM), when: The cluster is too large for one monitor.}
   real_systems: >-
-    Real timeouts are usually much longer than ours. By default, Kubernetes nodes send a heartbeat every 10 seconds, and
-    Kafka gives up on a silent consumer after 45 seconds. Cassandra and Akka use phi accrual detectors.
-  show: [n3, n4, second-monitor, silence, belief, detection, false-positives, rule]
+    Real timeouts are usually much longer than one second. By default, Kafka waits 45 seconds for a consumer's
+    heartbeat. Cassandra and Akka use an adaptive timeout called phi accrual.
+  show: [n3, n4, second-monitor, silence, belief, detection, losses, rule]
   at: enough
-  try: {say: Pause server B, hint: Resume it and watch the suspicion end., do: [pause n3]}
+  try: {say: Pause server B, hint: Then resume the server and watch the suspicion end., do: [pause n3]}
   next:
     - {say: Write-Ahead Log, hint: How does a crashed server recover its data?, lab: wal}
 
@@ -73,8 +81,8 @@ beats:
       - {event: send Beat node=n2, count: 3, as: later}
     within_ms: 15000
     tell:
-      - {of: begun, at: monitor, say: "A crashed server cannot report its own failure, so another machine has to notice."}
-      - {of: arrived, at: wire, say: "Every 100 ms, each server sends this monitor a short message called a [heartbeat]."}
+      - {of: begun, at: monitor, say: "A crashed server cannot report its own failure, so a separate machine, the monitor, has to notice."}
+      - {of: arrived, at: wire, say: "Every 100 ms, each server sends the monitor a short message called a [heartbeat]."}
     shot: {from: begun, to: later, pace: 0.06}
 
   - title: Detecting a crash
@@ -88,18 +96,25 @@ beats:
       - {event: heartbeat.Opinion node=n1 peer=2 detector=fixed suspected=true, as: verdict}
     within_ms: 15000
     tell:
-      - {of: reset, at: silence, say: "Each heartbeat restarts a one-second timer, called the [timeout]."}
-      - {of: killed, at: n2, say: "We kill server A, the primary, and its heartbeats stop."}
+      - {of: reset, at: silence, say: "The monitor waits up to one second for each heartbeat. This limit is the [timeout]."}
+      - {of: killed, at: n2, say: "We kill server A, the [primary] that handles all writes."}
       - of: verdict
         at: belief
         pause: true
-        say: The timeout expires, so the monitor suspects that A has crashed. This mechanism is called a [failure detector].
-      - {at: failover, show: [failover], pause: true, say: "The monitor makes server B the new primary. This is a [failover]."}
+        say: The timeout expires, so the monitor's [failure detector] suspects that server A has crashed.
+      - {at: failover, show: [failover], pause: true, say: "The monitor performs a [failover] by making server B the new primary."}
     shot: {from: reset, to: verdict, pace: 0.3}
     why: Why does the monitor suspect server A?
 
   - title: Dead or just slow?
-    show: [n2, n3, n4, silence, belief, failover, earlier-crash]
+    show: [n2, n3, n4, silence, belief, failover]
+
+  - title: The danger of a false positive
+    show: [n2, n3, n4, silence, belief, failover, earlier-crash, split-brain]
+    tell:
+      - {of: awake, at: failover, pause: true, say: "Servers B and C now both believe that they are the primary. This state is called [split brain]."}
+      - {at: n3, pause: true, say: "Real systems protect their data with [fencing], which blocks writes from the old primary."}
+    shot: {from: awake, to: awake, still: true}
 
   - title: Choosing the timeout
     show: [n4, second-monitor, silence, belief, detection]
@@ -114,27 +129,27 @@ beats:
       - {event: heartbeat.Opinion node=n1 peer=4 detector=fixed suspected=true, after: crash, as: slow}
     within_ms: 15000
     tell:
-      - {of: crash, at: second-monitor, say: "We add a second monitor with a 250 ms timeout, and then we kill server C."}
+      - {of: crash, at: second-monitor, say: "We add a second monitor with a 250 ms timeout and then kill server C."}
       - of: slow
         at: detection
         pause: true
         say: The shorter timeout cuts the [detection time] from {slow - crash} to {fast - crash}.
         check: "{fast - crash} < {slow - crash}"
-      - {at: belief, pause: true, say: "Detecting a crash sooner shortens the outage, because the failover can start earlier."}
+      - {at: belief, pause: true, say: "A failover can then start sooner, so the outage is shorter."}
     shot: {from: crash, to: slow, pace: 0.25}
 
   - title: The price of a short timeout
-    show: [n3, second-monitor, silence, belief, false-positives]
+    show: [n3, second-monitor, silence, belief, losses]
 
 exercises:
   - name: frozen-primary
     after_beat: 3
-    situation: Server B, the new primary, is about to freeze for two seconds. Its process does not crash.
-    ask: What does the monitor do?
+    situation: Server B, the new primary, is about to freeze for two seconds without crashing.
+    ask: What will the monitor do?
     choices:
-      - It waits for B
-      - It fails over to C
-      - It pings B to check
+      - Wait for the primary to resume
+      - Fail over to another server
+      - Ping the primary before deciding
     until:
       - event: heartbeat.Gap node=n1 peer=3
         then: pause n3
@@ -145,61 +160,64 @@ exercises:
         as: frozen
         then: resume n3
       - {event: heartbeat.Opinion node=n1 peer=3 detector=fixed suspected=false, as: cleared}
-      - {event: heartbeat.Gap node=n1 peer=3, count: 3}
+      - {event: heartbeat.Gap node=n1 peer=3, count: 3, as: awake}
     within_ms: 15000
     measure: count event='move machine=peer node=n1 of=3 to=suspected'
     # The monitor never sends a request, so no run makes the third choice correct.
     when: ["= 0", "> 0", "< 0"]
     prove: [paused, mistaken]
-    found: The monitor fails over to C
+    found: The monitor fails over to server C
     wrong:
-      - The monitor cannot see that B is still running.
+      - The monitor cannot know that server B will resume.
       - ""
-      - Heartbeats are one-way, and a frozen server could not reply anyway.
+      - This monitor only listens, and a frozen server could not answer a ping anyway.
     tell:
       - {of: paused, at: n3, say: "Server B freezes, as it might during a long [garbage collection pause]."}
-      - {of: frozen, at: silence, pause: true, say: "**To the monitor, a pause looks exactly like a crash.**"}
-      - {of: cleared, at: suspicion, say: "B resumes. It was alive all along, so the suspicion was a [false positive], and the failover was unnecessary."}
+      - {of: frozen, at: silence, show: [earlier-crash], pause: true, say: "**To the monitor, a pause looks exactly like a crash.**"}
+      - {of: cleared, at: suspicion, say: "Server B resumes. Suspecting a server that has not crashed is a [false positive]."}
     shot: {from: paused, to: cleared, pace: 0.5}
 
-  - name: lossy-link
-    after_beat: 5
-    situation: Server B is healthy and sends a heartbeat every 100 ms, but the network will now drop 30% of them at random.
-    ask: Which monitors will suspect B in the next few seconds?
+  - name: two-lost-heartbeats
+    after_beat: 6
+    situation: Server B sends a heartbeat every 100 ms. The network is about to drop two heartbeats in a row, and both monitors will miss them.
+    ask: Which monitors will suspect server B?
     choices:
-      - Both monitors
       - Neither monitor
-      - Only the 250 ms one
-    do:
-      - link n3 n1 --loss 30% --one-way
-      - link n3 n5 --loss 30% --one-way
+      - Both monitors
+      - Only the 250 ms monitor
     until:
-      - {event: operator line='link n3 n5 --loss 30% --one-way', as: lossy}
-      - {event: heartbeat.Opinion node=n5 peer=3 detector=fixed suspected=true, as: fooled}
-      - {event: heartbeat.Opinion node=n5 peer=3 detector=fixed suspected=true, count: 2}
-      - {event: heartbeat.Gap node=n5 peer=3, count: 4, as: enough}
+      # Both monitors must lose the same heartbeats, so the link changes just after a heartbeat has been sent to n5, the last peer.
+      - event: send Beat node=n3 to=5
+        then: link n3 all --loss 100% --one-way
+      - {event: operator line='link n3 all --loss 100% --one-way', as: lossy}
+      - event: drop from=3 to=5
+        count: 2
+        then: link n3 all --loss 0% --one-way
+      - {event: heartbeat.Opinion node=n5 peer=3 detector=fixed suspected=true, after: lossy, as: fooled}
+      - {event: heartbeat.Gap peer=3 missed>0, after: lossy, count: 2, as: gap}
+      - {event: heartbeat.Gap node=n5 peer=3, count: 8, as: enough}
       # The explore view starts with a healthy cluster.
       - event: send Beat node=n3
         count: 2
         then: [heal, "restart n2,n4"]
-    within_ms: 60000
+    within_ms: 15000
     readings:
-      - {as: hasty, measure: count event='heartbeat.Opinion node=n5 peer=3 detector=fixed suspected=true', from: lossy, to: enough}
       - {as: patient, measure: count event='heartbeat.Opinion node=n1 peer=3 detector=fixed suspected=true', from: lossy, to: enough}
     measure: reading of=patient
-    # The step waits until the second monitor has suspected B, so no run makes the second choice correct.
-    when: ["> 0", "< 0", "= 0"]
+    # The step waits until the second monitor has suspected B, so no run makes the first choice correct.
+    when: ["< 0", "> 0", "= 0"]
     prove: [lossy, fooled]
-    found: The short timeout expires by mistake
+    found: Only the short timeout expires
     wrong:
-      - A one-second gap would take nine losses in a row.
-      - Most heartbeats arrive, but two in a row are often lost.
+      - The gap spans three 100 ms intervals, not two.
+      - The next heartbeat arrives well within one second.
       - ""
     tell:
-      - {of: fooled, at: suspicion, pause: true, say: "Losing two heartbeats in a row leaves a 300 ms gap, which exceeds the short timeout."}
-      - {of: enough, at: monitor, if: "{patient} = 0", pause: true, say: "The one-second timeout is long enough to tolerate every gap."}
-      - {of: enough, at: belief, pause: true, say: "**A shorter timeout detects crashes sooner, but it causes more false positives.**", check: "{hasty} > {patient}"}
-    shot: {from: lossy, to: enough, pace: 2}
+      - {of: gap, at: detection, if: "{gap.missed} = 2", pause: true, say: "Two lost heartbeats leave a 300 ms gap, which exceeds the 250 ms timeout."}
+      - {of: gap, at: detection, if: "{gap.missed} != 2", pause: true, say: "In this run, the network dropped {gap.missed} heartbeats, and the gap exceeded the 250 ms timeout."}
+      - {of: gap, at: belief, pause: true, say: "**A shorter timeout detects crashes sooner, but it causes more false positives.**"}
+      - {of: gap, at: second-monitor, pause: true, say: "If network delays vary, use an [adaptive timeout] based on recent gaps."}
+    shot: {from: lossy, to: gap, pace: 0.2}
 
 goals:
   - ask: Make two running nodes suspect each other.

@@ -1,5 +1,5 @@
 title: What a detector can guarantee
-promise: Partition the network, and see why no failure detector can be both complete and accurate.
+promise: Split the network and see why a detector that catches every crash can also suspect healthy servers.
 seconds: 56
 
 groups:

@@ -1,5 +1,5 @@
 title: The phi accrual detector
-promise: See how a detector learns a separate timeout for each link from the heartbeats that it has received.
+promise: See how a detector learns a separate timeout for each server from recent heartbeats.
 seconds: 80
 
 groups:

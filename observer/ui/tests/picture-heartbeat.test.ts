@@ -2,7 +2,15 @@
 import { render } from 'svelte/server';
 import { describe, expect, it } from 'vitest';
 import { apply, heartbeat, rulesFrom, usualRules, type Heartbeats } from '../src/stages/heartbeat/heartbeat';
-import { inMs, layoutOf, peersOf, primaryOf, suspicionsOf, troubleOf } from '../src/stages/heartbeat/picture/lanes';
+import {
+    inMs,
+    layoutOf,
+    lossGapOf,
+    peersOf,
+    primaryOf,
+    suspicionsOf,
+    troubleOf,
+} from '../src/stages/heartbeat/picture/lanes';
 import Picture, { parts } from '../src/stages/heartbeat/picture/Picture.svelte';
 import { happenings } from './recorded';
 
@@ -60,6 +68,23 @@ describe('a crash', () => {
         for (const text of ['Monitor (n1)', 'suspected', 'timeout 500 ms', ruler.say, 'data-bead="1"'])
             expect(body).toContain(text);
     });
+});
+
+it('rounds a duration as the captions do', () => {
+    expect([995.6, 999.6].map((n) => inMs(n * ms))).toEqual(['996 ms', '1 s']);
+});
+
+it('measures the gap that two lost heartbeats leave as three intervals', () => {
+    const belief = state.beliefs[1]?.[3];
+    if (!belief) throw new Error('The recording has no heartbeats from n3.');
+    const beat = (ns: number, missed: number) => ({ at: ns * ms, missed, event: 0, mean: 0, deviation: 0 });
+    const lossy: Heartbeats = {
+        ...state,
+        degradedAt: 150 * ms,
+        nodeRules: { 1: { ...state.rules, interval: 100 * ms } },
+        beliefs: { 1: { 3: { ...belief, heard: [beat(100, 0), beat(200, 0), beat(501, 2), beat(600, 0)] } } },
+    };
+    expect(lossGapOf(lossy, lane, 650 * ms)).toEqual({ from: 200 * ms, to: 501 * ms, length: 300 * ms });
 });
 
 it('reads a setting whose name is written with a hyphen', () => {

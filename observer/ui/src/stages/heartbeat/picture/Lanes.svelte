@@ -10,6 +10,7 @@
     import {
         crashPeriodOf,
         lossesOf,
+        lossGapOf,
         primaryOf,
         detectorsOf,
         inMs,
@@ -47,7 +48,11 @@
     const usual = $derived(
         zooms
             ? periodOf(s, show, at)
-            : periodOf(last.state, asking && show.has('false-positives') ? new Set() : show, last.at),
+            : periodOf(
+                  last.state,
+                  asking && (show.has('false-positives') || show.has('losses')) ? new Set() : show,
+                  last.at,
+              ),
     );
     const textWidth = (text: string): number => text.length * font * 0.5;
     const capitalized = (text: string): string =>
@@ -57,8 +62,16 @@
         const { timeout, phi } = rulesOf(s, watcher);
         if (show.has('both-detectors'))
             return kind === 0 ? `Fixed timeout of ${inMs(timeout)}` : `Phi accrual with threshold ${phi}`;
-        if (show.has('second-monitor')) return `Monitor with a ${inMs(timeout)} timeout`;
+        if (show.has('second-monitor') || show.has('failover') || show.has('timers'))
+            return `Monitor with a ${inMs(timeout)} timeout`;
         return roleOf(watcher) === 'the monitor' ? 'Monitor' : `Monitor (${roleOf(watcher)})`;
+    }
+
+    /** The timer starts at the last heartbeat, so the detection time differs a little from the timeout. */
+    function crashNote(killedAt: number | undefined, heardAt: number): string {
+        if (killedAt === undefined) return '';
+        const late = killedAt - heardAt;
+        return late >= 1e6 ? `▼ = crash, ${inMs(late)} after the last heartbeat` : '▼ = crash';
     }
 
     function laneOf(row: Row) {
@@ -74,22 +87,25 @@
         const suspicions = suspicionsOf(s, row, at).filter(
             (one) => inView(one) && (dead || !zooms || one.from > s.degradedAt),
         );
-        const open = suspicions.find((one) => !one.over);
-        const counts = zooms && !dead;
+        const open = suspicionsOf(s, row, at).find((one) => !one.over);
+        const gap = show.has('losses') && !dead && !asking ? lossGapOf(s, row, at) : undefined;
+        const counts = (zooms || !!gap?.length) && !dead;
         const overdue = !!belief?.heardAt && at - belief.heardAt > 1.8 * interval;
-        const timed = show.has('silence') && !counts && !asking && row.kind === 0;
-        const timerFrom = suspicions.at(-1)?.lastBeat ?? (show.has('timers') || overdue ? belief?.heardAt : undefined);
+        const timed = show.has('silence') && (gap ? !isRule : !counts) && !asking && row.kind === 0;
+        const timerFrom =
+            gap?.from ?? suspicions.at(-1)?.lastBeat ?? (show.has('timers') || overdue ? belief?.heardAt : undefined);
         const killedAt = show.has('detection') && dead && !isRule ? truth?.since : undefined;
         const mistakes = suspicions.length;
 
-        let status = open ? 'suspected' : belief?.heardAt ? 'alive' : '';
+        let status = open ? 'suspected' : belief?.heardAt ? 'presumed alive' : '';
         if (counts) status = `${mistakes} false positive${mistakes === 1 ? '' : 's'}`;
         else if (isRule) status = open && truth ? `detected after ${inMs(open.from - truth.since)}` : '';
         let measure: (Period & { text: string }) | undefined;
         if (killedAt !== undefined) {
             const to = open?.from ?? at;
             measure = { from: killedAt, to, text: `${open ? 'detected after ' : ''}${inMs(to - killedAt)}` };
-        } else if (ruler?.fromNode === row.peer || (ruler?.fromNode === 0 && s.race?.node === row.peer))
+        } else if (gap?.length && !isRule) measure = { ...gap, text: `${inMs(gap.length)} gap` };
+        else if (ruler?.fromNode === row.peer || (ruler?.fromNode === 0 && s.race?.node === row.peer))
             measure = { from: ruler.fromNs, to: Math.min(at, ruler.toNs), text: at >= ruler.toNs ? ruler.say : '' };
 
         return {
@@ -99,16 +115,14 @@
             status,
             counts,
             measure,
-            killedAt,
+            crashedAt: show.has('detection') && dead ? truth?.since : undefined,
+            note: isRule ? '' : gap ? '× = lost heartbeat' : crashNote(killedAt, belief?.heardAt ?? 0),
             name:
                 capitalized(roleOf(row.peer)) +
-                (isRule ? (dead ? ' crashes' : ' is healthy') : earlier ? ', when it crashed' : ''),
+                (isRule ? (dead ? ' crashes' : ' is healthy') : earlier ? "'s earlier crash" : ''),
             alarmed: counts ? mistakes > 0 : !!open && !isRule,
             beats: (belief?.heard ?? []).filter((beat) => beat.at > period.from && beat.at < period.to),
-            lost:
-                counts && troubleOf(s, row.peer).endsWith('loss') && x(period.from + interval) - left > 6
-                    ? lossesOf(s, row).filter((ns) => ns > period.from && ns <= at)
-                    : [],
+            lost: gap ? lossesOf(s, row).filter((ns) => ns > gap.from && ns <= at) : [],
             silences: show.has('silence') ? silencesOf(belief, at, interval).filter(inView) : [],
             timer:
                 timed && timerFrom && timerFrom + timeout > period.from
@@ -164,6 +178,8 @@
         if (!lane) return { x: width / 2, y: height / 2 };
         if (bead.at === 'wire') return { x: onWire(lane, 0.55).x, y: lane.y + gap * 1.3 };
         if (bead.at === 'failover') return { x: disc.x + textWidth('primary') / 2 + gap * 1.5, y: badgeY(primary) };
+        if (bead.at === 'belief' && show.has('second-monitor'))
+            return { x: right - gap, y: above(lane) - font - gap * 0.7 };
         if (bead.at === 'belief') return { x: right - textWidth(lane.status) - gap, y: above(lane) - font * 0.45 };
         if (bead.at === 'detection' && lane.measure) {
             const { text, from, to } = lane.measure;
@@ -207,7 +223,7 @@
             />
         {/if}
         {#if i === 0 && !show.has('belief')}
-            <text class="note" x={onWire(lane, small ? 0.3 : 0.5).x} y={lane.y - 26} text-anchor="middle"
+            <text class="note" x={onWire(lane, small ? 0.1 : 0.5).x} y={lane.y - 26} text-anchor="middle"
                 >heartbeat</text
             >
         {/if}
@@ -235,7 +251,7 @@
             {#each lane.suspicions as suspicion (suspicion.from)}
                 {@const [from, to] = [lane.x(suspicion.from), lane.x(suspicion.to)]}
                 {@const text = suspicion.over ? 'false positive' : 'suspected'}
-                {@const more = lane.counts ? 6 : 0}
+                {@const more = zooms ? 6 : 0}
                 <rect
                     class="suspicion"
                     x={from}
@@ -252,22 +268,40 @@
             {/each}
             {#if lane.timer}
                 {@const { from, to, text } = lane.timer}
+                {@const isOutside = to - from <= textWidth(text) + 4 && show.has('second-monitor') && !isRule}
                 {@const label = [text, 'timeout'].find((one) => to - from > textWidth(one) + 4)}
+                {@const free = lane.lost.length > 0 ? lane.x(lane.lost.at(-1) ?? 0) + font : from}
                 <rect class="timer" x={from} y={top} width={to - from} height={2 * half} />
-                {#if label}<text class="timer-label" x={(from + to) / 2} y={lane.y + font * 0.35} text-anchor="middle"
+                {#if isOutside}
+                    <text class="measured" x={from} y={above(lane) - font * 1.3}>{text}</text>
+                    <path class="measure" d={`M${from} ${above(lane) - font * 0.75}v-4H${to}v4`} />
+                {:else if label}
+                    <text class="timer-label" x={(free + to) / 2} y={lane.y + font * 0.35} text-anchor="middle"
                         >{label}</text
-                    >{/if}
+                    >
+                {/if}
             {/if}
             <path
                 class="beats"
-                class:dense={lane.counts}
+                class:dense={zooms}
                 d={lane.beats.map((beat) => `M${lane.x(beat.at).toFixed(1)} ${top + 3}v${2 * half - 6}`).join('')}
             />
             {#if lane.lost.length > 0}
+                {@const r = small ? 4 : 8}
                 <path
                     class="lost thin"
-                    d={lane.lost.map((ns) => `M${lane.x(ns) - 3} ${lane.y - 3}l6 6m0 -6l-6 6`).join('')}
+                    d={lane.lost
+                        .map(
+                            (ns) => `M${lane.x(ns) - r} ${lane.y - r}l${2 * r} ${2 * r}m0 ${-2 * r}l${-2 * r} ${2 * r}`,
+                        )
+                        .join('')}
                 />
+            {/if}
+            {#if lane.crashedAt !== undefined}
+                <path class="crash" d={`M${lane.x(lane.crashedAt)} ${top + 6}l-6 -10h12Z`} />
+            {/if}
+            {#if lane.note && roomy && i === 0}
+                <text class="note" x={right} y={below(lane) + font * 2.1} text-anchor="end">{lane.note}</text>
             {/if}
             {#if lane.measure && roomy}
                 {@const { from, to, text } = lane.measure}
@@ -280,20 +314,17 @@
                 >
             {:else if roomy && !show.has('silence') && i === lanes.length - 1}
                 <text class="note" x={right} y={below(lane)} text-anchor="end">arrival time →</text>
-            {:else if roomy && lane.counts && !small && !isRule}
-                <text class="note" x={right} y={below(lane) + font * 1.8} text-anchor="end"
-                    >{lane.lost.length > 0 ? '× lost heartbeat' : ''}</text
-                >
             {/if}
         </g>
     {/each}
 
     {#each layout.servers as { peer, y } (peer)}
-        {@const trouble = troubleOf(s, peer)}
+        {@const isRival = peer === former && !isDead(s.truth[peer]?.life)}
+        {@const trouble = show.has('split-brain') && (isRival || peer === primary) ? 'split brain' : troubleOf(s, peer)}
         <Disc x={disc.x} {y} r={disc.r} name={nameOf(peer)} life={s.truth[peer]?.life} />
         {#if roomy}
             <text class="trouble" x={disc.x} y={y + disc.r + font * 1.15} text-anchor="middle">{trouble}</text>
-            {#if peer === primary}
+            {#if peer === primary || isRival}
                 {@const reach = textWidth('primary') / 2 + font * 0.45}
                 <rect
                     class="badge-shape"
@@ -385,7 +416,10 @@
     }
     .lost.thin {
         stroke: var(--ink);
-        stroke-width: 1.3;
+        stroke-width: 2;
+    }
+    .crash {
+        fill: var(--ink);
     }
     .measure {
         fill: none;

@@ -9,6 +9,8 @@
         'primary',
         'failover',
         'earlier-crash', // lines up a killed server's lane with the newest silence
+        'split-brain',
+        'losses', // a close view of the gap that lost heartbeats leave
         'second-monitor',
         'both-detectors',
         'detection',

@@ -42,8 +42,9 @@ export interface Period {
     to: number;
 }
 
+/** Switches to seconds at the same point as the captions do. */
 export function inMs(ns: number): string {
-    return ns < 995 * ms ? `${Math.round(ns / ms)} ms` : `${Number((ns / 1e9).toFixed(1))} s`;
+    return ns < 999.5 * ms ? `${Math.round(ns / ms)} ms` : `${Number((ns / 1e9).toFixed(1))} s`;
 }
 
 /** The servers that the scene names, or all of them if it names none. */
@@ -79,7 +80,7 @@ export function layoutOf(width: number, height: number, detectors: Detector[], p
         small,
         roomy,
         font: small ? 13 : width < 860 || pitch < 130 ? 15 : 19,
-        disc: { x: small ? 33 : Math.max(56, box.left * 0.28), r: clamp(12, pitch * 0.22, small ? 21 : 40) },
+        disc: { x: small ? 38 : Math.max(56, box.left * 0.28), r: clamp(12, pitch * 0.22, small ? 21 : 40) },
         box,
         left: box.left + padding,
         right: box.right - padding,
@@ -101,6 +102,9 @@ export function periodOf(s: Heartbeats, show: ReadonlySet<string>, end: number):
         const from = Math.max(s.degradedAt - 3 * interval, end - 250 * interval);
         return { from, to: Math.max(from + 20 * interval, end + interval) };
     }
+    // This period is as long as that of a crash, so the summary's lanes share one time scale.
+    if (show.has('losses') && s.degradedAt > 0)
+        return { from: s.degradedAt - 0.35 * timeout, to: s.degradedAt + 1.25 * timeout };
     if (show.has('timers')) return ending(2.5 * timeout, 1.05 * timeout);
     if (show.has('detection')) return ending(1.6 * timeout, 0.12 * timeout);
     return show.has('silence') ? ending(2.8 * timeout, 0.05 * timeout) : ending(12 * interval, interval);
@@ -113,7 +117,7 @@ export function crashPeriodOf(s: Heartbeats, show: ReadonlySet<string>, row: Row
     if (!truth || !isDead(truth.life)) return undefined;
     if (show.has('rule')) {
         const { timeout } = rulesOf(s, monitor);
-        return { from: truth.since - 0.45 * timeout, to: truth.since + 1.15 * timeout };
+        return { from: truth.since - 0.4 * timeout, to: truth.since + 1.2 * timeout };
     }
     const race = s.race;
     if (!show.has('earlier-crash') || !race || race.node === row.peer) return undefined;
@@ -160,6 +164,16 @@ export function lossesOf(s: Heartbeats, row: Row): number[] {
     return [...skipped, ...due.filter((ns) => ns > (heard.at(-1)?.at ?? 0))];
 }
 
+/** The gap that began when the link started to drop heartbeats. `length` counts whole intervals, and is 0 until the gap ends. */
+export function lossGapOf(s: Heartbeats, row: Detector & { peer: number }, at: number): (Period & { length: number }) | undefined {
+    const heard = s.beliefs[row.watcher]?.[row.peer]?.heard ?? [];
+    if (s.degradedAt === 0) return undefined;
+    const next = heard.find((beat) => beat.at > s.degradedAt && beat.missed > 0);
+    const before = heard.findLast((beat) => !next || beat.at < next.at);
+    const length = next ? (next.missed + 1) * rulesOf(s, row.watcher).interval : 0;
+    return before && { from: before.at, to: next?.at ?? at, length };
+}
+
 /** The gaps in which at least one heartbeat was missing, including the gap that is still open. */
 export function silencesOf(belief: Belief | undefined, at: number, interval: number): Period[] {
     const heard = belief?.heard ?? [];
@@ -175,7 +189,7 @@ export function troubleOf(s: Heartbeats, peer: number): string {
     if (isDead(truth?.life)) return 'killed';
     if (truth?.life === 'paused') return 'paused';
     const [, kind, amount = ''] = /(loss|jitter|delay|cut) ?(\S*)/.exec(truth?.links ?? '') ?? [];
-    if (kind === 'loss') return `${amount} loss`;
+    if (kind === 'loss') return amount === '100%' ? 'packet loss' : parseFloat(amount) > 0 ? `${amount} loss` : '';
     // A delay on every link only makes the heartbeats visible in flight.
     if (kind === 'delay') return s.delay > 0 && amount === `${s.delay / ms}ms` ? '' : 'delayed';
     return kind === 'cut' ? 'cut off' : (kind ?? '');
