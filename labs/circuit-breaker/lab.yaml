@@ -73,6 +73,7 @@ groups:
 
 beats:
   - title: One failure spreads
+    watch: An online store handles purchases and page views.
     show: [plain, views]
     do: [link all all --delay 3ms, set n1 buys=25 looks=25]
     until:
@@ -113,6 +114,7 @@ beats:
     why: Why did the breaker open?
 
   - title: Testing for recovery
+    watch: The breaker is open. How will it find out when the database recovers?
     show: [protected, results, states, trials]
     until:
       - {as: testing, event: breaker.Turned node=n8 state=HALF_OPEN}

@@ -6,7 +6,7 @@ group: system-design
 revision: 2
 promise: How to add or remove a server while most keys stay where they are.
 question: How much data must move when you add a server?
-seconds: 100
+seconds: 98
 strip: hide
 chapters: [spreading-a-departure, handoff, crash]
 
@@ -127,7 +127,7 @@ beats:
       - {as: most_now, measure: fullest nodes=n1-n5}
       - {as: least_now, measure: emptiest nodes=n1-n5}
     tell:
-      - {of: rebuilt, at: hashring, say: "Five is too few, so we give each server 100 virtual nodes."}
+      - {of: rebuilt, at: hashring, say: "Five are too few to even out the load, so we give each server 100 virtual nodes."}
       - {of: balanced, at: bars, pause: true, check: "{most_now} < {most}", say: "Large and small ranges average out, so each server holds {least_now} to {most_now} keys. The cost is a larger routing table."}
     shot: {from: rebuilt, to: balanced, pace: 0.09}
 

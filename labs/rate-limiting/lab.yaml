@@ -5,7 +5,7 @@ group: system-design
 revision: 2
 promise: How a server decides which requests to reject, and what happens to a burst.
 question: What does “five requests per second” allow?
-seconds: 100
+seconds: 103
 strip: hide
 chapters: [fixed-window, sliding-window-counter, several-gateways]
 
@@ -94,7 +94,9 @@ beats:
       - {as: blocked, event: limiter.Decision node=n5 number=9}
       - as: again
         event: limiter.Decision node=n5 outcome=admitted
+        catch: last = number
         then: set n1 shape=silent
+      - {as: stopped, event: limiter.Decision node=n2 number=$last, after: burst}
     within_ms: 10000
     tell:
       - {of: burst, at: client, pause: true, say: "One busy client can overload a server for everyone. This [rate limiter] allows each client five requests per second."}
@@ -110,9 +112,9 @@ beats:
       - {as: rested, event: limiter.Release node=n3 waiting=0, after: again}
     within_ms: 10000
     tell:
-      - {of: spent, at: bucket, say: "The bucket gains a token every 200 ms. The client now sends twice that fast, so every other request is rejected."}
-      - {of: again, at: client, say: "When the client stops, tokens build up until the bucket is full."}
-      - {of: rested, at: axis, say: "The bucket size sets the largest burst. The [refill rate] sets the long-run average."}
+      - {of: spent, at: bucket, say: "The bucket gains a token every 200 ms. The client now sends twice that fast, so every other request is rejected."}
+      - {of: stopped, at: axis, pause: true, say: "The bucket size sets the largest burst. The [refill rate] sets the long-run average."}
+      - {of: stopped, at: client, say: "When the client stops, tokens build up until the bucket is full."}
     shot: {from: spent, to: rested, pace: 0.2}
 
   - title: A stricter rule
@@ -143,7 +145,7 @@ beats:
     within_ms: 10000
     tell:
       - {of: crowd, at: client, say: "A third algorithm, the [leaky bucket], puts a burst in a queue."}
-      - {of: lined_up, at: leaky, say: "It releases one request every 200 ms and rejects requests only when the queue is full."}
+      - {of: lined_up, at: leaky, say: "It releases one request every 200 ms and rejects requests only when the queue is full."}
       - {of: last_out, at: axis, pause: true, say: "The server gets an even flow, but the last request waited {last_out.waited_ns}. This is [traffic shaping]."}
     shot: {from: crowd, to: last_out, pace: 0.09}
     why: Why did the request wait?
@@ -164,8 +166,8 @@ exercises:
       - ""
       - "Rejected requests are not recorded, so they do not keep the window full."
     tell:
-      - {of: blocked, at: window, say: "The window stays full as it slides, so every request is rejected."}
-      - {of: again, at: window, pause: true, say: "There is room again only when the burst is one second old."}
+      - {of: blocked, at: window, say: "While the burst is inside the window, every request is rejected."}
+      - {of: again, at: window, pause: true, say: "After one second, the burst drops out of the window, and there is room again."}
     shot: {from: blocked, to: again, pace: 0.09}
 
 goals:

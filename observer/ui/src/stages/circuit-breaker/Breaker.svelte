@@ -61,7 +61,7 @@
                             height={(barHeight * (q.ended - q.answered)) / most}
                         />
                         <rect
-                            class="strip"
+                            class="succeeded"
                             {x}
                             y={barHeight * (1 - q.answered / most)}
                             width={barWidth - 1}

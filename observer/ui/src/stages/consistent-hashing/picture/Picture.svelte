@@ -42,7 +42,7 @@
                 { ...box, x: box.x + box.w * share + font / 2, w: box.w * (1 - share) - font / 2 },
             ];
         return [
-            { ...box, h: box.h * share - font / 2 },
+            { ...box, h: box.h * share - font * 0.9 },
             { ...box, y: box.y + box.h * share, h: box.h * (1 - share) },
         ];
     }
@@ -91,6 +91,8 @@
             return `${c.ring?.now?.copies ?? 1} ${partOf(c) === 'replicated' ? 'replicas' : 'replica'} per key`;
         const points = c.ring?.now?.points ?? 1;
         if (isRemainder(c)) return `hash mod ${insideOf(c).length}`;
+        const joined = insideOf(c).find((node) => c.before && !c.before.nodes.includes(node));
+        if (joined && show.has('moves') && !show.has('bars')) return `hash ring after server ${letterOf(c, joined)} joins`;
         return points > 1 ? `hash ring, ${points} virtual nodes per server` : 'hash ring';
     }
 

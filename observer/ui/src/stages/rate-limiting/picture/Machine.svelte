@@ -22,7 +22,7 @@
     );
     const [middle, bottom] = $derived([box.x + box.w / 2, box.y + box.h]);
     const tokens = $derived(levelAt(lane, at) - Number(leaving));
-    const waiting = $derived(queued(requests, at).length - Number(leaving));
+    const waiting = $derived(queued(requests, at).length);
     const log = $derived(forwarded(requests, at).filter((v) => v.out > at - lane.rule.period));
 </script>
 
@@ -44,7 +44,7 @@
         />
     {/each}
     {#each slots as slot, i (i)}
-        <circle class={i < waiting ? 'request' : 'empty'} cx={slot.x} cy={slot.y} r={Math.min(r, slot.r - 1)} />
+        <circle class={i < waiting && i >= Number(leaving) ? 'request' : 'empty'} cx={slot.x} cy={slot.y} r={Math.min(r, slot.r - 1)} />
     {/each}
 {:else}
     <rect class="vessel" x={box.x} y={box.y} width={box.w} height={box.h} rx="4" />

@@ -34,6 +34,7 @@
         asking,
         live,
         roleOf,
+        term,
         onbead,
     }: PictureProps<RateLimit> = $props();
 
@@ -142,7 +143,7 @@
     const markers = $derived(markersOf(width, height, beads, spotOf));
 </script>
 
-<svg class="picture limiting" {width} {height} aria-hidden="true">
+<svg class="picture limiting" data-term={term} {width} {height} aria-hidden="true">
     {#if show.has('gateways')}
         <Gateways state={s} nodes={sharers} {burst} box={page} {scale} shared={show.has('shared')} {roleOf} />
     {:else}
@@ -315,5 +316,11 @@
             stroke-width: 1.5;
             stroke-dasharray: 6 4;
         }
+    }
+    [data-term$='bucket'] :global(.vessel),
+    [data-term='rate limiter'] :global(.vessel),
+    [data-term$='window'] :global(.window) {
+        stroke: var(--brass-g);
+        stroke-width: 5;
     }
 </style>
