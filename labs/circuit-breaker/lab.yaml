@@ -90,7 +90,7 @@ beats:
     within_ms: 15000
     tell:
       - {of: reached, at: frontend, pause: true, say: "A purchase passes through three services to a database, holding one thread from each service's [thread pool]."}
-      - {of: hung, at: database, say: "The database hangs. Every purchase now waits for its one-second [timeout], so the pools fill up."}
+      - {of: hung, at: database, say: "The database hangs. Each purchase waits one second and then fails with a [timeout], so the pools fill up."}
       - {of: starved, at: views, pause: true, say: "Page views need only the frontend, but they cannot get a thread. This is a [cascading failure]."}
     shot: {from: reached, to: starved, pace: 0.2}
     why: Why did the page view fail?

@@ -6,7 +6,7 @@ group: system-design
 revision: 2
 promise: How to add or remove a server while most keys stay where they are.
 question: How much data must move when you add a server?
-seconds: 98
+seconds: 99
 strip: hide
 chapters: [spreading-a-departure, handoff, crash]
 

@@ -99,9 +99,9 @@ beats:
       - {as: stopped, event: limiter.Decision node=n2 number=$last, after: burst}
     within_ms: 10000
     tell:
-      - {of: burst, at: client, pause: true, say: "One busy client can overload a server for everyone. This [rate limiter] allows each client five requests per second."}
+      - {of: burst, at: client, pause: true, say: "One busy client can overload a server. This [rate limiter] allows each client five requests per second."}
       - {of: burst, at: bucket, say: "A [burst] of eight requests arrives. Each request takes a token from a bucket that holds five."}
-      - {of: spent, at: rejected, pause: true, show: [name], say: "The tokens run out, so the rest are rejected. This algorithm is called a [token bucket]."}
+      - {of: spent, at: rejected, pause: true, show: [name], say: "The tokens run out, so the remaining requests are rejected. This is a [token bucket]."}
     shot: {from: burst, to: spent, pace: 0.008}
     why: Why was the request rejected?
 
@@ -115,12 +115,12 @@ beats:
       - {of: spent, at: bucket, say: "The bucket gains a token every 200 ms. The client now sends twice that fast, so every other request is rejected."}
       - {of: stopped, at: axis, pause: true, say: "The bucket size sets the largest burst. The [refill rate] sets the long-run average."}
       - {of: stopped, at: client, say: "When the client stops, tokens build up until the bucket is full."}
-    shot: {from: spent, to: rested, pace: 0.2}
+    shot: {from: spent, to: rested, pace: 0.25}
 
   - title: A stricter rule
     show: [window, axis]
     tell:
-      - {of: burst, at: window, say: "Now we send the same burst to a [sliding window] limiter. It records the time of each request that it accepts."}
+      - {of: burst, at: window, say: "We send the same burst to a [sliding window] limiter, which records the time of each accepted request."}
       - {of: full, at: axis, pause: true, say: "It rejects a request if it has already accepted five within the last second."}
     shot: {from: burst, to: full, pace: 0.008}
     why: Why was the request rejected?
@@ -144,10 +144,10 @@ beats:
       - {as: last_out, event: limiter.Release node=n3 key=b waiting=0}
     within_ms: 10000
     tell:
-      - {of: crowd, at: client, say: "A third algorithm, the [leaky bucket], puts a burst in a queue."}
+      - {of: crowd, at: client, say: "A [leaky bucket] holds a burst in a queue instead."}
       - {of: lined_up, at: leaky, say: "It releases one request every 200 ms and rejects requests only when the queue is full."}
       - {of: last_out, at: axis, pause: true, say: "The server gets an even flow, but the last request waited {last_out.waited_ns}. This is [traffic shaping]."}
-    shot: {from: crowd, to: last_out, pace: 0.09}
+    shot: {from: crowd, to: last_out, pace: 0.099}
     why: Why did the request wait?
 
 exercises:
@@ -167,7 +167,7 @@ exercises:
       - "Rejected requests are not recorded, so they do not keep the window full."
     tell:
       - {of: blocked, at: window, say: "While the burst is inside the window, every request is rejected."}
-      - {of: again, at: window, pause: true, say: "After one second, the burst drops out of the window, and there is room again."}
+      - {of: again, at: window, pause: true, say: "After one second, the burst leaves the window, and there is room again."}
     shot: {from: blocked, to: again, pace: 0.09}
 
 goals:

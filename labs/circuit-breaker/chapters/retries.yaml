@@ -1,6 +1,6 @@
 title: Retries and breakers together
 promise: Retries hide a brief fault, but they multiply the load during a long one.
-seconds: 50
+seconds: 45
 
 terms:
   - name: exponential backoff

@@ -183,9 +183,7 @@
                 showsOwners={show.has('owners')}
                 {marksMoves}
                 example={example?.key}
-                fetched={show.has('requests')
-                    ? cluster.reads.findLast((r) => r.from > 0 && at - r.ns < 100e6)?.key
-                    : undefined}
+                fetched={show.has('requests') ? cluster.reads.find((r) => r.from > 0)?.key : undefined}
             />
             {#if marksMoves || show.has('available')}
                 {@const lost = marksMoves ? 0 : lostOf(s, cluster)}

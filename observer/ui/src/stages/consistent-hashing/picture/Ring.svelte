@@ -17,7 +17,7 @@
         showsOwners: boolean;
         marksMoves: boolean;
         example: string | undefined;
-        fetched: string | undefined; // a key that was just fetched ahead of its turn
+        fetched: string | undefined; // the first key that was fetched ahead of its turn
     }
     let { state: s, cluster, keys, box, font, showsOwners, marksMoves, example, fetched }: Props = $props();
 

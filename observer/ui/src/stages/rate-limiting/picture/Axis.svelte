@@ -87,7 +87,7 @@
     </text>
 {:else if limiter === 'counter' && !plain && clock.previous > 0}
     {@render frame('overlap', at - period, clock.from)}
-    <path class="message" d="M{x(at - period) - r} {top - font * 1.7}v-6H{x(at) - r}v6" />
+    <path class="message" d="M{x(at - period) - r} {top - font * 1.7}v-6H{x(at) + r}v6" />
     <text class="note" x={x(at - period / 2) - r} y={top - font * 2.6} font-size={font} text-anchor="middle"
         >last second</text
     >
