@@ -5,7 +5,7 @@ group: system-design
 revision: 2
 promise: How one stalled database can take down a whole site, and how failing fast contains the damage.
 question: Why do requests fail even though they never use the database?
-seconds: 100
+seconds: 101
 strip: hide
 chapters: [slow-calls, retries, bulkheads]
 

@@ -5,7 +5,7 @@ group: system-design
 revision: 2
 promise: How a server decides which requests to reject, and what happens to a burst.
 question: What does “five requests per second” allow?
-seconds: 103
+seconds: 102
 strip: hide
 chapters: [fixed-window, sliding-window-counter, several-gateways]
 

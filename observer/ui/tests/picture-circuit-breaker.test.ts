@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { apply, breaker, viewsMax } from '../src/stages/circuit-breaker/breaker';
 import { chainLayout, threadsIn } from '../src/stages/circuit-breaker/picture/layout';
 import { scaleOf } from '../src/stages/shared/scale';
+import { Kind, Outcome, type Ended } from '../src/wire/gen/breaker_pb';
 import { happenings } from './recorded';
 
 describe.each([
@@ -35,11 +36,12 @@ describe.each([
 });
 
 it('keeps the outcomes of the latest page views', () => {
-    let state = breaker.initial;
-    const failures = happenings('breaker.tells.gz').map((h) => {
-        state = apply(state, h);
-        return state.ends[0]?.views.filter((ok) => !ok).length ?? 0;
-    });
-    expect(state.ends[0]?.views.length).toBeLessThanOrEqual(viewsMax);
-    expect(Math.max(...failures)).toBeGreaterThan(0);
+    const events = happenings('breaker.tells.gz');
+    const outcomes = events
+        .filter((h) => h.message?.$typeName === 'breaker.Ended')
+        .map((h) => h.message as Ended)
+        .filter((m) => m.edge === 2 && m.kind === Kind.LOOK)
+        .map((m) => m.outcome === Outcome.ANSWERED);
+    expect(outcomes.length).toBeGreaterThan(0);
+    expect(events.reduce(apply, breaker.initial).ends[0]?.views).toEqual(outcomes.slice(-viewsMax));
 });

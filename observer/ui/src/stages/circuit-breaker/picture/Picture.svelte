@@ -40,7 +40,8 @@
     const hasLegend = $derived(!show.has('states') && !show.has('rule') && (chains.length === 1 || height > 420));
 
     const poolHeight = $derived.by(() => {
-        const crowded = chains.length > 1 || show.has('trials') || show.has('rule') || (show.has('views') && show.has('results'));
+        const crowded =
+            chains.length > 1 || show.has('trials') || show.has('rule') || (show.has('views') && show.has('results'));
         return (crowded ? 62 : show.has('states') ? 96 : 140) * unit;
     });
 
@@ -108,8 +109,7 @@
     function spotOf(bead: Bead): Point {
         if (states && bead.at === 'half-open')
             return { x: states.x + states.w - font * 7.6 - 16, y: states.y + states.h - font * 2.7 };
-        if (states && bead.at === 'reopen')
-            return { x: states.x + states.w - font * 3.8, y: states.y - 14 };
+        if (states && bead.at === 'reopen') return { x: states.x + states.w - font * 3.8, y: states.y - 14 };
         const row =
             rows.find(({ chain }) => chain === (bead.at === 'protected' ? 1 : chainOf(bead.node))) ?? rows.at(-1);
         const part = ['views', 'calls', 'protected'].includes(bead.at) ? row?.strip : inset(bead.at);

@@ -92,7 +92,8 @@
         const points = c.ring?.now?.points ?? 1;
         if (isRemainder(c)) return `hash mod ${insideOf(c).length}`;
         const joined = insideOf(c).find((node) => c.before && !c.before.nodes.includes(node));
-        if (joined && show.has('moves') && !show.has('bars')) return `hash ring after server ${letterOf(c, joined)} joins`;
+        if (joined && show.has('moves') && !show.has('bars'))
+            return `hash ring after server ${letterOf(c, joined)} joins`;
         return points > 1 ? `hash ring, ${points} virtual nodes per server` : 'hash ring';
     }
 

@@ -44,7 +44,12 @@
         />
     {/each}
     {#each slots as slot, i (i)}
-        <circle class={i < waiting && i >= Number(leaving) ? 'request' : 'empty'} cx={slot.x} cy={slot.y} r={Math.min(r, slot.r - 1)} />
+        <circle
+            class={i < waiting && i >= Number(leaving) ? 'request' : 'empty'}
+            cx={slot.x}
+            cy={slot.y}
+            r={Math.min(r, slot.r - 1)}
+        />
     {/each}
 {:else}
     <rect class="vessel" x={box.x} y={box.y} width={box.w} height={box.h} rx="4" />

@@ -84,7 +84,13 @@
         const inset = !only && !usesClock && unit > 1.4 ? 110 * unit : 0;
         return tracks.map((track, i) => {
             const box = { x: page.x + inset, y: top + i * pitch, w: page.w - inset, h: pitch - (only ? 0 : 4 * unit) };
-            const below = plain ? 0.3 : track.limiter === 'leaky' ? 0.5 : usesClock && track.limiter !== 'fixed' ? 6 : 3;
+            const below = plain
+                ? 0.3
+                : track.limiter === 'leaky'
+                  ? 0.5
+                  : usesClock && track.limiter !== 'fixed'
+                    ? 6
+                    : 3;
             // Requests that are 100 ms apart must not touch.
             const largest = only && usesClock ? 24 * unit : Math.min(17 * unit, (box.w * 1e8) / (range[1] - range[0]));
             const axis = axisOf(box, ...range, below, largest, scale);
