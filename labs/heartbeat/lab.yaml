@@ -4,7 +4,7 @@ group: distributed-systems
 revision: 2
 promise: Kill a server, watch a monitor notice, and see why a slow server looks just like a dead one.
 question: Is the server dead or just slow?
-seconds: 102
+seconds: 103
 strip: hide
 chapters: [phi-accrual, guarantees]
 

@@ -1,6 +1,6 @@
 title: The phi accrual detector
 promise: See how a detector learns a separate timeout for each server from recent heartbeats.
-seconds: 80
+seconds: 78
 
 groups:
   - name: nodes
