@@ -36,7 +36,7 @@ beats:
     within_ms: 20000
     tell:
       - {of: unscaled, at: scaling, say: "In an untrained model, queries and keys are random. Each has d = 32 entries, so their dot product adds up 32 random terms."}
-      - {at: unscaled, show: [unscaled], say: "Such sums grow like √d. [Scaled dot-product attention] divides by √d, but the model on the right does not."}
+      - {at: unscaled, show: [unscaled], say: "Such sums grow like √d. [Scaled dot-product attention] divides by √d, but the model on the right does not, so its scores are much farther apart."}
     shot: {from: unscaled, to: unscaled, still: true}
 
   - title: After training

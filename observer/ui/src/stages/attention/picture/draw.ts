@@ -42,3 +42,4 @@ export function draw(s: Sketch, state: Attention): Sketch {
     else if (s.has('scaling')) drawScaling(s, nets);
     return s;
 }
+

@@ -107,3 +107,4 @@ export function drawMasks(s: Sketch, nets: readonly Net[]): void {
         s.text(center(box).x, bottom(box) + 2.6 * f, net.mask ? 'Later words are hidden.' : 'Every word is visible.');
     });
 }
+

@@ -34,3 +34,4 @@ export function draw(s: Sketch, state: Tokenization): Sketch {
     else if (s.has('angle')) drawAngle(s, state);
     return s;
 }
+
