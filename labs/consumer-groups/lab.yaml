@@ -99,9 +99,9 @@ beats:
       - {event: consumer.Read node=n3, count: 8, as: caught_up}
     within_ms: 20000
     tell:
-      - {of: alone, at: lag, say: "One consumer cannot keep up with three partitions. Its backlog, called [lag], grows."}
+      - {of: alone, at: lag, say: "One consumer cannot keep up with three partitions, so it builds up a backlog called [lag]."}
       - {of: joined, at: group, show: [coordinator], say: "Two more consumers join its [consumer group]. A broker acts as the [group coordinator]."}
-      - {of: shared, at: assignment, say: "The coordinator sends out an [assignment] that gives each partition to exactly one consumer."}
+      - {of: shared, at: assignment, say: "The coordinator sends out an [assignment] that gives each partition to exactly one consumer, and the lag shrinks."}
     shot: {from: alone, to: caught_up, pace: 0.35}
 
   - title: A consumer crashes

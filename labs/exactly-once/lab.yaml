@@ -7,7 +7,7 @@ title: Exactly-Once Semantics
 group: kafka
 promise: Why retries and crashes create duplicates, and how Kafka makes each record take effect only once.
 question: How can a record be sent twice but count only once?
-seconds: 99
+seconds: 100
 strip: hide
 chapters: [zombie-fencing, open-transactions]
 

@@ -7,7 +7,7 @@ title: Producer Acknowledgments
 group: kafka
 promise: When a producer can trust that a write will survive a crash, and how long it has to wait.
 question: When is a write safe from a crash?
-seconds: 99
+seconds: 102
 strip: hide
 chapters: [isr-shrinks, old-leader, page-cache]
 

@@ -1,6 +1,6 @@
 title: The old leader returns
 promise: See how a restarted leader finds the records that it must discard.
-seconds: 44
+seconds: 43
 
 terms:
   - {name: leader epoch, say: "A number that increases with every leader election. Each batch in the log carries the epoch in which it was written."}

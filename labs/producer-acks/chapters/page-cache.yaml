@@ -1,6 +1,6 @@
 title: Acknowledged is not on disk
 promise: See what a power failure does to a record that every replica has acknowledged.
-seconds: 48
+seconds: 49
 
 terms:
   - {name: page cache, say: "Memory in which the operating system keeps file data until it writes that data to the disk."}

@@ -135,7 +135,7 @@
             group: outline && { x: outline.x + outline.width, y: (consumers[0]?.y ?? 0) + seatPitch / 2 },
             second: final && { x: 14, y: final.y + final.height + 32 },
             assignment: rows[1] && { x: (rowEnd + column - radius) / 2 - 4, y: rows[1].y - 8 },
-            commit: final && flag && { x: flag.x + (flag.x < rowEnd - 70 ? 68 : -68), y: flag.y - 4 },
+            commit: flag && { x: flag.x + (flag.x < rowEnd - 70 ? 1 : -1) * (small ? 68 : 82), y: flag.y - 4 },
             repeats: final && { x: edgeOf(final, final.spans[0]?.to ?? 0) + 40, y: final.y - 18 },
             crashed: failed && { x: column - radius - 14, y: failed.y + radius },
         };

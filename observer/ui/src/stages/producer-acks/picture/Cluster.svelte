@@ -219,7 +219,7 @@
                 {fontSize}
             />
         {/if}
-        {#each fetches as copy (copy.node)}
+        {#each fetches.toReversed() as copy (copy.node)}
             <Wire
                 points={fetchWire(layout, leader, boxOf(copy.node) ?? leader)}
                 progress={traveled(copy.sent, copy.appended, at)}
