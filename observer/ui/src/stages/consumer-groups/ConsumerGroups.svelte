@@ -30,12 +30,12 @@
         </div>
     {/if}
     <div class="kafkapicture" bind:clientWidth={null, (measured) => (width = measured || width)}>
-        <Members {...common} last={s} {show} frame={canvasOf(Math.min(width, 820), 100 + 100 * partitions)} />
+        <Members {...common} last={s} {show} frame={canvasOf(Math.min(width, 820), 140 + 100 * partitions)} />
         <Timeline
             {...common}
             from={at - RECENT_NS}
             to={at}
-            frame={canvasOf(Math.min(width, 820), 60 + 34 * partitions)}
+            frame={canvasOf(Math.min(width, 820), 110 + 34 * partitions)}
         />
     </div>
     <GroupList state={s} {nameOf} {onjump} {act} />

@@ -21,7 +21,12 @@ export interface Write {
 const BURST_NS = 50e6; // records that are produced within this time of each other are shown together
 const BURST_MOST = 3;
 
-export const replicasOf = (s: Acks): number[] => Object.keys(s.partitions[0]?.copies ?? {}).map(Number);
+/** A follower that has no records yet is known only from the ISR. */
+export function replicasOf(s: Acks): number[] {
+    const p = s.partitions[0];
+    const nodes = [...Object.keys(p?.copies ?? {}).map(Number), ...(p?.inSync ?? [])];
+    return [...new Set(nodes)].sort((a, b) => a - b);
+}
 
 /** The records that the producer sent most recently. */
 export function newestOf(s: Acks): Choice[] {
