@@ -2,7 +2,7 @@ import { create, type Message } from '@bufbuild/protobuf';
 import { describe, expect, it } from 'vitest';
 import { apply, attention, guessedFrom, guessOf, notesOf, sharesOf, twinOf, type Attention, type Net } from '../src/stages/attention/attention';
 import { percent, planOf, strand } from '../src/stages/attention/layout';
-import { inWindow, windowScores } from '../src/stages/attention/picture/matrix';
+import { inWindow, windowScores } from '../src/stages/attention/picture/weight-matrix';
 import { productsOf } from '../src/stages/attention/sums';
 import { handsOf, mixtureOf, sayingOf, traceOf, valuesOf, wholeWayOf } from '../src/stages/attention/trace';
 import { overflowOf } from '../src/stages/shared/typed';

@@ -5,7 +5,7 @@ import { apply, backpropagation, type Backpropagation } from '../src/stages/back
 import { bend, lastSum, offsetOf, steepness } from '../src/stages/backpropagation/network';
 import { hiddenChain, productOf, weightChain } from '../src/stages/backpropagation/picture/chain';
 import { ratio } from '../src/stages/backpropagation/picture/depth';
-import { draw, parts } from '../src/stages/backpropagation/picture/draw';
+import { draw, parts } from '../src/stages/backpropagation/picture/choose-scene';
 import { lossAtRate, lossWith } from '../src/stages/backpropagation/picture/training';
 import { Sketch } from '../src/stages/shared/sketch/sketch';
 import { ExampleSchema, LayerSchema, NetworkSchema, StepSchema } from '../src/wire/gen/backpropagation_pb';

@@ -1,5 +1,5 @@
 <script module lang="ts">
-    export { parts } from './draw';
+    export { parts } from './choose-scene';
 </script>
 
 <script lang="ts">
@@ -7,7 +7,7 @@
     import Drawing from '../../shared/sketch/Drawing.svelte';
     import { Sketch } from '../../shared/sketch/sketch';
     import type { Backpropagation } from '../backpropagation';
-    import { draw } from './draw';
+    import { draw } from './choose-scene';
 
     let { state, width, height, show, beads, term, onbead }: PictureProps<Backpropagation> = $props();
     const sketch = $derived(draw(new Sketch(width, height, show), state));

@@ -40,4 +40,3 @@ export function draw(s: Sketch, state: Backpropagation): Sketch {
     else if (s.has('depth')) drawDepth(s, nets);
     return s;
 }
-

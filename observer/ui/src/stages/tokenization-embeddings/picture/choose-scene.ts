@@ -34,4 +34,3 @@ export function draw(s: Sketch, state: Tokenization): Sketch {
     else if (s.has('angle')) drawAngle(s, state);
     return s;
 }
-

@@ -1,7 +1,7 @@
 // Chooses the scene that a step of the lab shows.
 import type { Sketch } from '../../shared/sketch/sketch';
 import type { Attention } from '../attention';
-import { drawCost, drawMasks } from './matrix';
+import { drawCost, drawMasks } from './weight-matrix';
 import { drawAccuracy, drawCheating, drawLayers, drawRotation, drawScaling } from './models';
 import { drawAppended, drawProblem } from './sentence';
 import { drawDotProducts, drawFormula, drawProjections, drawWeightedSum } from './steps';
@@ -42,4 +42,3 @@ export function draw(s: Sketch, state: Attention): Sketch {
     else if (s.has('scaling')) drawScaling(s, nets);
     return s;
 }
-

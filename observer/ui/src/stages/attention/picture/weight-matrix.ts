@@ -17,11 +17,21 @@ interface Matrix {
 }
 
 /** `shade` returns a cell's brightness from 0 to 1, or nothing if its score is not computed. */
-function drawMatrix(s: Sketch, size: number, box: Box, shade: (query: number, key: number) => number | undefined): Matrix {
+function drawMatrix(
+    s: Sketch,
+    size: number,
+    box: Box,
+    shade: (query: number, key: number) => number | undefined,
+): Matrix {
     const side = Math.min(box.width, box.height);
     const square = { x: center(box).x - side / 2, y: box.y, width: side, height: side };
     const pitch = side / size;
-    const cell = (query: number, key: number): Box => ({ x: square.x + key * pitch, y: square.y + query * pitch, width: pitch - 1, height: pitch - 1 });
+    const cell = (query: number, key: number): Box => ({
+        x: square.x + key * pitch,
+        y: square.y + query * pitch,
+        width: pitch - 1,
+        height: pitch - 1,
+    });
     for (let query = 0; query < size; query++)
         for (let key = 0; key < size; key++) {
             const value = shade(query, key);
@@ -47,8 +57,16 @@ function drawShortText(s: Sketch, net: Net): void {
         s.text(center(cell(0, i)).x, bottom(square) + 0.4 * f, word, { align: 'end', tone: 'ink', upright: true });
     });
     nameAxes(s, matrix, 3.4 * f, 3.1 * f);
-    s.text(center(square).x, s.area.y + 0.8 * f, `${net.words.length} words: ${guessOf(net)?.matches ?? 0} scores`, { tone: 'ink', size: 1.25, bold: true });
-    s.text(right(square) - 0.4 * f, square.y + 0.9 * f, 'brighter = larger weight', { align: 'end', tone: 'accent', size: 0.9 });
+    s.text(center(square).x, s.area.y + 0.8 * f, `${net.words.length} words: ${guessOf(net)?.matches ?? 0} scores`, {
+        tone: 'ink',
+        size: 1.25,
+        bold: true,
+    });
+    s.text(right(square) - 0.4 * f, square.y + 0.9 * f, 'brighter = larger weight', {
+        align: 'end',
+        tone: 'accent',
+        size: 0.9,
+    });
     s.marker('cost', square.x - 4.25 * f, center(square).y - 2.6 * f);
     if (!s.reveal('mask')) return;
     const masked = center(columns(rows(square, 0.1, 0.44), 0.46, 1));
@@ -67,10 +85,19 @@ export function drawCost(s: Sketch, net: Net): void {
     const key = twinOf(net.words, query) + 1;
     const count = s.has('window') ? 2 : 1;
     const side = Math.min(s.area.width / count - 1.8 * f, s.area.height - (4 + 2.5 * count) * f);
-    const panel = (i: number): Box => ({ x: s.area.x + 0.7 * f + ((i + 0.5) * s.area.width) / count - side / 2, y: center(s.area).y - side / 2 + f, width: side, height: side });
+    const panel = (i: number): Box => ({
+        x: s.area.x + 0.7 * f + ((i + 0.5) * s.area.width) / count - side / 2,
+        y: center(s.area).y - side / 2 + f,
+        width: side,
+        height: side,
+    });
     const title = (part: string, { square }: Matrix, name: string, scores: number): void => {
         s.text(center(square).x, square.y - 2.9 * f, name, { tone: 'ink' });
-        s.note(part, center(square).x, square.y - 1.2 * f, `${scores} scores`, { tone: 'accent', size: 1.3, bold: true });
+        s.note(part, center(square).x, square.y - 1.2 * f, `${scores} scores`, {
+            tone: 'accent',
+            size: 1.3,
+            bold: true,
+        });
     };
     const circle = ({ square, cell }: Matrix, text: string, tone: 'ink' | 'fault'): void => {
         s.circle(center(cell(query, key)), cell(0, 0).width * 0.9, { tone, stroke: 2.2 });
@@ -81,7 +108,13 @@ export function drawCost(s: Sketch, net: Net): void {
     const corner = full.cell(short.n, short.n);
     nameAxes(s, full);
     title('doubled', full, `full attention, ${size} words`, guess.matches);
-    s.line([{ x: full.square.x, y: corner.y }, { x: right(full.square), y: corner.y }], { tone: 'ink', dashed: true });
+    s.line(
+        [
+            { x: full.square.x, y: corner.y },
+            { x: right(full.square), y: corner.y },
+        ],
+        { tone: 'ink', dashed: true },
+    );
     s.text(right(full.square) - 0.3 * f, corner.y - 3.4 * f, `first ${short.n} words:`, { align: 'end', size: 0.9 });
     s.text(right(full.square) - 0.3 * f, corner.y - 2.2 * f, `${short.matches} scores`, { align: 'end', size: 0.9 });
     if (!s.reveal('window')) return;
@@ -100,11 +133,21 @@ export function drawMasks(s: Sketch, nets: readonly Net[]): void {
         const part = net.mask ? 'masks' : 'unmasked';
         if (!s.reveal(part)) return;
         const width = Math.min(s.area.width / 2 - 1.8 * f, s.area.height - 9 * f);
-        const box = { x: s.area.x + 1.4 * f + (i * s.area.width) / 2, y: center(s.area).y - width / 2, width, height: width };
-        const matrix = drawMatrix(s, net.words.length, box, (query, key) => (key <= query || !net.mask ? 0.2 : undefined));
+        const box = {
+            x: s.area.x + 1.4 * f + (i * s.area.width) / 2,
+            y: center(s.area).y - width / 2,
+            width,
+            height: width,
+        };
+        const matrix = drawMatrix(s, net.words.length, box, (query, key) =>
+            key <= query || !net.mask ? 0.2 : undefined,
+        );
         nameAxes(s, matrix);
-        s.note(part, center(box).x, box.y - 1.4 * f, net.mask ? 'causal' : 'bidirectional', { tone: 'ink', size: 1.25, bold: true });
+        s.note(part, center(box).x, box.y - 1.4 * f, net.mask ? 'causal' : 'bidirectional', {
+            tone: 'ink',
+            size: 1.25,
+            bold: true,
+        });
         s.text(center(box).x, bottom(box) + 2.6 * f, net.mask ? 'Later words are hidden.' : 'Every word is visible.');
     });
 }
-
