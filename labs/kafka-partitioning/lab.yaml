@@ -6,15 +6,17 @@ group: kafka
 revision: 2
 promise: Why Kafka splits a topic into partitions, and how keys keep related records in order.
 question: How can several consumers share a topic without mixing up its records?
-seconds: 97
+seconds: 101
 strip: hide
 chapters: [adding-a-partition, two-hash-functions]
 
 terms:
+  - {name: broker, say: A Kafka server. It stores partitions and serves producers and consumers.}
   - {name: partition, say: "An append-only log of records. Kafka keeps the records of one partition in order.", words: [partitions]}
   - {name: offset, say: "A record's position in its partition. Each partition counts from 0.", words: [offsets]}
   - {name: consumer lag, say: The number of records that have been written but that the consumer has not processed yet.}
-  - {name: topic, say: A named set of partitions that producers write to and consumers read from.}
+  - {name: topic, say: "A stream of related records, stored as one or more partitions."}
+  - {name: consumer group, say: "Consumers that share the work of reading a topic. Each partition goes to one member, and a member can read several partitions."}
   - {name: round-robin, say: "Sending each record to the next partition in rotation, whatever the record contains."}
   - {name: key, say: "The part of a record that identifies its subject, such as a user, an account or a device.", words: [keys]}
   - {name: partitioner, say: "The code in the producer that chooses a partition for each record. By default, it hashes the key."}
@@ -22,19 +24,20 @@ terms:
 
 ending:
   what: >
-    Partitions let consumers read a topic in parallel, but Kafka preserves order only within a partition.
+    Partitions let a consumer group read a topic in parallel, but Kafka preserves order only within a partition.
     Give records the same key when their order matters.
   alternatives:
-    - {name: One partition, when: "All records need a single order, and one consumer is enough."}
-    - {name: Partitioned by key, when: "Order matters per user, account or device."}
-    - {name: No key, when: Even load matters more than order.}
+    - {name: One partition, when: "All records must stay in order, and one consumer can keep up."}
+    - {name: Partitioning by key, when: "Only the records for the same user or device must stay in order."}
+    - {name: Round-robin, when: Balancing the load matters more than keeping records in order.}
   real_systems: >
-    This lab shows Kafka 3, and keys work the same way in Kafka 4. Since Kafka 2.4, the Java producer no longer uses
-    round-robin for records without a key. It sends about one batch to a partition and then switches (sticky partitioning).
-  show: [topic, partitioner]
+    A real cluster spreads partitions across many brokers, so partitions also scale writes and storage.
+    The Java producer hashes keys by default. For records without a key, it fills a batch for one partition
+    and then switches to another (sticky partitioning).
+  show: [topic, group, partitioner]
   at: all_off
   next:
-    - {say: Consumer Group Rebalancing, hint: "What happens to a partition when its consumer crashes?", lab: consumer-groups}
+    - {say: Consumer Group Rebalancing, hint: "Who reads a partition after its consumer crashes?", lab: consumer-groups}
     - {say: Consistent Hashing, hint: "How can you add a server without moving most of the keys?", lab: consistent-hashing}
 
 groups:
@@ -48,7 +51,7 @@ groups:
     protocol: producer
     count: 1
     roles: [{name: the producer, label: P}]
-    settings: [by_itself=false, partitioner=round-robin, rate=10, metadata_max_age_ms=200, "keys=hall attic porch bath door"]
+    settings: [by_itself=false, partitioner=round-robin, rate=10, metadata_max_age_ms=200, "keys=hall attic porch bath"]
     peers: [brokers, producer]
   - name: consumers
     protocol: consumer
@@ -72,7 +75,7 @@ groups:
     protocol: producer
     count: 1
     roles: [{name: the large topic's producer, label: LP}]
-    settings: [topic=large, by_itself=false, rate=10, "keys=hall attic porch bath door"]
+    settings: [topic=large, by_itself=false, rate=10, "keys=hall attic porch bath"]
     peers: [brokers, large-producer]
   - name: large-consumers
     protocol: consumer
@@ -105,13 +108,13 @@ beats:
     readings:
       - {as: read_by_one, measure: "count event='consumer.Read node=n7'"}
     tell:
-      - {of: first, say: "A producer appends records to a log called a [partition]. Each record's position is its [offset]."}
-      - {of: reads, at: consumer, say: "A consumer reads the records in order, but does not remove them."}
+      - {of: first, at: broker, say: "Kafka passes records from producers to consumers through a server called a [broker]."}
+      - {of: reads, say: "The broker appends records to a log called a [partition]. Each record's position is its [offset]."}
       - {of: last, at: lag, show: [lag, bracket], pause: true, say: "This consumer is too slow, so unread records pile up. That backlog is [consumer lag]."}
     shot: {from: first, to: last, pace: 0.09}
 
   - title: Three partitions share the load
-    show: [peak, lag, topic, other-topic, partitioner]
+    show: [peak, lag, topic, group, other-topic, partitioner]
     until:
       - {event: consumer.Learned partitions=3, count: 3, after: run}
       - event: producer.Learned node=n2 partitions=3
@@ -124,37 +127,43 @@ beats:
     readings:
       - {as: read_by_three, measure: "count event='consumer.Read offset<4'"}
     tell:
-      - {of: spread, at: topic, say: "A [topic] is a named set of partitions. This one has three, each with its own consumer."}
-      - {of: rotates, at: producer, say: "The producer rotates through the partitions in [round-robin] order."}
-      - {of: all, at: consumer, pause: true, check: "{read_by_three} > {read_by_one}", say: "The input is the same, but the three consumers work in parallel and keep up."}
+      - {of: spread, at: topic, say: "A [topic] is a stream of records that Kafka can split into several partitions."}
+      - {of: rotates, at: group, say: "Consumers share the work as a [consumer group]. Each partition is read by only one member."}
+      - {of: all, at: producer, pause: true, check: "{read_by_three} > {read_by_one}", say: "The producer sends records to each partition in turn ([round-robin]). Together, the three consumers keep up."}
     shot: {from: spread, to: all, pace: 0.09}
 
-  - title: Does the order survive?
-    show: [topic, partitioner, lamps]
-    do: [set n2 rate=20, set n3 record_ms_min=80 record_ms_max=80, set n4 record_ms_min=700 record_ms_max=700, set n5 record_ms_min=80 record_ms_max=80]
+  - title: Do records stay in order?
+    show: [topic, group, partitioner, lamps, pace]
+    do: set n2 rate=20
     until:
-      - {event: consumer.Read node=n5 value=L, after: run}
+      - {event: consumer.Read node=n3 value=J, after: run}
+      - {event: consumer.Read node=n4 value=K, after: run}
+      - event: consumer.Read node=n5 value=L
+        after: run
+        then: [set n3 paused=true record_ms_min=100 record_ms_max=100, set n4 paused=true record_ms_min=700 record_ms_max=700, set n5 paused=true record_ms_min=100 record_ms_max=100, do n2 send hall on attic on porch on bath on hall off attic off porch off bath off]
+      - {event: kafka.Record key=attic value=on, after: start, as: on_sent}
+      - {event: kafka.Record no_key=false, count: 8, after: start, as: queued}
     within_ms: 20000
 
   - title: Keys preserve order
-    show: [topic, partitioner, lamps, other-lamps]
-    do: [set n2 partitioner=murmur2, do n2 send hall on attic on porch on bath on door on hall off attic off porch off bath off door off]
+    show: [topic, group, partitioner, lamps, pace, other-lamps]
+    do: [set n2 partitioner=murmur2, do n2 send hall on attic on porch on bath on hall off attic off porch off bath off]
     until:
       - {event: kafka.Record key=attic value=on, as: hashed}
       - {event: kafka.Record key=attic value=off, as: follows}
-      - {event: consumer.Read no_key=false, count: 10, after: start, as: all_off}
+      - {event: consumer.Read no_key=false, count: 8, after: start, as: all_off}
     within_ms: 20000
     readings:
       - {as: still_on, measure: wrong}
     tell:
-      - {of: hashed, at: producer, pause: true, say: "The producer's [partitioner] now picks a partition by hashing the record's [key], which is the lamp's name."}
-      - {of: follows, say: "Records with the same key share a partition, so “off” queues behind “on”."}
-      - {of: all_off, at: lamps, pause: true, check: "{still_on} = 0", say: "Consumer 2 is still slow, but every lamp ends up off."}
+      - {of: hashed, at: producer, pause: true, say: "Each record's [key] is the lamp's name. The producer's [partitioner] now hashes the key to choose a partition."}
+      - {of: follows, say: "Both commands for a lamp go to the same partition, so they stay in order."}
+      - {of: all_off, at: lamps, pause: true, check: "{still_on} = 0", say: "Consumer 2 is still slow, but this time no lamp stays lit."}
     shot: {from: hashed, to: all_off, pace: 0.3}
 
   - title: One busy key
-    show: [topic, partitioner, lag, peak]
-    do: [set n3 record_ms_min=250 record_ms_max=250, set n4 record_ms_min=250 record_ms_max=250, set n5 record_ms_min=250 record_ms_max=250, set n2 rate=15, do n2 send hall on hall off attic on hall on hall off porch on hall on hall off door on hall on hall off]
+    show: [topic, group, partitioner, lag, peak]
+    do: [set n3 record_ms_min=250 record_ms_max=250, set n4 record_ms_min=250 record_ms_max=250, set n5 record_ms_min=250 record_ms_max=250, set n2 rate=15, do n2 send hall on hall off attic on hall on hall off porch on hall on hall off attic off hall on hall off]
     until:
       - {event: kafka.Record topic=lamps, count: 11}
       - {event: consumer.Learned partitions=6, count: 6, after: run}
@@ -162,59 +171,55 @@ beats:
     within_ms: 20000
 
 exercises:
-  - name: which-lamps-stay-on
+  - name: which-lamps-stay-lit
     after_beat: 3
-    situation: Now the records control five lamps. The producer turns them all on and then all off, but consumer 2 is slow.
-    ask: Which lamps end up on?
-    choices: [None of them, Those whose “off” goes to consumer 2, Those whose “on” goes to consumer 2]
-    show: [topic, partitioner, lamps]
-    do: do n2 send hall on attic on porch on bath on door on hall off attic off porch off bath off door off
+    situation: The producer has sent commands to switch four lamps on and then off. The consumers start together, but consumer 2 takes longer per record.
+    ask: Which lamps will be lit at the end?
+    choices: [None of them, The attic lamp, The hall and bath lamps]
+    show: [topic, group, partitioner, lamps, pace]
+    do: [set n5 paused=false, set n3 paused=false, set n4 paused=false]
     until:
-      - {event: kafka.Record key=attic value=on, as: on_sent}
       - {event: consumer.Read key=attic value=off, as: off_read}
       - {event: consumer.Read node=n4 key=attic value=on, after: start, as: on_read}
-      - {event: consumer.Read node=n4 key=porch value=off, as: finished}
-      - {event: consumer.Read no_key=false, count: 10, after: start}
+      - {event: consumer.Read no_key=false, count: 8, after: start, as: finished}
     within_ms: 30000
-    readings:
-      - {as: lit, measure: wrong}
-    measure: reading of=lit
-    when: ["= 0", "< 0", "> 0"]
+    measure: between a=off_read b=on_read
+    when: ["< -1 ms", ">= 0 ms", ">= -1 ms and < 0 ms"]
     prove: [on_sent, off_read, on_read]
-    found: Some lamps stay on
+    found: The attic lamp stays lit
     wrong:
-      - Consumers do not wait for each other, so “off” can overtake “on”.
-      - A late “off” is still applied last, so that lamp turns off.
+      - Consumers do not wait for each other, so a later command can be applied first.
       - ""
+      - Their “off” commands are late, but those commands are still applied last.
     tell:
-      - {of: off_read, pause: true, say: "The attic's “off” overtakes its “on”, because the two commands are in different partitions."}
-      - {of: finished, at: lamps, pause: true, say: "The late “on” leaves {lit} lamps lit. **Kafka guarantees order only within a partition.**"}
-    shot: {from: on_sent, to: finished, pace: 0.4}
+      - {of: off_read, pause: true, say: "The attic lamp's commands are in different partitions. Consumer 3 applies the “off” command first."}
+      - {of: on_read, at: lamps, say: "Consumer 2 then switches the lamp on. **Kafka guarantees order only within a partition.**"}
+    shot: {from: queued, to: finished, pace: 0.3}
 
-  - name: six-partitions
+  - name: lag-with-six-partitions
     after_beat: 5
-    situation: Most records are now for the hall lamp, and consumer 1 is falling behind.
-    ask: With six partitions, how many of the six consumers would get hall records?
-    choices: [One, Two, All six]
-    show: [topic, partitioner, lag, peak, other-topic]
+    situation: Consumer 1 is falling behind. We send the same records to a new topic with six partitions and six consumers.
+    ask: How large will the worst consumer lag be?
+    choices: [Close to zero, About half as large as now, About the same as now]
+    show: [topic, group, partitioner, lag, peak, other-topic]
     hide: [other-topic]
-    do: [set n8 rate=15, do n8 send hall on hall off attic on hall on hall off porch on hall on hall off door on hall on hall off]
+    do: [set n8 rate=15, do n8 send hall on hall off attic on hall on hall off porch on hall on hall off attic off hall on hall off]
     until:
       - {event: kafka.Record topic=large key=hall, as: hot}
       - {event: kafka.Record topic=large, count: 11, after: start, as: piled}
     within_ms: 20000
     measure: share event='kafka.Record topic=large key=hall partition=3' of='kafka.Record topic=large key=hall'
-    when: ["> 75", "> 30 and <= 75", "<= 30"]
+    when: ["<= 30", "> 30 and <= 75", "> 75"]
     prove: [hot, piled]
-    found: One consumer gets them all
+    found: More partitions do not help
     wrong:
+      - Idle consumers cannot help, because only one member of the group reads each partition.
+      - More partitions can separate different keys, but not records with the same key.
       - ""
-      - More partitions can separate different keys, but they never split one key.
-      - Each consumer reads only its own partition, so idle consumers cannot help.
     tell:
-      - {of: hot, at: producer, say: "The key “hall” still hashes to a single partition, so the extra consumers cannot help."}
-      - {of: piled, at: lag, pause: true, say: "This is a [hot key]. Keeping a key in order limits it to one consumer's throughput."}
-    shot: {from: hot, to: piled, pace: 0.09}
+      - {of: piled, at: lag, pause: true, say: "All “hall” records now hash to partition 3. A key that overloads its partition is a [hot key]."}
+      - {at: producer, say: "If those records do not need to stay in order, use round-robin to spread them out."}
+    shot: {from: hot, to: piled, pace: 0.14}
 
 invariants:
   - {text: "Each partition stores a producer's records once and in order", checker: kafka, invariant: once}

@@ -1,6 +1,6 @@
 title: Adding a partition
 promise: Why adding a partition can reorder a key's records, and how to add one safely.
-seconds: 48
+seconds: 49
 
 terms:
   - {name: key remapping, say: "A key moving to another partition, because its hash is now divided by a different number of partitions."}
@@ -52,7 +52,7 @@ beats:
       - {event: kafka.Record key=kitchen value=on, as: waits}
     within_ms: 20000
     tell:
-      - {of: waits, at: producer, pause: true, say: "The producer sends commands for a lamp. With three partitions, its key, “kitchen”, hashes to partition 1."}
+      - {of: waits, at: producer, pause: true, say: "The producer sends commands for a lamp. Their key is “kitchen”, which hashes to partition 1."}
       - {at: consumer, say: "That partition's consumer is paused, so the lamp's “on” command has to wait."}
     shot: {from: waits, to: waits, pace: 0.09}
 
@@ -72,15 +72,15 @@ beats:
     within_ms: 20000
     tell:
       - {of: drained, at: consumer, pause: true, say: "To add a partition safely, stop the producers and wait until the consumer lag is zero."}
-      - {of: obeyed, at: lamps, pause: true, say: "A fifth partition moves the key again. This time no older record is waiting, so the lamp ends up off."}
+      - {of: obeyed, at: lamps, pause: true, say: "A fifth partition moves the key again. This time no older record is waiting, so the commands are applied in order."}
     shot: {from: drained, to: obeyed, pace: 0.09}
 
 exercises:
   - name: waiting-record
     after_beat: 2
-    situation: An operator adds a fourth partition, and the kitchen's hash mod 4 is 3. The producer then sends “off”, and later consumer 2 resumes.
-    ask: What happens to the waiting “on”?
-    choices: ["It moves to partition 3, ahead of “off”", It stays and is applied after “off”, It stays and holds back “off”]
+    situation: An operator adds a fourth partition, so “kitchen” now hashes to partition 3. The producer sends an “off” command before consumer 2 resumes.
+    ask: What happens to the waiting “on” command?
+    choices: [It moves to partition 3 and is applied first, It stays and is applied last, It stays and delays the “off” command]
     show: [history, topic, partitioner, lamps]
     do: do n1 partitions lamps 4
     until:
@@ -102,6 +102,6 @@ exercises:
       - ""
       - Nothing makes a consumer wait for a record in another partition.
     tell:
-      - {of: remapped, at: producer, pause: true, say: "The kitchen's new records go to partition 3, but its old record stays in partition 1. This is [key remapping]."}
-      - {of: late, at: lamps, pause: true, say: "“Off” overtakes “on”, so the lamp stays on even though both records have the same key."}
+      - {of: remapped, at: producer, pause: true, say: "New “kitchen” records go to partition 3, but the old record stays in partition 1. This is [key remapping]."}
+      - {of: late, at: lamps, pause: true, say: "The “on” command is applied last, so the lamp stays lit even though both records have the same key."}
     shot: {from: fourth, to: late, pace: 0.09}

@@ -1,6 +1,6 @@
 title: Two clients, two hash functions
 promise: How two client libraries can send the same key to different partitions, and how to make them agree.
-seconds: 45
+seconds: 47
 
 terms:
   - {name: murmur2, say: The hash function that Kafka's Java client and kafka-python use to choose a partition.}
@@ -54,8 +54,8 @@ beats:
       - {event: kafka.Record key=hall value=on, as: waits}
     within_ms: 20000
     tell:
-      - {of: waits, at: producer, pause: true, say: "Producer A hashes keys with [murmur2], as Kafka's Java client does. Producer B uses [CRC32], the default in librdkafka."}
-      - {at: consumer, say: "Producer A's “on” for the hall lamp waits in partition 0, whose consumer is paused."}
+      - {of: waits, at: producer, pause: true, say: "Producer A hashes keys with [murmur2], as Kafka's Java client does. Producer B uses [CRC32], as the C library librdkafka does."}
+      - {at: consumer, say: "Producer A's “on” command for the hall lamp waits in partition 0, whose consumer is paused."}
     shot: {from: waits, to: waits, pace: 0.09}
 
   - title: The same key from producer B
@@ -73,14 +73,14 @@ beats:
       - {event: consumer.Read key=hall value=off, as: obeyed}
     within_ms: 20000
     tell:
-      - {of: queued, at: producer, pause: true, say: "Producer B is now configured to use murmur2. This time, “on” and “off” both go to partition 0."}
-      - {of: obeyed, at: lamps, pause: true, say: "Consumer 1 applies them in order, so the lamp ends up off."}
+      - {of: queued, at: producer, pause: true, say: "Producer B is now configured to use murmur2. This time, both commands go to partition 0."}
+      - {of: obeyed, at: lamps, pause: true, say: "Consumer 1 applies the commands in order, so the lamp is off at the end."}
     shot: {from: again, to: obeyed, pace: 0.09}
 
 exercises:
   - name: other-hash
     after_beat: 2
-    situation: Producer B now sends “off” for the hall lamp. Its hash of that key points to partition 2.
+    situation: Producer B now sends an “off” command for the hall lamp. With CRC32, the key “hall” hashes to partition 2.
     ask: What does the broker do with the record?
     choices: [It stores the record in partition 2, It redirects the record to partition 0, It rejects the record]
     show: [history, topic, partitioner, hash-names, lamps]
@@ -102,5 +102,5 @@ exercises:
       - The broker does not compare the key with the partition, so it has no reason to object.
     tell:
       - {of: stored, pause: true, say: "The broker appends each record wherever the producer sends it, so this key is now in two partitions."}
-      - {of: late, at: lamps, pause: true, say: "When consumer 1 resumes, it applies the older “on” last, and the lamp stays on."}
+      - {of: late, at: lamps, pause: true, say: "When consumer 1 resumes, it applies the older “on” command last, so the lamp stays lit."}
     shot: {from: stored, to: late, pace: 0.09}

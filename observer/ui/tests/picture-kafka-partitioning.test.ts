@@ -68,6 +68,7 @@ describe('the picture of partitioning', () => {
             position: 0,
             lag: 0,
             consumer: 'ready',
+            recordMs: 250,
         });
         const topics = [3, 6].map((length) => ({
             lanes: Array.from({ length }, (_, i) => lane(i)),

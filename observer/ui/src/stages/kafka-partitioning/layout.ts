@@ -35,10 +35,10 @@ const TITLE = 24;
 /** The picture of one partition, which can use the whole width. */
 export function singleLayoutOf(frame: Frame, topic: TopicInput, lane: Lane, bracket: boolean): Layout {
     const { small, width, height } = frame;
-    const margin = small ? 8 : 24;
+    const margin = small ? 12 : 24;
     const cell = clamp(30, height * 0.15, small ? 52 : 84);
     const [boxWidth, boxHeight] = [small ? 130 : 180, clamp(36, height * 0.13, 70)];
-    const gap = clamp(44, height * 0.15, 84);
+    const gap = clamp(44, height * 0.22, 88);
     const y = (height - cell) / 2;
     const row = layoutRow(topic.recordsOf(lane), {
         x: margin,
@@ -59,7 +59,7 @@ export function singleLayoutOf(frame: Frame, topic: TopicInput, lane: Lane, brac
         topics: [
             {
                 alone: true,
-                box: { x: margin, y, width: width - 2 * margin, height: cell },
+                box: { x: margin - 8, y: y - gap + 20, width: width - 2 * margin + 16, height: cell + gap + 6 }, // the broker
                 rows: [{ lane, row, consumer, wire: consumer.y - 16 }],
             },
         ],
@@ -154,7 +154,7 @@ export function layoutOf(frame: Frame, topics: readonly TopicInput[], producers:
 
 /** The center of a lamp's bulb. The left part of the line is kept for its title. */
 export function lampAt(box: Box, index: number, count: number): { x: number; y: number; r: number; width: number } {
-    const title = box.width < 500 ? 46 : 116;
+    const title = box.width < 500 ? 72 : 116;
     const width = Math.min(130, (box.width - title) / Math.max(1, count));
     const r = clamp(9, box.height * 0.24, 21);
     return { x: box.x + title + width * (index + 0.5), y: box.y + r + 5, r, width };

@@ -17,6 +17,7 @@ export interface Lane {
     position: number; // the next offset that the consumer will finish
     lag: number;
     consumer: 'ready' | 'slow' | 'paused' | 'none';
+    recordMs: number; // how long the consumer takes to process a record
 }
 
 export interface Lamp {
@@ -64,9 +65,12 @@ export function lanesOf(s: History, burst: Burst, at?: number): Lane[] {
     const consumers = nodesOf(s, 'consumer', burst.topic);
     const msOf = (node: number) => Number(s.settings[node]?.record_ms_max ?? 0);
     const fastest = Math.min(...consumers.map(msOf));
+    const isPaused = (node: number) => Boolean(s.asleep[node]) || s.members[node]?.life === 'paused';
+    // Consumers with different speeds that all wait to start are told apart by their speed.
+    const waiting = consumers.every(isPaused) && consumers.some((node) => msOf(node) > 2 * fastest);
     const stateOf = (node: number | undefined): Lane['consumer'] => {
         if (node === undefined) return 'none';
-        if (s.asleep[node] || s.members[node]?.life === 'paused') return 'paused';
+        if (isPaused(node) && !waiting) return 'paused';
         return msOf(node) > 2 * fastest ? 'slow' : 'ready';
     };
     return partitionsOf(s, burst.topic).map((p) => {
@@ -84,6 +88,7 @@ export function lanesOf(s: History, burst: Burst, at?: number): Lane[] {
             position,
             lag: end - position,
             consumer: stateOf(consumers[p.index]),
+            recordMs: msOf(consumers[p.index] ?? 0),
         };
     });
 }

@@ -7,18 +7,26 @@
         lamps: readonly Lamp[];
         box: Box;
         title: string;
+        when?: 'now' | 'before'; // if two experiments are compared
         colorOf: (key: string) => string;
         small: boolean;
     }
 
-    let { lamps, box, title, colorOf, small }: Props = $props();
+    let { lamps, box, title, when, colorOf, small }: Props = $props();
     const size = $derived(small ? 12 : 15);
-    const words = $derived(small ? title.split(/(?<=-)/) : [title]);
+    const words = $derived(when ? [`${when}:`, title] : [title]);
 </script>
 
-<g class="lamps" font-size={size} data-on={lamps.filter((lamp) => lamp.on).length}>
+<g
+    class="lamps"
+    opacity={when === 'before' ? 0.6 : 1}
+    font-size={size}
+    data-on={lamps.filter((lamp) => lamp.on).length}
+>
     {#each words as word, i (i)}
-        <text class="title" x={box.x} y={lampAt(box, 0, 1).y + 5 + i * 14} font-size={small ? 12 : 15}>{word}</text>
+        <text class="title" x={box.x} y={lampAt(box, 0, 1).y + 5 + i * (size + 3)} font-size={small ? 12 : 15}
+            >{word}</text
+        >
     {/each}
     {#each lamps as lamp, i (lamp.key)}
         {@const { x, y, r, width } = lampAt(box, i, lamps.length)}

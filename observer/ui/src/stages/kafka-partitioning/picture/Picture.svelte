@@ -6,6 +6,9 @@
         'hash-names', // and which hash function it uses
         'consumer',
         'topic', // a frame around the partitions
+        'broker',
+        'group', // a frame around the consumers
+        'pace', // how long each consumer takes per record
         'lag',
         'bracket', // over the unread records
         'peak', // the picture stops when the last record has been appended
@@ -36,6 +39,7 @@
         recordOf,
         wholeTopic,
         type Burst,
+        type Lamp,
         type Lane,
     } from '../scene';
     import Lamps from './Lamps.svelte';
@@ -58,8 +62,9 @@
         const lanes = lanesOf(s, one, show.has('peak') && at > peak ? peak : undefined);
         const recordsOf = (lane: Lane) =>
             lane.entries.map(({ offset, key, value }): RowRecord => {
-                const read = show.has('peak') && offset < lane.position;
-                const state = read ? 'faded' : key && key === focus && show.has('lamps') ? 'highlighted' : undefined;
+                const read = (show.has('peak') || show.has('lamps')) && offset < lane.position;
+                const focused = key && key === focus && show.has('lamps') && !asking;
+                const state = focused ? 'highlighted' : read ? 'faded' : undefined;
                 return {
                     offset,
                     key,
@@ -75,15 +80,20 @@
     }
 
     const compared = $derived(show.has('other-topic') && previous && previous.topic !== burst.topic ? [previous] : []);
-    const topics = $derived([...compared, burst].map(inputOf));
+    // Of the earlier topic, only the partition with the largest lag is drawn, which leaves room for the current topic.
+    function busiestOf(one: Burst): TopicInput {
+        const input = inputOf(one);
+        return { ...input, lanes: [...input.lanes].sort((a, b) => b.lag - a.lag).slice(0, 1) };
+    }
+    const topics = $derived([...compared.map(busiestOf), inputOf(burst)]);
     const producers = $derived(nodesOf(s, 'producer', burst.topic).slice(0, 2));
-    const lampLines = $derived.by(() => {
+    const lampLines = $derived.by((): { title: string; when?: 'now' | 'before'; lamps: Lamp[] }[] => {
         if (!show.has('lamps')) return [];
         if (!show.has('other-lamps') || !previous)
             return [{ title: keys.length > 1 ? 'lamps' : 'lamp', lamps: lampsOf(s, burst, keys) }];
         return [
-            { title: 'by key', lamps: lampsOf(s, burst, keys) },
-            { title: 'round-robin', lamps: lampsOf(s, previous, keys) },
+            { title: 'by key', when: 'now', lamps: lampsOf(s, burst, keys) },
+            { title: 'round-robin', when: 'before', lamps: lampsOf(s, previous, keys) },
         ];
     });
     const layout = $derived.by(() => {
@@ -92,8 +102,25 @@
         if (topic && lane) return singleLayoutOf(frame, topic, lane, show.has('bracket'));
         return layoutOf(frame, topics, producers.length, lampLines.length);
     });
-    const titleOf = (count: number) =>
-        show.has('topic') ? `topic with ${count} partition${count === 1 ? '' : 's'}` : '';
+    function titleOf(index: number): string {
+        if (!show.has('topic')) return '';
+        const earlier = compared[index];
+        const count = lanesOf(s, earlier ?? burst).length;
+        if (earlier) return count === 1 ? 'before: one partition' : `before: the busiest of ${count} partitions`;
+        return `topic with ${count} partition${count === 1 ? '' : 's'}`;
+    }
+
+    // An arrow from the consumer group to the lamps that it switches.
+    const control = $derived.by(() => {
+        const [topic, line] = [layout.topics.at(-1), layout.lamps[0]];
+        const consumer = topic?.rows[0]?.consumer;
+        if (!show.has('group') || !topic || !consumer || !line) return '';
+        const count = lampLines[0]?.lamps.length ?? 0;
+        const lamp = lampAt(line, count - 1, count);
+        const [x, to] = [consumer.x + consumer.width / 2, lamp.x + lamp.width / 2 - 10];
+        const start = `M${x} ${topic.box.y + topic.box.height}`;
+        return to + 12 < x ? `${start}V${lamp.y}H${to}m7 -5l-7 5l7 5` : `${start}v11m-4 -5l4 5l4 -5`;
+    });
 
     function spotOf(bead: Bead): Point {
         const main = layout.topics.at(-1);
@@ -105,17 +132,25 @@
         if (bead.at === 'producer' && producer)
             return { x: producer.x + producer.width - 14, y: producer.y + (frame.small ? 12 : 0) };
         if (bead.at === 'lamps' && line)
-            return { x: line.x + (frame.small ? 16 : 94), y: lampAt(line, 0, lamps.length).y + (frame.small ? 20 : 0) };
+            return { x: line.x + (frame.small ? 56 : 94), y: lampAt(line, 0, lamps.length).y };
         if (!main || !own) return { x: 0, y: 0 };
         if (bead.at === 'topic') return { x: main.box.x + 176, y: main.box.y + 12 };
+        if (bead.at === 'broker')
+            return { x: main.box.x + (frame.small ? 68 : 84), y: main.box.y + (frame.small ? 11 : 16) };
+        if (bead.at === 'group') return { x: own.consumer.x - 20, y: main.box.y + 12 };
         if (main.alone && bead.at === 'consumer')
             return { x: own.consumer.x - 16, y: own.consumer.y + own.consumer.height / 2 };
         if (main.alone && bead.at === 'lag')
             return { x: own.consumer.x + own.consumer.width + 16, y: own.consumer.y + own.consumer.height / 2 };
-        if (main.alone) return { x: own.row.left + (frame.small ? 70 : 88), y: own.row.y - 20 };
+        if (main.alone) return { x: centerOf(own.row, own.lane.start).x, y: own.row.y + own.row.height + 36 };
         if (bead.at === 'consumer' || bead.at === 'lag') {
             const { consumer } =
                 bead.at === 'lag' ? main.rows.reduce((a, b) => (b.lane.lag > a.lane.lag ? b : a)) : own;
+            if (bead.at === 'lag')
+                return {
+                    x: consumer.x + consumer.width - (frame.small ? 6 : 0),
+                    y: consumer.y + consumer.height + (frame.small ? 0 : 4),
+                };
             const crowded = consumer.height < 32;
             return crowded
                 ? { x: consumer.x - 14, y: consumer.y - 10 }
@@ -143,10 +178,12 @@
     {#each layout.topics as topic, i (i)}
         <Topic
             layout={topic}
-            title={titleOf(topic.rows.length)}
+            title={titleOf(i)}
             small={frame.small}
             showLag={show.has('lag')}
             showPace={show.has('lamps')}
+            showTime={show.has('pace')}
+            showGroup={show.has('group') && !topic.alone && i === layout.topics.length - 1}
         />
     {/each}
     {#each producers as node, i (node)}
@@ -164,9 +201,10 @@
             />
         {/if}
     {/each}
-    {#each lampLines as { title, lamps }, i (title)}
+    {#each lampLines as { title, when, lamps }, i (title)}
         {@const box = layout.lamps[i]}
-        {#if box}<Lamps {lamps} {box} {title} {colorOf} small={frame.small} />{/if}
+        {#if box}<Lamps {lamps} {box} {title} {when} {colorOf} small={frame.small} />{/if}
     {/each}
+    {#if control}<path d={control} fill="none" stroke="var(--ink-2)" stroke-width="1.5" />{/if}
     {#each numerals as { x, y, bead } (bead.n)}<Numeral {x} {y} {bead} r={10.5} {onbead} />{/each}
 </svg>

@@ -10,21 +10,39 @@
         small: boolean;
         showLag: boolean;
         showPace: boolean; // says which consumers are slow or paused
+        showTime: boolean; // says how long each consumer takes per record
+        showGroup: boolean;
     }
 
-    let { layout, title, small, showLag, showPace }: Props = $props();
+    let { layout, title, small, showLag, showPace, showTime, showGroup }: Props = $props();
     const OVERLOADED = 4; // records of lag
     const box = $derived(layout.box);
 </script>
 
-{#if title}
+{#if showGroup && layout.rows[0]}
+    {@const { x, width } = layout.rows[0].consumer}
+    <rect class="group" x={x - 3} y={box.y} width={width + 7} height={box.height} rx="6" />
+    {#each small ? ['consumer', 'group'] : ['consumer group'] as line, i (i)}
+        <text
+            class="title"
+            x={x + width / 2}
+            y={box.y + (small ? 11 + i * 10 : 17)}
+            font-size={small ? 12 : 13}
+            text-anchor="middle">{line}</text
+        >
+    {/each}
+{/if}
+{#if layout.alone}
+    <rect class="topic" {...box} rx="6" />
+    <text class="title" x={box.x + 8} y={box.y + (small ? 16 : 22)} font-size={small ? 14 : 18}>broker</text>
+{:else if title}
     <rect class="topic" {...box} rx="6" />
     <text class="title" x={box.x + 6} y={box.y + 17} font-size={small ? 13 : 15}>{title}</text>
 {/if}
 {#each layout.rows as { lane, row, consumer, wire } (lane.partition)}
     <PartitionRow {row} />
     {#if layout.alone}
-        <text class="title" x={row.left} y={row.y - 14} font-size={small ? 14 : 18}>partition</text>
+        <text x={row.left} y={row.y - 14} font-size={small ? 13 : 16}>partition {lane.partition}</text>
         {#if edgeOf(row, lane.position + lane.lag) + 70 < row.right && lane.entries.length > 0}
             <text x={edgeOf(row, lane.position + lane.lag) + 4} y={row.y + row.height + 17} font-size={row.fontSize}
                 >← offset</text
@@ -36,8 +54,10 @@
         {@const middle = consumer.x + consumer.width / 2}
         {@const hindered = showPace && lane.consumer !== 'ready'}
         {@const crowded = consumer.height < 32 && small}
-        {@const notes = [hindered ? lane.consumer : '', showLag ? `lag ${lane.lag}` : ''].filter(Boolean)}
-        {@const name = layout.rows.length > 1 ? `consumer ${lane.partition + 1}` : 'consumer'}
+        {@const pace =
+            showTime && lane.consumer !== 'paused' ? `${lane.recordMs} ms each` : hindered ? lane.consumer : ''}
+        {@const notes = [pace, showLag ? `lag ${lane.lag}` : ''].filter(Boolean)}
+        {@const name = layout.alone ? 'consumer' : `consumer ${lane.partition + 1}`}
         {@const lines =
             notes.length === 0
                 ? [name]
@@ -68,6 +88,11 @@
     .topic {
         fill: var(--bg-2);
         stroke: var(--line-2);
+    }
+    .group {
+        fill: none;
+        stroke: var(--edge);
+        stroke-dasharray: 4 3;
     }
     text.title {
         fill: var(--ink);
