@@ -84,8 +84,8 @@ static void a_client_sets_the_pace(void **state)
     assert_string_equal(text, "orrery: a client is connected to n1 and runs in real time, so the "
                               "pace must stay at 1 until it disconnects\n");
     assert_int_equal(LAB_RUN(&l, text, "do", "n1", "chekpoint"), 1);
-    assert_string_equal(text,
-                        "orrery: kv has no command 'chekpoint'; its commands are: checkpoint, ask\n");
+    assert_string_equal(
+        text, "orrery: kv has no command 'chekpoint'; its commands are: checkpoint, ask\n");
     LAB_DO(&l, "do", "n1", "checkpoint");
     lab_wait(&l, slow + 1, "kv.Checkpoint", NULL, 0);
     close(client);
