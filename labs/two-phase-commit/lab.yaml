@@ -4,7 +4,7 @@ title: Two-Phase Commit
 group: distributed-systems
 promise: How several databases commit a transaction together, and why one crash can leave them all waiting.
 question: How can several databases commit all of a payment or none of it?
-seconds: 97
+seconds: 106
 strip: hide
 chapters: [voting-no, recovery, replicated-decision]
 
@@ -56,27 +56,26 @@ terms:
 
 ending:
   what: >-
-    Two-phase commit (2PC) makes a transaction atomic across databases. A participant that votes yes gives up its right
-    to abort on its own, and the coordinator's log decides the outcome. If the coordinator fails, every participant that is
-    in doubt must wait.
+    Two-phase commit makes a transaction atomic across databases. A participant that votes yes gives up its right
+    to abort on its own. If the coordinator crashes, participants that are in doubt must wait until it recovers.
   alternatives:
-    - {name: Local transaction, when: The data fits in one database.}
-    - {name: 2PC, when: You need atomicity and can tolerate blocking.}
-    - {name: 2PC with a replicated coordinator, when: One crash must not block everyone.}
-    - {name: Saga, when: Each step can commit separately and be undone by a compensating transaction.}
-  real_systems: PostgreSQL offers PREPARE TRANSACTION, and MySQL supports XA transactions. Google Spanner runs 2PC across Paxos groups.
+    - {name: One database, when: All the data fits on one server.}
+    - {name: 2PC, when: You need atomicity across databases and can tolerate blocking.}
+    - {name: 2PC with a replicated coordinator, when: Transactions must finish even if the coordinator crashes.}
+    - {name: Saga (a series of separate commits), when: "Partial results may be visible, and you can undo each step later."}
+  real_systems: PostgreSQL and MySQL can both act as participants. Google Spanner uses 2PC and replicates the coordinator and every participant.
   show: [sequence]
-  at: done
+  at: acknowledged
   try:
-    say: Restart the coordinator
-    hint: Does the blocked payment commit or abort?
-    do: restart n1
+    say: Send a payment that Amy cannot afford
+    hint: Her database will vote no. What happens to the other two changes?
+    do: do n5 pay Amy Bob=60 Cleo=70
   next:
     - {say: CAP Theorem, hint: "Should a node wait when it cannot reach the others?", lab: cap}
-    - {say: Raft, hint: "How can a decision survive the crash of any one node?", lab: raft}
+    - {say: Raft, hint: "How can a decision stay available when a node crashes?", lab: raft}
 
 beats:
-  - title: Half a payment
+  - title: A partial payment
     show: [standalone, total]
     do:
       - link all all --delay 60ms
@@ -93,8 +92,8 @@ beats:
     within_ms: 20000
     tell:
       - {of: sent, at: messages, pause: true, say: "Amy pays Bob $20 and Cleo $10, but each account is in a different database."}
-      - {of: half, at: left-status, pause: true, say: "Amy's and Bob's databases commit, but Cleo's crashes before it can, so $10 vanishes."}
-      - {at: total, pause: true, say: "The transaction needs [atomicity]: either every database commits or none does."}
+      - {of: half, at: left-status, pause: true, say: "Cleo's database crashes before it can commit (save) its change, so $10 vanishes."}
+      - {at: total, pause: true, say: "This transaction needs [atomicity]: either every database commits or none does."}
     shot: {from: sent, to: half, pace: 0.08}
 
   - title: "Phase one: prepare"
@@ -108,20 +107,21 @@ beats:
       - {event: receive Vote node=1, count: 3, as: votes, after: collecting}
       - {event: twopc.Logged record=COMMIT node=1, as: logged}
       - {event: twopc.Finished outcome=COMMITTED, count: 3, as: done}
+      - {event: twopc.Ended node=1, as: acknowledged, after: logged}
       - {event: teller.Ends node=5, after: logged}
     within_ms: 20000
     tell:
-      - {of: locked, at: coordinator, pause: true, say: "We start over with two-phase commit (2PC). A [coordinator] runs the payment, and each database, called a [participant], locks its account."}
-      - {of: asked, at: messages, pause: true, say: "In the [prepare phase], the coordinator asks every participant whether it can commit."}
-      - {of: votes, pause: true, at: last-record, say: "Each participant saves its change to disk and votes yes. It is now [in doubt], because it does not know the outcome."}
-    shot: {from: locked, to: votes, pace: 0.08}
+      - {of: asked, at: coordinator, pause: true, say: "We start over with two-phase commit (2PC). In the [prepare phase], a [coordinator] asks each database if it can commit."}
+      - {of: votes, at: messages, pause: true, say: "Each database, called a [participant], logs its pending change and votes yes. The accounts remain locked."}
+      - {at: left-status, pause: true, say: "By voting yes, a participant promises to commit if asked. It is [in doubt] until the decision arrives."}
+    shot: {from: locked, to: votes, pace: 0.1}
 
-  - title: "Phase two: commit"
+  - title: "Phase two: commit or abort"
     show: [total]
     tell:
-      - {of: votes, pause: true, say: "A single no would [abort] the transaction, but here every vote is yes."}
-      - {of: logged, pause: true, at: record, say: "The coordinator writes COMMIT to its log. This is the [commit point], after which the decision is final."}
-      - {of: done, pause: true, at: status, say: "The coordinator then announces the decision, and the participants apply their changes and unlock."}
+      - {of: logged, pause: true, at: record, say: "Committing requires a yes vote from every participant. The coordinator has all three, so it logs COMMIT."}
+      - {at: record, pause: true, say: "This is the [commit point]. Before this moment, the coordinator could still [abort] (cancel) the payment."}
+      - {of: done, pause: true, at: left-status, say: "The coordinator announces the decision, and the participants commit and unlock their accounts."}
     shot: {from: votes, to: done, pace: 0.05}
     why: Why did the participants commit?
 
@@ -146,12 +146,23 @@ beats:
       - {event: exit node=1}
     within_ms: 20000
 
+  - title: The coordinator recovers
+    do: restart n1
+    until:
+      - {event: twopc.Decided node=1 why=NO_RECORD, as: presumed}
+      - {event: twopc.Finished outcome=ABORTED, count: 3, as: unlocked}
+    within_ms: 20000
+    tell:
+      - {of: unlocked, pause: true, at: record, say: "The restarted coordinator finds no COMMIT in its log, so the payment aborts and the locks are released."}
+      - {at: coordinator, pause: true, say: "If you cannot tolerate blocking, replicate the coordinator or keep all the accounts in one database."}
+    shot: {from: presumed, to: unlocked, pace: 0.5}
+
 exercises:
   - name: participant-crash
     after_beat: 4
-    situation: In a second payment, Cleo's database votes yes but crashes before it commits.
+    situation: In a second payment, Cleo's database votes yes and then crashes. It will restart soon.
     ask: What happens to Cleo's $10?
-    choices: ["It is lost, as before", It goes back to Amy, It reaches her later]
+    choices: ["It is lost, as before", It goes back to Amy, It reaches Cleo later]
     show: [total, comparison]
     hide: [total, comparison]
     do: restart n4
@@ -163,39 +174,38 @@ exercises:
     measure: "count event='twopc.Finished node=4 outcome=COMMITTED'"
     when: ["= 0", "> 1", "= 1"]
     prove: [inquired, caught_up]
-    found: It reaches her later
+    found: The $10 reaches Cleo
     wrong:
-      - The database saved the change to disk before it voted yes.
+      - The database logged the change on disk before voting yes.
       - After the commit point, the decision is final.
       - ""
     tell:
-      - {of: recovered, pause: true, at: last-record, say: "A yes vote is a promise that must survive a crash, so the change is still on disk."}
-      - {of: inquired, pause: true, at: messages, say: "The restarted database asks the coordinator for the decision."}
+      - {of: inquired, pause: true, at: last-record, say: "After restarting, Cleo's database finds the pending change in its log and asks for the decision."}
       - {of: caught_up, pause: true, at: total, say: "The answer is COMMIT, so this time no money is lost."}
-    shot: {from: recovered, to: caught_up, pace: 0.06}
+    shot: {from: recovered, to: caught_up, pace: 0.1}
 
   - name: coordinator-crash
     after_beat: 5
-    situation: In a third payment, every participant votes yes, and then the coordinator crashes.
-    ask: When can the participants unlock?
-    choices: [After coordinator recovery, "After a timeout, by aborting", "Right away, by committing"]
+    situation: In a third payment, the coordinator crashes after the votes. Nobody else can read its log.
+    ask: When is it safe to unlock?
+    choices: [After the coordinator restarts, "After a timeout, by aborting", "Right away, by committing"]
     show: [sealed]
     do: do n2 ask GET Amy
     until:
       - {event: twopc.Waits node=2, as: waits}
-      - {event: send Question, count: 9, as: still_waiting}
+      - {event: send Question, count: 6, as: still_waiting}
     within_ms: 20000
     measure: "count event='twopc.Finished'"
     when: ["= 0", "> 0 and < 3", ">= 3"]
     prove: [waits, still_waiting]
-    found: Only after recovery
+    found: The participants must wait
     wrong:
       - ""
       - The coordinator may already have logged COMMIT.
-      - If the coordinator has not logged COMMIT, it will abort.
+      - Without a COMMIT record, the payment will abort.
     tell:
-      - {of: waits, at: record, say: "The participants cannot tell whether COMMIT was logged, so neither committing nor aborting is safe."}
-      - {of: still_waiting, at: waiting, pause: true, say: "Other transactions on these accounts must wait too. **Two-phase commit is a [blocking] protocol.**"}
+      - {of: waits, at: record, show: [outcomes], say: "The participants cannot tell whether COMMIT was logged, so any guess could be wrong."}
+      - {of: still_waiting, at: waiting, pause: true, say: "Meanwhile, another transaction waits for Amy's locked account. This is why 2PC is called a [blocking] protocol."}
     shot: {from: waits, to: still_waiting, pace: 0.3}
 
 invariants:

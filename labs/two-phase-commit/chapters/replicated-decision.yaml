@@ -1,5 +1,5 @@
 title: Replicating the decision
-promise: If Raft stores the decision, the participants can finish without the coordinator.
+promise: See how the participants can finish without the coordinator when several nodes store the decision.
 seconds: 48
 
 # Each cluster has only two participants, so that both fit side by side on a phone.

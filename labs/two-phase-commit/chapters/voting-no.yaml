@@ -8,7 +8,7 @@ terms:
 
 ending:
   what: >-
-    Committing requires a yes vote from every participant, so a single no or a missing vote aborts the transaction.
+    Committing requires a yes vote from every participant, so a no vote or a missing vote aborts the transaction.
     The coordinator may use a timeout because it makes the decision. A participant that has voted yes may not.
   show: [total]
 
@@ -54,7 +54,7 @@ exercises:
     after_beat: 1
     situation: The no vote is about to reach the coordinator.
     ask: What happens to Bob's pending $60?
-    choices: ["It commits, because it is on disk", "It is discarded, despite the yes", "It commits by majority vote"]
+    choices: ["It commits, because it is on disk", "It is discarded, despite the yes vote", "It commits by majority vote"]
     do: resume n2
     until:
       - {event: receive Vote node=1 from=2, as: refused}
@@ -70,6 +70,6 @@ exercises:
       - ""
       - The vote must be unanimous. Otherwise, Bob would receive money that Amy never paid.
     tell:
-      - {of: refused, pause: true, say: "A single no is enough, so the coordinator decides to abort."}
+      - {of: refused, pause: true, say: "A single no vote is enough, so the coordinator decides to abort."}
       - {of: rolled_back, pause: true, at: total, say: "The prepared participants receive ABORT and discard their changes. After this [rollback], every balance is as it was."}
     shot: {from: refused, to: rolled_back, pace: 0.05}

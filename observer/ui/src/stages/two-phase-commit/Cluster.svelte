@@ -61,7 +61,7 @@
     }
 
     function decisionOf(coordinator: Database): string {
-        if (sealed && crashed(coordinator.node)) return 'COMMIT or nothing?';
+        if (sealed && crashed(coordinator.node)) return 'contents unknown';
         return coordinator.replicated && transaction?.outcome === 'committed'
             ? 'COMMIT'
             : recordOf(coordinator, number);
@@ -153,6 +153,10 @@
                     <text class="pending" {x} y={box.y + 62 * k} font-size={13 * k}>{account.change} pending</text>
                 {:else if part?.changes[0] && status === 'committed'}
                     <text {x} y={box.y + 62 * k} font-size={13 * k}>{signed(part.changes[0].by, currency)} applied</text
+                    >
+                {:else if part?.changes[0] && status === 'aborted'}
+                    <text {x} y={box.y + 62 * k} font-size={13 * k}
+                        >{signed(part.changes[0].by, currency)} discarded</text
                     >
                 {/if}
             {/if}

@@ -98,11 +98,15 @@ export function lastMessage(s: Bank, cluster: Cluster, d: Database, at: number):
     const transaction = cluster.coordinator ? (part?.transaction ?? currentNumber(s, cluster)) : 0;
     // A decision or an inquiry can be repeated after the participant has finished.
     const isRedundant = (f: Flight<Details>): boolean => f.kind !== 'vote' && !!part?.ended && part.ended < f.sent;
+    // A restarted participant knows nothing of the messages from before its crash.
+    const process = s.lives[d.node];
+    const restarted = process && process.boot > 1 && !isDown(s, d.node) ? process.since : 0;
     const messages = s.flights.filter(
         (f) =>
             (f.from === d.node || f.to === d.node) &&
             f.transaction === transaction &&
             f.kind !== 'ack' &&
+            f.sent >= restarted &&
             !isRedundant(f),
     );
     // A message replaces the one before it only once it is clearly on its way, and a repeated message never does.

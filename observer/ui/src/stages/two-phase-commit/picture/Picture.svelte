@@ -5,6 +5,7 @@
         'total',
         'comparison', // the total of the standalone databases
         'sealed', // the log of a crashed coordinator is unknown
+        'outcomes', // what each possible content of that log would mean
         'crash-points', // two clusters, headed by when their coordinators crash
         'decision-logs', // two clusters, headed by where they store decisions
         'lock-time',
@@ -31,15 +32,7 @@
     import Message from '../../shared/Message.svelte';
     import Cluster from '../Cluster.svelte';
     import { bottom, centerX, layOut, linkOf, logHeight, type Layout } from '../layout';
-    import {
-        clustersOf,
-        currentNumber,
-        moneyOf,
-        partShown,
-        signed,
-        type Cluster as Members,
-        type Money,
-    } from '../scene';
+    import { clustersOf, currentNumber, moneyOf, partShown, type Cluster as Members, type Money } from '../scene';
     import type { Bank } from '../two-phase-commit';
     import Sequence from './Sequence.svelte';
 
@@ -108,14 +101,14 @@
         if (bead.at === 'total') return { x: corners(layout)[1] + 44 * k, y: layout.coordinator.y + 38 * k };
         if (bead.at === 'waiting') return { x: corners(layout)[0] - 44 * k, y: layout.coordinator.y + 38 * k };
         // A narrow card has no room for a marker beside its text.
-        if (narrow && box !== layout.coordinator && bead.at !== 'messages') return { x: right - 10, y: box.y - 8 };
-        if (bead.at.endsWith('record')) return { x: right, y: bottom(box) - logHeight(layout) * 0.75 };
-        if (bead.at.endsWith('status')) return { x: right, y: box.y + 79 * k };
+        if (narrow && box !== layout.coordinator && bead.at !== 'messages') return { x: right - 20, y: box.y - 14 };
+        if (bead.at.endsWith('record')) return { x: right + 15, y: bottom(box) - logHeight(layout) * 0.3 };
+        if (bead.at.endsWith('status')) return { x: right - 16 * k, y: box.y + 79 * k };
         if (bead.at === 'messages') {
             const { top, foot } = linkOf(layout, layout.participants.length - 1);
             return { x: foot.x + 14 * k, y: (top.y + foot.y) / 2 };
         }
-        return box === layout.coordinator ? { x: right - 14 * k, y: box.y + 14 * k } : { x: right, y: box.y + 38 * k };
+        return box === layout.coordinator ? { x: right - 16 * k, y: box.y + 16 * k } : { x: right, y: box.y + 38 * k };
     }
     const frame = $derived({ small: narrow, width, height });
     const markers = $derived(
@@ -132,11 +125,11 @@
 {#snippet total(x: number, y: number, k: number, title: string, money: Money)}
     <g class="figure" class:bad={money.missing !== 0} text-anchor="middle" font-size={12 * k}>
         <text {x} y={y + 18 * k}>{title}</text>
-        <text class="number" {x} y={y + 46 * k} font-size={26 * k}>${money.total}</text>
+        <text class="number" {x} y={y + 46 * k} font-size={26 * k}>${money.total + money.pending}</text>
         {#if money.missing}
             <text class="note" {x} y={y + 64 * k}>${money.missing} is missing</text>
         {:else if money.pending}
-            <text {x} y={y + 64 * k}>{signed(money.pending, '$')} pending</text>
+            <text {x} y={y + 64 * k}>includes ${Math.abs(money.pending)} pending</text>
         {/if}
     </g>
 {/snippet}
@@ -179,12 +172,20 @@
             {#if show.has('comparison') && standalone}
                 {@render total(left, top, k, 'Total without 2PC', moneyOf(s, standalone))}
             {/if}
+            {#if show.has('outcomes')}
+                <g text-anchor="middle" font-size={12 * k}>
+                    <text x={right} y={top + 12 * k}>If COMMIT is logged,</text>
+                    <text class="heading" x={right} y={top + 27 * k}>all must commit.</text>
+                    <text x={right} y={top + 46 * k}>Otherwise,</text>
+                    <text class="heading" x={right} y={top + 61 * k}>all must abort.</text>
+                </g>
+            {/if}
             {#if waiting}
                 {@const x = first.x + 14 * k}
                 <g class="figure bad" text-anchor="middle" font-size={12 * k}>
                     <text x={left} y={top + 18 * k}>Another transaction</text>
                     <text class="number" x={left} y={top + 46 * k} font-size={26 * k}
-                        >{((at - waiting.since) / 1e9).toFixed(1)} s</text
+                        >{(Math.max(0, at - waiting.since) / 1e9).toFixed(1)} s</text
                     >
                     <text class="note" x={left} y={top + 64 * k}>waiting for the lock</text>
                 </g>
@@ -202,6 +203,11 @@
 </svg>
 
 <style>
+    /* Small text loses its spaces when each glyph is snapped to a pixel. */
+    .picture {
+        text-rendering: geometricPrecision;
+        word-spacing: 0.08em;
+    }
     .divider {
         stroke: var(--line-2);
     }

@@ -21,6 +21,7 @@
         prepare: 'var(--k-vote)',
         vote: 'var(--k-vote)',
         decision: 'var(--k-data)',
+        ack: 'var(--k-data)',
     };
     const flights = $derived(s.flights.filter((f) => f.transaction === number && colors[f.kind] && hasArrived(f)));
     const [first, last] = $derived([Math.min(...flights.map((f) => f.sent)), Math.max(...flights.map((f) => f.ended))]);
@@ -32,7 +33,7 @@
     const x = (ns: number): number => lerp(84 * k, width - 22 * k, clamp(0, (ns - first) / (last - first), 1));
     const y = (node: number): number => {
         const row = nodes.findIndex((d) => d.node === node);
-        return top + 72 * k + (span - 86 * k) * (row === 0 ? 0 : (row + 1) / nodes.length);
+        return top + 72 * k + (span - 110 * k) * (row === 0 ? 0 : (row + 1) / nodes.length);
     };
 </script>
 
@@ -50,20 +51,10 @@
             >
         {/each}
         {#each nodes as d (d.node)}
-            {@const part = partOf(d, number)}
             <text class="strong" x={78 * k} y={y(d.node) + 4 * k} text-anchor="end">
                 {d === cluster.coordinator ? 'Coordinator' : `${Object.keys(d.accounts)[0]}’s DB`}
             </text>
             <path class="line" d={`M${x(first)} ${y(d.node)}H${width - 8}`} />
-            {#if part?.promised}
-                <rect
-                    class="in-doubt"
-                    x={x(part.promised)}
-                    y={y(d.node)}
-                    width={x(part.ended) - x(part.promised)}
-                    height={19 * k}
-                />
-            {/if}
         {/each}
         {#each [false, true] as labeled (labeled)}
             {#each flights.filter((f) => [f.from, f.to].includes(cluster.participants[1]?.node ?? 0) === labeled) as f (`${f.send} ${f.to}`)}
@@ -72,15 +63,22 @@
                     to={{ x: x(f.ended), y: y(f.to) }}
                     progress={1}
                     color={colors[f.kind] ?? ''}
-                    label={labeled ? f.label : ''}
-                    labelAt={f.kind === 'vote' ? 0.6 : 0.4}
+                    label={labeled ? f.label.replace('VOTE ', '') : ''}
+                    labelAt={f.to === cluster.coordinator.node ? 0.6 : 0.4}
                     fontSize={12 * k}
                 />
             {/each}
         {/each}
         {#each cluster.participants as d (d.node)}
-            <text class="strong" x={x(commitPoint)} y={y(d.node) + 14 * k} text-anchor="middle">in doubt</text>
+            {@const part = partOf(d, number)}
+            {#if part?.promised}
+                {@const [from, to] = [x(part.promised), x(part.ended)]}
+                <rect class="in-doubt" x={from} y={y(d.node)} width={to - from} height={17 * k} />
+                <text class="strong" x={(from + to) / 2} y={y(d.node) + 13 * k} text-anchor="middle">in doubt</text>
+            {/if}
         {/each}
+        <text x={x(first)} y={top + span}>ACK = acknowledgment</text>
+        <text x={width - 8} y={top + span} text-anchor="end">time →</text>
         <circle class="point" cx={x(commitPoint)} cy={lane} r={7 * k} />
         <text class="point" x={x(commitPoint)} y={lane - 14 * k} font-size={15 * k} text-anchor="middle"
             >commit point</text
@@ -95,8 +93,7 @@
         stroke-width: 1.5;
     }
     .in-doubt {
-        fill: var(--k-vote);
-        opacity: 0.3;
+        fill: color-mix(in srgb, var(--k-vote) 30%, var(--bg-1));
     }
     .sequence .strong {
         fill: var(--ink);
