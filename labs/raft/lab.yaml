@@ -4,7 +4,7 @@ revision: 2
 group: distributed-systems
 promise: How five servers keep one log through crashes and partitions without losing a committed write.
 question: How can five servers agree on one log when any of them can crash?
-seconds: 100
+seconds: 107
 strip: hide
 
 # The servers start with very long election timeouts, so that each scenario can choose its first leader.
@@ -40,15 +40,16 @@ terms:
 
 ending:
   what: >-
-    Raft elects a leader, which orders all writes and commits each one on a majority, also called a quorum.
-    Every server applies the same log to its state machine, so the replicas agree. Five servers tolerate two failures.
+    Raft elects a leader to put all writes in order. Elections and commits both need a majority, also called a quorum,
+    so five servers can tolerate two crashes. Every server applies the committed entries in order and reaches the same
+    state. This is called state machine replication.
   alternatives:
-    - {name: "Consensus (Raft, Paxos)", when: Acknowledged writes must survive an automatic failover.}
-    - {name: Asynchronous replication, when: Low latency matters more than keeping the last few writes.}
-    - {name: Leaderless replication with sloppy quorums, when: Both sides of a partition must accept writes.}
-  real_systems: etcd (which stores Kubernetes' state), Consul, CockroachDB and TiKV use Raft.
-  show: [overlap]
-  at: second_win
+    - {name: "Consensus (Raft, Paxos)", when: Acknowledged writes must survive when a crashed leader is replaced automatically.}
+    - {name: Asynchronous replication, when: You need fast writes and can afford to lose the latest ones in a crash.}
+    - {name: Eventual consistency, when: "Both sides of a partition must accept writes, and you can resolve conflicts later."}
+  real_systems: Consul, CockroachDB and etcd use Raft. Kubernetes stores its cluster state in etcd.
+  show: [logs]
+  at: repaired
   try:
     say: Kill three of the five servers
     hint: A client then sends a write. Does it get an acknowledgment?
@@ -58,7 +59,7 @@ ending:
     - {say: Write-Ahead Log, hint: "How does a log on disk survive a crash?", lab: wal}
 
 beats:
-  - title: One order of writes
+  - title: Replicating a write
     show: [client]
     # A follower draws its timeout when it first hears a new leader. B draws from the low end, to avoid a split vote.
     do:
@@ -87,35 +88,39 @@ beats:
         then: link n1 all --delay 100ms
     within_ms: 20000
     tell:
-      - {of: beating, say: "Five servers must agree on the order of writes, even if some crash. This problem is called [consensus]."}
-      - {of: wrote, say: "The [leader] appends each write to its [log] and copies it to the [followers]."}
-      - {of: acknowledged, at: client, pause: true, say: "Once a [majority] has stored the entry, it is [committed], and the client gets an acknowledgment."}
+      - {of: beating, say: "To survive crashes, five servers store the same writes in the same order. Agreeing on that order requires [consensus]."}
+      - {of: wrote, say: "The [leader] appends each write to its [log] and sends that entry to the [followers]."}
+      - {of: acknowledged, at: client, pause: true, say: "Once a [majority] stores the new entry, the write is [committed] and acknowledged."}
     shot: {pace: 0.09}
     why: Why did the client get an acknowledgment?
 
-  - title: The leader crashes
+  - title: Electing a new leader
     show: [timers, votes]
-    do: [link n2 n5 --delay 170ms, kill n1]
+    # The long timeouts prevent an election while the learner answers the first question.
+    do: [link n2 n5 --delay 170ms, set n1 election-ms-min=500000 election-ms-max=600000]
     until:
+      - event: send AppendEntries node=1
+      - event: receive AppendEntries node=3
+        as: reset
+      - event: receive AppendEntries node=3
+        then: kill n1
       - event: exit node=1
         as: killed
       - event: raft.Ballot node=2 candidate=2
         as: candidacy
-      - event: raft.Ballot candidate=2 node=3 granted=true
-        as: vote
+        then: set n3,n4,n5 election-ms-min=500000 election-ms-max=600000
       - event: raft.Elected node=2
         as: first_win
         after: candidacy
     within_ms: 20000
     tell:
-      - {of: killed, say: "The leader crashes, so its heartbeats stop resetting the followers' timers."}
-      - {of: candidacy, say: "Each [election timeout] is random. B's expires first, so B becomes a [candidate] and starts a new [term]."}
-      - {of: vote, say: "Each server votes once per term, and never for a candidate whose log is behind its own."}
-      - {of: first_win, at: count, pause: true, say: "B wins a majority, so it is the only leader of term {first_win.term}."}
+      - {of: reset, say: "The leader's heartbeats reset each follower's [election timeout]. Timeouts are random, so followers rarely time out together."}
+      - {of: candidacy, pause: true, say: "The leader crashes. B times out first and becomes a [candidate] for the next [term] of leadership."}
+      - {of: first_win, at: count, pause: true, say: "B wins a majority. Each server votes once per term, so a term cannot have two leaders."}
     shot: {pace: 0.4}
     why: Why did B become the leader?
 
-  - title: A candidate that fell behind
+  - title: Two servers miss a write
     show: [client]
     do: [link n2 n5 --delay 100ms, restart n1]
     until:
@@ -125,29 +130,48 @@ beats:
         then: kill n4,n5
       - event: exit
         count: 2
+        as: two_down
         then: do n2 ask SET x 9
       - event: history.Complete node=2
+        as: nine_done
+      - event: raft.Committed index>=4 node=1
+      - event: raft.Committed index>=4 node=3
+        after: two_down
+        # The disconnected links keep D and E from catching up before the question is answered.
+        then: [link n2 n4 --cut, link n2 n5 --cut, "restart n4,n5"]
+      - event: raft.Recovered
+        count: 2
+      - event: receive AppendEntries node=1
     within_ms: 20000
+    tell:
+      - {of: nine_done, at: client, pause: true, say: "Server A restarts. Then B commits x=9 while D and E are down."}
+    shot: {from: two_down, pace: 0.25}
 
-  - title: The network splits
-    show: [timers, votes, partition]
-    do: [link n1 n3 --delay 100ms, restart n2]
+  - title: A new leader, then a partition
+    show: [votes, partition]
+    do: ["set n3,n4,n5 election-ms-min=2200 election-ms-max=3000", link n1 n3 --delay 170ms, do n1 campaign]
     until:
+      - event: raft.Elected node=1
+        as: second_win
+        then: [heal, link all all --delay 100ms --jitter 0, restart n2]
       - event: receive Appended from=2 refused=false match>=5
       - event: receive Appended from=3 refused=false match>=5
+        after: second_win
       - event: receive Appended from=4 refused=false match>=5
+        after: second_win
       - event: receive Appended from=5 refused=false match>=5
+        after: second_win
+      - event: send AppendEntries node=1 commit>=5
+        count: 4
         then: partition n1,n5 n2,n3,n4
-      - event: operator
-        as: split
       - event: raft.Elected node=2
         as: third_win
       - event: send AppendEntries node=2 commit>=6
     within_ms: 20000
     tell:
-      - {of: split, at: partition, say: "B restarts. Then a partition leaves the leader with one follower."}
-      - {of: third_win, pause: true, say: "The other three servers elect B in a new term."}
-    shot: {pace: 0.4}
+      - {of: second_win, pause: true, say: "Server A, which has x=9, wins the next election."}
+      - {of: third_win, pause: true, say: "After B restarts and the followers catch up, a partition isolates A and E. The others elect B."}
+    shot: {pace: 1}
 
   - title: The partition heals
     show: [client, partition, overwritten]
@@ -165,52 +189,48 @@ beats:
         as: repaired
     within_ms: 20000
     tell:
-      - {of: stepped_down, pause: true, say: "The old leader learns of a higher term and steps down."}
-      - {of: repaired, pause: true, say: "B overwrites the uncommitted x=3. **No acknowledged write is lost.**"}
-    shot: {pace: 0.2}
+      - {of: stepped_down, pause: true, say: "Server A sees a higher term and steps down."}
+      - {of: repaired, pause: true, say: "B overwrites the uncommitted entry x=3. **No acknowledged write is lost.**"}
+    shot: {pace: 0.4}
 
 exercises:
-  - name: votes-for-a-stale-log
+  - name: votes-for-a-stale-candidate
     after_beat: 3
-    situation: A is back, but D and E were down when x=9 was committed. Next, the leader crashes, D and E restart, and E requests votes first.
+    situation: >-
+      D and E have just restarted. Next, B crashes and E requests votes. A server refuses if the candidate's log is behind its own.
+      A log is behind if it ends in an older term, or ends in the same term but is shorter.
     ask: How many votes does E get, including its own?
     choices:
       - One, so E loses
       - Two, so E loses
-      - Four, so E wins and fetches x=9
+      - Four, so E wins
     show: [votes]
+    do: kill n2
     until:
-      - event: receive AppendEntries
-        then: kill n2
       - event: exit node=2
-        as: crashed
-        then: restart n4,n5
-      - event: raft.Recovered
-        count: 2
         then: do n5 campaign
+      - event: raft.Candidacy node=5
+        as: stale_candidacy
       - event: raft.Tally node=5
         count: 3
         as: refused
-        then: [link n1 n3 --delay 400ms, do n1 campaign]
-      - event: raft.Elected node=1
-        as: second_win
     within_ms: 30000
     measure: count event='raft.Ballot candidate=5 granted=true'
     when: ["= 1", "= 2", ">= 3"]
-    prove: [crashed, refused, second_win]
+    prove: [stale_candidacy, refused]
     found: E gets two votes and loses
     wrong:
-      - D lacks x=9 too.
+      - D's log is the same as E's, so D has no reason to refuse.
       - ""
       - Servers that store x=9 will not vote for a candidate that lacks it.
     tell:
-      - {of: refused, pause: true, say: "D votes for E, but A and C refuse because E's log is behind."}
-      - {of: second_win, pause: true, show: [overlap], say: "A wins instead. **Any two majorities overlap**, so every winner already has every committed entry."}
-    shot: {from: crashed, pace: 0.09}
+      - {of: refused, pause: true, say: "D votes for E, but A and C refuse because E lacks x=9."}
+      - {of: refused, pause: true, show: [overlap], say: "**Any two majorities overlap**, so the winner needs a vote from a server that stored x=9."}
+    shot: {from: stale_candidacy, pace: 0.09}
 
   - name: two-leaders
     after_beat: 4
-    situation: A and B both act as leaders. Clients send x=3 to A and x=5 to B.
+    situation: Servers A and B now both act as leaders. One client sends x=3 to A, and another sends x=5 to B.
     ask: Which writes are committed?
     choices:
       - Both writes
@@ -235,12 +255,12 @@ exercises:
     prove: [both_sent, five_done]
     found: Only x=5 is committed
     wrong:
-      - Two of five is not a majority.
+      - Servers A and E are only two of five, which is not a majority.
       - B does not need all five servers. Three are enough.
-      - A can reach only one follower, and two servers are not a majority of five.
+      - Server A can reach only one follower, and two servers are not a majority of five.
       - ""
     tell:
-      - {of: five_done, at: client, pause: true, say: "Only B can reach a majority. Raft stays consistent, but the minority side is unavailable."}
+      - {of: five_done, at: client, pause: true, say: "Only B can reach a majority. If both sides must accept writes, choose eventual consistency instead of Raft."}
     shot: {from: both_sent, pace: 0.09}
 
 goals:

@@ -1,5 +1,5 @@
 title: Entries from earlier terms
-promise: Replay Figure 8 of the Raft paper, in which an entry reaches a majority and is still overwritten.
+promise: See why an entry from an earlier term needs an extra step before it is committed.
 seconds: 83
 
 terms:

@@ -3,7 +3,14 @@ import { describe, expect, it } from 'vitest';
 import { distance } from '../src/stages/shared/geometry';
 import type { Flight } from '../src/stages/raft/flights';
 import { layoutOf, slots } from '../src/stages/raft/picture/layout';
-import { electionOf, isCommitted, timerShare, voteArrows, votesOf } from '../src/stages/raft/picture/scene';
+import {
+    electionOf,
+    isCommitted,
+    knowsCommitted,
+    timerShare,
+    voteArrows,
+    votesOf,
+} from '../src/stages/raft/picture/scene';
 import { apply, memberList, raft, type Raft } from '../src/stages/raft/raft';
 import { afterArrival, afterSend } from '../src/stages/raft/replication';
 import { happenings } from './recorded';
@@ -51,6 +58,17 @@ describe('a recorded run', () => {
         const entry = memberList(state).flatMap((m) => m.log.cells.filter((c) => c.index <= m.log.commit))[0];
         expect(entry && isCommitted(state, entry)).toBe(true);
         expect(entry && isCommitted(state, { ...entry, term: entry.term + 100 })).toBe(false);
+    });
+
+    it('shows an entry as committed on a follower only after the follower learns of the commit', () => {
+        const behind = moments.flatMap(({ s }) =>
+            memberList(s).flatMap((m) =>
+                m.log.cells
+                    .filter((c) => m.log.commit > 0 && c.index > m.log.commit && isCommitted(s, c))
+                    .map((c) => knowsCommitted(s, m, c)),
+            ),
+        );
+        expect(new Set(behind)).toEqual(new Set([false]));
     });
 
     it('fills the timer of a server as its election timeout expires', () => {

@@ -1,6 +1,6 @@
 <!-- Messages between the servers. Each arrow grows as its message travels. -->
 <script lang="ts">
-    import { pointBetween, textWidth } from '../../shared/geometry';
+    import { pointBetween, textWidth, type Point } from '../../shared/geometry';
     import { lineOf, type Layout } from './layout';
     import type { Arrow } from './scene';
 
@@ -10,7 +10,10 @@
         arrows.flatMap((arrow) => {
             const [from, to] = [layout.places.get(arrow.from), layout.places.get(arrow.to)];
             if (!from || !to) return [];
-            const line = lineOf(from, to, layout.rim + 4);
+            // A request and its reply each keep to their own side.
+            const lane = arrow.paired ? (small ? 5 : 9) / Math.hypot(to.x - from.x, to.y - from.y) : 0;
+            const shift = (p: Point): Point => ({ x: p.x + (to.y - from.y) * lane, y: p.y - (to.x - from.x) * lane });
+            const line = lineOf(shift(from), shift(to), layout.rim + 4);
             const head = pointBetween(
                 line.a,
                 line.b,
@@ -20,8 +23,10 @@
             const middle = pointBetween(line.a, line.b, 0.5);
             // The label is on the outer side of its line, and it leaves room for the write that travels along the line.
             const turn = (line.upright * Math.PI) / 180;
-            const above = (middle.x - layout.center.x) * Math.sin(turn) > (middle.y - layout.center.y) * Math.cos(turn);
-            const gap = small ? 5 : arrow.token ? 22 + 10 * Math.abs(Math.sin(turn)) : 10;
+            const above = arrow.paired
+                ? line.upright === line.angle
+                : (middle.x - layout.center.x) * Math.sin(turn) > (middle.y - layout.center.y) * Math.cos(turn);
+            const gap = small ? 5 : arrow.token ? 34 + 2 * Math.abs(Math.sin(turn)) : 10;
             // On a short line, a label that its neighbors repeat would only cover the servers.
             const fits = !small || textWidth(arrow.label, 12) < line.length + (arrow.kind === 'request' ? -8 : 20);
             return [
@@ -42,7 +47,16 @@
 {#each drawn as { arrow, label, a, b, head, token, middle, angle, upright, offset }, i (i)}
     <g class={arrow.kind} class:small>
         {#if arrow.kind === 'heartbeat'}
-            <circle cx={head.x} cy={head.y} r={small ? 3 : 5} />
+            <circle cx={head.x} cy={head.y} r={small ? 3 : 7} />
+            {#if !small}
+                <path class="route" d={`M${a.x} ${a.y}L${b.x} ${b.y}`} />
+                <text
+                    class="halo"
+                    transform={`translate(${middle.x} ${middle.y}) rotate(${upright})`}
+                    y={offset}
+                    font-size="17">{label}</text
+                >
+            {/if}
         {:else}
             <path class="route" d={`M${a.x} ${a.y}L${b.x} ${b.y}`} />
             <path class="trail" d={`M${a.x} ${a.y}L${head.x} ${head.y}`} />

@@ -2,17 +2,18 @@
 <script lang="ts">
     import { noOp } from '../entry';
     import type { Cell } from '../log';
-    import type { Raft } from '../raft';
+    import type { Member, Raft } from '../raft';
     import { slots, type Layout, type Place } from './layout';
-    import { isCommitted } from './scene';
+    import { knowsCommitted } from './scene';
 
     let {
         state: s,
+        server,
         entries,
         place,
         layout,
         name,
-    }: { state: Raft; entries: readonly Cell[]; place: Place; layout: Layout; name: string } = $props();
+    }: { state: Raft; server: Member; entries: readonly Cell[]; place: Place; layout: Layout; name: string } = $props();
     const { width, height, step } = $derived(layout.cell);
     const shown = $derived(entries.slice(-slots));
 </script>
@@ -21,7 +22,11 @@
     {#if layout.small}<text x="-6" y={height / 2 + 4} font-size="13" text-anchor="end">{name}’s log</text>{/if}
     {#each { length: slots }, i (i)}
         {@const entry = shown[i]}
-        <g class:entry class:committed={entry && isCommitted(s, entry)} transform={`translate(${i * step} 0)`}>
+        <g
+            class:entry
+            class:committed={entry && knowsCommitted(s, server, entry)}
+            transform={`translate(${i * step} 0)`}
+        >
             <rect {width} {height} rx={layout.small ? 3 : 5} />
             {#if entry}
                 {@const write = entry.short === noOp ? 'no-op' : entry.short}

@@ -1,52 +1,29 @@
-<!-- Two majorities: the servers that store the newest write, and the servers that elected the newest leader. -->
+<!-- The majority that stores the newest write. A candidate cannot win without one of these servers. -->
 <script lang="ts">
-    import type { Point } from '../../shared/geometry';
     import type { Raft } from '../raft';
     import type { Layout } from './layout';
     import { replicasOf } from './scene';
 
-    let { state: s, layout, nameOf }: { state: Raft; layout: Layout; nameOf: (node: number) => string } = $props();
-    const groups = $derived.by(() => {
-        const [won, write] = [s.won.at(-1), s.asks.at(-1)?.words];
-        if (!won || !write) return [];
-        return [
-            { kind: 'stored', label: `stored ${write}`, nodes: replicasOf(s, write) },
-            { kind: 'voted', label: `elected ${nameOf(won.leader)}`, nodes: won.granted },
-        ];
-    });
-    const spotsOf = (nodes: readonly number[]): Point[] =>
-        nodes.toSorted((a, b) => a - b).flatMap((n) => layout.places.get(n) ?? []);
+    let { state: s, layout }: { state: Raft; layout: Layout } = $props();
+    const write = $derived(s.asks.at(-1)?.words ?? '');
+    const spots = $derived(replicasOf(s, write).flatMap((n) => layout.places.get(n) ?? []));
+    const size = $derived(layout.small ? 12 : layout.disc * 0.45);
     const mean = (values: number[]): number => values.reduce((sum, value) => sum + value, 0) / (values.length || 1);
 </script>
 
-{#each groups as { kind, label, nodes } (kind)}
-    {@const spots = spotsOf(nodes)}
-    {@const size = layout.small ? 13 : layout.disc * 0.45}
-    <g class={kind}>
-        <polygon
-            points={spots.map((p) => `${p.x},${p.y}`).join(' ')}
-            stroke-width={2 * layout.rim + (layout.small ? 4 : 12)}
-        />
-        <g
-            transform={`translate(${mean(spots.map((p) => p.x))} ${mean(spots.map((p) => p.y)) + (layout.small ? size : layout.rim)})`}
-            font-size={size}
-        >
-            <text>This majority</text>
-            <text y={size * 1.2}>{label}</text>
-        </g>
-    </g>
-{/each}
+<polygon points={spots.map((p) => `${p.x},${p.y}`).join(' ')} stroke-width={2 * layout.disc + 8} />
+<g
+    transform={`translate(${mean(spots.map((p) => p.x)) - size} ${mean(spots.map((p) => p.y)) + size / 2})`}
+    font-size={size}
+>
+    <text>This majority</text>
+    <text y={size * 1.2}>stored {write}</text>
+</g>
 
 <style>
-    .stored {
-        color: var(--k-data);
-    }
-    .voted {
-        color: var(--k-vote);
-    }
     polygon {
-        fill: currentColor;
-        stroke: currentColor;
+        fill: var(--k-data);
+        stroke: var(--k-data);
         stroke-linejoin: round;
         opacity: 0.24;
     }

@@ -3,6 +3,7 @@
     export const parts = [
         'client',
         'count',
+        'logs',
         'timers',
         'votes',
         'overlap',
@@ -53,14 +54,14 @@
     const placeOf = (node: number): Point => layout.places.get(node) ?? center;
 
     const isEmpty = $derived(members.every((m) => entriesOf(s, m).length === 0));
-    const calm = $derived(asking || show.has('overlap'));
+    const calm = $derived(asking || show.has('logs'));
     const election = $derived(show.has('votes') && !calm ? electionOf(s, at) : []);
     const requests = $derived((show.has('client') || show.has('latency')) && !asking ? requestsOf(s) : []);
     const arrows = $derived.by(() => {
         if (calm) return [];
         if (election.length > 0) return voteArrows(s, election, at);
-        if (show.has('overwritten')) return repairArrows(s, at);
-        const writes = show.has('timers') ? [] : writeArrows(s, at);
+        if (show.has('overwritten')) return repairArrows(s);
+        const writes = show.has('timers') || show.has('votes') ? [] : writeArrows(s, at);
         return writes.length > 0 ? writes : heartbeats(s, at);
     });
     const borders = $derived(
@@ -70,7 +71,8 @@
     /** The count in the middle of the ring: votes during an election, and replicas during a write. */
     const count = $derived.by(() => {
         const [campaign, request] = [election[0], requests[0]];
-        if (borders.length > 0 || show.has('overwritten') || election.length > 1) return undefined;
+        if (borders.length > 0 || show.has('overwritten') || show.has('overlap') || election.length > 1)
+            return undefined;
         if (campaign) return { n: votesOf(campaign), what: 'votes', kind: 'votes' };
         if (!request) return undefined;
         return {
@@ -109,7 +111,7 @@
 </script>
 
 <svg class="picture" class:small {width} {height} data-term={term}>
-    {#if show.has('overlap')}<Overlap state={s} {layout} {nameOf} />{/if}
+    {#if show.has('overlap')}<Overlap state={s} {layout} />{/if}
     {#if borders[0] && borders[1]}
         {@const line = lineOf(borders[0], borders[1], 0)}
         {@const middle = pointBetween(line.a, line.b, 0.5)}
@@ -158,7 +160,14 @@
                 />
             </g>
             <text class={`role halo ${role}`} x={p.role.x} y={p.role.y} text-anchor={p.role.anchor}>{role}</text>
-            <Log state={s} entries={entriesOf(s, m, show.has('no-op'))} place={p} {layout} name={nameOf(m.node)} />
+            <Log
+                state={s}
+                server={m}
+                entries={entriesOf(s, m, show.has('no-op'))}
+                place={p}
+                {layout}
+                name={nameOf(m.node)}
+            />
             <text class={`status ${status.kind ?? ''}`} x={p.status.x} y={p.status.y} text-anchor={p.status.anchor}
                 >{status.text}</text
             >
@@ -170,14 +179,14 @@
             class:enough={count.n >= needOf(nodes)}
             transform={`translate(${center.x} ${center.y + (small ? 6 : 0)})`}
         >
-            <text class="halo" font-size={small ? 16 : 36}>{count.n} of {nodes.length}</text>
+            <text class="halo" font-size={small ? 16 : 30}>{count.n} of {nodes.length}</text>
             <text class="halo" y={small ? 14 : 26} font-size={small ? 12 : 19}>{count.what}</text>
         </g>
     {/if}
     <text class="note" x={width / 2} y={height - (small ? 5 : 14)}>
-        {#if show.has('timers')}Timeouts are slowed to 1.5–3 s (Raft paper: 150–300 ms).
+        {#if show.has('timers')}The timers (rings) are slowed from 150–300 ms to 1.5–3 s.
         {:else if arrows.some((a) => a.kind === 'heartbeat') && isEmpty}The dots are the leader’s heartbeats.
-        {:else if !isEmpty}Solid entries are committed. Dashed entries are not.{/if}
+        {:else if !isEmpty}Dashed entries are not yet known to be committed.{/if}
     </text>
     {#each anchored(layout, beads, spotsOf) as { x, y, bead } (bead.n)}<Numeral
             {x}

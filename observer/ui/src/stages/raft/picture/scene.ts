@@ -11,9 +11,16 @@ import { follower, leader, memberList, type Member, type Raft } from '../raft';
 
 /** How long the votes of an election stay in the picture after it has been won. */
 const votesLingerNs = 300e6;
+/** A heartbeat stays until the next one is sent, so that its label does not flicker. */
+const heartbeatLingerNs = 100e6;
 
 export function isCommitted(s: Raft, entry: Cell): boolean {
     return memberList(s).some((m) => m.log.commit >= entry.index && cellAt(m.log, entry.index)?.term === entry.term);
+}
+
+/** Whether a server has learned that an entry is committed. A restart resets its commit index, but not the picture. */
+export function knowsCommitted(s: Raft, m: Member, entry: Cell): boolean {
+    return isCommitted(s, entry) && (m.log.commit === 0 || m.log.commit >= entry.index);
 }
 
 /** The writes in a server's log. `withNoOp` adds a final no-op if its term is newer than that of every write. */
@@ -72,11 +79,12 @@ export interface Arrow {
     kind: 'heartbeat' | 'entry' | 'ack' | 'request' | 'granted' | 'refused';
     label: string;
     token: string; // the write that the message carries
+    paired?: boolean; // another arrow runs in the opposite direction
 }
 
 const refusalLabels: Record<number, string> = {
     [Refusal.VOTED]: 'already voted',
-    [Refusal.LOG_BEHIND]: 'log is behind',
+    [Refusal.LOG_BEHIND]: 'you’re behind',
     [Refusal.STALE_TERM]: 'old term',
 };
 
@@ -108,8 +116,10 @@ export function voteArrows(s: Raft, election: readonly Campaign[], at: number): 
             const counted = answer.says === 'granted' || answer.says === 'refused';
             const share = counted ? 1 : flight ? shareOf(s, flight, at) : 0;
             if (answer.says === 'grants' || answer.says === 'granted')
-                return [{ from, to, share, kind: 'granted', label: '✓ vote', token: '' }];
-            return [{ from, to, share, kind: 'refused', label: `✗ ${refusalLabels[answer.why] ?? 'no'}`, token: '' }];
+                return [{ from, to, share, kind: 'granted', label: 'vote', token: '' }];
+            return [
+                { from, to, share, kind: 'refused', label: `no, ${refusalLabels[answer.why] ?? 'refused'}`, token: '' },
+            ];
         }),
     );
 }
@@ -121,35 +131,39 @@ export function writeArrows(s: Raft, at: number): Arrow[] {
     return s.replications.flatMap(({ entry, ack }): Arrow[] => {
         const f = ack ?? entry;
         const stale = entry.send < since || (f.arrived > 0 && entry.send < newest && at - f.arrived > 50e6);
-        if (stale || !isDeliverable(s, f) || f.refusal) return [];
+        if (stale || s.nodes[entry.from]?.role !== leader || !isDeliverable(s, f) || f.refusal) return [];
         const arrow = { from: f.from, to: f.to, share: shareOf(s, f, at) };
-        if (ack) return [{ ...arrow, kind: 'ack', label: '✓ stored', token: '' }];
+        if (ack) return [{ ...arrow, kind: 'ack', label: 'stored', token: '' }];
         return [{ ...arrow, kind: 'entry', label: 'AppendEntries', token: entry.write }];
     });
 }
 
-/** After a partition: the message that made a leader step down, and then the writes that repair the logs. */
-export function repairArrows(s: Raft, at: number): Arrow[] {
-    const repaired = (node: number): boolean => s.nodes[node]?.log.cut !== undefined;
-    const news = memberList(s)
-        .filter((m) => m.deposedBy !== 0 && !repaired(m.node))
-        .map((m): Arrow => ({
-            from: m.deposedBy,
-            to: m.node,
-            share: 1,
-            kind: 'refused',
-            label: `✗ my term is ${m.term}`,
-            token: '',
-        }));
-    return [...news, ...writeArrows(s, at).filter((a) => repaired(a.from) || repaired(a.to))];
+/** After a partition: the exchange that made a leader step down, and then the messages that overwrote entries. */
+export function repairArrows(s: Raft): Arrow[] {
+    const arrived = { share: 1, token: '' };
+    return memberList(s)
+        .filter(isAlive)
+        .flatMap((m): Arrow[] => {
+            const request = { ...arrived, kind: 'entry', label: 'AppendEntries' } as const;
+            if (m.log.cut) return m.leader && m.leader !== m.node ? [{ ...request, from: m.leader, to: m.node }] : [];
+            if (m.deposedBy === 0) return [];
+            const label = `rejected: my term is ${m.term}`;
+            return [
+                { ...request, from: m.node, to: m.deposedBy, paired: true },
+                { ...arrived, from: m.deposedBy, to: m.node, kind: 'refused', label, paired: true },
+            ];
+        });
 }
 
 export function heartbeats(s: Raft, at: number): Arrow[] {
     const isHeartbeat = (f: Flight): boolean => (f.kind === 'beat' || f.kind === 'data') && !f.reply && !f.write;
-    return s.flights
-        .filter((f) => isHeartbeat(f) && f.arrived === 0 && isDeliverable(s, f))
-        .map((f): Arrow => ({ ...f, share: shareOf(s, f, at), kind: 'heartbeat', label: '', token: '' }))
-        .filter((arrow) => arrow.share > 0 && arrow.share < 0.97);
+    const recent = s.flights.filter(
+        (f) => isHeartbeat(f) && (f.arrived === 0 || at - f.arrived < heartbeatLingerNs) && isDeliverable(s, f),
+    );
+    return recent.map((f): Arrow => {
+        const isFirst = f === recent.find((other) => other.from === f.from && other.to === f.to);
+        return { ...f, share: shareOf(s, f, at), kind: 'heartbeat', label: isFirst ? 'heartbeat' : '', token: '' };
+    });
 }
 
 /** The neighbors in the ring that a network partition separates. */
