@@ -4,7 +4,7 @@ revision: 2
 group: distributed-systems
 promise: How five servers keep one log through crashes and partitions without losing a committed write.
 question: How can five servers agree on one log when any of them can crash?
-seconds: 107
+seconds: 105
 strip: hide
 
 # The servers start with very long election timeouts, so that each scenario can choose its first leader.
@@ -144,8 +144,8 @@ beats:
       - event: receive AppendEntries node=1
     within_ms: 20000
     tell:
-      - {of: nine_done, at: client, pause: true, say: "Server A restarts. Then B commits x=9 while D and E are down."}
-    shot: {from: two_down, pace: 0.25}
+      - {of: nine_done, at: client, pause: true, say: "Server A restarts. B commits x=9 while D and E are down."}
+    shot: {from: two_down, pace: 0.5}
 
   - title: A new leader, then a partition
     show: [votes, partition]
@@ -169,7 +169,7 @@ beats:
       - event: send AppendEntries node=2 commit>=6
     within_ms: 20000
     tell:
-      - {of: second_win, pause: true, say: "Server A, which has x=9, wins the next election."}
+      - {of: second_win, pause: true, say: "Server A wins the next election."}
       - {of: third_win, pause: true, say: "After B restarts and the followers catch up, a partition isolates A and E. The others elect B."}
     shot: {pace: 1}
 
@@ -260,7 +260,7 @@ exercises:
       - Server A can reach only one follower, and two servers are not a majority of five.
       - ""
     tell:
-      - {of: five_done, at: client, pause: true, say: "Only B can reach a majority. If both sides must accept writes, choose eventual consistency instead of Raft."}
+      - {of: five_done, at: client, pause: true, say: "Only B can reach a majority. If both sides must accept writes, choose eventual consistency instead."}
     shot: {from: both_sent, pace: 0.09}
 
 goals:

@@ -97,7 +97,7 @@ beats:
     tell:
       - {of: settled, pause: true, say: "E overwrites z=1 with y=2. No acknowledged write is lost, because A never committed z=1."}
       - {say: "A leader counts replicas only for entries from its own term. This is the [commit rule]."}
-      - {say: "E therefore commits y=2 only by committing its no-op. This preserves [leader completeness]."}
+      - {of: settled, pause: true, say: "E therefore commits y=2 only by committing its no-op. This preserves [leader completeness]."}
     shot: {from: fourth_leader, pace: 0.2}
 
 exercises:

@@ -127,9 +127,9 @@ export function voteArrows(s: Raft, election: readonly Campaign[], at: number): 
 /** For each follower, the newest write on its way there, or else the acknowledgment of that write. */
 export function writeArrows(s: Raft, at: number): Arrow[] {
     const since = s.won.at(-1)?.event ?? 0;
-    const newest = Math.max(since, ...s.asks.slice(-1).map((a) => a.event));
     return s.replications.flatMap(({ entry, ack }): Arrow[] => {
         const f = ack ?? entry;
+        const newest = s.asks.findLast((a) => a.node === entry.from)?.event ?? since;
         const stale = entry.send < since || (f.arrived > 0 && entry.send < newest && at - f.arrived > 50e6);
         if (stale || s.nodes[entry.from]?.role !== leader || !isDeliverable(s, f) || f.refusal) return [];
         const arrow = { from: f.from, to: f.to, share: shareOf(s, f, at) };
