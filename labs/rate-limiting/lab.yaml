@@ -11,15 +11,15 @@ chapters: [fixed-window, sliding-window-counter, several-gateways]
 
 terms:
   - name: rate limiter
-    say: A component that caps how many requests each client can send in a given time.
+    say: A component that caps how many of a client's requests reach a server in a given time. This is also called throttling.
   - name: burst
     say: Many requests that arrive at almost the same moment.
   - name: token bucket
     say: A limiter in which each request spends one token. Tokens are added at a steady rate until the bucket is full.
   - name: refill rate
     say: The number of tokens that are added per second. It is the highest average rate that a client can sustain.
-  - name: sliding window
-    say: A limiter that counts the requests it accepted in the interval that ends now. This exact version is also called a sliding window log.
+  - name: sliding window log
+    say: A limiter that stores the timestamp of each accepted request and counts the timestamps in the most recent interval.
   - name: leaky bucket
     say: A limiter that queues requests and releases them at a constant rate. It rejects requests when its queue is full.
   - name: traffic shaping
@@ -27,18 +27,18 @@ terms:
 
 ending:
   what: >
-    A rate limiter caps how fast each client can send requests. These three algorithms allow the same average rate, but
-    they treat a burst differently. The picture shows what reaches the server from the same traffic.
+    A rate limiter caps the rate at which a client's requests reach the server. These three algorithms allow the same
+    average rate, but they handle bursts differently.
   alternatives:
-    - {name: Token bucket, when: Short bursts are fine. This is the usual default.}
-    - {name: Sliding window, when: The limit must hold in every interval.}
+    - {name: Token bucket, when: Short bursts are harmless. This is the usual choice.}
+    - {name: Sliding window log, when: "The limit is strict, and you can store a timestamp for each accepted request."}
     - {name: Leaky bucket, when: "The server needs an even flow, and requests can wait."}
   real_systems: >
-    Amazon API Gateway uses a token bucket, and nginx's limit_req uses a leaky bucket. Most APIs reject a request with
-    HTTP 429 (Too Many Requests).
-  show: [bucket, window, leaky, busiest]
+    Amazon API Gateway uses a token bucket and rejects excess requests with HTTP 429 (Too Many Requests). Many APIs add a
+    Retry-After header that tells the client how long to wait.
+  show: [bucket, window, leaky, busiest, first-second]
   at: again
-  try: {say: Try a bucket of 20 tokens, hint: It accepts a burst of 14 requests., do: [set n2 burst=20, do n1 burst 14]}
+  try: {say: Try a larger bucket, hint: Raise the bucket size to 20 tokens and send 20 requests at once., do: [set n2 burst=20, do n1 burst 20]}
   next:
     - {say: Circuit Breaker, hint: A rate limiter protects a server from its clients. What protects a client from a failing server?, lab: circuit-breaker}
     - {say: "Heartbeat & Failure Detection", hint: "A server stops responding. Has it crashed, or is it only slow?", lab: heartbeat}
@@ -81,94 +81,92 @@ groups:
     settings: [role=gateway, share=alone, limit=5, burst=5]
 
 beats:
-  # This step records all the traffic that the next three steps and the question describe.
+  # This burst has a key of its own, so that every limiter starts afresh in the question. Steps 2 and 4 replay it too.
   - title: A burst arrives
     show: [bucket]
-    do: [link all all --delay 5ms, do n1 burst 8]
+    do: [link all all --delay 5ms, do n1 burst 8 b]
     until:
       - {as: burst, event: limiter.Volley node=n1 requests=8}
-      - as: spent
-        event: limiter.Decision node=n2 number=8
-        then: set n1 shape=steady load=10
-      - {as: full, event: limiter.Decision node=n5 number=8, after: burst}
-      - {as: blocked, event: limiter.Decision node=n5 number=9}
-      - as: again
-        event: limiter.Decision node=n5 outcome=admitted
-        catch: last = number
-        then: set n1 shape=silent
-      - {as: stopped, event: limiter.Decision node=n2 number=$last, after: burst}
+      - {as: spent, event: limiter.Decision node=n2 number=8}
+      - {as: overflow, event: limiter.Decision node=n3 number=8, after: burst}
     within_ms: 10000
     tell:
-      - {of: burst, at: client, pause: true, say: "One busy client can overload a server. This [rate limiter] allows each client five requests per second."}
-      - {of: burst, at: bucket, say: "A [burst] of eight requests arrives. Each request takes a token from a bucket that holds five."}
-      - {of: spent, at: rejected, pause: true, show: [name], say: "The tokens run out, so the remaining requests are rejected. This is a [token bucket]."}
+      - {of: burst, at: client, pause: true, say: "One busy client can overload a server. This [rate limiter] allows each client 5 requests per second on average."}
+      - {of: burst, at: bucket, say: "The client loads a web page and sends a [burst] of 8 requests. Each request needs one token."}
+      - {of: spent, at: rejected, pause: true, show: [name], say: "The tokens run out, so 3 requests are rejected. This algorithm is called a [token bucket]."}
     shot: {from: burst, to: spent, pace: 0.008}
-    why: Why was the request rejected?
+    why: Why was the last request rejected?
 
   - title: The bucket refills
-    show: [bucket, name, refill, axis]
+    show: [bucket, name, refill]
     until:
-      # The leaky bucket drains one second after the traffic stops, just as the token bucket fills up.
-      - {as: rested, event: limiter.Release node=n3 waiting=0, after: again}
+      # The leaky bucket drains one second after the burst, just as the token bucket fills up.
+      - {as: drained, event: limiter.Release node=n3 key=b waiting=0, after: overflow}
     within_ms: 10000
     tell:
-      - {of: spent, at: bucket, say: "The bucket gains a token every 200 ms. The client now sends twice that fast, so every other request is rejected."}
-      - {of: stopped, at: axis, pause: true, say: "The bucket size sets the largest burst. The [refill rate] sets the long-run average."}
-      - {of: stopped, at: client, say: "When the client stops, tokens build up until the bucket is full."}
-    shot: {from: spent, to: rested, pace: 0.25}
+      - {of: spent, at: bucket, say: "The bucket gains one token every 200 ms. This [refill rate] limits the client's average request rate."}
+      - {of: drained, at: client, pause: true, say: "Short bursts are normal, so the bucket saves up to 5 tokens while the client is idle."}
+    shot: {from: spent, to: drained, pace: 0.2}
 
-  - title: A stricter rule
+  - title: A stricter algorithm
     show: [window, axis]
     tell:
-      - {of: burst, at: window, say: "We send the same burst to a [sliding window] limiter, which records the time of each accepted request."}
-      - {of: full, at: axis, pause: true, say: "It rejects a request if it has already accepted five within the last second."}
-    shot: {from: burst, to: full, pace: 0.008}
-    why: Why was the request rejected?
-
-  - title: Same limit, different results
-    show: [bucket, window, busiest]
-    readings:
-      - {as: by_bucket, measure: worst-window on=n2, from: burst, to: again}
-      - {as: by_window, measure: worst-window on=n5, from: burst, to: again}
-    tell:
-      - {of: again, at: bucket, check: "{by_bucket} > 5", say: "The token bucket accepted {by_bucket} requests in one second, using five saved tokens plus the refills."}
-      - {at: window, check: "{by_window} = 5", say: "The sliding window never accepts more than five, but its timestamps take more memory."}
-    shot: {from: again, to: again, still: true}
+      - {of: full, at: window, pause: true, say: "A [sliding window log] stores the timestamp of each accepted request."}
+      - {of: full, at: axis, say: "A new request is rejected if the log holds 5 timestamps from the last second."}
+      - {of: again, at: axis, pause: true, say: "As this one-second window slides forward, old timestamps expire and requests are accepted again."}
+    shot: {from: full, to: again, pace: 0.2}
 
   - title: Waiting in line
     show: [leaky, axis]
-    do: do n1 burst 5 b # a new key, whose queue is empty
-    until:
-      - {as: crowd, event: limiter.Volley node=n1 requests=5}
-      - {as: lined_up, event: limiter.Decision node=n3 key=b, count: 5}
-      - {as: last_out, event: limiter.Release node=n3 key=b waiting=0}
-    within_ms: 10000
     tell:
-      - {of: crowd, at: client, say: "A [leaky bucket] holds a burst in a queue instead."}
-      - {of: lined_up, at: leaky, say: "It releases one request every 200 ms and rejects requests only when the queue is full."}
-      - {of: last_out, at: axis, pause: true, say: "The server gets an even flow, but the last request waited {last_out.waited_ns}. This is [traffic shaping]."}
-    shot: {from: crowd, to: last_out, pace: 0.099}
-    why: Why did the request wait?
+      - {of: burst, at: leaky, say: "A [leaky bucket] queues requests and releases one every 200 ms."}
+      - {of: overflow, at: rejected, pause: true, say: "In a burst of 8 requests, the first passes immediately, 5 fill the queue, and 2 are rejected."}
+      - {of: drained, at: axis, pause: true, say: "Delaying requests to produce an even flow is called [traffic shaping]."}
+    shot: {from: burst, to: drained, pace: 0.2}
+    why: Why did the queued requests wait?
+
+  - title: Same traffic, three results
+    show: [bucket, window, leaky, busiest, first-second]
+    readings:
+      - {as: by_window, measure: worst-window on=n5, from: crowd, to: again}
+    tell:
+      - {of: again, at: bucket, say: "Use a token bucket when short bursts are harmless."}
+      - {at: window, check: "{by_window} = 5", say: "Use a sliding window log when the limit is strict and you can spare the memory."}
+      - {at: leaky, say: "Use a leaky bucket when the server needs an even flow and requests can wait."}
+    shot: {from: again, to: again, still: true}
 
 exercises:
-  - name: window-reopens
-    after_beat: 3
-    show: [bucket, window]
-    situation: After the burst, the client keeps sending a request every 100 ms.
-    ask: When does the sliding window accept another request?
-    choices: [After about 200 ms, After about one second, Not until the client slows down]
-    measure: between a=burst b=again
-    when: ["< 600 ms", ">= 600 ms and < 5000 ms", ">= 5000 ms"]
-    prove: [burst, again]
-    found: After about one second
+  # Steps 3 and 5 replay this traffic.
+  - name: first-second
+    after_beat: 2
+    show: [bucket, name, refill, axis, busiest, first-second]
+    situation: The bucket is full again. The client sends 8 requests at once and then one request every 100 ms.
+    ask: How many requests are accepted in the first second?
+    choices: [Exactly 5, 9 or 10, More than 12]
+    do: do n1 burst 8
+    until:
+      - {as: crowd, event: limiter.Volley node=n1 requests=8}
+      - as: full
+        event: limiter.Decision node=n5 key=a number=16
+        then: set n1 shape=steady load=10
+      - as: again
+        event: limiter.Decision node=n5 key=a outcome=admitted
+        then: set n1 shape=silent
+    within_ms: 10000
+    readings:
+      - {as: by_bucket, measure: worst-window on=n2, from: crowd, to: again}
+    measure: reading of=by_bucket
+    when: ["<= 5", "> 5 and <= 12", "> 12"]
+    prove: [crowd, again]
+    found: The bucket accepts {by_bucket} requests
     wrong:
-      - That is when the token bucket gets a new token. The window has no tokens.
+      - The bucket starts with 5 tokens and gains more during that second.
       - ""
-      - "Rejected requests are not recorded, so they do not keep the window full."
+      - Each request needs a token, and a new token arrives only every 200 ms.
     tell:
-      - {of: blocked, at: window, say: "While the burst is inside the window, every request is rejected."}
-      - {of: again, at: window, pause: true, say: "After one second, the burst leaves the window, and there is room again."}
-    shot: {from: blocked, to: again, pace: 0.09}
+      - {of: crowd, at: bucket, say: "The burst spends the 5 saved tokens, and later requests spend the new ones."}
+      - {of: again, at: axis, pause: true, check: "{by_bucket} > 5", say: "The limit is only an average, so a client can briefly exceed it."}
+    shot: {from: crowd, to: again, pace: 0.2}
 
 goals:
   - ask: Make the token bucket accept more than ten requests at once.
@@ -186,7 +184,7 @@ invariants:
   - text: The token bucket never accepts more than its size and refill rate allow
     checker: limiter
     invariant: token-bucket
-  - text: The sliding window never exceeds its limit in any one-second interval
+  - text: The sliding window log never exceeds its limit in any one-second interval
     checker: limiter
     invariant: sliding-log
   - text: The leaky bucket never releases requests faster than its rate

@@ -1,6 +1,6 @@
 title: The fixed-window trap
-promise: The simplest limiter can accept twice its limit.
-seconds: 50
+promise: The simplest rate limiter can accept twice its limit.
+seconds: 48
 
 terms:
   - name: fixed window
@@ -9,7 +9,7 @@ terms:
 ending:
   what: >
     A fixed window needs only one counter per client, but a burst that straddles a boundary can get twice the limit.
-    Use it when that does no harm, such as for a daily quota.
+    Use a fixed window when such bursts are harmless, as they usually are for a daily quota.
   show: [fixed, window, busiest]
   at: settled
 
@@ -23,24 +23,24 @@ beats:
         event: limiter.Decision node=n4 number=8
     within_ms: 10000
     tell:
-      - {of: burst, say: "The simplest limiter divides time into one-second windows and keeps a counter for each. This is a [fixed window]."}
-      - {of: full, pause: true, say: "When the counter reaches five, the limiter rejects all further requests in that window."}
+      - {of: burst, say: "The simplest limiter divides time into one-second windows and keeps a counter for each window. This algorithm is called a [fixed window]."}
+      - {of: full, pause: true, say: "When the counter reaches 5, the limiter rejects all further requests in that window."}
     shot: {from: burst, to: full, pace: 0.02}
 
-  - title: The same requests in a sliding window
+  - title: The same requests in a sliding window log
     show: [fixed, window, busiest]
     readings:
       - {as: by_window, measure: worst-window on=n5, from: first, to: settled}
     tell:
-      - {of: first, at: window, say: "A sliding window has no boundaries, because it always looks back one second."}
-      - {of: settled, at: fixed, pause: true, check: "{by_window} < {by_fixed}", say: "It accepts {by_window} of the same requests, while the fixed window accepts {by_fixed}."}
+      - {of: first, at: window, say: "A sliding window log has no fixed boundaries, because it always looks back one second."}
+      - {of: settled, at: fixed, pause: true, check: "{by_window} < {by_fixed}", say: "The log accepts {by_window} of the same 12 requests, while the fixed window accepts {by_fixed}."}
     shot: {from: first, to: settled, pace: 0.09}
 
 exercises:
   - name: straddle-boundary
     after_beat: 1
-    situation: A client sends six requests late in one window and six more half a second later, in the next window.
-    ask: How many of the twelve are accepted?
+    situation: A client sends 6 requests late in one window and 6 more about half a second later, in the next window.
+    ask: How many of the 12 requests are accepted?
     choices: ["5", "10", "12"]
     do: do n1 straddle 12
     until:
@@ -54,12 +54,12 @@ exercises:
     measure: reading of=by_fixed
     when: ["<= 6", "> 6 and < 11", "> 10"]
     prove: [first, after]
-    found: "{by_fixed} are accepted"
+    found: "{by_fixed} requests are accepted"
     wrong:
-      - "The counter resets at the boundary, so the first five no longer count."
+      - "The counter resets at the boundary, so the first 5 requests no longer count."
       - ""
       - Each window still rejects its sixth request.
     tell:
-      - {of: before, pause: true, say: "The first window accepts five requests."}
-      - {of: after, pause: true, check: "{by_fixed} = 10", say: "The counter resets, so the second window accepts five more. That is twice the limit in only {after - first}."}
+      - {of: before, pause: true, say: "The first window accepts 5 requests."}
+      - {of: after, pause: true, check: "{by_fixed} = 10", say: "The counter resets, so the second window accepts 5 more. That is twice the limit in only {after - first}."}
     shot: {from: first, to: after, pace: 0.09}

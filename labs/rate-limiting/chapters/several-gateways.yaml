@@ -1,5 +1,5 @@
 title: Several gateways
-promise: Local counters multiply the limit, and a shared counter costs a round trip.
+promise: Rate limiters on different machines can enforce one limit by sharing a counter.
 seconds: 45
 
 terms:
@@ -25,7 +25,7 @@ beats:
     within_ms: 10000
     tell:
       - {of: pair, at: client, say: "A large service spreads each client's requests across several gateways, which forward them to the server."}
-      - {of: at_b, say: "Each gateway runs its own rate limiter, which allows a client five requests per second."}
+      - {of: at_b, say: "Each gateway runs its own rate limiter, which allows a client 5 requests per second."}
     shot: {from: pair, to: at_b, pace: 0.005}
 
   - title: One shared counter
@@ -38,7 +38,7 @@ beats:
     readings:
       - {as: together, measure: "worst-window on=n7,n8", from: retry}
     tell:
-      - {of: retry, at: client, say: "Now gateway A keeps the only counter, and gateway B asks it about every request. This is [distributed rate limiting]."}
+      - {of: retry, at: client, say: "Now gateway A keeps the only counter, and gateway B consults A about every request. Sharing a limit is called [distributed rate limiting]."}
       - {of: decided, at: server, pause: true, check: "{together} = 5", say: "Only {together} requests get through, but each request at gateway B waits for an extra round trip."}
     shot: {from: retry, to: decided, pace: 0.02}
 
@@ -46,7 +46,7 @@ exercises:
   - name: local-counters
     after_beat: 1
     situation: A new client sends 14 requests at once, and half of them go to each gateway.
-    ask: How many reach the server?
+    ask: How many requests reach the server?
     choices: ["5", "7", "10"]
     do: do n1 behind 14 c
     until:
@@ -58,12 +58,12 @@ exercises:
     measure: reading of=separately
     when: ["<= 5", "> 5 and < 9", ">= 9"]
     prove: [crowd, both_full]
-    found: "{separately} reach the server"
+    found: "{separately} requests reach the server"
     wrong:
       - That would require the gateways to share a counter.
-      - Each gateway receives seven requests and accepts five of them.
+      - Each gateway receives 7 requests and accepts 5 of them.
       - ""
     tell:
       - {of: crowd, at: client, say: "Each gateway counts only the requests that it sees."}
-      - {of: both_full, at: server, pause: true, check: "{separately} = 10", say: "Both accept five, so the client gets twice its limit."}
+      - {of: both_full, at: server, pause: true, check: "{separately} = 10", say: "Each gateway accepts 5 requests, so the client gets twice its limit."}
     shot: {from: crowd, to: both_full, pace: 0.02}

@@ -1,5 +1,5 @@
 title: Approximating the window
-promise: Two counters can replace a log of timestamps.
+promise: Two counters can approximate a sliding window log.
 seconds: 50
 
 terms:
@@ -31,8 +31,8 @@ beats:
     within_ms: 10000
     tell:
       - {of: counted, say: "Storing every timestamp is expensive when the limit is large. A [sliding window counter] stores only two counts."}
-      - {of: blocked, at: formula, pause: true, say: "It weights the previous window's count by how much of that window lies within the last second."}
-      - {pause: true, say: "One more request would push this estimate above five, so the second burst is rejected."}
+      - {of: blocked, at: formula, pause: true, say: "The limiter weights the previous window's count by how much of that window lies within the last second."}
+      - {pause: true, say: "One more request would push the estimate above the limit of 5, so the second burst is rejected."}
     shot: {from: counted, to: blocked, pace: 0.09}
 
   - title: The old count fades
@@ -47,6 +47,6 @@ beats:
       - {as: by_fixed, measure: worst-window on=n4, from: first, to: quiet}
       - {as: by_counter, measure: worst-window on=n6, from: first, to: quiet}
     tell:
-      - {of: first, at: counter, say: "The estimate assumes that requests were evenly spread, so a bursty client can still exceed the limit of five."}
-      - {of: quiet, at: fixed, pause: true, check: "{by_counter} < {by_fixed} and {by_counter} > 5", say: "On the same traffic, the counter accepted {by_counter} requests in one second, and the fixed window accepted {by_fixed}."}
+      - {of: first, at: counter, say: "The estimate assumes that requests were evenly spread, so a bursty client can still exceed 5 requests per second."}
+      - {of: quiet, at: fixed, pause: true, check: "{by_counter} < {by_fixed} and {by_counter} > 5", say: "On the same traffic, the sliding window counter accepted {by_counter} requests in one second, and the fixed window accepted {by_fixed}."}
     shot: {from: first, to: quiet, pace: 0.2}

@@ -74,17 +74,21 @@ describe('the requests', () => {
     });
 });
 
-it('does not reveal later decisions while the question is open', () => {
-    const crosses = (at: number): number =>
-        draw(['bucket', 'window'], at, 1050, 720, true).split('class="cross').length;
-    expect(crosses(burst + 1.1 * second)).toBe(crosses(burst + 0.08 * second));
+it('does not reveal any decision while the question is open', () => {
+    const svg = draw(['bucket', 'refill', 'axis', 'busiest', 'first-second'], burst + 1.1 * second, 1050, 720, true);
+    expect(svg).not.toMatch(/in one second|saved tokens|\d rejected/);
+});
+
+it('compares the limiters at the end of the first second, while the log is still full', () => {
+    const svg = draw(['bucket', 'window', 'leaky', 'busiest', 'first-second'], burst + 1.1 * second, 1050, 720);
+    expect(svg).toContain('stores 5 timestamps');
 });
 
 const scenes: [string[], number][] = [
     [['bucket'], 0],
     [['bucket', 'name', 'refill', 'axis'], burst + 0.7 * second],
     [['window', 'axis'], burst + 0.04 * second],
-    [['bucket', 'window', 'busiest'], burst + 1.1 * second],
+    [['bucket', 'window', 'leaky', 'busiest', 'first-second'], burst + 1.1 * second],
     [['leaky', 'axis'], burst + 0.7 * second],
     [['fixed'], straddle + 0.5 * second],
     [['counter'], straddle + 0.7 * second],

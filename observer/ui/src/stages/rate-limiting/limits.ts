@@ -1,7 +1,7 @@
 // What a limiter's state is at an instant between two events: the same arithmetic as the modules do,
 // for drawing only. Times in nanoseconds.
 
-export const algorithms = ['token bucket', 'leaky bucket', 'fixed window', 'sliding window', 'sliding window counter'] as const;
+export const algorithms = ['token bucket', 'leaky bucket', 'fixed window', 'sliding window log', 'sliding window counter'] as const;
 export const tokenBucket = 0;
 export const leakyBucket = 1;
 export const fixedWindow = 2;

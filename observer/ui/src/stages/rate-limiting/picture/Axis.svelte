@@ -14,9 +14,10 @@
         font: number;
         plain: boolean; // draw only the requests that reach the server
         marksBusiest: boolean;
-        explains: boolean; // label the burst and the refills
+        firstSecond: boolean; // the busiest interval is the one that starts with the burst
+        explains: boolean; // label the saved tokens and the new ones
     }
-    let { track, axis, at, since, font, plain, marksBusiest, explains }: Props = $props();
+    let { track, axis, at, since, font, plain, marksBusiest, firstSecond, explains }: Props = $props();
 
     const { limiter, lane, requests } = $derived(track);
     const { box, x, y, top, r } = $derived(axis);
@@ -43,6 +44,10 @@
     const clock = $derived(byClock(lane, at));
     const count = (from: number): number => times.filter((t) => t >= from && t < from + period).length;
     const rowY = (row: number): number => y - r * (1.3 + 2.2 * row);
+    const memory = $derived.by(() => {
+        if (limiter === 'window') return `stores ${times.length} timestamps`;
+        return limiter === 'leaky' ? 'stores the queued requests' : 'stores a token count and 1 timestamp';
+    });
     const fixed = $derived(
         !plain && (limiter === 'fixed' || limiter === 'counter')
             ? [0, 1].map((i) => (Math.floor(since / period) + i) * period)
@@ -72,18 +77,25 @@
 {/each}
 {#if marksBusiest}
     {#if best.count > 0}
-        {@const [left, right] = [x(best.from) - r * 1.5, x(best.from + period) - r * 1.1]}
+        {@const [left, right] = [
+            x(best.from) - r * 1.5,
+            firstSecond ? x(since + period) : x(best.from + period) - r * 1.1,
+        ]}
         <rect class="interval" x={left} y={top} width={right - left} height={y - top} rx="3" />
         <text x={right} y={top - font * 0.4} font-size={font} text-anchor="end">
-            <tspan class="strong" font-size={font * (plain ? 1.2 : 1.5)}>{best.count}</tspan> in one second
+            <tspan class="strong" font-size={font * (plain ? 1.2 : 1.5)}>{best.count}</tspan>
+            {firstSecond && best.count > 1 ? 'requests' : ''} in one second
         </text>
+        {#if firstSecond && plain}
+            <text x={right - font * 0.6} y={top + font * 1.4} font-size={font} text-anchor="end">{memory}</text>
+        {/if}
     {/if}
 {:else if limiter === 'window' && !plain}
     <!-- Shifted by one radius, so that a request is drawn either inside the window or outside it. -->
     {@const [left, right] = [x(at - period) + r * 1.1, x(at) + r * 1.1]}
     <rect class="window" x={left} y={top} width={right - left} height={y - top} rx="3" />
     <text class="note" x={Math.max(right, box.x + font * 17.5)} y={top - font * 0.5} font-size={font} text-anchor="end">
-        last second: {count(at - period + 1)} of {limit}
+        window (last second): {count(at - period + 1)} of {limit}
     </text>
 {:else if limiter === 'counter' && !plain && clock.previous > 0}
     {@render frame('overlap', at - period, clock.from)}
@@ -96,7 +108,7 @@
 <path class="wire" d="M{box.x} {y}h{box.w}" />
 {#each delayed as v, i (v.number)}
     {@const done = v.out > 0 && v.out <= at}
-    {@const [left, right, level] = [x(dots[0]?.ns ?? v.at), x(done ? v.out : at), rowY(Math.min(4, i + 1))]}
+    {@const [left, right, level] = [x(dots[0]?.ns ?? v.at), x(done ? v.out : at), rowY(Math.min(5, i + 1))]}
     <path class="waiting" d="M{left} {level}H{right}{done ? `V${rowY(0)}` : ''}" />
     <circle class="arrival" cx={left} cy={level} r={r - 1} />
     {#if done && i === delayed.length - 1}
@@ -105,16 +117,14 @@
         >
     {/if}
 {/each}
-{#if explains && dots[0]}
+{#if explains && dots[0] && dots.length >= lane.rule.burst}
     <text class="note" x={x(dots[0].ns) + r * 2} y={rowY(4) + font * 0.35} font-size={font}
-        >burst: up to {lane.rule.burst}, the bucket size</text
+        >{dots.length - refills.length} saved tokens</text
     >
     {#if refills.length > 1}
         {@const [left, right] = [x(refills[0]?.ns ?? 0), x(refills.at(-1)?.ns ?? 0)]}
         <path class="message" d="M{left} {rowY(1) + r * 0.6}v{-r * 0.7}H{right}v{r * 0.7}" />
-        <text class="note" x={left} y={rowY(1) - font * 0.55} font-size={font}
-            >then {limit} per second, the refill rate</text
-        >
+        <text class="note" x={left} y={rowY(1) - font * 0.55} font-size={font}>{refills.length} new tokens</text>
     {/if}
 {/if}
 {#each dots as dot, i (i)}<circle class="request" cx={x(dot.ns)} cy={rowY(dot.row)} {r} />{/each}

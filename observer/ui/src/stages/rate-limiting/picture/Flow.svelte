@@ -3,11 +3,11 @@
     import { duration } from '../../../model/format';
     import type { Point } from '../../shared/geometry';
     import { cross, type Scale } from '../../shared/scale';
-    import { algorithms, levelAt, type Verdict } from '../limits';
+    import { algorithms, type Verdict } from '../limits';
     import type { Burst } from '../ratelimit';
     import { mix, slotsOf, type FlowLayout } from './layout';
     import Machine from './Machine.svelte';
-    import { forwarded, progress, queued, rejected, type Track } from './requests';
+    import { forwarded, progress, queued, rejected, tokensAt, type Track } from './requests';
 
     interface Props {
         track: Track;
@@ -22,7 +22,7 @@
     // Each request's turn has three phases: it reaches the gate, it gets a token, and it moves on.
     const [reaches, leaves] = [0.65, 0.8];
     const { limiter, lane, requests } = $derived(track);
-    const { client, server, machine, gate, rejects, r } = $derived(flow);
+    const { client, server, machine, inlet, gate, rejects, r } = $derived(flow);
     const { font, unit } = $derived(scale);
     const since = $derived(burst?.at ?? at);
     const interval = $derived(lane.rule.period / lane.rule.count);
@@ -35,14 +35,14 @@
     const current = $derived(phase > 0.01 ? requests[index] : undefined);
     const lined = $derived(burst ? Math.max(0, burst.to - burst.from - index) : 0);
     const paying = $derived(limiter === 'bucket' && current?.fate === 'acc' && phase > reaches);
-    const released = $derived(waiting[0]?.out ? 1 - (waiting[0].out - at) / (interval * 0.6) : 0);
+    const released = $derived(waiting[0]?.out ? 1 - (waiting[0].out - at) / (interval * 0.25) : 0);
 
     const inServer = (i: number): Point => ({
         x: server.x + server.w / 2 + ((i % 5) - 2) * server.w * 0.18,
         y: server.y + server.h * (0.22 + 0.28 * Math.min(2, Math.floor(i / 5))),
     });
-    const inRejects = (i: number): Point => ({ x: rejects.x - Math.min(i, 9) * r * 2.3, y: rejects.y });
-    const inLine = (place: number): Point => ({ x: gate.x - place * r * 2.25, y: gate.y });
+    const inRejects = (i: number): Point => ({ x: rejects.x - Math.min(i, 12) * r * 1.65, y: rejects.y });
+    const inLine = (place: number): Point => ({ x: inlet.x - place * r * 2.25, y: inlet.y });
 
     function destination(v: Verdict): Point {
         if (v.fate === 'rej') return inRejects(refused);
@@ -50,9 +50,9 @@
     }
     const moving = $derived.by(() => {
         if (!current) return undefined;
-        const start = lined > 0 ? inLine(1.3) : { x: client.x + client.w + r, y: gate.y };
-        if (phase < leaves) return mix(start, gate, phase / reaches);
-        return mix(gate, destination(current), (phase - leaves) / (1 - leaves));
+        const start = lined > 0 ? inLine(1.3) : { x: client.x + client.w + r, y: inlet.y };
+        if (phase < leaves) return mix(start, inlet, phase / reaches);
+        return mix(inlet, destination(current), (phase - leaves) / (1 - leaves));
     });
 
     const title = $derived(limiter === 'bucket' && !show.has('name') ? 'rate limiter' : algorithms[lane.algorithm]);
@@ -60,22 +60,24 @@
         if (limiter === 'leaky') return `releases 1 request every ${duration(interval)}`;
         if (limiter === 'window') return 'timestamps of accepted requests';
         if (show.has('refill')) return `refill rate: 1 token every ${duration(interval)}`;
-        return `limit: ${lane.rule.count} requests per second`;
+        return `${lane.rule.count} requests per second on average`;
     });
     const level = $derived.by(() => {
-        if (limiter === 'leaky') return [`${waiting.length - Number(released > 0)}`, 'queued'];
+        if (limiter === 'leaky') return [`${waiting.length} of ${lane.rule.burst}`, 'queued'];
         if (limiter === 'window') return undefined;
-        return [`${Math.max(0, Math.floor(levelAt(lane, at)) - Number(paying))} of ${lane.rule.burst}`, 'tokens'];
+        return [`${Math.max(0, Math.floor(tokensAt(lane, at)) - Number(paying))} of ${lane.rule.burst}`, 'tokens'];
     });
 </script>
 
-<text class="title" x={gate.x} y={machine.y - font * 2.2} font-size={font * 1.3} text-anchor="middle">{title}</text>
-<text x={gate.x} y={machine.y - font * 0.8} font-size={font} text-anchor="middle">{subtitle}</text>
-<path
-    class="wire"
-    d="M{client.x + client.w} {gate.y}H{server.x - 2}m-8 -5l8 5l-8 5M{gate.x} {machine.y + machine.h}V{gate.y}"
-/>
-<rect class="node" x={gate.x - r * 1.5} y={gate.y - r * 1.5} width={r * 3} height={r * 3} rx="4" />
+<text class="title" x={gate.x} y={flow.top - font * 2.2} font-size={font * 1.3} text-anchor="middle">{title}</text>
+<text x={gate.x} y={flow.top - font * 0.8} font-size={font} text-anchor="middle">{subtitle}</text>
+<path class="wire" d="M{gate.x} {machine.y + machine.h}V{gate.y}H{server.x - 2}m-8 -5l8 5l-8 5" />
+<path class="wire" d="M{client.x + client.w} {inlet.y}H{inlet.x}" />
+{#if limiter === 'leaky'}
+    <path class="wire" d="M{inlet.x} {inlet.y}V{machine.y}m-5 -8l5 8l5 -8" />
+{:else}
+    <rect class="node" x={gate.x - r * 1.5} y={gate.y - r * 1.5} width={r * 3} height={r * 3} rx="4" />
+{/if}
 <Machine {track} box={machine} {at} {since} {font} {r} leaving={paying || released > 0} />
 {#if level}
     {@const [x, y] = [machine.x + machine.w + 8 * unit, machine.y + machine.h * 0.4]}
@@ -84,7 +86,7 @@
 {/if}
 
 <rect class="node" x={client.x} y={client.y} width={client.w} height={client.h} rx="6" />
-<text class="strong" x={client.x + client.w / 2} y={gate.y + font * 0.35} font-size={font} text-anchor="middle"
+<text class="strong" x={client.x + client.w / 2} y={inlet.y + font * 0.35} font-size={font} text-anchor="middle"
     >client</text
 >
 <rect class="node" x={server.x} y={server.y} width={server.w} height={server.h} rx="6" />
@@ -96,7 +98,7 @@
     {@const spot = inLine(i + 1.3 - Math.min(1, phase / reaches))}
     {#if i > 0 || !current}<circle class="request" cx={spot.x} cy={spot.y} {r} />{/if}
 {/each}
-{#if lined > 1 && index === 0}
+{#if lined > 1 && index === 0 && limiter !== 'leaky'}
     <text
         class="accepted"
         x={inLine((lined + 1.6) / 2).x}
@@ -117,10 +119,10 @@
         text-anchor="middle"
     >
         {accepted}
-        {limiter === 'leaky' ? 'received' : 'accepted'}
+        {limiter === 'leaky' ? 'released' : 'accepted'}
     </text>
 {/if}
-{#each { length: refused }, i (i)}<path class="cross" d={cross(inRejects(i), r * 0.7)} />{/each}
+{#each { length: refused }, i (i)}<path class="cross" d={cross(inRejects(i), r * 0.55)} />{/each}
 {#if refused > 0}
     <text class="rejected" x={rejects.x + r * 1.8} y={rejects.y + font * 0.35} font-size={font}>{refused} rejected</text
     >

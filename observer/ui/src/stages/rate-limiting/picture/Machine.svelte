@@ -1,9 +1,8 @@
 <!-- The state inside a limiter: tokens in a bucket, requests in a queue, or a log of timestamps. -->
 <script lang="ts">
-    import { levelAt } from '../limits';
     import { pie, type Box } from '../../shared/scale';
     import { slotsOf } from './layout';
-    import { forwarded, queued, type Track } from './requests';
+    import { forwarded, queued, tokensAt, type Track } from './requests';
 
     interface Props {
         track: Track;
@@ -21,7 +20,7 @@
         slotsOf(limiter, box, Math.min(20, limiter === 'window' ? lane.rule.count : lane.rule.burst)),
     );
     const [middle, bottom] = $derived([box.x + box.w / 2, box.y + box.h]);
-    const tokens = $derived(levelAt(lane, at) - Number(leaving));
+    const tokens = $derived(tokensAt(lane, at) - Number(leaving));
     const waiting = $derived(queued(requests, at).length);
     const log = $derived(forwarded(requests, at).filter((v) => v.out > at - lane.rule.period));
 </script>
@@ -45,7 +44,7 @@
     {/each}
     {#each slots as slot, i (i)}
         <circle
-            class={i < waiting && i >= Number(leaving) ? 'request' : 'empty'}
+            class={i < waiting && i >= Number(leaving) ? 'arrival' : 'empty'}
             cx={slot.x}
             cy={slot.y}
             r={Math.min(r, slot.r - 1)}

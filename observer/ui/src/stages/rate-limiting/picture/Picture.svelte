@@ -4,7 +4,7 @@
 
     export const parts = [
         ...limiters,
-        ...['name', 'refill', 'axis', 'busiest', 'gateways', 'shared'],
+        ...['name', 'refill', 'axis', 'busiest', 'first-second', 'gateways', 'shared'],
         ...['client', 'server', 'rejected', 'formula'], // only for markers
     ];
 </script>
@@ -45,14 +45,15 @@
     const period = $derived(gatewaysOf(s)[0]?.rule?.period ?? 1e9);
     const usesClock = $derived(show.has('fixed') || show.has('counter'));
 
-    // A question about the sliding window looks back at its burst. Any other question or live step starts empty.
+    // A question or a live step starts with an empty picture.
     const burst = $derived.by(() => {
         const latest = latestBurst(final);
-        if (asking) return show.has('window') ? latest : undefined;
+        if (asking) return undefined;
         return live && latest && playhead - latest.at > 1.5 * period ? undefined : latest;
     });
     const since = $derived(burst?.at ?? playhead);
-    const at = $derived(asking ? Math.min(playhead, since + period * 0.08) : playhead);
+    // Stopping the clock after one second ensures that every limiter has seen the same requests.
+    const at = $derived(show.has('first-second') ? Math.min(playhead, since + period) : playhead);
     const tracks = $derived(shown.flatMap((limiter) => trackOf(limiter, s, final, burst) ?? []));
     const only = $derived(tracks.length === 1 ? tracks[0] : undefined);
     const plain = $derived(tracks.length > 2);
@@ -60,7 +61,6 @@
     const zero = $derived(usesClock ? Math.floor(since / period) * period : since);
     const range = $derived.by((): [number, number] => {
         if (usesClock) return [zero - period * 0.08, zero + period * 2.04];
-        if (show.has('refill')) return [zero - period * 0.08, zero + period * 2.15];
         return [zero - period * (show.has('window') && !show.has('busiest') ? 1.05 : 0.08), zero + period * 1.15];
     });
     const ticks = $derived(
@@ -70,10 +70,11 @@
     );
 
     const hasFlow = $derived(only !== undefined && !usesClock);
+    const queues = $derived(only?.limiter === 'leaky');
     const hasAxes = $derived(!hasFlow || show.has('axis'));
-    const hasLegend = $derived(height >= 360 && !plain);
+    const hasLegend = $derived(height >= 360);
     const footer = $derived(font * (hasLegend ? 3.2 : 1.5));
-    const flow = $derived(flowOf({ ...page, h: hasAxes ? Math.max(190, page.h * 0.56) : page.h }, scale));
+    const flow = $derived(flowOf({ ...page, h: hasAxes ? Math.max(190, page.h * 0.56) : page.h }, scale, queues));
     const rows = $derived.by(() => {
         const top = hasFlow
             ? flow.gate.y + 46 * unit
@@ -84,16 +85,10 @@
         const inset = !only && !usesClock && unit > 1.4 ? 110 * unit : 0;
         return tracks.map((track, i) => {
             const box = { x: page.x + inset, y: top + i * pitch, w: page.w - inset, h: pitch - (only ? 0 : 4 * unit) };
-            const below = plain
-                ? 0.3
-                : track.limiter === 'leaky'
-                  ? 0.5
-                  : usesClock && track.limiter !== 'fixed'
-                    ? 6
-                    : 3;
+            const below = plain ? 0.3 : track.limiter === 'leaky' ? 2 : usesClock && track.limiter !== 'fixed' ? 6 : 3;
             // Requests that are 100 ms apart must not touch.
             const largest = only && usesClock ? 24 * unit : Math.min(17 * unit, (box.w * 1e8) / (range[1] - range[0]));
-            const axis = axisOf(box, ...range, below, largest, scale);
+            const axis = axisOf(box, ...range, queues ? 6 : 5, below, largest, scale);
             const machine = { x: page.x, y: axis.top + 4, w: inset * 0.8, h: axis.y - axis.top - 4 };
             return {
                 track,
@@ -102,6 +97,11 @@
                 title: { x: page.x, y: only ? page.y + font * 1.6 : axis.top - font * 0.5 },
             };
         });
+    });
+    const legend = $derived.by(() => {
+        if (plain) return [['request', 'request that reached the server']];
+        const queue = queues ? [['arrival', 'queued']] : [];
+        return [['request', queues ? 'released' : 'accepted'], ...queue, ['cross', 'rejected']];
     });
     const last = $derived(rows.at(-1)?.axis);
     const sharers = $derived(
@@ -124,6 +124,7 @@
             const { client, server, machine, rejects } = flow;
             if (bead.at === 'client') return { x: client.x + client.w / 2, y: client.y - gap };
             if (bead.at === 'server') return { x: server.x + server.w / 2, y: server.y - font * 1.3 - gap };
+            if (bead.at === 'rejected' && queues) return { x: rejects.x + font * 4, y: rejects.y - font * 0.6 - gap };
             if (bead.at === 'rejected') return { x: rejects.x - flow.r * 5.3 - gap, y: rejects.y };
             return { x: machine.x - gap, y: machine.y + machine.h * 0.4 };
         }
@@ -133,7 +134,6 @@
             rows[0]
         )?.axis;
         if (!axis) return page;
-        if (show.has('refill')) return { x: axis.x(since) + font * 15.5 + axis.r, y: axis.y - axis.r * 10.1 };
         if (show.has('busiest'))
             return {
                 x: axis.box.x + (usesClock ? 12 : axis.box.w - 12),
@@ -144,6 +144,8 @@
                 x: axis.x(bead.ns) - gap * 1.2 + (bead.ns - since < period / 2 ? gap * 2.4 : 0),
                 y: axis.top + gap,
             };
+        if (hasFlow && !queues)
+            return { x: axis.x(since) - axis.r - gap, y: bead.n % 2 ? axis.y - gap : axis.top + gap };
         return { x: axis.x(bead.ns) + axis.r + gap, y: axis.top + (axis.y - axis.top) * 0.35 };
     }
     const markers = $derived(markersOf(width, height, beads, spotOf));
@@ -169,6 +171,7 @@
                 {font}
                 {plain}
                 marksBusiest={show.has('busiest')}
+                firstSecond={show.has('first-second')}
                 explains={show.has('refill')}
             />
         {/each}
@@ -208,11 +211,12 @@
             {/each}
             {#if hasLegend}
                 <g font-size={font - 1} transform="translate({last.box.x + last.box.w / 2} {y + font * 1.35})">
-                    <circle class="request" cx={-font * 6} r={font * 0.4} />
-                    <text x={-font * 5.2} y={font * 0.33}>{only?.limiter === 'leaky' ? 'released' : 'accepted'}</text>
-                    {#if only?.limiter === 'leaky'}<circle class="arrival" cx={font} r={font * 0.35} />
-                    {:else}<path class="cross" d={cross({ x: font, y: 0 }, font * 0.28)} />{/if}
-                    <text x={font * 1.8} y={font * 0.33}>{only?.limiter === 'leaky' ? 'queued' : 'rejected'}</text>
+                    {#each legend as [kind, label], i (kind)}
+                        {@const x = (i - legend.length / 2) * font * 7 + (plain ? -font * 2 : font)}
+                        {#if kind === 'cross'}<path class="cross" d={cross({ x, y: 0 }, font * 0.28)} />
+                        {:else}<circle class={kind} cx={x} r={font * 0.38} />{/if}
+                        <text x={x + font * 0.8} y={font * 0.33}>{label}</text>
+                    {/each}
                 </g>
             {/if}
         {/if}

@@ -34,25 +34,35 @@ export interface FlowLayout {
     client: Box;
     server: Box;
     machine: Box;
-    gate: Point;
+    top: number; // the limiter's title goes above this line
+    inlet: Point; // where requests arrive
+    gate: Point; // where requests leave for the server
     rejects: Point;
     r: number; // the radius of a request
 }
 
-export function flowOf(box: Box, { unit, font }: Scale): FlowLayout {
+/** With `fromAbove`, requests fall into the top of the limiter and leave through its bottom. */
+export function flowOf(box: Box, { unit, font }: Scale, fromAbove: boolean): FlowLayout {
     const [above, below] = [font * 3.4, 50 * unit];
     const high = Math.min(124 * unit, box.h - above - below - 20 * unit);
     const top = box.y + (box.h - above - high - 20 * unit - below) / 2 + above;
     const gate = { x: box.x + box.w * 0.52, y: top + high + 20 * unit };
     const [wide, tall] = [54 * unit, 56 * unit];
     const machineWide = Math.max(84, Math.min(high * 1.4, box.w * 0.36));
+    const r = Math.min(7 * unit, (gate.x - box.x - wide) / 19.5);
+    const inlet = fromAbove ? { x: gate.x, y: top + r } : gate;
+    const drop = fromAbove ? r * 3 : 0;
     return {
-        client: { x: box.x, y: gate.y - tall * 0.35, w: wide * 0.9, h: tall * 0.7 },
+        client: { x: box.x, y: inlet.y - tall * 0.35, w: wide * 0.9, h: tall * 0.7 },
         server: { x: box.x + box.w - wide * 1.2, y: gate.y - tall / 2, w: wide * 1.2, h: tall },
-        machine: { x: gate.x - machineWide / 2, y: top, w: machineWide, h: high },
+        machine: { x: gate.x - machineWide / 2, y: top + drop, w: machineWide, h: high - drop },
+        top,
+        inlet,
         gate,
-        rejects: { x: gate.x, y: gate.y + 30 * unit },
-        r: Math.min(7 * unit, (gate.x - box.x - wide) / 19.5),
+        rejects: fromAbove
+            ? { x: gate.x + machineWide / 2 + r * 2, y: inlet.y + r }
+            : { x: gate.x, y: gate.y + 30 * unit },
+        r,
     };
 }
 
@@ -69,17 +79,18 @@ export function axisOf(
     box: Box,
     from: number,
     to: number,
+    rowsAbove: number,
     rowsBelow: number,
     largest: number,
     { font }: Scale,
 ): AxisLayout {
     const room = box.h - font * 1.5 - 10;
-    const pitch = Math.max(5, Math.min(largest, room / (5.3 + rowsBelow * 0.8)));
+    const pitch = Math.max(5, Math.min(largest, room / (rowsAbove + 0.3 + rowsBelow * 0.8)));
     const y = box.y + box.h - pitch * rowsBelow * 0.8 - 4;
     return {
         box,
         y,
-        top: y - pitch * 5.3 - 4,
+        top: y - pitch * (rowsAbove + 0.3) - 4,
         r: pitch / 2.2,
         x: (ns) => box.x + clamp(0, (ns - from) / (to - from), 1) * box.w,
     };

@@ -1,5 +1,14 @@
 // The requests that the picture draws: the latest burst and everything after it, as one limiter decided them.
-import { fixedWindow, leakyBucket, slidingCounter, slidingLog, tokenBucket, type Lane, type Verdict } from '../limits';
+import {
+    fixedWindow,
+    leakyBucket,
+    levelAt,
+    slidingCounter,
+    slidingLog,
+    tokenBucket,
+    type Lane,
+    type Verdict,
+} from '../limits';
 import { laneFor, type Burst, type Gateway, type RateLimit } from '../ratelimit';
 
 /** The limiters that a lab can show, in the order of their rows. */
@@ -53,6 +62,12 @@ export const rejected = (requests: readonly Verdict[], at: number): Verdict[] =>
 
 export const queued = (requests: readonly Verdict[], at: number): Verdict[] =>
     requests.filter((v) => v.fate === 'shp' && v.at <= at && (v.out === 0 || v.out > at));
+
+/** The tokens to draw. A replay can pause a few milliseconds before the bucket is full, which is too little to see. */
+export function tokensAt(lane: Lane, at: number): number {
+    const level = levelAt(lane, at);
+    return level > lane.rule.burst - 0.1 ? lane.rule.burst : level;
+}
 
 /** The interval of one period that contains the most of these times, as in the measure `worst-window`. */
 export function busiest(times: readonly number[], period: number): { count: number; from: number } {
