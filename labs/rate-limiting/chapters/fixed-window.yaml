@@ -47,7 +47,8 @@ exercises:
       - {as: first, event: limiter.Volley node=n1 requests=6}
       - {as: before, event: limiter.Decision node=n4 key=a, count: 6}
       - {as: after, event: limiter.Decision node=n4 key=a, count: 6}
-      - {as: settled, event: limiter.Decision node=n5 key=a, count: 12, after: first}
+      # Five limiters and one gateway decide each of the 12 requests, in no fixed order.
+      - {as: settled, event: limiter.Decision key=a, count: 72, after: first}
     within_ms: 10000
     readings:
       - {as: by_fixed, measure: worst-window on=n4, from: first}
