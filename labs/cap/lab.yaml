@@ -2,9 +2,9 @@ name: cap
 revision: 2
 title: CAP Theorem
 group: distributed-systems
-promise: When the network splits, a replica must either risk a stale answer or refuse to answer.
+promise: When the network splits, a replica that is cut off must either risk returning stale data or refuse to answer.
 question: Should a replica answer when it cannot reach the others?
-seconds: 101
+seconds: 106
 strip: hide
 chapters: [quorum-intersection, latency, single-primary]
 
@@ -21,26 +21,25 @@ terms:
 
 ending:
   what: >-
-    A replica that is cut off cannot tell whether its data is current. You cannot rule out partitions, so “pick any two”
-    is misleading. The real choice is which guarantee to give up while a partition lasts.
+    CAP stands for consistency, availability and partition tolerance. You cannot prevent partitions, so you must decide
+    whether to give up consistency or availability when one occurs.
   alternatives:
-    - {name: CP, when: "A wrong answer is worse than an error, as with locks, payments and bookings."}
-    - {name: AP, when: "An error is worse than a stale read, as with feeds and shopping carts."}
+    - {name: CP, when: "Stale data is worse than an error, as with locks and bookings."}
+    - {name: AP, when: "An error is worse than stale data, and you can resolve conflicting writes."}
   real_systems: >-
-    etcd and Google Spanner choose consistency. Cassandra at consistency level ONE favors availability. Many systems let
-    you choose for each request.
+    Google Spanner and etcd choose consistency. Cassandra favors availability by default, but each request can ask for a quorum.
   show: [ap, cp, guarantees]
   at: both_read
   next:
     - {say: Eventual Consistency, hint: "How can an AP system merge conflicting writes without losing them?", lab: eventual-consistency}
-    - {say: Lamport Clock, hint: "The last write wins, but whose clock decides which one was last?", lab: lamport-clock}
+    - {say: Lamport Clock, hint: "How can replicas order writes without trusting their clocks?", lab: lamport-clock}
 
-# Alice uses replica A of both clusters, and Bob uses replica C.
+# Alice uses replica 1 of both clusters, and Bob uses replica 3.
 groups:
   - name: always
     protocol: cap
     count: 3
-    roles: [{name: AP replica A}, {name: AP replica B}, {name: AP replica C}]
+    roles: [{name: AP replica 1}, {name: AP replica 2}, {name: AP replica 3}]
     settings: [way=always, timeout_ms=250, again_ms=300]
     peers: [always, c1, c2]
   # The CP cluster runs Raft. Elections are not the lesson, so the steps choose the leaders and the timeouts are long.
@@ -48,7 +47,7 @@ groups:
   - name: sure
     protocol: raft
     count: 3
-    roles: [{name: CP replica A}, {name: CP replica B}, {name: CP replica C}]
+    roles: [{name: CP replica 1}, {name: CP replica 2}, {name: CP replica 3}]
     settings: [heartbeat_ms=200, election_ms_min=4000, election_ms_max=5000, pre_vote=false, check_quorum=false, patience_ms=8000, segment_bytes=1048576]
     peers: [sure, c1, c2]
   - name: c1
@@ -77,7 +76,7 @@ beats:
       - {event: cap.Kept group=always, count: 3}
       - {event: caller.Told node=n7 replica=1, after: writes_park}
       - {event: caller.Told node=n7, count: 2, after: writes_park}
-      # Entry 2 of the Raft log is replica A's session, and entry 3 is the write.
+      # Entry 2 of the Raft log is replica 1's session, and entry 3 is the write.
       - {event: raft.Applied group=sure index>=3, count: 3, after: writes_park, as: stored, then: ["cut n1,n2,n4,n5,n7/n3,n6,n8", set n6 patience-ms=300]}
       - {event: operator command.cut.a>0, as: split, then: do n4 campaign}
       - {event: raft.Elected node=n4, then: [set n4-n6 pre-vote=true, "do n7 ask n1,n4 SET x zoo"]}
@@ -85,85 +84,106 @@ beats:
       - {event: caller.Told node=n7 value=zoo outcome=ANSWERED, count: 2, after: split, as: wrote_zoo}
     within_ms: 20000
     tell:
-      - {of: stored, at: replica-b, pause: true, say: "Alice and Bob store their meeting place, “park”, on three [replicas]."}
-      - {of: split, at: partition, pause: true, say: "A [network partition] cuts off Bob and replica C from the others."}
-      - {of: wrote_zoo, at: alice, pause: true, say: "Alice changes the place to “zoo”, but the update cannot reach C."}
+      - {of: stored, at: replica-b, pause: true, say: "Alice and Bob store their meeting place, “park”, on three [replicas] in case one fails."}
+      - {of: split, at: partition, pause: true, say: "A [network partition] cuts off replica 3 and Bob from the others."}
+      - {of: wrote_zoo, at: alice, pause: true, say: "Alice changes the place to “zoo”, but the update cannot reach replica 3."}
     shot: {from: stored, to: wrote_zoo, pace: 0.12}
 
-  - title: Replica C cannot know
+  - title: Is “park” still correct?
     show: [ap, two-cases]
     tell:
-      - {of: wrote_zoo, at: partition, say: "Replica C hears only silence before and after Alice's update, so it cannot tell the two cases apart."}
-      - {at: footer-2, say: "If C answers Bob, it risks returning an outdated value. This is a [stale read]."}
-      - {at: bob, say: "The only alternative is to wait or refuse."}
+      - {of: wrote_zoo, at: partition, say: "Replica 3 hears nothing before or after Alice's update, so it cannot know whether “park” is still correct."}
+      - {at: footer-2, say: "Returning “park” after the update would be a [stale read]."}
     shot: {from: wrote_zoo, to: wrote_zoo, still: true}
 
   - title: Answer or refuse
-    show: [ap, cp, reached]
+    show: [ap, cp, unnamed, reached]
     do: do n8 ask n3,n6 GET x
     until:
       - {event: caller.Asks node=n8, as: reads}
       - {event: caller.Told node=n8 replica=3 value=park, as: stale}
       - {event: caller.Told node=n8 replica=6 outcome=REFUSED, after: reads, as: refused}
-      # The second cut sets up the question. The replay ends just before it.
-      - {event: caller.Told node=n8, count: 2, after: reads, as: both_read, then: [set n4 patience-ms=300, cut n4/n5]}
-      - {event: operator command.cut.a>0}
+      - {event: caller.Told node=n8, count: 2, after: reads, as: both_read}
     within_ms: 20000
     tell:
-      - {of: stale, at: bob, pause: true, say: "We try each choice on its own cluster. The first tells Bob “park”."}
-      - {at: title, pause: true, say: "This [AP] cluster keeps [availability]: every running replica answers."}
-      - {of: refused, at: bob-2, pause: true, say: "The second needs a majority [quorum] for every request, so replica C refuses."}
-      - {at: title-2, pause: true, say: "This [CP] cluster keeps consistency, or [linearizability]: it behaves like a single, up-to-date copy."}
-    shot: {from: reads, to: both_read, pace: 0.095}
-
-  - title: The partition heals
-    show: [ap, cp, writes]
-    do: [link n4 n5 --no-cut, "do n8 ask n3,n6 SET x beach"]
-    until:
-      - {event: caller.Asks node=n8, as: writes_beach}
-      - {event: caller.Told node=n8 replica=3 outcome=ANSWERED}
-      - {event: caller.Told node=n8 replica=6 outcome=REFUSED, after: writes_beach}
-      - {event: caller.Told node=n8, count: 2, after: writes_beach, as: diverged, then: link all all --no-cut}
-      - {event: cap.Kept group=always value=beach, count: 2, then: set n4-n6 patience-ms=2500}
-      - {event: raft.Applied node=n6, after: diverged, then: set n4-n6 check-quorum=true}
-      # Either cluster may catch up first, so the second of the two commands marks the end.
-      - {event: operator command.set.nodes>0, count: 2, after: diverged, as: healed}
-    within_ms: 20000
-    tell:
-      - {of: diverged, at: bob, pause: true, say: "A and B reconnect, but Bob is still cut off when he writes “beach”. Only the AP cluster accepts his write."}
-      - {of: healed, at: alice, pause: true, say: "When the partition heals, the AP replicas must resolve the conflict. The last write wins, so Alice's “zoo” is lost."}
-    shot: {from: writes_beach, to: healed, pace: 0.2}
+      - {of: stale, at: bob, pause: true, say: "We compare two clusters. On the left, replica 3 answers Bob anyway."}
+      - {at: title, pause: true, say: "The left cluster provides [availability]: every running replica answers without an error."}
+      - {of: refused, at: bob-2, pause: true, say: "On the right, replica 3 refuses because it cannot reach a [quorum] (a majority)."}
+      - {at: title-2, pause: true, say: "The cluster on the right provides consistency ([linearizability]): no read is ever stale."}
+    shot: {from: reads, to: both_read, pace: 0.12}
 
   - title: The CAP theorem
     show: [ap, cp, guarantees]
     tell:
-      - {of: both_read, at: partition, say: "During the partition, the AP cluster gave up consistency, and the CP cluster gave up availability."}
-      - {at: footer, say: "The [CAP theorem] says that no system can guarantee both consistency (C) and availability (A) during a partition (P)."}
-    shot: {from: both_read, to: both_read, still: true}
+      - {of: served, at: partition, say: "The [CAP theorem] says that no system can guarantee both consistency (C) and availability (A) during a partition (P)."}
+      - {at: title, say: "The available cluster is called [AP], and the consistent cluster is called [CP]."}
+    shot: {from: served, to: served, still: true}
+
+  - title: After the partition
+    show: [ap, cp, writes]
+    do: link all all --no-cut
+    until:
+      - {event: operator, as: reconnected}
+      - {event: cap.Kept group=always value=beach, count: 2, then: set n4-n6 patience-ms=2500}
+      - {event: raft.Applied node=n6, after: reconnected, then: set n4-n6 check-quorum=true}
+      # Either cluster may catch up first, so the second of the two commands marks the end.
+      - {event: operator command.set.nodes>0, count: 2, after: reconnected, as: healed}
+    within_ms: 20000
+    tell:
+      - {of: healed, at: alice, pause: true, say: "Once reconnected, the AP replicas must resolve the conflict. Under their last-write-wins policy, “beach” replaces “zoo”."}
+      - {at: footer, pause: true, show: [uses], say: "Choose AP when stale data does little harm, as in a news feed."}
+      - {at: footer-2, pause: true, say: "Choose CP when stale data is costly, as in a booking system."}
+    shot: {from: reconnected, to: healed, pace: 0.4}
 
 exercises:
-  - name: no-majority
+  - name: majority-side
     after_beat: 3
-    situation: In the CP cluster, replicas A and B now lose contact too.
-    ask: What does Alice get when she reads from A?
-    choices: ["The new value, zoo", An error, "The old value, park"]
-    show: [cp, reached]
-    do: do n7 ask n4 GET x
+    situation: The partition continues. Alice now reads from replica 1 in the cluster that needs a quorum.
+    ask: What does Alice get?
+    choices: [The same error as Bob, No reply until the partition heals, The value “zoo”]
+    show: [cp, unnamed, reached]
+    do: do n7 ask n1,n4 GET x
     until:
-      - {event: caller.Asks node=n7, as: reads_alone}
-      - {event: caller.Told node=n7 outcome=REFUSED, as: refused_alone}
+      - {event: caller.Asks node=n7, as: alice_reads}
+      - {event: caller.Told node=n7 outcome=ANSWERED, count: 2, as: served}
     within_ms: 20000
-    measure: "count event='caller.Told node=n7 outcome=REFUSED'"
-    when: ["= 0", "= 1", "> 1"]
-    prove: [refused_alone]
-    found: An error
+    measure: "count event='caller.Told node=n7 replica=4 value=zoo'"
+    when: ["= 0", "> 1", "= 1"]
+    prove: [served]
+    found: Alice reads “zoo”
     wrong:
-      - That is the latest value, but A cannot verify this alone.
+      - Only a replica that cannot reach a quorum refuses.
+      - Replica 1 does not need to hear from replica 3.
       - ""
-      - An acknowledged write is never rolled back in the CP cluster.
     tell:
-      - {of: refused_alone, at: alice, pause: true, say: "Replica A has the latest value, but without a quorum it cannot rule out a newer write."}
-    shot: {from: reads_alone, to: refused_alone, pace: 0.25}
+      - {of: served, at: alice, pause: true, say: "Replicas 1 and 2 form a quorum, so their side keeps working."}
+      - {at: partition, pause: true, say: "Only one side can have a quorum, so Alice cannot miss a newer write."}
+    shot: {from: alice_reads, to: served, pace: 0.1}
+
+  - name: isolated-write
+    after_beat: 4
+    situation: Bob is still cut off and has never seen “zoo”. He writes “beach” to both clusters.
+    ask: Which clusters accept his write?
+    choices: ["Neither, because it conflicts with “zoo”", Only the AP cluster, "Both, because a write cannot be stale"]
+    show: [ap, cp, writes]
+    do: do n8 ask n3,n6 SET x beach
+    until:
+      - {event: caller.Asks node=n8, as: writes_beach}
+      - {event: caller.Told node=n8 replica=3 outcome=ANSWERED, as: accepted}
+      - {event: caller.Told node=n8 replica=6 outcome=REFUSED, after: writes_beach, as: rejected}
+      - {event: caller.Told node=n8, count: 2, after: writes_beach, as: diverged}
+    within_ms: 20000
+    measure: "count event='caller.Told node=n8 outcome=ANSWERED'"
+    when: ["= 0", "= 1", "= 2"]
+    prove: [accepted, rejected]
+    found: Only the AP cluster
+    wrong:
+      - Replica 3 does not know about “zoo”, so it sees no conflict.
+      - ""
+      - If the CP cluster accepted the write, Alice's next read would be stale.
+    tell:
+      - {of: diverged, at: bob, pause: true, say: "Availability applies to writes too, so the AP replicas now hold conflicting values."}
+    shot: {from: writes_beach, to: diverged, pace: 0.25}
 
 goals:
   - ask: Make the CP cluster refuse a request without cutting a link.
@@ -181,7 +201,7 @@ invariants:
 flaws:
   - flaw: local-reads
     title: The CP cluster reads locally
-    text: Replica C answers from its own state without contacting a quorum, so Bob gets a stale read from the CP cluster.
+    text: Replica 3 answers from its own state without contacting a quorum, so Bob gets a stale read from the CP cluster.
     refutes: history/linearizable
     do: do n4 campaign
     until:

@@ -1,5 +1,5 @@
 title: The cost without a partition
-promise: Even on a healthy network, consistency costs a round trip.
+promise: See why consistent reads are slower even on a healthy network.
 seconds: 50
 
 # Both clusters are leaderless, so that the only difference between them is whether a request waits for a quorum.
@@ -7,13 +7,13 @@ groups:
   - name: always
     protocol: cap
     count: 3
-    roles: [{name: AP replica A}, {name: AP replica B}, {name: AP replica C}]
+    roles: [{name: AP replica 1}, {name: AP replica 2}, {name: AP replica 3}]
     settings: [way=always, again_ms=5000]
     peers: [always, c1, c2]
   - name: sure
     protocol: cap
     count: 3
-    roles: [{name: CP replica A}, {name: CP replica B}, {name: CP replica C}]
+    roles: [{name: CP replica 1}, {name: CP replica 2}, {name: CP replica 3}]
     settings: [way=sure, timeout_ms=5000, again_ms=5000]
     peers: [sure, c1, c2]
   - {name: c1, protocol: caller, count: 1, roles: [{name: Alice, label: Al}], settings: [name=Alice, every_ms=0, patience_ms=10000, "nodes=n1,n4"], peers: [always, sure, c1, c2]}
@@ -76,7 +76,7 @@ exercises:
       - An AP replica answers without waiting, even if a write is still on its way.
       - The CP cluster waits for a quorum on both the write and the read.
     tell:
-      - {of: stale, at: bob, pause: true, say: "In the AP cluster, Bob's read reaches C before the update does, so it returns the stale “park”."}
+      - {of: stale, at: bob, pause: true, say: "In the AP cluster, Bob's read reaches replica 3 before the update does, so it returns the stale “park”."}
       - {of: fresh, at: bob-2, pause: true, say: "The CP cluster is slower, but it returns “zoo”."}
       - {at: title-2, pause: true, say: "**Without a partition, the tradeoff is between latency and consistency.** This extension of CAP is called [PACELC]."}
     shot: {from: writes, to: fresh, pace: 0.4}

@@ -1,14 +1,14 @@
 title: How majorities stay consistent
-promise: Follow a write and a read through a CP cluster while the partition moves.
+promise: See why a read from a majority finds the latest write.
 seconds: 42
 
 # This cluster is a leaderless quorum register, because it shows the overlap more directly than Raft does. It never
-# resends a write, so replica C stays out of date until Bob reads.
+# resends a write, so replica 3 stays out of date until Bob reads.
 groups:
   - name: sure
     protocol: cap
     count: 3
-    roles: [{name: replica A}, {name: replica B}, {name: replica C}]
+    roles: [{name: replica 1}, {name: replica 2}, {name: replica 3}]
     settings: [way=sure, timeout_ms=3000, again_ms=600000]
     peers: [sure, c1, c2]
   - {name: c1, protocol: caller, count: 1, roles: [{name: Alice, label: Al}], settings: [name=Alice, every_ms=0, patience_ms=10000, "nodes=n1"], peers: [sure, c1, c2]}
@@ -38,8 +38,8 @@ beats:
       - {event: caller.Told node=n4 value=zoo outcome=ANSWERED, as: wrote}
     within_ms: 20000
     tell:
-      - {of: split, at: partition, pause: true, say: "In this CP cluster, every request needs a quorum of two replicas. A partition cuts off replica C."}
-      - {of: wrote, at: alice, pause: true, say: "Alice can still write “zoo”, because A and B form a majority. Replica C misses the write."}
+      - {of: split, at: partition, pause: true, say: "In this CP cluster, every request needs a quorum of two replicas. A partition cuts off replica 3."}
+      - {of: wrote, at: alice, pause: true, say: "Alice can still write “zoo”, because replicas 1 and 2 form a majority. Replica 3 misses the write."}
       - {at: replica-b, pause: true, show: [quorums], say: "The replicas that stored the value before it was acknowledged are the write quorum."}
     shot: {from: split, to: wrote, pace: 0.1}
 
@@ -53,8 +53,8 @@ beats:
 exercises:
   - name: other-majority
     after_beat: 2
-    situation: The partition moves. Replica A is now cut off, but B and C can reach each other.
-    ask: What does Bob get when he reads from C?
+    situation: The partition moves. Replica 1 is now cut off, but replicas 2 and 3 can reach each other.
+    ask: What does Bob get when he reads from replica 3?
     choices: ["The old value, park", An error, "The new value, zoo"]
     do: do n5 ask n3 GET x
     until:
@@ -67,11 +67,11 @@ exercises:
     prove: [wrote, answered]
     found: The new value
     wrong:
-      - Replica C consults a quorum before it answers.
-      - Any two replicas form a quorum, so A is not needed.
+      - Replica 3 consults a quorum before it answers.
+      - Any two replicas form a quorum, so replica 1 is not needed.
       - ""
     tell:
-      - {of: found, pause: true, say: "Replica C asks the others for their values. It hears from B and takes the newer version."}
-      - {of: answered, at: replica-b, pause: true, show: [quorums], say: "Replica B belongs to both the write quorum and the read quorum."}
+      - {of: found, pause: true, say: "Replica 3 asks the others for their values. It hears from replica 2 and takes the newer version."}
+      - {of: answered, at: replica-b, pause: true, show: [quorums], say: "Replica 2 belongs to both the write quorum and the read quorum."}
       - {at: bob, pause: true, say: "**Any two majorities overlap.** This [quorum intersection] guarantees that Bob sees Alice's write."}
     shot: {from: reads, to: answered, pace: 0.06}

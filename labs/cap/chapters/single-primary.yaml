@@ -1,12 +1,12 @@
 title: What about a single primary?
-promise: See how a common design, one primary with read replicas, behaves during a partition.
+promise: See what a partition does to a cluster in which only one replica accepts writes.
 seconds: 49
 
 groups:
   - name: primary
     protocol: cap
     count: 3
-    roles: [{name: replica A}, {name: replica B}, {name: replica C}]
+    roles: [{name: replica 1}, {name: replica 2}, {name: replica 3}]
     settings: [way=primary, primary=1, timeout_ms=400, again_ms=500]
     peers: [primary, c1, c2]
   - {name: c1, protocol: caller, count: 1, roles: [{name: Alice, label: Al}], settings: [name=Alice, every_ms=0, patience_ms=10000, "nodes=n1"], peers: [primary, c1, c2]}
@@ -41,7 +41,7 @@ beats:
     tell:
       - {of: accepted, pause: true, say: "In this cluster, every write goes to one [primary], but any replica can serve reads."}
       - {of: acknowledged, at: alice, pause: true, check: "{acknowledged - accepted} < {copied - accepted}", say: "The primary acknowledges a write before the others have it. This is [asynchronous replication]."}
-      - {of: missed, at: partition, pause: true, say: "A partition then cuts off replica C, so it misses Alice's next write, “zoo”."}
+      - {of: missed, at: partition, pause: true, say: "A partition then cuts off replica 3, so it misses Alice's next write, “zoo”."}
     shot: {from: accepted, to: missed, pace: 0.3}
 
   - title: The partition heals
@@ -52,13 +52,13 @@ beats:
       - {event: cap.Kept node=n3 value=zoo, as: caught_up}
     within_ms: 20000
     tell:
-      - {of: caught_up, pause: true, say: "When the partition heals, replica C catches up. There is no conflict to resolve, because only the primary accepted writes."}
+      - {of: caught_up, pause: true, say: "When the partition heals, replica 3 catches up. There is no conflict to resolve, because only the primary accepted writes."}
     shot: {from: healed, to: caught_up, pace: 0.3}
 
 exercises:
   - name: which-guarantee
     after_beat: 1
-    situation: Bob will first write to replica C and then read from it.
+    situation: Bob will first write to replica 3 and then read from it.
     ask: Which guarantees does this cluster keep?
     choices: [Only consistency, Neither guarantee, Only availability]
     show: [single-primary, guarantees]

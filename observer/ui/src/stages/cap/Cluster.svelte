@@ -64,7 +64,9 @@
                 : flight.lost && layout.width < 420;
             const isDuplicate =
                 isTight && all.slice(i + 1).some((f) => f.label === flight.label && f.from === flight.from);
-            return [{ flight, line, color, label: fits && !isDuplicate ? flight.label : '' }];
+            // In a narrow column, the label of a blocked query would hide its arrow.
+            const hidesArrow = flight.lost && flight.kind === 'query' && layout.width < 420;
+            return [{ flight, line, color, label: fits && !isDuplicate && !hidesArrow ? flight.label : '' }];
         }),
     );
 </script>

@@ -31,10 +31,13 @@ export interface Result {
 
 export function resultOf(s: Cap, store: Store, t: Talk): Result {
     if (t.told === 0) return { text: t.saves ? `is writing “${t.value}”` : 'is reading', bad: false };
-    if (t.refused) return { text: t.saves ? 'cannot write' : 'gets an error', bad: true };
+    // A rejected write is no longer highlighted once the network has changed.
+    if (t.refused && t.saves)
+        return { text: `tried “${t.value}” (rejected)`, bad: t.asked >= (s.episodes.at(-1)?.at ?? 0) };
+    if (t.refused) return { text: 'gets an error', bad: true };
     if (!t.saves) return { text: `reads “${t.value}”${t.old ? ' (stale)' : ''}`, bad: t.old };
     const isLost = store.members.every((node) => heldBy(s, node) !== t.value);
-    return { text: `wrote “${t.value}”${isLost ? ' (lost)' : ''}`, bad: isLost };
+    return { text: `wrote “${t.value}”${isLost ? ' (replaced)' : ''}`, bad: isLost };
 }
 
 /**

@@ -11,6 +11,8 @@
         'latency',
         'quorums',
         'reached', // how many replicas the last request to the CP cluster has reached
+        'unnamed', // the titles do not say AP or CP yet
+        'uses', // an application that suits each cluster
         'writes', // clients show their last write
         // Places for a sentence's marker, in the first or the second column:
         'title',
@@ -35,7 +37,7 @@
     import { heldBy, holdsOld, titles, type Cap, type Store, type Talk } from '../cap';
     import Cluster from '../Cluster.svelte';
     import Guarantees from '../Guarantees.svelte';
-    import { layOut, rowHeight } from '../layout';
+    import { layOut, rowHeight, type Layout } from '../layout';
     import { atPartition, quorumOf } from '../scene';
     import Quorums from './Quorums.svelte';
 
@@ -43,7 +45,11 @@
     const narrow = $derived(isNarrow(width));
     const partOf = { [Way.ALWAYS]: 'ap', [Way.SURE]: 'cp', [Way.PRIMARY]: 'single-primary' };
     const twoCases = $derived(show.has('two-cases'));
-    const footerRows = $derived(['guarantees', 'latency', 'two-cases'].some((part) => show.has(part)) ? 2 : 0);
+    const showsAny = (...names: string[]): boolean => names.some((name) => show.has(name));
+    const footerRows = $derived(
+        showsAny('guarantees', 'latency') ? 2 : showsAny('two-cases', 'reached', 'writes') ? 1 : 0,
+    );
+    const plainTitles = { ...titles, [Way.ALWAYS]: 'Always answers', [Way.SURE]: 'Needs a quorum' };
     const panels = $derived.by(() => {
         const stores = s.stores.filter((store) => show.has(partOf[store.way]));
         const views = stores.flatMap((store) =>
@@ -52,12 +58,21 @@
                       { store, state: atPartition(s), title: 'Before Alice’s update' },
                       { store, state: s, title: 'After Alice’s update' },
                   ]
-                : [{ store, state: s, title: stores.length > 1 || show.has('reached') ? titles[store.way] : '' }],
+                : [
+                      {
+                          store,
+                          state: s,
+                          title:
+                              stores.length > 1 || show.has('reached')
+                                  ? (show.has('unnamed') ? plainTitles : titles)[store.way]
+                                  : '',
+                      },
+                  ],
         );
-        const margin = narrow ? 0 : 16;
+        const margin = narrow ? 2 : 16;
         const column = {
             width: (width - 2 * margin) / views.length,
-            height: height - margin,
+            height: height - (narrow ? 6 : 16),
             titled: views.some((view) => view.title),
             footerRows,
         };
@@ -81,10 +96,14 @@
         const { layout, store, title } = panel;
         const k = layout.scale;
         const [alice, bob] = layout.clients;
-        if (place === 'title') return { x: layout.x - textWidth(title, 14 * k) / 2 - 12, y: layout.title - 5 * k };
+        if (place === 'title') return { x: layout.x - textWidth(title, 14 * k) / 2 - 15 * k, y: layout.title - 5 * k };
         if (place === 'partition')
             return { x: layout.x + Math.min(layout.width / 2 - 20 * k, 190 * k), y: layout.partition };
-        if (place === 'footer') return { x: layout.x - 82 * k, y: layout.footer + rowHeight * k };
+        if (place === 'footer')
+            return {
+                x: layout.x - (footerRows > 1 ? 82 : 72) * k,
+                y: layout.footer + (footerRows > 1 ? rowHeight : 14) * k,
+            };
         const client = place === 'alice' ? alice : place === 'bob' ? bob : undefined;
         if (client)
             return {
@@ -110,12 +129,21 @@
     );
 </script>
 
+{#snippet note(layout: Layout, tone: string, text: string)}
+    <text
+        class={tone}
+        x={layout.x}
+        y={layout.footer + 19 * layout.scale}
+        font-size={14 * layout.scale}
+        text-anchor="middle">{text}</text
+    >
+{/snippet}
+
 <svg class="picture" {width} {height} aria-hidden="true">
     {#if panels.length > 1}<path class="divider" d={`M${width / 2} 6V${height - 6}`} />{/if}
     {#each panels as { state, store, layout, title }, i (i)}
         {@const k = layout.scale}
         {@const request = lastOf(state, store)}
-        {@const asked = request && layout.replicas.get(request.replica)}
         {#if show.has('quorums')}<Quorums {state} {store} {layout} />{/if}
         <Cluster
             {state}
@@ -133,43 +161,32 @@
             {@const stale = i > 0 && holdsOld(s, isolated)}
             {@const bar = layout.clients[1]}
             {@const top = layout.partition + 22 * k}
+            {@const y = bar.y - bar.height / 2 - 18 * k}
             <rect
                 class="view"
-                x={bar.x - bar.width / 2 - 3}
+                x={bar.x - bar.width / 2}
                 y={top}
-                width={bar.width + 6}
-                height={layout.footer - top}
-                rx={10 * k}
+                width={bar.width}
+                height={bar.y + bar.height / 2 - top}
+                rx={13 * k}
             />
-            {#each ['What', `${nameOf(isolated)} sees`] as line, row (row)}
-                <text
-                    class="seen"
-                    x={bar.x + bar.width / 2 - 5 * k}
-                    y={top + (17 + 15 * row) * k}
-                    font-size={12 * k}
-                    text-anchor="end">{line}</text
-                >
-            {/each}
-            <text
-                class={stale ? 'bad' : 'good'}
-                x={layout.x}
-                y={layout.footer + 27 * k}
-                font-size={15 * k}
-                text-anchor="middle"
+            <rect class="plate" x={bar.x - 76 * k} y={y - 11 * k} width={152 * k} height={22 * k} rx={4 * k} />
+            <text class="seen" x={bar.x} y={y + 4.5 * k} font-size={13 * k} text-anchor="middle"
+                >Replica {nameOf(isolated)} hears nothing</text
             >
-                “{heldBy(state, isolated)}” is {stale ? 'stale' : 'correct'}
-            </text>
+            {@render note(
+                layout,
+                stale ? 'bad' : 'good',
+                `“${heldBy(state, isolated)}” is ${stale ? 'stale' : 'correct'}`,
+            )}
         {/if}
-        {#if show.has('reached') && store.way === Way.SURE && request && asked && !asking && request.asked >= (s.episodes.at(-1)?.at ?? 0)}
-            {@const low = asked.y > layout.partition}
-            {#each [`has ${quorumOf(s, request).length} of ${store.members.length}`, `needs ${Math.floor(store.members.length / 2) + 1}`] as line, row (row)}
-                <text
-                    class="seen"
-                    x={asked.x + (low ? asked.width / 2 + 4 * k : 30 * k)}
-                    y={asked.y + (low ? -2 * k : -asked.height / 2 - 22 * k) + 15 * k * row}
-                    font-size={(narrow ? 12 : 13) * k}>{line}</text
-                >
-            {/each}
+        {#if show.has('reached') && store.way === Way.SURE && request?.told && !asking}
+            {@const count = `${quorumOf(s, request).length} of ${store.members.length}`}
+            {@const verdict = request.refused ? 'has no quorum' : `has a quorum (${count} replicas)`}
+            {@render note(layout, request.refused ? 'bad' : 'good', `Replica ${nameOf(request.replica)} ${verdict}`)}
+        {/if}
+        {#if show.has('uses')}
+            {@render note(layout, 'strong', store.way === Way.SURE ? 'Good for bookings' : 'Good for feeds')}
         {/if}
         {#if show.has('guarantees')}<Guarantees {state} {store} {layout} />{/if}
         {#if show.has('latency') && request}
@@ -197,8 +214,15 @@
         stroke: var(--brass-g);
         stroke-width: 2;
     }
+    .plate {
+        fill: var(--bg-2);
+    }
     .bar {
         fill: var(--k-request);
+    }
+    .picture {
+        text-rendering: geometricPrecision;
+        word-spacing: 0.05em;
     }
     .picture text {
         font-weight: 500;
