@@ -8,7 +8,7 @@ title: Write-Ahead Log
 group: system-design
 promise: How a database keeps every acknowledged write, even if the power fails a moment later.
 question: The database replied OK. Will the write survive a power failure?
-seconds: 98
+seconds: 100
 strip: hide
 
 groups:
@@ -33,16 +33,15 @@ terms:
 
 ending:
   what: >-
-    A database appends each change to a log and syncs the log before it acknowledges the write. One sequential write is
-    cheaper than updating scattered pages, so the pages are written later. After a crash, the database replays the log
-    from the last checkpoint.
+    A database appends each change to a log and calls fsync before it replies. Appending is cheaper than writing pages
+    all over the disk, so the pages are saved later. After a crash, recovery replays the log from the last checkpoint.
   alternatives:
-    - {name: Sync before every reply, when: No acknowledged write may be lost.}
-    - {name: Sync periodically, when: You can afford to lose the most recent writes.}
-    - {name: Never sync, when: "The data can be rebuilt, as in a cache."}
+    - {name: Call fsync before replying, when: You cannot afford to lose an acknowledged write.}
+    - {name: Call fsync once a second, when: You can afford to lose about a second of writes.}
+    - {name: Never call fsync, when: You can rebuild the data from another source.}
   real_systems: >-
-    PostgreSQL's WAL and the redo log of MySQL's InnoDB work this way, and both sync at commit by default. With its
-    append-only file enabled, Redis syncs once per second by default.
+    By default, PostgreSQL and MySQL call fsync on their logs before they acknowledge a commit. Redis has an optional
+    log, which it syncs once a second by default.
   show: [log, order]
   at: second_ok
   next:
@@ -83,61 +82,55 @@ beats:
       - {event: durable log=wal}
     within_ms: 30000
     tell:
-      - {of: ready, at: pool, pause: true, say: "A database stores its data in pages on disk, and caches them in memory in the [buffer pool]."}
-      - {of: hasty_ok, at: dirty, pause: true, say: "A client sets x to 2 and receives OK. Only the copy in memory has changed, so it is a [dirty page]."}
+      - {of: ready, at: pool, pause: true, say: "A database stores its data in pages on disk. The [buffer pool] holds copies of those pages in memory."}
+      - {of: hasty_ok, at: dirty, pause: true, say: "A client sets x to 2 and receives OK. The page has changed only in memory, so it is a [dirty page]."}
       - {of: dark, at: power, pause: true, say: "Then the power fails, and memory is wiped."}
-      - {of: forgot, at: page, pause: true, check: "{dark.lost_bytes} > 0", say: "After the restart, x is 1 again. The acknowledged write lacked [durability]."}
+      - {of: forgot, at: dirty, pause: true, check: "{dark.lost_bytes} > 0", say: "After the restart, x is 1 again. Losing an acknowledged write violates [durability]."}
     shot: {from: ready, to: forgot, pace: 0.09}
 
   - title: Write the log first
     watch: The client tries again.
-    show: [log]
+    show: [log, speeds]
     do: [disk n1 --slow 200ms, do n1 ask SET x 2]
     until:
       - {event: append log=wal type=1, as: appended}
       - {event: written log=wal, as: cached}
-      - event: history.Complete ops.f=set
-        as: first_ok
-        then: do n1 ask SET z 9
-      - {event: history.Complete ops.f=set, as: second_ok}
+      - {event: history.Complete ops.f=set, as: first_ok}
     within_ms: 30000
     tell:
-      - {of: appended, at: log, pause: true, say: "Saving scattered pages on every write would be slow. Instead, the database appends a small record to one sequential file, the [write-ahead log]."}
-      - {of: cached, at: cache, pause: true, say: "The record first lands in the operating system's [page cache], which is still only memory."}
-      - {of: first_ok, at: fsync, pause: true, show: [fsync], say: "The database calls [fsync] to force the record to disk, **and only then replies OK.**"}
+      - {of: appended, at: log, pause: true, say: "Saving pages before every reply would require slow, random disk writes. Appending small records to a [write-ahead log] is faster."}
+      - {of: cached, at: cache, pause: true, show: [cache], say: "Each record first goes to the operating system's [page cache], which is in memory."}
+      - {of: first_ok, at: fsync, pause: true, show: [fsync], say: "The database commits the write by calling [fsync], which forces the record to disk. **Only then does the client receive OK.**"}
     shot: {from: appended, to: first_ok, pace: 0.09}
 
-  - title: The pages catch up
-    watch: A checkpoint begins.
+  # This step also prepares the question, so that its picture is complete long before the question opens.
+  # The breakpoint holds the database between the write and the fsync until the question is answered.
+  - title: Save the pages later
+    watch: The client sends another write.
     show: [log]
-    do: do n1 checkpoint
+    do: do n1 ask SET z 9
     until:
-      - {event: kv.Checkpoint done=false, as: begun}
+      - event: history.Complete ops.f=set
+        as: second_ok
+        then: do n1 checkpoint
       - {event: kv.Checkpoint done=true, as: flushed}
-      - {event: durable log=wal}
-    within_ms: 30000
-    tell:
-      - {of: second_ok, at: pool, pause: true, say: "A second write dirties another page. The pages can wait, because both changes are in the log."}
-      - {of: begun, at: flush, show: [checkpoint], say: "Later, a [checkpoint] writes the dirty pages to disk, so their log records can be discarded."}
-      - {of: flushed, at: fsync, pause: true, show: [order], say: "A page must never reach the disk before its log record does. That is the write-ahead rule."}
-    shot: {from: second_ok, to: flushed, pace: 0.09}
-
-  # The breakpoint holds the database between the write and the fsync for as long as the question is open.
-  - title: Crash recovery
-    show: [log, lost, recovery]
-    do: do n1 ask SET x 3
-    until:
+      - event: durable log=wal
+        then: do n1 ask SET x 3
       - event: history.Complete ops.f=set
         then: ["break n1 --at 'written log=wal' --then pause", do n1 ask SET x 4]
       - {event: halt}
     within_ms: 30000
+    tell:
+      - {of: second_ok, at: pool, pause: true, say: "A second write changes z. Both pages can stay dirty, because the log holds both changes."}
+      - {at: fsync, show: [order], say: "The name “write-ahead” means that each record must reach the disk before the changed page does."}
+      - {of: flushed, at: flush, pause: true, show: [checkpoint], say: "Later, a [checkpoint] saves the dirty pages, so crash recovery no longer needs their log records."}
+    shot: {from: second_ok, to: flushed, pace: 0.09}
 
   - title: The cost of fsync
-    watch: We run three writes with fsync and three without.
+    watch: We compare three writes with fsync and three without.
     show: [cost]
     do: do n1 ask SET n 1
     until:
-      - {event: append log=wal type=1, as: sent}
       - event: history.Complete ops.f=set
         then: do n1 ask SET n 2
       - event: history.Complete ops.f=set
@@ -170,14 +163,16 @@ beats:
     readings:
       - {as: erased, measure: lost on=n1}
     tell:
-      - {of: all_kept, at: left, pause: true, say: "With fsync, every write survives, but each one waits for the disk. On an SSD, that takes about a millisecond."}
-      - {of: all_lost, at: right, pause: true, check: "{erased} = 3", say: "Without fsync, replies are immediate, but a power failure erases all three acknowledged writes."}
-    shot: {from: sent, to: all_lost, pace: 0.4}
+      - {of: all_kept, at: left, pause: true, say: "With fsync, all three writes survive a power failure, but each reply waits for our deliberately slow disk."}
+      - {of: all_lost, at: right, pause: true, check: "{erased} = 3", say: "Without fsync, replies are immediate, but a power failure erases all three writes."}
+      - {at: right, pause: true, say: "**Skip fsync only for data that you can afford to lose**, such as cached results."}
+    shot: {from: all_kept, to: all_lost, pace: 0.4}
 
 exercises:
   - name: value-after-recovery
-    after_beat: 4
-    situation: After the checkpoint, the client sends two more writes. The power fails at the moment shown.
+    after_beat: 3
+    show: [log, lost, recovery]
+    situation: After the checkpoint, the client sets x to 3 and then to 4. The power fails at the moment shown.
     ask: What is x after recovery?
     choices: ["2", "3", "4"]
     do: power n1
@@ -195,12 +190,12 @@ exercises:
     prove: [unplugged, recovered]
     found: x is 3
     wrong:
-      - The page on disk says 2, but the log on disk has a newer record.
+      - The data file has x = 2, but the log has a newer value.
       - ""
-      - That record was only in the page cache, which does not survive a power failure.
+      - The record for x = 4 never reached the disk.
     tell:
-      - {of: unplugged, at: cache, pause: true, say: "The last write is lost along with the page cache, but it was never acknowledged."}
-      - {of: recovered, at: redo, pause: true, show: [redo], say: "Recovery loads the old pages and replays the log from the checkpoint, which restores x = 3. This step is called [redo]."}
+      - {of: unplugged, at: cache, pause: true, say: "The power failure erases x = 4, but that write was never acknowledged."}
+      - {of: recovered, at: redo, pause: true, show: [redo], say: "Recovery loads the saved pages and replays the log from the checkpoint. This replay, called [redo], restores x = 3."}
     shot: {from: unplugged, to: recovered, pace: 0.09}
 
 goals:

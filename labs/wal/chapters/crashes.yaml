@@ -1,6 +1,6 @@
 # The slow disk keeps the fsync from finishing before the breakpoint has paused each database.
 title: Process crash or power failure?
-promise: See which failures the page cache survives, and how a write can commit without a reply.
+promise: See why a write can survive a process crash even though the client received no reply.
 seconds: 44
 
 groups:

@@ -7,6 +7,7 @@ import {
     isLost,
     layoutOf,
     newestChanges,
+    replyTime,
     slotOf,
     slots,
 } from '../src/stages/wal/picture/layout';
@@ -44,6 +45,10 @@ describe.each(sizes)('at %d by %d', (width, height) => {
             expect(lastRecord.y + lastRecord.height + layout.font * 1.3).toBeLessThan(band.y + band.height);
         }
     });
+});
+
+it('gives every reply time in milliseconds', () => {
+    expect([82e3, 1.2e6, 210.6e6].map(replyTime)).toEqual(['under 1 ms', '1 ms', '211 ms']);
 });
 
 describe('a recorded run', () => {

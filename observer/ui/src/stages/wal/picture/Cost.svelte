@@ -1,8 +1,7 @@
 <!-- The writes to the key `n` under one sync policy: how long each took, and whether it survived the power failure. -->
 <script lang="ts">
-    import { duration } from '../../../model/format';
     import type { Store } from '../wal';
-    import { isLost, type Box } from './layout';
+    import { isLost, replyTime, type Box } from './layout';
 
     let { store, box, font, synced }: { store: Store; box: Box; font: number; synced: boolean } = $props();
 
@@ -13,8 +12,8 @@
     const lost = $derived(writes.filter(isLost).length);
     const decided = $derived(writes.length > 0 && writes.every((r) => r.survived || r.fate === 'lost'));
     const [left, inner] = $derived([box.x + font * 0.8, box.width - font * 1.6]);
-    const top = $derived(box.y + font * 4.4);
-    const pitch = $derived((box.height - font * 10) / count);
+    const top = $derived(box.y + font * 5.4);
+    const pitch = $derived((box.height - font * 11) / count);
     const bottom = $derived(top + count * pitch);
 </script>
 
@@ -23,10 +22,15 @@
     <text class="strong" x={left} y={box.y + font * 1.9} font-size={font * 1.3}
         >{synced ? 'With' : 'Without'} fsync</text
     >
-    <text x={left} y={box.y + font * 3.3}>{synced ? 'disk slowed to 200 ms' : 'same disk'}</text>
+    <text x={left} y={box.y + font * 3.3}>{synced ? 'Disk slowed for this demo' : 'Same disk'}</text>
+    {#if synced}<text x={left} y={box.y + font * 4.5}>(an SSD takes about 1 ms)</text>{/if}
+    {#each { length: count - writes.length }, i (i)}
+        {@const row = writes.length + i}
+        <text x={left} y={top + (row + 0.15) * pitch + font}>Write {row + 1}</text>
+    {/each}
     {#each writes as write, i (write.lsn)}
         {@const y = top + i * pitch + pitch * 0.15}
-        <text class="strong" x={left} y={y + font}>OK after {duration(write.latency)}</text>
+        <text class="strong" x={left} y={y + font}>OK in {replyTime(write.latency)}</text>
         <rect
             class="bar"
             x={left}

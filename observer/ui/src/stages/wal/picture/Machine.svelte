@@ -39,7 +39,11 @@
     );
     const pages = $derived(hasPages ? pagesOf(store) : []);
     const redone = $derived(show.has('redo') ? records.findIndex((r) => r.replayed) : -1);
+    // The two ways to reach the disk are compared before the first record is drawn.
+    const comparing = $derived(show.has('speeds') && !show.has('cache'));
+    const ordering = $derived(show.has('order') && !show.has('checkpoint'));
     const requests = $derived(records.slice(hasPages ? -2 : -1));
+    const drawn = $derived(comparing ? [] : records.filter((r) => redone < 0 || !isLost(r)));
     const requestWidth = $derived(Math.min(font * 11.5, client.width - font * 3.6));
 
     function replyTo(record: LogRecord): string {
@@ -52,7 +56,8 @@
         const lost = hasLog ? undefined : records.find((r) => isLost(r) && r.change?.key === page.held[0]?.key);
         if (lost) return { note: `${lost.change?.key} = ${lost.change?.value} is lost`, noteTone: 'lost' };
         if (redone >= 0 && page.dirty) return { note: `was ${page.copy[0]?.value}`, noteTone: 'safe' };
-        return { note: page.dirty ? 'dirty' : '', noteTone: 'dirty' };
+        if (page.dirty) return { note: hasLog ? 'dirty' : 'dirty page', noteTone: 'dirty' };
+        return { note: hasLog ? '' : 'page', noteTone: 'clean' };
     }
 
     function toneOf(record: LogRecord): 'lost' | 'discarded' | 'safe' | 'dirty' {
@@ -125,23 +130,23 @@
                 {font}
                 entry={page.copy[0]}
                 tone="clean"
-                note={page.dirty && !down ? 'outdated' : ''}
+                note={page.dirty && !down ? 'outdated' : hasLog ? '' : 'page'}
             />
         {/each}
-        {#if show.has('checkpoint') || show.has('order')}
-            {@render arrow(layout.pages, show.has('order') ? 'later: checkpoint' : 'checkpoint', true)}
+        {#if comparing}
+            {@render arrow(layout.pages, 'random writes', false)}
+        {:else if ordering || show.has('checkpoint')}
+            {@render arrow(layout.pages, ordering ? 'later: pages' : 'checkpoint', true)}
         {/if}
     {/if}
 
     {#if hasLog}
         <text x={layout.log.x} y={memory.label}>OS page cache</text>
         <text x={layout.log.x} y={disk.label}>Write-ahead log</text>
-        {#if redone < 0}
-            {@render arrow(
-                layout.log,
-                show.has('order') ? 'first: fsync' : 'fsync',
-                show.has('order') || show.has('fsync'),
-            )}
+        {#if comparing}
+            {@render arrow(layout.log, 'sequential writes', true)}
+        {:else if redone < 0}
+            {@render arrow(layout.log, ordering ? 'first: log records' : 'fsync', ordering || show.has('fsync'))}
         {/if}
         {#each { length: slots }, i (i)}
             {#if i !== marker}<rect class="slot" {...slotOf(layout, layout.log, disk, i)} rx="5" />{/if}
@@ -160,7 +165,7 @@
                 text-anchor="middle">checkpoint</text
             >
         {/if}
-        {#each records.slice(0, slots - first) as record, i (record.lsn)}
+        {#each drawn.slice(0, slots - first) as record, i (record.lsn)}
             {@const tone = toneOf(record)}
             <Card
                 box={slotOf(layout, layout.log, record.floor === 'disk' ? disk : memory, first + i)}
@@ -182,7 +187,7 @@
         )}
         {@const [x, y, end] = [to.x + to.width / 2, arrowOf(layout, layout.log).y, to.y + to.height + font * 1.6]}
         <g class="arrow active">
-            <path d={`M${from.x + from.width - font * 0.4} ${from.y}V${y}H${x}V${end}m-7 9l7 -9l7 9`} />
+            <path d={`M${from.x + from.width * 0.75} ${from.y}V${y}H${x}V${end}m-7 9l7 -9l7 9`} />
             <text
                 class="halo"
                 x={layout.pages.x + layout.pages.width}

@@ -1,7 +1,7 @@
 <!-- One database with its pages and its log, or two panels that compare sync policies or failures. -->
 <script module lang="ts">
     export const parts = [
-        ...['log', 'lost', 'fsync', 'checkpoint', 'order', 'recovery', 'redo'], // of one database
+        ...['log', 'lost', 'speeds', 'fsync', 'checkpoint', 'order', 'recovery', 'redo'], // of one database
         ...['cost', 'crashes', 'checksums', 'batches', 'grouped'], // other views
         ...['pool', 'dirty', 'power', 'page', 'cache', 'flush', 'left', 'right', 'torn'], // places for markers
     ] as const;

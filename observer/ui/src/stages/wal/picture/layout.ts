@@ -120,3 +120,6 @@ export function pagesOf(store: Store): PageState[] {
 }
 
 export const isLost = (record: LogRecord): boolean => record.fate === 'lost' || record.fate === 'doubtful';
+
+/** Whole milliseconds, so that both sides of a comparison use one unit. */
+export const replyTime = (ns: number): string => (ns < 1e6 ? 'under 1 ms' : `${Math.round(ns / 1e6)} ms`);
