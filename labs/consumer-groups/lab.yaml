@@ -7,38 +7,40 @@ title: Consumer Group Rebalancing
 group: kafka
 promise: How consumers share a topic, and what happens to a partition when its consumer crashes.
 question: Who takes over when a consumer crashes?
-seconds: 99
+seconds: 100
 strip: hide
 chapters: [more-consumers, leaving-and-stalling, your-own-consumer]
 
 terms:
-  - {name: lag, say: "The number of records in a partition that the group has not processed yet."}
+  - {name: partition, say: "One of the append-only logs that store a topic's records. Each record has a number, called its offset.", words: [partitions]}
+  - {name: lag, say: "The number of records in a partition that the group has not processed yet. Kafka's command-line tool counts it from the committed offset."}
   - {name: consumer group, say: "Consumers that share the partitions of a topic. Within a group, each partition has one consumer."}
-  - {name: group coordinator, say: "The broker that tracks a group's members and stores its committed offsets.", words: [coordinator]}
+  - {name: group coordinator, say: "The Kafka server (broker) that tracks a group's members and stores its committed offsets.", words: [coordinator]}
   - {name: assignment, say: "The mapping from partitions to consumers. In the classic protocol, one consumer computes it and the coordinator distributes it."}
   - {name: heartbeat, say: "A periodic request that tells the coordinator that a consumer is alive. The response announces any rebalance.", words: [heartbeats]}
   - {name: committed offset, say: "The position that a consumer last saved with the coordinator. It is the offset of the next record to process."}
   - {name: session timeout, say: "How long the coordinator waits for a heartbeat before it removes a consumer (session.timeout.ms)."}
   - {name: rebalance, say: "The process in which a group's members rejoin and receive a new assignment."}
   - {name: eager, say: "In an eager rebalance, every consumer gives up all its partitions before it rejoins the group."}
+  - {name: at-least-once, say: "The guarantee that no record is skipped, although a record may be processed more than once. Processing should therefore be idempotent."}
   - {name: cooperative, say: "In a cooperative rebalance, consumers keep reading and give up only the partitions that move to another consumer."}
 
 ending:
   what: >
-    A consumer group assigns each partition to one consumer and rebalances when its membership changes. The new owner
-    resumes from the committed offset, so some records can be processed twice.
+    A consumer group assigns each partition to one consumer and rebalances when its membership changes. A partition's
+    new consumer starts at the committed offset, so some records can be processed twice.
   alternatives:
-    - {name: Eager rebalancing, when: A short pause of the whole group is acceptable. This is Java's default.}
-    - {name: Cooperative rebalancing, when: The group is large or changes often.}
-    - {name: Static membership, when: Consumers restart within the session timeout and should keep their partitions.}
+    - {name: Eager rebalancing, when: The whole group can afford a short pause.}
+    - {name: Cooperative rebalancing, when: The group is large or its membership changes often.}
+    - {name: Static membership (fixed consumer IDs), when: Consumers restart within the session timeout and should keep their partitions without a rebalance.}
   real_systems: >
-    This lab shows the classic protocol of Kafka 3, which is still the clients' default in Kafka 4. Since 4.0,
-    group.protocol=consumer lets the coordinator compute the assignment without stopping the group (KIP-848). Since 4.2,
-    share groups let several consumers read one partition (KIP-932).
+    This lab shows Kafka's classic protocol, in which one consumer, the group leader, computes the assignment. The Java
+    client rebalances eagerly by default. Kafka 4.0 adds an optional protocol in which the coordinator reassigns
+    partitions without stopping the group. Since Kafka 4.2, share groups let several consumers read one partition.
   show: [partitions, coordinator, commits, repeats]
   at: repeated
   next:
-    - {say: Producer Acknowledgments, hint: "What happens when a broker crashes instead?", lab: producer-acks}
+    - {say: Producer Acknowledgments, hint: "What happens when a Kafka server crashes?", lab: producer-acks}
     - {say: Exactly-Once Semantics, hint: "How can a record that is processed twice take effect only once?", lab: exactly-once}
 
 groups:
@@ -99,9 +101,9 @@ beats:
       - {event: consumer.Read node=n3, count: 8, as: caught_up}
     within_ms: 20000
     tell:
-      - {of: alone, at: lag, say: "One consumer cannot keep up with three partitions, so it builds up a backlog called [lag]."}
-      - {of: joined, at: group, show: [coordinator], say: "Two more consumers join its [consumer group]. A broker acts as the [group coordinator]."}
-      - {of: shared, at: assignment, say: "The coordinator sends out an [assignment] that gives each partition to exactly one consumer, and the lag shrinks."}
+      - {of: alone, at: lag, say: "This Kafka topic stores records in three [partitions]. One consumer cannot keep up, so its backlog, or [lag], grows."}
+      - {of: joined, at: group, show: [group], say: "Two more consumers join to share the work as a [consumer group]."}
+      - {of: shared, at: assignment, show: [coordinator], say: "A server, the [group coordinator], sends out an [assignment] with one consumer per partition. The lag shrinks."}
     shot: {from: alone, to: caught_up, pace: 0.35}
 
   - title: A consumer crashes
@@ -118,9 +120,9 @@ beats:
       - {event: kafka.Member client=n3 what=EXPIRED, after: crashed, as: removed}
     within_ms: 20000
     tell:
-      - {of: committed, at: commit, say: "Each consumer sends [heartbeats] to the coordinator. It also periodically saves its position as a [committed offset]."}
+      - {of: committed, at: commit, say: "Each consumer sends [heartbeats] to the coordinator and periodically saves its position as a [committed offset]."}
       - {of: piling, at: crashed, say: "Consumer 3 crashes, and records pile up in partition 2."}
-      - {of: removed, at: coordinator, pause: true, say: "The coordinator removes consumer 3 when its [session timeout] expires. That takes two seconds here, but 45 seconds by default."}
+      - {of: removed, at: coordinator, pause: true, say: "After 2 seconds without a heartbeat, the coordinator removes consumer 3. This [session timeout] is normally 45 seconds."}
     shot: {from: committed, to: removed, pace: 0.5}
 
   - title: Another consumer takes over
@@ -129,48 +131,49 @@ beats:
       - {event: kafka.Group group=analytics state=COMPLETING, after: removed, as: revoked}
     within_ms: 20000
     tell:
-      - {of: removed, at: coordinator, say: "The group starts a [rebalance] to reassign the partitions."}
-      - {of: revoked, at: assignment, pause: true, say: "This rebalance is [eager], so every consumer first gives up all its partitions, and processing stops."}
+      - {of: removed, at: coordinator, say: "The coordinator starts a [rebalance] to reassign the partitions."}
+      - {of: revoked, at: assignment, pause: true, say: "In an [eager] rebalance, every consumer first gives up all its partitions, so the whole group pauses."}
     shot: {from: removed, to: revoked, pace: 0.09}
 
   - title: Rebalancing with fewer pauses
     show: [timeline]
     tell:
-      - {of: repeated, at: first, say: "Two other groups read this topic. Each bar shows a partition's consumer over time."}
-      - {at: second, say: "In a [cooperative] rebalance, consumers give up only the partitions that must move."}
+      - {of: repeated, at: first, say: "These timelines show two other groups. The first uses eager rebalancing."}
+      - {at: second, say: "The second uses [cooperative] rebalancing, in which consumers give up only the partitions that must move."}
     shot: {to: repeated, still: true}
 
 exercises:
   - name: where-to-resume
     after_beat: 3
-    situation: "Consumer 3 had processed partition 2 up to offset {last_read.offset}. Consumer 2 is about to take over that partition."
+    situation: "Consumer 3 crashed after processing record {last_read.offset}. Consumer 2 is about to take over partition 2."
     ask: What happens to the records in partition 2?
-    choices: [Some are processed twice, Each is processed exactly once, Those that piled up are skipped]
-    show: [partitions, coordinator, commits, repeats]
+    choices: [Some are processed twice, Each is processed exactly once, Some are skipped]
+    show: [partitions, coordinator, commits, repeats, takeover]
     hide: [repeats]
     until:
       - {event: consumer.Began node=n2 partition=2, after: removed, as: resumed}
       - {event: consumer.Read node=n2 partition=2 offset=$last, as: repeated}
     within_ms: 20000
     readings:
-      - {as: twice, measure: twice group=analytics}
+      # The cluster keeps running for a moment after a step, so the takeover may precede the answer.
+      - {as: twice, measure: twice group=analytics, from: crashed}
     measure: reading of=twice
     when: ["> 0", "= 0", "< 0"]
     prove: [committed, last_read, resumed]
     found: Some are processed twice
     wrong:
       - ""
-      - Consumer 3's exact position was lost in the crash.
-      - The records are still in the partition, and the committed offset points to a place before them.
+      - Consumer 3 crashed before it committed its latest position.
+      - The committed offset comes before every unprocessed record, so none is skipped.
     tell:
-      - {of: resumed, at: commit, pause: true, say: "Consumer 2 resumes from the committed offset, {resumed.offset}.", check: "{resumed.offset} = {committed.offset}"}
-      - {of: repeated, at: repeats, pause: true, say: "Consumer 3 had read past that offset, so records {resumed.offset} to {repeated.offset} are processed twice.", check: "{repeated.offset} > {resumed.offset}"}
+      - {of: repeated, at: commit, pause: true, say: "Consumer 2 starts at the committed offset and repeats records {resumed.offset} to {repeated.offset}.", check: "{resumed.offset} = {committed.offset} and {repeated.offset} > {resumed.offset}"}
+      - {at: repeats, pause: true, say: "Delivery is [at-least-once], so your code must tolerate duplicates."}
     shot: {from: resumed, to: repeated, pace: 0.3}
 
   - name: eager-or-cooperative
     after_beat: 4
-    situation: "An eager group and a cooperative group each lose one of their three consumers."
-    ask: How many partitions pause in each group?
+    situation: "In each group, one of the three consumers is about to crash."
+    ask: How many partitions will pause?
     choices: [One in each group, "Three if eager, none if cooperative", "Three if eager, one if cooperative"]
     show: [timeline]
     do: kill n6,n9
@@ -189,14 +192,14 @@ exercises:
     measure: reading of=eager_revoked
     when: ["= 0", "< 0", "> 0"]
     prove: [both_crash, eager_resumes, cooperative_resumes]
-    found: Three if eager, one if cooperative
+    found: Only the eager group stops entirely
     wrong:
       - Eager consumers give up every partition.
-      - The crashed consumer's partition still has to wait for a new owner.
+      - The crashed consumer's partition still has to wait for a new consumer.
       - ""
     tell:
-      - {of: waiting, at: orphan, say: "In both groups, the crashed consumer's partition waits for the session timeout."}
-      - {of: settled, at: first, pause: true, say: "The eager group also paused its two healthy partitions, while the cooperative group kept reading them.", check: "{eager_revoked} = 2 and {cooperative_revoked} = 0"}
+      - {of: waiting, at: orphan, say: "In both groups, partition 2 pauses because its consumer has crashed."}
+      - {of: settled, at: first, pause: true, say: "The eager group also pauses its other partitions. Choose cooperative rebalancing when such pauses are costly.", check: "{eager_revoked} = 2 and {cooperative_revoked} = 0"}
     shot: {from: both_crash, to: settled, pace: 0.6}
 
 flaws:

@@ -1,5 +1,5 @@
 title: More consumers than partitions
-promise: See what a fourth consumer gets, and what a second group gets.
+promise: Add a fourth consumer to three partitions, and then add a second group.
 seconds: 46
 
 terms:

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { ownership, repeatsOf, tenuresOf, type Ownership } from '../src/stages/consumer-groups/ownership';
 import { pausesOf } from '../src/stages/consumer-groups/picture/pauses';
 import Picture, { parts } from '../src/stages/consumer-groups/picture/Picture.svelte';
+import { progressOf } from '../src/stages/consumer-groups/picture/rows';
 import { unreadCurves } from '../src/stages/consumer-groups/unread';
 import { BeganSchema, GaveBackSchema, ReadSchema } from '../src/wire/gen/consumer_pb';
 import { BookmarkSchema, FetchedSchema, Member_What, MemberSchema, PlanSchema } from '../src/wire/gen/kafka_pb';
@@ -45,6 +46,17 @@ describe('a partition whose consumer crashed', () => {
         expect(repeatsOf(tenuresOf(t.state, group, 0))).toEqual({ from: 2, to: 5 });
         expect(t.draw(Picture, ['repeats'], sizes[1]).match(/data-state="duplicate"/g)).toHaveLength(3);
         expect(t.draw(Picture, [], sizes[1])).not.toContain('data-state="duplicate"');
+    });
+
+    it('can be drawn as the crashed consumer left it, even after the takeover', () => {
+        const t = takeover();
+        t.emit(1, BookmarkSchema, { group, topic, offset: 7n });
+        const view = { group, slots: 10, show: new Set(['commits']), rewound: true, labelOf: () => 'C' };
+        const pointers = t.state.partitions.flatMap((p) => progressOf(t.state, p, view).pointers);
+        expect(pointers).toMatchObject([
+            { offset: 5, label: 'C stopped here' },
+            { offset: 2, label: 'committed offset 2' },
+        ]);
     });
 
     it('has a pause that differs from one in which a healthy consumer gives it up', () => {

@@ -22,12 +22,13 @@
         names: readonly string[]; // a second group appears only as a position in each partition
         frame: Frame;
         show: ReadonlySet<string>;
+        rewound?: boolean; // leaves out whatever the consumers did after the rebalance that followed a crash
         nameOf: (node: number) => string;
         beads: readonly Bead[];
         onbead: (n: number) => void;
     }
 
-    let { state: s, last, at, names, frame, show, nameOf, beads, onbead }: Props = $props();
+    let { state: s, last, at, names, frame, show, rewound = false, nameOf, beads, onbead }: Props = $props();
     const PULSE_NS = 110e6;
     const { small, width, height } = $derived(frame);
     const groupOf = (state: Ownership, name: string | undefined) => state.groups.all.find((g) => g.name === name);
@@ -49,6 +50,7 @@
                 other: names[1],
                 slots,
                 show,
+                rewound,
                 labelOf,
             });
             const cell = clamp(12, pitch - 74, 56);
@@ -84,7 +86,13 @@
                 tenuresOf(s, names[0] ?? '', p.index).some((t) => t.client === seat.client && t.to === 0) ? [k] : [],
             );
             return [
-                { ...seat, reader, y, owns: isIn(reader) ? owns : [], life: s.members[seat.node]?.life ?? 'running' },
+                {
+                    ...seat,
+                    reader,
+                    y,
+                    owns: isIn(reader) && !rewound ? owns : [],
+                    life: s.members[seat.node]?.life ?? 'running',
+                },
             ];
         }),
     );
@@ -168,7 +176,7 @@
     {/if}
 
     {#each rows as row, i (i)}<PartitionRow {row} />{/each}
-    {#if outline && show.has('coordinator')}
+    {#if outline && (show.has('group') || show.has('coordinator'))}
         <rect class="outline" {...outline} rx="10" />
         <text class="accent-text halo" x={column} y={outline.y + 3} text-anchor="middle"
             >{names.length > 1 ? names[0] : small ? 'group' : 'consumer group'}</text

@@ -79,14 +79,22 @@
                 {@const [x, room] = [xOf(pause.from), xOf(pause.to) - xOf(pause.from)]}
                 {@const time = roughly(pause.to - pause.from)}
                 {@const seconds = `${((pause.to - pause.from) / 1e9).toFixed(1)} s`}
+                {@const label = fitting([`paused for ${time}`, seconds], room)}
+                {@const stacked = label === seconds && bar > 2.6 * fontSize && fitting(['paused'], room) !== ''}
+                {@const lines = stacked ? ['paused', label] : [label]}
                 <rect class="pause" class:orphaned={pause.orphaned} {x} {y} width={room} height={bar} rx="3" />
-                <text class={pause.orphaned ? 'fault-text' : 'accent-text'} x={x + room / 2} y={baseline} text-anchor="middle"
-                    >{fitting([`no consumer for ${time}`, seconds], room)}</text
-                >
+                {#each lines as line, k (k)}
+                    <text
+                        class={pause.orphaned ? 'fault-text' : 'accent-text'}
+                        x={x + room / 2}
+                        y={baseline + (k - (lines.length - 1) / 2) * (fontSize + 2)}
+                        text-anchor="middle">{line}</text
+                    >
+                {/each}
             {/each}
         {/each}
     {/each}
-    {#if s.delay}<text x="4" y={height - 6} font-size="12">The links are slowed to {s.delay}.</text>{/if}
+    {#if s.delay}<text x="4" y={height - 6} font-size="12">Each message is delayed by {s.delay}.</text>{/if}
     <text x={right} y={height - 6} text-anchor="end">time →</text>
 </Canvas>
 

@@ -18,23 +18,38 @@ interface View {
     other?: string; // a second group that reads the partition
     slots: number;
     show: ReadonlySet<string>;
+    rewound?: boolean;
     labelOf: (tenure: Tenure) => string;
 }
 
 function positionOf(tenure: Tenure, lag: number, owner: string): Pointer {
     const pointer = { offset: tenure.position, side: 'above' } as const;
-    if (tenure.crashed) return { ...pointer, label: `${owner} stopped here · lag ${lag}`, tone: 'fault' };
-    if (tenure.to > 0) return { ...pointer, label: `no consumer · lag ${lag}`, tone: 'plain' };
+    if (tenure.crashed) return { ...pointer, label: `${owner} stopped here`, tone: 'fault' };
+    if (tenure.to > 0) return { ...pointer, label: 'no consumer', tone: 'plain' };
     return { ...pointer, label: `${owner} · lag ${lag}` };
 }
 
-export function progressOf(s: Ownership, p: Partition, { group, other, slots, show, labelOf }: View): Progress {
+/** How many of a partition's tenures began before the newest crash. */
+function countBeforeCrash(s: Ownership, tenures: readonly Tenure[]): number {
+    const crash = s.tenures.filter((t) => t.crashed).at(-1)?.to ?? Infinity;
+    return tenures.filter((t) => t.from <= crash).length;
+}
+
+export function progressOf(
+    s: Ownership,
+    p: Partition,
+    { group, other, slots, show, rewound, labelOf }: View,
+): Progress {
     const end = endOf(p);
-    const tenures = tenuresOf(s, group, p.index);
+    const all = tenuresOf(s, group, p.index);
+    // The cluster runs on for a moment after a question opens, and the picture must not reveal the answer.
+    const tenures = rewound ? all.slice(0, countBeforeCrash(s, all)) : all;
+    const successor = all[tenures.length];
     const tenure = tenures.at(-1);
     const position = tenure?.position ?? 0;
     const its = s.groups.all.find((g) => g.name === group);
-    const committed = show.has('commits') && its ? (laneOf(its, p.topic, p.index)?.bookmark ?? -1) : -1;
+    const committed =
+        show.has('commits') && its ? (successor?.start ?? laneOf(its, p.topic, p.index)?.bookmark ?? -1) : -1;
     const repeats = show.has('repeats') ? repeatsOf(tenures) : undefined;
 
     // The row scrolls by several records at a time, but it never hides the committed offset or the position.
