@@ -4,9 +4,9 @@ group: distributed-systems
 revision: 2
 promise: See how an update reaches a whole cluster when each node talks only to a few random peers.
 question: How does an update reach every node without a coordinator?
-seconds: 96
+seconds: 106
 strip: hide
-seed: 5 # a typical run: the first rounds double the informed nodes, and packet loss costs a few rounds
+seed: 5 # a typical run: the informed nodes grow quickly at first, and packet loss costs a few rounds
 chapters: [push-and-pull, swim, split-brain]
 
 # The walkthrough spreads only updates. It turns on SWIM membership at the end, for the explore view.
@@ -43,26 +43,28 @@ terms:
     say: Sending an update more often than strictly necessary, so that no single message or node is essential.
   - name: anti-entropy
     say: A background process in which two nodes compare their data and copy whatever is missing.
+  - name: eventual consistency
+    say: The guarantee that all nodes will hold the same data once updates stop. Until then, a read may return stale data.
 
 ending:
   what: >-
-    Gossip reaches every node with high probability in O(log N) rounds, and it needs no coordinator. The price is
-    duplicate messages and a period in which nodes disagree.
+    With high probability, gossip spreads an update to all N nodes in O(log N) rounds, without a coordinator. The costs
+    are duplicate messages and temporarily stale data.
   alternatives:
-    - {name: Direct broadcast, when: "The cluster is small, and the sender can retry."}
-    - {name: Gossip, when: "The cluster is large, and brief disagreement is harmless."}
+    - {name: Direct broadcast, when: "The cluster is small, and the source can resend lost messages."}
+    - {name: Gossip, when: "The cluster is large, and nodes can tolerate stale data."}
     - {name: Consensus, when: Nodes must never act on conflicting decisions.}
   real_systems: >-
-    Cassandra and Redis Cluster spread cluster state by gossip. Consul tracks membership with a protocol based on SWIM.
+    Cassandra, Redis Cluster and Consul use gossip to track which nodes are alive.
   show: [update1, update2, chart, alone, scale]
   at: survived
-  try: {say: Split the cluster in two, hint: Each half declares the other dead until you heal the network., do: ["cut n1-n8/n9-n16"]}
+  try: {say: Split the cluster in two, hint: Watch each half conclude that the other half has crashed., do: ["cut n1-n8/n9-n16"]}
   next:
     - {say: Consistent Hashing, hint: Which node should store which key?, lab: consistent-hashing}
     - {say: Heartbeats and Failure Detection, hint: How long should a node wait before it suspects a peer?, lab: heartbeat}
 
 beats:
-  - title: One update, sixteen nodes
+  - title: One update, 16 nodes
     show: [update1]
     until:
       # Every node compares its state with a peer once when it starts, which must not help the update along.
@@ -76,12 +78,13 @@ beats:
       - {event: gossip.Told node=1, as: published}
       - {event: gossip.Heard from=1, as: first}
       - {event: receive Call from=1 news.number=1, after: published, count: 2, as: second}
+      - {event: gossip.Heard number=1, count: 6, after: published, as: spreading}
       - {event: gossip.Heard number=1, count: 15, after: published, as: converged}
     within_ms: 30000
     tell:
-      - {of: published, pause: true, say: "One node has an update that all 16 nodes need. Contacting the others one by one is slow, and the source might crash halfway through."}
-      - {of: first, say: "In a [gossip protocol], every node that has the update forwards it to peers chosen at random."}
-      - {of: second, at: round, say: "Here each informed node picks one peer per [round], so the [fanout] is one."}
+      - {of: published, pause: true, say: "The source has an update. Sending it to 15 other nodes one by one is slow, and the source might crash midway."}
+      - {of: first, say: "In a [gossip protocol], every node that has the update forwards it to random peers."}
+      - {of: second, at: round, say: "Here, each informed node contacts one peer per [round] for 20 rounds. The number of peers per round is the [fanout]."}
     shot: {from: published, to: second, pace: 0.05}
 
   - title: The update spreads
@@ -89,9 +92,9 @@ beats:
     readings:
       - {as: rounds, measure: count event='send Call node=1 news.number=1', from: published, to: converged}
     tell:
-      - {of: second, at: chart, say: "At first, the number of informed nodes roughly doubles every round."}
-      - {of: converged, at: chart, pause: true, say: "Reaching every node, called [convergence], takes {rounds} rounds. The source alone would need 15."}
-      - {at: scale, show: [scale], pause: true, say: "Doubling the cluster adds only about two rounds, so gossip converges in [O(log N)] rounds."}
+      - {of: spreading, at: chart, say: "Each newly informed node becomes another sender, so the update spreads like an epidemic."}
+      - {of: converged, at: chart, pause: true, say: "After {rounds} rounds, every node has the update. This state is called [convergence]."}
+      - {at: scale, show: [scale], pause: true, say: "Doubling the cluster size N adds only about two rounds, so convergence takes [O(log N)] rounds."}
     shot: {from: second, to: converged, pace: 0.09}
 
   - title: Losing messages
@@ -101,7 +104,7 @@ beats:
     within_ms: 30000
 
   - title: The price of reliability
-    show: [update1, update3, chart, cost]
+    show: [update1, update3, chart]
     until:
       # With lose-interest, a node answers a duplicate, which shows the lab where the next update stops.
       - event: send Call news.number=2
@@ -128,19 +131,20 @@ beats:
         then: set all membership=true
     within_ms: 30000
     tell:
-      - {of: repaired, at: chart, say: "As a backstop, each node periodically compares its data with a random peer and copies any updates that it lacks."}
-      - {of: complete, at: chart, pause: true, say: "This process, called [anti-entropy], eventually reaches every node that gossip missed."}
+      - {of: repaired, at: chart, pause: true, say: "With [anti-entropy] turned on, random pairs of nodes periodically compare data and copy missing updates."}
+      - {of: repaired, at: round, pause: true, say: "Some nodes hold stale data until convergence, so gossip offers only [eventual consistency]."}
+      - {of: complete, at: chart, pause: true, say: "Every node has now caught up. If nodes must never act on conflicting data, use a consensus protocol."}
     shot: {from: repaired, to: complete, pace: 0.09}
 
 exercises:
-  - name: lossy-network
+  - name: reach-with-loss
     after_beat: 3
-    situation: Each node forwards an update for 20 rounds. We publish a new update, but now the network drops 30% of messages.
-    ask: What happens to the update?
+    situation: The source publishes a second update. Nodes still forward it for 20 rounds, but the network now drops 30% of messages.
+    ask: How many nodes will probably get the update?
     choices:
-      - About 30% of nodes miss it
-      - It takes five times as long
-      - It still spreads quickly
+      - 8 or fewer
+      - 9 to 13
+      - 14 or more
     do:
       - link all all --loss 30%
       - do n1 tell gossip with 30% loss
@@ -151,28 +155,29 @@ exercises:
     within_ms: 30000
     readings:
       - {as: lossy_rounds, measure: count event='send Call node=1 news.number=2', from: risky, to: survived}
-    measure: between a=risky b=survived
-    # The step waits until every node has the update, so no run makes the first choice correct.
-    when: ["< 0 ms", ">= 3000 ms", ">= 0 ms and < 3000 ms"]
+      - {as: receivers, measure: count event='gossip.Heard number=2', from: risky, to: survived}
+    measure: reading of=receivers
+    # The step waits until every node has the update, so only the last choice can be correct. The count omits the source.
+    when: ["< 8", ">= 8 and < 13", ">= 13"]
     prove: [risky, survived]
-    found: All 16 nodes still get it
+    found: All 16 nodes get the update
     wrong:
+      - Losses do not add up, because the update has many paths to each node.
       - A node that misses one message is soon picked again.
-      - Each round still delivers 70% of its messages.
       - ""
     tell:
-      - {of: lost, at: round, say: "Lost messages are never retried, but every informed node keeps sending the update to new random peers."}
-      - {of: survived, at: chart, pause: true, say: "This [redundancy] makes up for the losses, so the cluster converges in {lossy_rounds} rounds."}
+      - {of: lost, at: round, say: "A lost message does little harm, because informed nodes keep sending the update in later rounds."}
+      - {of: survived, at: chart, pause: true, say: "Thanks to this [redundancy], the cluster converges in {lossy_rounds} rounds despite the losses."}
     shot: {from: risky, to: survived, pace: 0.09}
 
-  - name: forward-once
+  - name: reach-forwarding-once
     after_beat: 4
-    situation: To save bandwidth, each node will now forward an update only once, to one random peer. The network loses nothing.
-    ask: How far will the update probably spread?
+    situation: To save bandwidth, each node will now forward an update only once, to one random peer. No messages are lost.
+    ask: How many nodes will probably get the next update?
     choices:
-      - To only some nodes
-      - To all nodes, in 15 rounds
-      - To all nodes, as fast as before
+      - 12 or fewer
+      - 13 to 15
+      - All 16
     do: do n1 tell forwarding once
     until:
       - {event: gossip.Told node=1, as: frugal}
@@ -185,16 +190,16 @@ exercises:
       - {as: reached, measure: count event='receive Call news.number=3', from: frugal, to: stalled}
       - {as: cost, measure: count event='send Call news.number=1', from: published, to: stalled}
     measure: reading of=reached
-    when: ["> 0 and < 16", ">= 16", "= 0"]
+    when: ["< 13", ">= 13 and < 16", ">= 16"]
     prove: [frugal, stalled]
-    found: It reaches only {reached} of 16 nodes
+    found: Only {reached} of 16 nodes get the update
     wrong:
       - ""
+      - A duplicate becomes likely after only a few rounds.
       - A node cannot tell which peers already have the update.
-      - With only one sender at a time, nothing doubles.
     tell:
-      - {of: stalled, at: duplicate, pause: true, say: "The chain ends as soon as a node picks a peer that already has the update."}
-      - {at: cost, pause: true, say: "Forwarding 20 times reached every node, but it cost {cost} messages."}
+      - {of: stalled, at: duplicate, pause: true, say: "The update stops spreading as soon as a node picks a peer that is already informed."}
+      - {at: cost, show: [cost, alone], pause: true, say: "Redundancy is expensive. The first update cost {cost} messages, whereas the source alone would have sent 15."}
     shot: {from: frugal, to: stalled, pace: 0.09}
 
 goals:

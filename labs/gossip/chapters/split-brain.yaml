@@ -1,5 +1,5 @@
 title: When nodes disagree
-promise: Break the network in one direction, and see why gossip cannot replace consensus.
+promise: See why gossip cannot replace consensus.
 seconds: 52
 
 groups:

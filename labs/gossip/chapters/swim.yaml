@@ -1,5 +1,5 @@
 title: Failure detection with SWIM
-promise: See how a cluster uses gossip to agree on which nodes are alive.
+promise: See how a cluster uses gossip to track which nodes are alive.
 seconds: 53
 
 groups:

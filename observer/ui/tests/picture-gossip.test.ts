@@ -1,5 +1,6 @@
 // The picture of gossip's walk: where things stand at any size.
 import { describe, expect, it } from 'vitest';
+import { isRepair, type Call } from '../src/stages/gossip/calls';
 import type { Piece } from '../src/stages/gossip/gossip';
 import { expectedRounds, informedByRound } from '../src/stages/gossip/picture/rounds';
 import { cellOf, ringOf, tableOf, wayOf } from '../src/stages/gossip/plan';
@@ -47,6 +48,16 @@ describe('the table', () => {
             expect(wayOf(plan, a, b, 0.5).x).toBeGreaterThan(0);
             expect(wayOf(plan, a, b, 0.5).x).toBeLessThan(a.x);
         }
+    });
+});
+
+describe('anti-entropy', () => {
+    const message = (name: string, from: number, to: number, sent: number): Call => ({ name, from, to, sent, arrived: sent + 50, send: 1, lost: false, kind: 'news', carries: [], about: [], told: [], changed: [], events: [] });
+    const answer = message('Answer', 1, 2, 60);
+
+    it('includes the Answer that ends an exchange, but not the Answer to a pull', () => {
+        expect(isRepair([message('Exchange', 2, 1, 10), message('Call', 2, 1, 55), answer], answer)).toBe(true);
+        expect(isRepair([message('Call', 2, 1, 10), answer], answer)).toBe(false);
     });
 });
 

@@ -42,6 +42,13 @@ export function leave(m: Message, from: number, to: readonly number[], send: num
     return to.map(node => ({ send, name, from, to: node, sent: ns, arrived: 0, lost: false, kind: kindOf(m), carries, about, told: [], changed: [], events: [send] }));
 }
 
+/** Whether a message belongs to anti-entropy. An exchange ends with an Answer that carries what the peer lacks. */
+export function isRepair(calls: readonly Call[], call: Call): boolean {
+    if (call.name !== 'Answer') return call.name === 'Exchange';
+    const trigger = calls.findLast(c => c.from === call.to && c.to === call.from && !c.lost && c.arrived > 0 && c.arrived <= call.sent);
+    return trigger?.name === 'Exchange';
+}
+
 export const isOver = (c: Call, at: number): boolean => at - (c.arrived || c.sent + patience) > lingers;
 
 export function add(calls: readonly Call[], more: readonly Call[], at: number): Call[] {

@@ -6,7 +6,7 @@ import type { Happening } from '../../model/happening';
 import type { Reducer } from '../../model/fold';
 import { afterLife, lifeKinds, unborn, type Process } from '../../model/processes';
 import { afterCommand, type Cuts } from '../shared/links';
-import { add, change, keyOf, leave, type Call } from './calls';
+import { add, change, isRepair, keyOf, leave, type Call } from './calls';
 
 /** What a node holds of another. */
 export interface Held {
@@ -163,7 +163,7 @@ function onTold(s: Gossip, h: Happening, t: Told): Gossip {
 function onHeard(s: Gossip, h: Happening, t: Heard): Gossip {
     const key = keyOf(t);
     const carrier = s.calls.findLast(c => c.from === t.from && c.to === h.node && c.arrived > 0 && !c.lost);
-    const hearing: Hearing = { from: t.from, hops: t.hops, repaired: carrier?.name === 'Exchange', at: h.ns, event: h.ordinal };
+    const hearing: Hearing = { from: t.from, hops: t.hops, repaired: carrier !== undefined && isRepair(s.calls, carrier), at: h.ns, event: h.ordinal };
     return { ...came(s, h, t.from), pieces: s.pieces.map(p => (p.key === key ? { ...p, heard: { ...p.heard, [h.node]: hearing } } : p)) };
 }
 

@@ -5,7 +5,7 @@
     import Numeral from '../../../walk/Numeral.svelte';
     import type { Bead, PictureProps } from '../../../walk/picture';
     import { clamp, isNarrow, textWidth, type Point } from '../../shared/geometry';
-    import { progress } from '../calls';
+    import { isRepair, progress } from '../calls';
     import { memberList, type Gossip } from '../gossip';
     import { ringOf, wayOf } from '../plan';
     import { expectedRounds, informedByRound, roundAt } from './rounds';
@@ -28,7 +28,7 @@
     const area = $derived.by(() => {
         if (small) return { top: 0, width, height: charted ? height * 0.5 : height };
         const wide = charted ? width * 0.52 : width;
-        const high = Math.min(height - (charted ? 40 : 0), wide * 1.2);
+        const high = Math.min(height - 40, wide * 1.2);
         return { top: (height - high) / 2, width: wide, height: high };
     });
     // ringOf() leaves more space for a heading than a phone can spare.
@@ -52,10 +52,14 @@
                 (bead) => bead.at === 'duplicate' && call.to === bead.node && call.told.length === 0,
             );
             if (roundAt(update, call.sent, interval) !== round && !isNamed) return [];
-            const share = call.lost ? Math.min(0.5, (at - call.sent) / s.usual) : progress(call, at, s.usual);
+            const flown = call.lost ? Math.min(0.5, (at - call.sent) / s.usual) : progress(call, at, s.usual);
+            // A round's messages arrive almost together, so a pause at one arrival would leave the rest just short.
+            const share = flown > 0.8 ? 1 : flown;
             const way = arrowOf(call.from, call.to, Math.max(0.05, share));
             const duplicate = !call.lost && (call.arrived > 0 ? call.told.length === 0 : call.to in update.heard);
-            return way ? [{ ...way, lost: call.lost && share >= 0.5, duplicate, isNamed }] : [];
+            const repaired = isRepair(s.calls, call);
+            if (repaired && share < 0.2) return []; // a pause would show only an arrowhead
+            return way ? [{ ...way, lost: call.lost && share >= 0.5, duplicate, repaired, isNamed }] : [];
         }),
     );
 
@@ -69,15 +73,23 @@
             if (show.has('cost')) result = `${one.calls} message${one.calls === 1 ? '' : 's'}`;
             const repairs = Object.values(one.heard).filter((hearing) => hearing.repaired);
             const repairedFrom = Math.min(...repairs.map((hearing) => roundAt(one, hearing.at, interval))) - 1;
-            const text = one.text + (repairs.length > 0 ? ', then anti-entropy' : '');
+            const text = one.text + (repairs.length > 0 ? ' + anti-entropy' : '');
             return [{ color: colors[i], counts, repairedFrom, label: result ? `${text}: ${result}` : text }];
         }),
     );
+    const aloneLabel = $derived(
+        show.has('cost')
+            ? `source alone: ${nodes.length - 1} messages`
+            : `source alone, one peer per round: ${nodes.length - 1} rounds`,
+    );
     const legend = $derived([
-        ...curves.map(({ color, label }) => ({ color, label, dashed: false })),
-        ...(show.has('alone')
-            ? [{ color: 'var(--ink-3)', label: `source alone: ${nodes.length - 1} rounds`, dashed: true }]
-            : []),
+        ...curves.map(({ color, label, repairedFrom }) => ({
+            color,
+            label,
+            dashed: false,
+            repaired: repairedFrom < Infinity,
+        })),
+        ...(show.has('alone') ? [{ color: 'var(--ink-3)', label: aloneLabel, dashed: true, repaired: false }] : []),
     ]);
     const chart = $derived.by(() => {
         const final = end?.() ?? { state: s, at };
@@ -108,10 +120,10 @@
         Array.from({ length: 20 }, (_, k) => k * (chart.rounds > 24 ? 10 : 5)).filter((k) => k <= chart.rounds),
     );
 
-    const sizes = [16, 1000, 1_000_000];
+    const sizes = [16, 32, 1000, 2000, 1_000_000];
     const table = $derived.by(() => {
-        const pitch = Math.min(area.height / 5.2, 84);
-        const top = area.top + (area.height - 4.4 * pitch) / 2;
+        const pitch = Math.min(area.height / 7, 72);
+        const top = area.top + (area.height - 6.4 * pitch) / 2;
         return {
             pitch,
             top,
@@ -139,7 +151,9 @@
         // Just outside the ring, except at the top, where the source's label is.
         const place = ring.places.get(bead.node) ?? ring.centre;
         if (bead.node === source) return { x: place.x + font * 2.9, y: place.y - ring.r - font * 0.75 + offset };
-        const angle = Math.atan2(place.y - ring.centre.y, place.x - ring.centre.x);
+        const outward = Math.atan2(place.y - ring.centre.y, place.x - ring.centre.x);
+        // The leftmost and rightmost nodes have no room beside them.
+        const angle = Math.abs(Math.sin(outward)) < 0.1 ? outward + 1.1 : outward;
         return { x: place.x + Math.cos(angle) * (ring.r + 15), y: place.y + Math.sin(angle) * (ring.r + 15) + offset };
     }
     const frame = $derived({ small, width, height });
@@ -165,7 +179,7 @@
     {#if show.has('scale')}
         {@const [first, second, third] = table.columns}
         <text class="strong" x={font} y={table.top + table.pitch * 0.35} font-size={font * 1.15}
-            >Average rounds, in theory</text
+            >Average rounds to converge (calculated)</text
         >
         <text x={first} y={table.top + table.pitch * 1.15} text-anchor="end">nodes</text>
         <text x={second} y={table.top + table.pitch * 1.15} text-anchor="end">source alone</text>
@@ -182,13 +196,15 @@
             </g>
         {/each}
     {:else}
-        <text class="strong" x={font * 0.8} y={area.top + font * 1.5} font-size={font * 1.15}>Round {round}</text>
+        <text class="strong" x={font * 0.8} y={area.top + font * 1.5} font-size={font * 1.15}
+            >{update ? `Round ${round}` : 'Before the update'}</text
+        >
         <text
             class="strong"
             x={area.width - font * 0.8}
             y={area.top + font * 1.5}
             font-size={font * 1.15}
-            text-anchor="end">{informed} of {nodes.length} informed</text
+            text-anchor="end">{update ? `${informed} of ${nodes.length} informed` : `${nodes.length} nodes`}</text
         >
         <g transform={`translate(0 ${area.top - lift})`}>
             {#each deliveries as way, i (i)}
@@ -200,6 +216,7 @@
                 <g
                     class="message"
                     class:duplicate={way.duplicate}
+                    class:repaired={way.repaired}
                     class:named={way.isNamed}
                     class:lost={way.lost}
                     class:many={nodes.length > 20}
@@ -229,7 +246,7 @@
             {@const keys = [
                 messages.some((way) => way.lost) && '× lost',
                 messages.some((way) => way.duplicate) && 'gray: duplicate',
-                deliveries.some((way) => way.repaired) && 'blue: copied by anti-entropy',
+                deliveries.some((way) => way.repaired) && 'blue: copied by anti-entropy\u2003pink: forwarded',
             ]}
             <text
                 class="note"
@@ -241,9 +258,14 @@
     {/if}
 
     {#if charted}
-        {#each legend as { color, label, dashed }, i (i)}
+        {#each legend as { color, label, dashed, repaired }, i (i)}
             {@const row = chart.head + font * i * (small ? 1.25 : 1.5)}
             <path class="curve" class:dashed stroke={color} d={`M${chart.left} ${row - font * 0.35}h${font * 1.3}`} />
+            {#if repaired}<path
+                    class="curve"
+                    stroke="var(--k-request)"
+                    d={`M${chart.left + font * 0.65} ${row - font * 0.35}h${font * 0.65}`}
+                />{/if}
             <text class:strong={!dashed} x={chart.left + font * 1.7} y={row}>{label}</text>
         {/each}
         {#each [0, nodes.length / 2, nodes.length] as count, i (i)}
@@ -328,7 +350,7 @@
     }
     .delivery {
         stroke-width: 1.6;
-        opacity: 0.6;
+        opacity: 0.4;
     }
     .delivery.repaired {
         color: var(--k-request);
@@ -337,6 +359,9 @@
     }
     .message {
         stroke-width: 2.8;
+    }
+    .message.repaired {
+        color: var(--k-request);
     }
     .message.many {
         stroke-width: 1.2;
@@ -352,8 +377,10 @@
     .message.lost {
         color: var(--fault);
         stroke-width: 1.6;
+        stroke-dasharray: 5 5;
     }
     .cross {
+        stroke-dasharray: none;
         stroke-width: 3;
     }
     .head {
