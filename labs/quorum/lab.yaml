@@ -1,4 +1,4 @@
-# The first N of five replicas hold the data, n6 coordinates the writes, and n7 coordinates the reads. A "slow disk" takes
+# The first N of five replicas hold the data, n6 coordinates the writes, and n7 coordinates the reads. A stalled disk takes
 # weeks to store a write, and `hold` decides which replies arrive first, so that each scene shows the worst case.
 name: quorum
 revision: 2
@@ -6,7 +6,7 @@ title: Majority Quorum
 group: distributed-systems
 promise: How many replicas a write and a read must wait for, so that the read sees the write.
 question: Only some replicas have the latest write. How many must a read ask?
-seconds: 99
+seconds: 102
 strip: hide
 
 groups:
@@ -26,29 +26,30 @@ chapters: [failures, staleness, read-repair]
 
 terms:
   - {name: replica, say: One of several servers that each keep a copy of the same data., words: [replicas]}
-  - {name: acknowledged, say: "Reported to the client as successful. Some replicas may not have the write yet."}
+  - {name: acknowledged, say: "Reported to the client as successful. Some replicas may not have the write yet.", words: [acknowledgment]}
   - {name: stale read, say: A read that returns an older version than the last write acknowledged before it began., words: [stale reads]}
   - {name: write quorum, say: The W replicas that must store a write before it is acknowledged.}
   - {name: read quorum, say: The R replicas whose replies a read waits for.}
-  - {name: majority, say: More than half of the replicas. Any two majorities have a replica in common.}
+  - {name: majority, say: More than half of the replicas. Any two majorities have a replica in common., words: [majorities]}
   - {name: availability, say: The ability to keep serving requests while some servers are down.}
   - {name: latency, say: The time from sending a request to receiving its result.}
+  - {name: eventual consistency, say: "The guarantee that all replicas agree some time after the writes stop. Until then, reads may be stale."}
 
 ending:
   what: >-
     If R + W > N, every read quorum overlaps every write quorum. A read therefore returns the last acknowledged write or a
-    newer one. Smaller quorums are faster and tolerate more failures.
+    newer one. A failed write is not rolled back, so a read may return it too. The table assumes three replicas.
   alternatives:
-    - {name: "W = 2, R = 2", when: "Reads must be fresh, and one replica may fail."}
+    - {name: "W = 2, R = 2", when: "You need fresh reads, and writes must continue after one crash."}
     - {name: "W = 1, R = 1", when: "Latency matters most, and stale reads are harmless."}
-    - {name: "W = 3, R = 1", when: "Reads must be fast and fresh, and writes may stop during a failure."}
+    - {name: "W = 3, R = 1", when: "You need fast, fresh reads and can do without writes after a crash."}
   real_systems: >-
-    Cassandra offers the consistency levels ONE, QUORUM and ALL for each request. Riak lets clients set R and W, following
-    Amazon's Dynamo design.
+    Leaderless databases modeled on Amazon's Dynamo use quorums. Riak lets clients set R and W, and Cassandra offers
+    consistency levels such as ONE, QUORUM and ALL.
   show: [reader, quorums, sizes, overlap, rule]
   at: fresh
   next:
-    - {say: Raft, hint: Majorities can also agree on the order of all writes., lab: raft}
+    - {say: Raft, hint: Raft uses majorities to agree on the order of all writes., lab: raft}
     - {say: Eventual Consistency, hint: Replicas can accept writes without waiting for each other., lab: eventual-consistency}
 
 beats:
@@ -72,13 +73,13 @@ beats:
     within_ms: 20000
     show: [reader]
     tell:
-      - {of: replicated, at: replicas, pause: true, say: "A database keeps three copies of a value, called [replicas]. Each write gets a higher version number."}
-      - {of: hasty, at: writer, pause: true, say: "The writer sends version 2 to all three. To save time, the write is [acknowledged] once one replica has it."}
-      - {of: stale, at: reader, pause: true, say: "The reader also asks all three, accepts the first reply, and gets version 1. This is a [stale read]."}
+      - {of: replicated, at: replicas, pause: true, say: "To survive crashes, a database stores each value on three servers, called [replicas]."}
+      - {of: hasty, at: writer, pause: true, say: "The writer sends version 2 to all three. To save time, it waits for only one [acknowledgment] (ack)."}
+      - {of: stale, at: reader, pause: true, say: "The reader queries all three and takes the first reply, which lacks the acknowledged write. This is a [stale read]."}
     shot: {from: replicated, to: stale, pace: 0.02}
 
   - title: Overlapping quorums
-    watch: Now both sides wait for two replicas.
+    watch: Now the writer and the reader each wait for two replicas.
     show: [reader, quorums]
     do: [set all r=2 w=2, set n2 store-ms=5, hold n1 n7, do n6 ask SET x c]
     until:
@@ -91,9 +92,9 @@ beats:
         then: hold n1 n7 --off
     within_ms: 20000
     tell:
-      - {of: written, at: write, pause: true, say: "For version 3, the writer waits for two replicas, its [write quorum]."}
-      - {of: fresh, at: read, pause: true, say: "The reader waits for two replies, its [read quorum], and keeps the higher version."}
-      - {at: overlap, pause: true, show: [overlap], say: "Each quorum is a [majority], so **the two must share a replica.**"}
+      - {of: written, at: write, pause: true, say: "This time, the writer waits for two replicas. They form the [write quorum]."}
+      - {of: fresh, at: read, pause: true, say: "The reader waits for a [read quorum] of two replicas and keeps the higher version."}
+      - {at: overlap, pause: true, show: [overlap], say: "Both quorums are [majorities], so they must overlap. **At least one reply contains the new version.**"}
       - {at: sizes, pause: true, show: [sizes], say: "In general, a write waits for W of the N replicas, and a read waits for R."}
     shot: {from: sent, to: fresh, pace: 0.02}
 
@@ -114,7 +115,7 @@ beats:
     within_ms: 20000
 
   - title: Choosing quorum sizes
-    watch: Each setting gets 30 writes, each followed by a read.
+    watch: We write and then read, 30 times per row.
     show: [tradeoff]
     do: restart n3
     until:
@@ -136,8 +137,9 @@ beats:
       - {as: quick, measure: write-time w=1, from: rejoined, to: measured}
       - {as: slow, measure: write-time w=3, from: rejoined, to: measured}
     tell:
-      - {of: measured, at: latency, check: "{quick} < {slow}", say: "Larger quorums also add [latency], because a request must wait for the slowest replica in its quorum."}
-      - {at: majority, show: [majority], say: "Majority quorums are the usual compromise. They prevent stale reads, and they keep working if a minority of the replicas fails."}
+      - {of: measured, at: latency, check: "{quick} < {slow}", say: "A larger write quorum also adds [latency], because the writer must wait for slower replicas."}
+      - {at: row1, say: "If stale reads are harmless, use small quorums and let replicas catch up later. This is [eventual consistency]."}
+      - {at: majority, show: [majority], say: "Otherwise, majorities are the usual choice, because both reads and writes continue after one crash."}
     shot: {from: measured, to: measured, still: true}
 
 exercises:
@@ -171,15 +173,15 @@ exercises:
     tell:
       - {of: three_stale, at: read, pause: true, say: "Three replicas lack the write, so three replies can all be stale."}
       - {of: four_fresh, at: overlap, pause: true, say: "A fourth reply must come from the write quorum."}
-      - {at: sizes, pause: true, show: [rule], say: "**The quorums always overlap when R + W > N.**"}
+      - {at: sizes, pause: true, show: [rule], say: "**Whenever R + W > N, the two quorums must overlap.**"}
     shot: {from: three_asked, to: four_fresh, pace: 0.025}
 
   - name: write-all-with-a-crash
     after_beat: 4
-    situation: With three replicas, choosing W = 3 and R = 1 also prevents stale reads.
+    situation: Now a write waits for all three replicas, so a read can safely take the first reply.
     ask: If one replica crashes, what still works?
-    choices: [Only reads, Reads and writes, Neither]
-    show: [sizes, reader, crash]
+    choices: [Only reads, Both reads and writes, Neither reads nor writes]
+    show: [sizes, reader]
     do: kill n3
     until:
       - event: exit node=n3
@@ -202,8 +204,8 @@ exercises:
       - Two replicas are a majority, but these writes need all three.
       - A read needs only one reply.
     tell:
-      - {of: still_reads, at: reader, pause: true, say: "Replica C crashes. A read still succeeds, because it needs only one reply."}
-      - {of: timed_out, at: writer, pause: true, say: "A write needs all three replicas, so it times out. Larger quorums reduce [availability]."}
+      - {of: still_reads, at: reader, pause: true, say: "Replica C crashes, but a read needs only one reply."}
+      - {of: timed_out, at: writer, pause: true, say: "The next write reaches only two replicas, so the writer reports a failure. Larger quorums reduce [availability]."}
     shot: {from: crashed, to: timed_out, pace: 0.09}
 
 goals:

@@ -1,5 +1,5 @@
 title: When replicas fail
-promise: See how many failures a majority tolerates, and what happens to a write that fails.
+promise: See how many crashes majority quorums tolerate, and what happens to a failed write.
 seconds: 45
 
 terms:

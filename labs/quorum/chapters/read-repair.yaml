@@ -1,6 +1,6 @@
 # The write of version 2 stays in progress throughout, and `hold` chooses the quorum of each read.
 title: Repairing a replica
-promise: See how two quorum reads can go back in time, and how read repair prevents it.
+promise: See how a later read can return an older version, and how read repair prevents that.
 seconds: 50
 
 terms:

@@ -43,10 +43,21 @@
         ];
     });
     const readLines = $derived.by((): string[] => {
-        if (show.has('crash')) return reads.length > 0 ? ['read', 'succeeded'] : [];
         if (!isDone(read)) return [];
         return [nameOfVersion(read.writes), isStale(read) ? 'stale read' : 'returned'];
     });
+
+    function noteOf(node: number): string {
+        if (isDead(s.lives[node]?.life ?? 'running')) return 'crashed';
+        if (shared.includes(node)) return 'in both';
+        if (reads.some((r) => r.repaired.includes(node))) return 'repaired';
+        const storing = current?.legs.some((leg) => leg.node === node && leg.arrived > 0 && !leg.done);
+        return current && storing && s.slow.includes(node) ? `writing ${nameOfVersion(current.writes)}` : '';
+    }
+
+    /** A request goes to every replica, including the running ones that its quorum did not wait for. */
+    const isLate = (request: Request | undefined, node: number): boolean =>
+        isDone(request) && !request.counted.includes(node) && !isDead(s.lives[node]?.life ?? 'running');
 
     function linkOf(request: 'write' | 'read', box: Box): { from: Point; to: Point } {
         const side = { x: request === 'write' ? box.x : box.x + box.width, y: box.y + box.height / 2 };
@@ -60,6 +71,7 @@
         );
         const known = full?.legs.find((l) => l.node === leg.node) ?? leg;
         const part = (from: number, to: number): number => clamp(0, (at - from) / Math.max(1, to - from), 1);
+        if (!request.write && isLate(request, leg.node)) return { share: 0.53, text: 'late', tone: 'late' };
         if (!leg.arrived) {
             if (at > leg.sent + 2 * s.usual || isDead(s.lives[leg.node]?.life ?? 'running')) return undefined;
             const text = request.write ? nameOfVersion(request.writes) : 'read';
@@ -137,6 +149,7 @@
             <path
                 class={`wire ${side}`}
                 class:used={request?.counted.includes(replicas[i] ?? 0)}
+                class:late={isLate(request, replicas[i] ?? 0)}
                 d={`M${from.x} ${from.y}L${to.x} ${to.y}`}
             />
         {/each}
@@ -149,16 +162,7 @@
         {@const box = layout.boxes[i]}
         {@const version = s.kept[node]?.[key] ?? 0}
         {@const dead = isDead(s.lives[node]?.life ?? 'running')}
-        {@const repaired = reads.some((r) => r.repaired.includes(node))}
-        {@const note = dead
-            ? 'crashed'
-            : shared.includes(node)
-              ? 'in both'
-              : repaired
-                ? 'repaired'
-                : s.slow.includes(node)
-                  ? 'slow disk'
-                  : ''}
+        {@const note = noteOf(node)}
         {#if box}
             {@const y = box.y + box.height / 2}
             {@const twoLines = note !== '' && box.height > font * 2.7}

@@ -1,7 +1,7 @@
 <!-- A write and a read on their way to the replicas, or the results of many such trials. -->
 <script module lang="ts">
     export const parts = [
-        ...['reader', 'quorums', 'overlap', 'sizes', 'unknown', 'rule', 'crash', 'history'], // of the cluster
+        ...['reader', 'quorums', 'overlap', 'sizes', 'unknown', 'rule', 'history'], // of the cluster
         ...['trials', 'tradeoff', 'majority'], // of the table
         ...['replicas', 'last', 'writer', 'write', 'read', 'latency', 'row1', 'row2', 'row3'], // places for markers
     ] as const;

@@ -1,6 +1,5 @@
 <!-- One row for each batch of trials: its quorum sizes, and either every read or the measured tradeoff. -->
 <script lang="ts">
-    import { duration } from '../../../model/format';
     import { sizeOf, type Quorum } from '../quorum';
     import type { Table } from './layout';
 
@@ -16,19 +15,22 @@
         const took = s.took[sizeOf(w, s.rules.n)];
         return took ? took.sum / took.writes : 0;
     }
+    function crashesToStop(quorum: number): string {
+        const crashes = s.rules.n - quorum + 1;
+        return `${crashes} ${crashes === 1 ? 'crash' : 'crashes'}`;
+    }
     const longest = $derived(Math.max(1, ...batches.map((batch) => latencyOf(batch.w))));
 </script>
 
 <g font-size={font}>
     <text x={left} y={font * 1.3}>
         {tradeoff
-            ? `${s.rules.n} replicas with slowed disks, 30 trials per row`
+            ? `${s.rules.n} replicas, with disks slowed down for this test`
             : 'Each square is a read that follows a write.'}
     </text>
     {#each batches as { w, r, wait, stale }, row (row)}
         {@const y = top + row * pitch}
         {@const count = stale.filter(Boolean).length}
-        {@const spare = s.rules.n - Math.max(w, r)}
         {@const [x, inner, height] = [left + font * 0.8, width - font * 1.6, pitch - font * 0.7]}
         {@const title = y + Math.max(font * 1.5, height * 0.25)}
         <rect
@@ -43,24 +45,23 @@
         <text class="strong" {x} y={title} font-size={font * 1.2}>
             <tspan class="write">W = {w}</tspan>, <tspan class="read">R = {r}</tspan>{#if wait > 0}, wait {wait} ms{/if}{#if tradeoff && w === r && w * 2 > s.rules.n}&nbsp;(majorities){/if}
         </text>
+        <text class={count > 0 ? 'bad' : 'strong'} x={x + inner} y={title} text-anchor="end"
+            >{count} of {stale.length} reads stale</text
+        >
         {#if tradeoff}
-            {@const bar = Math.max(3, ((inner - font * 9) * latencyOf(w)) / longest)}
+            {@const bar = Math.max(3, ((inner - font * 10.5) * latencyOf(w)) / longest)}
             <rect class="latency" {x} y={y + height * 0.52 - font * 0.65} width={bar} height={font * 1.3} />
             <text class="strong" x={x + bar + font * 0.5} y={y + height * 0.52 + font * 0.35}
-                >{duration(latencyOf(w))} per write</text
+                >{Math.round(latencyOf(w) / 1e6)} ms write latency</text
             >
-            <text class={count > 0 ? 'bad' : 'strong'} {x} y={y + height * 0.86}
-                >{count} stale {count === 1 ? 'read' : 'reads'}</text
+            <text class={w === s.rules.n ? 'bad' : 'strong'} {x} y={y + height * 0.86}
+                >Writes stop after {crashesToStop(w)}</text
             >
-            <text class={spare === 0 ? 'bad' : 'strong'} x={x + inner} y={y + height * 0.86} text-anchor="end">
-                tolerates {spare === 0 ? 'no' : spare}
-                {spare === 1 ? 'failure' : 'failures'}
-            </text>
+            <text class="strong" x={x + inner} y={y + height * 0.86} text-anchor="end"
+                >Reads stop after {crashesToStop(r)}</text
+            >
         {:else}
             {@const size = Math.min(inner / perRow, (y + height - title - font) / 2)}
-            <text class={count > 0 ? 'bad' : 'strong'} x={x + inner} y={title} text-anchor="end"
-                >{count} of {stale.length} stale</text
-            >
             {#each stale.slice(0, 2 * perRow) as isStale, i (i)}
                 {@const [sx, sy] = [x + (i % perRow) * size, title + font * 0.7 + Math.floor(i / perRow) * size]}
                 <rect
