@@ -5,7 +5,7 @@ group: ai
 revision: 2
 promise: How a transformer finds the earlier words it needs, and why long inputs are expensive.
 question: Which earlier word matters for the next one?
-seconds: 98
+seconds: 100
 strip: hide
 chapters: [induction-heads, causal-mask, scaling]
 
@@ -21,17 +21,17 @@ terms:
   - {name: sliding window, say: "A limit that lets each word attend only to the most recent words. Distant information can then arrive only indirectly, through further layers."}
 
 ending:
-  what: Attention compares each query with the keys and returns a weighted sum of the values. In the formula, d is the number of entries in a key. A full transformer runs several such heads in parallel (multi-head attention) and alternates them with feed-forward layers.
+  what: An attention head compares each query with the keys and returns a weighted sum of the values. In the formula, d is the number of entries in a key. Large models work on tokens (words or parts of words) and run many heads in parallel. Different heads learn to look for different things.
   alternatives:
     - {name: Full attention, when: Any earlier word may matter.}
     - {name: Sliding window attention, when: "The input is long, and nearby words matter most."}
-    - {name: Recurrent network, when: "Memory must stay constant, and a lossy summary is enough."}
-  real_systems: GPT and Llama models use causal self-attention. BERT attends in both directions. The first Mistral 7B used a sliding window.
+    - {name: Recurrent network, when: "Memory use must stay constant, and a summary of the earlier text is enough."}
+  real_systems: GPT and Llama models use causal self-attention. BERT has no causal mask. The first Mistral 7B used a sliding window.
   show: [formula]
   at: source
   try:
     say: Give the model another text
-    hint: Type any words. The model can predict the next word only if the last word has occurred before.
+    hint: Type any words. This toy model predicts well only if the last word also appears earlier.
     do: [do n1 read the cat sat on a mat and the cat]
   next:
     - {say: Tokenization & Embeddings, hint: "Where does each word's vector come from?", lab: tokenization-embeddings}
@@ -57,8 +57,8 @@ beats:
       - {event: attention.Guess step=420, as: trained, after: run}
     within_ms: 120000
     tell:
-      - {of: trained, at: blank, say: "A language model predicts the next word. Here it needs a name that only this sentence can supply."}
-      - {at: arcs, show: [arcs], say: "So the last word pulls in information from “zora”. This is [self-attention].", check: "{trained.after_share} > 0.5"}
+      - {of: trained, at: blank, say: "A language model predicts the next word. Here it needs a name that appeared much earlier."}
+      - {at: arcs, show: [arcs], say: "The last word looks back and copies information from “zora”. This is [self-attention].", check: "{trained.after_share} > 0.5"}
     shot: {from: trained, to: trained, still: true}
 
   - title: Queries, keys and values
@@ -71,24 +71,24 @@ beats:
       - {event: attention.Look from=3, as: source}
     within_ms: 20000
     tell:
-      - {of: source, at: projections, say: "Each word is represented by a vector. Three learned matrices turn it into a [query], a [key] and a [value]."}
-      - {at: asks, show: [asks], say: "The last word's query asks, roughly, “What came after ‘aunt’?”"}
-      - {at: answers, show: [answers], say: "Thanks to an earlier layer, each word's key describes the word before it."}
-      - {at: carries, show: [carries], say: "The value is the information that a word passes on."}
+      - {of: source, at: projections, say: "Each word is represented by a vector. Three learned matrices turn each vector into a [query], a [key] and a [value]."}
+      - {at: asks, show: [asks], say: "A query describes what a word is looking for: here, whatever followed “aunt”."}
+      - {at: answers, show: [answers], say: "A key describes what a word offers. In this model, keys identify the previous word."}
+      - {at: carries, show: [carries], say: "A value is the information that a word passes on."}
     shot: {from: source, to: source, still: true}
 
   - title: Compare the query with the keys
     show: [dot-product]
     tell:
-      - {of: look, at: dot-product, say: "Multiply the query and a key entry by entry, and add up the results. This is their [dot product]."}
-      - {at: mismatch, show: [mismatch], say: "The result is large for “zora”, whose key matches. For “pie”, the products cancel out."}
-      - {at: score, show: [score], say: "These vectors have 32 entries, so we divide by √32 to get the score."}
+      - {of: look, at: dot-product, say: "Multiply the query and a key entry by entry. The sum of the products is the [dot product]."}
+      - {at: mismatch, show: [mismatch], say: "The key of “zora” resembles the query, so the sum is large. For “pie”, the products nearly cancel."}
+      - {at: score, show: [score], say: "More entries tend to produce larger sums. To compensate for our 32 entries, we divide by √32 to get a score."}
     shot: {from: source, to: source, still: true}
 
   - title: A weighted sum
     show: [weighted-sum]
     tell:
-      - {of: look, at: softmax, say: "[Softmax] exponentiates the scores and scales them to sum to 100%. These are the [attention weights]."}
+      - {of: look, at: softmax, say: "[Softmax] exponentiates each score and divides by the total. The results are the [attention weights]."}
       - {at: values, show: [values], say: "The output is the sum of the values, each multiplied by its weight."}
       - {at: prediction, show: [prediction], say: "The value of “zora” dominates, so the model predicts that word.", check: "{look.after} > 0.9"}
     shot: {from: source, to: source, still: true}
@@ -96,8 +96,8 @@ beats:
   - title: The cost
     show: [cost]
     tell:
-      - {of: short, at: cost, say: "Every word has its own query, so each word needs a row of scores."}
-      - {at: mask, show: [mask], say: "A [causal mask] hides later words, because the model must predict them. Ten words need {short.matches} scores."}
+      - {of: short, at: cost, say: "Each word's query needs its own row of scores."}
+      - {at: mask, show: [mask], say: "A [causal mask] hides later words, because the model must predict them. That leaves {short.matches} scores."}
     shot: {from: short, to: short, still: true}
 
 exercises:
@@ -118,9 +118,9 @@ exercises:
     measure: field of=next name=most
     when: ["= 3", "= 9", "= 4"]
     prove: [next]
-    found: It attends to “made”
+    found: The new “zora” attends to “made”
     wrong:
-      - That word's key says that it came after “aunt”.
+      - The key of the first “zora” says “I came after ‘aunt’”, which does not match the new query.
       - Being close is not enough. The key must match the query.
       - ""
     tell:
@@ -146,8 +146,8 @@ exercises:
       - ""
       - The mask hides almost half of the square.
     tell:
-      - {of: long, at: doubled, say: "Twice the text takes almost four times the work. The cost grows quadratically."}
-      - {at: window, show: [window], say: "A [sliding window] scores only the nearest words. It is cheaper, but it misses “zora”."}
+      - {of: long, at: doubled, say: "Doubling the text almost quadruples the number of scores. The cost grows quadratically."}
+      - {at: window, show: [window], say: "A [sliding window] scores only nearby words. It makes long texts cheaper, but here it misses “zora”."}
     shot: {from: long, to: long, still: true}
 
 goals:

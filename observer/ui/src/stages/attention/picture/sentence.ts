@@ -76,8 +76,8 @@ export function drawAttention(
     });
     if (best < 0) return;
     const crown = best === from ? row.top : drawArc(s, row, from, best, weights[best] ?? 0, rise(best), 'accent');
-    const label = `${percent(weights[best] ?? 0)} ${best === from ? 'on itself' : 'of its attention'}`;
-    const x = Math.max(6.5 * s.font, Math.min(s.width - 5 * s.font, (row.x(from) + row.x(best)) / 2));
+    const label = `${best === from ? 'attends to itself' : 'attention weight'}: ${percent(weights[best] ?? 0)}`;
+    const x = Math.max(7.5 * s.font, Math.min(s.width - 6.5 * s.font, (row.x(from) + row.x(best)) / 2));
     s.note(part, x, crown - 1.5 * s.font, label, { tone: 'accent', bold: true, size: 1.1, halo: true });
 }
 
@@ -105,7 +105,7 @@ export function drawProblem(s: Sketch, net: Net): void {
         [last + 1]: 'ink',
     });
     s.marker('blank', row.x(last + 1), row.foot + 1.3 * s.font);
-    s.text(s.width / 2, bottom(s.area) - 0.6 * s.font, 'A toy transformer, trained to continue repeated text', {
+    s.text(s.width / 2, bottom(s.area) - 0.6 * s.font, 'A toy language model, trained to continue repeated text', {
         size: 0.9,
     });
     if (!s.reveal('arcs')) return;
@@ -132,12 +132,16 @@ export function drawAppended(s: Sketch, net: Net): void {
     if (weights.length === 0) {
         const to = bestOf(weightsOf(net, last - 1));
         const crown = drawArc(s, row, last - 1, to, 0.4, 0.25 * s.area.height, 'faint');
-        s.text((row.x(last - 1) + row.x(to)) / 2, crown - f, 'previous step');
+        s.text((row.x(last - 1) + row.x(to)) / 2, crown - f, `earlier query: What came after “${words[last - 1]}”?`);
+        s.text(s.width / 2, row.foot + 4 * f, 'In this model, keys identify the previous word.', {
+            tone: 'green',
+        });
         return s.text(row.x(last), row.foot + f, 'new', { tone: 'blue' });
     }
     s.reveal('arcs');
     drawAttention(s, row, last, weights, 0.45 * s.area.height, 'arcs');
     drawNotes(s, net, row, bestOf(weights));
+    s.text(row.x(0), row.foot + 1.55 * f, 'key:', { tone: 'green', size: 0.9, bold: true });
     const card = (share: number): Box => around(center(rows(s.area, share, share + 0.1)), 24 * f, 2.4 * f);
     s.chip(card(0.75), `new query: What came after “${words[last]}”?`, 'blue');
     s.chip(card(0.87), `key of “${words[bestOf(weights)]}”: I came after “${words[bestOf(weights) - 1]}”.`, 'green');

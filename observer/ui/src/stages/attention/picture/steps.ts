@@ -40,7 +40,7 @@ function drawWordVectors(s: Sketch, net: Net, look: Looked, box: Box, meanings: 
         s.line([{ x: corner.x, y: bottom(strip(0)) }, corner], { tone: 'faint' });
         s.arrow(corner, { x: to.x - 1, y: corner.y }, { tone: 'faint' });
         s.text(to.x, to.y - 0.85 * f, name, { align: 'start', tone, bold: true });
-        s.text(right(to), to.y - 0.85 * f, `× ${name} matrix`, { align: 'end', size: 0.8 });
+        s.text(right(to), to.y - 0.85 * f, `from ${name} matrix`, { align: 'end', size: 0.8 });
         s.vector(to, values ?? []);
         const meaning = meanings[part];
         if (!meaning || !s.has(part)) return;
@@ -66,7 +66,8 @@ export function drawProjections(s: Sketch, net: Net): void {
     });
     drawWordVectors(s, net, look, last, { asks: `What came after “${net.words[look.from]}”?` });
     s.marker('projections', right(left), center(rows(left, 0, 0.25)).y - 0.4 * f);
-    s.text(s.width / 2, bottom(s.area) - 0.5 * f, legend, { size: 0.85 });
+    const footnote = s.has('answers') ? 'An earlier attention step told each word what precedes it.' : legend;
+    s.text(s.width / 2, bottom(s.area) - 0.5 * f, footnote, { size: 0.85 });
 }
 
 /** Draws numbers as bars above and below a line. A bar of the size `full` fills half of the box. */
@@ -146,7 +147,7 @@ export function drawWeightedSum(s: Sketch, net: Net): void {
     const rounded = (value: number): string => (value < 10 ? fixed(value, 1) : grouped(Math.round(value)));
     const powers = look.matches.map(Math.exp);
     const output = { ...columns(table, 0.58, 1), y: bottom(table) + 0.7 * f, height: 1.5 * f };
-    s.rect(inset(lines[best] ?? table, 0, -4), { tone: 'accent', fill: 0.1 });
+    s.rect(inset(lines[best] ?? table, 0, s.small ? -5 : -10), { tone: 'accent', fill: 0.1 });
     lines.forEach((line, to) => s.text(line.x, center(line).y, net.words[to] ?? '', { align: 'start', tone: 'ink' }));
     column('score', 0.22, 'score', (to) => fixed(look.matches[to] ?? 0, 1));
     column('softmax', 0.38, s.small ? 'exp' : 'exp(score)', (to) => rounded(powers[to] ?? 0));
@@ -165,6 +166,7 @@ export function drawWeightedSum(s: Sketch, net: Net): void {
     });
     s.text(x(0.52), center(output).y, '100%', { align: 'end', tone: 'ink' });
     if (!s.reveal('values')) {
+        s.text(s.width / 2, bottom(output) + 2 * f, 'All numbers are rounded.', { size: 0.85 });
         lines.forEach((line, to) => {
             const bar = columns(inset(line, 0.2 * line.height, 0), 0.55, 0.553 + 0.44 * (look.shares[to] ?? 0));
             s.rect(bar, { tone: 'accent', fill: 1, stroke: 0 });
@@ -208,7 +210,7 @@ export function drawFormula(s: Sketch, net: Net): void {
         ['softmax(', 'accent'],
         ['QKᵀ/√d', 'blue'],
         [')', 'accent'],
-        ['V', 'green'],
+        ['V', 'ink'],
     ] as const) {
         s.text(x, y(0.54), text, { ...style, tone });
         x += s.widthOf(text, style) + 0.2 * f;
@@ -216,7 +218,7 @@ export function drawFormula(s: Sketch, net: Net): void {
     const steps = [
         ['QKᵀ/√d', 'Score each query against each key.', 'blue'],
         ['softmax', 'Turn the scores into weights.', 'accent'],
-        ['V', 'Add up the values with those weights.', 'green'],
+        ['V', 'Take the weighted sum of the values.', 'ink'],
     ] as const;
     steps.forEach(([term, text, tone], i) => {
         const box = around({ x: s.width / 2 - 8.8 * f, y: y(0.69 + 0.115 * i) }, 5.6 * f, 2 * f);

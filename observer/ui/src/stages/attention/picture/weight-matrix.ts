@@ -62,7 +62,7 @@ function drawShortText(s: Sketch, net: Net): void {
         size: 1.25,
         bold: true,
     });
-    s.text(right(square) - 0.4 * f, square.y + 0.9 * f, 'brighter = larger weight', {
+    s.text(right(square) - 0.4 * f, square.y + 0.9 * f, 'shading: weight after softmax', {
         align: 'end',
         tone: 'accent',
         size: 0.9,
@@ -122,7 +122,7 @@ export function drawCost(s: Sketch, net: Net): void {
     circle(full, `“${from}” finds “${to}”`, 'ink');
     const band = drawMatrix(s, size, panel(1), (q, k) => (inWindow(q, k) ? 0.3 : undefined));
     nameAxes(s, band);
-    title('window', band, `sliding window of ${windowSize}`, windowScores(size));
+    title('window', band, `${windowSize}-word sliding window`, windowScores(size));
     circle(band, `“${to}” is out of reach`, 'fault');
 }
 
