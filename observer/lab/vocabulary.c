@@ -6,6 +6,7 @@
 #include <string.h>
 
 static const uint64_t moment_ns = 200000000; /* Of simulated time: until its node has begun. */
+static const uint64_t slice_ns = 10000;
 
 static void event(void *ctx, uint32_t node, uint32_t boot, struct bytes packed)
 {
@@ -65,7 +66,10 @@ bool vocabulary_learn(struct vocabulary *v, const struct cluster_group *group, c
     struct cluster *c = cluster_sim_new(&spec, &sink, v, why, why_size);
     if (!c)
         return false;
-    cluster_sim_run(c, moment_ns);
+    /* Only the start event is needed, and what follows can be expensive, such as training a model.
+     */
+    for (uint64_t ns = 0; !v->starts[v->n] && ns <= moment_ns; ns += slice_ns)
+        cluster_sim_run(c, ns);
     c->ops->end(c, done, NULL);
     c->ops->free(c);
     CHECK(v->starts[v->n]);
