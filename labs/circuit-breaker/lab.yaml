@@ -5,7 +5,7 @@ group: system-design
 revision: 2
 promise: How one stalled database can take down a whole site, and how failing fast contains the damage.
 question: Why do requests fail even though they never use the database?
-seconds: 101
+seconds: 106
 strip: hide
 chapters: [slow-calls, retries, bulkheads]
 
@@ -28,20 +28,23 @@ terms:
     say: The state in which the breaker allows a few trial calls. Their results decide whether it closes or reopens.
   - name: fail fast
     say: To return an error immediately instead of waiting for a call that will probably fail.
+  - name: bulkhead
+    say: A limit on how many threads can wait for one dependency, which leaves the other threads free for other work.
 
 ending:
   what: >
     A circuit breaker stops calling a dependency that keeps failing, so callers fail fast instead of tying up threads.
-    The cost is that it rejects some calls that would have worked. It is normally combined with the other patterns below.
+    The cost is that it rejects some calls that would have succeeded. The patterns below are often combined.
   alternatives:
-    - {name: Circuit breaker, when: A dependency can stay down for seconds or longer.}
-    - {name: Timeout, when: "Always. Without one, a hung call never counts as a failure."}
-    - {name: Retry with backoff, when: "Failures are brief, and the call is safe to repeat."}
-    - {name: Bulkhead, when: One dependency must never take all the threads.}
+    - {name: Circuit breaker, when: Outages can last for seconds or longer.}
+    - {name: Timeout, when: "A call could hang, which is true of any network call."}
+    - {name: Retry after a delay, when: "Failures are brief, and the call is safe to repeat."}
+    - {name: Bulkhead, when: You need to reserve threads for other requests.}
   real_systems: >
-    Resilience4j (Java) and Polly (.NET) provide circuit breakers, and Netflix's Hystrix popularized them. While a breaker
-    is open, callers often return a fallback, such as cached data.
+    Resilience4j (Java) and Polly (.NET) are libraries that provide circuit breakers. By default, Resilience4j waits
+    60 seconds before its trial calls. While a breaker is open, callers often use a fallback, such as cached data.
   show: [protected, rule]
+  at: drained
   next:
     - {say: "Heartbeat & Failure Detection", hint: How can you tell a crashed server from a slow one?, lab: heartbeat}
     - {say: Rate Limiting Algorithms, hint: Reject excess requests before they take a thread., lab: rate-limiting}
@@ -74,7 +77,7 @@ groups:
 beats:
   - title: One failure spreads
     watch: An online store handles purchases and page views.
-    show: [plain, views]
+    show: [plain, views, timeout]
     do: [link all all --delay 3ms, set n1 buys=25 looks=25]
     until:
       - {event: breaker.Ended edge=2 kind=LOOK, count: 20}
@@ -90,8 +93,8 @@ beats:
     within_ms: 15000
     tell:
       - {of: reached, at: frontend, pause: true, say: "A purchase passes through three services to a database, holding one thread from each service's [thread pool]."}
-      - {of: hung, at: database, say: "The database hangs. Each purchase waits one second and then fails with a [timeout], so the pools fill up."}
-      - {of: starved, at: views, pause: true, say: "Page views need only the frontend, but they cannot get a thread. This is a [cascading failure]."}
+      - {of: hung, at: database, say: "The database hangs. Each purchase holds its threads until a one-second [timeout] expires."}
+      - {of: starved, at: views, pause: true, say: "Page views need only the frontend, but they fail because its pool is full. This is a [cascading failure]."}
     shot: {from: reached, to: starved, pace: 0.2}
     why: Why did the page view fail?
 
@@ -107,14 +110,14 @@ beats:
       - {as: tripped, event: breaker.Turned node=n8 state=OPEN}
     within_ms: 10000
     tell:
-      - {of: passing, at: breaker, say: "We start over and wrap the database calls in a [circuit breaker]. While [closed], it lets calls through and records their results."}
-      - {of: erring, at: database, say: "This time, the database returns errors."}
-      - {of: tripped, at: results, pause: true, say: "Five of ten calls fail, which reaches the [failure threshold]. The breaker is now [open] and rejects every call."}
+      - {of: passing, at: breaker, say: "We start over and add a [circuit breaker]. While [closed], it lets database calls through and records their results."}
+      - {of: erring, at: database, say: "Now the database keeps returning errors, so retrying would only add load."}
+      - {of: tripped, at: results, pause: true, say: "The breaker reaches its [failure threshold] of 50%, so it trips [open] and rejects new calls."}
     shot: {from: passing, to: tripped, pace: 0.05}
     why: Why did the breaker open?
 
   - title: Testing for recovery
-    watch: The breaker is open. How will it find out when the database recovers?
+    watch: The breaker is open. How will it know that the database has recovered?
     show: [protected, results, states, trials]
     until:
       - {as: testing, event: breaker.Turned node=n8 state=HALF_OPEN}
@@ -131,14 +134,14 @@ beats:
       - {as: needless, measure: "count event='breaker.Stopped node=n8'", from: recovered, to: closed}
     tell:
       - {of: testing, at: half-open, pause: true, say: "After a wait, the breaker becomes [half-open] and allows three trial calls."}
-      - {of: reopened, at: reopen, pause: true, say: "They fail, so the breaker reopens."}
-      - {of: recovered, at: database, show: [cost], say: "The database recovers, but the breaker cannot tell yet, so it rejects {needless} more purchases."}
+      - {of: reopened, at: reopen, pause: true, say: "The trials fail, so the breaker reopens."}
+      - {of: recovered, at: database, show: [cost], check: "{needless} > 0", say: "The database recovers, but the breaker is still open, so it rejects purchases that would succeed."}
       - {of: closed, at: breaker, pause: true, say: "The next trial calls succeed, and the breaker closes."}
     shot: {from: testing, to: closed, pace: 0.3}
     why: Why did the breaker close?
 
   - title: The failure is contained
-    show: [plain, protected, views]
+    show: [plain, protected, views, since-open]
     until:
       - {as: drained, event: breaker.Left node=n8 taken=0, after: opened}
       - {as: served, event: breaker.Left node=n6 kind=LOOK outcome=ANSWERED}
@@ -148,14 +151,28 @@ beats:
       - {as: lost_without, measure: "count event='breaker.TurnedAway node=n2 kind=LOOK'", from: opened, to: failing}
       - {as: lost_with, measure: "count event='breaker.TurnedAway node=n6 kind=LOOK'", from: opened, to: failing}
     tell:
-      - {of: opened, at: breaker, say: "Purchases still fail, but the open breaker makes them [fail fast], so they do not tie up threads."}
-      - {of: failing, at: protected, pause: true, check: "{lost_with} < {lost_without}", say: "Without the breaker, page views keep failing. With it, they work again, and the database gets time to recover."}
-    shot: {from: opened, to: failing, pace: 0.25}
+      - {of: drained, at: breaker, pause: true, say: "The open breaker makes purchases [fail fast], which frees the threads."}
+      - {of: failing, at: protected, pause: true, check: "{lost_with} < {lost_without}", say: "With the breaker, page views work again. Without it, they fail whenever the frontend's pool refills."}
+    shot: {from: drained, to: failing, pace: 0.25}
+
+  - title: A simpler alternative
+    show: [plain, views, timeout, limit]
+    do: set n2 max-concurrent-calls=5
+    until:
+      - {event: breaker.Left node=n2 kind=BUY outcome=LATE, count: 4}
+      - {event: breaker.Ended edge=2 kind=LOOK outcome=ANSWERED, count: 20}
+      - {as: capped, event: breaker.Seated node=n2 kind=LOOK taken=6}
+      - event: breaker.Left node=n2 kind=LOOK outcome=ANSWERED
+        then: set n2 max-concurrent-calls=0
+    within_ms: 15000
+    tell:
+      - {of: capped, at: frontend, pause: true, say: "If you only need to protect page views, use a [bulkhead]. Here, it limits purchases to five threads."}
+    shot: {from: capped, to: capped, pace: 0.25}
 
 exercises:
   - name: hang-opens
     after_beat: 3
-    show: [protected, results]
+    show: [protected, results, timeout]
     situation: "Next, the database hangs instead of returning errors."
     ask: When does the breaker open?
     choices: [As soon as the thread pool is full, "Never, because no errors come back", After about one second]
@@ -168,14 +185,14 @@ exercises:
     measure: between a=stopped b=opened
     when: ["< 800 ms", ">= 10000 ms", ">= 800 ms and < 10000 ms"]
     prove: [stopped, opened]
-    found: "It opens after {opened - stopped}"
+    found: "The breaker opens after {opened - stopped}"
     wrong:
       - "The breaker counts results, not threads."
       - A timeout also counts as a failure.
       - ""
     tell:
-      - {of: crowded, at: frontend, pause: true, say: "The pools fill up, but a call that is still waiting has not failed."}
-      - {of: opened, at: results, pause: true, say: "A timeout counts as a failure, so the breaker opens once five calls have timed out."}
+      - {of: crowded, at: frontend, pause: true, say: "The pools fill up, but the breaker has not recorded a failure yet."}
+      - {of: opened, at: results, pause: true, say: "Timeouts count as failures, so the breaker opens after five calls time out."}
     shot: {from: stopped, to: opened, pace: 0.25}
 
 goals:
@@ -189,7 +206,7 @@ goals:
     until:
       - {event: breaker.Left node=n2 kind=BUY outcome=LATE, count: 10, as: goal_stall}
       - event: breaker.Left node=n2 kind=LOOK outcome=ANSWERED
-        count: 25
+        count: 75
         unless: breaker.TurnedAway node=n2 kind=LOOK
         as: goal_kept
 

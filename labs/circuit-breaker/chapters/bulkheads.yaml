@@ -1,5 +1,5 @@
 title: Bulkheads
-promise: Reserving threads protects page views even without a breaker.
+promise: Reserving threads protects page views, but it does not protect the database.
 seconds: 45
 
 terms:

@@ -1,5 +1,5 @@
 title: Retries and breakers together
-promise: Retries hide a brief fault, but they multiply the load during a long one.
+promise: Retries hide a brief failure, but they multiply the load during a long outage.
 seconds: 45
 
 terms:

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { apply, breaker, viewsMax } from '../src/stages/circuit-breaker/breaker';
 import { chainLayout, threadsIn } from '../src/stages/circuit-breaker/picture/layout';
 import { scaleOf } from '../src/stages/shared/scale';
-import { Kind, Outcome, type Ended } from '../src/wire/gen/breaker_pb';
+import { Kind, Outcome, State, type Ended } from '../src/wire/gen/breaker_pb';
 import { happenings } from './recorded';
 
 describe.each([
@@ -44,4 +44,18 @@ it('keeps the outcomes of the latest page views', () => {
         .map((m) => m.outcome === Outcome.ANSWERED);
     expect(outcomes.length).toBeGreaterThan(0);
     expect(events.reduce(apply, breaker.initial).ends[0]?.views).toEqual(outcomes.slice(-viewsMax));
+});
+
+it('counts page views from the moment that a closed breaker opens', () => {
+    let state = breaker.initial;
+    let openings = 0;
+    for (const h of happenings('breaker.tells.gz')) {
+        const wasClosed = state.nodes[h.node]?.guard?.state === State.CLOSED;
+        state = apply(state, h);
+        if (!wasClosed || state.nodes[h.node]?.guard?.state !== State.OPEN) continue;
+        openings++;
+        expect(state.ends.map((ends) => ends.viewsSinceOpen)).toEqual([0, 0]);
+    }
+    expect(openings).toBeGreaterThan(0);
+    expect(state.ends[0]?.viewsSinceOpen).toBeGreaterThan(0);
 });

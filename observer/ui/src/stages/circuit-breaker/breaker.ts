@@ -76,6 +76,7 @@ export interface Ends {
     buys: Tally;
     seconds: readonly Second[]; // the newest last
     views: readonly boolean[]; // whether each of the latest page views succeeded, oldest first
+    viewsSinceOpen: number; // how many page views have ended since a closed breaker last opened
 }
 
 /** Calls of a kind since the last trouble began. */
@@ -108,7 +109,7 @@ const flightsMax = 300;
 export const slowMs = 100; // from here on a database is called slow
 const patience = 2e9; // ns, for a message that never arrives
 const none: Tally = { ended: 0, failed: 0 };
-const nothing: Ends = { looks: none, buys: none, seconds: [], views: [] };
+const nothing: Ends = { looks: none, buys: none, seconds: [], views: [], viewsSinceOpen: 0 };
 const initial: Chains = { nodes: {}, ends: [], flights: [], usual: 1e6, rate: 0 };
 
 const fresh = (node: number): Service => ({ ...unborn, node, seats: 8, sitting: {}, turned: [], guard: undefined, errors: 0, takes: 0, tries: 0, calls: 0 });
@@ -157,7 +158,8 @@ function onTurned(s: Chains, h: Happening, g: Guard, m: Turned): Chains {
     const tried = g.state === State.HALF_OPEN;
     const last = m.state === State.OPEN || tried ? g.last : [];
     const trials = m.state === State.HALF_OPEN || tried;
-    return put(s, h.node, { guard: { ...g, trials, state: m.state, since: h.ns, until: Number(m.untilNs), event: h.ordinal, last, stopped: 0 } });
+    const ends = g.state === State.CLOSED && m.state === State.OPEN ? s.ends.map(e => ({ ...e, viewsSinceOpen: 0 })) : s.ends;
+    return put({ ...s, ends }, h.node, { guard: { ...g, trials, state: m.state, since: h.ns, until: Number(m.untilNs), event: h.ordinal, last, stopped: 0 } });
 }
 
 /* --- what callers get --- */
@@ -175,6 +177,7 @@ function onEnded(s: Chains, h: Happening, m: Ended): Chains {
     ends[chain] = {
         ...old,
         views: m.kind === Kind.LOOK ? [...old.views, good].slice(-viewsMax) : old.views,
+        viewsSinceOpen: old.viewsSinceOpen + Number(m.kind === Kind.LOOK),
         [of]: { ended: old[of].ended + 1, failed: old[of].failed + Number(!good) },
         seconds: [...(was === newest ? old.seconds.slice(0, -1) : old.seconds), now].slice(-secondsMax),
     };

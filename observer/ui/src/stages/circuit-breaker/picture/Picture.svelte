@@ -13,6 +13,9 @@
             'calls',
             'bulkhead',
             'rule',
+            'timeout',
+            'since-open',
+            'limit',
         ],
         ...['frontend', 'inventory', 'breaker', 'database', 'half-open', 'reopen'], // only for markers
     ];
@@ -37,12 +40,14 @@
     const { unit, font, page } = $derived(scale);
     const chains = $derived([0, 1].filter((chain) => show.has(chain === 0 ? 'plain' : 'protected')));
     const guard = $derived(servicesOf(s, 1)[2]?.guard);
-    const hasLegend = $derived(!show.has('states') && !show.has('rule') && (chains.length === 1 || height > 420));
+    const hasLegend = $derived(!show.has('states') && !show.has('rule') && (chains.length === 1 || height > 460));
+
+    const hasTitles = $derived(chains.length > 1 || show.has('limit'));
 
     const poolHeight = $derived.by(() => {
         const crowded =
             chains.length > 1 || show.has('trials') || show.has('rule') || (show.has('views') && show.has('results'));
-        return (crowded ? 62 : show.has('states') ? 96 : 140) * unit;
+        return (crowded ? (page.h / unit > 380 && !hasLegend ? 80 : 62) : show.has('states') ? 96 : 140) * unit;
     });
 
     // The parts are stacked from the top. They share the spare height evenly, or shrink if there is too little.
@@ -51,7 +56,7 @@
         const wanted: [string, number][] = [
             ...chains.map((chain): [string, number] => [
                 `chain ${chain}`,
-                (chains.length > 1 ? font * 1.5 : 0) +
+                (hasTitles ? font * 1.5 : 0) +
                     chainHeight(poolHeight, scale) +
                     (show.has('views') || show.has('calls') ? strip : 0),
             ]),
@@ -81,7 +86,7 @@
         chains.map((chain) => {
             const box = boxes[`chain ${chain}`] ?? page;
             const layout = chainLayout(
-                { ...box, y: box.y + (chains.length > 1 ? font * 1.5 : 0) },
+                { ...box, y: box.y + (hasTitles ? font * 1.5 : 0) },
                 poolHeight,
                 show.has('protected'),
                 scale,
@@ -100,10 +105,20 @@
     );
 
     function titleOf(chain: number): string {
+        if (show.has('limit')) return 'With a bulkhead in the frontend, and no breaker';
         if (show.has('bulkhead')) return chain === 0 ? 'Without a bulkhead' : 'With a bulkhead: at most 5 purchases';
         if (show.has('calls'))
             return chain === 0 ? 'Immediate retries, no breaker' : 'Backoff, retry budget and breaker';
         return chain === 0 ? 'Without a circuit breaker' : 'With a circuit breaker';
+    }
+
+    /** The latest page views. A comparison leaves out those from before the breaker opened, when the chains were alike. */
+    function viewsOf(chain: number): readonly boolean[] {
+        const ends = s.ends[chain];
+        if (!ends) return [];
+        return show.has('since-open')
+            ? ends.views.slice(Math.max(0, ends.views.length - ends.viewsSinceOpen))
+            : ends.views;
     }
 
     function spotOf(bead: Bead): Point {
@@ -118,7 +133,7 @@
         const { pools, breaker, database, below } = row.layout;
         if (bead.at === 'database') return { x: database.x + database.w / 2, y: database.y + database.h + 16 };
         if (bead.at === 'breaker' || (bead.at === 'inventory' && show.has('protected')))
-            return { x: breaker.x + breaker.w / 2, y: below - font * 0.7 };
+            return { x: breaker.x + breaker.w / 2, y: below - font * 0.4 };
         return { x: (pools[0]?.x ?? 0) - 12 - 4 * unit, y: breaker.y + 6 * unit };
     }
     const markers = $derived(markersOf(width, height, beads, spotOf));
@@ -126,17 +141,16 @@
 
 <svg class="picture chains" {width} {height} aria-hidden="true">
     {#each rows as { chain, box, layout, strip } (chain)}
-        {#if rows.length > 1}<text class="strong" x={box.x} y={box.y + font} font-size={font * 1.2}
-                >{titleOf(chain)}</text
+        {#if hasTitles}<text class="strong" x={box.x} y={box.y + font} font-size={font * 1.2}>{titleOf(chain)}</text
             >{/if}
         <Services state={s} {chain} {layout} {scale} {at} />
         {#if show.has('views')}
-            {@const views = s.ends[chain]?.views ?? []}
+            {@const views = viewsOf(chain)}
             {@const failed = views.filter((ok) => !ok).length}
             <Results
                 box={strip}
                 {font}
-                label="last {viewsMax} page views"
+                label={views.length < viewsMax ? 'latest page views' : `last ${viewsMax} page views`}
                 verdict="{failed} failed"
                 alarming={failed > 0}
                 cells={Array.from({ length: viewsMax }, (_, i) =>
@@ -171,11 +185,11 @@
     {/if}
     {#if guard && cost && show.has('cost')}
         <text class="bad" x={cost.x} y={cost.y + font} font-size={font}
-            >{guard.late} purchases rejected after the database recovered</text
+            >Purchases rejected since the database recovered: {guard.late}</text
         >
     {:else if cost && show.has('trials')}
         <text class="soft" x={cost.x} y={cost.y + font} font-size={font - 1}
-            >The wait is shortened here. Resilience4j defaults to 60 s.</text
+            >The wait is 2 s here. In production, it is often 60 s.</text
         >
     {/if}
     {#if demand}
@@ -185,7 +199,10 @@
         >
     {/if}
     {#if legend}
-        <g font-size={font - 1} transform="translate({width / 2 - font * 9.5} {legend.y + font * 0.6})">
+        <g
+            font-size={font - 1}
+            transform="translate({width / 2 - font * (show.has('timeout') ? 12 : 9.5)} {legend.y + font * 0.6})"
+        >
             <circle class="purchase" r={font * 0.45} />
             <text x={font} y={font * 0.33}>purchase</text>
             {#if show.has('calls')}<circle class="backoff" cx={font * 6.5} r={font * 0.4} />
@@ -200,7 +217,7 @@
             <text x={font * 7.5} y={font * 0.33}>{show.has('calls') ? 'in backoff' : 'page view'}</text>
             <circle class="purchase" cx={font * 13.5} r={font * 0.45} />
             <path class="elapsed" d={pie({ x: font * 13.5, y: 0 }, font * 0.34, 0.7)} />
-            <text x={font * 14.5} y={font * 0.33}>time waited</text>
+            <text x={font * 14.5} y={font * 0.33}>time waited{show.has('timeout') ? ' (timeout: 1 s)' : ''}</text>
         </g>
     {/if}
     {#each markers as { x, y, bead } (bead.n)}<Numeral {x} {y} {bead} r={isNarrow(width) ? 10.5 : 13} {onbead} />{/each}

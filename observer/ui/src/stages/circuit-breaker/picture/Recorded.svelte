@@ -16,7 +16,7 @@
 <Results
     {box}
     {font}
-    label={guard.trials ? 'trial calls' : `last ${size} calls through the breaker`}
+    label={guard.trials ? 'trial calls' : `sliding window: last ${size} calls`}
     alarming={failed + slow > 0}
     verdict={slow > failed ? `${slow} of ${size} slow` : `${failed} of ${size} failed`}
     cells={Array.from({ length: size }, (_, i) => cellOf(guard.last[i]))}

@@ -87,7 +87,7 @@
             ? service.life
             : unit > 1.4
               ? `${busy} of ${size} threads`
-              : `${busy}/${size} threads`}
+              : `${busy}/${size} busy`}
     </text>
     {#each threadsIn(pool, size) as thread, k (k)}
         {@const call = service?.sitting[k + 1]}

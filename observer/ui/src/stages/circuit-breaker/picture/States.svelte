@@ -53,10 +53,13 @@
 <text x={box.x + box.w / 2} y={top + h / 2 - font * 0.6} font-size={font} text-anchor="middle"
     >{guard.opensAt}% of calls fail</text
 >
+<text class="soft" x={box.x + box.w / 2} y={top + h / 2 + font * 1.3} font-size={font - 1} text-anchor="middle"
+    >failure threshold</text
+>
 {#if complete}
     <path class="wire" d="M{right + w * 0.12} {top + h + 4}V{bottom - 4}m-5 -8l5 8l5 -8" />
     <text class:note={remaining > 0} x={right + w * 0.12 - 8} y={between} font-size={font} text-anchor="end">
-        {remaining > 0 ? `wait: ${remaining.toFixed(1)} s left` : 'the wait ends'}
+        {remaining > 0 ? `wait: ${remaining.toFixed(1)} s left` : 'wait ends'}
     </text>
     <path class="wire" d="M{right + w * 0.9} {bottom - 4}V{top + h + 4}m-5 8l5 -8l5 8" />
     <text x={right + w * 0.9 - 8} y={between} font-size={font} text-anchor="end">trials fail</text>
