@@ -7,7 +7,7 @@ title: Exactly-Once Semantics
 group: kafka
 promise: Why retries and crashes create duplicates, and how Kafka makes each record take effect only once.
 question: How can a record be sent twice but count only once?
-seconds: 100
+seconds: 106
 strip: hide
 chapters: [zombie-fencing, open-transactions]
 
@@ -18,22 +18,23 @@ terms:
   - {name: sequence number, say: "A counter that an idempotent producer attaches to its records, separately for each partition."}
   - {name: committed offset, say: "The saved position from which a consumer resumes after a restart."}
   - {name: transaction, say: "A set of writes and offset commits that take effect together or not at all."}
+  - {name: transactional ID, say: "A name that identifies a transactional producer across restarts (transactional.id)."}
   - {name: abort, say: "To end a transaction without effect. Its records stay in the log, followed by an ABORT marker.", words: [aborts, aborted]}
   - {name: read_committed, say: "The isolation level at which a consumer receives a transaction's records only after it has committed. Java's default is read_uncommitted."}
   - {name: exactly-once, say: "The guarantee that each input record affects the committed output once, even if it is processed several times."}
 
 ending:
   what: >
-    Idempotence removes duplicates caused by retries, and transactions hide those caused by reprocessing. The guarantee
+    Idempotence prevents duplicates caused by retries, and transactions hide those caused by reprocessing. The guarantee
     covers only writes to Kafka, so a worker could still send an email twice.
   alternatives:
-    - {name: At-most-once, when: A loss is better than a duplicate.}
+    - {name: At-most-once, when: Losing a record is better than duplicating it.}
     - {name: At-least-once, when: Duplicates are harmless.}
-    - {name: Exactly-once, when: Correct results justify the extra latency.}
+    - {name: Exactly-once, when: "Each record must count once, and consumers can wait."}
   real_systems: >
-    This lab shows Kafka 3. Idempotence is on by default in Java, but off in librdkafka. Java consumers default to
-    read_uncommitted, and Kafka Streams uses transactions if you set exactly_once_v2. Since Kafka 4.0, every transaction
-    gets a new producer epoch, so a delayed request cannot affect the next one (KIP-890).
+    Kafka's Java producer is idempotent by default. The Java consumer's default isolation level is read_uncommitted, so
+    you must change it to hide aborted records. This lab shows the protocol of Kafka 3, and the guide explains what
+    changed in Kafka 4.
   show: [guarantees]
   next:
     - {say: Two-Phase Commit, hint: "How do several databases commit atomically?", lab: two-phase-commit}
@@ -120,7 +121,7 @@ beats:
       - {event: producer.Confirmed node=n2, as: duplicated}
     within_ms: 20000
     tell:
-      - {of: lost, at: ack, pause: true, say: "A producer sends an order for cake. The broker appends it, but the acknowledgment is lost."}
+      - {of: lost, at: ack, pause: true, say: "A producer sends a cake order. The broker appends it to a log, but the acknowledgment is lost."}
       - {of: duplicated, at: log, pause: true, say: "The producer retries, so the order is stored twice. This is [at-least-once] delivery."}
     shot: {from: sent, to: duplicated, pace: 0.45}
 
@@ -141,7 +142,7 @@ beats:
     tell:
       - {of: numbered, at: producer, say: "An [idempotent producer] gets a new [producer ID] at startup and gives each record a [sequence number]."}
       - {of: lost_again, at: ack, say: "The acknowledgment is lost again."}
-      - {of: acknowledged, at: sequences, pause: true, say: "The broker recognizes the ID and number, so it acknowledges the retry without appending it."}
+      - {of: acknowledged, at: sequences, pause: true, say: "The broker has already seen this ID and sequence number, so it discards the retry."}
     shot: {from: numbered, to: acknowledged, pace: 0.45}
 
   - title: A worker crashes
@@ -149,15 +150,15 @@ beats:
     do: ["break n4 --at 'worker.Wrote offsets=1' --then kill", "break n6 --at 'worker.Marked offset=2' --then kill", "do n4,n6 work 2", do n5 work 1]
     until:
       - {event: worker.Took node=n4, as: took_tea}
-      - {event: kafka.Bookmark group=at-least-once offset=1, as: saved}
+      - {event: kafka.Bookmark group=at-least-once offset=1}
       - {event: kafka.Record topic=bills.at-least-once key=0/1, as: first_bill}
       - {event: exit node=n4, as: crashed}
       - {event: exit node=n6, after: start}
       - {event: writer.Ended node=n5, after: start}
     within_ms: 20000
     tell:
-      - {of: saved, at: offset, say: "A worker consumes an order, produces a bill, and then saves its position as a [committed offset]."}
-      - {of: crashed, at: worker, pause: true, say: "It crashes after writing the bill for cake, but before committing the offset."}
+      - {of: took_tea, at: worker, say: "A worker consumes an order, produces a bill, and saves its position as a [committed offset]."}
+      - {of: crashed, at: worker, pause: true, say: "The worker crashes after producing the cake bill but before committing the offset."}
     shot: {from: took_tea, to: crashed, pace: 0.05}
 
   - title: The same crash in a transaction
@@ -167,8 +168,9 @@ beats:
       - event: setting node=n5
         then: do n5 work 1
       - {event: worker.Took node=n5 offsets=1, as: took_cake}
-      - {event: kafka.Record topic=bills key=0/1, as: open_bill}
+      - {event: kafka.Record topic=bills key=0/1}
       - event: worker.Marked node=n5 offset=2
+        as: pending
         then: kill n5
       - event: exit node=n5
         as: crashed_again
@@ -186,25 +188,26 @@ beats:
       - {as: seen_uncommitted, measure: "count event='consumer.Read node=n7 key=0/1'"}
       - {as: seen_committed, measure: "count event='consumer.Read node=n8 key=0/1'"}
     tell:
-      - {of: open_bill, at: offset, say: "A [transaction] commits the bill and the offset atomically, so both take effect or neither does."}
+      - {of: pending, at: transaction, pause: true, say: "In a [transaction], the bill and the offset stay pending until they are committed atomically."}
       - {of: crashed_again, at: worker, pause: true, say: "This worker also crashes before committing."}
-      - {of: aborted, at: abort, say: "When it restarts, Kafka [aborts] the unfinished transaction."}
-      - {of: committed, at: log, pause: true, say: "The worker writes the bill again, and this time it commits."}
+      - {of: aborted, at: abort, pause: true, say: "The worker restarts with the same [transactional ID], so Kafka [aborts] the unfinished transaction."}
+      - {of: committed, at: log, pause: true, say: "The worker produces a new bill, and a COMMIT marker makes it final."}
     shot: {from: took_cake, to: committed, pace: 0.09}
 
   - title: What consumers see
     show: [consumers]
     tell:
-      - {of: read_early, at: uncommitted, pause: true, say: "A read_uncommitted consumer gets each bill immediately, even one that is later aborted.", check: "{seen_uncommitted} = 2"}
-      - {of: read_once, at: committed, pause: true, say: "A [read_committed] consumer waits for the commit, so it sees one bill for cake. This is [exactly-once] processing.", check: "{seen_committed} = 1"}
+      - {of: read_early, at: uncommitted, pause: true, say: "A read_uncommitted consumer gets bills immediately, even if they are later aborted.", check: "{seen_uncommitted} = 2"}
+      - {of: read_once, at: committed, pause: true, say: "A [read_committed] consumer waits and receives only committed bills, so each order counts once. This is [exactly-once] semantics.", check: "{seen_committed} = 1"}
+      - {at: delay, pause: true, say: "Waiting adds latency, so choose at-least-once delivery when duplicates are harmless."}
     shot: {from: took_cake, to: read_once, pace: 0.25}
 
 exercises:
   - name: bills-after-restart
     after_beat: 3
-    situation: "The worker writes its bills with an idempotent producer. It now restarts."
-    ask: What happens to the order for cake?
-    choices: [The broker drops its second bill, It is billed twice, The worker skips it]
+    situation: "The worker uses an idempotent producer and will restart from its committed offset."
+    ask: What happens to the cake order?
+    choices: [The broker discards the second bill, The order is billed twice, The worker skips the order]
     show: [plain-worker]
     do: restart n4,n6
     until:
@@ -223,14 +226,14 @@ exercises:
     measure: reading of=cake_bills
     when: ["= 1", "= 2", "= 0"]
     prove: [first_bill, second_bill]
-    found: It is billed twice
+    found: The order is billed twice
     wrong:
-      - Sequence numbers are compared only within one producer ID.
+      - The broker compares sequence numbers only for the same producer ID.
       - ""
-      - The committed offset still points to cake.
+      - The committed offset still points to the cake order.
     tell:
-      - {of: took_again, at: offset, say: "The worker processes the cake order again, with a new producer ID."}
-      - {of: second_bill, at: log, pause: true, say: "The broker accepts the second bill. Idempotence catches retries, but not reprocessing."}
+      - {of: took_again, at: worker, say: "The worker gets a new producer ID and processes the order again."}
+      - {of: second_bill, at: log, pause: true, say: "The broker sees a different ID, so it appends a second bill."}
     shot: {from: took_again, to: second_bill, pace: 0.02}
 
 invariants:

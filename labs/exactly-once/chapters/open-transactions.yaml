@@ -1,6 +1,6 @@
 # The node n6 stands in for the learner's client if the learner does not start one.
 title: Open transactions block consumers
-promise: See what an unfinished transaction does to the records behind it, and read the result with your own client.
+promise: See what an unfinished transaction does to later records, and read the result with your own client.
 seconds: 49
 
 terms:

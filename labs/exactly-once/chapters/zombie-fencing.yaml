@@ -3,7 +3,6 @@ promise: See how Kafka stops a worker that was replaced but is still running.
 seconds: 45
 
 terms:
-  - {name: transactional ID, say: "A name that identifies a transactional producer across restarts (transactional.id)."}
   - {name: producer epoch, say: "A counter for each transactional ID. The broker rejects requests that carry an old epoch."}
   - {name: zombie fencing, say: "Rejecting a process that has been replaced but still believes that it is in charge."}
 

@@ -68,6 +68,12 @@ it('aborts the bill together with the offset, so the next bill is not a duplicat
     expect(statesOf(t.state, 'bills')).toEqual(['aborted', 'marker', undefined, 'marker']);
 });
 
+it('labels the bill and the offset of an open transaction as pending', () => {
+    const svg = open().draw(Picture, ['transactional-worker'], sizes[2]);
+    expect(svg).toContain('pending offset');
+    expect(svg.match(/>pending/g)).toHaveLength(2);
+});
+
 describe('a fault that takes several commands', () => {
     it('is offered only if the cluster has the necessary nodes', () => {
         expect(deedsOf(pipeline.initial)).toEqual([]);

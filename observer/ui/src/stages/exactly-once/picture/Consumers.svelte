@@ -10,6 +10,7 @@
     import { entriesOf, partitionsOf } from '../../kafka/topics';
     import { clamp, textWidth } from '../../shared/geometry';
     import { nodesOf, recordsOf, type Pipeline } from '../pipeline';
+    import { labeled } from './labels';
 
     interface Props {
         state: Pipeline;
@@ -41,7 +42,7 @@
             stable && offset !== undefined
                 ? [{ offset, label: 'last stable offset', shape: 'line', side: 'above' }]
                 : [];
-        return layoutRow(records, { ...shape, y: 50, pointers });
+        return layoutRow(records.map(labeled), { ...shape, y: 50, pointers });
     });
 
     function receivedBy(node: number | undefined): RowRecord[] {
@@ -52,7 +53,7 @@
             const skipped = readings.some((one) => one.offset > offset);
             if (!reading) return skipped ? [{ offset, state: 'removed', note: 'skipped' }] : [];
             const repeated = readings.some((one) => one.offset < offset && one.key === key && one.value === value);
-            const record = { offset, value, note: `+${roughly(reading.to - at)}` };
+            const record = { offset, value, note: `${small ? '' : 'after '}${roughly(reading.to - at)}` };
             return [repeated ? { ...record, value: small ? value : `${value} again`, state: 'duplicate' } : record];
         });
     }
@@ -60,25 +61,32 @@
         ['uncommitted', 'committed'].map((level, i) => {
             const received = receivedBy(nodesOf(s, 'consumer', 'isolation_level', `read-${level}`)[0]);
             const row = layoutRow(received, { ...shape, y: 66 + (i + 1) * pitch - i * 14, offsets: false });
-            return { level, title: `read_${level} consumer`, row };
+            const aborted = records.find((record) => record.state === 'aborted');
+            const redone = records.findLast((record) => record !== aborted && record.value === aborted?.value);
+            const finished = aborted && received.some((record) => record.offset === redone?.offset);
+            const twice = received.some((record) => record.state === 'duplicate');
+            const verdict = finished ? `got ${aborted.value} ${twice ? 'twice' : 'once'}` : '';
+            return { level, title: `read_${level} consumer`, row, verdict, twice };
         }),
     );
     const beside = (title: string, y: number) => ({ x: textWidth(title, small ? 14 : 17) + 22, y });
     const spots = $derived({
-        log: beside(`Topic ${topic}`, stable ? 13 : 34),
+        log: beside(`The ${topic} log`, stable ? 13 : 34),
+        delay: { x: width - (small ? 14 : 50), y: (consumers[1]?.row.y ?? 0) + cell + 14 },
         stable: log.pointers[0] && { x: log.pointers[0].caption.x + 70, y: 31 },
         ...Object.fromEntries(consumers.map(({ level, title, row }) => [level, beside(title, row.y - 15)])),
     });
 </script>
 
 <Canvas {frame} {spots} {beads} {onbead}>
-    <text class="title" x="6" y={stable ? 19 : 40}>Topic {topic}</text>
+    <text class="title" x="6" y={stable ? 19 : 40}>The {topic} log</text>
     <PartitionRow row={log} />
-    {#each consumers as { level, title, row } (level)}
+    {#each consumers as { level, title, row, verdict, twice } (level)}
         <text class="title" x="6" y={row.y - 10}>{title}</text>
+        <text class={twice ? 'fault-text' : 'ok-text'} x={width - 6} y={row.y - 10} text-anchor="end">{verdict}</text>
         <PartitionRow {row} />
     {/each}
-    <text x={width - 6} y={height - 5} font-size="12" text-anchor="end"
+    <text x={width - 6} y={height - 5} font-size={small ? 12 : 15} text-anchor="end"
         >The times show the delay from write to delivery.</text
     >
 </Canvas>

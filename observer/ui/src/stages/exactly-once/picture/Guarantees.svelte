@@ -13,7 +13,8 @@
         { name: 'At-least-once', rule: 'Commit the offset after producing the bill.' },
         { name: 'Exactly-once', rule: 'Commit the offset and the bill in one transaction.' },
     ];
-    const pitch = $derived(height / guarantees.length);
+    const heading = 20;
+    const pitch = $derived((height - heading) / guarantees.length);
     const head = $derived(small ? 42 : 64);
     const rows = $derived(
         guarantees.map((guarantee, i) => {
@@ -24,17 +25,18 @@
             const cell = clamp(20, pitch - head - 30, 60);
             const row = layoutRow(bills, {
                 x: 6,
-                y: i * pitch + head,
+                y: heading + i * pitch + head,
                 width: width - 12,
                 height: cell,
                 end: 6,
                 maxPitch: 150,
             });
-            return { ...guarantee, order, count, row, top: i * pitch };
+            return { ...guarantee, order, count, row, top: heading + i * pitch };
         }),
     );
 </script>
 
+<text x="6" y="14">Each worker crashed once while processing the last order.</text>
 {#each rows as { name, rule, order, count, row, top } (name)}
     <text class="title" x="6" y={top + (small ? 17 : 28)}>{name}</text>
     <text class={count === 1 ? 'ok-text' : 'fault-text'} x={width - 6} y={top + (small ? 17 : 28)} text-anchor="end"

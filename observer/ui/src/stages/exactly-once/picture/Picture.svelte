@@ -5,7 +5,7 @@
         ...['consumers', 'stable', 'fencing', 'guarantees'],
         // These parts only place a sentence's marker.
         ...['producer', 'ack', 'log', 'sequences', 'offset', 'worker', 'abort', 'uncommitted', 'committed'],
-        ...['coordinator', 'zombie', 'successor'],
+        ...['transaction', 'delay', 'coordinator', 'zombie', 'successor'],
     ];
 </script>
 
@@ -52,6 +52,7 @@
         return {
             offset: { x: orders.x + (small ? 52 : 66), y: orders.y - 13 },
             worker: { x: worker.x + worker.width - 6, y: worker.y + 2 },
+            transaction: { x: worker.x - 12, y: worker.y + worker.height * 0.85 },
             abort: { x: bills.x + bills.width * 0.58, y: bills.y - 13 },
             log: { x: bills.x + bills.width * (variants.length > 1 ? 0.92 : 0.7), y: bills.y - 13 },
         };

@@ -43,13 +43,14 @@
             width: broker.width - 12,
             height: cell,
             end: 3,
+            offsets: false, // They would be mistaken for sequence numbers.
             maxPitch: 100,
         }),
     );
 
     function labelOf(letter: Letter): string {
         if (letter.kind === 'answer') return letter.ends === 'lost' && letter.to <= at ? 'ack lost' : 'ack';
-        const request = `${letter.attempt > 1 ? 'retry' : 'Produce'} ${record?.value ?? ''}`;
+        const request = `${letter.attempt > 1 ? 'retry' : 'send'} ${record?.value ?? ''}`;
         if (letter.producer < 0) return request;
         const numbers = `ID ${shortIdOf(last, letter.producer)}, seq ${letter.sequence}`;
         return small ? `${letter.attempt > 1 ? 'retry' : record?.value}: ${numbers}` : `${request} (${numbers})`;
@@ -74,7 +75,7 @@
 
 <rect class="box" {...broker} rx="6" />
 <text x={broker.x + 8} y={broker.y + (small ? 17 : 24)}
-    ><tspan class="title">Broker</tspan><tspan dx="8">topic {titleOf(topic)}</tspan></text
+    ><tspan class="title">Broker</tspan><tspan dx="8">{titleOf(topic)} log</tspan></text
 >
 <PartitionRow {row} />
 {#if stored && stored.producer >= 0}

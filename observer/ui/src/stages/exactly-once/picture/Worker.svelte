@@ -8,6 +8,7 @@
     import PartitionRow from '../../kafka/partition/PartitionRow.svelte';
     import type { Member } from '../../kafka/topics';
     import { committedOf, shortIdOf, recordsOf, settingOf, titleOf, type Pipeline } from '../pipeline';
+    import { labeled } from './labels';
     import { workerLayout } from './panels';
 
     interface Props {
@@ -39,10 +40,11 @@
     const orders = $derived.by(() => {
         const pending = s.pending[group];
         const pointers: Pointer[] = [{ offset: committed, label: 'committed offset', shape: 'flag', tone: 'ok' }];
-        if (pending !== undefined && pending > committed)
-            pointers.push({ offset: pending, label: 'pending', shape: 'line', side: 'above', tone: 'plain' });
+        const waiting = pending !== undefined && pending > committed;
+        if (waiting)
+            pointers.push({ offset: pending, label: 'pending offset', shape: 'line', side: 'above', tone: 'plain' });
         const current = (one: RowRecord): RowRecord =>
-            one.offset === work?.offset && done < 3 ? { ...one, state: 'highlighted' } : one;
+            one.offset === work?.offset && done < 3 && !waiting ? { ...one, state: 'highlighted' } : one;
         return layoutRow(recordsOf(s, topic).map(current), {
             ...places.orders,
             end: 2,
@@ -54,32 +56,42 @@
     const bills = $derived.by(() => {
         const signed = (one: RowRecord): RowRecord => {
             const batch = batchOf(s.letters, results, 0, one.offset);
-            return batch ? { ...one, note: `ID ${shortIdOf(last, batch.producer)}, seq ${batch.sequence}` } : one;
+            const value = one.state === 'duplicate' ? `${one.value} again` : one.value;
+            return batch
+                ? { ...one, value, note: `ID ${shortIdOf(last, batch.producer)}, seq ${batch.sequence}` }
+                : one;
         };
         const records = recordsOf(s, results);
         const options = { ...places.bills, end: transactional ? 6 : 3, maxPitch: small ? 110 : 200, minPitch: 50 };
-        return layoutRow(transactional ? records : records.map(signed), options);
+        return layoutRow(transactional ? records.map(labeled) : records.map(signed), options);
     });
-    const repeated = $derived(bills.slots.find((slot) => slot.record?.state === 'duplicate')?.record?.value);
+    const repeated = $derived(recordsOf(s, results).find((bill) => bill.state === 'duplicate')?.value);
     const order = $derived(orders.slots.find((slot) => slot.offset === work?.offset)?.record?.value ?? 'an order');
+    const recovered = $derived(done === 3 && recordsOf(s, results).some((bill) => bill.state === 'aborted'));
     const steps = $derived([
         `consume ${order}`,
         'produce the bill',
-        transactional ? 'commit both' : 'commit the offset',
+        transactional ? 'commit the bill and offset' : 'commit the offset',
     ]);
     const line = $derived(worker.height / 4.4);
     const size = $derived(small ? 12 : 18);
     const middle = $derived(orders.y + orders.height / 2);
+    // After an abort, the arrow points past the marker, to where the new bill is appended.
+    const outputX = $derived(
+        bills.slots.some((slot) => slot.record?.state === 'aborted')
+            ? places.bills.x + places.bills.width * 0.75
+            : worker.x + (small ? 56 : 24),
+    );
     const output = $derived([
-        { x: worker.x + 24, y: worker.y + worker.height },
-        { x: worker.x + 24, y: bills.y - 3 },
+        { x: outputX, y: worker.y + worker.height },
+        { x: outputX, y: bills.y - 3 },
     ]);
 </script>
 
 {#if titled}<text class="title" x={panel.x} y={panel.y + (small ? 16 : 26)}
         >{transactional ? 'With' : 'Without'} a transaction{#if repeated}<tspan class="accent-text"
                 >: {repeated} was billed twice</tspan
-            >{/if}</text
+            >{:else if recovered}<tspan class="ok-text">: {order} was billed once</tspan>{/if}</text
     >{/if}
 <text x={orders.left} y={orders.y - 8}>{titleOf(topic)}</text>
 <PartitionRow row={orders} />
@@ -91,12 +103,29 @@
     <tspan class="title">Worker</tspan>
     {#if down}
         <tspan class="fault-text" dx="4">crashed</tspan>
-    {:else if !transactional && sends[0]}
+    {:else if transactional}
+        <tspan class="accent-text" dx="4">transactional ID: {settingOf(s, node, 'transactional_id')}</tspan>
+    {:else if sends[0]}
         <tspan class="accent-text" dx="4">producer ID {shortIdOf(last, sends[0].producer)}</tspan>
     {:else if (s.members[node]?.boot ?? 1) > 1}
         <tspan class="accent-text" dx="4">restarted</tspan>
     {/if}
 </text>
+{#if transactional}
+    <rect
+        x={worker.x + 4}
+        y={worker.y + line * 2.5 - size * 0.35}
+        width={worker.width - 8}
+        height={line * 1.9 + size * 0.35 - 3}
+        rx="4"
+        fill="none"
+        stroke="currentColor"
+        stroke-dasharray="4 3"
+    />
+    <text x={worker.x + worker.width - 10} y={worker.y + line * 3} font-size={small ? 12 : 14} text-anchor="end"
+        >transaction</text
+    >
+{/if}
 {#each steps as step, i (i)}
     {@const failed = down && i === done}
     <text

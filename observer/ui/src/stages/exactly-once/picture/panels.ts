@@ -25,7 +25,7 @@ export function retryLayout(panel: Rect, small: boolean) {
 export function workerLayout(panel: Rect, small: boolean) {
     const body = bodyOf(panel, small);
     const cell = clamp(20, (body.height - (small ? 110 : 140)) / 2, small ? 52 : 76);
-    const width = small ? 172 : panel.width * 0.4;
+    const width = small ? 192 : panel.width * 0.4;
     const height = clamp(66, body.height - cell - (small ? 56 : 70), small ? 140 : 190);
     const worker = { x: panel.x + panel.width - width, y: body.y, width, height };
     const gap = clamp(22, body.height - height - cell - 34, 70);
@@ -34,7 +34,7 @@ export function workerLayout(panel: Rect, small: boolean) {
         orders: {
             x: panel.x + 8,
             y: worker.y + (height - cell) / 2 - 4,
-            width: small ? 150 : panel.width * 0.42,
+            width: small ? 140 : panel.width * 0.42,
             height: cell,
         },
         bills: { x: panel.x + 8, y: worker.y + height + gap, width: panel.width - 8, height: cell },
