@@ -40,6 +40,12 @@ describe.runIf(site !== '')('in a tab', () => {
         expect(notebook?.case === 'notebook' && notebook.value.entries.map(entry => entry.lab)).toEqual(state?.exercises.map(() => lab));
     });
 
+    it('has the chapters of its labs', async () => {
+        const { state, failures } = play(await Alone.begin(given(), read), 'heartbeat/phi-accrual', seed);
+        expect(failures).toEqual([]);
+        expect(state?.phase).toBe(BeatPhase.BEAT_ENDED);
+    });
+
     it(`every protocol runs in a sandbox with seed ${seed}, and takes a command`, async () => {
         const alone = await Alone.begin(given(), read);
         const all = answerTo(alone, { case: 'protocols', value: { $typeName: 'orrery.ProtocolsAsk' } });
