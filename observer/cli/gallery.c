@@ -248,8 +248,8 @@ static int walk(const char *lab, const char *recording)
     if (pid == 0) {
         int nothing = open("/dev/null", O_WRONLY | O_CLOEXEC);
         dup2(nothing, STDOUT_FILENO);
-        execl(self, "orrery", "run", lab, "--sim", "--headless", "--record", recording,
-              given.seed ? "--seed" : NULL, seed, (char *)NULL);
+        execl(self, "orrery", "run", lab, "--sim", "--headless", "--chapter", "core", "--record",
+              recording, given.seed ? "--seed" : NULL, seed, (char *)NULL);
         _exit(127);
     }
     int status = 0;

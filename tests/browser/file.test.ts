@@ -23,7 +23,7 @@ describe('a page that carries its run', () => {
     function exported(lab: string): string {
         const [recording, page] = [join(folder, `${lab}.orr`), join(folder, `${lab}.html`)];
         if (existsSync(page)) return page;
-        expect(orrery('run', lab, '--sim', '--headless', '--seed', seed, '--record', recording).status).toBe(0);
+        expect(orrery('run', lab, '--chapter', 'core', '--sim', '--headless', '--seed', seed, '--record', recording).status).toBe(0);
         const done = orrery('export', recording, '--to', 'html', '-o', page);
         expect(done.stderr).toContain('as a page of');
         expect(done.status).toBe(0);
