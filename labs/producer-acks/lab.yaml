@@ -7,7 +7,7 @@ title: Producer Acknowledgments
 group: kafka
 promise: When a producer can trust that a write will survive a crash, and how long it has to wait.
 question: When is a write safe from a crash?
-seconds: 102
+seconds: 107
 strip: hide
 chapters: [isr-shrinks, old-leader, page-cache]
 
@@ -24,16 +24,16 @@ terms:
 
 ending:
   what: >
-    The acks setting trades latency for durability. A record that was acknowledged with acks=all survives as long as one
-    in-sync replica keeps it.
+    The acks setting trades latency for durability. A record acknowledged with acks=all is safe as long as at least one
+    in-sync replica survives.
   alternatives:
-    - {name: acks=0, when: "Silent losses are acceptable, as with metrics."}
-    - {name: acks=1, when: Losing the newest records in a crash is acceptable.}
-    - {name: acks=all, when: "Acknowledged records must survive, as with payments."}
+    - {name: acks=0, when: "You can afford to lose records without noticing."}
+    - {name: acks=1, when: You can afford to lose the newest records in a crash.}
+    - {name: acks=all, when: "Acknowledged records must survive a broker crash."}
   real_systems: >
-    This lab shows Kafka 3. Java producers default to acks=all, with idempotence so that a retry creates no duplicate.
-    The ISR can shrink to the leader alone, so set min.insync.replicas to 2 (the default is 1). Since Kafka 4.1, the
-    controller can also elect a replica that has left the ISR but is known to be safe (KIP-966).
+    Kafka's Java producer uses acks=all by default. Within a data center, waiting for the followers usually adds only a
+    few milliseconds. The ISR can shrink until only the leader is left. To reject acks=all writes in that case, set
+    min.insync.replicas to 2.
   show: [compare]
   next:
     - {say: Log Compaction, hint: "How can a log stay small without losing the current state?", lab: log-compaction}
@@ -56,7 +56,8 @@ groups:
 beats:
   - title: Brokers can crash
     show: [replicas]
-    do: [link all all --delay 30ms, link n1 n2 --delay 150ms, link n2 n3 --delay 150ms, link n1 n3 --delay 150ms]
+    # With a long wait, a Fetch request is usually pending when a record arrives, so the writes are comparable.
+    do: ["set n1,n2,n3 replica_fetch_wait_max_ms=2000", link all all --delay 30ms, link n1 n2 --delay 150ms, link n2 n3 --delay 150ms, link n1 n3 --delay 150ms]
     until:
       - event: kafka.Broker node=n1
         count: 5
@@ -72,9 +73,9 @@ beats:
       - {event: kafka.Appended follower=true, count: 2, as: copied}
     within_ms: 20000
     tell:
-      - {of: ready, at: replicas, say: "Any broker can crash, so Kafka keeps three [replicas] of this partition."}
-      - {of: fetched, at: produce, say: "The producer writes to the [leader], and the [followers] fetch from it."}
-      - {of: copied, at: isr, show: [isr], pause: true, say: "The leader and the followers that keep up are the [in-sync replicas] (ISR)."}
+      - {of: ready, at: replicas, say: "Kafka servers (brokers) can crash, so three of them each keep a [replica] of this log."}
+      - {of: fetched, at: produce, say: "Records flow only from the producer to the [leader], and from the leader to the [followers]."}
+      - {of: copied, at: isr, show: [isr], pause: true, say: "The [in-sync replicas] (ISR) are the leader plus any followers that keep up."}
     shot: {from: ready, to: copied, pace: 0.06}
 
   - title: When is a write done?
@@ -89,8 +90,8 @@ beats:
       - {event: drop node=n6 to=1, as: dropped}
     within_ms: 20000
     tell:
-      - {of: sent_b, at: producer, say: "The [acks] setting decides what the producer waits for."}
-      - {of: dropped, at: produce, pause: true, say: "With acks=0, it waits for nothing and never learns that B was dropped."}
+      - {of: sent_b, at: producer, say: "The [acks] setting determines which replicas the producer waits for."}
+      - {of: dropped, at: produce, pause: true, say: "With acks=0, the producer does not wait, so it never learns that the network dropped record B."}
     shot: {from: sent_b, to: dropped, pace: 0.09}
 
   - title: Waiting for the leader
@@ -115,16 +116,15 @@ beats:
       - {event: wake} # The question's picture must come after the crash.
     within_ms: 20000
     tell:
-      - {of: sent_c, at: producer, say: "With acks=1, the producer keeps C only until it receives an [acknowledgment]."}
-      - {of: acked_c, at: ack, pause: true, say: "The leader replies immediately, without waiting for the followers."}
+      - {of: sent_c, at: producer, say: "With acks=1, the producer keeps record C for retries until an [acknowledgment] arrives."}
+      - {of: acked_c, at: ack, pause: true, say: "The leader replies without waiting for the followers to fetch C."}
     shot: {from: sent_c, to: acked_c, pace: 0.02}
 
   - title: Waiting for the ISR
     show: [replicas, isr, acks, buffer]
-    do: [restart n1, set n6 acks=all]
+    do: set n6 acks=all
     until:
-      - event: kafka.InSync in_sync=1 in_sync=2 in_sync=3
-        as: rejoined
+      - event: setting node=n6
         then: do n6 send - F
       - {event: producer.Sent node=n6, as: sent_f}
       # The crash that the question is about. The hold keeps the records from the followers even if the kill is late.
@@ -141,69 +141,73 @@ beats:
       - {event: wake} # The question's picture must come after the crash.
     within_ms: 20000
     tell:
-      - {of: rejoined, at: broker-1, pause: true, say: "Broker 1 restarts as a follower and discards D and E to match the new leader."}
-      - {of: sent_f, at: producer, say: "With acks=all, the leader acknowledges F only after every in-sync replica has it."}
-      - {of: acked_f, at: ack, pause: true, say: "F can now survive a leader crash."}
-    shot: {from: rejoined, to: acked_f, pace: 0.09}
+      - {of: sent_f, at: producer, say: "With acks=all, the leader acknowledges record F only after every in-sync replica has stored it."}
+      - {of: acked_f, at: ack, pause: true, say: "Either follower could now take over without losing F."}
+    shot: {from: sent_f, to: acked_f, pace: 0.07}
 
   - title: The cost of waiting
     show: [compare]
     tell:
-      - {of: acked_h, at: risk, say: "With acks=1, an acknowledged record is at risk until the followers fetch it."}
-      - {at: losses, say: "Using acks=all closes that gap, which improves [durability].", check: "{lost_later} = 0"}
-      - {at: latency, say: "However, it raises [latency] from {acked_c - sent_c} to {acked_f - sent_f} on these slow links.", check: "{acked_c - sent_c} < {acked_f - sent_f}"}
+      - {of: acked_h, at: risk, say: "With acks=1, an acknowledged record is at risk while only the leader has it."}
+      - {at: latency, say: "Using acks=all improves [durability], but on these slow links it raises [latency] from {acked_c - sent_c} to {acked_f - sent_f}.", check: "{acked_c - sent_c} < {acked_f - sent_f}"}
+      - {at: losses, say: "Choose acks=1 or acks=0 only if you need speed and can afford to lose records.", check: "{lost_later} = 0"}
     shot: {to: acked_h, still: true}
 
 exercises:
   - name: crash-after-ack
     after_beat: 3
-    situation: "Still with acks=1, the leader has acknowledged D and E. It crashed before the followers fetched them."
+    situation: "With acks=1, the leader acknowledges records D and E, but crashes before the followers fetch them."
     ask: What happens to D and E?
-    choices: [The producer resends them, They are lost, The new leader fetches them from broker 1 later]
-    show: [replicas, isr, acks, buffer, controller]
+    choices: [The producer resends them, They are lost, The next leader copies them from broker 1 later]
+    show: [replicas, isr, acks, buffer, controller, crash]
     hide: [buffer, controller]
     until:
-      - {event: kafka.Led node=n2 leader=2, after: crashed, as: elected}
+      - event: kafka.Led node=n2 leader=2
+        after: crashed
+        as: elected
+        then: restart n1
+      - {event: kafka.InSync in_sync=1 in_sync=2 in_sync=3, as: rejoined}
     within_ms: 20000
     readings:
-      - {as: lost, measure: forgotten}
+      # The election can happen while the question is still open, so the reading starts at the crash.
+      - {as: lost, measure: forgotten, from: crashed, to: rejoined}
     measure: reading of=lost
     when: ["= 0", "> 0", "< 0"]
     prove: [acked_e, crashed, elected]
     found: They are lost
     wrong:
-      - The producer has already discarded them.
+      - The producer does not keep acknowledged records.
       - ""
-      - Only followers fetch. A leader never copies records from another replica.
+      - A leader never copies from a follower.
     tell:
-      - {of: crashed, at: controller, say: "The cluster's [controller] elects a new leader from the ISR."}
-      - {of: elected, at: lost, pause: true, say: "Broker 2 never received D and E, so both are gone.", check: "{lost} = 2"}
-    shot: {from: crashed, to: elected, pace: 0.4}
+      - {of: elected, at: controller, pause: true, say: "Kafka's [controller] elects broker 2, which is in the ISR but lacks D and E.", check: "{lost} = 2"}
+      - {of: rejoined, at: broker-1, pause: true, say: "Broker 1 restarts as a follower and deletes both records to match the new leader."}
+    shot: {from: elected, to: rejoined, pace: 1}
 
   - name: crash-before-ack
     after_beat: 4
-    situation: "With acks=all, the leader has appended G and H. It crashed before the followers fetched them."
+    situation: "With acks=all, the leader stores records G and H, but crashes before the followers fetch them."
     ask: What happens to G and H?
     choices: [The producer resends them, They are lost silently, "They are lost, but the producer gets an error"]
-    show: [replicas, isr, acks, buffer, controller]
+    show: [replicas, isr, acks, buffer, controller, crash]
     hide: [buffer, controller]
     until:
       - {event: producer.Sent node=n6 broker!=2, after: crashed_again, as: retried}
       - {event: producer.Confirmed node=n6 numbers=$h, as: acked_h}
     within_ms: 20000
     readings:
-      - {as: lost_later, measure: forgotten}
+      - {as: lost_later, measure: forgotten, from: crashed_again, to: acked_h}
     measure: between a=crashed_again b=acked_h
     when: [">= 0 ms", "< 0 ms", "< 0 ms"]
     prove: [crashed_again, retried, acked_h]
     found: The producer resends them
     wrong:
       - ""
-      - Only acknowledged records are discarded.
+      - The producer still has both records.
       - The producer retries before it reports an error.
     tell:
-      - {of: crashed_again, at: producer, say: "The crashed leader sent no acknowledgment, so the producer kept G and H."}
-      - {of: acked_h, at: produce, pause: true, say: "It resends them to the new leader, so nothing is lost."}
+      - {of: crashed_again, at: producer, say: "No acknowledgment arrived, so the producer still has G and H."}
+      - {of: acked_h, at: produce, pause: true, say: "The producer retries with the new leader, and nothing is lost."}
     shot: {from: crashed_again, to: acked_h, pace: 0.7}
 
 invariants:

@@ -1,5 +1,5 @@
 title: Acknowledged is not on disk
-promise: See what a power failure does to a record that every replica has acknowledged.
+promise: See what a power failure does to a record that was acknowledged with acks=all.
 seconds: 49
 
 terms:

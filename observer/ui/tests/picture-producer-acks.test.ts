@@ -55,6 +55,11 @@ describe('an acknowledged record that the new leader lacks', () => {
     });
 });
 
+it('remembers the moment of a crash, before the election', () => {
+    const { state } = failover();
+    expect([state.crash?.state.partitions[0]?.leader, state.partitions[0]?.leader]).toEqual([1, 2]);
+});
+
 it('follows a write from the leader to its followers', () => {
     const { state } = failover();
     expect(state.choices.map((c) => writeOf(state, c).copies.map((copy) => copy.node))).toEqual([[2], []]);

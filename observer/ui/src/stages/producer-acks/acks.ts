@@ -12,6 +12,7 @@ export interface Acks extends Topics {
     delay: string; // of the links between the replicas; empty if they have not been slowed
     outages: Readonly<Record<number, number>>; // when each broker last lost power, ns
     flushedSince: number; // when the topic began to sync every record, ns
+    crash?: { state: Acks; at: number }; // the moment of the latest crash, which a question is about
 }
 
 const KEPT = 64;
@@ -43,6 +44,7 @@ function apply(before: Acks, h: Happening): Acks {
         );
     if (body.case === 'exit' && s.members[body.value.node]?.life === 'powerless')
         return { ...s, outages: { ...s.outages, [body.value.node]: h.ns } };
+    if (body.case === 'exit') return { ...s, crash: { state: { ...s, crash: undefined }, at: h.ns } };
     if (body.case === 'setting') return withSettings(s, body.value.settings);
     if (body.case === 'operator') return onCommand(s, body.value.line, h.ns);
     const dropped = body.case === 'drop' && body.value.reason === DropReason.DROP_LOSS;

@@ -98,7 +98,8 @@
     );
 
     const controllerText = $derived.by(() => {
-        if (isDown(p?.leader) || !p?.leader) return [`timeout: ${s.settings.session_ms} ms`, '(normally 9 s)'];
+        if (isDown(p?.leader) || !p?.leader)
+            return ['detects a crash in', `${Number(s.settings.session_ms ?? 0) / 1000} s (normally 9 s)`];
         return [`elected broker ${p.leader}`];
     });
     const spots = $derived.by((): Spots => {
@@ -152,6 +153,8 @@
             y={y + (small ? 4 : 42)}
             font-size={small ? 12 : 14}>{status.text}</text
         >
+    {:else if show.has('crash')}
+        <text x={producer.x + 10} y={producer.y + (small ? 47 : 96)}>records kept: ?</text>
     {/if}
 
     {#if show.has('controller')}
@@ -224,7 +227,7 @@
                 points={fetchWire(layout, leader, boxOf(copy.node) ?? leader)}
                 progress={traveled(copy.sent, copy.appended, at)}
                 color="var(--k-data)"
-                cargo={small ? '' : record?.value.slice(0, 1)}
+                cargo={small || traveled(copy.sent, copy.appended, at) < 0.25 ? '' : record?.value.slice(0, 1)}
                 {fontSize}
             />
         {/each}
@@ -244,7 +247,7 @@
             x={small ? frame.width / 2 : (layout.brokers[0]?.x ?? 0)}
             y={frame.height - 6}
             font-size="12"
-            text-anchor={small ? 'middle' : 'start'}>The links between brokers are slowed to {s.delay}.</text
+            text-anchor={small ? 'middle' : 'start'}>Messages between brokers are delayed by {s.delay}.</text
         >
     {/if}
 </Canvas>

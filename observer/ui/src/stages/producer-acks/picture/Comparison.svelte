@@ -19,7 +19,7 @@
     const { small, width, height } = $derived(frame);
     const fontSize = $derived(small ? 12 : 15);
     const settings = [
-        { acks: 0, name: 'acks=0', fault: 'by the network' },
+        { acks: 0, name: 'acks=0', fault: 'in the network' },
         { acks: 1, name: 'acks=1', fault: 'in the crash' },
         { acks: -1, name: 'acks=all', fault: 'in the crash' },
     ];
@@ -29,16 +29,19 @@
             if (!record) return [];
             const write = writeOf(s, record);
             const slowest = write.copies.toSorted((a, b) => (a.appended ?? 0) - (b.appended ?? 0)).at(-1);
-            const lost = lostOf(s).filter((c) => c.acks === setting.acks).length;
+            const lost = lostOf(s)
+                .filter((c) => c.acks === setting.acks)
+                .map((c) => c.value);
             return [{ ...setting, write, slowest, lost, waited: (write.acknowledged ?? write.sent) - write.sent }];
         }),
     );
     const span = $derived(Math.max(1, ...rows.flatMap((r) => [r.waited, (r.slowest?.appended ?? 0) - r.write.sent])));
     const pitch = $derived((height - 4) / settings.length);
     const left = $derived(small ? 66 : 110);
+    const riskEnd = $derived((rows[1]?.slowest?.appended ?? 0) - (rows[1]?.write.sent ?? 0));
     const spots = $derived({
-        risk: { x: width * 0.78, y: pitch * 1.64 },
-        losses: { x: width - (small ? 168 : 224), y: 2 * pitch + (small ? 14 : 20) },
+        risk: { x: left + (riskEnd / span) * (width - left - 34) + 16, y: pitch * 1.64 + 8 },
+        losses: { x: width - (small ? 176 : 224), y: pitch + (small ? 14 : 20) },
         latency: { x: width - 14, y: 2 * pitch + pitch * 0.42 - 8 },
     });
 </script>
@@ -51,9 +54,15 @@
         {@const done = point(write.sent + waited, producer).x}
         {@const long = done > width - 150}
         {#if i > 0}<path class="rule" d="M0 {top}H{width}" />{/if}
-        <text class="title" x="6" y={top + (small ? 19 : 27)} font-size={small ? 15 : 20}>{name}</text>
-        <text class={lost ? 'fault-text' : 'ok-text'} x={width - 8} y={top + (small ? 19 : 26)} text-anchor="end"
-            >{lost === 1 ? '1 record' : `${lost} records`} lost {fault}</text
+        <text class="title" x="6" y={top + (small ? 19 : 27)} font-size={small ? 15 : 20}
+            >{name}, record {write.record.value}</text
+        >
+        <text
+            class={lost.length > 0 ? 'fault-text' : 'ok-text'}
+            x={width - 8}
+            y={top + (small ? 19 : 26)}
+            text-anchor="end"
+            >{lost.length > 2 ? `${lost.length} records` : lost.join(' and ') || 'nothing'} lost {fault}</text
         >
         {#each [['producer', producer], ['leader', leader], ['followers', followers]] as const as [lane, y] (lane)}
             <text x={left - 10} y={y + 4} text-anchor="end">{lane}</text>
@@ -68,8 +77,6 @@
         >
         {#if write.appended}<Wire
                 points={[point(write.sent, producer), point(write.appended, leader)]}
-                label="Produce"
-                labelAt={{ x: left + (small ? 24 : 34), y: leader + (small ? 13 : 17) }}
                 {fontSize}
             />{/if}
         {#if slowest?.appended}
@@ -78,6 +85,8 @@
             {@const stored = point(write.appended ?? slowest.sent, leader)}
             {#if write.record.acks < 0}
                 <path class="held" d="M{stored.x} {leader}H{sent.x}" />
+                {#if sent.x - stored.x > 100}<text x={stored.x + 8} y={leader + fontSize + 2}>no Fetch pending</text
+                    >{/if}
             {:else}
                 <rect class="risk" x={stored.x} y={leader - 3} width={copied.x - stored.x} height="6" />
                 <text
@@ -91,7 +100,7 @@
                 points={[sent, copied]}
                 color="var(--k-data)"
                 label="Fetch"
-                labelAt={{ x: (sent.x + copied.x) / 2 - 8, y: followers - 2 }}
+                labelAt={{ x: Math.max(left + 18, (sent.x + copied.x) / 2 - 14), y: followers - 2 }}
                 {fontSize}
             />
             {#if write.replied && write.replied > slowest.appended}

@@ -2,6 +2,7 @@
 <script module lang="ts">
     export const parts = [
         ...['replicas', 'isr', 'acks', 'buffer', 'controller', 'watermark', 'minimum', 'epochs', 'memory', 'compare'],
+        'crash', // holds the picture at the latest crash until the answer is replayed
         // These parts only place a sentence's marker.
         ...['producer', 'produce', 'ack', 'lost', 'broker-1', 'broker-2', 'broker-3', 'risk', 'losses', 'latency'],
     ];
@@ -14,12 +15,16 @@
     import Cluster from './Cluster.svelte';
     import Comparison from './Comparison.svelte';
 
-    let { state, end, at, width, height, show, beads, onbead }: PictureProps<Acks> = $props();
+    let { state, end, at, width, height, show, beads, asking, live, onbead }: PictureProps<Acks> = $props();
     const frame = $derived(canvasOf(width, height));
+    // The cluster keeps running while a question is open, and its recovery would give the answer away.
+    const crash = $derived(show.has('crash') && (asking || live) ? state.crash : undefined);
 </script>
 
 {#if show.has('compare')}
     <Comparison {state} {frame} {beads} {onbead} />
+{:else if crash}
+    <Cluster state={crash.state} last={crash.state} at={crash.at} {frame} {show} {beads} {onbead} />
 {:else}
     <Cluster {state} last={end?.()?.state ?? state} {at} {frame} {show} {beads} {onbead} />
 {/if}
