@@ -6,7 +6,7 @@ group: kafka
 revision: 2
 promise: How Kafka shrinks a log without losing the latest value of any key.
 question: Which records can a log discard and still rebuild the current state?
-seconds: 98
+seconds: 101
 strip: hide
 chapters: [old-values, inside-the-cleaner]
 
@@ -17,21 +17,22 @@ terms:
   - {name: active segment, say: "The newest segment, to which the broker appends records. It is never compacted."}
   - {name: log cleaner, say: The background threads in a broker that compact its logs.}
   - {name: log compaction, say: Removing each record that a later record with the same key has replaced.}
+  - {name: offset, say: "The number that a record gets when it is appended to the log. Compaction never changes it.", words: [offsets]}
   - {name: retention, say: "Deleting the oldest segments when they exceed an age or the log exceeds a size, whatever their keys."}
   - {name: tombstone, say: "A record with a key and a null value, which means that the key has been deleted.", words: [tombstones]}
 
 ending:
   what: >
-    Compaction keeps at least the latest record for each key, so a short log can rebuild the current state.
-    It gives up history, and consumers must read each tombstone before it expires.
+    Compaction keeps at least the latest record for each key, so a consumer can rebuild the current state from a short log.
+    Older values are lost, and a consumer that falls too far behind can miss a deletion.
   alternatives:
-    - {name: Retention, when: "Every event matters until it expires, as with payments. This is the default, cleanup.policy=delete."}
-    - {name: Compaction, when: "Only the latest value matters, as with balances. Set cleanup.policy=compact."}
-    - {name: Both, when: "Keys that are no longer updated should also expire. Set cleanup.policy=compact,delete."}
+    - {name: Retention, when: "You need every recent event, such as each payment. This is Kafka's default."}
+    - {name: Compaction, when: "You need only each key's latest value, such as an account's balance."}
+    - {name: Both, when: "You need only the latest values, and keys that are no longer updated should expire."}
   real_systems: >
-    Kafka compacts its committed offsets and Kafka Streams changelogs. This lab shows Kafka 3. Kafka 4 compacts in
-    the same way, but requires segments of at least 1 MiB. A quiet topic can go uncleaned for days, because by default the
-    active segment is closed only after 1 GiB or seven days.
+    In Kafka, cleanup.policy selects retention, compaction or both, and delete.retention.ms sets how long tombstones are kept.
+    Kafka Streams restores its tables from compacted changelogs. This lab shows Kafka 3 with tiny segments and short-lived
+    tombstones. Compaction works the same way in Kafka 4.
   show: [original, table, counts]
   at: rebuilt
   next:
@@ -89,15 +90,15 @@ beats:
       - {event: kafka.Record topic=retained offset=8, after: start}
     within_ms: 20000
     tell:
-      - {of: first, say: "Each record sets the price for one [key], such as coffee. A log of such updates is a [changelog]."}
-      - {of: starts, at: position, say: "A new consumer replays the log to build a table of the current prices."}
+      - {of: first, say: "A cafe stores its prices in a Kafka log. Each record holds a new price for one [key], such as coffee."}
+      - {of: starts, at: position, say: "A new consumer replays this [changelog] to build a table of current prices."}
       - {of: through, at: table, pause: true, say: "The consumer reads nine records to get four prices, and every update makes the replay longer."}
     shot: {from: first, to: through, pace: 0.09}
 
   - title: Shrinking the log
 
   - title: Compaction versus retention
-    show: [segments, other-topic, table, mistakes]
+    show: [lanes, segments, table, counts, mistakes]
     do: do n1 config retained retention.bytes=350
     until:
       - event: kafka.Cleaned topic=retained
@@ -108,9 +109,10 @@ beats:
       - {event: consumer.Read, count: 9, after: expired, as: both}
     within_ms: 20000
     tell:
-      - {of: expired, at: other-topic, pause: true, say: "The alternative, [retention], deletes the oldest segments by age or size."}
-      - {of: both, at: mistakes, pause: true, say: "Here it deleted soup's only price, so a new consumer's table is incomplete."}
-      - {of: both, at: segments, pause: true, say: "The compacted log still yields all four prices, but it has lost their history."}
+      - {of: expired, at: offsets, pause: true, say: "The remaining records keep their original numbers, called [offsets]."}
+      - {of: rebuilt, at: table, pause: true, say: "Consumer 2 skips the gaps and builds the same table from only four records."}
+      - {of: both, at: mistakes, show: [other-topic], pause: true, say: "The alternative, [retention], deletes the oldest segments regardless of their keys. Here, the only soup record is lost."}
+      - {of: both, at: segments, pause: true, say: "Compaction erases history, so use retention if every recent event matters."}
     shot: {from: expired, to: both, pace: 0.09}
 
   - title: Deleting a key
@@ -123,27 +125,28 @@ beats:
       - event: consumer.Read node=n3 key=soup tombstone=true
         as: dropped
         then: do n2 send tea 2.50 coffee 3.20 tea 2.60
-      - {event: kafka.Cleaned topic=prices offset=2, as: price_removed}
+      - {event: kafka.Cleaned topic=prices offset=7, as: prices_removed}
       - event: kafka.Replaced
         then: do n2 send coffee 3.30 tea 2.70 coffee 3.40 tea 2.80
       - {event: kafka.Cleaned why=DELETED offset=9, as: tombstone_removed}
+      - {event: kafka.Cleaned topic=prices offset=13, as: all_removed}
       - {event: kafka.Replaced}
     within_ms: 20000
     tell:
-      - {of: deletes, pause: true, say: "To delete soup, the producer writes a [tombstone], which is a record with a null value."}
-      - {of: dropped, at: table, pause: true, say: "Consumer 1 reads it and drops soup from its table."}
-      - {of: price_removed, pause: true, say: "The cleaner removes soup's price, but keeps the tombstone for a while."}
-      - {of: tombstone_removed, pause: true, say: "The tombstone then expires. That takes a second here, but a day by default."}
-    shot: {from: deletes, to: tombstone_removed, pace: 0.4}
+      - {of: deletes, pause: true, say: "To delete soup, a producer writes a record with a null value, called a [tombstone]."}
+      - {of: dropped, at: table, pause: true, say: "Consumer 1 reads the tombstone and drops soup from its table."}
+      - {of: prices_removed, pause: true, say: "Compaction removes the outdated prices but keeps the tombstone for now."}
+      - {of: all_removed, at: tombstone, pause: true, say: "A later compaction removes the tombstone. By default, Kafka waits at least a day."}
+    shot: {from: deletes, to: all_removed, pace: 0.4}
 
   - title: Consumer 2 returns
 
 exercises:
-  - name: removable-records
+  - name: removable-record-count
     after_beat: 2
-    situation: The next consumer must be able to build the same table.
-    ask: Which records can Kafka remove?
-    choices: [The oldest four, All but the latest for each key, None of them]
+    situation: A new consumer must still be able to build the same table.
+    ask: At most how many records can Kafka remove?
+    choices: [None, Two, Five]
     show: [lanes, segments, table, counts]
     hide: [segments]
     do: do n1 config prices cleanup.policy=compact
@@ -154,50 +157,42 @@ exercises:
       - {event: kafka.Replaced, as: cleaned}
     within_ms: 20000
     measure: field of=cleaned name=kept
-    when: ["> 3 and < 8", "= 3", "= 8"]
+    when: ["= 8", "> 3 and < 8", "= 3"]
     prove: [scans, removes, cleaned]
-    found: All but the latest for each key
+    found: Kafka removes five records
     wrong:
-      - Soup's only price is among the oldest four, so the table would lose it.
+      - The table depends only on each key's latest price.
+      - Kafka can also remove records from the middle of the log.
       - ""
-      - A newer price overwrites the older ones, so the table does not depend on them.
     tell:
-      - {of: scans, at: segments, pause: true, say: "Kafka stores the log in files called [segments], and appends only to the [active segment]."}
-      - {of: marks, at: cleaner, show: [cleaner], say: "The [log cleaner] scans the older segments to find each key's latest record."}
-      - {of: removes, pause: true, say: "Removing the rest is called [log compaction]."}
-      - {of: cleaned, at: active-segment, pause: true, say: "The remaining records keep their offsets."}
-    shot: {from: scans, to: cleaned, pace: 0.035}
+      - {of: scans, at: active-segment, pause: true, say: "Kafka splits the log into [segments] and appends only to the [active segment]."}
+      - {of: marks, at: cleaner, show: [cleaner], say: "The [log cleaner] finds each key's latest record, but skips the active segment."}
+      - {of: removes, pause: true, say: "The cleaner then removes the five outdated records. This is [log compaction]."}
+    shot: {from: scans, to: removes, pace: 0.035}
 
   - name: missed-tombstone
     after_beat: 5
-    situation: Consumer 2 was offline the whole time. It now resumes from offset 9.
+    situation: Consumer 2 was offline. It keeps its table and resumes reading at offset 9.
     ask: What will its table show for soup?
-    choices: [The old price, No entry, "Nothing, because its Fetch fails"]
+    choices: [The old price, No entry, An error]
     show: [lanes, segments, table, mistakes]
     do: set n4 paused=false
     until:
       - {event: consumer.Read node=n4, as: resumes}
-      - event: consumer.Read node=n4 offset=16
-        as: stale
-        then: kill n4
-      - event: exit node=n4
-        then: restart n4
-      - event: start node=n4
-        then: set n4 paused=false
-      - {event: consumer.Read node=n4 offset=16, as: repaired}
+      - {event: consumer.Read node=n4 offset=16, as: stale}
     within_ms: 30000
     measure: count event='consumer.Read node=n4 key=soup'
     when: ["= 0", "> 0", "< 0"]
     prove: [tombstone_removed, resumes, stale]
-    found: The old price
+    found: Consumer 2 keeps a deleted key
     wrong:
       - ""
       - The tombstone was already gone, so nothing told consumer 2 about the deletion.
-      - Gaps in the offsets are normal in a compacted log, so the consumer just skips them.
+      - Gaps are normal in a compacted log, so skipping offset 9 causes no error.
     tell:
-      - {of: stale, at: mistakes, pause: true, say: "Consumer 2 missed the tombstone, so it kept a deleted key. Kafka gave no warning."}
-      - {of: repaired, at: table, pause: true, say: "To recover, the consumer must discard its table and rebuild it by replaying the whole log."}
-    shot: {from: resumes, to: repaired, pace: 0.3}
+      - {of: stale, at: mistakes, show: [tombstone], pause: true, say: "The tombstone at offset 9 was gone, so consumer 2 never learned of the deletion."}
+      - {of: stale, at: tombstone, pause: true, say: "A consumer must catch up before Kafka removes the tombstone, or else rebuild its table from the start of the log."}
+    shot: {from: resumes, to: stale, pace: 0.3}
 
 invariants:
   - {text: "The log stores the producer's records once and in order", checker: kafka, invariant: once}

@@ -1,5 +1,5 @@
 title: Why old values linger
-promise: When the cleaner runs, why a key can still appear twice, and what a consumer gets when it asks for a removed offset.
+promise: Why a key can still appear twice after compaction, and how Kafka decides when to run the cleaner.
 seconds: 61
 
 terms:

@@ -42,7 +42,10 @@
         {/each}
     </g>
 {/each}
-{#if layout.lanes.length > 0}<text class="key" x={layout.x} y={layout.top + 22} font-size={size}>by key</text>{/if}
+{#if layout.lanes.length > 0}
+    <text class="key" x={layout.x} y={layout.top + 22} font-size={size}>by key</text>
+    <text class="key" x={layout.x} y={row.y + row.height + 14} font-size={size}>offset</text>
+{/if}
 {#each layout.lanes as y, i (i)}
     <path class="lane" d="M{row.left} {y}H{row.right}" />
     <text class="key" x={layout.x} y={y + 4} font-size={small ? 13 : 16} style:fill={keyColor(i)}

@@ -12,6 +12,8 @@
         'mistakes', // wrong cells of a table are red
         'other-topic', // the same records under retention
         'original', // the log before compaction
+        'offsets',
+        'tombstone', // stays in its slot, struck out, after it has been removed
         'offset-map',
         'new-segment', // what the cleaner has copied so far
         'fetch', // shows where a new consumer starts, and the gap that it skips
@@ -24,7 +26,7 @@
     import type { Bead, PictureProps } from '../../../walk/picture';
     import type { History } from '../../kafka/history';
     import { frameOf } from '../../kafka/partition/frame';
-    import { centerOf, keyColor, type Pointer, type RowRecord } from '../../kafka/partition/layout';
+    import { centerOf, edgeOf, keyColor, type Pointer, type RowRecord } from '../../kafka/partition/layout';
     import { endOf, entriesOf, type Partition } from '../../kafka/topics';
     import type { Point } from '../../shared/geometry';
     import { layoutOf, type LogInput } from '../layout';
@@ -88,6 +90,7 @@
                 state: record.state === 'deleted' ? 'removed' : returned ? 'highlighted' : undefined,
             };
         }
+        if (show.has('tombstone') && record.kind === 'tombstone') return { ...record, color, collapse: 0 };
         // Until the swap, the old segments still hold the records that the cleaner has skipped.
         if (show.has('new-segment') && record.state === 'deleted' && record.collapse !== 1)
             return { ...record, color, collapse: 0, state: 'faded' };
@@ -104,7 +107,7 @@
             records: recordsOf(p, last, at).map(decorate),
             segments: show.has('segments') ? segmentsOf(p) : [],
             pointers: pointersOf(p),
-            lanes: show.has('lanes') ? keys.length : 0,
+            lanes: show.has('lanes') && !compares ? keys.length : 0,
             footer: show.has('original') ? 10 : 32,
         };
     }
@@ -184,15 +187,24 @@
             const { x, y } = pointer.caption;
             return { x: x + (x > frame.width / 2 ? -52 : 52), y: y - 2 };
         }
+        if (bead.at === 'offsets')
+            return { x: Math.min(edgeOf(row, endOf(main)) + 18, frame.width - 12), y: row.y + row.height + 11 };
         if (bead.at === 'new-segment') return { x: row.left + 190, y: log.top + 10 };
         const segment =
             bead.at === 'active-segment' ? segments.at(-1) : bead.at === 'dirty' ? segments.at(-2) : segments[0];
         if (segment && ['segments', 'active-segment', 'dirty', 'other-topic'].includes(bead.at)) {
             if (segment.kind !== 'active') return { x: segment.x + 13, y: segment.y + 14 };
             const right = segment.x + segment.width + 13;
-            return { x: right + 11 < frame.width ? right : segment.x - 15, y: segment.y + 14 };
+            if (right + 11 < frame.width) return { x: right, y: segment.y + 14 };
+            // There is no room beside the active segment, so the marker takes one of its empty lanes.
+            const free = lanes.find(
+                (_, i) => !row.slots.some((o) => o.offset >= segment.from && o.record?.key === keys[i]),
+            );
+            if (free !== undefined) return { x: segment.x + segment.width / 2, y: free };
+            return { x: segment.x - 15, y: segment.y + 14 };
         }
-        const offset = offsetOf(last, logsOf(last)[0] ?? main, bead.event) ?? 0;
+        const tombstone = bead.at === 'tombstone' ? writtenTo(main).find((entry) => entry.tombstone) : undefined;
+        const offset = tombstone?.offset ?? offsetOf(last, logsOf(last)[0] ?? main, bead.event) ?? 0;
         const slot = row.slots.find((one) => one.offset === offset);
         const lane = lanes[keys.indexOf(slot?.record?.key ?? '')];
         const x = slot ? slot.x + slot.width : centerOf(row, offset).x;
