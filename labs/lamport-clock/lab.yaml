@@ -4,7 +4,7 @@ revision: 2
 group: distributed-systems
 promise: How a simple counter keeps causes ahead of their effects when machines disagree about the time.
 question: How can machines order their events when their clocks disagree?
-seconds: 97
+seconds: 104
 strip: hide
 
 groups:
@@ -22,20 +22,20 @@ terms:
   - {name: logical clock, say: "A clock that counts events instead of measuring time."}
   - {name: timestamp, say: "The value of a clock at an event. Each message carries the timestamp of the event that sent it.", words: [timestamps]}
   - {name: Lamport clock, say: "A counter that increases at every event and jumps past the timestamp of every message that arrives."}
-  - {name: happens-before, say: "Event A happens before event B if a chain of local steps and messages leads from A to B, so that A could have caused B."}
+  - {name: happens-before, say: "Event A happens before event B if a chain of events and messages leads from A to B, so that A could have caused B.", words: [happens before]}
   - {name: concurrent, say: "Two events are concurrent if neither happens before the other. They need not occur at the same time."}
   - {name: total order, say: "An order in which, for any two events, one of them comes first."}
 
 ending:
   what: >-
-    If A happens before B, then A has the smaller Lamport timestamp. The converse is false: a smaller timestamp does not
-    imply happens-before, because concurrent events get timestamps too.
+    If A happens before B, then A has the smaller Lamport timestamp. However, a smaller timestamp does not prove that
+    one event happens before another, because the two events may be concurrent.
   alternatives:
     - {name: Wall clock, when: You need the time of day and can tolerate skew.}
-    - {name: Lamport clock, when: You need an order that respects causality.}
-    - {name: Vector clock, when: "You must detect concurrent events, such as conflicting writes."}
-    - {name: Hybrid logical clock, when: You need causal order and timestamps that are close to real time.}
-  real_systems: Serf orders its events with Lamport clocks, and Raft's terms act as a logical clock. CockroachDB uses hybrid logical clocks.
+    - {name: Lamport clock, when: You need to sort events so that causes come before their effects.}
+    - {name: Vector clock, when: You need to detect concurrent events and can afford one counter per service.}
+    - {name: Hybrid logical clock, when: You need timestamps that put causes first and also stay close to real time.}
+  real_systems: Serf, a cluster membership tool, orders its events with Lamport clocks. The CockroachDB database uses hybrid logical clocks.
   show: [timestamps, chain, concurrent, rules]
   at: refund
   next:
@@ -60,26 +60,26 @@ beats:
     within_ms: 10000
     tell:
       - {of: ordered, say: "Three services handle a purchase. The item is ordered, paid for, and then shipped."}
-      - {of: shipped, say: "Each service logs the time, but Billing's clock is two seconds fast. This difference is called [clock skew].", show: [skew], at: skew}
-      - {of: done, at: wall-log, show: [wall-log], pause: true, say: "Sorted by wall-clock time, the log says that the item shipped before it was paid for."}
+      - {of: shipped, say: "Each service logs the time from its own wall clock, but Billing's clock is two seconds fast. This difference is called [clock skew].", show: [skew], at: skew}
+      - {of: done, at: wall-log, show: [wall-log], pause: true, say: "Sorted by time, the combined log says that the item shipped before it was paid for."}
     shot: {pace: 0.09}
 
   - title: Count events instead
     show: [timestamps, rules]
     tell:
       - {of: ordered, pause: true, say: "A [logical clock] counts events instead of seconds. Each service increments its counter at every event."}
-      - {of: paid, show: [carried], say: "Every message carries the sender's counter as a [timestamp]."}
-      - {of: payment_received, show: [sums], say: "The receiver takes the larger of that timestamp and its own counter, plus one."}
-      - {of: done, pause: true, say: "This is a [Lamport clock]. It costs only one integer per message."}
+      - {of: ordered, pause: true, show: [carried], say: "Every message carries the sender's counter as a [timestamp]."}
+      - {of: order_received, show: [sums], say: "The receiver compares the timestamp with its own counter, keeps the larger number, and adds one."}
+      - {of: done, pause: true, say: "This algorithm is called a [Lamport clock]."}
     shot: {pace: 0.15}
     why: Why is the store's counter {done.number}?
 
   - title: Causes come first
     show: [timestamps, chain, skew, wall-log]
     tell:
-      - {of: paid, say: "A chain of messages and local steps leads from the payment to the shipment. This relation is called [happens-before]."}
-      - {of: payment_received, at: by-wall-clock, show: [by-wall-clock], say: "According to the wall clocks, one message in this chain arrived before it was sent."}
-      - {of: shipped, at: lamport-log, show: [lamport-log], check: "{paid.number} < {shipped.number}", say: "But **timestamps increase along every chain**, so sorting by timestamp always puts a cause before its effect."}
+      - {of: paid, say: "A chain of events and messages leads from the payment to the shipment, so we say that the payment [happens before] the shipment."}
+      - {of: payment_received, at: by-wall-clock, show: [by-wall-clock], say: "According to the wall clocks, Billing's message arrived before it was sent."}
+      - {of: shipped, at: lamport-log, show: [lamport-log], check: "{paid.number} < {shipped.number}", say: "**Lamport timestamps increase along every chain**, so sorting by them puts causes before their effects."}
     shot: {to: done, still: true}
 
   - title: A sender that is behind
@@ -94,11 +94,18 @@ beats:
       - {event: lamport.Happened word=refund, as: refund}
     within_ms: 10000
 
+  - title: Sorting all the events
+    show: [timestamps, total-order]
+    tell:
+      - {at: total-order, say: "Sorting by timestamp and breaking ties by service ID gives a [total order] that every service agrees on."}
+      - {of: refund, show: [concurrent], say: "The total order hides which events are concurrent. To detect concurrency, use a vector clock, which keeps one counter per service."}
+    shot: {from: refund, still: true}
+
 exercises:
   - name: receiver-is-ahead
     after_beat: 4
-    situation: Billing sends the store an invoice with timestamp 4. The store's counter is {done.number}.
-    ask: What is the store's counter after it receives the invoice?
+    situation: Billing is about to send the store an invoice with timestamp 4. The store's counter is {done.number}.
+    ask: What will the store's counter be after the invoice arrives?
     choices: ["5", "6", "7", "11"]
     show: [timestamps, carried, last-sum, rules]
     hide: [rules, last-sum]
@@ -112,12 +119,12 @@ exercises:
     prove: [invoice, invoice_received]
     found: The counter is {invoice_received.number}
     wrong:
-      - A Lamport clock never goes backward.
+      - The store's own counter is larger than the timestamp.
       - Receiving a message is an event too, so the counter must increase.
       - ""
       - The receiver takes the maximum, not the sum.
     tell:
-      - {of: invoice_received, pause: true, say: "The store's own counter is larger, so it advances from {invoice_received.own} to {invoice_received.number}. Taking the maximum keeps a counter from going backward."}
+      - {of: invoice_received, pause: true, say: "The store keeps the larger number, {invoice_received.own}, and adds one. A Lamport clock never goes backward."}
     shot: {from: invoice, pace: 0.09}
 
   - name: what-timestamps-imply
@@ -125,22 +132,21 @@ exercises:
     situation: A price change has timestamp {price.number}, and a refund has timestamp {refund.number}.
     ask: Which statement must be true?
     choices:
-      - The refund occurred first
+      - The refund occurred earlier in real time
       - The price change did not cause the refund
       - The refund caused the price change
     show: [timestamps, new-events]
     measure: ratio of=price to=refund name=number
     when: ["= 1", "> 1", "< 1"]
     prove: [price, refund]
-    found: The price change did not cause the refund
+    found: Timestamps can rule out a cause
     wrong:
       - Billing has simply counted fewer events.
       - ""
-      - A smaller timestamp does not imply happens-before.
+      - A smaller timestamp does not make an event a cause.
     tell:
-      - {of: price, check: "{price.number} > {refund.number}", say: "A cause must have the smaller timestamp, and {price.number} is larger than {refund.number}."}
-      - {of: refund, show: [concurrent], say: "The price change actually occurred first, but no chain links the two events. They are [concurrent], which timestamps alone cannot reveal."}
-      - {at: total-order, show: [total-order], say: "Sorting by timestamp, with ties broken by node ID, gives a [total order]. It respects causality, but not real time."}
+      - {of: price, check: "{price.number} > {refund.number}", say: "The price change has the larger timestamp, so it cannot have caused the refund."}
+      - {of: refund, show: [concurrent], say: "The price change occurred first in real time. However, no chain links the two events, so they are called [concurrent]."}
     shot: {still: true}
 
 goals:

@@ -33,7 +33,7 @@ beats:
     within_ms: 10000
     tell:
       - {of: requested, pause: true, say: "Shipping and the store both need a lock. Each one sends a timestamped request to the other services."}
-      - {of: queued, at: queues, pause: true, say: "Every service replies and sorts its queue by timestamp. These two requests tie, so the store wins with its lower node ID."}
+      - {of: queued, at: queues, pause: true, say: "Every service replies and sorts its queue by timestamp. These two requests tie, so the store wins with its lower service ID."}
       - {of: entered, pause: true, say: "The store takes the lock once its request is first and it has received a later timestamp from every other service."}
       - {at: queues, pause: true, say: "On [FIFO channels], no earlier request can still be on its way. This guarantees [mutual exclusion]."}
     shot: {pace: 0.09}

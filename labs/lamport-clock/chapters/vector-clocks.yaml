@@ -69,5 +69,5 @@ exercises:
       - ""
     tell:
       - {of: refund, show: [concurrent], say: "Each vector is ahead in at least one entry, so neither event happens before the other."}
-      - {at: compare-notes, say: "The Lamport timestamps {price.number} and {refund.number} hide this. Vectors preserve the [partial order] of happens-before."}
+      - {at: compare-notes, say: "The Lamport timestamps {price.number} and {refund.number} hide the concurrency. Vectors preserve the [partial order] of happens-before."}
     shot: {still: true}

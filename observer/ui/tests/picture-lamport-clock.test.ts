@@ -67,10 +67,16 @@ describe('the diagram of the walkthrough', () => {
         };
         expect([backward(0), backward(1)]).toEqual([[], ['paid']]);
     });
+    it('breaks a tie in the total order by ID, and highlights it', () => {
+        const state = { ...lamportClock.initial, machines: [1, 2, 3] };
+        const marks = [...round, mark(7, 2, 8440, 11, 'refund')];
+        const [row] = rowsOf({ state, marks, show: new Set(['total-order']), focus: undefined, nameOf: String, asking: false });
+        expect(row?.cards.filter((card) => card.strong).map((card) => card.detail)).toEqual(['timestamp 11, ID 2', 'timestamp 11, ID 3']);
+    });
     it('judges each sorted log by the chains of messages', () => {
         const state = { ...lamportClock.initial, machines: [1, 2, 3] };
         const show = new Set(['wall-log', 'lamport-log']);
-        const rows = rowsOf({ state, marks: round, show, focus: undefined, nameOf: String, small: false, asking: false });
+        const rows = rowsOf({ state, marks: round, show, focus: undefined, nameOf: String, asking: false });
         expect(rows.map((row) => row.verdict)).toEqual([{ text: 'shipped before paid', ok: false }, { text: 'causes come first', ok: true }]);
     });
 });

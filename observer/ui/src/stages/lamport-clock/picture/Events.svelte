@@ -33,7 +33,9 @@
             .map(([send, receive]) => {
                 const gap = half.y + 4;
                 const { from, to } = edgeToEdge(spotOf(send), gap, spotOf(receive), gap);
-                const share = clamp(0.06, (at - send.ns) / Math.max(1, receive.ns - send.ns), 1);
+                // The replay pauses at the first send, where the arrow must be long enough to carry its timestamp.
+                const least = show.has('carried') && send === marks[0] ? 0.85 : 0.2;
+                const share = clamp(least, (at - send.ns) / Math.max(1, receive.ns - send.ns), 1);
                 const angle = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
                 const isLong = Math.abs(receive.node - send.node) > 1;
                 const token = pointBetween(from, to, clamp(0.2, share - 0.15, isLong ? 0.75 : 0.48));
@@ -52,6 +54,8 @@
     );
 
     function linesOf(m: Mark): string[] {
+        if (arrows.some((a) => a.backward && (a.send === m || a.receive === m)))
+            return [m.kind === 'receive' ? 'arrived' : wordOf(m), wallTimeOf(m, s.epochMs)];
         if (m.kind !== 'receive') {
             const time = show.has('clocks') ? [wallTimeOf(m, s.epochMs)] : [];
             return isAside(m) && small ? [] : [wordOf(m), ...time];
@@ -67,10 +71,11 @@
         return other !== undefined && other.node > m.node;
     }
 
-    /** A receive is followed by a send, so its longer label extends to the left. */
+    /** A receive is followed by a send, so its longer label extends to the left. A long note extends to the right. */
     function labelX(m: Mark, line: string): number {
         const room = textWidth(line, font) / 2;
-        const x = spotOf(m).x - (m.kind === 'receive' && small ? room - half.x - 6 : 0);
+        const side = m.kind === 'receive' ? -1 : m.kind === 'note' && room > 2.5 * half.x ? 1 : 0;
+        const x = spotOf(m).x + (small ? side * (room - half.x - 6) : 0);
         return Math.min(x, diagram.width - room - 2);
     }
 </script>

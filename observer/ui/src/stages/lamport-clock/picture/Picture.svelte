@@ -64,8 +64,16 @@
             ? marks.filter((m) => m.kind !== 'note')
             : marks,
     );
-    // The events slide to their wall-clock order at the start of the sentence that describes it.
-    const slide = $derived(clamp(0, (read - (beads.find((b) => b.at === 'by-wall-clock')?.n ?? Infinity)) * 6, 1));
+    // The events slide to their wall-clock order at the start of the sentence that describes it, and back at the next one.
+    function progressOf(part: string): number {
+        const bead = beads.find((b) => b.at === part);
+        return bead ? clamp(0, (read - bead.n) * 12, 1) : 0;
+    }
+    const slide = $derived(Math.max(0, progressOf('by-wall-clock') - progressOf('lamport-log')));
+    const axisLabel = $derived.by(() => {
+        if (!show.has('by-wall-clock')) return 'real time';
+        return show.has('lamport-log') ? 'Lamport timestamp order' : 'wall-clock order';
+    });
     const diagram = $derived(
         diagramOf(s.machines, drawn, width, height, { gap: show.has('queues') ? 0.25 : 1, slide }),
     );
@@ -90,19 +98,18 @@
     });
 
     const focus = $derived(marks.find((m) => m.id === beads.at(-1)?.event));
-    const rows = $derived(
-        rowsOf({ state: s, marks: marks.filter((m) => m.ns <= at), show, focus, nameOf, small, asking }),
-    );
+    const rows = $derived(rowsOf({ state: s, marks: marks.filter((m) => m.ns <= at), show, focus, nameOf, asking }));
     function boxOf(row: number): Box {
         const count = Math.max(1, rows.length);
         const step = (panel.width + 10) / count;
         if (show.has('queues')) return { ...panel, x: panel.x + row * step, width: step - 10 };
-        const high = Math.min(panel.height / count, show.has('total-order') && small ? Infinity : small ? 66 : 116);
+        const high = Math.min(panel.height / count, show.has('total-order') ? Infinity : small ? 66 : 116);
         return { ...panel, y: panel.y + row * high + (panel.height - count * high) / 2, height: high };
     }
 
     function noteOf(node: number): string {
         const skew = s.set[node] ?? 0;
+        if (show.has('total-order')) return `ID ${node}`;
         if (show.has('skew')) return skew > 0 ? `${small ? '' : 'clock '}${skew / 1e9} s fast` : '';
         return show.has('timestamps') ? `counter ${countOf(s.marks, node, at)}` : '';
     }
@@ -111,10 +118,10 @@
 
     /** A sentence is marked with a frame, because a numeral could be mistaken for a timestamp. */
     function frameOf(bead: Bead): Box {
-        const grow = (box: Box, by: number): Box => ({
-            x: box.x - by,
+        const grow = (box: Box, by: number, across = by): Box => ({
+            x: box.x - across,
             y: box.y - by,
-            width: box.width + 2 * by,
+            width: box.width + 2 * across,
             height: box.height + 2 * by,
         });
         const spot = diagram.spots.get(bead.event);
@@ -122,7 +129,11 @@
         if (bead.at === 'skew')
             return { x: small ? 2 : 20, y: lane - font * 1.5, width: left - (small ? 6 : 24), height: font * 3.2 };
         if (!isAtEvent(bead) || !spot)
-            return grow(show.has('queues') ? panel : boxOf(Math.max(0, rows.length - 1)), small ? 2 : 5);
+            return grow(
+                show.has('queues') ? panel : boxOf(Math.max(0, rows.length - 1)),
+                small ? 1 : 5,
+                small ? 6 : 10,
+            );
         return grow({ x: spot.x - half.x, y: spot.y - half.y, width: 2 * half.x, height: 2 * half.y }, small ? 3.5 : 6);
     }
 </script>
@@ -147,7 +158,7 @@
         font-size={small ? 12 : 17}
         text-anchor="end"
     >
-        {slide > 0 ? 'order according to the wall clocks' : 'real time'}
+        {axisLabel}
     </text>
     <Events state={s} marks={drawn} {at} {diagram} {show} {half} chain={highlighted} />
     {#if highlighted[0] && highlighted[1] && slide === 0}
@@ -163,6 +174,11 @@
     {#if concurrent}
         {@const middle = pointBetween(concurrent.from, concurrent.to, 0.5)}
         {#each [concurrent.from, concurrent.to] as p, i (i)}
+            {@const down = Math.sign(middle.y - p.y)}
+            <path
+                class="leader"
+                d={`M${p.x} ${p.y + down * (half.y + 4)}L${middle.x} ${middle.y - down * font * 0.7}`}
+            />
             <rect
                 class="unrelated"
                 x={p.x - half.x - 4}
@@ -217,6 +233,9 @@
     .picture .relation {
         fill: var(--brass);
         font-weight: 500;
+    }
+    .leader {
+        stroke: var(--brass-g);
     }
     .unrelated {
         fill: none;

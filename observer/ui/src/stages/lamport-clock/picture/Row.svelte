@@ -7,7 +7,7 @@
     const font = $derived(small ? 12 : 19);
     const head = $derived(font * 1.5);
     const lines = $derived(Math.max(1, Math.ceil(row.cards.length / row.columns)));
-    const pitch = $derived(Math.min((box.height - head) / lines, small ? 48 : 88));
+    const pitch = $derived(Math.min((box.height - head - (small ? 3 : 0)) / lines, small ? 48 : 88));
     const step = $derived((box.width + 6) / row.columns);
     const height = $derived(pitch - (small ? 4 : 12));
 </script>

@@ -48,7 +48,7 @@ export function diagramOf(
     const small = isNarrow(width) || height < 480;
     const panelHeight = small ? clamp(96, height * 0.31, 130) : clamp(170, height * 0.3, 240);
     const axis = height - panelHeight - (small ? 10 : 26);
-    const [top, bottom] = small ? [height < 340 ? 34 : 52, axis - (height < 340 ? 38 : 50)] : [96, axis - 100];
+    const [top, bottom] = small ? [height < 340 ? 34 : 52, axis - (height < 340 ? 46 : 54)] : [96, axis - 100];
     const lanes = new Map(nodes.map((node, i) => [node, lerp(top, bottom, i / Math.max(1, nodes.length - 1))]));
     const left = small ? 68 : 150;
     const columns = columnsOf(marks, gap);
@@ -61,7 +61,7 @@ export function diagramOf(
             y: lanes.get(m.node) ?? top,
         };
     };
-    const margin = small ? 8 : 32;
+    const margin = small ? 10 : 32;
     const panel = {
         x: margin,
         y: height - panelHeight,

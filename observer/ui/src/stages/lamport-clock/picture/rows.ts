@@ -23,7 +23,6 @@ export interface Scene {
     show: ReadonlySet<string>;
     focus: Mark | undefined; // the event of the current sentence
     nameOf: (node: number) => string;
-    small: boolean;
     asking: boolean;
 }
 
@@ -52,8 +51,8 @@ function ruleRow({ focus }: Scene): CardRow {
     const color = 'var(--ink-2)';
     const receives = focus?.kind === 'receive';
     const cards = [
-        { text: 'Local event or send', detail: 'counter + 1', color, strong: focus !== undefined && !receives },
-        { text: 'Receive', detail: 'max(counter, timestamp) + 1', color, strong: receives },
+        { text: 'Local or send event', detail: 'counter + 1', color, strong: focus !== undefined && !receives },
+        { text: 'Receive event', detail: 'max(counter, timestamp) + 1', color, strong: receives },
     ];
     return { title: 'How a service updates its counter', cards, columns: 2 };
 }
@@ -69,14 +68,15 @@ function newEventsRow({ state, marks, nameOf }: Scene): CardRow {
     return { title: 'Two new events', cards, columns: 2 };
 }
 
-function totalOrderRow({ state, marks, small }: Scene): CardRow {
-    const cards = sorted(marks, (m) => m.number).map((m) => ({
-        text: `${m.number}`,
-        detail: wordOf(m).split(' ')[0] ?? '',
+function totalOrderRow({ state, marks }: Scene): CardRow {
+    const named = marks.filter((m) => m.kind !== 'receive');
+    const cards = sorted(named, (m) => m.number).map((m) => ({
+        text: wordOf(m),
+        detail: `timestamp ${m.number}, ID ${m.node}`,
         color: colorOf(state.machines, m.node),
-        strong: m.kind === 'note',
+        strong: named.some((other) => other !== m && other.number === m.number),
     }));
-    return { title: 'Total order: by timestamp, then by node ID', cards, columns: small ? 5 : cards.length };
+    return { title: 'Total order of the labeled events (tie highlighted)', cards, columns: 3 };
 }
 
 function vectorRow(
@@ -151,7 +151,7 @@ export function rowsOf(scene: Scene): CardRow[] {
         rows.push(
             logRow(
                 scene,
-                'Log sorted by timestamp',
+                'Log sorted by Lamport timestamp',
                 (m) => m.number,
                 (m) => `timestamp ${m.number}`,
             ),
