@@ -6,7 +6,7 @@ group: system-design
 revision: 2
 promise: How to add or remove a server while most keys stay where they are.
 question: How much data must move when you add a server?
-seconds: 99
+seconds: 105
 strip: hide
 chapters: [spreading-a-departure, handoff, crash]
 
@@ -22,20 +22,19 @@ terms:
 
 ending:
   what: >
-    Consistent hashing assigns each key to its successor on a hash ring. When a server joins or leaves, only the keys that
-    it gains or gives up have to move. Virtual nodes balance the number of keys, but they cannot spread the traffic for
-    one popular key.
+    Consistent hashing assigns each key to its successor on a hash ring. When a server joins or leaves, only that
+    server's share of the keys moves. Virtual nodes give each server a similar number of keys.
   alternatives:
     - {name: Hash ring with virtual nodes, when: "Servers come and go, and moving data is expensive."}
     - {name: Hash mod N, when: The number of servers never changes.}
-    - {name: Fixed hash slots, when: You want to assign shards to servers explicitly.}
+    - {name: Fixed hash slots, when: "You want to hash keys into a fixed number of groups (slots) and choose the server for each group."}
   real_systems: >
     Cassandra and Amazon's Dynamo use a hash ring with virtual nodes, as do many memcached clients. Redis Cluster uses
     16,384 fixed hash slots instead.
   show: [hashring, owners, moves]
   at: ring_done
   next:
-    - {say: Kafka Topic Partitioning, hint: What changes when the order of records matters too?, lab: kafka-partitioning}
+    - {say: Kafka Topic Partitioning, hint: How does Kafka shard messages and keep them in order?, lab: kafka-partitioning}
     - {say: Majority Quorum, hint: How do several replicas of a key stay consistent?, lab: quorum}
 
 groups:
@@ -77,15 +76,15 @@ beats:
       - {as: on_ring, event: hashing.Where node=1, after: start}
     within_ms: 20000
     tell:
-      - {of: located, at: modulo, say: "When data outgrows one server, we split its keys across several. This is called [sharding]."}
-      - {at: formula, show: [formula], say: "We divide each key's hash by the number of servers, and the remainder picks the server. This rule is [hash mod N]."}
+      - {of: located, at: modulo, say: "When one server cannot hold all our keys, we split them across several servers. This is called [sharding]."}
+      - {at: formula, show: [formula], say: "We divide each key's hash by the number of servers, and the remainder picks the server. This rule is called [hash mod N]."}
     shot: {from: located, to: located, still: true}
 
   - title: The hash ring
     show: [hashring]
     tell:
-      - {of: on_ring, at: hashring, say: "Instead, we arrange all possible hash values around a [hash ring]. Hashing gives each key and each server a position on it."}
-      - {at: successor, show: [owners, successor], say: "Each key belongs to the next server clockwise, its [successor]."}
+      - {of: on_ring, at: hashring, say: "To move fewer keys, we hash both keys and servers to positions on a circle, called a [hash ring]."}
+      - {at: successor, show: [owners, successor], say: "Each key belongs to its [successor], the next server clockwise. Each colored arc is one server's range."}
     shot: {from: on_ring, to: on_ring, still: true}
 
   - title: Adding the fifth server
@@ -98,22 +97,25 @@ beats:
     readings:
       - {as: ring_moved, measure: moved nodes=n1-n5}
     tell:
-      - {of: ring_joins, at: hashring, say: "Server E takes over part of B's range. No other server is affected."}
-      - {of: ring_done, at: modulo, pause: true, check: "{ring_moved} < {moved}", say: "Only {ring_moved} keys move, instead of {moved}. This is [consistent hashing]."}
+      - {of: ring_joins, at: hashring, say: "Server E joins and takes over part of B's range. Keys elsewhere keep the same successor."}
+      - {of: ring_done, at: hashring, pause: true, check: "{ring_moved} < {moved}", say: "Only {ring_moved} keys move instead of {moved}. This technique is called [consistent hashing]."}
       - {at: hashring, pause: true, say: "On average, adding an Nth server moves 1/N of the keys."}
     shot: {from: ring_joins, to: ring_done, pace: 0.09}
     why: Why did these keys move?
 
   - title: Virtual nodes
-    show: [hashring, owners, bars]
+    show: [hashring, owners, bars, before]
     do: set n1-n5 points=5
     until:
       - {as: split, event: hashing.Follows group=ring, count: 5}
       - {as: scattered, event: hashing.Settled group=ring, count: 5}
     within_ms: 30000
+    readings:
+      - {as: most_with_five, measure: fullest nodes=n1-n5}
+      - {as: least_with_five, measure: emptiest nodes=n1-n5}
     tell:
-      - {of: split, at: hashring, say: "The fix is to hash each server under several names, giving it several positions called [virtual nodes]."}
-      - {of: scattered, at: bars, pause: true, say: "Each server now owns five scattered ranges, which helps a little."}
+      - {of: split, at: hashring, say: "To even out the load, we hash each server to five positions, called [virtual nodes]."}
+      - {of: scattered, at: bars, pause: true, say: "The load is still uneven, with {least_with_five} to {most_with_five} keys per server."}
     shot: {from: split, to: scattered, pace: 0.09}
 
   - title: Balancing the load
@@ -127,8 +129,9 @@ beats:
       - {as: most_now, measure: fullest nodes=n1-n5}
       - {as: least_now, measure: emptiest nodes=n1-n5}
     tell:
-      - {of: rebuilt, at: hashring, say: "Five are too few to even out the load, so we give each server 100 virtual nodes."}
-      - {of: balanced, at: bars, pause: true, check: "{most_now} < {most}", say: "Large and small ranges average out, so each server holds {least_now} to {most_now} keys. The cost is a larger routing table."}
+      - {of: rebuilt, at: hashring, say: "With 100 virtual nodes per server, large and small ranges average out."}
+      - {of: balanced, at: bars, pause: true, check: "{most_now} < {most}", say: "Each server now holds {least_now} to {most_now} keys, but we must keep track of 400 positions."}
+      - {at: hashring, pause: true, say: "If the number of servers never changes, hash mod N is the simpler choice."}
     shot: {from: rebuilt, to: balanced, pace: 0.09}
 
 exercises:
@@ -151,19 +154,19 @@ exercises:
     found: "{moved} keys move"
     wrong:
       - "That is the new server's share, but keys also move between the old servers."
-      - "Far fewer than half of all hashes have the same remainder for 4 and 5."
+      - "Far fewer than half of all hashes keep their remainder when we divide by 5 instead of 4."
       - ""
     tell:
-      - {of: joins, at: modulo, show: [remainders], say: "A key stays only if its remainder does not change. That is true for just one hash in five."}
-      - {of: all_moved, at: modulo, pause: true, say: "All the other keys must move, so [rebalancing] is expensive."}
+      - {of: joins, at: modulo, show: [remainders], say: "A key stays only if its remainder does not change, which is true for one hash in five."}
+      - {of: all_moved, at: modulo, pause: true, say: "Moving keys between servers is called [rebalancing]. Here, we must copy most of our data."}
     shot: {from: joins, to: all_moved, pace: 0.09}
 
   - name: server-leaves
     after_beat: 3
     situation: Server C leaves the ring.
     ask: Where do its keys go?
-    choices: [Half to B and half to D, All to server D, Evenly to all servers]
-    show: [hashring, owners, moves, bars]
+    choices: [Half go to B and half to D, They all go to D, They are spread across all servers]
+    show: [hashring, owners, bars]
     do: do n3 leave
     until:
       - {as: leaves, event: hashing.Follows node=3 leaves=true}
@@ -175,14 +178,14 @@ exercises:
     measure: heirs of=n3
     when: ["= 2", "= 1", "> 2"]
     prove: [leaves, inherited]
-    found: All to server D
+    found: All of C's keys go to D
     wrong:
       - A key always belongs to the next server clockwise.
       - ""
       - All of these keys have the same successor.
     tell:
-      - {of: leaves, at: hashring, say: "Server D is the next server clockwise, so it inherits C's whole range."}
-      - {of: inherited, at: bars, pause: true, say: "Server D now holds {most} keys, while B holds {least}. Uneven ranges create a [hot spot]."}
+      - {of: leaves, at: hashring, show: [moves], say: "Server D is the next server clockwise, so it inherits C's whole range."}
+      - {of: inherited, at: bars, pause: true, say: "Server D is now a [hot spot], holding {most} keys while B holds only {least}."}
     shot: {from: leaves, to: inherited, pace: 0.09}
 
 goals:

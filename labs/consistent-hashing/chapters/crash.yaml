@@ -1,5 +1,5 @@
 title: When a server crashes
-promise: A crashed server cannot hand off its keys, so the ring needs replicas.
+promise: A crashed server cannot hand off its keys, so each key needs a replica.
 seconds: 40
 
 terms:

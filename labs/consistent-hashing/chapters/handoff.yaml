@@ -1,5 +1,5 @@
 title: Reads during rebalancing
-promise: Moving keys takes time, and clients keep reading them while they move.
+promise: Clients must be able to read a key while it moves to another server.
 seconds: 40
 
 terms:

@@ -1,5 +1,5 @@
-title: Spreading a departure
-promise: With virtual nodes, several servers share the keys of a server that leaves.
+title: When a server leaves
+promise: With virtual nodes, a departing server's keys go to several other servers.
 seconds: 45
 
 terms:
@@ -9,7 +9,7 @@ terms:
 ending:
   what: >
     Each virtual node has its own successor, so a departing server's keys are spread across the cluster. More virtual nodes
-    give a better balance, at the cost of a larger routing table.
+    give a better balance, but there are more positions to keep track of.
   show: [hashring, owners, bars, before]
 
 groups:
@@ -38,7 +38,7 @@ beats:
       - {as: least, measure: emptiest}
     tell:
       - {of: filled, at: hashring, say: "Each of these five servers has six virtual nodes, so it owns six ranges."}
-      - {at: bars, say: "Six is too few to even out the ranges. The servers hold {least} to {most} keys, which is a large [load imbalance]."}
+      - {at: bars, say: "Six virtual nodes are too few to even out the load. The servers hold {least} to {most} keys, which is a large [load imbalance]."}
     shot: {from: filled, to: filled, still: true}
 
   - title: More virtual nodes

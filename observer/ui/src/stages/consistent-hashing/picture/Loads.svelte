@@ -20,10 +20,10 @@
     const top = $derived(box.y + (box.h - step * servers.length + font * 1.3) / 2);
     const left = $derived(box.x + font * 1.3);
     const length = (count: number): number =>
-        Math.min(1, count / Math.max(1, keys.length * 0.45)) * (box.w - font * (showsBefore ? 6.4 : 3.2));
+        Math.min(1, count / Math.max(1, keys.length * 0.45)) * (box.w - font * 6.4);
 </script>
 
-<text x={box.x} y={top - font * 0.45} font-size={font}>keys per server</text>
+<text x={box.x} y={top - font * 0.7} font-size={font}>keys per server</text>
 {#each servers as node, i (node)}
     {@const [y, h] = [top + i * step, step * 0.72]}
     {@const now = keys.filter((key) => key.owner === node).length}

@@ -22,7 +22,8 @@
     let { state: s, end, at, width, height, show, beads, asking, onbead }: PictureProps<Hashing> = $props();
 
     const { font, page: sheet } = $derived(scaleOf(width, height));
-    const page = $derived({ ...sheet, h: sheet.h - (show.has('moves') ? font * 1.2 : 0) }); // leaves room for the legend
+    // The legend's room is reserved beside the bars too, so that the ring does not jump when keys start to move.
+    const page = $derived({ ...sheet, h: sheet.h - (show.has('moves') || show.has('bars') ? font * 1.2 : 0) });
     const isWide = $derived(width > height * 1.15);
     const sideBySide = $derived(width > height * 1.6);
     const final = $derived(end?.()?.state ?? s);
@@ -63,7 +64,7 @@
                 !asking &&
                 cluster.ring?.number === later.ring?.number &&
                 keys.some((key) => key.from !== key.to);
-            const header = clusters.length === 1 && isRemainder(cluster) ? font * 7 : font * 1.6;
+            const header = clusters.length === 1 && isRemainder(cluster) ? font * 8 : font * 1.6;
             const tallest = isRemainder(cluster) ? area.w * 0.42 + font * 3 : area.w;
             const h = Math.min(area.h - header, tallest);
             const y =
@@ -100,7 +101,7 @@
     function spotOf(bead: Bead): Point {
         if (side && (bead.at === 'bars' || bead.at === 'requests')) {
             return isWide
-                ? { x: side.x + side.w - 14, y: side.y + side.h / 2 - font * 5.6 }
+                ? { x: side.x + Math.min(side.w - 14, font * 8.2), y: side.y + side.h / 2 - font * 6 }
                 : { x: side.x + side.w - 12, y: side.y };
         }
         const panel = panels.find(({ cluster }) => partOf(cluster) === bead.at) ?? panels.at(-1);
@@ -140,6 +141,15 @@
                 {@const step = (head.w - font * 3.4) / 20}
                 {#each ['hash', 'mod 4', 'mod 5'] as label, row (label)}
                     <text x={head.x} y={head.y + font * (3.2 + row * 1.3)} font-size={font - 1}>{label}</text>
+                {/each}
+                {#each [['same server', 2], ['different server', 12]] as const as [label, column] (label)}
+                    <text
+                        class={column < 4 ? 'note' : 'soft'}
+                        x={head.x + font * 3.4 + column * step}
+                        y={head.y + font * 7.3}
+                        font-size={font - 1}
+                        text-anchor="middle">{label}</text
+                    >
                 {/each}
                 {#each { length: 20 }, hash (hash)}
                     {@const x = head.x + font * 3.4 + (hash + 0.5) * step}
@@ -229,16 +239,9 @@
         {/if}
     {/each}
     {#if panels.some((panel) => panel.marksMoves)}
-        <g
-            font-size={font - 1}
-            transform="translate({width / 2} {sheet.y + sheet.h - font * 0.3})"
-            style:color="var(--ink)"
+        <text x={width / 2} y={sheet.y + sheet.h} font-size={font} text-anchor="middle"
+            >Bright keys have moved. Dim keys have not.</text
         >
-            <circle class="key" cx={-font * 4.6} r={font * 0.38} />
-            <text x={-font * 3.8} y={font * 0.33}>moved</text>
-            <circle class="key stayed" cx={font} r={font * 0.38} />
-            <text x={font * 1.8} y={font * 0.33}>not moved</text>
-        </g>
     {/if}
     {#each markers as { x, y, bead } (bead.n)}<Numeral {x} {y} {bead} r={isNarrow(width) ? 10.5 : 13} {onbead} />{/each}
 </svg>

@@ -1,5 +1,6 @@
 <!-- The hash ring: servers on the outside, the ranges that they own, and the keys on the inside. -->
 <script lang="ts">
+    import { grouped } from '../../../model/format';
     import { isDead } from '../../../model/processes';
     import { onRing, type Point } from '../../shared/geometry';
     import { cross, type Box } from '../../shared/scale';
@@ -22,7 +23,9 @@
     let { state: s, cluster, keys, box, font, showsOwners, marksMoves, example, fetched }: Props = $props();
 
     const slices = $derived(slicesOf(cluster.seats.now, insideOf(cluster)));
-    const changed = $derived(marksMoves ? changedOf(slicesOf(cluster.seats.before, cluster.before?.nodes ?? []), slices) : []);
+    const changed = $derived(
+        marksMoves ? changedOf(slicesOf(cluster.seats.before, cluster.before?.nodes ?? []), slices) : [],
+    );
     const center = $derived({ x: box.x + box.w / 2, y: box.y + box.h / 2 });
     const radius = $derived(Math.min(box.w, box.h) / 2 - font * 2.3);
     const disc = $derived(font * (slices.length > 8 ? 0.66 : 0.95));
@@ -39,7 +42,10 @@
     const labels = $derived.by(() => {
         if (slices.length > 40) return [];
         const distance = radius + font * 1.3;
-        const turns = spread(slices.map((slice) => (2 * Math.PI * slice.to) / whole), (2 * disc + 1) / distance);
+        const turns = spread(
+            slices.map((slice) => (2 * Math.PI * slice.to) / whole),
+            (2 * disc + 1) / distance,
+        );
         return slices.map((slice, i) => ({ ...slice, ...onRing(center, distance, turns[i] ?? 0, 2 * Math.PI) }));
     });
 
@@ -64,44 +70,98 @@
 </script>
 
 {#each changed as slice (slice.to)}
-    <path class="changed" style:fill={colorOf(cluster, slice.node)} d="{arc(slice.from, slice.to, radius)}L{spot(slice.to, radius * 0.62).x} {spot(slice.to, radius * 0.62).y}A{radius * 0.62} {radius * 0.62} 0 {Number((slice.to - slice.from) >>> 0 > whole / 2)} 0 {spot(slice.from, radius * 0.62).x} {spot(slice.from, radius * 0.62).y}Z" />
+    <path
+        class="changed"
+        style:fill={colorOf(cluster, slice.node)}
+        d="{arc(slice.from, slice.to, radius)}L{spot(slice.to, radius * 0.62).x} {spot(slice.to, radius * 0.62)
+            .y}A{radius * 0.62} {radius * 0.62} 0 {Number((slice.to - slice.from) >>> 0 > whole / 2)} 0 {spot(
+            slice.from,
+            radius * 0.62,
+        ).x} {spot(slice.from, radius * 0.62).y}Z"
+    />
 {/each}
 <circle class="track" cx={center.x} cy={center.y} r={radius} stroke-width={showsOwners ? 0 : band / 2} />
 {#each showsOwners ? slices : [] as slice, i (i)}
-    <path class="range" class:down={isDown(slice.node)} style:stroke={colorOf(cluster, slice.node)} stroke-width={band * (slices.length > 40 ? 2 : 1)} d={arc(slice.from, slice.to, radius + (slices.length > 40 ? band / 2 : 0))} />
+    <path
+        class="range"
+        class:down={isDown(slice.node)}
+        style:stroke={colorOf(cluster, slice.node)}
+        stroke-width={band * (slices.length > 40 ? 2 : 1)}
+        d={arc(slice.from, slice.to, radius + (slices.length > 40 ? band / 2 : 0))}
+    />
 {/each}
 {#each (cluster.ring?.now?.copies ?? 1) > 1 ? slices : [] as slice, i (i)}
     {@const next = slices[(i + 1) % slices.length]?.node ?? 0}
-    <path class="range" class:down={isDown(next)} style:stroke={colorOf(cluster, next)} stroke-width={band / 2} d={arc(slice.from, slice.to, radius + band * 1.1)} />
+    <path
+        class="range"
+        class:down={isDown(next)}
+        style:stroke={colorOf(cluster, next)}
+        stroke-width={band / 2}
+        d={arc(slice.from, slice.to, radius + band * 1.1)}
+    />
 {/each}
 {#each labels as { node, to, x, y }, i (i)}
     {@const color = colorOf(cluster, node)}
-    <path style:stroke={color} stroke-width="2" d="M{spot(to, radius - band).x} {spot(to, radius - band).y}L{spot(to, radius + band * 0.6).x} {spot(to, radius + band * 0.6).y}L{x} {y}" fill="none" />
+    <path
+        style:stroke={color}
+        stroke-width="2"
+        d="M{spot(to, radius - band).x} {spot(to, radius - band).y}L{spot(to, radius + band * 0.6).x} {spot(
+            to,
+            radius + band * 0.6,
+        ).y}L{x} {y}"
+        fill="none"
+    />
     <circle style:fill={isDown(node) ? 'var(--bg-3)' : color} cx={x} cy={y} r={disc} />
-    <text class={isDown(node) ? 'strong' : 'letter'} {x} y={y + Math.max(12, disc * 1.2) * 0.35} font-size={Math.max(12, disc * 1.2)} text-anchor="middle">{letterOf(cluster, node)}</text>
+    <text
+        class={isDown(node) ? 'strong' : 'letter'}
+        {x}
+        y={y + Math.max(12, disc * 1.2) * 0.35}
+        font-size={Math.max(12, disc * 1.2)}
+        text-anchor="middle">{letterOf(cluster, node)}</text
+    >
     {#if isDown(node)}<path class="cross" d={cross({ x, y }, disc * 0.9)} />{/if}
 {/each}
 {#each departed as { node, x, y } (node)}
     <circle class="before" cx={x} cy={y} r={disc} />
-    <text class="soft" {x} y={y + disc * 0.42} font-size={disc * 1.2} text-anchor="middle">{letterOf(cluster, node)}</text>
+    <text class="soft" {x} y={y + disc * 0.42} font-size={disc * 1.2} text-anchor="middle"
+        >{letterOf(cluster, node)}</text
+    >
 {/each}
 {#each dots as { key, x, y } (key.name)}
     {@const holder = [key.owner, key.replica].find((node) => node !== undefined && !isDown(node))}
     {#if holder === undefined}<path class="cross" d={cross({ x, y }, r * 0.8)} />
     {:else}
-        <circle class="key" class:stayed={marksMoves && key.moved < 1} style:color={showsOwners ? colorOf(cluster, holder) : 'var(--edge)'} cx={x} cy={y} {r} />
+        <circle
+            class="key"
+            class:stayed={marksMoves && key.moved < 1}
+            style:color={showsOwners ? colorOf(cluster, holder) : 'var(--edge)'}
+            cx={x}
+            cy={y}
+            {r}
+        />
     {/if}
     {#if key.name === fetched}<circle class="example" cx={x} cy={y} r={r * 2} />{/if}
 {/each}
 
 {#if !showsOwners}
     <path class="pointer" d="M{center.x} {center.y - radius - band}v{2 * band}" />
-    <text x={center.x} y={center.y - radius - font} font-size={font} text-anchor="middle">hash 0</text>
+    <text x={center.x - 8} y={center.y - radius - font * 0.9} font-size={font} text-anchor="end">2³² − 1</text>
+    <text x={center.x + 8} y={center.y - radius - font * 0.9} font-size={font}>0</text>
+    <text class="note" x={center.x} y={center.y - font * 3.4} font-size={font} text-anchor="middle"
+        >Hashes increase clockwise</text
+    >
+    <text class="note" x={center.x} y={center.y - font * 2.1} font-size={font} text-anchor="middle"
+        >and wrap around to 0.</text
+    >
     <text x={center.x} y={center.y - font * 0.3} font-size={font} text-anchor="middle">Each dot is a key.</text>
     <text x={center.x} y={center.y + font * 1.1} font-size={font} text-anchor="middle">Each letter is a server.</text>
 {:else if slices.length > 40}
-    <text x={center.x} y={center.y - font * 0.3} font-size={font} text-anchor="middle">one stripe per</text>
-    <text x={center.x} y={center.y + font * 1.1} font-size={font} text-anchor="middle">virtual node</text>
+    <text x={center.x} y={center.y - font * 0.3} font-size={font} text-anchor="middle">{slices.length} positions,</text>
+    <text x={center.x} y={center.y + font * 1.1} font-size={font} text-anchor="middle">one stripe each</text>
+{:else if slices.length > 8 && !marksMoves}
+    {#each ['Each server is', 'hashed under', `${cluster.ring?.now?.points ?? 1} names.`] as line, row (row)}
+        <text x={center.x} y={center.y + font * (row * 1.3 - 1.5)} font-size={font} text-anchor="middle">{line}</text>
+    {/each}
 {:else if sample}
     {@const successor = sliceAt(slices, sample.key.hash)}
     {@const to = successor?.to ?? 0}
@@ -111,6 +171,13 @@
     <circle class="example" cx={sample.x} cy={sample.y} r={r * 1.7} />
     <path class="pointer" d="M{sample.x} {sample.y}L{start.x} {start.y}{arc(sample.key.hash, stop, distance)}" />
     <path class="pointer" d="M-10 -6L0 0L-10 6" transform="translate({tip.x} {tip.y}) rotate({(360 * stop) / whole})" />
-    <text class="note" x={center.x} y={center.y - font * 0.3} font-size={font * 1.1} text-anchor="middle">key "{sample.key.name}"</text>
-    <text x={center.x} y={center.y + font * 1.1} font-size={font} text-anchor="middle">successor: server {letterOf(cluster, successor?.node ?? 0)}</text>
+    <text class="note" x={center.x} y={center.y - font * 1.7} font-size={font * 1.1} text-anchor="middle"
+        >key "{sample.key.name}"</text
+    >
+    <text x={center.x} y={center.y - font * 0.3} font-size={font} text-anchor="middle"
+        >hash: {grouped(sample.key.hash)}</text
+    >
+    <text x={center.x} y={center.y + font * 1.1} font-size={font} text-anchor="middle"
+        >successor: server {letterOf(cluster, successor?.node ?? 0)}</text
+    >
 {/if}
