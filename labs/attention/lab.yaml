@@ -34,8 +34,8 @@ ending:
     hint: Type any words. This toy model predicts well only if the last word also appears earlier.
     do: [do n1 read the cat sat on a mat and the cat]
   next:
-    - {say: Tokenization & Embeddings, hint: "Where does each word's vector come from?", lab: tokenization-embeddings}
     - {say: Backpropagation, hint: "How does training find the matrices?", lab: backpropagation}
+    - {say: Tokenization & Embeddings, hint: "Where does each word's vector come from?", lab: tokenization-embeddings}
 
 groups:
   - name: model

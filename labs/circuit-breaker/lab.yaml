@@ -46,7 +46,7 @@ ending:
   show: [protected, rule]
   at: drained
   next:
-    - {say: "Heartbeat & Failure Detection", hint: How can you tell a crashed server from a slow one?, lab: heartbeat}
+    - {say: Heartbeats and Failure Detection, hint: How can you tell a crashed server from a slow one?, lab: heartbeat}
     - {say: Rate Limiting Algorithms, hint: Reject excess requests before they take a thread., lab: rate-limiting}
 
 groups:

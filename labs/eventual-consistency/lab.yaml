@@ -45,7 +45,7 @@ ending:
   show: [counter, tally]
   at: all_seven
   next:
-    - {say: Gossip, hint: Updates can spread among thousands of servers., lab: gossip}
+    - {say: Gossip Protocols, hint: Updates can spread among thousands of servers., lab: gossip}
     - {say: Majority Quorum, hint: Overlapping quorums prevent stale reads., lab: quorum}
 
 beats:

@@ -37,8 +37,8 @@ ending:
     changed in Kafka 4.
   show: [guarantees]
   next:
+    - {say: Tokenization & Embeddings, hint: "How does a language model read text?", lab: tokenization-embeddings}
     - {say: Two-Phase Commit, hint: "How do several databases commit atomically?", lab: two-phase-commit}
-    - {say: "Tokenization & Embeddings", hint: "How does a language model read text?", lab: tokenization-embeddings}
 
 groups:
   - name: broker

@@ -49,7 +49,7 @@ ending:
   show: [reader, quorums, sizes, overlap, rule]
   at: fresh
   next:
-    - {say: Raft, hint: Raft uses majorities to agree on the order of all writes., lab: raft}
+    - {say: Raft Consensus, hint: Raft uses majorities to agree on the order of all writes., lab: raft}
     - {say: Eventual Consistency, hint: Replicas can accept writes without waiting for each other., lab: eventual-consistency}
 
 beats:

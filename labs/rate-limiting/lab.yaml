@@ -41,7 +41,7 @@ ending:
   try: {say: Try a larger bucket, hint: Raise the bucket size to 20 tokens and send 20 requests at once., do: [set n2 burst=20, do n1 burst 20]}
   next:
     - {say: Circuit Breaker, hint: A rate limiter protects a server from its clients. What protects a client from a failing server?, lab: circuit-breaker}
-    - {say: "Heartbeat & Failure Detection", hint: "A server stops responding. Has it crashed, or is it only slow?", lab: heartbeat}
+    - {say: Heartbeats and Failure Detection, hint: "A server stops responding. Has it crashed, or is it only slow?", lab: heartbeat}
 
 groups:
   - name: traffic

@@ -72,7 +72,7 @@ ending:
     do: do n5 pay Amy Bob=60 Cleo=70
   next:
     - {say: CAP Theorem, hint: "Should a node wait when it cannot reach the others?", lab: cap}
-    - {say: Raft, hint: "How can a decision stay available when a node crashes?", lab: raft}
+    - {say: Raft Consensus, hint: "How can a decision stay available when a node crashes?", lab: raft}
 
 beats:
   - title: A partial payment

@@ -46,7 +46,7 @@ ending:
   at: second_ok
   next:
     - {say: Majority Quorum, hint: "A disk can fail too, so databases keep several replicas.", lab: quorum}
-    - {say: Raft, hint: Several servers can agree on the same log., lab: raft}
+    - {say: Raft Consensus, hint: Several servers can agree on the same log., lab: raft}
 
 beats:
   # With sync=never nothing reaches the disk, so the database behaves as if it had no log.

@@ -34,7 +34,7 @@ ending:
   show: [members, seat]
   at: resold
   next:
-    - {say: Raft, hint: How does a majority agree on one leader?, lab: raft}
+    - {say: Raft Consensus, hint: How does a majority agree on one leader?, lab: raft}
 
 beats:
   - title: A node that cannot receive
