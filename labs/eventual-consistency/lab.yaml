@@ -6,7 +6,7 @@ title: Eventual Consistency
 group: distributed-systems
 promise: How replicas that accept writes independently come to agree, and which writes survive.
 question: Three replicas count likes on their own. What do they agree on in the end?
-seconds: 97
+seconds: 100
 strip: hide
 
 groups:
@@ -29,7 +29,9 @@ terms:
   - {name: availability, say: The ability to keep serving requests during a failure.}
   - {name: last write wins, say: A merge rule that keeps the value with the highest timestamp and discards all others.}
   - {name: G-counter, say: "A grow-only counter. It has one count for each replica, and its value is their sum."}
+  - {name: idempotent, say: Having the same effect whether it is applied once or several times.}
   - {name: CRDT, say: "A conflict-free replicated data type. Its merges give the same result in any order, even if some are repeated."}
+  - {name: strong consistency, say: "The guarantee that replicas behave like a single copy, so every read sees all previously acknowledged writes."}
 
 ending:
   what: >-
@@ -37,15 +39,15 @@ ending:
     deadline. The merge rule decides whether concurrent writes survive.
   alternatives:
     - {name: Last write wins, when: "Losing a concurrent write is acceptable, as with a profile photo."}
-    - {name: CRDT, when: "Every update must count, as with likes or shared documents."}
+    - {name: Counter or set CRDT, when: "Concurrent updates must be combined, as with likes or tags."}
     - {name: Strong consistency, when: "A limit must always hold, as with tickets or account balances."}
   real_systems: >-
-    Cassandra resolves conflicts by last write wins. Riak and Redis Active-Active databases provide CRDTs. DynamoDB reads
+    Cassandra uses the last-write-wins rule. Riak provides counter and set CRDTs. DynamoDB reads
     are eventually consistent by default.
   show: [counter, tally]
   at: all_seven
   next:
-    - {say: Gossip Protocols, hint: Updates can spread among thousands of servers., lab: gossip}
+    - {say: Gossip Protocols, hint: See how an update spreads through a large cluster., lab: gossip}
     - {say: Majority Quorum, hint: Overlapping quorums prevent stale reads., lab: quorum}
 
 beats:
@@ -67,7 +69,7 @@ beats:
     tell:
       - {of: acknowledged, at: n1, pause: true, say: "Three [replicas] count a photo's likes. Coordinating every write is slow, so replica A acknowledges your like immediately."}
       - {of: stale, at: n2, say: "Until the update arrives, replica B still returns 0. This is a [stale read]."}
-      - {of: spread, at: status, pause: true, say: "Once the update has spread, the replicas [converge] on 1. This is [eventual consistency]."}
+      - {of: spread, at: status, pause: true, say: "Once writes stop and all updates arrive, the replicas [converge]. This guarantee is called [eventual consistency]."}
     shot: {from: liked, to: spread, pace: 0.08}
 
   - title: Conflicting writes
@@ -98,9 +100,9 @@ beats:
         then: set n3 board-ms=0
     within_ms: 20000
     tell:
-      - {of: isolated, at: links, say: "A [network partition] isolates the replicas, but they keep accepting likes. This design favors [availability]."}
-      - {of: diverged, at: n1, pause: true, say: "Six more likes arrive, and the counts reach 4, 3 and 2. Each count carries a timestamp."}
-      - {of: overwritten, at: tally, pause: true, say: "After reconnecting, every replica keeps the value with the latest timestamp. This rule, [last write wins], loses five likes."}
+      - {of: isolated, at: links, say: "A [network partition] isolates the replicas. They keep accepting likes, which preserves [availability]."}
+      - {of: diverged, at: n1, pause: true, say: "The photo now has 7 likes, but each replica has seen only some of them."}
+      - {of: overwritten, at: tally, pause: true, say: "After reconnecting, the replicas keep the count with the latest timestamp, a rule called [last write wins]. Here, 5 likes are lost."}
     shot: {from: isolated, to: overwritten, pace: 0.09}
 
   - title: A better way to merge
@@ -121,16 +123,21 @@ beats:
       - {event: eventual.Confirmed node=n3, as: counted}
     within_ms: 20000
     tell:
-      - {of: isolated_again, at: n1, say: "We replay the same likes with a [G-counter], or grow-only counter, which has one column for each replica."}
-      - {of: counted, at: n2, pause: true, say: "Each replica increments only its own column, and a merge keeps the larger count in each column."}
+      - {of: isolated_again, at: n1, say: "We replay the same likes with a [G-counter] (grow-only counter). Its value is the sum of three columns, one per replica."}
+      - {of: counted, at: n2, pause: true, say: "Each replica increments only its own column. A merge keeps the larger number in each column."}
     shot: {from: isolated_again, to: counted, pace: 0.08}
 
   - title: No like is lost
     watch: The remaining replicas merge.
     show: [counter]
-    do: [heal, link all all --delay 200ms --jitter 1ms, set n3 board-ms=200]
+    do: set n2 board-ms=200
     until:
-      - {event: send Board node=n3, as: resumed}
+      - {event: send Board node=n2}
+      - {event: receive Board node=n1, as: repeated}
+      - event: send Board node=n2
+        count: 2
+        then: [set n2 board-ms=0, heal, link all all --delay 200ms --jitter 1ms, set n3 board-ms=200]
+      - {event: send Board node=n3}
       - event: eventual.Merged node=n1 now.key=likes now.number=7
         then: [set n3 board-ms=0, set n1 board-ms=200]
       - event: eventual.Merged now.key=likes now.number=7
@@ -139,10 +146,10 @@ beats:
         then: set n1 board-ms=0
     within_ms: 20000
     tell:
-      - {of: resumed, at: n3, say: "Taking the maximum gives the same result in any order, even if a message arrives twice."}
-      - {of: all_seven, at: tally, pause: true, show: [tally], say: "After the remaining merges, **every replica counts all seven likes.**"}
-      - {at: status, pause: true, say: "A data type that merges like this is a conflict-free replicated data type, or [CRDT]."}
-    shot: {from: resumed, to: all_seven, pace: 0.09}
+      - {of: repeated, at: merge, pause: true, say: "When B sends the same columns again, A still shows 6 likes, because merging is [idempotent]."}
+      - {of: all_seven, at: tally, pause: true, show: [tally], say: "After the remaining merges, **every replica counts all 7 likes.**"}
+      - {at: status, pause: true, say: "Because its merges can safely be repeated or reordered, this counter is a [CRDT] (conflict-free replicated data type)."}
+    shot: {from: repeated, to: all_seven, pace: 0.3}
 
   - title: The last ticket
     show: [tickets]
@@ -155,7 +162,7 @@ exercises:
   - name: merge-two-counters
     after_beat: 3
     situation: Replica A shows 4 likes, and replica B shows 3.
-    ask: What does A show after merging B's columns?
+    ask: How many likes does A show after merging B's columns?
     choices: ["4", "6", "7"]
     show: [counter]
     do: [heal n1, link all n1 --delay 200ms --jitter 1ms, set n2 board-ms=200]
@@ -168,24 +175,30 @@ exercises:
     measure: field of=merged name=now.number
     when: ["= 4", "= 6", "= 7"]
     prove: [merged]
-    found: Replica A shows 6
+    found: Replica A shows 6 likes
     wrong:
       - The merge compares each column, not the totals.
       - ""
       - Adding the totals would count your first like twice.
     tell:
-      - {of: merged, at: merge, pause: true, say: "Replica A keeps its own 4, takes B's 2, and adds up the columns to get 6."}
+      - {of: merged, at: merge, pause: true, say: "Replica A takes the maximum of each column and adds up the results."}
     shot: {from: sent, to: merged, pace: 0.09}
 
-  - name: sell-the-last-ticket
+  - name: count-the-ticket-sales
     after_beat: 5
-    situation: A concert has one ticket left, and a G-counter counts the sales. During a partition, one buyer reaches replica A and another reaches B.
-    ask: How many sales are there in the end?
-    choices: ["0, because both buyers must wait", "1, because the merge undoes a sale", "2, because both sales count"]
+    situation: A G-counter tracks ticket sales, and only one ticket is available. During a partition, one customer tries to buy it at replica A, and another tries at B.
+    ask: How many sales are recorded once the replicas converge?
+    choices: ["0, because both customers are refused", "1, because a merge takes the maximum", "2, because both sales are kept"]
     show: [tickets]
     do: [do n1 ask INCR tickets, do n2 ask INCR tickets]
     until:
-      - {event: eventual.Confirmed, count: 2, as: sold_twice}
+      - event: eventual.Confirmed
+        count: 2
+        as: sold_twice
+        then: set n3 board-ms=60
+      # Lost messages pass the time, so that the replay can pause on the two sales while the links are still down.
+      - event: send Board node=n3
+        count: 3
       - event: drop
         count: 4
         after: start
@@ -202,8 +215,8 @@ exercises:
       - ""
     tell:
       - {of: sold_twice, at: n1, pause: true, say: "Neither replica knows about the other's sale, so each one sells the ticket."}
-      - {of: oversold, at: status, pause: true, say: "The replicas converge on two sales. **Enforcing a limit requires coordination before replying.**"}
-    shot: {from: sold_twice, to: oversold, pace: 0.2}
+      - {of: oversold, at: status, pause: true, say: "**Preventing this double sale requires [strong consistency].** Replicas must coordinate first, which costs time and availability."}
+    shot: {from: sold_twice, to: oversold, pace: 0.3}
 
 invariants:
   - {text: Replicas that have received the same updates hold the same state, checker: eventual, invariant: converged}

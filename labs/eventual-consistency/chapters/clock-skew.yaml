@@ -1,6 +1,6 @@
 # The first cluster uses plain wall clocks, through an injected bug. The second uses hybrid logical clocks.
 title: When clocks disagree
-promise: See how a fast clock lets an older write win, and how much a hybrid logical clock helps.
+promise: See how a clock that runs ahead lets an older write overwrite a newer one.
 seconds: 45
 
 groups:

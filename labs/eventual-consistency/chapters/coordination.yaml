@@ -1,5 +1,5 @@
 title: Coordinating first
-promise: See how a majority quorum avoids selling a ticket twice, and what that costs during a partition.
+promise: See how asking a majority of replicas prevents a double sale, and what it costs.
 seconds: 48
 
 groups:
@@ -15,7 +15,6 @@ invariants:
 
 terms:
   - {name: quorum, say: "The replicas that must take part in a request. Here, it is any two of the three."}
-  - {name: strong consistency, say: The guarantee that every read sees all writes that were acknowledged before it began.}
 
 ending:
   what: >-

@@ -48,9 +48,9 @@
         class={i === 2 ? 'strong' : ''}
         x={x + cells + font * 0.8}
         y={y + pitch * 0.38 + font * 0.4}
-        font-size={font * (i === 2 ? 1.4 : 1.1)}
+        font-size={font * (i === 2 ? 1.25 : 1.1)}
     >
-        {counts.reduce((sum, n) => sum + n, 0)} likes
+        sum = {counts.reduce((sum, n) => sum + n, 0)}
     </text>
 {/each}
 <path class="sum" d={`M${x} ${top + 1.88 * pitch}h${cells}`} />

@@ -33,8 +33,8 @@
         { name: 'Last write wins', key: keys.register },
         ...(view === 'counter' ? [{ name: 'G-counter', key: keys.counter }] : []),
     ]);
-    // The room for the tally is kept from the start of a scene, so that the replicas do not move when it appears.
-    const layout = $derived(layoutOf(width, height, view === 'counter' || view === 'register' ? rules.length : 0));
+    // The room for the tally is kept in every scene of the core, so that the replicas never move.
+    const layout = $derived(layoutOf(width, height, ['register', 'counter', 'tickets'].includes(view) ? 2 : 0));
     const font = $derived(layout.font);
     const pairs = [
         [0, 1],
@@ -42,11 +42,14 @@
         [1, 2],
     ] as const;
     const cuts = $derived(pairs.map(([a, b]) => isCut(s.cuts, nodes[a] ?? 0, nodes[b] ?? 0)));
-    const merging = $derived(beads.find((bead) => bead.at === 'merge'));
+    // Once every link is back, the triangle returns to show the remaining messages.
+    const merging = $derived(cuts.some(Boolean) ? beads.slice(-1).find((bead) => bead.at === 'merge') : undefined);
 
     const status = $derived.by(() => {
         if (cuts.filter(Boolean).length > 1) return { text: 'network partition', tone: 'bad' };
         if (view === 'majority' || !s.copies[nodes[0] ?? 0]?.[key]) return { text: '', tone: '' };
+        if (view === 'tickets' && isSettled(s, key) && Number(s.copies[nodes[0] ?? 0]?.[key]?.says) > 1)
+            return { text: 'converged, but oversold', tone: 'bad' };
         return isSettled(s, key) ? { text: 'converged', tone: 'good' } : { text: 'replicas differ', tone: '' };
     });
 
@@ -72,8 +75,7 @@
     function markerAt(bead: Bead): Point {
         if (merging) return { x: width / 2, y: Math.max(font, height / 2 - font * 10.5) };
         if (bead.at === 'status') return { x: layout.center.x, y: layout.center.y - font * 2 };
-        if (bead.at === 'tally')
-            return { x: layout.tally.x + font * 27.4, y: layout.tally.y + font * (1.7 * rules.length - 2.05) };
+        if (bead.at === 'tally') return { x: layout.tally.x + font * 27.4, y: layout.tally.y + font * 1.35 };
         if (bead.at === 'links') return { x: layout.center.x, y: layout.cards[1].y + layout.cards[1].height * 0.85 };
         const card = layout.cards[{ n1: 0, n2: 1, n3: 2 }[bead.at] ?? nodes.indexOf(bead.node)] ?? layout.cards[0];
         return { x: card.x + card.width - font * 1.1, y: card.y + font * 1.1 };
@@ -118,8 +120,8 @@
             {/each}
             {#each show.has('tally') ? rules : [] as rule, row (rule.key)}
                 {@const { confirmed, lost } = tallyOf(s, rule.key)}
-                {@const [x, y] = [layout.tally.x, layout.tally.y + row * font * 1.7]}
-                <text class="strong" {x} {y}>{view === 'counter' || lost > 0 ? rule.name : 'Acknowledged'}</text>
+                {@const [x, y] = [layout.tally.x, layout.tally.y + (row + 2 - rules.length) * font * 1.7]}
+                <text class="strong" {x} {y}>{view === 'counter' || lost > 0 ? rule.name : 'Likes accepted'}</text>
                 {#each { length: Math.min(confirmed, 7) }, i (i)}
                     <path
                         class="heart"

@@ -56,7 +56,8 @@
 {:else if timestamps && copy?.places[0]}
     <rect class="stamp" {...row} rx="4" />
     <text class="strong" x={middle} y={row.y + row.height / 2 + font * 0.35} text-anchor="middle">
-        t = {timestampOf(s, keys[view], copy.places[0])}
+        {view === 'register' ? 'written at' : 't ='}
+        {timestampOf(s, keys[view], copy.places[0])}
     </text>
 {/if}
 {#if note}

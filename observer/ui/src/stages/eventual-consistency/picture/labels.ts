@@ -39,7 +39,7 @@ export function valueOf(s: Eventual, view: View, node: number): { value: string;
     const isEmpty = !s.copies[node]?.[keys[view]]?.says;
     if (view === 'title') return { value: isEmpty ? '–' : value, unit: '' };
     if (view === 'set') return { value: `{${isEmpty ? '' : value}}`, unit: '' };
-    if (view === 'tickets') return { value, unit: 'sold' };
+    if (view === 'tickets') return { value, unit: 'sold (limit 1)' };
     const [one, several] = view === 'majority' ? ['ticket', 'tickets'] : ['like', 'likes'];
     return isEmpty ? { value: '0', unit: several } : { value, unit: value === '1' ? one : several };
 }
@@ -48,9 +48,17 @@ function likesNote(s: Eventual, key: string, node: number): Note | undefined {
     const copy = s.copies[node]?.[key];
     const said = s.own[node]?.key === key ? s.own[node] : undefined;
     const discarded = copy?.emptied.findLast((p) => p.by === node && Number(p.word) > Number(copy.says));
-    if (discarded) return { text: `discarded its ${discarded.word}`, tone: 'bad' };
+    if (discarded) return { text: `overwritten (was ${discarded.word})`, tone: 'bad' };
+    const hasWon = s.members.some((other) => {
+        const theirs = s.copies[other]?.[key];
+        return theirs?.places[0]?.by === node && theirs.emptied.some((p) => Number(p.word) > Number(theirs.says));
+    });
+    if (hasWon) return { text: 'latest timestamp', tone: 'good' };
     if (Object.keys(s.before).length === 0) {
-        if (said?.kind === 'told') return { text: `stale read returned ${said.text || 0}`, tone: 'bad' };
+        if (said?.kind === 'told')
+            return copy?.says
+                ? { text: 'now up to date', tone: 'good' }
+                : { text: `stale read returned ${said.text || 0}`, tone: 'bad' };
         return said && { text: 'acknowledged your like', tone: 'good' };
     }
     const own = (of = copy): number =>

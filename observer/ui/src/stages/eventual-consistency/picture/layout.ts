@@ -18,7 +18,7 @@ export function layoutOf(width: number, height: number, tallyRows: number): Layo
     const font = narrow ? 13 : clamp(14, Math.min(width / 46, height / 31), 22);
     const span = Math.min(width - 12, font * 42);
     const top = font * 1.8;
-    const bottom = Math.min(height - 4, font * 38) - font * (1.9 + 1.7 * tallyRows);
+    const bottom = Math.min(height - (narrow ? 4 : 14), font * 38) - font * (1.9 + 1.7 * tallyRows);
     const size = {
         width: font * (narrow ? 10 : 12),
         height: Math.min(font * (narrow ? 7 : 7.8), (bottom - top) * 0.42),
@@ -45,5 +45,5 @@ export function linkOf({ cards }: Layout, a: number, b: number, shift = 0): { fr
         if (other === 0) return { x: x + width * (own === 1 ? 0.35 : 0.65), y };
         return { x: own === 1 ? x + width : x, y: y + height / 2 };
     };
-    return edgeToEdge(endOf(a, b), 0, endOf(b, a), 0, shift);
+    return edgeToEdge(endOf(a, b), shift * 0.7, endOf(b, a), shift * 0.7, shift);
 }
