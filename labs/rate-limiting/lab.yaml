@@ -5,7 +5,7 @@ group: system-design
 revision: 2
 promise: How a server decides which requests to reject, and what happens to a burst.
 question: What does “five requests per second” allow?
-seconds: 102
+seconds: 104
 strip: hide
 chapters: [fixed-window, sliding-window-counter, several-gateways]
 
@@ -18,6 +18,8 @@ terms:
     say: A limiter in which each request spends one token. Tokens are added at a steady rate until the bucket is full.
   - name: refill rate
     say: The number of tokens that are added per second. It is the highest average rate that a client can sustain.
+  - name: capacity
+    say: The most tokens that a bucket can hold. It is also called the burst size, because it limits how many requests pass at once.
   - name: sliding window log
     say: A limiter that stores the timestamp of each accepted request and counts the timestamps in the most recent interval.
   - name: leaky bucket
@@ -30,15 +32,15 @@ ending:
     A rate limiter caps the rate at which a client's requests reach the server. These three algorithms allow the same
     average rate, but they handle bursts differently.
   alternatives:
-    - {name: Token bucket, when: Short bursts are harmless. This is the usual choice.}
-    - {name: Sliding window log, when: "The limit is strict, and you can store a timestamp for each accepted request."}
+    - {name: Token bucket, when: Briefly exceeding the limit is harmless. This is the usual choice.}
+    - {name: Sliding window log, when: "The limit must never be exceeded, and you can store a timestamp for each accepted request."}
     - {name: Leaky bucket, when: "The server needs an even flow, and requests can wait."}
   real_systems: >
     Amazon API Gateway uses a token bucket and rejects excess requests with HTTP 429 (Too Many Requests). Many APIs add a
     Retry-After header that tells the client how long to wait.
   show: [bucket, window, leaky, busiest, first-second]
   at: again
-  try: {say: Try a larger bucket, hint: Raise the bucket size to 20 tokens and send 20 requests at once., do: [set n2 burst=20, do n1 burst 20]}
+  try: {say: Try a larger bucket, hint: Raise the capacity to 20 tokens and send 20 requests at once., do: [set n2 burst=20, do n1 burst 20]}
   next:
     - {say: Circuit Breaker, hint: A rate limiter protects a server from its clients. What protects a client from a failing server?, lab: circuit-breaker}
     - {say: Heartbeats and Failure Detection, hint: "A server stops responding. Has it crashed, or is it only slow?", lab: heartbeat}
@@ -91,9 +93,9 @@ beats:
       - {as: overflow, event: limiter.Decision node=n3 number=8, after: burst}
     within_ms: 10000
     tell:
-      - {of: burst, at: client, pause: true, say: "One busy client can overload a server. This [rate limiter] allows each client 5 requests per second on average."}
-      - {of: burst, at: bucket, say: "The client loads a web page and sends a [burst] of 8 requests. Each request needs one token."}
-      - {of: spent, at: rejected, pause: true, show: [name], say: "The tokens run out, so 3 requests are rejected. This algorithm is called a [token bucket]."}
+      - {of: burst, at: client, pause: true, say: "One busy client can overload a server. This [rate limiter] restricts each client to an average of 5 requests per second."}
+      - {of: burst, at: bucket, say: "The limiter keeps a bucket of tokens. Each request must spend one token to pass."}
+      - {of: spent, at: rejected, pause: true, show: [name], say: "A [burst] of 8 requests empties the [token bucket], so the last 3 are rejected."}
     shot: {from: burst, to: spent, pace: 0.008}
     why: Why was the last request rejected?
 
@@ -104,23 +106,23 @@ beats:
       - {as: drained, event: limiter.Release node=n3 key=b waiting=0, after: overflow}
     within_ms: 10000
     tell:
-      - {of: spent, at: bucket, say: "The bucket gains one token every 200 ms. This [refill rate] limits the client's average request rate."}
-      - {of: drained, at: client, pause: true, say: "Short bursts are normal, so the bucket saves up to 5 tokens while the client is idle."}
+      - {of: spent, at: bucket, say: "The bucket gains one token every 200 ms. This [refill rate] works out to 5 requests per second."}
+      - {of: drained, at: client, pause: true, show: [capacity], say: "While the client is idle, the bucket fills to its [capacity] of 5 tokens. A larger capacity would allow larger bursts."}
     shot: {from: spent, to: drained, pace: 0.2}
 
-  - title: A stricter algorithm
+  - title: Same traffic, stricter algorithm
     show: [window, axis]
     tell:
       - {of: full, at: window, pause: true, say: "A [sliding window log] stores the timestamp of each accepted request."}
-      - {of: full, at: axis, say: "A new request is rejected if the log holds 5 timestamps from the last second."}
-      - {of: again, at: axis, pause: true, say: "As this one-second window slides forward, old timestamps expire and requests are accepted again."}
+      - {of: full, at: axis, say: "A new request is rejected if the log already holds 5 timestamps from the last second."}
+      - {of: again, at: axis, pause: true, say: "Old timestamps expire as this one-second window slides forward. The window never contains more than 5 accepted requests."}
     shot: {from: full, to: again, pace: 0.2}
 
   - title: Waiting in line
     show: [leaky, axis]
     tell:
       - {of: burst, at: leaky, say: "A [leaky bucket] queues requests and releases one every 200 ms."}
-      - {of: overflow, at: rejected, pause: true, say: "In a burst of 8 requests, the first passes immediately, 5 fill the queue, and 2 are rejected."}
+      - {of: overflow, at: rejected, pause: true, say: "The burst's first request goes straight through, and the next 5 fill the queue. The last 2 are rejected."}
       - {of: drained, at: axis, pause: true, say: "Delaying requests to produce an even flow is called [traffic shaping]."}
     shot: {from: burst, to: drained, pace: 0.2}
     why: Why did the queued requests wait?
@@ -130,8 +132,8 @@ beats:
     readings:
       - {as: by_window, measure: worst-window on=n5, from: crowd, to: again}
     tell:
-      - {of: again, at: bucket, say: "Use a token bucket when short bursts are harmless."}
-      - {at: window, check: "{by_window} = 5", say: "Use a sliding window log when the limit is strict and you can spare the memory."}
+      - {of: again, at: bucket, say: "Use a token bucket when briefly exceeding the limit is harmless."}
+      - {at: window, check: "{by_window} = 5", say: "Use a sliding window log when the limit must never be exceeded."}
       - {at: leaky, say: "Use a leaky bucket when the server needs an even flow and requests can wait."}
     shot: {from: again, to: again, still: true}
 
@@ -139,8 +141,8 @@ exercises:
   # Steps 3 and 5 replay this traffic.
   - name: first-second
     after_beat: 2
-    show: [bucket, name, refill, axis, busiest, first-second]
-    situation: The bucket is full again. The client sends 8 requests at once and then one request every 100 ms.
+    show: [bucket, name, refill, capacity, axis, busiest, first-second]
+    situation: The bucket is full. The client sends a burst of 8 requests, followed by one request every 100 ms.
     ask: How many requests are accepted in the first second?
     choices: [Exactly 5, 9 or 10, More than 12]
     do: do n1 burst 8
@@ -164,13 +166,13 @@ exercises:
       - ""
       - Each request needs a token, and a new token arrives only every 200 ms.
     tell:
-      - {of: crowd, at: bucket, say: "The burst spends the 5 saved tokens, and later requests spend the new ones."}
+      - {of: crowd, at: bucket, say: "The burst spends the 5 saved tokens. Later requests spend the newly added tokens."}
       - {of: again, at: axis, pause: true, check: "{by_bucket} > 5", say: "The limit is only an average, so a client can briefly exceed it."}
     shot: {from: crowd, to: again, pace: 0.2}
 
 goals:
   - ask: Make the token bucket accept more than ten requests at once.
-    hint: Increase the bucket size, and then send a burst.
+    hint: Increase the bucket's capacity, and then send a burst.
     until:
       - event: limiter.Decision node=n2 outcome=admitted level_milli>10000
         as: goal_deep
@@ -181,7 +183,7 @@ goals:
         as: goal_delayed
 
 invariants:
-  - text: The token bucket never accepts more than its size and refill rate allow
+  - text: The token bucket never accepts more than its capacity and refill rate allow
     checker: limiter
     invariant: token-bucket
   - text: The sliding window log never exceeds its limit in any one-second interval
@@ -230,7 +232,7 @@ controls:
   - {kind: setting, group: traffic, title: Request rate, setting: load, min: 1, max: 40, step: 1, unit: /s}
   - {kind: setting, title: Limit, setting: limit, min: 1, max: 40, step: 1}
   - {kind: setting, title: Window, setting: window_ms, min: 200, max: 5000, step: 100, unit: ms, log_scale: true}
-  - {kind: setting, title: Bucket size, setting: burst, min: 1, max: 20, step: 1}
+  - {kind: setting, title: Bucket capacity, setting: burst, min: 1, max: 20, step: 1}
   - {kind: setting, title: Queue size, setting: queue, min: 0, max: 10, step: 1}
   - {kind: setting, title: Gateways, setting: sharers, min: 1, max: 3, step: 1}
   - {kind: setting, group: shared, title: Counter sharing, setting: share, choices: [alone, exact, local]}

@@ -36,7 +36,7 @@ const peak = (limiter: Limiter, at: number): number =>
         second,
     ).count;
 
-function draw(show: string[], at: number, width: number, height: number, asking = false): string {
+function draw(show: string[], at: number, width: number, height: number, asking = false, live = false): string {
     const name = (node: number): string => `n${node}`;
     const beads = [1, 2].map((n) => ({ n, event: n, ns: at, node: 2, at: show[0] ?? '', now: n === 2 }));
     const props = {
@@ -48,6 +48,7 @@ function draw(show: string[], at: number, width: number, height: number, asking 
         beads,
         ruler: undefined,
         asking,
+        live,
         term: '',
     };
     return render(Picture, { props: { ...props, nameOf: name, roleOf: name, onbead: () => undefined } }).body;
@@ -79,9 +80,16 @@ it('does not reveal any decision while the question is open', () => {
     expect(svg).not.toMatch(/in one second|saved tokens|\d rejected/);
 });
 
-it('compares the limiters at the end of the first second, while the log is still full', () => {
+it('names the drawback of each limiter in the comparison', () => {
     const svg = draw(['bucket', 'window', 'leaky', 'busiest', 'first-second'], burst + 1.1 * second, 1050, 720);
-    expect(svg).toContain('stores 5 timestamps');
+    expect(svg).toContain('can exceed the limit of 5 per second');
+    expect(svg).toContain('stores a timestamp per accepted request');
+    expect(svg).toContain('delays requests by up to 1 s');
+});
+
+it('keeps the requests of the first second in view while the cluster runs on', () => {
+    const show = ['bucket', 'refill', 'axis', 'busiest', 'first-second'];
+    expect(draw(show, burst + 1.55 * second, 1050, 720, false, true)).toContain('5 saved tokens');
 });
 
 const scenes: [string[], number][] = [

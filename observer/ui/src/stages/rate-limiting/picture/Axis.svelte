@@ -16,8 +16,9 @@
         marksBusiest: boolean;
         firstSecond: boolean; // the busiest interval is the one that starts with the burst
         explains: boolean; // label the saved tokens and the new ones
+        current: boolean; // the newest sentence is about this limiter
     }
-    let { track, axis, at, since, font, plain, marksBusiest, firstSecond, explains }: Props = $props();
+    let { track, axis, at, since, font, plain, marksBusiest, firstSecond, explains, current }: Props = $props();
 
     const { limiter, lane, requests } = $derived(track);
     const { box, x, y, top, r } = $derived(axis);
@@ -44,9 +45,11 @@
     const clock = $derived(byClock(lane, at));
     const count = (from: number): number => times.filter((t) => t >= from && t < from + period).length;
     const rowY = (row: number): number => y - r * (1.3 + 2.2 * row);
-    const memory = $derived.by(() => {
-        if (limiter === 'window') return `stores ${times.length} timestamps`;
-        return limiter === 'leaky' ? 'stores the queued requests' : 'stores a token count and 1 timestamp';
+    const drawback = $derived.by(() => {
+        if (limiter === 'window') return 'stores a timestamp per accepted request';
+        if (limiter === 'leaky')
+            return `delays requests by up to ${Number(((lane.rule.burst * period) / limit / 1e9).toFixed(1))} s`;
+        return `can exceed the limit of ${limit} per second`;
     });
     const fixed = $derived(
         !plain && (limiter === 'fixed' || limiter === 'counter')
@@ -81,13 +84,13 @@
             x(best.from) - r * 1.5,
             firstSecond ? x(since + period) : x(best.from + period) - r * 1.1,
         ]}
-        <rect class="interval" x={left} y={top} width={right - left} height={y - top} rx="3" />
+        <rect class={current ? 'window' : 'interval'} x={left} y={top} width={right - left} height={y - top} rx="3" />
         <text x={right} y={top - font * 0.4} font-size={font} text-anchor="end">
             <tspan class="strong" font-size={font * (plain ? 1.2 : 1.5)}>{best.count}</tspan>
-            {firstSecond && best.count > 1 ? 'requests' : ''} in one second
+            {#if firstSecond}{limiter === 'leaky' ? 'released' : 'accepted'}{/if} in one second
         </text>
         {#if firstSecond && plain}
-            <text x={right - font * 0.6} y={top + font * 1.4} font-size={font} text-anchor="end">{memory}</text>
+            <text x={right - font * 0.6} y={top + font * 1.4} font-size={font} text-anchor="end">{drawback}</text>
         {/if}
     {/if}
 {:else if limiter === 'window' && !plain}

@@ -21,7 +21,10 @@
 
     // Each request's turn has three phases: it reaches the gate, it gets a token, and it moves on.
     const [reaches, leaves] = [0.65, 0.8];
-    const { limiter, lane, requests } = $derived(track);
+    const { limiter, lane } = $derived(track);
+    // The refill is explained while the client is idle, so the previous burst is cleared away.
+    const idle = $derived(show.has('refill') && !show.has('axis'));
+    const requests = $derived(idle ? [] : track.requests);
     const { client, server, machine, inlet, gate, rejects, r } = $derived(flow);
     const { font, unit } = $derived(scale);
     const since = $derived(burst?.at ?? at);
@@ -33,7 +36,7 @@
     const turn = $derived(progress(requests, since, at));
     const [index, phase] = $derived([Math.floor(turn), turn % 1]);
     const current = $derived(phase > 0.01 ? requests[index] : undefined);
-    const lined = $derived(burst ? Math.max(0, burst.to - burst.from - index) : 0);
+    const lined = $derived(burst && !idle ? Math.max(0, burst.to - burst.from - index) : 0);
     const paying = $derived(limiter === 'bucket' && current?.fate === 'acc' && phase > reaches);
     const released = $derived(waiting[0]?.out ? 1 - (waiting[0].out - at) / (interval * 0.25) : 0);
 
@@ -63,7 +66,7 @@
         return `${lane.rule.count} requests per second on average`;
     });
     const level = $derived.by(() => {
-        if (limiter === 'leaky') return [`${waiting.length} of ${lane.rule.burst}`, 'queued'];
+        if (limiter === 'leaky') return [`${waiting.length - Number(released > 0)} of ${lane.rule.burst}`, 'queued'];
         if (limiter === 'window') return undefined;
         return [`${Math.max(0, Math.floor(tokensAt(lane, at)) - Number(paying))} of ${lane.rule.burst}`, 'tokens'];
     });
@@ -78,11 +81,21 @@
 {:else}
     <rect class="node" x={gate.x - r * 1.5} y={gate.y - r * 1.5} width={r * 3} height={r * 3} rx="4" />
 {/if}
-<Machine {track} box={machine} {at} {since} {font} {r} leaving={paying || released > 0} />
+<Machine {track} box={machine} {at} {since} {font} {r} leaving={paying || released > 0} refills={show.has('refill')} />
 {#if level}
     {@const [x, y] = [machine.x + machine.w + 8 * unit, machine.y + machine.h * 0.4]}
     <text class="strong" {x} {y} font-size={font * 1.4}>{level[0]}</text>
     <text {x} y={y + font * 1.25} font-size={font}>{level[1]}</text>
+{/if}
+{#if show.has('capacity')}
+    <text class="note" x={machine.x - 6 * unit} y={machine.y + font} font-size={font} text-anchor="end"
+        >capacity: {lane.rule.burst} tokens</text
+    >
+{/if}
+{#if idle}
+    <text x={client.x + client.w / 2} y={client.y + client.h + font * 1.2} font-size={font} text-anchor="middle"
+        >idle</text
+    >
 {/if}
 
 <rect class="node" x={client.x} y={client.y} width={client.w} height={client.h} rx="6" />

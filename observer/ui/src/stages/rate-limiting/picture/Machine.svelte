@@ -12,8 +12,9 @@
         font: number;
         r: number; // the radius of a queued request
         leaving?: boolean; // the caller draws one token or request on its way out
+        refills?: boolean; // draw the fraction of the next token
     }
-    let { track, box, at, since, font, r, leaving = false }: Props = $props();
+    let { track, box, at, since, font, r, leaving = false, refills = true }: Props = $props();
 
     const { limiter, lane, requests } = $derived(track);
     const slots = $derived(
@@ -32,7 +33,7 @@
     />
     {#each slots as slot, i (i)}
         <circle class={tokens >= i + 1 ? 'token' : 'empty'} cx={slot.x} cy={slot.y} r={slot.r} />
-        {#if tokens > i && tokens < i + 1}<path class="refilling" d={pie(slot, slot.r, tokens - i)} />{/if}
+        {#if refills && tokens > i && tokens < i + 1}<path class="refilling" d={pie(slot, slot.r, tokens - i)} />{/if}
     {/each}
 {:else if limiter === 'leaky'}
     {#each [-1, 1] as side (side)}
@@ -44,7 +45,7 @@
     {/each}
     {#each slots as slot, i (i)}
         <circle
-            class={i < waiting && i >= Number(leaving) ? 'arrival' : 'empty'}
+            class={i < waiting - Number(leaving) ? 'arrival' : 'empty'}
             cx={slot.x}
             cy={slot.y}
             r={Math.min(r, slot.r - 1)}

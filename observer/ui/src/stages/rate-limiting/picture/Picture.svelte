@@ -4,7 +4,7 @@
 
     export const parts = [
         ...limiters,
-        ...['name', 'refill', 'axis', 'busiest', 'first-second', 'gateways', 'shared'],
+        ...['name', 'refill', 'capacity', 'axis', 'busiest', 'first-second', 'gateways', 'shared'],
         ...['client', 'server', 'rejected', 'formula'], // only for markers
     ];
 </script>
@@ -49,6 +49,8 @@
     const burst = $derived.by(() => {
         const latest = latestBurst(final);
         if (asking) return undefined;
+        // Steady traffic follows the question's burst. That result stays in view until its replay begins.
+        if (latest && show.has('first-second') && s.asked.some((a) => a.number >= latest.to)) return latest;
         return live && latest && playhead - latest.at > 1.5 * period ? undefined : latest;
     });
     const since = $derived(burst?.at ?? playhead);
@@ -71,13 +73,13 @@
 
     const hasFlow = $derived(only !== undefined && !usesClock);
     const queues = $derived(only?.limiter === 'leaky');
-    const hasAxes = $derived(!hasFlow || show.has('axis'));
+    const hasAxes = $derived(!hasFlow || (show.has('axis') && !asking));
     const hasLegend = $derived(height >= 360);
     const footer = $derived(font * (hasLegend ? 3.2 : 1.5));
     const flow = $derived(flowOf({ ...page, h: hasAxes ? Math.max(190, page.h * 0.56) : page.h }, scale, queues));
     const rows = $derived.by(() => {
         const top = hasFlow
-            ? flow.gate.y + 46 * unit
+            ? flow.gate.y + (queues ? 46 : 60) * unit
             : only
               ? page.y + (only.limiter === 'counter' ? page.h * 0.38 : font * 4)
               : page.y;
@@ -126,7 +128,7 @@
             if (bead.at === 'server') return { x: server.x + server.w / 2, y: server.y - font * 1.3 - gap };
             if (bead.at === 'rejected' && queues) return { x: rejects.x + font * 4, y: rejects.y - font * 0.6 - gap };
             if (bead.at === 'rejected') return { x: rejects.x - flow.r * 5.3 - gap, y: rejects.y };
-            return { x: machine.x - gap, y: machine.y + machine.h * 0.4 };
+            return { x: machine.x - gap, y: machine.y + machine.h * 0.55 };
         }
         const axis = (
             rows.find((row) => row.track.limiter === bead.at) ??
@@ -173,6 +175,7 @@
                 marksBusiest={show.has('busiest')}
                 firstSecond={show.has('first-second')}
                 explains={show.has('refill')}
+                current={plain && beads.some((bead) => bead.now && bead.at === track.limiter)}
             />
         {/each}
         {#if only?.limiter === 'fixed'}

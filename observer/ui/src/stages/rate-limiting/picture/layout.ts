@@ -50,8 +50,8 @@ export function flowOf(box: Box, { unit, font }: Scale, fromAbove: boolean): Flo
     const [wide, tall] = [54 * unit, 56 * unit];
     const machineWide = Math.max(84, Math.min(high * 1.4, box.w * 0.36));
     const r = Math.min(7 * unit, (gate.x - box.x - wide) / 19.5);
-    const inlet = fromAbove ? { x: gate.x, y: top + r } : gate;
-    const drop = fromAbove ? r * 3 : 0;
+    const inlet = fromAbove ? { x: gate.x, y: top + r * 1.6 } : gate;
+    const drop = fromAbove ? r * 3.6 : 0;
     return {
         client: { x: box.x, y: inlet.y - tall * 0.35, w: wide * 0.9, h: tall * 0.7 },
         server: { x: box.x + box.w - wide * 1.2, y: gate.y - tall / 2, w: wide * 1.2, h: tall },
