@@ -5,7 +5,7 @@ group: ai
 revision: 2
 promise: How a neural network works out which way to adjust every weight, all in one backward pass.
 question: Which way should each weight move?
-seconds: 100
+seconds: 107
 seed: 5
 strip: hide
 chapters: [slopes, learning-rate, vanishing-gradients]
@@ -22,7 +22,7 @@ terms:
   - {name: learning rate, say: "The factor by which a gradient is multiplied before it is subtracted from the weight."}
 
 ending:
-  what: Backpropagation applies the chain rule from the loss backward, reusing each layer's result for the layer before it. The backward pass costs only about twice as much as a forward pass. Gradient descent then uses the gradients to update the weights.
+  what: Backpropagation starts at the loss and applies the chain rule, computing each layer's gradients from those of the next layer. The backward pass costs only about twice as much as a forward pass. Gradient descent then uses the gradients to update the weights.
   alternatives:
     - {name: Backpropagation, when: The loss is differentiable and there are many weights.}
     - {name: Finite differences, when: You are testing code that computes gradients.}
@@ -36,7 +36,7 @@ ending:
     do: [set n1 seed=12 cut=2 burst=4 every_ms=100 by_hand=false]
   next:
     - {say: Tokenization & Embeddings, hint: "How does text become numbers that a network can use?", lab: tokenization-embeddings}
-    - {say: Attention, hint: "How does a transformer find the earlier words that it needs?", lab: attention}
+    - {say: Attention, hint: "How does a language model decide which earlier words matter?", lab: attention}
 
 groups:
   - name: network
@@ -64,9 +64,9 @@ beats:
       - {event: backpropagation.Loss, as: wrong}
     within_ms: 20000
     tell:
-      - {of: point, at: point, say: "This neural network must tell green points from orange ones."}
+      - {of: point, at: point, say: "This neural network must label each point green or orange."}
       - {of: answer, at: output, say: "The circled point is green, but the [forward pass] gives green a probability of only {answer.values.0 as percent}."}
-      - {of: wrong, at: loss, show: [loss], pause: true, say: "The [loss] measures that error. Which way should each weight move to reduce it?"}
+      - {of: wrong, at: loss, show: [loss], pause: true, say: "The [loss] measures that error. Which way should each weight move?"}
     shot: {from: point, to: wrong, pace: 0.02}
 
   - title: Nudge one weight
@@ -76,33 +76,34 @@ beats:
       - {event: backpropagation.Nudge, as: nudged}
     within_ms: 20000
     tell:
-      - {of: nudged, at: gradient, say: "Nudge one weight up, and the loss falls. The ratio of the changes, {nudged.slope}, is a derivative called the [gradient]."}
-      - {at: cost, show: [cost], say: "This method, [finite differences], takes two forward passes per weight. Large models have billions of weights."}
+      - {of: nudged, at: gradient, say: "If we nudge this weight up, the loss falls. The slope of the loss, {nudged.slope}, is called the weight's [gradient]."}
+      - {at: cost, show: [cost], say: "This method, [finite differences], takes two forward passes per weight. It is useful for checking gradients, but too slow for training."}
     shot: {from: nudged, to: nudged, still: true}
 
   - title: Multiply the slopes
     show: [chain, first-slope]
     tell:
-      - {of: nudged, at: first-slope, say: "Instead, follow the nudge. A neuron sums its weighted inputs. This input is {hidden.values.0}, so the sum moves {hidden.values.0} times as much."}
-      - {at: second-slope, show: [second-slope, third-slope], say: "The [activation function] turns the sum into a probability. Its slope scales the change, and so does the slope of the loss."}
-      - {at: product, show: [product], say: "Multiplying the three slopes gives {nudged.gradient} again. This is the [chain rule]."}
+      - {of: nudged, at: first-slope, say: "A neuron adds up its weighted inputs. This weight's input is 0.60, so the sum grows with the weight at a slope of 0.60.", check: "{hidden.values.0} > 0.595 and {hidden.values.0} < 0.605"}
+      - {at: second-slope, show: [second-slope, third-slope], say: "An [activation function], here the sigmoid, turns the sum into the probability that determines the loss."}
+      - {at: product, show: [product], say: "Multiplying the slopes of these three steps gives the same gradient, {nudged.gradient}, without any nudging. This is the [chain rule]."}
     shot: {from: nudged, to: nudged, still: true}
 
   - title: One backward pass
     show: [backward]
     do: do n1 back
     until:
-      - {event: backpropagation.Layer layer=3 phase=gradient, as: shared}
       - {event: backpropagation.Layer layer=2 phase=back, as: reused}
+      - {event: backpropagation.Layer layer=1 phase=back, as: merged}
       - {event: backpropagation.Layer layer=1 phase=gradient, as: all}
     within_ms: 20000
     tell:
-      - {of: shared, at: weights, show: [weights], pause: true, say: "That shared product, {shared.values.0}, is the neuron's gradient. Multiplying it by a weight's input gives that weight's gradient."}
-      - {of: reused, at: reused, show: [reused], say: "Each earlier neuron gets its gradient from the layer after it, by the same chain rule. This is [backpropagation]."}
-      - {of: all, at: passes, show: [passes], pause: true, say: "One backward pass replaces 74 forward passes. The catch is that every neuron's output must stay in memory."}
-    shot: {from: shared, to: all, pace: 0.015}
+      - {of: reused, at: reused, show: [reused], pause: true, say: "[Backpropagation] passes that gradient back, using the chain rule at each layer."}
+      - {of: merged, at: paths, show: [paths], pause: true, say: "Where several paths meet at a neuron, we add up their contributions."}
+      - {of: all, at: weights, show: [weights], pause: true, say: "A weight's gradient is its input times the gradient of the neuron it feeds."}
+      - {at: passes, show: [passes], say: "One backward pass finds every gradient, but the neurons' outputs must be kept in memory."}
+    shot: {from: reused, to: all, pace: 0.015}
 
-  - title: Walk downhill
+  - title: Update the weights
     show: [descent]
     do: do n1 update
     until:
@@ -113,15 +114,15 @@ beats:
       - {event: backpropagation.Step step=300, as: trained}
     within_ms: 30000
     tell:
-      - {of: first, at: update, pause: true, say: "Now each weight moves against its gradient, and the [learning rate] sets how far."}
-      - {of: begun, at: curve, say: "Repeating the forward pass, the backward pass and this update is [gradient descent]."}
-      - {of: trained, at: boundary, pause: true, say: "After {trained.step} steps, the network classifies every point correctly.", check: "{trained.set_accuracy} = 1"}
+      - {of: first, at: update, pause: true, say: "To reduce the loss, we multiply each gradient by a [learning rate] and subtract the result from its weight."}
+      - {of: begun, at: curve, show: [curve], say: "[Gradient descent] repeats these steps, using a small batch of points each time."}
+      - {of: trained, at: boundary, pause: true, say: "After {trained.step} updates, the network classifies every point correctly.", check: "{trained.set_accuracy} = 1"}
     shot: {from: first, to: trained, pace: 0.08}
 
 exercises:
   - name: negative-input
     after_beat: 3
-    situation: "Another weight into the same neuron has the input {hidden.values.3}."
+    situation: "The highlighted weight feeds the same neuron, but its input is {hidden.values.3}."
     ask: What happens to the loss if that weight increases?
     choices: [It falls, It rises, It stays the same]
     show: [chain, other-weight, first-slope, second-slope, third-slope, product]
@@ -140,7 +141,7 @@ exercises:
       - That would take an input of zero.
     tell:
       - {of: other, at: product, say: "Two negative slopes make the gradient positive.", check: "{other.slope} > 0"}
-      - {at: shared, show: [shared], say: "Both weights share the last two slopes, so we need to multiply those only once."}
+      - {at: shared, show: [shared], say: "Both weights share the last two slopes. We multiply those slopes once and call the result the neuron's gradient."}
     shot: {from: other, to: other, still: true}
 
 goals:

@@ -6,6 +6,7 @@ import { bend, lastSum, offsetOf, steepness } from '../src/stages/backpropagatio
 import { hiddenChain, productOf, weightChain } from '../src/stages/backpropagation/picture/chain';
 import { ratio } from '../src/stages/backpropagation/picture/depth';
 import { draw, parts } from '../src/stages/backpropagation/picture/choose-scene';
+import { contributionsTo } from '../src/stages/backpropagation/picture/passes';
 import { lossAtRate, lossWith } from '../src/stages/backpropagation/picture/training';
 import { Sketch } from '../src/stages/shared/sketch/sketch';
 import { ExampleSchema, LayerSchema, NetworkSchema, StepSchema } from '../src/wire/gen/backpropagation_pb';
@@ -37,6 +38,12 @@ describe('the pictures of backpropagation', () => {
         expect(productOf(weightChain(net, 0)!.links)).toBeCloseTo(slopeOf(offsetOf(net.sizes, 2)), 6);
         // A neuron's sum has the same gradient as its bias.
         expect(productOf(hiddenChain(net, 0)!.links)).toBeCloseTo(slopeOf(1), 6);
+    });
+
+    it('pass a gradient back to a hidden neuron', () => {
+        const { terms, slope } = contributionsTo({ ...net, blame: [[], [], [slopeOf(3)]] }, 1);
+        expect(terms).toHaveLength(1);
+        expect(terms[0]! * slope).toBeCloseTo(slopeOf(1), 6);
     });
 
     it('draw functions that lead from each value to the next, with the slope that is printed', () => {

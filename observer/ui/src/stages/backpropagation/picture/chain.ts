@@ -55,7 +55,7 @@ export function weightChain(net: Net, neuron: number, formulas = false): Chain |
             },
             {
                 part: 'second-slope',
-                name: formulas ? 'p = sigmoid(z)' : 'p = activation(z)',
+                name: 'p = sigmoid(z)',
                 f: sigmoid,
                 xs: [-4, 4],
                 ys: [-0.6, 1.6],
@@ -180,8 +180,8 @@ function drawSlopes(s: Sketch, net: Net, chain: Chain, neuron: number, label: st
         s.marker(link.part, box.x + (link.slope > 0 ? f : width - f), box.y + 2.3 * f);
     });
     if (chain.links.some((link) => s.has(link.part))) s.text(s.area.x, y, 'slope', { align: 'start' });
-    if (s.reveal('product')) {
-        for (const i of [1, 2]) s.text(x(i), y, '×', { size: 1.45 });
+    if (s.reveal('product')) for (const i of [1, 2]) s.text(x(i), y, '×', { size: 1.45 });
+    if (s.has('product') && !s.has('shared')) {
         const product = productOf(chain.links);
         const sum = `gradient = ${chain.links.map((link) => fixed(link.slope)).join(' × ')} = ${product > 0 ? '+' : ''}${fixed(product)}`;
         s.note('product', s.width / 2, bottom(s.area) - f, sum, { tone: 'ink', size: 1.25, bold: true });
@@ -190,8 +190,12 @@ function drawSlopes(s: Sketch, net: Net, chain: Chain, neuron: number, label: st
         const frame = { x: x(1.5) - width / 2, y: y - f, width: x(1) - x(0) + width, height: 3.3 * f };
         s.rect(frame, { tone: 'accent', dashed: true });
         s.marker('shared', frame.x + frame.width + 1.2 * f, y);
-        const sum = `${fixed(productOf(chain.links.slice(1)))} = p − 1 = prediction − label`;
-        if (s.has('formulas')) s.text(s.width / 2, bottom(s.area) - f, sum, { tone: 'ink', size: 1.25, bold: true });
+        const shared = chain.links.slice(1);
+        const product = fixed(productOf(shared));
+        const sum = s.has('formulas')
+            ? `${product} = p − 1 = prediction − label`
+            : `neuron’s gradient = ${shared.map((link) => fixed(link.slope)).join(' × ')} = ${product}`;
+        s.text(s.width / 2, bottom(s.area) - f, sum, { tone: 'ink', size: 1.25, bold: true });
     }
 }
 
@@ -216,9 +220,10 @@ export function drawRule(s: Sketch, net: Net): void {
     s.text(s.width / 2, y(0.07), 'The forward pass computes values.', { tone: 'blue', size: 1.25 });
     const x = drawValues(s, chain, rows(s.area, 0.14, 0.28));
     const width = (x(1) - x(0)) * 0.8;
-    chain.values.forEach((_, i) => {
+    chain.values.forEach(([name], i) => {
         const box = around({ x: x(i), y: y(0.77) }, 4 * f, 2.6 * f);
         s.chip(box, i < 3 ? fixed(productOf(chain.links.slice(i))) : '1', 'accent', { size: 1.1, bold: true });
+        s.text(x(i), y(0.77) + 2.1 * f, `∂L/∂${name.at(-1)}`, { size: 0.9 });
         const link = chain.links[i];
         if (!link) return;
         drawFunction(s, link, chain.values[i]?.[1] ?? 0, {
@@ -229,7 +234,7 @@ export function drawRule(s: Sketch, net: Net): void {
         s.text(x(i + 0.5), y(0.67), `× ${fixed(link.slope)}`, { tone: 'accent', size: 1.15 });
         s.arrow({ x: x(i + 1) - 2 * f, y: y(0.77) }, { x: x(i) + 2 * f, y: y(0.77) }, { tone: 'accent', stroke: 2 });
     });
-    s.text(s.width / 2, y(0.91), 'The backward pass multiplies slopes to get gradients.', {
+    s.text(s.width / 2, y(0.95), 'The backward pass multiplies slopes to get gradients.', {
         tone: 'accent',
         size: s.small ? 1.1 : 1.25,
     });

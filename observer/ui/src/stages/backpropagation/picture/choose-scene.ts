@@ -12,7 +12,7 @@ export const parts = [
     ['nudge', 'gradient', 'cost'],
     ['chain', 'other-weight', 'first-slope', 'second-slope', 'third-slope', 'product', 'shared', 'formulas'],
     ['hidden-chain', 'other-neuron'],
-    ['backward', 'weights', 'reused', 'passes'],
+    ['backward', 'reused', 'paths', 'weights', 'passes'],
     ['descent', 'update', 'curve', 'boundary'],
     ['rule'],
     ['mini-batch', 'average'],

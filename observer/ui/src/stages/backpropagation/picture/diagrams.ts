@@ -15,10 +15,10 @@ interface NetworkStyle {
     emphasize?: (edge: Edge) => PathStyle | undefined;
     /** The fraction of a row that a neuron fills. */
     fill?: number;
-    /** Makes the gap before the output layer wider than the others, by this fraction of a gap. */
-    extra?: number;
     /** Draws an arrowhead that points at the earlier layer on each emphasized weight. */
     backward?: boolean;
+    /** Gradients by layer. A neuron that has one shows it instead of its output. */
+    gradients?: readonly (readonly number[] | undefined)[];
 }
 
 export const outputLayer = (net: Net): number => net.sizes.length - 1;
@@ -26,9 +26,8 @@ export const outputLayer = (net: Net): number => net.sizes.length - 1;
 export function drawNetwork(s: Sketch, net: Net, box: Box, style: NetworkStyle = {}): Layout {
     const pitch = box.height / Math.max(...net.sizes);
     const r = Math.min((pitch * (style.fill ?? 0.84)) / 2, 1.6 * s.font, box.width / net.sizes.length / 3);
-    const gaps = outputLayer(net) + (style.extra ?? 0);
     const at = (layer: number, neuron: number): Point => ({
-        x: box.x + r + ((layer === outputLayer(net) ? gaps : layer) * (box.width - 2 * r)) / gaps,
+        x: box.x + r + (layer * (box.width - 2 * r)) / outputLayer(net),
         y: box.y + box.height / 2 + (neuron - ((net.sizes[layer] ?? 1) - 1) / 2) * pitch,
     });
     for (const edge of edgesOf(net.sizes)) {
@@ -41,9 +40,11 @@ export function drawNetwork(s: Sketch, net: Net, box: Box, style: NetworkStyle =
     }
     net.sizes.forEach((size, layer) => {
         for (let neuron = 0; neuron < size; neuron++) {
-            const [spot, value] = [at(layer, neuron), net.values[layer]?.[neuron]];
+            const gradient = style.gradients?.[layer]?.[neuron];
+            const [spot, value] = [at(layer, neuron), gradient ?? net.values[layer]?.[neuron]];
+            const tone = gradient === undefined ? 'blue' : 'accent';
             const known = value !== undefined;
-            s.circle(spot, r, { tone: known ? 'blue' : 'faint', fill: known ? 0.15 : 0, opaque: true });
+            s.circle(spot, r, { tone: known ? tone : 'faint', fill: known ? 0.15 : 0, opaque: true });
             if (known && r >= 16) s.text(spot.x, spot.y, fixed(value), { tone: 'ink', size: r / 2 / s.font + 0.1 });
         }
     });

@@ -1,10 +1,10 @@
 // One example's way through the network: the forward pass, a finite difference, and the backward pass.
 import { pointBetween } from '../../shared/geometry';
 import { axes } from '../../shared/sketch/plot';
-import { around, bottom, center, columns, fixed, inset, percent, right, rows } from '../../shared/sketch/sketch';
+import { bottom, center, columns, fixed, inset, percent, right, rows } from '../../shared/sketch/sketch';
 import type { Box, Sketch } from '../../shared/sketch/sketch';
 import type { Net } from '../backpropagation';
-import { offsetOf, steepness } from '../network';
+import { edgesOf, offsetOf, steepness, type Edge } from '../network';
 import { drawNetwork, drawPoints, outputLayer, pointOf } from './diagrams';
 
 const upperHalf = (s: Sketch): Box => inset(rows(s.area, 0, 0.56), 1.5 * s.font, 1.5 * s.font, 0);
@@ -16,7 +16,7 @@ export function drawForward(s: Sketch, net: Net): void {
         emphasize: (edge) => (net.values[edge.layer] ? { tone: 'blue', stroke: 1.3, opacity: 0.8 } : undefined),
     });
     s.text(s.width / 2, s.area.y + 0.5 * f, 'Each circle is a neuron, and each line is a weight.', { size: 0.9 });
-    s.text(at(0, 0).x, at(0, 0).y - r - 0.8 * f, 'input (x, y)');
+    s.text(at(0, 0).x, at(0, 0).y - r - 0.8 * f, 'point (x, y)');
     const lower = rows(s.area, 0.59, 1);
     const plane = inset(columns(lower, 0, 0.46), 0.4 * f, 0, 1.6 * f);
     const plot = drawPoints(s, net, plane, false);
@@ -92,11 +92,11 @@ export function drawNudge(s: Sketch, net: Net): void {
         ],
         { tone: 'faint', stroke: 1 },
     );
-    const quotient = `gradient = ${lines[3][2]} ÷ ${fixed(2 * nudge.by, 5)} = ${fixed(nudge.slope)}`;
+    const quotient = `slope = ${lines[3][2]} ÷ ${fixed(2 * nudge.by, 5)} = ${fixed(nudge.slope)}`;
     s.note('gradient', s.width / 2, y(4.3), quotient, { tone: 'ink', size: 1.2, bold: true });
     if (!s.reveal('cost')) return;
     const count = net.weights.length;
-    s.note('cost', s.width / 2, y(5.7), `${count} weights and biases × 2 = ${2 * count} forward passes`, {
+    s.note('cost', s.width / 2, y(5.7), `${count} weights (including biases) × 2 = ${2 * count} passes`, {
         tone: 'blue',
     });
 }
@@ -113,58 +113,91 @@ function drawPassCounts(s: Sketch, net: Net, box: Box): void {
         const row = rows(box, i / 2, (i + 1) / 2);
         s.text(row.x, row.y + 0.6 * f, name, { align: 'start', tone: 'ink' });
         for (let pass = 0; pass < passes; pass++) {
-            const tile = { x: row.x + pass * pitch, y: row.y + 1.4 * f, width: 0.75 * pitch, height: 1.1 * f };
+            // A backward pass costs about as much as two forward passes.
+            const width = (i && pass ? 1.75 : 0.75) * pitch;
+            const tile = { x: row.x + pass * pitch, y: row.y + 1.4 * f, width, height: 1.1 * f };
             s.rect(tile, { tone: i && pass ? 'accent' : 'blue', fill: 1, stroke: 0 });
         }
-        s.marker('passes', row.x + 2 * pitch + 1.2 * f, row.y + 2.2 * f);
+        s.marker('passes', row.x + 3 * pitch + 1.2 * f, row.y + 2.2 * f);
     });
 }
 
+/** One step of the backward pass: the weights that it uses, and its arithmetic. */
+interface Working {
+    part: string;
+    uses: (edge: Edge) => boolean;
+    title: string;
+    formula: string;
+    numbers: string;
+}
+
+/** How the top neuron of a hidden layer gets its gradient from the next layer. */
+export function contributionsTo(net: Net, layer: number): { terms: number[]; slope: number } {
+    const edges = edgesOf(net.sizes).filter((edge) => edge.layer === layer + 1 && edge.from === 0);
+    return {
+        terms: edges.map((edge) => (net.blame[edge.layer]?.[edge.to] ?? 0) * (net.weights[edge.at] ?? 0)),
+        slope: steepness(net.activation, net.values[layer]?.[0] ?? 0),
+    };
+}
+
+function workingOf(s: Sketch, net: Net): Working {
+    const last = outputLayer(net);
+    const gradient = (layer: number): number => net.blame[layer]?.[0] ?? 0;
+    if (s.has('weights')) {
+        const input = net.values[0]?.[0] ?? 0;
+        return {
+            part: 'weights',
+            uses: (edge) => edge.layer === 1 && edge.from === 0 && edge.to === 0,
+            title: 'Gradient of the highlighted weight',
+            formula: 'input × neuron’s gradient',
+            numbers: `${fixed(input)} × ${fixed(gradient(1))} = ${fixed(input * gradient(1))}`,
+        };
+    }
+    const layer = s.has('paths') ? last - 2 : last - 1;
+    const { terms, slope } = contributionsTo(net, layer);
+    const uses = (edge: Edge): boolean => edge.layer === layer + 1 && edge.from === 0;
+    const title = 'Gradient of the circled neuron';
+    const result = `× ${fixed(slope)} = ${fixed(gradient(layer))}`;
+    if (s.has('paths')) {
+        const sum = terms.map((term, i) => (i ? `${term < 0 ? '−' : '+'} ${fixed(Math.abs(term))}` : fixed(term)));
+        const formula = 'sum of (next gradient × weight) × activation slope';
+        return { part: 'paths', uses, title, formula, numbers: `(${sum.join(' ')}) ${result}` };
+    }
+    const weight = net.weights[offsetOf(net.sizes, last)] ?? 0;
+    const numbers = `${fixed(gradient(last))} × ${fixed(weight)} ${result}`;
+    return { part: 'reused', uses, title, formula: 'next gradient × weight × activation slope', numbers };
+}
+
+/** Shows one calculation at a time, so that each number in the equation is easy to find in the network. */
 export function drawBackward(s: Sketch, net: Net): void {
     const f = s.font;
     const last = outputLayer(net);
-    const box = inset(rows(s.area, 0, 0.66), 1.1 * f, 1.5 * f, 0.6 * f, 0);
+    const box = inset(rows(s.area, 0, 0.7), 2 * f, 0.6 * f, 0);
+    const lower = rows(s.area, 0.75, 1);
+    const legend = s.area.y + 0.5 * f;
+    if (s.has('passes')) {
+        drawNetwork(s, net, box);
+        s.text(s.width / 2, legend, 'outputs kept in memory for the backward pass', { tone: 'blue' });
+        return drawPassCounts(s, net, lower);
+    }
+    const { part, uses, title, formula, numbers } = workingOf(s, net);
+    const layer = s.has('paths') ? last - 2 : last - 1;
     const { r, at } = drawNetwork(s, net, box, {
-        fill: s.small ? 0.72 : 0.66,
-        backward: true,
-        extra: s.small ? 1 : 0.3,
-        emphasize: (edge) => {
-            const reached = edge.layer > 1 ? net.blame[edge.layer - 1] : net.gradient[edge.at];
-            const explained = edge.layer === last && edge.from === 0;
-            return reached ? { tone: 'accent', stroke: explained ? 3.5 : 1, opacity: explained ? 1 : 0.55 } : undefined;
-        },
+        fill: 0.74,
+        backward: part !== 'weights',
+        gradients: net.blame.map((gradients, i) => (i >= layer ? gradients : undefined)),
+        emphasize: (edge) => (uses(edge) ? { tone: 'accent', stroke: 3 } : undefined),
     });
-    s.text(s.width / 2 - f, s.area.y + 0.4 * f, 'outputs kept in memory', { tone: 'blue', align: 'end', size: 0.9 });
-    s.text(s.width / 2 + f, s.area.y + 0.4 * f, 'gradients', { tone: 'accent', align: 'start', size: 0.9 });
-    for (let layer = 1; layer <= last; layer++)
-        net.blame[layer]?.forEach((gradient, neuron) => {
-            const { x, y } = at(layer, neuron);
-            s.text(x, y + r + 0.62 * f, fixed(gradient), { tone: 'accent', bold: true, halo: true });
-        });
-    const [p, shared, hidden] = [net.values[last]?.[0], net.blame[last]?.[0], net.blame[last - 1]?.[0]];
-    if (p === undefined || shared === undefined) return;
-    const output = at(last, 0);
-    s.text(right(s.area), output.y + r + 2 * f, `= ${fixed(p * (1 - p))} × ${fixed(-1 / p)}`, {
-        align: 'end',
-        halo: true,
-    });
-    const equations = rows(s.area, 0.685, 1).y;
-    if (s.reveal('weights')) {
-        const inputs = net.values[last - 1] ?? [];
-        inputs.forEach((input, neuron) => {
-            const from = at(last - 1, neuron);
-            const spot = pointBetween(from, output, 0.4);
-            s.chip(around(spot, 3 * f, 1.35 * f), fixed(input * shared), 'accent');
-        });
-        const [input = 0] = inputs;
-        const product = `weight’s gradient = input ${fixed(input)} × ${fixed(shared)} = ${fixed(input * shared)}`;
-        s.note('weights', s.width / 2, equations, product, { tone: 'accent' });
+    s.text(s.width / 2 - f, legend, 'blue: forward-pass values', { tone: 'blue', align: 'end' });
+    s.text(s.width / 2 + f, legend, 'gold: gradients', { tone: 'accent', align: 'start' });
+    if (part !== 'weights') s.circle(at(layer, 0), r + 3, { tone: 'ink', stroke: 2 });
+    if (part === 'reused') {
+        const { x, y } = pointBetween(at(layer, 0), at(last, 0), 0.5);
+        const weight = `weight ${fixed(net.weights[offsetOf(net.sizes, last)] ?? 0)}`;
+        s.text(x - 0.3 * f, y - 1.6 * f, weight, { tone: 'ink', align: 'start' });
     }
-    if (hidden !== undefined && s.reveal('reused')) {
-        const weight = net.weights[offsetOf(net.sizes, last)] ?? 0;
-        const slope = steepness(net.activation, net.values[last - 1]?.[0] ?? 0);
-        const sum = `${s.small ? '' : 'top neuron: '}${fixed(shared)} × weight ${fixed(weight)} × activation slope ${fixed(slope)} = ${fixed(hidden)}`;
-        s.note('reused', s.width / 2, equations + 1.75 * f, sum, { tone: 'accent' });
-    }
-    if (s.reveal('passes')) drawPassCounts(s, net, rows(s.area, 0.795, 1));
+    if (!net.blame[layer]) return;
+    s.note(part, s.width / 2, lower.y + 0.8 * f, title, { tone: 'ink', bold: true });
+    s.text(s.width / 2, lower.y + 2.7 * f, formula);
+    s.text(s.width / 2, lower.y + 4.7 * f, numbers, { tone: 'accent', size: 1.2, bold: true });
 }

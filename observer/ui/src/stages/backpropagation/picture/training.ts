@@ -53,20 +53,22 @@ function drawUpdateRule(s: Sketch, net: Net, box: Box): void {
 
 export function drawDescent(s: Sketch, net: Net): void {
     const f = s.font;
-    drawUpdateRule(s, net, columns(rows(s.area, 0, 0.14), s.small ? 0.04 : 0.15, s.small ? 1 : 0.85));
+    const header = columns(rows(s.area, 0, 0.14), s.small ? 0.04 : 0.15, s.small ? 1 : 0.85);
+    const loop = 'repeat: forward pass → backward pass → update';
+    if (s.has('curve')) s.note('curve', s.width / 2, center(header).y, loop, { tone: 'ink', bold: true });
+    else drawUpdateRule(s, net, header);
     const plane = s.small ? rows(s.area, 0.16, 0.68) : columns(rows(s.area, 0.2, 0.96), 0, 0.62);
     const chart = s.small ? rows(s.area, 0.69, 1) : columns(rows(s.area, 0.2, 0.96), 0.66, 1);
     drawPoints(s, net, inset(plane, 0, 0, 1.8 * f), true);
-    const status = `Step ${net.curve.at(-1)?.made ?? 0}: ${percent(net.accuracy || 0)} correct (shading = prediction)`;
+    const status = `Update ${net.curve.at(-1)?.made ?? 0}: ${percent(net.accuracy || 0)} correct (shading = prediction)`;
     s.note('boundary', center(plane).x, bottom(plane) - 0.7 * f, status, { tone: 'ink' });
     const plot = axes(
         s,
         chart,
-        { name: 'step', range: [0, 300], ticks: [0, 100, 200, 300] },
-        { name: 'loss', range: [0, 0.8], ticks: [0, 0.8] },
+        { name: 'updates', range: [0, 300], ticks: [0, 100, 200, 300] },
+        { name: 'average loss of all points', range: [0, 0.8], ticks: [0, 0.8] },
     );
     drawLossCurve(s, plot, net, 'accent');
-    s.marker('curve', center(plot.box).x, plot.box.y + 0.5 * f);
 }
 
 export function drawBatch(s: Sketch, net: Net): void {
