@@ -58,3 +58,6 @@ export function list(words: string[]): string {
 export function grouped(n: number): string {
     return n.toLocaleString('en');
 }
+
+/** Keeps each number on the same line as its unit. */
+export const unbroken = (text: string): string => text.replace(/(\d) (?=(?:ms|µs|s|KB|MB)\b)/g, '$1\u00a0');

@@ -4,6 +4,7 @@
     import type { Action } from 'svelte/action';
     import { AnswerState, type Exercise, type ExerciseState } from '../wire/gen/lab_pb';
     import { letters, measuredWords, questionOf, type Prediction } from '../model/answer';
+    import { unbroken } from '../model/format';
     import Icon from '../shell/Icon.svelte';
 
     let { exercise, state: its, mine, asking, playing, measured, covers, onanswer }: {
@@ -23,10 +24,10 @@
 </script>
 
 <div class="ask" class:sheet={asking} class:locked={!asking} use:covers>
-    {#if !known && words.situation}<p class="situation">{words.situation}</p>{/if}
+    {#if !known && words.situation}<p class="situation">{unbroken(words.situation)}</p>{/if}
     <div class="heads">
-        <h2 class:unsaid={measured}>{words.ask}</h2>
-        {#if known}<h1 class:unsaid={!measured}>{found}</h1>{/if}
+        <h2 class:unsaid={measured}>{unbroken(words.ask)}</h2>
+        {#if known}<h1 class:unsaid={!measured}>{unbroken(found)}</h1>{/if}
     </div>
     {#if range}
         {#if asking}
@@ -36,7 +37,7 @@
     {:else}
         {#each words.choices as choice, i (i)}
             <button class="answer" class:mine={!asking && i === mine?.choice} class:true={measured && i === right} class:cost={measured && exercise.costs.length > 0} type="button" disabled={!asking} aria-keyshortcuts={letters[i]} onclick={() => onanswer(i, 0)}>
-                <i aria-hidden="true">{letters[i]}</i><span>{choice}</span>
+                <i aria-hidden="true">{letters[i]}</i><span>{unbroken(choice)}</span>
                 <small>{#if measured && exercise.costs[i]}<span class="not">{exercise.costs[i]}</span>{/if}{#if measured && i === right}<span class="okt"><Icon name="check" /> Correct</span>{/if}{#if measured && right >= 0 && i !== right && i === mine?.choice}<span class="not">Incorrect</span>{/if}{#if !asking && i === mine?.choice}<span>Your answer</span>{/if}</small>
             </button>
         {/each}

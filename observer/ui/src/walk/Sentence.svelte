@@ -1,11 +1,9 @@
 <!-- The words of a caption. Selecting a term shows its definition. -->
 <script lang="ts">
+    import { unbroken } from '../model/format';
     import type { Part } from '../wire/gen/lab_pb';
 
     let { parts, term, onterm }: { parts: readonly Part[]; term: string; onterm: (name: string) => void } = $props();
-
-    /** Keeps a number on the same line as its unit. */
-    const unbroken = (text: string): string => text.replace(/(\d) (?=(?:ms|µs|s|KB|MB)\b)/g, '$1\u00a0');
 
     function select(event: MouseEvent | KeyboardEvent, name: string): void {
         if (event instanceof KeyboardEvent && event.key !== 'Enter' && event.key !== ' ') return;

@@ -204,10 +204,10 @@ export class Walker {
         return its !== undefined && its.do.length === 0 && its.until.length === 0;
     }
 
-    /* Seen live, it would show what came of it before it shows why. */
+    /* Seen live, a fast scene or the answer to a question would show its result before its explanation. */
     private get isQuick(): boolean {
         const pace = this.written?.shot?.pace ?? 0;
-        return pace > 0 && pace < quickPace && this.seenMs < stillMostMs;
+        return ((pace > 0 && pace < quickPace) || (this.scene?.exercise ?? -1) >= 0) && this.seenMs < stillMostMs;
     }
 
     /* A picture that waited from before the nodes were there would be empty. */
