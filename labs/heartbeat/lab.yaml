@@ -4,7 +4,7 @@ group: distributed-systems
 revision: 2
 promise: Kill a server, watch a monitor notice, and see why a slow server looks just like a dead one.
 question: Is the server dead or just slow?
-seconds: 103
+seconds: 106
 strip: hide
 chapters: [phi-accrual, guarantees]
 
@@ -44,9 +44,7 @@ terms:
   - name: false positive
     say: A suspicion of a server that has not crashed.
   - name: split brain
-    say: A state in which two servers both believe that they are the primary, so they can accept conflicting writes.
-  - name: fencing
-    say: Blocking a former primary. For example, the storage system can reject writes that carry an outdated token.
+    say: A state in which two servers act as the primary at the same time, so they can accept conflicting writes.
   - name: detection time
     say: The time from a crash until the failure detector suspects the crashed server.
   - name: adaptive timeout
@@ -57,16 +55,16 @@ ending:
     A failure detector suspects a server whose heartbeats stop. Silence never proves a crash, so choosing a timeout is a
     tradeoff between detection time and false positives.
   alternatives:
-    - {name: Short timeout, when: An unnecessary failover costs little.}
-    - {name: Long timeout, when: An unnecessary failover costs more than a longer outage.}
-    - {name: Adaptive timeout, when: Network delays change over time.}
-    - {name: Servers check each other (SWIM), when: The cluster is too large for one monitor.}
+    - {name: Short timeout, when: Fast recovery matters most.}
+    - {name: Long timeout, when: An unnecessary failover would be expensive.}
+    - {name: Adaptive timeout, when: Network conditions change over time.}
+    - {name: Servers monitor each other, when: The cluster is too large for one monitor.}
   real_systems: >-
-    Real timeouts are usually much longer than one second. By default, Kafka waits 45 seconds for a consumer's
-    heartbeat. Cassandra and Akka use an adaptive timeout called phi accrual.
+    The default timeout is one second for an etcd leader and 45 seconds for a Kafka consumer. Cassandra uses an adaptive
+    detector called phi accrual. Many databases prevent conflicting writes with fencing, which blocks the old primary.
   show: [n3, n4, second-monitor, silence, belief, detection, losses, rule]
   at: enough
-  try: {say: Pause server B, hint: Then resume the server and watch the suspicion end., do: [pause n3]}
+  try: {say: Pause server B, hint: Resume the server afterward and watch the monitor trust it again., do: [pause n3]}
   next:
     - {say: Write-Ahead Log, hint: How does a crashed server recover its data?, lab: wal}
 
@@ -81,7 +79,7 @@ beats:
       - {event: send Beat node=n2, count: 3, as: later}
     within_ms: 15000
     tell:
-      - {of: begun, at: monitor, say: "A crashed server cannot report its own failure, so a separate machine, the monitor, has to notice."}
+      - {of: begun, at: monitor, say: "A crashed server cannot report its own failure, so a separate monitor has to detect the crash."}
       - {of: arrived, at: wire, say: "Every 100 ms, each server sends the monitor a short message called a [heartbeat]."}
     shot: {from: begun, to: later, pace: 0.06}
 
@@ -96,8 +94,8 @@ beats:
       - {event: heartbeat.Opinion node=n1 peer=2 detector=fixed suspected=true, as: verdict}
     within_ms: 15000
     tell:
-      - {of: reset, at: silence, say: "The monitor waits up to one second for each heartbeat. This limit is the [timeout]."}
-      - {of: killed, at: n2, say: "We kill server A, the [primary] that handles all writes."}
+      - {of: reset, at: silence, say: "Each heartbeat restarts a one-second timer at the monitor. This time limit is the [timeout]."}
+      - {of: killed, at: n2, say: "Only one server, the [primary], accepts writes. We kill the current primary, server A."}
       - of: verdict
         at: belief
         pause: true
@@ -110,10 +108,10 @@ beats:
     show: [n2, n3, n4, silence, belief, failover]
 
   - title: The danger of a false positive
-    show: [n2, n3, n4, silence, belief, failover, earlier-crash, split-brain]
+    show: [n2, n3, n4, silence, belief, failover, earlier-crash, two-primaries]
     tell:
-      - {of: awake, at: failover, pause: true, say: "Servers B and C now both believe that they are the primary. This state is called [split brain]."}
-      - {at: n3, pause: true, say: "Real systems protect their data with [fencing], which blocks writes from the old primary."}
+      - {of: awake, at: n3, pause: true, say: "Server B does not know that it was replaced, so there are now two primaries."}
+      - {at: failover, show: [split-brain], pause: true, say: "This state, called [split brain], can corrupt data through conflicting writes."}
     shot: {from: awake, to: awake, still: true}
 
   - title: Choosing the timeout
@@ -130,12 +128,11 @@ beats:
     within_ms: 15000
     tell:
       - {of: crash, at: second-monitor, say: "We add a second monitor with a 250 ms timeout and then kill server C."}
-      - of: slow
-        at: detection
+      - {of: slow, at: detection, pause: true, say: "The delay until a monitor suspects the crashed server is the [detection time]."}
+      - at: second-monitor
         pause: true
-        say: The shorter timeout cuts the [detection time] from {slow - crash} to {fast - crash}.
+        say: The shorter timeout cuts this delay from {slow - crash} to {fast - crash}, so a failover could start sooner.
         check: "{fast - crash} < {slow - crash}"
-      - {at: belief, pause: true, say: "A failover can then start sooner, so the outage is shorter."}
     shot: {from: crash, to: slow, pace: 0.25}
 
   - title: The price of a short timeout
@@ -144,7 +141,7 @@ beats:
 exercises:
   - name: frozen-primary
     after_beat: 3
-    situation: Server B, the new primary, is about to freeze for two seconds without crashing.
+    situation: Server B, the new primary, is about to pause for two seconds without crashing.
     ask: What will the monitor do?
     choices:
       - Wait for the primary to resume
@@ -166,14 +163,14 @@ exercises:
     # The monitor never sends a request, so no run makes the third choice correct.
     when: ["= 0", "> 0", "< 0"]
     prove: [paused, mistaken]
-    found: The monitor fails over to server C
+    found: The monitor replaces server B
     wrong:
       - The monitor cannot know that server B will resume.
       - ""
-      - This monitor only listens, and a frozen server could not answer a ping anyway.
+      - This monitor only listens, and a paused server could not answer a ping anyway.
     tell:
-      - {of: paused, at: n3, say: "Server B freezes, as it might during a long [garbage collection pause]."}
-      - {of: frozen, at: silence, show: [earlier-crash], pause: true, say: "**To the monitor, a pause looks exactly like a crash.**"}
+      - {of: paused, at: n3, say: "Server B stalls, as it would in a long [garbage collection pause]."}
+      - {of: frozen, at: silence, show: [earlier-crash], pause: true, say: "**To the monitor, a pause looks exactly like a crash,** so server C becomes the primary."}
       - {of: cleared, at: suspicion, say: "Server B resumes. Suspecting a server that has not crashed is a [false positive]."}
     shot: {from: paused, to: cleared, pace: 0.5}
 
@@ -216,7 +213,7 @@ exercises:
       - {of: gap, at: detection, if: "{gap.missed} = 2", pause: true, say: "Two lost heartbeats leave a 300 ms gap, which exceeds the 250 ms timeout."}
       - {of: gap, at: detection, if: "{gap.missed} != 2", pause: true, say: "In this run, the network dropped {gap.missed} heartbeats, and the gap exceeded the 250 ms timeout."}
       - {of: gap, at: belief, pause: true, say: "**A shorter timeout detects crashes sooner, but it causes more false positives.**"}
-      - {of: gap, at: second-monitor, pause: true, say: "If network delays vary, use an [adaptive timeout] based on recent gaps."}
+      - {of: gap, at: second-monitor, pause: true, say: "If network conditions vary, use an [adaptive timeout], which adjusts automatically."}
     shot: {from: lossy, to: gap, pace: 0.2}
 
 goals:

@@ -8,6 +8,7 @@ import {
     lossGapOf,
     peersOf,
     primaryOf,
+    reportedAt,
     suspicionsOf,
     troubleOf,
 } from '../src/stages/heartbeat/picture/lanes';
@@ -49,6 +50,15 @@ describe('a crash', () => {
         expect(suspicion?.over).toBe(false);
         expect(inMs((suspicion?.from ?? 0) - (suspicion?.lastBeat ?? 0))).toBe('500 ms');
         expect(troubleOf(state, 3)).toBe('killed');
+    });
+
+    it('counts as detected when the monitor reports it, as in the captions', () => {
+        const [suspicion] = suspicionsOf(state, lane, at);
+        const belief = state.beliefs[1]?.[3];
+        if (!suspicion || !belief) throw new Error('The recording has no suspicion of n3.');
+        const late = { at: suspicion.from + 2 * ms, event: 0, detector: 0, suspected: true, silent: 0 };
+        expect(reportedAt({ ...belief, verdicts: [late] }, 0, suspicion)).toBe(late.at);
+        expect(reportedAt({ ...belief, verdicts: [] }, 0, suspicion)).toBe(suspicion.from);
     });
 
     it('moves the primary to the next server', () => {

@@ -17,6 +17,7 @@
         layoutOf,
         peersOf,
         periodOf,
+        reportedAt,
         silencesOf,
         suspicionsOf,
         troubleOf,
@@ -84,13 +85,16 @@
         const x = (ns: number): number =>
             left + (right - left) * clamp(0, (ns - period.from) / (period.to - period.from), 1);
         const inView = (p: Period): boolean => p.to > period.from && p.from < period.to;
-        const suspicions = suspicionsOf(s, row, at).filter(
+        // An earlier crash is drawn only as far as the lanes that it is compared with.
+        const upTo = earlier && !isRule ? at + earlier.from - usual.from : at;
+        const suspicions = suspicionsOf(s, row, upTo).filter(
             (one) => inView(one) && (dead || !zooms || one.from > s.degradedAt),
         );
         const open = suspicionsOf(s, row, at).find((one) => !one.over);
+        const detectedAt = open ? reportedAt(belief, row.kind, open) : at;
         const gap = show.has('losses') && !dead && !asking ? lossGapOf(s, row, at) : undefined;
         const counts = (zooms || !!gap?.length) && !dead;
-        const overdue = !!belief?.heardAt && at - belief.heardAt > 1.8 * interval;
+        const overdue = !!belief?.heardAt && (dead || at - belief.heardAt > 1.8 * interval);
         const timed = show.has('silence') && (gap ? !isRule : !counts) && !asking && row.kind === 0;
         const timerFrom =
             gap?.from ?? suspicions.at(-1)?.lastBeat ?? (show.has('timers') || overdue ? belief?.heardAt : undefined);
@@ -99,11 +103,15 @@
 
         let status = open ? 'suspected' : belief?.heardAt ? 'presumed alive' : '';
         if (counts) status = `${mistakes} false positive${mistakes === 1 ? '' : 's'}`;
-        else if (isRule) status = open && truth ? `detected after ${inMs(open.from - truth.since)}` : '';
+        else if (isRule) status = open && truth ? `detected after ${inMs(detectedAt - truth.since)}` : '';
         let measure: (Period & { text: string }) | undefined;
         if (killedAt !== undefined) {
-            const to = open?.from ?? at;
-            measure = { from: killedAt, to, text: `${open ? 'detected after ' : ''}${inMs(to - killedAt)}` };
+            const delay = inMs(detectedAt - killedAt);
+            measure = {
+                from: killedAt,
+                to: detectedAt,
+                text: open ? `detected after ${delay}` : `${delay} since the crash`,
+            };
         } else if (gap?.length && !isRule) measure = { ...gap, text: `${inMs(gap.length)} gap` };
         else if (ruler?.fromNode === row.peer || (ruler?.fromNode === 0 && s.race?.node === row.peer))
             measure = { from: ruler.fromNs, to: Math.min(at, ruler.toNs), text: at >= ruler.toNs ? ruler.say : '' };
@@ -123,9 +131,9 @@
             alarmed: counts ? mistakes > 0 : !!open && !isRule,
             beats: (belief?.heard ?? []).filter((beat) => beat.at > period.from && beat.at < period.to),
             lost: gap ? lossesOf(s, row).filter((ns) => ns > gap.from && ns <= at) : [],
-            silences: show.has('silence') ? silencesOf(belief, at, interval).filter(inView) : [],
+            silences: show.has('silence') ? silencesOf(belief, upTo, interval).filter(inView) : [],
             timer:
-                timed && timerFrom && timerFrom + timeout > period.from
+                timed && timerFrom && timerFrom >= period.from && timerFrom + timeout <= period.to
                     ? { from: x(timerFrom), to: x(timerFrom + timeout), text: `timeout ${inMs(timeout)}` }
                     : undefined,
         };
@@ -312,14 +320,14 @@
                     y={below(lane) + font * 0.6}
                     text-anchor="middle">{text}</text
                 >
-            {:else if roomy && !show.has('silence') && i === lanes.length - 1}
-                <text class="note" x={right} y={below(lane)} text-anchor="end">arrival time →</text>
+            {:else if roomy && !isRule && i === lanes.length - 1}
+                <text class="note" x={right} y={below(lane)} text-anchor="end">time →</text>
             {/if}
         </g>
     {/each}
 
     {#each layout.servers as { peer, y } (peer)}
-        {@const isRival = peer === former && !isDead(s.truth[peer]?.life)}
+        {@const isRival = show.has('two-primaries') && peer === former && !isDead(s.truth[peer]?.life)}
         {@const trouble = show.has('split-brain') && (isRival || peer === primary) ? 'split brain' : troubleOf(s, peer)}
         <Disc x={disc.x} {y} r={disc.r} name={nameOf(peer)} life={s.truth[peer]?.life} />
         {#if roomy}

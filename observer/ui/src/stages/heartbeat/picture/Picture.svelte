@@ -9,6 +9,7 @@
         'primary',
         'failover',
         'earlier-crash', // lines up a killed server's lane with the newest silence
+        'two-primaries', // a replaced primary that is running again gets its badge back
         'split-brain',
         'losses', // a close view of the gap that lost heartbeats leave
         'second-monitor',

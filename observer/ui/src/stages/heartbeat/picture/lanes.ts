@@ -71,7 +71,11 @@ export function layoutOf(width: number, height: number, detectors: Detector[], p
     const roomy = pitch >= (small ? 72 : 110);
     const panels = detectors.map((detector, i) => {
         const top = first + i * (panelHeight + gap);
-        const rows = peers.map((peer, k) => ({ ...detector, peer, y: top + title + pitch * (k + (roomy ? 0.48 : 0.62)) }));
+        const rows = peers.map((peer, k) => ({
+            ...detector,
+            peer,
+            y: top + title + pitch * (k + (roomy ? 0.48 : 0.62)),
+        }));
         return { ...detector, top, height: panelHeight, rows };
     });
     const box = { left: small ? 104 : Math.round(width * 0.3), right: width - margin };
@@ -135,7 +139,11 @@ export interface Suspicion extends Period {
  * The periods during which a detector suspected a peer. After a jump into a recording, the earlier gaps are known but
  * the earlier verdicts are not, so those of the fixed timeout are read from the gaps.
  */
-export function suspicionsOf(s: Heartbeats, { watcher, kind, peer }: Detector & { peer: number }, at: number): Suspicion[] {
+export function suspicionsOf(
+    s: Heartbeats,
+    { watcher, kind, peer }: Detector & { peer: number },
+    at: number,
+): Suspicion[] {
     const belief = s.beliefs[watcher]?.[peer];
     if (!belief) return [];
     const { timeout } = rulesOf(s, watcher);
@@ -150,6 +158,12 @@ export function suspicionsOf(s: Heartbeats, { watcher, kind, peer }: Detector & 
     return [...past, { from, to: at, lastBeat: belief.heardAt, over: false }];
 }
 
+/** When the monitor reported a suspicion. A real timer fires a little after its deadline, and captions quote the report. */
+export function reportedAt(belief: Belief | undefined, kind: number, suspicion: Suspicion): number {
+    const report = belief?.verdicts.find((v) => v.detector === kind && v.suspected && v.at > suspicion.lastBeat);
+    return report?.at ?? suspicion.from;
+}
+
 /** The protocol has no primary. The picture gives that role to the first server that the monitor has not suspected. */
 export function primaryOf(s: Heartbeats, peers: number[], at: number): number | undefined {
     return peers.find((peer) => suspicionsOf(s, { watcher: monitor, kind: 0, peer }, at).length === 0);
@@ -159,13 +173,19 @@ export function primaryOf(s: Heartbeats, peers: number[], at: number): number | 
 export function lossesOf(s: Heartbeats, row: Row): number[] {
     const heard = s.beliefs[row.watcher]?.[row.peer]?.heard ?? [];
     const { interval } = rulesOf(s, row.watcher);
-    const skipped = heard.flatMap((beat) => Array.from({ length: Math.min(beat.missed, 20) }, (_, k) => beat.at - (k + 1) * interval));
+    const skipped = heard.flatMap((beat) =>
+        Array.from({ length: Math.min(beat.missed, 20) }, (_, k) => beat.at - (k + 1) * interval),
+    );
     const due = droppedOn(s, row.peer, row.watcher).map((ns) => ns + s.delay);
     return [...skipped, ...due.filter((ns) => ns > (heard.at(-1)?.at ?? 0))];
 }
 
 /** The gap that began when the link started to drop heartbeats. `length` counts whole intervals, and is 0 until the gap ends. */
-export function lossGapOf(s: Heartbeats, row: Detector & { peer: number }, at: number): (Period & { length: number }) | undefined {
+export function lossGapOf(
+    s: Heartbeats,
+    row: Detector & { peer: number },
+    at: number,
+): (Period & { length: number }) | undefined {
     const heard = s.beliefs[row.watcher]?.[row.peer]?.heard ?? [];
     if (s.degradedAt === 0) return undefined;
     const next = heard.find((beat) => beat.at > s.degradedAt && beat.missed > 0);
