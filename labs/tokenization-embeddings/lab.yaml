@@ -5,7 +5,7 @@ group: ai
 revision: 2
 promise: How a language model splits text into tokens, and why related tokens end up with similar vectors.
 question: How does text become numbers?
-seconds: 98
+seconds: 101
 seed: 5
 strip: hide
 chapters: [typos-and-languages, word2vec]
@@ -18,23 +18,24 @@ terms:
   - {name: subword, say: "A token that is only part of a word.", words: [subwords]}
   - {name: token ID, say: "A token's position in the vocabulary. Nearby IDs do not imply similar meanings.", words: [token IDs]}
   - {name: embedding, say: "The learned vector that represents a token inside a model.", words: [embeddings]}
+  - {name: word2vec, say: "A method that learns embeddings by predicting the words around each token. GPT models learn theirs by predicting the next token instead."}
   - {name: cosine similarity, say: "The cosine of the angle between two vectors. It is 1 if they point the same way, 0 if they are perpendicular, and −1 if they point in opposite directions."}
 
 ending:
-  what: BPE gives frequent strings their own tokens and spells everything else from smaller pieces. Each token ID selects an embedding, and training gives similar embeddings to tokens that are used in similar ways.
+  what: Tokenization splits text into tokens. BPE gives frequent strings their own tokens and builds rare words from subwords. Each token ID selects an embedding, and tokens that appear in similar contexts end up with similar embeddings.
   alternatives:
-    - {name: Subwords (BPE), when: The input can be any text. This is the usual default.}
+    - {name: Subwords (BPE), when: "You need short sequences for arbitrary text, as most language models do."}
     - {name: Characters or bytes, when: "Spelling matters, and you can afford long sequences."}
     - {name: Whole words, when: The set of words is small and fixed.}
-  real_systems: OpenAI's tiktoken implements byte-level BPE, BERT uses the related WordPiece, and ByT5 reads raw bytes. Our table is trained with word2vec, whereas GPT models learn their embeddings together with the rest of the network.
+  real_systems: GPT models use BPE, BERT uses a similar method called WordPiece, and ByT5 reads raw bytes. Instead of using word2vec, GPT models learn their embeddings along with the rest of the network by predicting the next token.
   show: [pipeline]
   at: trained
   try:
     say: Tokenize your own name
-    hint: Type it into the text field, and count its tokens.
+    hint: Type your name and see how many tokens it takes.
     do: [do n1 encode your name]
   next:
-    - {say: Attention, hint: "How does each token's vector gather information from the others?", lab: attention}
+    - {say: Attention, hint: "How does each token's vector gather information from other tokens?", lab: attention}
 
 groups:
   - protocol: tokenization
@@ -53,8 +54,8 @@ beats:
     within_ms: 60000
     tell:
       - {of: phrase, at: splits, say: "A language model reads text in pieces called [tokens], drawn from a fixed [vocabulary]."}
-      - {at: characters, say: "Single characters can spell anything, but they make long sequences, and every token costs computation."}
-      - {at: whole-words, show: [whole-words], say: "Whole words are compact, but “gooseberries” is [out-of-vocabulary], so it is lost.", check: "{book.beside.1} = 0"}
+      - {at: characters, say: "Single characters can spell anything, but they make long sequences, which are slow to process."}
+      - {at: whole-words, show: [whole-words], say: "Whole words make short sequences, but [out-of-vocabulary] words like “gooseberries” are lost.", check: "{book.beside.1} = 0"}
     shot: {from: phrase, to: phrase, still: true}
 
   - title: Merge frequent pairs
@@ -68,16 +69,16 @@ beats:
       - {event: tokenization.Join number=4}
     within_ms: 30000
     tell:
-      - {of: start, at: merges, say: "To find a middle ground, we first split a book into single bytes."}
-      - {of: one, at: pairs, pause: true, say: "We count adjacent pairs and merge the most frequent pair into a new token."}
-      - {of: three, at: vocabulary, pause: true, say: "Repeating this merge step is [byte-pair encoding] (BPE)."}
+      - {of: start, at: merges, say: "To find a middle ground, we first split a book into bytes (here, one per character)."}
+      - {of: one, at: pairs, pause: true, say: "We merge the most frequent pair of adjacent tokens into a new token."}
+      - {of: three, at: vocabulary, pause: true, say: "Building a vocabulary by repeated merging is called [byte-pair encoding] (BPE)."}
     shot: {from: start, to: three, pace: 0.09}
 
   - title: What the model sees
     show: [splits, whole-words, subwords]
     tell:
-      - {of: phrase, at: subwords, say: "GPT-4's BPE tokenizer covers our phrase in {phrase.count} tokens and loses nothing."}
-      - {at: ids, show: [ids], say: "The model receives only [token IDs], so it never sees the letters."}
+      - {of: phrase, at: subwords, say: "GPT-4's tokenizer applies its own merges, turning our phrase into {phrase.count} tokens."}
+      - {at: ids, show: [ids], say: "The model receives only [token IDs], which hide the letters. For spelling tasks, character tokens work better."}
     shot: {from: phrase, to: phrase, still: true}
 
   - title: From IDs to vectors
@@ -100,17 +101,17 @@ beats:
       - {event: tokenization.Company word=mouth}
     within_ms: 120000
     tell:
-      - {of: random, at: table, pause: true, say: "Each ID selects a row of numbers from a table. This vector is the token's [embedding]."}
-      - {of: random, at: dial, show: [dial], pause: true, say: "At first the numbers are random, so the vectors point in unrelated directions."}
-      - {of: begun, at: contexts, show: [contexts], say: "Training adjusts each embedding to predict the token's neighbors in the book."}
-      - {of: trained, at: similarity, show: [similarity], pause: true, say: "“three” and “four” have similar neighbors, so their vectors align. [Cosine similarity] measures this alignment.", check: "{trained.beside.0} > 0.4"}
+      - {of: random, at: table, pause: true, say: "IDs carry no meaning, so the model looks up each token's [embedding], a vector of numbers."}
+      - {of: random, at: dial, show: [dial], pause: true, say: "[Cosine similarity] measures how closely two vectors align. Embeddings start out random, so any alignment is accidental."}
+      - {of: begun, at: contexts, show: [contexts], say: "We use [word2vec], which trains each embedding to predict the surrounding words."}
+      - {of: trained, at: similarity, show: [similarity], pause: true, say: "Because “three” and “four” appear in similar contexts, their embeddings become similar.", check: "{trained.beside.0} > 0.4"}
     shot: {from: random, to: trained, pace: 0.09}
 
-  - title: Context beats spelling
+  - title: Similar use, similar vectors
     show: [opposites, result, spelling]
     tell:
-      - {of: near, at: spelling, say: "“mouth” is spelled almost like “south”, but it has different neighbors, so their vectors are unrelated.", check: "{near.beside.1} < 0.3"}
-      - {at: neighbors, show: [neighbors], say: "So by comparing embeddings, a model can tell which words are related."}
+      - {of: near, at: spelling, say: "Although “mouth” and “south” look alike, their contexts differ, so their embeddings do not align.", check: "{near.beside.1} < 0.3"}
+      - {at: neighbors, show: [neighbors], say: "Similar embeddings let a model apply what it learns about one word to related words."}
     shot: {from: near, to: near, still: true}
 
 exercises:
@@ -131,16 +132,16 @@ exercises:
     prove: [whole]
     found: The most frequent word wins
     wrong:
-      - It needs only two merges, but its pairs are rare.
-      - It is shorter, but more frequent pairs merge first.
+      - The word “ox” needs only two merges, but it is rare.
+      - The word “gold” is shorter than “children”, but it is less frequent.
       - ""
     tell:
-      - {of: last, at: rare, pause: true, say: "“children” is now one token, while the rarer words stay split into [subwords]."}
+      - {of: last, at: word-merges, pause: true, say: "Now “children” is one token, while the rarer words are still split into [subwords]."}
     shot: {from: merging, to: last, pace: 0.05}
 
   - name: north-and-south
     after_beat: 4
-    ask: What is the cosine similarity of “north” and “south”?
+    ask: After training, what is the cosine similarity of “north” and “south”?
     choices: [Clearly positive, Near zero, Clearly negative]
     show: [opposites, result]
     hide: [result]
@@ -154,10 +155,10 @@ exercises:
     found: Clearly positive
     wrong:
       - ""
-      - The two words have many neighbors in common.
+      - The two words appear in many of the same contexts.
       - Training sees only contexts, not definitions.
     tell:
-      - {of: near, at: result, say: "Opposites have similar neighbors, so they get similar vectors."}
+      - {of: near, at: result, say: "Opposites often appear in similar contexts, so they get similar embeddings."}
     shot: {from: near, to: near, still: true}
 
 invariants:

@@ -9,7 +9,7 @@ import { drawAngle, drawSkipGram, drawUpdates } from './word2vec';
 export const parts = [
     ['splits', 'characters', 'whole-words', 'subwords', 'ids'],
     ['merges', 'pairs', 'vocabulary'],
-    ['word-merges', 'rare'],
+    ['word-merges'],
     ['table', 'dial', 'contexts', 'similarity'],
     ['opposites', 'result', 'spelling', 'neighbors'],
     ['pipeline'],

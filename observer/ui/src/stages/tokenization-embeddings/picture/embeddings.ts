@@ -52,18 +52,25 @@ export function drawDial(s: Sketch, box: Box, word: string): Dial {
     };
 }
 
+/** Draws the rows in the order of their IDs. If there is room, dots stand for the rows in between. */
 function drawTable(s: Sketch, box: Box, vectors: Nearby['rows'], tones: readonly Tone[]): void {
-    vectors.forEach(({ word, number, values }, i) => {
+    const sorted = [...vectors].sort((a, b) => a.number - b.number);
+    sorted.forEach(({ word, number, values }, i) => {
         const line = rows(box, i / vectors.length, (i + 1) / vectors.length);
-        const roomy = line.height > 5 * s.font;
-        const row = inset(line, 2, 0, roomy ? line.height - 3 * s.font : 2);
+        const roomy = !s.has('dial');
+        const row = inset(line, 2, 0, roomy ? line.height - 2.2 * s.font : 2);
         const numbers = `[${values
             .slice(0, 4)
             .map((value) => fixed(value))
             .join(', ')}, …]`;
         if (roomy) s.text(row.x + 8.4 * s.font, bottom(row) + s.font, numbers, { align: 'start', mono: true });
+        if (roomy) s.text(row.x + 5.4 * s.font, (bottom(row) + bottom(line)) / 2, '⋮', { tone: 'accent' });
         const { y } = center(row);
-        s.text(row.x, y, word, { align: 'start', tone: tones[i] ?? 'soft', bold: true });
+        s.text(row.x, y, word, {
+            align: 'start',
+            tone: tones[vectors.findIndex((its) => its.number === number)] ?? 'soft',
+            bold: true,
+        });
         s.text(row.x + 6.4 * s.font, y, String(number), { align: 'end', mono: true, tone: 'accent' });
         s.arrow({ x: row.x + 6.7 * s.font, y }, { x: row.x + 8.1 * s.font, y }, { tone: 'accent' });
         s.vector(inset(row, 0, 0, 0, 8.4 * s.font), values);
@@ -83,10 +90,14 @@ function drawContexts(
         (state.company[word] ?? []).filter((its) => its !== 'the' && !words.includes(its)),
     );
     const shared = (word: string): boolean => contexts.filter((list) => list.includes(word)).length > 1;
+    s.text(box.x, box.y + 0.5 * f, 'Contexts: surrounding words (shared ones in gold)', {
+        align: 'start',
+        size: 0.9,
+    });
     words.forEach((word, i) => {
-        const y = box.y + (i + 0.5) * Math.min(2.1 * f, box.height / words.length);
-        s.text(box.x, y, `near “${word}”`, { align: 'start', tone: tones[i] ?? 'soft' });
-        let x = box.x + 6.2 * f;
+        const y = box.y + 1.2 * f + (i + 0.5) * Math.min(2.1 * f, (box.height - 1.2 * f) / words.length);
+        s.text(box.x, y, word, { align: 'start', tone: tones[i] ?? 'soft', bold: true });
+        let x = box.x + 4 * f;
         for (const context of [...(contexts[i] ?? [])].sort((a, b) => Number(shared(b)) - Number(shared(a)))) {
             const width = s.widthOf(context) + 0.6 * f;
             if (x + width > right(box)) break;
@@ -105,35 +116,40 @@ export function drawEmbeddings(s: Sketch, state: Tokenization): void {
     if (!near || !first || !second || !state.rows[0]?.text.includes(first.word)) return;
     const f = s.font;
     const tones = ['blue', 'green'] as const;
-    const table = inset(rows(s.area, 0, s.has('dial') ? 0.27 : 1), 1.7 * f, 0, 0);
-    s.marker('table', table.x + 0.8 * f, s.area.y + 0.6 * f);
-    s.text(table.x + 6.4 * f, s.area.y + 0.6 * f, 'token ID', { align: 'end', tone: 'accent', size: 0.9 });
-    s.text(table.x + 8.4 * f, s.area.y + 0.6 * f, `${first.values.length} numbers (our own table, not GPT-4’s)`, {
+    const frame = s.has('dial') ? rows(s.area, 0, 0.25) : rows(s.area, 0.16, 0.86);
+    const table = inset(frame, 1.7 * f, 0, 0);
+    const heading = frame.y + 0.6 * f;
+    s.marker('table', table.x + 0.8 * f, heading);
+    s.text(table.x + 6.4 * f, heading, 'token ID', { align: 'end', tone: 'accent', size: 0.9 });
+    s.text(table.x + 8.4 * f, heading, `our embedding table (${first.values.length} dimensions)`, {
         align: 'start',
         size: 0.9,
     });
     drawTable(s, table, near.rows, tones);
+    if (!s.has('dial')) {
+        s.text(s.width / 2, rows(s.area, 0.05, 1).y, `A new phrase: “${state.rows[0]?.text.trim() ?? ''}”`, {
+            tone: 'ink',
+            size: 1.5,
+        });
+        // Training runs before its replay, and on a busy machine it takes long enough to need a label.
+        const note = near.read
+            ? `Recording the training run: ${grouped(near.read)} tokens so far`
+            : 'Blue numbers are positive, and orange ones are negative.';
+        s.text(s.width / 2, rows(s.area, 0.92, 1).y, note, { tone: near.read ? 'ink' : 'soft', size: 0.95 });
+    }
     if (s.reveal('contexts')) {
-        const contexts = columns(rows(s.area, 0.3, 0.43), s.small ? 0.07 : 0.14, 1);
+        const contexts = columns(rows(s.area, 0.27, 0.44), s.small ? 0.07 : 0.14, 1);
         drawContexts(s, state, contexts, [first.word, second.word], tones);
         s.marker('contexts', contexts.x - 1.1 * f, center(contexts).y);
     }
     if (!s.reveal('dial')) return;
-    const progress = near.read ? `trained on ${grouped(near.read)} tokens` : 'not trained yet';
-    s.note('dial', s.width / 2, rows(s.area, 0.465, 1).y, progress, { tone: 'ink' });
-    const dial = drawDial(s, rows(s.area, 0.48, 0.95), first.word);
+    const progress = near.read ? `after training on ${grouped(near.read)} tokens` : 'before training';
+    s.note('dial', s.width / 2, rows(s.area, 0.485, 1).y, `Cosine similarity ${progress}`, { tone: 'ink' });
+    const dial = drawDial(s, rows(s.area, 0.5, 1), first.word);
     const start = near.untrained[1]?.alike ?? second.alike;
     if (second.alike - start > 0.3) dial.arrow('at first', start, 'soft', true);
-    dial.arrow(second.word, second.alike, 'green');
-    if (!s.reveal('similarity')) return;
-    const angle = Math.round((Math.acos(second.alike) * 180) / Math.PI);
-    s.note(
-        'similarity',
-        s.width / 2,
-        bottom(s.area) - 0.6 * f,
-        `cosine similarity = cos ${angle}° = ${fixed(second.alike)}`,
-        { tone: 'ink', bold: true, size: 1.1 },
-    );
+    const label = dial.arrow(second.word, second.alike, 'green');
+    if (s.reveal('similarity')) s.marker('similarity', label.x + 2 * f, label.y + 1.7 * f);
 }
 
 export function drawOpposites(s: Sketch, state: Tokenization): void {
@@ -141,7 +157,8 @@ export function drawOpposites(s: Sketch, state: Tokenization): void {
     const [first, second, third] = near?.rows ?? [];
     if (!near || !first || !second || !third) return;
     const f = s.font;
-    const dial = drawDial(s, rows(s.area, 0.02, 0.62), first.word);
+    s.text(s.width / 2, s.area.y + 0.7 * f, `Cosine similarity to “${first.word}”`, { tone: 'ink', bold: true });
+    const dial = drawDial(s, rows(s.area, 0.05, 0.6), first.word);
     if (!s.reveal('result')) {
         for (const cosine of [0.7, 0, -0.7]) dial.arrow(`${second.word}?`, cosine, 'green', true);
         return;
@@ -153,7 +170,7 @@ export function drawOpposites(s: Sketch, state: Tokenization): void {
     drawContexts(
         s,
         state,
-        columns(rows(s.area, 0.65, 0.65 + 0.075 * words.length), left, 1),
+        columns(rows(s.area, 0.62, 0.66 + 0.07 * words.length), left, 1),
         words.map(({ word }) => word),
         ['blue', 'green', 'orange'],
     );
@@ -162,14 +179,17 @@ export function drawOpposites(s: Sketch, state: Tokenization): void {
         s.marker('spelling', third.alike < 0 ? rhyme.x - 7.4 * f : rhyme.x + 7.4 * f, rhyme.y);
     }
     if (!s.reveal('neighbors')) return;
-    const nearest = near.words
-        .slice(0, 3)
-        .map(([word]) => word)
-        .join(', ');
-    s.note('neighbors', s.width / 2, bottom(s.area) - f, `most similar to “${first.word}”: ${nearest}`, {
-        tone: 'ink',
-        bold: true,
-    });
+    const nearest = near.words[0]?.[0] ?? '';
+    s.note(
+        'neighbors',
+        s.width / 2,
+        rows(s.area, 0.93, 1).y,
+        `The word most similar to “${first.word}” is “${nearest}”.`,
+        {
+            tone: 'ink',
+            bold: true,
+        },
+    );
 }
 
 /** The summary: text, tokens, IDs and vectors. */
@@ -181,25 +201,23 @@ export function drawPipeline(s: Sketch, state: Tokenization): void {
     const body = inset(s.area, 0, 0, 0, 6 * f);
     const steps = [
         ['text', 0.06],
-        ['tokens', 0.24],
-        ['token IDs', 0.42],
-        ['embeddings', 0.76],
+        ['tokens', 0.3],
+        ['token IDs', 0.55],
+        ['embeddings', 0.8],
     ] as const;
     for (const [name, share] of steps) s.text(s.area.x, y(share), name, { align: 'start', tone: 'ink', bold: true });
-    s.text(center(body).x, y(0.06), `“${row.text.trim()}”`, { tone: 'ink', size: 1.6 });
-    s.arrow({ x: center(body).x, y: y(0.06) + 1.3 * f }, { x: center(body).x, y: y(0.24) - 1.5 * f });
-    const chips = drawTokens(s, { ...body, y: y(0.24) - 1.3 * f, height: 2.6 * f }, row.pieces, () => 'green');
-    drawIds(s, chips, row.numbers, y(0.42));
+    s.text(center(body).x, y(0.06), `“…${row.text}”`, { tone: 'ink', size: 1.6 });
+    s.arrow({ x: center(body).x, y: y(0.06) + 1.3 * f }, { x: center(body).x, y: y(0.3) - 1.5 * f });
+    const chips = drawTokens(s, { ...body, y: y(0.3) - 1.3 * f, height: 2.6 * f }, row.pieces, () => 'green');
+    drawIds(s, chips, row.numbers, y(0.55));
     chips.forEach((chip, i) => {
         const { x } = center(chip);
         const values = state.near?.rows.find(({ number }) => number === row.numbers[i])?.values ?? [];
-        const size = Math.min((0.44 * s.area.height) / 8, body.width / 4 / 6.5);
-        const top = y(0.76) - 4 * size;
-        s.arrow({ x, y: y(0.42) + f }, { x, y: top - 4 }, { tone: 'accent' });
-        for (let line = 0; line < values.length / 6; line++)
-            s.vector(
-                { x: x - 3 * size, y: top + line * size, width: 6 * size, height: size },
-                values.slice(6 * line, 6 * line + 6),
-            );
+        const width = 0.2 * body.width;
+        const strip = { x: x - width / 2, y: y(0.8) - f, width, height: 2 * f };
+        s.arrow({ x, y: y(0.55) + f }, { x, y: strip.y - 4 }, { tone: 'accent' });
+        s.vector(strip, values.slice(0, 8));
     });
+    const dimensions = state.near?.rows[0]?.values.length;
+    if (dimensions) s.text(center(body).x, y(0.8) + 2.2 * f, `the first 8 of ${dimensions} dimensions`, { size: 0.9 });
 }

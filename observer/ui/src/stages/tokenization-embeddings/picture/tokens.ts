@@ -76,7 +76,7 @@ export function drawSplits(s: Sketch, state: Tokenization): void {
         return tokens;
     };
     const letters = [...new Set(row.text.replaceAll(' ', ''))].sort();
-    const characters = section(0, 'characters', `Characters: ${row.text.length} tokens`, '256 bytes', letters);
+    const characters = section(0, 'characters', `Characters: ${row.text.length} tokens`, '256 byte values', letters);
     drawTokens(s, characters, [...row.text], () => 'blue');
     if (s.reveal('whole-words')) {
         const words = row.text.split(/(?= )/);
@@ -110,7 +110,9 @@ export function drawSplits(s: Sketch, state: Tokenization): void {
     const chips = drawTokens(s, box, row.pieces, () => 'green');
     if (!s.reveal('ids')) return;
     drawIds(s, chips, row.numbers, bottom(box) + 2.6 * f);
-    s.note('ids', s.width / 2, bottom(s.area) - 0.7 * f, 'token IDs: all that the model receives', { tone: 'accent' });
+    s.note('ids', s.width / 2, Math.min(bottom(box) + 4.6 * f, bottom(s.area) - 0.7 * f), 'token IDs', {
+        tone: 'accent',
+    });
 }
 
 export function drawMerges(s: Sketch, state: Tokenization): void {
@@ -132,10 +134,15 @@ export function drawMerges(s: Sketch, state: Tokenization): void {
     const y = (i: number): number => lower.y + ((i + 1.6) * lower.height) / 6.3;
     s.marker('vocabulary', learned.x + 0.8 * f, lower.y + 0.6 * f);
     s.text(learned.x + 2 * f, lower.y + 0.6 * f, 'Vocabulary', heading);
-    s.chip({ x: learned.x, y: y(0) - 0.8 * f, width: 8.6 * f, height: 1.6 * f }, '256 bytes', 'faint');
+    s.chip({ x: learned.x, y: y(0) - 0.8 * f, width: 8.6 * f, height: 1.6 * f }, '256 byte values', 'faint');
     if (state.made === 0 || !s.reveal('pairs')) return;
     s.marker('pairs', pairs.x + 0.8 * f, lower.y + 0.6 * f);
-    s.text(pairs.x + 2 * f, lower.y + 0.6 * f, `Pair counts before merge ${state.made}`, heading);
+    s.text(
+        pairs.x + 2 * f,
+        lower.y + 0.6 * f,
+        s.small ? 'Pairs in the whole book' : `Pairs in the whole book, before merge ${state.made}`,
+        heading,
+    );
     state.count.forEach((pair, i) => {
         const tone = i ? 'soft' : 'accent';
         const width = (pair.count / (state.joins[0]?.count ?? pair.count)) * (pairs.width - 10 * f);
@@ -171,7 +178,7 @@ export function drawWordMerges(s: Sketch, state: Tokenization): void {
             tone: whole ? 'accent' : 'ink',
             size: 1.1,
         });
-        if (i < 2 || whole) s.marker(whole ? 'word-merges' : 'rare', right(row) - f, row.y + 0.9 * f);
+        if (whole) s.marker('word-merges', right(row) - f, row.y + 0.9 * f);
     });
 }
 
