@@ -7,7 +7,7 @@ title: Consumer Group Rebalancing
 group: kafka
 promise: How consumers share a topic, and what happens to a partition when its consumer crashes.
 question: Who takes over when a consumer crashes?
-seconds: 100
+seconds: 104
 strip: hide
 chapters: [more-consumers, leaving-and-stalling, your-own-consumer]
 
@@ -30,9 +30,9 @@ ending:
     A consumer group assigns each partition to one consumer and rebalances when its membership changes. A partition's
     new consumer starts at the committed offset, so some records can be processed twice.
   alternatives:
-    - {name: Eager rebalancing, when: The whole group can afford a short pause.}
+    - {name: Eager rebalancing, when: You want the simpler protocol and can afford a short pause.}
     - {name: Cooperative rebalancing, when: The group is large or its membership changes often.}
-    - {name: Static membership (fixed consumer IDs), when: Consumers restart within the session timeout and should keep their partitions without a rebalance.}
+    - {name: Static membership (fixed consumer IDs), when: You want to avoid a rebalance when a consumer restarts quickly.}
   real_systems: >
     This lab shows Kafka's classic protocol, in which one consumer, the group leader, computes the assignment. The Java
     client rebalances eagerly by default. Kafka 4.0 adds an optional protocol in which the coordinator reassigns
@@ -101,9 +101,9 @@ beats:
       - {event: consumer.Read node=n3, count: 8, as: caught_up}
     within_ms: 20000
     tell:
-      - {of: alone, at: lag, say: "This Kafka topic stores records in three [partitions]. One consumer cannot keep up, so its backlog, or [lag], grows."}
+      - {of: alone, at: lag, say: "This Kafka topic stores records in three [partitions]. One consumer cannot keep up, so its [lag] (unread records, in blue) grows."}
       - {of: joined, at: group, show: [group], say: "Two more consumers join to share the work as a [consumer group]."}
-      - {of: shared, at: assignment, show: [coordinator], say: "A server, the [group coordinator], sends out an [assignment] with one consumer per partition. The lag shrinks."}
+      - {of: shared, at: assignment, show: [coordinator], say: "A broker (Kafka server) acts as the [group coordinator]. The new [assignment] gives each partition a single consumer, and the lag shrinks."}
     shot: {from: alone, to: caught_up, pace: 0.35}
 
   - title: A consumer crashes
@@ -122,7 +122,7 @@ beats:
     tell:
       - {of: committed, at: commit, say: "Each consumer sends [heartbeats] to the coordinator and periodically saves its position as a [committed offset]."}
       - {of: piling, at: crashed, say: "Consumer 3 crashes, and records pile up in partition 2."}
-      - {of: removed, at: coordinator, pause: true, say: "After 2 seconds without a heartbeat, the coordinator removes consumer 3. This [session timeout] is normally 45 seconds."}
+      - {of: removed, at: coordinator, pause: true, say: "The coordinator removes consumer 3 when its [session timeout] expires. We shortened this timeout from 45 seconds to 2."}
     shot: {from: committed, to: removed, pace: 0.5}
 
   - title: Another consumer takes over
@@ -131,11 +131,11 @@ beats:
       - {event: kafka.Group group=analytics state=COMPLETING, after: removed, as: revoked}
     within_ms: 20000
     tell:
-      - {of: removed, at: coordinator, say: "The coordinator starts a [rebalance] to reassign the partitions."}
+      - {of: removed, at: coordinator, say: "Whenever the group's membership changes, the coordinator starts a [rebalance] to reassign the partitions."}
       - {of: revoked, at: assignment, pause: true, say: "In an [eager] rebalance, every consumer first gives up all its partitions, so the whole group pauses."}
     shot: {from: removed, to: revoked, pace: 0.09}
 
-  - title: Rebalancing with fewer pauses
+  - title: Two ways to rebalance
     show: [timeline]
     tell:
       - {of: repeated, at: first, say: "These timelines show two other groups. The first uses eager rebalancing."}
@@ -167,7 +167,7 @@ exercises:
       - The committed offset comes before every unprocessed record, so none is skipped.
     tell:
       - {of: repeated, at: commit, pause: true, say: "Consumer 2 starts at the committed offset and repeats records {resumed.offset} to {repeated.offset}.", check: "{resumed.offset} = {committed.offset} and {repeated.offset} > {resumed.offset}"}
-      - {at: repeats, pause: true, say: "Delivery is [at-least-once], so your code must tolerate duplicates."}
+      - {at: repeats, pause: true, say: "Committing after processing gives [at-least-once] delivery, so your code must tolerate duplicates."}
     shot: {from: resumed, to: repeated, pace: 0.3}
 
   - name: eager-or-cooperative
@@ -199,7 +199,7 @@ exercises:
       - ""
     tell:
       - {of: waiting, at: orphan, say: "In both groups, partition 2 pauses because its consumer has crashed."}
-      - {of: settled, at: first, pause: true, say: "The eager group also pauses its other partitions. Choose cooperative rebalancing when such pauses are costly.", check: "{eager_revoked} = 2 and {cooperative_revoked} = 0"}
+      - {of: settled, at: first, pause: true, say: "During the rebalance, the eager group pauses all three partitions. Choose cooperative rebalancing when that pause is costly.", check: "{eager_revoked} = 2 and {cooperative_revoked} = 0"}
     shot: {from: both_crash, to: settled, pace: 0.6}
 
 flaws:

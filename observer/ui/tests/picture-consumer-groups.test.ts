@@ -1,7 +1,7 @@
 // The picture of consumer groups: who owns a partition, which records are processed twice, and how long it pauses.
 import { describe, expect, it } from 'vitest';
 import { ownership, repeatsOf, tenuresOf, type Ownership } from '../src/stages/consumer-groups/ownership';
-import { pausesOf } from '../src/stages/consumer-groups/picture/pauses';
+import { milestonesOf, pausesOf } from '../src/stages/consumer-groups/picture/pauses';
 import Picture, { parts } from '../src/stages/consumer-groups/picture/Picture.svelte';
 import { progressOf } from '../src/stages/consumer-groups/picture/rows';
 import { unreadCurves } from '../src/stages/consumer-groups/unread';
@@ -67,6 +67,18 @@ describe('a partition whose consumer crashed', () => {
             [true, true],
             [false, false],
         ]);
+    });
+
+    it('marks the crash and the rebalance a session timeout apart', () => {
+        const { crash = NaN, rebalance = NaN } = milestonesOf(takeover().state, group, 0);
+        expect(rebalance - crash).toBeGreaterThanOrEqual(2000 * ms);
+    });
+
+    it('omits a committed offset that lies beyond the visible records', () => {
+        const t = takeover();
+        t.emit(1, BookmarkSchema, { group, topic, offset: 7n });
+        const view = { group, slots: 4, show: new Set(['commits', 'repeats']), labelOf: () => 'C' };
+        expect(t.state.partitions.flatMap((p) => progressOf(t.state, p, view).pointers)).toEqual([]);
     });
 
     it('counts toward the lag of its new consumer', () => {

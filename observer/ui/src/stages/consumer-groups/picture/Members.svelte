@@ -100,8 +100,8 @@
     const outline = $derived.by(() => {
         const ys = consumers.filter((c) => isIn(c.reader)).map((c) => c.y);
         if (ys.length === 0) return undefined;
-        const [x, y] = [column - radius - 9, Math.min(...ys) - radius - (small ? 12 : 16)];
-        return { x, y, width: 2 * radius + 18, height: Math.max(...ys) + radius + 20 - y };
+        const [x, y] = [column - radius - 9, Math.min(...ys) - radius - (small ? 5 : 8)];
+        return { x, y, width: 2 * radius + 18, height: Math.max(...ys) + radius + (small ? 20 : 25) - y };
     });
 
     function noteOf({ reader, life, owns }: Consumer): string {
@@ -128,7 +128,9 @@
               : 0;
     const heading = $derived.by(() => {
         if (show.has('heartbeats'))
-            return `${small ? '' : 'time since the last heartbeat, up to the '}session timeout of ${timeoutMs / 1000} s`;
+            return small
+                ? `session timeout: ${timeoutMs / 1000} s`
+                : `time since last heartbeat (session timeout: ${timeoutMs / 1000} s)`;
         return rebalancing ? 'rebalancing' : 'assignment';
     });
 
@@ -152,7 +154,7 @@
 
 <Canvas {frame} {spots} {beads} {onbead}>
     {#if show.has('coordinator')}
-        <rect class="box" {...coordinator} rx="6" />
+        <rect class="box" class:rebalancing {...coordinator} rx="6" />
         <text class="title" x="13" y={small ? 22 : 29}>Group coordinator</text>
         <text class:accent-text={rebalancing} x={width - 14} y={small ? 22 : 28} text-anchor="end">{heading}</text>
         {#each consumers as consumer, i (consumer.client)}
@@ -178,7 +180,7 @@
     {#each rows as row, i (i)}<PartitionRow {row} />{/each}
     {#if outline && (show.has('group') || show.has('coordinator'))}
         <rect class="outline" {...outline} rx="10" />
-        <text class="accent-text halo" x={column} y={outline.y + 3} text-anchor="middle"
+        <text class="accent-text halo" x={column} y={outline.y - 5} text-anchor="middle"
             >{names.length > 1 ? names[0] : small ? 'group' : 'consumer group'}</text
         >
     {/if}
@@ -204,23 +206,24 @@
             <g opacity={at - reader.heard < PULSE_NS ? 1 : 0.25}><Wire {points} color="var(--k-control)" /></g>
         {/if}
         <Disc x={column} {y} r={radius} name={labelOf(consumer)} {life} />
-        <text class:fault-text={isDead(life) || !isIn(reader)} x={column} y={y + radius + 14} text-anchor="middle"
-            >{note}</text
+        <text
+            class:fault-text={isDead(life) || !isIn(reader)}
+            x={column}
+            y={y + radius + (small ? 14 : 17)}
+            text-anchor="middle">{note}</text
         >
     {/each}
     {#if show.has('heartbeats') && consumers[0]}
-        {@const [x, y] = [column + radius + (small ? 18 : 62), consumers[0].y + pitch / 2]}
-        <text
-            class="beat halo"
-            {x}
-            y={y + 4}
-            text-anchor="middle"
-            transform={small ? `rotate(-90 ${x} ${y})` : undefined}>Heartbeat</text
-        >
+        {@const [x, y] = [column + radius + (small ? 22 : 50), consumers[0].y + pitch / 2]}
+        <text class="beat halo" {x} {y} text-anchor="middle" transform="rotate(-90 {x} {y})">heartbeats</text>
     {/if}
 </Canvas>
 
 <style>
+    rect.box.rebalancing {
+        fill: var(--brass-bg);
+        stroke: var(--brass-g);
+    }
     .timer {
         fill: var(--bg-0);
         stroke: var(--line-2);

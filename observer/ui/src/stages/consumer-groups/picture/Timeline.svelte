@@ -6,7 +6,7 @@
     import type { Frame } from '../../kafka/partition/frame';
     import { clamp, textWidth } from '../../shared/geometry';
     import { tenuresOf, type Ownership } from '../ownership';
-    import { pausesOf } from './pauses';
+    import { milestonesOf, pausesOf } from './pauses';
 
     interface Props {
         state: Ownership;
@@ -26,7 +26,7 @@
     const [left, right] = $derived([small ? 28 : 96, width - 8]);
     const panel = $derived((height - 20) / Math.max(1, names.length));
     const head = $derived(small ? 32 : 48);
-    const pitch = $derived((panel - head - 6) / Math.max(1, s.partitions.length));
+    const pitch = $derived((panel - head - 16) / Math.max(1, s.partitions.length));
     const bar = $derived(Math.min(58, pitch - 7));
     const xOf = (ns: number): number => left + clamp(0, (ns - from) / (to - from), 1) * (right - left);
     const fitting = (texts: string[], room: number): string =>
@@ -37,6 +37,7 @@
         names.map((name, g) => ({
             name,
             top: g * panel,
+            ...milestonesOf(s, name, from),
             lanes: s.partitions.map(({ index }, i) => {
                 const tenures = tenuresOf(s, name, index);
                 const pauses = pausesOf(s, tenures, at).filter((pause) => pause.to > from);
@@ -51,13 +52,14 @@
             y: g * panel + head - (small ? 17 : 22),
         });
         const lane = groups[0]?.lanes.find((one) => one.pauses.some((pause) => pause.orphaned));
-        const orphan = lane && { x: xOf(lane.pauses[0]?.from ?? from), y: lane.y + bar - 2 };
+        const orphan = lane && { x: xOf(lane.pauses[0]?.from ?? from), y: lane.y };
         return { first: beside(0), second: beside(1), orphan };
     });
 </script>
 
 <Canvas {frame} {spots} {beads} {onbead}>
-    {#each groups as { name, top, lanes } (name)}
+    {#each groups as { name, top, lanes, crash, rebalance } (name)}
+        {@const bottom = (lanes.at(-1)?.y ?? top) + bar}
         {@const paused = lanes.filter((lane) => lane.pauses.length > 0).length}
         <text class="title" x="4" y={top + head - (small ? 12 : 16)}>{titleOf(name)} group</text>
         {#if paused > 0}
@@ -93,12 +95,28 @@
                 {/each}
             {/each}
         {/each}
+        {#if crash}
+            {@const x = xOf(crash)}
+            <path class="milestone" d="M{x} {bottom}v{fontSize + 5}" />
+            <text class="fault-text" x={x - 5} y={bottom + fontSize + 2} text-anchor="end">crash</text>
+        {/if}
+        {#if rebalance}
+            {@const x = xOf(rebalance)}
+            <path class="milestone" d="M{x} {bottom}v{fontSize + 5}" />
+            <text x={x - 5} y={bottom + fontSize + 2} text-anchor="end"
+                >{small ? 'rebalance starts' : 'session timeout expires, rebalance starts'}</text
+            >
+        {/if}
     {/each}
-    {#if s.delay}<text x="4" y={height - 6} font-size="12">Each message is delayed by {s.delay}.</text>{/if}
+    {#if s.delay}<text x="4" y={height - 6} font-size="12">Added network delay: {s.delay}</text>{/if}
     <text x={right} y={height - 6} text-anchor="end">time →</text>
 </Canvas>
 
 <style>
+    .milestone {
+        stroke: var(--ink);
+        stroke-width: 2;
+    }
     .track {
         fill: var(--bg-0);
         stroke: var(--line);

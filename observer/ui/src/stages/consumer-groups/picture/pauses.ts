@@ -28,6 +28,13 @@ export function pausesOf(s: Ownership, tenures: readonly Tenure[], at: number): 
     });
 }
 
+/** When a group's consumer crashed, and when the coordinator removed it and began to rebalance. */
+export function milestonesOf(s: Ownership, name: string, from: number): { crash?: number; rebalance?: number } {
+    const crashed = s.tenures.find((t) => t.group === name && t.crashed && t.to > from);
+    const reader = s.groups.all.find((g) => g.name === name)?.readers.find((r) => r.client === crashed?.client);
+    return { crash: crashed?.to, rebalance: reader?.gone === What.EXPIRED ? reader.goneNs : undefined };
+}
+
 /** The time axis starts shortly before the groups lose a consumer. Until then, it shows the last moments. */
 export function windowOf(s: Ownership, names: readonly string[], at: number): { from: number; to: number } {
     const nodes = Object.keys(s.members).map(Number);

@@ -40,11 +40,12 @@ export function progressOf(
     p: Partition,
     { group, other, slots, show, rewound, labelOf }: View,
 ): Progress {
-    const end = endOf(p);
     const all = tenuresOf(s, group, p.index);
     // The cluster runs on for a moment after a question opens, and the picture must not reveal the answer.
     const tenures = rewound ? all.slice(0, countBeforeCrash(s, all)) : all;
     const successor = all[tenures.length];
+    const later = successor && p.copies[p.leader]?.entries.find((entry) => entry.at > successor.from);
+    const end = later?.offset ?? endOf(p);
     const tenure = tenures.at(-1);
     const position = tenure?.position ?? 0;
     const its = s.groups.all.find((g) => g.name === group);
@@ -62,7 +63,8 @@ export function progressOf(
     });
     const twice = repeats && repeats.to > start;
     const pointers = tenure && !twice ? [positionOf(tenure, Math.max(0, end - position), labelOf(tenure))] : [];
-    if (committed >= 0)
+    // A flag beyond the last slot would be drawn at the row's edge, beside the wrong record.
+    if (committed >= 0 && committed <= start + slots)
         pointers.push({ offset: committed, label: `committed offset ${committed}`, shape: 'flag', tone: 'ok' });
     const guest = other ? tenuresOf(s, other, p.index).at(-1) : undefined;
     if (guest) pointers.push({ offset: guest.position, label: `${labelOf(guest)} in group ${other}`, tone: 'ok' });
