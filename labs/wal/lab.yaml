@@ -8,7 +8,7 @@ title: Write-Ahead Log
 group: system-design
 promise: How a database keeps every acknowledged write, even if the power fails a moment later.
 question: The database replied OK. Will the write survive a power failure?
-seconds: 100
+seconds: 101
 strip: hide
 
 groups:
@@ -41,7 +41,7 @@ ending:
     - {name: Never call fsync, when: You can rebuild the data from another source.}
   real_systems: >-
     By default, PostgreSQL and MySQL call fsync on their logs before they acknowledge a commit. Redis has an optional
-    log, which it syncs once a second by default.
+    log, which it syncs once a second by default. Relational databases also use their logs to make transactions atomic.
   show: [log, order]
   at: second_ok
   next:
@@ -82,7 +82,7 @@ beats:
       - {event: durable log=wal}
     within_ms: 30000
     tell:
-      - {of: ready, at: pool, pause: true, say: "A database stores its data in pages on disk. The [buffer pool] holds copies of those pages in memory."}
+      - {of: ready, at: pool, pause: true, say: "A database stores data on disk in blocks called pages. The [buffer pool] caches those pages in memory."}
       - {of: hasty_ok, at: dirty, pause: true, say: "A client sets x to 2 and receives OK. The page has changed only in memory, so it is a [dirty page]."}
       - {of: dark, at: power, pause: true, say: "Then the power fails, and memory is wiped."}
       - {of: forgot, at: dirty, pause: true, check: "{dark.lost_bytes} > 0", say: "After the restart, x is 1 again. Losing an acknowledged write violates [durability]."}
@@ -98,8 +98,8 @@ beats:
       - {event: history.Complete ops.f=set, as: first_ok}
     within_ms: 30000
     tell:
-      - {of: appended, at: log, pause: true, say: "Saving pages before every reply would require slow, random disk writes. Appending small records to a [write-ahead log] is faster."}
-      - {of: cached, at: cache, pause: true, show: [cache], say: "Each record first goes to the operating system's [page cache], which is in memory."}
+      - {of: appended, at: log, pause: true, say: "Saving pages before every reply would require slow, random writes. Instead, the database appends each change to a [write-ahead log] (WAL)."}
+      - {of: cached, at: cache, pause: true, show: [cache], say: "The new log record starts out in memory, in the operating system's [page cache]."}
       - {of: first_ok, at: fsync, pause: true, show: [fsync], say: "The database commits the write by calling [fsync], which forces the record to disk. **Only then does the client receive OK.**"}
     shot: {from: appended, to: first_ok, pace: 0.09}
 
@@ -122,8 +122,8 @@ beats:
     within_ms: 30000
     tell:
       - {of: second_ok, at: pool, pause: true, say: "A second write changes z. Both pages can stay dirty, because the log holds both changes."}
-      - {at: fsync, show: [order], say: "The name “write-ahead” means that each record must reach the disk before the changed page does."}
-      - {of: flushed, at: flush, pause: true, show: [checkpoint], say: "Later, a [checkpoint] saves the dirty pages, so crash recovery no longer needs their log records."}
+      - {at: fsync, show: [order], say: "**A change must be durable in the log before it reaches the data file.** That is the write-ahead rule."}
+      - {of: flushed, at: flush, pause: true, show: [checkpoint], say: "Later, a [checkpoint] saves the dirty pages, so their log records are no longer needed."}
     shot: {from: second_ok, to: flushed, pace: 0.09}
 
   - title: The cost of fsync
@@ -163,9 +163,9 @@ beats:
     readings:
       - {as: erased, measure: lost on=n1}
     tell:
-      - {of: all_kept, at: left, pause: true, say: "With fsync, all three writes survive a power failure, but each reply waits for our deliberately slow disk."}
-      - {of: all_lost, at: right, pause: true, check: "{erased} = 3", say: "Without fsync, replies are immediate, but a power failure erases all three writes."}
-      - {at: right, pause: true, say: "**Skip fsync only for data that you can afford to lose**, such as cached results."}
+      - {of: all_kept, at: left, pause: true, say: "Now we time three new writes. With fsync, each waits for the disk and survives a power failure."}
+      - {of: all_lost, at: right, pause: true, check: "{erased} = 3", say: "Without fsync, replies are immediate, but a power failure erases any writes still in the page cache."}
+      - {at: right, pause: true, say: "**Skip fsync only if you can afford to lose recent writes.**"}
     shot: {from: all_kept, to: all_lost, pace: 0.4}
 
 exercises:
@@ -173,7 +173,7 @@ exercises:
     after_beat: 3
     show: [log, lost, recovery]
     situation: After the checkpoint, the client sets x to 3 and then to 4. The power fails at the moment shown.
-    ask: What is x after recovery?
+    ask: What is x after the database recovers?
     choices: ["2", "3", "4"]
     do: power n1
     until:

@@ -12,6 +12,7 @@
     const lost = $derived(writes.filter(isLost).length);
     const decided = $derived(writes.length > 0 && writes.every((r) => r.survived || r.fate === 'lost'));
     const [left, inner] = $derived([box.x + font * 0.8, box.width - font * 1.6]);
+    const roomy = $derived(inner > font * 15);
     const top = $derived(box.y + font * 5.4);
     const pitch = $derived((box.height - font * 11) / count);
     const bottom = $derived(top + count * pitch);
@@ -30,7 +31,9 @@
     {/each}
     {#each writes as write, i (write.lsn)}
         {@const y = top + i * pitch + pitch * 0.15}
-        <text class="strong" x={left} y={y + font}>OK in {replyTime(write.latency)}</text>
+        <text class="strong" x={left} y={y + font}
+            >{roomy ? `Write ${i + 1}: ` : ''}OK in {replyTime(write.latency)}</text
+        >
         <rect
             class="bar"
             x={left}

@@ -60,6 +60,12 @@
         return { note: hasLog ? '' : 'page', noteTone: 'clean' };
     }
 
+    function recordNote(tone: ReturnType<typeof toneOf>): string {
+        if (asking) return 'record';
+        const state = { lost: 'lost', discarded: 'obsolete', safe: 'durable', dirty: 'unsynced' }[tone];
+        return slotOf(layout, layout.log, disk, 0).width > font * 7.2 ? `${state} record` : state;
+    }
+
     function toneOf(record: LogRecord): 'lost' | 'discarded' | 'safe' | 'dirty' {
         if (isLost(record)) return 'lost';
         if (record.lsn < store.replayFrom) return 'discarded';
@@ -172,7 +178,7 @@
                 {font}
                 entry={record.change}
                 {tone}
-                note={asking ? '' : { lost: 'lost', discarded: 'obsolete', safe: 'durable', dirty: 'unsynced' }[tone]}
+                note={recordNote(tone)}
             />
         {/each}
     {/if}
@@ -186,6 +192,11 @@
             pages.findIndex((p) => p.dirty),
         )}
         {@const [x, y, end] = [to.x + to.width / 2, arrowOf(layout, layout.log).y, to.y + to.height + font * 1.6]}
+        {@const loadX = layout.pages.x + font * 0.5}
+        {#if x - loadX > font * 2.6}<g class="arrow active">
+                <path d={`M${loadX} ${disk.y - 3}V${to.y + to.height + 4}m-7 9l7 -9l7 9`} />
+                <text x={loadX + font * 0.4} y={y + font * 0.4}>load</text>
+            </g>{/if}
         <g class="arrow active">
             <path d={`M${from.x + from.width * 0.75} ${from.y}V${y}H${x}V${end}m-7 9l7 -9l7 9`} />
             <text
