@@ -4,7 +4,7 @@ group: distributed-systems
 revision: 2
 promise: See how an update reaches a whole cluster when each node talks only to a few random peers.
 question: How does an update reach every node without a coordinator?
-seconds: 106
+seconds: 107
 strip: hide
 seed: 5 # a typical run: the informed nodes grow quickly at first, and packet loss costs a few rounds
 chapters: [push-and-pull, swim, split-brain]
@@ -51,9 +51,9 @@ ending:
     With high probability, gossip spreads an update to all N nodes in O(log N) rounds, without a coordinator. The costs
     are duplicate messages and temporarily stale data.
   alternatives:
-    - {name: Direct broadcast, when: "The cluster is small, and the source can resend lost messages."}
+    - {name: Direct sending, when: "The cluster is small, and the source can resend lost messages."}
     - {name: Gossip, when: "The cluster is large, and nodes can tolerate stale data."}
-    - {name: Consensus, when: Nodes must never act on conflicting decisions.}
+    - {name: Consensus, when: "Even brief disagreement is unsafe, as in leader election."}
   real_systems: >-
     Cassandra, Redis Cluster and Consul use gossip to track which nodes are alive.
   show: [update1, update2, chart, alone, scale]
@@ -82,9 +82,9 @@ beats:
       - {event: gossip.Heard number=1, count: 15, after: published, as: converged}
     within_ms: 30000
     tell:
-      - {of: published, pause: true, say: "The source has an update. Sending it to 15 other nodes one by one is slow, and the source might crash midway."}
+      - {of: published, pause: true, say: "The source has an update for 15 other nodes. Sending it directly, one by one, is slow, and the source might crash."}
       - {of: first, say: "In a [gossip protocol], every node that has the update forwards it to random peers."}
-      - {of: second, at: round, say: "Here, each informed node contacts one peer per [round] for 20 rounds. The number of peers per round is the [fanout]."}
+      - {of: second, at: round, say: "Here, each node forwards the update 20 times, once per [round]. The [fanout], or number of peers per round, is one."}
     shot: {from: published, to: second, pace: 0.05}
 
   - title: The update spreads
@@ -132,8 +132,8 @@ beats:
     within_ms: 30000
     tell:
       - {of: repaired, at: chart, pause: true, say: "With [anti-entropy] turned on, random pairs of nodes periodically compare data and copy missing updates."}
-      - {of: repaired, at: round, pause: true, say: "Some nodes hold stale data until convergence, so gossip offers only [eventual consistency]."}
-      - {of: complete, at: chart, pause: true, say: "Every node has now caught up. If nodes must never act on conflicting data, use a consensus protocol."}
+      - {of: repaired, at: stale, pause: true, say: "A node’s data is stale until the update arrives, so gossip offers only [eventual consistency]."}
+      - {of: complete, at: chart, pause: true, say: "All nodes agree in the end. If even brief disagreement is unsafe, use a consensus protocol instead."}
     shot: {from: repaired, to: complete, pace: 0.09}
 
 exercises:
@@ -199,7 +199,7 @@ exercises:
       - A node cannot tell which peers already have the update.
     tell:
       - {of: stalled, at: duplicate, pause: true, say: "The update stops spreading as soon as a node picks a peer that is already informed."}
-      - {at: cost, show: [cost, alone], pause: true, say: "Redundancy is expensive. The first update cost {cost} messages, whereas the source alone would have sent 15."}
+      - {at: cost, show: [cost, alone], pause: true, say: "Forwarding 20 times per node avoids this dead end but costs {cost} messages. Small clusters can send directly instead."}
     shot: {from: frugal, to: stalled, pace: 0.09}
 
 goals:

@@ -3,7 +3,7 @@
     export const parts = [
         ...['update1', 'update2', 'update3'], // the ring shows the last of these, and the chart shows them all
         ...['chart', 'counts', 'alone', 'cost', 'scale'],
-        ...['round', 'legend', 'duplicate', 'message'], // named only to place a marker
+        ...['round', 'legend', 'duplicate', 'stale', 'message'], // named only to place a marker
         ...['members', 'incarnation', 'own', 'seat'], // see Members.svelte
         ...['n1', 'n2', 'n3', 'n4', 'n5', 'n6'], // the member whose records are shown
     ];

@@ -73,14 +73,16 @@
             if (show.has('cost')) result = `${one.calls} message${one.calls === 1 ? '' : 's'}`;
             const repairs = Object.values(one.heard).filter((hearing) => hearing.repaired);
             const repairedFrom = Math.min(...repairs.map((hearing) => roundAt(one, hearing.at, interval))) - 1;
+            if (result && show.has('scale') && shown.length === 1) result += ' in this run';
+            if (result && asking && i === 0) result += ' for the first update';
             const text = one.text + (repairs.length > 0 ? ' + anti-entropy' : '');
             return [{ color: colors[i], counts, repairedFrom, label: result ? `${text}: ${result}` : text }];
         }),
     );
     const aloneLabel = $derived(
         show.has('cost')
-            ? `source alone: ${nodes.length - 1} messages`
-            : `source alone, one peer per round: ${nodes.length - 1} rounds`,
+            ? `direct sending: ${nodes.length - 1} messages`
+            : `direct sending, one peer per round: ${nodes.length - 1} rounds`,
     );
     const legend = $derived([
         ...curves.map(({ color, label, repairedFrom }) => ({
@@ -149,8 +151,10 @@
         const offset = area.top - lift;
         if (bead.at === 'round') return { x: font * 6.6, y: area.top + font * 1.1 };
         // Just outside the ring, except at the top, where the source's label is.
-        const place = ring.places.get(bead.node) ?? ring.centre;
-        if (bead.node === source) return { x: place.x + font * 2.9, y: place.y - ring.r - font * 0.75 + offset };
+        const isStale = (one: number): boolean => (update?.heard[one]?.at ?? Infinity) > bead.ns;
+        const node = bead.at === 'stale' ? (nodes.slice(2).find(isStale) ?? bead.node) : bead.node;
+        const place = ring.places.get(node) ?? ring.centre;
+        if (node === source) return { x: place.x + font * 2.9, y: place.y - ring.r - font * 0.75 + offset };
         const outward = Math.atan2(place.y - ring.centre.y, place.x - ring.centre.x);
         // The leftmost and rightmost nodes have no room beside them.
         const angle = Math.abs(Math.sin(outward)) < 0.1 ? outward + 1.1 : outward;
@@ -182,7 +186,7 @@
             >Average rounds to converge (calculated)</text
         >
         <text x={first} y={table.top + table.pitch * 1.15} text-anchor="end">nodes</text>
-        <text x={second} y={table.top + table.pitch * 1.15} text-anchor="end">source alone</text>
+        <text x={second} y={table.top + table.pitch * 1.15} text-anchor="end">direct sending</text>
         <text x={third} y={table.top + table.pitch * 1.15}>gossip</text>
         {#each sizes as size, i (size)}
             {@const row = table.top + table.pitch * (2 + i)}
@@ -242,18 +246,25 @@
                     >{/if}
             {/each}
         </g>
-        {#if !small && !asking}
+        {#if !asking}
             {@const keys = [
                 messages.some((way) => way.lost) && '× lost',
-                messages.some((way) => way.duplicate) && 'gray: duplicate',
-                deliveries.some((way) => way.repaired) && 'blue: copied by anti-entropy\u2003pink: forwarded',
-            ]}
-            <text
-                class="note"
-                x={area.width / 2}
-                y={Math.min(height - 8, area.top + area.height + font)}
-                text-anchor="middle">{keys.filter(Boolean).join('\u2003')}</text
-            >
+                messages.some((way) => way.duplicate) && !show.has('cost') && 'gray arrow: duplicate',
+                deliveries.some((way) => way.repaired) && 'blue: anti-entropy\u2003pink: forwarded',
+            ].filter(Boolean)}
+            {#if small}
+                <!-- Beside the legend's first line, which has room for only the last key if that one is long. -->
+                <text x={width - 6} y={charted ? chart.head : height - 8} text-anchor="end"
+                    >{deliveries.some((way) => way.repaired) ? keys.at(-1) : keys.join('\u2003')}</text
+                >
+            {:else}
+                <text
+                    class="note"
+                    x={area.width / 2}
+                    y={Math.min(height - 8, area.top + area.height + font)}
+                    text-anchor="middle">{keys.join('\u2003')}</text
+                >
+            {/if}
         {/if}
     {/if}
 
