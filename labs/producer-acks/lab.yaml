@@ -12,6 +12,7 @@ strip: hide
 chapters: [isr-shrinks, old-leader, page-cache]
 
 terms:
+  - {name: partition, say: "An ordered log of records. A record's position in the log is its offset."}
   - {name: replica, say: "One broker's copy of a partition. The number of replicas is the topic's replication factor.", words: [replicas]}
   - {name: leader, say: "The replica that accepts all writes to a partition."}
   - {name: follower, say: "A replica that copies the leader's log by sending Fetch requests. Each request also tells the leader how much the follower already has.", words: [followers]}
@@ -24,16 +25,16 @@ terms:
 
 ending:
   what: >
-    The acks setting trades latency for durability. A record acknowledged with acks=all is safe as long as at least one
-    in-sync replica survives.
+    Waiting for more replicas takes longer but makes a write more durable. A record acknowledged with acks=all is safe
+    as long as at least one in-sync replica still has it.
   alternatives:
-    - {name: acks=0, when: "You can afford to lose records without noticing."}
+    - {name: acks=0, when: "You can afford to lose records even when no broker crashes."}
     - {name: acks=1, when: You can afford to lose the newest records in a crash.}
     - {name: acks=all, when: "Acknowledged records must survive a broker crash."}
   real_systems: >
     Kafka's Java producer uses acks=all by default. Within a data center, waiting for the followers usually adds only a
     few milliseconds. The ISR can shrink until only the leader is left. To reject acks=all writes in that case, set
-    min.insync.replicas to 2.
+    min.insync.replicas to 2. Retries can create duplicates unless the producer is idempotent.
   show: [compare]
   next:
     - {say: Log Compaction, hint: "How can a log stay small without losing the current state?", lab: log-compaction}
@@ -73,9 +74,9 @@ beats:
       - {event: kafka.Appended follower=true, count: 2, as: copied}
     within_ms: 20000
     tell:
-      - {of: ready, at: replicas, say: "Kafka servers (brokers) can crash, so three of them each keep a [replica] of this log."}
+      - {of: ready, at: replicas, say: "Kafka servers (brokers) can crash, so each log ([partition]) has several [replicas]."}
       - {of: fetched, at: produce, say: "Records flow only from the producer to the [leader], and from the leader to the [followers]."}
-      - {of: copied, at: isr, show: [isr], pause: true, say: "The [in-sync replicas] (ISR) are the leader plus any followers that keep up."}
+      - {of: copied, at: isr, show: [isr], pause: true, say: "The [in-sync replicas] (ISR) are the leader plus any followers that caught up recently."}
     shot: {from: ready, to: copied, pace: 0.06}
 
   - title: When is a write done?
@@ -116,7 +117,7 @@ beats:
       - {event: wake} # The question's picture must come after the crash.
     within_ms: 20000
     tell:
-      - {of: sent_c, at: producer, say: "With acks=1, the producer keeps record C for retries until an [acknowledgment] arrives."}
+      - {of: sent_c, at: producer, say: "With acks=1, the producer keeps record C until an [acknowledgment] arrives, in case it must retry."}
       - {of: acked_c, at: ack, pause: true, say: "The leader replies without waiting for the followers to fetch C."}
     shot: {from: sent_c, to: acked_c, pace: 0.02}
 
@@ -148,7 +149,7 @@ beats:
   - title: The cost of waiting
     show: [compare]
     tell:
-      - {of: acked_h, at: risk, say: "With acks=1, an acknowledged record is at risk while only the leader has it."}
+      - {of: acked_h, at: risk, say: "With acks=1, an acknowledged record is at risk until the followers fetch it."}
       - {at: latency, say: "Using acks=all improves [durability], but on these slow links it raises [latency] from {acked_c - sent_c} to {acked_f - sent_f}.", check: "{acked_c - sent_c} < {acked_f - sent_f}"}
       - {at: losses, say: "Choose acks=1 or acks=0 only if you need speed and can afford to lose records.", check: "{lost_later} = 0"}
     shot: {to: acked_h, still: true}
@@ -181,7 +182,7 @@ exercises:
       - A leader never copies from a follower.
     tell:
       - {of: elected, at: controller, pause: true, say: "Kafka's [controller] elects broker 2, which is in the ISR but lacks D and E.", check: "{lost} = 2"}
-      - {of: rejoined, at: broker-1, pause: true, say: "Broker 1 restarts as a follower and deletes both records to match the new leader."}
+      - {of: rejoined, at: broker-1, pause: true, say: "Broker 1 restarts as a follower and truncates its log to match the new leader."}
     shot: {from: elected, to: rejoined, pace: 1}
 
   - name: crash-before-ack
@@ -207,7 +208,7 @@ exercises:
       - The producer retries before it reports an error.
     tell:
       - {of: crashed_again, at: producer, say: "No acknowledgment arrived, so the producer still has G and H."}
-      - {of: acked_h, at: produce, pause: true, say: "The producer retries with the new leader, and nothing is lost."}
+      - {of: acked_h, at: produce, pause: true, say: "The producer resends both records to the new leader, so nothing is lost."}
     shot: {from: crashed_again, to: acked_h, pace: 0.7}
 
 invariants:

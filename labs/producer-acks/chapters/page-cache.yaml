@@ -1,4 +1,4 @@
-title: Acknowledged is not on disk
+title: When the power fails
 promise: See what a power failure does to a record that was acknowledged with acks=all.
 seconds: 49
 

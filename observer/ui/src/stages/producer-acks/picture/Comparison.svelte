@@ -20,8 +20,8 @@
     const fontSize = $derived(small ? 12 : 15);
     const settings = [
         { acks: 0, name: 'acks=0', fault: 'in the network' },
-        { acks: 1, name: 'acks=1', fault: 'in the crash' },
-        { acks: -1, name: 'acks=all', fault: 'in the crash' },
+        { acks: 1, name: 'acks=1', fault: 'in a crash' },
+        { acks: -1, name: 'acks=all', fault: 'in a crash' },
     ];
     const rows = $derived(
         settings.flatMap((setting) => {
@@ -41,7 +41,7 @@
     const riskEnd = $derived((rows[1]?.slowest?.appended ?? 0) - (rows[1]?.write.sent ?? 0));
     const spots = $derived({
         risk: { x: left + (riskEnd / span) * (width - left - 34) + 16, y: pitch * 1.64 + 8 },
-        losses: { x: width - (small ? 176 : 224), y: pitch + (small ? 14 : 20) },
+        losses: { x: width - (small ? 200 : 244), y: pitch + (small ? 14 : 20) },
         latency: { x: width - 14, y: 2 * pitch + pitch * 0.42 - 8 },
     });
 </script>
@@ -54,15 +54,13 @@
         {@const done = point(write.sent + waited, producer).x}
         {@const long = done > width - 150}
         {#if i > 0}<path class="rule" d="M0 {top}H{width}" />{/if}
-        <text class="title" x="6" y={top + (small ? 19 : 27)} font-size={small ? 15 : 20}
-            >{name}, record {write.record.value}</text
-        >
+        <text class="title" x="6" y={top + (small ? 19 : 27)} font-size={small ? 15 : 20}>{name}</text>
         <text
             class={lost.length > 0 ? 'fault-text' : 'ok-text'}
             x={width - 8}
             y={top + (small ? 19 : 26)}
             text-anchor="end"
-            >{lost.length > 2 ? `${lost.length} records` : lost.join(' and ') || 'nothing'} lost {fault}</text
+            >earlier: {lost.length > 2 ? `${lost.length} records` : lost.join(' and ') || 'nothing'} lost {fault}</text
         >
         {#each [['producer', producer], ['leader', leader], ['followers', followers]] as const as [lane, y] (lane)}
             <text x={left - 10} y={y + 4} text-anchor="end">{lane}</text>
@@ -88,18 +86,19 @@
                 {#if sent.x - stored.x > 100}<text x={stored.x + 8} y={leader + fontSize + 2}>no Fetch pending</text
                     >{/if}
             {:else}
-                <rect class="risk" x={stored.x} y={leader - 3} width={copied.x - stored.x} height="6" />
+                <!-- The risk begins when the producer discards its copy. -->
+                <rect class="risk" x={done} y={leader - 3} width={Math.max(0, copied.x - done)} height="6" />
                 <text
                     class="fault-text"
-                    x={Math.max(copied.x, done + (small ? 146 : 190))}
+                    x={Math.max(copied.x, done + (small ? 76 : 90))}
                     y={leader - 8}
-                    text-anchor="end">only the leader has it</text
+                    text-anchor="end">at risk</text
                 >
             {/if}
             <Wire
                 points={[sent, copied]}
                 color="var(--k-data)"
-                label="Fetch"
+                label={small ? 'Fetch' : 'Fetch response'}
                 labelAt={{ x: Math.max(left + 18, (sent.x + copied.x) / 2 - 14), y: followers - 2 }}
                 {fontSize}
             />
@@ -108,7 +107,7 @@
                 <Wire
                     points={[copied, reported]}
                     color="var(--k-data)"
-                    label="next Fetch"
+                    label={small ? 'confirmation' : 'next Fetch confirms it'}
                     labelAt={{ x: reported.x - (small ? 14 : 50), y: followers - 2 }}
                     {fontSize}
                 />
