@@ -4,7 +4,7 @@ revision: 2
 group: distributed-systems
 promise: How five servers keep one log through crashes and partitions without losing a committed write.
 question: How can five servers agree on one log when any of them can crash?
-seconds: 105
+seconds: 107
 strip: hide
 
 # The servers start with very long election timeouts, so that each scenario can choose its first leader.
@@ -44,9 +44,9 @@ ending:
     so five servers can tolerate two crashes. Every server applies the committed entries in order and reaches the same
     state. This is called state machine replication.
   alternatives:
-    - {name: "Consensus (Raft, Paxos)", when: Acknowledged writes must survive when a crashed leader is replaced automatically.}
+    - {name: "Consensus (Raft, Paxos)", when: You need automatic failover and cannot afford to lose an acknowledged write.}
     - {name: Asynchronous replication, when: You need fast writes and can afford to lose the latest ones in a crash.}
-    - {name: Eventual consistency, when: "Both sides of a partition must accept writes, and you can resolve conflicts later."}
+    - {name: Eventual consistency, when: "Both sides of a partition must stay available, and you can resolve conflicts later."}
   real_systems: Consul, CockroachDB and etcd use Raft. Kubernetes stores its cluster state in etcd.
   show: [logs]
   at: repaired
@@ -115,7 +115,7 @@ beats:
     within_ms: 20000
     tell:
       - {of: reset, say: "The leader's heartbeats reset each follower's [election timeout]. Timeouts are random, so followers rarely time out together."}
-      - {of: candidacy, pause: true, say: "The leader crashes. B times out first and becomes a [candidate] for the next [term] of leadership."}
+      - {of: candidacy, pause: true, say: "The leader crashes. B times out first and becomes a [candidate]. Each election starts a new [term]."}
       - {of: first_win, at: count, pause: true, say: "B wins a majority. Each server votes once per term, so a term cannot have two leaders."}
     shot: {pace: 0.4}
     why: Why did B become the leader?
@@ -131,20 +131,22 @@ beats:
       - event: exit
         count: 2
         as: two_down
-        then: do n2 ask SET x 9
+        # The cut links keep D and E from catching up before the question is answered. They are cut before the write,
+        # because a delayed message that is already on its way could reach a server that restarts quickly.
+        then: [link n2 n4 --cut, link n2 n5 --cut, do n2 ask SET x 9]
       - event: history.Complete node=2
         as: nine_done
       - event: raft.Committed index>=4 node=1
       - event: raft.Committed index>=4 node=3
         after: two_down
-        # The disconnected links keep D and E from catching up before the question is answered.
-        then: [link n2 n4 --cut, link n2 n5 --cut, "restart n4,n5"]
+        then: restart n4,n5
       - event: raft.Recovered
         count: 2
       - event: receive AppendEntries node=1
     within_ms: 20000
     tell:
-      - {of: nine_done, at: client, pause: true, say: "Server A restarts. B commits x=9 while D and E are down."}
+      - {of: two_down, say: "Server A is back, but D and E crash."}
+      - {of: nine_done, at: client, pause: true, say: "B can still commit x=9."}
     shot: {from: two_down, pace: 0.5}
 
   - title: A new leader, then a partition
@@ -154,13 +156,13 @@ beats:
       - event: raft.Elected node=1
         as: second_win
         then: [heal, link all all --delay 100ms --jitter 0, restart n2]
-      - event: receive Appended from=2 refused=false match>=5
       - event: receive Appended from=3 refused=false match>=5
-        after: second_win
       - event: receive Appended from=4 refused=false match>=5
         after: second_win
       - event: receive Appended from=5 refused=false match>=5
         after: second_win
+      # B has to restart, so it is the last to catch up. The partition must wait for its acknowledgment.
+      - event: receive Appended from=2 refused=false match>=5
       - event: send AppendEntries node=1 commit>=5
         count: 4
         then: partition n1,n5 n2,n3,n4
@@ -197,8 +199,8 @@ exercises:
   - name: votes-for-a-stale-candidate
     after_beat: 3
     situation: >-
-      D and E have just restarted. Next, B crashes and E requests votes. A server refuses if the candidate's log is behind its own.
-      A log is behind if it ends in an older term, or ends in the same term but is shorter.
+      D and E have just restarted. Next, B crashes and E requests votes. Under Raft's election restriction,
+      servers refuse to vote for a candidate whose log is less up to date than their own.
     ask: How many votes does E get, including its own?
     choices:
       - One, so E loses
@@ -230,7 +232,7 @@ exercises:
 
   - name: two-leaders
     after_beat: 4
-    situation: Servers A and B now both act as leaders. One client sends x=3 to A, and another sends x=5 to B.
+    situation: Servers A and B now both act as leaders. One client sends x=3 to server A, and another sends x=5 to server B.
     ask: Which writes are committed?
     choices:
       - Both writes
@@ -260,7 +262,7 @@ exercises:
       - Server A can reach only one follower, and two servers are not a majority of five.
       - ""
     tell:
-      - {of: five_done, at: client, pause: true, say: "Only B can reach a majority. If both sides must accept writes, choose eventual consistency instead."}
+      - {of: five_done, at: client, pause: true, say: "Only B can reach a majority. If both sides must stay available, choose eventual consistency."}
     shot: {from: both_sent, pace: 0.09}
 
 goals:

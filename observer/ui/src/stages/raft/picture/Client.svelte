@@ -31,7 +31,7 @@
         <text class="title" y={card.height * 0.31}>Client writes {ask.words}</text>
         <text y={card.height * 0.59}>stored on {replicas} of {layout.places.size}</text>
         <text class="outcome" y={card.height * 0.87}
-            >{done ? '✓ acknowledged' : lost ? 'never acknowledged' : 'waiting'}</text
+            >{done ? '✓ acknowledged' : lost ? 'not acknowledged' : 'waiting'}</text
         >
     </g>
 </g>

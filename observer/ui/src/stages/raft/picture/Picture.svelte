@@ -119,7 +119,7 @@
             pointBetween(center, line.a, small ? 1.4 : 1.8),
             line.a,
             line.b,
-            pointBetween(center, line.b, small ? 1.65 : 2.2),
+            pointBetween(center, line.b, small ? (height < 340 ? 1.15 : 1.65) : 2.2),
         ]}
         <polyline class="partition" points={points.map((p) => `${p.x},${p.y}`).join(' ')} />
         {#if height >= 340}<text
@@ -184,7 +184,7 @@
         </g>
     {/if}
     <text class="note" x={width / 2} y={height - (small ? 5 : 14)}>
-        {#if show.has('timers')}The timers (rings) are slowed from 150–300 ms to 1.5–3 s.
+        {#if show.has('timers')}The rings are timers, slowed from the usual 150–300 ms.
         {:else if arrows.some((a) => a.kind === 'heartbeat') && isEmpty}The dots are the leader’s heartbeats.
         {:else if !isEmpty}Dashed entries are not yet known to be committed.{/if}
     </text>
@@ -242,7 +242,7 @@
         font: 12px var(--cond);
     }
     .small .server :global(.under) {
-        font-size: 12px;
+        font: 12px var(--cond);
     }
     .count text {
         text-anchor: middle;
@@ -255,7 +255,7 @@
         fill: var(--k-data);
     }
     .picture .note {
-        fill: var(--ink-3);
+        fill: var(--ink-2);
         font-size: 15px;
         text-anchor: middle;
     }
