@@ -1,6 +1,7 @@
-/* Each lab that comes with Orrery, simulated: it is proven, and what it answers to "Why did this
- * happen?", scene by scene: it goes back to a cause, and reads as a reason. tests/sim/why/LAB.txt
- * has the turns, a line each, that must be among its answers. All answers are printed. */
+/* Each built-in lab with its chapters, simulated: it is proven, and what it answers to "Why did
+ * this happen?", scene by scene: it goes back to a cause, and reads as a reason.
+ * tests/sim/why/LAB.txt has the turns, a line each, that must be among its answers. All answers are
+ * printed. */
 #include "unit/unit.h"
 
 #include "lab.h"
@@ -87,13 +88,14 @@ static bool has_in_order(const char *marks, char *wanted)
     return true;
 }
 
-static void holds_what_is_written(const struct answers *a)
+static bool holds_what_is_written(const struct answers *a)
 {
     char path[600], line[LINE_MAX_BYTES];
     snprintf(path, sizeof path, "%s/tests/sim/why/%s.txt", ORRERY_SOURCE, a->lab);
     FILE *in = fopen(path, "r");
     if (!in)
         fail_msg("%s is missing: write there which turns its answers must have", path);
+    bool holds = true;
     while (fgets(line, sizeof line, in)) {
         line[strcspn(line, "\n")] = 0;
         bool found = !*line;
@@ -103,37 +105,48 @@ static void holds_what_is_written(const struct answers *a)
             found = has_in_order(a->marks[i], wanted);
         }
         if (!found)
-            fail_msg("%s: no scene answers '%s'", a->lab, line);
+            print_error("%s: no scene answers '%s'\n", a->lab, line);
+        holds = holds && found;
     }
     fclose(in);
+    return holds;
 }
 
-static void answers_of(const char *name)
+static void ask_part(struct answers *a, const char *chapter)
 {
     struct lab l = {0};
-    struct answers *a = calloc(1, sizeof *a);
     struct story story;
     char text[32768], path[300], why[300];
-    assert_non_null(a);
     lab_home(&l);
     snprintf(path, sizeof path, "%s/run.orr", l.home);
-    assert_int_equal(
-        LAB_RUN(&l, text, "run", name, "--headless", "--sim", "--seed", "5", "--record", path), 0);
-    a->lab = name;
+    assert_int_equal(LAB_RUN(&l, text, "run", a->lab, "--chapter", chapter, "--headless", "--sim",
+                             "--seed", "5", "--record", path),
+                     0);
     a->timeline = timeline_open(path, why, sizeof why);
     assert_non_null(a->timeline);
     story_read(&story, a->timeline);
     assert_true(story.lab && story.n > 0);
     const Orrery__LabState *end = story.moments[story.n - 1]->state;
-    for (size_t i = 0; i < story.lab->n_beats; i++) /* Behind them: what an ending offers. */
+    for (size_t i = 0; i < story.lab->n_beats; i++)
         ask(a, story.lab->beats[i]->title, end->beats[i]->shown);
     for (size_t i = 0; i < story.lab->n_exercises; i++)
         ask(a, story.lab->exercises[i]->name, end->exercises[i]->shown);
-    holds_what_is_written(a);
-    story_free(&story);
     timeline_free(a->timeline);
-    free(a);
+    for (size_t i = 0; i < story.lab->n_chapters; i++)
+        ask_part(a, story.lab->chapters[i]);
+    story_free(&story);
     lab_leave(&l);
+}
+
+static bool answers_of(const char *name)
+{
+    struct answers *a = calloc(1, sizeof *a);
+    assert_non_null(a);
+    a->lab = name;
+    ask_part(a, "core");
+    bool holds = holds_what_is_written(a);
+    free(a);
+    return holds;
 }
 
 static void each_lab_answers(void **state)
@@ -141,14 +154,16 @@ static void each_lab_answers(void **state)
     (void)state;
     struct dirent **found;
     int n = scandir(ORRERY_SOURCE "/labs", &found, NULL, alphasort);
+    bool hold = true;
     assert_true(n > 0);
     for (int i = 0; i < n; i++) {
         if (found[i]->d_name[0] != '.' &&
             (!getenv("ONLY") || strstr(found[i]->d_name, getenv("ONLY"))))
-            answers_of(found[i]->d_name);
+            hold = answers_of(found[i]->d_name) && hold;
         free(found[i]);
     }
     free(found);
+    assert_true(hold);
 }
 
 int main(void)
