@@ -200,7 +200,7 @@ exercises:
     tell:
       - {of: waiting, at: orphan, say: "In both groups, partition 2 pauses because its consumer has crashed."}
       - {of: settled, at: first, pause: true, say: "During the rebalance, the eager group pauses all three partitions. Choose cooperative rebalancing when that pause is costly.", check: "{eager_revoked} = 2 and {cooperative_revoked} = 0"}
-    shot: {from: both_crash, to: settled, pace: 0.6}
+    shot: {from: both_crash, to: settled, pace: 0.6, explain: eager_resumes}
 
 flaws:
   - flaw: poll-interval-too-short

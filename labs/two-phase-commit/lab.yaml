@@ -114,7 +114,7 @@ beats:
       - {of: asked, at: coordinator, pause: true, say: "We start over with two-phase commit (2PC). In the [prepare phase], a [coordinator] asks each database if it can commit."}
       - {of: votes, at: messages, pause: true, say: "Each database, called a [participant], logs its pending change and votes yes. The accounts remain locked."}
       - {at: left-status, pause: true, say: "By voting yes, a participant promises to commit if asked. It is [in doubt] until the decision arrives."}
-    shot: {from: locked, to: votes, pace: 0.1}
+    shot: {from: locked, to: votes, pace: 0.1, explain: locked}
 
   - title: "Phase two: commit or abort"
     show: [total]

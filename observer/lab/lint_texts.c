@@ -88,6 +88,7 @@ void lint_shot(struct lint *l, const Orrery__Shot *shot)
         return;
     lint_event(l, shot->from);
     lint_event(l, shot->to);
+    lint_event(l, shot->explain);
     if (lab_said(l->file, &shot->pace) && !(shot->pace > 0 && shot->pace <= PACE_MAX))
         lab_fault(l->file, &shot->pace, "pace is %g: expected more than 0 and at most %d",
                   shot->pace, PACE_MAX);

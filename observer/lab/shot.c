@@ -308,6 +308,8 @@ Orrery__Shown *shot_make(const struct caption *c, const struct happened *scene,
         s->to_ns = fmax(s->from_ns, time_of(&m, shot->to, s->to_ns));
         s->still = shot->still;
         s->stand_ms = shot->stand_ms;
+        const struct binding *explained = bindings_find(c->bindings, shot->explain);
+        s->explain = explained ? explained->ordinal : 0;
         if (shot->ruler)
             put_ruler(&m, shot->ruler);
     }

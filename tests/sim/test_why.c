@@ -24,9 +24,11 @@ struct answers {
     size_t n;
 };
 
-/* The walk asks about the last event that it told. */
+/* Unless the scene names an event, the walkthrough asks about the last one in its caption. */
 static uint64_t asked_of(const Orrery__Shown *shown)
 {
+    if (shown && shown->explain)
+        return shown->explain;
     for (size_t i = shown ? shown->n_told : 0; i > 0; i--)
         if (shown->told[i - 1]->event)
             return shown->told[i - 1]->event;

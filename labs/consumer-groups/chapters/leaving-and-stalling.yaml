@@ -64,7 +64,7 @@ beats:
       - {of: left, at: first, say: "Two cooperative groups each lose a consumer. Consumer 6 shuts down cleanly and sends a [LeaveGroup] request."}
       - {of: handed_over, at: orphan, say: "The coordinator starts the rebalance at once, so the partition soon has a new consumer."}
       - {of: settled, at: second, pause: true, say: "Consumer 9 crashed instead, so its partition first had to wait for the session timeout.", check: "{handed_over - crashed} < {taken_over - crashed}"}
-    shot: {from: crashed, to: settled, pace: 0.5}
+    shot: {from: crashed, to: settled, pace: 0.5, explain: handed_over}
 
   - title: Alive but stuck
     show: [partitions, coordinator, heartbeats]
@@ -76,7 +76,7 @@ beats:
     tell:
       - {of: slowed, at: crashed, say: "In another group, consumer 3 gets stuck while it processes a record, and its lag grows."}
       - {of: alive, at: coordinator, pause: true, say: "A background thread keeps sending its heartbeats."}
-    shot: {from: slowed, to: alive, pace: 0.3}
+    shot: {from: slowed, to: alive, pace: 0.3, explain: slowed}
 
 exercises:
   - name: stuck-consumer

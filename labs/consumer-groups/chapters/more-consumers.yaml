@@ -106,4 +106,4 @@ exercises:
       - ""
     tell:
       - {of: both, at: second, pause: true, say: "Consumer 5 is alone in its group, so it gets all three partitions and reads them from offset 0. The first group is not affected."}
-    shot: {from: assigned, to: both, pace: 0.3}
+    shot: {from: assigned, to: both, pace: 0.3, explain: from_start}

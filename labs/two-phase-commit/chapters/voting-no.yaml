@@ -28,7 +28,7 @@ beats:
     tell:
       - {of: locked, pause: true, at: total, say: "Amy has $100, but she tries to pay Bob $60 and Cleo $70."}
       - {of: two_votes, pause: true, at: last-record, say: "Bob's and Cleo's databases prepare and vote yes. Amy's database does not allow a negative balance, so it votes no."}
-    shot: {from: locked, to: two_votes, pace: 0.08}
+    shot: {from: locked, to: two_votes, pace: 0.08, explain: locked}
 
   - title: A vote never arrives
     show: [total]

@@ -78,7 +78,7 @@
     /* Why it came to that: asked of the last event that was told, and gone with the next scene, as a term's sentence is. */
     let asked = $state(false);
     let turns = $state.raw<Turn[] | undefined>();
-    const about = $derived(Number(told.findLast(t => t.event > 0n)?.event ?? 0n));
+    const about = $derived(Number(shown?.explain || (told.findLast(t => t.event > 0n)?.event ?? 0n)));
     const whyWords = $derived((exercise ? '' : its?.beats[(scene?.beat ?? 1) - 1]?.why.map(p => p.text).join('')) || 'Why did this happen?');
     const chain = $derived(asked ? (turns ?? []) : []);
     $effect(() => {
