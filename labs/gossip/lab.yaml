@@ -200,7 +200,7 @@ exercises:
     tell:
       - {of: stalled, at: duplicate, pause: true, say: "The update stops spreading as soon as a node picks a peer that is already informed."}
       - {at: cost, show: [cost, alone], pause: true, say: "Forwarding 20 times per node avoids this dead end but costs {cost} messages. Small clusters can send directly instead."}
-    shot: {from: frugal, to: stalled, pace: 0.09}
+    shot: {from: frugal, to: stalled, pace: 0.09, explain: frugal}
 
 goals:
   - ask: Get a running node declared dead, and then let it rejoin.
