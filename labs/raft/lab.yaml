@@ -181,12 +181,12 @@ beats:
     do: [set all election-ms-min=1500 election-ms-max=3000, heal n4]
     until:
       - event: raft.SteppedDown node=1
-        as: deposed
       - event: durable log=vote node=1
         as: stepped_down
       - event: send AppendEntries node=2
         then: [heal, link all all --delay 100ms --jitter 0]
       - event: truncate log=log node=1 suffix=true
+        as: overwritten
       - event: receive Appended from=1 refused=false match>=$five_at
       - event: receive Appended from=5 refused=false match>=$five_at
         as: repaired
@@ -194,7 +194,7 @@ beats:
     tell:
       - {of: stepped_down, pause: true, say: "Server A sees a higher term and steps down."}
       - {of: repaired, pause: true, say: "B overwrites the uncommitted entry x=3. **No acknowledged write is lost.**"}
-    shot: {pace: 0.4, explain: deposed}
+    shot: {pace: 0.4, explain: overwritten}
 
 exercises:
   - name: votes-for-a-stale-candidate
