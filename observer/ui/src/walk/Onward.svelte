@@ -32,7 +32,9 @@
     <nav class="acts" aria-label="Chapters">
         {#each chapters as chapter (chapter.name)}
             <a href={hrefOf(chapter.name)}>
-                <Icon name="resume" /><span>{chapter.title} <span class="qq">{chapter.seconds} s</span><small>{chapter.promise}</small></span>
+                <Icon name="resume" /><span
+                    >{chapter.title} <span class="qq">{chapter.seconds} s</span><small>{chapter.promise}</small></span
+                >
             </a>
         {/each}
     </nav>

@@ -14,8 +14,18 @@
 </script>
 
 <!-- A term is not a <button>, because a button cannot wrap across lines with the text around it. -->
-{#each parts as part, i (i)}{#if part.term}<span class="term" class:strong={part.strong} role="button" tabindex="0" aria-expanded={part.term === term} onclick={e => select(e, part.term)} onkeydown={e => select(e, part.term)}>{part.text}</span>{:else if part.strong}<em>{unbroken(part.text)}</em>{:else}{unbroken(part.text)}{/if}{/each}
+{#each parts as part, i (i)}{#if part.term}<span
+            class="term"
+            class:strong={part.strong}
+            role="button"
+            tabindex="0"
+            aria-expanded={part.term === term}
+            onclick={(e) => select(e, part.term)}
+            onkeydown={(e) => select(e, part.term)}>{part.text}</span
+        >{:else if part.strong}<em>{unbroken(part.text)}</em>{:else}{unbroken(part.text)}{/if}{/each}
 
 <style>
-    .term.strong { font-style: italic; }
+    .term.strong {
+        font-style: italic;
+    }
 </style>

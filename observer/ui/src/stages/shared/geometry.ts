@@ -31,7 +31,13 @@ export function onRing(center: Point, radius: number, index: number, count: numb
  * The line from the edge of one disc to the edge of another. `shift` moves it to the right of its direction,
  * so that a request and its reply do not share a line.
  */
-export function edgeToEdge(a: Point, radiusA: number, b: Point, radiusB: number, shift = 0): { from: Point; to: Point } {
+export function edgeToEdge(
+    a: Point,
+    radiusA: number,
+    b: Point,
+    radiusB: number,
+    shift = 0,
+): { from: Point; to: Point } {
     const length = distance(a, b) || 1;
     const [dx, dy] = [(b.x - a.x) / length, (b.y - a.y) / length];
     const at = (along: number): Point => ({ x: a.x + dx * along - dy * shift, y: a.y + dy * along + dx * shift });

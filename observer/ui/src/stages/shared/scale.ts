@@ -17,13 +17,29 @@ export interface Scale {
 export function scaleOf(width: number, height: number): Scale {
     const unit = clamp(1, Math.min(width / 480, height / 370), 2);
     const margin = 12 * unit * unit;
-    return { unit, font: 13 + 6 * (unit - 1), page: { x: margin, y: 6, w: width - 2 * margin, h: height - 6 - 6 * unit } };
+    return {
+        unit,
+        font: 13 + 6 * (unit - 1),
+        page: { x: margin, y: 6, w: width - 2 * margin, h: height - 6 - 6 * unit },
+    };
 }
 
 /** Places each sentence's marker at its spot, or beside it if an earlier marker is already there. */
-export function markersOf(width: number, height: number, beads: readonly Bead[], spotOf: (bead: Bead) => Point): Anchored[] {
+export function markersOf(
+    width: number,
+    height: number,
+    beads: readonly Bead[],
+    spotOf: (bead: Bead) => Point,
+): Anchored[] {
     const frame = { small: isNarrow(width), width, height };
-    return anchored(frame, beads, (bead) => around(frame, spotOf(bead), [[1.1, 0], [0, 1.1], [-1.1, 0], [0, -1.1]]));
+    return anchored(frame, beads, (bead) =>
+        around(frame, spotOf(bead), [
+            [1.1, 0],
+            [0, 1.1],
+            [-1.1, 0],
+            [0, -1.1],
+        ]),
+    );
 }
 
 export const cross = ({ x, y }: Point, r: number): string =>
