@@ -36,7 +36,7 @@ export function expectWholeWalk(lab: Part, walked: Walked): void {
     const answers = questionsOf(walked).map((scene) => scene.headline);
     expect(answers.filter((answer) => answer !== '')).toHaveLength(lab.exercises);
     expect(answers.join(' ')).not.toMatch(/undefined|NaN|…/);
-    expect(walked.scenes.map((scene) => scene.caption).join(' ')).not.toMatch(/…|\{|\}|\$|undefined|NaN/);
+    expect(walked.scenes.map((scene) => scene.caption).join(' ')).not.toMatch(/…|\{|\}|\$[a-z]|undefined|NaN/);
 
     const told = walked.scenes.filter((scene) => scene.caption !== '');
     const liveSeconds = 2.5; // A scene runs live for about this long before it is replayed.

@@ -128,7 +128,7 @@
     function openInstrument(): void {
         walker.halt();
         const { phase } = walker;
-        if (phase === 'again' || phase === 'held' || session.recorded) looking.goTo(walker.at);
+        if (phase === 'again' || phase === 'held' || session.recorded) looking.goTo(Math.max(walker.at, session.story[0]?.atNs ?? 0)); // not before the nodes are up
         else looking.goLive();
         leaveWalk();
     }

@@ -53,6 +53,7 @@
     const starts = $derived(lab ? stepStarts(lab) : []);
     const total = $derived(starts.at(-1) ?? 0);
 
+    const leastHeight = 240; // A picture is cropped rather than laid out in less.
     let width = $state(900);
     let height = $state(600);
     let sheet = $state(0); // px that a question covers of the picture's foot
@@ -229,7 +230,7 @@
             {#if onguide}<button class="b" type="button" onclick={onguide}><Icon name="book" /> Guide</button>{/if}
             <button class="b" type="button" onclick={onopen}>Explore <kbd>I</kbd></button>
         </div>
-        <div class="drawn" class:narrating={!asked} aria-busy={walker.late || staged.fetching > 0} bind:clientWidth={null, w => { width = w || width; }} bind:clientHeight={null, h => { height = h || height; }}>
+        <div class="drawn" class:narrating={!asked} aria-busy={walker.late || staged.fetching > 0} bind:clientWidth={null, w => { width = w || width; }} bind:clientHeight={null, h => { height = h ? Math.max(leastHeight, h) : height; }}>
         {#if folded !== undefined && picture}
             {@const View = picture}
             <View state={folded} {end} {at} {width} {height} {show} {beads} {ruler} read={over ? (walker.shot?.readBy(walker.ms) ?? 0) : 0} {asking} live={phase === 'live'} {term} nameOf={n => labelOf(lab, n) || session.nameOf(n)} roleOf={n => roleOf(lab, n) || session.nameOf(n)} onbead={n => walker.goToSentence(n)} />
