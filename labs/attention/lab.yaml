@@ -16,7 +16,7 @@ terms:
   - {name: value, say: "The vector that a word passes on to the words that attend to it.", words: [values]}
   - {name: dot product, say: "The sum of the products of two vectors' matching entries. It is large when the vectors point in the same direction. Attention divides it by √d, where d is the number of entries."}
   - {name: softmax, say: "A function that raises e to the power of each score and divides the results by their total."}
-  - {name: attention weights, say: "The fractions that say how much of each value goes into a word's output. They are recomputed for every text."}
+  - {name: attention weights, say: "The fractions that determine how much of each value goes into a word's output. They are recomputed for every text."}
   - {name: causal mask, say: "A rule that stops each word from attending to the words after it."}
   - {name: sliding window, say: "A limit that lets each word attend only to the most recent words. Distant information can then arrive only indirectly, through further layers."}
 

@@ -30,7 +30,7 @@ terms:
   - {name: last write wins, say: A merge rule that keeps the value with the highest timestamp and discards all others.}
   - {name: G-counter, say: "A grow-only counter. It has one count for each replica, and its value is their sum."}
   - {name: idempotent, say: Having the same effect whether it is applied once or several times.}
-  - {name: CRDT, say: "A conflict-free replicated data type. Its merges give the same result in any order, even if some are repeated."}
+  - {name: CRDT, say: "A conflict-free replicated data type. Merging its updates gives the same result in any order, even if some are repeated."}
   - {name: strong consistency, say: "The guarantee that replicas behave like a single copy, so every read sees all previously acknowledged writes."}
 
 ending:

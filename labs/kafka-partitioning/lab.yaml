@@ -235,7 +235,7 @@ flaws:
       - {event: kafka.Record, count: 80}
 
 goals:
-  - ask: Leave a lamp on although its last command was “off”.
+  - ask: Make a lamp stay on even though its last command was “off”.
     hint: Choose the round-robin partitioner and pause one consumer. Send “on” and “off” for a lamp, and then resume the consumer.
     until:
       - {event: "producer.Chose value=on", as: told, catch: "lamp = key"}

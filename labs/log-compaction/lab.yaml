@@ -18,7 +18,7 @@ terms:
   - {name: log cleaner, say: The background threads in a broker that compact its logs.}
   - {name: log compaction, say: Removing each record that a later record with the same key has replaced.}
   - {name: offset, say: "The number that a record gets when it is appended to the log. Compaction never changes it.", words: [offsets]}
-  - {name: retention, say: "Deleting the oldest segments when they exceed an age or the log exceeds a size, whatever their keys."}
+  - {name: retention, say: "Deleting the oldest segments when they pass an age limit or the log passes a size limit, regardless of their keys."}
   - {name: tombstone, say: "A record with a key and a null value, which means that the key has been deleted.", words: [tombstones]}
 
 ending:

@@ -223,7 +223,7 @@ invariants:
 flaws:
   - flaw: no-overlap
     title: "R + W = N"
-    text: A read waits for one reply too few, so it can miss every replica that has the write.
+    text: A read waits for one fewer reply than it should, so it can miss every replica that has the write.
     do:
       - set all r=2 w=2 store-ms=100
       - do n6 series x 40 n7

@@ -8,7 +8,7 @@ terms:
   - {name: positional encoding, say: "Information about word order that is added to a transformer's vectors. This model uses rotary positional encoding (RoPE)."}
 
 ending:
-  what: The first layer uses positions to tell each word what precedes it. The second layer searches that information and copies the word that followed last time. Training finds this circuit without being told, and large language models develop it too.
+  what: The first layer uses positions to label each word with the word before it. The second layer searches that information and copies the word that followed last time. This circuit emerges from training alone, and large language models develop it too.
   show: [layers, stream, second-layer]
   at: trained
 

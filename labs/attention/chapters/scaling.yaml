@@ -7,7 +7,7 @@ terms:
   - {name: saturation, say: "The state of a softmax that gives nearly all the weight to one entry. Small changes in the scores then have almost no effect, so their gradients are tiny."}
 
 ending:
-  what: The dot product of two random vectors with d entries typically has a size of about √d. Dividing by √d keeps the first scores near 1, so the softmax starts out soft and gradients can flow through it.
+  what: The dot product of two random vectors with d entries typically has a size of about √d. Dividing by √d brings that size down to about 1, so the softmax does not saturate and gradients can flow.
   show: [scaling, unscaled, unscaled-weights]
   at: sharp
 
@@ -76,7 +76,7 @@ exercises:
     wrong:
       - Softmax depends on the gaps between the scores, and those gaps have grown.
       - ""
-      - Each extra point of score multiplies a word's weight by about 2.7, relative to the others.
+      - Adding 1 to a word's score multiplies its weight by about 2.7, relative to the others.
     tell:
       - {of: sharp, at: unscaled-weights, say: "Softmax exponentiates the larger gaps, so one arbitrary word gets nearly all the weight. This is [saturation]."}
     shot: {from: sharp, to: sharp, still: true}

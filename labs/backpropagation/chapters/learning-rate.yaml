@@ -5,7 +5,7 @@ seconds: 53
 terms:
   - {name: mini-batch, say: "A small sample of the training data, whose gradients are averaged for one step."}
   - {name: stochastic gradient descent, say: "Gradient descent that estimates the gradient from a different mini-batch in each step. It is abbreviated SGD."}
-  - {name: overshooting, say: "Stepping so far that the weights pass the lowest loss along the direction of the step."}
+  - {name: overshooting, say: "Taking a step so large that it passes the point of lowest loss in that direction."}
 
 ending:
   what: A gradient describes the loss only near the current weights. A learning rate that is too low wastes steps, and one that is too high overshoots. In practice, people try rates that differ by factors of three to ten, and lower the rate as training proceeds.
@@ -33,7 +33,7 @@ beats:
     within_ms: 20000
     tell:
       - {of: first, at: mini-batch, say: "Computing gradients for a whole data set is slow, so each step uses a small sample, called a [mini-batch]."}
-      - {of: small, at: average, show: [average], pause: true, say: "Stepping against the sample's average gradient is [stochastic gradient descent]."}
+      - {of: small, at: average, show: [average], pause: true, say: "Stepping in the opposite direction to the sample's average gradient is called [stochastic gradient descent]."}
     shot: {from: first, to: small, pace: 0.02}
 
   - title: One step
@@ -79,5 +79,5 @@ exercises:
       - The step does not stop at the lowest point.
       - ""
     tell:
-      - {of: large, at: large-step, say: "The slope holds only near the start. This step crosses the valley and climbs the other side, which is called [overshooting]."}
+      - {of: large, at: large-step, say: "The slope is accurate only near the start. This step crosses the valley and climbs the other side, which is called [overshooting]."}
     shot: {from: large, to: large, still: true}

@@ -8,7 +8,7 @@ terms:
   - {name: tanh, say: "An S-shaped activation function with outputs between −1 and 1. Its slope is 1 in the middle and nearly 0 at both ends."}
 
 ending:
-  what: Every slope follows from values that the forward pass has already computed. A hidden neuron's gradient is the next neuron's gradient, times the connecting weight, times the slope of its own activation function. If it feeds several neurons, it adds up one such product for each.
+  what: Every slope follows from values that the forward pass has already computed. A hidden neuron's gradient is the next neuron's gradient, times the connecting weight, times the slope of its own activation function. If the neuron feeds several others, its gradient is the sum of these products.
   show: [hidden-chain, first-slope, second-slope, third-slope, product]
   at: back
 

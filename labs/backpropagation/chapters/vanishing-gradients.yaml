@@ -59,7 +59,7 @@ beats:
       - {event: backpropagation.Nudge node=n1, as: compared}
     within_ms: 20000
     tell:
-      - {of: compared, at: others, say: "With the same weights, ReLU and tanh deliver hundreds of times more of the gradient to layer 1.", check: "{relu.fade} > 0.1 and {tanh.fade} > 0.1 and {sigmoid.fade} < 0.0005"}
+      - {of: compared, at: others, say: "With the same weights, ReLU and tanh pass hundreds of times as much gradient back to layer 1.", check: "{relu.fade} > 0.1 and {tanh.fade} > 0.1 and {sigmoid.fade} < 0.0005"}
       - {at: tanh, say: "But tanh also saturates when its sums grow, so most deep networks use ReLU or a variant of it."}
     shot: {from: compared, to: compared, still: true}
 
@@ -81,7 +81,7 @@ exercises:
     found: Less than 1/500 as large
     wrong:
       - The factor of ¼ applies again in every layer.
-      - The five slopes multiply, so they shrink the gradient by far more than 5 × 4.
+      - The five slopes are multiplied, so the gradient shrinks by a factor of at least 4⁵, not 5 × 4.
       - ""
     tell:
       - {of: sigmoid, at: bars, say: "Five slopes of at most ¼ multiply to less than 1/1,000, so layer 1 barely learns. This is a [vanishing gradient]."}

@@ -71,7 +71,7 @@ exercises:
       - Any two replicas form a quorum, so replica 1 is not needed.
       - ""
     tell:
-      - {of: found, pause: true, say: "Replica 3 asks the others for their values. It hears from replica 2 and takes the newer version."}
+      - {of: found, pause: true, say: "Replica 3 asks the other replicas for their values. It hears from replica 2 and takes the newer version."}
       - {of: answered, at: replica-b, pause: true, show: [quorums], say: "Replica 2 belongs to both the write quorum and the read quorum."}
       - {at: bob, pause: true, say: "**Any two majorities overlap.** This [quorum intersection] guarantees that Bob sees Alice's write."}
     shot: {from: reads, to: answered, pace: 0.06}

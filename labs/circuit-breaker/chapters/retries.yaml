@@ -110,6 +110,6 @@ exercises:
       - The attempts multiply instead of adding up.
       - ""
     tell:
-      - {of: outage, at: frontend, say: "Every retry starts three new attempts in the next service."}
+      - {of: outage, at: frontend, say: "Each attempt causes three more attempts in the next service."}
       - {of: gave_up, at: calls, pause: true, check: "{storm} = 27", say: "The failing database gets 3 × 3 × 3 calls. This is a [retry storm]."}
     shot: {from: outage, to: gave_up, pace: 0.2}

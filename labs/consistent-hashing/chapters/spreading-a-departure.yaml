@@ -4,7 +4,7 @@ seconds: 45
 
 terms:
   - name: load imbalance
-    say: The difference in load between servers. With V virtual nodes each, their shares of the ring vary by about 1/√V of the average.
+    say: The difference in load between servers. With V virtual nodes per server, a server's share typically differs from the average by a fraction of about 1/√V.
 
 ending:
   what: >

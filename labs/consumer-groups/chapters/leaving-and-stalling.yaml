@@ -10,7 +10,7 @@ terms:
 ending:
   what: >
     The session timeout detects a consumer that has crashed, and max.poll.interval.ms detects one that is stuck.
-    Close a consumer properly when it shuts down, so that its partitions wait for neither timeout.
+    Close a consumer properly when it shuts down, so that its partitions are reassigned without waiting for a timeout.
 
 groups:
   - name: readers
@@ -63,7 +63,7 @@ beats:
     tell:
       - {of: left, at: first, say: "Two cooperative groups each lose a consumer. Consumer 6 shuts down cleanly and sends a [LeaveGroup] request."}
       - {of: handed_over, at: orphan, say: "The coordinator starts the rebalance at once, so the partition soon has a new consumer."}
-      - {of: settled, at: second, pause: true, say: "Consumer 9 crashed instead, so its partition first had to wait for the session timeout.", check: "{handed_over - crashed} < {taken_over - crashed}"}
+      - {of: settled, at: second, pause: true, say: "Consumer 9 crashed instead, so its partition was not reassigned until the session timeout expired.", check: "{handed_over - crashed} < {taken_over - crashed}"}
     shot: {from: crashed, to: settled, pace: 0.5, explain: handed_over}
 
   - title: Alive but stuck
@@ -95,7 +95,7 @@ exercises:
     prove: [alive, gave_up]
     found: No, a different timeout applies
     wrong:
-      - The session timeout watches only heartbeats.
+      - The session timeout depends only on heartbeats.
       - ""
       - The coordinator stores committed offsets, but it does not expect them to advance.
     tell:

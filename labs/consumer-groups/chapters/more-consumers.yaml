@@ -79,7 +79,7 @@ exercises:
       - Two consumers in one group never share a partition.
     tell:
       - {of: joined, at: coordinator, say: "The new member triggers a rebalance."}
-      - {of: resumed, at: crashed, pause: true, say: "No partition is left for it, so it becomes an [idle consumer]. To go faster, the topic needs more partitions."}
+      - {of: resumed, at: crashed, pause: true, say: "No partition is left for the new member, so it becomes an [idle consumer]. Higher throughput requires more partitions."}
     shot: {from: joined, to: resumed, pace: 0.3}
 
   - name: second-group

@@ -39,7 +39,7 @@ beats:
     within_ms: 20000
     tell:
       - {of: asked, at: n3, pause: true, say: "One ticket is left, and a network partition isolates replica C. A buyer arrives at replica A."}
-      - {of: available, at: n1, say: "In this store, every read and write needs two of the three replicas, a [quorum]."}
+      - {of: available, at: n1, say: "In this store, every read and write needs a [quorum] of two of the three replicas."}
       - {of: sold, at: n2, pause: true, say: "Replicas A and B form a quorum, so the sale succeeds."}
     shot: {from: asked, to: sold, pace: 0.08}
 
@@ -58,7 +58,7 @@ beats:
 exercises:
   - name: minority-buyer
     after_beat: 1
-    situation: A second buyer arrives at replica C, which still stores one ticket.
+    situation: A second buyer arrives at replica C, which still shows one ticket left.
     ask: What does replica C do?
     choices: [It sells the ticket, It returns an error, It replies “sold out”]
     do: [set n6 timeout-ms=300, do n6 ask GET seat]

@@ -31,7 +31,7 @@ beats:
       - {event: eventual.Confirmed node=n2, as: removed}
     within_ms: 20000
     tell:
-      - {of: spread, at: n1, pause: true, say: "A client adds “cat” to a photo's set of tags, which three replicas store. Each add gets a unique ID, such as A1 for replica A's first update."}
+      - {of: spread, at: n1, pause: true, say: "A client adds “cat” to a photo's set of tags, which is stored on three replicas. Each add gets a unique ID, such as A1 for replica A's first update."}
       - {of: again, at: n3, pause: true, say: "During a partition, a client adds “cat” again at replica C, where it gets the ID C1."}
       - {of: removed, at: n2, pause: true, say: "Afterward, another client removes “cat” at replica B, which cancels A1, the only add that B has seen."}
     shot: {from: added, to: removed, pace: 0.1}

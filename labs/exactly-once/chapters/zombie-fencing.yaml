@@ -8,7 +8,7 @@ terms:
 
 ending:
   what: >
-    Nobody can tell a crashed worker from a slow one, so a replaced worker may come back. The producer epoch lets the
+    Kafka cannot tell a crashed worker from a slow one, so a replaced worker may come back. The producer epoch lets the
     broker reject it. Here the epoch rises only on an abort or a takeover, but since Kafka 4.0 it rises with every transaction.
 
 groups:

@@ -69,7 +69,7 @@ beats:
       - {event: gossip.Told node=5, as: resold}
     within_ms: 30000
     tell:
-      - {of: unsold, at: n1, pause: true, say: "Suppose that only the alphabetically first live node may sell a flight's last seat. Both A and E believe that they qualify."}
+      - {of: unsold, at: n1, pause: true, say: "Suppose that only the alphabetically first live node may sell a flight's last seat. A and E each believe that they are that node."}
       - {of: resold, pause: true, say: "A sells the seat to Ann, and E sells it to Bob. This is [split brain]."}
     shot: {from: unsold, to: resold, pace: 0.09}
 
@@ -94,7 +94,7 @@ exercises:
     prove: [deafened, buried]
     found: They declare E dead
     wrong:
-      - Only a higher incarnation number ends a suspicion.
+      - Only a higher incarnation number clears a suspicion.
       - A suspicion times out unless it is refuted.
       - ""
     tell:

@@ -35,7 +35,7 @@ terms:
 ending:
   what: >-
     In SWIM, each node probes one peer at a time and gossips what it learns. The load per node stays constant as the
-    cluster grows. Indirect probes and refutable suspicions keep slow nodes from being declared dead.
+    cluster grows. Indirect probes and refutable suspicions make it less likely that a slow node is declared dead.
   show: [members, n5, incarnation]
   at: cleared
 
@@ -102,7 +102,7 @@ exercises:
     wrong:
       - SWIM does not vote. The newest claim wins.
       - ""
-      - A running node can refute a suspicion at any time.
+      - A node can refute a suspicion without restarting.
     tell:
       - {of: doubted, pause: true, say: "Each claim about E carries its [incarnation number], which only E may raise."}
       - {of: refuted, pause: true, say: "E hears the suspicion and gossips “alive #{refuted.incarnation}”."}

@@ -96,5 +96,5 @@ exercises:
       - ""
     tell:
       - {of: split, at: wire, say: "This [network partition] blocks the heartbeats in both directions."}
-      - {of: divided, at: n1, pause: true, say: "All four servers are healthy, yet all are suspected. The detector lacks [accuracy], the guarantee of no false positives."}
+      - {of: divided, at: n1, pause: true, say: "All four servers are healthy, yet all are suspected. The detector lacks [accuracy], which is the guarantee that there are no false positives."}
     shot: {from: split, to: divided, pace: 0.3}

@@ -21,14 +21,14 @@ terms:
   - name: jitter
     say: Variation in the time that messages take to cross a link.
   - name: phi accrual
-    say: A failure detector that reports a suspicion level, φ, which is −log₁₀ of the probability that a gap lasts this long.
+    say: A failure detector that reports a suspicion level, φ, which is −log₁₀ of the probability of a gap at least this long.
   - name: threshold
     say: The value of φ at which the monitor suspects a node. Cassandra and Akka use 8 by default.
 
 ending:
   what: >-
     A phi accrual detector compares the current silence with earlier gaps on the same link. It reacts quickly on a steady
-    link and waits longer on a jittery one. A pause that is unlike anything it has seen still causes a false positive.
+    link and waits longer on a jittery one. A pause much longer than any earlier gap still causes a false positive.
   show: [n2, n3, gaps, curve, threshold]
   at: sampled
 

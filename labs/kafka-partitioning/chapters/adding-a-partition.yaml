@@ -1,9 +1,9 @@
 title: Adding a partition
-promise: Why adding a partition can reorder a key's records, and how to add one safely.
+promise: See why adding a partition can reorder a key's records, and how to add one safely.
 seconds: 49
 
 terms:
-  - {name: key remapping, say: "A key moving to another partition, because its hash is now divided by a different number of partitions."}
+  - {name: key remapping, say: "A change in a key's partition, which happens because the hash is now taken modulo a different number of partitions."}
 
 ending:
   what: >

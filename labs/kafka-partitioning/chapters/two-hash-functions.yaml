@@ -1,5 +1,5 @@
 title: Two clients, two hash functions
-promise: How two client libraries can send the same key to different partitions, and how to make them agree.
+promise: See how two client libraries can send the same key to different partitions, and how to make them agree.
 seconds: 47
 
 terms:
@@ -101,6 +101,6 @@ exercises:
       - Only producers hash keys. The broker does not track which partition a key belongs to.
       - The broker does not compare the key with the partition, so it has no reason to object.
     tell:
-      - {of: stored, pause: true, say: "The broker appends each record wherever the producer sends it, so this key is now in two partitions."}
+      - {of: stored, pause: true, say: "The broker appends each record to the partition that the producer chose, so this key is now in two partitions."}
       - {of: late, at: lamps, pause: true, say: "When consumer 1 resumes, it applies the older “on” command last, so the lamp stays lit."}
     shot: {from: stored, to: late, pace: 0.09}

@@ -13,7 +13,7 @@ invariants:
 ending:
   what: >-
     Every service sorts the requests in the same total order, so they all agree on which one is next. The algorithm needs
-    in-order delivery and a reply from every service, so a single crash blocks the lock.
+    in-order delivery and a reply from every service, so a single crash can block every later request.
   show: [timestamps, queues]
   at: acquired
 
@@ -34,7 +34,7 @@ beats:
     tell:
       - {of: requested, pause: true, say: "Shipping and the store both need a lock. Each one sends a timestamped request to the other services."}
       - {of: queued, at: queues, pause: true, say: "Every service replies and sorts its queue by timestamp. These two requests tie, so the store wins with its lower service ID."}
-      - {of: entered, pause: true, say: "The store takes the lock once its request is first and it has received a later timestamp from every other service."}
+      - {of: entered, pause: true, say: "The store takes the lock once its request is first and every other service has sent it a later timestamp."}
       - {at: queues, pause: true, say: "On [FIFO channels], no earlier request can still be on its way. This guarantees [mutual exclusion]."}
     shot: {pace: 0.09}
 
@@ -56,7 +56,7 @@ beats:
 exercises:
   - name: next-lock-holder
     after_beat: 2
-    situation: The lock is free again. The store requests it, and Billing requests it just before the store's request arrives.
+    situation: The lock is free again. The store requests it, and Billing does the same just before the store's request arrives.
     ask: Given the counters in the picture, which service gets the lock first?
     choices: [The store, Billing, Both services]
     show: [timestamps, queues, since-release]

@@ -33,7 +33,7 @@ beats:
   - title: Comparing two vectors
     show: [vectors, compare-sends]
     tell:
-      - {of: shipped, at: compare-sends, say: "One event happens before another if none of its entries is larger and at least one is smaller."}
+      - {of: shipped, at: compare-sends, say: "One event happens before another if its vector is smaller in at least one entry and larger in none."}
       - {of: shipped, say: "The vectors alone therefore show that the payment happens before the shipment."}
     shot: {to: done, still: true}
 

@@ -1,5 +1,5 @@
 title: Inside the cleaner
-promise: How the cleaner finds each key's latest record, what that costs, and why a crash cannot damage the log.
+promise: See how the cleaner finds each key's latest record, what that costs, and why a crash cannot damage the log.
 seconds: 49
 
 terms:
@@ -65,7 +65,7 @@ exercises:
     found: All nine records
     wrong:
       - The new file replaces the old segments only when it is complete.
-      - The cleaner only skips records while it copies. It never changes the old segments.
+      - The cleaner leaves records out of the copy, but it never changes the old segments.
       - ""
     tell:
       - {of: crashed, at: segments, say: "The crash loses the offset map and the unfinished file, but the cleaner never changed the old segments."}

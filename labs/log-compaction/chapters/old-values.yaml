@@ -1,10 +1,10 @@
 title: Why old values linger
-promise: Why a key can still appear twice after compaction, and how Kafka decides when to run the cleaner.
+promise: See why a key can still appear twice after compaction, and how Kafka decides when to run the cleaner.
 seconds: 61
 
 terms:
   - {name: segment roll, say: "Closing the active segment and starting a new one, when it reaches segment.bytes or segment.ms."}
-  - {name: dirty ratio, say: "The share of the closed segments' bytes that has not been compacted yet. The cleaner waits for min.cleanable.dirty.ratio."}
+  - {name: dirty ratio, say: "The share of the closed segments' bytes that has not been compacted yet. The cleaner waits until it reaches min.cleanable.dirty.ratio."}
 
 ending:
   what: >

@@ -4,8 +4,8 @@ promise: See how a stalled follower delays writes, and why acks=all needs min.in
 seconds: 67
 
 terms:
-  - {name: high watermark, say: "The offset below which every in-sync replica has the log. Consumers can read only the records below it."}
-  - {name: min.insync.replicas, say: "The smallest ISR with which a leader accepts writes that use acks=all. The default is 1."}
+  - {name: high watermark, say: "The offset below which every record is on all in-sync replicas. Consumers can read only the records below it."}
+  - {name: min.insync.replicas, say: "The number of in-sync replicas that a leader needs before it accepts writes with acks=all. The default is 1."}
 
 ending:
   what: >

@@ -29,7 +29,7 @@ beats:
     within_ms: 20000
     tell:
       - {of: sent_a, at: producer, say: "With acks=all, record A is acknowledged once all three replicas have appended it to their log files."}
-      - {of: acked_a, at: broker-1, pause: true, say: "Those writes have reached only the operating system's [page cache], which goes to the disk later."}
+      - {of: acked_a, at: broker-1, pause: true, say: "Those writes have reached only the operating system's [page cache], which is flushed to disk later."}
     shot: {from: sent_a, to: acked_a, pace: 0.04}
 
   - title: Forcing records to disk

@@ -7,7 +7,7 @@ terms:
 
 ending:
   what: >-
-    Majority quorums keep working as long as more than half of the replicas are running. A write that misses its quorum is
+    Majority quorums keep working as long as more than half of the replicas are running. A write that fails to reach a quorum is
     not rolled back, so an error means that the outcome is unknown.
 
 beats:

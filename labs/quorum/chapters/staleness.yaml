@@ -3,12 +3,12 @@ promise: Measure stale reads with small quorums, and see whether waiting helps.
 seconds: 42
 
 terms:
-  - {name: replication lag, say: The time for which a replica lacks a write that has already been acknowledged.}
+  - {name: replication lag, say: How long it takes a replica to store a write that has already been acknowledged.}
 
 ending:
   what: >-
     With R + W ≤ N, a read can be stale for as long as the replication lag lasts. Waiting makes stale reads less likely,
-    but the lag has no upper limit. Only overlapping quorums rule them out.
+    but the lag has no upper limit. Only overlapping quorums rule out stale reads.
 
 beats:
   - title: Reading right away

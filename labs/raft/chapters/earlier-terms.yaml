@@ -81,7 +81,7 @@ beats:
     within_ms: 30000
     tell:
       - {of: third_leader, pause: true, say: "A restarts and wins term 3. Like every new leader, it appends an empty entry called a [no-op]."}
-      - {of: copied, pause: true, say: "A copies z=1 to C, so a majority now stores z=1, but not the no-op."}
+      - {of: copied, pause: true, say: "A copies z=1 to C, so z=1 is now on a majority, but the no-op is not."}
       - {of: third_crash, pause: true, show: [last-term], say: "A crashes again. In an election, voters compare the terms of the last entries, and log length only breaks ties."}
     shot: {pace: 0.09}
 

@@ -4,11 +4,11 @@ seconds: 48
 
 terms:
   - name: fixed window
-    say: A limiter that keeps one counter per interval of the clock and resets it when the next interval begins.
+    say: A limiter that keeps one counter per fixed time interval and resets it when the next interval begins.
 
 ending:
   what: >
-    A fixed window needs only one counter per client, but a burst that straddles a boundary can get twice the limit.
+    A fixed window needs only one counter per client, but a burst that straddles a boundary can reach twice the limit.
     Use a fixed window when such bursts are harmless, as they usually are for a daily quota.
   show: [fixed, window, busiest]
   at: settled

@@ -38,7 +38,7 @@ beats:
     readings:
       - {as: together, measure: "worst-window on=n7,n8", from: retry}
     tell:
-      - {of: retry, at: client, say: "Now gateway A keeps the only counter, and gateway B consults A about every request. Sharing a limit is called [distributed rate limiting]."}
+      - {of: retry, at: client, say: "Now gateway A keeps the only counter, and gateway B consults A about every request. Enforcing one limit across servers is called [distributed rate limiting]."}
       - {of: decided, at: server, pause: true, check: "{together} = 5", say: "Only {together} requests get through, but each request at gateway B waits for an extra round trip."}
     shot: {from: retry, to: decided, pace: 0.02}
 

@@ -7,7 +7,7 @@ terms:
   - {name: context window, say: "The largest number of tokens that a model can read at once."}
 
 ending:
-  what: Byte-level BPE can encode any text, but it is efficient only on text that resembles its training data. Typos and underrepresented languages fall apart into more tokens. Larger vocabularies, such as GPT-4o's, narrow the gap between languages.
+  what: Byte-level BPE can encode any text, but it is efficient only on text that resembles its training data. Typos and underrepresented languages are split into more tokens. Larger vocabularies, such as GPT-4o's, narrow the gap between languages.
   show: [languages]
 
 beats:

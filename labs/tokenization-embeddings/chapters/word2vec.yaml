@@ -54,7 +54,7 @@ beats:
     within_ms: 60000
     tell:
       - {of: more, at: angle, say: "Every shared neighbor pulls both embeddings the same way, so the angle between them shrinks."}
-      - {of: all, at: formula, show: [formula], pause: true, say: "Cosine similarity is their dot product divided by both lengths, so it depends only on that angle.", check: "{all.alike} > {after.alike}"}
+      - {of: all, at: formula, show: [formula], pause: true, say: "Cosine similarity is their dot product divided by the product of their lengths, so it depends only on that angle.", check: "{all.alike} > {after.alike}"}
     shot: {from: more, to: all, pace: 0.06}
 
 exercises:
@@ -76,7 +76,7 @@ exercises:
     prove: [after]
     found: It rises
     wrong:
-      - They need no comparison, because they move in the same direction.
+      - The two embeddings move in the same direction without ever being compared.
       - Both can have a high score for the same neighbor.
       - ""
     tell:

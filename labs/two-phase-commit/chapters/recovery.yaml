@@ -74,7 +74,7 @@ exercises:
     prove: [found, presumed]
     found: Only the one on the right
     wrong:
-      - The votes were only in memory. The log record is the decision.
+      - The coordinators kept the votes only in memory. The log record is the decision.
       - The commit point is the log record, whether or not a message has been sent.
       - ""
     tell:

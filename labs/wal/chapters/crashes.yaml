@@ -48,7 +48,7 @@ beats:
 exercises:
   - name: crash-or-power
     after_beat: 1
-    situation: The process of database A is killed, and the machine of database B loses power.
+    situation: Database A's process is killed, and database B's machine loses power.
     ask: Which database has x = 2 after a restart?
     choices: [Only database A, Both, Neither]
     do: [kill n1, power n2]

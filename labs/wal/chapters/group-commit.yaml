@@ -45,6 +45,6 @@ beats:
       - {as: batched, measure: count event='history.Complete node=n2 ops.f=set', from: together, to: shared}
     tell:
       - {of: together, at: right, say: "A second database collects the writes that arrive during an fsync, and its next fsync covers them all. This is [group commit]."}
-      - {of: shared, at: right, pause: true, check: "{batched} > {alone}", say: "With an equally slow disk, it handles several times as many writes."}
+      - {of: shared, at: right, pause: true, check: "{batched} > {alone}", say: "With an equally slow disk, this database handles several times as many writes."}
       - {at: right, pause: true, say: "**Every write is still durable**, because each client receives OK only after the fsync that covers its record."}
     shot: {from: together, to: shared, pace: 0.12}

@@ -9,7 +9,7 @@ invariants:
 terms:
   - {name: log sequence number, say: "The position of a record in the log, usually abbreviated to LSN."}
   - {name: checksum, say: "A short number computed from all the bytes of a record. It almost certainly changes if any byte changes."}
-  - {name: torn write, say: A write of which only some parts reached the disk.}
+  - {name: torn write, say: A write that only partly reached the disk.}
 
 ending:
   what: >-
