@@ -286,6 +286,10 @@ PAGES = {
         Step("./orrery labs", r"(?s)\bheartbeat\b.*\bwal\b"),
         Step("./orrery guide heartbeat", "(?i)heartbeat"),
         opens("./orrery run heartbeat", cluster("heartbeat", 5)),
+        stays("./orrery run heartbeat --chapter phi-accrual", URL, then=serves(),
+              before=lambda reader: reader.close_terminals()),
+        stays("./orrery run heartbeat --chapter phi-accrual --terminal", "n1",
+              before=lambda reader: reader.close_terminals()),
     ],
     "docs/install.md": [
         Step("./orrery package", skip=MINUTES),
