@@ -94,7 +94,7 @@ describe('fork here', () => {
         await expectDrawn(page, 'fork-sheet-hand');
         expect(await axe(page)).toEqual([]);
         await page.keyboard.press('Escape');
-        await page.getByRole('dialog').waitFor({ state: 'detached' });
+        await page.locator('dialog').waitFor({ state: 'detached' }); // A closed dialog keeps the focus until then.
         await page.keyboard.press('l'); // its end
         await fork(page, '');
         await page.getByRole('status').filter({ hasText: 'The runs did not diverge' }).waitFor();

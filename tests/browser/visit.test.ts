@@ -77,7 +77,7 @@ describe('a visitor', () => {
         expect(file.suggestedFilename()).toBe(`${name}.html`);
         await page.getByText(/events as a page of .* MB/).waitFor();
         await page.keyboard.press('Escape');
-        await page.getByRole('dialog').waitFor({ state: 'detached' });
+        await page.locator('dialog').waitFor({ state: 'detached' });
         terminal.end('SIGKILL');
         await page.getByText(`${name} was killed`).waitFor();
     });

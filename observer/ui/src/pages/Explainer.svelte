@@ -109,7 +109,8 @@
             return;
         }
         if (session.recorded) {
-            await toSpot();
+            if (walking) spotted = true; // The explore view opens where the walkthrough stands, and must not be moved later.
+            else await toSpot();
             return;
         }
         staged.follow(from, [{ kinds: [...holding.kinds], add: h => held.add(h) }, { kinds: ['operator'], add: h => void noteDeed(h) }]);

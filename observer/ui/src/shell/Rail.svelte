@@ -81,7 +81,7 @@
     <div class="caption" aria-live="polite">
         {#if its?.failed}<p class="badtext">{its.failed}</p>
         {:else if its && its.caption.length > 0}<p><Caption parts={its.caption} {onjump} /></p>
-        {:else if its?.waiting || !its?.beat}<p class="qq">{its?.waiting || 'Starting the nodes…'}</p>{/if}
+        {:else if its?.waiting || !its?.beat}<p class="qq">{lab.beats[beat - 1]?.watch || (lab.beats[beat - 1]?.title ?? 'Starting the nodes…')}</p>{/if}
         {#if its?.phase === BeatPhase.BEAT_WAITING && its.waiting && !under}<p class="waits">Waiting for <CommandWords line={its.waiting} /></p>{/if}
     </div>
     {#if current >= 0 && its}
