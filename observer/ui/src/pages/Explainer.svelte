@@ -101,6 +101,7 @@
         walker.reset();
         deeds = [];
         walking = walks ?? ((route.page === 'lab' && !route.instrument) || (route.page === 'run' && route.walk === true && walkable) || (route.page === 'link' && walkable && !route.instrument) || (session.recorded && walkable && !('at' in route) && !('event' in route)));
+        const opensWalking = walking;
         tab = 'event';
         const from = await staged.begin(stageName);
         const held = (steps = new Fold(holding, from));
@@ -109,7 +110,7 @@
             return;
         }
         if (session.recorded) {
-            if (walking) spotted = true; // The explore view opens where the walkthrough stands, and must not be moved later.
+            if (opensWalking) spotted = true; // The explore view opens where the walkthrough stands, and must not be moved later.
             else await toSpot();
             return;
         }
@@ -128,6 +129,7 @@
     /* The instrument is the walk with its drawers open: it stands at the same instant. */
     function openInstrument(): void {
         walker.halt();
+        looking.tick(performance.now(), 0);
         const { phase } = walker;
         if (phase === 'again' || phase === 'held' || session.recorded) looking.goTo(Math.max(walker.at, session.story[0]?.atNs ?? 0)); // not before the nodes are up
         else looking.goLive();

@@ -58,7 +58,7 @@ export class Looking {
 
     /** Once a frame; ms is the page's clock. */
     tick(ms: number, since: number): void {
-        this.now = this.recorded ? Math.max(this.now, Number(this.session.status?.nowNs ?? 0n)) : this.session.clock.now(ms);
+        this.now = this.recorded ? Math.max(this.now, Number(this.session.status?.nowNs ?? this.session.story[0]?.atNs ?? 0)) : this.session.clock.now(ms);
         if (this.live) {
             this.at = this.now;
             if (this.whole) this.span = this.wholeSpan();
@@ -82,6 +82,7 @@ export class Looking {
     }
 
     goLive(): void {
+        this.at = this.now; // A key that is pressed before the next frame already acts there.
         this.live = true;
         this.playing = false;
         this.fixed = undefined;
