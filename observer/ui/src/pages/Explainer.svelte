@@ -110,6 +110,7 @@
             return;
         }
         if (session.recorded) {
+            looking.tick(performance.now(), 0); // The recording's end is known from here on.
             if (opensWalking) spotted = true; // The explore view opens where the walkthrough stands, and must not be moved later.
             else await toSpot();
             return;

@@ -82,7 +82,6 @@ export class Looking {
     }
 
     goLive(): void {
-        this.at = this.now; // A key that is pressed before the next frame already acts there.
         this.live = true;
         this.playing = false;
         this.fixed = undefined;
