@@ -3,7 +3,7 @@ import { create, type MessageInitShape } from '@bufbuild/protobuf';
 import { describe, expect, it } from 'vitest';
 import { AnswerState, BeatPhase, ExerciseSchema, ExerciseStateSchema, EndingSchema, LabSchema, LabStateSchema, ShownSchema, ToldSchema, type Exercise } from '../src/wire/gen/lab_pb';
 import { questionOf, whyWrong } from '../src/model/answer';
-import { canWalk, isQuiet, partsShown, scenesOf } from '../src/walk/scenes';
+import { canWalk, elapsedSeconds, isQuiet, partsShown, scenesOf } from '../src/walk/scenes';
 import { Shot } from '../src/walk/shot';
 import { Walker } from '../src/walk/walker.svelte';
 import type { Session } from '../src/model/session.svelte';
@@ -223,5 +223,20 @@ describe('the scene that an ending offers', () => {
         expect([walker.scene?.beat, walker.phase]).toEqual([2, 'held']);
         walker.toggle();
         expect(walker.phase).toBe('end');
+    });
+});
+
+describe('the elapsed time', () => {
+    const sentence = (words: number) => [{ say: 'word '.repeat(words) }];
+    const lab = create(LabSchema, {
+        seconds: 100,
+        beats: [{ tell: sentence(20) }, { tell: sentence(30) }],
+        exercises: [{ afterBeat: 2, tell: sentence(50) }],
+    });
+
+    it('advances within a step and its question', () => {
+        const moments = [[1, -1, 0], [1, -1, 0.5], [2, -1, 0], [2, -1, 1], [2, 0, 0.5], [2, 0, 1], [3, -1, 0]] as const;
+        const times = moments.map(([beat, exercise, share]) => elapsedSeconds(lab, { beat, exercise }, share));
+        expect(times).toEqual([0, 10, 20, 50, 75, 100, 100]);
     });
 });

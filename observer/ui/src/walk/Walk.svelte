@@ -15,7 +15,7 @@
     import Onward from './Onward.svelte';
     import type { Bead, End } from './picture';
     import Question from './Question.svelte';
-    import { beatOf, hasStrip, isQuiet, partsShown, stepStarts } from './scenes';
+    import { beatOf, elapsedSeconds, hasStrip, isQuiet, partsShown, stepStarts } from './scenes';
     import Strip from './Strip.svelte';
     import Told from './Told.svelte';
     import Why from './Why.svelte';
@@ -50,8 +50,7 @@
     const measured = $derived(playing && answer?.state === AnswerState.ANSWER_MEASURED && (all || walker.told >= told.length));
     let term = $state('');
     const gloss = $derived(lab?.terms.find(t => t.name === term));
-    const starts = $derived(lab ? stepStarts(lab) : []);
-    const total = $derived(starts.at(-1) ?? 0);
+    const total = $derived((lab && stepStarts(lab).at(-1)) ?? 0);
 
     const leastHeight = 240; // A picture is cropped rather than laid out in less.
     let width = $state(900);
@@ -144,7 +143,7 @@
         if (phase === 'live') return { icon: 'live', text: session.run?.simulated && !session.module ? `simulated, seed ${session.run.seed}` : 'live' };
         const pace = walker.shot?.paceAt(walker.ms) ?? 1;
         const slower = Number((1 / pace).toPrecision(1));
-        return { icon: 'tape', text: pace <= 0 ? 'replay, freeze frame' : slower > 500 ? 'replay, step by step' : slower > 1 ? `replay, ${slower} times slower` : 'replay' };
+        return { icon: 'tape', text: pace <= 0 || slower > 500 ? 'step by step' : slower > 1 ? `slow motion, ${slower} times slower` : 'replay' };
     });
 
     function touch(name: string): void {
@@ -181,7 +180,7 @@
 <div class="walking" class:timed style:--sheet={`${sheet}px`}>
     <section class="words" aria-label="Walkthrough">
         <nav class="prog" aria-label="Steps">
-            <span>{clock(phase === 'end' ? total : (starts[scene.beat - 1] ?? total))}</span>
+            <span>{clock(phase === 'end' ? total : elapsedSeconds(lab, scene, walker.sceneShare))}</span>
             <ol>{#each lab.beats as one, i (i)}<li><button type="button" class:done={i + 1 < scene.beat || phase === 'end'} class:now={i + 1 === scene.beat && phase !== 'end'} aria-label={`${i + 1}. ${one.title}`} title={walker.isSkipped(i + 1) ? `${one.title}: skipped. Start over to see this step.` : one.title} disabled={walker.isSkipped(i + 1)} aria-current={i + 1 === scene.beat ? 'step' : undefined} onclick={() => walker.goToBeat(i + 1)}></button></li>{/each}</ol>
             <span>{clock(total)}</span>
         </nav>

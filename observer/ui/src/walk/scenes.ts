@@ -54,15 +54,21 @@ export function partsNamed(lab: Lab | undefined): string[] {
     return [...scenes.flatMap(s => [...s.show, ...s.tell.flatMap(t => t.show)]), ...hidden, ...(lab?.ending?.show ?? [])];
 }
 
+const sumOf = (numbers: number[]): number => numbers.reduce((sum, n) => sum + n, 0);
+
+/** The number of words in each scene of a step, by `Scene.exercise`. */
+function wordsOfStep(lab: Lab, beat: number): Map<number, number> {
+    const count = (text = '', tell: { say: string }[] = []): number => countWords([text, ...tell.map(t => t.say)].join(' '));
+    const own = lab.beats[beat - 1];
+    const asked = lab.exercises.flatMap((x, i): [number, number][] => (x.afterBeat === beat ? [[i, count(x.because, x.tell)]] : []));
+    return new Map([[-1, count(own?.say, own?.tell)], ...asked]);
+}
+
 /** How long each step takes with its questions. Unless the lab says, the steps share its length by their words. */
 export function stepSeconds(lab: Lab): number[] {
     if (lab.beats.some(b => b.seconds > 0)) return lab.beats.map(b => b.seconds);
-    const words = lab.beats.map((beat, i) => {
-        const questions = lab.exercises.filter(x => x.afterBeat === i + 1);
-        const sentences = [beat, ...questions].flatMap(s => s.tell.map(t => t.say));
-        return countWords([beat.say, ...questions.map(x => x.because), ...sentences].join(' '));
-    });
-    const all = words.reduce((sum, n) => sum + n, 0);
+    const words = lab.beats.map((_, i) => sumOf([...wordsOfStep(lab, i + 1).values()]));
+    const all = sumOf(words);
     return words.map(n => (lab.seconds ? (n * lab.seconds) / Math.max(1, all) : n / readWords));
 }
 
@@ -71,6 +77,16 @@ export function stepStarts(lab: Lab): number[] {
     let sum = 0;
     const starts = [0, ...stepSeconds(lab).map(seconds => Math.round((sum += seconds)))];
     return [...starts.slice(0, -1), lab.seconds || Math.round(sum)];
+}
+
+/** The time that the progress bar shows once `share` of a scene has been played. */
+export function elapsedSeconds(lab: Lab, scene: Pick<Scene, 'beat' | 'exercise'>, share: number): number {
+    const starts = stepStarts(lab);
+    const [from, to] = [starts[scene.beat - 1], starts[scene.beat]];
+    if (from === undefined || to === undefined) return starts.at(-1) ?? 0;
+    const words = [...wordsOfStep(lab, scene.beat)];
+    const read = sumOf(words.map(([exercise, n]) => (exercise < scene.exercise ? n : exercise === scene.exercise ? n * share : 0)));
+    return Math.floor(from + ((to - from) * read) / Math.max(1, sumOf(words.map(([, n]) => n))));
 }
 
 export function hasStrip(lab: Lab, scene: Scene): boolean {

@@ -89,6 +89,11 @@ export class Walker {
         return this.shot ? this.shot.lengthMs + this.holdMs : 0;
     }
 
+    /** How much of that time has passed, from 0 to 1. */
+    get sceneShare(): number {
+        return this.shot ? (this.ms + (this.phase === 'held' ? this.waited * this.holdMs : 0)) / this.sceneMs : 0;
+    }
+
     /** The run was begun, or begun anew. */
     reset(): void {
         this.scene = undefined;
