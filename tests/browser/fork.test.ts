@@ -80,16 +80,15 @@ describe('fork here', () => {
 
     it('forks a recording in the hand, and says what cannot be forked', async () => {
         // A recording that is cut short has no shutdown, so a fork never differs from it.
+        // It must be long enough to have several chunks, because only whole chunks can be read.
         const file = join(live.folder, 'forked.orr');
-        live.orrery('run', 'heartbeat', '--sim', '--headless', '--seed', seed, '--record', file);
+        live.orrery('sim', 'heartbeat', '--seed', seed, '--nodes', '3', '--seconds', '60', '--set', 'interval_ms=100', '--record', file);
         truncateSync(file, Math.floor(statSync(file).size * 0.6));
         live.orrery('recordings', 'add', file);
         const { page, complaints } = await open(browser, hand, 'light');
         await visit(page, live.address, '#/recordings');
         await page.getByRole('link', { name: 'forked.orr' }).click();
-        await page.locator('.say').waitFor();
-        await page.keyboard.press('i');
-        await page.getByRole('button', { name: /^Fork/ }).waitFor();
+        await page.waitForURL(/\?at=/); // The playhead has found its first position.
         await page.keyboard.press('f');
         await expectDrawn(page, 'fork-sheet-hand');
         expect(await axe(page)).toEqual([]);
@@ -97,7 +96,8 @@ describe('fork here', () => {
         await page.locator('dialog').waitFor({ state: 'detached' }); // A closed dialog keeps the focus until then.
         await page.keyboard.press('l'); // its end
         await fork(page, '');
-        await page.getByRole('status').filter({ hasText: 'The runs did not diverge' }).waitFor();
+        const outcome = page.getByRole('status').filter({ hasText: 'The runs did not diverge' });
+        expect(await outcome.textContent()).toMatch(/up to [1-9][\d.]* s/);
         expect(await axe(page)).toEqual([]);
         await expectDrawn(page, 'fork-hand', true);
         // A line that cannot be is said as it is; real processes have but one future.
