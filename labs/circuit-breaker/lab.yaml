@@ -24,27 +24,28 @@ terms:
     say: The percentage of recent calls that must fail before the breaker opens.
   - name: open
     say: The state in which the breaker rejects every call without contacting the dependency.
+    words: [opens]
   - name: half-open
     say: The state in which the breaker allows a few trial calls. Their results decide whether it closes or reopens.
   - name: fail fast
     say: To return an error immediately instead of waiting for a call that will probably fail.
+    words: [failing fast]
   - name: bulkhead
     say: A limit on how many threads can wait for one dependency, which leaves the other threads free for other work.
 
 ending:
   what: >
     A circuit breaker stops calling a dependency that keeps failing, so callers fail fast instead of tying up threads.
-    The cost is that it rejects some calls that would have succeeded. The patterns below are often combined.
+    The cost is that it rejects some calls that would have succeeded.
   alternatives:
-    - {name: Circuit breaker, when: Outages can last for seconds or longer.}
-    - {name: Timeout, when: "A call could hang, which is true of any network call."}
-    - {name: Retry after a delay, when: "Failures are brief, and the call is safe to repeat."}
-    - {name: Bulkhead, when: You need to reserve threads for other requests.}
+    - {name: Circuit breaker, when: A failing dependency needs time to recover.}
+    - {name: Bulkhead, when: Other requests must keep working from the start of an outage.}
+    - {name: Retry with backoff, when: "Failures are brief, and the call is safe to repeat."}
   real_systems: >
-    Resilience4j (Java) and Polly (.NET) are libraries that provide circuit breakers. By default, Resilience4j waits
-    60 seconds before its trial calls. While a breaker is open, callers often use a fallback, such as cached data.
+    Production services often combine all three, using a library such as Resilience4j or Polly. While a breaker is open,
+    callers can return a fallback, such as cached data.
   show: [protected, rule]
-  at: drained
+  at: fast
   next:
     - {say: Heartbeats and Failure Detection, hint: How can you tell a crashed server from a slow one?, lab: heartbeat}
     - {say: Rate Limiting Algorithms, hint: Reject excess requests before they take a thread., lab: rate-limiting}
@@ -85,97 +86,101 @@ beats:
       - event: breaker.Left node=n2 kind=BUY
         then: pause n5
       - {as: hung, event: operator line='pause n5'}
-      - {event: breaker.Left node=n2 outcome=LATE}
+      - {as: stuck, event: breaker.Seated node=n4, count: 4}
       - as: starved
         event: breaker.TurnedAway node=n2 kind=LOOK
+        count: 10
       - event: breaker.Ended edge=2 kind=LOOK
         then: resume n5
     within_ms: 15000
     tell:
-      - {of: reached, at: frontend, pause: true, say: "A purchase passes through three services to a database, holding one thread from each service's [thread pool]."}
-      - {of: hung, at: database, say: "The database hangs. Each purchase holds its threads until a one-second [timeout] expires."}
-      - {of: starved, at: views, pause: true, say: "Page views need only the frontend, but they fail because its pool is full. This is a [cascading failure]."}
-    shot: {from: reached, to: starved, pace: 0.2}
+      - {of: reached, at: frontend, pause: true, say: "A purchase holds one thread from each service's [thread pool] until the database responds."}
+      - {of: stuck, at: database, pause: true, say: "The database hangs, so purchases keep their threads until a one-second [timeout] expires."}
+      - {of: starved, at: views, pause: true, say: "Page views need only the frontend, but they fail because no thread is free. This is a [cascading failure]."}
+    shot: {from: reached, to: starved, pace: 0.25}
     why: Why did the page view fail?
 
-  - title: The breaker trips
-    show: [protected, results, states]
+  - title: Adding a circuit breaker
+    show: [protected, results]
     until:
-      - as: passing
-        event: breaker.Counted node=n8 outcome=ANSWERED calls=10
-      - event: breaker.Counted node=n8 outcome=ANSWERED
-        count: 5
-        then: set n9 database-errors=100
-      - {as: erring, event: breaker.Counted node=n8 outcome=FAILED}
-      - {as: tripped, event: breaker.Turned node=n8 state=OPEN}
+      - {as: passing, event: breaker.Counted node=n8 outcome=ANSWERED calls=10}
+      - {as: passed, event: breaker.Seated node=n9, count: 2}
     within_ms: 10000
     tell:
-      - {of: passing, at: breaker, say: "We start over and add a [circuit breaker]. While [closed], it lets database calls through and records their results."}
-      - {of: erring, at: database, say: "Now the database keeps returning errors, so retrying would only add load."}
-      - {of: tripped, at: results, pause: true, say: "The breaker reaches its [failure threshold] of 50%, so it trips [open] and rejects new calls."}
-    shot: {from: passing, to: tripped, pace: 0.05}
-    why: Why did the breaker open?
+      - {of: passing, at: results, say: "We start over with a [circuit breaker], which records the results of database calls."}
+      - {of: passed, at: states, show: [states], pause: true, say: "While [closed], the breaker lets calls through. It [opens] when five of the last ten fail or time out."}
+    shot: {from: passing, to: passed, pace: 0.05}
 
-  - title: Testing for recovery
-    watch: The breaker is open. How will it know that the database has recovered?
-    show: [protected, results, states, trials]
+  - title: Failing fast
+    show: [plain, protected, held]
     until:
-      - {as: testing, event: breaker.Turned node=n8 state=HALF_OPEN}
-      - as: reopened
-        event: breaker.Turned node=n8 state=OPEN
-      - event: breaker.Stopped node=n8
-        count: 2
-        then: set n9 database-errors=0
-      - {as: recovered, event: operator line='set n9 database-errors=0'}
-      - {as: closed, event: breaker.Turned node=n8 state=CLOSED}
-      - {event: breaker.Counted node=n8 outcome=ANSWERED calls=10}
-    within_ms: 15000
-    readings:
-      - {as: needless, measure: "count event='breaker.Stopped node=n8'", from: recovered, to: closed}
-    tell:
-      - {of: testing, at: half-open, pause: true, say: "After a wait, the breaker becomes [half-open] and allows three trial calls."}
-      - {of: reopened, at: reopen, pause: true, say: "The trials fail, so the breaker reopens."}
-      - {of: recovered, at: database, show: [cost], check: "{needless} > 0", say: "The database recovers, but the breaker is still open, so it rejects purchases that would succeed."}
-      - {of: closed, at: breaker, pause: true, say: "The next trial calls succeed, and the breaker closes."}
-    shot: {from: testing, to: closed, pace: 0.3}
-    why: Why did the breaker close?
-
-  - title: The failure is contained
-    show: [plain, protected, views, since-open]
-    until:
-      - {as: drained, event: breaker.Left node=n8 taken=0, after: opened}
-      - {as: served, event: breaker.Left node=n6 kind=LOOK outcome=ANSWERED}
-      - {as: failing, event: breaker.TurnedAway node=n2 kind=LOOK, count: 9}
+      - {event: breaker.Left node=n8 taken=0, after: opened}
+      - {event: breaker.Left node=n6 kind=BUY outcome=STOPPED, count: 3}
+      - {as: fast, event: breaker.TurnedAway node=n2 kind=LOOK, count: 2}
+      - {as: failing, event: breaker.TurnedAway node=n2 kind=LOOK, count: 8}
     within_ms: 15000
     readings:
       - {as: lost_without, measure: "count event='breaker.TurnedAway node=n2 kind=LOOK'", from: opened, to: failing}
       - {as: lost_with, measure: "count event='breaker.TurnedAway node=n6 kind=LOOK'", from: opened, to: failing}
     tell:
-      - {of: drained, at: breaker, pause: true, say: "The open breaker makes purchases [fail fast], which frees the threads."}
-      - {of: failing, at: protected, pause: true, check: "{lost_with} < {lost_without}", say: "With the breaker, page views work again. Without it, they fail whenever the frontend's pool refills."}
-    shot: {from: drained, to: failing, pace: 0.25}
+      - {of: fast, at: breaker, pause: true, say: "**The open breaker rejects purchases immediately, which frees their threads.** This is called [failing fast]."}
+      - {of: failing, at: protected, show: [views, since-open], pause: true, check: "{lost_with} < {lost_without}", say: "With the breaker, page views succeed even though the database is hung."}
+    shot: {from: fast, to: failing, pace: 0.25}
 
-  - title: A simpler alternative
-    show: [plain, views, timeout, limit]
-    do: set n2 max-concurrent-calls=5
+  - title: Testing for recovery
+    watch: The breaker has to find out when the database recovers.
+    show: [protected, results, states, trials]
     until:
-      - {event: breaker.Left node=n2 kind=BUY outcome=LATE, count: 4}
-      - {event: breaker.Ended edge=2 kind=LOOK outcome=ANSWERED, count: 20}
-      - {as: capped, event: breaker.Seated node=n2 kind=LOOK taken=6}
-      - event: breaker.Left node=n2 kind=LOOK outcome=ANSWERED
+      - {event: breaker.Turned node=n8 state=HALF_OPEN}
+      - {as: testing, event: breaker.Permitted node=n8, count: 3}
+      - {as: reopened, event: breaker.Turned node=n8 state=OPEN}
+      - event: breaker.Stopped node=n8
+        count: 2
+        then: resume n5,n9
+      - {as: recovered, event: "operator line='resume n5,n9'"}
+      - {as: needless, event: breaker.Stopped node=n8, count: 15}
+      - {as: closed, event: breaker.Turned node=n8 state=CLOSED}
+      - {event: breaker.Counted node=n8 outcome=ANSWERED calls=10}
+    within_ms: 20000
+    tell:
+      - {of: testing, at: half-open, pause: true, say: "After a wait, the breaker becomes [half-open] and allows three trial calls."}
+      - {of: reopened, at: reopen, pause: true, say: "The trials time out, so the breaker reopens."}
+      - {of: needless, at: database, show: [cost], pause: true, say: "The database recovers, but the breaker keeps rejecting purchases until its wait ends."}
+      - {of: closed, at: results, pause: true, say: "The next trials succeed, so the breaker closes."}
+    shot: {from: testing, to: closed, pace: 1}
+    why: Why did the breaker close?
+
+  - title: Breaker or bulkhead?
+    watch: We repeat the outage to compare the breaker with an alternative.
+    show: [plain, views, timeout, limit]
+    do:
+      - set n2 max-concurrent-calls=5
+      - pause n5,n9
+    until:
+      - {as: outage, event: "operator line='pause n5,n9'"}
+      - {event: breaker.Left node=n2 kind=BUY outcome=NO_SEAT, count: 8}
+      - {as: capped, event: breaker.Seated node=n2 kind=LOOK}
+      - {event: breaker.Turned node=n8 state=OPEN, after: outage}
+      - as: compared
+        event: breaker.Turned node=n8 state=HALF_OPEN
         then: set n2 max-concurrent-calls=0
     within_ms: 15000
+    readings:
+      - {as: lost_bulkhead, measure: "count event='breaker.TurnedAway node=n2 kind=LOOK'", from: outage, to: compared}
+      - {as: lost_breaker, measure: "count event='breaker.TurnedAway node=n6 kind=LOOK'", from: outage, to: compared}
     tell:
-      - {of: capped, at: frontend, pause: true, say: "If you only need to protect page views, use a [bulkhead]. Here, it limits purchases to five threads."}
-    shot: {from: capped, to: capped, pace: 0.25}
+      - {of: capped, at: frontend, pause: true, say: "One alternative is a [bulkhead], which lets purchases occupy at most five frontend threads."}
+      - {of: compared, at: timeline, show: [timeline], pause: true, check: "{lost_bulkhead} < {lost_breaker}", say: "The bulkhead protects page views immediately, while the breaker must wait for timeouts."}
+      - {at: load, show: [load], pause: true, say: "However, the open breaker blocks all calls, which gives the database time to recover."}
+    shot: {from: capped, to: compared, pace: 2}
 
 exercises:
-  - name: hang-opens
-    after_beat: 3
-    show: [protected, results, timeout]
-    situation: "Next, the database hangs instead of returning errors."
-    ask: When does the breaker open?
-    choices: [As soon as the thread pool is full, "Never, because no errors come back", After about one second]
+  - name: hang-opens-when
+    after_beat: 2
+    show: [protected, results, states]
+    situation: The database is about to hang again. Purchases keep arriving, and the timeout is still one second.
+    ask: When will the breaker open?
+    choices: [As soon as the pools are full, After about one second, After about five seconds]
     do: pause n5,n9
     until:
       - {as: stopped, event: "operator line='pause n5,n9'"}
@@ -183,17 +188,17 @@ exercises:
       - {as: opened, event: breaker.Turned node=n8 state=OPEN}
     within_ms: 15000
     measure: between a=stopped b=opened
-    when: ["< 800 ms", ">= 10000 ms", ">= 800 ms and < 10000 ms"]
+    when: ["< 800 ms", ">= 800 ms and < 3000 ms", ">= 3000 ms"]
     prove: [stopped, opened]
     found: "The breaker opens after {opened - stopped}"
     wrong:
-      - "The breaker counts results, not threads."
-      - A timeout also counts as a failure.
+      - "The breaker counts failed calls, not busy threads."
       - ""
+      - The calls wait at the same time, so their timeouts overlap.
     tell:
-      - {of: crowded, at: frontend, pause: true, say: "The pools fill up, but the breaker has not recorded a failure yet."}
-      - {of: opened, at: results, pause: true, say: "Timeouts count as failures, so the breaker opens after five calls time out."}
-    shot: {from: stopped, to: opened, pace: 0.25}
+      - {of: crowded, at: frontend, pause: true, say: "The pools fill up, but no database call has failed yet."}
+      - {of: opened, at: results, pause: true, say: "Five calls time out almost together, reaching the 50% [failure threshold]."}
+    shot: {from: crowded, to: opened, pace: 0.5}
 
 goals:
   - ask: Make the breaker open even though no call fails.

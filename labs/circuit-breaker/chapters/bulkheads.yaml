@@ -1,5 +1,5 @@
 title: Bulkheads
-promise: Reserving threads protects page views, but it does not protect the database.
+promise: See how a bulkhead keeps threads free during an outage.
 seconds: 45
 
 terms:

@@ -1,4 +1,4 @@
-title: Retries and breakers together
+title: Retries
 promise: Retries hide a brief failure, but they multiply the load during a long outage.
 seconds: 45
 

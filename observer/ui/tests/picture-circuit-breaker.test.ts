@@ -46,6 +46,13 @@ it('keeps the outcomes of the latest page views', () => {
     expect(events.reduce(apply, breaker.initial).ends[0]?.views).toEqual(outcomes.slice(-viewsMax));
 });
 
+it('records calls to the database only since the latest outage began', () => {
+    const state = happenings('breaker.tells.gz').reduce(apply, breaker.initial);
+    const marks = state.ends.flatMap((ends) => ends.marks);
+    expect(marks.some((mark) => mark.kind === 'call')).toBe(true);
+    expect(marks.every((mark) => mark.at >= state.outageAt)).toBe(true);
+});
+
 it('counts page views from the moment that a closed breaker opens', () => {
     let state = breaker.initial;
     let openings = 0;

@@ -50,6 +50,7 @@ export interface Service extends Process {
     takes: number; // and ms that it was told to take; 0: nobody told it
     tries: number; // that a call has, as it was told; 0: nobody told it
     calls: number; // received since the latest outage began
+    held: readonly number[]; // how long the last three purchases held their threads
 }
 
 /** A message on its way. */
@@ -77,6 +78,13 @@ export interface Ends {
     seconds: readonly Second[]; // the newest last
     views: readonly boolean[]; // whether each of the latest page views succeeded, oldest first
     viewsSinceOpen: number; // how many page views have ended since a closed breaker last opened
+    marks: readonly Mark[]; // the start of the latest outage
+}
+
+/** A page view's outcome, a call to the database, or a breaker's change of state. */
+export interface Mark {
+    kind: 'view' | 'failed' | 'call' | 'open' | 'half-open';
+    at: number;
 }
 
 /** Calls of a kind since the last trouble began. */
@@ -91,6 +99,7 @@ export interface Chains {
     flights: readonly Flight[];
     usual: number; // how long the last messages took
     rate: number; // purchases per second, as last set by a command
+    outageAt: number; // when a database last stopped running
 }
 
 export const chainLength = 4;
@@ -105,17 +114,22 @@ export const viewsMax = 20;
 const turnedMax = 12;
 const stopsMax = 4;
 const secondsMax = 40;
+const marksMax = 200;
 const flightsMax = 300;
 export const slowMs = 100; // from here on a database is called slow
 const patience = 2e9; // ns, for a message that never arrives
 const none: Tally = { ended: 0, failed: 0 };
-const nothing: Ends = { looks: none, buys: none, seconds: [], views: [], viewsSinceOpen: 0 };
-const initial: Chains = { nodes: {}, ends: [], flights: [], usual: 1e6, rate: 0 };
+const nothing: Ends = { looks: none, buys: none, seconds: [], views: [], viewsSinceOpen: 0, marks: [] };
+const initial: Chains = { nodes: {}, ends: [], flights: [], usual: 1e6, rate: 0, outageAt: 0 };
 
-const fresh = (node: number): Service => ({ ...unborn, node, seats: 8, sitting: {}, turned: [], guard: undefined, errors: 0, takes: 0, tries: 0, calls: 0 });
+const fresh = (node: number): Service => ({ ...unborn, node, seats: 8, sitting: {}, turned: [], guard: undefined, errors: 0, takes: 0, tries: 0, calls: 0, held: [] });
 
 const put = (s: Chains, node: number, change: Partial<Service>): Chains =>
     ({ ...s, nodes: { ...s.nodes, [node]: { ...(s.nodes[node] ?? fresh(node)), ...change } } });
+
+function marked(s: Chains, chain: number, mark: Mark): Chains {
+    return { ...s, ends: s.ends.map((e, i) => (i === chain && e.marks.length < marksMax ? { ...e, marks: [...e.marks, mark] } : e)) };
+}
 
 /* --- seats --- */
 
@@ -125,7 +139,8 @@ function onSeated(s: Chains, h: Happening, n: Service, m: Seated): Chains {
 }
 
 function onLeft(s: Chains, h: Happening, n: Service, m: Left): Chains {
-    return put(s, h.node, { sitting: Object.fromEntries(Object.entries(n.sitting).filter(([seat]) => Number(seat) !== m.seat)) });
+    const held = m.kind === Kind.BUY ? [...n.held.slice(-2), Number(m.heldNs)] : n.held;
+    return put(s, h.node, { held, sitting: Object.fromEntries(Object.entries(n.sitting).filter(([seat]) => Number(seat) !== m.seat)) });
 }
 
 function onTriesAgain(s: Chains, h: Happening, n: Service, m: TriesAgain): Chains {
@@ -159,7 +174,8 @@ function onTurned(s: Chains, h: Happening, g: Guard, m: Turned): Chains {
     const last = m.state === State.OPEN || tried ? g.last : [];
     const trials = m.state === State.HALF_OPEN || tried;
     const ends = g.state === State.CLOSED && m.state === State.OPEN ? s.ends.map(e => ({ ...e, viewsSinceOpen: 0 })) : s.ends;
-    return put({ ...s, ends }, h.node, { guard: { ...g, trials, state: m.state, since: h.ns, until: Number(m.untilNs), event: h.ordinal, last, stopped: 0 } });
+    const next = put({ ...s, ends }, h.node, { guard: { ...g, trials, state: m.state, since: h.ns, until: Number(m.untilNs), event: h.ordinal, last, stopped: 0 } });
+    return m.state === State.CLOSED ? next : marked(next, chainOf(h.node), { kind: m.state === State.HALF_OPEN ? 'half-open' : 'open', at: h.ns });
 }
 
 /* --- what callers get --- */
@@ -181,7 +197,7 @@ function onEnded(s: Chains, h: Happening, m: Ended): Chains {
         [of]: { ended: old[of].ended + 1, failed: old[of].failed + Number(!good) },
         seconds: [...(was === newest ? old.seconds.slice(0, -1) : old.seconds), now].slice(-secondsMax),
     };
-    return { ...s, ends };
+    return m.kind === Kind.LOOK ? marked({ ...s, ends }, chain, { kind: good ? 'view' : 'failed', at: h.ns }) : { ...s, ends };
 }
 
 /* --- messages --- */
@@ -195,7 +211,8 @@ function onSend(s: Chains, h: Happening, send: BodyOf<'send'>): Chains {
     const more = send.to.map((to): Flight => ({
         send: h.ordinal, from: h.node, to, buy: call ? call.kind === Kind.BUY : true, back: !call, good: kind.case === 'call' || kind.value.outcome === Outcome.ANSWERED, sent: h.ns,
     }));
-    return { ...s, flights: [...s.flights.filter(f => h.ns - f.sent < patience), ...more].slice(-flightsMax) };
+    const next = { ...s, flights: [...s.flights.filter(f => h.ns - f.sent < patience), ...more].slice(-flightsMax) };
+    return call && send.to.some(isDatabase) ? marked(next, chainOf(h.node), { kind: 'call', at: h.ns }) : next;
 }
 
 function onReceive(s: Chains, h: Happening): Chains {
@@ -243,9 +260,9 @@ const counted = (s: Chains): Chains => ({
     nodes: Object.fromEntries(Object.entries(s.nodes).map(([node, n]) => [node, { ...n, calls: 0, guard: n.guard && { ...n.guard, late: 0 } }])),
 });
 
-function afterStop(s: Chains, before: Chains): Chains {
+function afterStop(s: Chains, before: Chains, at: number): Chains {
     const stopped = Object.values(s.nodes).some(n => isDatabase(n.node) && n.life !== 'running' && before.nodes[n.node]?.life === 'running');
-    return stopped ? counted(s) : s;
+    return stopped ? counted({ ...s, outageAt: at, ends: s.ends.map(e => ({ ...e, marks: [] })) }) : s;
 }
 
 /* Databases are told to fail, or to take their time; services, how often they try. */
@@ -269,7 +286,7 @@ function onSet(before: Chains, did: Operator): Chains {
 export function apply(before: Chains, h: Happening): Chains {
     const body = h.event.body;
     const nodes = afterLife(before.nodes, h, fresh);
-    const s = nodes === before.nodes ? before : afterStop({ ...before, nodes }, before);
+    const s = nodes === before.nodes ? before : afterStop({ ...before, nodes }, before, h.ns);
     const n = s.nodes[h.node];
     switch (body.case) {
         case 'exit': return s.nodes[body.value.node] ? put(s, body.value.node, { sitting: {} }) : s; // its switch is still known

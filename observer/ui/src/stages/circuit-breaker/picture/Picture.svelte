@@ -16,6 +16,9 @@
             'timeout',
             'since-open',
             'limit',
+            'held',
+            'timeline',
+            'load',
         ],
         ...['frontend', 'inventory', 'breaker', 'database', 'half-open', 'reopen'], // only for markers
     ];
@@ -23,6 +26,7 @@
 
 <script lang="ts">
     import '../breaker.css';
+    import { duration } from '../../../model/format';
     import Numeral from '../../../walk/Numeral.svelte';
     import type { Bead, PictureProps } from '../../../walk/picture';
     import { isNarrow, type Point } from '../../shared/geometry';
@@ -33,6 +37,7 @@
     import Results from './Results.svelte';
     import Services from './Services.svelte';
     import States from './States.svelte';
+    import Timeline from './Timeline.svelte';
 
     let { state: s, at, width, height, show, beads, onbead }: PictureProps<Chains> = $props();
 
@@ -58,7 +63,7 @@
                 `chain ${chain}`,
                 (hasTitles ? font * 1.5 : 0) +
                     chainHeight(poolHeight, scale) +
-                    (show.has('views') || show.has('calls') ? strip : 0),
+                    (show.has('views') || show.has('calls') || show.has('held') ? strip : 0),
             ]),
             ['results', show.has('results') ? strip + 6 * unit : 0],
             ['demand', show.has('demand') ? font * 3 : 0],
@@ -105,7 +110,7 @@
     );
 
     function titleOf(chain: number): string {
-        if (show.has('limit')) return 'With a bulkhead in the frontend, and no breaker';
+        if (show.has('limit')) return 'With a bulkhead instead of a breaker';
         if (show.has('bulkhead')) return chain === 0 ? 'Without a bulkhead' : 'With a bulkhead: at most 5 purchases';
         if (show.has('calls'))
             return chain === 0 ? 'Immediate retries, no breaker' : 'Backoff, retry budget and breaker';
@@ -121,29 +126,54 @@
             : ends.views;
     }
 
+    /** The median, because a purchase that finds a full pool further along the chain returns early. */
+    function heldBy(chain: number): number {
+        return servicesOf(s, chain)[0]?.held.toSorted((a, b) => a - b)[1] ?? 0;
+    }
+
+    const timelines = $derived.by(() => {
+        const h = Math.min(page.h / 2 + font * 1.2, 190 * unit);
+        const y = page.y + (page.h - 2 * h + font * 2.4) / 2;
+        return { views: { ...page, y, h }, calls: { ...page, y: y + h - font * 2.4, h } };
+    });
+
     function spotOf(bead: Bead): Point {
+        if (bead.at === 'timeline' || bead.at === 'load')
+            return { x: page.x + font * 3.4, y: timelines[bead.at === 'load' ? 'calls' : 'views'].y + font * 0.7 };
         if (states && bead.at === 'half-open')
-            return { x: states.x + states.w - font * 7.6 - 16, y: states.y + states.h - font * 2.7 };
-        if (states && bead.at === 'reopen') return { x: states.x + states.w - font * 3.8, y: states.y - 14 };
+            return { x: states.x + states.w - font * 8.6 - 16, y: states.y + states.h - font * 2.7 };
+        if (states && bead.at === 'reopen') return { x: states.x + states.w - font * 4.3, y: states.y - 14 };
         const row =
-            rows.find(({ chain }) => chain === (bead.at === 'protected' ? 1 : chainOf(bead.node))) ?? rows.at(-1);
+            rows.find(({ chain }) => chain === (['protected', 'breaker'].includes(bead.at) ? 1 : chainOf(bead.node))) ??
+            rows.at(-1);
         const part = ['views', 'calls', 'protected'].includes(bead.at) ? row?.strip : inset(bead.at);
         if (part) return { x: part.x - 12 - 4 * unit, y: part.y + Math.min(part.h / 2, font * 2) };
         if (!row) return page;
         const { pools, breaker, database, below } = row.layout;
         if (bead.at === 'database') return { x: database.x + database.w / 2, y: database.y + database.h + 16 };
         if (bead.at === 'breaker' || (bead.at === 'inventory' && show.has('protected')))
-            return { x: breaker.x + breaker.w / 2, y: below - font * 0.4 };
+            return { x: breaker.x + breaker.w / 2, y: hasTitles ? row.box.y + font * 0.7 : below + font * 0.6 };
         return { x: (pools[0]?.x ?? 0) - 12 - 4 * unit, y: breaker.y + 6 * unit };
     }
     const markers = $derived(markersOf(width, height, beads, spotOf));
 </script>
 
 <svg class="picture chains" {width} {height} aria-hidden="true">
-    {#each rows as { chain, box, layout, strip } (chain)}
+    {#if show.has('timeline')}
+        <Timeline state={s} box={timelines.views} {scale} {at} of="views" hasAxis={!show.has('load')} />
+        {#if show.has('load')}<Timeline state={s} box={timelines.calls} {scale} {at} of="calls" hasAxis />{/if}
+    {/if}
+    {#each show.has('timeline') ? [] : rows as { chain, box, layout, strip } (chain)}
         {#if hasTitles}<text class="strong" x={box.x} y={box.y + font} font-size={font * 1.2}>{titleOf(chain)}</text
             >{/if}
-        <Services state={s} {chain} {layout} {scale} {at} />
+        <Services
+            state={s}
+            {chain}
+            {layout}
+            {scale}
+            {at}
+            bulkhead={show.has('limit') || (show.has('bulkhead') && chain === 1) ? 5 : 0}
+        />
         {#if show.has('views')}
             {@const views = viewsOf(chain)}
             {@const failed = views.filter((ok) => !ok).length}
@@ -156,6 +186,19 @@
                 cells={Array.from({ length: viewsMax }, (_, i) =>
                     i >= views.length ? 'empty' : views[i] ? 'view' : 'failed',
                 )}
+            />
+        {:else if show.has('held')}
+            {@const held = heldBy(chain)}
+            <text x={strip.x} y={strip.y + font} font-size={font}
+                >a purchase holds its frontend thread for <tspan class="strong">{duration(held)}</tspan></text
+            >
+            <rect
+                class="purchase"
+                x={strip.x}
+                y={strip.y + font * 1.5}
+                width={strip.w * Math.min(1, held / 1e9)}
+                height={12 * unit}
+                rx="2"
             />
         {:else if show.has('calls')}
             {@const calls = servicesOf(s, chain)[3]?.calls ?? 0}
@@ -180,16 +223,12 @@
             {guard}
             {at}
             complete={show.has('trials') || show.has('rule')}
-            marksCurrent={!show.has('rule')}
+            countsDown={!show.has('rule')}
         />
     {/if}
     {#if guard && cost && show.has('cost')}
         <text class="bad" x={cost.x} y={cost.y + font} font-size={font}
             >Purchases rejected since the database recovered: {guard.late}</text
-        >
-    {:else if cost && show.has('trials')}
-        <text class="soft" x={cost.x} y={cost.y + font} font-size={font - 1}
-            >The wait is 2 s here. In production, it is often 60 s.</text
         >
     {/if}
     {#if demand}
@@ -198,7 +237,7 @@
             >{s.rate} purchases/s × {seconds} s = {Math.round(s.rate * seconds)} threads needed</text
         >
     {/if}
-    {#if legend}
+    {#if legend && !show.has('timeline')}
         <g
             font-size={font - 1}
             transform="translate({width / 2 - font * (show.has('timeout') ? 12 : 9.5)} {legend.y + font * 0.6})"

@@ -16,8 +16,12 @@
 <Results
     {box}
     {font}
-    label={guard.trials ? 'trial calls' : `sliding window: last ${size} calls`}
+    label={guard.trials ? 'latest trial calls' : `last ${size} database calls`}
     alarming={failed + slow > 0}
-    verdict={slow > failed ? `${slow} of ${size} slow` : `${failed} of ${size} failed`}
+    verdict={guard.last.length === 0
+        ? 'no results yet'
+        : slow > failed
+          ? `${slow} of ${size} slow`
+          : `${failed} of ${size} failed`}
     cells={Array.from({ length: size }, (_, i) => cellOf(guard.last[i]))}
 />

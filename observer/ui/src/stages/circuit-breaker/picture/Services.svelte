@@ -3,8 +3,17 @@
     import { State } from '../../../wire/gen/breaker_pb';
     import { lerp, type Point } from '../../shared/geometry';
     import { cross, pie, type Scale } from '../../shared/scale';
-    import { placeNames, placeOf, progress, servicesOf, slowMs, type Chains } from '../breaker';
-    import { threadsIn, type ChainLayout } from './layout';
+    import {
+        placeNames,
+        placeOf,
+        progress,
+        servicesOf,
+        slowMs,
+        type Chains,
+        type Service,
+        type Sitting,
+    } from '../breaker';
+    import { threadsIn, wallIn, type ChainLayout } from './layout';
 
     interface Props {
         state: Chains;
@@ -12,9 +21,10 @@
         layout: ChainLayout;
         scale: Scale;
         at: number;
+        bulkhead?: number; // how many of the frontend's threads to wall off for purchases
         nameOf?: ((node: number) => string) | undefined; // adds node names, for the explore view
     }
-    let { state: s, chain, layout, scale, at, nameOf }: Props = $props();
+    let { state: s, chain, layout, scale, at, bulkhead = 0, nameOf }: Props = $props();
 
     const { box, y, pools, breaker, database } = $derived(layout);
     const { unit, font } = $derived(scale);
@@ -31,6 +41,15 @@
         return db.errors > 0 ? 'errors' : db.takes >= slowMs ? `${db.takes} ms` : '';
     });
 
+    /** A bulkhead only counts threads, so the picture is free to gather the purchases on one side of its wall. */
+    function callOn(service: Service | undefined, thread: number, walled: boolean): Sitting | undefined {
+        if (!walled) return service?.sitting[thread + 1];
+        const isPurchase = thread < bulkhead;
+        return Object.values(service?.sitting ?? {}).filter((call) => call.buy === isPurchase)[
+            isPurchase ? thread : thread - bulkhead
+        ];
+    }
+
     // Each gap is named after the service on its right.
     const gaps = $derived([
         [box.x, pools[0]?.x],
@@ -40,7 +59,7 @@
     const calls = $derived(
         s.flights.flatMap((f) => {
             const gap = services.some((n) => n.node === f.to) ? gaps[placeOf(f.to)] : undefined;
-            if (!gap || f.back || at - f.sent > 3 * s.usual) return [];
+            if (!gap || f.back || (isOpen && placeOf(f.to) === 3) || at - f.sent > 3 * s.usual) return [];
             return [{ f, x: lerp(...gap, progress(f, at, s.usual)), y }];
         }),
     );
@@ -90,22 +109,29 @@
               : `${busy}/${size} busy`}
     </text>
     {#each threadsIn(pool, size) as thread, k (k)}
-        {@const call = service?.sitting[k + 1]}
+        {@const call = callOn(service, k, i === 0 && bulkhead > 0)}
         {#if !call}<circle class="empty" cx={thread.x} cy={thread.y} r={thread.r} />
         {:else if call.again > at}<circle class="backoff" cx={thread.x} cy={thread.y} r={thread.r - 1} />
         {:else}{@render request(call.buy, thread, thread.r)}{/if}
-        {#if call?.buy && call.again <= at}<path
+        {#if call?.buy && call.again <= at && at - call.since > 0.06 * (call.until - call.since)}<path
                 class="elapsed"
                 d={pie(thread, thread.r * 0.72, (at - call.since) / (call.until - call.since))}
             />{/if}
     {/each}
+    {#if i === 0 && bulkhead > 0 && size > bulkhead}
+        {@const wall = wallIn(pool, size, bulkhead)}
+        <path class="wall" d={wall.path} />
+        {#if unit > 1.4}<text class="note" x={pool.x - 8} y={wall.y + font * 0.35} font-size={font} text-anchor="end"
+                >bulkhead</text
+            >{/if}
+    {/if}
 {/each}
 
 {#if guard}
     {@const [from, to] = [breaker.x + breaker.w * 0.16, breaker.x + breaker.w * 0.8]}
     <g class={isOpen ? 'tripped' : isHalfOpen ? 'half' : 'closed'}>
         <path class="wire" d="M{breaker.x} {y}H{from}M{to} {y}H{breaker.x + breaker.w}" />
-        <path class="lever" d="M{from} {y}H{to}" transform="rotate({isOpen ? -38 : 0} {from} {y})" />
+        <path class="lever" d="M{from} {y}H{to}" transform="rotate({isOpen ? -30 : 0} {from} {y})" />
         {#each [from, to] as x (x)}<circle class="contact" cx={x} cy={y} r={3 * unit} />{/each}
         <text
             class="state"
@@ -120,8 +146,15 @@
     <text class="note" x={breaker.x + breaker.w / 2} y={breaker.y - font * 0.5} font-size={font} text-anchor="middle"
         >breaker</text
     >
-    {#if isOpen && guard.stops.some((t) => t >= guard.since && at - t < 25e6)}
-        <path class="cross" d={cross({ x: (from + to) / 2 + 2 * unit, y }, r * 0.7)} />
+    {#if isOpen && guard.stops.some((t) => t >= guard.since && at - t < 200e6)}
+        <path class="cross" d={cross({ x: to - r * 2.2, y: y - r * 0.2 }, r * 0.7)} />
+        <text
+            class="bad"
+            x={breaker.x + breaker.w * 0.55}
+            y={breaker.y + breaker.h + font * 1.15}
+            font-size={font - 1}
+            text-anchor="middle">{unit > 1.4 ? 'call rejected' : 'rejected'}</text
+        >
     {/if}
 {/if}
 
@@ -139,7 +172,7 @@
 </g>
 
 {#each calls as call (`${call.f.send} ${call.f.to}`)}{@render request(call.f.buy, call, r * 0.8)}{/each}
-{#if turnedAway}
+{#if turnedAway && Object.keys(services[0]?.sitting ?? {}).length >= (services[0]?.seats ?? 0)}
     {@const spot = { x: box.x + box.w * 0.035, y: y + r * 3.4 }}
     {@render request(false, spot, r * 1.4)}
     <path class="cross" d={cross(spot, r * 1.7)} />

@@ -10,13 +10,13 @@
         guard: Guard;
         at: number;
         complete: boolean; // half-open has been introduced
-        marksCurrent: boolean;
+        countsDown: boolean;
     }
-    let { box, font, guard, at, complete, marksCurrent }: Props = $props();
+    let { box, font, guard, at, complete, countsDown }: Props = $props();
 
-    const [w, h] = $derived([font * 7.6, font * 3.1]);
+    const [w, h] = $derived([font * 8.6, font * 3.1]);
     const [left, right, top, bottom] = $derived([box.x, box.x + box.w - w, box.y, box.y + box.h - h]);
-    const remaining = $derived(guard.state === State.OPEN && marksCurrent ? (guard.until - at) / 1e9 : 0);
+    const remaining = $derived(guard.state === State.OPEN && countsDown ? (guard.until - at) / 1e9 : 0);
     const states = $derived(
         [
             { state: State.CLOSED, kind: 'closed', name: 'closed', rule: 'calls pass', x: left, y: top },
@@ -36,15 +36,7 @@
 
 {#each states as { state, kind, name, rule, x, y } (name)}
     <g class={kind}>
-        <rect
-            class="node"
-            class:current={!marksCurrent || state === guard.state}
-            {x}
-            {y}
-            width={w}
-            height={h}
-            rx={font * 0.7}
-        />
+        <rect class="node" class:current={state === guard.state} {x} {y} width={w} height={h} rx={font * 0.7} />
         <text class="state" x={x + w / 2} y={y + font * 1.35} font-size={font * 1.15} text-anchor="middle">{name}</text>
         <text x={x + w / 2} y={y + font * 2.5} font-size={font - 1} text-anchor="middle">{rule}</text>
     </g>
@@ -57,14 +49,14 @@
     >failure threshold</text
 >
 {#if complete}
-    <path class="wire" d="M{right + w * 0.12} {top + h + 4}V{bottom - 4}m-5 -8l5 8l5 -8" />
-    <text class:note={remaining > 0} x={right + w * 0.12 - 8} y={between} font-size={font} text-anchor="end">
+    <path class="wire" d="M{right + w * 0.07} {top + h + 4}V{bottom - 4}m-5 -8l5 8l5 -8" />
+    <text class:note={remaining > 0} x={right + w * 0.07 - 8} y={between} font-size={font} text-anchor="end">
         {remaining > 0 ? `wait: ${remaining.toFixed(1)} s left` : 'wait ends'}
     </text>
-    <path class="wire" d="M{right + w * 0.9} {bottom - 4}V{top + h + 4}m-5 8l5 -8l5 8" />
-    <text x={right + w * 0.9 - 8} y={between} font-size={font} text-anchor="end">trials fail</text>
+    <path class="wire" d="M{right + w * 0.93} {bottom - 4}V{top + h + 4}m-5 8l5 -8l5 8" />
+    <text x={right + w * 0.93 - 8} y={between} font-size={font} text-anchor="end">most trials fail</text>
     <path class="wire" d="M{right - 4} {bottom + h / 2}H{left + w / 2}V{top + h + 4}m-5 8l5 -8l5 8" />
     <text x={(left + w / 2 + right) / 2} y={bottom + h / 2 + font * 1.2} font-size={font} text-anchor="middle"
-        >trials succeed</text
+        >most trials succeed</text
     >
 {/if}

@@ -42,3 +42,10 @@ export function threadsIn(pool: Box, count: number): (Point & { r: number })[] {
         r: pitch * 0.4,
     }));
 }
+
+/** A stepped line that separates the first `limit` threads of a pool from the rest. `y` is where it meets the left side. */
+export function wallIn(pool: Box, count: number, limit: number): { path: string; y: number } {
+    const { x, y, r } = threadsIn(pool, count)[limit] ?? { ...pool, r: 0 };
+    const half = r * 1.25;
+    return { path: `M${pool.x} ${y + half}H${x - half}V${y - half}H${pool.x + pool.w}`, y: y + half };
+}
