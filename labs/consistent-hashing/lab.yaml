@@ -6,7 +6,7 @@ group: system-design
 revision: 2
 promise: How to add or remove a server while most keys stay where they are.
 question: How much data must move when you add a server?
-seconds: 105
+seconds: 104
 strip: hide
 chapters: [spreading-a-departure, handoff, crash]
 
@@ -17,20 +17,19 @@ terms:
   - {name: hash ring, say: "The range of all possible hash values, joined at its ends so that the largest value wraps around to zero."}
   - {name: successor, say: "The first server that you reach by going clockwise from a key's position on the ring."}
   - {name: consistent hashing, say: "A way to assign keys to servers so that adding or removing a server moves only that server's share of the keys."}
-  - {name: hot spot, say: "A server that gets much more than its share of the data or traffic."}
   - {name: virtual node, say: "One of the many positions that a server has on the ring. It is the hash of the server's name plus a number.", words: [virtual nodes]}
 
 ending:
   what: >
-    Consistent hashing assigns each key to its successor on a hash ring. When a server joins or leaves, only that
-    server's share of the keys moves. Virtual nodes give each server a similar number of keys.
+    Consistent hashing assigns each key to the next server clockwise on a hash ring. Adding or removing a server affects
+    only the keys in that server's ranges.
   alternatives:
     - {name: Hash ring with virtual nodes, when: "Servers come and go, and moving data is expensive."}
     - {name: Hash mod N, when: The number of servers never changes.}
-    - {name: Fixed hash slots, when: "You want to hash keys into a fixed number of groups (slots) and choose the server for each group."}
+    - {name: Fixed hash slots, when: You want to control where each group of keys is stored.}
   real_systems: >
-    Cassandra and Amazon's Dynamo use a hash ring with virtual nodes, as do many memcached clients. Redis Cluster uses
-    16,384 fixed hash slots instead.
+    Cassandra and many memcached clients use a hash ring with virtual nodes. Redis Cluster hashes keys into 16,384 slots
+    and assigns each slot to a server.
   show: [hashring, owners, moves]
   at: ring_done
   next:
@@ -71,24 +70,28 @@ beats:
       - event: hashing.Kept group=ring why=written
         count: 60
         after: start
+        then: do n1 reads photo 60 10 110
+      # The reads give every server time to report its keys before the picture is drawn.
+      - event: hashing.Answered group=ring verb=get
+        count: 110
         then: [link all all --delay 30ms, do n6 where photo:14, do n1 where photo:14]
       - {as: located, event: hashing.Where node=6}
       - {as: on_ring, event: hashing.Where node=1, after: start}
     within_ms: 20000
     tell:
       - {of: located, at: modulo, say: "When one server cannot hold all our keys, we split them across several servers. This is called [sharding]."}
-      - {at: formula, show: [formula], say: "We divide each key's hash by the number of servers, and the remainder picks the server. This rule is called [hash mod N]."}
+      - {at: formula, show: [formula], say: "With [hash mod N], we divide a key's hash by the number of servers, and the remainder picks the server."}
     shot: {from: located, to: located, still: true}
 
   - title: The hash ring
     show: [hashring]
     tell:
-      - {of: on_ring, at: hashring, say: "To move fewer keys, we hash both keys and servers to positions on a circle, called a [hash ring]."}
+      - {of: on_ring, at: hashring, say: "To move fewer keys, we hash both keys and server names to positions on a circle, called a [hash ring]."}
       - {at: successor, show: [owners, successor], say: "Each key belongs to its [successor], the next server clockwise. Each colored arc is one server's range."}
     shot: {from: on_ring, to: on_ring, still: true}
 
-  - title: Adding the fifth server
-    show: [modulo, hashring, owners, moves]
+  - title: Adding a server to the ring
+    show: [hashring, owners, moves, totals]
     do: [do n1 reads photo 60 10 30, do n5 join]
     until:
       - {as: ring_joins, event: hashing.Follows node=5 joins=true}
@@ -97,48 +100,51 @@ beats:
     readings:
       - {as: ring_moved, measure: moved nodes=n1-n5}
     tell:
-      - {of: ring_joins, at: hashring, say: "Server E joins and takes over part of B's range. Keys elsewhere keep the same successor."}
-      - {of: ring_done, at: hashring, pause: true, check: "{ring_moved} < {moved}", say: "Only {ring_moved} keys move instead of {moved}. This technique is called [consistent hashing]."}
-      - {at: hashring, pause: true, say: "On average, adding an Nth server moves 1/N of the keys."}
-    shot: {from: ring_joins, to: ring_done, pace: 0.09}
+      - {of: ring_done, at: hashring, say: "**Server E joins and takes over part of B's range. Keys outside that part do not move.**"}
+      - {at: totals, show: [versus], check: "{ring_moved} < {moved}", say: "Only {ring_moved} keys move instead of {moved}. This technique is called [consistent hashing]."}
+      - {at: average, show: [average], say: "On average, adding an Nth server moves 1/N of the keys."}
+    shot: {from: ring_done, to: ring_done, still: true}
     why: Why did these keys move?
 
   - title: Virtual nodes
-    show: [hashring, owners, bars, before]
-    do: set n1-n5 points=5
+    show: [hashring, owners, bars, shares]
+    do: set n1-n5 points=3
     until:
-      - {as: split, event: hashing.Follows group=ring, count: 5}
-      - {as: scattered, event: hashing.Settled group=ring, count: 5}
-    within_ms: 30000
-    readings:
-      - {as: most_with_five, measure: fullest nodes=n1-n5}
-      - {as: least_with_five, measure: emptiest nodes=n1-n5}
-    tell:
-      - {of: split, at: hashring, say: "To even out the load, we hash each server to five positions, called [virtual nodes]."}
-      - {of: scattered, at: bars, pause: true, say: "The load is still uneven, with {least_with_five} to {most_with_five} keys per server."}
-    shot: {from: split, to: scattered, pace: 0.09}
-
-  - title: Balancing the load
-    show: [hashring, owners, bars, before]
-    do: set n1-n5 points=100
-    until:
-      - {as: rebuilt, event: hashing.Follows group=ring, count: 5}
+      - event: hashing.Settled group=ring
+        count: 5
+        as: scattered
+        then: set n1-n5 points=100
       - {as: balanced, event: hashing.Settled group=ring, count: 5}
     within_ms: 30000
-    readings:
-      - {as: most_now, measure: fullest nodes=n1-n5}
-      - {as: least_now, measure: emptiest nodes=n1-n5}
     tell:
-      - {of: rebuilt, at: hashring, say: "With 100 virtual nodes per server, large and small ranges average out."}
-      - {of: balanced, at: bars, pause: true, check: "{most_now} < {most}", say: "Each server now holds {least_now} to {most_now} keys, but we must keep track of 400 positions."}
-      - {at: hashring, pause: true, say: "If the number of servers never changes, hash mod N is the simpler choice."}
-    shot: {from: rebuilt, to: balanced, pace: 0.09}
+      - {of: scattered, at: hashring, pause: true, say: "To even out the shares, we give each server several positions, called [virtual nodes]."}
+      - {of: balanced, at: bars, pause: true, say: "A few positions are not enough. With 100 per server, the range sizes average out."}
+    shot: {from: scattered, to: balanced, pace: 1}
+
+  - title: Another server leaves
+    show: [hashring, owners, bars, before, moves]
+    do: do n5 leave
+    until:
+      - {as: departed, event: hashing.Settled group=ring, count: 5}
+    within_ms: 30000
+    readings:
+      - {as: heirs, measure: heirs of=n5}
+    tell:
+      - {of: departed, at: bars, check: "{heirs} = 3", say: "When E leaves, its keys are spread across all the remaining servers."}
+    shot: {from: departed, to: departed, still: true}
+
+  - title: The cost of a ring
+    show: [hashring, owners, lookup]
+    tell:
+      - {of: departed, at: lookup, say: "Finding a key's successor takes a binary search through 300 sorted positions."}
+      - {at: division, show: [division], say: "Hash mod N is simpler, so prefer it if the number of servers never changes."}
+    shot: {from: departed, to: departed, still: true}
 
 exercises:
   - name: fifth-server
     after_beat: 1
-    situation: We add a fifth server, so the rule becomes hash mod 5.
-    ask: About how many of the 60 keys move?
+    situation: We are about to add a fifth server, so the rule will become hash mod 5.
+    ask: About how many of the 60 keys will move?
     choices: ["12", "30", "48"]
     show: [modulo, formula, moves]
     do: do n10 join
@@ -157,24 +163,21 @@ exercises:
       - "Far fewer than half of all hashes keep their remainder when we divide by 5 instead of 4."
       - ""
     tell:
-      - {of: joins, at: modulo, show: [remainders], say: "A key stays only if its remainder does not change, which is true for one hash in five."}
-      - {of: all_moved, at: modulo, pause: true, say: "Moving keys between servers is called [rebalancing]. Here, we must copy most of our data."}
-    shot: {from: joins, to: all_moved, pace: 0.09}
+      - {of: all_moved, at: modulo, pause: true, say: "If a key's remainder changes, the key must move to another server. This is called [rebalancing]."}
+      - {of: all_moved, at: remainders, show: [remainders], pause: true, say: "The remainder changes for 80% of hash values, so most of our data moves."}
+    shot: {from: joins, to: all_moved, pace: 0.4}
 
   - name: server-leaves
     after_beat: 3
-    situation: Server C leaves the ring.
-    ask: Where do its keys go?
-    choices: [Half go to B and half to D, They all go to D, They are spread across all servers]
+    situation: Server C is about to leave the ring.
+    ask: Where will its keys go?
+    choices: [Half to B and half to D, All to D, Evenly to all the other servers]
     show: [hashring, owners, bars]
     do: do n3 leave
     until:
       - {as: leaves, event: hashing.Follows node=3 leaves=true}
       - {as: inherited, event: hashing.Settled group=ring, count: 5}
     within_ms: 20000
-    readings:
-      - {as: most, measure: fullest nodes=n1-n5}
-      - {as: least, measure: emptiest nodes=n1-n5}
     measure: heirs of=n3
     when: ["= 2", "= 1", "> 2"]
     prove: [leaves, inherited]
@@ -184,9 +187,9 @@ exercises:
       - ""
       - All of these keys have the same successor.
     tell:
-      - {of: leaves, at: hashring, show: [moves], say: "Server D is the next server clockwise, so it inherits C's whole range."}
-      - {of: inherited, at: bars, pause: true, say: "Server D is now a [hot spot], holding {most} keys while B holds only {least}."}
-    shot: {from: leaves, to: inherited, pace: 0.09}
+      - {of: inherited, at: hashring, show: [moves, before], say: "Server D is the next server clockwise, so it inherits C's whole range."}
+      - {at: bars, show: [shares], say: "The load is unbalanced, because D owns far more of the ring than B does."}
+    shot: {from: inherited, to: inherited, still: true}
 
 goals:
   - ask: Make a read fail without changing the ring.

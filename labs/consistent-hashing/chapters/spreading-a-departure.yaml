@@ -1,5 +1,5 @@
 title: When a server leaves
-promise: With virtual nodes, a departing server's keys go to several other servers.
+promise: Follow each range of a departing server to its new owner.
 seconds: 45
 
 terms:

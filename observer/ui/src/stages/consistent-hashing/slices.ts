@@ -19,6 +19,11 @@ export function slicesOf(points: Points, inside: readonly number[]): Slice[] {
 /** To which a hash belongs: it ends at the first point from there on. */
 export const sliceAt = (slices: readonly Slice[], hash: number): Slice | undefined => slices.find(s => s.to >= hash) ?? slices[0];
 
+/** The fraction of the ring that a server owns. */
+export function shareOf(slices: readonly Slice[], node: number): number {
+    return slices.filter(s => s.node === node).reduce((sum, s) => sum + ((s.to - s.from) >>> 0 || whole), 0) / whole;
+}
+
 /** What belongs to somebody else now, with its new machine; neighbours that went the same way are one. */
 export function changedOf(before: readonly Slice[], now: readonly Slice[]): Slice[] {
     const changed: Slice[] = [];

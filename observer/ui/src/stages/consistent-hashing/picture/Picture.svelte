@@ -2,7 +2,8 @@
 <script module lang="ts">
     export const parts = [
         ...['modulo', 'hashring', 'replicated', 'formula', 'remainders', 'owners', 'successor'],
-        ...['moves', 'bars', 'before', 'requests', 'available'],
+        ...['moves', 'bars', 'before', 'requests', 'available', 'shares'],
+        ...['totals', 'versus', 'average', 'lookup', 'division'],
     ];
 </script>
 
@@ -16,8 +17,10 @@
     import { lostOf } from '../scene';
     import Bins from './Bins.svelte';
     import Loads from './Loads.svelte';
+    import Lookup from './Lookup.svelte';
     import { letterOf, placementOf } from './placement';
     import Ring from './Ring.svelte';
+    import Totals from './Totals.svelte';
 
     let { state: s, end, at, width, height, show, beads, asking, onbead }: PictureProps<Hashing> = $props();
 
@@ -26,6 +29,7 @@
     const page = $derived({ ...sheet, h: sheet.h - (show.has('moves') || show.has('bars') ? font * 1.2 : 0) });
     const isWide = $derived(width > height * 1.15);
     const sideBySide = $derived(width > height * 1.6);
+    const line = $derived(isWide ? 1.6 : 1.3); // the height of a row of the remainder table, in ems
     const final = $derived(end?.()?.state ?? s);
     const partOf = (c: Cluster): string =>
         isRemainder(c) ? 'modulo' : (c.ring?.now?.copies ?? 1) > 1 ? 'replicated' : 'hashring';
@@ -34,7 +38,7 @@
             (part) => (show.has(part) && s.clusters.find((c) => partOf(c) === part)) || [],
         ),
     );
-    const hasSide = $derived(show.has('bars') || show.has('requests'));
+    const hasSide = $derived(['bars', 'requests', 'totals', 'lookup'].some((part) => show.has(part)));
 
     function split(box: Box, share: number, across: boolean): [Box, Box] {
         if (across)
@@ -49,9 +53,34 @@
     }
     const areas = $derived.by((): Box[] => {
         if (clusters.length > 1) return split(page, sideBySide ? 0.46 : 0.33, sideBySide);
-        return hasSide ? split(page, isWide ? 0.64 : 0.74, isWide) : [page];
+        // The ring has the whole picture until the totals appear.
+        if (show.has('totals') && !show.has('versus')) return [page];
+        return hasSide ? split(page, isWide ? 0.66 : show.has('lookup') ? 0.6 : 0.76, isWide) : [page];
     });
     const side = $derived(hasSide ? areas[1] : undefined);
+
+    const pitch = $derived(font * (show.has('lookup') ? (isWide ? 1.9 : 1.35) : isWide ? 3.8 : 1.6));
+    /** The box of the totals or the lookup, from the baseline of its heading. */
+    const list = $derived(
+        side && {
+            ...side,
+            x: side.x + (isWide ? font * 1.4 : 0),
+            y: isWide ? side.y + side.h / 2 - font * 6 : side.y + font * 0.4,
+        },
+    );
+
+    /** The keys that the latest change moved in a cluster. */
+    function movedIn(c: Cluster | undefined): number {
+        return c ? placementOf(c, c, at, 1).filter((key) => key.from !== key.to).length : 0;
+    }
+    function totalsOf(c: Cluster, keys: number): { label: string; keys: number; kind: string }[] {
+        const servers = insideOf(c).length;
+        return [
+            { label: 'hash mod N', keys: movedIn(s.clusters.find(isRemainder)), kind: 'bad' },
+            { label: 'hash ring', keys: movedIn(c), kind: 'note' },
+            { label: `average: 1/${servers} of ${keys}`, keys: Math.round(keys / servers), kind: 'before' },
+        ].slice(0, show.has('average') ? 3 : 2);
+    }
 
     const panels = $derived(
         clusters.map((cluster, i) => {
@@ -64,7 +93,7 @@
                 !asking &&
                 cluster.ring?.number === later.ring?.number &&
                 keys.some((key) => key.from !== key.to);
-            const header = clusters.length === 1 && isRemainder(cluster) ? font * 8 : font * 1.6;
+            const header = clusters.length === 1 && isRemainder(cluster) ? font * (isWide ? 10 : 8) : font * 1.6;
             const tallest = isRemainder(cluster) ? area.w * 0.42 + font * 3 : area.w;
             const h = Math.min(area.h - header, tallest);
             const y =
@@ -99,6 +128,9 @@
     }
 
     function spotOf(bead: Bead): Point {
+        const row = { totals: 0, lookup: 0, average: 1.6 * font + 2 * pitch, division: 6.8 * pitch }[bead.at];
+        if (list && row !== undefined)
+            return { x: isWide ? list.x - 20 : list.x + list.w - 12, y: list.y + row - font * 0.35 };
         if (side && (bead.at === 'bars' || bead.at === 'requests')) {
             return isWide
                 ? { x: side.x + Math.min(side.w - 14, font * 8.2), y: side.y + side.h / 2 - font * 6 }
@@ -107,6 +139,7 @@
         const panel = panels.find(({ cluster }) => partOf(cluster) === bead.at) ?? panels.at(-1);
         if (!panel) return page;
         const { cluster, head, body } = panel;
+        if (bead.at === 'remainders') return { x: head.x + head.w - font, y: head.y + font * (3.1 + 3 * line) };
         if (isRemainder(cluster))
             return { x: head.x + head.w / 2 - font * 12.8, y: head.y + font * (bead.at === 'formula' ? 3 : 0.7) };
         return { x: body.x + body.w / 2 - 14, y: body.y + body.h / 2 + font * 2.7 };
@@ -117,8 +150,8 @@
 <svg class="picture placement" {width} {height} aria-hidden="true">
     {#each panels as { cluster, later, keys, marksMoves, head, body } (cluster.members[0])}
         {@const middle = head.x + head.w / 2}
-        {@const moved = keys.filter((key) => key.moved === 1).length}
-        {@const example = show.has('formula') || show.has('successor') ? cluster.sum : undefined}
+        {@const moved = keys.filter((key) => (isRemainder(cluster) ? key.moved > 0 : key.moved === 1)).length}
+        {@const example = show.has('formula') || show.has('successor') || show.has('lookup') ? cluster.sum : undefined}
         {@const count = insideOf(cluster).length}
         {#if isRemainder(cluster)}
             <text class="strong" x={middle} y={head.y + font * 1.1} font-size={font * 1.25} text-anchor="middle">
@@ -135,18 +168,18 @@
                 {font}
                 places={Math.max(count, insideOf(later).length)}
                 {marksMoves}
-                example={example?.key}
+                example={show.has('remainders') ? '' : example?.key}
             />
             {#if show.has('remainders')}
                 {@const step = (head.w - font * 3.4) / 20}
                 {#each ['hash', 'mod 4', 'mod 5'] as label, row (label)}
-                    <text x={head.x} y={head.y + font * (3.2 + row * 1.3)} font-size={font - 1}>{label}</text>
+                    <text x={head.x} y={head.y + font * (3.2 + row * line)} font-size={font - 1}>{label}</text>
                 {/each}
-                {#each [['same server', 2], ['different server', 12]] as const as [label, column] (label)}
+                {#each [['unchanged', 2], ['16 of 20 change (80%)', 12]] as const as [label, column] (label)}
                     <text
                         class={column < 4 ? 'note' : 'soft'}
                         x={head.x + font * 3.4 + column * step}
-                        y={head.y + font * 7.3}
+                        y={head.y + font * (3.4 + 3 * line)}
                         font-size={font - 1}
                         text-anchor="middle">{label}</text
                     >
@@ -158,14 +191,14 @@
                             x={x - step / 2 + 1}
                             y={head.y + font * 2.2}
                             width={step - 2}
-                            height={font * 4}
+                            height={font * (1.4 + 2 * line)}
                             rx="3"
                         />{/if}
                     {#each [hash, hash % 4, hash % 5] as value, row (row)}
                         <text
                             class={row === 0 ? 'soft' : 'strong'}
                             {x}
-                            y={head.y + font * (3.2 + row * 1.3)}
+                            y={head.y + font * (3.2 + row * line)}
                             font-size={font - 1}
                             text-anchor="middle">{value}</text
                         >
@@ -215,9 +248,16 @@
                     {keys}
                     box={side}
                     {font}
-                    showsBefore={show.has('before') && cluster.ring?.number === later.ring?.number}
+                    showsShares={show.has('shares')}
+                    showsBefore={show.has('before') &&
+                        !show.has('shares') &&
+                        cluster.ring?.number === later.ring?.number}
                 />
-            {:else if side}
+            {:else if list && show.has('versus')}
+                <Totals rows={totalsOf(cluster, keys.length)} total={keys.length} box={list} {font} {pitch} />
+            {:else if list && example}
+                <Lookup {cluster} {example} box={list} {font} {pitch} showsDivision={show.has('division')} />
+            {:else if side && show.has('requests')}
                 {@const { reads } = cluster}
                 {@const counts = [
                     [reads.length, 'reads during the handoff'],
@@ -225,15 +265,15 @@
                     [reads.filter((r) => r.how !== 'right').length, 'wrong or failed'],
                 ]}
                 {#each counts as [value, label], i (label)}
-                    {@const line = side.y + side.h / 2 + (i - 0.7) * font * 2}
+                    {@const baseline = side.y + side.h / 2 + (i - 0.7) * font * 2}
                     <text
                         class={i === 1 ? 'note' : 'strong'}
                         x={side.x + font * 2.2}
-                        y={line}
+                        y={baseline}
                         font-size={font * 1.4}
                         text-anchor="end">{value}</text
                     >
-                    <text x={side.x + font * 2.7} y={line} font-size={font}>{label}</text>
+                    <text x={side.x + font * 2.7} y={baseline} font-size={font}>{label}</text>
                 {/each}
             {/if}
         {/if}
@@ -277,7 +317,7 @@
             stroke-width: 1.2;
         }
         .stayed {
-            opacity: 0.3;
+            opacity: 0.4;
         }
         .example,
         .pointer {

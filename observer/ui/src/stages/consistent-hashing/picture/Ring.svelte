@@ -28,7 +28,7 @@
     );
     const center = $derived({ x: box.x + box.w / 2, y: box.y + box.h / 2 });
     const radius = $derived(Math.min(box.w, box.h) / 2 - font * 2.3);
-    const disc = $derived(font * (slices.length > 8 ? 0.66 : 0.95));
+    const disc = $derived(font * (slices.length > 12 ? 0.66 : 0.95));
     const [band, r] = $derived([Math.max(6, radius * 0.06), Math.max(3, radius * 0.031)]);
     const spot = (hash: number, distance: number): Point => onRing(center, distance, hash, whole);
     const isDown = (node: number): boolean => isDead(s.nodes[node]?.life);
@@ -66,6 +66,10 @@
             return { key, ...spot(key.hash, radius - band - r * (1.2 + 2.3 * Math.min(lane, 4))) };
         });
     });
+    const points = $derived(cluster.ring?.now?.points ?? 1);
+    const isNumbered = $derived(points === 3 && slices.length <= 12);
+    const labelOf = (node: number, hash: number): string =>
+        letterOf(cluster, node) + (isNumbered ? String((cluster.seats.now[node]?.indexOf(hash) ?? 0) + 1) : '');
     const sample = $derived(dots.find(({ key }) => key.name === example));
 </script>
 
@@ -102,6 +106,7 @@
 {/each}
 {#each labels as { node, to, x, y }, i (i)}
     {@const color = colorOf(cluster, node)}
+    {@const size = Math.max(12, disc * (isNumbered ? 1 : 1.2))}
     <path
         style:stroke={color}
         stroke-width="2"
@@ -112,12 +117,8 @@
         fill="none"
     />
     <circle style:fill={isDown(node) ? 'var(--bg-3)' : color} cx={x} cy={y} r={disc} />
-    <text
-        class={isDown(node) ? 'strong' : 'letter'}
-        {x}
-        y={y + Math.max(12, disc * 1.2) * 0.35}
-        font-size={Math.max(12, disc * 1.2)}
-        text-anchor="middle">{letterOf(cluster, node)}</text
+    <text class={isDown(node) ? 'strong' : 'letter'} {x} y={y + size * 0.35} font-size={size} text-anchor="middle"
+        >{labelOf(node, to)}</text
     >
     {#if isDown(node)}<path class="cross" d={cross({ x, y }, disc * 0.9)} />{/if}
 {/each}
@@ -155,11 +156,13 @@
     >
     <text x={center.x} y={center.y - font * 0.3} font-size={font} text-anchor="middle">Each dot is a key.</text>
     <text x={center.x} y={center.y + font * 1.1} font-size={font} text-anchor="middle">Each letter is a server.</text>
-{:else if slices.length > 40}
-    <text x={center.x} y={center.y - font * 0.3} font-size={font} text-anchor="middle">{slices.length} positions,</text>
-    <text x={center.x} y={center.y + font * 1.1} font-size={font} text-anchor="middle">one stripe each</text>
+{:else if slices.length > 40 && !marksMoves}
+    {#if sample}<circle class="example" cx={sample.x} cy={sample.y} r={r * 1.7} />{/if}
+    {#each radius > font * 7 ? [`${slices.length} positions`, '(one stripe each)'] : [] as line, row (row)}
+        <text x={center.x} y={center.y + font * (row * 1.4 - 0.3)} font-size={font} text-anchor="middle">{line}</text>
+    {/each}
 {:else if slices.length > 8 && !marksMoves}
-    {#each ['Each server is', 'hashed under', `${cluster.ring?.now?.points ?? 1} names.`] as line, row (row)}
+    {#each isNumbered ? ['For server A, we', 'hash three names:', 'A1, A2 and A3.'] : ['Each server', `has ${points}`, 'positions.'] as line, row (row)}
         <text x={center.x} y={center.y + font * (row * 1.3 - 1.5)} font-size={font} text-anchor="middle">{line}</text>
     {/each}
 {:else if sample}

@@ -1,0 +1,52 @@
+<!-- Finding a key's server: the part of the sorted list around its hash, and the division that hash mod N does instead. -->
+<script lang="ts">
+    import { grouped } from '../../../model/format';
+    import type { Box } from '../../shared/scale';
+    import { insideOf, type Cluster, type Sum } from '../hashing';
+    import { sliceAt, slicesOf } from '../slices';
+    import { colorOf, letterOf } from './placement';
+
+    interface Props {
+        cluster: Cluster;
+        example: Sum;
+        box: Box;
+        font: number;
+        pitch: number;
+        showsDivision: boolean;
+    }
+    let { cluster, example, box, font, pitch, showsDivision }: Props = $props();
+
+    const servers = $derived(insideOf(cluster));
+    const slices = $derived(slicesOf(cluster.seats.now, servers));
+    const successor = $derived(sliceAt(slices, example.place));
+    const index = $derived(slices.findIndex((slice) => slice === successor));
+    const entries = $derived(
+        [-2, -1, 0, 1].flatMap((offset) => {
+            const slice = slices[index + offset];
+            return slice ? { ...slice, offset, row: offset + (offset < 0 ? 3 : 4) } : [];
+        }),
+    );
+    const y = (row: number): number => box.y + row * pitch;
+    const column = $derived(box.x + font * 6.6);
+</script>
+
+<text class="strong" x={box.x} y={y(0)} font-size={font}>sorted list of {slices.length} positions</text>
+{#each entries as { to, node, offset, row } (offset)}
+    {#if offset === 0}
+        <rect class="match" x={box.x - 4} y={y(row) - font} width={font * 15.4} height={font * 1.35} rx="3" />
+    {/if}
+    <text x={column - font * 0.5} y={y(row)} font-size={font} text-anchor="end">{grouped(to)}</text>
+    <text style:fill={colorOf(cluster, node)} x={column} y={y(row)} font-size={font}
+        >{letterOf(cluster, node)}{offset === 0 ? ' is the successor' : ''}</text
+    >
+{/each}
+<text class="note" x={column - font * 0.5} y={y(3)} font-size={font} text-anchor="end">{grouped(example.place)}</text>
+<text class="note" x={column} y={y(3)} font-size={font}>← the key's hash</text>
+{#if showsDivision}
+    <text class="strong" x={box.x} y={y(6.8)} font-size={font}>hash mod N: one division</text>
+    <text x={box.x} y={y(7.8)} font-size={font}
+        ><tspan class="note">{grouped(example.place)}</tspan> mod {servers.length} = {example.place % servers.length},
+        so server
+        {letterOf(cluster, servers[example.place % servers.length] ?? 0)}</text
+    >
+{/if}
