@@ -5,7 +5,7 @@ group: system-design
 revision: 2
 promise: How a server decides which requests to reject, and what happens to a burst.
 question: What does “five requests per second” allow?
-seconds: 104
+seconds: 105
 strip: hide
 chapters: [fixed-window, sliding-window-counter, several-gateways]
 
@@ -32,12 +32,12 @@ ending:
     A rate limiter caps the rate at which a client's requests reach the server. These three algorithms allow the same
     average rate, but they handle bursts differently.
   alternatives:
-    - {name: Token bucket, when: Briefly exceeding the limit is harmless. This is the usual choice.}
-    - {name: Sliding window log, when: "The limit must never be exceeded, and you can store a timestamp for each accepted request."}
+    - {name: Token bucket, when: Briefly exceeding the limit is harmless.}
+    - {name: Sliding window log, when: The limit must hold in every one-second window.}
     - {name: Leaky bucket, when: "The server needs an even flow, and requests can wait."}
   real_systems: >
-    Amazon API Gateway uses a token bucket and rejects excess requests with HTTP 429 (Too Many Requests). Many APIs add a
-    Retry-After header that tells the client how long to wait.
+    Amazon API Gateway uses a token bucket and rejects excess requests with HTTP 429 (Too Many Requests). NGINX uses a
+    leaky bucket.
   show: [bucket, window, leaky, busiest, first-second]
   at: again
   try: {say: Try a larger bucket, hint: Raise the capacity to 20 tokens and send 20 requests at once., do: [set n2 burst=20, do n1 burst 20]}
@@ -89,14 +89,15 @@ beats:
     do: [link all all --delay 5ms, do n1 burst 8 b]
     until:
       - {as: burst, event: limiter.Volley node=n1 requests=8}
+      - {as: paid, event: limiter.Decision node=n2 number=2}
       - {as: spent, event: limiter.Decision node=n2 number=8}
       - {as: overflow, event: limiter.Decision node=n3 number=8, after: burst}
     within_ms: 10000
     tell:
-      - {of: burst, at: client, pause: true, say: "One busy client can overload a server. This [rate limiter] restricts each client to an average of 5 requests per second."}
-      - {of: burst, at: bucket, say: "The limiter keeps a bucket of tokens. Each request must spend one token to pass."}
-      - {of: spent, at: rejected, pause: true, show: [name], say: "A [burst] of 8 requests empties the [token bucket], so the last 3 are rejected."}
-    shot: {from: burst, to: spent, pace: 0.008}
+      - {of: burst, at: client, pause: true, say: "A [rate limiter] keeps one client from overloading a server. Here, the limit is 5 requests per second."}
+      - {of: paid, at: bucket, pause: true, say: "The limiter has a bucket of tokens, and each accepted request uses up one token."}
+      - {of: spent, at: rejected, pause: true, show: [name], say: "This [burst] empties the [token bucket], so the last 3 requests are rejected."}
+    shot: {from: burst, to: spent, pace: 0.015}
     why: Why was the last request rejected?
 
   - title: The bucket refills
@@ -106,51 +107,52 @@ beats:
       - {as: drained, event: limiter.Release node=n3 key=b waiting=0, after: overflow}
     within_ms: 10000
     tell:
-      - {of: spent, at: bucket, say: "The bucket gains one token every 200 ms. This [refill rate] works out to 5 requests per second."}
-      - {of: drained, at: client, pause: true, show: [capacity], say: "While the client is idle, the bucket fills to its [capacity] of 5 tokens. A larger capacity would allow larger bursts."}
+      - {of: spent, at: bucket, say: "The bucket gains one token every 200 ms, so its [refill rate] is 5 tokens per second."}
+      - {of: drained, at: client, pause: true, show: [capacity], say: "While the client is idle, tokens accumulate until the bucket reaches its [capacity]."}
     shot: {from: spent, to: drained, pace: 0.2}
 
   - title: Same traffic, stricter algorithm
     show: [window, axis]
     tell:
       - {of: full, at: window, pause: true, say: "A [sliding window log] stores the timestamp of each accepted request."}
-      - {of: full, at: axis, say: "A new request is rejected if the log already holds 5 timestamps from the last second."}
-      - {of: again, at: axis, pause: true, say: "Old timestamps expire as this one-second window slides forward. The window never contains more than 5 accepted requests."}
-    shot: {from: full, to: again, pace: 0.2}
+      - {of: full, at: axis, show: [counting], pause: true, say: "New requests are rejected while the log holds 5 timestamps from the past second."}
+    shot: {from: full, to: full, still: true}
 
-  - title: Waiting in line
+  - title: Queueing the burst
     show: [leaky, axis]
     tell:
-      - {of: burst, at: leaky, say: "A [leaky bucket] queues requests and releases one every 200 ms."}
-      - {of: overflow, at: rejected, pause: true, say: "The burst's first request goes straight through, and the next 5 fill the queue. The last 2 are rejected."}
-      - {of: drained, at: axis, pause: true, say: "Delaying requests to produce an even flow is called [traffic shaping]."}
-    shot: {from: burst, to: drained, pace: 0.2}
+      - {of: overflow, at: leaky, pause: true, say: "A [leaky bucket] is a queue. The first request goes straight through, and the others wait if there is room."}
+      - {of: drained, at: axis, pause: true, say: "The queue releases one request every 200 ms. Smoothing traffic in this way is called [traffic shaping]."}
+    shot: {from: overflow, to: drained, pace: 0.4}
     why: Why did the queued requests wait?
 
   - title: Same traffic, three results
-    show: [bucket, window, leaky, busiest, first-second]
+    show: [compare, bucket, busiest, first-second]
     readings:
       - {as: by_window, measure: worst-window on=n5, from: crowd, to: again}
     tell:
-      - {of: again, at: bucket, say: "Use a token bucket when briefly exceeding the limit is harmless."}
-      - {at: window, check: "{by_window} = 5", say: "Use a sliding window log when the limit must never be exceeded."}
-      - {at: leaky, say: "Use a leaky bucket when the server needs an even flow and requests can wait."}
+      - {of: again, at: bucket, say: "Use a token bucket if briefly exceeding the limit is harmless."}
+      - {at: window, show: [window], check: "{by_window} = 5", say: "For a strict limit, use a sliding window log, which needs more memory."}
+      - {at: leaky, show: [leaky], say: "For an even flow, use a leaky bucket, which makes requests wait."}
     shot: {from: again, to: again, still: true}
 
 exercises:
-  # Steps 3 and 5 replay this traffic.
+  # Steps 3 and 5 and the second question replay this traffic.
   - name: first-second
     after_beat: 2
     show: [bucket, name, refill, capacity, axis, busiest, first-second]
-    situation: The bucket is full. The client sends a burst of 8 requests, followed by one request every 100 ms.
-    ask: How many requests are accepted in the first second?
+    situation: The bucket is full. The client will send a burst of 8 requests, followed by one request every 100 ms.
+    ask: How many requests will be accepted in the first second?
     choices: [Exactly 5, 9 or 10, More than 12]
     do: do n1 burst 8
     until:
       - {as: crowd, event: limiter.Volley node=n1 requests=8}
+      - {as: used, event: limiter.Decision node=n2 key=a number=16}
       - as: full
         event: limiter.Decision node=n5 key=a number=16
+        after: crowd
         then: set n1 shape=steady load=10
+      - {as: blocked, event: limiter.Decision node=n5 key=a, count: 4}
       - as: again
         event: limiter.Decision node=n5 key=a outcome=admitted
         then: set n1 shape=silent
@@ -160,15 +162,35 @@ exercises:
     measure: reading of=by_bucket
     when: ["<= 5", "> 5 and <= 12", "> 12"]
     prove: [crowd, again]
-    found: The bucket accepts {by_bucket} requests
+    found: The limiter accepts {by_bucket} requests
     wrong:
       - The bucket starts with 5 tokens and gains more during that second.
       - ""
       - Each request needs a token, and a new token arrives only every 200 ms.
     tell:
-      - {of: crowd, at: bucket, say: "The burst spends the 5 saved tokens. Later requests spend the newly added tokens."}
-      - {of: again, at: axis, pause: true, check: "{by_bucket} > 5", say: "The limit is only an average, so a client can briefly exceed it."}
-    shot: {from: crowd, to: again, pace: 0.2}
+      - {of: used, at: bucket, pause: true, say: "The burst uses up the 5 saved tokens."}
+      - {of: again, at: axis, pause: true, check: "{by_bucket} > 5", say: "Later requests use new tokens, so the client briefly exceeds 5 requests per second."}
+      - {at: axis, show: [parameters], pause: true, say: "**The capacity limits the size of a burst, and the refill rate limits the long-term average.**"}
+    shot: {from: used, to: again, pace: 0.4}
+
+  - name: next-accepted
+    after_beat: 3
+    show: [window, axis, counting]
+    situation: After the burst, the client sends one request every 100 ms.
+    ask: When will this limiter accept another request?
+    choices: [After about 100 ms, After about 200 ms, After about one second]
+    measure: between a=full b=again
+    when: ["< 150 ms", ">= 150 ms and < 600 ms", ">= 600 ms"]
+    prove: [full, again]
+    found: Nothing is accepted for about one second
+    wrong:
+      - The burst's timestamps are still inside the window at that point.
+      - The log has no refill rate. A timestamp counts for a full second.
+      - ""
+    tell:
+      - {of: blocked, at: axis, say: "The burst's timestamps stay in the window for a full second."}
+      - {of: again, at: axis, pause: true, say: "Once the window slides past the burst, the next request is accepted."}
+    shot: {from: blocked, to: again, pace: 0.2}
 
 goals:
   - ask: Make the token bucket accept more than ten requests at once.

@@ -77,7 +77,13 @@ describe('the requests', () => {
 
 it('does not reveal any decision while the question is open', () => {
     const svg = draw(['bucket', 'refill', 'axis', 'busiest', 'first-second'], burst + 1.1 * second, 1050, 720, true);
-    expect(svg).not.toMatch(/in one second|saved tokens|\d rejected/);
+    expect(svg).not.toMatch(/in the first second|saved tokens|\d rejected/);
+});
+
+it('stops at the burst while the question about the log is open', () => {
+    const svg = draw(['window', 'axis', 'counting'], burst + 1.1 * second, 1050, 720, true);
+    expect(svg).toContain('5 accepted in the past second');
+    expect(svg).toContain('3 rejected');
 });
 
 it('names the drawback of each limiter in the comparison', () => {

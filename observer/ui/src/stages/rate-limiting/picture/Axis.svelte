@@ -16,9 +16,24 @@
         marksBusiest: boolean;
         firstSecond: boolean; // the busiest interval is the one that starts with the burst
         explains: boolean; // label the saved tokens and the new ones
+        namesParameters: boolean; // label them with the capacity and the refill rate instead
+        counts: boolean; // draw the sliding window
         current: boolean; // the newest sentence is about this limiter
     }
-    let { track, axis, at, since, font, plain, marksBusiest, firstSecond, explains, current }: Props = $props();
+    let {
+        track,
+        axis,
+        at,
+        since,
+        font,
+        plain,
+        marksBusiest,
+        firstSecond,
+        explains,
+        namesParameters,
+        counts,
+        current,
+    }: Props = $props();
 
     const { limiter, lane, requests } = $derived(track);
     const { box, x, y, top, r } = $derived(axis);
@@ -45,11 +60,14 @@
     const clock = $derived(byClock(lane, at));
     const count = (from: number): number => times.filter((t) => t >= from && t < from + period).length;
     const rowY = (row: number): number => y - r * (1.3 + 2.2 * row);
-    const drawback = $derived.by(() => {
-        if (limiter === 'window') return 'stores a timestamp per accepted request';
-        if (limiter === 'leaky')
-            return `delays requests by up to ${Number(((lane.rule.burst * period) / limit / 1e9).toFixed(1))} s`;
-        return `can exceed the limit of ${limit} per second`;
+    const [benefit, drawback] = $derived.by(() => {
+        if (limiter === 'window')
+            return [`accepts at most ${limit} in any one second`, 'stores a timestamp per accepted request'];
+        if (limiter === 'leaky') {
+            const longest = Number(((lane.rule.burst * period) / limit / 1e9).toFixed(1));
+            return ['keeps bursts away from the server', `delays requests by up to ${longest} s`];
+        }
+        return ['adds no delay and needs little memory', `can exceed the limit of ${limit} per second`];
     });
     const fixed = $derived(
         !plain && (limiter === 'fixed' || limiter === 'counter')
@@ -87,18 +105,19 @@
         <rect class={current ? 'window' : 'interval'} x={left} y={top} width={right - left} height={y - top} rx="3" />
         <text x={right} y={top - font * 0.4} font-size={font} text-anchor="end">
             <tspan class="strong" font-size={font * (plain ? 1.2 : 1.5)}>{best.count}</tspan>
-            {#if firstSecond}{limiter === 'leaky' ? 'released' : 'accepted'}{/if} in one second
+            {#if firstSecond}{limiter === 'leaky' ? 'released' : 'accepted'} in the first second{:else}in one second{/if}
         </text>
         {#if firstSecond && plain}
-            <text x={right - font * 0.6} y={top + font * 1.4} font-size={font} text-anchor="end">{drawback}</text>
+            <text class="benefit" x={left + r * 4.5} y={top + font * 1.4} font-size={font}>+ {benefit}</text>
+            <text class="rejected" x={left + r * 4.5} y={top + font * 2.8} font-size={font}>− {drawback}</text>
         {/if}
     {/if}
-{:else if limiter === 'window' && !plain}
+{:else if limiter === 'window' && !plain && counts}
     <!-- Shifted by one radius, so that a request is drawn either inside the window or outside it. -->
     {@const [left, right] = [x(at - period) + r * 1.1, x(at) + r * 1.1]}
     <rect class="window" x={left} y={top} width={right - left} height={y - top} rx="3" />
     <text class="note" x={Math.max(right, box.x + font * 17.5)} y={top - font * 0.5} font-size={font} text-anchor="end">
-        window (last second): {count(at - period + 1)} of {limit}
+        window: {count(at - period + 1)} accepted in the past second
     </text>
 {:else if limiter === 'counter' && !plain && clock.previous > 0}
     {@render frame('overlap', at - period, clock.from)}
@@ -122,12 +141,16 @@
 {/each}
 {#if explains && dots[0] && dots.length >= lane.rule.burst}
     <text class="note" x={x(dots[0].ns) + r * 2} y={rowY(4) + font * 0.35} font-size={font}
-        >{dots.length - refills.length} saved tokens</text
+        >{namesParameters
+            ? `burst: limited by the capacity of ${lane.rule.burst}`
+            : `${dots.length - refills.length} saved tokens`}</text
     >
     {#if refills.length > 1}
         {@const [left, right] = [x(refills[0]?.ns ?? 0), x(refills.at(-1)?.ns ?? 0)]}
         <path class="message" d="M{left} {rowY(1) + r * 0.6}v{-r * 0.7}H{right}v{r * 0.7}" />
-        <text class="note" x={left} y={rowY(1) - font * 0.55} font-size={font}>{refills.length} new tokens</text>
+        <text class="note" x={left} y={rowY(1) - font * 0.55} font-size={font}
+            >{namesParameters ? 'afterward: limited by the refill rate' : `${refills.length} new tokens`}</text
+        >
     {/if}
 {/if}
 {#each dots as dot, i (i)}<circle class="request" cx={x(dot.ns)} cy={rowY(dot.row)} {r} />{/each}

@@ -63,7 +63,7 @@
         if (limiter === 'leaky') return `releases 1 request every ${duration(interval)}`;
         if (limiter === 'window') return 'timestamps of accepted requests';
         if (show.has('refill')) return `refill rate: 1 token every ${duration(interval)}`;
-        return `${lane.rule.count} requests per second on average`;
+        return `limit: ${lane.rule.count} requests per second`;
     });
     const level = $derived.by(() => {
         if (limiter === 'leaky') return [`${waiting.length - Number(released > 0)} of ${lane.rule.burst}`, 'queued'];
@@ -111,7 +111,7 @@
     {@const spot = inLine(i + 1.3 - Math.min(1, phase / reaches))}
     {#if i > 0 || !current}<circle class="request" cx={spot.x} cy={spot.y} {r} />{/if}
 {/each}
-{#if lined > 1 && index === 0 && limiter !== 'leaky'}
+{#if lined > 1 && index === 0 && phase < reaches && limiter !== 'leaky'}
     <text
         class="accepted"
         x={inLine((lined + 1.6) / 2).x}

@@ -5,6 +5,7 @@
     export const parts = [
         ...limiters,
         ...['name', 'refill', 'capacity', 'axis', 'busiest', 'first-second', 'gateways', 'shared'],
+        ...['parameters', 'counting', 'compare'],
         ...['client', 'server', 'rejected', 'formula'], // only for markers
     ];
 </script>
@@ -48,6 +49,8 @@
     // A question or a live step starts with an empty picture.
     const burst = $derived.by(() => {
         const latest = latestBurst(final);
+        // The question about the log continues a burst that the previous step showed.
+        if (show.has('counting')) return latest;
         if (asking) return undefined;
         // Steady traffic follows the question's burst. That result stays in view until its replay begins.
         if (latest && show.has('first-second') && s.asked.some((a) => a.number >= latest.to)) return latest;
@@ -55,10 +58,13 @@
     });
     const since = $derived(burst?.at ?? playhead);
     // Stopping the clock after one second ensures that every limiter has seen the same requests.
-    const at = $derived(show.has('first-second') ? Math.min(playhead, since + period) : playhead);
+    const at = $derived.by(() => {
+        if (show.has('counting') && (asking || live)) return Math.min(playhead, since + period * 0.09);
+        return show.has('first-second') ? Math.min(playhead, since + period) : playhead;
+    });
     const tracks = $derived(shown.flatMap((limiter) => trackOf(limiter, s, final, burst) ?? []));
-    const only = $derived(tracks.length === 1 ? tracks[0] : undefined);
-    const plain = $derived(tracks.length > 2);
+    const only = $derived(tracks.length === 1 && !show.has('compare') ? tracks[0] : undefined);
+    const plain = $derived(tracks.length > 2 || show.has('compare'));
 
     const zero = $derived(usesClock ? Math.floor(since / period) * period : since);
     const range = $derived.by((): [number, number] => {
@@ -73,7 +79,7 @@
 
     const hasFlow = $derived(only !== undefined && !usesClock);
     const queues = $derived(only?.limiter === 'leaky');
-    const hasAxes = $derived(!hasFlow || (show.has('axis') && !asking));
+    const hasAxes = $derived(!hasFlow || (show.has('axis') && (!asking || show.has('counting'))));
     const hasLegend = $derived(height >= 360);
     const footer = $derived(font * (hasLegend ? 3.2 : 1.5));
     const flow = $derived(flowOf({ ...page, h: hasAxes ? Math.max(190, page.h * 0.56) : page.h }, scale, queues));
@@ -83,7 +89,10 @@
             : only
               ? page.y + (only.limiter === 'counter' ? page.h * 0.38 : font * 4)
               : page.y;
-        const pitch = Math.min(260 * unit, (page.y + page.h - footer - top) / tracks.length);
+        const pitch = Math.min(
+            260 * unit,
+            (page.y + page.h - footer - top) / (show.has('compare') ? 3 : tracks.length),
+        );
         const inset = !only && !usesClock && unit > 1.4 ? 110 * unit : 0;
         return tracks.map((track, i) => {
             const box = { x: page.x + inset, y: top + i * pitch, w: page.w - inset, h: pitch - (only ? 0 : 4 * unit) };
@@ -175,6 +184,8 @@
                 marksBusiest={show.has('busiest')}
                 firstSecond={show.has('first-second')}
                 explains={show.has('refill')}
+                namesParameters={show.has('parameters')}
+                counts={!hasFlow || show.has('counting')}
                 current={plain && beads.some((bead) => bead.now && bead.at === track.limiter)}
             />
         {/each}
@@ -243,6 +254,10 @@
         }
         .accepted {
             fill: var(--k-request);
+            font-weight: 500;
+        }
+        .benefit {
+            fill: var(--ok);
             font-weight: 500;
         }
         .rejected {
