@@ -47,8 +47,6 @@ terms:
     say: A state in which two servers act as the primary at the same time, so they can accept conflicting writes.
   - name: detection time
     say: The time from a crash until the failure detector suspects the crashed server.
-  - name: adaptive timeout
-    say: A timeout that the monitor computes from the recent gaps between a server's heartbeats.
 
 ending:
   what: >-
@@ -57,11 +55,10 @@ ending:
   alternatives:
     - {name: Short timeout, when: Fast recovery matters most.}
     - {name: Long timeout, when: An unnecessary failover would be expensive.}
-    - {name: Adaptive timeout, when: Network conditions change over time.}
-    - {name: Servers monitor each other, when: The cluster is too large for one monitor.}
+    - {name: Adaptive timeout, when: Network delays change over time.}
   real_systems: >-
-    The default timeout is one second for an etcd leader and 45 seconds for a Kafka consumer. Cassandra uses an adaptive
-    detector called phi accrual. Many databases prevent conflicting writes with fencing, which blocks the old primary.
+    The default timeout is one second for an etcd leader and 45 seconds for a Kafka consumer. Cassandra adapts its timeout
+    to recent heartbeats. Many databases prevent split brain with fencing, which blocks the old primary's writes.
   show: [n3, n4, second-monitor, silence, belief, detection, losses, rule]
   at: enough
   try: {say: Pause server B, hint: Resume the server afterward and watch the monitor trust it again., do: [pause n3]}
@@ -79,7 +76,7 @@ beats:
       - {event: send Beat node=n2, count: 3, as: later}
     within_ms: 15000
     tell:
-      - {of: begun, at: monitor, say: "A crashed server cannot report its own failure, so a separate monitor has to detect the crash."}
+      - {of: begun, at: monitor, say: "Servers can crash without warning, so a monitor watches them. It acts as a [failure detector]."}
       - {of: arrived, at: wire, say: "Every 100 ms, each server sends the monitor a short message called a [heartbeat]."}
     shot: {from: begun, to: later, pace: 0.06}
 
@@ -94,12 +91,12 @@ beats:
       - {event: heartbeat.Opinion node=n1 peer=2 detector=fixed suspected=true, as: verdict}
     within_ms: 15000
     tell:
-      - {of: reset, at: silence, say: "Each heartbeat restarts a one-second timer at the monitor. This time limit is the [timeout]."}
+      - {of: reset, at: silence, say: "Each heartbeat restarts a one-second [timeout] for the server that sent it."}
       - {of: killed, at: n2, say: "Only one server, the [primary], accepts writes. We kill the current primary, server A."}
       - of: verdict
         at: belief
         pause: true
-        say: The timeout expires, so the monitor's [failure detector] suspects that server A has crashed.
+        say: The timeout expires, so the monitor suspects that server A has crashed.
       - {at: failover, show: [failover], pause: true, say: "The monitor performs a [failover] by making server B the new primary."}
     shot: {from: reset, to: verdict, pace: 0.3}
     why: Why does the monitor suspect server A?
@@ -108,11 +105,14 @@ beats:
     show: [n2, n3, n4, silence, belief, failover]
 
   - title: The danger of a false positive
-    show: [n2, n3, n4, silence, belief, failover, earlier-crash, two-primaries]
+    show: [n3, n4, silence, belief, failover, two-primaries]
+    until:
+      - {event: heartbeat.Gap node=n1 peer=3, count: 7, after: awake, as: rivals}
+    within_ms: 15000
     tell:
-      - {of: awake, at: n3, pause: true, say: "Server B does not know that it was replaced, so there are now two primaries."}
-      - {at: failover, show: [split-brain], pause: true, say: "This state, called [split brain], can corrupt data through conflicting writes."}
-    shot: {from: awake, to: awake, still: true}
+      - {of: rivals, at: n3, pause: true, say: "Server B does not know that it was replaced, so there are now two primaries."}
+      - {at: overlap, show: [split-brain], pause: true, say: "Both primaries accept writes, so their data can diverge. This is called [split brain]."}
+    shot: {from: rivals, to: rivals, still: true}
 
   - title: Choosing the timeout
     show: [n4, second-monitor, silence, belief, detection]
@@ -128,10 +128,11 @@ beats:
     within_ms: 15000
     tell:
       - {of: crash, at: second-monitor, say: "We add a second monitor with a 250 ms timeout and then kill server C."}
-      - {of: slow, at: detection, pause: true, say: "The delay until a monitor suspects the crashed server is the [detection time]."}
-      - at: second-monitor
+      - {of: fast, at: detection, pause: true, say: "The new monitor suspects server C after {fast - crash}. This delay is the [detection time]."}
+      - of: slow
+        at: monitor
         pause: true
-        say: The shorter timeout cuts this delay from {slow - crash} to {fast - crash}, so a failover could start sooner.
+        say: The original monitor takes {slow - crash}, so an outage would last longer.
         check: "{fast - crash} < {slow - crash}"
     shot: {from: crash, to: slow, pace: 0.25}
 
@@ -141,6 +142,7 @@ beats:
 exercises:
   - name: frozen-primary
     after_beat: 3
+    show: [n2, n3, n4, silence, belief, failover, earlier-crash]
     situation: Server B, the new primary, is about to pause for two seconds without crashing.
     ask: What will the monitor do?
     choices:
@@ -169,8 +171,8 @@ exercises:
       - ""
       - This monitor only listens, and a paused server could not answer a ping anyway.
     tell:
-      - {of: paused, at: n3, say: "Server B stalls, as it would in a long [garbage collection pause]."}
-      - {of: frozen, at: silence, show: [earlier-crash], pause: true, say: "**To the monitor, a pause looks exactly like a crash,** so server C becomes the primary."}
+      - {of: paused, at: n3, say: "Server B goes silent, as it would in a long [garbage collection pause]."}
+      - {of: frozen, at: silence, pause: true, say: "**To the monitor, a pause looks exactly like a crash,** so server C becomes the primary."}
       - {of: cleared, at: suspicion, say: "Server B resumes. Suspecting a server that has not crashed is a [false positive]."}
     shot: {from: paused, to: cleared, pace: 0.5}
 
@@ -212,9 +214,9 @@ exercises:
     tell:
       - {of: gap, at: detection, if: "{gap.missed} = 2", pause: true, say: "Two lost heartbeats leave a 300 ms gap, which exceeds the 250 ms timeout."}
       - {of: gap, at: detection, if: "{gap.missed} != 2", pause: true, say: "In this run, the network dropped {gap.missed} heartbeats, and the gap exceeded the 250 ms timeout."}
-      - {of: gap, at: belief, pause: true, say: "**A shorter timeout detects crashes sooner, but it causes more false positives.**"}
-      - {of: gap, at: second-monitor, pause: true, say: "If network conditions vary, use an [adaptive timeout], which adjusts automatically."}
-    shot: {from: lossy, to: gap, pace: 0.2}
+      - {of: enough, at: second-monitor, show: [n4, detection, rule], pause: true, say: "**A shorter timeout detects crashes sooner, but it causes more false positives.**"}
+      - {at: monitor, show: [choice], pause: true, say: "Choose a long timeout if you cannot afford unnecessary failovers."}
+    shot: {from: lossy, to: enough, pace: 0.5}
 
 goals:
   - ask: Make two running nodes suspect each other.

@@ -5,7 +5,7 @@
     import Disc from '../../../walk/Disc.svelte';
     import Numeral from '../../../walk/Numeral.svelte';
     import type { Bead, PictureProps } from '../../../walk/picture';
-    import { droppedOn, rulesOf, type Heartbeats } from '../heartbeat';
+    import { droppedOn, monitor, rulesOf, type Heartbeats } from '../heartbeat';
     import { clamp } from '../../shared/geometry';
     import {
         crashPeriodOf,
@@ -63,6 +63,10 @@
         const { timeout, phi } = rulesOf(s, watcher);
         if (show.has('both-detectors'))
             return kind === 0 ? `Fixed timeout of ${inMs(timeout)}` : `Phi accrual with threshold ${phi}`;
+        if (show.has('choice'))
+            return timeout < rulesOf(s, monitor).timeout
+                ? 'Short timeout: faster recovery'
+                : 'Long timeout: fewer false positives';
         if (show.has('second-monitor') || show.has('failover') || show.has('timers'))
             return `Monitor with a ${inMs(timeout)} timeout`;
         return roleOf(watcher) === 'the monitor' ? 'Monitor' : `Monitor (${roleOf(watcher)})`;
@@ -88,9 +92,12 @@
         // An earlier crash is drawn only as far as the lanes that it is compared with.
         const upTo = earlier && !isRule ? at + earlier.from - usual.from : at;
         const suspicions = suspicionsOf(s, row, upTo).filter(
-            (one) => inView(one) && (dead || !zooms || one.from > s.degradedAt),
+            (one) =>
+                inView(one) &&
+                (!earlier || upTo >= one.lastBeat + timeout) &&
+                (dead || !zooms || one.from > s.degradedAt),
         );
-        const open = suspicionsOf(s, row, at).find((one) => !one.over);
+        const open = (earlier ? suspicions : suspicionsOf(s, row, at)).find((one) => !one.over);
         const detectedAt = open ? reportedAt(belief, row.kind, open) : at;
         const gap = show.has('losses') && !dead && !asking ? lossGapOf(s, row, at) : undefined;
         const counts = (zooms || !!gap?.length) && !dead;
@@ -129,7 +136,9 @@
                 capitalized(roleOf(row.peer)) +
                 (isRule ? (dead ? ' crashes' : ' is healthy') : earlier ? "'s earlier crash" : ''),
             alarmed: counts ? mistakes > 0 : !!open && !isRule,
-            beats: (belief?.heard ?? []).filter((beat) => beat.at > period.from && beat.at < period.to),
+            beats: (belief?.heard ?? []).filter(
+                (beat) => beat.at > period.from && beat.at < period.to && (!earlier || beat.at <= upTo),
+            ),
             lost: gap ? lossesOf(s, row).filter((ns) => ns > gap.from && ns <= at) : [],
             silences: show.has('silence') ? silencesOf(belief, upTo, interval).filter(inView) : [],
             timer:
@@ -162,6 +171,24 @@
     );
     const former = $derived(!asking && s.race?.node === primary - 1 ? primary - 1 : 0);
     const badgeY = (peer: number): number => serverY(peer) - disc.r - font * 0.95;
+    /** When the replaced primary and its successor each act as the primary. Nothing tells the former to stop. */
+    const reigns = $derived.by(() => {
+        const [old, next] = lanes;
+        const mistake = old?.suspicions.at(-1);
+        if (!show.has('split-brain') || !old || !next || !mistake) return undefined;
+        const [resumed, now] = [old.x(mistake.to), old.x(at)];
+        const [upper, lower] = [old.y + half + font * 0.6, next.y - half - font * 2.1];
+        return {
+            bars: [
+                { from: left, to: old.x(mistake.lastBeat), y: upper },
+                { from: resumed, to: now, y: upper },
+                { from: next.x(mistake.from), to: now, y: lower },
+            ],
+            overlap: { from: resumed, to: now, top: upper - 4, bottom: lower + font * 1.5 + 4 },
+            labelY: (upper + lower) / 2 + font * 1.1,
+            legendY: below(next) + font * 0.4,
+        };
+    });
     const measureX = (lane: Lane, text: string, from: number, to: number): number =>
         clamp(left + textWidth(text) / 2, (lane.x(from) + lane.x(to)) / 2, right - textWidth(text) / 2);
 
@@ -184,6 +211,8 @@
         const panel = layout.panels[['monitor', 'second-monitor'].indexOf(bead.at)];
         if (panel) return { x: right - gap / 2, y: panel.top + (small ? 14 : 28) };
         if (!lane) return { x: width / 2, y: height / 2 };
+        if (bead.at === 'overlap' && reigns)
+            return { x: reigns.overlap.from - textWidth('split brain') - gap * 1.5, y: reigns.labelY - font * 0.35 };
         if (bead.at === 'wire') return { x: onWire(lane, 0.55).x, y: lane.y + gap * 1.3 };
         if (bead.at === 'failover') return { x: disc.x + textWidth('primary') / 2 + gap * 1.5, y: badgeY(primary) };
         if (bead.at === 'belief' && show.has('second-monitor'))
@@ -238,7 +267,7 @@
 
         <g data-row={lane.peer}>
             <text x={left} y={above(lane)}>{lane.name}</text>
-            {#if show.has('belief')}<text
+            {#if show.has('belief') && !reigns}<text
                     class="status"
                     class:alarmed={lane.alarmed}
                     class:measured={isRule && !lane.counts}
@@ -258,7 +287,8 @@
             {/each}
             {#each lane.suspicions as suspicion (suspicion.from)}
                 {@const [from, to] = [lane.x(suspicion.from), lane.x(suspicion.to)]}
-                {@const text = suspicion.over ? 'false positive' : 'suspected'}
+                {@const text =
+                    suspicion.over && to - from > textWidth('false positive') ? 'false positive' : 'suspected'}
                 {@const more = zooms ? 6 : 0}
                 <rect
                     class="suspicion"
@@ -320,15 +350,37 @@
                     y={below(lane) + font * 0.6}
                     text-anchor="middle">{text}</text
                 >
-            {:else if roomy && !isRule && i === lanes.length - 1}
+            {:else if roomy && !isRule && !reigns && i === lanes.length - 1}
+                {#if !show.has('belief')}<text class="note" x={left} y={below(lane)}>Each line is one heartbeat.</text
+                    >{/if}
                 <text class="note" x={right} y={below(lane)} text-anchor="end">time →</text>
             {/if}
         </g>
     {/each}
 
+    {#if reigns}
+        {@const { from, to, top, bottom } = reigns.overlap}
+        {#each reigns.bars as bar, i (i)}
+            <rect
+                class="badge-shape"
+                x={bar.from}
+                y={bar.y}
+                width={Math.max(0, bar.to - bar.from)}
+                height={font * 1.5}
+                rx="3"
+            />
+            {#if i > 0}<text class="inverse" x={(from + to) / 2} y={bar.y + font * 1.1} text-anchor="middle"
+                    >writes</text
+                >{/if}
+        {/each}
+        <rect class="overlap" x={from - 3} y={top} width={to - from + 6} height={bottom - top} rx="4" />
+        <text class="trouble" x={from - 9} y={reigns.labelY} text-anchor="end">split brain</text>
+        <text class="note" x={left} y={reigns.legendY}>Blue: the server is accepting writes.</text>
+    {/if}
+
     {#each layout.servers as { peer, y } (peer)}
         {@const isRival = show.has('two-primaries') && peer === former && !isDead(s.truth[peer]?.life)}
-        {@const trouble = show.has('split-brain') && (isRival || peer === primary) ? 'split brain' : troubleOf(s, peer)}
+        {@const trouble = troubleOf(s, peer)}
         <Disc x={disc.x} {y} r={disc.r} name={nameOf(peer)} life={s.truth[peer]?.life} />
         {#if roomy}
             <text class="trouble" x={disc.x} y={y + disc.r + font * 1.15} text-anchor="middle">{trouble}</text>
@@ -424,6 +476,12 @@
     }
     .lost.thin {
         stroke: var(--ink);
+        stroke-width: 2;
+    }
+    .overlap {
+        fill: var(--fault);
+        fill-opacity: 0.1;
+        stroke: var(--fault);
         stroke-width: 2;
     }
     .crash {

@@ -2,7 +2,7 @@
 <script module lang="ts">
     export const parts = [
         ...['n1', 'n2', 'n3', 'n4', 'n5'], // the servers that get a lane
-        ...['monitor', 'wire', 'suspicion'], // always drawn, and named only to place a marker
+        ...['monitor', 'wire', 'suspicion', 'overlap'], // always drawn, and named only to place a marker
         'silence', // gaps between heartbeats, and the timeout
         'timers', // the timeout of healthy servers, too
         'belief',
@@ -10,7 +10,8 @@
         'failover',
         'earlier-crash', // lines up a killed server's lane with the newest silence
         'two-primaries', // a replaced primary that is running again gets its badge back
-        'split-brain',
+        'split-brain', // when each server acts as the primary
+        'choice', // the panels' titles name what each timeout is good for
         'losses', // a close view of the gap that lost heartbeats leave
         'second-monitor',
         'both-detectors',

@@ -109,6 +109,7 @@ export function periodOf(s: Heartbeats, show: ReadonlySet<string>, end: number):
     // This period is as long as that of a crash, so the summary's lanes share one time scale.
     if (show.has('losses') && s.degradedAt > 0)
         return { from: s.degradedAt - 0.35 * timeout, to: s.degradedAt + 1.25 * timeout };
+    if (show.has('two-primaries')) return ending(3.6 * timeout, 0.05 * timeout);
     if (show.has('timers')) return ending(2.5 * timeout, 1.05 * timeout);
     if (show.has('detection')) return ending(1.6 * timeout, 0.12 * timeout);
     return show.has('silence') ? ending(2.8 * timeout, 0.05 * timeout) : ending(12 * interval, interval);
