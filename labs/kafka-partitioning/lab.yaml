@@ -3,10 +3,10 @@
 name: kafka-partitioning
 title: Kafka Topic Partitioning
 group: kafka
-revision: 2
+revision: 3
 promise: Why Kafka splits a topic into partitions, and how keys keep related records in order.
 question: How can several consumers share a topic without mixing up its records?
-seconds: 101
+seconds: 105
 strip: hide
 chapters: [adding-a-partition, two-hash-functions]
 
@@ -24,17 +24,17 @@ terms:
 
 ending:
   what: >
-    Partitions let a consumer group read a topic in parallel, but Kafka preserves order only within a partition.
-    Give records the same key when their order matters.
+    Partitions let a consumer group read a topic in parallel, but Kafka guarantees order only within a partition.
+    Records with the same key stay in order as long as the number of partitions does not change.
   alternatives:
     - {name: One partition, when: "All records must stay in order, and one consumer can keep up."}
-    - {name: Partitioning by key, when: "Only the records for the same user or device must stay in order."}
-    - {name: Round-robin, when: Balancing the load matters more than keeping records in order.}
+    - {name: Partitioning by key, when: "Related records must stay in order, like the commands for one lamp."}
+    - {name: Round-robin, when: "Order does not matter, as when you count page views."}
   real_systems: >
-    A real cluster spreads partitions across many brokers, so partitions also scale writes and storage.
-    The Java producer hashes keys by default. For records without a key, it fills a batch for one partition
-    and then switches to another (sticky partitioning).
-  show: [topic, group, partitioner]
+    Kafka's producers hash keys by default. A real cluster spreads partitions across many brokers.
+    Many keys usually share a partition, and one consumer can read several partitions.
+    If a hot key's records must stay in order, make their consumer faster.
+  show: [topic, group, partitioner, lamps]
   at: all_off
   next:
     - {say: Consumer Group Rebalancing, hint: "Who reads a partition after its consumer crashes?", lab: consumer-groups}
@@ -51,7 +51,7 @@ groups:
     protocol: producer
     count: 1
     roles: [{name: the producer, label: P}]
-    settings: [by_itself=false, partitioner=round-robin, rate=10, metadata_max_age_ms=200, "keys=hall attic porch bath"]
+    settings: [by_itself=false, partitioner=round-robin, rate=10, metadata_max_age_ms=200, "keys=hall porch attic"]
     peers: [brokers, producer]
   - name: consumers
     protocol: consumer
@@ -75,7 +75,7 @@ groups:
     protocol: producer
     count: 1
     roles: [{name: the large topic's producer, label: LP}]
-    settings: [topic=large, by_itself=false, rate=10, "keys=hall attic porch bath"]
+    settings: [topic=large, by_itself=false, rate=10, "keys=hall porch attic"]
     peers: [brokers, large-producer]
   - name: large-consumers
     protocol: consumer
@@ -92,7 +92,7 @@ groups:
 
 beats:
   - title: One consumer falls behind
-    show: [peak]
+    show: [peak, topic]
     do: do n6 send - A - B - C - D - E - F - G - H - I - J - K - L
     until:
       - event: kafka.Topic name=lamps
@@ -108,31 +108,30 @@ beats:
     readings:
       - {as: read_by_one, measure: "count event='consumer.Read node=n7'"}
     tell:
-      - {of: first, at: broker, say: "Kafka passes records from producers to consumers through a server called a [broker]."}
-      - {of: reads, say: "The broker appends records to a log called a [partition]. Each record's position is its [offset]."}
-      - {of: last, at: lag, show: [lag, bracket], pause: true, say: "This consumer is too slow, so unread records pile up. That backlog is [consumer lag]."}
-    shot: {from: first, to: last, pace: 0.09}
+      - {of: first, at: broker, pause: true, say: "A producer sends records to a Kafka [topic] on a server called a [broker]."}
+      - {of: reads, pause: true, say: "This topic has one log, called a [partition]. Each record's position is its [offset]."}
+      - {of: last, at: lag, show: [lag, bracket], pause: true, say: "The consumer cannot keep up. Its backlog is called [consumer lag]."}
+    shot: {from: first, to: last, pace: 0.6}
 
   - title: Three partitions share the load
-    show: [peak, lag, topic, group, other-topic, partitioner]
+    show: [peak, lag, topic, other-topic, partitioner]
     until:
       - {event: consumer.Learned partitions=3, count: 3, after: run}
       - event: producer.Learned node=n2 partitions=3
         after: run
         then: do n2 send - A - B - C - D - E - F - G - H - I - J - K - L
       - {event: kafka.Record topic=lamps value=A, as: spread}
-      - {event: kafka.Record topic=lamps value=E, as: rotates}
+      - {event: kafka.Record topic=lamps value=C, as: rotates}
       - {event: kafka.Record topic=lamps value=L, as: all}
     within_ms: 20000
     readings:
       - {as: read_by_three, measure: "count event='consumer.Read offset<4'"}
     tell:
-      - {of: spread, at: topic, say: "A [topic] is a stream of records that Kafka can split into several partitions."}
-      - {of: rotates, at: group, say: "Consumers share the work as a [consumer group]. Each partition is read by only one member."}
-      - {of: all, at: producer, pause: true, check: "{read_by_three} > {read_by_one}", say: "The producer sends records to each partition in turn ([round-robin]). Together, the three consumers keep up."}
-    shot: {from: spread, to: all, pace: 0.09}
+      - {of: rotates, at: producer, pause: true, say: "With three partitions, the producer can write to each in turn. This is called [round-robin]."}
+      - {of: all, at: group, show: [group], pause: true, check: "{read_by_three} > {read_by_one}", say: "A [consumer group] assigns each partition to one consumer. The consumers work in parallel, so they keep up."}
+    shot: {from: spread, to: all, pace: 0.6}
 
-  - title: Do records stay in order?
+  - title: When order matters
     show: [topic, group, partitioner, lamps, pace]
     do: set n2 rate=20
     until:
@@ -140,48 +139,72 @@ beats:
       - {event: consumer.Read node=n4 value=K, after: run}
       - event: consumer.Read node=n5 value=L
         after: run
-        then: [set n3 paused=true record_ms_min=100 record_ms_max=100, set n4 paused=true record_ms_min=700 record_ms_max=700, set n5 paused=true record_ms_min=100 record_ms_max=100, do n2 send hall on attic on porch on bath on hall off attic off porch off bath off]
+        then: [set n3 paused=true record_ms_min=200 record_ms_max=200, set n4 paused=true record_ms_min=700 record_ms_max=700, set n5 paused=true record_ms_min=200 record_ms_max=200, do n2 send hall on hall off porch on porch off attic on attic off]
+      - {event: kafka.Record key=hall value=on, after: start, as: begins}
       - {event: kafka.Record key=attic value=on, after: start, as: on_sent}
-      - {event: kafka.Record no_key=false, count: 8, after: start, as: queued}
+      - {event: kafka.Record no_key=false, count: 6, after: start, as: queued}
     within_ms: 20000
+    tell:
+      - {of: queued, at: lamps, pause: true, say: "Suppose the records are commands that turn three lamps on and then off."}
+    shot: {from: begins, to: queued, pace: 0.3}
 
-  - title: Keys preserve order
-    show: [topic, group, partitioner, lamps, pace, other-lamps]
-    do: [set n2 partitioner=murmur2, do n2 send hall on attic on porch on bath on hall off attic off porch off bath off]
+  - title: Partitioning by key
+    show: [topic, group, partitioner, lamps, pace]
+    do: [set n2 partitioner=murmur2, do n2 send hall on hall off porch on porch off attic on attic off]
     until:
-      - {event: kafka.Record key=attic value=on, as: hashed}
+      - {event: kafka.Record key=hall value=on, as: hashed}
       - {event: kafka.Record key=attic value=off, as: follows}
-      - {event: consumer.Read no_key=false, count: 8, after: start, as: all_off}
+      - {event: consumer.Read no_key=false, count: 6, after: start, as: all_off}
     within_ms: 20000
     readings:
       - {as: still_on, measure: wrong}
     tell:
-      - {of: hashed, at: producer, pause: true, say: "Each record's [key] is the lamp's name. The producer's [partitioner] now hashes the key to choose a partition."}
-      - {of: follows, say: "Both commands for a lamp go to the same partition, so they stay in order."}
-      - {of: all_off, at: lamps, pause: true, check: "{still_on} = 0", say: "Consumer 2 is still slow, but this time no lamp stays lit."}
-    shot: {from: hashed, to: all_off, pace: 0.3}
+      - {of: hashed, at: producer, pause: true, say: "Each record has a [key], the name of its lamp. The producer's [partitioner] now hashes the key to choose a partition."}
+      - {of: follows, say: "**Records with the same key go to the same partition, so they stay in order.**"}
+      - {of: all_off, at: lamps, pause: true, check: "{still_on} = 0", say: "This time, no lamp stays lit."}
+    shot: {from: hashed, to: all_off, pace: 0.35}
 
   - title: One busy key
     show: [topic, group, partitioner, lag, peak]
-    do: [set n3 record_ms_min=250 record_ms_max=250, set n4 record_ms_min=250 record_ms_max=250, set n5 record_ms_min=250 record_ms_max=250, set n2 rate=15, do n2 send hall on hall off attic on hall on hall off porch on hall on hall off attic off hall on hall off]
+    do: [set n3 record_ms_min=250 record_ms_max=250, set n4 record_ms_min=250 record_ms_max=250, set n5 record_ms_min=250 record_ms_max=250, set n2 rate=15, do n2 send hall on hall off attic on hall on hall off hall on porch on attic off hall off hall on hall off]
     until:
-      - {event: kafka.Record topic=lamps, count: 11}
+      - {event: kafka.Record topic=lamps, as: busy}
+      - {event: kafka.Record topic=lamps, count: 11, after: start, as: overloaded}
       - {event: consumer.Learned partitions=6, count: 6, after: run}
       - {event: producer.Learned partitions=6, after: run}
     within_ms: 20000
+    tell:
+      - {of: overloaded, at: lag, pause: true, say: "Now most records have the key “hall”. This [hot key] overloads consumer 1."}
+    shot: {from: busy, to: overloaded, pace: 0.9}
+
+  - title: Ordering versus load balancing
+    show: [topic, group, partitioner, lag, peak, trade-off]
+    do: set n2 partitioner=round-robin
+    until:
+      - event: consumer.Read node=n3 key=hall
+        count: 8
+        after: busy
+        then: do n2 send hall on hall off attic on hall on hall off hall on porch on attic off hall off hall on hall off
+      - {event: kafka.Record topic=lamps, after: start, as: again}
+      - {event: kafka.Record topic=lamps, count: 11, after: start, as: balanced}
+    within_ms: 20000
+    tell:
+      - {of: balanced, at: producer, pause: true, say: "Round-robin balances the load but can reorder the “hall” records. Choose it when order does not matter."}
+    shot: {from: again, to: balanced, pace: 0.9}
 
 exercises:
-  - name: which-lamps-stay-lit
+  - name: which-of-three-lamps
     after_beat: 3
-    situation: The producer has sent commands to switch four lamps on and then off. The consumers start together, but consumer 2 takes longer per record.
-    ask: Which lamps will be lit at the end?
-    choices: [None of them, The attic lamp, The hall and bath lamps]
+    situation: The consumers start together and apply their commands from left to right. Consumer 2 is much slower than the others.
+    ask: Which lamp, if any, will be lit at the end?
+    choices: [None of them, The attic lamp, The hall lamp]
     show: [topic, group, partitioner, lamps, pace]
     do: [set n5 paused=false, set n3 paused=false, set n4 paused=false]
     until:
       - {event: consumer.Read key=attic value=off, as: off_read}
+      - {event: consumer.Read node=n4 key=hall value=off, after: start, as: waiting}
       - {event: consumer.Read node=n4 key=attic value=on, after: start, as: on_read}
-      - {event: consumer.Read no_key=false, count: 8, after: start, as: finished}
+      - {event: consumer.Read no_key=false, count: 6, after: start, as: finished}
     within_ms: 30000
     measure: between a=off_read b=on_read
     when: ["< -1 ms", ">= 0 ms", ">= -1 ms and < 0 ms"]
@@ -190,20 +213,20 @@ exercises:
     wrong:
       - Consumers do not wait for each other, so a later command can be applied first.
       - ""
-      - Their “off” commands are late, but those commands are still applied last.
+      - The hall lamp's “off” command is late, so it is still applied last.
     tell:
-      - {of: off_read, pause: true, say: "The attic lamp's commands are in different partitions. Consumer 3 applies the “off” command first."}
-      - {of: on_read, at: lamps, say: "Consumer 2 then switches the lamp on. **Kafka guarantees order only within a partition.**"}
-    shot: {from: queued, to: finished, pace: 0.3}
+      - {of: waiting, at: unread, pause: true, say: "Consumer 3 has already applied “attic off”, but “attic on” is still waiting."}
+      - {of: on_read, at: lamps, pause: true, say: "Consumer 2 applies “attic on” last. **Kafka guarantees order only within a partition.**"}
+    shot: {from: off_read, to: on_read, pace: 0.7}
 
   - name: lag-with-six-partitions
     after_beat: 5
-    situation: Consumer 1 is falling behind. We send the same records to a new topic with six partitions and six consumers.
-    ask: How large will the worst consumer lag be?
-    choices: [Close to zero, About half as large as now, About the same as now]
+    situation: The consumers are now equally fast. We send the same records to a new topic with six partitions and six consumers. The producer still hashes the keys.
+    ask: What happens to the busiest consumer's lag?
+    choices: [It almost disappears, It drops by about half, It stays about the same]
     show: [topic, group, partitioner, lag, peak, other-topic]
     hide: [other-topic]
-    do: [set n8 rate=15, do n8 send hall on hall off attic on hall on hall off porch on hall on hall off attic off hall on hall off]
+    do: [set n8 rate=15, do n8 send hall on hall off attic on hall on hall off hall on porch on attic off hall off hall on hall off]
     until:
       - {event: kafka.Record topic=large key=hall, as: hot}
       - {event: kafka.Record topic=large, count: 11, after: start, as: piled}
@@ -211,15 +234,14 @@ exercises:
     measure: share event='kafka.Record topic=large key=hall partition=3' of='kafka.Record topic=large key=hall'
     when: ["<= 30", "> 30 and <= 75", "> 75"]
     prove: [hot, piled]
-    found: More partitions do not help
+    found: More partitions cannot split a hot key
     wrong:
       - Idle consumers cannot help, because only one member of the group reads each partition.
       - More partitions can separate different keys, but not records with the same key.
       - ""
     tell:
-      - {of: piled, at: lag, pause: true, say: "All “hall” records now hash to partition 3. A key that overloads its partition is a [hot key]."}
-      - {at: producer, say: "If those records do not need to stay in order, use round-robin to spread them out."}
-    shot: {from: hot, to: piled, pace: 0.14}
+      - {of: piled, at: lag, pause: true, say: "All “hall” records hash to partition 3, so they still overload a single consumer."}
+    shot: {from: hot, to: piled, pace: 0.9}
 
 invariants:
   - {text: "Each partition stores a producer's records once and in order", checker: kafka, invariant: once}

@@ -39,7 +39,7 @@ describe('the picture of partitioning', () => {
     it('calls a lamp wrong only when all its commands have been applied', () => {
         expect(lampsOf(waiting, wholeTopic(waiting), ['kitchen'])).toMatchObject([{ on: false, wrong: false }]);
         expect(lampsOf(done, wholeTopic(done), ['kitchen'])).toMatchObject([
-            { applied: ['off', 'on'], on: true, wrong: true },
+            { sent: ['on', 'off'], applied: ['off', 'on'], on: true, wrong: true },
         ]);
     });
 
@@ -68,7 +68,6 @@ describe('the picture of partitioning', () => {
             position: 0,
             lag: 0,
             consumer: 'ready',
-            recordMs: 250,
         });
         const topics = [3, 6].map((length) => ({
             lanes: Array.from({ length }, (_, i) => lane(i)),
@@ -77,7 +76,7 @@ describe('the picture of partitioning', () => {
         }));
         for (const [width, height] of sizes) {
             const frame = frameOf(width, height);
-            for (const { consumer, wire } of layoutOf(frame, topics, 1, 0).topics.flatMap((topic) => topic.rows)) {
+            for (const { consumer, wire } of layoutOf(frame, topics, 1, false).topics.flatMap((topic) => topic.rows)) {
                 expect(consumer.x + consumer.width).toBeLessThanOrEqual(frame.width);
                 expect(wire).toBeLessThanOrEqual(frame.height);
             }

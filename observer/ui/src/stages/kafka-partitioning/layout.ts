@@ -27,10 +27,11 @@ export interface TopicLayout {
 export interface Layout {
     topics: TopicLayout[];
     producers: Box[];
-    lamps: Box[]; // one for each line of lamps
+    lamps?: Box;
 }
 
 const TITLE = 24;
+const ARROW = 16; // the room for the arrow from the consumer group to the lamps
 
 /** The picture of one partition, which can use the whole width. */
 export function singleLayoutOf(frame: Frame, topic: TopicInput, lane: Lane, bracket: boolean): Layout {
@@ -64,21 +65,20 @@ export function singleLayoutOf(frame: Frame, topic: TopicInput, lane: Lane, brac
             },
         ],
         producers: [{ ...box, y: y - gap - boxHeight }],
-        lamps: [],
     };
 }
 
-export function layoutOf(frame: Frame, topics: readonly TopicInput[], producers: number, lampLines: number): Layout {
+export function layoutOf(frame: Frame, topics: readonly TopicInput[], producers: number, lamps: boolean): Layout {
     const { small, width, height } = frame;
     const margin = small ? 4 : 12;
-    const lampHeight = small ? 50 : clamp(56, height * 0.16, 92);
+    const lampHeight = small ? 56 : 80;
     const producerHeight = small ? 40 : 84;
     const strip = small ? producerHeight + 8 : 0;
     const count = Math.max(
         1,
         topics.reduce((sum, topic) => sum + topic.lanes.length, 0),
     );
-    const fixed = 2 * margin + strip + lampLines * lampHeight + topics.length * (TITLE + 6);
+    const fixed = 2 * margin + strip + (lamps ? lampHeight + ARROW : 0) + topics.length * (TITLE + 6);
     const pitch = clamp(16, (height - fixed) / count, small ? 96 : 112);
     // Crowded rows drop their offsets, and on a phone their labels move from above the row to its left.
     const offsets = pitch >= 58;
@@ -87,7 +87,7 @@ export function layoutOf(frame: Frame, topics: readonly TopicInput[], producers:
     const cell = clamp(10, pitch - under - (labelAbove ? 18 : 0) - (small ? 0 : pitch * 0.1), 58);
 
     const left = small ? 16 : Math.min(width * 0.27, 226);
-    const consumerWidth = small ? 68 : 104;
+    const consumerWidth = small ? 68 : 110;
     const consumerX = width - margin - 6 - consumerWidth;
     let y = margin + Math.max(0, height - fixed - pitch * count) / 2;
     let stripY = y;
@@ -145,17 +145,21 @@ export function layoutOf(frame: Frame, topics: readonly TopicInput[], producers:
                       height: producerHeight,
                   },
         ),
-        lamps: Array.from({ length: lampLines }, (_, i) => {
-            const x = small ? margin : Math.max(margin, left - 160);
-            return { x, y: y + (small ? 2 : 12) + i * lampHeight, width: width - margin - x, height: lampHeight };
-        }),
+        lamps: lamps
+            ? {
+                  x: small ? margin : left,
+                  y: y + ARROW,
+                  width: width - margin - 2 - (small ? margin : left),
+                  height: lampHeight,
+              }
+            : undefined,
     };
 }
 
-/** The center of a lamp's bulb. The left part of the line is kept for its title. */
-export function lampAt(box: Box, index: number, count: number): { x: number; y: number; r: number; width: number } {
-    const title = box.width < 500 ? 72 : 116;
-    const width = Math.min(130, (box.width - title) / Math.max(1, count));
-    const r = clamp(9, box.height * 0.24, 21);
-    return { x: box.x + title + width * (index + 0.5), y: box.y + r + 5, r, width };
+/** The center and radius of a lamp's bulb. The lamp's text is to the right of it. */
+export function lampAt(box: Box, index: number, count: number): { x: number; y: number; r: number } {
+    const width = Math.min(190, box.width / Math.max(1, count));
+    const r = box.height * 0.26;
+    const left = box.x + (box.width - width * count) / 2;
+    return { x: left + width * index + r * 1.4, y: box.y + box.height / 2, r };
 }

@@ -17,11 +17,11 @@ export interface Lane {
     position: number; // the next offset that the consumer will finish
     lag: number;
     consumer: 'ready' | 'slow' | 'paused' | 'none';
-    recordMs: number; // how long the consumer takes to process a record
 }
 
 export interface Lamp {
     key: string;
+    sent: string[]; // the last two commands, in the order in which they were written
     applied: string[]; // the last two commands, in the order in which the consumers applied them
     on: boolean;
     wrong: boolean; // every command has been applied, but the last one that was sent did not win
@@ -88,7 +88,6 @@ export function lanesOf(s: History, burst: Burst, at?: number): Lane[] {
             position,
             lag: end - position,
             consumer: stateOf(consumers[p.index]),
-            recordMs: msOf(consumers[p.index] ?? 0),
         };
     });
 }
@@ -110,9 +109,12 @@ export function lampsOf(s: History, burst: Burst, keys: readonly string[]): Lamp
             .filter((value, i, all) => value !== all[i - 1])
             .slice(-2);
         const last = applied.at(-1);
-        const sent = records.findLast((entry) => entry.key === key)?.value;
+        const sent = records
+            .filter((entry) => entry.key === key)
+            .map((entry) => entry.value)
+            .slice(-2);
         const settled = last !== undefined && !waiting.some((entry) => entry.key === key);
-        return { key, applied, on: last === 'on', wrong: settled && last !== sent };
+        return { key, sent, applied, on: last === 'on', wrong: settled && last !== sent.at(-1) };
     });
 }
 

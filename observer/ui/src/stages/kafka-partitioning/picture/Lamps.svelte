@@ -1,4 +1,4 @@
-<!-- A line of lamps. Under each one are its commands, in the order in which the consumers applied them. -->
+<!-- The lamps. Beside each one are its commands, in the order in which they were sent and in which they were applied. -->
 <script lang="ts">
     import { lampAt, type Box } from '../layout';
     import type { Lamp } from '../scene';
@@ -6,50 +6,38 @@
     interface Props {
         lamps: readonly Lamp[];
         box: Box;
-        title: string;
-        when?: 'now' | 'before'; // if two experiments are compared
         colorOf: (key: string) => string;
         small: boolean;
     }
 
-    let { lamps, box, title, when, colorOf, small }: Props = $props();
-    const size = $derived(small ? 12 : 15);
-    const words = $derived(when ? [`${when}:`, title] : [title]);
+    let { lamps, box, colorOf, small }: Props = $props();
+    const size = $derived(small ? 12 : 16);
+    const listOf = (values: readonly string[]): string => values.map((value) => value.slice(0, 4)).join(', ') || '–';
 </script>
 
-<g
-    class="lamps"
-    opacity={when === 'before' ? 0.6 : 1}
-    font-size={size}
-    data-on={lamps.filter((lamp) => lamp.on).length}
->
-    {#each words as word, i (i)}
-        <text class="title" x={box.x} y={lampAt(box, 0, 1).y + 5 + i * (size + 3)} font-size={small ? 12 : 15}
-            >{word}</text
-        >
-    {/each}
+<g class="lamps" font-size={size} data-on={lamps.filter((lamp) => lamp.on).length}>
+    <rect {...box} rx="6" />
     {#each lamps as lamp, i (lamp.key)}
-        {@const { x, y, r, width } = lampAt(box, i, lamps.length)}
-        {@const bulb = x - width / 2 + r + 4}
+        {@const { x, y, r } = lampAt(box, i, lamps.length)}
+        {@const left = x + r * 1.3}
         <g class="lamp" class:on={lamp.on} class:wrong={lamp.wrong} data-lamp={lamp.key}>
-            {#if lamp.on}<circle class="glow" cx={bulb} cy={y} r={r * 1.15} />{/if}
+            {#if lamp.on}<circle class="glow" cx={x} cy={y} r={r * 1.15} />{/if}
             <path
                 class="bulb"
-                transform="translate({bulb} {y}) scale({r / 10})"
+                transform="translate({x} {y}) scale({r / 10})"
                 d="M-3.5 6C-4 3-7.5 1.5-7.5-3a7.5 7.5 0 1 1 15 0c0 4.5-3.5 6-4 9zM-3 8.5h6M-2 11h4"
             />
-            <text x={bulb + r * 1.2 + 2} y={y + 4} style:fill={colorOf(lamp.key)}>{lamp.key.slice(0, 8)}</text>
-            <text class="applied" x={bulb - r * 0.7} y={y + r + size + 3}
-                >{lamp.applied.map((value) => value.slice(0, 4)).join(', then ')}</text
-            >
+            <text x={left} y={y - size * 0.9} style:fill={colorOf(lamp.key)}>{lamp.key.slice(0, 8)} lamp</text>
+            <text x={left} y={y + size * 0.35}>sent: {listOf(lamp.sent)}</text>
+            <text class="applied" x={left} y={y + size * 1.6}>applied: {listOf(lamp.applied)}</text>
         </g>
     {/each}
 </g>
 
 <style>
-    .lamps .title {
-        fill: var(--ink);
-        font-weight: 500;
+    rect {
+        fill: none;
+        stroke: var(--line-2);
     }
     .lamp text {
         font-family: var(--cond);

@@ -8,13 +8,14 @@
         'topic', // a frame around the partitions
         'broker',
         'group', // a frame around the consumers
-        'pace', // how long each consumer takes per record
+        'pace', // which consumers are fast
+        'unread', // only places a marker, beside the first record that is still waiting
         'lag',
         'bracket', // over the unread records
         'peak', // the picture stops when the last record has been appended
         'other-topic', // the previous experiment, for comparison
         'lamps',
-        'other-lamps', // the lamps of the previous experiment
+        'trade-off', // the previous experiment on the same topic, which hashed the keys
         'history', // all records, instead of those of the latest experiment
     ] as const;
 </script>
@@ -39,7 +40,6 @@
         recordOf,
         wholeTopic,
         type Burst,
-        type Lamp,
         type Lane,
     } from '../scene';
     import Lamps from './Lamps.svelte';
@@ -52,9 +52,13 @@
     const last = $derived(end?.()?.state ?? s);
     const bursts = $derived(show.has('history') ? [] : burstsOf(last));
     const burst = $derived(bursts.at(-1) ?? wholeTopic(last));
-    const previous = $derived(bursts.at(-2));
+    const tradeOff = $derived(show.has('trade-off'));
+    const previous = $derived(bursts.slice(0, -1).findLast((one) => !tradeOff || one.topic === burst.topic));
+    const compared = $derived(
+        previous && (tradeOff || (show.has('other-topic') && previous.topic !== burst.topic)) ? [previous] : [],
+    );
     const keys = $derived(keysOf(last, burst.topic));
-    const focus = $derived(recordOf(last, beads[0]?.event ?? 0)?.key ?? '');
+    const focus = $derived(recordOf(last, beads.at(-1)?.event ?? 0)?.key ?? '');
     const colorOf = (key: string) => keyColor(Math.max(0, keys.indexOf(key)));
 
     function inputOf(one: Burst): TopicInput {
@@ -63,64 +67,54 @@
         const recordsOf = (lane: Lane) =>
             lane.entries.map(({ offset, key, value }): RowRecord => {
                 const read = (show.has('peak') || show.has('lamps')) && offset < lane.position;
-                const focused = key && key === focus && show.has('lamps') && !asking;
-                const state = focused ? 'highlighted' : read ? 'faded' : undefined;
                 return {
                     offset,
                     key,
                     value: key && show.has('peak') ? '' : value,
-                    state,
+                    state: read ? 'faded' : undefined,
                     color: key ? colorOf(key) : undefined,
                 };
             });
-        const counts = (previous && show.has('other-topic') ? [previous, burst] : [one]).flatMap((b) =>
-            lanesOf(last, b),
-        );
+        const counts = [...compared, burst].flatMap((b) => lanesOf(last, b));
         return { lanes, slots: Math.max(4, ...counts.map((lane) => lane.entries.length)), recordsOf };
     }
 
-    const compared = $derived(show.has('other-topic') && previous && previous.topic !== burst.topic ? [previous] : []);
     // Of the earlier topic, only the partition with the largest lag is drawn, which leaves room for the current topic.
     function busiestOf(one: Burst): TopicInput {
         const input = inputOf(one);
         return { ...input, lanes: [...input.lanes].sort((a, b) => b.lag - a.lag).slice(0, 1) };
     }
-    const topics = $derived([...compared.map(busiestOf), inputOf(burst)]);
+    const topics = $derived([...compared.map(tradeOff ? inputOf : busiestOf), inputOf(burst)]);
     const producers = $derived(nodesOf(s, 'producer', burst.topic).slice(0, 2));
-    const lampLines = $derived.by((): { title: string; when?: 'now' | 'before'; lamps: Lamp[] }[] => {
-        if (!show.has('lamps')) return [];
-        if (!show.has('other-lamps') || !previous)
-            return [{ title: keys.length > 1 ? 'lamps' : 'lamp', lamps: lampsOf(s, burst, keys) }];
-        return [
-            { title: 'by key', when: 'now', lamps: lampsOf(s, burst, keys) },
-            { title: 'round-robin', when: 'before', lamps: lampsOf(s, previous, keys) },
-        ];
-    });
+    const lamps = $derived(show.has('lamps') ? lampsOf(s, burst, keys) : []);
     const layout = $derived.by(() => {
         const [topic] = topics;
         const lane = topics.length === 1 && topic?.lanes.length === 1 ? topic.lanes[0] : undefined;
         if (topic && lane) return singleLayoutOf(frame, topic, lane, show.has('bracket'));
-        return layoutOf(frame, topics, producers.length, lampLines.length);
+        return layoutOf(frame, topics, producers.length, lamps.length > 0);
     });
     function titleOf(index: number): string {
         if (!show.has('topic')) return '';
         const earlier = compared[index];
+        if (tradeOff)
+            return earlier ? 'by key: unbalanced, but ordered per key' : 'round-robin: balanced, but can reorder';
         const count = lanesOf(s, earlier ?? burst).length;
         if (earlier) return count === 1 ? 'before: one partition' : `before: the busiest of ${count} partitions`;
-        return `topic with ${count} partition${count === 1 ? '' : 's'}`;
+        return `broker: topic with ${count} partition${count === 1 ? '' : 's'}`;
     }
 
     // An arrow from the consumer group to the lamps that it switches.
     const control = $derived.by(() => {
-        const [topic, line] = [layout.topics.at(-1), layout.lamps[0]];
+        const topic = layout.topics.at(-1);
         const consumer = topic?.rows[0]?.consumer;
-        if (!show.has('group') || !topic || !consumer || !line) return '';
-        const count = lampLines[0]?.lamps.length ?? 0;
-        const lamp = lampAt(line, count - 1, count);
-        const [x, to] = [consumer.x + consumer.width / 2, lamp.x + lamp.width / 2 - 10];
-        const start = `M${x} ${topic.box.y + topic.box.height}`;
-        return to + 12 < x ? `${start}V${lamp.y}H${to}m7 -5l-7 5l7 5` : `${start}v11m-4 -5l4 5l4 -5`;
+        if (!show.has('group') || !topic || !consumer || !layout.lamps) return '';
+        return `M${consumer.x + consumer.width / 2} ${topic.box.y + topic.box.height}V${layout.lamps.y}m-5 -7l5 7l5 -7`;
     });
+
+    const partitionerOf = (node: number): string => s.settings[node]?.partitioner ?? 'murmur2';
+    // The route of a round-robin producer means nothing once its last record has arrived.
+    const isIdle = (node: number): boolean =>
+        !show.has('peak') && (asking || (partitionerOf(node) === 'round-robin' && at > peakOf(last, burst)));
 
     function spotOf(bead: Bead): Point {
         const main = layout.topics.at(-1);
@@ -128,15 +122,20 @@
         const own = main?.rows[record?.partition ?? -1] ?? main?.rows.at(-1);
         const sender = last.choices.findLast((choice) => choice.event <= bead.event)?.node ?? 0;
         const producer = layout.producers[Math.max(0, producers.indexOf(sender))];
-        const [line, lamps] = [layout.lamps[0], lampLines[0]?.lamps ?? []];
         if (bead.at === 'producer' && producer)
             return { x: producer.x + producer.width - 14, y: producer.y + (frame.small ? 12 : 0) };
-        if (bead.at === 'lamps' && line)
-            return { x: line.x + (frame.small ? 56 : 94), y: lampAt(line, 0, lamps.length).y };
+        if (bead.at === 'lamps' && layout.lamps) {
+            const wrong = lamps.findIndex((lamp) => lamp.wrong);
+            return { x: lampAt(layout.lamps, Math.max(0, wrong), lamps.length).x, y: layout.lamps.y - 3 };
+        }
         if (!main || !own) return { x: 0, y: 0 };
-        if (bead.at === 'topic') return { x: main.box.x + 176, y: main.box.y + 12 };
-        if (bead.at === 'broker')
-            return { x: main.box.x + (frame.small ? 68 : 84), y: main.box.y + (frame.small ? 11 : 16) };
+        if (bead.at === 'topic' || bead.at === 'broker')
+            return { x: main.box.x + (frame.small ? 196 : 222), y: main.box.y + 13 };
+        if (bead.at === 'unread')
+            return {
+                x: edgeOf(own.row, own.lane.start + own.lane.entries.length) + 14,
+                y: own.row.y + own.row.height / 2,
+            };
         if (bead.at === 'group') return { x: own.consumer.x - 20, y: main.box.y + 12 };
         if (main.alone && bead.at === 'consumer')
             return { x: own.consumer.x - 16, y: own.consumer.y + own.consumer.height / 2 };
@@ -148,8 +147,8 @@
                 bead.at === 'lag' ? main.rows.reduce((a, b) => (b.lane.lag > a.lane.lag ? b : a)) : own;
             if (bead.at === 'lag')
                 return {
-                    x: consumer.x + consumer.width - (frame.small ? 6 : 0),
-                    y: consumer.y + consumer.height + (frame.small ? 0 : 4),
+                    x: consumer.x + consumer.width - 6,
+                    y: consumer.y + (consumer.height < 32 ? consumer.height / 2 : -4),
                 };
             const crowded = consumer.height < 32;
             return crowded
@@ -182,7 +181,7 @@
             small={frame.small}
             showLag={show.has('lag')}
             showPace={show.has('lamps')}
-            showTime={show.has('pace')}
+            showFast={show.has('pace')}
             showGroup={show.has('group') && !topic.alone && i === layout.topics.length - 1}
         />
     {/each}
@@ -193,18 +192,15 @@
                 {box}
                 {topic}
                 name={producers.length > 1 ? (s.members[node]?.name ?? '') : 'producer'}
-                partitioner={show.has('partitioner') ? (s.settings[node]?.partitioner ?? 'murmur2') : ''}
-                choice={asking && !show.has('peak') ? undefined : choiceOf(s, burst, node, focus)}
+                partitioner={show.has('partitioner') ? partitionerOf(node) : ''}
+                choice={isIdle(node) ? undefined : choiceOf(s, burst, node, focus)}
                 namesHash={show.has('hash-names')}
                 shared={producers.length > 1}
                 small={frame.small}
             />
         {/if}
     {/each}
-    {#each lampLines as { title, when, lamps }, i (title)}
-        {@const box = layout.lamps[i]}
-        {#if box}<Lamps {lamps} {box} {title} {when} {colorOf} small={frame.small} />{/if}
-    {/each}
+    {#if layout.lamps}<Lamps {lamps} box={layout.lamps} {colorOf} small={frame.small} />{/if}
     {#if control}<path d={control} fill="none" stroke="var(--ink-2)" stroke-width="1.5" />{/if}
     {#each numerals as { x, y, bead } (bead.n)}<Numeral {x} {y} {bead} r={10.5} {onbead} />{/each}
 </svg>

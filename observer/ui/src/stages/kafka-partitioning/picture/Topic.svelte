@@ -10,11 +10,11 @@
         small: boolean;
         showLag: boolean;
         showPace: boolean; // says which consumers are slow or paused
-        showTime: boolean; // says how long each consumer takes per record
+        showFast: boolean; // also says which are fast
         showGroup: boolean;
     }
 
-    let { layout, title, small, showLag, showPace, showTime, showGroup }: Props = $props();
+    let { layout, title, small, showLag, showPace, showFast, showGroup }: Props = $props();
     const OVERLOADED = 4; // records of lag
     const box = $derived(layout.box);
 </script>
@@ -32,10 +32,7 @@
         >
     {/each}
 {/if}
-{#if layout.alone}
-    <rect class="topic" {...box} rx="6" />
-    <text class="title" x={box.x + 8} y={box.y + (small ? 16 : 22)} font-size={small ? 14 : 18}>broker</text>
-{:else if title}
+{#if title}
     <rect class="topic" {...box} rx="6" />
     <text class="title" x={box.x + 6} y={box.y + 17} font-size={small ? 13 : 15}>{title}</text>
 {/if}
@@ -54,8 +51,7 @@
         {@const middle = consumer.x + consumer.width / 2}
         {@const hindered = showPace && lane.consumer !== 'ready'}
         {@const crowded = consumer.height < 32 && small}
-        {@const pace =
-            showTime && lane.consumer !== 'paused' ? `${lane.recordMs} ms each` : hindered ? lane.consumer : ''}
+        {@const pace = hindered ? lane.consumer : showFast ? 'fast' : ''}
         {@const notes = [pace, showLag ? `lag ${lane.lag}` : ''].filter(Boolean)}
         {@const name = layout.alone ? 'consumer' : `consumer ${lane.partition + 1}`}
         {@const lines =
@@ -65,7 +61,7 @@
                   ? [notes.join(', ')]
                   : [name, notes.join(', ')]}
         {@const size = layout.alone ? (small ? 15 : 20) : small || consumer.height < 38 ? 12 : 16}
-        <g class="consumer" class:trouble={hindered || (showLag && lane.lag >= OVERLOADED)} data-lag={lane.lag}>
+        <g class="consumer" class:hindered class:trouble={showLag && lane.lag >= OVERLOADED} data-lag={lane.lag}>
             {#if !crowded}<path
                     d="M{x} {row.y + row.height}V{wire}H{layout.alone ? middle : consumer.x + 12}V{consumer.y +
                         consumer.height}"
@@ -100,6 +96,9 @@
     }
     .consumer {
         color: var(--ink-2);
+    }
+    .hindered {
+        color: var(--brass);
     }
     .trouble {
         color: var(--fault);
