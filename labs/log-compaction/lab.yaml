@@ -3,16 +3,15 @@
 name: log-compaction
 title: Log Compaction
 group: kafka
-revision: 2
+revision: 3
 promise: How Kafka shrinks a log without losing the latest value of any key.
 question: Which records can a log discard and still rebuild the current state?
-seconds: 101
+seconds: 106
 strip: hide
 chapters: [old-values, inside-the-cleaner]
 
 terms:
   - {name: key, say: "The part of a record that identifies its subject. Here, the key is an item and the value is its price.", words: [keys]}
-  - {name: changelog, say: "A log in which each record updates one key. Replaying it rebuilds a table of current values."}
   - {name: segment, say: One of the files in which Kafka stores a partition., words: [segments]}
   - {name: active segment, say: "The newest segment, to which the broker appends records. It is never compacted."}
   - {name: log cleaner, say: The background threads in a broker that compact its logs.}
@@ -26,14 +25,12 @@ ending:
     Compaction keeps at least the latest record for each key, so a consumer can rebuild the current state from a short log.
     Older values are lost, and a consumer that falls too far behind can miss a deletion.
   alternatives:
-    - {name: Retention, when: "You need every recent event, such as each payment. This is Kafka's default."}
+    - {name: Retention, when: "You need every recent event, such as all of last week's payments."}
     - {name: Compaction, when: "You need only each key's latest value, such as an account's balance."}
-    - {name: Both, when: "You need only the latest values, and keys that are no longer updated should expire."}
   real_systems: >
-    In Kafka, cleanup.policy selects retention, compaction or both, and delete.retention.ms sets how long tombstones are kept.
-    Kafka Streams restores its tables from compacted changelogs. This lab shows Kafka 3 with tiny segments and short-lived
-    tombstones. Compaction works the same way in Kafka 4.
-  show: [original, table, counts]
+    Kafka stores each partition of a topic as one log. Setting cleanup.policy=compact turns on compaction for a topic.
+    Kafka Streams uses compacted topics, called changelogs, to restore its tables after a crash.
+  show: [original, gaps, table, counts]
   at: rebuilt
   next:
     - {say: Exactly-Once Semantics, hint: "What happens when a producer sends the same record twice?", lab: exactly-once}
@@ -79,26 +76,31 @@ groups:
 
 beats:
   - title: The log keeps growing
-    show: [lanes, table, counts]
-    do: [do n2 send coffee 2.50 tea 2.10 soup 5.00 coffee 2.70 coffee 2.90 tea 2.20 coffee 3.10 tea 2.40 cake 3.90, do n5 send coffee 2.50 tea 2.10 soup 5.00 coffee 2.70 coffee 2.90 tea 2.20 coffee 3.10 tea 2.40 cake 3.90]
+    show: [lanes]
+    do: [do n2 send cola 2.50 tea 2.10 soup 5.00 cola 2.70 cola 2.90 tea 2.20 cola 3.10 tea 2.40 cake 3.90, do n5 send cola 2.50 tea 2.10 soup 5.00 cola 2.70 cola 2.90 tea 2.20 cola 3.10 tea 2.40 cake 3.90]
     until:
       - {event: kafka.Record topic=prices offset=0, as: first}
+      - {event: kafka.Record topic=prices offset=3, as: update}
       - event: kafka.Record topic=prices offset=8
+        as: written
         then: set n3 paused=false
-      - {event: consumer.Read node=n3 offset=0, as: starts}
       - {event: consumer.Read node=n3 offset=8, as: through}
       - {event: kafka.Record topic=retained offset=8, after: start}
     within_ms: 20000
     tell:
-      - {of: first, say: "A cafe stores its prices in a Kafka log. Each record holds a new price for one [key], such as coffee."}
-      - {of: starts, at: position, say: "A new consumer replays this [changelog] to build a table of current prices."}
-      - {of: through, at: table, pause: true, say: "The consumer reads nine records to get four prices, and every update makes the replay longer."}
-    shot: {from: first, to: through, pace: 0.09}
+      - {of: update, pause: true, say: "A cafe appends each price change to a Kafka log, using the item's name as the record's [key]."}
+      - {of: written, at: offsets, pause: true, say: "Each record gets a permanent number, called its [offset]."}
+      - {of: through, at: table, show: [table, counts], pause: true, say: "To build a table of four current prices, a consumer must read all nine records."}
+    shot: {from: first, to: through, pace: 0.5}
 
-  - title: Shrinking the log
+  - title: How the log is stored
+    show: [lanes, segments, gaps]
+    tell:
+      - {of: through, at: active-segment, say: "Kafka stores the log in files called [segments]. Only the newest, the [active segment], accepts new records."}
+    shot: {to: through, still: true}
 
   - title: Compaction versus retention
-    show: [lanes, segments, table, counts, mistakes]
+    show: [lanes, segments, gaps, table, counts, mistakes, hops]
     do: do n1 config retained retention.bytes=350
     until:
       - event: kafka.Cleaned topic=retained
@@ -109,77 +111,90 @@ beats:
       - {event: consumer.Read, count: 9, after: expired, as: both}
     within_ms: 20000
     tell:
-      - {of: expired, at: offsets, pause: true, say: "The remaining records keep their original numbers, called [offsets]."}
-      - {of: rebuilt, at: table, pause: true, say: "Consumer 2 skips the gaps and builds the same table from only four records."}
-      - {of: both, at: mistakes, show: [other-topic], pause: true, say: "The alternative, [retention], deletes the oldest segments regardless of their keys. Here, the only soup record is lost."}
-      - {of: both, at: segments, pause: true, say: "Compaction erases history, so use retention if every recent event matters."}
-    shot: {from: expired, to: both, pace: 0.09}
+      - {of: rebuilt, at: table, pause: true, say: "A second consumer skips the gaps and builds the same table from only four records."}
+      - {of: both, at: mistakes, show: [other-topic], pause: true, say: "Without compaction, [retention] deletes the oldest segments to meet an age or size limit. Here, the soup price is lost."}
+      - {of: both, at: history, show: [history], pause: true, say: "However, retention keeps every recent change, so choose it when you need that history."}
+    shot: {from: expired, to: both, pace: 0.3}
 
   - title: Deleting a key
-    show: [lanes, segments, table]
-    do: set n4 paused=true
+    show: [tombstone, table]
+    # In this step, each record closes a segment, so one new record is enough to start the cleaner.
+    do: [set n4 paused=true, set n1 segment_bytes=100 delete_retention_ms=50]
     until:
       - event: operator
+        count: 2
         then: do n2 delete soup
       - {event: kafka.Record key=soup tombstone=true, as: deletes}
       - event: consumer.Read node=n3 key=soup tombstone=true
         as: dropped
-        then: do n2 send tea 2.50 coffee 3.20 tea 2.60
-      - {event: kafka.Cleaned topic=prices offset=7, as: prices_removed}
+        then: do n2 send milk 1.80
+      - {event: kafka.Cleaned topic=prices offset=2, as: price_removed}
       - event: kafka.Replaced
-        then: do n2 send coffee 3.30 tea 2.70 coffee 3.40 tea 2.80
+        then: do n2 send pie 4.20
       - {event: kafka.Cleaned why=DELETED offset=9, as: tombstone_removed}
-      - {event: kafka.Cleaned topic=prices offset=13, as: all_removed}
       - {event: kafka.Replaced}
     within_ms: 20000
     tell:
-      - {of: deletes, pause: true, say: "To delete soup, a producer writes a record with a null value, called a [tombstone]."}
-      - {of: dropped, at: table, pause: true, say: "Consumer 1 reads the tombstone and drops soup from its table."}
-      - {of: prices_removed, pause: true, say: "Compaction removes the outdated prices but keeps the tombstone for now."}
-      - {of: all_removed, at: tombstone, pause: true, say: "A later compaction removes the tombstone. By default, Kafka waits at least a day."}
-    shot: {from: deletes, to: all_removed, pace: 0.4}
+      - {of: deletes, at: tombstone, pause: true, say: "To delete soup, the cafe appends a [tombstone], a record with a null value."}
+      - {of: dropped, at: table, show: [offline], pause: true, say: "Consumer 1 reads the tombstone and drops soup, but consumer 2 is offline."}
+      - {of: price_removed, pause: true, say: "While the cafe adds new items, compaction removes the old soup price."}
+      - {of: tombstone_removed, at: tombstone, pause: true, say: "Tombstones also take up space, so Kafka removes them after a delay. The default is one day."}
+    shot: {from: deletes, to: tombstone_removed, pace: 0.5}
 
-  - title: Consumer 2 returns
+  - title: Rebuilding the table
+    show: [tombstone, table, mistakes, hops]
+    do: [set n1 segment_bytes=320 delete_retention_ms=200, kill n4]
+    until:
+      - event: exit node=n4
+        then: restart n4
+      - event: start node=n4
+        then: set n4 paused=false
+      - {event: consumer.Read node=n4, as: rereads}
+      - {event: consumer.Read node=n4 offset=11, as: repaired}
+    within_ms: 20000
+    tell:
+      - {of: repaired, at: table, pause: true, say: "To recover, consumer 2 discards its table and rereads the log from the beginning."}
+    shot: {from: rereads, to: repaired, pace: 0.3}
 
 exercises:
-  - name: removable-record-count
+  - name: remaining-offsets
     after_beat: 2
-    situation: A new consumer must still be able to build the same table.
-    ask: At most how many records can Kafka remove?
-    choices: [None, Two, Five]
-    show: [lanes, segments, table, counts]
-    hide: [segments]
+    situation: We now turn on log compaction, which removes a record if a newer one has the same key.
+    ask: Which offsets will the log contain afterward?
+    choices: ["0, 1, 2 and 3", "5, 6, 7 and 8", "2, 6, 7 and 8", "6, 7 and 8"]
+    show: [lanes, segments, gaps, cleaner]
     do: do n1 config prices cleanup.policy=compact
     until:
       - {event: kafka.Noted, as: scans}
-      - {event: kafka.Noted offset=2, as: marks}
+      - {event: kafka.Noted offset=7, as: marks}
       - {event: kafka.Cleaned offset=5, as: removes}
       - {event: kafka.Replaced, as: cleaned}
     within_ms: 20000
     measure: field of=cleaned name=kept
-    when: ["= 8", "> 3 and < 8", "= 3"]
+    when: ["< 2", "> 3", "= 3", "= 2"]
     prove: [scans, removes, cleaned]
-    found: Kafka removes five records
+    found: Offsets 2, 6, 7 and 8 remain
     wrong:
-      - The table depends only on each key's latest price.
-      - Kafka can also remove records from the middle of the log.
+      - Kafka never renumbers records.
+      - The record at offset 5 is an outdated tea price.
       - ""
+      - The soup record is old, but it is still the latest for its key.
     tell:
-      - {of: scans, at: active-segment, pause: true, say: "Kafka splits the log into [segments] and appends only to the [active segment]."}
-      - {of: marks, at: cleaner, show: [cleaner], say: "The [log cleaner] finds each key's latest record, but skips the active segment."}
-      - {of: removes, pause: true, say: "The cleaner then removes the five outdated records. This is [log compaction]."}
-    shot: {from: scans, to: removes, pace: 0.035}
+      - {of: marks, at: cleaner, pause: true, say: "In the background, the [log cleaner] scans the older segments for each key's latest record."}
+      - {of: cleaned, at: segments, pause: true, say: "The cleaner copies only those records into a new segment. **[Log compaction] keeps each key's latest value, however old it is.**"}
+    shot: {from: scans, to: cleaned, pace: 0.09}
 
   - name: missed-tombstone
-    after_beat: 5
-    situation: Consumer 2 was offline. It keeps its table and resumes reading at offset 9.
+    after_beat: 4
+    situation: Consumer 2 comes back online with its old table and continues from where it stopped.
     ask: What will its table show for soup?
     choices: [The old price, No entry, An error]
-    show: [lanes, segments, table, mistakes]
+    show: [tombstone, offline, table, mistakes, hops]
+    hide: [hops]
     do: set n4 paused=false
     until:
       - {event: consumer.Read node=n4, as: resumes}
-      - {event: consumer.Read node=n4 offset=16, as: stale}
+      - {event: consumer.Read node=n4 offset=11, as: stale}
     within_ms: 30000
     measure: count event='consumer.Read node=n4 key=soup'
     when: ["= 0", "> 0", "< 0"]
@@ -190,9 +205,8 @@ exercises:
       - The tombstone was already gone, so nothing told consumer 2 about the deletion.
       - Gaps are normal in a compacted log, so skipping offset 9 causes no error.
     tell:
-      - {of: stale, at: mistakes, show: [tombstone], pause: true, say: "The tombstone at offset 9 was gone, so consumer 2 never learned of the deletion."}
-      - {of: stale, at: tombstone, pause: true, say: "A consumer must catch up before Kafka removes the tombstone, or else rebuild its table from the start of the log."}
-    shot: {from: resumes, to: stale, pace: 0.3}
+      - {of: stale, at: mistakes, pause: true, say: "The tombstone is gone, so consumer 2 never learns that soup was deleted."}
+    shot: {from: resumes, to: stale, pace: 0.09}
 
 invariants:
   - {text: "The log stores the producer's records once and in order", checker: kafka, invariant: once}

@@ -86,6 +86,10 @@ describe('the picture of compaction', () => {
         ]);
     });
 
+    it('can leave a gap where a record was removed', () => {
+        expect(draw(Picture, done, ['gaps'], sizes[0], [])).toMatch(/data-offset="0" data-state="(removed|deleted)"/);
+    });
+
     it('draws every part with its marker, and no text below 12 px', () => {
         for (const size of sizes) {
             for (const part of parts) {

@@ -1,6 +1,6 @@
 // One or two logs above the consumers' tables. A log can have a lane for each key above its row of records.
 import type { Frame } from '../kafka/partition/frame';
-import { layoutRow, type Pointer, type Row, type RowRecord } from '../kafka/partition/layout';
+import { layoutRow, type Pointer, type Row, type RowRecord, type Span } from '../kafka/partition/layout';
 import { clamp } from '../shared/geometry';
 import type { Segment } from './scene';
 
@@ -9,6 +9,10 @@ export interface LogInput {
     records: readonly RowRecord[];
     segments: readonly Segment[];
     pointers: readonly Pointer[];
+    spans?: readonly Span[];
+    hops?: { label: string; from?: number; offsets: readonly number[] }; // the records that a consumer has read
+    slots?: number; // how many records the row is sized for
+    header?: number; // the room above the records, for spans
     lanes: number;
     footer: number; // the room under the offsets, for pointers
 }
@@ -50,10 +54,11 @@ export function layoutOf(
 ): { logs: LogLayout[]; table: TableLayout } {
     const { small, width, height } = frame;
     const margin = small ? 4 : 16;
-    const header = (log: LogInput) => (log.title ? TITLE : 0) + (log.lanes > 0 || log.segments.length > 0 ? 32 : 4);
+    const header = (log: LogInput) =>
+        (log.title ? TITLE : 0) + (log.header ?? (log.lanes > 0 || log.segments.length > 0 ? 32 : 4));
     const fixed = logs.reduce((sum, log) => sum + header(log) + 24 + log.footer, 16 + (tableRows > 0 ? TABLE_HEAD : 0));
     const units = logs.reduce((sum, log) => sum + 1.25 + log.lanes * 0.85, tableRows);
-    const unit = clamp(20, (height - fixed) / Math.max(1, units), small ? 42 : 62);
+    const unit = clamp(20, (height - fixed) / Math.max(1, units), small ? 50 : 62);
     let y = 4 + Math.max(0, height - fixed - unit * units) / 2;
 
     const placed = logs.map((input): LogLayout => {
@@ -75,9 +80,10 @@ export function layoutOf(
             labelWidth,
             older: records.length < input.records.length,
             minPitch: 1,
-            maxPitch: (room - 20) / USUAL_SLOTS,
+            maxPitch: (room - 20) / (input.slots ?? USUAL_SLOTS),
             segments: input.segments.map((segment) => segment.from),
             pointers: input.pointers,
+            spans: input.spans,
         });
         y += row.height + 24;
         const segments = input.segments.flatMap((segment) => {
@@ -98,7 +104,7 @@ export function layoutOf(
         return { input, top, x: margin, row, lanes, laneHeight, segments };
     });
 
-    const names = small ? 104 : 150;
+    const names = !small ? 150 : keys > 4 ? 78 : 104;
     const cellWidth = Math.min(124, (width - 2 * margin - names) / Math.max(1, keys));
     const left = (width - names - cellWidth * keys) / 2;
     return { logs: placed, table: { left, x: left + names, y: y + TABLE_HEAD, cellWidth, rowHeight: unit } };

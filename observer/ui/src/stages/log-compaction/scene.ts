@@ -3,7 +3,7 @@
 import { Cleaned_Why as Why } from '../../wire/gen/kafka_pb';
 import type { Removed } from '../kafka/cleaning';
 import type { History } from '../kafka/history';
-import type { RowRecord } from '../kafka/partition/layout';
+import { keyColor, type RowRecord } from '../kafka/partition/layout';
 import { endOf, entriesOf, type Entry, type Listed, type Partition } from '../kafka/topics';
 import { clamp } from '../shared/geometry';
 
@@ -21,6 +21,9 @@ export interface TableRow {
 }
 
 const KEYS_MAX = 6;
+
+/** The shared palette has five colors, so the sixth key is gray. */
+export const colorOf = (index: number): string => (index === KEYS_MAX - 1 ? 'var(--ink-2)' : keyColor(index));
 
 /** The compacted topic comes first. */
 export const logsOf = (s: History): Partition[] =>

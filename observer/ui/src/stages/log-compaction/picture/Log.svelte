@@ -1,11 +1,11 @@
 <!-- A log in its segments. Each record is repeated in the lane of its key, so that a key's latest record stands out. -->
 <script lang="ts">
-    import { centerOf, keyColor, textWidth } from '../../kafka/partition/layout';
+    import { centerOf, textWidth } from '../../kafka/partition/layout';
     import PartitionRow from '../../kafka/partition/PartitionRow.svelte';
     import RecordBox from '../../kafka/partition/RecordBox.svelte';
     import { clamp } from '../../shared/geometry';
     import type { LogLayout } from '../layout';
-    import type { Segment } from '../scene';
+    import { colorOf, type Segment } from '../scene';
 
     interface Props {
         layout: LogLayout;
@@ -20,6 +20,7 @@
     const size = $derived(small ? 12 : 14);
 
     function labelOf({ kind, width }: Segment & { width: number }): string[] {
+        if (kind === 'clean' && !namesDirty && width > 120) return ['compacted segment'];
         const words = kind === 'active' || kind === 'deleted' || namesDirty ? [kind, 'segment'] : ['segment'];
         if (width < 50) return words.slice(0, 1);
         return textWidth(words.join(' '), size) < width ? [words.join(' ')] : words;
@@ -43,18 +44,20 @@
     </g>
 {/each}
 {#if layout.lanes.length > 0}
-    <text class="key" x={layout.x} y={layout.top + 22} font-size={size}>by key</text>
+    <text class="key" x={layout.x} y={layout.top + 22} font-size={size}
+        >{layout.segments.length > 0 ? 'by key' : 'The records of the log, with one row for each key'}</text
+    >
     <text class="key" x={layout.x} y={row.y + row.height + 14} font-size={size}>offset</text>
 {/if}
 {#each layout.lanes as y, i (i)}
     <path class="lane" d="M{row.left} {y}H{row.right}" />
-    <text class="key" x={layout.x} y={y + 4} font-size={small ? 13 : 16} style:fill={keyColor(i)}
+    <text class="key" x={layout.x} y={y + 4} font-size={small ? 13 : 16} style:fill={colorOf(i)}
         >{keys[i]?.slice(0, 7)}</text
     >
 {/each}
 {#each row.slots as { offset, x, width, record } (offset)}
     {@const y = layout.lanes[keys.indexOf(record?.key ?? '')]}
-    {#if record && y !== undefined && width > 6}
+    {#if record && record.state !== 'removed' && y !== undefined && width > 6}
         <RecordBox
             record={{ ...record, key: '' }}
             x={x + width / 2}
@@ -70,6 +73,20 @@
     {/if}
 {/each}
 <g class:framed={layout.segments.length > 0}><PartitionRow {row} /></g>
+{#if layout.input.hops}
+    {@const { label, from: start, offsets } = layout.input.hops}
+    {@const y = row.y + row.height + 25}
+    <g class="hops">
+        {#each offsets as offset, i (offset)}
+            {@const previous = offsets[i - 1] ?? start}
+            {@const from = previous === undefined ? row.left + 4 : centerOf(row, previous).x + 4}
+            {@const to = centerOf(row, offset).x - 2}
+            <path d="M{from} {y}C{from} {y + 16} {to} {y + 18} {to} {y + 4}" />
+            <path class="head" d="M{to} {y - 2}l-5 8h9z" />
+        {/each}
+        <text x={start === undefined ? row.left : centerOf(row, start).x} y={y + 27} font-size={size}>{label}</text>
+    </g>
+{/if}
 {#if cleaner !== undefined}
     {@const x = centerOf(row, cleaner).x}
     {@const top = (layout.lanes[0] ?? row.y + layout.laneHeight / 2) - layout.laneHeight / 2}
@@ -117,6 +134,17 @@
     }
     .lane {
         stroke: var(--line-2);
+    }
+    .hops path {
+        fill: none;
+        stroke: var(--brass-g);
+        stroke-width: 1.6;
+    }
+    .hops .head,
+    .hops text {
+        fill: var(--brass);
+        stroke: none;
+        font-weight: 500;
     }
     .key {
         font-family: var(--cond);

@@ -13,7 +13,11 @@
         'other-topic', // the same records under retention
         'original', // the log before compaction
         'offsets',
-        'tombstone', // stays in its slot, struck out, after it has been removed
+        'tombstone', // a deleted key's records stay in their slots, struck out, after they have been removed
+        'gaps', // removed records leave empty slots
+        'hops', // how the newest consumer moves from record to record
+        'history', // the records that retention has kept but compaction has removed
+        'offline', // names the consumers that have stopped reading
         'offset-map',
         'new-segment', // what the cleaner has copied so far
         'fetch', // shows where a new consumer starts, and the gap that it skips
@@ -26,13 +30,14 @@
     import type { Bead, PictureProps } from '../../../walk/picture';
     import type { History } from '../../kafka/history';
     import { frameOf } from '../../kafka/partition/frame';
-    import { centerOf, edgeOf, keyColor, type Pointer, type RowRecord } from '../../kafka/partition/layout';
+    import { centerOf, type Pointer, type RowRecord, type Span } from '../../kafka/partition/layout';
     import { endOf, entriesOf, type Partition } from '../../kafka/topics';
     import type { Point } from '../../shared/geometry';
     import { layoutOf, type LogInput } from '../layout';
     import {
         cellsOf,
         cleanerOf,
+        colorOf,
         consumersOf,
         keysOf,
         logsOf,
@@ -60,15 +65,56 @@
     // A comparison shows only the newest consumer of each topic.
     const consumers = (p: Partition) => consumersOf(last, p.topic).slice(compares ? -1 : 0);
 
+    const deletion = $derived(writtenTo(logsOf(last)[0]).find((entry) => entry.tombstone));
+    const history = $derived(
+        show.has('history') && main && other
+            ? entriesOf(other)
+                  .map((entry) => entry.offset)
+                  .filter((offset) => main.cleaning.removed.some((record) => record.offset === offset))
+            : [],
+    );
+
+    function spansOf(p: Partition, records: readonly RowRecord[]): Span[] {
+        const [from] = history;
+        if (p === other && from !== undefined)
+            return [
+                {
+                    from,
+                    to: from + history.length,
+                    label: 'recent changes that compaction lost',
+                    side: 'below',
+                    tone: 'accent',
+                },
+            ];
+        const tombstone = show.has('tombstone') ? records.find((record) => record.kind === 'tombstone') : undefined;
+        if (!tombstone) return [];
+        const label = tombstone.state === 'deleted' ? 'expired tombstone (removed)' : 'tombstone';
+        return [{ from: tombstone.offset, to: tombstone.offset + 1, label }];
+    }
+
+    function hopsOf(p: Partition): LogInput['hops'] {
+        const node = consumers(p).at(-1);
+        if (!show.has('hops') || compares || node === undefined) return undefined;
+        const since = s.members[node]?.since ?? 0;
+        const offsets = s.readings.filter((r) => r.node === node && r.to > since).map((r) => r.offset);
+        // A consumer that has resumed is shown only from where it stopped.
+        const from = deletion && !last.discarded[node] ? deletion.offset - 1 : undefined;
+        return {
+            label: consumerName(node),
+            from,
+            offsets: [...new Set(offsets)].filter((offset) => offset > (from ?? -1)),
+        };
+    }
+
     function pointersOf(p: Partition): Pointer[] {
         if (show.has('fetch')) return [{ offset: 0, label: 'Fetch from offset 0' }];
-        if (show.has('cleaner') || show.has('original') || !show.has('table')) return [];
+        if (show.has('cleaner') || show.has('original') || show.has('hops') || !show.has('table')) return [];
         const nodes = consumers(p);
         const [offset = 0, ...others] = nodes.map((node) => positionOf(s, node));
-        if (others.length === 1 && others[0] === offset && !nodes.some(isOffline))
+        if (others.length === 1 && others[0] === offset && !(show.has('offline') && nodes.some(isOffline)))
             return [{ offset, label: 'both consumers' }];
         return nodes.map((node) => {
-            const offline = isOffline(node) && positionOf(s, node) > 0;
+            const offline = show.has('offline') && isOffline(node) && positionOf(s, node) > 0;
             return {
                 offset: positionOf(s, node),
                 label: consumerName(node) + (offline ? ' (offline)' : ''),
@@ -78,7 +124,7 @@
     }
 
     function decorate(record: RowRecord): RowRecord {
-        const color = keyColor(Math.max(0, keys.indexOf(record.key ?? '')));
+        const color = colorOf(Math.max(0, keys.indexOf(record.key ?? '')));
         if (brokerDown) return { ...record, state: 'offline' };
         if (show.has('fetch')) {
             const returned = main && Object.keys(s.lists).length > 0 && record.offset === entriesOf(main)[0]?.offset;
@@ -90,7 +136,10 @@
                 state: record.state === 'deleted' ? 'removed' : returned ? 'highlighted' : undefined,
             };
         }
-        if (show.has('tombstone') && record.kind === 'tombstone') return { ...record, color, collapse: 0 };
+        if (show.has('tombstone') && record.key === deletion?.key)
+            return { ...record, color, collapse: 0, state: record.state === 'deleted' ? 'deleted' : undefined };
+        if (show.has('gaps') && record.state === 'deleted')
+            return { ...record, color, collapse: 0, state: record.collapse === 1 ? 'removed' : 'deleted' };
         // Until the swap, the old segments still hold the records that the cleaner has skipped.
         if (show.has('new-segment') && record.state === 'deleted' && record.collapse !== 1)
             return { ...record, color, collapse: 0, state: 'faded' };
@@ -102,13 +151,21 @@
     }
 
     function logOf(p: Partition, title: string): LogInput {
+        const records = recordsOf(p, last, at)
+            .map(decorate)
+            .map((record): RowRecord =>
+                p === other && history.includes(record.offset) ? { ...record, state: 'highlighted' } : record,
+            );
         return {
             title,
-            records: recordsOf(p, last, at).map(decorate),
+            records,
             segments: show.has('segments') ? segmentsOf(p) : [],
             pointers: pointersOf(p),
+            spans: spansOf(p, records),
+            hops: hopsOf(p),
+            ...(show.has('tombstone') ? { header: 52, slots: 7 } : {}),
             lanes: show.has('lanes') && !compares ? keys.length : 0,
-            footer: show.has('original') ? 10 : 32,
+            footer: show.has('original') || (compares && p === main) ? 10 : 32,
         };
     }
 
@@ -175,6 +232,11 @@
             if (bead.at === 'mistakes' && wrong >= 0)
                 return { x: table.x + table.cellWidth * (column + 1) - 2, y: table.y + table.rowHeight * wrong + 3 };
             const own = rows.findLastIndex((row) => row.name === consumerName(bead.node));
+            if (deletion)
+                return {
+                    x: table.x + table.cellWidth * (keys.indexOf(deletion.key) + 1) - 2,
+                    y: table.y + table.rowHeight * Math.max(0, own) + 2,
+                };
             return {
                 x: table.x - (frame.small ? 8 : 16),
                 y: table.y + table.rowHeight * (Math.max(0, own) + (frame.small ? 0.2 : 0.5)),
@@ -187,8 +249,13 @@
             const { x, y } = pointer.caption;
             return { x: x + (x > frame.width / 2 ? -52 : 52), y: y - 2 };
         }
-        if (bead.at === 'offsets')
-            return { x: Math.min(edgeOf(row, endOf(main)) + 18, frame.width - 12), y: row.y + row.height + 11 };
+        if (bead.at === 'offsets') return { x: row.left - 22, y: row.y + row.height + 32 };
+        const span = layout.logs.flatMap((one) => one.row.spans)[0];
+        if (span && bead.at === 'history')
+            return { x: span.caption.x - (frame.small ? 118 : 134), y: span.caption.y - 4 };
+        if (span && bead.at === 'tombstone') return { x: span.caption.x, y: span.caption.y - 25 };
+        if (bead.at === 'cleaner' && show.has('gaps'))
+            return { x: centerOf(row, cleanerOf(main) ?? 0).x - 60, y: row.y + row.height + 39 };
         if (bead.at === 'new-segment') return { x: row.left + 190, y: log.top + 10 };
         const segment =
             bead.at === 'active-segment' ? segments.at(-1) : bead.at === 'dirty' ? segments.at(-2) : segments[0];
@@ -208,6 +275,7 @@
         const slot = row.slots.find((one) => one.offset === offset);
         const lane = lanes[keys.indexOf(slot?.record?.key ?? '')];
         const x = slot ? slot.x + slot.width : centerOf(row, offset).x;
+        if (lane === undefined && show.has('tombstone')) return { x: centerOf(row, offset).x, y: row.y - 14 };
         if (lane === undefined) return { x: row.left + (bead.at === 'cleaner' ? 74 : 100), y: log.top + 9 };
         // Beside the record if that part of its lane is empty, and otherwise in the lane below or above.
         const next = row.slots.find((one) => one.offset > offset && one.width > 0);

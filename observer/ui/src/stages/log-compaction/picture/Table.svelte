@@ -1,8 +1,7 @@
 <!-- The tables that consumers have built: one column for each key, and one row for each consumer. -->
 <script lang="ts">
-    import { keyColor } from '../../kafka/partition/layout';
     import type { TableLayout } from '../layout';
-    import type { TableRow } from '../scene';
+    import { colorOf, type TableRow } from '../scene';
 
     let {
         layout,
@@ -15,7 +14,7 @@
 
 <g class="table" font-size={small ? 13 : 16}>
     {#each keys as key, i (key)}
-        <text class="value" x={x + cellWidth * (i + 0.5)} y={y - 7} style:fill={keyColor(i)}>{key.slice(0, 8)}</text>
+        <text class="value" x={x + cellWidth * (i + 0.5)} y={y - 7} style:fill={colorOf(i)}>{key.slice(0, 8)}</text>
     {/each}
     {#each rows as row, r (r)}
         {@const top = y + r * rowHeight}
@@ -30,7 +29,8 @@
                         class="value"
                         x={x + cellWidth * (i + 0.5)}
                         y={middle + (small ? 5 : 6)}
-                        font-size={small ? 15 : 19}>{cell.text.slice(0, 8)}</text
+                        font-size={!small ? 19 : cell.text.length * 7 > cellWidth ? 12 : 15}
+                        >{cell.text.slice(0, 8)}</text
                     >
                 </g>
             {/each}
