@@ -2,12 +2,12 @@
 # in which a record takes 160 ms, so one consumer can handle two partitions but not three. The other two groups read the
 # same topic from the start and appear only in the comparison at the end.
 name: consumer-groups
-revision: 2
+revision: 3
 title: Consumer Group Rebalancing
 group: kafka
 promise: How consumers share a topic, and what happens to a partition when its consumer crashes.
 question: Who takes over when a consumer crashes?
-seconds: 104
+seconds: 105
 strip: hide
 chapters: [more-consumers, leaving-and-stalling, your-own-consumer]
 
@@ -16,7 +16,6 @@ terms:
   - {name: lag, say: "The number of records in a partition that the group has not processed yet. Kafka's command-line tool counts it from the committed offset."}
   - {name: consumer group, say: "Consumers that share the partitions of a topic. Within a group, each partition has one consumer."}
   - {name: group coordinator, say: "The Kafka server (broker) that tracks a group's members and stores its committed offsets.", words: [coordinator]}
-  - {name: assignment, say: "The mapping from partitions to consumers. In the classic protocol, one consumer computes it and the coordinator distributes it."}
   - {name: heartbeat, say: "A periodic request that tells the coordinator that a consumer is alive. The response announces any rebalance.", words: [heartbeats]}
   - {name: committed offset, say: "The position that a consumer last saved with the coordinator. It is the offset of the next record to process."}
   - {name: session timeout, say: "How long the coordinator waits for a heartbeat before it removes a consumer (session.timeout.ms)."}
@@ -27,16 +26,16 @@ terms:
 
 ending:
   what: >
-    A consumer group assigns each partition to one consumer and rebalances when its membership changes. A partition's
-    new consumer starts at the committed offset, so some records can be processed twice.
+    A consumer group assigns each partition to one consumer and rebalances when a consumer joins or leaves.
+    The partition's next consumer starts at the committed offset, so your code must tolerate duplicates.
   alternatives:
-    - {name: Eager rebalancing, when: You want the simpler protocol and can afford a short pause.}
+    - {name: Eager rebalancing, when: The whole group can afford a short pause.}
     - {name: Cooperative rebalancing, when: The group is large or its membership changes often.}
-    - {name: Static membership (fixed consumer IDs), when: You want to avoid a rebalance when a consumer restarts quickly.}
+    - {name: Separate groups, when: Several applications each need to read every record.}
   real_systems: >
-    This lab shows Kafka's classic protocol, in which one consumer, the group leader, computes the assignment. The Java
-    client rebalances eagerly by default. Kafka 4.0 adds an optional protocol in which the coordinator reassigns
-    partitions without stopping the group. Since Kafka 4.2, share groups let several consumers read one partition.
+    Kafka's servers are called brokers, and one of them coordinates each group.
+    This lab shows the classic protocol, in which the Java client rebalances eagerly by default.
+    Kafka 4.0 adds an optional protocol that moves partitions without pausing the whole group.
   show: [partitions, coordinator, commits, repeats]
   at: repeated
   next:
@@ -101,16 +100,16 @@ beats:
       - {event: consumer.Read node=n3, count: 8, as: caught_up}
     within_ms: 20000
     tell:
-      - {of: alone, at: lag, say: "This Kafka topic stores records in three [partitions]. One consumer cannot keep up, so its [lag] (unread records, in blue) grows."}
-      - {of: joined, at: group, show: [group], say: "Two more consumers join to share the work as a [consumer group]."}
-      - {of: shared, at: assignment, show: [coordinator], say: "A broker (Kafka server) acts as the [group coordinator]. The new [assignment] gives each partition a single consumer, and the lag shrinks."}
-    shot: {from: alone, to: caught_up, pace: 0.35}
+      - {of: alone, at: lag, say: "This Kafka topic stores records in three [partitions]. A single consumer cannot keep up. Its backlog is called [lag]."}
+      - {of: joined, at: group, show: [group], say: "Two more consumers join, and the three form a [consumer group]."}
+      - {of: shared, at: assignment, say: "**The group assigns each partition to exactly one consumer.** The lag now shrinks."}
+    shot: {from: alone, to: caught_up, pace: 0.55}
 
   - title: A consumer crashes
-    show: [partitions, coordinator, heartbeats, commits]
+    show: [partitions, coordinator, heartbeats]
     until:
       - {event: kafka.Bookmark group=analytics partition=2, as: committed}
-      - {event: consumer.Read node=n3, count: 2}
+      - {event: consumer.Read node=n3, count: 2, as: ahead}
       - event: consumer.Read node=n3
         as: last_read
         catch: ["last = offset"]
@@ -120,39 +119,64 @@ beats:
       - {event: kafka.Member client=n3 what=EXPIRED, after: crashed, as: removed}
     within_ms: 20000
     tell:
-      - {of: committed, at: commit, say: "Each consumer sends [heartbeats] to the coordinator and periodically saves its position as a [committed offset]."}
-      - {of: piling, at: crashed, say: "Consumer 3 crashes, and records pile up in partition 2."}
-      - {of: removed, at: coordinator, pause: true, say: "The coordinator removes consumer 3 when its [session timeout] expires. We shortened this timeout from 45 seconds to 2."}
-    shot: {from: committed, to: removed, pace: 0.5}
+      - {of: committed, at: coordinator, pause: true, say: "Each consumer sends [heartbeats] to a Kafka server, the [group coordinator]."}
+      - {of: ahead, at: commit, show: [commits], pause: true, say: "Each consumer also periodically saves its position as a [committed offset]."}
+      - {of: piling, at: crashed, say: "Consumer 3 crashes, so its heartbeats stop."}
+      - {of: removed, at: removal, pause: true, say: "When the [session timeout] expires, the coordinator removes consumer 3."}
+    shot: {from: committed, to: removed, pace: 0.9}
 
-  - title: Another consumer takes over
+  - title: The group rebalances
     show: [partitions, coordinator, commits]
     until:
       - {event: kafka.Group group=analytics state=COMPLETING, after: removed, as: revoked}
     within_ms: 20000
     tell:
-      - {of: removed, at: coordinator, say: "Whenever the group's membership changes, the coordinator starts a [rebalance] to reassign the partitions."}
-      - {of: revoked, at: assignment, pause: true, say: "In an [eager] rebalance, every consumer first gives up all its partitions, so the whole group pauses."}
-    shot: {from: removed, to: revoked, pace: 0.09}
+      - {of: revoked, at: assignment, pause: true, say: "A [rebalance] now reassigns the partitions. In an [eager] rebalance, every consumer first gives up all its partitions."}
+    shot: {from: removed, to: revoked, pace: 0.6}
 
-  - title: Two ways to rebalance
-    show: [timeline]
+  - title: The cost of an eager rebalance
+    show: [timeline, first-only]
+    do: kill n6,n9
+    until:
+      - {event: exit node=n9, as: both_crash}
+      - {event: kafka.Member client=n6 what=EXPIRED, after: start, as: noticed}
+      - {event: consumer.Began node=n4 partition=0}
+      - {event: consumer.Began node=n5 partition=2, after: noticed, as: eager_resumes}
+      - {event: consumer.Began group=cooperative, after: both_crash, as: cooperative_resumes}
+      - {event: kafka.Heard client=n7, count: 3, as: settled}
+    within_ms: 20000
+    readings:
+      - {as: eager_revoked, measure: "count event='consumer.GaveBack group=eager'"}
+      - {as: cooperative_revoked, measure: "count event='consumer.GaveBack group=cooperative'"}
     tell:
-      - {of: repeated, at: first, say: "These timelines show two other groups. The first uses eager rebalancing."}
-      - {at: second, say: "The second uses [cooperative] rebalancing, in which consumers give up only the partitions that must move."}
-    shot: {to: repeated, still: true}
+      - {of: settled, at: first, pause: true, check: "{eager_revoked} = 2", say: "This timeline shows a crash in another group. The rebalance pauses even the healthy consumers."}
+    shot: {from: noticed, to: settled, pace: 0.9, explain: eager_resumes}
+
+  - title: The cost of a cooperative rebalance
+    show: [timeline, rounds]
+    do: restart n6,n9
+    until:
+      - {event: kafka.Member client=n9 what=JOINED, as: returns}
+      - {event: consumer.Began node=n6, after: start}
+      - {event: consumer.Began node=n9, after: start, as: cooperative_moved}
+      - {event: kafka.Heard client=n7, count: 2, as: rejoined}
+    within_ms: 20000
+    tell:
+      - {of: rejoined, at: second, pause: true, say: "Now each group gains a consumer. The cooperative group needs two rounds to move a partition, which takes longer."}
+    shot: {from: returns, to: rejoined, pace: 0.9, explain: cooperative_moved}
 
 exercises:
   - name: where-to-resume
     after_beat: 3
-    situation: "Consumer 3 crashed after processing record {last_read.offset}. Consumer 2 is about to take over partition 2."
+    situation: "Consumer 3 crashed after processing record {last_read.offset}. Consumer 2 will take over partition 2."
     ask: What happens to the records in partition 2?
     choices: [Some are processed twice, Each is processed exactly once, Some are skipped]
     show: [partitions, coordinator, commits, repeats, takeover]
     hide: [repeats]
     until:
       - {event: consumer.Began node=n2 partition=2, after: removed, as: resumed}
-      - {event: consumer.Read node=n2 partition=2 offset=$last, as: repeated}
+      - {event: consumer.Began group=readers, count: 3, after: removed, as: all_resumed}
+      - {event: consumer.Read node=n2 partition=2 offset=$last, after: resumed, as: repeated}
     within_ms: 20000
     readings:
       # The cluster keeps running for a moment after a step, so the takeover may precede the answer.
@@ -166,41 +190,30 @@ exercises:
       - Consumer 3 crashed before it committed its latest position.
       - The committed offset comes before every unprocessed record, so none is skipped.
     tell:
-      - {of: repeated, at: commit, pause: true, say: "Consumer 2 starts at the committed offset and repeats records {resumed.offset} to {repeated.offset}.", check: "{resumed.offset} = {committed.offset} and {repeated.offset} > {resumed.offset}"}
-      - {at: repeats, pause: true, say: "Committing after processing gives [at-least-once] delivery, so your code must tolerate duplicates."}
-    shot: {from: resumed, to: repeated, pace: 0.3}
+      - {of: all_resumed, at: commit, pause: true, check: "{resumed.offset} = {committed.offset}", say: "Consumer 2 starts at the committed offset."}
+      - {of: repeated, at: repeats, pause: true, check: "{repeated.offset} > {resumed.offset}", say: "It repeats the work that consumer 3 did after its last commit. This is [at-least-once] delivery."}
+    shot: {from: resumed, to: repeated, pace: 0.6}
 
-  - name: eager-or-cooperative
+  - name: cooperative-pauses
     after_beat: 4
-    situation: "In each group, one of the three consumers is about to crash."
+    situation: "Consumer 9 crashes in a cooperative group, where consumers give up only the partitions that must move."
     ask: How many partitions will pause?
-    choices: [One in each group, "Three if eager, none if cooperative", "Three if eager, one if cooperative"]
-    show: [timeline]
-    do: kill n6,n9
+    choices: [None, One, All three]
+    show: [timeline, until-crash]
     until:
-      - {event: exit node=n9, as: both_crash}
-      - {event: kafka.Heard client=n7, count: 2, as: waiting}
-      - {event: kafka.Member client=n6 what=EXPIRED, after: start, as: noticed}
-      - {event: consumer.Began node=n4 partition=0}
-      - {event: consumer.Began node=n5 partition=2, after: noticed, as: eager_resumes}
-      - {event: consumer.Began group=cooperative, after: both_crash, as: cooperative_resumes}
-      - {event: kafka.Heard client=n7, count: 3, as: settled}
+      - {event: kafka.Plan group=cooperative, after: both_crash, as: reassigned}
     within_ms: 20000
-    readings:
-      - {as: eager_revoked, measure: "count event='consumer.GaveBack group=eager'"}
-      - {as: cooperative_revoked, measure: "count event='consumer.GaveBack group=cooperative'"}
-    measure: reading of=eager_revoked
-    when: ["= 0", "< 0", "> 0"]
-    prove: [both_crash, eager_resumes, cooperative_resumes]
-    found: Only the eager group stops entirely
+    measure: reading of=cooperative_revoked
+    when: ["< 0", "= 0", "> 0"]
+    prove: [both_crash, reassigned, cooperative_resumes]
+    found: Only one partition pauses
     wrong:
-      - Eager consumers give up every partition.
       - The crashed consumer's partition still has to wait for a new consumer.
       - ""
+      - The healthy consumers' partitions do not have to move.
     tell:
-      - {of: waiting, at: orphan, say: "In both groups, partition 2 pauses because its consumer has crashed."}
-      - {of: settled, at: first, pause: true, say: "During the rebalance, the eager group pauses all three partitions. Choose cooperative rebalancing when that pause is costly.", check: "{eager_revoked} = 2 and {cooperative_revoked} = 0"}
-    shot: {from: both_crash, to: settled, pace: 0.6, explain: eager_resumes}
+      - {of: settled, at: second, pause: true, say: "With [cooperative] rebalancing, the healthy consumers keep reading. Choose it when pausing the whole group is costly."}
+    shot: {from: noticed, to: settled, pace: 0.9, explain: cooperative_resumes}
 
 flaws:
   - flaw: poll-interval-too-short

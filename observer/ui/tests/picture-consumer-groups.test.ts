@@ -1,7 +1,7 @@
 // The picture of consumer groups: who owns a partition, which records are processed twice, and how long it pauses.
 import { describe, expect, it } from 'vitest';
 import { ownership, repeatsOf, tenuresOf, type Ownership } from '../src/stages/consumer-groups/ownership';
-import { milestonesOf, pausesOf } from '../src/stages/consumer-groups/picture/pauses';
+import { milestonesOf, pausesOf, roundsOf } from '../src/stages/consumer-groups/picture/pauses';
 import Picture, { parts } from '../src/stages/consumer-groups/picture/Picture.svelte';
 import { progressOf } from '../src/stages/consumer-groups/picture/rows';
 import { unreadCurves } from '../src/stages/consumer-groups/unread';
@@ -72,6 +72,17 @@ describe('a partition whose consumer crashed', () => {
     it('marks the crash and the rebalance a session timeout apart', () => {
         const { crash = NaN, rebalance = NaN } = milestonesOf(takeover().state, group, 0);
         expect(rebalance - crash).toBeGreaterThanOrEqual(2000 * ms);
+    });
+
+    it('ends the last round of a rebalance when the partition has a consumer again', () => {
+        const { state } = takeover();
+        const resumed = state.tenures.at(-1)?.from ?? NaN;
+        const [first, second] = [resumed - 900 * ms, resumed - 400 * ms];
+        const rounds = [first, second].map((ns) => ({ group, ns }));
+        expect(roundsOf({ ...state, rounds }, group, 0, Infinity)).toEqual([
+            { from: first, to: second },
+            { from: second, to: resumed },
+        ]);
     });
 
     it('omits a committed offset that lies beyond the visible records', () => {

@@ -2,6 +2,7 @@
 import type { Reducer } from '../../model/fold';
 import type { Happening } from '../../model/happening';
 import type { Began, GaveBack, Read } from '../../wire/gen/consumer_pb';
+import { Group_State as State, type Group as Transition } from '../../wire/gen/kafka_pb';
 import { isIn, laneOf, type Group } from '../kafka/groups';
 import { topics, type Topics } from '../kafka/topics';
 
@@ -20,6 +21,7 @@ export interface Tenure {
 
 export interface Ownership extends Topics {
     tenures: readonly Tenure[]; // the newest last
+    rounds: readonly { group: string; ns: number }[]; // when each round of a rebalance began
     delay: string; // of the links that were slowed last; empty if none were
 }
 
@@ -49,6 +51,10 @@ function apply(before: Ownership, h: Happening): Ownership {
         const delay = body.case === 'operator' ? /--delay (\d+)ms/.exec(body.value.line)?.[1] : undefined;
         return delay ? { ...s, delay: `${delay} ms` } : s;
     }
+    if (h.type === 'kafka.Group') {
+        const { group, state } = h.message as Transition;
+        return state === State.PREPARING ? { ...s, rounds: [...s.rounds, { group, ns: h.ns }].slice(-KEPT) } : s;
+    }
     if (h.type === 'consumer.Began') return onBegan(s, h, h.message as Began);
     if (h.type === 'consumer.GaveBack') return change(s, h.node, (h.message as GaveBack).partition, { to: h.ns });
     if (h.type !== 'consumer.Read') return s;
@@ -60,7 +66,7 @@ const unused = /^producer\.|\.(Watermark|Confirmed|InSync|Refused)$/;
 
 export const ownership: Reducer<Ownership> = {
     kinds: [...topics.kinds.filter((kind) => !unused.test(kind)), 'consumer.Began', 'consumer.GaveBack'],
-    initial: { ...topics.initial, tenures: [], delay: '' },
+    initial: { ...topics.initial, tenures: [], rounds: [], delay: '' },
     apply,
 };
 

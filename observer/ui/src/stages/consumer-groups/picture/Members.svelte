@@ -11,6 +11,7 @@
     import type { Frame } from '../../kafka/partition/frame';
     import { edgeOf, layoutRow } from '../../kafka/partition/layout';
     import PartitionRow from '../../kafka/partition/PartitionRow.svelte';
+    import RecordBox from '../../kafka/partition/RecordBox.svelte';
     import { clamp } from '../../shared/geometry';
     import { nodeOf, type Ownership, tenuresOf } from '../ownership';
     import { progressOf } from './rows';
@@ -30,6 +31,11 @@
 
     let { state: s, last, at, names, frame, show, rewound = false, nameOf, beads, onbead }: Props = $props();
     const PULSE_NS = 110e6;
+    const LONG_SILENCE = 0.3; // as a share of the session timeout
+    const LEGEND = [
+        { text: 'processed record', record: { state: 'faded' } },
+        { text: 'unread record', record: { color: 'var(--k-request)' } },
+    ] as const;
     const { small, width, height } = $derived(frame);
     const groupOf = (state: Ownership, name: string | undefined) => state.groups.all.find((g) => g.name === name);
     const group = $derived(groupOf(s, names[0]));
@@ -39,8 +45,8 @@
     const coordinator = $derived({ x: 4, y: 4, width: width - 8, height: small ? 62 : 80 });
     const top = $derived(coordinator.height + (small ? 14 : 22));
     const pitch = $derived((height - top) / Math.max(1, s.partitions.length));
-    const column = $derived(width - (small ? 48 : 120));
-    const rowEnd = $derived(column - (small ? 58 : 116));
+    const column = $derived(width - (small ? 60 : 120));
+    const rowEnd = $derived(column - (small ? 50 : 116));
     const labelWidth = $derived(small ? 22 : 82);
     const slots = $derived(Math.max(4, Math.min(14, Math.floor((rowEnd - labelWidth - 4) / 19))));
     const rows = $derived(
@@ -112,8 +118,10 @@
     }
 
     const rebalancing = $derived(group?.state === State.PREPARING || group?.state === State.COMPLETING);
-    function entryOf(reader: Reader): string {
+    function entryOf(reader: Reader, silence: number): string {
         if (!isIn(reader)) return reader.gone === What.LEFT ? 'left' : 'removed';
+        if (show.has('heartbeats') && silence > LONG_SILENCE)
+            return `silent for ${((silence * timeoutMs) / 1000).toFixed(1)} s`;
         if (rebalancing && (reader.joined >= (group?.since ?? 0) || group?.state === State.COMPLETING))
             return 'joining';
         return reader.has.map((one) => `P${one.partition}`).join(', ') || 'none';
@@ -127,10 +135,7 @@
               ? 1
               : 0;
     const heading = $derived.by(() => {
-        if (show.has('heartbeats'))
-            return small
-                ? `session timeout: ${timeoutMs / 1000} s`
-                : `time since last heartbeat (session timeout: ${timeoutMs / 1000} s)`;
+        if (show.has('heartbeats')) return `session timeout: ${timeoutMs / 1000} s (default: 45 s)`;
         return rebalancing ? 'rebalancing' : 'assignment';
     });
 
@@ -141,10 +146,11 @@
         return {
             ...Object.fromEntries(consumers.map((c) => [c.node, { x: column - radius, y: c.y - radius }])),
             coordinator: { x: small ? 144 : 180, y: small ? 18 : 23 },
-            lag: first && { x: 14, y: first.y - 12 },
+            removal: { x: width - 26, y: small ? 39 : 52 },
+            lag: first && { x: 12, y: first.y + first.height + 14 },
             group: outline && { x: outline.x + outline.width, y: (consumers[0]?.y ?? 0) + seatPitch / 2 },
             second: final && { x: 14, y: final.y + final.height + 32 },
-            assignment: rows[1] && { x: (rowEnd + column - radius) / 2 - 4, y: rows[1].y - 8 },
+            assignment: rows[1] && { x: (rowEnd + column - radius) / 2 - 4, y: rows[1].y + rows[1].height + 8 },
             commit: flag && { x: flag.x + (flag.x < rowEnd - 70 ? 1 : -1) * (small ? 68 : 82), y: flag.y - 4 },
             repeats: final && { x: edgeOf(final, final.spans[0]?.to ?? 0) + 40, y: final.y - 18 },
             crashed: failed && { x: column - radius - 14, y: failed.y + radius },
@@ -161,13 +167,13 @@
             {@const [x, y] = [13 + i * entryWidth, small ? 44 : 57]}
             {@const silence = clamp(0, silenceOf(consumer), 1)}
             <text class:fault-text={!isIn(consumer.reader)} {x} {y} font-size={small ? 13 : 16}
-                >{labelOf(consumer)}: {entryOf(consumer.reader)}</text
+                >{labelOf(consumer)}: {entryOf(consumer.reader, silence)}</text
             >
             {#if show.has('heartbeats')}
                 <rect class="timer" {x} y={y + 8} width={entryWidth - 16} height="7" />
                 <rect
                     class="silence"
-                    class:long={silence > 0.3}
+                    class:long={silence > LONG_SILENCE}
                     {x}
                     y={y + 8}
                     width={silence * (entryWidth - 16)}
@@ -175,6 +181,15 @@
                 />
             {/if}
         {/each}
+    {:else}
+        {#each LEGEND as { text, record }, i (text)}
+            {@const x = 12 + i * (small ? 130 : 170)}
+            <RecordBox {record} {x} y={20} width={14} height={22} />
+            <text x={x + 14} y="25">{text}</text>
+        {/each}
+        <text x="5" y={small ? 51 : 56}
+            >{small ? 'P = partition, ' : ''}C = consumer. A record's number is its offset.</text
+        >
     {/if}
 
     {#each rows as row, i (i)}<PartitionRow {row} />{/each}
@@ -214,7 +229,7 @@
         >
     {/each}
     {#if show.has('heartbeats') && consumers[0]}
-        {@const [x, y] = [column + radius + (small ? 22 : 50), consumers[0].y + pitch / 2]}
+        {@const [x, y] = [column + radius + (small ? 33 : 50), consumers[0].y + pitch / 2]}
         <text class="beat halo" {x} {y} text-anchor="middle" transform="rotate(-90 {x} {y})">heartbeats</text>
     {/if}
 </Canvas>

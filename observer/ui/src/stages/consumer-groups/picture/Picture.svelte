@@ -4,8 +4,10 @@
         ...['partitions', 'group', 'coordinator', 'heartbeats', 'commits', 'repeats', 'both-groups', 'timeline'],
         // While a question is open, this part draws the partitions as their previous consumers left them.
         'takeover',
+        // A timeline can show only its first group, hide the second group's future during a question, or show a join.
+        ...['first-only', 'until-crash', 'rounds'],
         // These parts only place a sentence's marker.
-        ...['lag', 'assignment', 'commit', 'crashed', 'first', 'second', 'orphan'],
+        ...['lag', 'assignment', 'commit', 'crashed', 'removal', 'first', 'second', 'orphan'],
     ];
 </script>
 
@@ -14,10 +16,11 @@
     import { canvasOf } from '../../kafka/diagram/shapes';
     import { groupNames, type Ownership } from '../ownership';
     import Members from './Members.svelte';
-    import { windowOf } from './pauses';
+    import { joinWindowOf, windowOf } from './pauses';
     import Timeline from './Timeline.svelte';
 
-    let { state, end, at, width, height, show, asking, beads, nameOf, onbead }: PictureProps<Ownership> = $props();
+    let { state, end, at, width, height, show, asking, live, beads, nameOf, onbead }: PictureProps<Ownership> =
+        $props();
     const last = $derived(end?.() ?? { state, at });
     const names = $derived(groupNames(last.state));
     const common = $derived({ state, at, frame: canvasOf(width, height), nameOf, beads, onbead });
@@ -25,7 +28,13 @@
 
 {#if show.has('timeline')}
     {@const compared = names.slice(-2)}
-    <Timeline {...common} names={compared} {...windowOf(last.state, compared, last.at)} />
+    <Timeline
+        {...common}
+        {...show.has('rounds') ? joinWindowOf(last.state, compared) : windowOf(last.state, compared, last.at)}
+        names={show.has('first-only') ? compared.slice(0, 1) : compared}
+        concealed={(asking || live) && show.has('until-crash') ? compared[1] : undefined}
+        showRounds={show.has('rounds')}
+    />
 {:else}
     <Members
         {...common}

@@ -6,7 +6,7 @@
     import type { Frame } from '../../kafka/partition/frame';
     import { clamp, textWidth } from '../../shared/geometry';
     import { tenuresOf, type Ownership } from '../ownership';
-    import { milestonesOf, pausesOf } from './pauses';
+    import { milestonesOf, pausesOf, roundsOf } from './pauses';
 
     interface Props {
         state: Ownership;
@@ -14,17 +14,20 @@
         from: number;
         to: number;
         names: readonly string[];
+        concealed?: string; // this group is drawn only up to its crash
+        showRounds: boolean;
         frame: Frame;
         nameOf: (node: number) => string;
         beads: readonly Bead[];
         onbead: (n: number) => void;
     }
 
-    let { state: s, at, from, to, names, frame, nameOf, beads, onbead }: Props = $props();
+    let { state: s, at, from, to, names, concealed, showRounds, frame, nameOf, beads, onbead }: Props = $props();
     const { small, width, height } = $derived(frame);
     const fontSize = $derived(small ? 12 : 15);
     const [left, right] = $derived([small ? 28 : 96, width - 8]);
-    const panel = $derived((height - 20) / Math.max(1, names.length));
+    const panel = $derived(Math.min(small ? 260 : 300, (height - 20) / Math.max(1, names.length)));
+    const margin = $derived((height - 20 - panel * names.length) / 2);
     const head = $derived(small ? 32 : 48);
     const pitch = $derived((panel - head - 16) / Math.max(1, s.partitions.length));
     const bar = $derived(Math.min(58, pitch - 7));
@@ -34,22 +37,27 @@
     const titleOf = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1).replaceAll('-', ' ');
 
     const groups = $derived(
-        names.map((name, g) => ({
-            name,
-            top: g * panel,
-            ...milestonesOf(s, name, from),
-            lanes: s.partitions.map(({ index }, i) => {
-                const tenures = tenuresOf(s, name, index);
-                const pauses = pausesOf(s, tenures, at).filter((pause) => pause.to > from);
-                const shown = tenures.filter((t) => (t.to || at) > from);
-                return { index, y: g * panel + head + i * pitch, tenures: shown, pauses };
-            }),
-        })),
+        names.map((name, g) => {
+            const top = margin + g * panel;
+            const { crash, rebalance } = milestonesOf(s, name, from);
+            const hidden = name === concealed;
+            const until = hidden ? (crash ?? at) : at;
+            const lanes = s.partitions.map(({ index }, i) => {
+                const tenures = tenuresOf(s, name, index).filter((t) => t.from <= until);
+                const pauses = pausesOf(s, tenures, until).filter((pause) => pause.to > from);
+                const shown = tenures
+                    .map((t) => ({ ...t, to: Math.min(t.to || until, until) }))
+                    .filter((t) => t.to > from);
+                return { index, y: top + head + i * pitch, tenures: shown, pauses };
+            });
+            const rounds = showRounds ? roundsOf(s, name, from, at) : [];
+            return { name, top, hidden, crash, rebalance: hidden ? undefined : rebalance, lanes, rounds };
+        }),
     );
     const spots = $derived.by(() => {
         const beside = (g: number) => ({
             x: textWidth(`${titleOf(names[g] ?? '')} group`, fontSize * 1.15) + 22,
-            y: g * panel + head - (small ? 17 : 22),
+            y: margin + g * panel + head - (small ? 17 : 22),
         });
         const lane = groups[0]?.lanes.find((one) => one.pauses.some((pause) => pause.orphaned));
         const orphan = lane && { x: xOf(lane.pauses[0]?.from ?? from), y: lane.y };
@@ -58,7 +66,7 @@
 </script>
 
 <Canvas {frame} {spots} {beads} {onbead}>
-    {#each groups as { name, top, lanes, crash, rebalance } (name)}
+    {#each groups as { name, top, hidden, lanes, crash, rebalance, rounds } (name)}
         {@const bottom = (lanes.at(-1)?.y ?? top) + bar}
         {@const paused = lanes.filter((lane) => lane.pauses.length > 0).length}
         <text class="title" x="4" y={top + head - (small ? 12 : 16)}>{titleOf(name)} group</text>
@@ -72,16 +80,17 @@
             <text x="4" y={baseline}>{small ? 'P' : 'Partition '}{index}</text>
             <rect class="track" x={left} {y} width={right - left} height={bar} rx="3" />
             {#each tenures as tenure, i (i)}
-                {@const [x, room] = [xOf(tenure.from), xOf(tenure.to || at) - xOf(tenure.from)]}
+                {@const [x, room] = [xOf(tenure.from), xOf(tenure.to) - xOf(tenure.from)]}
                 {@const owner = tenure.node ? nameOf(tenure.node) : tenure.client}
                 <rect class="owned" {x} {y} width={Math.max(0, room - 1)} height={bar} rx="3" />
                 <text class="inside" x={x + 6} y={baseline}>{fitting([`${owner} reads`, owner], room - 8)}</text>
             {/each}
+            {#if hidden && crash}<text x={(xOf(crash) + right) / 2} y={baseline}>?</text>{/if}
             {#each pauses as pause, i (i)}
                 {@const [x, room] = [xOf(pause.from), xOf(pause.to) - xOf(pause.from)]}
                 {@const time = roughly(pause.to - pause.from)}
                 {@const seconds = `${((pause.to - pause.from) / 1e9).toFixed(1)} s`}
-                {@const label = fitting([`paused for ${time}`, seconds], room)}
+                {@const label = fitting([`paused for ${showRounds ? seconds : time}`, seconds], room)}
                 {@const stacked = label === seconds && bar > 2.6 * fontSize && fitting(['paused'], room) !== ''}
                 {@const lines = stacked ? ['paused', label] : [label]}
                 <rect class="pause" class:orphaned={pause.orphaned} {x} {y} width={room} height={bar} rx="3" />
@@ -95,6 +104,14 @@
                 {/each}
             {/each}
         {/each}
+        {#each rounds as round, i (i)}
+            {@const [x1, x2] = [xOf(round.from), xOf(round.to) - 2]}
+            <path class="round" d="M{x1} {bottom + 1}v4H{x2}v-4" />
+            <text x={(x1 + x2) / 2} y={bottom + fontSize + 6} text-anchor="middle">round {i + 1}</text>
+            {#if i === 0}<text class="ok-text" x={x1 - 4} y={bottom + fontSize + 6} text-anchor="end"
+                    >consumer joins</text
+                >{/if}
+        {/each}
         {#if crash}
             {@const x = xOf(crash)}
             <path class="milestone" d="M{x} {bottom}v{fontSize + 5}" />
@@ -103,12 +120,11 @@
         {#if rebalance}
             {@const x = xOf(rebalance)}
             <path class="milestone" d="M{x} {bottom}v{fontSize + 5}" />
-            <text x={x - 5} y={bottom + fontSize + 2} text-anchor="end"
-                >{small ? 'rebalance starts' : 'session timeout expires, rebalance starts'}</text
-            >
+            <text x={(xOf(crash ?? from) + x) / 2} y={bottom + fontSize + 2} text-anchor="middle">session timeout</text>
+            <text x={x + 5} y={bottom + fontSize + 2}>rebalance</text>
         {/if}
     {/each}
-    {#if s.delay}<text x="4" y={height - 6} font-size="12">Added network delay: {s.delay}</text>{/if}
+    {#if s.delay}<text x="4" y={height - 6} font-size="12">Network slowed by {s.delay} to show the pauses</text>{/if}
     <text x={right} y={height - 6} text-anchor="end">time →</text>
 </Canvas>
 
@@ -116,6 +132,11 @@
     .milestone {
         stroke: var(--ink);
         stroke-width: 2;
+    }
+    .round {
+        fill: none;
+        stroke: var(--ink);
+        stroke-width: 1.5;
     }
     .track {
         fill: var(--bg-0);

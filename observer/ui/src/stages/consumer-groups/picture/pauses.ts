@@ -11,6 +11,9 @@ export interface Pause {
 
 const LEAD_NS = 0.9e9;
 const SPAN_NS = 4.4e9;
+const TAIL_NS = 0.6e9;
+const JOIN_LEAD_NS = 0.3e9;
+const JOIN_SPAN_NS = 2.4e9;
 
 /** When a consumer crashed or left its group, or undefined if it has done neither. */
 function departure(s: Ownership, node: number): number | undefined {
@@ -35,6 +38,16 @@ export function milestonesOf(s: Ownership, name: string, from: number): { crash?
     return { crash: crashed?.to, rebalance: reader?.gone === What.EXPIRED ? reader.goneNs : undefined };
 }
 
+const newestTenureOf = (s: Ownership, names: readonly string[]): number =>
+    Math.max(0, ...s.tenures.filter((t) => names.includes(t.group)).map((t) => t.from));
+
+/** The rounds of a group's rebalance. Each lasts until the next begins, or until every partition has a consumer. */
+export function roundsOf(s: Ownership, name: string, from: number, at: number): { from: number; to: number }[] {
+    const starts = s.rounds.filter((round) => round.group === name && round.ns > from).map((round) => round.ns);
+    const resumed = newestTenureOf(s, [name]);
+    return starts.map((start, i) => ({ from: start, to: starts[i + 1] ?? (resumed > start ? resumed : at) }));
+}
+
 /** The time axis starts shortly before the groups lose a consumer. Until then, it shows the last moments. */
 export function windowOf(s: Ownership, names: readonly string[], at: number): { from: number; to: number } {
     const nodes = Object.keys(s.members).map(Number);
@@ -43,5 +56,14 @@ export function windowOf(s: Ownership, names: readonly string[], at: number): { 
         .map((node) => departure(s, node) ?? Infinity);
     const first = Math.min(...departures);
     if (first === Infinity) return { from: at - LEAD_NS, to: at - LEAD_NS + SPAN_NS };
-    return { from: first - LEAD_NS, to: Math.max(at, first - LEAD_NS + SPAN_NS) };
+    const resumed = newestTenureOf(s, names);
+    const end = resumed > first ? Math.min(at, resumed + TAIL_NS) : at;
+    return { from: first - LEAD_NS, to: Math.max(end, first - LEAD_NS + SPAN_NS) };
+}
+
+/** The time axis around the moment at which the groups' newest consumers started. */
+export function joinWindowOf(s: Ownership, names: readonly string[]): { from: number; to: number } {
+    const members = Object.values(s.members).filter((member) => names.includes(member.group));
+    const from = Math.max(0, ...members.map((member) => member.since)) - JOIN_LEAD_NS;
+    return { from, to: Math.max(from + JOIN_SPAN_NS, newestTenureOf(s, names) + JOIN_LEAD_NS) };
 }
