@@ -18,23 +18,23 @@ terms:
   - {name: sequence number, say: "A counter that an idempotent producer attaches to its records, separately for each partition."}
   - {name: committed offset, say: "The saved position from which a consumer resumes after a restart."}
   - {name: transaction, say: "A set of writes and offset commits that take effect together or not at all."}
+  - {name: coordinator, say: "The broker that records whether a transaction commits or aborts, and then writes a marker to every log involved."}
   - {name: transactional ID, say: "A name that identifies a transactional producer across restarts (transactional.id)."}
   - {name: abort, say: "To end a transaction without effect. Its records stay in the log, followed by an ABORT marker.", words: [aborts, aborted]}
   - {name: read_committed, say: "The isolation level at which a consumer receives a transaction's records only after the transaction commits. The Java client's default is read_uncommitted."}
-  - {name: exactly-once, say: "The guarantee that each input record affects the committed output once, even if it is processed several times."}
+  - {name: exactly-once, say: "The guarantee that each input record affects the committed output once, even if it is processed several times.", words: [exactly once]}
 
 ending:
   what: >
-    Idempotence prevents duplicates caused by retries, and transactions hide those caused by reprocessing. The guarantee
-    covers only writes to Kafka, so a worker could still send an email twice.
+    An idempotent producer can retry without creating duplicates. A transaction lets a worker repeat its work after a
+    crash, because read_committed consumers skip the aborted output.
   alternatives:
-    - {name: At-most-once, when: Losing a record is better than duplicating it.}
+    - {name: At-most-once, when: "You can tolerate lost records, but not duplicates."}
     - {name: At-least-once, when: Duplicates are harmless.}
-    - {name: Exactly-once, when: "Each record must count once, and consumers can wait."}
+    - {name: Exactly-once, when: "Each record must count once, and the output stays in Kafka."}
   real_systems: >
-    Kafka's Java producer is idempotent by default. The Java consumer's default isolation level is read_uncommitted, so
-    you must change it to hide aborted records. This lab shows the protocol of Kafka 3, and the guide explains what
-    changed in Kafka 4.
+    Kafka's Java producer is idempotent by default, but you must set the Java consumer's isolation level to
+    read_committed yourself. Kafka Streams uses transactions to provide exactly-once processing.
   show: [guarantees]
   next:
     - {say: Tokenization & Embeddings, hint: "How does a language model read text?", lab: tokenization-embeddings}
@@ -121,9 +121,9 @@ beats:
       - {event: producer.Confirmed node=n2, as: duplicated}
     within_ms: 20000
     tell:
-      - {of: lost, at: ack, pause: true, say: "A producer sends a cake order. The broker appends it to a log, but the acknowledgment is lost."}
+      - {of: lost, at: ack, pause: true, say: "A producer sends a cake order to a Kafka broker. The broker stores it, but the acknowledgment is lost."}
       - {of: duplicated, at: log, pause: true, say: "The producer retries, so the order is stored twice. This is [at-least-once] delivery."}
-    shot: {from: sent, to: duplicated, pace: 0.45}
+    shot: {from: sent, to: duplicated, pace: 0.6}
 
   - title: Recognizing a retry
     show: [plain-producer, idempotent-producer]
@@ -132,37 +132,36 @@ beats:
       - event: operator line='hold n1 n3'
         then: do n3 send - cake
       - {event: producer.Sent node=n3, as: numbered}
-      - {event: kafka.Record topic=orders value=cake}
+      - {event: kafka.Record topic=orders value=cake, as: stored}
       - event: held node=n1 to=3
         then: [deliver n1 --to n3 --drop, hold n1 n3 --off]
-      - {event: drop node=n1 to=3, as: lost_again}
+      - {event: drop node=n1 to=3}
       - {event: kafka.Confirmed topic=orders again=true, as: recognized}
       - {event: producer.Confirmed node=n3, as: acknowledged}
     within_ms: 20000
     tell:
-      - {of: numbered, at: producer, say: "An [idempotent producer] gets a new [producer ID] at startup and gives each record a [sequence number]."}
-      - {of: lost_again, at: ack, say: "The acknowledgment is lost again."}
-      - {of: acknowledged, at: sequences, pause: true, say: "The broker has already seen this ID and sequence number, so it discards the retry."}
-    shot: {from: numbered, to: acknowledged, pace: 0.45}
+      - {of: stored, at: producer, pause: true, say: "An [idempotent producer] gets a new [producer ID] at startup and gives each record a [sequence number]."}
+      - {of: acknowledged, at: sequences, pause: true, say: "The retry carries the same ID and sequence number, so the broker discards the duplicate."}
+    shot: {from: numbered, to: acknowledged, pace: 0.6}
 
   - title: A worker crashes
     show: [plain-worker]
     do: ["break n4 --at 'worker.Wrote offsets=1' --then kill", "break n6 --at 'worker.Marked offset=2' --then kill", "do n4,n6 work 2", do n5 work 1]
     until:
       - {event: worker.Took node=n4, as: took_tea}
-      - {event: kafka.Bookmark group=at-least-once offset=1}
+      - {event: kafka.Bookmark group=at-least-once offset=1, as: saved}
       - {event: kafka.Record topic=bills.at-least-once key=0/1, as: first_bill}
       - {event: exit node=n4, as: crashed}
       - {event: exit node=n6, after: start}
       - {event: writer.Ended node=n5, after: start}
     within_ms: 20000
     tell:
-      - {of: took_tea, at: worker, say: "A worker consumes an order, produces a bill, and saves its position as a [committed offset]."}
-      - {of: crashed, at: worker, pause: true, say: "The worker crashes after producing the cake bill but before committing the offset."}
-    shot: {from: took_tea, to: crashed, pace: 0.05}
+      - {of: saved, at: offset, pause: true, say: "A worker reads an order and writes a bill. Then it saves its progress as a [committed offset]."}
+      - {of: crashed, at: worker, pause: true, say: "The worker writes the cake bill but crashes before saving the new offset."}
+    shot: {from: saved, to: crashed, pace: 0.09}
 
   - title: The same crash in a transaction
-    show: [plain-worker, transactional-worker]
+    show: [transactional-worker]
     do: set n5 commit_after_ms=5000 # The worker is killed while it waits to commit.
     until:
       - event: setting node=n5
@@ -177,35 +176,34 @@ beats:
         then: restart n5
       - event: start node=n5
         then: [set n5 commit_after_ms=0, do n5 work 1]
-      - {event: kafka.Marker topic=bills committed=false, as: aborted}
-      - {event: kafka.Marker topic=bills committed=true}
-      - {event: writer.Ended node=n5, as: committed}
-      - {event: consumer.Read node=n7 offset=2, after: took_cake, as: read_early}
+      - {event: kafka.Transaction state=ABORTED, as: aborted}
+      - {event: kafka.Transaction state=COMMITTED, as: committed}
+      - {event: writer.Ended node=n5}
+      - {event: consumer.Read node=n7 offset=2, after: took_cake}
       - {event: consumer.Read node=n7 offset=4, after: aborted}
-      - {event: consumer.Read node=n8 key=0/1, after: aborted, as: read_once}
+      - {event: consumer.Read node=n8 key=0/1, after: aborted, as: finished}
     within_ms: 20000
     readings:
       - {as: seen_uncommitted, measure: "count event='consumer.Read node=n7 key=0/1'"}
       - {as: seen_committed, measure: "count event='consumer.Read node=n8 key=0/1'"}
     tell:
-      - {of: pending, at: transaction, pause: true, say: "In a [transaction], the bill and the offset stay pending until they are committed atomically."}
-      - {of: crashed_again, at: worker, pause: true, say: "This worker also crashes before committing."}
-      - {of: aborted, at: abort, pause: true, say: "The worker restarts with the same [transactional ID], so Kafka [aborts] the unfinished transaction."}
-      - {of: committed, at: log, pause: true, say: "The worker produces a new bill, and a COMMIT marker makes it final."}
-    shot: {from: took_cake, to: committed, pace: 0.09}
+      - {of: pending, at: transaction, pause: true, say: "A [transaction] writes the bill and the offset atomically. Both stay pending until a [coordinator] commits or aborts them."}
+      - {of: crashed_again, at: worker, pause: true, show: [name], say: "This worker also crashes, but it has a permanent [transactional ID]."}
+      - {of: aborted, at: coordinator, pause: true, say: "When the worker restarts, the coordinator recognizes that ID and [aborts] both writes."}
+    shot: {from: took_cake, to: aborted, pace: 0.09}
 
-  - title: What consumers see
-    show: [consumers]
+  - title: The second attempt
+    show: [transactional-worker, name]
     tell:
-      - {of: read_early, at: uncommitted, pause: true, say: "A read_uncommitted consumer gets bills immediately, even if they are later aborted.", check: "{seen_uncommitted} = 2"}
-      - {of: read_once, at: committed, pause: true, say: "A [read_committed] consumer waits and receives only committed bills, so each order counts once. This is [exactly-once] semantics.", check: "{seen_committed} = 1"}
-      - {at: delay, pause: true, say: "Waiting adds latency, so choose at-least-once delivery when duplicates are harmless."}
-    shot: {from: took_cake, to: read_once, pace: 0.25}
+      - {of: committed, at: log, pause: true, say: "The worker repeats the work, and this time the transaction commits."}
+      - {of: finished, at: committed, pause: true, show: [readers], say: "A [read_committed] consumer skips the aborted bill. **The order is processed twice but takes effect [exactly once].**", check: "{seen_committed} = 1"}
+      - {at: delay, pause: true, show: [delay], say: "Waiting for commits adds latency, so choose at-least-once delivery if duplicates are harmless.", check: "{seen_uncommitted} = 2"}
+    shot: {from: aborted, to: finished, pace: 0.09}
 
 exercises:
   - name: bills-after-restart
     after_beat: 3
-    situation: "The worker uses an idempotent producer and will restart from its committed offset."
+    situation: "The worker is an idempotent producer. After it restarts, it resumes from its committed offset."
     ask: What happens to the cake order?
     choices: [The broker discards the second bill, The order is billed twice, The worker skips the order]
     show: [plain-worker]
@@ -232,9 +230,28 @@ exercises:
       - ""
       - The committed offset still points to the cake order.
     tell:
-      - {of: took_again, at: worker, say: "The worker gets a new producer ID and processes the order again."}
-      - {of: second_bill, at: log, pause: true, say: "The broker sees a different ID, so it appends a second bill."}
-    shot: {from: took_again, to: second_bill, pace: 0.02}
+      - {of: second_bill, at: log, pause: true, say: "The restarted worker has a new producer ID, so the second bill does not look like a retry."}
+    shot: {from: took_again, to: second_bill, pace: 0.09}
+
+  - name: emails-after-abort
+    after_beat: 5
+    situation: Suppose that the worker also sends the customer an email during each transaction.
+    ask: How many emails does the customer get for the cake order?
+    choices: [None, One, Two]
+    show: [transactional-worker, name, emails]
+    readings:
+      - {as: attempts, measure: count event='kafka.Record topic=bills key=0/1', from: took_cake, to: committed}
+    measure: reading of=attempts
+    when: ["= 0", "= 1", "= 2"]
+    prove: [aborted, committed]
+    found: The customer gets two emails
+    wrong:
+      - An email is sent immediately.
+      - The first email was sent before the crash.
+      - ""
+    tell:
+      - {of: committed, at: emails, pause: true, say: "Kafka can abort writes to its own logs, but it cannot take back an email."}
+    shot: {to: committed, still: true}
 
 invariants:
   - {text: "An idempotent producer's records are stored once and in order", checker: kafka, invariant: once}

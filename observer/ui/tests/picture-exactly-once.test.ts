@@ -48,30 +48,30 @@ describe('a retry', () => {
         expect(statesOf(t.state, 'orders')).toEqual([undefined, 'duplicate']);
     });
 
-    it('is marked as not appended if the broker recognizes it', () => {
+    it('is marked as discarded if the broker recognizes it', () => {
         const t = cluster();
         order(t);
         t.emit(2, SentSchema, { numbers: [1], attempt: 2, producer: 9n });
-        expect(t.draw(Picture, ['idempotent-producer'], sizes[2])).not.toContain('not appended');
+        expect(t.draw(Picture, ['idempotent-producer'], sizes[2])).not.toContain('discarded');
         t.emit(1, ConfirmedSchema, { topic: 'orders', count: 1, again: true });
-        expect(t.draw(Picture, ['idempotent-producer'], sizes[2])).toContain('not appended');
+        expect(t.draw(Picture, ['idempotent-producer'], sizes[2])).toContain('discarded');
     });
 });
 
 it('aborts the bill together with the offset, so the next bill is not a duplicate', () => {
     const t = open();
-    expect([statesOf(t.state, 'bills'), t.state.pending]).toEqual([['uncommitted'], { billing: 1 }]);
+    expect([statesOf(t.state, 'bills'), t.state.offsetLog[0]?.state]).toEqual([['uncommitted'], 'uncommitted']);
     for (const topic of ['bills', '__consumer_offsets']) t.emit(1, MarkerSchema, { topic, offset: 1n, producer: 7n });
-    expect(t.state.pending).toEqual({});
+    expect(t.state.offsetLog.map((record) => record.kind ?? record.state)).toEqual(['aborted', 'marker']);
     t.append(1, 'bills', 2, 'cake', 7n);
     t.emit(1, MarkerSchema, { topic: 'bills', offset: 3n, producer: 7n, committed: true });
     expect(statesOf(t.state, 'bills')).toEqual(['aborted', 'marker', undefined, 'marker']);
 });
 
-it('labels the bill and the offset of an open transaction as pending', () => {
+it('labels an open transaction, its bill and its offset as pending', () => {
     const svg = open().draw(Picture, ['transactional-worker'], sizes[2]);
-    expect(svg).toContain('pending offset');
-    expect(svg.match(/>pending/g)).toHaveLength(2);
+    expect(svg).toContain('offset 1');
+    expect(svg.match(/>pending/g)).toHaveLength(3);
 });
 
 describe('a fault that takes several commands', () => {

@@ -13,9 +13,14 @@ export interface Pipeline extends Topics {
     settings: Readonly<Record<number, Readonly<Record<string, string>>>>; // with which each node started
     started: Readonly<Record<number, number>>; // ns
     working: Readonly<Record<number, { offset: number; ns: number } | undefined>>; // since the worker's last start
-    pending: Readonly<Record<string, number | undefined>>; // by group: the offset in its open transaction
+    offsetLog: readonly RowRecord[]; // the offsets that were written in transactions, and their markers
     epoch: number; // -1 until a producer has registered a transactional ID
 }
+
+const appended = (log: readonly RowRecord[], record: Omit<RowRecord, 'offset'>): RowRecord[] => [
+    ...log.slice(-15),
+    { ...record, offset: (log.at(-1)?.offset ?? -1) + 1 },
+];
 
 function onTrace(s: Pipeline, h: Happening): Pipeline {
     switch (h.type) {
@@ -24,14 +29,17 @@ function onTrace(s: Pipeline, h: Happening): Pipeline {
             return { ...s, working: { ...s.working, [h.node]: { offset, ns: h.ns } } };
         }
         case 'worker.Marked': {
-            const group = s.members[h.node]?.group ?? '';
-            const transactional = s.letters.standings[h.node] !== undefined;
-            return transactional
-                ? { ...s, pending: { ...s.pending, [group]: Number((h.message as Marked).offset) } }
-                : s;
+            if (s.letters.standings[h.node] === undefined) return s;
+            const value = `offset ${(h.message as Marked).offset}`;
+            return { ...s, offsetLog: appended(s.offsetLog, { value, state: 'uncommitted' }) };
         }
-        case 'kafka.Marker':
-            return (h.message as Marker).topic.startsWith('__') ? { ...s, pending: {} } : s;
+        case 'kafka.Marker': {
+            const { topic, committed } = h.message as Marker;
+            if (!topic.startsWith('__')) return s;
+            const fate: Partial<RowRecord> = committed ? { state: undefined } : { state: 'aborted', note: 'aborted' };
+            const decided = s.offsetLog.map((one) => (one.state === 'uncommitted' ? { ...one, ...fate } : one));
+            return { ...s, offsetLog: appended(decided, { kind: 'marker', value: committed ? 'COMMIT' : 'ABORT' }) };
+        }
         case 'kafka.Transaction':
             return { ...s, epoch: (h.message as Transaction).epoch };
         default:
@@ -55,7 +63,7 @@ function apply(before: Pipeline, h: Happening): Pipeline {
 
 export const pipeline: Reducer<Pipeline> = {
     kinds: topics.kinds,
-    initial: { ...topics.initial, settings: {}, started: {}, working: {}, pending: {}, epoch: -1 },
+    initial: { ...topics.initial, settings: {}, started: {}, working: {}, offsetLog: [], epoch: -1 },
     apply,
 };
 

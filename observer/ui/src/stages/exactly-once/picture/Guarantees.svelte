@@ -9,9 +9,9 @@
     let { state: s, frame }: { state: Pipeline; frame: Frame } = $props();
     const { small, width, height } = $derived(frame);
     const guarantees = [
-        { name: 'At-most-once', rule: 'Commit the offset before producing the bill.' },
-        { name: 'At-least-once', rule: 'Commit the offset after producing the bill.' },
-        { name: 'Exactly-once', rule: 'Commit the offset and the bill in one transaction.' },
+        { name: 'At-most-once', rule: 'Save the offset before writing the bill.' },
+        { name: 'At-least-once', rule: 'Save the offset after writing the bill.' },
+        { name: 'Exactly-once', rule: 'Use a transaction and a read_committed consumer.' },
     ];
     const heading = 20;
     const pitch = $derived((height - heading) / guarantees.length);

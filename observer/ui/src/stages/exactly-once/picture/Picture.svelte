@@ -3,9 +3,10 @@
     export const parts = [
         ...['plain-producer', 'idempotent-producer', 'plain-worker', 'transactional-worker'],
         ...['consumers', 'stable', 'fencing', 'guarantees'],
+        ...['name', 'readers', 'delay', 'emails'], // of the transactional worker
         // These parts only place a sentence's marker.
         ...['producer', 'ack', 'log', 'sequences', 'offset', 'worker', 'abort', 'uncommitted', 'committed'],
-        ...['transaction', 'delay', 'coordinator', 'zombie', 'successor'],
+        ...['transaction', 'coordinator', 'zombie', 'successor'],
     ];
 </script>
 
@@ -19,9 +20,10 @@
     import Guarantees from './Guarantees.svelte';
     import { panelsOf, retryLayout, workerLayout } from './panels';
     import Retry from './Retry.svelte';
+    import Transaction from './Transaction.svelte';
     import Worker from './Worker.svelte';
 
-    let { state, end, at, width, height, show, beads, onbead }: PictureProps<Pipeline> = $props();
+    let { state, end, at, width, height, show, beads, asking, onbead }: PictureProps<Pipeline> = $props();
     const frame = $derived(canvasOf(width, height));
     const { small } = $derived(frame);
     const last = $derived(end?.()?.state ?? state);
@@ -30,7 +32,6 @@
             'plain-producer': nodesOf(state, 'producer', 'enable_idempotence', 'false')[0],
             'idempotent-producer': nodesOf(state, 'producer', 'enable_idempotence', 'true')[0],
             'plain-worker': workersOf(state, 'at-least-once')[0],
-            'transactional-worker': workersOf(state, 'exactly-once')[0],
         }).flatMap(([part, node]) => (show.has(part) && node ? [{ node, producer: part.endsWith('producer') }] : [])),
     );
     const panels = $derived(panelsOf(frame.width, frame.height, variants.length));
@@ -50,17 +51,17 @@
         }
         const { worker, orders, bills } = workerLayout(panel, small);
         return {
-            offset: { x: orders.x + (small ? 52 : 66), y: orders.y - 13 },
-            worker: { x: worker.x + worker.width - 6, y: worker.y + 2 },
-            transaction: { x: worker.x - 12, y: worker.y + worker.height * 0.85 },
-            abort: { x: bills.x + bills.width * 0.58, y: bills.y - 13 },
-            log: { x: bills.x + bills.width * (variants.length > 1 ? 0.92 : 0.7), y: bills.y - 13 },
+            offset: { x: orders.x + orders.width / 2 + (small ? 16 : 0), y: orders.y - 16 },
+            worker: { x: worker.x + worker.width - 18, y: worker.y + worker.height - 20 },
+            log: { x: bills.x + Math.min(bills.width, 900) * 0.95, y: bills.y - 15 },
         };
     });
 </script>
 
 {#if show.has('consumers')}
     <Consumers {state} {last} {frame} stable={show.has('stable')} {beads} {onbead} />
+{:else if show.has('transactional-worker')}
+    <Transaction {state} {frame} {show} {asking} {beads} {onbead} />
 {:else if show.has('fencing')}
     <Fencing {state} {frame} {beads} {onbead} />
 {:else}
@@ -73,7 +74,7 @@
                 {#if producer}
                     <Retry {state} {last} {at} {node} {panel} {small} titled={panels.length > 1} />
                 {:else}
-                    <Worker {state} {last} {at} {node} {panel} {small} titled={panels.length > 1} />
+                    <Worker {state} {last} {at} {node} {panel} {small} />
                 {/if}
             {/if}
         {/each}

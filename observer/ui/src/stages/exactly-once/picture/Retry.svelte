@@ -83,7 +83,7 @@
     <text class="accent-text" x={broker.x + 8} y={y - fontSize - 3}
         >last from ID {shortIdOf(last, stored.producer)}: seq {stored.sequence}</text
     >
-    {#if recognized}<text class="ok-text" x={broker.x + 8} {y}>retry not appended</text>{/if}
+    {#if recognized}<text class="ok-text" x={broker.x + 8} {y}>duplicate discarded</text>{/if}
 {/if}
 
 {#each letters as letter, i (i)}

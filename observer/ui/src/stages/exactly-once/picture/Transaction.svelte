@@ -1,0 +1,225 @@
+<!-- The transactions for the newest order: the worker, the coordinator and the bills log. The bottom of the picture
+     shows the offsets log, the consumers of the bills, or emails that the worker might have sent with them. -->
+<script lang="ts">
+    import { isDead } from '../../../model/processes';
+    import type { Bead } from '../../../walk/picture';
+    import Canvas from '../../kafka/diagram/Canvas.svelte';
+    import { roughly } from '../../kafka/diagram/shapes';
+    import Wire from '../../kafka/diagram/Wire.svelte';
+    import type { Frame } from '../../kafka/partition/frame';
+    import { layoutRow, type RowRecord } from '../../kafka/partition/layout';
+    import PartitionRow from '../../kafka/partition/PartitionRow.svelte';
+    import RecordBox from '../../kafka/partition/RecordBox.svelte';
+    import { entriesOf, partitionsOf } from '../../kafka/topics';
+    import { nodesOf, recordsOf, settingOf, workersOf, type Pipeline } from '../pipeline';
+    import { labeled } from './labels';
+
+    interface Props {
+        state: Pipeline;
+        frame: Frame;
+        show: ReadonlySet<string>;
+        asking: boolean;
+        beads: readonly Bead[];
+        onbead: (n: number) => void;
+    }
+
+    let { state: s, frame, show, asking, beads, onbead }: Props = $props();
+    const { small, width, height } = $derived(frame);
+    const font = $derived(small ? 12 : 17);
+    const line = $derived(font * 1.6);
+    const bottom = $derived(['emails', 'readers'].find((part) => show.has(part)) ?? 'offsets');
+
+    const node = $derived(workersOf(s, 'exactly-once')[0] ?? 0);
+    const member = $derived(s.members[node]);
+    const results = $derived(member?.results ?? '');
+    const id = $derived(settingOf(s, node, 'transactional_id'));
+    const order = $derived(recordsOf(s, member?.topic ?? '').at(-1));
+    function since(records: readonly RowRecord[], value: string | undefined): RowRecord[] {
+        const first = records.findIndex((record) => record.value === value);
+        return first < 0 ? [] : records.slice(first);
+    }
+    const log = $derived(since(recordsOf(s, results), order?.value));
+    const bills = $derived(log.filter((record) => !record.kind));
+    const marker = $derived(log.at(-1)?.kind ? log.at(-1)?.value : undefined);
+    const down = $derived(isDead(member?.life) || member?.life === 'starting');
+    const working = $derived(!down && s.working[node] !== undefined);
+    const activity = $derived.by(() => {
+        if (down) return 'crashed';
+        if (!working) return 'restarted';
+        if (marker === 'COMMIT') return `processed ${order?.value ?? ''} ${bills.length > 1 ? 'twice' : 'once'}`;
+        return `processing ${order?.value ?? ''}${bills[0]?.state === 'aborted' ? ' again' : ''}`;
+    });
+    const decision = $derived(marker === 'COMMIT' ? 'committed' : marker ? 'aborted' : 'open');
+
+    const gutter = $derived(small ? 30 : 70);
+    const inner = $derived(width - 2 * gutter);
+    const cell = $derived(height * 0.115);
+    const worker = $derived({ x: 2, y: 6, width: width * (small ? 0.46 : 0.36), height: line * 3.6 });
+    const coordinator = $derived({ ...worker, x: width - 2 - worker.width });
+    const below = $derived(worker.y + worker.height);
+    const lower = $derived(height * 0.63);
+    const rowOf = (records: readonly RowRecord[], y: number) =>
+        layoutRow(
+            records.map((record, offset) => ({ ...labeled(record), offset })),
+            { x: gutter, y, width: inner, height: cell, end: 4, maxPitch: 300, offsets: false },
+        );
+    const logs = $derived.by(() => {
+        const named = log.map((record) => (record.kind ? record : { ...record, value: `${record.value ?? ''} bill` }));
+        const offsets = since(s.offsetLog, `offset ${(order?.offset ?? 0) + 1}`);
+        return [
+            { title: 'bills log', row: rowOf(named, height * 0.38) },
+            ...(bottom === 'offsets' ? [{ title: 'offsets log', row: rowOf(offsets, height * 0.7) }] : []),
+        ];
+    });
+    const wireTo = (x: number, edge: number, y: number) => [
+        { x, y: below },
+        { x, y: y + cell / 2 },
+        { x: edge, y: y + cell / 2 },
+    ];
+
+    const readers = $derived.by(() => {
+        const partition = partitionsOf(s, results)[0];
+        const entries = (partition ? entriesOf(partition) : []).filter((entry) => entry.value === order?.value);
+        return (show.has('delay') ? ['committed', 'uncommitted'] : ['committed']).map((level, i, levels) => {
+            const reader = nodesOf(s, 'consumer', 'isolation_level', `read-${level}`)[0];
+            const delays = entries.flatMap(({ offset, at }) =>
+                s.readings.filter((one) => one.node === reader && one.offset === offset).map((one) => one.to - at),
+            );
+            const share = (width - 4) / levels.length;
+            const box =
+                levels.length > 1
+                    ? { x: 2 + i * (share + 4), y: lower, width: share - 4, height: height - lower - 4 }
+                    : { x: width * 0.2, y: lower, width: width * 0.6, height: height - lower - 4 };
+            return { level, delays, box };
+        });
+    });
+    const longest = $derived(Math.max(1, ...readers.flatMap((reader) => reader.delays)));
+    const spots = $derived({
+        transaction: { x: gutter + inner / 4 + 20, y: height * 0.38 + cell / 2 },
+        worker: { x: worker.x + worker.width - 16, y: worker.y + 16 },
+        coordinator: { x: width - 20, y: below - 16 },
+        log: { x: gutter + inner * 0.875, y: height * 0.38 - 16 },
+        committed: { x: width * 0.8 - 18, y: lower + 18 },
+        delay: { x: width / 2 - 18, y: height - line * 1.9 },
+        emails: { x: width - gutter - 18, y: lower + 18 },
+    });
+</script>
+
+<Canvas {frame} {spots} {beads} {onbead}>
+    <g font-size={font}>
+        <rect class="box" class:down {...worker} rx="6" />
+        <text class="title" x={worker.x + 9} y={worker.y + line}>Worker</text>
+        <text class:fault-text={down} x={worker.x + 9} y={worker.y + line * 2}>{activity}</text>
+        {#if show.has('name')}
+            <text class="accent-text" x={worker.x + 9} y={worker.y + line * 3}>transactional ID: “{id}”</text>
+        {/if}
+        <rect class="box" {...coordinator} rx="6" />
+        <text class="title" x={coordinator.x + 9} y={worker.y + line}>Transaction coordinator</text>
+        {#if log.length > 0}
+            <text x={coordinator.x + 9} y={worker.y + line * 2}
+                >transaction{show.has('name') ? ` of “${id}”` : ''}:</text
+            >
+            <text
+                class={{ open: 'title', aborted: 'fault-text', committed: 'ok-text' }[decision]}
+                x={coordinator.x + 9}
+                y={worker.y + line * 3}>{decision === 'open' ? 'pending' : decision}</text
+            >
+        {/if}
+        {#if bottom === 'offsets' && !down && (marker === 'COMMIT' || (marker && !working))}
+            {@const y = worker.y + worker.height / 2}
+            <Wire
+                points={[
+                    { x: worker.x + worker.width, y },
+                    { x: coordinator.x, y },
+                ]}
+                label={small ? '' : working ? 'asks to commit' : `registers as “${id}”`}
+                labelAt={{ x: width / 2, y: y - font }}
+                fontSize={font}
+            />
+        {/if}
+
+        {#each logs as { title, row } (title)}
+            <text class="title" x={gutter} y={row.y - 10}>{title}</text>
+            <PartitionRow {row} />
+            {#if bottom === 'offsets' && marker && (marker === 'COMMIT' || !working)}
+                <Wire
+                    points={wireTo(width - gutter / 3, row.left + 4 + row.pitch * Math.min(4, log.length), row.y)}
+                    color={marker === 'COMMIT' ? 'var(--ok)' : 'var(--fault)'}
+                    label={row === logs[0]?.row ? `writes ${marker} markers` : ''}
+                    labelAt={{ x: width - gutter / 3 - font * 5.8, y: below + font * 1.1 }}
+                    fontSize={font}
+                />
+            {:else if bottom === 'offsets' && working && row.slots.some((slot) => slot.record?.state === 'uncommitted')}
+                <Wire points={wireTo(gutter / 3, row.left - 2, row.y)} />
+            {/if}
+        {/each}
+
+        {#if bottom === 'readers'}
+            {#each readers as { level, delays, box } (level)}
+                {@const size = Math.min(130, box.width / 2 - 14)}
+                {@const delay = delays.at(-1) ?? 0}
+                <rect class="box" {...box} rx="6" />
+                <text class="title" x={box.x + 9} y={box.y + line}
+                    >{level === 'committed' ? 'Exactly-once' : 'At-least-once'}</text
+                >
+                <text x={box.x + 9} y={box.y + line * 1.85}>read_{level} consumer</text>
+                {#each delays.keys() as i (i)}
+                    <RecordBox
+                        record={{
+                            value: i > 0 ? 'duplicate' : `${order?.value ?? ''} bill`,
+                            state: i > 0 ? 'duplicate' : undefined,
+                        }}
+                        x={box.x + 9 + size / 2 + i * (size + 8)}
+                        y={box.y + line * 2.25 + cell * 0.36}
+                        width={size}
+                        height={cell * 0.72}
+                    />
+                {/each}
+                {#if show.has('delay')}
+                    <text x={box.x + 9} y={height - line * 1.55}
+                        >{small ? 'delay' : 'delay in this run'}: {roughly(delay)}</text
+                    >
+                    <rect
+                        fill="var(--brass-g)"
+                        x={box.x + 9}
+                        y={height - line * 1.2}
+                        width={((box.width - 18) * delay) / longest}
+                        height={line * 0.65}
+                    />
+                {:else if delays.length > 0}
+                    <text class="ok-text" x={box.x + 9} y={height - line * 1.2}
+                        >received {delays.length} of the {bills.length} bills in the log</text
+                    >
+                    <Wire
+                        points={[
+                            { x: gutter + inner * 0.625, y: height * 0.38 + cell + 3 },
+                            { x: gutter + inner * 0.625, y: lower },
+                        ]}
+                    />
+                {/if}
+            {/each}
+        {:else if bottom === 'emails'}
+            {@const y = lower + (height - lower + line) / 2}
+            <rect class="box" x={gutter - 6} y={lower} width={inner + 12} height={height - lower - 4} rx="6" />
+            <text class="title" x={gutter + 4} y={lower + line}>The customer’s inbox</text>
+            <Wire points={wireTo(gutter / 3, gutter - 7, y - cell / 2)} />
+            {#if asking}
+                <text class="title" x={width / 2} y={y + font / 2} style:font-size="2.5em" text-anchor="middle">?</text>
+            {:else}
+                {#each bills as bill, i (bill.offset)}
+                    {@const x = gutter + inner * (0.125 + i / 2)}
+                    <RecordBox
+                        record={{ value: `email ${i + 1}`, state: i > 0 ? 'duplicate' : undefined }}
+                        {x}
+                        {y}
+                        width={inner / 4 - 4}
+                        height={cell}
+                    />
+                    {#if bill.state === 'aborted'}
+                        <text class="fault-text" x={x + inner / 8 + 4} y={y + font * 0.35}>already sent</text>
+                    {/if}
+                {/each}
+            {/if}
+        {/if}
+    </g>
+</Canvas>
