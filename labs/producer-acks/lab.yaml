@@ -7,7 +7,7 @@ title: Producer Acknowledgments
 group: kafka
 promise: When a producer can trust that a write will survive a crash, and how long it has to wait.
 question: When is a write safe from a crash?
-seconds: 107
+seconds: 105
 strip: hide
 chapters: [isr-shrinks, old-leader, page-cache]
 
@@ -25,16 +25,15 @@ terms:
 
 ending:
   what: >
-    Waiting for more replicas takes longer but makes a write more durable. A record acknowledged with acks=all is safe
-    as long as at least one in-sync replica still has it.
+    The acks setting determines when the producer discards its copy of a record. Waiting for every in-sync replica takes
+    longer, but an acknowledged record then survives a crash of the leader.
   alternatives:
     - {name: acks=0, when: "You can afford to lose records even when no broker crashes."}
     - {name: acks=1, when: You can afford to lose the newest records in a crash.}
     - {name: acks=all, when: "Acknowledged records must survive a broker crash."}
   real_systems: >
-    Kafka's Java producer uses acks=all by default. Within a data center, waiting for the followers usually adds only a
-    few milliseconds. The ISR can shrink until only the leader is left. To reject acks=all writes in that case, set
-    min.insync.replicas to 2. Retries can create duplicates unless the producer is idempotent.
+    Kafka's Java producer uses acks=all by default. Slow followers are removed from the ISR, so acks=all can end up
+    waiting for the leader alone. Set min.insync.replicas to 2 to reject writes in that case.
   show: [compare]
   next:
     - {say: Log Compaction, hint: "How can a log stay small without losing the current state?", lab: log-compaction}
@@ -55,7 +54,7 @@ groups:
     roles: [{name: the producer, label: P}]
 
 beats:
-  - title: Brokers can crash
+  - title: One log, three replicas
     show: [replicas]
     # With a long wait, a Fetch request is usually pending when a record arrives, so the writes are comparable.
     do: ["set n1,n2,n3 replica_fetch_wait_max_ms=2000", link all all --delay 30ms, link n1 n2 --delay 150ms, link n2 n3 --delay 150ms, link n1 n3 --delay 150ms]
@@ -70,16 +69,15 @@ beats:
         after: start
         as: ready
         then: [set n6 metadata_max_age_ms=600000, do n6 send - A]
-      - {event: kafka.Fetched node=n1 replica=true, as: fetched}
       - {event: kafka.Appended follower=true, count: 2, as: copied}
     within_ms: 20000
     tell:
-      - {of: ready, at: replicas, say: "Kafka servers (brokers) can crash, so each log ([partition]) has several [replicas]."}
-      - {of: fetched, at: produce, say: "Records flow only from the producer to the [leader], and from the leader to the [followers]."}
-      - {of: copied, at: isr, show: [isr], pause: true, say: "The [in-sync replicas] (ISR) are the leader plus any followers that caught up recently."}
+      - {of: ready, at: replicas, say: "A Kafka [partition] is a log of records. Any broker can crash, so three brokers keep [replicas] of the log."}
+      - {of: copied, at: produce, pause: true, say: "The producer writes to the [leader], and the [followers] copy the leader's log."}
+      - {of: copied, at: isr, show: [isr], pause: true, say: "The [in-sync replicas] (ISR) are the leader and every follower that has caught up recently."}
     shot: {from: ready, to: copied, pace: 0.06}
 
-  - title: When is a write done?
+  - title: Not waiting at all
     show: [replicas, isr, acks, buffer]
     do: hold n6 n1
     until:
@@ -91,8 +89,8 @@ beats:
       - {event: drop node=n6 to=1, as: dropped}
     within_ms: 20000
     tell:
-      - {of: sent_b, at: producer, say: "The [acks] setting determines which replicas the producer waits for."}
-      - {of: dropped, at: produce, pause: true, say: "With acks=0, the producer does not wait, so it never learns that the network dropped record B."}
+      - {of: sent_b, at: producer, say: "The [acks] setting determines when a write is complete. With acks=0, sending the record is enough."}
+      - {of: dropped, at: produce, pause: true, say: "The network drops record B, and the producer never finds out."}
     shot: {from: sent_b, to: dropped, pace: 0.09}
 
   - title: Waiting for the leader
@@ -117,8 +115,8 @@ beats:
       - {event: wake} # The question's picture must come after the crash.
     within_ms: 20000
     tell:
-      - {of: sent_c, at: producer, say: "With acks=1, the producer keeps record C until an [acknowledgment] arrives, in case it must retry."}
-      - {of: acked_c, at: ack, pause: true, say: "The leader replies without waiting for the followers to fetch C."}
+      - {of: sent_c, at: producer, say: "With acks=1, the producer keeps a copy of record C in case it has to retry."}
+      - {of: acked_c, at: ack, pause: true, say: "The leader sends an [acknowledgment] without waiting for the followers, and the producer discards its copy."}
     shot: {from: sent_c, to: acked_c, pace: 0.02}
 
   - title: Waiting for the ISR
@@ -128,6 +126,7 @@ beats:
       - event: setting node=n6
         then: do n6 send - F
       - {event: producer.Sent node=n6, as: sent_f}
+      - {event: kafka.Appended follower=true, count: 2, as: copied_f}
       # The crash that the question is about. The hold keeps the records from the followers even if the kill is late.
       - event: producer.Confirmed node=n6
         as: acked_f
@@ -142,24 +141,23 @@ beats:
       - {event: wake} # The question's picture must come after the crash.
     within_ms: 20000
     tell:
-      - {of: sent_f, at: producer, say: "With acks=all, the leader acknowledges record F only after every in-sync replica has stored it."}
-      - {of: acked_f, at: ack, pause: true, say: "Either follower could now take over without losing F."}
-    shot: {from: sent_f, to: acked_f, pace: 0.07}
+      - {of: copied_f, at: isr, say: "With acks=all, the leader waits until every in-sync replica has stored record F."}
+      - {of: acked_f, at: ack, pause: true, say: "Only then does the leader send the acknowledgment."}
+    shot: {from: sent_f, to: acked_f, pace: 0.09}
 
-  - title: The cost of waiting
+  - title: Durability or latency?
     show: [compare]
     tell:
-      - {of: acked_h, at: risk, say: "With acks=1, an acknowledged record is at risk until the followers fetch it."}
-      - {at: latency, say: "Using acks=all improves [durability], but on these slow links it raises [latency] from {acked_c - sent_c} to {acked_f - sent_f}.", check: "{acked_c - sent_c} < {acked_f - sent_f}"}
-      - {at: losses, say: "Choose acks=1 or acks=0 only if you need speed and can afford to lose records.", check: "{lost_later} = 0"}
+      - {of: acked_h, at: risk, say: "**A record is at risk if the producer discards its copy before the followers have theirs.**", check: "{lost_later} = 0"}
+      - {at: latency, show: [latency], say: "Using acks=all improves [durability] but adds [latency]. Choose acks=1 if you need speed and can afford to lose records.", check: "{acked_c - sent_c} < {acked_f - sent_f}"}
     shot: {to: acked_h, still: true}
 
 exercises:
   - name: crash-after-ack
     after_beat: 3
-    situation: "With acks=1, the leader acknowledges records D and E, but crashes before the followers fetch them."
+    situation: "With acks=1, the leader acknowledges records D and E but crashes before the followers copy them. One of the followers takes over."
     ask: What happens to D and E?
-    choices: [The producer resends them, They are lost, The next leader copies them from broker 1 later]
+    choices: [The producer resends them, They are lost, Broker 1 restores them when it restarts]
     show: [replicas, isr, acks, buffer, controller, crash]
     hide: [buffer, controller]
     until:
@@ -177,21 +175,21 @@ exercises:
     prove: [acked_e, crashed, elected]
     found: They are lost
     wrong:
-      - The producer does not keep acknowledged records.
+      - The producer discards acknowledged records.
       - ""
-      - A leader never copies from a follower.
+      - Broker 1 returns as a follower, so it must copy the new leader.
     tell:
-      - {of: elected, at: controller, pause: true, say: "Kafka's [controller] elects broker 2, which is in the ISR but lacks D and E.", check: "{lost} = 2"}
+      - {of: elected, at: controller, pause: true, say: "Kafka's [controller] elects a new leader, which lacks D and E.", check: "{lost} = 2"}
       - {of: rejoined, at: broker-1, pause: true, say: "Broker 1 restarts as a follower and truncates its log to match the new leader."}
     shot: {from: elected, to: rejoined, pace: 1}
 
   - name: crash-before-ack
     after_beat: 4
-    situation: "With acks=all, the leader stores records G and H, but crashes before the followers fetch them."
+    situation: "With acks=all, the leader stores records G and H but crashes before the followers copy them."
     ask: What happens to G and H?
     choices: [The producer resends them, They are lost silently, "They are lost, but the producer gets an error"]
-    show: [replicas, isr, acks, buffer, controller, crash]
-    hide: [buffer, controller]
+    show: [replicas, isr, acks, buffer, crash]
+    hide: [buffer]
     until:
       - {event: producer.Sent node=n6 broker!=2, after: crashed_again, as: retried}
       - {event: producer.Confirmed node=n6 numbers=$h, as: acked_h}
@@ -208,8 +206,8 @@ exercises:
       - The producer retries before it reports an error.
     tell:
       - {of: crashed_again, at: producer, say: "No acknowledgment arrived, so the producer still has G and H."}
-      - {of: acked_h, at: produce, pause: true, say: "The producer resends both records to the new leader, so nothing is lost."}
-    shot: {from: crashed_again, to: acked_h, pace: 0.7}
+      - {of: acked_h, at: produce, pause: true, say: "The producer resends both records to the new leader."}
+    shot: {from: crashed_again, to: acked_h, pace: 1}
 
 invariants:
   - {text: "All replicas hold the same record at each committed offset", checker: kafka, invariant: log-matching}

@@ -93,9 +93,9 @@ export function recordsOf(s: Acks, node: number, show: ReadonlySet<string>): Row
 
 export function statusOf(s: Acks, record: Choice): { text: string; tone: string; kept: boolean } {
     const rejection = s.refusals.findLast((one) => one.ns >= record.ns && one.name === 'NOT_ENOUGH_REPLICAS');
-    if (record.confirmed > 0) return { text: 'acknowledged', tone: 'ok-text', kept: false };
+    if (record.confirmed > 0) return { text: 'acknowledged, copy discarded', tone: 'ok-text', kept: false };
     if (record.gaveUp > 0) return { text: 'failed with an error', tone: 'fault-text', kept: false };
-    if (record.acks === 0) return { text: 'sent and forgotten', tone: '', kept: false };
+    if (record.acks === 0) return { text: 'sent, copy discarded', tone: '', kept: false };
     if (rejection) return { text: 'rejected, retrying', tone: 'fault-text', kept: true };
-    return { text: record.tries > 1 ? 'kept, retrying' : 'kept until acknowledged', tone: 'accent-text', kept: true };
+    return { text: record.tries > 1 ? 'retrying, copy kept' : 'waiting, copy kept', tone: 'accent-text', kept: true };
 }

@@ -49,8 +49,8 @@
             const pointers: Pointer[] = marked
                 ? [{ offset: p?.watermark ?? 0, label: 'high watermark', shape: 'line', side: 'above' }]
                 : [];
-            const offsets = !noted || box.height > 64;
-            const [above, below] = [show.has('watermark') ? 22 : 0, noted && offsets ? 33 : 18];
+            const offsets = noted ? box.height > 64 : show.has('watermark') || show.has('minimum');
+            const [above, below] = [show.has('watermark') ? 22 : 0, noted && offsets ? 33 : noted || offsets ? 18 : 4];
             const height = clamp(18, box.height - above - below - 14, 70);
             const row = layoutRow(recordsOf(s, node, show), {
                 x: box.x + layout.labelWidth,
@@ -147,14 +147,16 @@
                 height={size}
             />
         {/each}
-        <text
-            class={status.tone}
-            x={producer.x + 10 + (small ? newest.length * (size + 5) + 2 : 0)}
-            y={y + (small ? 4 : 42)}
-            font-size={small ? 12 : 14}>{status.text}</text
-        >
+        {#each small ? [status.text] : status.text.split(/(?<=,) /) as line, i (i)}
+            <text
+                class={status.tone}
+                x={producer.x + 10 + (small ? newest.length * (size + 5) + 2 : 0)}
+                y={y + (small ? 4 : 42 + i * 19)}
+                font-size={small ? 12 : 14}>{line}</text
+            >
+        {/each}
     {:else if show.has('crash')}
-        <text x={producer.x + 10} y={producer.y + (small ? 47 : 96)}>records kept: ?</text>
+        <text x={producer.x + 10} y={producer.y + (small ? 47 : 96)}>copies kept: ?</text>
     {/if}
 
     {#if show.has('controller')}
@@ -174,7 +176,9 @@
             text-anchor="end"
             >{show.has('minimum')
                 ? `ISR (min.insync.replicas=${s.settings.min_insync_replicas})`
-                : 'in-sync replicas (ISR)'}</text
+                : i > 0
+                  ? 'also in the ISR'
+                  : 'in-sync replicas (ISR)'}</text
         >
     {/each}
     {#each brokers as { node, box, row, role } (node)}
@@ -190,6 +194,9 @@
                 y={middle + fontSize + 2}>{role}</text
             >
             <PartitionRow {row} />
+            {#if !row.slots.some((slot) => slot.record) && !show.has('acks')}
+                <text x={(row.left + row.right) / 2} y={middle + 4} text-anchor="middle">replica of the partition</text>
+            {/if}
         </g>
     {/each}
 
@@ -232,14 +239,9 @@
             />
         {/each}
         {#if fetches.length > 0}
-            {@const [x, y] = [leader.x + leader.width + (small ? 22 : 40), leader.y + leader.height / 2]}
-            <text
-                class="fetch"
-                {x}
-                y={small ? y : y + 5}
-                text-anchor={small ? 'middle' : 'start'}
-                transform={small ? `rotate(90 ${x} ${y})` : undefined}>Fetch</text
-            >
+            {@const x = leader.x + leader.width + (small ? 23 : 36)}
+            {@const y = (layout.brokers[1]?.y ?? leader.y) + leader.height / 2}
+            <text class="fetch" {x} {y} text-anchor="middle" transform="rotate(90 {x} {y})">replication</text>
         {/if}
     {/if}
     {#if s.delay}

@@ -1,4 +1,5 @@
-<!-- The first write with each acks setting, on a common time axis, and the records that the setting lost. -->
+<!-- The first write with each acks setting: who has a copy of the record over time, or how long the producer waited
+     and which records the setting lost. -->
 <script lang="ts">
     import type { Bead } from '../../../walk/picture';
     import Canvas from '../../kafka/diagram/Canvas.svelte';
@@ -11,13 +12,14 @@
     interface Props {
         state: Acks;
         frame: Frame;
+        latency: boolean;
         beads: readonly Bead[];
         onbead: (n: number) => void;
     }
 
-    let { state: s, frame, beads, onbead }: Props = $props();
+    let { state: s, frame, latency, beads, onbead }: Props = $props();
     const { small, width, height } = $derived(frame);
-    const fontSize = $derived(small ? 12 : 15);
+    const font = $derived(small ? 13 : 16);
     const settings = [
         { acks: 0, name: 'acks=0', fault: 'in the network' },
         { acks: 1, name: 'acks=1', fault: 'in a crash' },
@@ -27,113 +29,103 @@
         settings.flatMap((setting) => {
             const record = s.choices.find((c) => c.acks === setting.acks && c.left > 0);
             if (!record) return [];
-            const write = writeOf(s, record);
-            const slowest = write.copies.toSorted((a, b) => (a.appended ?? 0) - (b.appended ?? 0)).at(-1);
+            const { sent, appended = sent, acknowledged = sent, copies } = writeOf(s, record);
+            // The wait for a follower's next Fetch request is left out, because it does not depend on acks.
+            const copied = appended - sent + Math.max(0, ...copies.map((copy) => (copy.appended ?? 0) - copy.sent));
             const lost = lostOf(s)
                 .filter((c) => c.acks === setting.acks)
                 .map((c) => c.value);
-            return [{ ...setting, write, slowest, lost, waited: (write.acknowledged ?? write.sent) - write.sent }];
+            return [{ ...setting, lost, stored: appended - sent, copied, waited: acknowledged - sent }];
         }),
     );
-    const span = $derived(Math.max(1, ...rows.flatMap((r) => [r.waited, (r.slowest?.appended ?? 0) - r.write.sent])));
-    const pitch = $derived((height - 4) / settings.length);
-    const left = $derived(small ? 66 : 110);
-    const riskEnd = $derived((rows[1]?.slowest?.appended ?? 0) - (rows[1]?.write.sent ?? 0));
+    const span = $derived(1.15 * Math.max(1, ...rows.flatMap((row) => [row.waited, row.copied])));
+    const head = $derived(font * 2);
+    const pitch = $derived((height - head - font * 1.8) / settings.length);
+    const left = $derived(font * 5.4);
+    const x = (ns: number): number => left + (ns / span) * (width - left - 6);
     const spots = $derived({
-        risk: { x: left + (riskEnd / span) * (width - left - 34) + 16, y: pitch * 1.64 + 8 },
-        losses: { x: width - (small ? 200 : 244), y: pitch + (small ? 14 : 20) },
-        latency: { x: width - 14, y: 2 * pitch + pitch * 0.42 - 8 },
+        risk: { x: x(rows[1]?.copied ?? 0) + 14, y: head + pitch * 1.15 },
+        latency: { x: width - 16, y: head + pitch * 2.2 },
     });
 </script>
 
 <Canvas {frame} {spots} {beads} {onbead}>
-    {#each rows as { name, fault, write, slowest, lost, waited }, i (name)}
-        {@const top = i * pitch}
-        {@const [producer = 0, leader = 0, followers = 0] = [0.42, 0.64, 0.86].map((share) => top + share * pitch)}
-        {@const point = (ns: number, y: number) => ({ x: left + ((ns - write.sent) / span) * (width - left - 34), y })}
-        {@const done = point(write.sent + waited, producer).x}
-        {@const long = done > width - 150}
-        {#if i > 0}<path class="rule" d="M0 {top}H{width}" />{/if}
-        <text class="title" x="6" y={top + (small ? 19 : 27)} font-size={small ? 15 : 20}>{name}</text>
-        <text
-            class={lost.length > 0 ? 'fault-text' : 'ok-text'}
-            x={width - 8}
-            y={top + (small ? 19 : 26)}
-            text-anchor="end"
-            >earlier: {lost.length > 2 ? `${lost.length} records` : lost.join(' and ') || 'nothing'} lost {fault}</text
+    <g font-size={font}>
+        <text class="title" x="6" y={font * 1.3}
+            >{latency ? 'How long did the producer wait?' : 'Who has a copy of the record?'}</text
         >
-        {#each [['producer', producer], ['leader', leader], ['followers', followers]] as const as [lane, y] (lane)}
-            <text x={left - 10} y={y + 4} text-anchor="end">{lane}</text>
-            <path class="rule" d="M{left} {y}H{width - 30}" stroke-dasharray="2 4" />
-        {/each}
-        <rect class="wait" x={left - 1} y={producer - 8} width={done - left + 3} height="8" />
-        <text
-            class="accent-text"
-            x={long ? (left + done) / 2 : done + 10}
-            y={long ? producer + fontSize + 2 : producer - 2}
-            text-anchor={long ? 'middle' : 'start'}>{waited > 0 ? `waits ${roughly(waited)}` : 'does not wait'}</text
-        >
-        {#if write.appended}<Wire
-                points={[point(write.sent, producer), point(write.appended, leader)]}
-                {fontSize}
-            />{/if}
-        {#if slowest?.appended}
-            {@const copied = point(slowest.appended, followers)}
-            {@const sent = point(slowest.sent, leader)}
-            {@const stored = point(write.appended ?? slowest.sent, leader)}
-            {#if write.record.acks < 0}
-                <path class="held" d="M{stored.x} {leader}H{sent.x}" />
-                {#if sent.x - stored.x > 100}<text x={stored.x + 8} y={leader + fontSize + 2}>no Fetch pending</text
-                    >{/if}
-            {:else}
-                <!-- The risk begins when the producer discards its copy. -->
-                <rect class="risk" x={done} y={leader - 3} width={Math.max(0, copied.x - done)} height="6" />
+        {#each rows as { name, fault, lost, stored, copied, waited }, i (name)}
+            {@const top = head + i * pitch}
+            {@const lane = pitch * 0.22}
+            {@const first = top + pitch * 0.29}
+            <path class="rule" d="M0 {top}H{width}" />
+            {#if latency}
+                {@const y = top + pitch * 0.3}
+                {@const long = x(waited) > width / 2}
+                <text class="title" x="6" y={y + lane * 0.75}>{name}</text>
+                <rect class="producer" x={left} {y} width={Math.max(2, x(waited) - left)} height={lane} />
                 <text
-                    class="fault-text"
-                    x={Math.max(copied.x, done + (small ? 76 : 90))}
-                    y={leader - 8}
-                    text-anchor="end">at risk</text
+                    class="accent-text"
+                    x={long ? x(waited) : x(waited) + 8}
+                    y={long ? y - 6 : y + lane * 0.7}
+                    text-anchor={long ? 'end' : 'start'}>{waited > 0 ? roughly(waited) : 'no wait'}</text
                 >
+                <text class={lost.length > 0 ? 'fault-text' : 'ok-text'} x={left} y={y + lane + font * 1.5}
+                    >lost {lost.length > 2 ? `${lost.length} records` : lost.join(' and ') || 'nothing'} {fault}</text
+                >
+            {:else}
+                {@const bars = [
+                    { who: 'producer', from: 0, to: waited },
+                    { who: 'leader', from: stored, to: span },
+                    { who: 'followers', from: copied, to: span },
+                ]}
+                <text class="title" x="6" y={top + pitch * 0.21}>{name}</text>
+                {#if copied > waited}
+                    <rect class="risk" x={x(waited)} y={first - 2} width={x(copied) - x(waited)} height={lane * 3} />
+                    <text class="fault-text" x={(x(waited) + x(copied)) / 2} y={top + pitch * 0.21} text-anchor="middle"
+                        >at risk</text
+                    >
+                {:else}
+                    <text class="ok-text" x={(x(copied) + x(waited)) / 2} y={top + pitch * 0.21} text-anchor="middle"
+                        >not at risk</text
+                    >
+                {/if}
+                {#each bars as { who, from, to }, k (who)}
+                    {@const y = first + k * lane}
+                    <text x={left - 8} y={y + lane * 0.35 + font * 0.35} text-anchor="end">{who}</text>
+                    <rect class={who} x={x(from)} {y} width={Math.max(3, x(to) - x(from))} height={lane * 0.7} />
+                {/each}
             {/if}
+        {/each}
+        {#if latency}
+            <text x="6" y={height - 6} font-size={font - 1}
+                >This demo uses slow links. Real waits are usually much shorter.</text
+            >
+        {:else}
+            <text x={left - 8} y={height - 6} text-anchor="end">time</text>
             <Wire
-                points={[sent, copied]}
-                color="var(--k-data)"
-                label={small ? 'Fetch' : 'Fetch response'}
-                labelAt={{ x: Math.max(left + 18, (sent.x + copied.x) / 2 - 14), y: followers - 2 }}
-                {fontSize}
-            />
-            {#if write.replied && write.replied > slowest.appended}
-                {@const reported = point(write.replied, leader)}
-                <Wire
-                    points={[copied, reported]}
-                    color="var(--k-data)"
-                    label={small ? 'confirmation' : 'next Fetch confirms it'}
-                    labelAt={{ x: reported.x - (small ? 14 : 50), y: followers - 2 }}
-                    {fontSize}
-                />
-            {/if}
-        {/if}
-        {#if write.replied && write.acknowledged}
-            <Wire
-                points={[point(write.replied, leader), point(write.acknowledged, producer)]}
-                color="var(--ok)"
-                label="ack"
-                labelAt={{ x: done + (small ? 9 : 6), y: (producer + leader) / 2 }}
-                {fontSize}
+                points={[
+                    { x: left, y: height - 10 },
+                    { x: width - 6, y: height - 10 },
+                ]}
+                color="var(--ink-3)"
             />
         {/if}
-    {/each}
+    </g>
 </Canvas>
 
 <style>
-    .held {
-        stroke: var(--k-data);
-        stroke-width: 2;
+    .producer {
+        fill: var(--brass-g);
+    }
+    .leader {
+        fill: var(--edge);
+    }
+    .followers {
+        fill: var(--k-data);
     }
     .risk {
-        fill: var(--fault);
-    }
-    .wait {
-        fill: var(--brass-g);
+        fill: var(--fault-bg);
+        stroke: var(--fault);
     }
 </style>

@@ -2,9 +2,10 @@
 <script module lang="ts">
     export const parts = [
         ...['replicas', 'isr', 'acks', 'buffer', 'controller', 'watermark', 'minimum', 'epochs', 'memory', 'compare'],
+        'latency', // turns the comparison into a chart of waiting times
         'crash', // holds the picture at the latest crash until the answer is replayed
         // These parts only place a sentence's marker.
-        ...['producer', 'produce', 'ack', 'lost', 'broker-1', 'broker-2', 'broker-3', 'risk', 'losses', 'latency'],
+        ...['producer', 'produce', 'ack', 'lost', 'broker-1', 'broker-2', 'broker-3', 'risk'],
     ];
 </script>
 
@@ -22,7 +23,7 @@
 </script>
 
 {#if show.has('compare')}
-    <Comparison {state} {frame} {beads} {onbead} />
+    <Comparison {state} {frame} latency={show.has('latency')} {beads} {onbead} />
 {:else if crash}
     <Cluster state={crash.state} last={crash.state} at={crash.at} {frame} {show} {beads} {onbead} />
 {:else}

@@ -28,7 +28,7 @@ export function layoutOf({ small, width, height }: Frame, count: number): Layout
         labelWidth: small ? 70 : 100,
         producer: small
             ? { x: 4, y: 4, width: width - 138, height: 64 }
-            : { x: 10, y: top + 7, width: left - 128, height: 156 },
+            : { x: 10, y: top + 7, width: left - 128, height: 170 },
         controller: small
             ? { x: width - 126, y: 4, width: 122, height: 64 }
             : { x: right - 250, y: 4, width: 250, height: 46 },
