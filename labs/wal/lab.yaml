@@ -8,7 +8,7 @@ title: Write-Ahead Log
 group: system-design
 promise: How a database keeps every acknowledged write, even if the power fails a moment later.
 question: The database replied OK. Will the write survive a power failure?
-seconds: 101
+seconds: 105
 strip: hide
 
 groups:
@@ -33,15 +33,15 @@ terms:
 
 ending:
   what: >-
-    A database appends each change to a log and calls fsync before it replies. Appending is cheaper than writing pages
-    all over the disk, so the pages are saved later. After a crash, recovery replays the log from the last checkpoint.
+    The database appends each change to a log and calls fsync before it replies. It saves the dirty pages later. After a
+    crash, it replays the log from the last checkpoint.
   alternatives:
-    - {name: Call fsync before replying, when: You cannot afford to lose an acknowledged write.}
-    - {name: Call fsync once a second, when: You can afford to lose about a second of writes.}
-    - {name: Never call fsync, when: You can rebuild the data from another source.}
+    - {name: fsync before replying, when: You cannot afford to lose an acknowledged write.}
+    - {name: fsync once a second, when: You can afford to lose about a second of writes.}
+    - {name: No fsync, when: You can rebuild the data from another source.}
   real_systems: >-
-    By default, PostgreSQL and MySQL call fsync on their logs before they acknowledge a commit. Redis has an optional
-    log, which it syncs once a second by default. Relational databases also use their logs to make transactions atomic.
+    By default, PostgreSQL and MySQL call fsync on their logs before they commit a transaction. Redis has an optional
+    log and calls fsync on it once a second.
   show: [log, order]
   at: second_ok
   next:
@@ -82,37 +82,45 @@ beats:
       - {event: durable log=wal}
     within_ms: 30000
     tell:
-      - {of: ready, at: pool, pause: true, say: "A database stores data on disk in blocks called pages. The [buffer pool] caches those pages in memory."}
-      - {of: hasty_ok, at: dirty, pause: true, say: "A client sets x to 2 and receives OK. The page has changed only in memory, so it is a [dirty page]."}
+      - {of: ready, at: pool, pause: true, say: "A database stores its data on disk in blocks called pages. The [buffer pool] caches them in memory."}
+      - {of: hasty_ok, at: dirty, pause: true, say: "A client sets x to 2 and receives OK. The changed page is only in memory, so it is called a [dirty page]."}
       - {of: dark, at: power, pause: true, say: "Then the power fails, and memory is wiped."}
       - {of: forgot, at: dirty, pause: true, check: "{dark.lost_bytes} > 0", say: "After the restart, x is 1 again. Losing an acknowledged write violates [durability]."}
     shot: {from: ready, to: forgot, pace: 0.09}
 
-  - title: Write the log first
+  - title: Log each change
     watch: The client tries again.
-    show: [log, speeds]
+    show: [speeds]
     do: [disk n1 --slow 200ms, do n1 ask SET x 2]
     until:
       - {event: append log=wal type=1, as: appended}
-      - {event: written log=wal, as: cached}
       - {event: history.Complete ops.f=set, as: first_ok}
     within_ms: 30000
     tell:
-      - {of: appended, at: log, pause: true, say: "Saving pages before every reply would require slow, random writes. Instead, the database appends each change to a [write-ahead log] (WAL)."}
-      - {of: cached, at: cache, pause: true, show: [cache], say: "The new log record starts out in memory, in the operating system's [page cache]."}
-      - {of: first_ok, at: fsync, pause: true, show: [fsync], say: "The database commits the write by calling [fsync], which forces the record to disk. **Only then does the client receive OK.**"}
+      - {of: appended, at: flush, say: "Saving every changed page before replying would mean slow, random writes all over the disk."}
+      - {of: first_ok, at: log, pause: true, show: [log], say: "Instead, the database appends a small record of each change to one file, the [write-ahead log] (WAL)."}
     shot: {from: appended, to: first_ok, pace: 0.09}
 
-  # This step also prepares the question, so that its picture is complete long before the question opens.
-  # The breakpoint holds the database between the write and the fsync until the question is answered.
-  - title: Save the pages later
+  - title: Force the log to disk
     watch: The client sends another write.
     show: [log]
     do: do n1 ask SET z 9
     until:
-      - event: history.Complete ops.f=set
-        as: second_ok
-        then: do n1 checkpoint
+      - {event: written log=wal, as: cached}
+      - {event: history.Complete ops.f=set, as: second_ok}
+    within_ms: 30000
+    tell:
+      - {of: cached, at: record, say: "The client sets z to 9. The log record starts out in memory, in the operating system's [page cache]."}
+      - {of: second_ok, at: fsync, pause: true, show: [fsync], say: "The database calls [fsync] to force the record to disk. **Only then does the client receive OK.**"}
+    shot: {from: cached, to: second_ok, pace: 0.09}
+
+  # This step also prepares the question, so that its picture is complete long before the question opens.
+  # The breakpoint holds the database between the write and the fsync until the question is answered.
+  - title: Save the pages later
+    watch: The database saves its dirty pages.
+    show: [log]
+    do: do n1 checkpoint
+    until:
       - {event: kv.Checkpoint done=true, as: flushed}
       - event: durable log=wal
         then: do n1 ask SET x 3
@@ -121,8 +129,7 @@ beats:
       - {event: halt}
     within_ms: 30000
     tell:
-      - {of: second_ok, at: pool, pause: true, say: "A second write changes z. Both pages can stay dirty, because the log holds both changes."}
-      - {at: fsync, show: [order], say: "**A change must be durable in the log before it reaches the data file.** That is the write-ahead rule."}
+      - {of: second_ok, at: fsync, show: [order], say: "**The log must reach the disk before the pages do.** The dirty pages can wait, because the log holds their changes."}
       - {of: flushed, at: flush, pause: true, show: [checkpoint], say: "Later, a [checkpoint] saves the dirty pages, so their log records are no longer needed."}
     shot: {from: second_ok, to: flushed, pace: 0.09}
 
@@ -163,14 +170,13 @@ beats:
     readings:
       - {as: erased, measure: lost on=n1}
     tell:
-      - {of: all_kept, at: left, pause: true, say: "Now we time three new writes. With fsync, each waits for the disk and survives a power failure."}
-      - {of: all_lost, at: right, pause: true, check: "{erased} = 3", say: "Without fsync, replies are immediate, but a power failure erases any writes still in the page cache."}
-      - {at: right, pause: true, say: "**Skip fsync only if you can afford to lose recent writes.**"}
+      - {of: all_kept, at: left, pause: true, say: "In a new experiment, three writes wait for fsync and survive a power failure."}
+      - {of: all_lost, at: right, pause: true, check: "{erased} = 3", say: "Without fsync, replies are faster, but a power failure erases any records in the page cache. Skip fsync only if you can afford to lose recent writes."}
     shot: {from: all_kept, to: all_lost, pace: 0.4}
 
 exercises:
   - name: value-after-recovery
-    after_beat: 3
+    after_beat: 4
     show: [log, lost, recovery]
     situation: After the checkpoint, the client sets x to 3 and then to 4. The power fails at the moment shown.
     ask: What is x after the database recovers?
@@ -194,8 +200,9 @@ exercises:
       - ""
       - The record for x = 4 never reached the disk.
     tell:
-      - {of: unplugged, at: cache, pause: true, say: "The power failure erases x = 4, but that write was never acknowledged."}
-      - {of: recovered, at: redo, pause: true, show: [redo], say: "Recovery loads the saved pages and replays the log from the checkpoint. This replay, called [redo], restores x = 3."}
+      - {of: unplugged, at: unsynced, pause: true, say: "The power failure erases x = 4, but that write was never acknowledged."}
+      - {of: recovered, at: load, pause: true, show: [load], say: "Recovery first loads the saved pages."}
+      - {at: redo, pause: true, show: [redo], say: "Then it replays the log from the checkpoint. This [redo] step restores x = 3."}
     shot: {from: unplugged, to: recovered, pace: 0.09}
 
 goals:

@@ -12,7 +12,6 @@
     const lost = $derived(writes.filter(isLost).length);
     const decided = $derived(writes.length > 0 && writes.every((r) => r.survived || r.fate === 'lost'));
     const [left, inner] = $derived([box.x + font * 0.8, box.width - font * 1.6]);
-    const roomy = $derived(inner > font * 15);
     const top = $derived(box.y + font * 5.4);
     const pitch = $derived((box.height - font * 11) / count);
     const bottom = $derived(top + count * pitch);
@@ -31,15 +30,15 @@
     {/each}
     {#each writes as write, i (write.lsn)}
         {@const y = top + i * pitch + pitch * 0.15}
-        <text class="strong" x={left} y={y + font}
-            >{roomy ? `Write ${i + 1}: ` : ''}OK in {replyTime(write.latency)}</text
-        >
+        {@const bar = Math.max(4, Math.min(font * 1.6, pitch * 0.85 - font * 3.4))}
+        <text class="strong" x={left} y={y + font}>Write {i + 1}</text>
+        <text x={left} y={y + font * 2.7 + bar}>OK in {replyTime(write.latency)}</text>
         <rect
             class="bar"
             x={left}
             y={y + font * 1.5}
             width={Math.max(3, (inner * write.latency) / longest)}
-            height={Math.max(4, Math.min(font * 1.8, pitch * 0.8 - font * 1.6))}
+            height={bar}
         />
         {#if decided}
             <text class={isLost(write) ? 'lost' : 'safe'} x={left + inner} y={y + font} text-anchor="end"

@@ -39,11 +39,12 @@
     );
     const pages = $derived(hasPages ? pagesOf(store) : []);
     const redone = $derived(show.has('redo') ? records.findIndex((r) => r.replayed) : -1);
-    // The two ways to reach the disk are compared before the first record is drawn.
-    const comparing = $derived(show.has('speeds') && !show.has('cache'));
+    const comparing = $derived(show.has('speeds')); // the two ways to reach the disk
+    // Recovery takes too little time to pause it, so the loaded pages are drawn from their copies on disk.
+    const loading = $derived(show.has('load') && !show.has('redo'));
     const ordering = $derived(show.has('order') && !show.has('checkpoint'));
     const requests = $derived(records.slice(hasPages ? -2 : -1));
-    const drawn = $derived(comparing ? [] : records.filter((r) => redone < 0 || !isLost(r)));
+    const drawn = $derived(records.filter((r) => !show.has('load') || !isLost(r)));
     const requestWidth = $derived(Math.min(font * 11.5, client.width - font * 3.6));
 
     function replyTo(record: LogRecord): string {
@@ -52,6 +53,7 @@
     }
 
     function noteOf(page: PageState): { note: string; noteTone: string } {
+        if (loading) return { note: '', noteTone: 'clean' };
         if (down) return { note: page.dirty ? 'lost' : '', noteTone: 'lost' };
         const lost = hasLog ? undefined : records.find((r) => isLost(r) && r.change?.key === page.held[0]?.key);
         if (lost) return { note: `${lost.change?.key} = ${lost.change?.value} is lost`, noteTone: 'lost' };
@@ -63,7 +65,8 @@
     function recordNote(tone: ReturnType<typeof toneOf>): string {
         if (asking) return 'record';
         const state = { lost: 'lost', discarded: 'obsolete', safe: 'durable', dirty: 'unsynced' }[tone];
-        return slotOf(layout, layout.log, disk, 0).width > font * 7.2 ? `${state} record` : state;
+        if (slotOf(layout, layout.log, disk, 0).width > font * 7.2) return `${state} record`;
+        return hasPages && (tone === 'safe' || tone === 'dirty') ? 'record' : state;
     }
 
     function toneOf(record: LogRecord): 'lost' | 'discarded' | 'safe' | 'dirty' {
@@ -126,8 +129,8 @@
                 <Card
                     box={slotOf(layout, layout.pages, memory, i)}
                     {font}
-                    entry={page.held[0]}
-                    tone={down ? 'lost' : page.dirty ? 'dirty' : 'clean'}
+                    entry={loading ? page.copy[0] : page.held[0]}
+                    tone={down ? 'lost' : page.dirty && !loading ? 'dirty' : 'clean'}
                     {...noteOf(page)}
                 />
             {/if}
@@ -136,22 +139,37 @@
                 {font}
                 entry={page.copy[0]}
                 tone="clean"
-                note={page.dirty && !down ? 'outdated' : hasLog ? '' : 'page'}
+                note={page.dirty && !down && !loading ? 'outdated' : hasLog ? '' : 'page'}
             />
         {/each}
-        {#if comparing}
-            {@render arrow(layout.pages, 'random writes', false)}
+        {#if loading || (comparing && !hasLog)}
+            {@const [top, bottom] = [memory.y + memory.height + 3, disk.y - 3]}
+            {@const { width } = slotOf(layout, layout.pages, disk, 0)}
+            <g class="arrow" class:active={loading} class:slow={!loading}>
+                {#each pages as page, i (page.number)}
+                    {@const x = slotOf(layout, layout.pages, disk, i).x + width / 2}
+                    <path
+                        stroke-dasharray={loading || page.dirty ? undefined : '3 3'}
+                        d={loading ? `M${x} ${bottom}V${top}m-7 9l7 -9l7 9` : `M${x} ${top}V${bottom}m-7 -9l7 9l7 -9`}
+                    />
+                {/each}
+                <text
+                    x={layout.pages.x + (loading ? layout.pages.width : width / 2 + font * 0.9)}
+                    y={(top + bottom) / 2 + font * 0.4}
+                    font-size={font * 1.1}>{loading ? 'load' : 'random writes'}</text
+                >
+            </g>
         {:else if ordering || show.has('checkpoint')}
             {@render arrow(layout.pages, ordering ? 'later: pages' : 'checkpoint', true)}
         {/if}
     {/if}
 
     {#if hasLog}
-        <text x={layout.log.x} y={memory.label}>OS page cache</text>
+        {#if !comparing}<text x={layout.log.x} y={memory.label}>OS page cache</text>{/if}
         <text x={layout.log.x} y={disk.label}>Write-ahead log</text>
         {#if comparing}
             {@render arrow(layout.log, 'sequential writes', true)}
-        {:else if redone < 0}
+        {:else if !show.has('load')}
             {@render arrow(layout.log, ordering ? 'first: log records' : 'fsync', ordering || show.has('fsync'))}
         {/if}
         {#each { length: slots }, i (i)}
@@ -177,7 +195,7 @@
                 box={slotOf(layout, layout.log, record.floor === 'disk' ? disk : memory, first + i)}
                 {font}
                 entry={record.change}
-                {tone}
+                tone={asking ? 'clean' : tone}
                 note={recordNote(tone)}
             />
         {/each}
@@ -192,13 +210,8 @@
             pages.findIndex((p) => p.dirty),
         )}
         {@const [x, y, end] = [to.x + to.width / 2, arrowOf(layout, layout.log).y, to.y + to.height + font * 1.6]}
-        {@const loadX = layout.pages.x + font * 0.5}
-        {#if x - loadX > font * 2.6}<g class="arrow active">
-                <path d={`M${loadX} ${disk.y - 3}V${to.y + to.height + 4}m-7 9l7 -9l7 9`} />
-                <text x={loadX + font * 0.4} y={y + font * 0.4}>load</text>
-            </g>{/if}
         <g class="arrow active">
-            <path d={`M${from.x + from.width * 0.75} ${from.y}V${y}H${x}V${end}m-7 9l7 -9l7 9`} />
+            <path d={`M${from.x + from.width * 0.9} ${from.y}V${y}H${x}V${end}m-7 9l7 -9l7 9`} />
             <text
                 class="halo"
                 x={layout.pages.x + layout.pages.width}

@@ -1,9 +1,9 @@
 <!-- One database with its pages and its log, or two panels that compare sync policies or failures. -->
 <script module lang="ts">
     export const parts = [
-        ...['log', 'lost', 'speeds', 'fsync', 'checkpoint', 'order', 'recovery', 'redo'], // of one database
+        ...['log', 'lost', 'speeds', 'fsync', 'checkpoint', 'order', 'recovery', 'load', 'redo'], // of one database
         ...['cost', 'crashes', 'checksums', 'batches', 'grouped'], // other views
-        ...['pool', 'dirty', 'power', 'page', 'cache', 'flush', 'left', 'right', 'torn'], // places for markers
+        ...['pool', 'dirty', 'power', 'page', 'cache', 'flush', 'record', 'unsynced', 'left', 'right', 'torn'], // places for markers
     ] as const;
 </script>
 
