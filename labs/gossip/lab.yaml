@@ -48,12 +48,12 @@ terms:
 
 ending:
   what: >-
-    With high probability, gossip spreads an update to all N nodes in O(log N) rounds, without a coordinator. The costs
+    With high probability, gossip spreads an update to all N nodes in O(log N) rounds, even if some messages are lost. The costs
     are duplicate messages and temporarily stale data.
   alternatives:
     - {name: Direct sending, when: "The cluster is small, and the source can resend lost messages."}
     - {name: Gossip, when: "The cluster is large, and nodes can tolerate stale data."}
-    - {name: Consensus, when: "Even brief disagreement is unsafe, as in leader election."}
+    - {name: Consensus, when: "Acting on stale data is unsafe."}
   real_systems: >-
     Cassandra, Redis Cluster and Consul use gossip to track which nodes are alive.
   show: [update1, update2, chart, alone, scale]
@@ -65,7 +65,7 @@ ending:
 
 beats:
   - title: One update, 16 nodes
-    show: [update1]
+    show: [update1, direct]
     until:
       # Every node compares its state with a peer once when it starts, which must not help the update along.
       - event: gossip.Compared
@@ -77,24 +77,24 @@ beats:
         then: do n1 tell gossip
       - {event: gossip.Told node=1, as: published}
       - {event: gossip.Heard from=1, as: first}
-      - {event: receive Call from=1 news.number=1, after: published, count: 2, as: second}
+      - {event: receive Call news.number=1, after: published, count: 3, as: second}
       - {event: gossip.Heard number=1, count: 6, after: published, as: spreading}
       - {event: gossip.Heard number=1, count: 15, after: published, as: converged}
     within_ms: 30000
     tell:
-      - {of: published, pause: true, say: "The source has an update for 15 other nodes. Sending it directly, one by one, is slow, and the source might crash."}
-      - {of: first, say: "In a [gossip protocol], every node that has the update forwards it to random peers."}
-      - {of: second, at: round, say: "Here, each node forwards the update 20 times, once per [round]. The [fanout], or number of peers per round, is one."}
-    shot: {from: published, to: second, pace: 0.05}
+      - {of: published, pause: true, say: "The source could send its update directly to all 15 other nodes, but it would have to do all the work."}
+      - {of: first, pause: true, say: "In this [gossip protocol], the source sends the update to one random peer per [round], so the [fanout] is one."}
+      - {of: second, at: round, pause: true, say: "Every node that receives the update does the same for 20 rounds."}
+    shot: {from: published, to: second, pace: 0.09}
 
   - title: The update spreads
     show: [update1, chart, counts, alone]
     readings:
       - {as: rounds, measure: count event='send Call node=1 news.number=1', from: published, to: converged}
     tell:
-      - {of: spreading, at: chart, say: "Each newly informed node becomes another sender, so the update spreads like an epidemic."}
-      - {of: converged, at: chart, pause: true, say: "After {rounds} rounds, every node has the update. This state is called [convergence]."}
-      - {at: scale, show: [scale], pause: true, say: "Doubling the cluster size N adds only about two rounds, so convergence takes [O(log N)] rounds."}
+      - {of: spreading, at: chart, say: "**Every receiver becomes a sender, so at first the update spreads exponentially.**"}
+      - {of: converged, at: chart, pause: true, say: "Many messages are now duplicates, but after {rounds} rounds every node has the update. This is [convergence]."}
+      - {at: scale, show: [scale], pause: true, say: "Doubling the number of nodes adds only about two rounds, so convergence takes [O(log N)] rounds."}
     shot: {from: second, to: converged, pace: 0.09}
 
   - title: Losing messages
@@ -103,18 +103,21 @@ beats:
       - {event: send Call news.number=1, count: 320, after: published}
     within_ms: 30000
 
-  - title: The price of reliability
-    show: [update1, update3, chart]
+  - title: The cost of redundancy
+    show: [cost]
     until:
       # With lose-interest, a node answers a duplicate, which shows the lab where the next update stops.
       - event: send Call news.number=2
         count: 320
         after: risky
         then: [link all all --loss 0, set all calls=1 lose-interest=250]
-      - {event: setting, count: 16}
+      - {event: setting, count: 16, as: counted}
     within_ms: 30000
+    tell:
+      - {of: counted, at: cost, say: "Redundancy costs bandwidth, so direct sending is the better choice for a small cluster with a reliable network."}
+    shot: {to: counted, still: true}
 
-  - title: Repairing the gaps
+  - title: Filling the gaps
     show: [update1, update3, chart]
     until:
       - {event: gossip.Heard number=3, after: stalled, as: repaired}
@@ -131,9 +134,9 @@ beats:
         then: set all membership=true
     within_ms: 30000
     tell:
-      - {of: repaired, at: chart, pause: true, say: "With [anti-entropy] turned on, random pairs of nodes periodically compare data and copy missing updates."}
-      - {of: repaired, at: stale, pause: true, say: "A node’s data is stale until the update arrives, so gossip offers only [eventual consistency]."}
-      - {of: complete, at: chart, pause: true, say: "All nodes agree in the end. If even brief disagreement is unsafe, use a consensus protocol instead."}
+      - {of: repaired, pause: true, say: "With [anti-entropy], nodes periodically compare data with a random peer and copy missing updates."}
+      - {of: repaired, at: stale, pause: true, show: [stale], say: "Meanwhile, some nodes serve stale data. If that is unacceptable, use a consensus protocol such as Raft."}
+      - {of: complete, at: chart, pause: true, say: "In the end, every node catches up. This guarantee is called [eventual consistency]."}
     shot: {from: repaired, to: complete, pace: 0.09}
 
 exercises:
@@ -178,6 +181,7 @@ exercises:
       - 12 or fewer
       - 13 to 15
       - All 16
+    show: [update1, update3, chart]
     do: do n1 tell forwarding once
     until:
       - {event: gossip.Told node=1, as: frugal}
@@ -188,7 +192,6 @@ exercises:
     readings:
       # The last message is a duplicate, so there are as many messages as informed nodes, including the source.
       - {as: reached, measure: count event='receive Call news.number=3', from: frugal, to: stalled}
-      - {as: cost, measure: count event='send Call news.number=1', from: published, to: stalled}
     measure: reading of=reached
     when: ["< 13", ">= 13 and < 16", ">= 16"]
     prove: [frugal, stalled]
@@ -198,8 +201,7 @@ exercises:
       - A duplicate becomes likely after only a few rounds.
       - A node cannot tell which peers already have the update.
     tell:
-      - {of: stalled, at: duplicate, pause: true, say: "The update stops spreading as soon as a node picks a peer that is already informed."}
-      - {at: cost, show: [cost, alone], pause: true, say: "Forwarding 20 times per node avoids this dead end but costs {cost} messages. Small clusters can send directly instead."}
+      - {of: stalled, at: duplicate, pause: true, say: "The update travels along a single chain, which ends at the first duplicate."}
     shot: {from: frugal, to: stalled, pace: 0.09, explain: frugal}
 
 goals:

@@ -1,6 +1,6 @@
 title: Push and pull
 promise: Grow the cluster to 64 nodes, and compare three ways to spread an update.
-seconds: 54
+seconds: 62
 seed: 4
 
 groups:
@@ -35,8 +35,12 @@ beats:
       - event: gossip.Compared
         count: 64
         after: run
+        as: started
         then: link all all --delay 50ms
     within_ms: 60000
+    tell:
+      - {of: started, at: source, say: "This cluster has 64 nodes, and the source is about to publish an update."}
+    shot: {to: started, still: true}
 
   - title: Asking instead of waiting
     show: [update1, update2, chart]
@@ -86,8 +90,8 @@ beats:
 exercises:
   - name: sixty-four-nodes
     after_beat: 1
-    situation: With a fanout of one, gossip needs about 8 rounds to reach 16 nodes. This cluster has 64 nodes.
-    ask: How many rounds will it need?
+    situation: With a fanout of one, gossip needs about 8 rounds to reach 16 nodes.
+    ask: How many rounds will it need to reach 64 nodes?
     choices: [About 6, About 12, About 32]
     do: do n1 tell push
     until:

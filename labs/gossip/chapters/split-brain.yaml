@@ -1,6 +1,6 @@
 title: When nodes disagree
 promise: See why gossip cannot replace consensus.
-seconds: 52
+seconds: 61
 
 groups:
   - name: nodes
@@ -41,8 +41,11 @@ beats:
     show: [members, n5, incarnation]
     until:
       - {event: gossip.Compared, count: 5, after: run}
-      - {event: receive Ack, count: 5}
+      - {event: receive Ack, count: 5, as: started}
     within_ms: 30000
+    tell:
+      - {of: started, at: n5, say: "These five nodes ping each other to detect failures, as in SWIM. So far, they all believe that E is alive."}
+    shot: {to: started, still: true}
 
   - title: Node E suspects the others
     show: [members, own, incarnation]
@@ -76,7 +79,7 @@ beats:
 exercises:
   - name: cannot-receive
     after_beat: 1
-    situation: These nodes ping each other to detect failures, as in SWIM. Node E is about to stop receiving messages, but it can still send them.
+    situation: Node E is about to stop receiving messages, but it can still send them.
     ask: What will the other nodes conclude about E?
     choices:
       - It is alive, because they hear it

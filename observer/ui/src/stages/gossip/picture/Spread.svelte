@@ -24,7 +24,8 @@
     const round = $derived(update ? roundAt(update, at, interval) : 0);
 
     // The ring is above the chart on a phone, and beside it otherwise.
-    const charted = $derived(show.has('chart'));
+    // A chart without a curve would be empty, as it is before a chapter's first update.
+    const charted = $derived(show.has('chart') && shown.some((i) => (i === focus ? update : s.pieces[i])));
     const area = $derived.by(() => {
         if (small) return { top: 0, width, height: charted ? height * 0.5 : height };
         const wide = charted ? width * 0.52 : width;
@@ -38,10 +39,15 @@
         const [a, b] = [ring.places.get(from), ring.places.get(to)];
         return a && b ? wayOf(ring, a, b, share) : undefined;
     };
+    const direct = $derived(
+        show.has('direct') && round === 0 ? nodes.slice(1).flatMap((node) => arrowOf(source, node, 1) ?? []) : [],
+    );
+    const stale = $derived(show.has('stale') && informed < nodes.length);
+    // Earlier rounds are drawn only for the third update, which takes a single path.
     const deliveries = $derived(
         Object.entries(update?.heard ?? {}).flatMap(([node, hearing]) => {
             const way = arrowOf(hearing.from, Number(node), 1);
-            return way && nodes.length <= 20 ? [{ ...way, repaired: hearing.repaired }] : [];
+            return way && focus === 2 && nodes.length <= 20 ? [{ ...way, repaired: hearing.repaired }] : [];
         }),
     );
     // The messages of the current round stay in view until the next round starts.
@@ -58,8 +64,9 @@
             const way = arrowOf(call.from, call.to, Math.max(0.05, share));
             const duplicate = !call.lost && (call.arrived > 0 ? call.told.length === 0 : call.to in update.heard);
             const repaired = isRepair(s.calls, call);
-            if (repaired && share < 0.2) return []; // a pause would show only an arrowhead
-            return way ? [{ ...way, lost: call.lost && share >= 0.5, duplicate, repaired, isNamed }] : [];
+            if (duplicate && deliveries.some((one) => one.repaired)) return [];
+            if (repaired) return []; // it is drawn as a delivery once it has arrived
+            return way ? [{ ...way, lost: call.lost && share >= 0.5, duplicate, isNamed }] : [];
         }),
     );
 
@@ -69,21 +76,20 @@
             if (!one) return [];
             const counts = informedByRound(one, nodes.length, at, interval);
             const reached = counts.at(-1) ?? 0;
-            let result = reached === nodes.length ? `${counts.length - 1} rounds` : '';
-            if (show.has('cost')) result = `${one.calls} message${one.calls === 1 ? '' : 's'}`;
+            const result = reached === nodes.length ? `${counts.length - 1} rounds` : '';
             const repairs = Object.values(one.heard).filter((hearing) => hearing.repaired);
             const repairedFrom = Math.min(...repairs.map((hearing) => roundAt(one, hearing.at, interval))) - 1;
-            if (result && show.has('scale') && shown.length === 1) result += ' in this run';
-            if (result && asking && i === 0) result += ' for the first update';
-            const text = one.text + (repairs.length > 0 ? ' + anti-entropy' : '');
+            const text =
+                one.text +
+                (repairs.length > 0
+                    ? ' + anti-entropy'
+                    : i === focus || small || show.has('scale')
+                      ? ''
+                      : ' (earlier run)');
             return [{ color: colors[i], counts, repairedFrom, label: result ? `${text}: ${result}` : text }];
         }),
     );
-    const aloneLabel = $derived(
-        show.has('cost')
-            ? `direct sending: ${nodes.length - 1} messages`
-            : `direct sending, one peer per round: ${nodes.length - 1} rounds`,
-    );
+    const aloneLabel = $derived(`direct sending, one peer per round: ${nodes.length - 1} rounds`);
     const legend = $derived([
         ...curves.map(({ color, label, repairedFrom }) => ({
             color,
@@ -122,7 +128,7 @@
         Array.from({ length: 20 }, (_, k) => k * (chart.rounds > 24 ? 10 : 5)).filter((k) => k <= chart.rounds),
     );
 
-    const sizes = [16, 32, 1000, 2000, 1_000_000];
+    const sizes = [100, 200, 400, 800, 1_000_000];
     const table = $derived.by(() => {
         const pitch = Math.min(area.height / 7, 72);
         const top = area.top + (area.height - 6.4 * pitch) / 2;
@@ -136,8 +142,8 @@
     function spotOf(bead: Bead): Point {
         const counts = curves.at(-1)?.counts ?? [];
         if (bead.at === 'scale') return { x: area.width - font * 1.6, y: table.top + table.pitch * 0.25 };
-        if (bead.at === 'legend' || bead.at === 'cost') {
-            const i = bead.at === 'cost' ? 0 : curves.length - 1;
+        if (bead.at === 'legend') {
+            const i = curves.length - 1;
             const after = chart.left + font * 2.8 + Math.max(...legend.map(({ label }) => textWidth(label, font)));
             return { x: after, y: chart.head + font * (i * (small ? 1.25 : 1.5) - 0.35) };
         }
@@ -152,7 +158,8 @@
         if (bead.at === 'round') return { x: font * 6.6, y: area.top + font * 1.1 };
         // Just outside the ring, except at the top, where the source's label is.
         const isStale = (one: number): boolean => (update?.heard[one]?.at ?? Infinity) > bead.ns;
-        const node = bead.at === 'stale' ? (nodes.slice(2).find(isStale) ?? bead.node) : bead.node;
+        const named: Record<string, number | undefined> = { source, stale: nodes.slice(2).find(isStale) };
+        const node = named[bead.at] ?? bead.node;
         const place = ring.places.get(node) ?? ring.centre;
         if (node === source) return { x: place.x + font * 2.9, y: place.y - ring.r - font * 0.75 + offset };
         const outward = Math.atan2(place.y - ring.centre.y, place.x - ring.centre.x);
@@ -183,7 +190,7 @@
     {#if show.has('scale')}
         {@const [first, second, third] = table.columns}
         <text class="strong" x={font} y={table.top + table.pitch * 0.35} font-size={font * 1.15}
-            >Average rounds to converge (calculated)</text
+            >Expected rounds in larger clusters</text
         >
         <text x={first} y={table.top + table.pitch * 1.15} text-anchor="end">nodes</text>
         <text x={second} y={table.top + table.pitch * 1.15} text-anchor="end">direct sending</text>
@@ -201,16 +208,24 @@
         {/each}
     {:else}
         <text class="strong" x={font * 0.8} y={area.top + font * 1.5} font-size={font * 1.15}
-            >{update ? `Round ${round}` : 'Before the update'}</text
+            >{direct.length > 0 ? 'Direct sending' : update ? `Round ${round}` : 'Before the update'}</text
         >
         <text
             class="strong"
             x={area.width - font * 0.8}
             y={area.top + font * 1.5}
             font-size={font * 1.15}
-            text-anchor="end">{update ? `${informed} of ${nodes.length} informed` : `${nodes.length} nodes`}</text
+            text-anchor="end"
+            >{stale
+                ? `${nodes.length - informed} of ${nodes.length} stale`
+                : update
+                  ? `${informed} of ${nodes.length} informed`
+                  : `${nodes.length} nodes`}</text
         >
         <g transform={`translate(0 ${area.top - lift})`}>
+            {#each direct as way, i (i)}
+                <g class="message direct"><path d={way.path} />{@render head(way, 1)}</g>
+            {/each}
             {#each deliveries as way, i (i)}
                 <g class="delivery" class:repaired={way.repaired}
                     ><path d={way.path} />{@render head(way, way.repaired ? 1 : 0.7)}</g
@@ -220,7 +235,6 @@
                 <g
                     class="message"
                     class:duplicate={way.duplicate}
-                    class:repaired={way.repaired}
                     class:named={way.isNamed}
                     class:lost={way.lost}
                     class:many={nodes.length > 20}
@@ -235,12 +249,16 @@
             {#each ring.places as [node, place] (node)}
                 <circle
                     class="node"
-                    class:informed={update?.heard[node]}
+                    class:informed={node === source || update?.heard[node]}
+                    class:stale={stale && !update?.heard[node]}
                     class:repaired={update?.heard[node]?.repaired}
                     cx={place.x}
                     cy={place.y}
                     r={ring.r}
                 />
+                {#if stale && !update?.heard[node] && ring.r >= 15}
+                    <text class="old" x={place.x} y={place.y + 4} font-size="13" text-anchor="middle">stale</text>
+                {/if}
                 {#if node === source}<text x={place.x} y={place.y - ring.r - font * 0.45} text-anchor="middle"
                         >source</text
                     >{/if}
@@ -249,7 +267,7 @@
         {#if !asking}
             {@const keys = [
                 messages.some((way) => way.lost) && '× lost',
-                messages.some((way) => way.duplicate) && !show.has('cost') && 'gray arrow: duplicate',
+                messages.some((way) => way.duplicate) && 'gray arrow: duplicate',
                 deliveries.some((way) => way.repaired) && 'blue: anti-entropy\u2003pink: forwarded',
             ].filter(Boolean)}
             {#if small}
@@ -353,6 +371,13 @@
         fill: var(--k-request);
         stroke: var(--k-request);
     }
+    .node.stale {
+        fill: var(--fault-bg);
+        stroke: var(--fault);
+    }
+    g .old {
+        fill: var(--fault);
+    }
     .delivery,
     .message {
         color: var(--update);
@@ -361,7 +386,7 @@
     }
     .delivery {
         stroke-width: 1.6;
-        opacity: 0.4;
+        opacity: 0.75;
     }
     .delivery.repaired {
         color: var(--k-request);
@@ -371,8 +396,10 @@
     .message {
         stroke-width: 2.8;
     }
-    .message.repaired {
-        color: var(--k-request);
+    .message.direct {
+        color: var(--ink-2);
+        stroke-width: 1.6;
+        stroke-dasharray: 6 5;
     }
     .message.many {
         stroke-width: 1.2;
