@@ -4,7 +4,7 @@ title: Two-Phase Commit
 group: distributed-systems
 promise: How several databases commit a transaction together, and why one crash can leave them all waiting.
 question: How can several databases commit all of a payment or none of it?
-seconds: 106
+seconds: 105
 strip: hide
 chapters: [voting-no, recovery, replicated-decision]
 
@@ -56,20 +56,20 @@ terms:
 
 ending:
   what: >-
-    Two-phase commit makes a transaction atomic across databases. A participant that votes yes gives up its right
-    to abort on its own. If the coordinator crashes, participants that are in doubt must wait until it recovers.
+    Two-phase commit makes a distributed transaction atomic. The participants vote first, and then the coordinator
+    decides. If the coordinator crashes, the participants that are in doubt must wait.
   alternatives:
     - {name: One database, when: All the data fits on one server.}
     - {name: 2PC, when: You need atomicity across databases and can tolerate blocking.}
-    - {name: 2PC with a replicated coordinator, when: Transactions must finish even if the coordinator crashes.}
-    - {name: Saga (a series of separate commits), when: "Partial results may be visible, and you can undo each step later."}
-  real_systems: PostgreSQL and MySQL can both act as participants. Google Spanner uses 2PC and replicates the coordinator and every participant.
+    - {name: 2PC with consensus, when: Transactions must finish even if the coordinator crashes.}
+    - {name: Saga, when: You can commit each step separately and undo it if a later step fails.}
+  real_systems: PostgreSQL and MySQL can act as participants. Google Spanner combines 2PC with consensus.
   show: [sequence]
   at: acknowledged
   try:
-    say: Send a payment that Amy cannot afford
-    hint: Her database will vote no. What happens to the other two changes?
-    do: do n5 pay Amy Bob=60 Cleo=70
+    say: Make Bob's database vote no
+    hint: Amy then sends a payment. Does any money move?
+    do: [do n3 veto, do n5 pay Amy Bob=2 Cleo=1]
   next:
     - {say: CAP Theorem, hint: "Should a node wait when it cannot reach the others?", lab: cap}
     - {say: Raft Consensus, hint: "How can a decision stay available when a node crashes?", lab: raft}
@@ -91,13 +91,12 @@ beats:
       - {event: teller.Ends outcome=COMMITTED, count: 2, as: half, after: start}
     within_ms: 20000
     tell:
-      - {of: sent, at: messages, pause: true, say: "Amy pays Bob $20 and Cleo $10, but each account is in a different database."}
-      - {of: half, at: left-status, pause: true, say: "Cleo's database crashes before it can commit (save) its change, so $10 vanishes."}
-      - {at: total, pause: true, say: "This transaction needs [atomicity]: either every database commits or none does."}
+      - {of: sent, at: coordinator, pause: true, say: "Amy pays Bob $20 and Cleo $10, but each account is in a different database."}
+      - {of: half, at: total, pause: true, say: "Cleo's database crashes before committing, so $10 vanishes. We need [atomicity]: either every database commits or none does."}
     shot: {from: sent, to: half, pace: 0.08}
 
   - title: "Phase one: prepare"
-    show: [total]
+    show: [total, prepared]
     do: do n5 pay Amy Bob=20 Cleo=10
     until:
       - {event: twopc.Changed, count: 3, as: locked}
@@ -111,23 +110,37 @@ beats:
       - {event: teller.Ends node=5, after: logged}
     within_ms: 20000
     tell:
-      - {of: asked, at: coordinator, pause: true, say: "We start over with two-phase commit (2PC). In the [prepare phase], a [coordinator] asks each database if it can commit."}
-      - {of: votes, at: messages, pause: true, say: "Each database, called a [participant], logs its pending change and votes yes. The accounts remain locked."}
-      - {at: left-status, pause: true, say: "By voting yes, a participant promises to commit if asked. It is [in doubt] until the decision arrives."}
-    shot: {from: locked, to: votes, pace: 0.1, explain: locked}
+      - {of: locked, at: left-status, pause: true, say: "We start over with two-phase commit (2PC). Each database locks its account but does not commit the change yet."}
+      - {of: asked, at: coordinator, pause: true, say: "In the [prepare phase], a [coordinator] asks these [participants] whether they can commit."}
+      - {of: votes, at: messages, pause: true, say: "Each participant logs its change to disk and votes yes, promising to commit if asked."}
+    shot: {from: locked, to: votes, pace: 0.2, explain: locked}
 
-  - title: "Phase two: commit or abort"
-    show: [total]
+  - title: "Phase two: commit"
+    show: [total, prepared, commit-point]
     tell:
-      - {of: logged, pause: true, at: record, say: "Committing requires a yes vote from every participant. The coordinator has all three, so it logs COMMIT."}
-      - {at: record, pause: true, say: "This is the [commit point]. Before this moment, the coordinator could still [abort] (cancel) the payment."}
-      - {of: done, pause: true, at: left-status, say: "The coordinator announces the decision, and the participants commit and unlock their accounts."}
-    shot: {from: votes, to: done, pace: 0.05}
+      - {of: logged, pause: true, at: record, say: "Every vote is yes, so the coordinator logs COMMIT. This is the [commit point], after which the decision is final."}
+      - {of: done, pause: true, at: left-status, say: "The participants receive the decision, commit their changes, and unlock the accounts."}
+    shot: {from: logged, to: done, pace: 0.1}
     why: Why did the participants commit?
 
-  - title: The same crash again
-    show: [total]
+  - title: A participant votes no
+    show: [total, prepared]
+    # The no vote travels slowly, so that the picture shows all three votes before the coordinator aborts.
+    do: [link n2 n1 --delay 250ms --one-way, do n5 pay Amy Bob=60 Cleo=40]
+    until:
+      - {event: receive Vote node=1, count: 3, as: refused}
+      - {event: twopc.Finished outcome=ABORTED, count: 3, as: rolled_back, after: start}
+      - {event: teller.Ends node=5, after: start}
+    within_ms: 20000
+    tell:
+      - {of: refused, pause: true, at: coordinator, say: "Next, Amy tries to pay $100, but she has only $70. Her database votes no."}
+      - {of: rolled_back, pause: true, at: left-status, say: "The vote is not unanimous, so the coordinator [aborts] the payment."}
+    shot: {from: refused, to: rolled_back, pace: 0.1}
+
+  - title: A participant crashes
+    show: [total, prepared]
     do:
+      - link n2 n1 --delay 60ms --one-way
       - break n4 --at 'receive Commit' --then kill
       - do n5 pay Amy Bob=20 Cleo=10
     until:
@@ -137,34 +150,34 @@ beats:
     within_ms: 20000
 
   - title: The coordinator crashes
-    show: [sealed]
+    show: [sealed, prepared]
     do:
-      - set n2-n4 question_ms=700
-      - break n1 --at 'twopc.Logging record=COMMIT' --then kill
+      - set n2-n4 question_ms=400
+      - break n1 --at 'twopc.Decided outcome=COMMITTED' --then kill
       - do n5 pay Amy Bob=20 Cleo=10
     until:
       - {event: exit node=1}
     within_ms: 20000
 
-  - title: The coordinator recovers
+  - title: The price of atomicity
     do: restart n1
     until:
-      - {event: twopc.Decided node=1 why=NO_RECORD, as: presumed}
-      - {event: twopc.Finished outcome=ABORTED, count: 3, as: unlocked}
+      - {event: twopc.Decided node=1 why=IN_LOG, as: found}
+      - {event: twopc.Finished outcome=COMMITTED, count: 3, as: unlocked}
     within_ms: 20000
     tell:
-      - {of: unlocked, pause: true, at: record, say: "The restarted coordinator finds no COMMIT in its log, so the payment aborts and the locks are released."}
-      - {at: coordinator, pause: true, say: "If you cannot tolerate blocking, replicate the coordinator or keep all the accounts in one database."}
-    shot: {from: presumed, to: unlocked, pace: 0.5}
+      - {of: unlocked, pause: true, at: record, say: "The coordinator restarts, finds COMMIT in its log, and finishes the payment."}
+      - {at: tradeoff, show: [tradeoff], pause: true, say: "2PC loses no money, but it can block. If waiting is unacceptable, commit separately and repair partial payments later."}
+    shot: {from: unlocked, to: unlocked, pace: 0.5}
 
 exercises:
-  - name: participant-crash
-    after_beat: 4
-    situation: In a second payment, Cleo's database votes yes and then crashes. It will restart soon.
+  - name: crash-after-voting
+    after_beat: 5
+    situation: Amy repeats her first payment. Cleo's database votes yes and then crashes, but it will restart soon.
     ask: What happens to Cleo's $10?
-    choices: ["It is lost, as before", It goes back to Amy, It reaches Cleo later]
-    show: [total, comparison]
-    hide: [total, comparison]
+    choices: ["It is lost, as before", It reaches Cleo, It goes back to Amy]
+    show: [total, prepared]
+    hide: [total]
     do: restart n4
     until:
       - {event: twopc.Recovered node=4, as: recovered}
@@ -172,41 +185,40 @@ exercises:
       - {event: twopc.Finished node=4 outcome=COMMITTED, as: caught_up}
     within_ms: 20000
     measure: "count event='twopc.Finished node=4 outcome=COMMITTED'"
-    when: ["= 0", "> 1", "= 1"]
+    when: ["= 0", "= 1", "> 1"]
     prove: [inquired, caught_up]
     found: The $10 reaches Cleo
     wrong:
       - The database logged the change on disk before voting yes.
+      - ""
       - After the commit point, the decision is final.
-      - ""
     tell:
-      - {of: inquired, pause: true, at: last-record, say: "After restarting, Cleo's database finds the pending change in its log and asks for the decision."}
+      - {of: inquired, pause: true, at: last-record, say: "Cleo's database restarts, finds the pending change in its log, and asks for the decision."}
       - {of: caught_up, pause: true, at: total, say: "The answer is COMMIT, so this time no money is lost."}
-    shot: {from: recovered, to: caught_up, pace: 0.1}
+    shot: {from: inquired, to: caught_up, pace: 0.1}
 
-  - name: coordinator-crash
-    after_beat: 5
-    situation: In a third payment, the coordinator crashes after the votes. Nobody else can read its log.
-    ask: When is it safe to unlock?
-    choices: [After the coordinator restarts, "After a timeout, by aborting", "Right away, by committing"]
-    show: [sealed]
-    do: do n2 ask GET Amy
+  - name: deciding-alone
+    after_beat: 6
+    situation: During another payment, the coordinator crashes. Bob's database has voted yes, but it does not know how the others voted.
+    ask: What should Bob's database do?
+    choices: ["Commit, because it voted yes", Abort after a timeout, Wait indefinitely]
+    show: [sealed, prepared]
     until:
-      - {event: twopc.Waits node=2, as: waits}
-      - {event: send Question, count: 6, as: still_waiting}
+      - {event: send Question, as: unanswered}
+      - {event: send Question, count: 3, as: still_waiting}
     within_ms: 20000
-    measure: "count event='twopc.Finished'"
-    when: ["= 0", "> 0 and < 3", ">= 3"]
-    prove: [waits, still_waiting]
-    found: The participants must wait
+    measure: "count event='twopc.Finished node=3'"
+    when: ["= 1", "> 1", "= 0"]
+    prove: [unanswered, still_waiting]
+    found: Bob's database must wait
     wrong:
+      - Another participant might have voted no.
+      - The coordinator might already have logged COMMIT.
       - ""
-      - The coordinator may already have logged COMMIT.
-      - Without a COMMIT record, the payment will abort.
     tell:
-      - {of: waits, at: record, show: [outcomes], say: "The participants cannot tell whether COMMIT was logged, so any guess could be wrong."}
-      - {of: still_waiting, at: waiting, pause: true, say: "Meanwhile, another transaction waits for Amy's locked account. This is why 2PC is called a [blocking] protocol."}
-    shot: {from: waits, to: still_waiting, pace: 0.3}
+      - {of: unanswered, at: record, pause: true, show: [guesses], say: "**After voting yes, a participant cannot decide alone.** A wrong guess would create or destroy money."}
+      - {of: still_waiting, at: left-status, pause: true, show: [blocked], say: "The participants are [in doubt] about the outcome and must wait for the coordinator. This makes 2PC a [blocking] protocol."}
+    shot: {from: unanswered, to: still_waiting, pace: 1}
 
 invariants:
   - {text: All participants of a transaction reach the same outcome, checker: twopc, invariant: alike}

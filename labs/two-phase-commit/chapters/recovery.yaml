@@ -1,5 +1,5 @@
 title: Coordinator recovery
-promise: See how a restarted coordinator finishes the transactions that its crash interrupted.
+promise: See how the coordinator uses its log to recover from a crash.
 seconds: 42
 
 # Each cluster has only two participants, so that both fit side by side on a phone.

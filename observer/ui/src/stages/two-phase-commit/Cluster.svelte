@@ -30,9 +30,21 @@
         known?: readonly Trip[] | undefined; // the flights at the end of a replay
         nameOf?: (node: number) => string; // without it, each database is named after its account, in dollars
         sealed?: boolean; // hide the log of a crashed coordinator, which the participants cannot read
+        prepared?: boolean; // say "prepared" instead of "in doubt", for a reader who has not met that term yet
+        quiet?: boolean; // leave out the links and their messages
     }
 
-    let { state: s, at, cluster, layout, known, nameOf, sealed = false }: Props = $props();
+    let {
+        state: s,
+        at,
+        cluster,
+        layout,
+        known,
+        nameOf,
+        sealed = false,
+        prepared = false,
+        quiet = false,
+    }: Props = $props();
     const k = $derived(layout.scale);
     const currency = $derived(nameOf ? '' : '$');
     const number = $derived(currentNumber(s, cluster));
@@ -79,10 +91,11 @@
 </script>
 
 {#snippet badge(x: number, y: number, status: Status)}
-    {@const width = (textWidth(status, 13) + 16) * k}
+    {@const text = prepared && status === 'in doubt' ? 'prepared' : status}
+    {@const width = (textWidth(text, 13) + 16) * k}
     <g class="status" data-status={status}>
         <rect x={x - width / 2} {y} {width} height={19 * k} rx={9.5 * k} />
-        <text {x} y={y + 14 * k} font-size={13 * k}>{status}</text>
+        <text {x} y={y + 14 * k} font-size={13 * k}>{text}</text>
     </g>
 {/snippet}
 
@@ -124,8 +137,8 @@
         {@const accounts = accountsOf(d, part)}
         {@const x = centerX(box)}
         {@const { top, foot } = linkOf(layout, i)}
-        {@const flight = lastMessage(s, cluster, d, at)}
-        {#if cluster.coordinator || !nameOf}
+        {@const flight = quiet ? undefined : lastMessage(s, cluster, d, at)}
+        {#if !quiet && (cluster.coordinator || !nameOf)}
             <path
                 class="link"
                 class:cut={isCut(s.cuts, d.node, cluster.coordinator?.node ?? 0)}
@@ -158,6 +171,10 @@
                     <text {x} y={box.y + 62 * k} font-size={13 * k}
                         >{signed(part.changes[0].by, currency)} discarded</text
                     >
+                {:else if d.standalone && status === 'crashed' && flight?.amount}
+                    <text class="lost" {x} y={box.y + 62 * k} font-size={13 * k}
+                        >{signed(flight.amount, currency)} lost</text
+                    >
                 {/if}
             {/if}
         {/each}
@@ -179,7 +196,7 @@
                 />{/if}
         {:else if flight}
             {@const down = flight.to === d.node}
-            {@const lost = isWasted(s, flight, part)}
+            {@const lost = !d.standalone && isWasted(s, flight, part)}
             {@const share = Math.min(lost ? 0.86 : 1, progress({ ...flight, lost: false }, at, known ?? s.flights))}
             {@const label = flight.amount === undefined ? flight.label : signed(flight.amount, currency)}
             <!-- The links are too close for labels near the coordinator. -->
@@ -218,6 +235,9 @@
     .cluster .pending {
         fill: var(--k-request);
         font-weight: 500;
+    }
+    .cluster .lost {
+        fill: var(--fault);
     }
     .cluster .votes {
         fill: var(--ink-2);

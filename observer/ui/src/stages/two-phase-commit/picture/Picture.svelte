@@ -3,9 +3,12 @@
     export const parts = [
         'standalone', // the databases that commit on their own
         'total',
-        'comparison', // the total of the standalone databases
+        'prepared', // the name of a yes voter's state, until 'blocked' calls it "in doubt"
+        'commit-point',
         'sealed', // the log of a crashed coordinator is unknown
-        'outcomes', // what each possible content of that log would mean
+        'guesses', // what a participant's guess would do to the total
+        'blocked',
+        'tradeoff', // separate commits compared with 2PC
         'crash-points', // two clusters, headed by when their coordinators crash
         'decision-logs', // two clusters, headed by where they store decisions
         'lock-time',
@@ -19,7 +22,6 @@
         'status',
         'messages',
         'coordinator',
-        'waiting',
     ] as const;
 </script>
 
@@ -35,6 +37,8 @@
     import { clustersOf, currentNumber, moneyOf, partShown, type Cluster as Members, type Money } from '../scene';
     import type { Bank } from '../two-phase-commit';
     import Sequence from './Sequence.svelte';
+    import Table from './Table.svelte';
+    import { guessesOf, tradeoffOf } from './tables';
 
     let { state: s, end, at, width, height, show, beads, asking, onbead }: PictureProps<Bank> = $props();
     const narrow = $derived(isNarrow(width));
@@ -46,6 +50,7 @@
               : [],
     );
     const standalone = $derived(clustersOf(s).find((c) => !c.coordinator));
+    const guessing = $derived(show.has('guesses') && !show.has('blocked'));
     const panels = $derived.by(() => {
         const clusters = clustersOf(s)
             .filter((c) => !c.coordinator === show.has('standalone'))
@@ -66,17 +71,16 @@
     const visible = $derived(asking ? { ...s, flights: s.flights.filter((f) => f.kind !== 'inquiry') } : s);
     const known = $derived(end?.()?.state.flights);
 
-    /** The centers of the free areas to the left and to the right of the coordinator. */
-    const corners = ({ area, coordinator }: Layout): [number, number] => [
-        (area.x + coordinator.x) / 2,
-        (area.x + area.width + coordinator.x + coordinator.width) / 2,
-    ];
+    /** The center of the free area to the right of the coordinator. */
+    const cornerOf = ({ area, coordinator }: Layout): number =>
+        (area.x + area.width + coordinator.x + coordinator.width) / 2;
 
     function footerOf(cluster: Members): string {
         const first = cluster.participants[0];
         const part = first && partShown(first, currentNumber(s, cluster));
         if (show.has('lock-time') && part?.promised)
             return `${part.ended ? 'Unlocked' : 'Still blocked'} after ${duration((part.ended || at) - part.promised)}`;
+        if (show.has('blocked')) return 'No other transaction can use these locked accounts.';
         return cluster.coordinator ? 'Participants' : '';
     }
 
@@ -98,8 +102,8 @@
             (isLast ? layout.participants.at(-1) : /record|coordinator/.test(bead.at) ? undefined : own) ??
             layout.coordinator;
         const right = box.x + box.width;
-        if (bead.at === 'total') return { x: corners(layout)[1] + 44 * k, y: layout.coordinator.y + 38 * k };
-        if (bead.at === 'waiting') return { x: corners(layout)[0] - 44 * k, y: layout.coordinator.y + 38 * k };
+        if (bead.at === 'total') return { x: cornerOf(layout) + 44 * k, y: layout.coordinator.y + 38 * k };
+        if (bead.at === 'tradeoff') return { x: layout.area.x + 20 * k, y: layout.coordinator.y + 16 * k };
         // A narrow card has no room for a marker beside its text.
         if (narrow && box !== layout.coordinator && bead.at !== 'messages') return { x: right - 20, y: box.y - 14 };
         if (bead.at.endsWith('record')) return { x: right + 15, y: bottom(box) - logHeight(layout) * 0.3 };
@@ -122,9 +126,9 @@
     );
 </script>
 
-{#snippet total(x: number, y: number, k: number, title: string, money: Money)}
+{#snippet total(x: number, y: number, k: number, money: Money)}
     <g class="figure" class:bad={money.missing !== 0} text-anchor="middle" font-size={12 * k}>
-        <text {x} y={y + 18 * k}>{title}</text>
+        <text {x} y={y + 18 * k}>Total of all balances</text>
         <text class="number" {x} y={y + 46 * k} font-size={26 * k}>${money.total + money.pending}</text>
         {#if money.missing}
             <text class="note" {x} y={y + 64 * k}>${money.missing} is missing</text>
@@ -137,12 +141,18 @@
 <svg class="picture" {width} {height} aria-hidden="true">
     {#each panels as { cluster, layout }, i (i)}
         {@const k = layout.scale}
-        {@const [left, right] = corners(layout)}
+        {@const right = cornerOf(layout)}
         {@const top = layout.coordinator.y}
         {@const first = layout.participants[0] ?? layout.coordinator}
-        {@const waiting = cluster.participants[0]?.locks[0]?.queue[0]}
         {#if show.has('sequence')}
             <Sequence state={s} {cluster} {width} {height} />
+        {:else if show.has('tradeoff') && standalone}
+            <Table
+                table={tradeoffOf(s, standalone, cluster)}
+                box={{ ...layout.area, y: top, height: bottom(first) - top }}
+                scale={k}
+                large
+            />
         {:else}
             {#if i > 0}<path class="divider" d={`M${width / 2} 6V${height - 6}`} />{/if}
             {#if headings[i]}
@@ -150,51 +160,41 @@
                     >{headings[i]}</text
                 >
             {/if}
-            <Cluster state={visible} {at} {cluster} {layout} {known} sealed={show.has('sealed')} />
+            <Cluster
+                state={visible}
+                {at}
+                {cluster}
+                {layout}
+                {known}
+                sealed={show.has('sealed')}
+                prepared={show.has('prepared') && !show.has('blocked')}
+                quiet={guessing}
+            />
             {#if !layout.compact}
                 <text
                     class:heading={show.has('lock-time')}
+                    class:blocked={show.has('blocked')}
                     x={centerX(layout.area)}
                     y={bottom(first) + 19 * k}
                     font-size={(show.has('lock-time') ? 14 : 13) * k}
                     text-anchor="middle">{footerOf(cluster)}</text
                 >
             {/if}
-            {#if show.has('total')}
-                {@render total(
-                    right,
-                    top,
-                    k,
-                    show.has('comparison') ? 'Total with 2PC' : 'Total of all balances',
-                    moneyOf(s, cluster),
-                )}
+            {#if show.has('total')}{@render total(right, top, k, moneyOf(s, cluster))}{/if}
+            {#if show.has('commit-point')}
+                {@const y = bottom(layout.coordinator) - 13 * k}
+                {@const x = layout.coordinator.x}
+                <text class="point" x={x - 30 * k} y={y + 4.5 * k} font-size={14 * k} text-anchor="end"
+                    >commit point</text
+                >
+                <Message from={{ x: x - 26 * k, y }} to={{ x: x - 3, y }} progress={1} color="var(--ok)" />
             {/if}
-            {#if show.has('comparison') && standalone}
-                {@render total(left, top, k, 'Total without 2PC', moneyOf(s, standalone))}
-            {/if}
-            {#if show.has('outcomes')}
-                <g text-anchor="middle" font-size={12 * k}>
-                    <text x={right} y={top + 12 * k}>If COMMIT is logged,</text>
-                    <text class="heading" x={right} y={top + 27 * k}>all must commit.</text>
-                    <text x={right} y={top + 46 * k}>Otherwise,</text>
-                    <text class="heading" x={right} y={top + 61 * k}>all must abort.</text>
-                </g>
-            {/if}
-            {#if waiting}
-                {@const x = first.x + 14 * k}
-                <g class="figure bad" text-anchor="middle" font-size={12 * k}>
-                    <text x={left} y={top + 18 * k}>Another transaction</text>
-                    <text class="number" x={left} y={top + 46 * k} font-size={26 * k}
-                        >{(Math.max(0, at - waiting.since) / 1e9).toFixed(1)} s</text
-                    >
-                    <text class="note" x={left} y={top + 64 * k}>waiting for the lock</text>
-                </g>
-                <Message
-                    from={{ x: left, y: top + 72 * k }}
-                    to={{ x, y: first.y - 3 }}
-                    progress={1}
-                    dashed
-                    color="var(--fault)"
+            {#if guessing}
+                {@const y = bottom(layout.coordinator) + 8 * k}
+                <Table
+                    table={guessesOf(s, cluster)}
+                    box={{ ...layout.area, y, height: first.y - y - 6 * k }}
+                    scale={k}
                 />
             {/if}
         {/if}
@@ -216,6 +216,11 @@
         fill: var(--ink);
         font-weight: 500;
     }
+    .picture .point {
+        fill: var(--ok);
+        font-weight: 500;
+    }
+    .picture .blocked,
     .figure.bad .number,
     .figure.bad .note {
         fill: var(--fault);

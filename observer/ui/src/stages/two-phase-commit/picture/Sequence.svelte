@@ -56,6 +56,14 @@
             </text>
             <path class="line" d={`M${x(first)} ${y(d.node)}H${width - 8}`} />
         {/each}
+        {#each cluster.participants as d (d.node)}
+            {@const part = partOf(d, number)}
+            {#if part?.promised}
+                {@const [from, to] = [x(part.promised), x(part.ended)]}
+                <rect class="in-doubt" x={from} y={y(d.node)} width={to - from} height={17 * k} />
+                <text class="strong" x={(from + to) / 2} y={y(d.node) + 13 * k} text-anchor="middle">in doubt</text>
+            {/if}
+        {/each}
         {#each [false, true] as labeled (labeled)}
             {#each flights.filter((f) => [f.from, f.to].includes(cluster.participants[1]?.node ?? 0) === labeled) as f (`${f.send} ${f.to}`)}
                 <Message
@@ -68,14 +76,6 @@
                     fontSize={12 * k}
                 />
             {/each}
-        {/each}
-        {#each cluster.participants as d (d.node)}
-            {@const part = partOf(d, number)}
-            {#if part?.promised}
-                {@const [from, to] = [x(part.promised), x(part.ended)]}
-                <rect class="in-doubt" x={from} y={y(d.node)} width={to - from} height={17 * k} />
-                <text class="strong" x={(from + to) / 2} y={y(d.node) + 13 * k} text-anchor="middle">in doubt</text>
-            {/if}
         {/each}
         <text x={x(first)} y={top + span}>ACK = acknowledgment</text>
         <text x={width - 8} y={top + span} text-anchor="end">time →</text>

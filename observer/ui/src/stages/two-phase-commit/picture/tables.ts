@@ -1,0 +1,52 @@
+// The two comparisons of the walkthrough, with their amounts taken from the run.
+import { currentNumber, moneyOf, partShown, type Cluster } from '../scene';
+import type { Bank } from '../two-phase-commit';
+
+export interface Cell {
+    text: string;
+    good: boolean;
+}
+
+export interface Comparison {
+    columns: string[];
+    rows: { title: string[]; cells: Cell[] }[]; // a title is a list of lines
+}
+
+/** What happens to the total if the middle participant guesses the outcome and the others follow the coordinator. */
+export function guessesOf(s: Bank, cluster: Cluster): Comparison {
+    const guesser = cluster.participants[1];
+    const change = guesser && partShown(guesser, currentNumber(s, cluster))?.changes[0];
+    const name = `If ${change?.key ?? ''}’s database`;
+    const wrong = (by: number): Cell => ({ text: `$${Math.abs(by)} ${by > 0 ? 'created' : 'destroyed'}`, good: false });
+    const right = { text: 'correct', good: true };
+    return {
+        columns: ['Others commit', 'Others abort'],
+        rows: [
+            { title: [name, 'commits'], cells: [right, wrong(change?.by ?? 0)] },
+            { title: [name, 'aborts'], cells: [wrong(-(change?.by ?? 0)), right] },
+        ],
+    };
+}
+
+/** The cost of each approach, after the coordinator has crashed during the current transaction. */
+export function tradeoffOf(s: Bank, separate: Cluster, atomic: Cluster): Comparison {
+    const clusters = [separate, atomic];
+    const lost = clusters.map((c) => moneyOf(s, c).missing);
+    const blocked = clusters.map(
+        (c) => c.participants.filter((d) => partShown(d, currentNumber(s, c))?.promised).length,
+    );
+    return {
+        columns: ['Separate commits', '2PC'],
+        rows: [
+            { title: ['Money lost', 'in a crash'], cells: lost.map((n) => ({ text: `$${n}`, good: n === 0 })) },
+            {
+                title: ['Databases', 'blocked by', 'a crash'],
+                cells: blocked.map((n) => ({ text: `${n}`, good: n === 0 })),
+            },
+            {
+                title: ['Round trips', 'to commit'],
+                cells: clusters.map((c) => ({ text: c.coordinator ? '2' : '1', good: !c.coordinator })),
+            },
+        ],
+    };
+}
