@@ -4,7 +4,7 @@ revision: 2
 group: distributed-systems
 promise: How a simple counter keeps causes ahead of their effects when machines disagree about the time.
 question: How can machines order their events when their clocks disagree?
-seconds: 104
+seconds: 103
 strip: hide
 
 groups:
@@ -19,32 +19,31 @@ chapters: [vector-clocks, lock, real-time]
 
 terms:
   - {name: clock skew, say: "The difference between two machines' wall clocks. Synchronization with NTP reduces it, but never to zero."}
-  - {name: logical clock, say: "A clock that counts events instead of measuring time."}
   - {name: timestamp, say: "The value of a clock at an event. Each message carries the timestamp of the event that sent it.", words: [timestamps]}
-  - {name: Lamport clock, say: "A counter that increases at every event and jumps past the timestamp of every message that arrives."}
+  - {name: Lamport clock, say: "A logical clock that increases at every event and jumps past the timestamp of every message that arrives."}
   - {name: happens-before, say: "Event A happens before event B if a chain of events and messages leads from A to B, so that A could have caused B.", words: [happens before]}
   - {name: concurrent, say: "Two events are concurrent if neither happens before the other. They need not occur at the same time."}
   - {name: total order, say: "An order in which, for any two events, one of them comes first."}
+  - {name: vector clock, say: "A list with one counter for each node. Each entry counts the events at that node that lead up to the current event."}
 
 ending:
   what: >-
-    If A happens before B, then A has the smaller Lamport timestamp. However, a smaller timestamp does not prove that
-    one event happens before another, because the two events may be concurrent.
+    The Lamport clock is a logical clock that gives every cause a smaller timestamp than its effects.
+    The timestamps do not reveal which events are concurrent.
   alternatives:
     - {name: Wall clock, when: You need the time of day and can tolerate skew.}
     - {name: Lamport clock, when: You need to sort events so that causes come before their effects.}
-    - {name: Vector clock, when: You need to detect concurrent events and can afford one counter per service.}
+    - {name: Vector clock, when: You need to detect concurrent events and can afford larger messages.}
     - {name: Hybrid logical clock, when: You need timestamps that put causes first and also stay close to real time.}
-  real_systems: Serf, a cluster membership tool, orders its events with Lamport clocks. The CockroachDB database uses hybrid logical clocks.
+  real_systems: HashiCorp Serf orders its events with Lamport clocks. CockroachDB uses hybrid logical clocks.
   show: [timestamps, chain, concurrent, rules]
-  at: refund
+  at: audit
   next:
     - {say: Eventual Consistency, hint: "What happens when two writes are concurrent?", lab: eventual-consistency}
     - {say: Raft Consensus, hint: "How does a leader put all writes in one order?", lab: raft}
 
 beats:
   - title: Shipped before it was paid for?
-    show: [clocks]
     do:
       - link all all --delay 200ms --jitter 0
       - set all work-ms=150
@@ -59,52 +58,51 @@ beats:
       - {event: lamport.Happened node=n1 word=shipped, as: done}
     within_ms: 10000
     tell:
-      - {of: ordered, say: "Three services handle a purchase. The item is ordered, paid for, and then shipped."}
-      - {of: shipped, say: "Each service logs the time from its own wall clock, but Billing's clock is two seconds fast. This difference is called [clock skew].", show: [skew], at: skew}
-      - {of: done, at: wall-log, show: [wall-log], pause: true, say: "Sorted by time, the combined log says that the item shipped before it was paid for."}
-    shot: {pace: 0.09}
+      - {of: ordered, say: "Three services handle a purchase by sending messages. The item is ordered, paid for, and then shipped."}
+      - {of: shipped, show: [clocks, skew], at: skew, say: "Each service logs the time from its own wall clock, but Billing's clock is two seconds fast. This difference is called [clock skew]."}
+      - {of: done, at: wall-log, show: [wall-log], say: "Sorted by time, the combined log says that the item shipped before it was paid for."}
+    shot: {to: done, still: true}
 
   - title: Count events instead
     show: [timestamps, rules]
     tell:
-      - {of: ordered, pause: true, say: "A [logical clock] counts events instead of seconds. Each service increments its counter at every event."}
-      - {of: ordered, pause: true, show: [carried], say: "Every message carries the sender's counter as a [timestamp]."}
-      - {of: order_received, show: [sums], say: "The receiver compares the timestamp with its own counter, keeps the larger number, and adds one."}
-      - {of: done, pause: true, say: "This algorithm is called a [Lamport clock]."}
-    shot: {pace: 0.15}
+      - {of: ordered, pause: true, say: "A [Lamport clock] counts events instead of seconds. Each service increments its own counter at every event."}
+      - {of: ordered, pause: true, show: [carried], say: "The new count is the event's [timestamp]. Each message carries the timestamp of its send event."}
+      - {of: order_received, show: [sums], say: "The receiver compares that timestamp with its own counter, keeps the larger number, and adds one."}
+    shot: {to: done, pace: 0.15, explain: done}
     why: Why is the store's counter {done.number}?
 
   - title: Causes come first
-    show: [timestamps, chain, skew, wall-log]
+    show: [timestamps, chain, skew]
     tell:
-      - {of: paid, say: "A chain of events and messages leads from the payment to the shipment, so we say that the payment [happens before] the shipment."}
-      - {of: payment_received, at: by-wall-clock, show: [by-wall-clock], say: "According to the wall clocks, Billing's message arrived before it was sent."}
-      - {of: shipped, at: lamport-log, show: [lamport-log], check: "{paid.number} < {shipped.number}", say: "**Lamport timestamps increase along every chain**, so sorting by them puts causes before their effects."}
+      - {of: paid, say: "The payment could have caused the shipment, because a chain of events and messages leads from one to the other. This relation is called [happens-before]."}
+      - {of: shipped, at: lamport-log, show: [wall-log, lamport-log], check: "{paid.number} < {shipped.number}", say: "**Lamport timestamps increase along every chain**, so sorting by them puts causes before their effects."}
     shot: {to: done, still: true}
 
-  - title: A sender that is behind
+  - title: Another message
 
-  - title: What timestamps cannot tell you
+  - title: Two more events
     show: [timestamps]
-    do: do n1 note price-change after 150
+    do: do n1 note backup after 150
     until:
-      - event: lamport.Happened word=price-change
-        as: price
-        then: do n2 note refund after 100
-      - {event: lamport.Happened word=refund, as: refund}
+      - event: lamport.Happened word=backup
+        as: backup
+        then: do n2 note audit after 100
+      - {event: lamport.Happened word=audit, as: audit}
     within_ms: 10000
 
-  - title: Sorting all the events
+  - title: Lamport clock or vector clock?
     show: [timestamps, total-order]
     tell:
-      - {at: total-order, say: "Sorting by timestamp and breaking ties by service ID gives a [total order] that every service agrees on."}
-      - {of: refund, show: [concurrent], say: "The total order hides which events are concurrent. To detect concurrency, use a vector clock, which keeps one counter per service."}
-    shot: {from: refund, still: true}
+      - {at: total-order, say: "Happens-before is only a partial order. To get a [total order], sort by Lamport timestamp and break ties by service ID."}
+      - {at: sizes, show: [vectors, sizes], say: "To detect concurrent events, use a [vector clock]. Its timestamps have one entry per service, so messages are larger."}
+      - {at: compare-notes, show: [concurrent, compare-notes], say: "Compare the backup with the audit. Each vector is ahead in some entry, so the events are concurrent."}
+    shot: {from: audit, to: audit, still: true, explain: audit}
 
 exercises:
   - name: receiver-is-ahead
     after_beat: 4
-    situation: Billing is about to send the store an invoice with timestamp 4. The store's counter is {done.number}.
+    situation: Billing's counter is {paid.number}, and the store's counter is {done.number}. Next, Billing sends an invoice to the store.
     ask: What will the store's counter be after the invoice arrives?
     choices: ["5", "6", "7", "11"]
     show: [timestamps, carried, last-sum, rules]
@@ -124,29 +122,29 @@ exercises:
       - ""
       - The receiver takes the maximum, not the sum.
     tell:
-      - {of: invoice_received, pause: true, say: "The store keeps the larger number, {invoice_received.own}, and adds one. A Lamport clock never goes backward."}
+      - {of: invoice_received, pause: true, say: "The store's counter is larger than the invoice's timestamp, so the store keeps {invoice_received.own} and adds one."}
     shot: {from: invoice, pace: 0.09}
 
-  - name: what-timestamps-imply
+  - name: smaller-timestamp
     after_beat: 5
-    situation: A price change has timestamp {price.number}, and a refund has timestamp {refund.number}.
-    ask: Which statement must be true?
+    situation: The store runs a backup, and then Billing runs an audit. Neither event sends a message.
+    ask: Which event comes first in the happens-before relation?
     choices:
-      - The refund occurred earlier in real time
-      - The price change did not cause the refund
-      - The refund caused the price change
-    show: [timestamps, new-events]
-    measure: ratio of=price to=refund name=number
-    when: ["= 1", "> 1", "< 1"]
-    prove: [price, refund]
-    found: Timestamps can rule out a cause
+      - The audit, because its timestamp is smaller
+      - Neither event
+      - The backup, because it ran earlier
+    show: [timestamps]
+    measure: count event='lamport.Happened what=RECEIVE heard>=5 word!=shipped'
+    when: ["= 1", "= 0", "> 1"]
+    prove: [backup, audit]
+    found: Neither happens before the other
     wrong:
       - Billing has simply counted fewer events.
       - ""
-      - A smaller timestamp does not make an event a cause.
+      - Running earlier is not enough. No message told Billing about the backup.
     tell:
-      - {of: price, check: "{price.number} > {refund.number}", say: "The price change has the larger timestamp, so it cannot have caused the refund."}
-      - {of: refund, show: [concurrent], say: "The price change occurred first in real time. However, no chain links the two events, so they are called [concurrent]."}
+      - {of: audit, show: [concurrent], say: "No chain leads from either event to the other, so the two events are [concurrent]."}
+      - {at: pairs, show: [chain, pairs], check: "{audit.number} < {backup.number}", say: "**A smaller timestamp does not prove that one event happens before another.**"}
     shot: {still: true}
 
 goals:

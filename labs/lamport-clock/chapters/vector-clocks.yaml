@@ -1,9 +1,8 @@
 title: Vector clocks
-promise: Keep one counter for each service, so that the timestamps reveal which events are concurrent.
+promise: See how vector timestamps are built and compared.
 seconds: 54
 
 terms:
-  - {name: vector clock, say: "A list with one counter for each node. Each entry counts the events at that node that lead up to the current event."}
   - {name: partial order, say: "An order in which some pairs of events are not ordered at all."}
 
 ending:
@@ -25,7 +24,7 @@ beats:
       - {event: lamport.Happened node=n1 word=shipped, as: done}
     within_ms: 10000
     tell:
-      - {of: ordered, pause: true, say: "Lamport timestamps cannot reveal concurrency. A [vector clock] can, because it keeps one counter for each service."}
+      - {of: ordered, pause: true, say: "Lamport timestamps cannot reveal concurrency. A [vector clock] can, because each timestamp has an entry for every service."}
       - {of: paid, pause: true, say: "At every event, a service increments only its own entry. Each message carries the whole vector."}
       - {of: done, pause: true, say: "The receiver takes the maximum of each pair of entries, and then increments its own entry."}
     shot: {pace: 0.09}

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { allowed, arrowsOf, builtOf, chain, misplaced, relation, sorted, stopsOf, clockOf, type Mark } from '../src/stages/lamport-clock/marks';
 import { laneAt, pulledBy } from '../src/stages/lamport-clock/gestures';
-import { columnsOf, diagramOf } from '../src/stages/lamport-clock/picture/diagram';
+import { columnsOf } from '../src/stages/lamport-clock/picture/diagram';
 import { rowsOf } from '../src/stages/lamport-clock/picture/rows';
 import { lamportClock } from '../src/stages/lamport-clock/lamport-clock';
 import { across, sheetOf, spotOf, wayOf } from '../src/stages/lamport-clock/sheet';
@@ -60,18 +60,16 @@ describe('the diagram of the walkthrough', () => {
         const columns = columnsOf(all, 0.25);
         for (const [send, receive] of arrowsOf(all)) expect(columns.get(receive.id)).toBeGreaterThanOrEqual((columns.get(send.id) ?? 0) + 1);
     });
-    it('points one message backward when the events move to their wall-clock order', () => {
-        const backward = (slide: number): string[] => {
-            const { spots } = diagramOf([1, 2, 3], round, 390, 410, { gap: 1, slide });
-            return arrowsOf(round).filter(([a, b]) => (spots.get(b.id)?.x ?? 0) < (spots.get(a.id)?.x ?? 0)).map(([a]) => a.word);
-        };
-        expect([backward(0), backward(1)]).toEqual([[], ['paid']]);
-    });
     it('breaks a tie in the total order by ID, and highlights it', () => {
         const state = { ...lamportClock.initial, machines: [1, 2, 3] };
         const marks = [...round, mark(7, 2, 8440, 11, 'refund')];
         const [row] = rowsOf({ state, marks, show: new Set(['total-order']), focus: undefined, nameOf: String, asking: false });
-        expect(row?.cards.filter((card) => card.strong).map((card) => card.detail)).toEqual(['timestamp 11, ID 2', 'timestamp 11, ID 3']);
+        expect(row?.cards.filter((card) => card.strong).map((card) => card.detail)).toEqual(['ID 2', 'ID 3']);
+    });
+    it('contrasts a chain with two concurrent events', () => {
+        const state = { ...lamportClock.initial, machines: [1, 2, 3] };
+        const [row] = rowsOf({ state, marks: all, show: new Set(['pairs']), focus: undefined, nameOf: String, asking: false });
+        expect(row?.cards.map((card) => card.detail)).toEqual(['happens-before', 'concurrent']);
     });
     it('judges each sorted log by the chains of messages', () => {
         const state = { ...lamportClock.initial, machines: [1, 2, 3] };

@@ -48,14 +48,11 @@
                     token,
                     angle,
                     ignored,
-                    backward: to.x < from.x,
                 };
             }),
     );
 
     function linesOf(m: Mark): string[] {
-        if (arrows.some((a) => a.backward && (a.send === m || a.receive === m)))
-            return [m.kind === 'receive' ? 'arrived' : wordOf(m), wallTimeOf(m, s.epochMs)];
         if (m.kind !== 'receive') {
             const time = show.has('clocks') ? [wallTimeOf(m, s.epochMs)] : [];
             return isAside(m) && small ? [] : [wordOf(m), ...time];
@@ -85,7 +82,7 @@
     <path class="chain" d={`M${a.x} ${a.y}L${b.x} ${b.y}`} stroke-width={2 * half.y + (small ? 8 : 14)} />
 {/each}
 {#each arrows as a (a.receive.id)}
-    <g class="message" class:wrong={a.backward || a.ignored} class:aside={isAside(a.send)}>
+    <g class="message" class:wrong={a.ignored} class:aside={isAside(a.send)}>
         <path d={`M${a.from.x} ${a.from.y}L${a.head.x} ${a.head.y}`} stroke-width={small ? 1.6 : 2.6} />
         <path
             class="head"

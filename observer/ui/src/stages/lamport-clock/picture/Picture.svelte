@@ -2,13 +2,14 @@
 <script module lang="ts">
     export const parts = [
         ...['clocks', 'timestamps', 'vectors', 'hybrid', 'carried', 'sums', 'last-sum', 'skew'], // what the events show
-        ...['chain', 'concurrent', 'by-wall-clock', 'last-order', 'since-release'], // how they are selected and arranged
+        ...['chain', 'concurrent', 'last-order', 'since-release'], // how they are selected and arranged
         ...[
             'wall-log',
             'lamport-log',
             'hybrid-log',
             'rules',
-            'new-events',
+            'pairs',
+            'sizes',
             'total-order',
             'merge',
             'compare-sends',
@@ -20,7 +21,7 @@
 
 <script lang="ts">
     import type { Bead, PictureProps } from '../../../walk/picture';
-    import { clamp, pointBetween } from '../../shared/geometry';
+    import { isNarrow, pointBetween } from '../../shared/geometry';
     import type { LamportClock } from '../lamport-clock';
     import { chain, countOf, relation } from '../marks';
     import { diagramOf, type Box } from './diagram';
@@ -37,7 +38,6 @@
         height,
         show,
         beads,
-        read = 0,
         asking,
         roleOf,
         onbead,
@@ -59,24 +59,12 @@
             : all.slice(-24);
     });
     // While the question about two new events is open, their places on the lanes would give the answer away.
-    const drawn = $derived(
-        asking && (show.has('new-events') || show.has('compare-notes'))
-            ? marks.filter((m) => m.kind !== 'note')
-            : marks,
-    );
-    // The events slide to their wall-clock order at the start of the sentence that describes it, and back at the next one.
-    function progressOf(part: string): number {
-        const bead = beads.find((b) => b.at === part);
-        return bead ? clamp(0, (read - bead.n) * 12, 1) : 0;
-    }
-    const slide = $derived(Math.max(0, progressOf('by-wall-clock') - progressOf('lamport-log')));
-    const axisLabel = $derived.by(() => {
-        if (!show.has('by-wall-clock')) return 'real time';
-        return show.has('lamport-log') ? 'Lamport timestamp order' : 'wall-clock order';
-    });
-    const diagram = $derived(
-        diagramOf(s.machines, drawn, width, height, { gap: show.has('queues') ? 0.25 : 1, slide }),
-    );
+    const drawn = $derived(asking && show.has('compare-notes') ? marks.filter((m) => m.kind !== 'note') : marks);
+    const focus = $derived(marks.find((m) => m.id === beads.at(-1)?.event));
+    const rows = $derived(rowsOf({ state: s, marks: marks.filter((m) => m.ns <= at), show, focus, nameOf, asking }));
+    // A question leaves little room on a phone, so the lanes take the place of an empty panel.
+    const hasPanel = $derived(!asking || !isNarrow(width) || rows.length > 0);
+    const diagram = $derived(diagramOf(s.machines, drawn, width, height, show.has('queues') ? 0.25 : 1, hasPanel));
     const { small, font, radius, left, axis, panel } = $derived(diagram);
     const half = $derived.by(() => {
         if (show.has('vectors')) return { x: radius * 0.8, y: small ? 21 : 38 };
@@ -97,24 +85,23 @@
         return p && q && { from: p, to: q };
     });
 
-    const focus = $derived(marks.find((m) => m.id === beads.at(-1)?.event));
-    const rows = $derived(rowsOf({ state: s, marks: marks.filter((m) => m.ns <= at), show, focus, nameOf, asking }));
     function boxOf(row: number): Box {
         const count = Math.max(1, rows.length);
         const step = (panel.width + 10) / count;
         if (show.has('queues')) return { ...panel, x: panel.x + row * step, width: step - 10 };
-        const high = Math.min(panel.height / count, show.has('total-order') ? Infinity : small ? 66 : 116);
+        const high = Math.min(panel.height / count, small ? 66 : 116);
         return { ...panel, y: panel.y + row * high + (panel.height - count * high) / 2, height: high };
     }
 
     function noteOf(node: number): string {
         const skew = s.set[node] ?? 0;
+        if (show.has('vectors')) return '';
         if (show.has('total-order')) return `ID ${node}`;
         if (show.has('skew')) return skew > 0 ? `${small ? '' : 'clock '}${skew / 1e9} s fast` : '';
         return show.has('timestamps') ? `counter ${countOf(s.marks, node, at)}` : '';
     }
 
-    const isAtEvent = (bead: Bead): boolean => bead.at === '' || bead.at === 'by-wall-clock';
+    const isAtEvent = (bead: Bead): boolean => bead.at === '';
 
     /** A sentence is marked with a frame, because a numeral could be mistaken for a timestamp. */
     function frameOf(bead: Bead): Box {
@@ -130,7 +117,7 @@
             return { x: small ? 2 : 20, y: lane - font * 1.5, width: left - (small ? 6 : 24), height: font * 3.2 };
         if (!isAtEvent(bead) || !spot)
             return grow(
-                show.has('queues') ? panel : boxOf(Math.max(0, rows.length - 1)),
+                show.has('queues') || bead.at.startsWith('compare') ? panel : boxOf(Math.max(0, rows.length - 1)),
                 small ? 1 : 5,
                 small ? 6 : 10,
             );
@@ -150,18 +137,11 @@
         </g>
     {/each}
     <path class="axis" d={`M${left} ${axis}H${width - panel.x}m-7 -4l7 4l-7 4`} />
-    <text
-        class="halo"
-        class:wrong={slide > 0}
-        x={width - panel.x - 16}
-        y={axis + font * 0.3}
-        font-size={small ? 12 : 17}
-        text-anchor="end"
-    >
-        {axisLabel}
+    <text class="halo" x={width - panel.x - 16} y={axis + font * 0.3} font-size={small ? 12 : 17} text-anchor="end">
+        real time
     </text>
     <Events state={s} marks={drawn} {at} {diagram} {show} {half} chain={highlighted} />
-    {#if highlighted[0] && highlighted[1] && slide === 0}
+    {#if highlighted[0] && highlighted[1]}
         {@const [a, b] = [diagram.spots.get(highlighted[0].id), diagram.spots.get(highlighted[1].id)]}
         {#if a && b}<text
                 class="relation halo"
@@ -174,11 +154,6 @@
     {#if concurrent}
         {@const middle = pointBetween(concurrent.from, concurrent.to, 0.5)}
         {#each [concurrent.from, concurrent.to] as p, i (i)}
-            {@const down = Math.sign(middle.y - p.y)}
-            <path
-                class="leader"
-                d={`M${p.x} ${p.y + down * (half.y + 4)}L${middle.x} ${middle.y - down * font * 0.7}`}
-            />
             <rect
                 class="unrelated"
                 x={p.x - half.x - 4}
@@ -227,15 +202,9 @@
     .axis + .halo {
         stroke-width: 12px;
     }
-    .picture .wrong {
-        fill: var(--fault);
-    }
     .picture .relation {
         fill: var(--brass);
         font-weight: 500;
-    }
-    .leader {
-        stroke: var(--brass-g);
     }
     .unrelated {
         fill: none;
@@ -245,7 +214,7 @@
     .frame {
         fill: transparent;
         stroke: var(--brass-g);
-        stroke-opacity: 0.35;
+        stroke-opacity: 0;
         cursor: pointer;
     }
     .frame.now {

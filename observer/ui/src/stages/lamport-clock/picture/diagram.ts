@@ -1,7 +1,7 @@
 // The space-time diagram of the walkthrough. Events are spaced by their order and not by their exact time,
 // so the diagram looks the same on a busy machine and however long the reader thinks.
 import { clamp, isNarrow, lerp, type Point } from '../../shared/geometry';
-import { clockOf, sorted, type Mark } from '../marks';
+import type { Mark } from '../marks';
 
 export interface Box extends Point {
     width: number;
@@ -33,29 +33,24 @@ export function columnsOf(marks: readonly Mark[], gap: number): Map<number, numb
     return columns;
 }
 
-export interface Spacing {
-    gap: number;
-    slide: number; // from 0 for the real order to 1 for the order of the wall clocks
-}
-
 export function diagramOf(
     nodes: readonly number[],
     marks: readonly Mark[],
     width: number,
     height: number,
-    { gap, slide }: Spacing,
+    gap: number,
+    hasPanel: boolean,
 ): Diagram {
     const small = isNarrow(width) || height < 480;
     const panelHeight = small ? clamp(96, height * 0.31, 130) : clamp(170, height * 0.3, 240);
-    const axis = height - panelHeight - (small ? 10 : 26);
+    const axis = height - (hasPanel ? panelHeight : 0) - (small ? 16 : 30);
     const [top, bottom] = small ? [height < 340 ? 34 : 52, axis - (height < 340 ? 46 : 54)] : [96, axis - 100];
     const lanes = new Map(nodes.map((node, i) => [node, lerp(top, bottom, i / Math.max(1, nodes.length - 1))]));
     const left = small ? 68 : 150;
     const columns = columnsOf(marks, gap);
     const last = Math.max(5, ...columns.values());
-    const byClock = sorted(marks, clockOf);
     const spotOf = (m: Mark): Point => {
-        const column = lerp(columns.get(m.id) ?? 0, byClock.indexOf(m), slide);
+        const column = columns.get(m.id) ?? 0;
         return {
             x: lerp(left + (small ? 22 : 56), width - (small ? 32 : 80), column / last),
             y: lanes.get(m.node) ?? top,

@@ -1,6 +1,6 @@
 // The rows of cards below the diagram: sorted logs, the clock's rules, vectors and lock queues.
 import type { LamportClock } from '../lamport-clock';
-import { builtOf, clockOf, misplaced, sorted, type Mark } from '../marks';
+import { builtOf, clockOf, misplaced, relation, sorted, type Mark } from '../marks';
 import { colorOf, hybridOf, wallTimeOf, wordOf } from './labels';
 
 export interface Card {
@@ -59,24 +59,35 @@ function ruleRow({ focus }: Scene): CardRow {
 
 const notesOf = (marks: readonly Mark[]): Mark[] => marks.filter((m) => m.kind === 'note');
 
-function newEventsRow({ state, marks, nameOf }: Scene): CardRow {
-    const cards = notesOf(marks).map((m) => ({
-        text: `${nameOf(m.node)}: ${wordOf(m)}`,
-        detail: `timestamp ${m.number}`,
-        color: colorOf(state.machines, m.node),
-    }));
-    return { title: 'Two new events', cards, columns: 2 };
+/** Two pairs of events whose timestamps are in the same order, although only one pair is linked by a chain. */
+function pairsRow({ marks }: Scene): CardRow {
+    const pairs = [marks.filter((m) => m.kind === 'send').slice(1, 3), notesOf(marks)];
+    const cards = pairs.flatMap((pair): Card[] => {
+        const [a, b] = sorted(pair, (m) => m.number);
+        if (!a || !b) return [];
+        const detail = relation(marks, a.id, b.id) === 'concurrent' ? 'concurrent' : 'happens-before';
+        return [{ text: `${wordOf(a)} (${a.number}) < ${wordOf(b)} (${b.number})`, detail, color: 'var(--brass)' }];
+    });
+    return { title: 'In both pairs, the first timestamp is smaller', cards, columns: 2 };
 }
 
 function totalOrderRow({ state, marks }: Scene): CardRow {
-    const named = marks.filter((m) => m.kind !== 'receive');
-    const cards = sorted(named, (m) => m.number).map((m) => ({
-        text: wordOf(m),
-        detail: `timestamp ${m.number}, ID ${m.node}`,
+    const cards = sorted(marks, (m) => m.number).map((m) => ({
+        text: `${m.number}`,
+        detail: `ID ${m.node}`,
         color: colorOf(state.machines, m.node),
-        strong: named.some((other) => other !== m && other.number === m.number),
+        strong: marks.some((other) => other !== m && other.number === m.number),
     }));
-    return { title: 'Total order of the labeled events (tie highlighted)', cards, columns: 3 };
+    return { title: 'All events in total order, with ties highlighted', cards, columns: cards.length };
+}
+
+function sizesRow({ state }: Scene): CardRow {
+    const color = 'var(--ink-2)';
+    const cards = [
+        { text: 'Lamport clock', detail: '1 number', color },
+        { text: 'Vector clock', detail: `${state.machines.length} numbers`, color, strong: true },
+    ];
+    return { title: 'What each message carries', cards, columns: 2 };
 }
 
 function vectorRow(
@@ -113,7 +124,7 @@ function comparisonRows(scene: Scene, [a, b]: readonly Mark[]): CardRow[] {
     const rowOf = (m: Mark, other: Mark): CardRow =>
         vectorRow(
             scene,
-            `“${wordOf(m)}” (Lamport timestamp ${m.number})`,
+            `Vector timestamp of the ${m.kind === 'note' ? wordOf(m) : `“${wordOf(m)}” event`}`,
             m.vector,
             scene.asking ? undefined : other.vector,
         );
@@ -138,9 +149,10 @@ function queueRow({ state, nameOf }: Scene, node: number): CardRow {
 export function rowsOf(scene: Scene): CardRow[] {
     const { state, marks, show, focus } = scene;
     if (show.has('queues')) return state.machines.map((node) => queueRow(scene, node));
-    if (show.has('total-order')) return [totalOrderRow(scene)];
-    if (show.has('new-events')) return [newEventsRow(scene)];
     if (show.has('compare-notes')) return comparisonRows(scene, notesOf(marks));
+    if (show.has('sizes')) return [sizesRow(scene)];
+    if (show.has('total-order')) return [totalOrderRow(scene)];
+    if (show.has('pairs')) return [pairsRow(scene)];
     if (show.has('compare-sends')) return comparisonRows(scene, marks.filter((m) => m.kind === 'send').slice(1));
     if (show.has('merge')) return focus ? mergeRows(scene, focus) : [];
     if (show.has('rules')) return [ruleRow(scene)];
