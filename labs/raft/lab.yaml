@@ -4,7 +4,7 @@ revision: 2
 group: distributed-systems
 promise: How five servers keep one log through crashes and partitions without losing a committed write.
 question: How can five servers agree on one log when any of them can crash?
-seconds: 107
+seconds: 106
 strip: hide
 
 # The servers start with very long election timeouts, so that each scenario can choose its first leader.
@@ -41,8 +41,7 @@ terms:
 ending:
   what: >-
     Raft elects a leader to put all writes in order. Elections and commits both need a majority, also called a quorum,
-    so five servers can tolerate two crashes. Every server applies the committed entries in order and reaches the same
-    state. This is called state machine replication.
+    so five servers can tolerate two crashes.
   alternatives:
     - {name: "Consensus (Raft, Paxos)", when: You need automatic failover and cannot afford to lose an acknowledged write.}
     - {name: Asynchronous replication, when: You need fast writes and can afford to lose the latest ones in a crash.}
@@ -52,7 +51,7 @@ ending:
   at: repaired
   try:
     say: Kill three of the five servers
-    hint: A client then sends a write. Does it get an acknowledgment?
+    hint: Can the other two still commit a write?
     do: ["kill n1,n2,n3", do n4 ask SET x 8]
   next:
     - {say: Two-Phase Commit, hint: "How do servers commit together when each one holds different data?", lab: two-phase-commit}
@@ -88,9 +87,9 @@ beats:
         then: link n1 all --delay 100ms
     within_ms: 20000
     tell:
-      - {of: beating, say: "To survive crashes, five servers store the same writes in the same order. Agreeing on that order requires [consensus]."}
-      - {of: wrote, say: "The [leader] appends each write to its [log] and sends that entry to the [followers]."}
-      - {of: acknowledged, at: client, pause: true, say: "Once a [majority] stores the new entry, the write is [committed] and acknowledged."}
+      - {of: beating, say: "To survive crashes, five servers each keep a [log] of writes. Getting their logs to agree is called [consensus]."}
+      - {of: wrote, say: "The [leader] logs each write and sends the new entry to the [followers]."}
+      - {of: acknowledged, at: client, pause: true, say: "Once a [majority] stores that entry, the write is [committed] and acknowledged."}
     shot: {pace: 0.09}
     why: Why did the client get an acknowledgment?
 
@@ -116,7 +115,7 @@ beats:
     tell:
       - {of: reset, say: "The leader's heartbeats reset each follower's [election timeout]. Timeouts are random, so followers rarely time out together."}
       - {of: candidacy, pause: true, say: "The leader crashes. B times out first and becomes a [candidate]. Each election starts a new [term]."}
-      - {of: first_win, at: count, pause: true, say: "B wins a majority. Each server votes once per term, so a term cannot have two leaders."}
+      - {of: first_win, at: count, pause: true, say: "B wins a majority. Each server has one vote per term, so no term has two leaders."}
     shot: {pace: 0.4}
     why: Why did B become the leader?
 
@@ -145,11 +144,11 @@ beats:
       - event: receive AppendEntries node=1
     within_ms: 20000
     tell:
-      - {of: two_down, say: "Server A is back, but D and E crash."}
-      - {of: nine_done, at: client, pause: true, say: "B can still commit x=9."}
+      - {of: two_down, say: "Server A is back, but now D and E crash."}
+      - {of: nine_done, at: client, pause: true, say: "Three servers are still a majority, so B can commit x=9."}
     shot: {from: two_down, pace: 0.5}
 
-  - title: A new leader, then a partition
+  - title: Another election and a partition
     show: [votes, partition]
     do: ["set n3,n4,n5 election-ms-min=2200 election-ms-max=3000", link n1 n3 --delay 170ms, do n1 campaign]
     until:
@@ -163,6 +162,7 @@ beats:
         after: second_win
       # B has to restart, so it is the last to catch up. The partition must wait for its acknowledgment.
       - event: receive Appended from=2 refused=false match>=5
+        as: caught_up
       - event: send AppendEntries node=1 commit>=5
         count: 4
         then: partition n1,n5 n2,n3,n4
@@ -171,9 +171,10 @@ beats:
       - event: send AppendEntries node=2 commit>=6
     within_ms: 20000
     tell:
-      - {of: second_win, pause: true, say: "Server A wins the next election."}
-      - {of: third_win, pause: true, say: "After B restarts and the followers catch up, a partition isolates A and E. The others elect B."}
-    shot: {pace: 1}
+      - {of: second_win, pause: true, say: "Server A has x=9 and wins the next election."}
+      - {of: caught_up, pause: true, say: "B restarts, and D and E catch up."}
+      - {of: third_win, pause: true, say: "Then the network splits, and the larger side elects B."}
+    shot: {pace: 2}
 
   - title: The partition heals
     show: [client, partition, overwritten]
@@ -192,7 +193,7 @@ beats:
         as: repaired
     within_ms: 20000
     tell:
-      - {of: stepped_down, pause: true, say: "Server A sees a higher term and steps down."}
+      - {of: stepped_down, pause: true, say: "Server A sees D's higher term and steps down."}
       - {of: repaired, pause: true, say: "B overwrites the uncommitted entry x=3. **No acknowledged write is lost.**"}
     shot: {pace: 0.4, explain: overwritten}
 
@@ -200,8 +201,8 @@ exercises:
   - name: votes-for-a-stale-candidate
     after_beat: 3
     situation: >-
-      D and E have just restarted. Next, B crashes and E requests votes. Under Raft's election restriction,
-      servers refuse to vote for a candidate whose log is less up to date than their own.
+      Raft has an election restriction: servers do not vote for a candidate whose log is less up to date than
+      their own. D and E have just restarted. Suppose that B crashes now and E requests votes.
     ask: How many votes does E get, including its own?
     choices:
       - One, so E loses
@@ -227,8 +228,8 @@ exercises:
       - ""
       - Servers that store x=9 will not vote for a candidate that lacks it.
     tell:
-      - {of: refused, pause: true, say: "D votes for E, but A and C refuse because E lacks x=9."}
-      - {of: refused, pause: true, show: [overlap], say: "**Any two majorities overlap**, so the winner needs a vote from a server that stored x=9."}
+      - {of: refused, pause: true, say: "Servers A and C refuse because E lacks x=9."}
+      - {of: refused, pause: true, show: [overlap], say: "**Any two majorities overlap**, so E would need a vote from a server that stores x=9."}
     shot: {from: stale_candidacy, pace: 0.09}
 
   - name: two-leaders
@@ -263,7 +264,7 @@ exercises:
       - Server A can reach only one follower, and two servers are not a majority of five.
       - ""
     tell:
-      - {of: five_done, at: client, pause: true, say: "Only B can reach a majority. If both sides must stay available, choose eventual consistency."}
+      - {of: five_done, at: client, pause: true, say: "Only B can reach a majority, so A's client waits. Raft chooses consistency over availability."}
     shot: {from: both_sent, pace: 0.09}
 
 goals:

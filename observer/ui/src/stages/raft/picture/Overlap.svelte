@@ -1,31 +1,49 @@
-<!-- The majority that stores the newest write. A candidate cannot win without one of these servers. -->
+<!-- The majority that stores the newest write, and a majority that a candidate without that write would need. -->
 <script lang="ts">
+    import type { Point } from '../../shared/geometry';
     import type { Raft } from '../raft';
     import type { Layout } from './layout';
     import { replicasOf } from './scene';
 
-    let { state: s, layout }: { state: Raft; layout: Layout } = $props();
+    let { state: s, layout, nameOf }: { state: Raft; layout: Layout; nameOf: (node: number) => string } = $props();
+    const anyOf = new Intl.ListFormat('en-US', { type: 'disjunction' });
     const write = $derived(s.asks.at(-1)?.words ?? '');
-    const spots = $derived(replicasOf(s, write).flatMap((n) => layout.places.get(n) ?? []));
+    const replicas = $derived(replicasOf(s, write));
+    const others = $derived([...layout.places.keys()].filter((n) => !replicas.includes(n)));
+    const shared = $derived(replicas.slice(-1));
+    const majorities = $derived([
+        { kind: 'replicas', nodes: replicas, lines: ['This majority', `stores ${write}`] },
+        {
+            kind: 'voters',
+            nodes: [...shared, ...others],
+            lines: ['Any other majority', `includes ${anyOf.format(replicas.map(nameOf))}`],
+        },
+    ]);
     const size = $derived(layout.small ? 12 : layout.disc * 0.45);
+    const spotsOf = (nodes: readonly number[]): Point[] => nodes.flatMap((n) => layout.places.get(n) ?? []);
     const mean = (values: number[]): number => values.reduce((sum, value) => sum + value, 0) / (values.length || 1);
 </script>
 
-<polygon points={spots.map((p) => `${p.x},${p.y}`).join(' ')} stroke-width={2 * layout.disc + 8} />
-<g
-    transform={`translate(${mean(spots.map((p) => p.x)) - size} ${mean(spots.map((p) => p.y)) + size / 2})`}
-    font-size={size}
->
-    <text>This majority</text>
-    <text y={size * 1.2}>stored {write}</text>
-</g>
+{#each majorities as { kind, nodes, lines } (kind)}
+    {@const spots = spotsOf(nodes)}
+    {@const x = mean(spots.map((p) => p.x)) + (kind === 'voters' ? 0 : -size)}
+    {@const y = mean(spots.map((p) => p.y)) - (kind === 'voters' ? size / 2 : 0)}
+    <polygon class={kind} points={spots.map((p) => `${p.x},${p.y}`).join(' ')} stroke-width={2 * layout.disc + 8} />
+    <g font-size={size}>
+        {#each lines as line, i (i)}<text {x} y={y + i * size * 1.2}>{line}</text>{/each}
+    </g>
+{/each}
 
 <style>
     polygon {
-        fill: var(--k-data);
-        stroke: var(--k-data);
+        color: var(--k-data);
+        fill: currentColor;
+        stroke: currentColor;
         stroke-linejoin: round;
         opacity: 0.24;
+    }
+    .voters {
+        color: var(--k-vote);
     }
     g text {
         fill: var(--ink);

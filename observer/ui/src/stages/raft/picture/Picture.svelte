@@ -58,7 +58,7 @@
     const election = $derived(show.has('votes') && !calm ? electionOf(s, at) : []);
     const requests = $derived((show.has('client') || show.has('latency')) && !asking ? requestsOf(s) : []);
     const arrows = $derived.by(() => {
-        if (calm) return [];
+        if (calm || show.has('overlap')) return [];
         if (election.length > 0) return voteArrows(s, election, at);
         if (show.has('overwritten')) return repairArrows(s);
         const writes = show.has('timers') || show.has('votes') ? [] : writeArrows(s, at);
@@ -77,7 +77,7 @@
         if (!request) return undefined;
         return {
             n: replicasOf(s, request.words).length,
-            what: request.answered ? 'committed' : 'stored',
+            what: request.answered ? 'a majority' : 'stored',
             kind: 'replicas',
         };
     });
@@ -111,7 +111,7 @@
 </script>
 
 <svg class="picture" class:small {width} {height} data-term={term}>
-    {#if show.has('overlap')}<Overlap state={s} {layout} />{/if}
+    {#if show.has('overlap')}<Overlap state={s} {layout} {nameOf} />{/if}
     {#if borders[0] && borders[1]}
         {@const line = lineOf(borders[0], borders[1], 0)}
         {@const middle = pointBetween(line.a, line.b, 0.5)}
@@ -184,9 +184,9 @@
         </g>
     {/if}
     <text class="note" x={width / 2} y={height - (small ? 5 : 14)}>
-        {#if show.has('timers')}The rings are timers, slowed from the usual 150–300 ms.
+        {#if show.has('timers')}The rings are timers. Real timeouts are about 150–300 ms.
         {:else if arrows.some((a) => a.kind === 'heartbeat') && isEmpty}The dots are the leader’s heartbeats.
-        {:else if !isEmpty}Dashed entries are not yet known to be committed.{/if}
+        {:else if !isEmpty && !calm}An entry turns green when its server learns of the commit.{/if}
     </text>
     {#each anchored(layout, beads, spotsOf) as { x, y, bead } (bead.n)}<Numeral
             {x}

@@ -110,7 +110,8 @@ export function voteArrows(s: Raft, election: readonly Campaign[], at: number): 
             if (!answer) {
                 const hasVoted = election.some((rival) => rival.answers[voter]);
                 if (hasVoted || isCut(s.cuts, from, to) || flight?.lost) return [];
-                const share = flight ? shareOf(s, flight, at) : 0;
+                // The replay pauses as the requests leave, so their arrows start out long enough to be seen.
+                const share = Math.max(0.9, flight ? shareOf(s, flight, at) : 0);
                 return [{ from, to, share, kind: 'request', label: 'RequestVote', token: '' }];
             }
             const counted = answer.says === 'granted' || answer.says === 'refused';
