@@ -5,7 +5,7 @@ group: ai
 revision: 2
 promise: How a neural network works out which way to adjust every weight, all in one backward pass.
 question: Which way should each weight move?
-seconds: 107
+seconds: 105
 seed: 5
 strip: hide
 chapters: [slopes, learning-rate, vanishing-gradients]
@@ -17,17 +17,17 @@ terms:
   - {name: finite differences, say: "Estimating a derivative by evaluating a function at two nearby points and dividing the change in its output by the change in its input."}
   - {name: activation function, say: "The nonlinear function that a neuron applies to its weighted sum, such as the sigmoid, tanh or ReLU."}
   - {name: chain rule, say: "When functions are applied one after another, the slope of the whole chain is the product of their slopes. If several paths lead to the loss, their products are added."}
-  - {name: backpropagation, say: "Applying the chain rule from the loss backward, so that each layer reuses the gradients of the layer after it."}
+  - {name: error signal, say: "The derivative of the loss with respect to a neuron's weighted sum. Textbooks write it as δ.", words: [error signals]}
+  - {name: backpropagation, say: "Applying the chain rule from the loss backward, so that each layer reuses the error signals of the layer after it."}
   - {name: gradient descent, say: "Training by repeatedly moving every weight a small step in the direction that reduces the loss."}
   - {name: learning rate, say: "The factor by which a gradient is multiplied before it is subtracted from the weight."}
 
 ending:
-  what: Backpropagation starts at the loss and applies the chain rule, computing each layer's gradients from those of the next layer. The backward pass costs only about twice as much as a forward pass. Gradient descent then uses the gradients to update the weights.
+  what: Backpropagation applies the chain rule backward from the loss, one layer at a time. Because it reuses the error signals, one backward pass finds every gradient. Gradient descent then uses the gradients to update the weights.
   alternatives:
     - {name: Backpropagation, when: The loss is differentiable and there are many weights.}
     - {name: Finite differences, when: You are testing code that computes gradients.}
-    - {name: Gradient-free search, when: The loss has no useful derivative.}
-  real_systems: PyTorch's loss.backward() and JAX's grad implement backpropagation as reverse-mode automatic differentiation. PyTorch's gradcheck tests gradients against finite differences.
+  real_systems: PyTorch runs backpropagation when you call loss.backward(). Its gradcheck function tests the results against finite differences.
   show: [rule]
   at: wrong
   try:
@@ -66,7 +66,7 @@ beats:
     tell:
       - {of: point, at: point, say: "This neural network must label each point green or orange."}
       - {of: answer, at: output, say: "The circled point is green, but the [forward pass] gives green a probability of only {answer.values.0 as percent}."}
-      - {of: wrong, at: loss, show: [loss], pause: true, say: "The [loss] measures that error. Which way should each weight move?"}
+      - {of: wrong, at: loss, show: [loss], pause: true, say: "The [loss] measures this mistake. Which way should each weight move to reduce the loss?"}
     shot: {from: point, to: wrong, pace: 0.02}
 
   - title: Nudge one weight
@@ -76,32 +76,37 @@ beats:
       - {event: backpropagation.Nudge, as: nudged}
     within_ms: 20000
     tell:
-      - {of: nudged, at: gradient, say: "If we nudge this weight up, the loss falls. The slope of the loss, {nudged.slope}, is called the weight's [gradient]."}
-      - {at: cost, show: [cost], say: "This method, [finite differences], takes two forward passes per weight. It is useful for checking gradients, but too slow for training."}
+      - {of: nudged, at: gradient, say: "Nudging this weight up lowers the loss. The slope, {nudged.slope}, is called the weight's [gradient]."}
+      - {at: cost, show: [cost], say: "This method is called [finite differences]. It costs one extra forward pass per weight."}
     shot: {from: nudged, to: nudged, still: true}
 
-  - title: Multiply the slopes
-    show: [chain, first-slope]
+  - title: Follow the nudge
+    show: [ripple]
     tell:
-      - {of: nudged, at: first-slope, say: "A neuron adds up its weighted inputs. This weight's input is 0.60, so the sum grows with the weight at a slope of 0.60.", check: "{hidden.values.0} > 0.595 and {hidden.values.0} < 0.605"}
-      - {at: second-slope, show: [second-slope, third-slope], say: "An [activation function], here the sigmoid, turns the sum into the probability that determines the loss."}
-      - {at: product, show: [product], say: "Multiplying the slopes of these three steps gives the same gradient, {nudged.gradient}, without any nudging. This is the [chain rule]."}
+      - {of: nudged, at: first-slope, say: "The output neuron adds up its weighted inputs, so the nudge gets multiplied by this weight's input."}
+      - {at: second-slope, show: [second-slope], say: "The sum passes through an [activation function] and the loss function. Each multiplies the change by its own slope."}
+      - {at: product, show: [product], say: "The gradient is the product of these three factors. This is the [chain rule]."}
     shot: {from: nudged, to: nudged, still: true}
 
-  - title: One backward pass
-    show: [backward]
+  - title: Reuse the shared factors
+    show: [signal]
     do: do n1 back
     until:
-      - {event: backpropagation.Layer layer=2 phase=back, as: reused}
-      - {event: backpropagation.Layer layer=1 phase=back, as: merged}
       - {event: backpropagation.Layer layer=1 phase=gradient, as: all}
     within_ms: 20000
     tell:
-      - {of: reused, at: reused, show: [reused], pause: true, say: "[Backpropagation] passes that gradient back, using the chain rule at each layer."}
-      - {of: merged, at: paths, show: [paths], pause: true, say: "Where several paths meet at a neuron, we add up their contributions."}
-      - {of: all, at: weights, show: [weights], pause: true, say: "A weight's gradient is its input times the gradient of the neuron it feeds."}
-      - {at: passes, show: [passes], say: "One backward pass finds every gradient, but the neurons' outputs must be kept in memory."}
-    shot: {from: reused, to: all, pace: 0.015}
+      - {of: all, at: signal, say: "All four weights of this neuron share the last two factors. The shared product is the neuron's [error signal]."}
+      - {at: weights, show: [weights], say: "Each weight's gradient is its input times that signal."}
+      - {at: reused, show: [reused], say: "To pass the signal back, we multiply it by the connecting weight and the hidden neuron's activation slope."}
+    shot: {from: all, to: all, still: true}
+
+  - title: One backward pass
+    show: [backward]
+    tell:
+      - {of: all, at: paths, say: "When several signals reach one neuron, we add them up."}
+      - {at: passes, show: [passes], say: "**[Backpropagation] reuses each layer's error signals, so one backward pass finds every gradient.**"}
+      - {at: memory, show: [memory], say: "The price is memory, because the backward pass needs every neuron's output."}
+    shot: {from: all, to: all, still: true}
 
   - title: Update the weights
     show: [descent]
@@ -114,34 +119,32 @@ beats:
       - {event: backpropagation.Step step=300, as: trained}
     within_ms: 30000
     tell:
-      - {of: first, at: update, pause: true, say: "To reduce the loss, we multiply each gradient by a [learning rate] and subtract the result from its weight."}
-      - {of: begun, at: curve, show: [curve], say: "[Gradient descent] repeats these steps, using a small batch of points each time."}
-      - {of: trained, at: boundary, pause: true, say: "After {trained.step} updates, the network classifies every point correctly.", check: "{trained.set_accuracy} = 1"}
-    shot: {from: first, to: trained, pace: 0.08}
+      - {of: first, at: update, pause: true, say: "[Gradient descent] moves each weight a step downhill. The [learning rate] scales that step."}
+      - {of: begun, at: boundary, show: [boundary], say: "With repeated updates, the network learns to separate the colors."}
+    shot: {from: first, to: trained, pace: 0.095}
 
 exercises:
-  - name: negative-input
-    after_beat: 3
-    situation: "The highlighted weight feeds the same neuron, but its input is {hidden.values.3}."
-    ask: What happens to the loss if that weight increases?
+  - name: negative-weight
+    after_beat: 4
+    ask: What happens to the loss if weight w increases?
     choices: [It falls, It rises, It stays the same]
-    show: [chain, other-weight, first-slope, second-slope, third-slope, product]
-    hide: [first-slope, product]
-    do: do n1 nudge 3 1 4
+    show: [signal, reused, other-neuron, result]
+    hide: [result]
+    do: do n1 nudge 2 3 1
     until:
-      - {event: backpropagation.Nudge from=4, as: other}
+      - {event: backpropagation.Nudge layer=2, as: other}
     within_ms: 20000
     measure: field of=other name=slope
     when: ["< 0", "> 0", "= 0"]
     prove: [other]
     found: The loss rises
     wrong:
-      - A negative input flips the sign of the product.
+      - The negative weight flips the sign of the error signal.
       - ""
-      - That would take an input of zero.
+      - That would require one of the factors to be zero.
     tell:
-      - {of: other, at: product, say: "Two negative slopes make the gradient positive.", check: "{other.slope} > 0"}
-      - {at: shared, show: [shared], say: "Both weights share the last two slopes. We multiply those slopes once and call the result the neuron's gradient."}
+      - {of: other, at: result, say: "The negative weight flips the error signal's sign, so the gradient of w is positive.", check: "{other.slope} > 0"}
+      - {at: checked, show: [checked], say: "Finite differences are useful for checking such results."}
     shot: {from: other, to: other, still: true}
 
 goals:

@@ -8,7 +8,7 @@ terms:
   - {name: tanh, say: "An S-shaped activation function with outputs between −1 and 1. Its slope is 1 in the middle and nearly 0 at both ends."}
 
 ending:
-  what: Every slope follows from values that the forward pass has already computed. A hidden neuron's gradient is the next neuron's gradient, times the connecting weight, times the slope of its own activation function. If the neuron feeds several others, its gradient is the sum of these products.
+  what: Every slope follows from values that the forward pass has already computed. A hidden neuron's error signal is the next neuron's error signal, times the connecting weight, times the slope of its own activation function. If the neuron feeds several others, its error signal is the sum of these products.
   show: [hidden-chain, first-slope, second-slope, third-slope, product]
   at: back
 
@@ -39,14 +39,14 @@ beats:
     tell:
       - {of: back, at: second-slope, say: "A hidden neuron's output, h, is multiplied by a weight on its way into the sum. The slope of that link is the weight itself."}
       - {at: first-slope, show: [first-slope], say: "The hidden neuron's activation function is [tanh], whose slope is 1 − h²."}
-      - {at: product, show: [product], say: "Multiplying the three slopes gives the gradient of the hidden neuron's sum."}
+      - {at: product, show: [product], say: "Multiplying the three slopes gives the hidden neuron's [error signal], which is the gradient of its sum."}
     shot: {from: back, to: back, still: true}
 
 exercises:
   - name: flatter-neuron
     after_beat: 2
     situation: "The second hidden neuron has a slightly larger weight, and its output is −0.8 instead of 0.6."
-    ask: "How does its gradient compare with the first neuron's −0.4?"
+    ask: "How does its error signal compare with the first neuron's −0.4?"
     choices: [It is closer to zero, It is more negative, It is positive]
     show: [hidden-chain, other-neuron, first-slope, second-slope, third-slope, product]
     hide: [first-slope, product]

@@ -6,7 +6,7 @@ import { bend, lastSum, offsetOf, steepness } from '../src/stages/backpropagatio
 import { hiddenChain, productOf, weightChain } from '../src/stages/backpropagation/picture/chain';
 import { ratio } from '../src/stages/backpropagation/picture/depth';
 import { draw, parts } from '../src/stages/backpropagation/picture/choose-scene';
-import { contributionsTo } from '../src/stages/backpropagation/picture/passes';
+import { contributionsTo } from '../src/stages/backpropagation/picture/signals';
 import { lossAtRate, lossWith } from '../src/stages/backpropagation/picture/training';
 import { Sketch } from '../src/stages/shared/sketch/sketch';
 import { ExampleSchema, LayerSchema, NetworkSchema, StepSchema } from '../src/wire/gen/backpropagation_pb';

@@ -192,17 +192,14 @@ function drawSlopes(s: Sketch, net: Net, chain: Chain, neuron: number, label: st
         s.marker('shared', frame.x + frame.width + 1.2 * f, y);
         const shared = chain.links.slice(1);
         const product = fixed(productOf(shared));
-        const sum = s.has('formulas')
-            ? `${product} = p − 1 = prediction − label`
-            : `neuron’s gradient = ${shared.map((link) => fixed(link.slope)).join(' × ')} = ${product}`;
+        const sum = `${product} = p − 1 = prediction − label`;
         s.text(s.width / 2, bottom(s.area) - f, sum, { tone: 'ink', size: 1.25, bold: true });
     }
 }
 
 export function drawChain(s: Sketch, net: Net): void {
-    const neuron = s.has('other-weight') ? (net.sizes.at(-2) ?? 1) - 1 : 0;
-    const chain = weightChain(net, neuron, s.has('formulas'));
-    if (chain) drawSlopes(s, net, chain, neuron, `input ${fixed(chain.links[0]?.slope ?? 0)}`);
+    const chain = weightChain(net, 0, s.has('formulas'));
+    if (chain) drawSlopes(s, net, chain, 0, `input ${fixed(chain.links[0]?.slope ?? 0)}`);
 }
 
 export function drawHiddenChain(s: Sketch, net: Net): void {
@@ -220,10 +217,10 @@ export function drawRule(s: Sketch, net: Net): void {
     s.text(s.width / 2, y(0.07), 'The forward pass computes values.', { tone: 'blue', size: 1.25 });
     const x = drawValues(s, chain, rows(s.area, 0.14, 0.28));
     const width = (x(1) - x(0)) * 0.8;
-    chain.values.forEach(([name], i) => {
+    chain.values.forEach((_, i) => {
         const box = around({ x: x(i), y: y(0.77) }, 4 * f, 2.6 * f);
         s.chip(box, i < 3 ? fixed(productOf(chain.links.slice(i))) : '1', 'accent', { size: 1.1, bold: true });
-        s.text(x(i), y(0.77) + 2.1 * f, `∂L/∂${name.at(-1)}`, { size: 0.9 });
+        if (i < 2) s.text(x(i), y(0.77) + 2.1 * f, i ? 'error signal' : 'gradient', { size: 0.9 });
         const link = chain.links[i];
         if (!link) return;
         drawFunction(s, link, chain.values[i]?.[1] ?? 0, {

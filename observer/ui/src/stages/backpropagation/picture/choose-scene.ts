@@ -3,17 +3,20 @@ import type { Sketch } from '../../shared/sketch/sketch';
 import type { Backpropagation } from '../backpropagation';
 import { drawChain, drawHiddenChain, drawRule } from './chain';
 import { drawActivations, drawDepth } from './depth';
-import { drawBackward, drawForward, drawNudge } from './passes';
+import { drawForward, drawNudge, drawRipple } from './passes';
+import { drawBackward, drawSignal } from './signals';
 import { drawBatch, drawDescent, drawRates, drawValley } from './training';
 
 /** Each line starts with a scene, followed by the parts that sentences add to it or point at. */
 export const parts = [
     ['forward', 'point', 'output', 'loss'],
     ['nudge', 'gradient', 'cost'],
-    ['chain', 'other-weight', 'first-slope', 'second-slope', 'third-slope', 'product', 'shared', 'formulas'],
+    ['ripple'],
+    ['chain', 'first-slope', 'second-slope', 'third-slope', 'product', 'shared', 'formulas'],
     ['hidden-chain', 'other-neuron'],
-    ['backward', 'reused', 'paths', 'weights', 'passes'],
-    ['descent', 'update', 'curve', 'boundary'],
+    ['signal', 'weights', 'reused', 'result', 'checked'],
+    ['backward', 'paths', 'passes', 'memory'],
+    ['descent', 'update', 'boundary'],
     ['rule'],
     ['mini-batch', 'average'],
     ['valley', 'tangent', 'small-step', 'large-step'],
@@ -28,6 +31,8 @@ export function draw(s: Sketch, state: Backpropagation): Sketch {
     if (!net) return s;
     if (s.has('forward')) drawForward(s, net);
     else if (s.has('nudge')) drawNudge(s, net);
+    else if (s.has('ripple')) drawRipple(s, net);
+    else if (s.has('signal')) drawSignal(s, net);
     else if (s.has('chain')) drawChain(s, net);
     else if (s.has('hidden-chain')) drawHiddenChain(s, net);
     else if (s.has('backward')) drawBackward(s, net);

@@ -15,10 +15,8 @@ interface NetworkStyle {
     emphasize?: (edge: Edge) => PathStyle | undefined;
     /** The fraction of a row that a neuron fills. */
     fill?: number;
-    /** Draws an arrowhead that points at the earlier layer on each emphasized weight. */
-    backward?: boolean;
-    /** Gradients by layer. A neuron that has one shows it instead of its output. */
-    gradients?: readonly (readonly number[] | undefined)[];
+    /** Error signals by layer, which the neurons show instead of their outputs. */
+    signals?: readonly (readonly number[] | undefined)[];
 }
 
 export const outputLayer = (net: Net): number => net.sizes.length - 1;
@@ -32,17 +30,13 @@ export function drawNetwork(s: Sketch, net: Net, box: Box, style: NetworkStyle =
     });
     for (const edge of edgesOf(net.sizes)) {
         const [from, to] = [at(edge.layer - 1, edge.from), at(edge.layer, edge.to)];
-        const emphasis = style.emphasize?.(edge);
-        const rim = (r + 1) / Math.hypot(to.x - from.x, to.y - from.y);
-        const tip = { x: from.x + (to.x - from.x) * rim, y: from.y + (to.y - from.y) * rim };
-        if (emphasis && style.backward) s.arrow(to, tip, emphasis);
-        else s.line([from, to], emphasis ?? { tone: 'faint', stroke: 1, opacity: 0.6 });
+        s.line([from, to], style.emphasize?.(edge) ?? { tone: 'faint', stroke: 1, opacity: 0.6 });
     }
     net.sizes.forEach((size, layer) => {
         for (let neuron = 0; neuron < size; neuron++) {
-            const gradient = style.gradients?.[layer]?.[neuron];
-            const [spot, value] = [at(layer, neuron), gradient ?? net.values[layer]?.[neuron]];
-            const tone = gradient === undefined ? 'blue' : 'accent';
+            const signal = style.signals?.[layer]?.[neuron];
+            const [spot, value] = [at(layer, neuron), signal ?? net.values[layer]?.[neuron]];
+            const tone = signal === undefined ? 'blue' : 'accent';
             const known = value !== undefined;
             s.circle(spot, r, { tone: known ? tone : 'faint', fill: known ? 0.15 : 0, opaque: true });
             if (known && r >= 16) s.text(spot.x, spot.y, fixed(value), { tone: 'ink', size: r / 2 / s.font + 0.1 });

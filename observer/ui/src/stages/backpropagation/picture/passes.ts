@@ -1,11 +1,14 @@
-// One example's way through the network: the forward pass, a finite difference, and the backward pass.
-import { pointBetween } from '../../shared/geometry';
-import { axes } from '../../shared/sketch/plot';
-import { bottom, center, columns, fixed, inset, percent, right, rows } from '../../shared/sketch/sketch';
+// One example's way through the network: the forward pass, and the effect of nudging one weight.
+import { axes, Plot } from '../../shared/sketch/plot';
+import { around, bottom, center, columns, fixed, inset, percent, right, rows } from '../../shared/sketch/sketch';
 import type { Box, Sketch } from '../../shared/sketch/sketch';
 import type { Net } from '../backpropagation';
-import { edgesOf, offsetOf, steepness, type Edge } from '../network';
+import { bend, edgesOf } from '../network';
+import { productOf, weightChain } from './chain';
 import { drawNetwork, drawPoints, outputLayer, pointOf } from './diagrams';
+
+/** Large enough to read, and small enough that the measured slope rounds to the exact one. */
+const nudgeSize = 0.01;
 
 const upperHalf = (s: Sketch): Box => inset(rows(s.area, 0, 0.56), 1.5 * s.font, 1.5 * s.font, 0);
 
@@ -46,158 +49,130 @@ export function drawForward(s: Sketch, net: Net): void {
     const curve = axes(
         s,
         columns(lower, 0.52, 1),
-        { name: 'p (correct class)', range: [0, 1], ticks: [0, 0.5, 1], format: percent },
+        { name: 'p(green)', range: [0, 1], ticks: [0, 0.5, 1], format: percent },
         { name: 'loss = −ln p', range: [0, 3], ticks: [0, 3] },
     );
     const spot = curve.at(p, -Math.log(p));
     curve.curve((x) => -Math.log(x), { tone: 'ink', stroke: 2 });
     s.line([curve.at(p, 0), spot], { tone: 'accent', dashed: true });
     s.circle(spot, 0.35 * f, { tone: 'accent', fill: 1 });
-    const label = `loss ${fixed(-Math.log(p), 1)}`;
+    const label = `loss ${fixed(-Math.log(p))}`;
     s.text(spot.x + 0.6 * f, spot.y - 0.8 * f, label, { tone: 'accent', size: 1.2, align: 'start', bold: true });
-    s.marker('loss', spot.x + 6 * f, spot.y - 0.8 * f);
+    s.marker('loss', spot.x + 6.6 * f, spot.y - 0.8 * f);
+}
+
+/** Plots the example's loss against the output neuron's first weight, which was `weight` in the forward pass. */
+export function drawWeightLoss(
+    s: Sketch,
+    net: Net,
+    box: Box,
+    weight: number,
+): { plot: Plot; loss: (w: number) => number } {
+    const last = outputLayer(net);
+    const [z, input] = [net.sums[last]?.[0] ?? 0, net.values[last - 1]?.[0] ?? 0];
+    const loss = (w: number): number => -Math.log(bend(1, z + (w - weight) * input));
+    const plot = axes(
+        s,
+        box,
+        { name: 'weight', range: [0, 2], ticks: [0, 1, 2] },
+        { name: 'loss', range: [0.7, 1.7], ticks: [0.8, 1.2, 1.6] },
+    );
+    plot.curve(loss, { tone: 'ink', stroke: 1.6 });
+    return { plot, loss };
 }
 
 export function drawNudge(s: Sketch, net: Net): void {
     const f = s.font;
     const nudge = net.push;
-    const { at } = drawNetwork(s, net, upperHalf(s), {
-        emphasize: (edge) =>
-            edge.layer === nudge?.layer && edge.from === nudge.from ? { tone: 'accent', stroke: 4 } : undefined,
+    const { at } = drawNetwork(s, net, inset(rows(s.area, 0, 0.42), 0.4 * f, 1.5 * f, 0), {
+        emphasize(edge) {
+            if (s.has('cost')) return { tone: 'accent', stroke: 1.6 };
+            return edge.layer === nudge?.layer && edge.from === nudge.from ? { tone: 'accent', stroke: 4 } : undefined;
+        },
     });
     if (!nudge) return;
+    const lower = columns(rows(s.area, 0.44, 1), s.small ? 0 : 0.14, s.small ? 1 : 0.86);
+    if (s.reveal('cost')) {
+        const count = edgesOf(net.sizes).length;
+        const title = `${count} weights need ${count} extra forward passes.`;
+        s.note('cost', s.width / 2, lower.y + 1.4 * f, title, { tone: 'ink', bold: true, size: 1.15 });
+        for (let i = 0; i < count; i++) {
+            const [row, column] = [Math.floor(i / 7), i % 7];
+            const line = rows(rows(lower, 0.22, 0.82), row / Math.ceil(count / 7), (row + 1) / Math.ceil(count / 7));
+            s.chip(inset(columns(line, column / 7, (column + 1) / 7), 3), String(i + 1), 'blue');
+        }
+        s.text(s.width / 2, bottom(lower) - 1.2 * f, 'Large models have billions of weights.');
+        return;
+    }
     const [from, to] = [at(nudge.layer - 1, nudge.from), at(nudge.layer, nudge.to)];
     const label = { tone: 'accent', align: 'start', bold: true } as const;
     s.text((from.x + to.x) / 2 - 0.5 * f, (from.y + to.y) / 2 - 1.6 * f, `weight ${fixed(nudge.weight)}`, label);
-
-    const table = columns(rows(s.area, 0.59, 1), s.small ? 0 : 0.14, s.small ? 1 : 0.86);
-    const y = (row: number): number => table.y + ((row + 0.5) * table.height) / 6.6;
-    const [less, more] = nudge.losses;
-    const lines = [
-        ['', 'weight', 'loss'],
-        ['forward pass 1', fixed(nudge.weight - nudge.by, 5), fixed(less, 7)],
-        ['forward pass 2', fixed(nudge.weight + nudge.by, 5), fixed(more, 7)],
-        ['change', `+${fixed(2 * nudge.by, 5)}`, fixed(more - less, 7)],
-    ] as const;
-    lines.forEach(([name, weight, loss], row) => {
-        const style = { align: 'end', mono: row > 0, tone: row === 3 ? 'accent' : row ? 'ink' : 'soft' } as const;
-        s.text(table.x, y(row), name, { align: 'start' });
-        s.text(table.x + 0.62 * table.width, y(row), weight, style);
-        s.text(right(table), y(row), loss, style);
-    });
-    s.line(
-        [
-            { x: table.x, y: y(2.5) },
-            { x: right(table), y: y(2.5) },
-        ],
-        { tone: 'faint', stroke: 1 },
+    const { plot, loss } = drawWeightLoss(s, net, inset(lower, 0, 0, 2.4 * f), nudge.weight);
+    const before = loss(nudge.weight);
+    const tangent = (w: number): number => before + nudge.slope * (w - nudge.weight);
+    plot.curve(tangent, { tone: 'accent', stroke: 3 }, [nudge.weight - 0.4, nudge.weight + 0.4]);
+    const spot = plot.at(nudge.weight, before);
+    s.text(spot.x, spot.y + 1.3 * f, `slope ${fixed(nudge.slope)}`, { ...label, align: 'end' });
+    s.circle(spot, 0.35 * f, { tone: 'accent', fill: 1 });
+    const change = fixed(loss(nudge.weight + nudgeSize) - before, 4);
+    [`The weight changes by +${nudgeSize}.`, `The loss changes by ${change}.`].forEach((text, i) =>
+        s.text(right(plot.box), plot.box.y + (1.4 * i - 0.4) * f, text, { align: 'end', tone: 'ink' }),
     );
-    const quotient = `slope = ${lines[3][2]} ÷ ${fixed(2 * nudge.by, 5)} = ${fixed(nudge.slope)}`;
-    s.note('gradient', s.width / 2, y(4.3), quotient, { tone: 'ink', size: 1.2, bold: true });
-    if (!s.reveal('cost')) return;
-    const count = net.weights.length;
-    s.note('cost', s.width / 2, y(5.7), `${count} weights (including biases) × 2 = ${2 * count} passes`, {
-        tone: 'blue',
-    });
+    const quotient = `slope = ${change} ÷ ${nudgeSize} = ${fixed(nudge.slope)}`;
+    s.note('gradient', s.width / 2, bottom(lower) - f, quotient, { tone: 'accent', size: 1.2, bold: true });
 }
 
-function drawPassCounts(s: Sketch, net: Net, box: Box): void {
+/** The nudge on its way from the weight to the loss. All plots have the same scale, so their slopes can be compared. */
+export function drawRipple(s: Sketch, net: Net): void {
+    const chain = weightChain(net, 0);
+    if (!chain) return;
     const f = s.font;
-    const count = 2 * net.weights.length;
-    const pitch = box.width / count;
-    const methods = [
-        [`Finite differences: ${count} forward passes for ${count / 2} gradients`, count],
-        ['Backpropagation: 1 forward pass and 1 backward pass', 2],
+    const body = inset(columns(s.area, s.small ? 0 : 0.16, s.small ? 1 : 0.84), f, 0, 3.6 * f);
+    const y = (i: number): number => body.y + (i * body.height) / chain.links.length;
+    const x = body.x + 0.36 * body.width;
+    const names = ['weight', 'sum', 'p(green)', 'loss'];
+    const steps = [
+        ['sum of weight × input', 'the weight’s input'],
+        ['activation function (sigmoid)', 'its slope at this point'],
+        ['loss function (cross-entropy)', 'its slope at this point'],
     ] as const;
-    methods.forEach(([name, passes], i) => {
-        const row = rows(box, i / 2, (i + 1) / 2);
-        s.text(row.x, row.y + 0.6 * f, name, { align: 'start', tone: 'ink' });
-        for (let pass = 0; pass < passes; pass++) {
-            // A backward pass costs about as much as two forward passes.
-            const width = (i && pass ? 1.75 : 0.75) * pitch;
-            const tile = { x: row.x + pass * pitch, y: row.y + 1.4 * f, width, height: 1.1 * f };
-            s.rect(tile, { tone: i && pass ? 'accent' : 'blue', fill: 1, stroke: 0 });
-        }
-        s.marker('passes', row.x + 3 * pitch + 1.2 * f, row.y + 2.2 * f);
+    const shown = s.has('second-slope') ? 3 : 1;
+    chain.values.forEach(([, value], i) => {
+        const box = { x: body.x, y: y(i) - 0.9 * f, width: body.width, height: 1.8 * f };
+        s.rect(box, { tone: i <= shown ? 'blue' : 'faint', fill: 0.15, stroke: 1.2 });
+        s.text(box.x + 0.6 * f, y(i), `${names[i] ?? ''}: ${fixed(value)}`, { align: 'start', tone: 'ink' });
+        if (i > shown) return;
+        const change = nudgeSize * productOf(chain.links.slice(0, i));
+        const text = `changes by ${change > 0 ? '+' : ''}${Number(change.toFixed(5))}`.replace('-', '−');
+        s.text(x - 0.5 * f, y(i), text, { align: 'start', tone: 'ink', bold: true });
     });
-}
-
-/** One step of the backward pass: the weights that it uses, and its arithmetic. */
-interface Working {
-    part: string;
-    uses: (edge: Edge) => boolean;
-    title: string;
-    formula: string;
-    numbers: string;
-}
-
-/** How the top neuron of a hidden layer gets its gradient from the next layer. */
-export function contributionsTo(net: Net, layer: number): { terms: number[]; slope: number } {
-    const edges = edgesOf(net.sizes).filter((edge) => edge.layer === layer + 1 && edge.from === 0);
-    return {
-        terms: edges.map((edge) => (net.blame[edge.layer]?.[edge.to] ?? 0) * (net.weights[edge.at] ?? 0)),
-        slope: steepness(net.activation, net.values[layer]?.[0] ?? 0),
-    };
-}
-
-function workingOf(s: Sketch, net: Net): Working {
-    const last = outputLayer(net);
-    const gradient = (layer: number): number => net.blame[layer]?.[0] ?? 0;
-    if (s.has('weights')) {
-        const input = net.values[0]?.[0] ?? 0;
-        return {
-            part: 'weights',
-            uses: (edge) => edge.layer === 1 && edge.from === 0 && edge.to === 0,
-            title: 'Gradient of the highlighted weight',
-            formula: 'input × neuron’s gradient',
-            numbers: `${fixed(input)} × ${fixed(gradient(1))} = ${fixed(input * gradient(1))}`,
-        };
-    }
-    const layer = s.has('paths') ? last - 2 : last - 1;
-    const { terms, slope } = contributionsTo(net, layer);
-    const uses = (edge: Edge): boolean => edge.layer === layer + 1 && edge.from === 0;
-    const title = 'Gradient of the circled neuron';
-    const result = `× ${fixed(slope)} = ${fixed(gradient(layer))}`;
-    if (s.has('paths')) {
-        const sum = terms.map((term, i) => (i ? `${term < 0 ? '−' : '+'} ${fixed(Math.abs(term))}` : fixed(term)));
-        const formula = 'sum of (next gradient × weight) × activation slope';
-        return { part: 'paths', uses, title, formula, numbers: `(${sum.join(' ')}) ${result}` };
-    }
-    const weight = net.weights[offsetOf(net.sizes, last)] ?? 0;
-    const numbers = `${fixed(gradient(last))} × ${fixed(weight)} ${result}`;
-    return { part: 'reused', uses, title, formula: 'next gradient × weight × activation slope', numbers };
-}
-
-/** Shows one calculation at a time, so that each number in the equation is easy to find in the network. */
-export function drawBackward(s: Sketch, net: Net): void {
-    const f = s.font;
-    const last = outputLayer(net);
-    const box = inset(rows(s.area, 0, 0.7), 2 * f, 0.6 * f, 0);
-    const lower = rows(s.area, 0.75, 1);
-    const legend = s.area.y + 0.5 * f;
-    if (s.has('passes')) {
-        drawNetwork(s, net, box);
-        s.text(s.width / 2, legend, 'outputs kept in memory for the backward pass', { tone: 'blue' });
-        return drawPassCounts(s, net, lower);
-    }
-    const { part, uses, title, formula, numbers } = workingOf(s, net);
-    const layer = s.has('paths') ? last - 2 : last - 1;
-    const { r, at } = drawNetwork(s, net, box, {
-        fill: 0.74,
-        backward: part !== 'weights',
-        gradients: net.blame.map((gradients, i) => (i >= layer ? gradients : undefined)),
-        emphasize: (edge) => (uses(edge) ? { tone: 'accent', stroke: 3 } : undefined),
+    chain.links.forEach((link, i) => {
+        const [from, to] = [y(i) + 0.9 * f, y(i + 1) - 0.9 * f];
+        s.arrow({ x, y: from }, { x, y: to }, { tone: i < shown ? 'accent' : 'faint', stroke: 2 });
+        if (i >= shown) return;
+        const middle = y(i + 0.5);
+        const [name, factor] = steps[i] ?? ['', ''];
+        const side = to - from - 0.9 * f;
+        const at = chain.values[i]?.[1] ?? 0;
+        const value = link.f(at);
+        const frame = around({ x: body.x + 0.17 * body.width, y: middle }, 1.4 * side, side);
+        const plot = new Plot(s, frame, [at - 2.1, at + 2.1], [value - 1.5, value + 1.5]);
+        s.rect(frame, { tone: 'faint', stroke: 0.8 });
+        plot.curve(link.f, { tone: 'ink', stroke: 1.2 });
+        const reach = 0.9 / Math.hypot(1, link.slope);
+        plot.curve((v) => value + link.slope * (v - at), { tone: 'accent', stroke: 2.5 }, [at - reach, at + reach]);
+        s.circle(plot.at(at, value), 0.2 * f, { tone: 'ink', fill: 1 });
+        s.text(x + f, middle - 0.9 * f, name, { align: 'start', tone: 'ink' });
+        s.text(x + f, middle + 0.7 * f, `× ${fixed(link.slope)}`, {
+            align: 'start',
+            tone: 'accent',
+            size: 1.3,
+            bold: true,
+        });
+        s.text(x + 5.8 * f, middle + 0.75 * f, factor, { align: 'start' });
+        s.marker(link.part, right(body) - f, middle - f);
     });
-    s.text(s.width / 2 - f, legend, 'blue: forward-pass values', { tone: 'blue', align: 'end' });
-    s.text(s.width / 2 + f, legend, 'gold: gradients', { tone: 'accent', align: 'start' });
-    if (part !== 'weights') s.circle(at(layer, 0), r + 3, { tone: 'ink', stroke: 2 });
-    if (part === 'reused') {
-        const { x, y } = pointBetween(at(layer, 0), at(last, 0), 0.5);
-        const weight = `weight ${fixed(net.weights[offsetOf(net.sizes, last)] ?? 0)}`;
-        s.text(x - 0.3 * f, y - 1.6 * f, weight, { tone: 'ink', align: 'start' });
-    }
-    if (!net.blame[layer]) return;
-    s.note(part, s.width / 2, lower.y + 0.8 * f, title, { tone: 'ink', bold: true });
-    s.text(s.width / 2, lower.y + 2.7 * f, formula);
-    s.text(s.width / 2, lower.y + 4.7 * f, numbers, { tone: 'accent', size: 1.2, bold: true });
+    if (!s.reveal('product')) return;
+    const product = `gradient = ${chain.links.map((link) => fixed(link.slope)).join(' × ')} = ${fixed(productOf(chain.links))}`;
+    s.note('product', s.width / 2, bottom(s.area) - f, product, { tone: 'accent', size: 1.25, bold: true });
 }

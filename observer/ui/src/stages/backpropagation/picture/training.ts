@@ -5,6 +5,7 @@ import type { Box, Sketch, Tone } from '../../shared/sketch/sketch';
 import type { Net, Update } from '../backpropagation';
 import { lastSum, offsetOf } from '../network';
 import { drawPoints, outputLayer, pointOf } from './diagrams';
+import { drawWeightLoss } from './passes';
 
 /** The mean cross-entropy of all points with these weights. */
 export function lossWith(net: Net, weights: readonly number[]): number {
@@ -53,22 +54,27 @@ function drawUpdateRule(s: Sketch, net: Net, box: Box): void {
 
 export function drawDescent(s: Sketch, net: Net): void {
     const f = s.font;
-    const header = columns(rows(s.area, 0, 0.14), s.small ? 0.04 : 0.15, s.small ? 1 : 0.85);
-    const loop = 'repeat: forward pass → backward pass → update';
-    if (s.has('curve')) s.note('curve', s.width / 2, center(header).y, loop, { tone: 'ink', bold: true });
-    else drawUpdateRule(s, net, header);
-    const plane = s.small ? rows(s.area, 0.16, 0.68) : columns(rows(s.area, 0.2, 0.96), 0, 0.62);
-    const chart = s.small ? rows(s.area, 0.69, 1) : columns(rows(s.area, 0.2, 0.96), 0.66, 1);
-    drawPoints(s, net, inset(plane, 0, 0, 1.8 * f), true);
-    const status = `Update ${net.curve.at(-1)?.made ?? 0}: ${percent(net.accuracy || 0)} correct (shading = prediction)`;
-    s.note('boundary', center(plane).x, bottom(plane) - 0.7 * f, status, { tone: 'ink' });
-    const plot = axes(
-        s,
-        chart,
-        { name: 'updates', range: [0, 300], ticks: [0, 100, 200, 300] },
-        { name: 'average loss of all points', range: [0, 0.8], ticks: [0, 0.8] },
-    );
-    drawLossCurve(s, plot, net, 'accent');
+    if (s.reveal('boundary')) {
+        const loop = 'Repeat: forward pass → backward pass → update';
+        s.text(s.width / 2, s.area.y + 0.8 * f, loop, { tone: 'ink', bold: true, size: 1.1 });
+        s.text(s.width / 2, s.area.y + 2.4 * f, 'These updates average the gradients of several points.');
+        drawPoints(s, net, inset(s.area, 3.8 * f, 0, 4 * f), true);
+        const status = `Update ${net.curve.at(-1)?.made ?? 0}: ${percent(net.accuracy || 0)} of points labeled correctly`;
+        s.note('boundary', s.width / 2, bottom(s.area) - 2.6 * f, status, { tone: 'ink', bold: true, size: 1.1 });
+        s.text(s.width / 2, bottom(s.area) - 0.8 * f, 'The shading shows the predicted color.');
+        return;
+    }
+    const body = columns(s.area, s.small ? 0.04 : 0.15, s.small ? 1 : 0.85);
+    const at = offsetOf(net.sizes, outputLayer(net));
+    const [before, after] = [net.first?.before[at], net.first?.after[at]];
+    if (before === undefined || after === undefined) return;
+    drawUpdateRule(s, net, rows(body, 0, 0.18));
+    const { plot, loss } = drawWeightLoss(s, net, rows(body, 0.22, 1), before);
+    const [from, to] = [plot.at(before, loss(before)), plot.at(after, loss(after))];
+    s.circle(from, 0.35 * f, { tone: 'ink', fill: 1 });
+    s.arrow(from, to, { tone: 'accent', stroke: 4 });
+    s.text(from.x + 0.3 * f, from.y - f, `old weight ${fixed(before)}`, { align: 'start', tone: 'ink' });
+    s.text(to.x - 0.5 * f, to.y + f, `new weight ${fixed(after)}`, { align: 'end', tone: 'accent', bold: true });
 }
 
 export function drawBatch(s: Sketch, net: Net): void {
