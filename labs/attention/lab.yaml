@@ -5,11 +5,13 @@ group: ai
 revision: 2
 promise: How a transformer finds the earlier words it needs, and why long inputs are expensive.
 question: Which earlier word matters for the next one?
-seconds: 100
+seconds: 101
 strip: hide
 chapters: [induction-heads, causal-mask, scaling]
 
 terms:
+  - {name: transformer, say: "The kind of neural network behind most language models. It is a stack of layers, each of which uses attention."}
+  - {name: embedding, say: "The learned vector that represents a word at the model's input. It does not depend on the rest of the text."}
   - {name: self-attention, say: "The step in a transformer in which each word gathers information from the words of the same text. In this toy model, every word is one token."}
   - {name: query, say: "A vector that describes what a word is looking for. The questions in the picture are our interpretation of these numbers.", words: [queries]}
   - {name: key, say: "A vector that describes what a word has to offer. Queries are compared with it.", words: [keys]}
@@ -21,12 +23,11 @@ terms:
   - {name: sliding window, say: "A limit that lets each word attend only to the most recent words. Distant information can then arrive only indirectly, through further layers."}
 
 ending:
-  what: An attention head compares each query with the keys and returns a weighted sum of the values. In the formula, d is the number of entries in a key. Large models work on tokens (words or parts of words) and run many heads in parallel. Different heads learn to look for different things.
+  what: Attention compares each word's query with the keys and returns a weighted average of the values. In the formula, d is the number of entries in a key. Large models run many of these computations, called heads, in parallel.
   alternatives:
-    - {name: Full attention, when: Any earlier word may matter.}
+    - {name: Full attention, when: Distant words matter.}
     - {name: Sliding window attention, when: "The input is long, and nearby words matter most."}
-    - {name: Recurrent network, when: "Memory use must stay constant, and a summary of the earlier text is enough."}
-  real_systems: GPT and Llama models use causal self-attention. BERT has no causal mask. The first Mistral 7B used a sliding window.
+  real_systems: GPT and Llama models use self-attention with a causal mask. The first version of Mistral 7B used a sliding window.
   show: [formula]
   at: source
   try:
@@ -51,104 +52,100 @@ groups:
 
 beats:
   - title: A word from far back
-    watch: Which word comes next?
     show: [problem]
-    until:
-      - {event: attention.Guess step=420, as: trained, after: run}
-    within_ms: 120000
+    until: # This scene does not need the trained model, so training continues while the reader looks at it.
+      - {event: attention.Step, as: begun, after: run}
+    within_ms: 60000
     tell:
-      - {of: trained, at: blank, say: "A language model predicts the next word. Here it needs a name that appeared much earlier."}
-      - {at: arcs, show: [arcs], say: "The last word looks back and copies information from “zora”. This is [self-attention].", check: "{trained.after_share} > 0.5"}
-    shot: {from: trained, to: trained, still: true}
+      - {of: begun, at: blank, say: "This language model, a [transformer], must predict the next word. It needs a name that appeared earlier."}
+      - {at: arcs, show: [arcs], say: "[Self-attention] lets a word collect information from other words. But which words matter?"}
+    shot: {from: begun, to: begun, still: true}
 
-  - title: Queries, keys and values
-    show: [projections]
-    do: do n1 look 9
+  - title: Words as vectors
+    show: [vectors]
     until:
+      - event: attention.Guess step=420
+        after: run
+        then: do n1 look 3 1
+      - event: attention.Look from=3 layer=1
+        then: do n1 look 9
       - event: attention.Look from=9
         as: look
         then: do n1 look 3
-      - {event: attention.Look from=3, as: source}
-    within_ms: 20000
+      - event: attention.Look from=3 layer=2
+        as: source
+        then: do n1 look 8 1 # This lets time pass, so that the next text does not appear in these scenes.
+      - {event: attention.Look from=8}
+    within_ms: 120000
     tell:
-      - {of: source, at: projections, say: "Each word is represented by a vector. Three learned matrices turn each vector into a [query], a [key] and a [value]."}
-      - {at: asks, show: [asks], say: "A query describes what a word is looking for: here, whatever followed “aunt”."}
-      - {at: answers, show: [answers], say: "A key describes what a word offers. In this model, keys identify the previous word."}
-      - {at: carries, show: [carries], say: "A value is the information that a word passes on."}
+      - {of: source, at: vectors, say: "Each word starts as a vector of numbers, called its [embedding]."}
+      - {at: previous, show: [previous], say: "Our model has two attention layers. The first has learned to tag each vector with the preceding word."}
+    shot: {from: source, to: source, still: true}
+
+  - title: Queries, keys and values
+    show: [projections]
+    tell:
+      - {of: source, at: projections, say: "In the second layer, three learned matrices turn each vector into a [query], a [key] and a [value]."}
+      - {at: asks, show: [asks], say: "The query describes what a word is looking for. The key is a label that queries can match."}
+      - {at: carries, show: [carries], say: "The value is the information that a word passes on."}
     shot: {from: source, to: source, still: true}
 
   - title: Compare the query with the keys
     show: [dot-product]
     tell:
-      - {of: look, at: dot-product, say: "Multiply the query and a key entry by entry. The sum of the products is the [dot product]."}
-      - {at: mismatch, show: [mismatch], say: "The key of “zora” resembles the query, so the sum is large. For “pie”, the products nearly cancel."}
-      - {at: score, show: [score], say: "More entries tend to produce larger sums. To compensate for our 32 entries, we divide by √32 to get a score."}
+      - {of: look, at: dot-product, say: "To compare a query with a key, we multiply their corresponding entries and add up the products."}
+      - {at: score, show: [score], say: "This total is the [dot product]. We scale it down to get a score."}
+      - {at: mismatch, show: [mismatch], say: "The key of “zora” resembles the query, so it scores much higher than the key of “pie”."}
     shot: {from: source, to: source, still: true}
 
-  - title: A weighted sum
+  - title: A weighted average
     show: [weighted-sum]
     tell:
-      - {of: look, at: softmax, say: "[Softmax] exponentiates each score and divides by the total. The results are the [attention weights]."}
-      - {at: values, show: [values], say: "The output is the sum of the values, each multiplied by its weight."}
-      - {at: prediction, show: [prediction], say: "The value of “zora” dominates, so the model predicts that word.", check: "{look.after} > 0.9"}
+      - {of: look, at: softmax, say: "[Softmax] turns the scores into [attention weights] that add up to 100%."}
+      - {at: values, show: [values], say: "**The output is a weighted average of the values, so the best-matching word contributes the most.**"}
+      - {at: prediction, show: [prediction], say: "The model adds this output to the last word's vector and predicts “zora”.", check: "{look.after} > 0.9"}
     shot: {from: source, to: source, still: true}
 
   - title: The cost
     show: [cost]
-    tell:
-      - {of: short, at: cost, say: "Each word's query needs its own row of scores."}
-      - {at: mask, show: [mask], say: "A [causal mask] hides later words, because the model must predict them. That leaves {short.matches} scores."}
-    shot: {from: short, to: short, still: true}
-
-exercises:
-  - name: appended-word
-    after_beat: 4
-    situation: We append the predicted word, “zora”.
-    ask: Which word will the new “zora” attend to most?
-    choices: ["The first “zora”", "The “aunt” just before it", "The word “made”"]
-    show: [appended, arcs]
-    hide: [arcs]
-    do: do n1 write 1
-    until:
-      - event: attention.Guess place=10
-        as: short
-        then: do n1 look 10
-      - {event: attention.Look from=10, as: next}
-    within_ms: 20000
-    measure: field of=next name=most
-    when: ["= 3", "= 9", "= 4"]
-    prove: [next]
-    found: The new “zora” attends to “made”
-    wrong:
-      - The key of the first “zora” says “I came after ‘aunt’”, which does not match the new query.
-      - Being close is not enough. The key must match the query.
-      - ""
-    tell:
-      - {of: short, at: arcs, say: "The new query asks what came after “zora”, and the key of “made” matches."}
-    shot: {from: short, to: short, still: true}
-
-  - name: twice-the-text
-    after_beat: 5
-    ask: How many scores do 20 words need?
-    choices: ["110", "210", "400"]
-    show: [cost, mask, doubled]
-    hide: [doubled]
     do: do n1 read my aunt zora made pie so we thank aunt zora and then we ask aunt zora for some more pie
     until:
       - {event: attention.Guess place=20, as: long}
     within_ms: 20000
-    measure: field of=long name=matches
-    when: ["= 110", "= 210", "= 400"]
-    prove: [long]
-    found: "{long.matches} scores"
-    wrong:
-      - The new rows are also longer.
-      - ""
-      - The mask hides almost half of the square.
     tell:
-      - {of: long, at: doubled, say: "Doubling the text almost quadruples the number of scores. The cost grows quadratically."}
-      - {at: window, show: [window], say: "A [sliding window] scores only nearby words. It makes long texts cheaper, but here it misses “zora”."}
+      - {of: long, at: cost, say: "Each word's query needs its own row of scores. A [causal mask] blocks attention to later words."}
+      - {at: doubled, show: [doubled], say: "Doubling the text almost quadruples the number of scores."}
+      - {at: window, show: [window], say: "A [sliding window] saves work by scoring only nearby words, but here it misses “zora”."}
     shot: {from: long, to: long, still: true}
+
+exercises:
+  - name: two-names
+    after_beat: 5
+    situation: We insert “and aunt lena” after “zora”.
+    ask: What happens to the attention weight of “zora”?
+    choices: [It stays about the same, It drops, It rises to 100%]
+    show: [two-names, split]
+    hide: [split]
+    do: do n1 read my aunt zora and aunt lena made pie so we thank aunt
+    until:
+      - event: attention.Guess place=12
+        then: do n1 look 12
+      - event: attention.Look from=12
+        as: both
+        then: do n1 look 8 1 # This lets time pass, as above.
+      - {event: attention.Look from=8}
+    within_ms: 20000
+    measure: field of=both name=shares.2
+    when: ["> 0.85 and < 0.995", "<= 0.85", ">= 0.995"]
+    prove: [both]
+    found: The weight of “zora” drops
+    wrong:
+      - Its key still matches, but a weight also depends on the other scores.
+      - ""
+      - The weights must add up to 100%, and “lena” takes a share.
+    tell:
+      - {of: both, at: split, say: "Both names follow “aunt”, so both keys match. The weights always total 100%, so “zora” now gets less.", check: "{both.shares.2} > 0.1 and {both.shares.5} > 0.1"}
+    shot: {from: both, to: both, still: true}
 
 goals:
   - ask: Give the model a text of your own in which it predicts the next word with a probability above 50%.

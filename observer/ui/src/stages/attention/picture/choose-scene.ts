@@ -3,17 +3,18 @@ import type { Sketch } from '../../shared/sketch/sketch';
 import type { Attention } from '../attention';
 import { drawCost, drawMasks } from './weight-matrix';
 import { drawAccuracy, drawCheating, drawLayers, drawRotation, drawScaling } from './models';
-import { drawAppended, drawProblem } from './sentence';
-import { drawDotProducts, drawFormula, drawProjections, drawWeightedSum } from './steps';
+import { drawProblem, drawTwoNames } from './sentence';
+import { drawDotProducts, drawFormula, drawProjections, drawVectors, drawWeightedSum } from './steps';
 
 /** Each line starts with a scene, followed by the parts that sentences add to it or point at. */
 export const parts = [
     ['problem', 'blank', 'arcs'],
-    ['projections', 'asks', 'answers', 'carries'],
+    ['vectors', 'previous'],
+    ['projections', 'asks', 'carries'],
     ['dot-product', 'mismatch', 'score'],
     ['weighted-sum', 'softmax', 'values', 'prediction'],
-    ['appended'],
-    ['cost', 'mask', 'doubled', 'window'],
+    ['two-names', 'split'],
+    ['cost', 'doubled', 'window'],
     ['formula'],
     ['layers', 'stream', 'second-layer'],
     ['rotation', 'query'],
@@ -28,10 +29,11 @@ export function draw(s: Sketch, state: Attention): Sketch {
     const [net] = nets;
     if (!net) return s;
     if (s.has('problem')) drawProblem(s, net);
+    else if (s.has('vectors')) drawVectors(s, net);
     else if (s.has('projections')) drawProjections(s, net);
     else if (s.has('dot-product')) drawDotProducts(s, net);
     else if (s.has('weighted-sum')) drawWeightedSum(s, net);
-    else if (s.has('appended')) drawAppended(s, net);
+    else if (s.has('two-names')) drawTwoNames(s, net);
     else if (s.has('cost')) drawCost(s, net);
     else if (s.has('formula')) drawFormula(s, net);
     else if (s.has('layers')) drawLayers(s, net);

@@ -1,6 +1,6 @@
 // The text as a row of words, with an arc from the attending word to each word that it attends to.
 import { around, bottom, center, percent, rows, type Box, type Sketch, type Tone } from '../../shared/sketch/sketch';
-import { bestOf, guessedFrom, guessOf, notesOf, type Net } from '../attention';
+import { bestOf, guessedFrom, notesOf, twinOf, type Net } from '../attention';
 
 export interface Row {
     boxes: readonly Box[];
@@ -81,36 +81,26 @@ export function drawAttention(
     s.note(part, x, crown - 1.5 * s.font, label, { tone: 'accent', bold: true, size: 1.1, halo: true });
 }
 
-function drawCandidates(s: Sketch, net: Net, box: Box): void {
-    const shares = guessOf(net)?.shares ?? [];
-    const ranked = shares.map((share, i) => ({ share, word: net.known[i] ?? '' })).sort((a, b) => b.share - a.share);
-    s.text(center(box).x, box.y, 'predicted next word');
-    ranked.slice(0, 3).forEach(({ share, word }, i) => {
-        const y = box.y + ((i + 1) * box.height) / 3.6;
-        const [x, width] = [box.x + 0.3 * box.width, share * 0.55 * box.width];
-        const tone = i ? 'soft' : 'accent';
-        s.text(x - 0.6 * s.font, y, word, { align: 'end', tone, size: 1.1 });
-        s.rect({ x, y: y - 0.55 * s.font, width, height: 1.1 * s.font }, { tone, fill: 1, stroke: 0 });
-        s.text(x + width + 0.5 * s.font, y, percent(share), { align: 'start', tone });
-    });
-}
-
 export function drawProblem(s: Sketch, net: Net): void {
+    const f = s.font;
     const last = net.words.length - 1;
-    const weights = s.has('arcs') ? weightsOf(net, last) : [];
-    const y = rows(s.area, 0.48, 1).y;
-    const row = drawWords(s, [...net.words, '?'], y, {
+    const row = drawWords(s, [...net.words, '?'], rows(s.area, 0.55, 1).y, {
+        [twinOf(net.words, last) + 1]: 'accent',
         [last]: 'blue',
-        [bestOf(weights)]: 'accent',
         [last + 1]: 'ink',
     });
-    s.marker('blank', row.x(last + 1), row.foot + 1.3 * s.font);
-    s.text(s.width / 2, bottom(s.area) - 0.6 * s.font, 'A toy language model, trained to continue repeated text', {
-        size: 0.9,
-    });
+    const name = row.x(twinOf(net.words, last) + 1);
+    s.marker('blank', row.x(last + 1), row.foot + 1.3 * f);
+    s.text(name, row.foot + 1.3 * f, 'the name it needs', { tone: 'accent', size: 1.1 });
+    s.text(s.width / 2, bottom(s.area) - 0.6 * f, 'This toy model is trained to continue repeated text.');
     if (!s.reveal('arcs')) return;
-    drawAttention(s, row, last, weights, 0.42 * s.area.height, 'arcs');
-    drawCandidates(s, net, rows(s.area, 0.65, 0.92));
+    for (let from = 0; from < last; from++)
+        drawArc(s, row, from, last, 0.1, (0.08 + (0.3 * (last - from)) / last) * s.area.height, 'blue');
+    s.arrow({ x: row.x(last), y: row.top - 12 }, { x: row.x(last), y: row.top }, { tone: 'blue', stroke: 4 });
+    s.note('arcs', s.width / 2, rows(s.area, 0.08, 1).y, 'Information flows into the last word.', {
+        tone: 'blue',
+        size: 1.15,
+    });
 }
 
 /** Writes below each word what the first layer told it about the word before. */
@@ -123,26 +113,28 @@ export function drawNotes(s: Sketch, net: Net, row: Row, marked: number): void {
     });
 }
 
-export function drawAppended(s: Sketch, net: Net): void {
+/** The last word's attention weights as bars. Until the answer is shown, the text is still the first one. */
+export function drawTwoNames(s: Sketch, net: Net): void {
     const f = s.font;
-    const words = net.written > 0 ? net.words : [...net.words, guessOf(net)?.word ?? '?'];
-    const last = words.length - 1;
-    const weights = s.has('arcs') && net.written > 0 ? weightsOf(net, last) : [];
-    const row = drawWords(s, words, rows(s.area, 0.5, 1).y, { [last]: 'blue', [bestOf(weights)]: 'accent' });
-    if (weights.length === 0) {
-        const to = bestOf(weightsOf(net, last - 1));
-        const crown = drawArc(s, row, last - 1, to, 0.4, 0.25 * s.area.height, 'faint');
-        s.text((row.x(last - 1) + row.x(to)) / 2, crown - f, `earlier query: What came after “${words[last - 1]}”?`);
-        s.text(s.width / 2, row.foot + 4 * f, 'In this model, keys identify the previous word.', {
-            tone: 'green',
-        });
-        return s.text(row.x(last), row.foot + f, 'new', { tone: 'blue' });
-    }
-    s.reveal('arcs');
-    drawAttention(s, row, last, weights, 0.45 * s.area.height, 'arcs');
-    drawNotes(s, net, row, bestOf(weights));
-    s.text(row.x(0), row.foot + 1.55 * f, 'key:', { tone: 'green', size: 0.9, bold: true });
-    const card = (share: number): Box => around(center(rows(s.area, share, share + 0.1)), 24 * f, 2.4 * f);
-    s.chip(card(0.75), `new query: What came after “${words[last]}”?`, 'blue');
-    s.chip(card(0.87), `key of “${words[bestOf(weights)]}”: I came after “${words[bestOf(weights) - 1]}”.`, 'green');
+    const last = net.words.length - 1;
+    // The next step's longer text does not fit in one row.
+    if (last > 12) return;
+    const matching = net.words.flatMap((_, place) => (net.words[place - 1] === net.words[last] ? [place] : []));
+    const tones = Object.fromEntries(matching.map((place): [number, Tone] => [place, 'accent']));
+    const row = drawWords(s, net.words, rows(s.area, 0.66, 1).y, { ...tones, [last]: 'blue' });
+    const title = `Attention weights in the ${matching.length > 1 ? 'new' : 'original'} text`;
+    s.note('split', s.width / 2, s.area.y + f, title, { tone: 'ink', bold: true, size: 1.1 });
+    if (matching.length > 1)
+        s.text(s.width / 2, s.area.y + 2.6 * f, 'The split is uneven because position also affects the scores.');
+    weightsOf(net, last).forEach((weight, place) => {
+        const height = 1 + weight * 0.46 * s.area.height;
+        const tone = matching.includes(place) ? 'accent' : 'soft';
+        s.rect({ x: row.x(place) - f, y: row.top - 4 - height, width: 2 * f, height }, { tone, fill: 1, stroke: 0 });
+        s.text(row.x(place), row.top - 4 - height - 0.8 * f, percent(weight), { tone, size: 0.9 });
+    });
+    const card = (i: number): Box => around({ x: s.width / 2, y: row.foot + (1.8 + 2.3 * i) * f }, 25 * f, 1.9 * f);
+    s.chip(card(0), `query of the last word: What came after “${net.words[last] ?? ''}”?`, 'blue');
+    matching.forEach((place, i) =>
+        s.chip(card(i + 1), `key of “${net.words[place] ?? ''}”: I came after “${net.words[last] ?? ''}”.`, 'green'),
+    );
 }

@@ -2,72 +2,124 @@
 import { grouped } from '../../../model/format';
 import { around, bottom, center, columns, fixed, inset, percent, right, rows } from '../../shared/sketch/sketch';
 import type { Box, Sketch } from '../../shared/sketch/sketch';
-import { bestOf, guessOf, keyOf, type Looked, type Meeting, type Net } from '../attention';
+import { bestOf, guessOf, keyOf, twinOf, type Looked, type Meeting, type Net } from '../attention';
 import { meetingOf, mixtureOf, valuesOf } from '../trace';
-import { drawAttention, drawWords, weightsOf } from './sentence';
+import { drawArc, drawWords, weightsOf } from './sentence';
 
 function lookOf(net: Net, from = net.words.length - 1): Looked | undefined {
     const look = net.looks[keyOf(net.layers - 1, 0, from)];
     return look?.shares.length ? look : undefined;
 }
 
-const legend = 'Each cell is a number: blue is positive, orange is negative.';
+/** One word's vector before and after the first layer. */
+export function drawVectors(s: Sketch, net: Net): void {
+    const f = s.font;
+    const place = twinOf(net.words, net.words.length - 1) + 1;
+    const [word = '', previous = ''] = [net.words[place], net.words[place - 1]];
+    const row = drawWords(s, [...net.words, '?'], s.area.y + 4.6 * f, { [place]: 'accent' });
+    const [before, after] = [0, 1].map((layer) => net.looks[keyOf(layer, 0, place)]?.thread?.numbers);
+    if (!before || !after) return;
+    const body = columns(s.area, s.small ? 0 : 0.1, s.small ? 1 : 0.9);
+    const [first, second] = [rows(body, 0.33, 0.42), rows(body, 0.69, 0.78)];
+    const x = row.x(place);
+    s.arrow({ x, y: row.foot }, { x, y: first.y - 2 });
+    s.vector(first, before);
+    s.marker('vectors', x - 1.4 * f, first.y - 1.2 * f);
+    s.text(x + 0.8 * f, first.y - f, `embedding of “${word}”`, { align: 'start', tone: 'ink', bold: true, size: 1.1 });
+    s.text(s.width / 2, bottom(s.area) - 0.5 * f, 'Each cell is a number. Blue is positive, and orange is negative.', {
+        size: 0.9,
+    });
+    if (!s.reveal('previous')) return;
+    for (let to = 1; to < net.words.length; to++) {
+        const [from, end] = [row.x(to - 1) + 4, row.x(to) - 4];
+        const tone = to === place ? 'green' : 'faint';
+        const top = row.top - 2.2 * f;
+        s.path(`M${from} ${row.top}C${from} ${top} ${end} ${top} ${end} ${row.top - 6}`, { tone, stroke: 2 });
+        s.arrow({ x: end, y: row.top - 8 }, { x: end, y: row.top }, { tone });
+    }
+    const layer = around({ x, y: (bottom(first) + second.y) / 2 }, 5.4 * f, 2 * f);
+    s.arrow({ x, y: bottom(first) }, { x, y: second.y - 2 });
+    s.chip(layer, 'first layer', 'green');
+    s.text(right(layer) + 0.6 * f, center(layer).y, `adds the tag “after ${previous}”`, {
+        align: 'start',
+        tone: 'green',
+        bold: true,
+        size: 1.1,
+    });
+    s.text(right(layer) + 0.6 * f, center(layer).y + 1.4 * f, `It finds “${previous}” by its position.`, {
+        align: 'start',
+    });
+    s.marker('previous', layer.x - 1.3 * f, center(layer).y);
+    s.vector(second, after);
+    s.text(s.width / 2, bottom(second) + 1.2 * f, `The vector now means “${word}, after ${previous}”.`, {
+        tone: 'ink',
+        bold: true,
+        size: 1.1,
+    });
+}
 
-function drawWordVectors(s: Sketch, net: Net, look: Looked, box: Box, meanings: Record<string, string>): void {
+function drawMatrixIcon(s: Sketch, box: Box): void {
+    s.rect(box, { tone: 'ink', stroke: 1, opaque: true });
+    for (const share of [1 / 3, 2 / 3]) {
+        s.rect(rows(box, share, share), { stroke: 0.8 });
+        s.rect(columns(box, share, share), { stroke: 0.8 });
+    }
+}
+
+function drawWordVectors(s: Sketch, look: Looked, box: Box, name: string, meanings: readonly string[]): void {
     const f = s.font;
     const own = meetingOf(look, look.from);
-    const indent = 1.6 * f;
     const strip = (i: number): Box => {
-        const row = rows(box, i / 4, (i + 1) / 4);
-        const x = row.x + (i ? indent : 0);
-        return {
-            x,
-            y: row.y + 1.5 * f,
-            width: row.width - indent,
-            height: Math.max(f, Math.min(1.9 * f, row.height - 3.7 * f)),
-        };
+        const row = inset(rows(box, (i - (i ? 0.2 : 0)) / 3.8, 1), 0, 0, 0, i ? 3.3 * f : 0);
+        return { ...row, y: row.y + 1.5 * f, height: 1.7 * f };
     };
-    s.text(box.x, box.y + 0.6 * f, `vector of “${net.words[look.from]}”`, { align: 'start', tone: 'ink' });
+    s.text(box.x, box.y + 0.6 * f, name, { align: 'start', tone: 'ink' });
     s.vector(strip(0), look.thread?.numbers ?? []);
     const made = [
         ['query', 'blue', own?.query, 'asks'],
-        ['key', 'green', own?.key, 'answers'],
+        ['key', 'green', own?.key, 'asks'],
         ['value', 'ink', valuesOf(look, look.from), 'carries'],
     ] as const;
-    made.forEach(([name, tone, values, part], i) => {
+    const x = box.x + 0.1 * f;
+    s.line([
+        { x, y: bottom(strip(0)) },
+        { x, y: center(strip(3)).y },
+    ]);
+    made.forEach(([label, tone, values, part], i) => {
         const to = strip(i + 1);
-        const corner = { x: box.x + 0.4 * f, y: center(to).y };
-        s.line([{ x: corner.x, y: bottom(strip(0)) }, corner], { tone: 'faint' });
-        s.arrow(corner, { x: to.x - 1, y: corner.y }, { tone: 'faint' });
-        s.text(to.x, to.y - 0.85 * f, name, { align: 'start', tone, bold: true });
-        s.text(right(to), to.y - 0.85 * f, `from ${name} matrix`, { align: 'end', size: 0.8 });
+        const { y } = center(to);
+        s.arrow({ x, y }, { x: to.x - 1, y });
+        drawMatrixIcon(s, around({ x: x + 1.4 * f, y }, 1.4 * f, 1.4 * f));
+        s.text(to.x, to.y - 0.85 * f, label, { align: 'start', tone, bold: true });
         s.vector(to, values ?? []);
-        const meaning = meanings[part];
+        const meaning = meanings[i];
         if (!meaning || !s.has(part)) return;
         s.rect(inset(to, -2), { tone: 'accent', stroke: 2.5 });
-        s.text(to.x, bottom(to) + 0.95 * f, meaning, { align: 'start', tone: 'accent', bold: true });
-        s.marker(part, box.x + 0.4 * f, bottom(to) + 0.95 * f);
+        s.text(right(to), bottom(to) + 0.95 * f, meaning, { align: 'end', tone: 'accent', bold: true });
+        s.marker(part, right(to) - f, to.y - 1.2 * f);
     });
 }
 
 export function drawProjections(s: Sketch, net: Net): void {
     const look = lookOf(net);
-    const best = look && bestOf(look.shares);
-    const source = best === undefined ? undefined : lookOf(net, best);
+    const source = look && lookOf(net, bestOf(look.shares));
     if (!look || !source) return;
     const f = s.font;
     const row = drawWords(s, [...net.words, '?'], s.area.y + 1.4 * f, { [look.from]: 'blue', [source.from]: 'accent' });
     const both = inset(s.area, 4.2 * f, 0, 1.4 * f);
     const [left, last] = [columns(both, 0, 0.47), columns(both, 0.53, 1)];
+    const word = (place: number): string => net.words[place] ?? '';
     for (const { from } of [source, look]) s.arrow({ x: row.x(from), y: row.foot }, { x: row.x(from), y: both.y });
-    drawWordVectors(s, net, source, left, {
-        answers: `I came after “${net.words[source.from - 1]}”.`,
-        carries: `I am “${net.words[source.from]}”.`,
-    });
-    drawWordVectors(s, net, look, last, { asks: `What came after “${net.words[look.from]}”?` });
-    s.marker('projections', right(left), center(rows(left, 0, 0.25)).y - 0.4 * f);
-    const footnote = s.has('answers') ? 'An earlier attention step told each word what precedes it.' : legend;
-    s.text(s.width / 2, bottom(s.area) - 0.5 * f, footnote, { size: 0.85 });
+    drawWordVectors(s, source, left, `vector of “${word(source.from)}”`, [
+        '',
+        `I came after “${word(source.from - 1)}”.`,
+        `I am “${word(source.from)}”.`,
+    ]);
+    drawWordVectors(s, look, last, 'vector of the last word', [`What came after “${word(look.from)}”?`]);
+    s.marker('projections', right(left) - f, left.y + 0.3 * f);
+    const y = bottom(s.area) - 0.7 * f;
+    drawMatrixIcon(s, around({ x: s.width / 2 - 7.5 * f, y }, 1.2 * f, 1.2 * f));
+    s.text(s.width / 2 - 6.4 * f, y, 'means “multiply by a learned matrix”.', { align: 'start' });
 }
 
 /** Draws numbers as bars above and below a line. A bar of the size `full` fills half of the box. */
@@ -101,15 +153,15 @@ export function drawDotProducts(s: Sketch, net: Net): void {
     pairs.forEach((pair, i) => {
         const part = i ? 'mismatch' : 'dot-product';
         if (!s.reveal(part)) return;
-        const panel = columns(s.area, 0.53 * i, 0.47 + 0.53 * i);
+        const panel = s.has('mismatch') ? columns(s.area, 0.53 * i, 0.47 + 0.53 * i) : s.area;
         const products = productsOf(pair);
         const bands = [
-            [`query of “${net.words[look.from]}”`, 'blue', pair.query, largest([pair.query])],
+            ['query of the last word', 'blue', pair.query, largest([pair.query])],
             [`× key of “${net.words[pair.to]}”`, 'green', pair.key, largest(pairs.map(({ key }) => key))],
             ['= products', 'ink', products, largest(pairs.map(productsOf))],
         ] as const;
         bands.forEach(([name, tone, values, full], k) => {
-            const band = rows(panel, 0.27 * k, 0.27 * (k + 1));
+            const band = rows(panel, 0.255 * k, 0.255 * (k + 1));
             s.text(band.x, band.y + 0.7 * f, name, { align: 'start', tone, bold: true, size: 1.1 });
             drawBars(s, inset(band, 1.6 * f, 0, 0.3 * f), values, full);
         });
@@ -118,15 +170,53 @@ export function drawDotProducts(s: Sketch, net: Net): void {
             1,
         );
         const { x } = center(panel);
-        s.note(part, x, rows(panel, 0.84, 1).y, `dot product: ${sum}`, {
+        s.note(part, x, rows(panel, 0.8, 1).y, `${s.has('score') ? 'dot product' : 'total'}: ${sum}`, {
             tone: i ? 'ink' : 'accent',
             bold: true,
             size: 1.2,
         });
         if (!s.has('score')) return;
         const score = `score: ${sum} ÷ √${pair.query.length} = ${fixed(pair.match, 1)}`;
-        s.note(i ? 'low-score' : 'score', x, rows(panel, 0.94, 1).y, score, { tone: i ? 'ink' : 'accent' });
+        s.note(i ? 'low-score' : 'score', x, rows(panel, 0.88, 1).y, score, { tone: i ? 'ink' : 'accent', bold: true });
+        const reason = `Each vector has ${pair.query.length} entries. Scaling keeps the scores moderate.`;
+        if (i === 0) s.text(s.width / 2, bottom(s.area) - 0.6 * f, reason);
     });
+}
+
+/** The output of attention joins the last word's vector, from which the model predicts. */
+function drawPrediction(s: Sketch, look: Looked, source: string, predicted: string): void {
+    const f = s.font;
+    const body = columns(s.area, s.small ? 0 : 0.1, s.small ? 1 : 0.9);
+    const plus = { x: center(body).x, y: rows(body, 0.48, 1).y };
+    const inputs = [
+        [columns(body, 0, 0.46), 'output of attention', `mostly the value of “${source}”`, mixtureOf(look)],
+        [columns(body, 0.54, 1), 'vector of the last word', 'before this layer', look.thread?.numbers ?? []],
+    ] as const;
+    inputs.forEach(([panel, name, note, values], i) => {
+        const strip = rows(panel, 0.16, 0.25);
+        const { x } = center(strip);
+        s.text(x, strip.y - 2.6 * f, name, { tone: i ? 'blue' : 'accent', bold: true, size: 1.1 });
+        s.text(x, strip.y - 1.1 * f, note);
+        s.vector(strip, values);
+        s.line(
+            [
+                { x, y: bottom(strip) },
+                { x, y: plus.y },
+            ],
+            { stroke: 2 },
+        );
+        s.arrow({ x, y: plus.y }, { x: plus.x + (i ? 1.4 : -1.4) * f, y: plus.y }, { stroke: 2 });
+        if (i === 0) s.chip(around({ x, y: (bottom(strip) + plus.y) / 2 }, 8 * f, 1.9 * f), 'learned matrix', 'faint');
+    });
+    s.circle(plus, 1.3 * f, { tone: 'ink' });
+    s.text(plus.x, plus.y - 0.1 * f, '+', { tone: 'ink', size: 1.8 });
+    const updated = around({ x: plus.x, y: rows(body, 0.67, 1).y }, 20 * f, 2.2 * f);
+    const card = around({ x: plus.x, y: rows(body, 0.88, 1).y }, 16 * f, 2.6 * f);
+    s.arrow({ x: plus.x, y: plus.y + 1.3 * f }, { x: plus.x, y: updated.y - 2 }, { stroke: 2 });
+    s.chip(updated, `The updated vector now carries “${source}”.`, 'blue');
+    s.arrow({ x: plus.x, y: bottom(updated) }, { x: plus.x, y: card.y - 2 }, { stroke: 2 });
+    s.chip(card, `predicted next word: “${predicted}”`, 'accent', { size: 1.15, bold: true });
+    s.marker('prediction', card.x - 1.3 * f, center(card).y);
 }
 
 export function drawWeightedSum(s: Sketch, net: Net): void {
@@ -134,7 +224,8 @@ export function drawWeightedSum(s: Sketch, net: Net): void {
     if (!look || !guess) return;
     const f = s.font;
     const best = bestOf(look.shares);
-    const table = rows(s.area, 0.12, 0.73);
+    if (s.reveal('prediction')) return drawPrediction(s, look, net.words[best] ?? '', guess.word);
+    const table = rows(s.area, 0.12, 0.8);
     const x = (share: number): number => table.x + share * table.width;
     const lines = net.words.map((_, i) => rows(table, i / net.words.length, (i + 1) / net.words.length));
     const column = (part: string, share: number, name: string, text: (to: number) => string): void => {
@@ -166,7 +257,7 @@ export function drawWeightedSum(s: Sketch, net: Net): void {
     });
     s.text(x(0.52), center(output).y, '100%', { align: 'end', tone: 'ink' });
     if (!s.reveal('values')) {
-        s.text(s.width / 2, bottom(output) + 2 * f, 'All numbers are rounded.', { size: 0.85 });
+        s.text(s.width / 2, bottom(output) + 2 * f, 'weight = exp(score) ÷ sum. All numbers are rounded.');
         lines.forEach((line, to) => {
             const bar = columns(inset(line, 0.2 * line.height, 0), 0.55, 0.553 + 0.44 * (look.shares[to] ?? 0));
             s.rect(bar, { tone: 'accent', fill: 1, stroke: 0 });
@@ -176,20 +267,16 @@ export function drawWeightedSum(s: Sketch, net: Net): void {
     s.text(output.x, table.y - 0.8 * f, 'value', { align: 'start', tone: 'ink', bold: true });
     lines.forEach((line, to) => {
         s.text(x(0.55), center(line).y, '×');
-        s.vector(
-            inset(columns(line, 0.58, 1), 0.17 * line.height, 0),
-            valuesOf(look, to),
-            0.25 + 0.75 * (look.shares[to] ?? 0),
-        );
+        s.vector(inset(columns(line, 0.58, 1), 0.17 * line.height, 0), valuesOf(look, to));
     });
     s.vector(output, mixtureOf(look));
-    s.note('values', output.x + 2 * f, bottom(output) + 1.1 * f, 'output', { tone: 'ink', bold: true });
-    if (!s.reveal('prediction')) return;
-    const card = { x: right(table) - 14 * f, y: bottom(s.area) - 2.3 * f, width: 14 * f, height: 2.2 * f };
-    s.arrow({ x: right(table) - 3 * f, y: bottom(output) + 3 }, { x: right(table) - 3 * f, y: card.y - 2 });
-    s.text(right(table) - 3.5 * f, card.y - 0.9 * f, 'rest of the model', { align: 'end', size: 0.9 });
-    s.chip(card, `next word: “${guess.word}” (${percent(guess.share)})`, 'accent', { size: 1.15, bold: true });
-    s.marker('prediction', card.x - 1.3 * f, center(card).y);
+    s.note(
+        'values',
+        center(output).x - 2 * f,
+        bottom(output) + 1.3 * f,
+        `output ≈ value of “${net.words[best] ?? ''}”`,
+        { tone: 'accent', bold: true, size: 1.1 },
+    );
 }
 
 /** The summary: the sentence, and the formula with its three steps. */
@@ -203,7 +290,12 @@ export function drawFormula(s: Sketch, net: Net): void {
         [bestOf(weights)]: 'accent',
         [last + 1]: 'ink',
     });
-    drawAttention(s, row, last, weights, 0.27 * s.area.height, 'arcs');
+    const best = bestOf(weights);
+    const crown = drawArc(s, row, best, last, weights[best] ?? 0, 0.19 * s.area.height, 'accent');
+    s.text(s.width / 2, crown - 1.3 * f, `value × attention weight (${percent(weights[best] ?? 0)})`, {
+        tone: 'accent',
+        bold: true,
+    });
     const style = { size: 2, mono: true, align: 'start' } as const;
     let x = (s.width - s.widthOf('softmax(QKᵀ/√d)V', style) - 0.6 * f) / 2;
     for (const [text, tone] of [
@@ -216,9 +308,9 @@ export function drawFormula(s: Sketch, net: Net): void {
         x += s.widthOf(text, style) + 0.2 * f;
     }
     const steps = [
-        ['QKᵀ/√d', 'Score each query against each key.', 'blue'],
+        ['QKᵀ/√d', 'Score queries (Q) against keys (K).', 'blue'],
         ['softmax', 'Turn the scores into weights.', 'accent'],
-        ['V', 'Take the weighted sum of the values.', 'ink'],
+        ['V', 'Average the values (V) by weight.', 'ink'],
     ] as const;
     steps.forEach(([term, text, tone], i) => {
         const box = around({ x: s.width / 2 - 8.8 * f, y: y(0.69 + 0.115 * i) }, 5.6 * f, 2 * f);

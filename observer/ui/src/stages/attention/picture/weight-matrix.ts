@@ -1,7 +1,6 @@
-// All attention weights of a text as a matrix, with a row for each query and a column for each key.
-import { bottom, center, columns, inset, right, rows, type Box, type Sketch } from '../../shared/sketch/sketch';
-import { bestOf, guessOf, twinOf, type Net } from '../attention';
-import { weightsOf } from './sentence';
+// The attention scores of a text as a matrix, with a row for each query and a column for each key.
+import { bottom, center, inset, right, rows, type Box, type Sketch, type Tone } from '../../shared/sketch/sketch';
+import { twinOf, type Net } from '../attention';
 
 const windowSize = 3;
 
@@ -46,84 +45,64 @@ function nameAxes(s: Sketch, { square }: Matrix, left = 0, below = 0): void {
     s.text(center(square).x, bottom(square) + below + 0.8 * s.font, 'key', { tone: 'green' });
 }
 
-function drawShortText(s: Sketch, net: Net): void {
-    const f = s.font;
-    const matrix = drawMatrix(s, net.words.length, inset(s.area, 2.4 * f, 0, 4.6 * f, 4.6 * f), (query, key) =>
-        key <= query ? (weightsOf(net, query)[key] ?? 0) : undefined,
-    );
-    const { square, cell } = matrix;
-    net.words.forEach((word, i) => {
-        s.text(square.x - 0.4 * f, center(cell(i, 0)).y, word, { align: 'end', tone: 'ink' });
-        s.text(center(cell(0, i)).x, bottom(square) + 0.4 * f, word, { align: 'end', tone: 'ink', upright: true });
-    });
-    nameAxes(s, matrix, 3.4 * f, 3.1 * f);
-    s.text(center(square).x, s.area.y + 0.8 * f, `${net.words.length} words: ${guessOf(net)?.matches ?? 0} scores`, {
-        tone: 'ink',
-        size: 1.25,
-        bold: true,
-    });
-    s.text(right(square) - 0.4 * f, square.y + 0.9 * f, 'shading: weight after softmax', {
-        align: 'end',
-        tone: 'accent',
-        size: 0.9,
-    });
-    s.marker('cost', square.x - 4.25 * f, center(square).y - 2.6 * f);
-    if (!s.reveal('mask')) return;
-    const masked = center(columns(rows(square, 0.1, 0.44), 0.46, 1));
-    s.note('mask', masked.x, masked.y - 0.8 * f, 'causal mask', { tone: 'ink' });
-    s.text(masked.x + 0.6 * f, masked.y + 0.7 * f, 'hides later words', { size: 0.9 });
-}
-
+/** The scores for the first half of the text, for all of it, and for a sliding window. */
 export function drawCost(s: Sketch, net: Net): void {
-    const guess = guessOf(net);
-    const short = net.guesses.findLast((earlier) => earlier.n < net.words.length);
-    if (!s.has('doubled') || !guess || !short) return drawShortText(s, net);
     const f = s.font;
-    const size = net.words.length;
-    // The word that needed the name is the first word that has occurred before.
-    const query = net.words.findIndex((word, place) => net.words.indexOf(word) < place);
-    const key = twinOf(net.words, query) + 1;
-    const count = s.has('window') ? 2 : 1;
-    const side = Math.min(s.area.width / count - 1.8 * f, s.area.height - (4 + 2.5 * count) * f);
-    const panel = (i: number): Box => ({
-        x: s.area.x + 0.7 * f + ((i + 0.5) * s.area.width) / count - side / 2,
-        y: center(s.area).y - side / 2 + f,
-        width: side,
-        height: side,
+    const half = Math.ceil(net.words.length / 2);
+    // The step that shows this scene first replaces the short text with a long one.
+    if (half < 10) return;
+    const words = s.has('doubled') ? net.words : net.words.slice(0, half);
+    const windowed = s.has('window');
+    const scores = (length: number): number => (length * (length + 1)) / 2;
+    const box = inset(s.area, 2.2 * f, 0, 4.4 * f, 4.4 * f);
+    const matrix = drawMatrix(s, words.length, box, (query, key) => {
+        if (windowed) return inWindow(query, key) ? 0.4 : undefined;
+        return key <= query ? 0.4 : undefined;
     });
-    const title = (part: string, { square }: Matrix, name: string, scores: number): void => {
-        s.text(center(square).x, square.y - 2.9 * f, name, { tone: 'ink' });
-        s.note(part, center(square).x, square.y - 1.2 * f, `${scores} scores`, {
-            tone: 'accent',
-            size: 1.3,
-            bold: true,
-        });
-    };
-    const circle = ({ square, cell }: Matrix, text: string, tone: 'ink' | 'fault'): void => {
-        s.circle(center(cell(query, key)), cell(0, 0).width * 0.9, { tone, stroke: 2.2 });
-        s.circle({ x: square.x, y: bottom(square) + 2.6 * f }, 0.45 * f, { tone, stroke: 2.2 });
-        s.text(square.x + 0.9 * f, bottom(square) + 2.6 * f, text, { tone, align: 'start' });
-    };
-    const full = drawMatrix(s, size, panel(0), (q, k) => (k <= q ? (weightsOf(net, q)[k] ?? 0) : undefined));
-    const corner = full.cell(short.n, short.n);
-    nameAxes(s, full);
-    title('doubled', full, `full attention, ${size} words`, guess.matches);
-    s.line(
-        [
-            { x: full.square.x, y: corner.y },
-            { x: right(full.square), y: corner.y },
-        ],
-        { tone: 'ink', dashed: true },
-    );
-    s.text(right(full.square) - 0.3 * f, corner.y - 3.4 * f, `first ${short.n} words:`, { align: 'end', size: 0.9 });
-    s.text(right(full.square) - 0.3 * f, corner.y - 2.2 * f, `${short.matches} scores`, { align: 'end', size: 0.9 });
-    if (!s.reveal('window')) return;
-    const [from, to] = [net.words[query], net.words[bestOf(weightsOf(net, query))]];
-    circle(full, `“${from}” finds “${to}”`, 'ink');
-    const band = drawMatrix(s, size, panel(1), (q, k) => (inWindow(q, k) ? 0.3 : undefined));
-    nameAxes(s, band);
-    title('window', band, `${windowSize}-word sliding window`, windowScores(size));
-    circle(band, `“${to}” is out of reach`, 'fault');
+    const { square, cell } = matrix;
+    words.forEach((word, i) => {
+        const style = { align: 'end', tone: 'ink', size: s.has('doubled') ? 0.85 : 1 } as const;
+        s.text(square.x - 0.4 * f, center(cell(i, 0)).y, word, style);
+        s.text(center(cell(0, i)).x, bottom(square) + 0.4 * f, word, { ...style, upright: true });
+    });
+    nameAxes(s, matrix, 3.2 * f, 2.9 * f);
+    const title = windowed
+        ? `${windowSize}-word window: ${windowScores(words.length)} scores instead of ${scores(words.length)}`
+        : `${words.length} words: ${scores(words.length)} scores`;
+    const part = windowed ? 'window' : s.has('doubled') ? 'doubled' : 'cost';
+    s.note(part, s.width / 2, s.area.y + 0.8 * f, title, { tone: 'ink', size: 1.2, bold: true });
+    const remark = (share: number, lines: readonly string[], tone: Tone): void =>
+        lines.forEach((line, i) =>
+            s.text(right(square) - 0.6 * f, rows(square, share, 1).y + 1.3 * f * i, line, { align: 'end', tone }),
+        );
+    if (windowed) {
+        // The word that needed the name is the first word that has occurred before.
+        const query = words.findIndex((word, place) => words.indexOf(word) < place);
+        const key = twinOf(words, query) + 1;
+        const missed = cell(query, key);
+        s.rect(missed, { tone: 'fault', stroke: 2.2 });
+        const y = center(cell(query + 5, 0)).y;
+        s.arrow(
+            { x: center(missed).x, y: y - 0.8 * f },
+            { x: center(missed).x, y: bottom(missed) + 2 },
+            { tone: 'fault' },
+        );
+        [`“${words[query] ?? ''}” cannot attend`, `to “${words[key] ?? ''}” in this layer.`].forEach((line, i) =>
+            s.text(square.x + 0.5 * f, y + 1.3 * f * i, line, { align: 'start', tone: 'fault', bold: true }),
+        );
+    } else if (s.has('doubled')) {
+        const { y } = cell(half, 0);
+        s.line(
+            [
+                { x: square.x, y },
+                { x: right(square), y },
+            ],
+            { tone: 'ink', dashed: true },
+        );
+        remark(0.38, [`first ${half} words:`, `${scores(half)} scores`], 'ink');
+    } else {
+        remark(0.06, ['Later words are masked,', 'because the model must', 'learn to predict them.'], 'ink');
+    }
 }
 
 /** The scores that each model computes, without their values. */
