@@ -5,7 +5,7 @@ group: ai
 revision: 2
 promise: How a language model splits text into tokens, and why related tokens end up with similar vectors.
 question: How does text become numbers?
-seconds: 101
+seconds: 98
 seed: 5
 strip: hide
 chapters: [typos-and-languages, word2vec]
@@ -18,16 +18,16 @@ terms:
   - {name: subword, say: "A token that is only part of a word.", words: [subwords]}
   - {name: token ID, say: "A token's position in the vocabulary. Nearby IDs do not imply similar meanings.", words: [token IDs]}
   - {name: embedding, say: "The learned vector that represents a token inside a model.", words: [embeddings]}
-  - {name: word2vec, say: "A method that learns embeddings by predicting the words around each token. GPT models learn theirs by predicting the next token instead."}
+  - {name: word2vec, say: "A small model that learns embeddings by predicting each token's neighbors in a text. GPT models learn theirs by predicting the next token instead."}
   - {name: cosine similarity, say: "The cosine of the angle between two vectors. It is 1 if they point the same way, 0 if they are perpendicular, and −1 if they point in opposite directions."}
 
 ending:
-  what: Tokenization splits text into tokens. BPE gives frequent strings their own tokens and builds rare words from subwords. Each token ID selects an embedding, and tokens that appear in similar contexts end up with similar embeddings.
+  what: BPE gives frequent strings their own tokens and builds rare words from subwords. Each token ID selects an embedding. Training gives similar embeddings to tokens that have similar neighbors.
   alternatives:
-    - {name: Subwords (BPE), when: "You need short sequences for arbitrary text, as most language models do."}
+    - {name: Subwords (BPE), when: "The text can contain any word, and sequences must stay short."}
     - {name: Characters or bytes, when: "Spelling matters, and you can afford long sequences."}
     - {name: Whole words, when: The set of words is small and fixed.}
-  real_systems: GPT models use BPE, BERT uses a similar method called WordPiece, and ByT5 reads raw bytes. Instead of using word2vec, GPT models learn their embeddings along with the rest of the network by predicting the next token.
+  real_systems: GPT models use BPE, and they learn their embeddings by predicting the next token. BERT's tokenizer, WordPiece, is similar to BPE. ByT5 reads raw bytes.
   show: [pipeline]
   at: trained
   try:
@@ -41,78 +41,75 @@ groups:
   - protocol: tokenization
     count: 1
     # The run counts how often each word in `beside` occurs in the book, and reports when it becomes one token.
-    settings: [list=cl100k, every_ms=2, watch=three, "beside=two,gooseberries,ox,gold,children"]
+    settings: [list=cl100k, every_ms=2, watch=three, "beside=four,water,eat,three,gooseberries,ox,gold,children"]
 
 beats:
   - title: Characters or words?
     show: [splits]
-    do: do n1 encode two gooseberries
+    do: do n1 encode eat three gooseberries
     until:
       - {event: tokenization.Text, as: book, after: run}
-      - {event: tokenization.Encoded, as: phrase, after: start}
       - {event: tokenization.Ready, after: run}
+      - event: tokenization.Encoded
+        as: phrase
+        after: start
+        then: set n1 read=true # The embeddings train during the next scenes, so that the reader need not wait for them.
     within_ms: 60000
     tell:
-      - {of: phrase, at: splits, say: "A language model reads text in pieces called [tokens], drawn from a fixed [vocabulary]."}
-      - {at: characters, say: "Single characters can spell anything, but they make long sequences, which are slow to process."}
-      - {at: whole-words, show: [whole-words], say: "Whole words make short sequences, but [out-of-vocabulary] words like “gooseberries” are lost.", check: "{book.beside.1} = 0"}
+      - {of: phrase, at: splits, say: "A language model reads text in pieces called [tokens], which come from a fixed [vocabulary]."}
+      - {at: characters, show: [characters], say: "Single characters can spell anything, but they make long sequences, which are slow to process."}
+      - {at: whole-words, show: [whole-words], say: "Whole words make short sequences, but [out-of-vocabulary] words like “gooseberries” are lost.", check: "{book.beside.4} = 0"}
     shot: {from: phrase, to: phrase, still: true}
 
   - title: Merge frequent pairs
-    show: [merges, pairs]
+    show: [merges]
     do: [set n1 every_ms=100, do n1 learn 4]
     until:
-      - {event: order, as: start}
       - {event: tokenization.Join number=1, as: one}
-      - {event: tokenization.Join number=2, as: two}
       - {event: tokenization.Join number=3, as: three}
       - {event: tokenization.Join number=4}
     within_ms: 30000
     tell:
-      - {of: start, at: merges, say: "To find a middle ground, we first split a book into bytes (here, one per character)."}
-      - {of: one, at: pairs, pause: true, say: "We merge the most frequent pair of adjacent tokens into a new token."}
-      - {of: three, at: vocabulary, pause: true, say: "Building a vocabulary by repeated merging is called [byte-pair encoding] (BPE)."}
-    shot: {from: start, to: three, pace: 0.09}
+      - {of: one, at: pairs, pause: true, say: "To find a middle ground, we split a book into characters and count the adjacent pairs."}
+      - {of: one, at: merged, show: [merged], pause: true, say: "We merge the most frequent pair into a new token."}
+      - {of: three, at: vocabulary, pause: true, say: "[Byte-pair encoding] (BPE) keeps counting and merging until the vocabulary reaches a chosen size."}
+    shot: {from: one, to: three, pace: 0.09}
 
-  - title: What the model sees
-    show: [splits, whole-words, subwords]
+  - title: Tokenize new text
+    show: [encodings]
     tell:
-      - {of: phrase, at: subwords, say: "GPT-4's tokenizer applies its own merges, turning our phrase into {phrase.count} tokens."}
-      - {at: ids, show: [ids], say: "The model receives only [token IDs], which hide the letters. For spelling tasks, character tokens work better."}
-    shot: {from: phrase, to: phrase, still: true}
+      - {of: last, at: encodings, say: "To tokenize new text, we apply our merges in order. This time, “gooseberries” is not lost."}
+      - {at: subwords, show: [subwords], say: "GPT-4's tokenizer has far more merges. Its sequences are shorter, but its vocabulary is larger."}
+      - {at: ids, show: [ids], say: "The model receives only [token IDs], not spellings. Character tokens are therefore better for counting letters."}
+    shot: {from: last, to: last, still: true}
 
   - title: From IDs to vectors
     show: [table]
-    do: ["set n1 every_ms=1 beside=four,or", do n1 encode ␣three or four, do n1 company]
     until:
-      - {event: tokenization.Encoded}
-      - event: tokenization.Company word=or
-        after: start
-        then: do n1 near
-      - event: tokenization.Near read=0
-        as: random
-        then: set n1 read=true
-      - {event: tokenization.Near read=50000, as: begun}
-      - event: tokenization.Near read>=1300000
-        as: trained
-        then: do n1 company # This lets time pass, so that the words below do not appear in the scene's last frame.
-      - event: tokenization.Company word=or
-        then: ["set n1 read=false watch=south beside=north,mouth", do n1 company]
+      - {event: tokenization.Near read=0, as: random, after: run}
+    within_ms: 60000
+    tell:
+      - {of: random, at: table, say: "IDs say nothing about meaning, so the model looks up each token's [embedding], a vector of numbers."}
+      - {at: dial, show: [dial], say: "Embeddings start out random. [Cosine similarity] measures how closely two of them point in the same direction."}
+    shot: {from: random, to: random, still: true}
+
+  - title: Train the embeddings
+    watch: The embeddings are being trained on the book.
+    show: [contexts]
+    until:
+      - event: tokenization.Near read>=1000000
+        as: read
+        after: run
+        then: ["set n1 read=false beside=four,water,gold,ox,eat", do n1 company]
+      - {event: tokenization.Company word=four, as: trained}
+      - event: tokenization.Company word=eat # The extra words let time pass, so that the next ones do not appear in this scene.
+        then: ["set n1 watch=south beside=north,mouth", do n1 company]
       - {event: tokenization.Company word=mouth}
     within_ms: 120000
     tell:
-      - {of: random, at: table, pause: true, say: "IDs carry no meaning, so the model looks up each token's [embedding], a vector of numbers."}
-      - {of: random, at: dial, show: [dial], pause: true, say: "[Cosine similarity] measures how closely two vectors align. Embeddings start out random, so any alignment is accidental."}
-      - {of: begun, at: contexts, show: [contexts], say: "We use [word2vec], which trains each embedding to predict the surrounding words."}
-      - {of: trained, at: similarity, show: [similarity], pause: true, say: "Because “three” and “four” appear in similar contexts, their embeddings become similar.", check: "{trained.beside.0} > 0.4"}
-    shot: {from: random, to: trained, pace: 0.09}
-
-  - title: Similar use, similar vectors
-    show: [opposites, result, spelling]
-    tell:
-      - {of: near, at: spelling, say: "Although “mouth” and “south” look alike, their contexts differ, so their embeddings do not align.", check: "{near.beside.1} < 0.3"}
-      - {at: neighbors, show: [neighbors], say: "Similar embeddings let a model apply what it learns about one word to related words."}
-    shot: {from: near, to: near, still: true}
+      - {of: trained, at: contexts, say: "We train the embeddings with [word2vec], a small model that uses them to predict each token's neighbors in the book."}
+      - {at: similarity, show: [similarity], say: "**Tokens that share neighbors get similar updates, so their embeddings become similar.**", check: "{read.beside.0} > 0.4"}
+    shot: {from: trained, to: trained, still: true}
 
 exercises:
   - name: first-whole-word
@@ -120,27 +117,26 @@ exercises:
     ask: As merging continues, which word becomes a single token first?
     choices: [ox, gold, children]
     show: [word-merges]
-    do: [set n1 burst=10 every_ms=5, do n1 learn 256]
+    do: [set n1 burst=20 every_ms=5, do n1 learn 256]
     until:
-      - {event: tokenization.Join number=5, as: merging}
-      - {event: tokenization.Join beside>2, as: whole}
+      - {event: tokenization.Join beside>5, as: whole}
       - {event: tokenization.Join number=240, as: last}
       - {event: tokenization.Join number=260}
     within_ms: 60000
     measure: field of=whole name=beside
-    when: ["= 3", "= 4", "= 5"]
+    when: ["= 6", "= 7", "= 8"]
     prove: [whole]
-    found: The most frequent word wins
+    found: The word “children” is first
     wrong:
       - The word “ox” needs only two merges, but it is rare.
       - The word “gold” is shorter than “children”, but it is less frequent.
       - ""
     tell:
-      - {of: last, at: word-merges, pause: true, say: "Now “children” is one token, while the rarer words are still split into [subwords]."}
-    shot: {from: merging, to: last, pace: 0.05}
+      - {of: last, at: word-merges, say: "**A frequent word contains frequent pairs, so it becomes one token early.** Rarer words stay split into [subwords]."}
+    shot: {from: last, to: last, still: true}
 
   - name: north-and-south
-    after_beat: 4
+    after_beat: 5
     ask: After training, what is the cosine similarity of “north” and “south”?
     choices: [Clearly positive, Near zero, Clearly negative]
     show: [opposites, result]
@@ -155,10 +151,11 @@ exercises:
     found: Clearly positive
     wrong:
       - ""
-      - The two words appear in many of the same contexts.
-      - Training sees only contexts, not definitions.
+      - The two words have many of the same neighbors.
+      - Training sees only a word's neighbors, not its definition.
     tell:
-      - {of: near, at: result, say: "Opposites often appear in similar contexts, so they get similar embeddings."}
+      - {of: near, at: result, say: "These opposites share many neighbors, so their embeddings are similar."}
+      - {at: spelling, show: [spelling], say: "The word “mouth” looks like “south”, but it has different neighbors, so its embedding points elsewhere.", check: "{near.beside.1} < 0.3"}
     shot: {from: near, to: near, still: true}
 
 invariants:

@@ -69,6 +69,8 @@ export interface Tokenization {
     line: readonly string[];
     letters: number; // of the line, before any join
     words: readonly { word: string; times: number; pieces: readonly string[] }[]; // those that are compared, cut as the line is
+    phrase: readonly string[]; // the text that was encoded before the first merge, split by the merges since
+    phraseMerges: readonly Joined[]; // the merges that changed it
     joins: readonly Joined[]; // the newest last
     made: number;
     count: readonly Joined[]; // the most frequent neighbours
@@ -91,7 +93,7 @@ const kept = 40;
 const [seatsMost, notedMost] = [10, 5];
 
 export const initial: Tokenization = {
-    line: [], letters: 0, words: [], joins: [], made: 0, count: [], rows: [], former: undefined, vectors: {}, near: undefined, company: {}, sizes: {}, distinctWords: 0, beside: [], like: undefined, missing: [], unknown: '', own: false,
+    line: [], letters: 0, words: [], phrase: [], phraseMerges: [], joins: [], made: 0, count: [], rows: [], former: undefined, vectors: {}, near: undefined, company: {}, sizes: {}, distinctWords: 0, beside: [], like: undefined, missing: [], unknown: '', own: false,
 };
 
 const raw = (bytes: Uint8Array): string => Array.from(bytes, b => String.fromCharCode(b)).join('');
@@ -110,7 +112,9 @@ export function join(line: readonly string[], left: string, right: string): stri
 function onJoin(s: Tokenization, m: Join, event: number): Tokenization {
     const one = { number: m.number, left: raw(m.left), right: raw(m.right), count: Number(m.count), event };
     const words = s.words.map(w => ({ ...w, pieces: join(w.pieces, one.left, one.right) }));
-    return { ...s, line: join(s.line, one.left, one.right), words, joins: [...s.joins, one].slice(-kept), made: m.number };
+    const phrase = join(s.phrase, one.left, one.right);
+    const phraseMerges = phrase.length < s.phrase.length ? [...s.phraseMerges, one] : s.phraseMerges;
+    return { ...s, line: join(s.line, one.left, one.right), words, phrase, phraseMerges, joins: [...s.joins, one].slice(-kept), made: m.number };
 }
 
 function onOpen(s: Tokenization, m: Open, event: number): Tokenization {
@@ -118,7 +122,7 @@ function onOpen(s: Tokenization, m: Open, event: number): Tokenization {
     const top = Array.from(text, (_, i) => ({ from: i, to: i + 1, up: 0, number: m.numbers[i] ?? -1, of: [], event }));
     const row = { name: m.name, text, top, made: [], pairs: [], numbers: [], pieces: [], event };
     const first = m.row === 1;
-    return { ...s, former: first ? s.rows[0] : s.former, rows: [...(first ? [] : s.rows), row] };
+    return { ...s, phrase: s.made ? s.phrase : Array.from(text), former: first ? s.rows[0] : s.former, rows: [...(first ? [] : s.rows), row] };
 }
 
 function change(s: Tokenization, row: number, by: (r: Row) => Row): Tokenization {
@@ -198,7 +202,7 @@ function onMessage(s: Tokenization, message: Message, event: number): Tokenizati
         case 'tokenization.Text': {
             const line = Array.from(new TextEncoder().encode((message as Text).line), b => String.fromCharCode(b));
             const words = s.beside.map((word, i) => ({ word, times: (message as Text).beside[i] ?? 0, pieces: [' ', ...word] }));
-            return { ...s, line, letters: line.length, words, distinctWords: (message as Text).words, joins: [], made: 0, count: [] };
+            return { ...s, line, letters: line.length, words, distinctWords: (message as Text).words, phraseMerges: [], joins: [], made: 0, count: [] };
         }
         case 'tokenization.Count':
             return { ...s, count: (message as Count).pairs.map(p => ({ number: 0, left: raw(p.left), right: raw(p.right), count: Number(p.count), event })) };

@@ -1,17 +1,19 @@
 // Chooses the scene that a step of the lab shows.
 import type { Sketch } from '../../shared/sketch/sketch';
 import type { Tokenization } from '../tokenization';
-import { drawEmbeddings, drawOpposites, drawPipeline } from './embeddings';
-import { drawLanguages, drawMerges, drawSplits, drawTree, drawWordMerges } from './tokens';
+import { drawEmbeddings, drawOpposites, drawPipeline, drawTraining } from './embeddings';
+import { drawEncodings, drawLanguages, drawMerges, drawSplits, drawTree, drawWordMerges } from './tokens';
 import { drawAngle, drawSkipGram, drawUpdates } from './word2vec';
 
 /** Each line starts with a scene, followed by the parts that sentences add to it or point at. */
 export const parts = [
-    ['splits', 'characters', 'whole-words', 'subwords', 'ids'],
-    ['merges', 'pairs', 'vocabulary'],
+    ['splits', 'characters', 'whole-words'],
+    ['merges', 'pairs', 'merged', 'vocabulary'],
     ['word-merges'],
-    ['table', 'dial', 'contexts', 'similarity'],
-    ['opposites', 'result', 'spelling', 'neighbors'],
+    ['encodings', 'subwords', 'ids'],
+    ['table', 'dial'],
+    ['contexts', 'similarity'],
+    ['opposites', 'result', 'spelling'],
     ['pipeline'],
     ['merge-tree'],
     ['languages', 'longest'],
@@ -24,7 +26,9 @@ export function draw(s: Sketch, state: Tokenization): Sketch {
     if (s.has('splits')) drawSplits(s, state);
     else if (s.has('merges')) drawMerges(s, state);
     else if (s.has('word-merges')) drawWordMerges(s, state);
+    else if (s.has('encodings')) drawEncodings(s, state);
     else if (s.has('table')) drawEmbeddings(s, state);
+    else if (s.has('contexts')) drawTraining(s, state);
     else if (s.has('opposites')) drawOpposites(s, state);
     else if (s.has('pipeline')) drawPipeline(s, state);
     else if (s.has('merge-tree')) drawTree(s, state);

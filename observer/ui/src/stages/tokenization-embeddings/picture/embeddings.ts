@@ -1,7 +1,7 @@
 // From token IDs to vectors: the embedding table, and the angles between its rows.
-import { grouped } from '../../../model/format';
 import { clamp, type Point } from '../../shared/geometry';
 import {
+    around,
     bottom,
     center,
     columns,
@@ -13,8 +13,10 @@ import {
     type Sketch,
     type Tone,
 } from '../../shared/sketch/sketch';
-import type { Nearby, Tokenization } from '../tokenization';
+import type { Nearby, Row, Tokenization } from '../tokenization';
 import { drawIds, drawTokens } from './tokens';
+
+const heading = { tone: 'ink', bold: true, size: 1.1 } as const;
 
 interface Dial {
     /** Draws a vector at its true angle to the first one, which points to the right. */
@@ -40,9 +42,13 @@ export function drawDial(s: Sketch, box: Box, word: string): Dial {
         arrow(name, cosine, tone, dashed = false) {
             const end = tip(cosine, r);
             const label = dashed ? name : `${name}: ${fixed(cosine)}`;
+            // Labels near the top lean away from the zero mark.
             const side = cosine < 0 ? -1 : 1;
             const at = {
-                x: Math.min(end.x + side * 0.7 * f, s.width - s.widthOf(label, { size: 1.15 }) - 4),
+                x: Math.min(
+                    end.x + side * (Math.abs(cosine) < 0.15 ? 1.4 : 0.7) * f,
+                    s.width - s.widthOf(label, { size: 1.15 }) - 4,
+                ),
                 y: end.y - 0.8 * f,
             };
             s.arrow(origin, end, { tone, stroke: dashed ? 1.5 : 3, dashed });
@@ -52,147 +58,163 @@ export function drawDial(s: Sketch, box: Box, word: string): Dial {
     };
 }
 
-/** Draws the rows in the order of their IDs. If there is room, dots stand for the rows in between. */
-function drawTable(s: Sketch, box: Box, vectors: Nearby['rows'], tones: readonly Tone[]): void {
-    const sorted = [...vectors].sort((a, b) => a.number - b.number);
-    sorted.forEach(({ word, number, values }, i) => {
-        const line = rows(box, i / vectors.length, (i + 1) / vectors.length);
-        const roomy = !s.has('dial');
-        const row = inset(line, 2, 0, roomy ? line.height - 2.2 * s.font : 2);
-        const numbers = `[${values
-            .slice(0, 4)
-            .map((value) => fixed(value))
-            .join(', ')}, …]`;
-        if (roomy) s.text(row.x + 8.4 * s.font, bottom(row) + s.font, numbers, { align: 'start', mono: true });
-        if (roomy) s.text(row.x + 5.4 * s.font, (bottom(row) + bottom(line)) / 2, '⋮', { tone: 'accent' });
-        const { y } = center(row);
-        s.text(row.x, y, word, {
-            align: 'start',
-            tone: tones[vectors.findIndex((its) => its.number === number)] ?? 'soft',
-            bold: true,
-        });
-        s.text(row.x + 6.4 * s.font, y, String(number), { align: 'end', mono: true, tone: 'accent' });
-        s.arrow({ x: row.x + 6.7 * s.font, y }, { x: row.x + 8.1 * s.font, y }, { tone: 'accent' });
-        s.vector(inset(row, 0, 0, 0, 8.4 * s.font), values);
-    });
+const tones = ['blue', 'green', 'orange'] as const;
+
+/** Draws one embedding with its token's name in front. */
+function drawRow(s: Sketch, box: Box, { word, values }: Nearby['rows'][number], tone: Tone): void {
+    s.text(box.x, center(box).y, word, { align: 'start', tone, bold: true, size: 1.1 });
+    s.vector(inset(box, 0, 0, 0, 4 * s.font), values);
 }
 
-/** Lists the words that occur near each word. Those that it shares with the first two words are highlighted. */
-function drawContexts(
-    s: Sketch,
-    state: Tokenization,
-    box: Box,
-    words: readonly string[],
-    tones: readonly Tone[],
-): void {
+/** The lookup of one token of the phrase. The rows are in the order of their IDs. */
+function drawTable(s: Sketch, phrase: Row, vectors: Nearby['rows']): void {
     const f = s.font;
-    const contexts = words.map((word) =>
-        (state.company[word] ?? []).filter((its) => its !== 'the' && !words.includes(its)),
-    );
-    const shared = (word: string): boolean => contexts.filter((list) => list.includes(word)).length > 1;
-    s.text(box.x, box.y + 0.5 * f, 'Contexts: surrounding words (shared ones in gold)', {
-        align: 'start',
-        size: 0.9,
-    });
+    const [own] = vectors;
+    const place = phrase.numbers.indexOf(own?.number ?? -1);
+    const chips = drawTokens(s, { ...s.area, height: 2.4 * f }, phrase.pieces, (i) => (i === place ? 'blue' : 'faint'));
+    drawIds(s, chips, phrase.numbers, s.area.y + 4.8 * f);
+    const table = inset(s.area, 10 * f, 0, 2 * f);
+    const title = `our embedding table (${own?.values.length ?? 0} numbers per row)`;
+    s.text(right(table), table.y - 1.2 * f, title, { align: 'end', tone: 'ink' });
+    s.text(s.width / 2, bottom(s.area) - 0.5 * f, 'Blue numbers are positive, and orange ones are negative.');
+    [...vectors]
+        .sort((a, b) => a.number - b.number)
+        .forEach((vector, i) => {
+            const line = inset(rows(table, i / vectors.length, (i + 1) / vectors.length), 0, 0, 0, 2 * f);
+            const row = { ...inset(line, 0, 0, 0, 4 * f), height: 2.2 * f };
+            const { y } = center(row);
+            const numbers = vector.values.slice(0, 3).map((value) => fixed(value));
+            s.text(line.x, y, String(vector.number), { align: 'start', mono: true, tone: 'accent', size: 1.1 });
+            s.text(line.x + 1.2 * f, line.y + line.height / 2 + 1.1 * f, '⋮');
+            drawRow(s, row, { ...vector, word: `␣${vector.word}` }, vector === own ? 'blue' : 'soft');
+            s.text(row.x + 4 * f, bottom(row) + f, `[${numbers.join(', ')}, …]`, { align: 'start', mono: true });
+            if (vector !== own) return;
+            const [from, turn] = [center(chips[place] ?? table).x, s.area.y + 7 * f];
+            const style = { tone: 'accent', stroke: 2 } as const;
+            s.line(
+                [
+                    { x: from, y: turn - 1.2 * f },
+                    { x: from, y: turn },
+                    { x: table.x, y: turn },
+                    { x: table.x, y },
+                ],
+                style,
+            );
+            s.arrow({ x: table.x, y }, { x: line.x - 0.4 * f, y }, style);
+            s.marker('table', table.x + 1.2 * f, turn + 1.2 * f);
+        });
+}
+
+export function drawEmbeddings(s: Sketch, { near, rows: [phrase] }: Tokenization): void {
+    const vectors = near?.untrained.slice(0, 3) ?? [];
+    const [first, second] = vectors;
+    if (!phrase || !first || !second) return;
+    if (!s.reveal('dial')) return drawTable(s, phrase, vectors);
+    drawRow(s, rows(s.area, 0.03, 0.11), first, 'blue');
+    drawRow(s, rows(s.area, 0.15, 0.23), second, 'green');
+    s.note('dial', s.width / 2, rows(s.area, 0.33, 1).y, 'Cosine similarity before training', heading);
+    drawDial(s, rows(s.area, 0.38, 1), first.word).arrow(second.word, second.alike, 'green');
+}
+
+const neighborsOf = (state: Tokenization, word: string, others: readonly string[]): string[] =>
+    (state.company[word] ?? []).filter((its) => its !== 'the' && !others.includes(its));
+
+/** Lists the typical neighbors of each word, and highlights those that are on several lists. */
+function drawNeighbors(s: Sketch, state: Tokenization, box: Box, words: readonly string[]): void {
+    const f = s.font;
+    const lists = words.map((word) => neighborsOf(state, word, words));
+    const shared = (word: string): boolean => lists.filter((list) => list.includes(word)).length > 1;
+    s.text(box.x, box.y + 0.5 * f, 'Typical neighbors in the book', { align: 'start', tone: 'ink' });
     words.forEach((word, i) => {
-        const y = box.y + 1.2 * f + (i + 0.5) * Math.min(2.1 * f, (box.height - 1.2 * f) / words.length);
+        const y = box.y + (2.3 + 1.9 * i) * f;
         s.text(box.x, y, word, { align: 'start', tone: tones[i] ?? 'soft', bold: true });
         let x = box.x + 4 * f;
-        for (const context of [...(contexts[i] ?? [])].sort((a, b) => Number(shared(b)) - Number(shared(a)))) {
-            const width = s.widthOf(context) + 0.6 * f;
+        for (const neighbor of [...(lists[i] ?? [])].sort((a, b) => Number(shared(b)) - Number(shared(a)))) {
+            const width = s.widthOf(neighbor) + 0.6 * f;
             if (x + width > right(box)) break;
-            s.chip({ x, y: y - 0.75 * f, width, height: 1.5 * f }, context, shared(context) ? 'accent' : 'faint', {
-                tone: shared(context) ? 'accent' : 'soft',
-            });
+            s.chip({ x, y: y - 0.75 * f, width, height: 1.5 * f }, neighbor, shared(neighbor) ? 'accent' : 'faint');
             x += width + 0.3 * f;
         }
     });
 }
 
-export function drawEmbeddings(s: Sketch, state: Tokenization): void {
+/** The task that word2vec learns: from an embedding to the token's neighbors, and back. */
+function drawTask(s: Sketch, state: Tokenization, vector: Nearby['rows'][number], other: string): void {
+    const f = s.font;
+    const body = s.small ? inset(s.area, 0, 1.5 * f, 0, 0) : columns(s.area, 0.1, 0.86);
+    const strip = rows(body, 0.08, 0.17);
+    const { x } = center(body);
+    const model = around({ x, y: rows(body, 0.36, 1).y }, 9 * f, 2.8 * f);
+    const targets = rows(body, 0.56, 0.65);
+    s.text(x, strip.y - f, `embedding of “${vector.word}”`, { tone: 'blue', bold: true, size: 1.1 });
+    s.vector(strip, vector.values);
+    s.arrow({ x, y: bottom(strip) + 2 }, { x, y: model.y - 2 }, { stroke: 2 });
+    s.chip(model, 'word2vec', 'ink', { size: 1.3 });
+    s.marker('contexts', model.x - 1.3 * f, center(model).y);
+    neighborsOf(state, vector.word, [other])
+        .slice(0, 4)
+        .forEach((word, i, { length }) => {
+            const chip = inset(columns(targets, i / length, (i + 1) / length), 0, 0.3 * f);
+            s.arrow({ x, y: bottom(model) }, { x: center(chip).x, y: chip.y - 2 });
+            s.chip(chip, word, 'green', { size: 1.1 });
+        });
+    s.text(x, bottom(targets) + 1.2 * f, `neighbors: words that occur near “${vector.word}” in the book`, {
+        tone: 'green',
+    });
+    const side = right(body) + 1.3 * f;
+    const [from, to] = [center(targets).y, center(strip).y];
+    const style = { tone: 'accent', stroke: 2 } as const;
+    s.line(
+        [
+            { x: right(body), y: from },
+            { x: side, y: from },
+            { x: side, y: to },
+        ],
+        style,
+    );
+    s.arrow({ x: side, y: to }, { x: right(body) + 2, y: to }, style);
+    const feedback = s.small ? ['errors update', 'the embedding'] : ['prediction errors', 'update the embedding'];
+    feedback.forEach((text, i) =>
+        s.text(side - 0.5 * f, center(model).y + (1.3 * i - 0.65) * f, text, { tone: 'accent', align: 'end' }),
+    );
+    const contrast = ['GPT models do not use word2vec.', 'They learn embeddings by predicting the next token.'];
+    contrast.forEach((text, i) => s.text(s.width / 2, bottom(s.area) - (2.6 - 1.5 * i) * f, text, { tone: 'ink' }));
+}
+
+export function drawTraining(s: Sketch, state: Tokenization): void {
     const { near } = state;
     const [first, second] = near?.rows ?? [];
     // While the step runs live, the node moves on to the next question's words, whose similarity must stay hidden.
     if (!near || !first || !second || !state.rows[0]?.text.includes(first.word)) return;
-    const f = s.font;
-    const tones = ['blue', 'green'] as const;
-    const frame = s.has('dial') ? rows(s.area, 0, 0.25) : rows(s.area, 0.16, 0.86);
-    const table = inset(frame, 1.7 * f, 0, 0);
-    const heading = frame.y + 0.6 * f;
-    s.marker('table', table.x + 0.8 * f, heading);
-    s.text(table.x + 6.4 * f, heading, 'token ID', { align: 'end', tone: 'accent', size: 0.9 });
-    s.text(table.x + 8.4 * f, heading, `our embedding table (${first.values.length} dimensions)`, {
-        align: 'start',
-        size: 0.9,
-    });
-    drawTable(s, table, near.rows, tones);
-    if (!s.has('dial')) {
-        s.text(s.width / 2, rows(s.area, 0.05, 1).y, `A new phrase: “${state.rows[0]?.text.trim() ?? ''}”`, {
-            tone: 'ink',
-            size: 1.5,
-        });
-        // Training runs before its replay, and on a busy machine it takes long enough to need a label.
-        const note = near.read
-            ? `Recording the training run: ${grouped(near.read)} tokens so far`
-            : 'Blue numbers are positive, and orange ones are negative.';
-        s.text(s.width / 2, rows(s.area, 0.92, 1).y, note, { tone: near.read ? 'ink' : 'soft', size: 0.95 });
-    }
-    if (s.reveal('contexts')) {
-        const contexts = columns(rows(s.area, 0.27, 0.44), s.small ? 0.07 : 0.14, 1);
-        drawContexts(s, state, contexts, [first.word, second.word], tones);
-        s.marker('contexts', contexts.x - 1.1 * f, center(contexts).y);
-    }
-    if (!s.reveal('dial')) return;
-    const progress = near.read ? `after training on ${grouped(near.read)} tokens` : 'before training';
-    s.note('dial', s.width / 2, rows(s.area, 0.485, 1).y, `Cosine similarity ${progress}`, { tone: 'ink' });
-    const dial = drawDial(s, rows(s.area, 0.5, 1), first.word);
-    const start = near.untrained[1]?.alike ?? second.alike;
-    if (second.alike - start > 0.3) dial.arrow('at first', start, 'soft', true);
-    const label = dial.arrow(second.word, second.alike, 'green');
-    if (s.reveal('similarity')) s.marker('similarity', label.x + 2 * f, label.y + 1.7 * f);
+    if (!s.reveal('similarity')) return drawTask(s, state, first, second.word);
+    drawNeighbors(s, state, columns(s.area, s.small ? 0 : 0.2, 1), [first.word, second.word]);
+    s.note('similarity', s.width / 2, rows(s.area, 0.33, 1).y, 'Cosine similarity after training', heading);
+    const dial = drawDial(s, rows(s.area, 0.38, 1), first.word);
+    const start = near.untrained[1]?.alike;
+    if (start !== undefined) dial.arrow(`before: ${fixed(start)}`, start, 'soft', true);
+    dial.arrow(second.word, second.alike, 'green');
 }
 
 export function drawOpposites(s: Sketch, state: Tokenization): void {
-    const { near } = state;
-    const [first, second, third] = near?.rows ?? [];
-    if (!near || !first || !second || !third) return;
+    const [first, second, third] = state.near?.rows ?? [];
+    if (!first || !second || !third) return;
     const f = s.font;
-    s.text(s.width / 2, s.area.y + 0.7 * f, `Cosine similarity to “${first.word}”`, { tone: 'ink', bold: true });
-    const dial = drawDial(s, rows(s.area, 0.05, 0.6), first.word);
+    s.text(s.width / 2, rows(s.area, 0.35, 1).y, `Cosine similarity to “${first.word}”`, heading);
+    const dial = drawDial(s, rows(s.area, 0.38, 1), first.word);
     if (!s.reveal('result')) {
         for (const cosine of [0.7, 0, -0.7]) dial.arrow(`${second.word}?`, cosine, 'green', true);
         return;
     }
     const opposite = dial.arrow(second.word, second.alike, 'green');
     s.marker('result', opposite.x + f, opposite.y - 1.6 * f);
-    const words = s.has('spelling') ? [first, second, third] : [first, second];
-    const left = s.small ? 0 : 0.14;
-    drawContexts(
-        s,
-        state,
-        columns(rows(s.area, 0.62, 0.66 + 0.07 * words.length), left, 1),
-        words.map(({ word }) => word),
-        ['blue', 'green', 'orange'],
-    );
-    if (s.reveal('spelling')) {
-        const rhyme = dial.arrow(third.word, third.alike, 'orange');
-        s.marker('spelling', third.alike < 0 ? rhyme.x - 7.4 * f : rhyme.x + 7.4 * f, rhyme.y);
-    }
-    if (!s.reveal('neighbors')) return;
-    const nearest = near.words[0]?.[0] ?? '';
-    s.note(
-        'neighbors',
-        s.width / 2,
-        rows(s.area, 0.93, 1).y,
-        `The word most similar to “${first.word}” is “${nearest}”.`,
-        {
-            tone: 'ink',
-            bold: true,
-        },
-    );
+    const words = (s.has('spelling') ? [first, second, third] : [first, second]).map(({ word }) => word);
+    drawNeighbors(s, state, columns(s.area, s.small ? 0 : 0.2, 1), words);
+    if (!s.reveal('spelling')) return;
+    const rhyme = dial.arrow(third.word, third.alike, 'orange');
+    s.marker('spelling', third.alike < 0 ? rhyme.x - 7.4 * f : rhyme.x + 7.4 * f, rhyme.y);
 }
 
-/** The summary: text, tokens, IDs and vectors. */
+/** The summary: text, tokens, IDs and one token's vector. */
 export function drawPipeline(s: Sketch, state: Tokenization): void {
     const [row] = state.rows;
     if (!row) return;
@@ -203,21 +225,18 @@ export function drawPipeline(s: Sketch, state: Tokenization): void {
         ['text', 0.06],
         ['tokens', 0.3],
         ['token IDs', 0.55],
-        ['embeddings', 0.8],
+        ['embedding', 0.8],
     ] as const;
     for (const [name, share] of steps) s.text(s.area.x, y(share), name, { align: 'start', tone: 'ink', bold: true });
-    s.text(center(body).x, y(0.06), `“…${row.text}”`, { tone: 'ink', size: 1.6 });
+    s.text(center(body).x, y(0.06), `“${row.text}”`, { tone: 'ink', size: 1.6 });
     s.arrow({ x: center(body).x, y: y(0.06) + 1.3 * f }, { x: center(body).x, y: y(0.3) - 1.5 * f });
     const chips = drawTokens(s, { ...body, y: y(0.3) - 1.3 * f, height: 2.6 * f }, row.pieces, () => 'green');
     drawIds(s, chips, row.numbers, y(0.55));
-    chips.forEach((chip, i) => {
-        const { x } = center(chip);
-        const values = state.near?.rows.find(({ number }) => number === row.numbers[i])?.values ?? [];
-        const width = 0.2 * body.width;
-        const strip = { x: x - width / 2, y: y(0.8) - f, width, height: 2 * f };
-        s.arrow({ x, y: y(0.55) + f }, { x, y: strip.y - 4 }, { tone: 'accent' });
-        s.vector(strip, values.slice(0, 8));
-    });
-    const dimensions = state.near?.rows[0]?.values.length;
-    if (dimensions) s.text(center(body).x, y(0.8) + 2.2 * f, `the first 8 of ${dimensions} dimensions`, { size: 0.9 });
+    const vector = state.near?.rows[0];
+    const chip = chips[row.numbers.indexOf(vector?.number ?? -1)];
+    if (!vector || !chip) return;
+    const { x } = center(chip);
+    s.arrow({ x, y: y(0.55) + f }, { x, y: y(0.8) - f - 4 }, { tone: 'accent' });
+    s.vector({ ...body, y: y(0.8) - f, height: 2 * f }, vector.values);
+    s.text(center(body).x, y(0.8) + 2.2 * f, `Each ID has its own row of ${vector.values.length} numbers.`);
 }

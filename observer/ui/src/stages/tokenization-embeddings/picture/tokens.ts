@@ -43,114 +43,121 @@ export function drawIds(s: Sketch, chips: readonly Box[], ids: readonly number[]
     });
 }
 
+/** Draws the heading of one way to split the phrase, and returns the box for its tokens. */
+function drawSection(s: Sketch, top: number, part: string, name: string): Box {
+    const f = s.font;
+    const box = rows(s.area, top, 1);
+    s.marker(part, box.x + 0.8 * f, box.y + 0.6 * f);
+    s.text(box.x + 2 * f, box.y + 0.6 * f, name, { align: 'start', tone: 'ink', bold: true, size: 1.1 });
+    return { ...box, y: box.y + 1.7 * f, height: 2.8 * f };
+}
+
+function drawVocabulary(s: Sketch, tokens: Box, name: string, entries: readonly string[]): void {
+    const f = s.font;
+    const shelf = { x: tokens.x + 3, y: bottom(tokens) + 0.8 * f, width: tokens.width - 6, height: 3.7 * f };
+    s.rect(shelf, { tone: 'faint', dashed: true, stroke: 1 });
+    s.text(center(shelf).x, shelf.y + f, `vocabulary: ${name}`);
+    s.text(center(shelf).x, shelf.y + 2.6 * f, `${entries.join(', ')}, …`, { mono: true, tone: 'blue' });
+}
+
 export function drawSplits(s: Sketch, state: Tokenization): void {
     const [row] = state.rows;
     if (!row) return;
-    const f = s.font;
-    const three = s.has('subwords');
     s.note('splits', s.width / 2, rows(s.area, 0.05, 1).y, `“${row.text}”`, { tone: 'ink', size: 1.8 });
-    const section = (
-        i: number,
-        part: string,
-        name: string,
-        vocabulary: string,
-        entries: readonly string[] = [],
-    ): Box => {
-        const box = rows(s.area, three ? 0.14 + 0.235 * i : 0.18 + 0.43 * i, 1);
-        const tokens = { ...box, y: box.y + 1.7 * f, height: (s.small ? 2.8 : 3.6) * f };
-        s.marker(part, box.x + 0.8 * f, box.y + 0.6 * f);
-        s.text(box.x + (three && i < 2 ? 0.2 : 2) * f, box.y + 0.6 * f, name, {
-            align: 'start',
-            tone: 'ink',
-            bold: true,
-            size: 1.15,
-        });
-        if (three) {
-            s.text(right(box), box.y + 0.6 * f, `vocabulary: ${vocabulary}`, { align: 'end', size: 0.9 });
-            return tokens;
-        }
-        const shelf = { x: box.x + 3, y: bottom(tokens) + 0.8 * f, width: box.width - 6, height: 3.7 * f };
-        s.rect(shelf, { tone: 'faint', dashed: true, stroke: 1 });
-        s.text(center(shelf).x, shelf.y + f, `vocabulary: ${vocabulary}`);
-        s.text(center(shelf).x, shelf.y + 2.6 * f, `${entries.join(', ')}, …`, { mono: true, tone: 'blue' });
-        return tokens;
-    };
-    const letters = [...new Set(row.text.replaceAll(' ', ''))].sort();
-    const characters = section(0, 'characters', `Characters: ${row.text.length} tokens`, '256 byte values', letters);
-    drawTokens(s, characters, [...row.text], () => 'blue');
-    if (s.reveal('whole-words')) {
-        const words = row.text.split(/(?= )/);
-        const entries = state.words
-            .filter(({ times }) => times > 0)
-            .map(({ word }) => word)
-            .sort();
-        const known = (word = ''): boolean => entries.includes(word.trim());
-        const box = section(
-            1,
-            'whole-words',
-            `Words: ${words.length} tokens`,
-            `${grouped(state.distinctWords)} words${three ? '' : ' from a book'}`,
-            entries,
-        );
-        drawTokens(
-            s,
-            box,
-            words,
-            (i) => (known(words[i]) ? 'blue' : 'fault'),
-            (word) => (known(word) ? shown(word) : '<unknown>'),
-        );
-    }
-    if (row.numbers.length === 0 || !s.reveal('subwords')) return;
-    const box = section(
-        2,
-        'subwords',
-        `BPE: ${row.pieces.length} tokens`,
-        `${grouped(state.sizes[row.list ?? ''] ?? 0)} tokens`,
+    s.text(s.width / 2, rows(s.area, 0.05, 1).y + 1.9 * s.font, spaceLegend, { size: 0.9 });
+    const name = s.has('characters') ? `Characters: ${row.text.length} tokens` : 'Each box is a token.';
+    const characters = drawSection(s, 0.18, 'characters', name);
+    drawTokens(s, characters, Array.from(row.text), () => (s.has('characters') ? 'blue' : 'faint'));
+    drawVocabulary(s, characters, 'single characters', Array.from('abcdefg'));
+    if (!s.reveal('whole-words')) return;
+    const words = row.text.split(/(?= )/);
+    const entries = state.words.filter(({ times }) => times > 0).map(({ word }) => word);
+    const known = (word = ''): boolean => entries.includes(word.trim());
+    const box = drawSection(s, 0.6, 'whole-words', `Words: ${words.length} tokens`);
+    drawTokens(
+        s,
+        box,
+        words,
+        (i) => (known(words[i]) ? 'blue' : 'fault'),
+        (word) => (known(word) ? shown(word) : '<unknown>'),
     );
+    const sample = entries.filter((word) => word.length < 6).sort();
+    drawVocabulary(s, box, `the ${grouped(state.distinctWords)} words of one book`, sample);
+}
+
+/** The phrase after no merges, after the merges of this run, and after GPT-4's. */
+export function drawEncodings(s: Sketch, state: Tokenization): void {
+    const [row] = state.rows;
+    if (!row) return;
+    const f = s.font;
+    const section = (i: number, part: string, name: string, pieces: readonly string[], size: number): Box => {
+        const box = drawSection(s, 0.02 + 0.28 * i, part, `${name}: ${pieces.length} tokens`);
+        s.text(right(box), box.y - 1.1 * f, `vocabulary${s.small ? '' : ' size'}: ${grouped(size)}`, { align: 'end' });
+        return box;
+    };
+    const letters = Array.from(row.text);
+    const counted = (i: number): boolean => s.has('ids') && letters[i] === 'r';
+    drawTokens(s, section(0, 'characters', 'Characters', letters, 256), letters, (i) =>
+        counted(i) ? 'accent' : 'faint',
+    );
+    const ours = section(1, 'encodings', `Our BPE (${state.made} merges)`, state.phrase, 256 + state.made);
+    drawTokens(s, ours, state.phrase, (i) => ((state.phrase[i]?.length ?? 0) > 1 ? 'green' : 'faint')).forEach(
+        (chip, i) => {
+            const merge = state.phraseMerges.find(({ left, right }) => left + right === state.phrase[i]);
+            if (!merge || s.small) return;
+            ['merge', String(merge.number)].forEach((text, line) =>
+                s.text(center(chip).x, bottom(chip) + (0.8 + 1.1 * line) * f, text, { tone: 'green', size: 0.9 }),
+            );
+        },
+    );
+    if (row.numbers.length === 0 || !s.reveal('subwords')) return;
+    const box = section(2, 'subwords', 'GPT-4’s BPE', row.pieces, state.sizes[row.list ?? ''] ?? 0);
     const chips = drawTokens(s, box, row.pieces, () => 'green');
     if (!s.reveal('ids')) return;
-    drawIds(s, chips, row.numbers, bottom(box) + 2.6 * f);
-    s.note('ids', s.width / 2, Math.min(bottom(box) + 4.6 * f, bottom(s.area) - 0.7 * f), 'token IDs', {
-        tone: 'accent',
-    });
+    drawIds(s, chips, row.numbers, bottom(box) + 3 * f);
+    const style = { tone: 'accent', bold: true } as const;
+    const visible = 'Here, each “r” is a separate token that can be counted.';
+    s.text(s.width / 2, rows(s.area, 0.02, 1).y + 5.5 * f, visible, style);
+    s.note('ids', s.width / 2, bottom(box) + 5 * f, 'These token IDs do not show how often “r” occurs.', style);
 }
 
 export function drawMerges(s: Sketch, state: Tokenization): void {
     const f = s.font;
     const heading = { align: 'start', tone: 'ink', bold: true } as const;
-    const text = inset(rows(s.area, 0, 0.46), 2.2 * f, 0, 0);
-    const fit = fitted([...state.line.join('')], text.width, text.height, (s.small ? 1.6 : 2) * f);
-    const newest = state.joins.at(-1);
-    s.marker('merges', s.area.x + 0.8 * f, s.area.y + 0.8 * f);
-    s.text(s.area.x + 2 * f, s.area.y + 0.8 * f, `The book’s first line: ${state.line.length} tokens`, heading);
-    s.text(right(s.area), s.area.y + 0.8 * f, spaceLegend, { align: 'end', size: 0.85 });
-    for (const { x, y, width, piece } of flowWords(state.line, fit.size * 0.62, fit.gap, text.width, fit.line)) {
+    const text = inset(rows(s.area, 0, 0.4), 2.2 * f, 0, 0);
+    const letters = Array.from(state.line.join(''));
+    const fit = fitted(letters, text.width, text.height, (s.small ? 1.6 : 2) * f);
+    // A count and its merge happen at the same instant, so the first sentence leaves the merge out.
+    const joins = s.has('merged') ? state.joins : [];
+    const line = s.has('merged') ? state.line : letters;
+    const newest = joins.at(-1);
+    s.text(s.area.x, s.area.y + 0.8 * f, `The book’s first line: ${line.length} tokens`, heading);
+    for (const { x, y, width, piece } of flowWords(line, fit.size * 0.62, fit.gap, text.width, fit.line)) {
         const tone = newest && piece === newest.left + newest.right ? 'accent' : piece.length > 1 ? 'green' : 'faint';
         const box = { x: text.x + x, y: text.y + y, width, height: 1.6 * fit.size };
         s.chip(box, shown(piece), tone, { mono: true, size: fit.size / f, tone: tone === 'faint' ? 'soft' : tone });
     }
-    const lower = rows(s.area, 0.5, 1);
-    const [pairs, learned] = [columns(lower, 0, 0.6), columns(lower, 0.66, 1)];
+    const lower = rows(s.area, 0.42, 0.9);
+    const [pairs, learned] = [columns(lower, 0, 0.58), columns(lower, 0.62, 1)];
     const y = (i: number): number => lower.y + ((i + 1.6) * lower.height) / 6.3;
-    s.marker('vocabulary', learned.x + 0.8 * f, lower.y + 0.6 * f);
-    s.text(learned.x + 2 * f, lower.y + 0.6 * f, 'Vocabulary', heading);
-    s.chip({ x: learned.x, y: y(0) - 0.8 * f, width: 8.6 * f, height: 1.6 * f }, '256 byte values', 'faint');
-    if (state.made === 0 || !s.reveal('pairs')) return;
+    s.marker('vocabulary', learned.x - 1.1 * f, lower.y + 0.6 * f);
+    s.text(learned.x, lower.y + 0.6 * f, `Vocabulary: ${256 + joins.length} tokens`, heading);
+    s.chip({ x: learned.x, y: y(0) - 0.8 * f, width: 10.4 * f, height: 1.6 * f }, '256 single bytes', 'faint');
+    const notes = ['Each character here is one byte.', 'Pairs never cross from one word into the next.'];
+    notes.forEach((note, i) => s.text(s.width / 2, bottom(s.area) - (1.9 - 1.4 * i) * f, note, { size: 0.9 }));
+    if (state.made === 0) return;
     s.marker('pairs', pairs.x + 0.8 * f, lower.y + 0.6 * f);
-    s.text(
-        pairs.x + 2 * f,
-        lower.y + 0.6 * f,
-        s.small ? 'Pairs in the whole book' : `Pairs in the whole book, before merge ${state.made}`,
-        heading,
-    );
+    s.text(pairs.x + 2 * f, lower.y + 0.6 * f, s.small ? 'Pairs in the book' : 'Pairs in the whole book', heading);
     state.count.forEach((pair, i) => {
-        const tone = i ? 'soft' : 'accent';
-        const width = (pair.count / (state.joins[0]?.count ?? pair.count)) * (pairs.width - 10 * f);
+        const tone = i || !newest ? 'soft' : 'accent';
+        const width = (pair.count / (state.joins[0]?.count ?? pair.count)) * (pairs.width - (s.small ? 10 : 16) * f);
+        const count = grouped(pair.count) + (tone === 'accent' && !s.small ? ', now merged' : '');
         s.text(pairs.x, y(i), `${shown(pair.left)} + ${shown(pair.right)}`, { align: 'start', mono: true, tone });
-        s.rect({ x: pairs.x + 5.6 * f, y: y(i) - 0.5 * f, width, height: f }, { tone, fill: i ? 0.5 : 1, stroke: 0 });
-        s.text(pairs.x + 6 * f + width, y(i), grouped(pair.count), { align: 'start', tone, size: 0.9 });
+        s.rect({ x: pairs.x + 5.6 * f, y: y(i) - 0.5 * f, width, height: f }, { tone, fill: 0.7, stroke: 0 });
+        s.text(pairs.x + 6 * f + width, y(i), count, { align: 'start', tone, size: 0.9 });
     });
-    state.joins.slice(-4).forEach((join, i) => {
+    s.marker('merged', learned.x + 9.8 * f, y(1));
+    joins.slice(-4).forEach((join, i) => {
         const token = shown(join.left + join.right);
         s.text(learned.x, y(i + 1), `merge ${join.number}`, { align: 'start', size: 0.9 });
         s.chip(
