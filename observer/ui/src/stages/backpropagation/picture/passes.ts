@@ -152,7 +152,7 @@ export function drawRipple(s: Sketch, net: Net): void {
         if (i >= shown) return;
         const middle = y(i + 0.5);
         const [name, factor] = steps[i] ?? ['', ''];
-        const side = to - from - 0.9 * f;
+        const side = Math.min(to - from - 0.9 * f, 0.225 * body.width);
         const at = chain.values[i]?.[1] ?? 0;
         const value = link.f(at);
         const frame = around({ x: body.x + 0.17 * body.width, y: middle }, 1.4 * side, side);
