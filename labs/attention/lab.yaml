@@ -5,7 +5,7 @@ group: ai
 revision: 2
 promise: How a transformer finds the earlier words it needs, and why long inputs are expensive.
 question: Which earlier word matters for the next one?
-seconds: 101
+seconds: 100
 strip: hide
 chapters: [induction-heads, causal-mask, scaling]
 
