@@ -444,6 +444,45 @@ static void a_run_of_another_version_is_told_to_be_one(void **state)
     assert_int_equal(ended(pid, SIGINT), 0);
 }
 
+/* The file was written by an earlier version, whose labs asked other questions. */
+static void an_old_notebook_stays_readable_and_counts_as_no_progress(void **state)
+{
+    struct lab *l = *state;
+    char line[400], text[4096];
+    const char *old = ORRERY_SOURCE "/tests/recordings/notebook";
+    assert_int_equal(LAB_RUN(l, text, "notebook", "--add", old), 0);
+    assert_int_equal(LAB_RUN(l, text, "notebook"), 0);
+    assert_non_null(strstr(text, "Who leads next?"));
+    assert_non_null(strstr(text, "Nobody, until a third is back"));
+
+    pid_t pid = START(l, line, "--no-open", "--json", "--port", "0");
+    struct observed o = read_line(line);
+    struct page_client c;
+    page_enter(&c, &o, "");
+    Orrery__NotebookAsk notebook = ORRERY__NOTEBOOK_ASK__INIT;
+    Orrery__Ask ask = ORRERY__ASK__INIT;
+    ask.kind_case = ORRERY__ASK__KIND_NOTEBOOK;
+    ask.notebook = &notebook;
+    Orrery__Tell *tell = page_answer(&c, page_ask(&c, &ask));
+    assert_true(tell && tell->kind_case == ORRERY__TELL__KIND_NOTEBOOK);
+    assert_int_equal(tell->notebook->n_entries, 3);
+    assert_string_equal(tell->notebook->entries[0]->ask, "Who leads next?");
+    orrery__tell__free_unpacked(tell, NULL);
+
+    Orrery__LabsAsk labs = ORRERY__LABS_ASK__INIT;
+    ask.kind_case = ORRERY__ASK__KIND_LABS;
+    ask.labs = &labs;
+    tell = page_answer(&c, page_ask(&c, &ask));
+    assert_true(tell && tell->kind_case == ORRERY__TELL__KIND_LABS);
+    assert_true(tell->labs->n_labs > 0);
+    assert_int_equal(tell->labs->n_trouble, 0);
+    for (size_t i = 0; i < tell->labs->n_progress; i++)
+        assert_int_equal(tell->labs->progress[i]->exercises, 0);
+    orrery__tell__free_unpacked(tell, NULL);
+    page_leave(&c);
+    assert_int_equal(ended(pid, SIGINT), 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -456,6 +495,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(people_are_told_where_it_is, home, leave),
         cmocka_unit_test_setup_teardown(a_run_of_a_terminal_is_shown, home, leave),
         cmocka_unit_test_setup_teardown(a_run_of_another_version_is_told_to_be_one, home, leave),
+        cmocka_unit_test_setup_teardown(an_old_notebook_stays_readable_and_counts_as_no_progress,
+                                        home, leave),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
