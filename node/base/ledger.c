@@ -57,6 +57,25 @@ bool ledger_overflowed(const struct ledger *l)
     return atomic_load(&l->overflowed) != 0;
 }
 
+void ledger_inherit(struct ledger *l, const char *name, uint64_t synced)
+{
+    struct ledger_file *f = name_ok(name) ? ledger_open(l, name) : NULL;
+    if (!f)
+        return;
+    atomic_store(&f->synced, synced);
+    atomic_store(&f->written, synced);
+}
+
+uint64_t ledger_synced(const struct ledger *l, const char *name)
+{
+    for (uint32_t i = 0; i < count(l); i++) {
+        const struct ledger_file *f = &l->files[i];
+        if (atomic_load(&f->used) && strncmp(f->name, name, LEDGER_NAME_MAX) == 0)
+            return atomic_load(&f->synced);
+    }
+    return UINT64_MAX;
+}
+
 struct loss {
     const char *name;
     void (*lose)(void *ctx, const char *name, uint64_t from, uint64_t to);

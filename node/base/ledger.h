@@ -3,7 +3,10 @@
  * A SIGKILL loses no written byte: the kernel keeps it. To play a power cut the agent needs to know
  * which bytes a real disk would not have had. All our files are appended to in preallocated zeroed
  * segments, so two positions a file say it: synced up to here, written up to there. `written` is
- * raised before the write, `synced` after the sync. */
+ * raised before the write, `synced` after the sync.
+ *
+ * Each process has its own ledger, but unsynced bytes survive a restart. The files do not show
+ * which bytes those are, so the agent passes that on with ledger_inherit(). */
 #ifndef ORRERY_BASE_LEDGER_H
 #define ORRERY_BASE_LEDGER_H
 
@@ -30,6 +33,13 @@ struct ledger {
 struct ledger_file *ledger_open(struct ledger *l, const char *name); /* NULL when full. */
 void ledger_close(struct ledger_file *f);
 bool ledger_overflowed(const struct ledger *l);
+
+/* Records that the previous process had synced a file only up to `synced`. The entry loses nothing
+ * in a power failure until the file's log is opened. An invalid name is ignored. */
+void ledger_inherit(struct ledger *l, const char *name, uint64_t synced);
+/* The position up to which a file is synced. UINT64_MAX if it has no entry, and so is all synced.
+ */
+uint64_t ledger_synced(const struct ledger *l, const char *name);
 
 enum ledger_loss {
     LEDGER_LOSE_ALL,    /* Everything unsynced, */

@@ -110,6 +110,22 @@ struct log *log_new(struct disk *disk, const char *name, const struct log_option
     return l;
 }
 
+/* How many bytes of the newest segment are synced after recovery. Its records give only a lower
+ * bound, because no record vouches for the last synced batch. The ledger knows the rest. */
+static uint64_t synced_at_open(struct log *l, struct segment *s)
+{
+    uint64_t least = s->end;
+    if (l->synced < l->last && log_offset_of(l, s, l->synced + 1, &least) != 0)
+        least = 0;
+    if (!l->ledger)
+        return least;
+    char name[LOG_FILE_SIZE];
+    log_file_name(l, s->first, "log", name);
+    uint64_t synced = ledger_synced(l->ledger, name);
+    synced = synced < s->end ? synced : s->end;
+    return synced > least ? synced : least;
+}
+
 struct log *log_open(struct disk *disk, const char *name, const struct log_options *options,
                      struct ledger *ledger, void (*each)(void *ctx, const struct log_recovered *r),
                      void *ctx, char *why, size_t why_size)
@@ -122,10 +138,7 @@ struct log *log_open(struct disk *disk, const char *name, const struct log_optio
     }
     if (l->n > 0) {
         struct segment *s = &l->segments[l->n - 1];
-        uint64_t synced = s->end;
-        if (l->synced < l->last && log_offset_of(l, s, l->synced + 1, &synced) != 0)
-            synced = 0;
-        s->ledger = enter(l, s->first, synced, s->end);
+        s->ledger = enter(l, s->first, synced_at_open(l, s), s->end);
     }
     l->snapshot_planned = l->snapshot;
     return l;
@@ -164,9 +177,7 @@ void log_close(struct log *l)
         log_job_free(job);
     }
     log_job_free(l->spare);
-    for (size_t i = 0; i < l->n; i++)
-        if (l->segments[i].ledger)
-            ledger_close(l->segments[i].ledger);
+    /* Closing syncs nothing, so the segments keep their entries in the ledger. */
     log_forget_segments(l, 0, l->n);
     free(l->segments);
     buf_free(&l->scratch);

@@ -296,6 +296,7 @@ void child_begin(struct uplink *p, Orrery__Begin *b)
         close_child(l);
         return;
     }
+    process_inherit_unsynced(&l->process, l->path);
     configure(l, b->config);
     tell_begun(p, b->life, l->process.pid, at_ns, "");
 }
@@ -324,6 +325,8 @@ static void settle(struct child *l, const Orrery__Settle *how)
                           : how->torn ? LEDGER_LOSE_RANDOM
                                       : LEDGER_LOSE_ALL,
                           how->seed, &taken);
+    else
+        process_save_unsynced(&l->process, l->path);
     settled.lost_bytes = taken.bytes;
     settled.n_taken = taken.n;
     settled.taken = taken.ranges;

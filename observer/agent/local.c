@@ -124,6 +124,8 @@ static void settle(struct life *l)
     folder(l, path, sizeof path);
     if (l->power)
         process_power_cut(process_of(l), path, l->loss, l->power_seed, &taken);
+    else
+        process_save_unsynced(process_of(l), path);
     life_settled(l, &taken);
 }
 
@@ -168,6 +170,7 @@ int local_start(struct life *l, Orrery__NodeConfig *config, char *why, size_t wh
                               why, why_size);
     if (error < 0)
         return error;
+    process_inherit_unsynced(&local->process, path);
     config->directory = path;
     config->address = loopback;
     Orrery__ToNode message = ORRERY__TO_NODE__INIT;

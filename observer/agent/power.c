@@ -5,6 +5,10 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <inttypes.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -74,4 +78,61 @@ void process_power_cut(const struct process *p, const char *directory, enum ledg
     random_seed(&random, seed);
     ledger_power_cut(p->ledger, how, &random, lose, &cut);
     close(cut.directory);
+}
+
+/* The note has one line for each file: the position up to which it is synced, and its name. */
+struct note {
+    char path[PATH_MAX];
+    int fd;
+};
+
+static bool locate_note(struct note *note, const char *directory)
+{
+    int n = snprintf(note->path, sizeof note->path, "%s/unsynced", directory);
+    note->fd = -1;
+    return n > 0 && (size_t)n < sizeof note->path;
+}
+
+static void note_unsynced(void *ctx, const char *name, uint64_t from, uint64_t to)
+{
+    struct note *note = ctx;
+    (void)to;
+    if (note->fd < 0)
+        note->fd = open(note->path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+    if (note->fd >= 0)
+        (void)dprintf(note->fd, "%" PRIu64 " %s\n", from, name);
+}
+
+void process_save_unsynced(const struct process *p, const char *directory)
+{
+    struct note note;
+    if (!p->ledger || !locate_note(&note, directory))
+        return;
+    ledger_power_cut(p->ledger, LEDGER_LOSE_ALL, NULL, note_unsynced, &note);
+    if (note.fd >= 0)
+        close(note.fd);
+}
+
+void process_inherit_unsynced(struct process *p, const char *directory)
+{
+    struct note note;
+    char line[LEDGER_NAME_MAX + 32];
+    if (!locate_note(&note, directory))
+        return;
+    note.fd = open(note.path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
+    unlink(note.path); /* It is out of date as soon as the new process syncs. */
+    FILE *in = note.fd >= 0 ? fdopen(note.fd, "r") : NULL;
+    if (!in) {
+        if (note.fd >= 0)
+            close(note.fd);
+        return;
+    }
+    for (int i = 0; i < LEDGER_FILES_MAX && fgets(line, sizeof line, in); i++) {
+        char *rest;
+        line[strcspn(line, "\n")] = 0;
+        uint64_t synced = strtoull(line, &rest, 10);
+        if (rest > line && *rest == ' ')
+            ledger_inherit(p->ledger, rest + 1, synced);
+    }
+    (void)fclose(in);
 }

@@ -75,6 +75,12 @@ uint64_t process_lost(const struct process *p); /* Events that did not fit; of a
 struct taken;
 void process_power_cut(const struct process *p, const char *directory, enum ledger_loss how,
                        uint64_t seed, struct taken *taken);
+/* A process that ends without a power failure leaves its unsynced bytes in the page cache, where a
+ * later power failure must still find them. The first function notes them in the node's folder. The
+ * second hands them to the next process, and must be called before that process is configured. If
+ * the note cannot be written or read, the bytes count as flushed by the kernel. */
+void process_save_unsynced(const struct process *p, const char *directory);
+void process_inherit_unsynced(struct process *p, const char *directory);
 void process_close(struct process *p);
 
 #endif

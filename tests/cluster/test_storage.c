@@ -273,6 +273,39 @@ static void a_torn_record_is_found_and_dropped(void **state)
     assert_int_equal(lab_end(&l), 0);
 }
 
+/* Runs a command that ends the process, restarts the node and returns a new client. */
+static int reconnect_after(struct lab *l, int client, const char *command)
+{
+    lab_wait(l, LAB_DO(l, command, "n1"), "exit", NULL, 0);
+    close(client);
+    come_back(l);
+    return client_of(l);
+}
+
+/* However the earlier processes ended, a power failure discards exactly the unsynced writes. */
+static void a_restart_does_not_change_what_is_synced(void **state)
+{
+    (void)state;
+    static const char *const endings[] = {"kill", "stop", "power"};
+    struct lab l;
+    begin(&l, NULL, NULL);
+    int client = client_of(&l);
+    set(client, "synced", "1");
+    lab_wait(&l, LAB_DO(&l, "set", "n1", "sync=never"), "setting", NULL, 0);
+    client = reconnect_after(&l, client, "kill");
+    for (size_t i = 0; i < sizeof endings / sizeof *endings; i++) {
+        set(client, "unsynced", "1");
+        client = reconnect_after(&l, client, endings[i]);
+        client = reconnect_after(&l, client, "kill");
+        assert_int_equal(has(client, "unsynced", "1"), strcmp(endings[i], "power") != 0);
+        client = reconnect_after(&l, client, "power");
+        assert_true(has(client, "synced", "1"));
+        assert_false(has(client, "unsynced", "1"));
+    }
+    close(client);
+    assert_int_equal(lab_end(&l), 0);
+}
+
 /* The mutant: replies that do not wait for the disk. The same power cut now takes what was
  * acknowledged, and the checker, which knows nothing of the flaw, sees it. */
 static void with_replies_before_the_sync_the_loss_is_seen(void **state)
@@ -321,6 +354,7 @@ int main(void)
         cmocka_unit_test(a_break_stops_at_each_step_of_a_write),
         cmocka_unit_test(a_checkpoint_can_be_cut_anywhere),
         cmocka_unit_test(a_torn_record_is_found_and_dropped),
+        cmocka_unit_test(a_restart_does_not_change_what_is_synced),
         cmocka_unit_test(with_replies_before_the_sync_the_loss_is_seen),
         cmocka_unit_test(a_full_disk_stops_the_node_with_a_word),
     };
