@@ -23,7 +23,7 @@ struct reason {
      * several, in the order in which they are tried. Where no event is behind it, but what somebody
      * did to nodes and links, it says so: "silence of $about", "no answer of $about" (which was
      * asked), "silence of anybody", "return of anybody". NULL, or nothing is found: whatever caused
-     * the event. */
+     * the event. The field after "of" holds a node's number or its name. */
     const char *because;
     const char
         *mark; /* One or two words, for a strip of time. NULL: it is not told, only passed. */

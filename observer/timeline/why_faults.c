@@ -189,6 +189,26 @@ static bool concerns(const struct past *p, const struct moment *m)
            (process && !p->slept && (p->deserted || (p->ear.from && m->lane == p->ear.from)));
 }
 
+/* For an event that does not say which node it missed. If the fault is one of several exits that
+ * one command caused, any of them may be the reason, so the command is named instead. */
+static uint64_t shared_cause(struct why_search *w, uint64_t fault)
+{
+    const struct landmarks *m = w->marks;
+    struct entry e;
+    if (!why_read(w, fault, &e) || e.head.body != ORRERY__EVENT__BODY_EXIT)
+        return fault;
+    const uint64_t command = e.cause;
+    if (!why_read(w, command, &e) || e.head.body != ORRERY__EVENT__BODY_OPERATOR)
+        return fault;
+    Orrery__Operator *o = orrery__operator__unpack(NULL, e.head.payload.len, e.head.payload.base);
+    uint32_t ended = 0;
+    for (uint32_t node = 1; o && o->command && node < m->n_lanes; node++)
+        ended += ends(o->command, node);
+    if (o)
+        orrery__operator__free_unpacked(o, NULL);
+    return ended > 1 ? command : fault;
+}
+
 static bool look_back(struct why_search *w, struct past *p, uint64_t before)
 {
     const struct landmarks *m = w->marks;
@@ -201,8 +221,10 @@ static bool look_back(struct why_search *w, struct past *p, uint64_t before)
             continue;
         if (!why_read(w, at->ordinal, &e))
             return false;
-        if (is_reason(p, at, &e) && why_read(w, at->ordinal, &e)) {
-            w->fault = p->returns ? 0 : at->ordinal;
+        if (!is_reason(p, at, &e))
+            continue;
+        if (why_read(w, p->deserted ? shared_cause(w, at->ordinal) : at->ordinal, &e)) {
+            w->fault = p->returns ? 0 : e.ordinal;
             why_fault(w, &e, why_add(w, WHY_ROOT, &e));
             return true;
         }
@@ -338,7 +360,7 @@ bool why_disturbed(struct why_search *w, bool returns, const struct entry *befor
         if (!why_read(w, at->ordinal, &e))
             break;
         if (disturbs(&u, returns, at, &e))
-            found = at->ordinal;
+            found = shared_cause(w, at->ordinal);
     }
     if (!why_read(w, found ? found : command, &e))
         return false;

@@ -57,6 +57,24 @@ uint64_t why_number(struct timeline *t, const struct entry *e, const char *name)
     return value > 0 && value < 1.8e19 ? (uint64_t)value : 0;
 }
 
+uint32_t why_node(const struct why_search *w, const struct entry *e, const char *name)
+{
+    const struct fields of = fields_of(w->t, e);
+    struct schema_field f;
+    if (!field_of(&of, name, &f) || !is_text(&f))
+        return (uint32_t)why_number(w->t, e, name);
+    const struct bytes text = wire_bytes(of.body, f.number);
+    uint32_t found = 0;
+    for (uint32_t node = 1; node < timeline_lanes(w->t); node++) {
+        if (!bytes_equal(text, bytes_str(why_name(w, node))))
+            continue;
+        if (found)
+            return 0;
+        found = node;
+    }
+    return found;
+}
+
 /* --- in a pattern --- */
 
 static bool put_raw(struct timeline *t, const struct entry *e, const char *name, struct buf *into)

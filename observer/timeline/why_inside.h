@@ -189,6 +189,8 @@ bool why_has_reason(struct why_search *w, const struct entry *e); /* A row has a
 
 /* why_fields.c */
 uint64_t why_number(struct timeline *t, const struct entry *e, const char *name); /* 0: no such. */
+/* The node that a field refers to, by number or by a name that only one node has. 0: none. */
+uint32_t why_node(const struct why_search *w, const struct entry *e, const char *name);
 /* Appends it with the event's fields put in. False: it has no such field. */
 bool why_pattern(struct timeline *t, const struct entry *e, struct bytes pattern, struct buf *into);
 void why_sentence(const struct why_search *w, const struct entry *e, const struct why_group *g,

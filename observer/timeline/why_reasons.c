@@ -158,7 +158,8 @@ static bool is_of_nodes(struct why_search *w, struct bytes words, const struct e
         return false;
     for (size_t i = 0; i < sizeof spans / sizeof *spans && !ns; i++)
         ns = why_number(w->t, e, spans[i]);
-    return why_unanswered(w, (uint32_t)why_number(w->t, e, field + 5), at.node, ns, asked, &at);
+    const uint32_t from = why_node(w, e, field + 5);
+    return from && why_unanswered(w, from, at.node, ns, asked, &at);
 }
 
 /* 0: none, or what was done is found already. */

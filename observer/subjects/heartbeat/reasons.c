@@ -17,5 +17,10 @@ const struct reason heartbeat_reasons[] = {
      .mark = "heard",
      .say = "{node} got a heartbeat from {peer as node}",
      .detail = "{gap_ns} after the previous heartbeat"},
+    {.of = "move machine=peer to=dead",
+     .because = "heartbeat.Opinion node=$node peer=$of suspected=true",
+     .mark = "dead",
+     .say = "{node} declared {of as node} dead",
+     .detail = "the suspicion had lasted too long"},
     {.of = NULL},
 };

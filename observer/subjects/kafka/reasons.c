@@ -103,7 +103,7 @@ const struct reason kafka_reasons[] = {
      .mark = "group state",
      .say = "group {group} moved to the state {state}"},
     {.of = "kafka.Member what=EXPIRED",
-     .because = "silence of anybody",
+     .because = "silence of $client | silence of anybody",
      .mark = "removed",
      .say = "the coordinator removed {client} from the group",
      .detail = "the member had sent no heartbeat for {silent_ns}"},
