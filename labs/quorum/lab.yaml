@@ -6,7 +6,7 @@ title: Majority Quorum
 group: distributed-systems
 promise: How many replicas a write and a read must wait for, so that the read sees the write.
 question: Only some replicas have the latest write. How many must a read ask?
-seconds: 102
+seconds: 101
 strip: hide
 
 groups:
@@ -33,19 +33,18 @@ terms:
   - {name: majority, say: More than half of the replicas. Any two majorities have a replica in common., words: [majorities]}
   - {name: availability, say: The ability to keep serving requests while some servers are down.}
   - {name: latency, say: The time from sending a request to receiving its result.}
-  - {name: eventual consistency, say: "The guarantee that all replicas agree some time after the writes stop. Until then, reads may be stale."}
+  - {name: linearizability, say: "The guarantee that the replicas behave like a single copy. Once a read has returned a value, no later read returns an older one."}
 
 ending:
   what: >-
-    If R + W > N, every read quorum overlaps every write quorum. A read therefore returns the last acknowledged write or a
-    newer one. A failed write is not rolled back, so a read may return it too. The table assumes three replicas.
+    If R + W > N, every read quorum overlaps every write quorum, so a read cannot miss an acknowledged write.
   alternatives:
-    - {name: "W = 2, R = 2", when: "You need fresh reads, and writes must continue after one crash."}
-    - {name: "W = 1, R = 1", when: "Latency matters most, and stale reads are harmless."}
-    - {name: "W = 3, R = 1", when: "You need fast, fresh reads and can do without writes after a crash."}
+    - {name: Majority quorums, when: "You need up-to-date reads and have to survive a crash."}
+    - {name: Small quorums, when: "Latency matters most, and you can accept stale reads or lost writes."}
+    - {name: "W = N, R = 1", when: "Reads are frequent, and writes can wait until a crashed replica returns."}
+    - {name: "Consensus, such as Raft", when: "The replicas have to behave like a single server, as with locks."}
   real_systems: >-
-    Leaderless databases modeled on Amazon's Dynamo use quorums. Riak lets clients set R and W, and Cassandra offers
-    consistency levels such as ONE, QUORUM and ALL.
+    Cassandra lets a client choose how many replicas each request waits for. The options include ONE, QUORUM and ALL.
   show: [reader, quorums, sizes, overlap, rule]
   at: fresh
   next:
@@ -74,57 +73,66 @@ beats:
     show: [reader]
     tell:
       - {of: replicated, at: replicas, pause: true, say: "To survive crashes, a database stores each value on three servers, called [replicas]."}
-      - {of: hasty, at: writer, pause: true, say: "The writer sends version 2 to all three. To save time, it waits for only one [acknowledgment] (ack)."}
-      - {of: stale, at: reader, pause: true, say: "The reader queries all three and takes the first reply, which lacks the acknowledged write. This is a [stale read]."}
-    shot: {from: replicated, to: stale, pace: 0.02}
+      - {of: hasty, at: writer, pause: true, say: "The writer sends version 2 to all three. To save time, it waits for only one [acknowledgment], or ack."}
+      - {of: stale, at: reader, pause: true, say: "The reader likewise waits for only one reply and gets the old version. This is a [stale read]."}
+    shot: {from: replicated, to: stale, pace: 0.035}
 
   - title: Overlapping quorums
-    watch: Now the writer and the reader each wait for two replicas.
+    watch: The replicas start over with version 1.
     show: [reader, quorums]
-    do: [set all r=2 w=2, set n2 store-ms=5, hold n1 n7, do n6 ask SET x c]
+    do: [set all r=2 w=2 store-ms=5, do n6 ask SET w a W 3]
     until:
+      - event: quorum.Confirmed node=n6
+        then: [set n3 store-ms=1800000000, hold n1 n7, do n6 ask SET w b]
       - {event: quorum.Writes node=n6, as: sent}
       - event: quorum.Confirmed node=n6
         as: written
-        then: do n7 ask GET x
-      - event: quorum.Answered node=n7 writes=3
+        then: do n7 ask GET w
+      - event: quorum.Answered node=n7 writes=2
         as: fresh
         then: hold n1 n7 --off
+      - event: receive Found node=n7 from=1
+        then: kill n2
+      - event: exit node=n2
+        then: do n7 ask GET w
+      - {event: quorum.Answered node=n7 writes=2, as: survived}
     within_ms: 20000
     tell:
-      - {of: written, at: write, pause: true, say: "This time, the writer waits for two replicas. They form the [write quorum]."}
-      - {of: fresh, at: read, pause: true, say: "The reader waits for a [read quorum] of two replicas and keeps the higher version."}
-      - {at: overlap, pause: true, show: [overlap], say: "Both quorums are [majorities], so they must overlap. **At least one reply contains the new version.**"}
-      - {at: sizes, pause: true, show: [sizes], say: "In general, a write waits for W of the N replicas, and a read waits for R."}
-    shot: {from: sent, to: fresh, pace: 0.02}
+      - {of: written, at: write, pause: true, say: "We start over. This time, the writer waits for a [write quorum] of two replicas."}
+      - {of: fresh, at: read, pause: true, say: "The reader waits for a [read quorum] of two replicas and keeps the newer version."}
+      - {at: overlap, pause: true, show: [overlap], say: "Two out of three is a [majority]. **Any two majorities overlap, so at least one reply has the new version.**"}
+      - {of: survived, at: reader, pause: true, say: "When replica B crashes, the other two still form a majority, so reads continue."}
+    shot: {from: sent, to: survived, pace: 0.05}
 
   - title: The general rule
-    show: [reader, quorums, sizes, unknown]
-    do: [set all n=5 w=2 r=3 store-ms=5, do n6 ask SET y a W 5]
+    show: [reader, quorums]
+    do: restart n2
     until:
+      - event: start node=n2
+      - event: link node=n6 peer=2 up=true
+      - event: link node=n7 peer=2 up=true
+        after: start
+        then: [set all n=5 w=2 r=3 store-ms=5, do n6 ask SET y a W 5]
       - event: quorum.Confirmed node=n6
         then: ["set n3,n4,n5 store-ms=1800000000", do n6 ask SET y b]
       - {event: quorum.Confirmed node=n6}
     within_ms: 20000
 
-  - title: When a replica fails
-    show: [sizes, reader]
-    do: [set all n=3 w=3 r=1 store-ms=5, do n6 ask SET z a]
-    until:
-      - {event: quorum.Confirmed node=n6}
-    within_ms: 20000
-
+  # The replicas are at different distances, so that waiting for more replies takes measurably longer.
   - title: Choosing quorum sizes
-    watch: We write and then read, 30 times per row.
+    watch: We measure different quorum sizes on three replicas.
     show: [tradeoff]
-    do: restart n3
+    do:
+      - link all all --delay 5ms --jitter 1ms
+      - link n2 all --delay 20ms --jitter 1ms
+      - link n3 all --delay 40ms --jitter 1ms
+      - link n1 n7 --delay 20ms --jitter 1ms
+      - link n2 n7 --delay 5ms --jitter 1ms
+      - link n6 n7 --delay 0ms --jitter 0ms
+      - set all n=3 w=1 r=1 store-ms=60
+      - do n6 race 30 n7
     until:
-      - event: start node=n3
-      - event: link node=n6 peer=3 up=true
-        as: rejoined
-      - event: link node=n7 peer=3 up=true
-        after: start
-        then: [link all all --delay 5ms --jitter 3ms, link n6 n7 --delay 0ms --jitter 0ms, set all w=1 r=1 store-ms=80, do n6 race 30 n7]
+      - {event: quorum.Asked node=n6, as: began}
       - event: quorum.Raced node=n7
         count: 30
         then: [set all w=3 r=1, do n6 race 30 n7]
@@ -134,21 +142,34 @@ beats:
       - {event: quorum.Raced node=n7, count: 30, as: measured}
     within_ms: 60000
     readings:
-      - {as: quick, measure: write-time w=1, from: rejoined, to: measured}
-      - {as: slow, measure: write-time w=3, from: rejoined, to: measured}
+      - {as: quick, measure: write-time w=1, from: began, to: measured}
+      - {as: slow, measure: write-time w=2, from: began, to: measured}
     tell:
-      - {of: measured, at: latency, check: "{quick} < {slow}", say: "A larger write quorum also adds [latency], because the writer must wait for slower replicas."}
-      - {at: row1, say: "If stale reads are harmless, use small quorums and let replicas catch up later. This is [eventual consistency]."}
-      - {at: majority, show: [majority], say: "Otherwise, majorities are the usual choice, because both reads and writes continue after one crash."}
+      - {of: measured, at: small, check: "{quick} < {slow}", say: "Waiting for a majority adds [latency], so choose smaller quorums if stale reads are harmless."}
+      - {at: write-all, show: [write-all], say: "If writes wait for every replica, reads need only one reply. However, [availability] suffers, because one crash blocks all writes."}
     shot: {from: measured, to: measured, still: true}
+
+  - title: A write that fails
+    show: [reader, quorums, history]
+    do: [link all all --delay 20ms --jitter 1ms, link n6 n7 --delay 0ms --jitter 0ms, set all store-ms=5, do n6 ask SET z a W 3]
+    until:
+      - event: quorum.Confirmed node=n6
+        then: ["set n2,n3 store-ms=1800000000", set n6 timeout-ms=400, do n6 ask SET z b]
+      - {event: quorum.Writes node=n6, as: doomed}
+      - {event: quorum.Stored node=n1 writes=2}
+      - event: quorum.Failed node=n6
+        after: doomed
+        then: set n6 timeout-ms=5000
+      - {event: setting node=n6}
+    within_ms: 20000
 
 exercises:
   - name: smallest-read-quorum
     after_beat: 3
     situation: Now there are five replicas, and a write waits for two of them.
-    ask: What is the smallest R that prevents stale reads?
+    ask: What is the smallest read quorum that prevents stale reads?
     choices: ["2", "3", "4", "5"]
-    show: [reader, quorums, sizes, unknown, overlap]
+    show: [reader, quorums, overlap]
     hide: [overlap]
     do: [hold n1 n7, hold n2 n7, do n7 ask GET y]
     until:
@@ -164,49 +185,47 @@ exercises:
     measure: field of=four_asked name=needed
     when: ["= 2", "= 3", "= 4", "= 5"]
     prove: [three_stale, four_fresh]
-    found: R = 4
+    found: Four replicas
     wrong:
       - Both replies could come from replicas that lack the write.
-      - Three is a majority, but the write quorum is not, so the two can miss each other.
+      - Three replicas are a majority, but all three could lack the write.
       - ""
-      - That is safe, but only three replicas can lack the write.
+      - Five replies would work, but fewer are enough.
     tell:
       - {of: three_stale, at: read, pause: true, say: "Three replicas lack the write, so three replies can all be stale."}
-      - {of: four_fresh, at: overlap, pause: true, say: "A fourth reply must come from the write quorum."}
-      - {at: sizes, pause: true, show: [rule], say: "**Whenever R + W > N, the two quorums must overlap.**"}
-    shot: {from: three_asked, to: four_fresh, pace: 0.025}
+      - {of: four_fresh, at: overlap, pause: true, say: "With four replies, at least one comes from the write quorum."}
+      - {at: sizes, pause: true, show: [sizes, rule], say: "In general, **overlap is guaranteed when the quorum sizes add up to more than the number of replicas.**"}
+    shot: {from: three_asked, to: four_fresh, pace: 0.04}
 
-  - name: write-all-with-a-crash
-    after_beat: 4
-    situation: Now a write waits for all three replicas, so a read can safely take the first reply.
-    ask: If one replica crashes, what still works?
-    choices: [Only reads, Both reads and writes, Neither reads nor writes]
-    show: [sizes, reader]
-    do: kill n3
+  - name: read-after-a-failed-write
+    after_beat: 5
+    situation: Both quorums are majorities again. The write of version 2 fails, because two replicas are too slow. The reader then gets replies from replicas A and B.
+    ask: What does the read return?
+    choices: ["Version 1, because the write failed", "Version 2, because it is newer", "An error, because the replies differ"]
+    show: [reader, quorums, history]
+    do: [hold n3 n7, do n7 ask GET z]
     until:
-      - event: exit node=n3
-        as: crashed
-        then: do n7 ask GET z
+      - {event: quorum.Asked node=n7, as: first_asked}
       - event: quorum.Answered node=n7
-        as: still_reads
-        then: [set n6 timeout-ms=300, do n6 ask SET z b]
-      - event: quorum.Failed node=n6
-        as: timed_out
-        then: set n6 timeout-ms=5000
-      - {event: setting node=n6}
+        as: newer
+        then: [hold n3 n7 --off, hold n1 n7, do n7 ask GET z]
+      - event: quorum.Answered node=n7 writes=1
+        as: older
+        then: [hold n1 n7 --off, set all store-ms=5]
     within_ms: 20000
-    measure: count event='quorum.Failed'
-    when: ["= 1", "= 0", ">= 2"]
-    prove: [still_reads, timed_out]
-    found: Only reads work
+    measure: field of=newer name=writes
+    when: ["= 1", "= 2", "= 0"]
+    prove: [newer]
+    found: The first read returns version 2
     wrong:
+      - The reader cannot tell that the write failed.
       - ""
-      - Two replicas are a majority, but these writes need all three.
-      - A read needs only one reply.
+      - When the replies differ, the reader keeps the newer version.
     tell:
-      - {of: still_reads, at: reader, pause: true, say: "Replica C crashes, but a read needs only one reply."}
-      - {of: timed_out, at: writer, pause: true, say: "The next write reaches only two replicas, so the writer reports a failure. Larger quorums reduce [availability]."}
-    shot: {from: crashed, to: timed_out, pace: 0.09}
+      - {of: newer, at: reader, pause: true, say: "The failed write is not undone, so the reader finds version 2 on replica A."}
+      - {of: older, at: read, pause: true, say: "The next read misses replica A, so it returns the older version."}
+      - {at: single-copy, pause: true, show: [single-copy], say: "Quorums alone therefore do not behave like a single server. That stronger guarantee is called [linearizability]."}
+    shot: {from: first_asked, to: older, pace: 0.04}
 
 goals:
   - ask: Get a write acknowledged while only one replica is running.

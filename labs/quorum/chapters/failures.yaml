@@ -1,5 +1,5 @@
 title: When replicas fail
-promise: See how many crashes majority quorums tolerate, and what happens to a failed write.
+promise: See how the quorum sizes determine which requests survive a crash.
 seconds: 45
 
 terms:
@@ -7,8 +7,8 @@ terms:
 
 ending:
   what: >-
-    Majority quorums keep working as long as more than half of the replicas are running. A write that fails to reach a quorum is
-    not rolled back, so an error means that the outcome is unknown.
+    Majority quorums keep working as long as more than half of the replicas are running. A larger quorum tolerates
+    fewer crashes, and a request that needs every replica tolerates none.
 
 beats:
   - title: One replica fails
@@ -31,47 +31,49 @@ beats:
       - {at: sizes, pause: true, say: "With majorities, three replicas tolerate one failure, and five replicas tolerate two."}
     shot: {from: one_down, to: tolerated, pace: 0.02}
 
-  - title: A write fails
-    watch: Replica B crashes too.
-    do: [set n6 timeout-ms=400, kill n2]
+  - title: Waiting for all replicas
+    show: [sizes, reader]
+    do: restart n3
     until:
-      - event: exit node=n2
-        as: two_down
-        then: do n6 ask SET x c
-      - {event: quorum.Stored node=n1 writes=3}
+      - event: start node=n3
+      - event: link node=n6 peer=3 up=true
+        then: [set all w=3 r=1, do n6 ask SET z a]
+      - {event: quorum.Confirmed node=n6, as: everywhere}
+    within_ms: 20000
+    tell:
+      - {of: everywhere, at: sizes, pause: true, say: "Replica C is back, and we start over with W = 3 and R = 1. These quorums also overlap."}
+    shot: {from: everywhere, to: everywhere, still: true}
+
+exercises:
+  - name: write-all-with-a-crash
+    after_beat: 2
+    situation: Replica C is about to crash again.
+    ask: Which requests will still succeed?
+    choices: [Only reads, Only writes, Both reads and writes, Neither reads nor writes]
+    do: kill n3
+    until:
+      - event: exit node=n3
+        as: crashed
+        then: do n7 ask GET z
+      - event: quorum.Answered node=n7
+        as: still_reads
+        then: [set n6 timeout-ms=300, do n6 ask SET z b]
       - event: quorum.Failed node=n6
-        as: failed
-        after: two_down
+        as: timed_out
         then: set n6 timeout-ms=5000
       - {event: setting node=n6}
     within_ms: 20000
-    tell:
-      - {of: two_down, at: overlap, say: "Replica B crashes too, so only replica A can store version 3."}
-      - {of: failed, at: writer, pause: true, say: "The write times out without a quorum, and the client receives an error."}
-    shot: {from: two_down, to: failed, pace: 0.09}
-
-exercises:
-  - name: failed-write
-    after_beat: 2
-    situation: Replica B restarts with version 2, and a read reaches replicas A and B.
-    ask: What does the read return?
-    choices: ["Version 2, the last acknowledged write", "Version 3, the write that failed", "An error, because the replicas disagree"]
-    do: restart n2
-    until:
-      - event: start node=n2
-        then: do n7 ask GET x
-      - {event: quorum.Asked node=n7, as: asked}
-      - {event: quorum.Answered node=n7, as: answered}
-    within_ms: 20000
-    measure: field of=answered name=writes
-    when: ["= 2", "= 3", "= 0"]
-    prove: [answered]
-    found: It returns version 3
+    measure: count event='quorum.Failed'
+    when: ["= 1", "= 3", "= 0", "= 2"]
+    prove: [still_reads, timed_out]
+    found: Only reads succeed
     wrong:
-      - The replicas do not know which writes were acknowledged.
       - ""
-      - Replicas often disagree, and the reader simply keeps the higher version.
+      - A write needs all three replicas, but a read needs only one.
+      - Two replicas are a majority, but these writes need all three.
+      - A read needs only one reply.
     tell:
-      - {of: answered, at: reader, pause: true, say: "Replica A still has version 3, and the reader keeps the higher version."}
-      - {at: writer, pause: true, say: "**A failed write is not rolled back**, so a later read may return it."}
-    shot: {from: asked, to: answered, pace: 0.02}
+      - {of: still_reads, at: reader, pause: true, say: "The read succeeds, because it needs only one reply."}
+      - {of: timed_out, at: writer, pause: true, say: "The write reaches only two replicas, so it fails. **Larger quorums reduce [availability].**"}
+      - {at: replicas, pause: true, say: "Those two replicas keep version 2, because a failed write is not undone."}
+    shot: {from: crashed, to: timed_out, pace: 0.09}

@@ -4,7 +4,6 @@ promise: See how a later read can return an older version, and how read repair p
 seconds: 50
 
 terms:
-  - {name: linearizability, say: "The guarantee that the replicas behave like a single copy. Once a read has returned a value, no later read returns an older one."}
   - {name: read repair, say: Writing the newest version back to the outdated replicas that a read has found.}
 
 ending:

@@ -1,6 +1,6 @@
 // The picture of the quorum's walk: everything inside, and nothing on another, at any size.
 import { describe, expect, it } from 'vitest';
-import { frameOf, layoutOf } from '../src/stages/quorum/picture/layout';
+import { frameOf, framesOf, layoutOf } from '../src/stages/quorum/picture/layout';
 import { planOf, type Box } from '../src/stages/quorum/plan';
 import { quorum } from '../src/stages/quorum/quorum';
 import { setsOf } from '../src/stages/quorum/sets';
@@ -39,6 +39,11 @@ describe('all groups of a write against all of a read', () => {
 });
 
 describe('the frame of a quorum', () => {
+    it('is split around a replica that is not part of the quorum', () => {
+        const layout = layoutOf(3, 1052, 728);
+        expect(framesOf(layout, [2, 0], 'read')).toEqual([frameOf(layout, [0], 'read'), frameOf(layout, [2], 'read')]);
+        expect(framesOf(layout, [2, 1], 'read')).toEqual([frameOf(layout, [1, 2], 'read')]);
+    });
     it('contains its replicas and no others, and leaves room for its label', () => {
         for (const [width, height] of sizes)
             for (const count of [3, 5]) {

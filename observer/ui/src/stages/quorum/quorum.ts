@@ -80,6 +80,7 @@ export interface Batch {
     r: number;
     wait: number; // ms between the acknowledgment and the read
     stale: readonly boolean[]; // in the order in which the reads finished
+    reading: number; // ns that those reads took in total
 }
 
 export interface Rules {
@@ -218,10 +219,10 @@ function raceOf(s: Quorum, h: Happening, m: Raced): Partial<Dot> {
     return { newest: write?.writes ?? 0, found: read?.writes ?? 0, replica, witnesses, overtaken: write?.legs.find(l => l.node === replica)?.event ?? 0 };
 }
 
-function withTrial(s: Quorum, stale: boolean): readonly Batch[] {
+function withTrial(s: Quorum, stale: boolean, read: Request | undefined): readonly Batch[] {
     const batch = s.batches.at(-1);
     if (!batch || batch.stale.length >= dotsMax) return s.batches;
-    return s.batches.with(-1, { ...batch, w: s.rules.w, r: s.rules.r, stale: [...batch.stale, stale] });
+    return s.batches.with(-1, { ...batch, w: s.rules.w, r: s.rules.r, stale: [...batch.stale, stale], reading: batch.reading + (read?.over ? read.over - read.asked : 0) });
 }
 
 function onRaced(s: Quorum, h: Happening, m: Raced): Quorum {
@@ -229,7 +230,8 @@ function onRaced(s: Quorum, h: Happening, m: Raced): Quorum {
     const next = change(s, h.node, Number(m.read), () => ({ old: m.old, event: h.ordinal }));
     const key = utf8.decode(m.key);
     const example = m.old && isRaced(key) && !s.dots.some(d => d.old) ? key : s.example;
-    return { ...next, example, batches: withTrial(s, m.old), dots: next.dots.map(d => (d.reader === h.node && d.read === Number(m.read) ? { ...d, ...race, answered: h.ns, old: m.old, event: h.ordinal } : d)) };
+    const read = s.requests.findLast(r => r.coordinator === h.node && r.call === Number(m.read));
+    return { ...next, example, batches: withTrial(s, m.old, read), dots: next.dots.map(d => (d.reader === h.node && d.read === Number(m.read) ? { ...d, ...race, answered: h.ns, old: m.old, event: h.ordinal } : d)) };
 }
 
 /* --- messages --- */
@@ -315,7 +317,7 @@ function onSetting(s: Quorum, node: number, settings: readonly { key: string; va
 
 function onOrder(before: Quorum, h: Happening, line: string): Quorum {
     const race = / race \d+(?: n\d+)?(?: (\d+))?/.exec(line);
-    const batch = { w: 0, r: 0, wait: Number(race?.[1] ?? 0), stale: [] };
+    const batch = { w: 0, r: 0, wait: Number(race?.[1] ?? 0), stale: [], reading: 0 };
     const s = race ? { ...before, batches: [...before.batches.slice(1 - batchesMax), batch] } : before;
     const order = / (?:race |(?:series|(ask) \w+) (\S+))/.exec(line);
     return order ? { ...s, ordered: { key: order[2] ?? s.ordered.key, until: h.ns + attention }, example: '', dots: order[1] ? s.dots : [] } : s;

@@ -5,7 +5,7 @@
     import { clamp, edgeToEdge, pointBetween, type Point } from '../../shared/geometry';
     import { replicasOf, type Leg, type Quorum, type Request } from '../quorum';
     import { nameOfVersion, newestOf, readOf, sharedBy, writeOf } from '../scene';
-    import { frameOf, type Box, type Layout } from './layout';
+    import { framesOf, type Box, type Layout } from './layout';
 
     interface Props {
         state: Quorum;
@@ -49,10 +49,12 @@
 
     function noteOf(node: number): string {
         if (isDead(s.lives[node]?.life ?? 'running')) return 'crashed';
-        if (shared.includes(node)) return 'in both';
+        if (shared.includes(node)) return font < 14 ? 'in both' : 'in both quorums';
         if (reads.some((r) => r.repaired.includes(node))) return 'repaired';
         const storing = current?.legs.some((leg) => leg.node === node && leg.arrived > 0 && !leg.done);
-        return current && storing && s.slow.includes(node) ? `writing ${nameOfVersion(current.writes)}` : '';
+        return current && storing && s.slow.includes(node)
+            ? `${font < 14 ? '' : 'still '}writing ${nameOfVersion(current.writes)}`
+            : '';
     }
 
     /** A request goes to every replica, including the running ones that its quorum did not wait for. */
@@ -105,10 +107,11 @@
 
 {#snippet quorum(request: Request, side: 'write' | 'read')}
     {@const rows = rowsOf(request)}
-    {@const frame = frameOf(layout, rows, side)}
+    {@const frames = framesOf(layout, rows, side)}
+    {@const frame = side === 'write' ? frames[0] : frames.at(-1)}
+    {#each frames as part, i (i)}<rect class={`frame ${side}`} {...part} rx="10" />{/each}
     {#if frame}
         {@const above = side === 'write' || !rows.includes(replicas.length - 1)}
-        <rect class={`frame ${side}`} {...frame} rx="10" />
         <text
             class={side}
             x={frame.x + frame.width / 2}
@@ -202,16 +205,28 @@
     {:else if show.has('reader')}
         {@render client(layout.reader, 'reader', readLines, isDone(read) && isStale(read) ? 'bad' : 'read')}
     {/if}
-    {#if show.has('sizes') || show.has('rule')}
+    {#if show.has('rule')}
+        <text class="strong" x={layout.writer.x - radius} y={layout.boxes[0]?.y}>N = {s.rules.n} replicas</text>
+    {/if}
+    {#if show.has('single-copy')}
+        {@const versions = reads.map((r) => nameOfVersion(r.writes))}
+        <g font-size={font * 1.1} text-anchor="middle">
+            <text class="good" {...layout.sizes}>Single server: {versions.map(() => versions[0]).join(', then ')}</text>
+            <text class="bad" x={layout.sizes.x} y={layout.sizes.y + font * 1.6}
+                >These quorums: {versions.join(', then ')}</text
+            >
+        </g>
+    {:else if show.has('sizes') || show.has('rule')}
         {@const r = read?.needed ?? s.rules.r}
         <text class="strong" {...layout.sizes} font-size={font * 1.35} text-anchor="middle">
             {#if show.has('rule')}
-                <tspan class="read">R</tspan> + <tspan class="write">W</tspan> > N, since
+                Rule: <tspan class="read">R</tspan> + <tspan class="write">W</tspan> > N
+                <tspan dx={font * 1.5}>Here:</tspan>
                 <tspan class="read">{r}</tspan>
                 + <tspan class="write">{s.rules.w}</tspan> > {s.rules.n}
             {:else}
                 N = {s.rules.n}, <tspan class="write">W = {s.rules.w}</tspan>,
-                <tspan class="read">R = {show.has('unknown') && !read ? '?' : r}</tspan>
+                <tspan class="read">R = {r}</tspan>
             {/if}
         </text>
     {/if}

@@ -1,9 +1,9 @@
 <!-- A write and a read on their way to the replicas, or the results of many such trials. -->
 <script module lang="ts">
     export const parts = [
-        ...['reader', 'quorums', 'overlap', 'sizes', 'unknown', 'rule', 'history'], // of the cluster
-        ...['trials', 'tradeoff', 'majority'], // of the table
-        ...['replicas', 'last', 'writer', 'write', 'read', 'latency', 'row1', 'row2', 'row3'], // places for markers
+        ...['reader', 'quorums', 'overlap', 'sizes', 'rule', 'history', 'single-copy'], // of the cluster
+        ...['trials', 'tradeoff', 'write-all'], // of the table
+        ...['replicas', 'last', 'writer', 'write', 'read', 'small', 'row1', 'row2', 'row3'], // places for markers
     ] as const;
 </script>
 
@@ -15,6 +15,7 @@
     import { replicasOf, type Quorum } from '../quorum';
     import Cluster from './Cluster.svelte';
     import { layoutOf, tableOf } from './layout';
+    import Tradeoff from './Tradeoff.svelte';
     import Trials from './Trials.svelte';
 
     let { state: s, end, at, width, height, show, beads, asking, nameOf, onbead }: PictureProps<Quorum> = $props();
@@ -23,8 +24,12 @@
     const table = $derived(show.has('trials') || show.has('tradeoff') ? tableOf(width, height) : undefined);
 
     function markerAt(bead: Bead): Point {
+        if (table && show.has('tradeoff')) {
+            const column = bead.at === 'write-all' ? 3 : 1;
+            return { x: table.left + (column * table.width) / 3 - table.font * 1.2, y: table.font * 2.2 };
+        }
         if (table) {
-            const row = { row2: 1, majority: 1, row3: 2, latency: 2 }[bead.at] ?? 0;
+            const row = { row2: 1, row3: 2 }[bead.at] ?? 0;
             return { x: table.left + table.width - 2, y: table.top + row * table.pitch + 2 };
         }
         const { font, radius, writer, reader, boxes, sizes } = layout;
@@ -36,17 +41,20 @@
             reader: { x: reader.x, y: reader.y - radius - font * 1.2 },
             write: { x: sizes.x - font * 6.4, y: first.y - layout.gap * 0.4 - font * 0.9 },
             read: { x: sizes.x + font * 6.4, y: last.y + last.height + layout.gap * 0.4 + font * 0.9 },
-            sizes: { x: sizes.x + font * 9.6, y: sizes.y - font * 0.45 },
+            sizes: { x: sizes.x + font * (show.has('rule') ? 12.6 : 9.6), y: sizes.y - font * 0.45 },
             last: corner(boxes.length - 1),
-            overlap: { ...corner(1), x: first.x + first.width * 0.58 },
+            overlap: { x: first.x + first.width * 0.62, y: corner(1).y + first.height * 0.25 },
+            'single-copy': { x: sizes.x - font * 10, y: sizes.y + font * 0.3 },
         };
         return spots[bead.at] ?? corner(bead.at === '' ? Math.max(0, replicasOf(s).indexOf(bead.node)) : 0);
     }
 </script>
 
 <svg class="picture quorumpic" {width} {height} aria-hidden="true">
-    {#if table}
-        <Trials state={s} {table} {show} />
+    {#if table && show.has('tradeoff')}
+        <Tradeoff state={s} {table} {height} {show} />
+    {:else if table}
+        <Trials state={s} {table} />
     {:else}
         <Cluster state={s} end={end?.()} {at} {layout} {show} {asking} {nameOf} />
     {/if}

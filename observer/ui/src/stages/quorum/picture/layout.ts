@@ -24,9 +24,9 @@ export function layoutOf(count: number, width: number, height: number): Layout {
     const narrow = isNarrow(width);
     const [top, bottom] = [font * 4.6, font * 2.6];
     const pitch = Math.min(font * 9, (height - top - bottom) / Math.max(1, count));
-    const gap = clamp(8, pitch * 0.24, font * 1.7);
+    const gap = clamp(8, pitch * 0.24, font * 2.2);
     const middle = (top + height - bottom) / 2;
-    const boxWidth = narrow ? 112 : font * 11;
+    const boxWidth = narrow ? 112 : font * 12.5;
     const boxes = Array.from({ length: count }, (_, i) => ({
         x: (width - boxWidth) / 2,
         y: middle + (i - count / 2) * pitch + gap / 2,
@@ -43,13 +43,20 @@ export function layoutOf(count: number, width: number, height: number): Layout {
 export function frameOf(layout: Layout, rows: readonly number[], side: 'write' | 'read'): Box | undefined {
     const [first, last] = [layout.boxes[Math.min(...rows)], layout.boxes[Math.max(...rows)]];
     if (!first || !last) return undefined;
-    const [near, far, pad] = [layout.font * 1.1, layout.font * 0.45, layout.gap * 0.4];
+    const [near, far, pad] = [layout.font * 1.1, layout.font * 0.45, layout.gap * (side === 'write' ? 0.42 : 0.24)];
     return {
         x: first.x - (side === 'write' ? near : far),
         y: first.y - pad,
         width: first.width + near + far,
         height: last.y + last.height - first.y + 2 * pad,
     };
+}
+
+/** One frame for each run of adjacent rows, so that a quorum never encloses a replica that is not part of it. */
+export function framesOf(layout: Layout, rows: readonly number[], side: 'write' | 'read'): Box[] {
+    const firsts = rows.filter((row) => !rows.includes(row - 1)).sort((a, b) => a - b);
+    const lasts = rows.filter((row) => !rows.includes(row + 1)).sort((a, b) => a - b);
+    return firsts.flatMap((first, i) => frameOf(layout, [first, lasts[i] ?? first], side) ?? []);
 }
 
 export interface Table {

@@ -1,0 +1,99 @@
+<!-- One column for each choice of quorum sizes, with what its trials measured. -->
+<script lang="ts">
+    import { sizeOf, type Batch, type Quorum } from '../quorum';
+    import type { Table } from './layout';
+
+    interface Props {
+        state: Quorum;
+        table: Table;
+        height: number;
+        show: ReadonlySet<string>;
+    }
+
+    interface Cell {
+        text: string;
+        tone: 'strong' | 'good' | 'bad';
+        bar?: number; // ns
+        caveat?: string;
+    }
+
+    let { state: s, table, height, show }: Props = $props();
+
+    const { font, left, width } = $derived(table);
+    const n = $derived(s.rules.n);
+    const batches = $derived(
+        s.batches
+            .filter(({ w, stale }) => stale.length > 0 && (w < n || show.has('write-all')))
+            .slice(-3)
+            .toSorted((a, b) => a.w - b.w),
+    );
+    const chosen = $derived(show.has('write-all') ? 2 : 0);
+    const column = $derived(width / 3);
+    const top = $derived(font * 5.8);
+    const pitch = $derived(Math.min(font * 6.8, (height - top - font * 0.8) / 4));
+    const longest = $derived(Math.max(1, ...Object.values(s.took).map(({ sum, writes }) => sum / writes)));
+
+    const nameOf = (w: number): string => (w === n ? 'Wait for all' : 2 * w > n ? 'Majorities' : 'Small quorums');
+    const latency = (ns: number): Cell => ({ text: `${Math.round(ns / 1e6)} ms`, tone: 'strong', bar: ns });
+
+    function writeLatency({ w }: Batch): Cell {
+        const took = s.took[sizeOf(w, n)];
+        return latency(took ? took.sum / took.writes : 0);
+    }
+
+    function staleReads({ stale }: Batch): Cell {
+        const count = stale.filter(Boolean).length;
+        return { text: `${count} of ${stale.length}`, tone: count > 0 ? 'bad' : 'good' };
+    }
+
+    const afterCrash = ({ w }: Batch): Cell =>
+        w < n
+            ? { text: 'still available', tone: 'good', caveat: w === 1 ? 'but can lose writes' : '' }
+            : { text: 'writes blocked', tone: 'bad' };
+
+    const rows = $derived([
+        { name: 'Mean write latency', side: 'write', cellOf: writeLatency },
+        { name: 'Mean read latency', side: 'read', cellOf: (b: Batch) => latency(b.reading / b.stale.length) },
+        { name: 'Stale reads', side: '', cellOf: staleReads },
+        ...(show.has('write-all') ? [{ name: 'After one crash', side: '', cellOf: afterCrash }] : []),
+    ]);
+</script>
+
+<g font-size={font}>
+    <text x={left} y={font * 1.2}>Measured on {n} replicas, with slowed disks and links</text>
+    {#each batches as batch, i (i)}
+        {@const x = left + i * column + font * 0.6}
+        {@const inner = column - font * 1.6}
+        <rect
+            class="panel"
+            class:chosen={i === chosen}
+            x={left + i * column}
+            y={font * 2.2}
+            width={column - font * 0.4}
+            height={top + rows.length * pitch - font * 2.2}
+            rx="8"
+        />
+        <text class="strong" {x} y={font * 3.8} font-size={font * 1.15}>{nameOf(batch.w)}</text>
+        <text {x} y={font * 5.2}
+            ><tspan class="write">W = {batch.w}</tspan>, <tspan class="read">R = {batch.r}</tspan></text
+        >
+        {#each rows as { name, side, cellOf }, row (name)}
+            {@const { text, tone, bar, caveat } = cellOf(batch)}
+            {@const y = top + row * pitch}
+            <path class="wire" d={`M${x} ${y}h${inner}`} />
+            <text {x} y={y + pitch * 0.28} font-size={Math.max(12, font * 0.9)}>{name}</text>
+            <text class={tone} {x} y={y + pitch * 0.6} font-size={font * 1.25}>{text}</text>
+            {#if caveat}<text class="bad" {x} y={y + pitch * 0.86} font-size={Math.max(12, font * 0.9)}>{caveat}</text
+                >{/if}
+            {#if bar !== undefined}
+                <rect
+                    class={`latency ${side}`}
+                    {x}
+                    y={y + pitch * 0.7}
+                    width={inner * Math.min(1, bar / longest)}
+                    height={pitch * 0.16}
+                />
+            {/if}
+        {/each}
+    {/each}
+</g>
