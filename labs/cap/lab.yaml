@@ -4,30 +4,32 @@ title: CAP Theorem
 group: distributed-systems
 promise: When the network splits, a replica that is cut off must either risk returning stale data or refuse to answer.
 question: Should a replica answer when it cannot reach the others?
-seconds: 106
+seconds: 104
 strip: hide
 chapters: [quorum-intersection, latency, single-primary]
 
 terms:
   - {name: replica, say: One of several nodes that each store a copy of the same data., words: [replicas]}
-  - {name: network partition, say: "A network failure in which some nodes keep running but cannot reach the others. It is the P in CAP.", words: [partition]}
+  - {name: network partition, say: "A network failure in which some nodes keep running but cannot reach the others.", words: [partition]}
   - {name: stale read, say: A read that returns an old value although a newer write has already been acknowledged.}
-  - {name: availability, say: "Every request to a running replica eventually succeeds. An error does not count. It is the A in CAP."}
+  - {name: availability, say: "Every request to a running replica eventually succeeds. An error does not count. It is the A in CAP.", words: [available]}
   - {name: AP, say: "A system that stays available during a partition, and so gives up consistency."}
   - {name: quorum, say: "The number of replicas that must take part in a request. Here it is a majority, which is two of three."}
-  - {name: linearizability, say: "Every read returns the latest acknowledged write or a newer one, as if there were only one copy. It is the C in CAP, and it differs from the C in ACID."}
+  - {name: linearizability, say: "Every read returns the latest acknowledged write or a newer one, as if there were only one copy. It is the C in CAP, and it differs from the C in ACID.", words: [consistent]}
+  - {name: partition tolerance, say: "A system's guarantees still hold when the network loses messages between its nodes. It is the P in CAP."}
+  - {name: eventual consistency, say: "The guarantee that the replicas agree again once writes stop and all updates arrive."}
   - {name: CP, say: "A system that stays consistent during a partition, and so gives up availability."}
   - {name: CAP theorem, say: No replicated system can guarantee both linearizability and availability if the network can partition.}
 
 ending:
   what: >-
-    CAP stands for consistency, availability and partition tolerance. You cannot prevent partitions, so you must decide
-    whether to give up consistency or availability when one occurs.
+    A replica that is cut off cannot know whether its data is current. It has to either risk a stale read or refuse.
+    Without a partition, a system can be both consistent and available.
   alternatives:
-    - {name: CP, when: "Stale data is worse than an error, as with locks and bookings."}
     - {name: AP, when: "An error is worse than stale data, and you can resolve conflicting writes."}
+    - {name: CP, when: "Stale data is worse than an error, as with locks and bookings."}
   real_systems: >-
-    Google Spanner and etcd choose consistency. Cassandra favors availability by default, but each request can ask for a quorum.
+    Google Spanner and etcd favor consistency. Cassandra favors availability by default.
   show: [ap, cp, guarantees]
   at: both_read
   next:
@@ -84,106 +86,119 @@ beats:
       - {event: caller.Told node=n7 value=zoo outcome=ANSWERED, count: 2, after: split, as: wrote_zoo}
     within_ms: 20000
     tell:
-      - {of: stored, at: replica-b, pause: true, say: "Alice and Bob store their meeting place, “park”, on three [replicas] in case one fails."}
+      - {of: stored, at: replica-b, pause: true, say: "Alice and Bob store their meeting place, “park”, on three servers called [replicas]."}
       - {of: split, at: partition, pause: true, say: "A [network partition] cuts off replica 3 and Bob from the others."}
       - {of: wrote_zoo, at: alice, pause: true, say: "Alice changes the place to “zoo”, but the update cannot reach replica 3."}
     shot: {from: stored, to: wrote_zoo, pace: 0.12}
 
-  - title: Is “park” still correct?
+  - title: Two cases that look the same
     show: [ap, two-cases]
     tell:
-      - {of: wrote_zoo, at: partition, say: "Replica 3 hears nothing before or after Alice's update, so it cannot know whether “park” is still correct."}
-      - {at: footer-2, say: "Returning “park” after the update would be a [stale read]."}
+      - {of: wrote_zoo, at: footer, say: "Replica 3's value is now stale, but it would be correct if Alice had changed nothing."}
+      - {at: partition, show: [hidden], say: "**Replica 3 cannot tell these two cases apart,** because it hears nothing either way."}
     shot: {from: wrote_zoo, to: wrote_zoo, still: true}
 
   - title: Answer or refuse
-    show: [ap, cp, unnamed, reached]
+    show: [ap, cp, unnamed, guarantees]
     do: do n8 ask n3,n6 GET x
     until:
       - {event: caller.Asks node=n8, as: reads}
+      - {event: receive node=n3 from=8, as: arrived}
       - {event: caller.Told node=n8 replica=3 value=park, as: stale}
       - {event: caller.Told node=n8 replica=6 outcome=REFUSED, after: reads, as: refused}
       - {event: caller.Told node=n8, count: 2, after: reads, as: both_read}
     within_ms: 20000
     tell:
-      - {of: stale, at: bob, pause: true, say: "We compare two clusters. On the left, replica 3 answers Bob anyway."}
-      - {at: title, pause: true, say: "The left cluster provides [availability]: every running replica answers without an error."}
-      - {of: refused, at: bob-2, pause: true, say: "On the right, replica 3 refuses because it cannot reach a [quorum] (a majority)."}
-      - {at: title-2, pause: true, say: "The cluster on the right provides consistency ([linearizability]): no read is ever stale."}
-    shot: {from: reads, to: both_read, pace: 0.12}
+      - {of: arrived, at: bob, pause: true, say: "Bob asks for the meeting place. Replica 3 can either answer or refuse."}
+      - {of: stale, at: bob, pause: true, say: "An [available] system answers every request, so Bob gets a [stale read]."}
+      - {of: refused, at: bob-2, pause: true, say: "A [consistent] system never returns stale data, so Bob gets an error."}
+    shot: {from: reads, to: both_read, pace: 0.09}
 
   - title: The CAP theorem
-    show: [ap, cp, guarantees]
+    show: [ap, cp, theorem]
     tell:
-      - {of: served, at: partition, say: "The [CAP theorem] says that no system can guarantee both consistency (C) and availability (A) during a partition (P)."}
-      - {at: title, say: "The available cluster is called [AP], and the consistent cluster is called [CP]."}
-    shot: {from: served, to: served, still: true}
+      - {of: both_read, at: theorem, say: "**The [CAP theorem] says that no system can guarantee both consistency and availability during a partition.**"}
+      - {at: designs, show: [designs], say: "Real networks fail, so you need [partition tolerance]. That leaves two designs, [AP] and [CP]."}
+    shot: {from: both_read, to: both_read, still: true}
 
-  - title: After the partition
-    show: [ap, cp, writes]
-    do: link all all --no-cut
+  - title: Writes on both sides
+    show: [ap, named]
+    do: do n8 ask n3,n6 SET x beach
     until:
+      - {event: caller.Asks node=n8, as: writes_beach}
+      - {event: caller.Told node=n8 replica=3 outcome=ANSWERED}
+      - {event: caller.Told node=n8 replica=6 outcome=REFUSED, after: writes_beach}
+    within_ms: 20000
+
+  - title: Another partition
+    show: [cp, named, recent]
+    do: "cut n1,n2,n4,n5,n7/n3,n6,n8"
+    until:
+      - {event: operator command.cut.a>0}
+    within_ms: 20000
+
+  - title: Which should you choose?
+    show: [ap, cp, outcomes]
+    tell:
+      - {of: healed, at: title, say: "Choose AP when errors hurt more than stale data, as in a news feed."}
+      - {at: title-2, show: [choose-cp], say: "Choose CP when conflicting writes are unacceptable, as in a booking system."}
+    shot: {from: healed, to: healed, still: true}
+
+exercises:
+  - name: read-after-an-isolated-write
+    after_beat: 5
+    situation: The partition continues. In the AP system, Bob changes the place to “beach”, and Alice then asks where to meet.
+    ask: What does Alice get?
+    choices: ["The value “beach”", "The value “zoo”", "An error that reports the conflict"]
+    show: [ap, named]
+    do: do n7 ask n1 GET x
+    until:
+      - {event: caller.Asks node=n7, as: alice_reads}
+      - {event: caller.Told node=n7 replica=1, as: disagree, then: link all all --no-cut}
       - {event: operator, as: reconnected}
-      - {event: cap.Kept group=always value=beach, count: 2, then: set n4-n6 patience-ms=2500}
+      - {event: cap.Kept group=always value=beach, count: 2, then: set n4-n5 patience-ms=2500}
       - {event: raft.Applied node=n6, after: reconnected, then: set n4-n6 check-quorum=true}
       # Either cluster may catch up first, so the second of the two commands marks the end.
       - {event: operator command.set.nodes>0, count: 2, after: reconnected, as: healed}
     within_ms: 20000
-    tell:
-      - {of: healed, at: alice, pause: true, say: "Once reconnected, the AP replicas must resolve the conflict. Under their last-write-wins policy, “beach” replaces “zoo”."}
-      - {at: footer, pause: true, show: [uses], say: "Choose AP when stale data does little harm, as in a news feed."}
-      - {at: footer-2, pause: true, say: "Choose CP when stale data is costly, as in a booking system."}
-    shot: {from: reconnected, to: healed, pace: 0.4}
-
-exercises:
-  - name: majority-side
-    after_beat: 3
-    situation: The partition continues. Alice now reads from replica 1 in the cluster that needs a quorum.
-    ask: What does Alice get?
-    choices: [The same error as Bob, No reply until the partition heals, The value “zoo”]
-    show: [cp, unnamed, reached]
-    do: do n7 ask n1,n4 GET x
-    until:
-      - {event: caller.Asks node=n7, as: alice_reads}
-      - {event: caller.Told node=n7 outcome=ANSWERED, count: 2, as: served}
-    within_ms: 20000
-    measure: "count event='caller.Told node=n7 replica=4 value=zoo'"
-    when: ["= 0", "> 1", "= 1"]
-    prove: [served]
+    measure: "count event='caller.Told node=n7 replica=1 value=zoo'"
+    when: ["= 0", "= 1", "> 1"]
+    prove: [disagree]
     found: Alice reads “zoo”
     wrong:
-      - Only a replica that cannot reach a quorum refuses.
-      - Replica 1 does not need to hear from replica 3.
+      - Bob's write cannot cross the partition.
       - ""
+      - Replica 1 does not know that there is a conflict.
     tell:
-      - {of: served, at: alice, pause: true, say: "Replicas 1 and 2 form a quorum, so their side keeps working."}
-      - {at: partition, pause: true, say: "Only one side can have a quorum, so Alice cannot miss a newer write."}
-    shot: {from: alice_reads, to: served, pace: 0.1}
+      - {of: disagree, at: alice, pause: true, say: "Both sides accepted writes, so Alice and Bob now expect to meet in different places."}
+      - {of: healed, at: replica-b, pause: true, show: [writes], say: "When the partition heals, this system keeps the later write. The replicas agree again, which is called [eventual consistency]."}
+    shot: {from: alice_reads, to: healed, pace: 0.15}
 
-  - name: isolated-write
-    after_beat: 4
-    situation: Bob is still cut off and has never seen “zoo”. He writes “beach” to both clusters.
-    ask: Which clusters accept his write?
-    choices: ["Neither, because it conflicts with “zoo”", Only the AP cluster, "Both, because a write cannot be stale"]
-    show: [ap, cp, writes]
-    do: do n8 ask n3,n6 SET x beach
+  - name: isolated-but-current
+    after_beat: 6
+    situation: The CP system rejected Bob's write, and all its replicas now hold “zoo”. The network splits again, but this time nobody writes.
+    ask: What does Bob get when he reads?
+    choices: ["The value “zoo”", "The value “zoo” with a warning", "An error"]
+    show: [cp, named, recent]
+    do: do n8 ask n6 GET x
     until:
-      - {event: caller.Asks node=n8, as: writes_beach}
-      - {event: caller.Told node=n8 replica=3 outcome=ANSWERED, as: accepted}
-      - {event: caller.Told node=n8 replica=6 outcome=REFUSED, after: writes_beach, as: rejected}
-      - {event: caller.Told node=n8, count: 2, after: writes_beach, as: diverged}
+      - {event: caller.Asks node=n8, as: reads_again}
+      - {event: caller.Told node=n8 replica=6, as: unsure, then: do n7 ask n4 SET x cafe}
+      - {event: caller.Told node=n7 replica=4 outcome=ANSWERED, as: served, then: set n6 patience-ms=2500}
+      - {event: setting node=n6, then: link all all --no-cut}
     within_ms: 20000
-    measure: "count event='caller.Told node=n8 outcome=ANSWERED'"
-    when: ["= 0", "= 1", "= 2"]
-    prove: [accepted, rejected]
-    found: Only the AP cluster
+    measure: "count event='caller.Told node=n8 outcome=REFUSED'"
+    when: ["= 0", "> 1", "= 1"]
+    prove: [unsure]
+    found: Bob gets an error
     wrong:
-      - Replica 3 does not know about “zoo”, so it sees no conflict.
+      - We can see that “zoo” is up to date, but replica 3 cannot.
+      - A consistent system never returns a value that might be stale.
       - ""
-      - If the CP cluster accepted the write, Alice's next read would be stale.
     tell:
-      - {of: diverged, at: bob, pause: true, say: "Availability applies to writes too, so the AP replicas now hold conflicting values."}
-    shot: {from: writes_beach, to: diverged, pace: 0.25}
+      - {of: unsure, at: bob, pause: true, say: "Replica 3 refuses, because it cannot know that nobody has written."}
+      - {of: served, at: alice, pause: true, show: [quorums], say: "Each request needs a majority of the replicas, called a [quorum]. Alice's side has one, so she can still change the place."}
+    shot: {from: reads_again, to: served, pace: 0.2}
 
 goals:
   - ask: Make the CP cluster refuse a request without cutting a link.

@@ -42,8 +42,8 @@ describe('Raft as the store that asks first', () => {
 describe('what clients were told of their saves', () => {
     it('is untrue for one of them, once the sides of the store that always answers are one again', () => {
         const told = (s: Cap): string[] => s.stores.slice(0, 2).flatMap(o => [16, 17].map(c => resultOf(s, o, lastRequest(s, o, c, true) ?? save).text));
-        expect(told(until(save.told))).toEqual(['wrote “zoo”', 'wrote “sea”', 'wrote “zoo”', 'tried “sea” (rejected)']);
-        expect(told(until(end.talks.find(t => t.asked > save.told)?.asked ?? 0))[0]).toBe('wrote “zoo” (replaced)');
+        expect(told(until(save.told))).toEqual(['wrote “zoo”', 'wrote “sea”', 'wrote “zoo”', 'could not write “sea”']);
+        expect(told(until(end.talks.find(t => t.asked > save.told)?.asked ?? 0))[0]).toBe('wrote “zoo” (overwritten)');
     });
 });
 

@@ -5,7 +5,7 @@
     import { distance, pointBetween, textWidth } from '../shared/geometry';
     import { isCut } from '../shared/links';
     import Message from '../shared/Message.svelte';
-    import { clientsOf, heldBy, type Cap, type Store } from './cap';
+    import { clientsOf, heldBy, type Cap, type Store, type Talk } from './cap';
     import { linkBetween, type Box, type Layout } from './layout';
     import { colorOf, lastRequest, messagesOf, replicaOf, resultOf } from './scene';
 
@@ -18,10 +18,24 @@
         title?: string;
         known?: readonly Trip[] | undefined; // the flights at the end of a replay
         writesOnly?: boolean; // clients show their last write instead of their last request
+        since?: number; // clients do not show requests from before this time
+        lowerOnly?: boolean; // the upper replicas and their client are not drawn
         quiet?: boolean; // no messages are drawn
     }
 
-    let { state: s, at, store, layout, nameOf, title = '', known, writesOnly = false, quiet = false }: Props = $props();
+    let {
+        state: s,
+        at,
+        store,
+        layout,
+        nameOf,
+        title = '',
+        known,
+        writesOnly = false,
+        since = 0,
+        lowerOnly = false,
+        quiet = false,
+    }: Props = $props();
     const k = $derived(layout.scale);
     const clients = $derived(clientsOf(s).slice(0, 2));
     const replicas = $derived([...layout.replicas]);
@@ -37,6 +51,11 @@
             })),
         ),
     );
+
+    function requestOf(client: number): Talk | undefined {
+        if (since === 0) return lastRequest(s, store, client, writesOnly);
+        return s.talks.findLast((t) => t.client === client && t.asked >= since && store.members.includes(t.replica));
+    }
 
     /** A client's messages run straight up or down to the replica. */
     function boxOf(node: number, other: number): Box | undefined {
@@ -65,7 +84,7 @@
             const isDuplicate =
                 isTight && all.slice(i + 1).some((f) => f.label === flight.label && f.from === flight.from);
             // In a narrow column, the label of a blocked query would hide its arrow.
-            const hidesArrow = flight.lost && flight.kind === 'query' && layout.width < 420;
+            const hidesArrow = flight.lost && flight.kind === 'query' && layout.width < 300;
             return [{ flight, line, color, label: fits && !isDuplicate && !hidesArrow ? flight.label : '' }];
         }),
     );
@@ -96,9 +115,9 @@
             >partition</text
         >
     {/if}
-    {#each clients as client, i (client)}
-        {@const box = layout.clients[i] ?? layout.clients[0]}
-        {@const request = lastRequest(s, store, client, writesOnly)}
+    {#each clients.slice(lowerOnly ? 1 : 0) as client (client)}
+        {@const box = layout.clients[clients.indexOf(client)] ?? layout.clients[0]}
+        {@const request = requestOf(client)}
         {@const result = request && resultOf(s, store, request)}
         {@const replica = layout.replicas.get(replicaOf(s, store, client) ?? 0)}
         {#if replica}<path class="link" d={`M${replica.x} ${box.y}V${replica.y}`} />{/if}
@@ -110,7 +129,7 @@
             >
         </g>
     {/each}
-    {#each replicas as [node, box] (node)}
+    {#each replicas.filter(([node]) => !lowerOnly || layout.lower.includes(node)) as [node, box] (node)}
         {@const value = heldBy(s, node)}
         {@const life = s.lives[node]?.life}
         {@const name =

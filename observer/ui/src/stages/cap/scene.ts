@@ -3,7 +3,7 @@ import { hasArrived, progress, type Flight, type Trip } from '../shared/flights'
 import { heldBy, type Cap, type Store, type Talk } from './cap';
 import type { Details } from './messages';
 
-const palette = ['var(--k-data)', 'var(--k-vote)', 'var(--k-control)'];
+const palette = ['var(--k-vote)', 'var(--k-data)', 'var(--k-control)'];
 
 /** Each value keeps one color, which depends on the order in which the values were first written. */
 export function colorOf(s: Cap, value: string): string {
@@ -33,11 +33,11 @@ export function resultOf(s: Cap, store: Store, t: Talk): Result {
     if (t.told === 0) return { text: t.saves ? `is writing “${t.value}”` : 'is reading', bad: false };
     // A rejected write is no longer highlighted once the network has changed.
     if (t.refused && t.saves)
-        return { text: `tried “${t.value}” (rejected)`, bad: t.asked >= (s.episodes.at(-1)?.at ?? 0) };
+        return { text: `could not write “${t.value}”`, bad: t.asked >= (s.episodes.at(-1)?.at ?? 0) };
     if (t.refused) return { text: 'gets an error', bad: true };
     if (!t.saves) return { text: `reads “${t.value}”${t.old ? ' (stale)' : ''}`, bad: t.old };
     const isLost = store.members.every((node) => heldBy(s, node) !== t.value);
-    return { text: `wrote “${t.value}”${isLost ? ' (replaced)' : ''}`, bad: isLost };
+    return { text: `wrote “${t.value}”${isLost ? ' (overwritten)' : ''}`, bad: isLost };
 }
 
 /**

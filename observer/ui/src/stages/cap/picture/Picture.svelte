@@ -6,13 +6,19 @@
         'cp',
         'single-primary',
         'two-cases', // the AP cluster before and after the write that its isolated replica missed
+        // Instead of the clusters:
+        'theorem',
+        'designs', // the theorem's triangle shows which pairs remain
+        'outcomes', // how each cluster behaved during the last partition
+        'choose-cp',
         // Additions:
+        'hidden', // what the isolated replica cannot see is covered
+        'named', // a single cluster has a title
+        'recent', // clients show only requests since the network last changed
         'guarantees',
         'latency',
         'quorums',
-        'reached', // how many replicas the last request to the CP cluster has reached
         'unnamed', // the titles do not say AP or CP yet
-        'uses', // an application that suits each cluster
         'writes', // clients show their last write
         // Places for a sentence's marker, in the first or the second column:
         'title',
@@ -38,33 +44,34 @@
     import Cluster from '../Cluster.svelte';
     import Guarantees from '../Guarantees.svelte';
     import { layOut, rowHeight, type Layout } from '../layout';
-    import { atPartition, quorumOf } from '../scene';
+    import { atPartition } from '../scene';
+    import Outcomes from './Outcomes.svelte';
     import Quorums from './Quorums.svelte';
+    import Theorem from './Theorem.svelte';
 
     let { state: s, end, at, width, height, show, beads, asking, nameOf, onbead }: PictureProps<Cap> = $props();
     const narrow = $derived(isNarrow(width));
     const partOf = { [Way.ALWAYS]: 'ap', [Way.SURE]: 'cp', [Way.PRIMARY]: 'single-primary' };
     const twoCases = $derived(show.has('two-cases'));
     const showsAny = (...names: string[]): boolean => names.some((name) => show.has(name));
-    const footerRows = $derived(
-        showsAny('guarantees', 'latency') ? 2 : showsAny('two-cases', 'reached', 'writes') ? 1 : 0,
-    );
-    const plainTitles = { ...titles, [Way.ALWAYS]: 'Always answers', [Way.SURE]: 'Needs a quorum' };
+    const footerRows = $derived(showsAny('guarantees', 'latency') ? 2 : twoCases ? 1 : 0);
+    const plainTitles = { ...titles, [Way.ALWAYS]: 'Option 1: answer', [Way.SURE]: 'Option 2: refuse' };
+    const names = { ...titles, [Way.ALWAYS]: 'AP system', [Way.SURE]: 'CP system' };
     const panels = $derived.by(() => {
         const stores = s.stores.filter((store) => show.has(partOf[store.way]));
         const views = stores.flatMap((store) =>
             twoCases
                 ? [
-                      { store, state: atPartition(s), title: 'Before Alice’s update' },
-                      { store, state: s, title: 'After Alice’s update' },
+                      { store, state: s, title: 'What happened' },
+                      { store, state: atPartition(s), title: 'If Alice had changed nothing' },
                   ]
                 : [
                       {
                           store,
                           state: s,
                           title:
-                              stores.length > 1 || show.has('reached')
-                                  ? (show.has('unnamed') ? plainTitles : titles)[store.way]
+                              stores.length > 1 || show.has('named')
+                                  ? (show.has('unnamed') ? plainTitles : names)[store.way]
                                   : '',
                       },
                   ],
@@ -89,6 +96,8 @@
     const longest = $derived(Math.max(1, ...panels.map((p) => waited(lastOf(end?.()?.state ?? s, p.store)))));
 
     function markerOf(bead: Bead): Point {
+        if (show.has('theorem')) return { x: width / 2, y: height * 0.55 };
+        if (show.has('outcomes')) return { x: width / 2 + (bead.at === 'title' ? -24 : 24), y: height * 0.09 };
         const [place, second] = bead.at.split('-2');
         const own = panels.findIndex((p) => p.store.members.includes(bead.node));
         const panel = panels[second === undefined ? (place ? 0 : Math.max(0, own)) : 1] ?? panels[0];
@@ -140,10 +149,16 @@
 {/snippet}
 
 <svg class="picture" {width} {height} aria-hidden="true">
-    {#if panels.length > 1}<path class="divider" d={`M${width / 2} 6V${height - 6}`} />{/if}
-    {#each panels as { state, store, layout, title }, i (i)}
+    {#if show.has('theorem')}
+        <Theorem state={s} {width} {height} designs={show.has('designs')} />
+    {:else if show.has('outcomes')}
+        <Outcomes state={s} {width} {height} chosen={show.has('choose-cp') ? Way.SURE : Way.ALWAYS} />
+    {:else if panels.length > 1}<path class="divider" d={`M${width / 2} 6V${height - 6}`} />{/if}
+    {#each showsAny('theorem', 'outcomes') ? [] : panels as { state, store, layout, title }, i (i)}
         {@const k = layout.scale}
         {@const request = lastOf(state, store)}
+        <!-- Before a scene's first sentence, the messages of a finished request belong to the previous scene. -->
+        {@const isLeftover = show.has('named') && beads.length === 0 && (request?.told ?? 0) > 0}
         {#if show.has('quorums')}<Quorums {state} {store} {layout} />{/if}
         <Cluster
             {state}
@@ -154,41 +169,40 @@
             {known}
             {nameOf}
             writesOnly={show.has('writes')}
-            quiet={asking}
+            since={show.has('recent') ? (s.episodes.at(-1)?.at ?? 0) : 0}
+            lowerOnly={show.has('hidden')}
+            quiet={asking || isLeftover || show.has('hidden')}
         />
         {#if twoCases}
             {@const isolated = store.members.at(-1) ?? 0}
-            {@const stale = i > 0 && holdsOld(s, isolated)}
-            {@const bar = layout.clients[1]}
-            {@const top = layout.partition + 22 * k}
-            {@const y = bar.y - bar.height / 2 - 18 * k}
-            <rect
-                class="view"
-                x={bar.x - bar.width / 2}
-                y={top}
-                width={bar.width}
-                height={bar.y + bar.height / 2 - top}
-                rx={13 * k}
-            />
-            <rect class="plate" x={bar.x - 76 * k} y={y - 11 * k} width={152 * k} height={22 * k} rx={4 * k} />
-            <text class="seen" x={bar.x} y={y + 4.5 * k} font-size={13 * k} text-anchor="middle"
-                >Replica {nameOf(isolated)} hears nothing</text
-            >
+            {@const stale = holdsOld(state, isolated) && i === 0}
+            {#if show.has('hidden')}
+                {@const bar = layout.clients[0]}
+                {@const top = bar.y - bar.height / 2 - 2}
+                <rect
+                    class="veil"
+                    x={bar.x - bar.width / 2 - 2}
+                    y={top}
+                    width={bar.width + 4}
+                    height={layout.partition - top - 9}
+                    rx={8 * k}
+                />
+                <g class="seen" text-anchor="middle" transform={`translate(${bar.x} ${(top + layout.partition) / 2})`}>
+                    <text font-size={44 * k}>?</text>
+                    <text y={24 * k} font-size={13 * k}>hidden from replica {nameOf(isolated)}</text>
+                </g>
+            {/if}
             {@render note(
                 layout,
                 stale ? 'bad' : 'good',
                 `“${heldBy(state, isolated)}” is ${stale ? 'stale' : 'correct'}`,
             )}
         {/if}
-        {#if show.has('reached') && store.way === Way.SURE && request?.told && !asking}
-            {@const count = `${quorumOf(s, request).length} of ${store.members.length}`}
-            {@const verdict = request.refused ? 'has no quorum' : `has a quorum (${count} replicas)`}
-            {@render note(layout, request.refused ? 'bad' : 'good', `Replica ${nameOf(request.replica)} ${verdict}`)}
-        {/if}
-        {#if show.has('uses')}
-            {@render note(layout, 'strong', store.way === Way.SURE ? 'Good for bookings' : 'Good for feeds')}
-        {/if}
-        {#if show.has('guarantees')}<Guarantees {state} {store} {layout} />{/if}
+        {#if show.has('guarantees') && (!show.has('unnamed') || (request?.told && !request.saves))}<Guarantees
+                {state}
+                {store}
+                {layout}
+            />{/if}
         {#if show.has('latency') && request}
             <text class="strong" x={layout.x} y={layout.footer + 20 * k} font-size={15 * k} text-anchor="middle">
                 {request.told ? 'Latency' : 'Waiting'}: {Math.round(waited(request) / 1e6)} ms
@@ -209,13 +223,10 @@
     .divider {
         stroke: var(--line-2);
     }
-    .view {
-        fill: none;
-        stroke: var(--brass-g);
-        stroke-width: 2;
-    }
-    .plate {
+    .veil {
         fill: var(--bg-2);
+        stroke: var(--brass-g);
+        stroke-width: 1.5;
     }
     .bar {
         fill: var(--k-request);
@@ -227,7 +238,7 @@
     .picture text {
         font-weight: 500;
     }
-    .picture .seen {
+    .picture .seen text {
         fill: var(--brass);
     }
     .picture .strong {
