@@ -6,7 +6,7 @@ title: Eventual Consistency
 group: distributed-systems
 promise: How replicas that accept writes independently come to agree, and which writes survive.
 question: Three replicas count likes on their own. What do they agree on in the end?
-seconds: 100
+seconds: 104
 strip: hide
 
 groups:
@@ -15,7 +15,7 @@ groups:
     count: 3
     settings: [changes=true, board_ms=200]
     roles: [{name: replica A}, {name: replica B}, {name: replica C}]
-  # A store that needs a majority for each request, for comparison when exploring.
+  # A store that needs a majority for each request. The last scene draws its nodes as replicas A, B and C.
   - {name: asks, protocol: cap, count: 3, settings: [way=sure, timeout_ms=5000]}
 
 chapters: [coordination, clock-skew, sets]
@@ -26,23 +26,22 @@ terms:
   - {name: converge, say: To reach the same state on every replica.}
   - {name: eventual consistency, say: "The guarantee that replicas converge once writes stop and all updates are delivered. It sets no deadline."}
   - {name: network partition, say: A failure in which running servers cannot reach each other.}
-  - {name: availability, say: The ability to keep serving requests during a failure.}
+  - {name: availability, say: The ability to keep serving requests during a failure., words: [available]}
   - {name: last write wins, say: A merge rule that keeps the value with the highest timestamp and discards all others.}
   - {name: G-counter, say: "A grow-only counter. It has one count for each replica, and its value is their sum."}
-  - {name: idempotent, say: Having the same effect whether it is applied once or several times.}
   - {name: CRDT, say: "A conflict-free replicated data type. Merging its updates gives the same result in any order, even if some are repeated."}
   - {name: strong consistency, say: "The guarantee that replicas behave like a single copy, so every read sees all previously acknowledged writes."}
 
 ending:
   what: >-
-    Eventual consistency guarantees that replicas converge once writes stop and all updates are delivered, but it sets no
-    deadline. The merge rule decides whether concurrent writes survive.
+    Eventually consistent replicas reply first and synchronize later. They end up agreeing, but the merge rule decides which
+    concurrent writes survive.
   alternatives:
-    - {name: Last write wins, when: "Losing a concurrent write is acceptable, as with a profile photo."}
-    - {name: Counter or set CRDT, when: "Concurrent updates must be combined, as with likes or tags."}
-    - {name: Strong consistency, when: "A limit must always hold, as with tickets or account balances."}
+    - {name: Last write wins, when: "You can afford to lose a concurrent write, as with a profile photo."}
+    - {name: G-counter, when: "You need to keep every increment, as with likes or page views."}
+    - {name: Strong consistency, when: "Enforcing a limit matters more than availability, as with ticket sales."}
   real_systems: >-
-    Cassandra uses the last-write-wins rule. Riak provides counter and set CRDTs. DynamoDB reads
+    Cassandra uses the last-write-wins rule. Riak provides CRDTs for counters and sets. DynamoDB reads
     are eventually consistent by default.
   show: [counter, tally]
   at: all_seven
@@ -53,7 +52,7 @@ ending:
 beats:
   - title: Reply first, replicate later
     watch: The replicas are starting.
-    show: [register]
+    show: [register, you]
     do:
       - set n1-n3 board-ms=0
       - link all all --delay 400ms --jitter 1ms
@@ -64,20 +63,21 @@ beats:
         as: acknowledged
         then: do n2 ask GET plain
       - {event: eventual.Told node=n2 now.absent=true, as: stale}
-      - {event: eventual.Merged now.key=plain, count: 2, as: spread}
+      - {event: eventual.Merged now.key=plain, count: 2, then: do n2 ask GET plain}
+      - {event: eventual.Told node=n2, as: spread}
     within_ms: 20000
     tell:
-      - {of: acknowledged, at: n1, pause: true, say: "Three [replicas] count a photo's likes. Coordinating every write is slow, so replica A acknowledges your like immediately."}
-      - {of: stale, at: n2, say: "Until the update arrives, replica B still returns 0. This is a [stale read]."}
-      - {of: spread, at: status, pause: true, say: "Once writes stop and all updates arrive, the replicas [converge]. This guarantee is called [eventual consistency]."}
-    shot: {from: liked, to: spread, pace: 0.08}
+      - {of: acknowledged, at: n1, pause: true, say: "Three servers, called [replicas], count a photo's likes. To respond quickly, replica A acknowledges your like before the others have it."}
+      - {of: stale, at: n2, pause: true, say: "You reload the page and reach replica B, which still returns 0. This is a [stale read]."}
+      - {of: spread, at: status, pause: true, say: "[Eventual consistency] guarantees that the replicas [converge] after writes stop, but it sets no deadline."}
+    shot: {from: liked, to: spread, pace: 0.3}
 
   - title: Conflicting writes
     watch: The network is about to fail.
     show: [register, timestamps, tally]
     do: [link all all --cut, do n1 series INCR plain 3 60]
     until:
-      - {event: operator line='link all all --cut', as: isolated}
+      - {event: operator line='link all all --cut'}
       - event: eventual.Confirmed node=n1
         count: 3
         then: do n2 series INCR plain 2 60
@@ -93,27 +93,29 @@ beats:
       - event: drop from=3
         count: 2
         after: start
-        then: [heal, link all all --delay 200ms --jitter 1ms, set n3 board-ms=200]
+        then: [heal, link all all --delay 80ms --jitter 1ms, set n3 board-ms=60]
+      - {event: send Board node=n3, as: announced}
       - event: eventual.Merged now.key=plain added.node=3
         count: 2
         as: overwritten
         then: set n3 board-ms=0
     within_ms: 20000
     tell:
-      - {of: isolated, at: links, say: "A [network partition] isolates the replicas. They keep accepting likes, which preserves [availability]."}
-      - {of: diverged, at: n1, pause: true, say: "The photo now has 7 likes, but each replica has seen only some of them."}
-      - {of: overwritten, at: tally, pause: true, say: "After reconnecting, the replicas keep the count with the latest timestamp, a rule called [last write wins]. Here, 5 likes are lost."}
-    shot: {from: isolated, to: overwritten, pace: 0.09}
+      - {of: diverged, at: status, pause: true, say: "During a [network partition], the replicas stay [available] and accept six more likes."}
+      - {of: announced, at: n3, pause: true, show: [latest], say: "Once reconnected, the replicas keep the most recently written total. This rule is called [last write wins]."}
+      - {of: overwritten, at: tally, pause: true, say: "Replica C's total overwrites the others, so five likes are lost."}
+    shot: {from: diverged, to: overwritten, pace: 0.095}
 
-  - title: A better way to merge
+  - title: The grow-only counter
     watch: We replay the same likes.
     show: [counter]
     do: [link all all --delay 5ms --jitter 1ms, do n1 ask INCR likes]
     until:
       - event: eventual.Merged now.key=likes
         count: 2
+        as: shared
         then: [link all all --cut, do n1 series INCR likes 3 60]
-      - {event: operator line='link all all --cut', as: isolated_again}
+      - {event: operator line='link all all --cut'}
       - event: eventual.Confirmed node=n1
         count: 3
         then: do n2 series INCR likes 2 60
@@ -123,49 +125,72 @@ beats:
       - {event: eventual.Confirmed node=n3, as: counted}
     within_ms: 20000
     tell:
-      - {of: isolated_again, at: n1, say: "We replay the same likes with a [G-counter] (grow-only counter). Its value is the sum of three columns, one per replica."}
-      - {of: counted, at: n2, pause: true, say: "Each replica increments only its own column. A merge keeps the larger number in each column."}
-    shot: {from: isolated_again, to: counted, pace: 0.08}
+      - {of: shared, at: n1, pause: true, say: "We start over with a [G-counter]. Every replica now stores three counts and adds them up."}
+      - {of: counted, at: n2, pause: true, say: "**Each replica increments only its own count, so concurrent likes cannot overwrite each other.**"}
+    shot: {from: shared, to: counted, pace: 0.095}
 
-  - title: No like is lost
+  - title: Merging in any order
     watch: The remaining replicas merge.
-    show: [counter]
-    do: set n2 board-ms=200
+    show: [counter, orders, tally]
+    do: [heal, link all all --delay 20ms --jitter 1ms, set n3 board-ms=60]
     until:
-      - {event: send Board node=n2}
-      - {event: receive Board node=n1, as: repeated}
-      - event: send Board node=n2
+      - event: eventual.Merged now.key=likes
         count: 2
-        then: [set n2 board-ms=0, heal, link all all --delay 200ms --jitter 1ms, set n3 board-ms=200]
-      - {event: send Board node=n3}
-      - event: eventual.Merged node=n1 now.key=likes now.number=7
-        then: [set n3 board-ms=0, set n1 board-ms=200]
+        as: from_c
+        then: [set n3 board-ms=0, set n1 board-ms=60]
       - event: eventual.Merged now.key=likes now.number=7
         count: 2
         as: all_seven
-        then: set n1 board-ms=0
+        then: [set n1 board-ms=0, set n3 board-ms=60]
+      - {event: send Board node=n3}
+      - event: receive Board from=3
+        count: 2
+        as: repeated
+        then: set n3 board-ms=0
     within_ms: 20000
     tell:
-      - {of: repeated, at: merge, pause: true, say: "When B sends the same columns again, A still shows 6 likes, because merging is [idempotent]."}
-      - {of: all_seven, at: tally, pause: true, show: [tally], say: "After the remaining merges, **every replica counts all 7 likes.**"}
-      - {at: status, pause: true, say: "Because its merges can safely be repeated or reordered, this counter is a [CRDT] (conflict-free replicated data type)."}
-    shot: {from: repeated, to: all_seven, pace: 0.3}
+      - {of: all_seven, at: orders, pause: true, say: "The replicas merge in different orders, yet each one reaches all seven likes."}
+      - {of: repeated, at: repeat, pause: true, show: [repeat], say: "Repeating a merge changes nothing. These two properties make the counter a conflict-free replicated data type, or [CRDT]."}
+    shot: {from: all_seven, to: repeated, pace: 0.09}
 
-  - title: The last ticket
-    show: [tickets]
-    do: [link all all --cut, do n3 ask GET tickets]
+  - title: Only one seat
+    show: [tickets, customers]
+    do: [do n4 ask SET sold 0]
     until:
-      - {event: eventual.Told node=n3}
+      - {event: cap.Kept value=0, count: 3}
+      - event: cap.Answered node=n4
+        after: start
+        then: "cut n2,n5/n1,n3,n4,n6"
+      - {event: operator command.cut.a>0}
     within_ms: 20000
+
+  - title: The same sale, coordinated
+    watch: We repeat the sale, and this time the replicas coordinate.
+    show: [coordinated, customers]
+    do: [link all all --delay 15ms --jitter 1ms, "cut n2,n5/n1,n3,n4,n6", set n5 timeout-ms=100, do n4 ask SET sold 1]
+    until:
+      - {event: cap.Asked node=n4, as: buying}
+      - event: cap.Answered node=n4
+        as: sold_once
+        then: do n5 ask SET sold 1
+      - event: cap.Refused node=n5
+        as: refused
+        then: set n5 timeout-ms=5000
+      - {event: setting node=n5, then: heal}
+    within_ms: 20000
+    tell:
+      - {of: sold_once, at: n1, pause: true, say: "With [strong consistency], the replicas act like a single server. Here, a majority approves each sale."}
+      - {of: refused, at: n2, pause: true, say: "Replica B cannot reach a majority, so it returns an error. The limit holds, but availability suffers."}
+    shot: {from: buying, to: refused, pace: 0.095}
 
 exercises:
   - name: merge-two-counters
     after_beat: 3
-    situation: Replica A shows 4 likes, and replica B shows 3.
-    ask: How many likes does A show after merging B's columns?
+    situation: Replica A shows 4 likes, and replica B shows 3. When they reconnect, replica B will send its counts to replica A.
+    ask: How many likes should replica A show after merging?
     choices: ["4", "6", "7"]
     show: [counter]
-    do: [heal n1, link all n1 --delay 200ms --jitter 1ms, set n2 board-ms=200]
+    do: [heal n1, link all n1 --delay 80ms --jitter 1ms, set n2 board-ms=100]
     until:
       - {event: send Board node=n2, as: sent}
       - event: eventual.Merged node=n1 now.key=likes
@@ -177,45 +202,43 @@ exercises:
     prove: [merged]
     found: Replica A shows 6 likes
     wrong:
-      - The merge compares each column, not the totals.
+      - Keeping the larger total would lose the two likes that replica B accepted.
       - ""
       - Adding the totals would count your first like twice.
     tell:
-      - {of: merged, at: merge, pause: true, say: "Replica A takes the maximum of each column and adds up the results."}
+      - {of: merged, at: merge, pause: true, say: "The merge keeps the maximum in each column, so your like is not counted twice."}
     shot: {from: sent, to: merged, pace: 0.09}
 
   - name: count-the-ticket-sales
     after_beat: 5
-    situation: A G-counter tracks ticket sales, and only one ticket is available. During a partition, one customer tries to buy it at replica A, and another tries at B.
+    situation: Now a G-counter tracks ticket sales for a show with only one seat. While replica B is cut off, two customers each try to buy a ticket.
     ask: How many sales are recorded once the replicas converge?
-    choices: ["0, because both customers are refused", "1, because a merge takes the maximum", "2, because both sales are kept"]
-    show: [tickets]
+    choices: ["0, because both customers are refused", "1, because a merge takes the maximum", "2, because a merge keeps both sales"]
+    show: [tickets, customers]
     do: [do n1 ask INCR tickets, do n2 ask INCR tickets]
     until:
-      - event: eventual.Confirmed
-        count: 2
-        as: sold_twice
-        then: set n3 board-ms=60
-      # Lost messages pass the time, so that the replay can pause on the two sales while the links are still down.
-      - event: send Board node=n3
-        count: 3
-      - event: drop
-        count: 4
+      - {event: eventual.Confirmed, count: 2}
+      - event: eventual.Merged node=n3 now.key=tickets
         after: start
-        then: [heal, link all all --delay 200ms --jitter 1ms, set n1-n3 board-ms=200]
+        then: set n2 board-ms=60
+      # Lost messages pass the time, so that the replay can pause on the two sales while the links are still down.
+      - {event: send Board node=n2, as: sold_twice}
+      - event: drop from=2
+        count: 4
+        then: [heal, link all all --delay 60ms --jitter 1ms, set n1-n3 board-ms=200]
       - {event: eventual.Merged now.key=tickets now.number=2, count: 3, as: oversold}
     within_ms: 20000
     measure: field of=oversold name=now.number
     when: ["= 0", "= 1", "= 2"]
     prove: [sold_twice, oversold]
-    found: The ticket is sold twice
+    found: The seat is sold twice
     wrong:
       - These replicas never wait for each other, even during a partition.
-      - Each sale is in a different column, so the merge keeps both.
+      - Each sale is in a different count, so the merge keeps both.
       - ""
     tell:
-      - {of: sold_twice, at: n1, pause: true, say: "Neither replica knows about the other's sale, so each one sells the ticket."}
-      - {of: oversold, at: status, pause: true, say: "**Preventing this double sale requires [strong consistency].** Replicas must coordinate first, which costs time and availability."}
+      - {of: sold_twice, at: n1, pause: true, say: "Neither side knows about the other's sale, so both sell a ticket."}
+      - {of: oversold, at: status, pause: true, say: "The replicas converge, but on a total that breaks the limit."}
     shot: {from: sold_twice, to: oversold, pace: 0.3}
 
 invariants:

@@ -31,6 +31,15 @@ export interface Landing {
     before: Readonly<Record<string, Copy>>;
 }
 
+/** A merge that changed a replica's copy of a key. */
+export interface MergeStep {
+    node: number;
+    key: string;
+    from: number;
+    at: number;
+    places: readonly Place[]; // afterward
+}
+
 /** What a client was told last; or it waits still. */
 export interface Said {
     at: number;
@@ -77,6 +86,7 @@ export interface Eventual {
     copies: Copies;
     before: Copies; // as it was when a link was cut last
     landed: Readonly<Record<number, Landing>>; // by node, the newest
+    merges: readonly MergeStep[]; // since a link was last cut, the newest last
     inputs: Readonly<Record<number, Readonly<Record<number, number>>>>; // by node and number: the event that brought what it merged
     flights: readonly Flight[];
     said: Readonly<Record<number, Said>>;
@@ -102,8 +112,9 @@ const keysMax = 64;
 export const patience = 4; // times as long as usual: then a message will not arrive
 const inputsMax = 64;
 const changesMax = 32;
+const mergesMax = 16;
 const initial: Eventual = {
-    lives: {}, members: [], rivals: [], copies: {}, before: {}, landed: {}, inputs: {}, flights: [], said: {}, own: {}, confirmed: {}, token: undefined, changes: {},
+    lives: {}, members: [], rivals: [], copies: {}, before: {}, landed: {}, merges: [], inputs: {}, flights: [], said: {}, own: {}, confirmed: {}, token: undefined, changes: {},
     written: {}, epochMs: 0, late: 0, skews: {}, asks: { members: [], flights: [] },
     deal: undefined, ordered: '', comparing: {}, compared: undefined, cuts: new Set(), usual: 1e6,
 };
@@ -224,6 +235,15 @@ function onCompared(s: Eventual, h: Happening, m: Compared): Eventual {
     return { ...s, comparing: { ...s.comparing, [h.node]: now }, compared: m.done && m.keys > 0 ? now : s.compared };
 }
 
+function onMerged(s: Eventual, h: Happening, m: Merged): Eventual {
+    const next = { ...hold(s, h, m.now, [...m.taken, ...m.lost]), inputs: remember(s, h.node, m.input, h.ordinal) };
+    const key = m.now ? textOf(m.now.key) : '';
+    const copy = next.copies[h.node]?.[key];
+    if (!copy || copy.digest === s.copies[h.node]?.[key]?.digest) return next;
+    const step = { node: h.node, key, from: s.landed[h.node]?.flight.from ?? 0, at: h.ns, places: copy.places };
+    return { ...next, merges: [...s.merges, step].slice(-mergesMax) };
+}
+
 function onTrace(s: Eventual, h: Happening): Eventual {
     const told = h.message;
     switch (told?.$typeName) {
@@ -231,10 +251,7 @@ function onTrace(s: Eventual, h: Happening): Eventual {
         case 'eventual.Confirmed': return onConfirmed(s, h, told as Confirmed);
         case 'eventual.Told': return onTold(s, h, told as Told);
         case 'eventual.Waits': return onWaits(s, h, told as Waits);
-        case 'eventual.Merged': {
-            const m = told as Merged;
-            return { ...hold(s, h, m.now, [...m.taken, ...m.lost]), inputs: remember(s, h.node, m.input, h.ordinal) };
-        }
+        case 'eventual.Merged': return onMerged(s, h, told as Merged);
         case 'eventual.Dealt': return onDealt(s, h, told as Dealt);
         case 'eventual.Compared': return onCompared(s, h, told as Compared);
         case 'eventual.NodeView': return (told as NodeView).keys.reduce((to, holds) => hold(to, h, holds, []), s);
@@ -250,7 +267,7 @@ function onOperator(s: Eventual, h: Happening, { command, line }: BodyOf<'operat
     const delay = command?.verb.case === 'link' ? Number(command.verb.value.delayNs ?? 0n) : 0;
     const next = delay > 0 ? { ...s, usual: delay } : s;
     const late = Number(h.event.wallNs - BigInt(s.epochMs) * 1_000_000n) - h.ns;
-    return { ...next, cuts, late, skews, before: isCut ? s.copies : s.before };
+    return { ...next, cuts, late, skews, before: isCut ? s.copies : s.before, merges: isCut ? [] : s.merges };
 }
 
 export function apply(old: Eventual, h: Happening): Eventual {

@@ -35,7 +35,7 @@
 
 {#each s.members as member, i (member)}
     <text x={x + ((i + 0.5) * cells) / s.members.length} y={top - font * 0.7} text-anchor="middle"
-        >{nameOf(member)}'s column</text
+        >{nameOf(member)}'s count</text
     >
 {/each}
 {#each rows as { label, counts, faded }, i (label)}

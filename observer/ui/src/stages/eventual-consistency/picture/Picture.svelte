@@ -1,8 +1,9 @@
 <!-- Three replicas of one key, the messages between them, and how many acknowledged likes each merge rule has kept. -->
 <script module lang="ts">
     export const parts = [
-        ...['register', 'counter', 'tickets', 'title', 'set', 'majority'], // which key is shown
-        ...['timestamps', 'tally', 'second'],
+        ...['register', 'counter', 'tickets', 'title', 'set', 'majority', 'coordinated'], // which key is shown
+        ...['timestamps', 'latest', 'tally', 'second', 'you', 'customers'],
+        ...['orders', 'repeat'], // each replica's merges instead of the triangle
         ...['n1', 'n2', 'n3', 'links', 'status', 'merge'], // places for markers
     ] as const;
 </script>
@@ -10,7 +11,7 @@
 <script lang="ts">
     import './picture.css';
     import type { Bead, PictureProps } from '../../../walk/picture';
-    import { inFlight, progress } from '../../shared/flights';
+    import { hasArrived, inFlight, progress } from '../../shared/flights';
     import { pointBetween, type Point } from '../../shared/geometry';
     import { isCut } from '../../shared/links';
     import Markers from '../../shared/Markers.svelte';
@@ -18,9 +19,11 @@
     import { flightsOf, isSettled, partOf, tallyOf } from '../boards';
     import type { Eventual, Flight } from '../eventual';
     import { heart } from '../plan';
-    import { columnsOf, keys, timestampOf, type View } from './labels';
+    import Client from './Client.svelte';
+    import { keys, replyOf, type View } from './labels';
     import { layoutOf, linkOf } from './layout';
     import Merge from './Merge.svelte';
+    import Orders from './Orders.svelte';
     import Replica from './Replica.svelte';
 
     let { state, at, width, height, show, beads, nameOf, onbead }: PictureProps<Eventual> = $props();
@@ -28,14 +31,24 @@
     const s = $derived(show.has('second') ? { ...state, members: state.rivals } : state);
     const view = $derived((Object.keys(keys) as View[]).find((name) => show.has(name)) ?? 'counter');
     const key = $derived(keys[view]);
-    const nodes = $derived((view === 'majority' ? s.asks.members : s.members).slice(0, 3));
+    const isStrong = $derived(view === 'majority' || view === 'coordinated');
+    const nodes = $derived((isStrong ? s.asks.members : s.members).slice(0, 3));
+    const [first = 0, second = 0] = $derived(nodes);
+    // The coordinated store repeats the previous scene, so its nodes take the names of the replicas in that scene.
+    const shownName = (node: number): string =>
+        nameOf(view === 'coordinated' ? (s.members[nodes.indexOf(node)] ?? node) : node);
+    const timeAt = (node: number): number => s.copies[node]?.[key]?.places[0]?.time ?? 0;
+    const latest = $derived(show.has('latest') ? nodes.toSorted((x, y) => timeAt(x) - timeAt(y)).at(-1) : undefined);
     const rules = $derived([
         { name: 'Last write wins', key: keys.register },
         ...(view === 'counter' ? [{ name: 'G-counter', key: keys.counter }] : []),
     ]);
     // The room for the tally is kept in every scene of the core, so that the replicas never move.
-    const layout = $derived(layoutOf(width, height, ['register', 'counter', 'tickets'].includes(view) ? 2 : 0));
+    const layout = $derived(
+        layoutOf(width, height, ['register', 'counter', 'tickets', 'coordinated'].includes(view) ? 2 : 0),
+    );
     const font = $derived(layout.font);
+    const headStart = $derived(font < 14 ? 0.7 : 0.5); // an arrow has room for its label from the moment it is sent
     const pairs = [
         [0, 1],
         [0, 2],
@@ -47,7 +60,7 @@
 
     const status = $derived.by(() => {
         if (cuts.filter(Boolean).length > 1) return { text: 'network partition', tone: 'bad' };
-        if (view === 'majority' || !s.copies[nodes[0] ?? 0]?.[key]) return { text: '', tone: '' };
+        if (isStrong || !s.copies[nodes[0] ?? 0]?.[key]) return { text: '', tone: '' };
         if (view === 'tickets' && isSettled(s, key) && Number(s.copies[nodes[0] ?? 0]?.[key]?.says) > 1)
             return { text: 'converged, but oversold', tone: 'bad' };
         return isSettled(s, key) ? { text: 'converged', tone: 'good' } : { text: 'replicas differ', tone: '' };
@@ -55,18 +68,22 @@
 
     function labelOf(flight: Flight): string {
         const places = flight.places[key] ?? [];
-        if (view === 'counter' || view === 'tickets') return `(${columnsOf(s, places).join(', ')})`;
+        if (view === 'counter' || view === 'tickets') return 'counts';
         if (view === 'set') return flight.whole ? 'anti-entropy' : places.length > 0 ? 'add' : 'remove';
         if (!places[0]) return '';
         if (view === 'title') return places[0].word;
-        return show.has('timestamps')
-            ? `${places[0].word}, t = ${timestampOf(s, key, places[0])}`
-            : `likes = ${places[0].word}`;
+        return `likes = ${places[0].word}`;
     }
 
+    // The acknowledgment that completed a majority stays in the picture, because it is what the sale waited for.
+    const approval = $derived(
+        view === 'coordinated' && replyOf(s, view, first)
+            ? s.asks.flights.filter((f) => f.label === 'ack' && f.to === first && hasArrived(f)).slice(-1)
+            : [],
+    );
     const messages = $derived(
-        view === 'majority'
-            ? inFlight(s.asks.flights, at)
+        isStrong
+            ? [...inFlight(s.asks.flights, at), ...approval.map((f) => ({ ...f, label: 'approved' }))]
                   .filter((f) => !isCut(s.cuts, f.from, f.to))
                   .map((f) => ({ ...f, id: `${f.send} ${f.to}`, share: progress(f, at, s.asks.flights) }))
             : flightsOf(s, key, at).map((f) => ({ ...f, label: labelOf(f), share: partOf(s, f, at) })),
@@ -74,6 +91,8 @@
 
     function markerAt(bead: Bead): Point {
         if (merging) return { x: width / 2, y: Math.max(font, height / 2 - font * 10.5) };
+        if (show.has('orders'))
+            return { x: Math.max(12, width / 2 - font * 14), y: font * (bead.at === 'repeat' ? 2.65 : 1.05) };
         if (bead.at === 'status') return { x: layout.center.x, y: layout.center.y - font * 2 };
         if (bead.at === 'tally') return { x: layout.tally.x + font * 27.4, y: layout.tally.y + font * 1.35 };
         if (bead.at === 'links') return { x: layout.center.x, y: layout.cards[1].y + layout.cards[1].height * 0.85 };
@@ -86,7 +105,29 @@
     <g font-size={font}>
         {#if merging}
             <Merge state={s} node={merging.node} {width} {height} {font} {nameOf} />
+        {:else if show.has('orders')}
+            <Orders
+                state={s}
+                {width}
+                height={layout.tally.y - font * 1.6}
+                {font}
+                repeat={show.has('repeat')}
+                {nameOf}
+            />
         {:else}
+            {#if show.has('you')}
+                {@const reload = replyOf(s, view, second)}
+                <Client
+                    {layout}
+                    side="left"
+                    name="you"
+                    card={reload ? 1 : 0}
+                    reply={reload ?? replyOf(s, view, first)}
+                />
+            {:else if show.has('customers')}
+                <Client {layout} side="right" name="customer" card={0} reply={replyOf(s, view, first)} />
+                <Client {layout} side="left" name="customer" card={1} reply={replyOf(s, view, second)} />
+            {/if}
             {#each pairs as [a, b], i (i)}
                 {@const { from, to } = linkOf(layout, a, b)}
                 {@const { x, y } = pointBetween(from, to, 0.5)}
@@ -104,7 +145,8 @@
                     {font}
                     noteAbove={i === 0}
                     timestamps={show.has('timestamps')}
-                    {nameOf}
+                    latest={node === latest}
+                    nameOf={shownName}
                 />
             {/each}
             {#each messages as { id, from, to, label, share } (id)}
@@ -112,30 +154,30 @@
                 {#if nodes.includes(from) && nodes.includes(to)}
                     <Message
                         {...linkOf(layout, nodes.indexOf(from), nodes.indexOf(to), shared ? font : 0)}
-                        progress={0.42 + 0.58 * share}
+                        progress={headStart + (1 - headStart) * share}
                         {label}
                         fontSize={font}
                     />
                 {/if}
             {/each}
-            {#each show.has('tally') ? rules : [] as rule, row (rule.key)}
-                {@const { confirmed, lost } = tallyOf(s, rule.key)}
-                {@const [x, y] = [layout.tally.x, layout.tally.y + (row + 2 - rules.length) * font * 1.7]}
-                <text class="strong" {x} {y}>{view === 'counter' || lost > 0 ? rule.name : 'Likes accepted'}</text>
-                {#each { length: Math.min(confirmed, 7) }, i (i)}
-                    <path
-                        class="heart"
-                        class:lost={i >= confirmed - lost}
-                        d={heart(x + font * (8.8 + i * 1.55), y - font * 0.35, font * 0.55)}
-                    />
-                {/each}
-                <text class={lost > 0 ? 'bad' : 'good'} x={x + font * 19.6} {y}>
-                    {isSettled(s, rule.key) && confirmed > 1
-                        ? `keeps ${confirmed - lost} of ${confirmed}`
-                        : `${confirmed} in total`}
-                </text>
-            {/each}
         {/if}
+        {#each show.has('tally') ? rules : [] as rule, row (rule.key)}
+            {@const { confirmed, lost } = tallyOf(s, rule.key)}
+            {@const [x, y] = [layout.tally.x, layout.tally.y + (row + 2 - rules.length) * font * 1.7]}
+            <text class="strong" {x} {y}>{view === 'counter' || lost > 0 ? rule.name : 'Likes accepted'}</text>
+            {#each { length: Math.min(confirmed, 7) }, i (i)}
+                <path
+                    class="heart"
+                    class:lost={i >= confirmed - lost}
+                    d={heart(x + font * (8.8 + i * 1.55), y - font * 0.35, font * 0.55)}
+                />
+            {/each}
+            <text class={lost > 0 ? 'bad' : 'good'} x={x + font * 19.6} {y}>
+                {isSettled(s, rule.key) && confirmed > 1
+                    ? `keeps ${confirmed - lost} of ${confirmed}`
+                    : `${confirmed} in total`}
+            </text>
+        {/each}
     </g>
     <Markers {beads} {width} {height} spotOf={markerAt} {onbead} />
 </svg>

@@ -13,14 +13,15 @@
         font: number;
         noteAbove: boolean;
         timestamps: boolean;
+        latest: boolean; // its timestamp is marked as the latest
         nameOf: (node: number) => string;
     }
 
-    let { state: s, view, node, box, font, noteAbove, timestamps, nameOf }: Props = $props();
+    let { state: s, view, node, box, font, noteAbove, timestamps, latest, nameOf }: Props = $props();
 
     const copy = $derived(s.copies[node]?.[keys[view]]);
     const { value, unit } = $derived(valueOf(s, view, node));
-    const note = $derived(noteOf(s, view, node));
+    const note = $derived(latest ? { text: 'latest timestamp', tone: 'good' } : noteOf(s, view, node));
     const hasState = $derived(timestamps || view === 'counter' || view === 'tickets' || view === 'set');
     const row = $derived({
         x: box.x + 5,
@@ -54,7 +55,7 @@
         </g>
     {/each}
 {:else if timestamps && copy?.places[0]}
-    <rect class="stamp" {...row} rx="4" />
+    <rect class="stamp" class:latest {...row} rx="4" />
     <text class="strong" x={middle} y={row.y + row.height / 2 + font * 0.35} text-anchor="middle">
         {view === 'register' ? 'written at' : 't ='}
         {timestampOf(s, keys[view], copy.places[0])}

@@ -5,7 +5,7 @@ import { saysOf } from '../boards';
 import type { Place } from '../copies';
 import type { Eventual } from '../eventual';
 
-export type View = 'register' | 'counter' | 'tickets' | 'title' | 'set' | 'majority';
+export type View = 'register' | 'counter' | 'tickets' | 'title' | 'set' | 'majority' | 'coordinated';
 
 export const keys: Record<View, string> = {
     register: 'plain',
@@ -14,6 +14,7 @@ export const keys: Record<View, string> = {
     title: 'title',
     set: 'tags',
     majority: 'seat',
+    coordinated: 'sold',
 };
 
 export interface Note {
@@ -39,7 +40,7 @@ export function valueOf(s: Eventual, view: View, node: number): { value: string;
     const isEmpty = !s.copies[node]?.[keys[view]]?.says;
     if (view === 'title') return { value: isEmpty ? '–' : value, unit: '' };
     if (view === 'set') return { value: `{${isEmpty ? '' : value}}`, unit: '' };
-    if (view === 'tickets') return { value, unit: 'sold (limit 1)' };
+    if (view === 'tickets' || view === 'coordinated') return { value: isEmpty ? '0' : value, unit: 'sold (limit 1)' };
     const [one, several] = view === 'majority' ? ['ticket', 'tickets'] : ['like', 'likes'];
     return isEmpty ? { value: '0', unit: several } : { value, unit: value === '1' ? one : several };
 }
@@ -71,6 +72,21 @@ function likesNote(s: Eventual, key: string, node: number): Note | undefined {
         : undefined;
 }
 
+/** The last reply that a replica gave to the client drawn beside it. */
+export function replyOf(s: Eventual, view: View, node: number): Note | undefined {
+    const said = s.said[node]?.key === keys[view] ? s.said[node] : undefined;
+    if (!said) return undefined;
+    if (said.kind === 'refuses') return { text: 'error', tone: 'bad' };
+    if (view === 'register') {
+        if (said.kind === 'told')
+            return said.text
+                ? { text: many(Number(said.text), 'like'), tone: 'good' }
+                : { text: '0 likes', tone: 'bad' };
+        return { text: 'OK', tone: 'good' };
+    }
+    return said.kind === 'confirmed' && said.text !== '0' ? { text: 'ticket', tone: 'good' } : undefined;
+}
+
 /** What a replica has done for its clients. */
 export function noteOf(s: Eventual, view: View, node: number): Note | undefined {
     const key = keys[view];
@@ -81,7 +97,7 @@ export function noteOf(s: Eventual, view: View, node: number): Note | undefined 
         case 'counter':
             return likesNote(s, key, node);
         case 'tickets':
-            return copy?.places.some((p) => p.by === node) ? { text: 'sold the last ticket', tone: 'good' } : undefined;
+            return copy?.places.some((p) => p.by === node) ? { text: 'sold a ticket', tone: 'good' } : undefined;
         case 'title': {
             const discarded = copy?.emptied.findLast((p) => p.by === node && p.time > 0);
             if (s.skews[node]) return { text: `clock is ${s.skews[node]?.replace(/s$/, ' s')} ahead`, tone: 'bad' };
@@ -94,6 +110,10 @@ export function noteOf(s: Eventual, view: View, node: number): Note | undefined 
         }
         case 'set':
             return undefined;
+        case 'coordinated':
+            if (said?.kind === 'refuses') return { text: 'no majority', tone: 'bad' };
+            if (said?.kind === 'asks') return { text: 'waits for a majority', tone: '' };
+            return said?.text === '1' ? { text: '2 of 3 replicas approved', tone: 'good' } : undefined;
         case 'majority':
             if (said?.kind === 'refuses') return { text: 'refused its buyer', tone: 'bad' };
             if (said?.kind === 'asks') return { text: 'waits for a majority', tone: '' };

@@ -42,7 +42,7 @@ export function linkOf({ cards }: Layout, a: number, b: number, shift = 0): { fr
     const endOf = (own: number, other: number): Point => {
         const { x, y, width, height } = cards[own] ?? cards[0];
         if (own === 0) return { x: other === 1 ? x : x + width, y: y + height * 0.7 };
-        if (other === 0) return { x: x + width * (own === 1 ? 0.35 : 0.65), y };
+        if (other === 0) return { x: x + width * (own === 1 ? 0.6 : 0.4), y };
         return { x: own === 1 ? x + width : x, y: y + height / 2 };
     };
     return edgeToEdge(endOf(a, b), shift * 0.7, endOf(b, a), shift * 0.7, shift);
