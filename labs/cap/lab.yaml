@@ -196,7 +196,7 @@ exercises:
       - A consistent system never returns a value that might be stale.
       - ""
     tell:
-      - {of: unsure, at: bob, pause: true, say: "Replica 3 refuses, because it cannot know that nobody has written."}
+      - {of: unsure, at: bob, pause: true, say: "Replica 3 refuses, because it cannot rule out a newer write."}
       - {of: served, at: alice, pause: true, show: [quorums], say: "Each request needs a majority of the replicas, called a [quorum]. Alice's side has one, so she can still change the place."}
     shot: {from: reads_again, to: served, pace: 0.2}
 
