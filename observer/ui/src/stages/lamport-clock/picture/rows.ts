@@ -124,7 +124,7 @@ function comparisonRows(scene: Scene, [a, b]: readonly Mark[]): CardRow[] {
     const rowOf = (m: Mark, other: Mark): CardRow =>
         vectorRow(
             scene,
-            `Vector timestamp of the ${m.kind === 'note' ? wordOf(m) : `“${wordOf(m)}” event`}`,
+            `Vector for “${wordOf(m)}” (Lamport timestamp ${m.number})`,
             m.vector,
             scene.asking ? undefined : other.vector,
         );
