@@ -189,7 +189,7 @@ beats:
       - {event: kafka.Record topic=lamps, count: 11, after: start, as: balanced}
     within_ms: 20000
     tell:
-      - {of: balanced, at: producer, pause: true, say: "Round-robin balances the load but can reorder the “hall” records. Choose it when order does not matter."}
+      - {of: balanced, at: producer, pause: true, say: "Round-robin balances the load by spreading “hall” records across partitions. Choose it when order does not matter."}
     shot: {from: again, to: balanced, pace: 0.9}
 
 exercises:

@@ -6,7 +6,7 @@ group: kafka
 revision: 3
 promise: How Kafka shrinks a log without losing the latest value of any key.
 question: Which records can a log discard and still rebuild the current state?
-seconds: 106
+seconds: 105
 strip: hide
 chapters: [old-values, inside-the-cleaner]
 
@@ -114,7 +114,7 @@ beats:
       - {of: rebuilt, at: table, pause: true, say: "A second consumer skips the gaps and builds the same table from only four records."}
       - {of: both, at: mistakes, show: [other-topic], pause: true, say: "Without compaction, [retention] deletes the oldest segments to meet an age or size limit. Here, the soup price is lost."}
       - {of: both, at: history, show: [history], pause: true, say: "However, retention keeps every recent change, so choose it when you need that history."}
-    shot: {from: expired, to: both, pace: 0.3}
+    shot: {from: expired, to: both, pace: 0.6}
 
   - title: Deleting a key
     show: [tombstone, table]

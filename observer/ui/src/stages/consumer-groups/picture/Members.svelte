@@ -117,11 +117,12 @@
         return reader.plan >= 0 && reader.has.length === 0 && group?.state === State.STABLE ? 'idle' : 'waits';
     }
 
-    const rebalancing = $derived(group?.state === State.PREPARING || group?.state === State.COMPLETING);
+    const rebalancing = $derived(rewound || group?.state === State.PREPARING || group?.state === State.COMPLETING);
     function entryOf(reader: Reader, silence: number): string {
         if (!isIn(reader)) return reader.gone === What.LEFT ? 'left' : 'removed';
         if (show.has('heartbeats') && silence > LONG_SILENCE)
             return `silent for ${((silence * timeoutMs) / 1000).toFixed(1)} s`;
+        if (rewound) return 'joining';
         if (rebalancing && (reader.joined >= (group?.since ?? 0) || group?.state === State.COMPLETING))
             return 'joining';
         return reader.has.map((one) => `P${one.partition}`).join(', ') || 'none';

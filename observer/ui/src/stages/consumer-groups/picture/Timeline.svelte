@@ -90,7 +90,8 @@
                 {@const [x, room] = [xOf(pause.from), xOf(pause.to) - xOf(pause.from)]}
                 {@const time = roughly(pause.to - pause.from)}
                 {@const seconds = `${((pause.to - pause.from) / 1e9).toFixed(1)} s`}
-                {@const label = fitting([`paused for ${showRounds ? seconds : time}`, seconds], room)}
+                {@const label =
+                    fitting([`paused for ${showRounds ? seconds : time}`], room - 10) || fitting([seconds], room)}
                 {@const stacked = label === seconds && bar > 2.6 * fontSize && fitting(['paused'], room) !== ''}
                 {@const lines = stacked ? ['paused', label] : [label]}
                 <rect class="pause" class:orphaned={pause.orphaned} {x} {y} width={room} height={bar} rx="3" />

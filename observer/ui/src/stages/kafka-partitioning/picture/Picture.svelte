@@ -97,7 +97,7 @@
         if (!show.has('topic')) return '';
         const earlier = compared[index];
         if (tradeOff)
-            return earlier ? 'by key: unbalanced, but ordered per key' : 'round-robin: balanced, but can reorder';
+            return earlier ? 'hashing: uneven load, order is preserved' : 'round-robin: even load, order can change';
         const count = lanesOf(s, earlier ?? burst).length;
         if (earlier) return count === 1 ? 'before: one partition' : `before: the busiest of ${count} partitions`;
         return `broker: topic with ${count} partition${count === 1 ? '' : 's'}`;
