@@ -30,6 +30,18 @@ describe('a walkthrough', () => {
         });
     }
 
+    it('waits for a picture that is slow to load', async () => {
+        const { page } = await open(browser, desk, 'dark', 'no-preference');
+        let deliver = (): void => undefined;
+        const released = new Promise<void>((resolve) => (deliver = resolve));
+        await page.route(/\/Picture-.*\.js$/, (route) => released.then(() => route.continue()));
+        await openRecording(own, page, labNamed(defaultPhoneLab));
+        await page.locator('.drawn[aria-busy="true"]').waitFor({ state: 'attached' });
+        deliver();
+        await readUntil(page, 'held');
+        expect(await page.locator('.drawn [data-bead="1"]').count()).toBeGreaterThan(0);
+    });
+
     it('fits a phone, and keeps its picture while it explains why something happened', async () => {
         const lab = labNamed(defaultPhoneLab);
         const { page, complaints } = await open(browser, hand, 'light', 'no-preference');

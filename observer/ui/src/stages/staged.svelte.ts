@@ -89,7 +89,7 @@ export class Staged {
 
     /** Whether the state at `ns` is at hand; if not, it is being asked for. */
     knows(ns: number): boolean {
-        return this.travel?.knows(ns) ?? true;
+        return this.travel?.knows(ns) ?? false;
     }
 
     /** Its state at `ns` in a fork, where these are done one after the other. */

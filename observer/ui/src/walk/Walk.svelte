@@ -229,7 +229,7 @@
             {#if onguide}<button class="b" type="button" onclick={onguide}><Icon name="book" /> Guide</button>{/if}
             <button class="b" type="button" onclick={onopen}>Explore <kbd>I</kbd></button>
         </div>
-        <div class="drawn" class:narrating={!asked} aria-busy={walker.late || staged.fetching > 0} bind:clientWidth={null, w => { width = w || width; }} bind:clientHeight={null, h => { height = h ? Math.max(leastHeight, h) : height; }}>
+        <div class="drawn" class:narrating={!asked} aria-busy={!staged.travel || walker.late || staged.fetching > 0} bind:clientWidth={null, w => { width = w || width; }} bind:clientHeight={null, h => { height = h ? Math.max(leastHeight, h) : height; }}>
         {#if folded !== undefined && picture}
             {@const View = picture}
             <View state={folded} {end} {at} {width} {height} {show} {beads} {ruler} read={over ? (walker.shot?.readBy(walker.ms) ?? 0) : 0} {asking} live={phase === 'live'} {term} nameOf={n => labelOf(lab, n) || session.nameOf(n)} roleOf={n => roleOf(lab, n) || session.nameOf(n)} onbead={n => walker.goToSentence(n)} />
