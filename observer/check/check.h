@@ -12,6 +12,7 @@
 #include "timeline/timeline.h"
 
 #include <stdatomic.h>
+#include <string.h>
 
 const char *verdict_name(enum verdict v); /* For JSON: "proven". */
 /* For people: "passed", "not tested", "inconclusive" or "failed"; at most 12 characters. */
@@ -30,6 +31,14 @@ struct finding {
     uint64_t events[FINDING_EVENTS_MAX]; /* Ordinals that show it, in their order. */
     char sentence[FINDING_SENTENCE_MAX];
 };
+
+/* `name` is CHECKER/INVARIANT. */
+static inline bool finding_is_about(const struct finding *f, const char *name)
+{
+    size_t n = strlen(f->checker);
+    return strncmp(name, f->checker, n) == 0 && name[n] == '/' &&
+           strcmp(name + n + 1, f->invariant) == 0;
+}
 
 /* The i-th invariant there is, and its checker's name; NULL past the last. */
 const struct invariant *check_invariant(size_t i, const char **checker);

@@ -2,6 +2,7 @@
 #ifndef ORRERY_CLI_CLI_H
 #define ORRERY_CLI_CLI_H
 
+#include "base/bytes.h"
 #include "cli/options.h"
 #include "storage/paths.h"
 
@@ -38,6 +39,8 @@ bool cli_newest_recording(const char *run, char path[PATH_ROOM]);
 void cli_say_recorded(const char *path);
 /* Text of a user, fit for a terminal. It lives until a few more were asked for. */
 const char *cli_clean(const char *text);
+/* False, with errno set, if it cannot be written; no partial file is left. */
+bool cli_write_file(const char *path, struct bytes contents);
 bool cli_flush(void); /* False when nobody reads our output any more. */
 
 /* help.c */
@@ -61,7 +64,7 @@ extern const struct opt open_opts[];
 
 /* The entries of the table. */
 extern const struct opt agent_opts[];
-extern const struct opt labs_opts[], run_opts[];
+extern const struct opt labs_opts[], run_opts[], tasks_opts[], task_opts[], grade_opts[];
 extern const struct opt sandbox_opts[], status_opts[], show_opts[], why_opts[], timeline_opts[],
     log_opts[], runs_opts[], replay_opts[], fork_opts[], share_opts[], link_opts[],
     recordings_opts[], export_opts[], gallery_opts[], notebook_opts[], end_opts[], no_opts[],
@@ -70,6 +73,9 @@ int agent_main(const struct cli_command *c, int argc, char **argv);
 int labs_main(const struct cli_command *c, int argc, char **argv);
 int guide_main(const struct cli_command *c, int argc, char **argv);
 int run_main(const struct cli_command *c, int argc, char **argv);
+int tasks_main(const struct cli_command *c, int argc, char **argv);
+int task_main(const struct cli_command *c, int argc, char **argv);
+int grade_main(const struct cli_command *c, int argc, char **argv);
 int sandbox_main(const struct cli_command *c, int argc, char **argv);
 int status_main(const struct cli_command *c, int argc, char **argv);
 int show_main(const struct cli_command *c, int argc, char **argv);

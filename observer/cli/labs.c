@@ -123,6 +123,8 @@ static int check(const char *path, const char *chapter)
             file.warnings.base ? (const char *)file.warnings.base : "");
     if (faults)
         fprintf(stderr, "%.*s", (int)file.faults.len, (const char *)file.faults.base);
+    else if (file.lab->task)
+        printf("%s is valid; 'orrery tasks check %s' plays it\n", file.shown, file.lab->name);
     else
         printf("%s is valid: %zu steps, %zu questions, %zu injected bugs\n", file.shown,
                file.lab->n_beats, file.lab->n_exercises, file.lab->n_flaws);

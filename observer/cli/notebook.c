@@ -28,14 +28,35 @@ const struct opt notebook_opts[] = {
     {"--recording", OPT_TEXT, &given.recording, "FILE",
      "The run to include (default: the last run that the notebook mentions)"},
     {"--save", OPT_TEXT, &given.save, "FILE",
-     "Save your predictions to a file, to move them to another installation"},
+     "Save your predictions and solved tasks to a file, to hand in or to move elsewhere"},
     {"--add", OPT_TEXT, &given.add, "FILE",
-     "Add the predictions from a file that was written with --save"},
+     "Add the contents of a file that was written with --save"},
     {NULL, 0, NULL, NULL, NULL}};
+
+static size_t size_of(const Orrery__Notebook *book)
+{
+    return book->n_entries + book->n_attempts;
+}
+
+/* "3 predictions", with a mention of tasks if there are any. */
+static const char *contents_of(const Orrery__Notebook *book)
+{
+    static char text[80];
+    int n = snprintf(text, sizeof text, "%zu predictions", book->n_entries);
+    if (book->n_attempts)
+        (void)snprintf(text + n, sizeof text - (size_t)n, " and your work on tasks");
+    return text;
+}
 
 static int print(const Orrery__Notebook *book)
 {
-    if (book->n_entries == 0)
+    for (size_t i = 0; i < book->n_attempts; i++) {
+        const Orrery__NotebookEntry *e = book->attempts[i];
+        if (e->attempt->passed)
+            printf("solved %s with %u hint%s: %s\n", cli_clean(e->lab), e->attempt->hints,
+                   e->attempt->hints == 1 ? "" : "s", cli_clean(e->ask));
+    }
+    if (size_of(book) == 0)
         puts("Your notebook is empty. It collects the predictions that you make in labs; 'orrery "
              "labs' lists them.");
     for (size_t i = 0; i < book->n_entries; i++) {
@@ -76,28 +97,15 @@ static void put_notebook(Orrery__Notebook *book, struct buf *carried)
     }
     char *by = book->by;
     book->by = given.name ? (char *)(uintptr_t)given.name : none;
+    size_t attempts = book->n_attempts;
+    book->n_attempts = 0; /* The page cannot replay them, and they contain paths. */
     more.notebook = book;
     orrery__carried__pack(&more, buf_extend(carried, orrery__carried__get_packed_size(&more)));
     book->by = by;
+    book->n_attempts = attempts;
     for (size_t i = 0; i < book->n_entries; i++)
         book->entries[i]->recording = paths[i];
     free(paths);
-}
-
-static bool write_page(struct bytes page)
-{
-    struct stat s;
-    FILE *f = fopen(given.out, "we");
-    bool done = f && fwrite(page.base, 1, page.len, f) == page.len;
-    int error = errno;
-    if (f && fclose(f) != 0 && done) {
-        done = false;
-        error = errno;
-    }
-    if (f && !done && stat(given.out, &s) == 0 && S_ISREG(s.st_mode))
-        unlink(given.out);
-    errno = error;
-    return done;
 }
 
 static int hand_in(Orrery__Notebook *book, const char *recording)
@@ -117,7 +125,7 @@ static int hand_in(Orrery__Notebook *book, const char *recording)
         made = single_page_make(buf_bytes(&carried), &page, why, sizeof why);
     }
     buf_free(&carried);
-    if (made && !write_page(buf_bytes(&page))) {
+    if (made && !cli_write_file(given.out, buf_bytes(&page))) {
         snprintf(why, sizeof why, "cannot write %.400s: %s", given.out, strerror(errno));
         made = false;
     }
@@ -166,7 +174,7 @@ static int add(const char *path)
     if (access(given.add, R_OK) != 0)
         return cli_fail(EXIT_BAD_USAGE, "cannot read %s: %s", given.add, strerror(errno));
     Orrery__Notebook *other = notebook_read(given.add);
-    if (other->n_entries == 0)
+    if (size_of(other) == 0)
         code =
             cli_fail(EXIT_BAD_USAGE,
                      "%s contains no predictions; --add needs a file that was written with --save",
@@ -174,7 +182,8 @@ static int add(const char *path)
     else if (!notebook_join(path, other, &added, why, sizeof why))
         code = cli_fail(EXIT_RUN_FAILED, "%s", why);
     else
-        printf("Added %zu of %zu predictions to your notebook\n", added, other->n_entries);
+        printf("Added %zu of %zu %s to your notebook\n", added, size_of(other),
+               other->n_attempts ? "entries" : "predictions");
     orrery__notebook__free_unpacked(other, NULL);
     return code;
 }
@@ -186,17 +195,17 @@ static int save(const Orrery__Notebook *book)
     size_t added;
     struct stat s;
     Orrery__Notebook *there = notebook_read(given.save);
-    bool foreign = there->n_entries == 0 && stat(given.save, &s) == 0 && s.st_size > 0;
+    bool foreign = size_of(there) == 0 && stat(given.save, &s) == 0 && s.st_size > 0;
     orrery__notebook__free_unpacked(there, NULL);
     if (foreign)
         return cli_fail(EXIT_BAD_USAGE,
                         "%s already exists and is not a notebook; choose another file name",
                         given.save);
-    if (book->n_entries == 0)
+    if (size_of(book) == 0)
         return cli_fail(EXIT_BAD_USAGE, "your notebook is empty, so there is nothing to save");
     if (!notebook_join(given.save, book, &added, why, sizeof why))
         return cli_fail(EXIT_RUN_FAILED, "%s", why);
-    printf("Saved your notebook to %s (%zu predictions)\n", cli_clean(given.save), book->n_entries);
+    printf("Saved your notebook to %s (%s)\n", cli_clean(given.save), contents_of(book));
     return EXIT_DONE;
 }
 

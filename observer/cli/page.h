@@ -5,7 +5,8 @@
 #include "cli/agents.h"
 #include "runs/runs.h"
 
-#define PAGE_NO_PORT UINT64_MAX
+#define PAGE_NO_PORT   UINT64_MAX
+#define PAGE_USUAL_URL "http://127.0.0.1:7400/"
 
 struct page_wish {
     uint64_t port;    /* PAGE_NO_PORT: the first that is free. */

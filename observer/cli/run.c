@@ -5,6 +5,7 @@
 #include "cli/outcome.h"
 #include "cli/page.h"
 #include "cli/screen.h"
+#include "cli/task.h"
 #include "cli/telling.h"
 
 #include "base/check.h"
@@ -31,6 +32,7 @@ static struct {
     const char *record, *url, *chapter;
     double pace;
     struct agents_given agents;
+    struct task_learner learner;
 } given = {.port = PAGE_NO_PORT};
 
 const struct opt run_opts[] = {
@@ -97,7 +99,7 @@ static void say(void *ctx, const char *text)
 
 static bool wants(struct run *r, Orrery__LabDo *what, char *why, size_t why_size)
 {
-    return lab_engine_do(lab_play_engine(r->play), what, why, why_size);
+    return lab_play_do(r->play, what, why, why_size);
 }
 
 /* With nobody to answer, the first choice stands: what is measured does not depend on it. */
@@ -175,12 +177,34 @@ static bool lab_line(struct run *r, const char *line)
     return true;
 }
 
+/* "hint", "answer A" and "goal" are for the task. */
+static bool task_line(struct run *r, const char *line)
+{
+    Orrery__LabDo what = ORRERY__LAB_DO__INIT;
+    char why[200];
+    if (strcmp(line, "goal") == 0) {
+        telling_task_again(&r->telling, lab_play_state(r->play));
+        return true;
+    }
+    if (strncmp(line, "answer ", 7) == 0) {
+        what.verb_case = ORRERY__LAB_DO__VERB_DIAGNOSE;
+        what.diagnose = (uint32_t)(toupper((unsigned char)line[7 + strspn(line + 7, " ")]) - 'A');
+    } else if (strcmp(line, "hint") == 0) {
+        what.verb_case = ORRERY__LAB_DO__VERB_HINT;
+    } else {
+        return false;
+    }
+    if (!wants(r, &what, why, sizeof why))
+        terminal_say(r->screen.terminal, why, true);
+    return true;
+}
+
 static void act(void *ctx, const char *line)
 {
     struct run *r = ctx;
     char why[600];
     uint64_t seq;
-    if (lab_line(r, line))
+    if (r->file.lab->task ? task_line(r, line) : lab_line(r, line))
         return;
     bool refused = session_act(r->session, line, NULL, &seq, why, sizeof why) < 0;
     terminal_say(r->screen.terminal, why, refused);
@@ -343,6 +367,7 @@ static bool begin(struct run *r, char *why, size_t why_size)
         .n_settings = r->follows_core ? 0 : given.settings.n,
         .flaws = given.flaws.items,
         .n_flaws = given.flaws.n,
+        .learner = given.learner,
         .changed = changed,
         .noted = noted,
         .ctx = r,
@@ -427,6 +452,11 @@ static bool read_part(const char *word, struct lab_file *file)
 static bool sensible(const Orrery__Lab *lab, char *why, size_t why_size)
 {
     uint32_t nodes = given.nodes < UINT32_MAX ? (uint32_t)given.nodes : UINT32_MAX;
+    if (lab->task) {
+        snprintf(why, why_size, "%s is a task; start it with 'orrery task %s'", lab->name,
+                 lab->name);
+        return false;
+    }
     if (!lab_nodes_allowed(lab, nodes, why, why_size))
         return false;
     if (!page_port_ok(given.port, why, why_size))
@@ -462,6 +492,7 @@ static int on_page(char *name)
     open.nodes = (uint32_t)given.nodes;
     open.simulated = given.sim;
     open.seed = given.seed;
+    open.student = given.learner.student;
     open.settings = (char **)(uintptr_t)given.settings.items;
     open.n_settings = given.settings.n;
     open.flaws = (char **)(uintptr_t)given.flaws.items;
@@ -479,40 +510,61 @@ static int on_page(char *name)
     return page_serve(&wish);
 }
 
+/* Frees the lab's file and the command line in `r`. */
+static int launch(struct run *r)
+{
+    struct paths paths;
+    char why[400], name[2 * LAB_NAME_MAX];
+    bool in_page = !given.headless && !given.terminal && assets_n > 1;
+    (void)snprintf(name, sizeof name, "%s", r->file.lab->name);
+    if (paths_make(&paths, why, sizeof why))
+        (void)snprintf(r->notebook, sizeof r->notebook, "%s/notebook", paths.state);
+    r->drawn = screen_possible() && !given.headless;
+    buf_append(&r->line, bytes_of("", 1));
+    int code = in_page ? on_page(name) : given.headless ? play_headless(r) : play(r);
+    buf_free(&r->line);
+    lab_file_free(&r->file);
+    return code;
+}
+
+static struct run the_run; /* Too large for the stack. */
+
+int run_task(struct lab_file *file, const struct task_launch *task)
+{
+    given.sim = true;
+    given.learner = *task->learner;
+    given.terminal = task->terminal;
+    given.no_open = task->no_open;
+    given.json = task->json;
+    given.ascii = task->ascii;
+    given.port = task->port;
+    given.record = task->record;
+    for (; given.settings.n < task->wish->n_settings; given.settings.n++)
+        given.settings.items[given.settings.n] = task->wish->settings[given.settings.n];
+    the_run.file = *file;
+    buf_printf(&the_run.line, "orrery task %s", file->lab->name);
+    return launch(&the_run);
+}
+
 int run_main(const struct cli_command *c, int argc, char **argv)
 {
-    static struct run run; /* Large, and there is one. */
     struct opt_words words;
     char why[400];
     if (!options_parse(run_opts, argc, argv, 1, &words, why, sizeof why))
         return cli_bad_usage(c, why);
     if (words.n == 0)
         return cli_bad_usage(c, "run needs the name of a lab; 'orrery labs' lists them");
-    struct run *r = &run;
+    struct run *r = &the_run;
     bool read = read_part(words.words[0], &r->file);
     if (!read || !sensible(r->file.lab, why, sizeof why)) {
         int code = read ? cli_bad_usage(c, why) : EXIT_BAD_USAGE;
         lab_file_free(&r->file);
         return code;
     }
-    if (!given.headless && !given.terminal && assets_n > 1) {
-        char name[2 * LAB_NAME_MAX];
-        snprintf(name, sizeof name, "%s", r->file.lab->name);
-        lab_file_free(&r->file);
-        return on_page(name);
-    }
-    struct paths paths;
-    if (paths_make(&paths, why, sizeof why))
-        snprintf(r->notebook, sizeof r->notebook, "%s/notebook", paths.state);
-    r->drawn = screen_possible() && !given.headless;
     buf_printf(&r->line, "orrery");
     for (int i = 0; i < argc; i++) {
         buf_printf(&r->line, " ");
         word_quote(argv[i], &r->line);
     }
-    buf_append(&r->line, bytes_of("", 1));
-    int code = given.headless ? play_headless(r) : play(r);
-    buf_free(&r->line);
-    lab_file_free(&r->file);
-    return code;
+    return launch(r);
 }

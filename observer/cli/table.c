@@ -14,6 +14,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 const struct opt no_opts[] = {{NULL, 0, NULL, NULL, NULL}};
@@ -41,6 +42,21 @@ static const struct cli_command commands[] = {
     {"guide", "Getting started", "LAB",
      "Print a lab's guide, with experiments, answers and further reading", "guide raft", no_opts,
      guide_main, false, NULL},
+    {"tasks", "Getting started", "[LAB] [--json] | check [LAB[/NAME]]",
+     "List the hands-on tasks and show which ones you have solved",
+     "tasks\n"
+     "tasks heartbeat --json\n"
+     "tasks --assignment week1.yaml --site https://example.org/lab/\n"
+     "tasks check heartbeat",
+     tasks_opts, tasks_main, false,
+     "'tasks check' is for authors. It verifies that each task's solution passes, and that both "
+     "doing nothing and the listed mistakes fail."},
+    {"task", "Getting started", "LAB/NAME [FLAGS]",
+     "Start a hands-on task: cause a failure, tune a system, or diagnose a bug",
+     "task heartbeat/mutual-suspicion\n"
+     "task heartbeat/fast-and-accurate --terminal --set timeout_ms=450\n"
+     "task heartbeat/mutual-suspicion --headless --solution",
+     task_opts, task_main, false, NULL},
     {"sandbox", "Getting started", "PROTOCOL [--nodes N] [FLAGS]",
      "Start a cluster to experiment with and show its timeline in this terminal",
      "sandbox heartbeat --nodes 5\n"
@@ -142,6 +158,13 @@ static const struct cli_command commands[] = {
      "notebook --save mine.notebook\n"
      "notebook --add mine.notebook",
      notebook_opts, notebook_main, false, NULL},
+    {"grade", "Recordings", "FILE... [--csv] [FLAGS]",
+     "Grade the notebooks that students handed in, by replaying their solutions",
+     "grade handed-in/*.notebook\n"
+     "grade handed-in/*.notebook --assignment week1.yaml --csv > week1.csv",
+     grade_opts, grade_main, false,
+     "Each file gets a row, even if it is damaged or is not a notebook. The exit code is 1 if any "
+     "file could not be graded."},
     {"gallery", "Recordings", "DIR [FILE...] [FLAGS]",
      "Build a static website from the labs, or from recordings and submitted pages",
      "gallery site\n"
@@ -229,6 +252,22 @@ int cli_bad_usage(const struct cli_command *c, const char *why)
 {
     (void)c;
     return cli_fail(EXIT_BAD_USAGE, "%s", why);
+}
+
+bool cli_write_file(const char *path, struct bytes contents)
+{
+    struct stat s;
+    FILE *f = fopen(path, "we");
+    bool done = f && fwrite(contents.base, 1, contents.len, f) == contents.len;
+    int error = errno;
+    if (f && fclose(f) != 0 && done) {
+        done = false;
+        error = errno;
+    }
+    if (f && !done && stat(path, &s) == 0 && S_ISREG(s.st_mode))
+        unlink(path);
+    errno = error;
+    return done;
 }
 
 bool cli_flush(void)

@@ -2,10 +2,12 @@
 
 #include "base/bytes.h"
 #include "base/must.h"
+#include "cli/task_text.h"
 #include "lab/caption.h"
 #include "lab/engine.h"
 #include "lab/groups.h"
 #include "lab/labs.h"
+#include "lab/message.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -29,6 +31,7 @@ void telling_end(struct telling *t)
     free(t->shown);
     free(t->beats);
     free(t->answers);
+    orrery__task_state__free_unpacked(t->task, NULL);
     *t = (struct telling){0};
 }
 
@@ -253,8 +256,31 @@ static void say_failure(struct telling *t, const Orrery__LabState *s)
     buf_free(&text);
 }
 
+static void say_task_line(void *ctx, const char *line)
+{
+    say_labeled(ctx, "", line);
+}
+
+static void say_task(struct telling *t, const Orrery__TaskState *state)
+{
+    if (!t->task)
+        task_text_intro(t->lab, say_task_line, t);
+    task_text_changes(t->lab, t->task, state, say_task_line, t);
+    orrery__task_state__free_unpacked(t->task, NULL);
+    t->task = message_copy(&state->base);
+}
+
+void telling_task_again(struct telling *t, const Orrery__LabState *s)
+{
+    orrery__task_state__free_unpacked(t->task, NULL);
+    t->task = NULL;
+    say_task(t, s->task);
+}
+
 void telling_state(struct telling *t, const Orrery__LabState *s)
 {
+    if (s->task && s->task->phase != ORRERY__TASK_PHASE__TASK_PREPARING)
+        say_task(t, s->task);
     for (uint32_t i = 0; i < s->n_beats; i++) {
         if (s->beats[i]->done && !t->beats[i])
             say_beat(t, i, s->beats[i]);

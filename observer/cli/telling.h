@@ -17,7 +17,8 @@ struct telling {
     bool *beats;                  /* That were told. */
     Orrery__AnswerState *answers; /* By exercise, as they were told. */
     bool failed, ended;
-    char **lines; /* That wait to be shown. */
+    Orrery__TaskState *task; /* As it was told last; NULL until then. */
+    char **lines;            /* That wait to be shown. */
     size_t n_lines;
     char *shown; /* NULL: none. */
     uint64_t shown_ns, until_ns;
@@ -32,6 +33,8 @@ void telling_end(struct telling *t);
 
 /* What is new in it. */
 void telling_state(struct telling *t, const Orrery__LabState *s);
+/* Says a task's goal and all of its state again. */
+void telling_task_again(struct telling *t, const Orrery__LabState *s);
 /* Time has passed, for who reads one line. */
 void telling_tick(struct telling *t, uint64_t now_ns);
 /* Invariants, and the goals that were reached. */

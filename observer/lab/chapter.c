@@ -3,6 +3,7 @@
 #include "base/must.h"
 #include "lab/caption.h"
 #include "lab/message.h"
+#include "lab/task_file.h"
 #include "storage/files.h"
 
 #include <stdio.h>
@@ -25,11 +26,11 @@ bool chapter_of_path(const char *path, char core_path[LAB_PATH_MAX], char chapte
         return false;
     *file = *extension = 0;
     const char *folder = strrchr(real, '/');
-    if (!folder || strcmp(folder, "/chapters") != 0)
+    if (!folder || (strcmp(folder, "/chapters") != 0 && strcmp(folder, "/tasks") != 0))
         return false;
     /* Messages name the file as the user did, unless that path hides the lab's folder. */
-    const char *given = strstr(path, "chapters/");
-    if (given && strcspn(given + 9, "/") == strlen(given + 9))
+    const char *given = strstr(path, folder[1] == 'c' ? "chapters/" : "tasks/");
+    if (given && strchr(given, '/') == strrchr(given, '/'))
         snprintf(core_path, LAB_PATH_MAX, "%.*slab.yaml", (int)(given - path), path);
     else
         snprintf(core_path, LAB_PATH_MAX, "%.*s/lab.yaml", (int)(folder - real), real);
@@ -37,11 +38,12 @@ bool chapter_of_path(const char *path, char core_path[LAB_PATH_MAX], char chapte
     return file_is_there(core_path);
 }
 
-static void path_of(const char *core_path, const char *chapter, char path[LAB_PATH_MAX])
+void lab_part_path(const char *core_path, const char *subfolder, const char *name,
+                   char path[LAB_PATH_MAX])
 {
     const char *slash = strrchr(core_path, '/');
     int folder = slash ? (int)(slash + 1 - core_path) : 0;
-    snprintf(path, LAB_PATH_MAX, "%.*schapters/%s.yaml", folder, core_path, chapter);
+    snprintf(path, LAB_PATH_MAX, "%.*s%s/%s.yaml", folder, core_path, subfolder, name);
 }
 
 /* --- what a chapter inherits --- */
@@ -97,13 +99,14 @@ static void inherit_terms(Orrery__Lab *chapter, const Orrery__Lab *core)
     }
 }
 
-static void inherit(struct lab_file *file, const Orrery__Lab *core, const char *name)
+void chapter_inherit(struct lab_file *file, const Orrery__Lab *core, const char *name)
 {
     Orrery__Lab *chapter = file->lab;
     char full[2 * LAB_NAME_MAX];
     bool same_cluster = chapter->n_groups == 0;
+    file->is_chapter = true;
     if (*chapter->name)
-        lab_fault(file, chapter->name, "a chapter is named by its file: remove name");
+        lab_fault(file, chapter->name, "a chapter or task is named by its file: remove name");
     if (chapter->n_chapters)
         lab_fault(file, chapter->chapters[0], "a chapter cannot have chapters of its own");
     snprintf(full, sizeof full, "%.39s/%.39s", core->name, name);
@@ -117,7 +120,7 @@ static void inherit(struct lab_file *file, const Orrery__Lab *core, const char *
         inherit_cluster(chapter, core);
     if (chapter->n_invariants == 0)
         inherit_invariants(chapter, core);
-    if (chapter->n_controls == 0)
+    if (chapter->n_controls == 0 && !chapter->task)
         inherit_controls(chapter, core, same_cluster);
     inherit_terms(chapter, core);
 }
@@ -153,11 +156,10 @@ bool chapter_read(const char *core_path, const Orrery__Lab *core, const char *ch
         say_unknown(core, chapter, why, why_size);
         return false;
     }
-    path_of(core_path, chapter, path);
+    lab_part_path(core_path, "chapters", chapter, path);
     if (!lab_read_file(into, path, why, why_size))
         return false;
-    into->is_chapter = true;
-    inherit(into, core, chapter);
+    chapter_inherit(into, core, chapter);
     return true;
 }
 
@@ -179,7 +181,7 @@ void chapters_lint(const char *core_path, struct lab_file *core)
     char path[LAB_PATH_MAX];
     for (size_t i = 0; i < core->lab->n_chapters; i++) {
         const char *name = core->lab->chapters[i];
-        path_of(core_path, name, path);
+        lab_part_path(core_path, "chapters", name, path);
         if (!lab_name_ok(name) || strcmp(name, "core") == 0)
             lab_fault(core, name,
                       "'%.60s' is not a valid chapter name: use lowercase letters, digits and "
@@ -187,6 +189,8 @@ void chapters_lint(const char *core_path, struct lab_file *core)
                       name);
         else if (index_of(core->lab, name) != i)
             lab_fault(core, name, "the chapter %s is listed twice", name);
+        else if (task_exists(core_path, name))
+            lab_fault(core, name, "a task is also called %s: rename the chapter or the task", name);
         else if (!file_is_there(path))
             lab_warn(core, name, "the chapter %s has no file: expected %.300s", name, path);
     }

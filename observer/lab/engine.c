@@ -57,6 +57,7 @@ struct lab_engine *lab_engine_new(const struct lab_engine_options *options)
     CHECK(e);
     e->options = *options;
     e->lab = options->lab;
+    e->readings = (struct readings){.bindings = &e->bindings, .timeline = options->timeline};
     e->goals = calloc(e->lab->n_goals + 1, sizeof *e->goals);
     e->goal_met = calloc(e->lab->n_goals + 1, sizeof *e->goal_met);
     e->beats = calloc(e->lab->n_beats + 1, sizeof *e->beats);
@@ -94,7 +95,7 @@ void lab_engine_free(struct lab_engine *e)
     }
     for (size_t i = 0; i <= e->lab->n_beats; i++)
         orrery__beat_state__free_unpacked(e->beats[i], NULL);
-    free(e->readings);
+    readings_free(&e->readings);
     free(e->goals);
     free(e->goal_met);
     free(e->beats);

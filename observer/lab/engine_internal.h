@@ -3,10 +3,10 @@
 #define ORRERY_LAB_ENGINE_INTERNAL_H
 
 #include "check/check.h"
-#include "check/measure.h"
 #include "lab/caption.h"
 #include "lab/clues.h"
 #include "lab/engine.h"
+#include "lab/readings.h"
 
 #define LAB_MS UINT64_C(1000000)
 enum {
@@ -37,11 +37,6 @@ struct exercise_run {
     struct measured value;
     struct clues clues;
     char failed[400];
-};
-
-struct reading_run { /* A measure that captions and other measures know by name. */
-    const char *name;
-    struct measured value;
 };
 
 struct check_run { /* An invariant. */
@@ -83,8 +78,7 @@ struct lab_engine {
     bool goals_open; /* The user has the cluster: what happens now is his. */
     Orrery__BeatState **beats;
     struct exercise_run *exercises;
-    struct reading_run *readings;
-    size_t n_readings;
+    struct readings readings;
     struct check *check; /* Live. */
     struct check_run *checks;
     enum lab_outcome outcome;
@@ -120,8 +114,6 @@ enum verdict judge_all(struct lab_engine *e, struct finding *worst, const char *
 bool judge_proven(const struct lab_engine *e); /* Every invariant of the lab is. */
 
 /* engine_measure.c */
-void measure_readings(struct lab_engine *e, Orrery__Reading *const *readings, size_t n,
-                      uint64_t first); /* Ordinal of the scene's first event. */
 void judge_exercise(struct lab_engine *e, size_t i);
 
 /* engine_tell.c: what is said of a scene, from the values that its names have then. */

@@ -53,20 +53,13 @@ static struct check *check_again(struct lab_engine *e)
     return check_timeline(e->options.timeline, 0, e->options.now(e->options.ctx), NULL, &entries);
 }
 
-static bool is_about(const struct finding *f, const char *about)
-{
-    size_t n = strlen(f->checker);
-    return !about || (strncmp(about, f->checker, n) == 0 && about[n] == '/' &&
-                      strcmp(about + n + 1, f->invariant) == 0);
-}
-
 /* What the walk breaks on purpose is no fault of it; a flaw is judged by it all the same. */
 static bool counts(const struct lab_engine *e, const struct finding *f, const char *about)
 {
     for (size_t i = 0; !about && i < e->lab->n_breaks; i++)
-        if (is_about(f, e->lab->breaks[i]))
+        if (finding_is_about(f, e->lab->breaks[i]))
             return false;
-    return is_about(f, about);
+    return !about || finding_is_about(f, about);
 }
 
 enum verdict judge_all(struct lab_engine *e, struct finding *worst, const char *about)

@@ -1,123 +1,12 @@
-/* Readings and measured answers. */
+/* Measured answers. */
 #include "lab/engine_internal.h"
 
-#include "base/must.h"
 #include "base/now.h"
 #include "check/condition.h"
-#include "viewers/filter.h"
 
 #include <math.h>
 #include <stdio.h>
 #include <string.h>
-
-static uint64_t named(void *ctx, const char *name)
-{
-    const struct lab_engine *e = ctx;
-    const struct binding *b = bindings_find(&e->bindings, name);
-    return b ? b->ordinal : 0;
-}
-
-static uint64_t matching(void *ctx, const char *pattern, uint64_t from, uint64_t to,
-                         uint64_t events[MEASURED_EVENTS_MAX])
-{
-    struct lab_engine *e = ctx;
-    struct timeline *t = e->options.timeline;
-    char why[200];
-    uint64_t n = 0;
-    struct entry entry;
-    struct filter *f = filter_new(t, pattern, NULL, 0, why, sizeof why);
-    for (uint64_t i = from; f && i <= to && i <= timeline_newest(t); i++)
-        if (timeline_get(t, i, &entry) && filter_passes(f, &entry)) {
-            if (n < MEASURED_EVENTS_MAX)
-                events[n] = i;
-            n++;
-        }
-    filter_free(f);
-    return n;
-}
-
-static const struct reading_run *find_reading(const struct lab_engine *e, const char *name)
-{
-    for (size_t i = 0; i < e->n_readings; i++)
-        if (strcmp(e->readings[i].name, name) == 0)
-            return &e->readings[i];
-    return NULL;
-}
-
-static bool reading(void *ctx, const char *name, struct measured *into)
-{
-    const struct reading_run *r = find_reading(ctx, name);
-    if (r)
-        *into = r->value;
-    return r != NULL;
-}
-
-/* Over a span of ordinals. What cannot be measured says why. */
-static void take(struct lab_engine *e, const char *measure, uint64_t from, uint64_t to,
-                 struct measured *into)
-{
-    struct buf text = {0};
-    struct measure_source source = {.timeline = e->options.timeline,
-                                    .from = from,
-                                    .to = to,
-                                    .named = named,
-                                    .matching = matching,
-                                    .reading = reading,
-                                    .ctx = e};
-    *into = (struct measured){.unit = ""};
-    if (bindings_fill(&e->bindings, measure, &text, into->sentence, sizeof into->sentence))
-        measure_take((const char *)text.base, &source, into);
-    buf_free(&text);
-}
-
-/* --- readings --- */
-
-static void keep_reading(struct lab_engine *e, const Orrery__Reading *r, const struct measured *m)
-{
-    struct reading_run *kept = (struct reading_run *)(uintptr_t)find_reading(e, r->as);
-    struct entry first = {0};
-    if (!kept) {
-        e->readings = must_grow(e->readings, e->n_readings, e->n_readings + 1, sizeof *e->readings);
-        kept = &e->readings[e->n_readings++];
-    }
-    *kept = (struct reading_run){r->as, *m};
-    enum number_unit unit = number_unit_named(m->unit);
-    if (unit == NUMBER_PLAIN && strncmp(r->measure, "field ", 6) == 0)
-        unit = number_unit_of(r->measure); /* Its name stands last. */
-    if (m->n_events && !timeline_get(e->options.timeline, m->events[0], &first))
-        first = (struct entry){0};
-    bindings_value(&e->bindings, r->as, m->value, unit, &first);
-}
-
-/* Where there was none of what was counted, the ends of the span show that. */
-static void show_span(const struct lab_engine *e, const Orrery__Reading *r, struct measured *m)
-{
-    const char *const ends[] = {r->from, r->to};
-    for (size_t i = 0; i < 2; i++) {
-        const struct binding *b = *ends[i] ? bindings_find(&e->bindings, ends[i]) : NULL;
-        if (b && b->ordinal)
-            m->events[m->n_events++] = b->ordinal;
-    }
-}
-
-void measure_readings(struct lab_engine *e, Orrery__Reading *const *readings, size_t n,
-                      uint64_t first)
-{
-    for (size_t i = 0; i < n; i++) {
-        const Orrery__Reading *r = readings[i];
-        uint64_t from = *r->from ? named(e, r->from) : first;
-        uint64_t to = *r->to ? named(e, r->to) : timeline_newest(e->options.timeline);
-        struct measured m = {0};
-        if (from && to)
-            take(e, r->measure, from, to, &m);
-        if (m.known && m.n_events == 0)
-            show_span(e, r, &m);
-        if (m.known)
-            keep_reading(e, r, &m);
-    }
-}
-
-/* --- exercises --- */
 
 static void fail(struct exercise_run *run, const char *sentence)
 {
@@ -212,8 +101,9 @@ void judge_exercise(struct lab_engine *e, size_t i)
     Orrery__ExerciseState *said = run->said;
     uint64_t first = first_of(x, run);
     e->dirty = true;
-    measure_readings(e, x->readings, x->n_readings, first);
-    take(e, x->measure, first, timeline_newest(e->options.timeline), &run->value);
+    uint64_t last = timeline_newest(e->options.timeline);
+    readings_take(&e->readings, x->readings, x->n_readings, first, last);
+    readings_measure(&e->readings, x->measure, first, last, &run->value);
     if (!run->value.known) {
         fail(run, run->value.sentence);
         return;

@@ -89,7 +89,7 @@ const char *tell_beat(struct lab_engine *e)
                                    .n_clues = e->clues.n,
                                    .began_ns = e->began_ns,
                                    .first = first};
-    measure_readings(e, beat->readings, beat->n_readings, first);
+    readings_take(&e->readings, beat->readings, beat->n_readings, first, state->last);
     if (!engine_is_quiet(beat) || beat->shot)
         state->shown = shot_make(&c, &scene, &missing);
     if (!caption_write(&c, beat->why, &state->why, &state->n_why))

@@ -2,6 +2,7 @@
 
 #include "base/check.h"
 #include "cluster/aliases.h"
+#include "cluster/mix.h"
 #include "lab/lint.h"
 #include "lab/vocabulary.h"
 
@@ -201,6 +202,19 @@ static void copy_groups(struct lab_groups *g, const Orrery__Lab *lab, const stru
             note_flaw(g, lab->groups[i]->flaws[k]);
 }
 
+static struct cluster_load simulated_load(const Orrery__LabLoad *wanted)
+{
+    if (!wanted)
+        return (struct cluster_load){0};
+    struct cluster_load load = {.clients = wanted->clients,
+                                .rate = wanted->rate,
+                                .keys = wanted->keys,
+                                .value_bytes = wanted->value_bytes};
+    for (size_t i = 0; i < wanted->n_mix; i++)
+        load_mix(load.mix, wanted->mix[i]);
+    return load;
+}
+
 bool lab_groups_make(struct lab_groups *into, const Orrery__Lab *lab, const struct lab_wish *wish,
                      char *why, size_t why_size)
 {
@@ -209,6 +223,7 @@ bool lab_groups_make(struct lab_groups *into, const Orrery__Lab *lab, const stru
     if (!lab_nodes_allowed(lab, wish->nodes, why, why_size))
         return false;
     copy_groups(into, lab, wish);
+    into->load = simulated_load(lab->load);
     if (wish->nodes && growing(lab) < lab->n_groups)
         into->all[growing(lab)].nodes += wish->nodes - lab_nodes(lab);
     bool ok =

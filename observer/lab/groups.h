@@ -19,6 +19,7 @@ struct lab_groups {
     size_t n;
     const char **flaws; /* All that are on somewhere, each once. */
     size_t n_flaws;
+    struct cluster_load load; /* For the simulator. A lab without a load has no clients. */
 };
 
 uint32_t lab_nodes(const Orrery__Lab *lab); /* Of all groups. */

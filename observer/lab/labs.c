@@ -4,6 +4,7 @@
 #include "cluster/units.h"
 #include "lab/chapter.h"
 #include "lab/lint.h"
+#include "lab/message.h"
 #include "storage/files.h"
 #include "timeline/text.h"
 
@@ -136,23 +137,23 @@ static void load_guide(const char *lab_path, Orrery__Lab *lab)
             left = bytes_of(left.base + letter.len, left.len - letter.len);
         }
         buf_append(&clean, bytes_of("", 1));
-        if (lab->guide != protobuf_c_empty_string)
-            free(lab->guide);
-        lab->guide = must_copy((const char *)clean.base);
+        message_set_text(&lab->guide, (const char *)clean.base);
     }
     buf_free(&text);
     buf_free(&clean);
 }
 
 /* `chapter` is NULL for the core. */
-static bool load(const char *path, const char *chapter, struct lab_file *file, char *why,
-                 size_t why_size)
+static bool load(const char *path, const char *chapter, const struct task_wish *wish,
+                 struct lab_file *file, char *why, size_t why_size)
 {
     if (!lab_read_file(file, path, why, why_size))
         return false;
     if (chapter && file->n_faults == 0) {
         struct lab_file core = *file;
-        bool read = chapter_read(path, core.lab, chapter, file, why, why_size);
+        bool read = task_exists(path, chapter)
+                        ? task_read(path, core.lab, chapter, wish, file, why, why_size)
+                        : chapter_read(path, core.lab, chapter, file, why, why_size);
         lab_file_free(&core);
         if (!read)
             return false;
@@ -221,7 +222,7 @@ bool lab_file_load(const char *path, const char *chapter, struct lab_file *file,
     struct labs s;
     if (locate_core(path, core, name))
         chapter = name;
-    if (!load(core, chapter, file, why, why_size))
+    if (!load(core, chapter, &(struct task_wish){0}, file, why, why_size))
         return false;
     if (file->n_faults == 0 && labs_open(&s, none, sizeof none)) {
         if (!chapter)
@@ -234,6 +235,12 @@ bool lab_file_load(const char *path, const char *chapter, struct lab_file *file,
 bool labs_read(const struct labs *s, const char *name, struct lab_file *file, char *why,
                size_t why_size)
 {
+    return labs_read_variant(s, name, &(struct task_wish){0}, file, why, why_size);
+}
+
+bool labs_read_variant(const struct labs *s, const char *name, const struct task_wish *wish,
+                       struct lab_file *file, char *why, size_t why_size)
+{
     char core[LAB_NAME_MAX];
     const char *chapter = chapter_split(name, core);
     const struct found_lab *lab = labs_find(s, core);
@@ -242,7 +249,7 @@ bool labs_read(const struct labs *s, const char *name, struct lab_file *file, ch
         say_unknown(s, name, why, why_size);
         return false;
     }
-    if (!load(lab->path, chapter, file, why, why_size))
+    if (!load(lab->path, chapter, wish, file, why, why_size))
         return false;
     if (strcmp(file->lab->name, name) != 0 && file->n_faults == 0)
         lab_fault(file, file->lab->name,

@@ -4,7 +4,7 @@
 #ifndef ORRERY_LAB_LABS_H
 #define ORRERY_LAB_LABS_H
 
-#include "lab/read.h"
+#include "lab/task_file.h"
 
 #include <stdbool.h>
 
@@ -30,6 +30,9 @@ const struct found_lab *labs_find(const struct labs *s, const char *name); /* Or
  * faults are in `file`. lab_file_free() it in any case. */
 bool labs_read(const struct labs *s, const char *name, struct lab_file *file, char *why,
                size_t why_size);
+/* The same, but a task is read with the given student's values. */
+bool labs_read_variant(const struct labs *s, const char *name, const struct task_wish *wish,
+                       struct lab_file *file, char *why, size_t why_size);
 /* The same of any file, or of a folder's lab.yaml. `chapter` selects one of its chapters, or is
  * NULL. */
 bool lab_file_load(const char *path, const char *chapter, struct lab_file *file, char *why,

@@ -60,7 +60,7 @@ static bool has_flaw(struct lint *l, const char *flaw, char *why, size_t why_siz
 }
 
 /* CHECKER/INVARIANT: that there is. */
-static void lint_checked(struct lint *l, const void *at, const char *name)
+void lint_checked(struct lint *l, const void *at, const char *name)
 {
     struct buf list = {0};
     bool found = false;
@@ -138,19 +138,41 @@ static bool has_group(const Orrery__Lab *lab, const char *name)
     return false;
 }
 
+/* The line is checked for the first node and the first value. */
+static void lint_command_control(struct lint *l, const Orrery__Control *c)
+{
+    struct buf line = {0};
+    lint_needs(l, c, c->title, "title");
+    for (const char *at = c->line; *at;) {
+        bool node = strncmp(at, "NODE", 4) == 0, value = strncmp(at, "VALUE", 5) == 0;
+        if (value && !c->n_choices)
+            buf_printf(&line, "%.10g", c->max);
+        else
+            buf_append(&line, node    ? bytes_str("n1")
+                              : value ? bytes_str(c->choices[0])
+                                      : bytes_of(at, 1));
+        at += node ? 4 : value ? 5 : 1;
+    }
+    buf_append(&line, bytes_of("", 1));
+    lint_line(l, c, (const char *)line.base);
+    buf_free(&line);
+}
+
 static void lint_control(struct lint *l, const Orrery__Control *c)
 {
-    static const char *const kinds[] = {"kill",  "pause", "resume", "restart", "stop",
-                                        "power", "cut",   "heal",   "link",    "disk",
-                                        "clock", "pace",  "break",  "setting", "do"};
+    static const char *const kinds[] = {"kill",  "pause",   "resume", "restart", "stop",  "power",
+                                        "cut",   "heal",    "link",   "disk",    "clock", "pace",
+                                        "break", "setting", "do",     "command"};
     bool found = false, setting = false;
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
         found |= strcmp(kinds[i], c->kind) == 0;
     if (!found)
         lab_fault(l->file, c,
                   "there is no control '%.40s': expected kill, pause, resume, restart, stop, "
-                  "power, cut, heal, link, disk, clock, pace, break, setting or do",
+                  "power, cut, heal, link, disk, clock, pace, break, setting, do or command",
                   c->kind);
+    if (strcmp(c->kind, "command") == 0)
+        lint_command_control(l, c);
     bool beyond = strcmp(c->kind, "link") == 0 &&
                   (strcmp(c->group, "all") == 0 || strcmp(c->group, "clients") == 0);
     if (*c->group && !beyond && !has_group(l->lab, c->group))
@@ -198,14 +220,17 @@ void lab_lint(struct lab_file *f)
     lint_groups(f, &l->words);
     lint_load(l);
     lint_terms(l);
-    lint_walk(l);
+    if (f->lab->task)
+        lint_task(l);
+    else
+        lint_walk(l);
     lint_ending(l, f->lab->ending);
     lint_goals(l);
     lint_invariants(l);
     lint_flaws(l);
     for (size_t i = 0; i < l->lab->n_controls; i++)
         lint_control(l, l->lab->controls[i]);
-    if (f->n_faults == 0)
+    if (f->n_faults == 0 && !f->lab->task)
         lint_warn(l);
     vocabulary_free(&l->words);
     free(l);

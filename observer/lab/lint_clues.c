@@ -158,7 +158,7 @@ bool lint_pattern_ok(const struct lint *l, const char *text, char *why, size_t w
     return ok;
 }
 
-static void lint_pattern(struct lint *l, const void *at, const char *text)
+void lint_pattern(struct lint *l, const void *at, const char *text)
 {
     struct buf filled = {0};
     char why[400];
@@ -213,13 +213,13 @@ void lint_clues(struct lint *l, const void *of, Orrery__Clue *const *clues, size
         lint_clue(l, clues[i]);
 }
 
-static void lint_nodes(struct lint *l, const char *line, const Orrery__Command *c)
+static void lint_nodes(struct lint *l, const void *at, const char *line, const Orrery__Command *c)
 {
     size_t n;
     const uint32_t *nodes = command_nodes(c, &n);
     for (size_t i = 0; i < n; i++)
         if (nodes[i] > l->nodes) {
-            lab_fault(l->file, line, "'%.60s' refers to n%u, but the lab has %u node%s", line,
+            lab_fault(l->file, at, "'%.60s' refers to n%u, but the lab has %u node%s", line,
                       nodes[i], l->nodes, l->nodes == 1 ? "" : "s");
             return;
         }
@@ -231,7 +231,7 @@ static bool allowed(const Orrery__Command *c)
     return c->verb_case != ORRERY__COMMAND__VERB_ADD && c->verb_case != ORRERY__COMMAND__VERB_PACE;
 }
 
-static void lint_line(struct lint *l, const char *line)
+void lint_line(struct lint *l, const void *at, const char *line)
 {
     struct buf filled = {0}, memory = {0};
     const char *words[WORDS_A_LINE_MAX];
@@ -241,18 +241,18 @@ static void lint_line(struct lint *l, const char *line)
     int n = words_split((const char *)filled.base, &memory, words, WORDS_A_LINE_MAX);
     Orrery__Command *c = n > 0 ? command_parse(words, (size_t)n, why, sizeof why) : NULL;
     if (n <= 0)
-        lab_fault(l->file, line, "'%.60s' is not a valid command line", line);
+        lab_fault(l->file, at, "'%.60s' is not a valid command line", line);
     else if (!c)
-        lab_fault(l->file, line, "%s", why);
+        lab_fault(l->file, at, "%s", why);
     else if (!allowed(c))
         lab_fault(
-            l->file, line,
+            l->file, at,
             "a lab cannot use '%s', because the user controls the number of nodes and the pace",
             words[0]);
     else
-        lint_nodes(l, line, c);
+        lint_nodes(l, at, line, c);
     if (c && c->verb_case == ORRERY__COMMAND__VERB_BREAK && c->break_->pattern)
-        lint_pattern(l, line, c->break_->pattern);
+        lint_pattern(l, at, c->break_->pattern);
     if (c)
         orrery__command__free_unpacked(c, NULL);
     buf_free(&filled);
@@ -262,7 +262,7 @@ static void lint_line(struct lint *l, const char *line)
 void lint_lines(struct lint *l, char *const *lines, size_t n)
 {
     for (size_t i = 0; i < n; i++)
-        lint_line(l, lines[i]);
+        lint_line(l, lines[i], lines[i]);
 }
 
 void lint_needs(struct lint *l, const void *of, const char *text, const char *what)

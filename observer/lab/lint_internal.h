@@ -22,6 +22,9 @@ struct lint {
     const void *at; /* What is looked at, for faults told by callbacks. */
 };
 
+/* lint.c */
+void lint_checked(struct lint *l, const void *at, const char *name);
+
 /* lint_clues.c */
 /* Whether it is bound up to here: as an event or anything, as a value to be filled in, as a
  * reading.
@@ -31,6 +34,8 @@ void lint_learn(struct lint *l, const char *name, enum known_as as, const char *
 /* With every $name as 1, so that what it stands in can be read. */
 bool lint_fill(struct lint *l, const char *text, struct buf *into);
 bool lint_pattern_ok(const struct lint *l, const char *text, char *why, size_t why_size);
+void lint_pattern(struct lint *l, const void *at, const char *text);
+void lint_line(struct lint *l, const void *at, const char *line);
 void lint_lines(struct lint *l, char *const *lines, size_t n);
 void lint_clues(struct lint *l, const void *of, Orrery__Clue *const *clues, size_t n);
 void lint_needs(struct lint *l, const void *of, const char *text, const char *what);
@@ -41,6 +46,7 @@ bool lint_field_ok(const struct lint *l, const char *name, const char *field, ch
 
 /* lint_texts.c */
 void lint_caption(struct lint *l, const char *text);
+void lint_comparison(struct lint *l, const char *text);
 void lint_tell(struct lint *l, Orrery__Sentence *const *tell, size_t n);
 void lint_strip(struct lint *l, const char *strip);
 void lint_shot(struct lint *l, const Orrery__Shot *shot);
@@ -52,6 +58,9 @@ void lint_ending(struct lint *l, const Orrery__Ending *ending);
 /* lint_walk.c */
 void lint_walk(struct lint *l);
 void lint_beat(struct lint *l, const Orrery__Beat *beat);
+
+/* lint_task.c */
+void lint_task(struct lint *l);
 
 /* lint_warn.c: of a lab without faults, what is probably not good. */
 void lint_warn(struct lint *l);

@@ -57,7 +57,7 @@ static void lint_event(struct lint *l, const char *name)
         lab_fault(l->file, name, "no earlier event is named '%.40s'", name);
 }
 
-static void lint_comparison(struct lint *l, const char *text)
+void lint_comparison(struct lint *l, const char *text)
 {
     char why[300];
     if (!caption_check(text, caption_name, l, why, sizeof why) ||

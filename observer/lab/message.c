@@ -2,6 +2,9 @@
 
 #include "base/bytes.h"
 #include "base/check.h"
+#include "base/must.h"
+
+#include <stdlib.h>
 
 void *message_copy(const ProtobufCMessage *m)
 {
@@ -12,4 +15,11 @@ void *message_copy(const ProtobufCMessage *m)
     CHECK(copy);
     buf_free(&packed);
     return copy;
+}
+
+void message_set_text(char **field, const char *text)
+{
+    if (*field != protobuf_c_empty_string)
+        free(*field);
+    *field = must_copy(text);
 }

@@ -6,4 +6,7 @@
 
 void *message_copy(const ProtobufCMessage *m);
 
+/* Replaces a string field of a message that owns its strings. */
+void message_set_text(char **field, const char *text);
+
 #endif

@@ -6,6 +6,7 @@
 #include "base/now.h"
 #include "cluster/mix.h"
 #include "lab/groups.h"
+#include "lab/task_play.h"
 #include "sim/modules.h"
 #include "viewers/story.h"
 #include "viewers/told.h"
@@ -21,11 +22,11 @@ struct lab_play {
     struct lab_play_options options;
     struct session *session;
     struct lab_engine *engine;
+    struct task_play *task; /* Instead of the engine, if the lab is a task. */
     struct load *load;
     size_t moments; /* Of its story, that the recording has. */
     double pace;    /* Before it was held. */
     struct lab_groups groups;
-    struct cluster_load simulated_load;
     struct told told;
     uint64_t viewers_ns; /* That its viewer has had, */
     uint64_t awake_ns;   /* by this time on the clock of those awake, */
@@ -165,7 +166,13 @@ struct lab_play *lab_play_new(const struct lab_play_options *options, struct ses
     CHECK(p);
     p->options = *options;
     const struct lab_play_options *o = &p->options;
-    const struct lab_wish wish = {o->nodes, o->settings, o->n_settings, o->flaws, o->n_flaws};
+    struct lab_wish wish = {o->nodes, o->settings, o->n_settings, o->flaws, o->n_flaws};
+    if (o->lab
+            ->task) { /* Its file alone defines the cluster, so that an attempt can be replayed. */
+        wish = (struct lab_wish){0};
+        p->options.simulated = true;
+        p->options.seed = task_is(o->lab, "tune") ? o->seed : 0;
+    }
     if (!lab_groups_make(&p->groups, o->lab, &wish, why, why_size)) {
         lab_play_free(p);
         return NULL;
@@ -178,22 +185,24 @@ struct lab_play *lab_play_new(const struct lab_play_options *options, struct ses
     p->options.simulated = o->simulated || sim_has_modules(into->groups, into->n_groups);
     into->simulated = o->simulated;
     into->rushed = o->simulated && o->headless;
-    if (o->lab->load) {
-        const Orrery__LabLoad *load = o->lab->load;
-        p->simulated_load = (struct cluster_load){.clients = load->clients,
-                                                  .rate = load->rate,
-                                                  .keys = load->keys,
-                                                  .value_bytes = load->value_bytes};
-        for (size_t i = 0; i < load->n_mix; i++)
-            load_mix(p->simulated_load.mix, load->mix[i]);
-    }
-    into->load = &p->simulated_load; /* A lab without one has no clients, simulated or not. */
+    into->load = &p->groups.load;
     return p;
+}
+
+const Orrery__LabState *lab_play_state(struct lab_play *p)
+{
+    return p->task ? task_play_state(p->task) : lab_engine_state(p->engine);
+}
+
+bool lab_play_do(struct lab_play *p, const Orrery__LabDo *verb, char *why, size_t why_size)
+{
+    return p->task ? task_play_do(p->task, verb, why, why_size)
+                   : lab_engine_do(p->engine, verb, why, why_size);
 }
 
 static const Orrery__LabState *state_of(void *play)
 {
-    return lab_engine_state(((struct lab_play *)play)->engine);
+    return lab_play_state(play);
 }
 
 static void note_clocks(struct lab_play *p)
@@ -278,8 +287,31 @@ void lab_play_told(struct lab_play *p, struct session *s, const Orrery__LabTold 
     p->again = false;
 }
 
+static bool learner_wants(void *play, const Orrery__LabDo *verb, char *why, size_t why_size)
+{
+    return lab_play_do(play, verb, why, why_size);
+}
+
+static void begin_task(struct lab_play *p, struct session *s)
+{
+    const struct task_play_options options = {.lab = p->options.lab,
+                                              .learner = p->options.learner,
+                                              .changed = on_changed,
+                                              .noted = on_noted,
+                                              .ctx = p};
+    p->session = s;
+    p->task = task_play_new(&options, s);
+    const struct lab_played lab = {task_play_shown(p->task), state_of, learner_wants, p, NULL};
+    story_keep_lab(session_timeline(s), lab.lab);
+    session_plays(s, &lab);
+}
+
 void lab_play_up(struct lab_play *p, struct session *s)
 {
+    if (p->options.lab->task) {
+        begin_task(p, s);
+        return;
+    }
     const struct lab_played lab = {p->options.lab, state_of, viewer_wants, p, &p->told};
     if (!p->engine) {
         begin_engine(p, s);
@@ -292,6 +324,10 @@ void lab_play_up(struct lab_play *p, struct session *s)
 
 bool lab_play_tick(struct lab_play *p)
 {
+    if (p->task) {
+        task_play_tick(p->task);
+        return true;
+    }
     (void)tell(p, viewers_ms(p), NULL, NULL, 0);
     return !p->options.headless || lab_engine_outcome(p->engine) == LAB_RUNNING;
 }
@@ -300,6 +336,7 @@ void lab_play_free(struct lab_play *p)
 {
     load_stop(p->load);
     lab_engine_free(p->engine);
+    task_play_free(p->task);
     told_free(&p->told);
     lab_groups_free(&p->groups);
     free(p);

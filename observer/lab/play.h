@@ -3,6 +3,7 @@
 #define ORRERY_LAB_PLAY_H
 
 #include "lab/engine.h"
+#include "lab/task_file.h"
 #include "session/session.h"
 
 struct lab_play;
@@ -18,6 +19,7 @@ struct lab_play_options {
     size_t n_settings;
     const char *const *flaws;
     size_t n_flaws;
+    struct task_learner learner; /* For a task. */
     bool no_recording;
     const char *recording; /* NULL: in the state folder. */
     const char *line;
@@ -39,6 +41,8 @@ void lab_play_told(struct lab_play *p, struct session *s, const Orrery__LabTold 
 bool lab_play_tick(struct lab_play *p);
 void lab_play_free(struct lab_play *p); /* Before its session, once that has ended. */
 
-struct lab_engine *lab_play_engine(struct lab_play *p); /* NULL before it is up. */
+const Orrery__LabState *lab_play_state(struct lab_play *p); /* Lives until the next call. */
+bool lab_play_do(struct lab_play *p, const Orrery__LabDo *verb, char *why, size_t why_size);
+struct lab_engine *lab_play_engine(struct lab_play *p); /* NULL for a task, or before it is up. */
 
 #endif

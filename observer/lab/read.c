@@ -19,8 +19,10 @@ struct reading {
     struct lab_file *file;
     struct bytes text;
     yaml_parser_t parser;
-    yaml_event_t event;  /* The current one. */
-    bool over;           /* Nothing more can be read. */
+    yaml_event_t event;                     /* The current one. */
+    bool over;                              /* Nothing more can be read. */
+    const ProtobufCMessageDescriptor *type; /* Of the document. */
+    ProtobufCMessage *document;
     bool in_alternative; /* There, `when` is a sentence and not a condition. */
 };
 
@@ -189,9 +191,10 @@ static bool has_control(const char *text, size_t n)
 /* What is read by a parser of ours, and by nobody else. */
 static bool for_machines(const char *name)
 {
-    static const char *const names[] = {"do",      "then",    "event",    "unless", "catch",
-                                        "measure", "when",    "settings", "mix",    "protocol",
-                                        "checker", "refutes", "after",    "breaks"};
+    static const char *const names[] = {"do",       "then",    "event",    "unless", "catch",
+                                        "measure",  "when",    "settings", "mix",    "protocol",
+                                        "checker",  "refutes", "after",    "breaks", "variants",
+                                        "violated", "holds"};
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
         if (strcmp(names[i], name) == 0)
             return true;
@@ -476,24 +479,27 @@ static bool plain(struct reading *r, struct bytes text)
 
 static void read_document(struct reading *r)
 {
+    const char *what = r->type == &orrery__lab__descriptor ? "a lab" : "an assignment";
     next(r);
     if (is(r, YAML_STREAM_START_EVENT))
         next(r);
     if (is(r, YAML_STREAM_END_EVENT)) {
-        fault(r, "the file is empty: expected a lab");
+        fault(r, "the file is empty: expected %s", what);
         return;
     }
     if (is(r, YAML_DOCUMENT_START_EVENT))
         next(r);
     if (!r->over)
-        r->file->lab = (Orrery__Lab *)read_message(r, &orrery__lab__descriptor, "a lab");
+        r->document = read_message(r, r->type, what);
     if (is(r, YAML_DOCUMENT_END_EVENT))
         next(r);
     if (!r->over && !is(r, YAML_STREAM_END_EVENT))
-        fault(r, "a second YAML document begins here, but a file can contain only one lab");
+        fault(r, "a second YAML document begins here, but a file can contain only one %s",
+              strchr(what, ' ') + 1);
 }
 
-void lab_read(struct lab_file *f, const char *shown, struct bytes text)
+void *lab_read_as(struct lab_file *f, const char *shown, struct bytes text,
+                  const ProtobufCMessageDescriptor *type)
 {
     struct buf plain_text = {0};
     *f = (struct lab_file){0};
@@ -501,7 +507,7 @@ void lab_read(struct lab_file *f, const char *shown, struct bytes text)
     if (text.len <= LAB_FILE_MAX)
         saved_text(text, &plain_text);
     buf_append(&plain_text, bytes_of("", 1));
-    struct reading r = {.file = f, .text = {plain_text.base, plain_text.len - 1}};
+    struct reading r = {.file = f, .type = type, .text = {plain_text.base, plain_text.len - 1}};
     if (text.len > LAB_FILE_MAX) {
         lab_fault(f, NULL, "the file is too large: the limit is %d bytes", LAB_FILE_MAX);
     } else if (plain(&r, r.text)) {
@@ -513,6 +519,13 @@ void lab_read(struct lab_file *f, const char *shown, struct bytes text)
         yaml_parser_delete(&r.parser);
     }
     buf_free(&plain_text);
+    return r.document;
+}
+
+void lab_read(struct lab_file *f, const char *shown, struct bytes text)
+{
+    Orrery__Lab *lab = lab_read_as(f, shown, text, &orrery__lab__descriptor);
+    f->lab = lab;
     if (!f->lab) {
         f->lab = calloc(1, sizeof *f->lab);
         CHECK(f->lab);

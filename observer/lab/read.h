@@ -38,7 +38,10 @@ struct lab_file {
 
 /* The lab is there in any case, with what could be read. */
 void lab_read(struct lab_file *f, const char *shown, struct bytes text);
-/* The same of a file. False and a sentence if the file cannot be read. */
+/* Reads another type of message by the same rules. It belongs to the caller, and may be NULL. */
+void *lab_read_as(struct lab_file *f, const char *shown, struct bytes text,
+                  const ProtobufCMessageDescriptor *type);
+/* lab_read() of a file. False and a sentence if the file cannot be read. */
 bool lab_read_file(struct lab_file *f, const char *path, char *why, size_t why_size);
 void lab_file_free(struct lab_file *f);
 

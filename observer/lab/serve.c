@@ -20,6 +20,7 @@ struct served {
     struct lab_file file;
     struct lab_play *play;
     struct buf line;
+    struct task_learner learner;
 };
 
 /* --- the catalogue --- */
@@ -100,9 +101,11 @@ static Orrery__Labs *catalogue(void *ctx)
         } else {
             put_lab(all, file.lab, notebook);
             chapters_each(labs.labs[i].path, file.lab, put_chapter, all);
+            tasks_list(labs.labs[i].path, file.lab->name, notebook, all);
         }
         lab_file_free(&file);
     }
+    all->student = must_copy(task_student_of(notebook));
     orrery__notebook__free_unpacked(notebook, NULL);
     return all;
 }
@@ -127,6 +130,12 @@ static void put_words(struct buf *line, const char *flag, char *const *words, si
 
 static void write_line(struct served *s, const Orrery__Open *open, double pace)
 {
+    if (s->file.lab->task) {
+        buf_printf(&s->line, "orrery task %s", s->file.lab->name);
+        put_words(&s->line, "--set", open->settings, open->n_settings);
+        buf_append(&s->line, bytes_of("", 1));
+        return;
+    }
     buf_printf(&s->line, "orrery run ");
     char core[LAB_NAME_MAX];
     const char *chapter = chapter_split(s->file.lab->name, core);
@@ -148,7 +157,7 @@ static void write_line(struct served *s, const Orrery__Open *open, double pace)
 
 static bool sensible(const Orrery__Lab *lab, const Orrery__Open *open, char *why, size_t why_size)
 {
-    if (open->linked && open->linked->revision != lab->revision) {
+    if (open->linked && (open->linked->revision != lab->revision || lab->task)) {
         snprintf(why, why_size, "the link was created with another revision of the walkthrough");
         return false;
     }
@@ -163,10 +172,15 @@ static bool sensible(const Orrery__Lab *lab, const Orrery__Open *open, char *why
     return true;
 }
 
-static bool read_lab(struct served *s, const char *name, char *why, size_t why_size)
+static bool read_lab(struct served *s, const Orrery__Open *open, char *why, size_t why_size)
 {
     struct labs labs;
-    if (!labs_open(&labs, why, why_size) || !labs_read(&labs, name, &s->file, why, why_size))
+    task_learner_read(&s->learner, runs_notebook(s->runs), open->lab, open->student);
+    const struct task_wish wish = {.student = s->learner.student,
+                                   .settings = (const char *const *)open->settings,
+                                   .n_settings = open->n_settings};
+    if (!labs_open(&labs, why, why_size) ||
+        !labs_read_variant(&labs, open->lab, &wish, &s->file, why, why_size))
         return false;
     if (s->file.n_faults)
         snprintf(why, why_size, "%s has errors: run 'orrery labs check' to list them",
@@ -190,7 +204,7 @@ static void *begin(void *ctx, struct run *run, const Orrery__Open *open,
     CHECK(s);
     s->runs = ctx;
     s->run = run;
-    if (!read_lab(s, open->lab, why, why_size) || !sensible(s->file.lab, open, why, why_size)) {
+    if (!read_lab(s, open, why, why_size) || !sensible(s->file.lab, open, why, why_size)) {
         served_free(s);
         return NULL;
     }
@@ -205,6 +219,7 @@ static void *begin(void *ctx, struct run *run, const Orrery__Open *open,
         .n_settings = open->n_settings,
         .flaws = (const char *const *)open->flaws,
         .n_flaws = open->n_flaws,
+        .learner = s->learner,
         .noted = noted,
         .ctx = s,
     };

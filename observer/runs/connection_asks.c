@@ -42,11 +42,13 @@ static void ask_labs(struct connection *c, uint64_t ask)
         orrery__labs__free_unpacked(all, NULL);
 }
 
-static void ask_notebook(struct connection *c, uint64_t ask)
+static void ask_notebook(struct connection *c, uint64_t ask, bool as_file)
 {
     Orrery__Tell t = ORRERY__TELL__INIT;
     t.kind_case = ORRERY__TELL__KIND_NOTEBOOK;
     t.notebook = notebook_read(c->runs->notebook);
+    if (as_file)
+        t.notebook->file = notebook_text(t.notebook);
     connection_tell(c, ask, &t);
     orrery__notebook__free_unpacked(t.notebook, NULL);
 }
@@ -153,7 +155,7 @@ bool connection_asks_runs(struct connection *c, const Orrery__Ask *ask)
         ask_labs(c, ask->id);
         return true;
     case ORRERY__ASK__KIND_NOTEBOOK:
-        ask_notebook(c, ask->id);
+        ask_notebook(c, ask->id, ask->notebook->as_file);
         return true;
     case ORRERY__ASK__KIND_PROTOCOLS:
         ask_protocols(c, ask->id);

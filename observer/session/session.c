@@ -146,6 +146,14 @@ static void simulate(struct session *s, uint64_t ns)
     s->simulated_ns = cluster_now(s->cluster);
 }
 
+/* Steps end on whole milliseconds, so whoever acts only then does the same at every pace. */
+static uint64_t next_step_ns(struct session *s, uint64_t at_most)
+{
+    s->simulated_ns = cluster_now(s->cluster);
+    uint64_t step = STEP_NS - s->simulated_ns % STEP_NS;
+    return step < at_most ? step : at_most;
+}
+
 /* What takes longer than it lasts, as learning does, holds the loop no longer than others can wait.
  * Whoever acts on what happens hears of each step, however late the loop is. Returns what is left
  * to be simulated. */
@@ -153,7 +161,7 @@ static uint64_t keep_up(struct session *s, uint64_t ns)
 {
     uint64_t until = now_awake() + RUSH_MS * UINT64_C(1000000);
     do {
-        uint64_t step = ns < STEP_NS ? ns : STEP_NS;
+        uint64_t step = next_step_ns(s, ns);
         simulate(s, step);
         tell_tick(s);
         ns -= step;
@@ -420,6 +428,40 @@ struct session *session_new(struct uv_loop_s *loop, const struct session_options
     return s;
 }
 
+struct session *session_detached(const struct session_options *options, char *why, size_t why_size)
+{
+    struct session *s = must_alloc(1, sizeof *s);
+    s->options = *options;
+    s->options.simulated = true;
+    name_protocols(s);
+    (void)snprintf(s->files.recording, sizeof s->files.recording, "%s",
+                   options->recording ? options->recording : "");
+    bool seeded = choose_seed(s, why, why_size);
+    run_name(s->seed, 0, s->name);
+    if (seeded && make_timeline(s, why, why_size) && make_cluster(s, why, why_size))
+        return s;
+    session_discard(s);
+    return NULL;
+}
+
+void session_advance(struct session *s, uint64_t until_ns)
+{
+    uint64_t now = cluster_now(s->cluster);
+    simulate(s, next_step_ns(s, until_ns > now ? until_ns - now : 0));
+    tell_tick(s);
+}
+
+void session_discard(struct session *s)
+{
+    if (s->timeline) {
+        timeline_flush(s->timeline);
+        timeline_view_free(s->view);
+        timeline_free(s->timeline);
+    }
+    s->cluster_done = true;
+    session_free(s);
+}
+
 static void all_closed(void *ctx)
 {
     struct session *s = ctx;
@@ -473,7 +515,8 @@ void session_end(struct session *s)
 void session_free(struct session *s)
 {
     CHECK(s->cluster_done && s->handles == 0);
-    s->cluster->ops->free(s->cluster);
+    if (s->cluster)
+        s->cluster->ops->free(s->cluster);
     beliefs_free(s);
     settings_free(s);
     standing_free(s);

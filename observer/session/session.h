@@ -52,6 +52,13 @@ struct session *session_new(struct uv_loop_s *loop, const struct session_options
 void session_end(struct session *s); /* A second time: at once. */
 void session_free(struct session *s);
 
+/* A simulation that nobody can look at or connect to, and that needs no event loop. Its owner
+ * advances it and discards it. It is recorded only if `recording` is set. */
+struct session *session_detached(const struct session_options *options, char *why, size_t why_size);
+/* Simulates up to the next whole millisecond or to `until_ns`, whichever comes first. */
+void session_advance(struct session *s, uint64_t until_ns);
+void session_discard(struct session *s);
+
 bool session_is_ending(const struct session *s);
 
 const char *session_name(const struct session *s);

@@ -42,14 +42,15 @@ static Orrery__NotebookEntry *entry_of(const char *line, size_t length)
     return orrery__notebook_entry__unpack(NULL, size, packed);
 }
 
-static void keep(Orrery__Notebook *n, Orrery__NotebookEntry *entry)
+static void keep(Orrery__Notebook *book, Orrery__NotebookEntry *entry)
 {
-    if (n->n_entries == NOTEBOOK_ENTRIES_MAX) {
-        orrery__notebook_entry__free_unpacked(n->entries[0], NULL);
-        memmove(n->entries, n->entries + 1, (n->n_entries - 1) * sizeof(void *));
-        n->n_entries--;
+    Orrery__NotebookEntry **list = entry->attempt ? book->attempts : book->entries;
+    size_t *n = entry->attempt ? &book->n_attempts : &book->n_entries;
+    if (*n == NOTEBOOK_ENTRIES_MAX) {
+        orrery__notebook_entry__free_unpacked(list[0], NULL);
+        memmove(list, list + 1, --*n * sizeof(void *));
     }
-    n->entries[n->n_entries++] = entry;
+    list[(*n)++] = entry;
 }
 
 Orrery__Notebook *notebook_read(const char *path)
@@ -58,6 +59,7 @@ Orrery__Notebook *notebook_read(const char *path)
     Orrery__Notebook *n = must_alloc(1, sizeof *n);
     orrery__notebook__init(n);
     n->entries = must_alloc(NOTEBOOK_ENTRIES_MAX, sizeof(void *));
+    n->attempts = must_alloc(NOTEBOOK_ENTRIES_MAX, sizeof(void *));
     FILE *in = fopen(path, "r");
     size_t length = 0; /* Past the end of `line`: it is too long to be one of ours. */
     for (int c; in && (c = getc(in)) != EOF;) {
@@ -70,8 +72,10 @@ Orrery__Notebook *notebook_read(const char *path)
         Orrery__NotebookEntry *entry = length <= sizeof line ? entry_of(line, length) : NULL;
         if (entry)
             keep(n, entry);
+        n->damaged += !entry && length > 1;
         length = 0;
     }
+    n->damaged += length > 1;
     if (in)
         fclose(in);
     return n;
@@ -92,28 +96,56 @@ static bool append(int fd, struct buf *line)
     return write(fd, from, n) == (ssize_t)n && fdatasync(fd) == 0;
 }
 
-bool notebook_add(const char *path, const Orrery__NotebookEntry *entry, char *why, size_t why_size)
+static void put_line(const Orrery__NotebookEntry *entry, struct buf *into)
 {
     size_t size = orrery__notebook_entry__get_packed_size(entry);
     size_t room = sodium_base64_encoded_len(size, BASE64); /* With its terminator. */
-    struct buf packed = {0}, line = {0};
-    if (room + CRC_DIGITS + 2 > NOTEBOOK_LINE_MAX) {
-        snprintf(why, why_size, "the entry is too large for the notebook");
-        return false;
-    }
+    struct buf packed = {0};
     orrery__notebook_entry__pack(entry, buf_extend(&packed, size));
-    buf_printf(&line, "\n%08x ", crc32c(0, packed.base, packed.len));
-    sodium_bin2base64((char *)buf_extend(&line, room), room, packed.base, size, BASE64);
-    line.base[line.len - 1] = '\n';
-    int fd = open(path, O_RDWR | O_APPEND | O_CREAT | O_CLOEXEC, 0600);
+    buf_printf(into, "%08x ", crc32c(0, packed.base, packed.len));
+    sodium_bin2base64((char *)buf_extend(into, room), room, packed.base, size, BASE64);
+    into->base[into->len - 1] = '\n';
+    buf_free(&packed);
+}
+
+bool notebook_add(const char *path, const Orrery__NotebookEntry *entry, char *why, size_t why_size)
+{
+    struct buf line = {0};
+    buf_printf(&line, "\n");
+    put_line(entry, &line);
+    bool fits = line.len <= NOTEBOOK_LINE_MAX;
+    int fd = fits ? open(path, O_RDWR | O_APPEND | O_CREAT | O_CLOEXEC, 0600) : -1;
     bool done = fd >= 0 && append(fd, &line);
-    if (!done)
+    if (!fits)
+        snprintf(why, why_size, "the entry is too large for the notebook");
+    else if (!done)
         snprintf(why, why_size, "cannot write the notebook %s: %s", path, strerror(errno));
     if (fd >= 0)
         close(fd);
-    buf_free(&packed);
     buf_free(&line);
     return done;
+}
+
+static Orrery__NotebookEntry without_folder(const Orrery__NotebookEntry *entry)
+{
+    Orrery__NotebookEntry copy = *entry;
+    char *slash = strrchr(copy.recording, '/');
+    copy.recording = slash ? slash + 1 : copy.recording;
+    return copy;
+}
+
+char *notebook_text(const Orrery__Notebook *book)
+{
+    struct buf text = {0};
+    for (size_t i = 0; i < book->n_entries + book->n_attempts; i++) {
+        const Orrery__NotebookEntry entry = without_folder(
+            i < book->n_entries ? book->entries[i] : book->attempts[i - book->n_entries]);
+        put_line(&entry, &text);
+    }
+    buf_append(&text, bytes_of("", 1));
+    char *copy = must_copy((const char *)text.base);
+    buf_free(&text);
+    return copy;
 }
 
 /* By what tells a prediction from all others. */
@@ -126,23 +158,32 @@ static int compare(const void *one, const void *other)
     return run ? run : strcmp(a->exercise, b->exercise);
 }
 
+/* `known` is sorted on the way. */
+static bool add_unknown(const char *path, Orrery__NotebookEntry **known, size_t n_known,
+                        Orrery__NotebookEntry *const *others, size_t n, size_t *added, char *why,
+                        size_t why_size)
+{
+    bool done = true;
+    qsort(known, n_known, sizeof(void *), compare);
+    for (size_t i = 0; done && i < n; i++) {
+        const Orrery__NotebookEntry entry = without_folder(others[i]);
+        if (bsearch(&others[i], known, n_known, sizeof(void *), compare))
+            continue;
+        done = notebook_add(path, &entry, why, why_size);
+        *added += done;
+    }
+    return done;
+}
+
 bool notebook_join(const char *path, const Orrery__Notebook *other, size_t *added, char *why,
                    size_t why_size)
 {
     Orrery__Notebook *book = notebook_read(path);
-    bool done = true;
     *added = 0;
-    qsort(book->entries, book->n_entries, sizeof(void *), compare);
-    for (size_t i = 0; done && i < other->n_entries; i++) {
-        Orrery__NotebookEntry entry = *other->entries[i];
-        if (bsearch(&other->entries[i], book->entries, book->n_entries, sizeof(void *), compare))
-            continue;
-        char *slash = strrchr(entry.recording, '/');
-        if (slash)
-            entry.recording = slash + 1;
-        done = notebook_add(path, &entry, why, why_size);
-        *added += done;
-    }
+    bool done = add_unknown(path, book->entries, book->n_entries, other->entries, other->n_entries,
+                            added, why, why_size) &&
+                add_unknown(path, book->attempts, book->n_attempts, other->attempts,
+                            other->n_attempts, added, why, why_size);
     orrery__notebook__free_unpacked(book, NULL);
     return done;
 }

@@ -16,6 +16,8 @@ enum { NOTEBOOK_ENTRIES_MAX = 10000, NOTEBOOK_LINE_MAX = 1 << 16 };
 Orrery__Notebook *notebook_read(const char *path);
 /* False and a sentence when it cannot be written. */
 bool notebook_add(const char *path, const Orrery__NotebookEntry *entry, char *why, size_t why_size);
+/* The notebook as a file for somebody else, without this machine's paths. To be freed. */
+char *notebook_text(const Orrery__Notebook *book);
 /* Adds those of another notebook's entries that it has not, and counts them. Their recordings lie
  * elsewhere, so only the files' names are kept. False as above. */
 bool notebook_join(const char *path, const Orrery__Notebook *other, size_t *added, char *why,

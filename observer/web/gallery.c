@@ -20,7 +20,7 @@ void gallery_card_free(struct gallery_card *c)
     *c = (struct gallery_card){0};
 }
 
-static void put_text(const char *text, struct buf *into)
+void html_put_text(const char *text, struct buf *into)
 {
     for (; text && *text; text++) {
         const char *escaped = *text == '<'   ? "&lt;"
@@ -39,7 +39,7 @@ static void put_name(const char *name, struct buf *into)
     struct buf plain = {0};
     text_put(bytes_str(name ? name : ""), &plain);
     buf_append(&plain, bytes_of("", 1));
-    put_text((const char *)plain.base, into);
+    html_put_text((const char *)plain.base, into);
     buf_free(&plain);
 }
 
@@ -56,14 +56,14 @@ static void put_card(const struct buf *page, const struct gallery_card *c, struc
                "<a class=\"card\" href=\"%s\"><svg class=\"gl\" viewBox=\"0 0 200 88\" "
                "aria-hidden=\"true\"><use href=\"#g-",
                c->file);
-    put_text(has_glyph(page, c->glyph) ? c->glyph : "", into);
+    html_put_text(has_glyph(page, c->glyph) ? c->glyph : "", into);
     buf_printf(into, "\"/></svg><h3>");
     if (c->name)
         put_name(c->name, into);
     else
-        put_text(c->title, into);
+        html_put_text(c->title, into);
     buf_printf(into, "</h3><p>");
-    put_text(c->name ? c->title : c->promise, into);
+    html_put_text(c->name ? c->title : c->promise, into);
     buf_printf(into, "</p><div class=\"ft\">");
     if (c->checks)
         buf_printf(into, "<span class=\"pg\">%u of %u checks passed</span>", c->proven, c->checks);
@@ -112,7 +112,7 @@ static void put_row(const struct gallery_card *c, struct buf *into)
     buf_printf(into, *c->file ? "</a></th><td>" : "</th><td>");
     put_name(c->by, into);
     buf_printf(into, "</td><td>");
-    put_text(c->title, into);
+    html_put_text(c->title, into);
     buf_printf(into, "</td>");
     put_when(c->began_wall_ns, into);
     if (c->predictions)

@@ -24,6 +24,7 @@ struct gallery_card {
     size_t bytes;                    /* Of the file. */
 };
 
+void html_put_text(const char *text, struct buf *into); /* Escaped. `text` may be NULL. */
 void gallery_card_free(struct gallery_card *c);
 
 /* Appends the page: cards, and above them a table of those with a name. False and a sentence. */

@@ -49,6 +49,7 @@ THREADED_UNITS = re.compile(r"test_(loop|ring|disk)(_|$)")
 SIM_SEEDS = 500  # Unless tests/sim/PROTOCOL.txt has a `seeds` line.
 SIM_SEEDS_TO_CATCH_A_BUG = 1000
 SIM_SEEDS_SANITIZED = 25
+TASK_VARIANTS = 6
 
 
 class Suite(enum.Enum):
@@ -201,6 +202,13 @@ class Catalog:
         for file in self.find("labs/*/chapters/*.yaml"):
             lab = file.parents[1].name
             yield from play(f"{lab}/chapter/{file.stem}", lab, f"--chapter={file.stem}")
+        for file in self.find("labs/*/tasks/*.yaml"):
+            task = f"{file.parents[1].name}/{file.stem}"
+            check: list[str | Path] = [self.orrery, "tasks", "check", task, "--variants"]
+            yield Test(f"labs/{task}/first-variant", [*check, "1"], Suite.DEFAULT)
+            yield Test(f"labs/{task}/more-variants", [*check, str(TASK_VARIANTS)], Suite.EXTENDED)
+        for script in self.find("tests/labs/grade.py"):
+            yield Test("labs/grading", [sys.executable, script], Suite.DEFAULT)
         for page in self.find("docs/labs.md"):
             for lab, text in re.findall(r"^```yaml\nname: (\S+)\n(.*?)^```", page.read_text(), re.M | re.S):
                 yield from play(f"docs/{lab}", "--documented", lab)

@@ -183,6 +183,11 @@ PAGES = {
         does("./orrery run stopped --headless --sim --seed 7", recorded("proven")),
         Step("./orrery run stopped --headless --sim --seed 7 --bug short-timeout", r" e\d+", 1, then=recorded("refuted")),
     ],
+    "docs/tasks.md": [
+        Step("./orrery tasks heartbeat", "heartbeat/mutual-suspicion"),
+        Step("./orrery task heartbeat/mutual-suspicion --headless --solution", "is solved"),
+        Step("./orrery tasks check heartbeat/mutual-suspicion", "1 tasks, 0 failed"),
+    ],
     "docs/faults.md": [
         starts("./orrery sandbox heartbeat --nodes 5", "heartbeat", 5),
         does("./orrery kill n2", node("n2", state="killed"), event("exit node=n2 signal=9")),

@@ -1,0 +1,51 @@
+title: Suspected for no reason
+promise: Find out why healthy servers are suspected although no heartbeats are lost.
+
+groups:
+  - protocol: heartbeat
+    count: 3
+    settings: [interval_ms=100, detector=fixed, timeout_ms=1000]
+    flaws: $bug
+
+controls:
+  - {kind: link, title: Delay, setting: delay, min: 0, max: 200, step: 10, unit: ms}
+  - {kind: clock, title: Clock offset, setting: skew, min: -10, max: 10, step: 1, unit: s}
+
+task:
+  kind: diagnose
+  variants: [bug=wall-clock, bug=short-timeout]
+  goal: >-
+    Users report that healthy servers are suspected although no heartbeats are lost. The timeout should be one second.
+    Make it happen, and then identify the bug.
+  prepare:
+    - until: [{event: move machine=peer to=trusted, count: 6}]
+  conditions:
+    - text: You change the network delay or a clock
+      until: [{event: operator}]
+      missing: Try one of the controls.
+    - text: A healthy server is suspected
+      violated: heartbeat/accuracy
+      needs_previous: true
+      missing: Every suspicion so far had a good reason.
+  answer: $bug
+  causes:
+    - name: short-timeout
+      text: The timeout is no longer than the heartbeat interval.
+      symptom: With that bug, a heartbeat that is only a few milliseconds late causes a suspicion.
+    - name: wall-clock
+      text: Silence is measured with the wall clock.
+      symptom: With that bug, a node suspects all of its peers at the moment when its clock jumps forward.
+    - name: never-forgives
+      text: A heartbeat does not clear a suspicion.
+      symptom: With that bug, a suspected server would stay suspected while its heartbeats keep arriving.
+  hints:
+    - A detector compares the length of a silence with a timeout. Either of the two can be wrong.
+    - Watch what happens without any fault, and then move one node's clock forward by several seconds.
+    - If suspicions appear without any fault, the timeout is too short. If they appear only when a clock jumps, the wall clock is to blame.
+  lesson: >-
+    A timeout must be several heartbeat intervals long, and it must be measured with a monotonic clock.
+    Otherwise, ordinary jitter or a clock adjustment looks like a crash.
+  solution:
+    steps: [{wait_ms: 4000}, {do: clock n2 --skew 5s}]
+  mistakes:
+    - {title: Blaming the wrong cause, steps: [{wait_ms: 4000}, {do: clock n2 --skew 5s}], cause: never-forgives}

@@ -1,0 +1,50 @@
+title: Detect quickly, without false positives
+promise: Choose an interval and a timeout that work on a network that drops messages.
+
+groups:
+  - protocol: heartbeat
+    count: 2
+    settings: [interval_ms=$interval_ms, detector=fixed, timeout_ms=$timeout_ms]
+
+task:
+  kind: tune
+  variants: ["limit=500, best=480", "limit=600, best=570", "limit=550, best=530"]
+  goal: >-
+    The network drops 20% of all messages. Detect a crash within $limit ms, with no false positives
+    in 30 seconds and at most 25 heartbeats per second on each link.
+  dials:
+    - {name: interval_ms, title: Heartbeat interval, start: 250, min: 10, max: 500, step: 10, unit: ms}
+    - {name: timeout_ms, title: Timeout, start: 1000, min: 50, max: 2000, step: 10, unit: ms}
+  runs: 5
+  prepare:
+    - until: [{event: move machine=peer to=trusted, count: 2}]
+  workload:
+    - do: link all all --loss 20%
+      wait_ms: 30000
+      readings:
+        - {as: mistakes, measure: count event='move machine=peer to=suspected'}
+        - {as: sent, measure: count event='send Beat node=n2'}
+    - do: link all all --loss 0%
+      until: [{event: receive Beat node=n1 from=2, then: kill n2}, {event: exit node=n2, as: crash}, {event: move machine=peer node=n1 to=suspected, as: noticed}]
+  conditions:
+    - text: A crash is detected within $limit ms
+      check: "{noticed - crash} <= $limit ms"
+      found: "Detection took {noticed - crash}."
+    - text: No healthy server is suspected
+      check: "{mistakes} = 0"
+      failed: "The number of false positives was {mistakes}."
+    - text: A server sends at most 750 heartbeats in 30 seconds
+      check: "{sent} <= 750"
+      found: "n2 sent {sent} heartbeats."
+  hints:
+    - The timeout limits the detection time. The interval decides how many heartbeats in a row can be lost before the timeout expires.
+    - Use the longest timeout and the shortest interval that the limits allow.
+    - Set the interval to 40 ms and the timeout to $best ms.
+  lesson: >-
+    A false positive needs every heartbeat within one timeout to be lost, so each extra heartbeat makes it five times rarer here.
+    You can have both fast and accurate detection, but you pay for it with more messages.
+  solution:
+    settings: [interval_ms=40, timeout_ms=$best]
+  mistakes:
+    - {title: Shortening only the timeout, settings: [timeout_ms=$best]}
+    - {title: Sending as often as possible, settings: [interval_ms=10, timeout_ms=$best]}

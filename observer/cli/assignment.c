@@ -1,0 +1,83 @@
+#include "cli/assignment.h"
+
+#include "cli/cli.h"
+#include "lab/chapter.h"
+#include "storage/files.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <string.h>
+
+enum { POINTS_MAX = 1000 };
+
+const char *assignment_item_name(const Orrery__AssignmentItem *item)
+{
+    return *item->task ? item->task : item->walkthrough;
+}
+
+static bool is_task(const struct labs *labs, const char *name)
+{
+    char core[LAB_NAME_MAX];
+    const char *task = chapter_split(name, core);
+    const struct found_lab *lab = labs_find(labs, core);
+    return lab && task && task_exists(lab->path, task);
+}
+
+static void check_item(struct lab_file *f, const struct labs *labs, const Orrery__Assignment *a,
+                       size_t i)
+{
+    Orrery__AssignmentItem *item = a->items[i];
+    const char *name = assignment_item_name(item);
+    if (!*item->task == !*item->walkthrough)
+        lab_fault(f, item, "an item needs either task or walkthrough, but not both");
+    else if (*item->task && !is_task(labs, name))
+        lab_fault(f, name, "there is no task '%.80s'; 'orrery tasks' lists them", name);
+    else if (*item->walkthrough && !labs_find(labs, name))
+        lab_fault(f, name, "there is no lab '%.80s'; 'orrery labs' lists them", name);
+    for (size_t k = 0; k < i; k++)
+        if (*name && strcmp(assignment_item_name(a->items[k]), name) == 0)
+            lab_fault(f, name, "%.80s is listed twice", name);
+    if (!lab_said(f, &item->points))
+        item->points = 1;
+    if (item->points > POINTS_MAX)
+        lab_fault(f, &item->points, "points is %u: the limit is %d", item->points, POINTS_MAX);
+}
+
+Orrery__Assignment *assignment_read(const struct labs *labs, const char *path)
+{
+    struct buf text = {0};
+    struct lab_file file;
+    char why[600];
+    if (!file_read(path, LAB_FILE_MAX, &text, why, sizeof why)) {
+        buf_free(&text);
+        cli_fail(0, "%s", why);
+        return NULL;
+    }
+    Orrery__Assignment *a =
+        lab_read_as(&file, path, buf_bytes(&text), &orrery__assignment__descriptor);
+    if (a && a->n_items == 0 && file.n_faults == 0)
+        lab_fault(&file, a, "items is missing: list the tasks and walkthroughs");
+    for (size_t i = 0; a && i < a->n_items; i++)
+        check_item(&file, labs, a, i);
+    if (file.n_faults) {
+        (void)fwrite(file.faults.base, 1, file.faults.len, stderr);
+        orrery__assignment__free_unpacked(a, NULL);
+        a = NULL;
+    }
+    lab_file_free(&file);
+    buf_free(&text);
+    return a;
+}
+
+void assignment_link(const Orrery__Assignment *assignment, const char *site, struct buf *into)
+{
+    buf_printf(into, "%.*s#/exercises?title=", (int)strcspn(site, "#"), site);
+    for (const unsigned char *at = (const unsigned char *)assignment->title; *at; at++)
+        if (*at < 0x80 && isalnum(*at))
+            buf_printf(into, "%c", *at);
+        else
+            buf_printf(into, "%%%02X", *at);
+    for (size_t i = 0; i < assignment->n_items; i++)
+        buf_printf(into, "&item=%s:%u", assignment_item_name(assignment->items[i]),
+                   assignment->items[i]->points);
+}

@@ -1,0 +1,32 @@
+/* What the commands about tasks share. */
+#ifndef ORRERY_CLI_TASK_H
+#define ORRERY_CLI_TASK_H
+
+#include "lab/labs.h"
+
+struct task_launch {
+    const struct task_learner *learner;
+    const struct task_wish *wish;
+    bool terminal, no_open, json, ascii;
+    uint64_t port;
+    const char *record;
+};
+
+/* run.c: lets the learner work on a task, in the page or the terminal. Takes over `file`. */
+int run_task(struct lab_file *file, const struct task_launch *launch);
+
+/* The tasks whose name or lab is `which`, or all if that is NULL, with the user's progress. Prints
+ * an error and returns NULL if there are none. Free with orrery__labs__free_unpacked(). */
+Orrery__Labs *tasks_find(const struct labs *labs, const char *which);
+/* Reads a task. False and a sentence, which may be a line of the form FILE:LINE:COLUMN: ERROR. */
+bool task_load(const struct labs *labs, const char *name, const struct task_wish *wish,
+               struct lab_file *file, char *why, size_t why_size);
+/* The same, but with the settings that a script chooses instead of those in `wish`. */
+bool task_load_for(const struct labs *labs, const char *name, const struct task_wish *wish,
+                   const Orrery__TaskScript *script, struct lab_file *file, char *why,
+                   size_t why_size);
+
+/* task_check.c: plays every script of a task on many variants. Returns the exit code. */
+int tasks_check(const struct labs *labs, const Orrery__Labs *tasks, uint32_t students);
+
+#endif

@@ -1,0 +1,148 @@
+"""Grades hand-made notebooks: honest, forged, copied, damaged and foreign ones."""
+
+import base64
+import csv
+import io
+import os
+import re
+import subprocess
+import unittest
+from pathlib import Path
+
+ORRERY = f"{os.environ['ORRERY_BIN']}/orrery"
+CAUSE, TUNE, DIAGNOSE = (f"heartbeat/{name}" for name in ("mutual-suspicion", "fast-and-accurate", "false-suspicions"))
+SECOND = 10**9
+os.chdir(os.environ["TMPDIR"])
+
+
+def orrery(*words):
+    return subprocess.run([ORRERY, *words], capture_output=True, text=True, check=False)
+
+
+def varint(number):
+    return bytes([number]) if number < 128 else bytes([number & 127 | 128]) + varint(number >> 7)
+
+
+def field(number, value):
+    if isinstance(value, int):
+        return varint(number << 3) + varint(value)
+    data = value.encode() if isinstance(value, str) else value
+    return varint(number << 3 | 2) + varint(len(data)) + data
+
+
+def crc32c(data):
+    crc = 0xFFFFFFFF
+    for byte in data:
+        crc ^= byte
+        for _ in range(8):
+            crc = crc >> 1 ^ (0x82F63B78 if crc & 1 else 0)
+    return crc ^ 0xFFFFFFFF
+
+
+def claim(student, task, commands=(), settings=(), cause=""):
+    """A notebook line that says that the task was solved. See NotebookEntry and TaskAttempt in proto/lab.proto."""
+    attempt = field(1, student) + b"".join(field(2, setting) for setting in settings)
+    attempt += b"".join(field(3, field(1, (i + 1) * SECOND + 7) + field(2, line)) for i, line in enumerate(commands))
+    attempt += field(4, 15 * SECOND) + field(5, cause) + field(6, 1) + field(7, 1)
+    entry = field(1, task) + field(12, attempt)
+    return f"{crc32c(entry):08x} {base64.b64encode(entry).decode()}\n"
+
+
+def link_to_cut(student):
+    return "cut {} {}".format(*re.search(r"Make (n\d) and (n\d)", orrery("task", CAUSE, "--headless", "--student", student).stdout).groups())
+
+
+def solved(student):
+    return claim(student, CAUSE, [link_to_cut(student)])
+
+
+def grade(files, *flags):
+    for name, text in files.items():
+        Path(name).write_bytes(text.encode())
+    run = orrery("grade", *files, "--csv", *flags)
+    return run.returncode, list(csv.DictReader(io.StringIO(run.stdout)))
+
+
+class Grading(unittest.TestCase):
+    def test_an_honest_solution_counts_and_opens(self):
+        tuned = claim("Ada", TUNE, settings=["interval_ms=40", "timeout_ms=480"])
+        code, [row] = grade({"ada": solved("Ada") + tuned})
+        self.assertEqual((code, row[CAUSE], row[TUNE], row["total"], row["notes"]), (0, "1", "1", "2", ""))
+        links = re.findall(r"#/link/([\w-]+)", Path("grades.html").read_text())
+        self.assertEqual([orrery("open", link, "--headless").returncode for link in links], [0, 0])
+
+    def test_an_edited_verdict_gains_nothing(self):
+        forgeries = {
+            "idle": claim("a", CAUSE),
+            "wrong-commands": claim("b", CAUSE, ["kill n1"]),
+            "stopped-time": claim("c", CAUSE, ["pace 0", link_to_cut("c")]),
+            "wrong-settings": claim("d", TUNE, settings=["timeout_ms=100"]),
+            "beyond-a-dial": claim("e", TUNE, settings=["interval_ms=1"]),
+            "injected-text": claim("f", TUNE, settings=["interval_ms=40]\ntask: {}"]),
+            "wrong-cause": claim("g", DIAGNOSE, ["heal", "heal", "heal", "clock n2 --skew 5s"], cause="never-forgives"),
+        }
+        _, rows = grade(forgeries)
+        self.assertEqual([row["total"] for row in rows], ["0"] * len(forgeries))
+        for row in rows:
+            self.assertIn("its replay does not pass", row["notes"])
+
+    def test_a_copied_solution_does_not_fit(self):
+        copier = next(name for name in map("student{}".format, range(50)) if link_to_cut(name) != link_to_cut("Ada"))
+        _, rows = grade({"renamed": claim(copier, CAUSE, [link_to_cut("Ada")]), "merged": solved("Ada") + claim("Bo", TUNE)})
+        self.assertEqual([row["total"] for row in rows], ["0", "0"])
+        self.assertIn("under another name", rows[1]["notes"])
+
+    def test_every_file_gets_a_row(self):
+        whole = solved("Cy")
+        files = {"torn": whole + whole[:40], "again": solved(" cy ").replace("\n", "\r\n"), "essay": "Dear teacher\n", "empty": ""}
+        code, rows = grade(files)
+        self.assertEqual((code, [row["total"] for row in rows]), (1, ["1", "1", "0", "0"]))
+        for row, note in zip(rows, ["damaged.*duplicate", "duplicate", "not an Orrery notebook", "not an Orrery notebook"]):
+            self.assertRegex(row["notes"], note)
+
+    def test_names_stay_text(self):
+        name = '=HYPERLINK("x"),<script>'
+        _, [row] = grade({"formula": solved(name)})
+        self.assertEqual((row["student"], row["total"]), (f"'{name}", "1"))
+        self.assertNotIn("<script>", Path("grades.html").read_text())
+
+    def test_an_assignment_sets_the_columns_and_points(self):
+        Path("week.yaml").write_text(f"title: Week 1\nitems:\n  - walkthrough: raft\n  - {{task: {CAUSE}, points: 5}}\n")
+        _, [row] = grade({"di": solved("Di")}, "--assignment", "week.yaml")
+        self.assertEqual(list(row.items())[2:5], [("raft (self-reported)", "0"), (CAUSE, "5"), ("total", "5")])
+        self.assertIn(f"#/exercises?title=Week%201&item=raft:1&item={CAUSE}:5", orrery("tasks", "--assignment", "week.yaml").stdout)
+
+    def test_a_bad_assignment_is_refused(self):
+        Path("bad.yaml").write_text("items:\n  - task: heartbeat/nothing\n")
+        run = orrery("grade", "any", "--assignment", "bad.yaml")
+        self.assertEqual(run.returncode, 2)
+        self.assertIn("bad.yaml:2:11: there is no task", run.stderr)
+
+    def test_another_file_is_not_overwritten(self):
+        Path("mine.html").write_text("my own page")
+        self.assertEqual((orrery("grade", "any", "--page", "mine.html").returncode, Path("mine.html").read_text()), (2, "my own page"))
+
+
+class Tasks(unittest.TestCase):
+    def test_only_the_solution_exits_with_0(self):
+        for task in (CAUSE, TUNE, DIAGNOSE):
+            self.assertEqual([orrery("task", task, "--headless", *flags).returncode for flags in ([], ["--solution"])], [1, 0])
+
+    def test_the_check_catches_bad_tasks(self):
+        labs = Path(__file__).resolve().parents[2] / "labs"
+        good = (labs / "heartbeat/tasks/mutual-suspicion.yaml").read_text()
+        Path("own/heartbeat/tasks").mkdir(parents=True)
+        Path("own/heartbeat/lab.yaml").write_text((labs / "heartbeat/lab.yaml").read_text())
+        edits = {
+            "the solution does not pass": ("{do: cut n$a n$b}", "{do: heal}"),
+            "passes, but it should fail": ("{do: kill n$a}", "{do: cut n$a n$b}"),
+            "mutual-suspicion.yaml:": ("kind: cause", "kind: other"),
+        }
+        for complaint, edit in edits.items():
+            Path("own/heartbeat/tasks/mutual-suspicion.yaml").write_text(good.replace(*edit))
+            run = subprocess.run([ORRERY, "tasks", "check", CAUSE], env={**os.environ, "ORRERY_LABS": "own"}, capture_output=True, text=True, check=False)
+            self.assertEqual(run.returncode, 1)
+            self.assertIn(complaint, run.stderr)
+
+
+unittest.main()
