@@ -125,7 +125,7 @@ const asked: Question[] = [
 export async function firstCalls(...given: Parameters<typeof Alone.begin>): Promise<Uint8Array> {
     const alone = await Alone.begin(...given);
     alone.ask({ case: 'labs', value: { $typeName: 'orrery.LabsAsk' } });
-    alone.ask({ case: 'notebook', value: { $typeName: 'orrery.NotebookAsk' } });
+    alone.ask({ case: 'notebook', value: { $typeName: 'orrery.NotebookAsk', asFile: false } });
     const { failures } = play(alone, 'heartbeat');
     if (failures.length > 0) throw new Error(failures.join());
     for (const { localName, message } of AskSchema.fields) // each there is, with nothing in it

@@ -27,7 +27,7 @@ function labTexts(file) {
 }
 
 function chapterTexts() {
-    const folders = readdirSync(labs).map(name => join(name, 'chapters')).filter(folder => existsSync(join(labs, folder))).sort();
+    const folders = readdirSync(labs).flatMap(name => [join(name, 'chapters'), join(name, 'tasks')]).filter(folder => existsSync(join(labs, folder))).sort();
     const paths = folders.flatMap(folder => readdirSync(join(labs, folder)).sort().map(file => join(folder, file)));
     return Object.fromEntries(paths.map(path => [path, readFileSync(join(labs, path), 'utf8')]));
 }

@@ -53,6 +53,8 @@
         if (route.page === 'catalogue') return [{ text: 'Catalog' }];
         if (route.page === 'notebook') return [home, { text: 'Notebook' }];
         if (route.page === 'glossary') return [home, { text: 'Glossary' }];
+        if (route.page === 'exercises') return [home, { text: 'Exercises' }];
+        if (route.page === 'task') return [home, { text: 'Exercises', href: session.exercisesHref }, { text: session.lab?.title || route.name }];
         if (route.page === 'recordings') return [home, shelf];
         if (route.page === 'marks') return [home, { text: 'Legend' }];
         if (route.page === 'choose') return [home, { text: 'Sandbox' }];
@@ -92,6 +94,7 @@
         {:else if route.page === 'catalogue'}<Catalogue {session} course={route.course ?? ''} />
         {:else if route.page === 'notebook'}<Notebook {session} />
         {:else if route.page === 'glossary'}{#await import('./pages/Glossary.svelte') then { default: Glossary }}<Glossary {session} />{/await}
+        {:else if route.page === 'exercises'}{#await import('./task/Exercises.svelte') then { default: Exercises }}<Exercises {session} assignment={route.assignment} />{/await}
         {:else if route.page === 'recordings'}<Recordings {session} />
         {:else if route.page === 'marks'}{#await import('./pages/Marks.svelte') then { default: Marks }}<Marks {session} />{/await}
         {:else if route.page === 'choose'}<Choose {session} />

@@ -36,7 +36,7 @@ describe.runIf(site !== '')('in a tab', () => {
         expect(state?.phase).toBe(BeatPhase.BEAT_ENDED);
         expect(state?.exercises.map(e => e.state)).toEqual(state?.exercises.map(() => AnswerState.ANSWER_MEASURED));
         expect(alone.memory).toBeLessThan(memoryMost);
-        const notebook = answerTo(alone, { case: 'notebook', value: { $typeName: 'orrery.NotebookAsk' } });
+        const notebook = answerTo(alone, { case: 'notebook', value: { $typeName: 'orrery.NotebookAsk', asFile: false } });
         expect(notebook?.case === 'notebook' && notebook.value.entries.map(entry => entry.lab)).toEqual(state?.exercises.map(() => lab));
     });
 

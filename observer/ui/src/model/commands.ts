@@ -54,6 +54,8 @@ const verbs: Record<string, Verb> = {
     heal: { title: 'Heal', icon: 'heal', deed: 'heal', can: () => true, line: () => 'heal' },
 };
 
+export const paceControl = create(ControlSchema, { kind: 'pace', title: 'Pace', min: 0.05, max: 2, step: 0.05, logScale: true });
+
 /** What a cluster without a lab is offered: the deeds, and what its nodes have: links, disks, a pace. */
 export function usualControls(protocol: Pick<Protocol, 'module' | 'logs'> | undefined, nodes: number, serves = false): Control[] {
     const linked = nodes > 1 && !protocol?.module;
@@ -62,7 +64,7 @@ export function usualControls(protocol: Pick<Protocol, 'module' | 'logs'> | unde
         ...(linked ? [{ kind: 'cut' }, ...['loss', 'delay', 'jitter'].map(setting => ({ kind: 'link', setting }))] : []),
         ...(serves ? [{ kind: 'link', setting: 'delay', group: 'clients', title: 'Reply delay' }] : []),
         ...(protocol?.logs ? [{ kind: 'disk', title: 'Slow disk', setting: 'slow' }] : []),
-        { kind: 'pace', title: 'Pace', min: 0.05, max: 2, step: 0.05, logScale: true },
+        paceControl,
     ];
     return all.map(c => create(ControlSchema, c));
 }
@@ -70,6 +72,8 @@ export function usualControls(protocol: Pick<Protocol, 'module' | 'logs'> | unde
 /** The nodes of a group, by name. */
 export type Members = (group: string) => string[];
 const noGroups: Members = () => [];
+
+const takesValue = (c: Control): boolean => c.line.includes('VALUE');
 
 /** The buttons for a node in a state. Pause and resume take the same place and key. */
 export function commandsFor(controls: Control[], node: string, state: string, members = noGroups): Command[] {
@@ -95,7 +99,10 @@ export function commandsFor(controls: Control[], node: string, state: string, me
         verb: `do ${c.setting}`, title: c.title || c.setting, line: `do ${members(c.group).join(',') || node} ${c.setting}`, icon: 'set', deed: undefined, danger: false,
         can: c.group !== '' || state === 'running',
     }));
-    return [...deeds, ...own];
+    const lines = controls.filter(c => c.kind === 'command' && !takesValue(c)).map((c): Command => ({
+        verb: `command ${c.line}`, title: c.title.replaceAll('NODE', node), line: c.line.replaceAll('NODE', node), icon: 'set', deed: undefined, danger: false, can: true,
+    }));
+    return [...deeds, ...own, ...lines];
 }
 
 export function commandFor(deed: Deed | undefined, commands: Command[]): Command | undefined {
@@ -108,6 +115,7 @@ function withUnit(value: string, unit: string): string {
 
 /* Flags of `link` are named as the control's setting says: loss, delay, jitter. */
 function lineOf(c: Control, node: string, members: Members): (value: string) => string {
+    if (c.kind === 'command') return value => c.line.replaceAll('NODE', node).replaceAll('VALUE', value);
     if (c.kind === 'pace') return value => `pace ${value}`;
     if (c.kind === 'link' && c.group === 'clients') return value => `link ${node} clients --${c.setting || 'delay'} ${withUnit(value, c.unit)}`;
     if (c.kind === 'link') return value => `link all ${node} --${c.setting || 'loss'} ${withUnit(value, c.unit)}`;
@@ -143,7 +151,7 @@ export function slidersFor(
 ): SliderSpec[] {
     const kinds = new Set(['pace', 'link', 'disk', 'clock', 'setting']);
     const fallback: Record<string, string> = { link: 'loss', disk: 'slow', clock: 'skew', pace: 'pace' };
-    const states = controls.filter(c => kinds.has(c.kind)).map((raw, i): SliderSpec => {
+    const states = controls.filter(c => kinds.has(c.kind) || takesValue(c)).map((raw, i): SliderSpec => {
         const what = raw.setting || fallback[raw.kind] || '';
         const d = defaults[what];
         const bare = raw.min === 0 && raw.max === 0 && d !== undefined;
@@ -156,8 +164,8 @@ export function slidersFor(
         const by = c.kind === 'setting' ? 'set' : c.group === 'clients' ? 'clients' : c.kind;
         const told = settings[`${by} ${members(c.group)[0] ?? node} ${what}`] ?? (c.kind === 'setting' ? settings[what] : undefined);
         return {
-            id: `${c.kind}${c.setting}${i}${ofNode ? node : ''}`,
-            label: (c.title || what.charAt(0).toUpperCase() + what.slice(1).replaceAll('_', ' ')) + (ofNode && !everywhere ? ` ${node}` : ''),
+            id: `${c.kind}${c.setting}${i}${ofNode || c.line.includes('NODE') ? node : ''}`,
+            label: (c.title.replaceAll('NODE', node) || what.charAt(0).toUpperCase() + what.slice(1).replaceAll('_', ' ')) + (ofNode && !everywhere ? ` ${node}` : ''),
             min, max,
             step: c.step || (bare ? d.step : (max - min) / 100),
             unit: c.unit,

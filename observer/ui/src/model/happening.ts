@@ -1,5 +1,5 @@
 // An entry of the timeline, unpacked as far as everyone needs it.
-import { create, fromBinary, type Message } from '@bufbuild/protobuf';
+import { create, fromBinary, toBinary, type Message } from '@bufbuild/protobuf';
 import { EventSchema, type Event, type Instance, type Start } from '../wire/gen/event_pb';
 import type { Entry } from '../wire/gen/recording_pb';
 import { readHead, type Head } from '../wire/head';
@@ -79,6 +79,7 @@ export function isOf(kinds: readonly string[], h: Happening): boolean {
 /** Lives by node and boot: a start event says which types the events after it name by number. */
 export class Lives {
     private readonly starts = new Map<string, Start>();
+    hidesBugs = false; // from a learner who has to diagnose them
 
     constructor(private readonly schemas: Schemas) {}
 
@@ -87,6 +88,7 @@ export class Lives {
     }
 
     open(entry: Entry): Happening | undefined {
+        if (this.hidesBugs && readHead(entry.event)?.body === 'start') entry = withoutBugs(entry);
         const head = readHead(entry.event);
         if (!head) return undefined;
         if (head.body === 'start' && !this.begin(entry)) return undefined;
@@ -102,6 +104,13 @@ export class Lives {
         this.schemas.add(body.value.schemas);
         return true;
     }
+}
+
+function withoutBugs(entry: Entry): Entry {
+    const event = unpack(entry.event);
+    if (event?.body.case !== 'start') return entry;
+    for (const instance of event.body.value.instances) instance.flaws = [];
+    return { ...entry, event: toBinary(EventSchema, event) };
 }
 
 function typeOf(head: Head, start: Start | undefined, instance: Instance | undefined): string | undefined {

@@ -2,6 +2,7 @@
 // #/sandbox/heartbeat/sim/50?seed=7&set=phi=5, #/run/calm-otter, #/recording/calm-otter.orr?at=2.5,
 // #/fork/calm-otter.orr?event=127&act=kill+n2, #/link/2Fv06...z (a whole simulated run, as observer/session/shared.h says),
 // #/lab/heartbeat?instrument (not its walk), #/lab/raft/chapter/majority?step=2,
+// #/task/raft/split-vote?set=timeout=5, #/exercises, #/exercises?title=Week+1&item=raft:1&item=raft/split-vote:2,
 // #/glossary, #/course/interview, #/notebook, #/marks; and what the observer puts there when it opens the page.
 
 export interface Spot {
@@ -25,11 +26,19 @@ export interface Forking {
     act: string; // what is done there; empty: nothing
 }
 
+/** What a teacher has set. An item is a walkthrough (LAB) or a task (LAB/NAME). */
+export interface Assignment {
+    title: string;
+    items: { name: string; points: number }[];
+}
+
 export type Route =
     | { page: 'catalogue'; course?: string }
     | { page: 'notebook' }
     | { page: 'glossary' }
     | { page: 'recordings' }
+    | { page: 'exercises'; assignment?: Assignment }
+    | { page: 'task'; name: string; settings?: string[]; seed?: string }
     | { page: 'marks' } // how each thing is drawn
     | { page: 'choose' } // what a sandbox is to run
     | { page: 'lab'; name: string; simulated: boolean; nodes: number; seed?: string; step?: number; instrument?: boolean } // name: LAB or LAB/CHAPTER
@@ -76,6 +85,14 @@ function labOf(lab: string, how: string[], query: URLSearchParams): Route {
     };
 }
 
+function exercisesOf(query: URLSearchParams): Route {
+    const items = query.getAll('item').flatMap(item => {
+        const [, name, points] = /^([a-z0-9-]+(?:\/[a-z0-9-]+)?):(\d{1,4})$/.exec(item) ?? [];
+        return name ? [{ name, points: Number(points) }] : [];
+    });
+    return items.length > 0 ? { page: 'exercises', assignment: { title: (query.get('title') ?? '').slice(0, 200), items } } : { page: 'exercises' };
+}
+
 export function parseRoute(fragment: string): Route {
     const [path = '', after = ''] = fragment.replace(/^#/, '').split(/\?(.*)/s);
     const query = new URLSearchParams(after);
@@ -83,12 +100,14 @@ export function parseRoute(fragment: string): Route {
     const parts = opened ? [opened[1] ?? '', opened[2] ?? ''] : path.replace(/^\//, '').split('/');
     const [page = '', what = '', ...how] = parts;
     if (page === 'notebook' || page === 'glossary' || page === 'recordings' || page === 'marks') return { page };
+    if (page === 'exercises') return exercisesOf(query);
     if (page === 'sandbox' && what === '') return { page: 'choose' };
     if (page === 'fork' && (file.test(what) || word.test(what))) return { page, name: what, ...spotOf(query), act: (query.get('act') ?? '').slice(0, 400) };
     if (page === 'recording' && file.test(what)) return { page, name: what, ...spotOf(query) };
     if (page === 'link' && what) return { page, link: what, ...spotOf(query), ...(query.has('instrument') ? { instrument: true } : {}) };
     if (!word.test(what)) return { page: 'catalogue' };
     if (page === 'course') return { page: 'catalogue', course: what };
+    if (page === 'task' && word.test(how[0] ?? '')) return { page, name: `${what}/${how[0]}`, settings: query.getAll('set').filter(text => pair.test(text)), ...seedOf(query) };
     if (page === 'lab') return labOf(what, how, query);
     if (page === 'sandbox') return sandboxOf(what, how, query);
     if (page === 'run') return { page, name: what, ...spotOf(query), ...(path.split('&').includes('walk') ? { walk: true } : {}) };
@@ -99,8 +118,11 @@ function asked(route: Route): string {
     const pairs: [string, string][] = [];
     if ('seed' in route && route.seed) pairs.push(['seed', route.seed]);
     if (route.page === 'lab' && (route.step ?? 0) > 1) pairs.push(['step', String(route.step)]);
-    if (route.page === 'sandbox') {
-        for (const setting of route.settings ?? []) pairs.push(['set', setting]);
+    if (route.page === 'sandbox' || route.page === 'task') for (const setting of route.settings ?? []) pairs.push(['set', setting]);
+    if (route.page === 'exercises' && route.assignment) {
+        pairs.push(['title', route.assignment.title]);
+        for (const { name, points } of route.assignment.items) pairs.push(['item', `${name}:${points}`]);
+    } else if (route.page === 'sandbox') {
         for (const flaw of route.flaws ?? []) pairs.push(['flaw', flaw]);
     } else if (route.page === 'run' || route.page === 'recording' || route.page === 'fork' || route.page === 'link') {
         if (route.at !== undefined) pairs.push(['at', String(Number(route.at.toFixed(route.page === 'fork' ? 9 : 6)))]);
@@ -115,6 +137,8 @@ export function routeText(route: Route): string {
     if (route.page === 'catalogue') return route.course ? `#/course/${route.course}` : '#/';
     if (route.page === 'choose') return '#/sandbox';
     if (route.page === 'notebook' || route.page === 'glossary' || route.page === 'recordings' || route.page === 'marks') return `#/${route.page}`;
+    if (route.page === 'exercises') return `#/exercises${asked(route)}`;
+    if (route.page === 'task') return `#/task/${route.name}${asked(route)}`;
     if (route.page === 'link') return `#/link/${route.link}${asked(route)}`;
     const sim = 'simulated' in route && route.simulated ? '/sim' : '';
     const count = 'nodes' in route && route.nodes > 0 ? `/${route.nodes}` : '';

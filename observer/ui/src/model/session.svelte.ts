@@ -5,7 +5,7 @@ import {
     type Entries, type Hailed, type Judgement, type LabDo, type Opened, type Protocol, type Reach, type Status, type Turn, type Verb, type Window,
 } from '../wire/gen/session_pb';
 import { LinkEnd } from '../wire/gen/command_pb';
-import type { Lab, LabMoment, LabProgress, LabState, NotebookEntry } from '../wire/gen/lab_pb';
+import type { Lab, LabMoment, LabProgress, LabState, NotebookEntry, TaskSummary } from '../wire/gen/lab_pb';
 import type { RunInfo } from '../wire/gen/recording_pb';
 import type { Joined } from '../tab/notebook';
 import { Schemas } from '../wire/schemas';
@@ -56,6 +56,10 @@ export class Session {
     runs = $state.raw<RunInfo[]>([]);
     labs = $state.raw<Lab[]>([]);
     chapters = $state.raw<Lab[]>([]); // of all labs
+    tasks = $state.raw<TaskSummary[]>([]);
+    student = $state(''); // the name in the notebook, which selects each task's variant
+    typedStudent = $state(''); // replaces that name when the next task starts
+    exercisesHref = '#/exercises'; // leads back to the assignment that was open last
     labsKnown = $state(false);
     progress = $state.raw<LabProgress[]>([]);
     trouble = $state.raw<string[]>([]);
@@ -272,6 +276,8 @@ export class Session {
             if (answer.case !== 'labs') return;
             this.labs = answer.value.labs;
             this.chapters = answer.value.chapters;
+            this.tasks = answer.value.tasks;
+            this.student = answer.value.student;
             this.progress = answer.value.progress;
             this.trouble = answer.value.trouble;
             this.labsKnown = true;
@@ -283,13 +289,13 @@ export class Session {
     /** A chapter's title follows that of its lab. A lab that is no longer there is called by its name. */
     titleOf(name: string): string {
         const core = this.labs.find(lab => lab.name === coreOf(name))?.title;
-        const chapter = this.chapters.find(lab => lab.name === name)?.title;
+        const chapter = [...this.chapters, ...this.tasks].find(lab => lab.name === name)?.title;
         return chapter ? `${core}: ${chapter}` : (name === coreOf(name) && core) || name;
     }
 
     async loadNotebook(): Promise<void> {
         try {
-            const answer = await this.wire.ask({ case: 'notebook', value: { $typeName: 'orrery.NotebookAsk' } });
+            const answer = await this.wire.ask({ case: 'notebook', value: { $typeName: 'orrery.NotebookAsk', asFile: false } });
             if (answer.case !== 'notebook') return;
             this.notebook = answer.value.entries;
             this.author = answer.value.by;
@@ -341,6 +347,7 @@ export class Session {
         for (const set of opened.schemas) this.schemas.add(set);
         this.run = opened.run;
         this.lab = opened.lab;
+        this.lives.hidesBugs = opened.lab?.task?.kind === 'diagnose';
         this.recorded = opened.recorded;
         this.story = opened.story;
         if (opened.note) this.say(opened.note, true);

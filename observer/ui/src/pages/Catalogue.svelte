@@ -4,6 +4,7 @@
     import type { Lab, LabProgress } from '../wire/gen/lab_pb';
     import { routeText, toRun } from '../model/route';
     import { chaptersOf } from '../model/chapters';
+    import { countSolved, tasksOf } from '../model/tasks';
     import { list, many } from '../model/format';
     import { alongPath, buildsOn, courseOf, courses, inOrder, lessons, nextOf } from './courses';
     import { groupsOf } from './groups';
@@ -73,11 +74,13 @@
 {#snippet card(lab: Lab, place: number)}
     {@const p = progressOf(lab)}
     {@const before = place > 0 ? buildsOn(lab, session.labs) : []}
+    {@const tasks = tasksOf(lab.name, session.tasks)}
     <a class="card" href={hrefOf(lab)}>
         <GlyphView name={lab.stage || lab.name} />
         <h3>{place > 0 ? `${place}. ` : ''}{lab.title}</h3><p>{lab.card || lab.promise}{#if before.length > 0}<small>Builds on {list(before.map(l => l.title))}</small>{/if}</p>
         <div class="ft">
             {#if p}<span class="pg">{p.proven} of {lab.exercises.length} correct</span>{:else}<span class="pg new">not started</span>{/if}
+            {#if tasks.length > 0}<span>{countSolved(tasks) > 0 ? `${countSolved(tasks)} of ` : ''}{many(tasks.length, 'task')}</span>{/if}
             <span>~{lab.seconds} s{lab.chapters.length > 0 ? ` + ${many(lab.chapters.length, 'chapter')}` : ''}</span>
         </div>
     </a>
@@ -91,6 +94,7 @@
                 <p class="say">{what}. Each lab explains one idea in about 100 seconds. Then the cluster is yours to break.</p>
                 <div class="doors">
                     <a href={toRun('sandbox', 'heartbeat')}><Icon name="kill" /><span class="tx"><b>Kill a node</b><span class="sub">Start a cluster and watch it detect the crash</span></span><Icon name="to" /></a>
+                    <a href={routeText({ page: 'exercises' })}><Icon name="check" /><span class="tx"><b>Exercises</b><span class="sub">Cause a failure, tune a system or find a bug</span></span><Icon name="to" /></a>
                     <a href={routeText({ page: 'choose' })}><Icon name="nodes" /><span class="tx"><b>Sandbox</b><span class="sub">Experiment freely with any protocol</span></span><Icon name="to" /></a>
                     <a href={routeText({ page: 'recordings' })}><Icon name="tape" /><span class="tx"><b>Recordings</b><span class="sub">Replay and check earlier runs</span></span><Icon name="to" /></a>
                     <a href={routeText({ page: 'glossary' })}><Icon name="search" /><span class="tx"><b>Glossary</b><span class="sub">Look up a term and see it in action</span></span><Icon name="to" /></a>

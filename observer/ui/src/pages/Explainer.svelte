@@ -9,7 +9,7 @@
     import { beganAt, Reader, stateAt } from '../model/story';
     import { heldKey, holding, lineFor, type Holding } from '../model/held';
     import { cutLines, type Pair } from '../model/cutting';
-    import { commandFor, commandsFor, usualControls } from '../model/commands';
+    import { commandFor, commandsFor, paceControl, usualControls } from '../model/commands';
     import { duration, eventName, instant } from '../model/format';
     import { headline } from '../model/inspect';
     import { leftOff } from '../model/library';
@@ -32,6 +32,7 @@
     import Typing from '../shell/Typing.svelte';
     import Rail from '../shell/Rail.svelte';
     import { Staged } from '../stages/staged.svelte';
+    import TaskPanel from '../task/TaskPanel.svelte';
     import { inTab } from '../tab/here';
     import { noteShown, resume } from '../tab/resume';
     import { canWalk, stepSeconds } from '../walk/scenes';
@@ -68,6 +69,7 @@
         const ok = await session.open(
             route.page === 'fork' ? { fork: forkOf(route) }
             : route.page === 'lab' ? { lab: route.name, simulated: route.simulated, nodes: route.nodes, seed: BigInt(route.seed ?? 0) }
+            : route.page === 'task' ? { lab: route.name, simulated: true, student: session.typedStudent, settings: route.settings ?? [], seed: BigInt(route.seed ?? 0) }
             : route.page === 'sandbox' ? { sandbox: route.name, simulated: route.simulated, nodes: route.nodes, seed: BigInt(route.seed ?? 0), settings: route.settings ?? [], flaws: route.flaws ?? [] }
             : route.page === 'recording' ? { recording: route.name }
             : route.page === 'link' ? { link: route.link }
@@ -196,7 +198,7 @@
     });
 
     $effect(() => {
-        if (inTab && session.run && !session.recorded) noteShown(session.ended ? undefined : session.run, walking);
+        if (inTab && session.run && !session.recorded) noteShown(session.ended || session.lab?.task ? undefined : session.run, walking);
     });
 
     /* The address of a recording says where one looks, so that it can be passed on: it has no token. */
@@ -274,10 +276,10 @@
     const its = $derived(session.recorded ? stateAt(session.story, looking.at) : session.labState);
     const leads = $derived(session.selected && inspected === session ? ledTo(sceneHere(), session.selected.happening.ordinal) : []);
     const open = $derived(its?.exercises.findIndex(e => e.state === AnswerState.ANSWER_OPEN) ?? -1);
-    const controls = $derived(session.lab?.controls ?? usualControls(session.protocols.find(p => p.name === session.run?.protocol), nodes.length, nodes.some(n => n.clientPort > 0)));
+    const controls = $derived(session.lab?.task ? [...session.lab.controls, paceControl] : session.lab?.controls ?? usualControls(session.protocols.find(p => p.name === session.run?.protocol), nodes.length, nodes.some(n => n.clientPort > 0)));
     const commands = $derived(session.recorded ? [] : commandsFor(controls, session.nameOf(target), nodes.find(n => n.node === target)?.state ?? ''));
     const linkFaults = $derived([...nodes.flatMap(n => n.faults), ...(session.status?.links ?? [])]);
-    const walkable = $derived(session.recorded ? canWalk(session.story[session.story.length - 1]?.state) : session.lab !== undefined);
+    const walkable = $derived(session.recorded ? canWalk(session.story[session.story.length - 1]?.state) : session.lab !== undefined && !session.lab.task);
     const failedNodes = $derived(nodes.filter(n => n.state === 'failed'));
 
     function sceneHere(): Scene {
@@ -452,7 +454,9 @@
                 {#if !other}{of.run} is no longer available, so only the fork is shown.{/if}</span></p>
         {/if}
         {#if other}<Beside session={other} {looking} upright={phone} stage={stageName} parts={parts ?? { at: 0, event: 0 }} {target} onselect={selectOther} onpick={pick} />{/if}
-        {#if session.lab}
+        {#if session.lab?.task}
+            <TaskPanel {session} lab={session.lab} task={session.lab.task} progress={its?.task} {onguide} onreset={() => void again()} onjump={jump} />
+        {:else if session.lab}
             <Rail lab={session.lab} state={its} recorded={session.recorded} playing={looking.playing} ongo={goBeat} onwalk={walkable ? backToWalk : undefined} {onguide} onpause={session.recorded ? playStory : pauseWalk}
                 onagain={() => void again()} onlock={lock} onnumber={lockNumber} onjump={jump} judged={session.recorded ? judged : undefined} />
         {:else if session.recorded}

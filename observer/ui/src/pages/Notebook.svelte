@@ -4,14 +4,16 @@
     import { many } from '../model/format';
     import { routeText, toRun } from '../model/route';
     import { inTab } from '../tab/here';
+    import TaskList from '../task/TaskList.svelte';
     import NotebookFile from './NotebookFile.svelte';
 
     let { session }: { session: Session } = $props();
     onMount(() => session.leave());
     $effect(() => {
-        if (session.line === 'open') void session.loadNotebook();
+        if (session.line === 'open') void Promise.all([session.loadNotebook(), session.loadLabs()]);
     });
     const entries = $derived([...session.notebook].sort((a, b) => Number(b.wallNs - a.wallNs)));
+    const worked = $derived(session.tasks.filter(task => task.solved || task.hints > 0));
     const met = $derived(entries.filter(e => e.met).length);
     const when = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'short' });
 </script>
@@ -21,6 +23,7 @@
     <p class="say">The notebook compares {session.carried ? 'each prediction' : 'your predictions'} with what actually happened. {#if entries.length > 0}{met} of {many(entries.length, 'prediction')} {met === 1 ? 'was' : 'were'} correct.{/if}</p>
     {#if session.carried}<p class="say"><a class="b pri" href={routeText({ page: 'run', name: session.runs[0]?.name ?? '' })}>Open the run {session.runs[0]?.name}</a></p>{/if}
     {#if inTab && session.notebookFile}<NotebookFile {session} file={session.notebookFile} />{/if}
+    {#if worked.length > 0}<TaskList title="Tasks" tasks={worked} />{/if}
     {#each entries as e (e.run + e.exercise + e.wallNs)}
         <article class="entry">
             <p class="head">{#if session.carried}{session.titleOf(e.lab)}{:else}<a class="lnk" href={toRun('lab', e.lab)}>{session.titleOf(e.lab)}</a>{/if} <span class="qq">{when.format(new Date(Number(e.wallNs / 1000000n)))}, run <span class="mono">{e.run}</span></span></p>

@@ -2,14 +2,13 @@
     import { CheckResult, type CheckState } from '../wire/gen/lab_pb';
     import EventLink from './EventLink.svelte';
 
-    let { items, recorded, title = 'Checks', onjump }: { items: CheckState[]; recorded: boolean; title?: string; onjump: (ordinal: number) => void } = $props();
+    let { items, recorded, title = 'Checks', words = ['not tested', 'passed', 'failed', 'inconclusive'], onjump }: { items: CheckState[]; recorded: boolean; title?: string; words?: string[]; onjump: (ordinal: number) => void } = $props();
     const proven = $derived(items.filter(c => c.result === CheckResult.CHECK_PROVEN).length);
-    const words = ['not tested', 'passed', 'failed', 'inconclusive'];
     const classes = ['wait', 'ok', 'bad', 'wait'];
 </script>
 
 <div class="checksbox">
-    <h2 class="sec">{title} <span class="q">{proven} of {items.length} passed</span></h2>
+    <h2 class="sec">{title} <span class="q">{proven} of {items.length} {words[CheckResult.CHECK_PROVEN]}</span></h2>
     <ul class="checks">
         {#each items as check (check.text)}
             <li class={classes[check.result]}>

@@ -6,7 +6,7 @@ export interface Given {
     module: WebAssembly.Module;
     mark: number; // another one for each module
     labs: Record<string, string>; // the text of each, by name
-    chapters?: Record<string, string>; // by path, such as raft/chapters/majority.yaml
+    chapters?: Record<string, string>; // by path, such as raft/chapters/majority.yaml; includes the tasks
     guides?: Record<string, string>; // the guide of each lab that has one, by name
     data: Record<string, { size: number; url: string }>; // files that only some labs read
     base: string; // what those addresses are beside

@@ -4,6 +4,7 @@
     import { chaptersOf, coreOf } from '../model/chapters';
     import { routeText } from '../model/route';
     import type { Session } from '../model/session.svelte';
+    import { tasksOf } from '../model/tasks';
     import { typed } from '../model/typed.svelte';
     import Icon from '../shell/Icon.svelte';
 
@@ -21,6 +22,8 @@
     const live = $derived(!session.recorded && !session.ended);
     const core = $derived(session.labs.find((other) => other.name === coreOf(lab.name)));
     const chapters = $derived(chaptersOf(coreOf(lab.name), session.chapters).filter((c) => c.name !== lab.name));
+    const tasks = $derived(tasksOf(lab.name, session.tasks));
+    const task = $derived(tasks.find((one) => !one.solved) ?? tasks[0]);
     const suggested = $derived([...(ending?.next ?? []), ...(core?.ending?.next ?? [])]);
     const next = $derived(suggested.find((one) => session.labs.some((other) => other.name === one.lab)));
     const simulated = $derived(live && !session.simulatesOnly && !session.module && (session.run?.simulated ?? false));
@@ -59,6 +62,11 @@
                 </span>
             </p>
         {/if}
+    {/if}
+    {#if task}
+        <a href={routeText({ page: 'task', name: task.name })}>
+            <Icon name="check" /><span>Try it yourself<small>{task.promise}</small></span>
+        </a>
     {/if}
     {#if next}
         <a href={hrefOf(next.lab)}><Icon name="to" /><span>{next.say}<small>{next.hint}</small></span></a>

@@ -1,0 +1,89 @@
+<script lang="ts">
+    import type { TaskSummary } from '../wire/gen/lab_pb';
+    import { many } from '../model/format';
+    import { routeText } from '../model/route';
+    import { kindTitle } from '../model/tasks';
+    import Icon from '../shell/Icon.svelte';
+
+    interface Props {
+        title: string;
+        tasks: TaskSummary[];
+        points?: ReadonlyMap<string, number> | undefined; // by name; a name without a slash is a walkthrough
+    }
+    let { title, tasks, points }: Props = $props();
+
+    const isTask = (name: string): boolean => name.includes('/');
+    const hrefOf = (name: string): string =>
+        routeText(isTask(name) ? { page: 'task', name } : { page: 'lab', name, simulated: false, nodes: 0 });
+    function statusOf({ name, solved, hints }: TaskSummary): string {
+        const worth = points?.get(name);
+        const parts = [
+            solved ? (isTask(name) ? 'Solved' : 'Done') : '',
+            hints > 0 ? many(hints, 'hint') : '',
+            worth === undefined ? '' : many(worth, 'point'),
+        ];
+        return parts.filter((part) => part !== '').join(', ');
+    }
+</script>
+
+<section aria-label={title}>
+    <h2>{title}</h2>
+    {#each tasks as task (task.name)}
+        <a href={hrefOf(task.name)} class:solved={task.solved}>
+            <span class="kind">{isTask(task.name) ? kindTitle(task.kind) : 'Walkthrough'}</span>
+            <span class="title">{task.title}<small>{task.promise}</small></span>
+            <span class="status"
+                >{#if task.solved}<Icon name="check" />{/if}
+                {statusOf(task)}</span
+            >
+        </a>
+    {/each}
+</section>
+
+<style>
+    section {
+        margin: 24px 0;
+    }
+    h2 {
+        margin-bottom: 6px;
+        font: 400 24px/1.2 var(--serif);
+        overflow-wrap: anywhere;
+    }
+    a {
+        display: grid;
+        grid-template-columns: 96px 1fr auto;
+        gap: 2px 14px;
+        align-items: baseline;
+        padding: 10px 0;
+        border-top: 1px solid var(--line);
+    }
+    a:hover .title {
+        color: var(--brass);
+    }
+    .kind,
+    .status {
+        color: var(--ink-2);
+        font-size: 13px;
+    }
+    .title {
+        font-size: 16px;
+        font-weight: 500;
+    }
+    small {
+        display: block;
+        color: var(--ink-2);
+        font-size: 14px;
+        font-weight: 400;
+    }
+    .solved .status {
+        color: var(--ok);
+    }
+    @media (max-width: 700px) {
+        a {
+            grid-template-columns: 1fr auto;
+        }
+        .title {
+            grid-area: 2 / 1 / 3 / 3;
+        }
+    }
+</style>

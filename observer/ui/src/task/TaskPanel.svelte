@@ -1,0 +1,195 @@
+<!-- A task beside its cluster: the goal, the checklist, the hints and the result. -->
+<script lang="ts">
+    import { TaskPhase, type Lab, type Task, type TaskState } from '../wire/gen/lab_pb';
+    import { many } from '../model/format';
+    import { rolesOf } from '../model/roles';
+    import { routeText } from '../model/route';
+    import type { Session } from '../model/session.svelte';
+    import { kindTitle, tasksOf } from '../model/tasks';
+    import Checks from '../shell/Checks.svelte';
+    import Icon from '../shell/Icon.svelte';
+    import Dials from './Dials.svelte';
+
+    interface Props {
+        session: Session;
+        lab: Lab;
+        task: Task;
+        progress: TaskState | undefined;
+        onguide: (() => void) | undefined;
+        onreset: () => void;
+        onjump: (ordinal: number) => void;
+    }
+    let { session, lab, task, progress, onguide, onreset, onjump }: Props = $props();
+
+    const phase = $derived(progress?.phase ?? TaskPhase.TASK_PREPARING);
+    const passed = $derived(phase === TaskPhase.TASK_PASSED);
+    const fixed = $derived(session.recorded || session.looksOnly);
+    const roles = $derived(rolesOf(lab));
+    const siblings = $derived(tasksOf(lab.name, session.tasks));
+    const next = $derived(siblings[siblings.findIndex((other) => other.name === lab.name) + 1]);
+    const hrefWith = (settings: string[], seed = ''): string =>
+        routeText({ page: 'task', name: lab.name, settings, seed });
+    const status = $derived.by(() => {
+        if (phase === TaskPhase.TASK_PREPARING) return 'Preparing the cluster…';
+        if (phase === TaskPhase.TASK_TESTING) return `Testing these settings in ${many(task.runs || 1, 'run')}…`;
+        if (phase !== TaskPhase.TASK_FAILED) return progress?.message ?? '';
+        const advice = task.dials.length > 0 ? 'Change the settings and test again.' : 'Choose Reset to try again.';
+        return `${progress?.message || 'These settings do not meet the goal.'} ${advice}`;
+    });
+</script>
+
+<aside class="rail" aria-label="Task">
+    <div class="task">
+        <p class="kind">{kindTitle(task.kind)}</p>
+        <h1>{lab.title}</h1>
+        <p class="goal-text">{task.goal}</p>
+        {#if roles.length > 0}
+            <ul class="roles" aria-label="Roles of the nodes">
+                {#each roles as { node, role } (node)}<li><span class="mono">n{node}</span> {role}</li>{/each}
+            </ul>
+        {/if}
+        {#if task.dials.length > 0}
+            {#key lab}<Dials
+                    dials={task.dials}
+                    disabled={fixed}
+                    ontest={(settings) => (location.hash = hrefWith(settings))}
+                />{/key}
+        {/if}
+        {#if progress}
+            <Checks
+                items={progress.conditions}
+                recorded={session.recorded}
+                title="Conditions"
+                words={['not met yet', 'met', 'not met']}
+                {onjump}
+            />
+        {/if}
+        {#if task.causes.length > 0 && !passed}
+            <fieldset>
+                <legend
+                    >{progress?.canDiagnose
+                        ? 'What is the cause?'
+                        : 'Once the conditions are met, pick the cause.'}</legend
+                >
+                {#each task.causes as cause, i (cause.name)}
+                    <button
+                        class="b"
+                        type="button"
+                        disabled={fixed || !progress?.canDiagnose || progress.ruledOut.includes(i)}
+                        onclick={() => session.labDo({ case: 'diagnose', value: i })}>{cause.text}</button
+                    >
+                {/each}
+            </fieldset>
+        {/if}
+        <div role="status" class:result={passed} class:badtext={phase === TaskPhase.TASK_FAILED}>
+            {#if passed}<h2><Icon name="check" /> Solved</h2>
+                <p>{progress?.lesson}</p>{/if}
+            {#if status}<p>{status}</p>{/if}
+        </div>
+        {#if progress?.failedSeed && !fixed}
+            <a class="lnk" href={hrefWith(progress.settings, String(progress.failedSeed))}
+                >Watch the test run that failed</a
+            >
+        {/if}
+        {#if progress && progress.hints.length > 0}
+            <ol class="hints" aria-label="Hints" aria-live="polite">
+                {#each progress.hints as hint, i (i)}<li><b>Hint {i + 1}.</b> {hint}</li>{/each}
+            </ol>
+        {/if}
+        <div class="exits">
+            {#if passed && !fixed}
+                {#if next}<a class="b pri" href={routeText({ page: 'task', name: next.name })}
+                        >Next task <Icon name="to" /></a
+                    >{/if}
+                <a class="b" href={session.exercisesHref}>Back to the exercises</a>
+            {:else if progress?.hintsLeft && !fixed}
+                <button class="b" type="button" onclick={() => session.labDo({ case: 'hint', value: true })}>
+                    {progress.hintsLeft === 1 ? 'Show the solution' : 'Show a hint'}
+                </button>
+            {/if}
+            {#if !fixed}<button class="b" type="button" onclick={onreset}><Icon name="again" /> Reset</button>{/if}
+            {#if onguide}<button class="b" type="button" onclick={onguide}><Icon name="book" /> Guide</button>{/if}
+        </div>
+    </div>
+</aside>
+
+<style>
+    .task {
+        display: grid;
+        grid-template-columns: minmax(0, 1fr);
+        gap: 10px;
+        padding: 12px var(--s-5) 16px;
+        background: var(--bg-1);
+        font-size: 14px;
+        line-height: 1.4;
+    }
+    .kind {
+        margin-bottom: -8px;
+        color: var(--brass);
+        font-size: 13px;
+    }
+    .task h1 {
+        font-size: 24px;
+    }
+    .goal-text {
+        font: 400 17px/1.35 var(--serif);
+    }
+    .task :global(.checksbox),
+    .task :global(.checks),
+    .task :global(.sec) {
+        order: 0;
+        padding: 0;
+        border: 0;
+    }
+    .task :global(.checks li) {
+        color: var(--ink);
+        font-size: 14px;
+    }
+    .task :global(.checks .proof) {
+        color: var(--ink-2);
+        font-size: 13px;
+    }
+    fieldset {
+        display: grid;
+        gap: 6px;
+        min-width: 0;
+        margin: 0;
+        padding: 0;
+        border: 0;
+    }
+    legend {
+        margin-bottom: 6px;
+        padding: 0;
+    }
+    fieldset .b {
+        height: auto;
+        min-height: 36px;
+        padding: 7px 10px;
+        line-height: 1.3;
+        text-align: left;
+        white-space: normal;
+    }
+    fieldset .b:disabled {
+        color: var(--ink-3);
+    }
+    .result {
+        display: grid;
+        gap: 6px;
+        padding: 10px 12px;
+        border: 1px solid var(--ok);
+        border-radius: var(--r-2);
+    }
+    .result h2 {
+        color: var(--ok);
+        font: 500 15px/1.2 var(--sans);
+    }
+    .hints {
+        display: grid;
+        gap: 6px;
+        color: var(--ink-2);
+    }
+    .hints b {
+        color: var(--ink);
+        font-weight: 500;
+    }
+</style>
