@@ -7,7 +7,7 @@ title: Exactly-Once Semantics
 group: kafka
 promise: Why retries and crashes create duplicates, and how Kafka makes each record take effect only once.
 question: How can a record be sent twice but count only once?
-seconds: 106
+seconds: 105
 strip: hide
 chapters: [zombie-fencing, open-transactions]
 
@@ -177,6 +177,7 @@ beats:
       - event: start node=n5
         then: [set n5 commit_after_ms=0, do n5 work 1]
       - {event: kafka.Transaction state=ABORTED, as: aborted}
+      - {event: worker.Marked node=n5 offset=2, as: rewritten}
       - {event: kafka.Transaction state=COMMITTED, as: committed}
       - {event: writer.Ended node=n5}
       - {event: consumer.Read node=n7 offset=2, after: took_cake}
@@ -188,17 +189,18 @@ beats:
       - {as: seen_committed, measure: "count event='consumer.Read node=n8 key=0/1'"}
     tell:
       - {of: pending, at: transaction, pause: true, say: "A [transaction] writes the bill and the offset atomically. Both stay pending until a [coordinator] commits or aborts them."}
-      - {of: crashed_again, at: worker, pause: true, show: [name], say: "This worker also crashes, but it has a permanent [transactional ID]."}
+      - {of: crashed_again, at: worker, pause: true, show: [name], say: "This worker also crashes, but it has a [transactional ID], which stays the same across restarts."}
       - {of: aborted, at: coordinator, pause: true, say: "When the worker restarts, the coordinator recognizes that ID and [aborts] both writes."}
-    shot: {from: took_cake, to: aborted, pace: 0.09}
+    shot: {from: pending, to: aborted, pace: 0.09}
 
   - title: The second attempt
     show: [transactional-worker, name]
     tell:
-      - {of: committed, at: log, pause: true, say: "The worker repeats the work, and this time the transaction commits."}
+      - {of: rewritten, at: worker, pause: true, say: "The offset was never committed, so the worker processes the order again."}
+      - {of: committed, at: log, pause: true, say: "This time, the coordinator commits the transaction by adding a marker to each log."}
       - {of: finished, at: committed, pause: true, show: [readers], say: "A [read_committed] consumer skips the aborted bill. **The order is processed twice but takes effect [exactly once].**", check: "{seen_committed} = 1"}
       - {at: delay, pause: true, show: [delay], say: "Waiting for commits adds latency, so choose at-least-once delivery if duplicates are harmless.", check: "{seen_uncommitted} = 2"}
-    shot: {from: aborted, to: finished, pace: 0.09}
+    shot: {from: rewritten, to: finished, pace: 0.09}
 
 exercises:
   - name: bills-after-restart

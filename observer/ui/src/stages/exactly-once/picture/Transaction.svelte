@@ -149,7 +149,7 @@
                     labelAt={{ x: width - gutter / 3 - font * 5.8, y: below + font * 1.1 }}
                     fontSize={font}
                 />
-            {:else if bottom === 'offsets' && working && row.slots.some((slot) => slot.record?.state === 'uncommitted')}
+            {:else if bottom === 'offsets' && working && row.slots[0]?.record?.state === 'uncommitted'}
                 <Wire points={wireTo(gutter / 3, row.left - 2, row.y)} />
             {/if}
         {/each}
