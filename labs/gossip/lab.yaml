@@ -4,9 +4,9 @@ group: distributed-systems
 revision: 2
 promise: See how an update reaches a whole cluster when each node talks only to a few random peers.
 question: How does an update reach every node without a coordinator?
-seconds: 107
+seconds: 105
 strip: hide
-seed: 5 # a typical run: the informed nodes grow quickly at first, and packet loss costs a few rounds
+seed: 7 # a typical run: the informed nodes grow quickly at first, and packet loss slows them down
 chapters: [push-and-pull, swim, split-brain]
 
 # The walkthrough spreads only updates. It turns on SWIM membership at the end, for the explore view.

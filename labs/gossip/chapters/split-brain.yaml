@@ -1,6 +1,7 @@
 title: When nodes disagree
 promise: See why gossip cannot replace consensus.
 seconds: 61
+seed: 5
 
 groups:
   - name: nodes

@@ -1,6 +1,7 @@
 title: Failure detection with SWIM
 promise: See how a cluster uses gossip to track which nodes are alive.
 seconds: 53
+seed: 5
 
 groups:
   - name: nodes
