@@ -17,6 +17,7 @@ terms:
   - {name: hash ring, say: "The range of all possible hash values, joined at its ends so that the largest value wraps around to zero."}
   - {name: successor, say: "The first server that you reach by going clockwise from a key's position on the ring."}
   - {name: consistent hashing, say: "A way to assign keys to servers so that adding or removing a server moves only that server's share of the keys."}
+  - {name: hot spot, say: "A server that receives far more than its fair share of the data or requests."}
   - {name: virtual node, say: "One of the many positions that a server has on the ring. It is the hash of the server's name plus a number.", words: [virtual nodes]}
 
 ending:
@@ -86,7 +87,7 @@ beats:
   - title: The hash ring
     show: [hashring]
     tell:
-      - {of: on_ring, at: hashring, say: "To move fewer keys, we hash both keys and server names to positions on a circle, called a [hash ring]."}
+      - {of: on_ring, at: hashring, say: "To move fewer keys, we hash both keys and server names to positions on a [hash ring]."}
       - {at: successor, show: [owners, successor], say: "Each key belongs to its [successor], the next server clockwise. Each colored arc is one server's range."}
     shot: {from: on_ring, to: on_ring, still: true}
 
@@ -188,7 +189,7 @@ exercises:
       - All of these keys have the same successor.
     tell:
       - {of: inherited, at: hashring, show: [moves, before], say: "Server D is the next server clockwise, so it inherits C's whole range."}
-      - {at: bars, show: [shares], say: "The load is unbalanced, because D owns far more of the ring than B does."}
+      - {at: bars, show: [shares], say: "D now owns far more of the ring than B does, so it becomes a [hot spot]."}
     shot: {from: inherited, to: inherited, still: true}
 
 goals:

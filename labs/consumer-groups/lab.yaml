@@ -108,7 +108,8 @@ beats:
   - title: A consumer crashes
     show: [partitions, coordinator, heartbeats]
     until:
-      - {event: kafka.Bookmark group=analytics partition=2, as: committed}
+      - event: kafka.Bookmark group=analytics partition=2
+        as: committed
       - {event: consumer.Read node=n3, count: 2, as: ahead}
       - event: consumer.Read node=n3
         as: last_read
@@ -230,7 +231,8 @@ flaws:
     do: ["set n1-n3 record-ms-min=400 record-ms-max=400", "do n1-n3 join"]
     until:
       - {event: consumer.Read node=n3, count: 6}
-      - {event: kafka.Bookmark group=analytics partition=2, then: kill n3}
+      - event: kafka.Bookmark group=analytics partition=2
+        then: kill n3
       - {event: kafka.Member client=n3 what=EXPIRED}
       - {event: consumer.Read node=n2 partition=2, count: 4}
 
