@@ -2,7 +2,7 @@
 name: attention
 title: Attention
 group: ai
-revision: 2
+revision: 3
 promise: How a transformer finds the earlier words it needs, and why long inputs are expensive.
 question: Which earlier word matters for the next one?
 seconds: 100

@@ -2,7 +2,7 @@
 name: backpropagation
 title: Backpropagation
 group: ai
-revision: 2
+revision: 3
 promise: How a neural network works out which way to adjust every weight, all in one backward pass.
 question: Which way should each weight move?
 seconds: 105

@@ -2,7 +2,7 @@
 name: tokenization-embeddings
 title: Tokenization & Embeddings
 group: ai
-revision: 2
+revision: 3
 promise: How a language model splits text into tokens, and why related tokens end up with similar vectors.
 question: How does text become numbers?
 seconds: 98
@@ -63,11 +63,12 @@ beats:
 
   - title: Merge frequent pairs
     show: [merges]
-    do: [set n1 every_ms=100, do n1 learn 4]
+    do: [set n1 every_ms=100 read=false, do n1 learn 4] # On a busy machine, training would delay the merges.
     until:
       - {event: tokenization.Join number=1, as: one}
       - {event: tokenization.Join number=3, as: three}
-      - {event: tokenization.Join number=4}
+      - event: tokenization.Join number=4
+        then: set n1 read=true
     within_ms: 30000
     tell:
       - {of: one, at: pairs, pause: true, say: "To find a middle ground, we split a book into characters and count the adjacent pairs."}
@@ -117,11 +118,12 @@ exercises:
     ask: As merging continues, which word becomes a single token first?
     choices: [ox, gold, children]
     show: [word-merges]
-    do: [set n1 burst=20 every_ms=5, do n1 learn 256]
+    do: [set n1 burst=20 every_ms=5 read=false, do n1 learn 256]
     until:
       - {event: tokenization.Join beside>5, as: whole}
       - {event: tokenization.Join number=240, as: last}
-      - {event: tokenization.Join number=260}
+      - event: tokenization.Join number=260
+        then: set n1 read=true
     within_ms: 60000
     measure: field of=whole name=beside
     when: ["= 6", "= 7", "= 8"]

@@ -145,7 +145,8 @@ export function drawMerges(s: Sketch, state: Tokenization): void {
     s.chip({ x: learned.x, y: y(0) - 0.8 * f, width: 10.4 * f, height: 1.6 * f }, '256 single bytes', 'faint');
     const notes = ['Each character here is one byte.', 'Pairs never cross from one word into the next.'];
     notes.forEach((note, i) => s.text(s.width / 2, bottom(s.area) - (1.9 - 1.4 * i) * f, note, { size: 0.9 }));
-    if (state.made === 0) return;
+    // While the step runs live, later counts would not match the unmerged line.
+    if (state.made === 0 || (state.made > 1 && !newest)) return;
     s.marker('pairs', pairs.x + 0.8 * f, lower.y + 0.6 * f);
     s.text(pairs.x + 2 * f, lower.y + 0.6 * f, s.small ? 'Pairs in the book' : 'Pairs in the whole book', heading);
     state.count.forEach((pair, i) => {
