@@ -1,6 +1,6 @@
 title: Where the slopes come from
 promise: Derive each slope on the path, and follow the gradient into a hidden neuron.
-seconds: 44
+seconds: 47
 
 terms:
   - {name: cross-entropy, say: "The usual loss for classification. It is the negative logarithm of the probability that the network gives to the correct class."}
