@@ -4,7 +4,7 @@ title: CAP Theorem
 group: distributed-systems
 promise: When the network splits, a replica that is cut off must either risk returning stale data or refuse to answer.
 question: Should a replica answer when it cannot reach the others?
-seconds: 104
+seconds: 103
 strip: hide
 chapters: [quorum-intersection, latency, single-primary]
 
@@ -110,7 +110,7 @@ beats:
     within_ms: 20000
     tell:
       - {of: arrived, at: bob, pause: true, say: "Bob asks for the meeting place. Replica 3 can either answer or refuse."}
-      - {of: stale, at: bob, pause: true, say: "An [available] system answers every request, so Bob gets a [stale read]."}
+      - {of: stale, at: bob, pause: true, say: "An [available] system never refuses, so Bob gets a [stale read]."}
       - {of: refused, at: bob-2, pause: true, say: "A [consistent] system never returns stale data, so Bob gets an error."}
     shot: {from: reads, to: both_read, pace: 0.09}
 
@@ -140,8 +140,8 @@ beats:
   - title: Which should you choose?
     show: [ap, cp, outcomes]
     tell:
-      - {of: healed, at: title, say: "Choose AP when errors hurt more than stale data, as in a news feed."}
-      - {at: title-2, show: [choose-cp], say: "Choose CP when conflicting writes are unacceptable, as in a booking system."}
+      - {of: healed, at: title, say: "Choose AP when stale data is acceptable, as in a news feed."}
+      - {at: title-2, show: [choose-cp], say: "Choose CP when stale or conflicting data is unacceptable, as in a booking system."}
     shot: {from: healed, to: healed, still: true}
 
 exercises:
@@ -164,26 +164,26 @@ exercises:
     measure: "count event='caller.Told node=n7 replica=1 value=zoo'"
     when: ["= 0", "= 1", "> 1"]
     prove: [disagree]
-    found: Alice reads “zoo”
+    found: Alice reads “zoo” until the partition heals
     wrong:
       - Bob's write cannot cross the partition.
       - ""
       - Replica 1 does not know that there is a conflict.
     tell:
-      - {of: disagree, at: alice, pause: true, say: "Both sides accepted writes, so Alice and Bob now expect to meet in different places."}
-      - {of: healed, at: replica-b, pause: true, show: [writes], say: "When the partition heals, this system keeps the later write. The replicas agree again, which is called [eventual consistency]."}
+      - {of: disagree, at: alice, pause: true, say: "Both sides accepted conflicting writes, so Alice reads “zoo” while Bob expects “beach”."}
+      - {of: healed, at: replica-b, pause: true, show: [writes], say: "After the partition heals, the later timestamp wins. This system promises only that replicas eventually agree, a weaker guarantee called [eventual consistency]."}
     shot: {from: alice_reads, to: healed, pace: 0.15}
 
   - name: isolated-but-current
     after_beat: 6
-    situation: The CP system rejected Bob's write, and all its replicas now hold “zoo”. The network splits again, but this time nobody writes.
+    situation: The CP system refused to store “beach”, so after healing, all its replicas hold “zoo”. The network splits again, and nobody writes.
     ask: What does Bob get when he reads?
     choices: ["The value “zoo”", "The value “zoo” with a warning", "An error"]
     show: [cp, named, recent]
     do: do n8 ask n6 GET x
     until:
       - {event: caller.Asks node=n8, as: reads_again}
-      - {event: caller.Told node=n8 replica=6, as: unsure, then: do n7 ask n4 SET x cafe}
+      - {event: caller.Told node=n8 replica=6, as: unsure, then: do n7 ask n4 GET x}
       - {event: caller.Told node=n7 replica=4 outcome=ANSWERED, as: served, then: set n6 patience-ms=2500}
       - {event: setting node=n6, then: link all all --no-cut}
     within_ms: 20000
@@ -197,7 +197,7 @@ exercises:
       - ""
     tell:
       - {of: unsure, at: bob, pause: true, say: "Replica 3 refuses, because it cannot rule out a newer write."}
-      - {of: served, at: alice, pause: true, show: [quorums], say: "Each request needs a majority of the replicas, called a [quorum]. Alice's side has one, so she can still change the place."}
+      - {of: served, at: alice, pause: true, show: [quorums], say: "In this design, each request needs a majority of the replicas, called a [quorum]. Only Alice can reach a majority."}
     shot: {from: reads_again, to: served, pace: 0.2}
 
 goals:

@@ -88,6 +88,7 @@
             layout: layOut(view.store.members, { ...column, left: margin + i * column.width }),
         }));
     });
+    const since = $derived(show.has('recent') ? (s.episodes.at(-1)?.at ?? 0) : 0);
     const known = $derived(end?.()?.state.flights);
 
     const lastOf = (state: Cap, store: Store): Talk | undefined =>
@@ -159,7 +160,7 @@
         {@const request = lastOf(state, store)}
         <!-- Before a scene's first sentence, the messages of a finished request belong to the previous scene. -->
         {@const isLeftover = show.has('named') && beads.length === 0 && (request?.told ?? 0) > 0}
-        {#if show.has('quorums')}<Quorums {state} {store} {layout} />{/if}
+        {#if show.has('quorums')}<Quorums {state} {store} {layout} {since} />{/if}
         <Cluster
             {state}
             {at}
@@ -169,7 +170,7 @@
             {known}
             {nameOf}
             writesOnly={show.has('writes')}
-            since={show.has('recent') ? (s.episodes.at(-1)?.at ?? 0) : 0}
+            {since}
             lowerOnly={show.has('hidden')}
             quiet={asking || isLeftover || show.has('hidden')}
         />

@@ -4,11 +4,20 @@
     import type { Layout } from '../layout';
     import { colorOf, quorumOf } from '../scene';
 
-    let { state: s, store, layout }: { state: Cap; store: Store; layout: Layout } = $props();
+    interface Props {
+        state: Cap;
+        store: Store;
+        layout: Layout;
+        since: number; // earlier requests are not drawn
+    }
+
+    let { state: s, store, layout, since }: Props = $props();
     const k = $derived(layout.scale);
-    const served = $derived(s.talks.filter((t) => store.members.includes(t.replica) && t.told > 0 && !t.refused));
+    const served = $derived(
+        s.talks.filter((t) => store.members.includes(t.replica) && t.asked >= since && t.told > 0 && !t.refused),
+    );
     const write = $derived(served.findLast((t) => t.saves));
-    const read = $derived(served.findLast((t) => !t.saves && t.asked > (write?.told ?? Infinity)));
+    const read = $derived(served.findLast((t) => !t.saves && t.asked > (write?.told ?? (since || Infinity))));
 </script>
 
 {#snippet band(request: Talk, name: string, color: string)}
@@ -28,7 +37,7 @@
                     />
                 {/each}
             </g>
-            {#if request.saves}
+            {#if request.saves || !write}
                 <text
                     class="name"
                     x={layout.x}

@@ -13,8 +13,14 @@
     const k = $derived(Math.max(0.93, Math.min(width / 390, height / 400, 1.8)));
     const corners = [
         { letter: 'C', x: -120, y: -85, top: -184, lines: ['Consistency', '(linearizability)', 'No read is stale.'] },
-        { letter: 'A', x: 120, y: -85, top: -184, lines: ['Availability', 'Every running', 'replica answers.'] },
-        { letter: 'P', x: 0, y: 115, top: 146, lines: ['Partition tolerance', 'The system copes with lost messages.'] },
+        { letter: 'A', x: 120, y: -85, top: -184, lines: ['Availability', 'Every request', 'succeeds.'] },
+        {
+            letter: 'P',
+            x: 0,
+            y: 115,
+            top: 146,
+            lines: ['Partition tolerance', 'Guarantees hold even if messages are lost.'],
+        },
     ];
     const sides = [
         { name: 'CP', way: Way.SURE, x: -120 },
@@ -42,12 +48,12 @@
         {/if}
     {/each}
     {#if designs}
-        <text class="bad" y="-95" font-size="20">CA</text>
-        <text class="bad" y="-63">only if the network</text>
-        <text class="bad" y="-46">never fails</text>
+        <text class="bad" y="-95" font-size="20">C and A</text>
+        <text class="bad" y="-63">only while there is</text>
+        <text class="bad" y="-46">no partition</text>
     {:else}
-        <text class="bad" y="-32" font-size="18">No system</text>
-        <text class="bad" y="-10" font-size="18">has all three</text>
+        <text class="bad" y="-44" font-size="17">During a partition,</text>
+        <text class="bad" y="-22" font-size="17">choose C or A</text>
     {/if}
     {#each corners as { letter, x, y, top, lines } (letter)}
         <circle cx={x} cy={y} r="27" />
