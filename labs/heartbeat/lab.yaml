@@ -4,7 +4,7 @@ group: distributed-systems
 revision: 2
 promise: Kill a server, watch a monitor notice, and see why a slow server looks just like a dead one.
 question: Is the server dead or just slow?
-seconds: 106
+seconds: 105
 strip: hide
 chapters: [phi-accrual, guarantees]
 
@@ -57,7 +57,7 @@ ending:
     - {name: Long timeout, when: An unnecessary failover would be expensive.}
     - {name: Adaptive timeout, when: Network delays change over time.}
   real_systems: >-
-    The default timeout is one second for an etcd leader and 45 seconds for a Kafka consumer. Cassandra adapts its timeout
+    By default, etcd suspects a silent leader after one second, and Kafka suspects a consumer after 45 seconds. Cassandra adapts its timeout
     to recent heartbeats. Many databases prevent split brain with fencing, which blocks the old primary's writes.
   show: [n3, n4, second-monitor, silence, belief, detection, losses, rule]
   at: enough
@@ -76,8 +76,8 @@ beats:
       - {event: send Beat node=n2, count: 3, as: later}
     within_ms: 15000
     tell:
-      - {of: begun, at: monitor, say: "Servers can crash without warning, so a monitor watches them. It acts as a [failure detector]."}
-      - {of: arrived, at: wire, say: "Every 100 ms, each server sends the monitor a short message called a [heartbeat]."}
+      - {of: begun, at: monitor, say: "Servers can crash without warning, so a monitor, or [failure detector], watches them."}
+      - {of: arrived, at: wire, say: "Every 100 ms, each server sends a short message called a [heartbeat]."}
     shot: {from: begun, to: later, pace: 0.06}
 
   - title: Detecting a crash
@@ -91,8 +91,8 @@ beats:
       - {event: heartbeat.Opinion node=n1 peer=2 detector=fixed suspected=true, as: verdict}
     within_ms: 15000
     tell:
-      - {of: reset, at: silence, say: "Each heartbeat restarts a one-second [timeout] for the server that sent it."}
-      - {of: killed, at: n2, say: "Only one server, the [primary], accepts writes. We kill the current primary, server A."}
+      - {of: reset, at: silence, say: "The monitor waits one second for each server's next heartbeat. This is the [timeout]."}
+      - {of: killed, at: n2, say: "Only one server, the [primary], accepts writes. We kill the primary, server A."}
       - of: verdict
         at: belief
         pause: true
@@ -110,8 +110,8 @@ beats:
       - {event: heartbeat.Gap node=n1 peer=3, count: 7, after: awake, as: rivals}
     within_ms: 15000
     tell:
-      - {of: rivals, at: n3, pause: true, say: "Server B does not know that it was replaced, so there are now two primaries."}
-      - {at: overlap, show: [split-brain], pause: true, say: "Both primaries accept writes, so their data can diverge. This is called [split brain]."}
+      - {of: rivals, at: n3, pause: true, say: "Server B does not know that it was replaced, so there are two primaries."}
+      - {at: overlap, show: [split-brain], pause: true, say: "Both can accept conflicting writes. No timeout can rule out this [split brain]."}
     shot: {from: rivals, to: rivals, still: true}
 
   - title: Choosing the timeout
@@ -127,12 +127,12 @@ beats:
       - {event: heartbeat.Opinion node=n1 peer=4 detector=fixed suspected=true, after: crash, as: slow}
     within_ms: 15000
     tell:
-      - {of: crash, at: second-monitor, say: "We add a second monitor with a 250 ms timeout and then kill server C."}
-      - {of: fast, at: detection, pause: true, say: "The new monitor suspects server C after {fast - crash}. This delay is the [detection time]."}
+      - {of: crash, at: second-monitor, say: "We kill server C while a second monitor watches with a 250 ms timeout."}
+      - {of: fast, at: detection, pause: true, say: "That timeout starts at the last heartbeat and expires {fast - crash} after the crash. This is the [detection time]."}
       - of: slow
         at: monitor
         pause: true
-        say: The original monitor takes {slow - crash}, so an outage would last longer.
+        say: The original monitor takes {slow - crash}, which delays the failover.
         check: "{fast - crash} < {slow - crash}"
     shot: {from: crash, to: slow, pace: 0.25}
 
@@ -171,19 +171,19 @@ exercises:
       - ""
       - This monitor only listens, and a paused server could not answer a ping anyway.
     tell:
-      - {of: paused, at: n3, say: "Server B goes silent, as it would in a long [garbage collection pause]."}
+      - {of: paused, at: n3, say: "Server B freezes, as it would during a [garbage collection pause]."}
       - {of: frozen, at: silence, pause: true, say: "**To the monitor, a pause looks exactly like a crash,** so server C becomes the primary."}
       - {of: cleared, at: suspicion, say: "Server B resumes. Suspecting a server that has not crashed is a [false positive]."}
     shot: {from: paused, to: cleared, pace: 0.5}
 
-  - name: two-lost-heartbeats
+  - name: how-many-monitors-suspect
     after_beat: 6
     situation: Server B sends a heartbeat every 100 ms. The network is about to drop two heartbeats in a row, and both monitors will miss them.
-    ask: Which monitors will suspect server B?
+    ask: How many monitors will suspect server B?
     choices:
       - Neither monitor
       - Both monitors
-      - Only the 250 ms monitor
+      - One monitor
     until:
       # Both monitors must lose the same heartbeats, so the link changes just after a heartbeat has been sent to n5, the last peer.
       - event: send Beat node=n3 to=5
@@ -206,7 +206,7 @@ exercises:
     # The step waits until the second monitor has suspected B, so no run makes the first choice correct.
     when: ["< 0", "> 0", "= 0"]
     prove: [lossy, fooled]
-    found: Only the short timeout expires
+    found: One monitor suspects server B
     wrong:
       - The gap spans three 100 ms intervals, not two.
       - The next heartbeat arrives well within one second.
@@ -215,7 +215,7 @@ exercises:
       - {of: gap, at: detection, if: "{gap.missed} = 2", pause: true, say: "Two lost heartbeats leave a 300 ms gap, which exceeds the 250 ms timeout."}
       - {of: gap, at: detection, if: "{gap.missed} != 2", pause: true, say: "In this run, the network dropped {gap.missed} heartbeats, and the gap exceeded the 250 ms timeout."}
       - {of: enough, at: second-monitor, show: [n4, detection, rule], pause: true, say: "**A shorter timeout detects crashes sooner, but it causes more false positives.**"}
-      - {at: monitor, show: [choice], pause: true, say: "Choose a long timeout if you cannot afford unnecessary failovers."}
+      - {at: monitor, show: [choice], pause: true, say: "Choose a longer timeout to make unnecessary failovers rarer."}
     shot: {from: lossy, to: enough, pace: 0.5}
 
 goals:
