@@ -5,7 +5,7 @@ group: system-design
 revision: 2
 promise: How a server decides which requests to reject, and what happens to a burst.
 question: What does “five requests per second” allow?
-seconds: 105
+seconds: 102
 strip: hide
 chapters: [fixed-window, sliding-window-counter, several-gateways]
 
@@ -37,7 +37,7 @@ ending:
     - {name: Leaky bucket, when: "The server needs an even flow, and requests can wait."}
   real_systems: >
     Amazon API Gateway uses a token bucket and rejects excess requests with HTTP 429 (Too Many Requests). NGINX uses a
-    leaky bucket.
+    leaky bucket with an optional queue.
   show: [bucket, window, leaky, busiest, first-second]
   at: again
   try: {say: Try a larger bucket, hint: Raise the capacity to 20 tokens and send 20 requests at once., do: [set n2 burst=20, do n1 burst 20]}
@@ -94,8 +94,8 @@ beats:
       - {as: overflow, event: limiter.Decision node=n3 number=8, after: burst}
     within_ms: 10000
     tell:
-      - {of: burst, at: client, pause: true, say: "A [rate limiter] keeps one client from overloading a server. Here, the limit is 5 requests per second."}
-      - {of: paid, at: bucket, pause: true, say: "The limiter has a bucket of tokens, and each accepted request uses up one token."}
+      - {of: burst, at: client, pause: true, say: "A [rate limiter] keeps one client from overloading a server. This one allows 5 requests per second on average."}
+      - {of: paid, at: bucket, pause: true, say: "The limiter has a bucket of tokens, and each accepted request uses one token."}
       - {of: spent, at: rejected, pause: true, show: [name], say: "This [burst] empties the [token bucket], so the last 3 requests are rejected."}
     shot: {from: burst, to: spent, pace: 0.015}
     why: Why was the last request rejected?
@@ -115,13 +115,13 @@ beats:
     show: [window, axis]
     tell:
       - {of: full, at: window, pause: true, say: "A [sliding window log] stores the timestamp of each accepted request."}
-      - {of: full, at: axis, show: [counting], pause: true, say: "New requests are rejected while the log holds 5 timestamps from the past second."}
+      - {of: full, at: axis, show: [counting], pause: true, say: "If the log already holds 5 timestamps from the past second, a new request is rejected."}
     shot: {from: full, to: full, still: true}
 
   - title: Queueing the burst
     show: [leaky, axis]
     tell:
-      - {of: overflow, at: leaky, pause: true, say: "A [leaky bucket] is a queue. The first request goes straight through, and the others wait if there is room."}
+      - {of: overflow, at: leaky, pause: true, say: "This [leaky bucket] passes the first request and queues the next five. It rejects the rest."}
       - {of: drained, at: axis, pause: true, say: "The queue releases one request every 200 ms. Smoothing traffic in this way is called [traffic shaping]."}
     shot: {from: overflow, to: drained, pace: 0.4}
     why: Why did the queued requests wait?
@@ -131,19 +131,19 @@ beats:
     readings:
       - {as: by_window, measure: worst-window on=n5, from: crowd, to: again}
     tell:
-      - {of: again, at: bucket, say: "Use a token bucket if briefly exceeding the limit is harmless."}
-      - {at: window, show: [window], check: "{by_window} = 5", say: "For a strict limit, use a sliding window log, which needs more memory."}
+      - {of: again, at: bucket, say: "To allow short bursts, use a token bucket."}
+      - {at: window, show: [window], check: "{by_window} = 5", say: "For a strict limit without delays, use a sliding window log."}
       - {at: leaky, show: [leaky], say: "For an even flow, use a leaky bucket, which makes requests wait."}
     shot: {from: again, to: again, still: true}
 
 exercises:
   # Steps 3 and 5 and the second question replay this traffic.
-  - name: first-second
+  - name: accepted-in-first-second
     after_beat: 2
     show: [bucket, name, refill, capacity, axis, busiest, first-second]
     situation: The bucket is full. The client will send a burst of 8 requests, followed by one request every 100 ms.
     ask: How many requests will be accepted in the first second?
-    choices: [Exactly 5, 9 or 10, More than 12]
+    choices: [5 or 6, 9 or 10, 13 or 14]
     do: do n1 burst 8
     until:
       - {as: crowd, event: limiter.Volley node=n1 requests=8}
@@ -160,7 +160,7 @@ exercises:
     readings:
       - {as: by_bucket, measure: worst-window on=n2, from: crowd, to: again}
     measure: reading of=by_bucket
-    when: ["<= 5", "> 5 and <= 12", "> 12"]
+    when: ["<= 6", "> 6 and <= 12", "> 12"]
     prove: [crowd, again]
     found: The limiter accepts {by_bucket} requests
     wrong:
@@ -169,23 +169,24 @@ exercises:
       - Each request needs a token, and a new token arrives only every 200 ms.
     tell:
       - {of: used, at: bucket, pause: true, say: "The burst uses up the 5 saved tokens."}
-      - {of: again, at: axis, pause: true, check: "{by_bucket} > 5", say: "Later requests use new tokens, so the client briefly exceeds 5 requests per second."}
+      - {of: again, at: axis, pause: true, if: "{by_bucket} = 9", say: "Four more requests get new tokens. The next token comes too late for this second."}
+      - {of: again, at: axis, pause: true, if: "{by_bucket} != 9", check: "{by_bucket} > 5", say: "Later requests get new tokens, so the limiter briefly exceeds its average rate."}
       - {at: axis, show: [parameters], pause: true, say: "**The capacity limits the size of a burst, and the refill rate limits the long-term average.**"}
     shot: {from: used, to: again, pace: 0.4}
 
-  - name: next-accepted
+  - name: next-accepted-by-the-log
     after_beat: 3
     show: [window, axis, counting]
     situation: After the burst, the client sends one request every 100 ms.
     ask: When will this limiter accept another request?
-    choices: [After about 100 ms, After about 200 ms, After about one second]
+    choices: [After about 200 ms, Only after the client slows down, "After about 1,000 ms"]
     measure: between a=full b=again
-    when: ["< 150 ms", ">= 150 ms and < 600 ms", ">= 600 ms"]
+    when: ["< 600 ms", ">= 3000 ms", ">= 600 ms and < 3000 ms"]
     prove: [full, again]
     found: Nothing is accepted for about one second
     wrong:
-      - The burst's timestamps are still inside the window at that point.
       - The log has no refill rate. A timestamp counts for a full second.
+      - Rejected requests are not logged, so they do not keep the log full.
       - ""
     tell:
       - {of: blocked, at: axis, say: "The burst's timestamps stay in the window for a full second."}

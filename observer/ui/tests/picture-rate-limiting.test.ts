@@ -88,7 +88,7 @@ it('stops at the burst while the question about the log is open', () => {
 
 it('names the drawback of each limiter in the comparison', () => {
     const svg = draw(['bucket', 'window', 'leaky', 'busiest', 'first-second'], burst + 1.1 * second, 1050, 720);
-    expect(svg).toContain('can exceed the limit of 5 per second');
+    expect(svg).toContain('can briefly exceed 5 per second');
     expect(svg).toContain('stores a timestamp per accepted request');
     expect(svg).toContain('delays requests by up to 1 s');
 });

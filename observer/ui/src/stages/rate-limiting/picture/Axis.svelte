@@ -1,6 +1,5 @@
 <!-- One limiter's decisions on a time axis, together with the windows that it counts in. -->
 <script lang="ts">
-    import { duration } from '../../../model/format';
     import { byClock } from '../limits';
     import { cross } from '../../shared/scale';
     import type { AxisLayout } from './layout';
@@ -62,12 +61,12 @@
     const rowY = (row: number): number => y - r * (1.3 + 2.2 * row);
     const [benefit, drawback] = $derived.by(() => {
         if (limiter === 'window')
-            return [`accepts at most ${limit} in any one second`, 'stores a timestamp per accepted request'];
+            return [`accepts at most ${limit} in any one-second window`, 'stores a timestamp per accepted request'];
         if (limiter === 'leaky') {
             const longest = Number(((lane.rule.burst * period) / limit / 1e9).toFixed(1));
             return ['keeps bursts away from the server', `delays requests by up to ${longest} s`];
         }
-        return ['adds no delay and needs little memory', `can exceed the limit of ${limit} per second`];
+        return ['allows bursts and stores only two numbers', `can briefly exceed ${limit} per second`];
     });
     const fixed = $derived(
         !plain && (limiter === 'fixed' || limiter === 'counter')
@@ -135,7 +134,7 @@
     <circle class="arrival" cx={left} cy={level} r={r - 1} />
     {#if done && i === delayed.length - 1}
         <text class="note" x={(left + right) / 2} y={level - font * 0.6} font-size={font} text-anchor="middle"
-            >waited {duration(v.out - v.at)}</text
+            >waited about {Number(((v.out - v.at) / 1e9).toFixed(1))} s</text
         >
     {/if}
 {/each}

@@ -65,7 +65,10 @@ export const queued = (requests: readonly Verdict[], at: number): Verdict[] =>
 
 /** The tokens to draw. A replay can pause a few milliseconds before the bucket is full, which is too little to see. */
 export function tokensAt(lane: Lane, at: number): number {
-    const level = levelAt(lane, at);
+    // The picture's clock can stop before the lane's latest decision, so the refill starts from an earlier one.
+    const last = at < lane.levelAt ? lane.verdicts.findLast((v) => v.at <= at) : undefined;
+    const spent = last?.fate === 'acc' ? last.quantity : 0;
+    const level = levelAt(last ? { ...lane, level: last.level - spent, levelAt: last.at } : lane, at);
     return level > lane.rule.burst - 0.1 ? lane.rule.burst : level;
 }
 
