@@ -67,9 +67,9 @@ beats:
       - {event: eventual.Told node=n2, as: spread}
     within_ms: 20000
     tell:
-      - {of: acknowledged, at: n1, pause: true, say: "Three servers, called [replicas], count a photo's likes. To respond quickly, replica A acknowledges your like before the others have it."}
+      - {of: acknowledged, at: n1, pause: true, say: "Three servers, called [replicas], count a photo's likes. Replica A acknowledges your like before the others have it."}
       - {of: stale, at: n2, pause: true, say: "You reload the page and reach replica B, which still returns 0. This is a [stale read]."}
-      - {of: spread, at: status, pause: true, say: "[Eventual consistency] guarantees that the replicas [converge] after writes stop, but it sets no deadline."}
+      - {of: spread, at: status, pause: true, say: "[Eventual consistency] guarantees that the replicas [converge] once all updates arrive, but it sets no deadline."}
     shot: {from: liked, to: spread, pace: 0.3}
 
   - title: Conflicting writes
@@ -125,7 +125,7 @@ beats:
       - {event: eventual.Confirmed node=n3, as: counted}
     within_ms: 20000
     tell:
-      - {of: shared, at: n1, pause: true, say: "We start over with a [G-counter]. Every replica now stores three counts and adds them up."}
+      - {of: shared, at: n1, pause: true, say: "We replay the same likes with a [G-counter], which sums one count per replica."}
       - {of: counted, at: n2, pause: true, say: "**Each replica increments only its own count, so concurrent likes cannot overwrite each other.**"}
     shot: {from: shared, to: counted, pace: 0.095}
 
@@ -137,7 +137,10 @@ beats:
       - event: eventual.Merged now.key=likes
         count: 2
         as: from_c
-        then: [set n3 board-ms=0, set n1 board-ms=60]
+        then: [set n3 board-ms=0, set n2 board-ms=60]
+      # C hears from B before it hears from A, so that each merge in the picture adds only the sender's own count.
+      - event: eventual.Merged node=n3 now.key=likes
+        then: [set n2 board-ms=0, set n1 board-ms=60]
       - event: eventual.Merged now.key=likes now.number=7
         count: 2
         as: all_seven
@@ -149,8 +152,8 @@ beats:
         then: set n3 board-ms=0
     within_ms: 20000
     tell:
-      - {of: all_seven, at: orders, pause: true, say: "The replicas merge in different orders, yet each one reaches all seven likes."}
-      - {of: repeated, at: repeat, pause: true, show: [repeat], say: "Repeating a merge changes nothing. These two properties make the counter a conflict-free replicated data type, or [CRDT]."}
+      - {of: all_seven, at: orders, pause: true, say: "The separate counts preserve all seven likes, and the order of the merges does not matter."}
+      - {of: repeated, at: repeat, pause: true, show: [repeat], say: "Repeating a merge is harmless, too. Data that merges this way is a conflict-free replicated data type, or [CRDT]."}
     shot: {from: all_seven, to: repeated, pace: 0.09}
 
   - title: Only one seat
@@ -179,14 +182,14 @@ beats:
       - {event: setting node=n5, then: heal}
     within_ms: 20000
     tell:
-      - {of: sold_once, at: n1, pause: true, say: "With [strong consistency], the replicas act like a single server. Here, a majority approves each sale."}
+      - {of: sold_once, at: n1, pause: true, say: "With [strong consistency], the replicas act like a single server. Here, each sale waits for a majority."}
       - {of: refused, at: n2, pause: true, say: "Replica B cannot reach a majority, so it returns an error. The limit holds, but availability suffers."}
     shot: {from: buying, to: refused, pace: 0.095}
 
 exercises:
   - name: merge-two-counters
     after_beat: 3
-    situation: Replica A shows 4 likes, and replica B shows 3. When they reconnect, replica B will send its counts to replica A.
+    situation: Replica A shows 4 likes, and replica B shows 3. Replica C stays cut off, but B reconnects and sends its counts to A.
     ask: How many likes should replica A show after merging?
     choices: ["4", "6", "7"]
     show: [counter]
@@ -204,14 +207,14 @@ exercises:
     wrong:
       - Keeping the larger total would lose the two likes that replica B accepted.
       - ""
-      - Adding the totals would count your first like twice.
+      - Adding the totals would count the first like twice.
     tell:
-      - {of: merged, at: merge, pause: true, say: "The merge keeps the maximum in each column, so your like is not counted twice."}
+      - {of: merged, at: merge, pause: true, say: "The merge keeps the maximum in each column, so the shared first like is counted only once."}
     shot: {from: sent, to: merged, pace: 0.09}
 
   - name: count-the-ticket-sales
     after_beat: 5
-    situation: Now a G-counter tracks ticket sales for a show with only one seat. While replica B is cut off, two customers each try to buy a ticket.
+    situation: Now a G-counter tracks ticket sales for a show with one seat left. While replica B is cut off, two customers each try to buy a ticket.
     ask: How many sales are recorded once the replicas converge?
     choices: ["0, because both customers are refused", "1, because a merge takes the maximum", "2, because a merge keeps both sales"]
     show: [tickets, customers]
@@ -237,7 +240,7 @@ exercises:
       - Each sale is in a different count, so the merge keeps both.
       - ""
     tell:
-      - {of: sold_twice, at: n1, pause: true, say: "Neither side knows about the other's sale, so both sell a ticket."}
+      - {of: sold_twice, at: n1, pause: true, say: "Both sides sell a ticket. Even ordinary replication lag can cause this."}
       - {of: oversold, at: status, pause: true, say: "The replicas converge, but on a total that breaks the limit."}
     shot: {from: sold_twice, to: oversold, pace: 0.3}
 

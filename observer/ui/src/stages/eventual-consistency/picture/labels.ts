@@ -1,6 +1,7 @@
 // The words and numbers that the picture shows for one key.
 import { many } from '../../../model/format';
 import { Kind } from '../../../wire/gen/eventual_pb';
+import { isCut } from '../../shared/links';
 import { saysOf } from '../boards';
 import type { Place } from '../copies';
 import type { Eventual } from '../eventual';
@@ -40,6 +41,9 @@ export function valueOf(s: Eventual, view: View, node: number): { value: string;
     const isEmpty = !s.copies[node]?.[keys[view]]?.says;
     if (view === 'title') return { value: isEmpty ? '–' : value, unit: '' };
     if (view === 'set') return { value: `{${isEmpty ? '' : value}}`, unit: '' };
+    // A strongly consistent replica that is cut off has no value that it could return.
+    if (view === 'coordinated' && s.asks.members.every((other) => other === node || isCut(s.cuts, node, other)))
+        return { value: '', unit: 'unavailable' };
     if (view === 'tickets' || view === 'coordinated') return { value: isEmpty ? '0' : value, unit: 'sold (limit 1)' };
     const [one, several] = view === 'majority' ? ['ticket', 'tickets'] : ['like', 'likes'];
     return isEmpty ? { value: '0', unit: several } : { value, unit: value === '1' ? one : several };
