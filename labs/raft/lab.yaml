@@ -4,7 +4,7 @@ revision: 2
 group: distributed-systems
 promise: How five servers keep one log through crashes and partitions without losing a committed write.
 question: How can five servers agree on one log when any of them can crash?
-seconds: 106
+seconds: 104
 strip: hide
 
 # The servers start with very long election timeouts, so that each scenario can choose its first leader.
@@ -113,7 +113,7 @@ beats:
         after: candidacy
     within_ms: 20000
     tell:
-      - {of: reset, say: "The leader's heartbeats reset each follower's [election timeout]. Timeouts are random, so followers rarely time out together."}
+      - {of: reset, say: "The leader's heartbeats reset each follower's [election timeout]. Timeouts are random, which makes tied elections rare."}
       - {of: candidacy, pause: true, say: "The leader crashes. B times out first and becomes a [candidate]. Each election starts a new [term]."}
       - {of: first_win, at: count, pause: true, say: "B wins a majority. Each server has one vote per term, so no term has two leaders."}
     shot: {pace: 0.4}
@@ -148,33 +148,14 @@ beats:
       - {of: nine_done, at: client, pause: true, say: "Three servers are still a majority, so B can commit x=9."}
     shot: {from: two_down, pace: 0.5}
 
+  # This step replays events that the first question recorded. Running them here would show the ending first.
   - title: Another election and a partition
     show: [votes, partition]
-    do: ["set n3,n4,n5 election-ms-min=2200 election-ms-max=3000", link n1 n3 --delay 170ms, do n1 campaign]
-    until:
-      - event: raft.Elected node=1
-        as: second_win
-        then: [heal, link all all --delay 100ms --jitter 0, restart n2]
-      - event: receive Appended from=3 refused=false match>=5
-      - event: receive Appended from=4 refused=false match>=5
-        after: second_win
-      - event: receive Appended from=5 refused=false match>=5
-        after: second_win
-      # B has to restart, so it is the last to catch up. The partition must wait for its acknowledgment.
-      - event: receive Appended from=2 refused=false match>=5
-        as: caught_up
-      - event: send AppendEntries node=1 commit>=5
-        count: 4
-        then: partition n1,n5 n2,n3,n4
-      - event: raft.Elected node=2
-        as: third_win
-      - event: send AppendEntries node=2 commit>=6
-    within_ms: 20000
     tell:
       - {of: second_win, pause: true, say: "Server A has x=9 and wins the next election."}
-      - {of: caught_up, pause: true, say: "B restarts, and D and E catch up."}
-      - {of: third_win, pause: true, say: "Then the network splits, and the larger side elects B."}
-    shot: {pace: 2}
+      - {of: caught_up, pause: true, say: "D and E catch up, and B restarts."}
+      - {of: third_win, pause: true, say: "The network splits, and the larger side elects B."}
+    shot: {from: second_win, to: third_win, pace: 0.6}
 
   - title: The partition heals
     show: [client, partition, overwritten]
@@ -193,7 +174,7 @@ beats:
         as: repaired
     within_ms: 20000
     tell:
-      - {of: stepped_down, pause: true, say: "Server A sees D's higher term and steps down."}
+      - {of: stepped_down, pause: true, say: "D rejects A's outdated term, so A steps down."}
       - {of: repaired, pause: true, say: "B overwrites the uncommitted entry x=3. **No acknowledged write is lost.**"}
     shot: {pace: 0.4, explain: overwritten}
 
@@ -201,8 +182,8 @@ exercises:
   - name: votes-for-a-stale-candidate
     after_beat: 3
     situation: >-
-      Raft has an election restriction: servers do not vote for a candidate whose log is less up to date than
-      their own. D and E have just restarted. Suppose that B crashes now and E requests votes.
+      Under Raft's election restriction, a server refuses to vote for a candidate if its own log is newer. Logs are
+      compared by the term of the last entry, and then by length. D and E have just restarted. Suppose that B crashes now and E requests votes.
     ask: How many votes does E get, including its own?
     choices:
       - One, so E loses
@@ -218,6 +199,25 @@ exercises:
       - event: raft.Tally node=5
         count: 3
         as: refused
+        # The remaining events belong to step 4. The page hides only the first four seconds, so B does not wait for its timeout.
+        then: ["set n3,n4,n5 election-ms-min=2200 election-ms-max=3000", link n1 n3 --delay 170ms, do n1 campaign]
+      - event: raft.Elected node=1
+        as: second_win
+        then: [heal, link all all --delay 100ms --jitter 0, restart n2]
+      - event: receive Appended from=3 refused=false match>=5
+      - event: receive Appended from=4 refused=false match>=5
+        after: second_win
+      - event: receive Appended from=5 refused=false match>=5
+        after: second_win
+      # B has to restart, so it is the last to catch up. The partition must wait for its acknowledgment.
+      - event: receive Appended from=2 refused=false match>=5
+        as: caught_up
+      - event: send AppendEntries node=1 commit>=5
+        count: 4
+        then: ["partition n1,n5 n2,n3,n4", do n2 campaign]
+      - event: raft.Elected node=2
+        as: third_win
+      - event: raft.Committed node=2 index>=6
     within_ms: 30000
     measure: count event='raft.Ballot candidate=5 granted=true'
     when: ["= 1", "= 2", ">= 3"]
@@ -228,9 +228,9 @@ exercises:
       - ""
       - Servers that store x=9 will not vote for a candidate that lacks it.
     tell:
-      - {of: refused, pause: true, say: "Servers A and C refuse because E lacks x=9."}
+      - {of: refused, pause: true, say: "Servers A and C refuse because their logs are newer."}
       - {of: refused, pause: true, show: [overlap], say: "**Any two majorities overlap**, so E would need a vote from a server that stores x=9."}
-    shot: {from: stale_candidacy, pace: 0.09}
+    shot: {from: stale_candidacy, to: refused, pace: 0.09}
 
   - name: two-leaders
     after_beat: 4
@@ -264,7 +264,7 @@ exercises:
       - Server A can reach only one follower, and two servers are not a majority of five.
       - ""
     tell:
-      - {of: five_done, at: client, pause: true, say: "Only B can reach a majority, so A's client waits. Raft chooses consistency over availability."}
+      - {of: five_done, at: client, pause: true, say: "Only B can reach a majority, so A's client waits. Raft stalls rather than risk conflicting writes."}
     shot: {from: both_sent, pace: 0.09}
 
 goals:

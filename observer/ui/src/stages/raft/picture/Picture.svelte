@@ -184,9 +184,9 @@
         </g>
     {/if}
     <text class="note" x={width / 2} y={height - (small ? 5 : 14)}>
-        {#if show.has('timers')}The rings are timers. Real timeouts are about 150–300 ms.
+        {#if show.has('timers')}The rings are timers. Real timeouts are 0.15 to 2 s.
         {:else if arrows.some((a) => a.kind === 'heartbeat') && isEmpty}The dots are the leader’s heartbeats.
-        {:else if !isEmpty && !calm}An entry turns green when its server learns of the commit.{/if}
+        {:else if !isEmpty && !calm}Green entries are known to be safely replicated.{/if}
     </text>
     {#each anchored(layout, beads, spotsOf) as { x, y, bead } (bead.n)}<Numeral
             {x}

@@ -84,7 +84,7 @@ export interface Arrow {
 
 const refusalLabels: Record<number, string> = {
     [Refusal.VOTED]: 'already voted',
-    [Refusal.LOG_BEHIND]: 'you’re behind',
+    [Refusal.LOG_BEHIND]: 'log too old',
     [Refusal.STALE_TERM]: 'old term',
 };
 
