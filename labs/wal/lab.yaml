@@ -1,6 +1,4 @@
 # One database and one client, whose requests are `ask` commands. The setting `sync` takes effect at a restart.
-# A log that is reopened with sync=never counts its last records as unsynced, so a write to the key `zz`, which the
-# picture does not show, comes last before each such restart.
 # A read follows each recovery, so that the replay can pause there before the next write begins.
 name: wal
 revision: 2
@@ -8,7 +6,7 @@ title: Write-Ahead Log
 group: system-design
 promise: How a database keeps every acknowledged write, even if the power fails a moment later.
 question: The database replied OK. Will the write survive a power failure?
-seconds: 105
+seconds: 100
 strip: hide
 
 groups:
@@ -38,9 +36,9 @@ ending:
   alternatives:
     - {name: fsync before replying, when: You cannot afford to lose an acknowledged write.}
     - {name: fsync once a second, when: You can afford to lose about a second of writes.}
-    - {name: No fsync, when: You can rebuild the data from another source.}
+    - {name: No fsync, when: You can afford to lose recent writes and to rebuild corrupted data.}
   real_systems: >-
-    By default, PostgreSQL and MySQL call fsync on their logs before they commit a transaction. Redis has an optional
+    By default, PostgreSQL and MySQL call fsync on their logs before they acknowledge a write. Redis has an optional
     log and calls fsync on it once a second.
   show: [log, order]
   at: second_ok
@@ -55,8 +53,6 @@ beats:
     show: [lost]
     do: [do n1 ask MSET x 1 y 5 z 8, do n1 checkpoint]
     until:
-      - event: kv.Checkpoint done=true
-        then: [do n1 ask SET zz 0, do n1 checkpoint]
       - {event: kv.Checkpoint done=true}
       - event: durable log=wal
         then: [set n1 sync=never, restart n1]
@@ -83,7 +79,7 @@ beats:
     within_ms: 30000
     tell:
       - {of: ready, at: pool, pause: true, say: "A database stores its data on disk in blocks called pages. The [buffer pool] caches them in memory."}
-      - {of: hasty_ok, at: dirty, pause: true, say: "A client sets x to 2 and receives OK. The changed page is only in memory, so it is called a [dirty page]."}
+      - {of: hasty_ok, at: dirty, pause: true, say: "A client sets x to 2 and receives OK. A page with an unsaved change is called a [dirty page]."}
       - {of: dark, at: power, pause: true, say: "Then the power fails, and memory is wiped."}
       - {of: forgot, at: dirty, pause: true, check: "{dark.lost_bytes} > 0", say: "After the restart, x is 1 again. Losing an acknowledged write violates [durability]."}
     shot: {from: ready, to: forgot, pace: 0.09}
@@ -97,7 +93,7 @@ beats:
       - {event: history.Complete ops.f=set, as: first_ok}
     within_ms: 30000
     tell:
-      - {of: appended, at: flush, say: "Saving every changed page before replying would mean slow, random writes all over the disk."}
+      - {of: appended, at: flush, say: "Saving each dirty page before replying would be slow, because real pages are large and scattered."}
       - {of: first_ok, at: log, pause: true, show: [log], say: "Instead, the database appends a small record of each change to one file, the [write-ahead log] (WAL)."}
     shot: {from: appended, to: first_ok, pace: 0.09}
 
@@ -110,7 +106,7 @@ beats:
       - {event: history.Complete ops.f=set, as: second_ok}
     within_ms: 30000
     tell:
-      - {of: cached, at: record, say: "The client sets z to 9. The log record starts out in memory, in the operating system's [page cache]."}
+      - {of: cached, at: record, say: "The client sets z to 9. The log record first goes to the operating system's [page cache], which is also in memory."}
       - {of: second_ok, at: fsync, pause: true, show: [fsync], say: "The database calls [fsync] to force the record to disk. **Only then does the client receive OK.**"}
     shot: {from: cached, to: second_ok, pace: 0.09}
 
@@ -129,7 +125,7 @@ beats:
       - {event: halt}
     within_ms: 30000
     tell:
-      - {of: second_ok, at: fsync, show: [order], say: "**The log must reach the disk before the pages do.** The dirty pages can wait, because the log holds their changes."}
+      - {of: second_ok, at: fsync, show: [order], say: "**Each record must reach the disk before its dirty page,** so that recovery can repair an update that was only partly saved."}
       - {of: flushed, at: flush, pause: true, show: [checkpoint], say: "Later, a [checkpoint] saves the dirty pages, so their log records are no longer needed."}
     shot: {from: second_ok, to: flushed, pace: 0.09}
 
@@ -142,8 +138,6 @@ beats:
         then: do n1 ask SET n 2
       - event: history.Complete ops.f=set
         then: do n1 ask SET n 3
-      - event: history.Complete ops.f=set
-        then: do n1 ask SET zz 1
       - event: history.Complete ops.f=set
         then: set n1 sync=never
       - event: setting
@@ -170,8 +164,8 @@ beats:
     readings:
       - {as: erased, measure: lost on=n1}
     tell:
-      - {of: all_kept, at: left, pause: true, say: "In a new experiment, three writes wait for fsync and survive a power failure."}
-      - {of: all_lost, at: right, pause: true, check: "{erased} = 3", say: "Without fsync, replies are faster, but a power failure erases any records in the page cache. Skip fsync only if you can afford to lose recent writes."}
+      - {of: all_kept, at: left, pause: true, say: "With fsync, all three acknowledged writes survive a power failure."}
+      - {of: all_lost, at: right, pause: true, check: "{erased} = 3", say: "Without fsync, replies are faster, but records still in the page cache are lost. Skip fsync only if you can afford to lose recent writes."}
     shot: {from: all_kept, to: all_lost, pace: 0.4}
 
 exercises:
@@ -201,8 +195,8 @@ exercises:
       - The record for x = 4 never reached the disk.
     tell:
       - {of: unplugged, at: unsynced, pause: true, say: "The power failure erases x = 4, but that write was never acknowledged."}
-      - {of: recovered, at: load, pause: true, show: [load], say: "Recovery first loads the saved pages."}
-      - {at: redo, pause: true, show: [redo], say: "Then it replays the log from the checkpoint. This [redo] step restores x = 3."}
+      - {of: recovered, at: load, pause: true, show: [load], say: "Recovery starts from the saved pages."}
+      - {at: redo, pause: true, show: [redo], say: "It replays the log from the checkpoint. This [redo] step restores x = 3."}
     shot: {from: unplugged, to: recovered, pace: 0.09}
 
 goals:

@@ -22,8 +22,8 @@
     <text class="strong" x={left} y={box.y + font * 1.9} font-size={font * 1.3}
         >{synced ? 'With' : 'Without'} fsync</text
     >
-    <text x={left} y={box.y + font * 3.3}>{synced ? 'Disk slowed for this demo' : 'Same disk'}</text>
-    {#if synced}<text x={left} y={box.y + font * 4.5}>(an SSD takes about 1 ms)</text>{/if}
+    <text x={left} y={box.y + font * 3.3}>{synced ? 'fsync slowed for this demo' : 'Same disk'}</text>
+    {#if synced}<text x={left} y={box.y + font * 4.5}>(about 1 ms on an SSD)</text>{/if}
     {#each { length: count - writes.length }, i (i)}
         {@const row = writes.length + i}
         <text x={left} y={top + (row + 0.15) * pitch + font}>Write {row + 1}</text>

@@ -148,19 +148,20 @@
             <g class="arrow" class:active={loading} class:slow={!loading}>
                 {#each pages as page, i (page.number)}
                     {@const x = slotOf(layout, layout.pages, disk, i).x + width / 2}
-                    <path
-                        stroke-dasharray={loading || page.dirty ? undefined : '3 3'}
-                        d={loading ? `M${x} ${bottom}V${top}m-7 9l7 -9l7 9` : `M${x} ${top}V${bottom}m-7 -9l7 9l7 -9`}
-                    />
+                    {#if loading}
+                        <path d={`M${x} ${bottom}V${top}m-7 9l7 -9l7 9`} />
+                    {:else if page.dirty}
+                        <path d={`M${x} ${top}V${bottom}m-7 -9l7 9l7 -9`} />
+                    {/if}
                 {/each}
                 <text
                     x={layout.pages.x + (loading ? layout.pages.width : width / 2 + font * 0.9)}
                     y={(top + bottom) / 2 + font * 0.4}
-                    font-size={font * 1.1}>{loading ? 'load' : 'random writes'}</text
+                    font-size={font * 1.1}>{loading ? 'load' : 'slow random write'}</text
                 >
             </g>
         {:else if ordering || show.has('checkpoint')}
-            {@render arrow(layout.pages, ordering ? 'later: pages' : 'checkpoint', true)}
+            {@render arrow(layout.pages, ordering ? 'second: pages' : 'checkpoint', true)}
         {/if}
     {/if}
 
@@ -168,7 +169,7 @@
         {#if !comparing}<text x={layout.log.x} y={memory.label}>OS page cache</text>{/if}
         <text x={layout.log.x} y={disk.label}>Write-ahead log</text>
         {#if comparing}
-            {@render arrow(layout.log, 'sequential writes', true)}
+            {@render arrow(layout.log, 'sequential write', true)}
         {:else if !show.has('load')}
             {@render arrow(layout.log, ordering ? 'first: log records' : 'fsync', ordering || show.has('fsync'))}
         {/if}
