@@ -6,7 +6,7 @@ promise: See how an update reaches a whole cluster when each node talks only to 
 question: How does an update reach every node without a coordinator?
 seconds: 105
 strip: hide
-seed: 7 # a typical run: the informed nodes grow quickly at first, and packet loss slows them down
+seed: 7 # in this run, the informed nodes grow quickly at first, and packet loss slows them down
 chapters: [push-and-pull, swim, split-brain]
 
 # The walkthrough spreads only updates. It turns on SWIM membership at the end, for the explore view.
@@ -53,7 +53,7 @@ ending:
   alternatives:
     - {name: Direct sending, when: "The cluster is small, and the source can resend lost messages."}
     - {name: Gossip, when: "The cluster is large, and nodes can tolerate stale data."}
-    - {name: Consensus, when: "Acting on stale data is unsafe."}
+    - {name: "Consensus, such as Raft", when: "The nodes must agree on an update before any of them acts on it."}
   real_systems: >-
     Cassandra, Redis Cluster and Consul use gossip to track which nodes are alive.
   show: [update1, update2, chart, alone, scale]
@@ -82,9 +82,9 @@ beats:
       - {event: gossip.Heard number=1, count: 15, after: published, as: converged}
     within_ms: 30000
     tell:
-      - {of: published, pause: true, say: "The source could send its update directly to all 15 other nodes, but it would have to do all the work."}
-      - {of: first, pause: true, say: "In this [gossip protocol], the source sends the update to one random peer per [round], so the [fanout] is one."}
-      - {of: second, at: round, pause: true, say: "Every node that receives the update does the same for 20 rounds."}
+      - {of: published, pause: true, say: "The source could send its update directly to the other 15 nodes, but it would do all the work."}
+      - {of: first, pause: true, say: "In a [gossip protocol], the source tells one random peer per [round]. The number of peers is the [fanout]."}
+      - {of: second, at: round, pause: true, say: "Each newly informed node does the same for the next 20 rounds."}
     shot: {from: published, to: second, pace: 0.09}
 
   - title: The update spreads
@@ -94,7 +94,7 @@ beats:
     tell:
       - {of: spreading, at: chart, say: "**Every receiver becomes a sender, so at first the update spreads exponentially.**"}
       - {of: converged, at: chart, pause: true, say: "Many messages are now duplicates, but after {rounds} rounds every node has the update. This is [convergence]."}
-      - {at: scale, show: [scale], pause: true, say: "Doubling the number of nodes adds only about two rounds, so convergence takes [O(log N)] rounds."}
+      - {at: scale, show: [scale], pause: true, say: "Doubling the number of nodes adds only about two rounds, so convergence typically takes [O(log N)] rounds."}
     shot: {from: second, to: converged, pace: 0.09}
 
   - title: Losing messages
@@ -134,20 +134,20 @@ beats:
         then: set all membership=true
     within_ms: 30000
     tell:
-      - {of: repaired, pause: true, say: "With [anti-entropy], nodes periodically compare data with a random peer and copy missing updates."}
-      - {of: repaired, at: stale, pause: true, show: [stale], say: "Meanwhile, some nodes serve stale data. If that is unacceptable, use a consensus protocol such as Raft."}
-      - {of: complete, at: chart, pause: true, say: "In the end, every node catches up. This guarantee is called [eventual consistency]."}
+      - {of: repaired, pause: true, say: "In [anti-entropy], another kind of gossip, nodes periodically fetch missing updates from a random peer."}
+      - {of: repaired, at: stale, pause: true, show: [stale], say: "Until a node gets the update, its data is stale."}
+      - {of: complete, at: chart, pause: true, say: "If updates stop and the nodes stay connected, they all catch up. This is [eventual consistency]."}
     shot: {from: repaired, to: complete, pace: 0.09}
 
 exercises:
-  - name: reach-with-loss
+  - name: reach-despite-loss
     after_beat: 3
     situation: The source publishes a second update. Nodes still forward it for 20 rounds, but the network now drops 30% of messages.
     ask: How many nodes will probably get the update?
     choices:
-      - 8 or fewer
-      - 9 to 13
-      - 14 or more
+      - 12 or fewer
+      - 13 to 15
+      - All 16
     do:
       - link all all --loss 30%
       - do n1 tell gossip with 30% loss
@@ -161,7 +161,7 @@ exercises:
       - {as: receivers, measure: count event='gossip.Heard number=2', from: risky, to: survived}
     measure: reading of=receivers
     # The step waits until every node has the update, so only the last choice can be correct. The count omits the source.
-    when: ["< 8", ">= 8 and < 13", ">= 13"]
+    when: ["< 12", ">= 12 and < 15", ">= 15"]
     prove: [risky, survived]
     found: All 16 nodes get the update
     wrong:
@@ -170,7 +170,7 @@ exercises:
       - ""
     tell:
       - {of: lost, at: round, say: "A lost message does little harm, because informed nodes keep sending the update in later rounds."}
-      - {of: survived, at: chart, pause: true, say: "Thanks to this [redundancy], the cluster converges in {lossy_rounds} rounds despite the losses."}
+      - {of: survived, at: chart, pause: true, say: "Thanks to this [redundancy], the cluster still converges. This run took {lossy_rounds} rounds."}
     shot: {from: risky, to: survived, pace: 0.09}
 
   - name: reach-forwarding-once
@@ -201,7 +201,7 @@ exercises:
       - A duplicate becomes likely after only a few rounds.
       - A node cannot tell which peers already have the update.
     tell:
-      - {of: stalled, at: duplicate, pause: true, say: "The update travels along a single chain, which ends at the first duplicate."}
+      - {of: stalled, at: duplicate, pause: true, say: "The update follows one chain until it hits an informed node. On average, it reaches about six nodes."}
     shot: {from: frugal, to: stalled, pace: 0.09, explain: frugal}
 
 goals:

@@ -52,7 +52,7 @@
     );
     // The messages of the current round stay in view until the next round starts.
     const messages = $derived(
-        s.calls.flatMap((call) => {
+        s.calls.flatMap((call, index) => {
             if (!update || !call.carries.includes(update.key)) return [];
             const isNamed = beads.some(
                 (bead) => bead.at === 'duplicate' && call.to === bead.node && call.told.length === 0,
@@ -62,7 +62,12 @@
             // A round's messages arrive almost together, so a pause at one arrival would leave the rest just short.
             const share = flown > 0.8 ? 1 : flown;
             const way = arrowOf(call.from, call.to, Math.max(0.05, share));
-            const duplicate = !call.lost && (call.arrived > 0 ? call.told.length === 0 : call.to in update.heard);
+            // Of several messages on their way to the same node, only the first can inform it.
+            const first = s.calls.findIndex(
+                (other) => other.to === call.to && !other.lost && other.carries.includes(update.key),
+            );
+            const duplicate =
+                !call.lost && (call.arrived > 0 ? call.told.length === 0 : call.to in update.heard || first < index);
             const repaired = isRepair(s.calls, call);
             if (duplicate && deliveries.some((one) => one.repaired)) return [];
             if (repaired) return []; // it is drawn as a delivery once it has arrived
@@ -135,7 +140,7 @@
         return {
             pitch,
             top,
-            columns: [0.28, 0.58, 0.66].map((share) => share * area.width) as [number, number, number],
+            columns: [0.28, 0.62, 0.86].map((share) => share * area.width) as [number, number, number],
         };
     });
 
@@ -155,7 +160,7 @@
             };
         }
         const offset = area.top - lift;
-        if (bead.at === 'round') return { x: font * 6.6, y: area.top + font * 1.1 };
+        if (bead.at === 'round') return { x: font * 1.6, y: area.top + font * 3 };
         // Just outside the ring, except at the top, where the source's label is.
         const isStale = (one: number): boolean => (update?.heard[one]?.at ?? Infinity) > bead.ns;
         const named: Record<string, number | undefined> = { source, stale: nodes.slice(2).find(isStale) };
@@ -194,16 +199,14 @@
         >
         <text x={first} y={table.top + table.pitch * 1.15} text-anchor="end">nodes</text>
         <text x={second} y={table.top + table.pitch * 1.15} text-anchor="end">direct sending</text>
-        <text x={third} y={table.top + table.pitch * 1.15}>gossip</text>
+        <text x={third} y={table.top + table.pitch * 1.15} text-anchor="end">gossip</text>
         {#each sizes as size, i (size)}
             {@const row = table.top + table.pitch * (2 + i)}
-            {@const bar = (expectedRounds(size) / 35) * area.width * 0.22}
             <g font-size={font * 1.25}>
                 <path class="grid" d={`M${font} ${row - table.pitch * 0.6}H${area.width - font}`} />
                 <text class="strong" x={first} y={row} text-anchor="end">{size.toLocaleString('en-US')}</text>
                 <text x={second} y={row} text-anchor="end">{(size - 1).toLocaleString('en-US')}</text>
-                <rect x={third} y={row - font} width={bar} height={font * 1.15} fill={colors[0]} />
-                <text class="strong" x={third + bar + 7} y={row}>{expectedRounds(size)}</text>
+                <text class="strong" x={third} y={row} text-anchor="end">{expectedRounds(size)}</text>
             </g>
         {/each}
     {:else}
@@ -376,7 +379,7 @@
         stroke: var(--fault);
     }
     g .old {
-        fill: var(--fault);
+        fill: var(--ink);
     }
     .delivery,
     .message {
