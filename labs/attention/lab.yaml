@@ -79,13 +79,13 @@ beats:
     within_ms: 120000
     tell:
       - {of: source, at: vectors, say: "Each word starts as a vector of numbers, called its [embedding]."}
-      - {at: previous, show: [previous], say: "Our model has two attention layers. The first has learned to tag each vector with the preceding word."}
+      - {at: previous, show: [previous], say: "The model applies attention twice, in two layers. The first mixes information about the preceding word into each vector."}
     shot: {from: source, to: source, still: true}
 
   - title: Queries, keys and values
     show: [projections]
     tell:
-      - {of: source, at: projections, say: "In the second layer, three learned matrices turn each vector into a [query], a [key] and a [value]."}
+      - {of: source, at: projections, say: "In each layer, three learned matrices turn every vector into a [query], a [key] and a [value]."}
       - {at: asks, show: [asks], say: "The query describes what a word is looking for. The key is a label that queries can match."}
       - {at: carries, show: [carries], say: "The value is the information that a word passes on."}
     shot: {from: source, to: source, still: true}
@@ -114,7 +114,7 @@ beats:
     within_ms: 20000
     tell:
       - {of: long, at: cost, say: "Each word's query needs its own row of scores. A [causal mask] blocks attention to later words."}
-      - {at: doubled, show: [doubled], say: "Doubling the text almost quadruples the number of scores."}
+      - {at: doubled, show: [doubled], say: "Doubling the length of the text almost quadruples the number of scores."}
       - {at: window, show: [window], say: "A [sliding window] saves work by scoring only nearby words, but here it misses “zora”."}
     shot: {from: long, to: long, still: true}
 
@@ -124,8 +124,7 @@ exercises:
     situation: We insert “and aunt lena” after “zora”.
     ask: What happens to the attention weight of “zora”?
     choices: [It stays about the same, It drops, It rises to 100%]
-    show: [two-names, split]
-    hide: [split]
+    show: [two-names]
     do: do n1 read my aunt zora and aunt lena made pie so we thank aunt
     until:
       - event: attention.Guess place=12
@@ -144,7 +143,7 @@ exercises:
       - ""
       - The weights must add up to 100%, and “lena” takes a share.
     tell:
-      - {of: both, at: split, say: "Both names follow “aunt”, so both keys match. The weights always total 100%, so “zora” now gets less.", check: "{both.shares.2} > 0.1 and {both.shares.5} > 0.1"}
+      - {of: both, at: split, show: [split], say: "Both names follow “aunt”, so both keys match. The weights always total 100%, so “zora” now gets less.", check: "{both.shares.2} > 0.1 and {both.shares.5} > 0.1"}
     shot: {from: both, to: both, still: true}
 
 goals:

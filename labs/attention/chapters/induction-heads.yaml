@@ -1,5 +1,5 @@
 title: Induction heads
-promise: See how two layers work together to continue a repeated text.
+promise: See how two layers work together to continue repeated text.
 seconds: 53
 
 terms:

@@ -122,15 +122,17 @@ export function drawTwoNames(s: Sketch, net: Net): void {
     const matching = net.words.flatMap((_, place) => (net.words[place - 1] === net.words[last] ? [place] : []));
     const tones = Object.fromEntries(matching.map((place): [number, Tone] => [place, 'accent']));
     const row = drawWords(s, net.words, rows(s.area, 0.66, 1).y, { ...tones, [last]: 'blue' });
+    // The new text arrives before the sentence that explains its weights.
+    if (matching.length > 1 && !s.has('split')) return;
     const title = `Attention weights in the ${matching.length > 1 ? 'new' : 'original'} text`;
     s.note('split', s.width / 2, s.area.y + f, title, { tone: 'ink', bold: true, size: 1.1 });
     if (matching.length > 1)
-        s.text(s.width / 2, s.area.y + 2.6 * f, 'The split is uneven because position also affects the scores.');
+        s.text(s.width / 2, s.area.y + 2.6 * f, 'The split is uneven because scores also depend on distance.');
     weightsOf(net, last).forEach((weight, place) => {
         const height = 1 + weight * 0.46 * s.area.height;
         const tone = matching.includes(place) ? 'accent' : 'soft';
         s.rect({ x: row.x(place) - f, y: row.top - 4 - height, width: 2 * f, height }, { tone, fill: 1, stroke: 0 });
-        s.text(row.x(place), row.top - 4 - height - 0.8 * f, percent(weight), { tone, size: 0.9 });
+        if (weight >= 0.01) s.text(row.x(place), row.top - 4 - height - 0.8 * f, percent(weight), { tone, size: 0.9 });
     });
     const card = (i: number): Box => around({ x: s.width / 2, y: row.foot + (1.8 + 2.3 * i) * f }, 25 * f, 1.9 * f);
     s.chip(card(0), `query of the last word: What came after “${net.words[last] ?? ''}”?`, 'blue');

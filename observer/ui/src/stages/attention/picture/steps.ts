@@ -40,18 +40,18 @@ export function drawVectors(s: Sketch, net: Net): void {
     const layer = around({ x, y: (bottom(first) + second.y) / 2 }, 5.4 * f, 2 * f);
     s.arrow({ x, y: bottom(first) }, { x, y: second.y - 2 });
     s.chip(layer, 'first layer', 'green');
-    s.text(right(layer) + 0.6 * f, center(layer).y, `adds the tag “after ${previous}”`, {
+    s.text(right(layer) + 0.6 * f, center(layer).y, `mixes in “after ${previous}”`, {
         align: 'start',
         tone: 'green',
         bold: true,
         size: 1.1,
     });
-    s.text(right(layer) + 0.6 * f, center(layer).y + 1.4 * f, `It finds “${previous}” by its position.`, {
+    s.text(right(layer) + 0.6 * f, center(layer).y + 1.4 * f, 'Attention also uses word order.', {
         align: 'start',
     });
     s.marker('previous', layer.x - 1.3 * f, center(layer).y);
     s.vector(second, after);
-    s.text(s.width / 2, bottom(second) + 1.2 * f, `The vector now means “${word}, after ${previous}”.`, {
+    s.text(s.width / 2, bottom(second) + 1.2 * f, `We can read this vector as “${word}, after ${previous}”.`, {
         tone: 'ink',
         bold: true,
         size: 1.1,
@@ -119,7 +119,7 @@ export function drawProjections(s: Sketch, net: Net): void {
     s.marker('projections', right(left) - f, left.y + 0.3 * f);
     const y = bottom(s.area) - 0.7 * f;
     drawMatrixIcon(s, around({ x: s.width / 2 - 7.5 * f, y }, 1.2 * f, 1.2 * f));
-    s.text(s.width / 2 - 6.4 * f, y, 'means “multiply by a learned matrix”.', { align: 'start' });
+    s.text(s.width / 2 - 6.4 * f, y, 'is a learned matrix of the second layer.', { align: 'start' });
 }
 
 /** Draws numbers as bars above and below a line. A bar of the size `full` fills half of the box. */
@@ -178,7 +178,7 @@ export function drawDotProducts(s: Sketch, net: Net): void {
         if (!s.has('score')) return;
         const score = `score: ${sum} ÷ √${pair.query.length} = ${fixed(pair.match, 1)}`;
         s.note(i ? 'low-score' : 'score', x, rows(panel, 0.88, 1).y, score, { tone: i ? 'ink' : 'accent', bold: true });
-        const reason = `Each vector has ${pair.query.length} entries. Scaling keeps the scores moderate.`;
+        const reason = `Vectors have ${pair.query.length} entries. Scaling keeps training stable.`;
         if (i === 0) s.text(s.width / 2, bottom(s.area) - 0.6 * f, reason);
     });
 }
@@ -206,7 +206,6 @@ function drawPrediction(s: Sketch, look: Looked, source: string, predicted: stri
             { stroke: 2 },
         );
         s.arrow({ x, y: plus.y }, { x: plus.x + (i ? 1.4 : -1.4) * f, y: plus.y }, { stroke: 2 });
-        if (i === 0) s.chip(around({ x, y: (bottom(strip) + plus.y) / 2 }, 8 * f, 1.9 * f), 'learned matrix', 'faint');
     });
     s.circle(plus, 1.3 * f, { tone: 'ink' });
     s.text(plus.x, plus.y - 0.1 * f, '+', { tone: 'ink', size: 1.8 });
@@ -215,7 +214,7 @@ function drawPrediction(s: Sketch, look: Looked, source: string, predicted: stri
     s.arrow({ x: plus.x, y: plus.y + 1.3 * f }, { x: plus.x, y: updated.y - 2 }, { stroke: 2 });
     s.chip(updated, `The updated vector now carries “${source}”.`, 'blue');
     s.arrow({ x: plus.x, y: bottom(updated) }, { x: plus.x, y: card.y - 2 }, { stroke: 2 });
-    s.chip(card, `predicted next word: “${predicted}”`, 'accent', { size: 1.15, bold: true });
+    s.chip(card, `most likely next word: “${predicted}”`, 'accent', { size: 1.15, bold: true });
     s.marker('prediction', card.x - 1.3 * f, center(card).y);
 }
 
@@ -310,7 +309,7 @@ export function drawFormula(s: Sketch, net: Net): void {
     const steps = [
         ['QKᵀ/√d', 'Score queries (Q) against keys (K).', 'blue'],
         ['softmax', 'Turn the scores into weights.', 'accent'],
-        ['V', 'Average the values (V) by weight.', 'ink'],
+        ['V', 'Take a weighted average of values (V).', 'ink'],
     ] as const;
     steps.forEach(([term, text, tone], i) => {
         const box = around({ x: s.width / 2 - 8.8 * f, y: y(0.69 + 0.115 * i) }, 5.6 * f, 2 * f);

@@ -101,7 +101,7 @@ export function drawCost(s: Sketch, net: Net): void {
         );
         remark(0.38, [`first ${half} words:`, `${scores(half)} scores`], 'ink');
     } else {
-        remark(0.06, ['Later words are masked,', 'because the model must', 'learn to predict them.'], 'ink');
+        remark(0.06, ['Without the mask, the', 'model could copy the', 'word it must predict.'], 'ink');
     }
 }
 
