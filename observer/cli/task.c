@@ -244,7 +244,7 @@ static int report(const Orrery__Lab *lab, const struct task_trial *trial)
         print_result_json(lab, state, passed);
     } else {
         print_line(NULL, lab->task->goal);
-        task_text_changes(lab, NULL, state, print_line, NULL);
+        task_text_changes(NULL, state, print_line, NULL);
     }
     orrery__task_state__free_unpacked(state, NULL);
     if (!passed)

@@ -28,7 +28,6 @@ void task_text_intro(const Orrery__Lab *lab, task_line_fn *say, void *ctx)
                    dial->title, dial->start, *dial->unit ? " " : "", dial->unit, dial->name);
         end_line(&w);
     }
-    say(ctx, "Press : to type a command. 'hint' shows a hint, and 'goal' repeats the task.");
 }
 
 static void say_condition(struct writer *w, const Orrery__CheckState *c)
@@ -42,17 +41,31 @@ static void say_condition(struct writer *w, const Orrery__CheckState *c)
     end_line(w);
 }
 
-static void say_causes(struct writer *w, const Orrery__Task *task)
+/* A terminal keeps a line that begins with a question mark until the next line comes. */
+void task_text_prompt(const Orrery__Lab *lab, const Orrery__TaskState *state, task_line_fn *say,
+                      void *ctx)
 {
-    for (size_t i = 0; i < task->n_causes; i++) {
-        buf_printf(&w->line, "%c  %s", (int)('A' + i), task->causes[i]->text);
-        end_line(w);
+    struct writer w = {.say = say, .ctx = ctx};
+    size_t met = 0;
+    for (size_t i = 0; i < state->n_conditions; i++)
+        met += state->conditions[i]->result == ORRERY__CHECK_RESULT__CHECK_PROVEN;
+    if (state->can_diagnose) {
+        buf_printf(&w.line, "? Pick the cause by typing, for example, :answer A");
+        for (size_t i = 0; i < lab->task->n_causes; i++)
+            buf_printf(&w.line, "   %c  %s", (int)('A' + i), lab->task->causes[i]->text);
+    } else if (state->phase == ORRERY__TASK_PHASE__TASK_PASSED) {
+        buf_printf(&w.line, "! Solved. Press q to quit.");
+    } else {
+        buf_printf(&w.line,
+                   "? %zu of %zu conditions are met. Type :goal to see the task, :hint for a hint, "
+                   "or : and a command.",
+                   met, state->n_conditions);
     }
-    w->say(w->ctx, "? What is the cause? Press : and type, for example, answer A");
+    end_line(&w);
 }
 
-void task_text_changes(const Orrery__Lab *lab, const Orrery__TaskState *before,
-                       const Orrery__TaskState *state, task_line_fn *say, void *ctx)
+void task_text_changes(const Orrery__TaskState *before, const Orrery__TaskState *state,
+                       task_line_fn *say, void *ctx)
 {
     static const Orrery__TaskState nothing = ORRERY__TASK_STATE__INIT;
     struct writer w = {.say = say, .ctx = ctx};
@@ -68,8 +81,6 @@ void task_text_changes(const Orrery__Lab *lab, const Orrery__TaskState *before,
                    state->hints[i]);
         end_line(&w);
     }
-    if (state->can_diagnose && !before->can_diagnose)
-        say_causes(&w, lab->task);
     if (*state->message && strcmp(state->message, before->message) != 0)
         say(ctx, state->message);
     if (*state->lesson && !*before->lesson) {

@@ -263,9 +263,17 @@ static void say_task_line(void *ctx, const char *line)
 
 static void say_task(struct telling *t, const Orrery__TaskState *state)
 {
+    /* News must not wait behind older lines, but the goal itself is never skipped. */
+    if (t->shown && strcmp(t->shown, t->lab->task->goal) != 0) {
+        while (t->n_lines > 0)
+            free(t->lines[--t->n_lines]);
+        t->until_ns = 0;
+    }
     if (!t->task)
         task_text_intro(t->lab, say_task_line, t);
-    task_text_changes(t->lab, t->task, state, say_task_line, t);
+    task_text_changes(t->task, state, say_task_line, t);
+    if (t->one_line)
+        task_text_prompt(t->lab, state, say_task_line, t);
     orrery__task_state__free_unpacked(t->task, NULL);
     t->task = message_copy(&state->base);
 }

@@ -89,7 +89,7 @@ const size_t *tab_join(char *path)
     static size_t counts[2];
     char why[200]; /* Its files lie in memory: they can be written. */
     Orrery__Notebook *other = notebook_read(path);
-    counts[0] = other->n_entries;
+    counts[0] = other->n_entries + other->n_attempts;
     (void)notebook_join(runs_notebook(runs), other, &counts[1], why, sizeof why);
     orrery__notebook__free_unpacked(other, NULL);
     free(path);
