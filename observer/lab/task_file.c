@@ -53,11 +53,12 @@ const char *task_student_of(const Orrery__Notebook *notebook)
 
 void task_progress(const Orrery__Notebook *notebook, Orrery__TaskSummary *summary)
 {
-    for (size_t i = 0; notebook && i < notebook->n_attempts; i++) {
+    uint64_t student = task_student_key(task_student_of(notebook));
+    for (size_t i = 0; i < notebook->n_attempts; i++) {
         const Orrery__TaskAttempt *attempt = notebook->attempts[i]->attempt;
         if (strcmp(notebook->attempts[i]->lab, summary->name) != 0)
             continue;
-        summary->solved |= attempt->passed;
+        summary->solved |= attempt->passed && task_student_key(attempt->student) == student;
         summary->hints = attempt->hints > summary->hints ? attempt->hints : summary->hints;
     }
 }

@@ -33,7 +33,8 @@ bool task_dial_accepts(const Orrery__TaskDial *dial, const char *value, char *wh
 uint64_t task_student_key(const char *student);
 /* The name on the notebook's latest attempt that has one, or "". */
 const char *task_student_of(const Orrery__Notebook *notebook);
-/* Fills in `solved` and `hints` for the task that `summary` names. */
+/* Fills in `solved` and `hints` for the task that `summary` names. As in grading, only work that
+ * was done under the latest name counts as solved. */
 void task_progress(const Orrery__Notebook *notebook, Orrery__TaskSummary *summary);
 
 struct task_learner {
@@ -45,7 +46,7 @@ struct task_learner {
 void task_learner_read(struct task_learner *into, const char *notebook_path, const char *task,
                        const char *student);
 
-/* Appends a lab's tasks to `into->tasks`, ordered by kind and name. `notebook` may be NULL. */
+/* Appends a lab's tasks to `into->tasks`, ordered by kind and name. */
 void tasks_list(const char *core_path, const char *lab, const Orrery__Notebook *notebook,
                 Orrery__Labs *into);
 

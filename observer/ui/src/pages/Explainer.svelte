@@ -287,7 +287,7 @@
     }
 
     /* Where the run may be forked: just before a command that is selected, else where the needle is. */
-    const forkable = $derived(session.run?.cluster !== undefined && !session.carried);
+    const forkable = $derived(session.run?.cluster !== undefined && !session.carried && !session.lab?.task);
     const chosen = $derived(session.selected?.happening);
     const instead = $derived(chosen?.event.body.case === 'operator' && chosen.event.body.value.command ? chosen.event.body.value.line : '');
     const forkLimit = $derived.by(() => {

@@ -12,23 +12,31 @@
     import TaskList from './TaskList.svelte';
 
     let { session, assignment }: { session: Session; assignment: Assignment | undefined } = $props();
-    onMount(() => session.leave());
+    onMount(() => {
+        session.leave();
+        session.typedStudent = '';
+    });
     $effect(() => {
         session.exercisesHref = routeText(assignment ? { page: 'exercises', assignment } : { page: 'exercises' });
         if (session.line === 'open') void session.loadLabs();
     });
 
+    const student = $derived(session.typedStudent || session.student);
+    // Another name means other variants, which have yet to be solved.
+    const tasks = $derived(
+        session.tasks.map((task) => (student === session.student ? task : { ...task, solved: false })),
+    );
+
     function itemNamed(name: string): TaskSummary[] {
         const lab = session.labs.find((one) => one.name === name);
-        if (!lab) return session.tasks.filter((task) => task.name === name);
+        if (!lab) return tasks.filter((task) => task.name === name);
         const answered = session.progress.find((progress) => progress.lab === name)?.exercises ?? 0;
         const solved = answered >= Math.max(1, lab.exercises.length);
         return [create(TaskSummarySchema, { name, title: lab.title, promise: lab.promise, solved })];
     }
     const points = $derived(assignment && new Map(assignment.items.map((item) => [item.name, item.points])));
-    const listed = $derived(points ? [...points.keys()].flatMap(itemNamed) : session.tasks);
+    const listed = $derived(points ? [...points.keys()].flatMap(itemNamed) : tasks);
     const unknown = $derived([...(points?.keys() ?? [])].filter((name) => itemNamed(name).length === 0));
-    const student = $derived(session.typedStudent || session.student);
 
     async function handIn(): Promise<void> {
         const answer = await session.ask({
@@ -54,7 +62,7 @@
             <input
                 type="text"
                 maxlength="60"
-                value={student}
+                value={session.student}
                 oninput={(event) => (session.typedStudent = event.currentTarget.value.trim())}
             />
         </label>
@@ -73,8 +81,8 @@
         <TaskList title="What to do" tasks={listed} {points} />
     {:else}
         {#each alongPath(session.labs) as lab (lab.name)}
-            {@const tasks = tasksOf(lab.name, session.tasks)}
-            {#if tasks.length > 0}<TaskList title={lab.title} {tasks} />{/if}
+            {@const own = tasksOf(lab.name, tasks)}
+            {#if own.length > 0}<TaskList title={lab.title} tasks={own} />{/if}
         {/each}
     {/if}
 </main>
