@@ -1,6 +1,7 @@
 """The commands of each page of the manual, in order, and the effect that each must have."""
 
 import os
+import re
 import shutil
 
 from effects import (agent_runs_nodes, all_of, believed, clock_ahead, cluster, down, ended, event, holding, leader,
@@ -34,10 +35,23 @@ def does(line, *conditions, **more):
     return Step(line, then=all_of(*conditions), **more)
 
 
+def save_assignment(reader):
+    with open(f"{reader.root}/docs/teaching.md", encoding="utf-8") as page:
+        reader.write("week1.yaml", re.search(r"^```yaml\n(.*?)^```", page.read(), re.M | re.S)[1])
+
+
+def solve_and_hand_in(reader):
+    line = "./orrery task heartbeat/fast-and-accurate --terminal --student Anna --set interval_ms=40 --set timeout_ms=480"
+    reader.type(line, stays(line, "n1", then=prints("./orrery tasks heartbeat", r"\(solved\)")))
+    reader.close_terminals()
+    line = "mkdir handed-in && ./orrery notebook --save handed-in/anna.notebook"
+    reader.type(line, Step(line, "Saved"))
+
+
 def collect_submissions(reader):
-    os.mkdir(f"{reader.folder}/handed-in")
+    os.mkdir(f"{reader.folder}/exported")
     for name, copy in (("anna.html", "anna.html"), ("anna.orr", "ben.orr"), ("anna.orr", "cleo.orr")):
-        shutil.copy(f"{reader.folder}/{name}", f"{reader.folder}/handed-in/{copy}")
+        shutil.copy(f"{reader.folder}/{name}", f"{reader.folder}/exported/{copy}")
 
 
 END = does("./orrery end", ended)
@@ -56,10 +70,15 @@ PAGES = {
               spectator_url(f"http://{OTHER_ADDRESS}:")),
         opens("./orrery --spectators --port 7400 --url https://lab.example.org",
               serves("lab.example.org"), spectator_url("https://lab.example.org/#")),
+        Step("./orrery tasks --assignment week1.yaml --site https://example.org/lab/",
+             r"https://example.org/lab/#/exercises\?title=Week%201", before=save_assignment),
+        does("./orrery grade handed-in/* --assignment week1.yaml --csv > week1.csv",
+             written("week1.csv", '"Anna","handed-in/anna.notebook",0,0,3,3'), written("grades.html", "Anna"),
+             before=solve_and_hand_in),
         does("./orrery run heartbeat --headless --sim --seed 7 --record anna.orr", verdict("anna.orr", "proven")),
         does("./orrery notebook --export anna.html --name Anna --recording anna.orr", written("anna.html")),
-        does("./orrery gallery results handed-in/*", written("results/index.html", "Anna"), before=collect_submissions),
-        Step("./orrery check handed-in/*.orr", r"(?s)ben\.orr.*cleo\.orr.*2 files"),
+        does("./orrery gallery results exported/*", written("results/index.html", "Anna"), before=collect_submissions),
+        Step("./orrery check exported/*.orr", r"(?s)ben\.orr.*cleo\.orr.*2 files"),
         does("./orrery gallery site --seed 7", written("site/index.html", "raft"), written("site/raft.html")),
     ],
     "docs/stores.md": [
@@ -294,6 +313,9 @@ PAGES = {
         stays("./orrery run heartbeat --chapter phi-accrual", URL, then=serves(),
               before=lambda reader: reader.close_terminals()),
         stays("./orrery run heartbeat --chapter phi-accrual --terminal", "n1",
+              before=lambda reader: reader.close_terminals()),
+        Step("./orrery tasks", r"You have solved 0 of \d\d tasks"),
+        stays("./orrery task heartbeat/mutual-suspicion --terminal", "suspect each other",
               before=lambda reader: reader.close_terminals()),
     ],
     "docs/install.md": [
