@@ -5,7 +5,7 @@ group: system-design
 revision: 2
 promise: How one stalled database can take down a whole site, and how failing fast contains the damage.
 question: Why do requests fail even though they never use the database?
-seconds: 106
+seconds: 99
 strip: hide
 chapters: [slow-calls, retries, bulkheads]
 
@@ -42,8 +42,9 @@ ending:
     - {name: Bulkhead, when: Other requests must keep working from the start of an outage.}
     - {name: Retry with backoff, when: "Failures are brief, and the call is safe to repeat."}
   real_systems: >
-    Production services often combine all three, using a library such as Resilience4j or Polly. While a breaker is open,
-    callers can return a fallback, such as cached data.
+    Production services often combine all three, using a library such as Resilience4j or Polly. The threshold and the
+    cooldown are settings, and many breakers reopen after one failed trial. While a breaker is open, callers can return
+    a fallback, such as cached data.
   show: [protected, rule]
   at: fast
   next:
@@ -107,8 +108,8 @@ beats:
       - {as: passed, event: breaker.Seated node=n9, count: 2}
     within_ms: 10000
     tell:
-      - {of: passing, at: results, say: "We start over with a [circuit breaker], which records the results of database calls."}
-      - {of: passed, at: states, show: [states], pause: true, say: "While [closed], the breaker lets calls through. It [opens] when five of the last ten fail or time out."}
+      - {of: passing, at: breaker, say: "A [circuit breaker] protects the threads by blocking calls to a failing database."}
+      - {of: passed, at: states, show: [states], pause: true, say: "While [closed], it lets calls through. This breaker [opens] and blocks them when five of the last ten calls fail."}
     shot: {from: passing, to: passed, pace: 0.05}
 
   - title: Failing fast
@@ -123,9 +124,9 @@ beats:
       - {as: lost_without, measure: "count event='breaker.TurnedAway node=n2 kind=LOOK'", from: opened, to: failing}
       - {as: lost_with, measure: "count event='breaker.TurnedAway node=n6 kind=LOOK'", from: opened, to: failing}
     tell:
-      - {of: fast, at: breaker, pause: true, say: "**The open breaker rejects purchases immediately, which frees their threads.** This is called [failing fast]."}
-      - {of: failing, at: protected, show: [views, since-open], pause: true, check: "{lost_with} < {lost_without}", say: "With the breaker, page views succeed even though the database is hung."}
-    shot: {from: fast, to: failing, pace: 0.25}
+      - {of: fast, at: breaker, pause: true, say: "**The open breaker rejects new purchases immediately.** They [fail fast] instead of holding threads."}
+      - {of: failing, at: protected, show: [views, since-open], pause: true, check: "{lost_with} < {lost_without}", say: "With the breaker, page views succeed despite the hung database."}
+    shot: {from: fast, to: failing, pace: 0.5}
 
   - title: Testing for recovery
     watch: The breaker has to find out when the database recovers.
@@ -143,11 +144,11 @@ beats:
       - {event: breaker.Counted node=n8 outcome=ANSWERED calls=10}
     within_ms: 20000
     tell:
-      - {of: testing, at: half-open, pause: true, say: "After a wait, the breaker becomes [half-open] and allows three trial calls."}
+      - {of: testing, at: half-open, pause: true, say: "After a cooldown, the breaker becomes [half-open] and allows three trial calls."}
       - {of: reopened, at: reopen, pause: true, say: "The trials time out, so the breaker reopens."}
-      - {of: needless, at: database, show: [cost], pause: true, say: "The database recovers, but the breaker keeps rejecting purchases until its wait ends."}
+      - {of: needless, at: database, show: [cost], pause: true, say: "The database recovers, but purchases fail until the cooldown ends."}
       - {of: closed, at: results, pause: true, say: "The next trials succeed, so the breaker closes."}
-    shot: {from: testing, to: closed, pace: 1}
+    shot: {from: testing, to: closed, pace: 2}
     why: Why did the breaker close?
 
   - title: Breaker or bulkhead?
@@ -169,16 +170,16 @@ beats:
       - {as: lost_bulkhead, measure: "count event='breaker.TurnedAway node=n2 kind=LOOK'", from: outage, to: compared}
       - {as: lost_breaker, measure: "count event='breaker.TurnedAway node=n6 kind=LOOK'", from: outage, to: compared}
     tell:
-      - {of: capped, at: frontend, pause: true, say: "One alternative is a [bulkhead], which lets purchases occupy at most five frontend threads."}
-      - {of: compared, at: timeline, show: [timeline], pause: true, check: "{lost_bulkhead} < {lost_breaker}", say: "The bulkhead protects page views immediately, while the breaker must wait for timeouts."}
-      - {at: load, show: [load], pause: true, say: "However, the open breaker blocks all calls, which gives the database time to recover."}
-    shot: {from: capped, to: compared, pace: 2}
+      - {of: capped, at: frontend, pause: true, say: "Alternatively, a [bulkhead] limits purchases to five frontend threads."}
+      - {of: compared, at: timeline, show: [timeline], pause: true, check: "{lost_bulkhead} < {lost_breaker}", say: "The bulkhead protects page views immediately, while the breaker waits for timeouts."}
+      - {at: load, show: [load], pause: true, say: "However, the open breaker blocks all calls, which can help an overloaded database recover."}
+    shot: {from: capped, to: compared, pace: 4}
 
 exercises:
   - name: hang-opens-when
     after_beat: 2
     show: [protected, results, states]
-    situation: The database is about to hang again. Purchases keep arriving, and the timeout is still one second.
+    situation: The database is about to hang again. Purchases keep arriving, and the timeout has not changed. A call that times out counts as a failure.
     ask: When will the breaker open?
     choices: [As soon as the pools are full, After about one second, After about five seconds]
     do: pause n5,n9
@@ -197,7 +198,7 @@ exercises:
       - The calls wait at the same time, so their timeouts overlap.
     tell:
       - {of: crowded, at: frontend, pause: true, say: "The pools fill up, but no database call has failed yet."}
-      - {of: opened, at: results, pause: true, say: "Five calls time out almost together, reaching the 50% [failure threshold]."}
+      - {of: opened, at: results, pause: true, say: "Five concurrent calls time out, reaching the 50% [failure threshold]."}
     shot: {from: crowded, to: opened, pace: 0.5}
 
 goals:
@@ -244,7 +245,7 @@ flaws:
       - {event: breaker.Counted node=n8 outcome=ANSWERED, count: 25}
   - flaw: all-try
     title: A half-open breaker allows every call
-    text: "When the wait ends, the breaker sends all traffic to the failing database instead of three trial calls."
+    text: "When the cooldown ends, the breaker sends all traffic to the failing database instead of three trial calls."
     do:
       - pause n9
       - set n1 buys=25 looks=25
@@ -272,7 +273,7 @@ controls:
   - {kind: setting, title: Window size, setting: sliding_window_size, min: 2, max: 100, step: 1, log_scale: true}
   - {kind: setting, title: Failure threshold, setting: failure_rate_threshold, min: 5, max: 100, step: 5, unit: "%"}
   - {kind: setting, title: Slow call threshold, setting: slow_call_duration_threshold_ms, min: 50, max: 60000, step: 50, unit: ms, log_scale: true}
-  - {kind: setting, title: Wait while open, setting: wait_duration_in_open_state_ms, min: 100, max: 10000, step: 100, unit: ms, log_scale: true}
+  - {kind: setting, title: Cooldown, setting: wait_duration_in_open_state_ms, min: 100, max: 10000, step: 100, unit: ms, log_scale: true}
   - {kind: setting, title: Trial calls, setting: permitted_number_of_calls_in_half_open_state, min: 1, max: 10, step: 1}
   - {kind: setting, title: Attempts, setting: max_attempts, min: 1, max: 5, step: 1}
   - {kind: setting, title: Count retries as one call, setting: retries_inside, choices: ["false", "true"]}

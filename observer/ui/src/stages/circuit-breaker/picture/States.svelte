@@ -51,7 +51,7 @@
 {#if complete}
     <path class="wire" d="M{right + w * 0.07} {top + h + 4}V{bottom - 4}m-5 -8l5 8l5 -8" />
     <text class:note={remaining > 0} x={right + w * 0.07 - 8} y={between} font-size={font} text-anchor="end">
-        {remaining > 0 ? `wait: ${remaining.toFixed(1)} s left` : 'wait ends'}
+        {remaining > 0 ? `cooldown: ${remaining.toFixed(1)} s left` : 'cooldown ends'}
     </text>
     <path class="wire" d="M{right + w * 0.93} {bottom - 4}V{top + h + 4}m-5 8l5 -8l5 8" />
     <text x={right + w * 0.93 - 8} y={between} font-size={font} text-anchor="end">most trials fail</text>
