@@ -6,7 +6,7 @@ group: system-design
 revision: 2
 promise: How to add or remove a server while most keys stay where they are.
 question: How much data must move when you add a server?
-seconds: 104
+seconds: 102
 strip: hide
 chapters: [spreading-a-departure, handoff, crash]
 
@@ -23,7 +23,8 @@ terms:
 ending:
   what: >
     Consistent hashing assigns each key to the next server clockwise on a hash ring. Adding or removing a server affects
-    only the keys in that server's ranges.
+    only the keys in that server's ranges. Virtual nodes even out the shares, but they cannot spread the load of one
+    popular key.
   alternatives:
     - {name: Hash ring with virtual nodes, when: "Servers come and go, and moving data is expensive."}
     - {name: Hash mod N, when: The number of servers never changes.}
@@ -101,7 +102,7 @@ beats:
     readings:
       - {as: ring_moved, measure: moved nodes=n1-n5}
     tell:
-      - {of: ring_done, at: hashring, say: "**Server E joins and takes over part of B's range. Keys outside that part do not move.**"}
+      - {of: ring_done, at: hashring, say: "**Server E joins and takes over part of B's range. No other keys move.**"}
       - {at: totals, show: [versus], check: "{ring_moved} < {moved}", say: "Only {ring_moved} keys move instead of {moved}. This technique is called [consistent hashing]."}
       - {at: average, show: [average], say: "On average, adding an Nth server moves 1/N of the keys."}
     shot: {from: ring_done, to: ring_done, still: true}
@@ -118,8 +119,8 @@ beats:
       - {as: balanced, event: hashing.Settled group=ring, count: 5}
     within_ms: 30000
     tell:
-      - {of: scattered, at: hashring, pause: true, say: "To even out the shares, we give each server several positions, called [virtual nodes]."}
-      - {of: balanced, at: bars, pause: true, say: "A few positions are not enough. With 100 per server, the range sizes average out."}
+      - {of: scattered, at: hashring, pause: true, say: "We can give each server several positions, called [virtual nodes]. With only three, the shares remain uneven."}
+      - {of: balanced, at: bars, pause: true, say: "With 100 virtual nodes each, the servers own nearly equal shares."}
     shot: {from: scattered, to: balanced, pace: 1}
 
   - title: Another server leaves
@@ -137,7 +138,7 @@ beats:
   - title: The cost of a ring
     show: [hashring, owners, lookup]
     tell:
-      - {of: departed, at: lookup, say: "Finding a key's successor takes a binary search through 300 sorted positions."}
+      - {of: departed, at: lookup, say: "Every client needs an up-to-date ring, and every lookup takes a binary search."}
       - {at: division, show: [division], say: "Hash mod N is simpler, so prefer it if the number of servers never changes."}
     shot: {from: departed, to: departed, still: true}
 
@@ -145,8 +146,8 @@ exercises:
   - name: fifth-server
     after_beat: 1
     situation: We are about to add a fifth server, so the rule will become hash mod 5.
-    ask: About how many of the 60 keys will move?
-    choices: ["12", "30", "48"]
+    ask: How many of the 60 keys will move?
+    choices: [About 12, About 30, About 48]
     show: [modulo, formula, moves]
     do: do n10 join
     until:
@@ -165,7 +166,7 @@ exercises:
       - ""
     tell:
       - {of: all_moved, at: modulo, pause: true, say: "If a key's remainder changes, the key must move to another server. This is called [rebalancing]."}
-      - {of: all_moved, at: remainders, show: [remainders], pause: true, say: "The remainder changes for 80% of hash values, so most of our data moves."}
+      - {of: all_moved, at: remainders, show: [remainders], pause: true, say: "The remainder changes for 80% of hash values, so most data must cross the network."}
     shot: {from: joins, to: all_moved, pace: 0.4}
 
   - name: server-leaves
@@ -189,7 +190,7 @@ exercises:
       - All of these keys have the same successor.
     tell:
       - {of: inherited, at: hashring, show: [moves, before], say: "Server D is the next server clockwise, so it inherits C's whole range."}
-      - {at: bars, show: [shares], say: "D now owns far more of the ring than B does, so it becomes a [hot spot]."}
+      - {at: bars, show: [shares], say: "D now owns the largest share and may become an overloaded [hot spot]."}
     shot: {from: inherited, to: inherited, still: true}
 
 goals:

@@ -45,8 +45,7 @@
 {#if showsDivision}
     <text class="strong" x={box.x} y={y(6.8)} font-size={font}>hash mod N: one division</text>
     <text x={box.x} y={y(7.8)} font-size={font}
-        ><tspan class="note">{grouped(example.place)}</tspan> mod {servers.length} = {example.place % servers.length},
-        so server
-        {letterOf(cluster, servers[example.place % servers.length] ?? 0)}</text
+        ><tspan class="note">{grouped(example.place)}</tspan> mod {servers.length} = {example.place %
+            servers.length}</text
     >
 {/if}

@@ -78,7 +78,7 @@
         return [
             { label: 'hash mod N', keys: movedIn(s.clusters.find(isRemainder)), kind: 'bad' },
             { label: 'hash ring', keys: movedIn(c), kind: 'note' },
-            { label: `average: 1/${servers} of ${keys}`, keys: Math.round(keys / servers), kind: 'before' },
+            { label: `ring average (1/${servers})`, keys: Math.round(keys / servers), kind: 'before' },
         ].slice(0, show.has('average') ? 3 : 2);
     }
 

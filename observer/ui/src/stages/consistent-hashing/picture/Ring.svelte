@@ -162,7 +162,7 @@
         <text x={center.x} y={center.y + font * (row * 1.4 - 0.3)} font-size={font} text-anchor="middle">{line}</text>
     {/each}
 {:else if slices.length > 8 && !marksMoves}
-    {#each isNumbered ? ['For server A, we', 'hash three names:', 'A1, A2 and A3.'] : ['Each server', `has ${points}`, 'positions.'] as line, row (row)}
+    {#each isNumbered ? ['A keeps position A1.', 'Hashing A2 and A3', 'adds two more.'] : ['Each server', `has ${points}`, 'positions.'] as line, row (row)}
         <text x={center.x} y={center.y + font * (row * 1.3 - 1.5)} font-size={font} text-anchor="middle">{line}</text>
     {/each}
 {:else if sample}
