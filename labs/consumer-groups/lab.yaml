@@ -2,12 +2,12 @@
 # in which a record takes 160 ms, so one consumer can handle two partitions but not three. The other two groups read the
 # same topic from the start and appear only in the comparison at the end.
 name: consumer-groups
-revision: 3
+revision: 4
 title: Consumer Group Rebalancing
 group: kafka
 promise: How consumers share a topic, and what happens to a partition when its consumer crashes.
 question: Who takes over when a consumer crashes?
-seconds: 105
+seconds: 104
 strip: hide
 chapters: [more-consumers, leaving-and-stalling, your-own-consumer]
 
@@ -27,7 +27,7 @@ terms:
 ending:
   what: >
     A consumer group assigns each partition to one consumer and rebalances when a consumer joins or leaves.
-    The partition's next consumer starts at the committed offset, so your code must tolerate duplicates.
+    A consumer can crash before it commits its latest work, so your code must tolerate duplicates.
   alternatives:
     - {name: Eager rebalancing, when: The whole group can afford a short pause.}
     - {name: Cooperative rebalancing, when: The group is large or its membership changes often.}
@@ -35,7 +35,7 @@ ending:
   real_systems: >
     Kafka's servers are called brokers, and one of them coordinates each group.
     This lab shows the classic protocol, in which the Java client rebalances eagerly by default.
-    Kafka 4.0 adds an optional protocol that moves partitions without pausing the whole group.
+    Kafka 4.0 adds an optional protocol in which the coordinator, rather than a consumer, computes the assignment.
   show: [partitions, coordinator, commits, repeats]
   at: repeated
   next:
@@ -121,7 +121,7 @@ beats:
     within_ms: 20000
     tell:
       - {of: committed, at: coordinator, pause: true, say: "Each consumer sends [heartbeats] to a Kafka server, the [group coordinator]."}
-      - {of: ahead, at: commit, show: [commits], pause: true, say: "Each consumer also periodically saves its position as a [committed offset]."}
+      - {of: ahead, at: commit, show: [commits], pause: true, say: "Each consumer periodically saves the position of its next record as a [committed offset]."}
       - {of: piling, at: crashed, say: "Consumer 3 crashes, so its heartbeats stop."}
       - {of: removed, at: removal, pause: true, say: "When the [session timeout] expires, the coordinator removes consumer 3."}
     shot: {from: committed, to: removed, pace: 0.9}
@@ -132,7 +132,7 @@ beats:
       - {event: kafka.Group group=analytics state=COMPLETING, after: removed, as: revoked}
     within_ms: 20000
     tell:
-      - {of: revoked, at: assignment, pause: true, say: "A [rebalance] now reassigns the partitions. In an [eager] rebalance, every consumer first gives up all its partitions."}
+      - {of: revoked, at: assignment, pause: true, say: "A [rebalance] now reassigns all partitions. In an [eager] rebalance, every consumer first commits and gives up its partitions."}
     shot: {from: removed, to: revoked, pace: 0.6}
 
   - title: The cost of an eager rebalance
@@ -150,7 +150,7 @@ beats:
       - {as: eager_revoked, measure: "count event='consumer.GaveBack group=eager'"}
       - {as: cooperative_revoked, measure: "count event='consumer.GaveBack group=cooperative'"}
     tell:
-      - {of: settled, at: first, pause: true, check: "{eager_revoked} = 2", say: "This timeline shows a crash in another group. The rebalance pauses even the healthy consumers."}
+      - {of: settled, at: first, pause: true, check: "{eager_revoked} = 2", say: "We repeat the crash with new consumers. The rebalance pauses even the healthy ones."}
     shot: {from: noticed, to: settled, pace: 0.9, explain: eager_resumes}
 
   - title: The cost of a cooperative rebalance
@@ -163,7 +163,7 @@ beats:
       - {event: kafka.Heard client=n7, count: 2, as: rejoined}
     within_ms: 20000
     tell:
-      - {of: rejoined, at: second, pause: true, say: "Now each group gains a consumer. The cooperative group needs two rounds to move a partition, which takes longer."}
+      - {of: rejoined, at: second, pause: true, say: "When a consumer joins, cooperative rebalancing is slower. It needs one round to release a partition and another to reassign it."}
     shot: {from: returns, to: rejoined, pace: 0.9, explain: cooperative_moved}
 
 exercises:
@@ -195,25 +195,25 @@ exercises:
       - {of: repeated, at: repeats, pause: true, check: "{repeated.offset} > {resumed.offset}", say: "It repeats the work that consumer 3 did after its last commit. This is [at-least-once] delivery."}
     shot: {from: resumed, to: repeated, pace: 0.6}
 
-  - name: cooperative-pauses
+  - name: cooperative-crash-pause
     after_beat: 4
-    situation: "Consumer 9 crashes in a cooperative group, where consumers give up only the partitions that must move."
-    ask: How many partitions will pause?
-    choices: [None, One, All three]
+    situation: "In a cooperative rebalance, consumers give up only the partitions that must move. Consumer 9 crashes in a cooperative group."
+    ask: How long will its partition pause?
+    choices: [Not at all, Much less than in the eager group, About as long as in the eager group]
     show: [timeline, until-crash]
     until:
       - {event: kafka.Plan group=cooperative, after: both_crash, as: reassigned}
     within_ms: 20000
-    measure: reading of=cooperative_revoked
-    when: ["< 0", "= 0", "> 0"]
+    measure: between a=both_crash b=cooperative_resumes
+    when: ["< 100 ms", ">= 100 ms and < 1500 ms", ">= 1500 ms"]
     prove: [both_crash, reassigned, cooperative_resumes]
-    found: Only one partition pauses
+    found: Partition 2 pauses about as long
     wrong:
       - The crashed consumer's partition still has to wait for a new consumer.
+      - The coordinator needs just as long to detect the crash.
       - ""
-      - The healthy consumers' partitions do not have to move.
     tell:
-      - {of: settled, at: second, pause: true, say: "With [cooperative] rebalancing, the healthy consumers keep reading. Choose it when pausing the whole group is costly."}
+      - {of: settled, at: second, pause: true, check: "{cooperative_revoked} = 0", say: "The session timeout must still expire. However, [cooperative] rebalancing lets the healthy consumers keep reading."}
     shot: {from: noticed, to: settled, pace: 0.9, explain: cooperative_resumes}
 
 flaws:

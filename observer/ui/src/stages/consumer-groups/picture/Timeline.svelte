@@ -125,7 +125,9 @@
             <text x={x + 5} y={bottom + fontSize + 2}>rebalance</text>
         {/if}
     {/each}
-    {#if s.delay}<text x="4" y={height - 6} font-size="12">Network slowed by {s.delay} to show the pauses</text>{/if}
+    {#if s.delay}<text x="4" y={height - 6} font-size="12"
+            >We delay each message by {s.delay} to lengthen the pauses.</text
+        >{/if}
     <text x={right} y={height - 6} text-anchor="end">time →</text>
 </Canvas>
 
