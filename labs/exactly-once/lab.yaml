@@ -26,15 +26,16 @@ terms:
 
 ending:
   what: >
-    An idempotent producer can retry without creating duplicates. A transaction lets a worker repeat its work after a
-    crash, because read_committed consumers skip the aborted output.
+    An idempotent producer can retry safely, because the broker tracks its sequence numbers in each partition.
+    A transaction commits a worker's output and offset atomically. After a crash, read_committed consumers skip the
+    aborted output, so the repeated work counts only once.
   alternatives:
     - {name: At-most-once, when: "You can tolerate lost records, but not duplicates."}
     - {name: At-least-once, when: Duplicates are harmless.}
     - {name: Exactly-once, when: "Each record must count once, and the output stays in Kafka."}
   real_systems: >
     Kafka's Java producer is idempotent by default, but you must set the Java consumer's isolation level to
-    read_committed yourself. Kafka Streams uses transactions to provide exactly-once processing.
+    read_committed yourself. Kafka Streams uses transactions if you turn on exactly-once processing.
   show: [guarantees]
   next:
     - {say: Tokenization & Embeddings, hint: "How does a language model read text?", lab: tokenization-embeddings}
@@ -121,7 +122,7 @@ beats:
       - {event: producer.Confirmed node=n2, as: duplicated}
     within_ms: 20000
     tell:
-      - {of: lost, at: ack, pause: true, say: "A producer sends a cake order to a Kafka broker. The broker stores it, but the acknowledgment is lost."}
+      - {of: lost, at: ack, pause: true, say: "A Kafka broker stores a producer's cake order, but the acknowledgment is lost."}
       - {of: duplicated, at: log, pause: true, say: "The producer retries, so the order is stored twice. This is [at-least-once] delivery."}
     shot: {from: sent, to: duplicated, pace: 0.6}
 
@@ -156,11 +157,11 @@ beats:
       - {event: writer.Ended node=n5, after: start}
     within_ms: 20000
     tell:
-      - {of: saved, at: offset, pause: true, say: "A worker reads an order and writes a bill. Then it saves its progress as a [committed offset]."}
+      - {of: saved, at: offset, pause: true, say: "A worker reads an order and writes a bill. Then it saves its position as a [committed offset]."}
       - {of: crashed, at: worker, pause: true, say: "The worker writes the cake bill but crashes before saving the new offset."}
     shot: {from: saved, to: crashed, pace: 0.09}
 
-  - title: The same crash in a transaction
+  - title: A crash during a transaction
     show: [transactional-worker]
     do: set n5 commit_after_ms=5000 # The worker is killed while it waits to commit.
     until:
@@ -196,8 +197,8 @@ beats:
   - title: The second attempt
     show: [transactional-worker, name]
     tell:
-      - {of: rewritten, at: worker, pause: true, say: "The offset was never committed, so the worker processes the order again."}
-      - {of: committed, at: log, pause: true, say: "This time, the coordinator commits the transaction by adding a marker to each log."}
+      - {of: rewritten, at: worker, pause: true, say: "The abort discarded the new offset, so the worker processes the order again."}
+      - {of: committed, at: log, pause: true, say: "This time, the coordinator records the commit and then marks both logs."}
       - {of: finished, at: committed, pause: true, show: [readers], say: "A [read_committed] consumer skips the aborted bill. **The order is processed twice but takes effect [exactly once].**", check: "{seen_committed} = 1"}
       - {at: delay, pause: true, show: [delay], say: "Waiting for commits adds latency, so choose at-least-once delivery if duplicates are harmless.", check: "{seen_uncommitted} = 2"}
     shot: {from: rewritten, to: finished, pace: 0.09}
@@ -205,7 +206,7 @@ beats:
 exercises:
   - name: bills-after-restart
     after_beat: 3
-    situation: "The worker is an idempotent producer. After it restarts, it resumes from its committed offset."
+    situation: "The worker reads orders as a consumer and writes bills as an idempotent producer. After it restarts, it resumes from its committed offset."
     ask: What happens to the cake order?
     choices: [The broker discards the second bill, The order is billed twice, The worker skips the order]
     show: [plain-worker]
@@ -237,7 +238,7 @@ exercises:
 
   - name: emails-after-abort
     after_beat: 5
-    situation: Suppose that the worker also sends the customer an email during each transaction.
+    situation: Suppose that the code inside the transaction also sends the customer an email.
     ask: How many emails does the customer get for the cake order?
     choices: [None, One, Two]
     show: [transactional-worker, name, emails]

@@ -36,7 +36,7 @@
     );
 </script>
 
-<text x="6" y="14">Each worker crashed once while processing the last order.</text>
+<text x="6" y="14">These logs hold the bills. Each worker crashed on the last order.</text>
 {#each rows as { name, rule, order, count, row, top } (name)}
     <text class="title" x="6" y={top + (small ? 17 : 28)}>{name}</text>
     <text class={count === 1 ? 'ok-text' : 'fault-text'} x={width - 6} y={top + (small ? 17 : 28)} text-anchor="end"

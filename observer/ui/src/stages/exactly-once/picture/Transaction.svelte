@@ -46,6 +46,8 @@
     const activity = $derived.by(() => {
         if (down) return 'crashed';
         if (!working) return 'restarted';
+        // The number of attempts would give away the number of emails.
+        if (marker === 'COMMIT' && bottom === 'emails') return `finished the ${order?.value ?? ''} order`;
         if (marker === 'COMMIT') return `processed ${order?.value ?? ''} ${bills.length > 1 ? 'twice' : 'once'}`;
         return `processing ${order?.value ?? ''}${bills[0]?.state === 'aborted' ? ' again' : ''}`;
     });
@@ -99,7 +101,7 @@
         worker: { x: worker.x + worker.width - 16, y: worker.y + 16 },
         coordinator: { x: width - 20, y: below - 16 },
         log: { x: gutter + inner * 0.875, y: height * 0.38 - 16 },
-        committed: { x: width * 0.8 - 18, y: lower + 18 },
+        committed: { x: width * (show.has('delay') ? 0.5 : 0.8) - 18, y: lower + 18 },
         delay: { x: width / 2 - 18, y: height - line * 1.9 },
         emails: { x: width - gutter - 18, y: lower + 18 },
     });
@@ -116,9 +118,7 @@
         <rect class="box" {...coordinator} rx="6" />
         <text class="title" x={coordinator.x + 9} y={worker.y + line}>Transaction coordinator</text>
         {#if log.length > 0}
-            <text x={coordinator.x + 9} y={worker.y + line * 2}
-                >transaction{show.has('name') ? ` of “${id}”` : ''}:</text
-            >
+            <text x={coordinator.x + 9} y={worker.y + line * 2}>transaction status:</text>
             <text
                 class={{ open: 'title', aborted: 'fault-text', committed: 'ok-text' }[decision]}
                 x={coordinator.x + 9}
@@ -159,15 +159,16 @@
                 {@const size = Math.min(130, box.width / 2 - 14)}
                 {@const delay = delays.at(-1) ?? 0}
                 <rect class="box" {...box} rx="6" />
-                <text class="title" x={box.x + 9} y={box.y + line}
-                    >{level === 'committed' ? 'Exactly-once' : 'At-least-once'}</text
+                <text class="title" x={box.x + 9} y={box.y + line}>read_{level}</text>
+                <text x={box.x + 9} y={box.y + line * 1.85}
+                    >This consumer {level === 'committed' ? 'waits for commits' : 'does not wait'}.</text
                 >
-                <text x={box.x + 9} y={box.y + line * 1.85}>read_{level} consumer</text>
                 {#each delays.keys() as i (i)}
+                    {@const aborted = level === 'uncommitted' && bills[i]?.state === 'aborted'}
                     <RecordBox
                         record={{
-                            value: i > 0 ? 'duplicate' : `${order?.value ?? ''} bill`,
-                            state: i > 0 ? 'duplicate' : undefined,
+                            value: aborted ? 'aborted bill' : `${order?.value ?? ''} bill`,
+                            state: aborted ? 'duplicate' : undefined,
                         }}
                         x={box.x + 9 + size / 2 + i * (size + 8)}
                         y={box.y + line * 2.25 + cell * 0.36}
@@ -177,7 +178,7 @@
                 {/each}
                 {#if show.has('delay')}
                     <text x={box.x + 9} y={height - line * 1.55}
-                        >{small ? 'delay' : 'delay in this run'}: {roughly(delay)}</text
+                        >{small ? 'delay' : 'delay from write to delivery'}: {roughly(delay)}</text
                     >
                     <rect
                         fill="var(--brass-g)"
@@ -186,10 +187,8 @@
                         width={((box.width - 18) * delay) / longest}
                         height={line * 0.65}
                     />
-                {:else if delays.length > 0}
-                    <text class="ok-text" x={box.x + 9} y={height - line * 1.2}
-                        >received {delays.length} of the {bills.length} bills in the log</text
-                    >
+                {:else if delays.length === 1}
+                    <text class="ok-text" x={box.x + 9} y={height - line * 1.2}>received only the committed bill</text>
                     <Wire
                         points={[
                             { x: gutter + inner * 0.625, y: height * 0.38 + cell + 3 },
@@ -216,7 +215,7 @@
                         height={cell}
                     />
                     {#if bill.state === 'aborted'}
-                        <text class="fault-text" x={x + inner / 8 + 4} y={y + font * 0.35}>already sent</text>
+                        <text class="fault-text" x={x + inner / 8 + font / 2} y={y + font * 0.35}>already sent</text>
                     {/if}
                 {/each}
             {/if}
