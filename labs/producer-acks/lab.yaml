@@ -2,7 +2,7 @@
 # alive when two brokers are down. The links between the replicas are slow, so a leader can crash before a follower has
 # its newest records.
 name: producer-acks
-revision: 2
+revision: 3
 title: Producer Acknowledgments
 group: kafka
 promise: When a producer can trust that a write will survive a crash, and how long it has to wait.
@@ -16,7 +16,7 @@ terms:
   - {name: replica, say: "One broker's copy of a partition. The number of replicas is the topic's replication factor.", words: [replicas]}
   - {name: leader, say: "The replica that accepts all writes to a partition."}
   - {name: follower, say: "A replica that copies the leader's log by sending Fetch requests. Each request also tells the leader how much the follower already has.", words: [followers]}
-  - {name: in-sync replicas, say: "The leader and every follower that has caught up with it recently. An in-sync follower can still lack the newest records.", words: [ISR, in-sync replica]}
+  - {name: in-sync replicas, say: "The leader and every follower that has caught up with the leader's log within a time limit (30 seconds by default). An in-sync follower can still lack the newest records.", words: [ISR, in-sync replica]}
   - {name: acks, say: "The producer setting that says which replicas must have a record before it is acknowledged: none (0), the leader (1) or every in-sync replica (all)."}
   - {name: acknowledgment, say: "The leader's response that tells the producer that a write succeeded."}
   - {name: controller, say: "The part of a Kafka cluster that detects failed brokers and elects partition leaders."}
@@ -26,14 +26,15 @@ terms:
 ending:
   what: >
     The acks setting determines when the producer discards its copy of a record. Waiting for every in-sync replica takes
-    longer, but an acknowledged record then survives a crash of the leader.
+    longer. In return, an acknowledged record survives a crash of the leader, as long as a follower is in sync.
   alternatives:
-    - {name: acks=0, when: "You can afford to lose records even when no broker crashes."}
+    - {name: acks=0, when: "Throughput matters most, and you can tolerate silent losses."}
     - {name: acks=1, when: You can afford to lose the newest records in a crash.}
     - {name: acks=all, when: "Acknowledged records must survive a broker crash."}
   real_systems: >
-    Kafka's Java producer uses acks=all by default. Slow followers are removed from the ISR, so acks=all can end up
-    waiting for the leader alone. Set min.insync.replicas to 2 to reject writes in that case.
+    By default, Kafka's Java producer uses acks=all and is idempotent, so its retries create no duplicates. Slow
+    followers are removed from the ISR. With min.insync.replicas=2, the leader rejects acks=all writes when it is the
+    only replica left in sync.
   show: [compare]
   next:
     - {say: Log Compaction, hint: "How can a log stay small without losing the current state?", lab: log-compaction}
@@ -72,10 +73,10 @@ beats:
       - {event: kafka.Appended follower=true, count: 2, as: copied}
     within_ms: 20000
     tell:
-      - {of: ready, at: replicas, say: "A Kafka [partition] is a log of records. Any broker can crash, so three brokers keep [replicas] of the log."}
-      - {of: copied, at: produce, pause: true, say: "The producer writes to the [leader], and the [followers] copy the leader's log."}
-      - {of: copied, at: isr, show: [isr], pause: true, say: "The [in-sync replicas] (ISR) are the leader and every follower that has caught up recently."}
-    shot: {from: ready, to: copied, pace: 0.06}
+      - {of: ready, at: replicas, say: "A Kafka [partition] is a log of records. Three brokers keep [replicas] in case one crashes."}
+      - {of: copied, at: produce, pause: true, say: "The producer writes to the [leader], and the [followers] pull a copy of its log."}
+      - {of: copied, at: isr, show: [isr], pause: true, say: "The [in-sync replicas] (ISR) are the leader and the followers that keep up with it."}
+    shot: {from: ready, to: copied, pace: 0.09}
 
   - title: Not waiting at all
     show: [replicas, isr, acks, buffer]
@@ -89,8 +90,8 @@ beats:
       - {event: drop node=n6 to=1, as: dropped}
     within_ms: 20000
     tell:
-      - {of: sent_b, at: producer, say: "The [acks] setting determines when a write is complete. With acks=0, sending the record is enough."}
-      - {of: dropped, at: produce, pause: true, say: "The network drops record B, and the producer never finds out."}
+      - {of: sent_b, at: producer, say: "The [acks] setting determines when a write is complete. With acks=0, the producer expects no response."}
+      - {of: dropped, at: produce, pause: true, say: "A broken connection loses record B, which the producer never resends."}
     shot: {from: sent_b, to: dropped, pace: 0.09}
 
   - title: Waiting for the leader
@@ -115,7 +116,7 @@ beats:
       - {event: wake} # The question's picture must come after the crash.
     within_ms: 20000
     tell:
-      - {of: sent_c, at: producer, say: "With acks=1, the producer keeps a copy of record C in case it has to retry."}
+      - {of: sent_c, at: producer, say: "With acks=1, the producer keeps a copy of record C for retries."}
       - {of: acked_c, at: ack, pause: true, say: "The leader sends an [acknowledgment] without waiting for the followers, and the producer discards its copy."}
     shot: {from: sent_c, to: acked_c, pace: 0.02}
 
@@ -141,15 +142,15 @@ beats:
       - {event: wake} # The question's picture must come after the crash.
     within_ms: 20000
     tell:
-      - {of: copied_f, at: isr, say: "With acks=all, the leader waits until every in-sync replica has stored record F."}
-      - {of: acked_f, at: ack, pause: true, say: "Only then does the leader send the acknowledgment."}
+      - {of: copied_f, at: isr, say: "With acks=all, the leader waits until every in-sync replica confirms that it has F."}
+      - {of: acked_f, at: ack, pause: true, say: "Only then does it send the acknowledgment."}
     shot: {from: sent_f, to: acked_f, pace: 0.09}
 
   - title: Durability or latency?
     show: [compare]
     tell:
       - {of: acked_h, at: risk, say: "**A record is at risk if the producer discards its copy before the followers have theirs.**", check: "{lost_later} = 0"}
-      - {at: latency, show: [latency], say: "Using acks=all improves [durability] but adds [latency]. Choose acks=1 if you need speed and can afford to lose records.", check: "{acked_c - sent_c} < {acked_f - sent_f}"}
+      - {at: latency, show: [latency], say: "Using acks=all improves [durability] but adds [latency]. Choose acks=1 if you need speed and can tolerate losses.", check: "{acked_c - sent_c} < {acked_f - sent_f}"}
     shot: {to: acked_h, still: true}
 
 exercises:
@@ -158,8 +159,8 @@ exercises:
     situation: "With acks=1, the leader acknowledges records D and E but crashes before the followers copy them. One of the followers takes over."
     ask: What happens to D and E?
     choices: [The producer resends them, They are lost, Broker 1 restores them when it restarts]
-    show: [replicas, isr, acks, buffer, controller, crash]
-    hide: [buffer, controller]
+    show: [replicas, isr, acks, buffer, crash]
+    hide: [buffer]
     until:
       - event: kafka.Led node=n2 leader=2
         after: crashed
@@ -179,9 +180,9 @@ exercises:
       - ""
       - Broker 1 returns as a follower, so it must copy the new leader.
     tell:
-      - {of: elected, at: controller, pause: true, say: "Kafka's [controller] elects a new leader, which lacks D and E.", check: "{lost} = 2"}
+      - {of: elected, at: controller, show: [controller], pause: true, say: "Kafka's [controller] elects a new leader, which lacks D and E.", check: "{lost} = 2"}
       - {of: rejoined, at: broker-1, pause: true, say: "Broker 1 restarts as a follower and truncates its log to match the new leader."}
-    shot: {from: elected, to: rejoined, pace: 1}
+    shot: {from: elected, to: rejoined, pace: 2}
 
   - name: crash-before-ack
     after_beat: 4
@@ -191,6 +192,7 @@ exercises:
     show: [replicas, isr, acks, buffer, crash]
     hide: [buffer]
     until:
+      - {event: kafka.Led node=n1 leader=1, after: crashed_again, as: reelected}
       - {event: producer.Sent node=n6 broker!=2, after: crashed_again, as: retried}
       - {event: producer.Confirmed node=n6 numbers=$h, as: acked_h}
     within_ms: 20000
@@ -203,11 +205,12 @@ exercises:
     wrong:
       - ""
       - The producer still has both records.
-      - The producer retries before it reports an error.
+      - The producer reports an error only if its retries keep failing.
     tell:
-      - {of: crashed_again, at: producer, say: "No acknowledgment arrived, so the producer still has G and H."}
-      - {of: acked_h, at: produce, pause: true, say: "The producer resends both records to the new leader."}
-    shot: {from: crashed_again, to: acked_h, pace: 1}
+      - {of: reelected, at: producer, show: [controller], pause: true, say: "An in-sync follower takes over, and the producer still has G and H."}
+      - {of: acked_h, at: produce, pause: true, say: "It resends both, and the new leader acknowledges them."}
+    # The replay must begin after the crash. Before it, the `crash` part would draw the previous question's crash.
+    shot: {from: reelected, to: acked_h, pace: 0.6}
 
 invariants:
   - {text: "All replicas hold the same record at each committed offset", checker: kafka, invariant: log-matching}

@@ -99,7 +99,7 @@
 
     const controllerText = $derived.by(() => {
         if (isDown(p?.leader) || !p?.leader)
-            return ['detects a crash in', `${Number(s.settings.session_ms ?? 0) / 1000} s (normally 9 s)`];
+            return [`timeout: ${Number(s.settings.session_ms ?? 0) / 1000} s`, '(default: 9 s)'];
         return [`elected broker ${p.leader}`];
     });
     const spots = $derived.by((): Spots => {

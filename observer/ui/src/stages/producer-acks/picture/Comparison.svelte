@@ -1,4 +1,4 @@
-<!-- The first write with each acks setting: who has a copy of the record over time, or how long the producer waited
+<!-- The first write with each acks setting: where the record is over time, or how long the producer waited
      and which records the setting lost. -->
 <script lang="ts">
     import type { Bead } from '../../../walk/picture';
@@ -52,7 +52,7 @@
 <Canvas {frame} {spots} {beads} {onbead}>
     <g font-size={font}>
         <text class="title" x="6" y={font * 1.3}
-            >{latency ? 'How long did the producer wait?' : 'Who has a copy of the record?'}</text
+            >{latency ? 'How long did the producer wait?' : 'Where is the record stored?'}</text
         >
         {#each rows as { name, fault, lost, stored, copied, waited }, i (name)}
             {@const top = head + i * pitch}
@@ -87,7 +87,7 @@
                     >
                 {:else}
                     <text class="ok-text" x={(x(copied) + x(waited)) / 2} y={top + pitch * 0.21} text-anchor="middle"
-                        >not at risk</text
+                        >replicated first</text
                     >
                 {/if}
                 {#each bars as { who, from, to }, k (who)}
