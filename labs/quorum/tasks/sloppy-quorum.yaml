@@ -1,0 +1,69 @@
+title: A stale read despite majorities
+promise: Use a sloppy quorum to get a stale read even though R + W > N.
+
+# n1 to n3 are the replicas, n4 and n5 are the substitutes, n6 coordinates the writes, and n7 coordinates the reads.
+groups:
+  - protocol: quorum
+    count: 7
+    settings: [n=3, r=2, w=2, sloppy=true, read_first=false, read_repair=false, missing_ms=1000, timeout_ms=3000]
+
+controls:
+  - {kind: command, title: Cut writer's rack from, line: cut n4-n6/VALUE, choices: [n1, n2, n3]}
+  - {kind: command, title: Cut reader from, line: link n7 VALUE --cut, choices: [n1, n2, n3]}
+  - {kind: heal, title: Heal}
+
+task:
+  kind: cause
+  variants: ["a=1, b=2, c=3", "a=2, b=1, c=3", "a=3, b=1, c=2"]
+  goal: >-
+    This cluster has N = 3 and R = W = 2, but it uses a sloppy quorum, so spare nodes in the writer's rack act as substitutes for unreachable replicas.
+    Get a write acknowledged with n$a in its quorum, and then get a stale read.
+  prepare:
+    - do: do n6 ask SET x v1 W 3
+      until: [{event: quorum.Stored, count: 3}]
+      wait_ms: 100
+    # The substitutes are farther from the reader, so a read prefers two reachable replicas.
+    - do: [link all all --delay 100ms --jitter 5ms, link n7 n4 --delay 200ms, link n7 n5 --delay 200ms]
+      wait_ms: 10
+  conditions:
+    - text: The latest write is acknowledged with n$a in its quorum
+      until:
+        - {event: quorum.Confirmed key=x nodes=$a, catch: version = writes}
+      unless: quorum.Writes key=x
+      missing: Click Write to send a new version. The quorum consists of the first two nodes that acknowledge it.
+      found: Version {version} was acknowledged.
+    - text: A later read returns an older version
+      needs_previous: true
+      until:
+        - {event: quorum.Asked key=x verb=read needed>=2}
+        - {event: quorum.Answered key=x writes<$version}
+      missing:
+        - Click Read to send a read.
+        - No read has returned an older version yet.
+    - text: The settings do not change
+      unless: setting
+      failed: A setting was changed. Use only network faults.
+  hints:
+    - A read is stale only if neither of its two replies comes from a node that has the write. How few replicas can have an acknowledged write?
+    - If the writer can reach only one replica, a substitute supplies the second acknowledgment. The reader can still reach the other two replicas.
+    - Cut the writer's rack off from n$b and from n$c, and click Write. Then cut the reader off from n$a, and click Read.
+  lesson: >-
+    A sloppy quorum keeps accepting writes when most replicas are unreachable, but R + W > N no longer guarantees that the quorums overlap.
+    Reads can be stale until the network heals and the substitutes pass the write on to the replicas, which is called hinted handoff.
+  solution:
+    steps:
+      - {do: [cut n4-n6/n$b, cut n4-n6/n$c], wait_ms: 3000}
+      - {do: do n6 ask SET x v2, wait_ms: 30000}
+      - {do: link n7 n$a --cut, wait_ms: 3000}
+      - {do: do n7 ask GET x}
+  mistakes:
+    - title: Cutting the writer off from only one replica
+      steps:
+        - {do: [cut n4-n6/n$b, link n7 n$a --cut], wait_ms: 3000}
+        - {do: do n6 ask SET x v2, wait_ms: 3000}
+        - {do: do n7 ask GET x}
+    - title: Reading before the write
+      steps:
+        - {do: [cut n4-n6/n$b, cut n4-n6/n$c, link n7 n$a --cut], wait_ms: 3000}
+        - {do: do n7 ask GET x, wait_ms: 3000}
+        - {do: do n6 ask SET x v2}
