@@ -1,0 +1,67 @@
+title: The older write wins
+promise: Make last write wins keep the first of two writes.
+
+groups:
+  - {protocol: eventual, count: 3, settings: [anti_entropy_ms=1000]}
+
+controls:
+  - {kind: command, title: Write “Dawn” at n$a, line: do n$a ask SET title Dawn}
+  - {kind: command, title: Write “Dusk” at n$b, line: do n$b ask SET title Dusk}
+  - {kind: cut, title: Isolate}
+  - {kind: heal, title: Heal}
+  - {kind: clock, title: Clock offset, setting: skew, min: 0, max: 600, step: 30, unit: s}
+
+task:
+  kind: cause
+  variants: ["a=1, b=2", "a=2, b=3", "a=3, b=1"]
+  goal: >-
+    The replicas store a photo's title with the last-write-wins rule. Write “Dawn” at n$a and then “Dusk” at n$b,
+    but make the older title overwrite the newer one.
+  prepare:
+    - do: [link all all --delay 100ms, do n1 ask SET title Noon]
+      until: [{event: eventual.Merged now.key=title, count: 2}]
+  hold_ms: 1000
+  conditions:
+    - text: n$a accepts “Dawn”
+      until: [{event: eventual.Changed node=n$a now.key=title now.value=Dawn}]
+      missing: Nobody has written “Dawn” at n$a yet.
+    - text: n$b then accepts “Dusk”, which is the last write
+      needs_previous: true
+      until: [{event: eventual.Changed node=n$b now.key=title now.value=Dusk}]
+      unless: eventual.Changed now.key=title now.value!=Dusk
+      missing: The most recent write has to be “Dusk” at n$b.
+    - text: “Dawn” overwrites “Dusk” at n$b
+      needs_previous: true
+      until: [{event: eventual.Merged node=n$b now.key=title now.value=Dawn}]
+      unless: eventual.Merged node=n$b now.key=title now.value!=Dawn
+      missing: n$b has not received a “Dawn” with a higher timestamp than its “Dusk”.
+  hints:
+    - The replicas do not know which write came last. They compare timestamps, and each replica has its own clock.
+    - A fast clock is not enough, because a replica always picks a timestamp higher than any that it has seen. Keep n$b from seeing “Dawn” until it has accepted “Dusk”.
+    - Select n$a, set its clock offset to 600 s, and click Isolate. Write “Dawn”, write “Dusk”, and then click Heal.
+  lesson: >-
+    Last write wins keeps the write with the highest timestamp, which is not always the write that came last.
+    When two replicas accept writes while they cannot reach each other, a fast clock can make them silently discard the newer one.
+  solution:
+    steps:
+      - {do: [clock n$a --skew 600s, link n$a all --cut], wait_ms: 2000}
+      - {do: do n$a ask SET title Dawn, wait_ms: 60000}
+      - {do: do n$b ask SET title Dusk, wait_ms: 2000}
+      - {do: heal}
+  mistakes:
+    - title: Changing only the clock
+      steps:
+        - {do: clock n$a --skew 600s, wait_ms: 2000}
+        - {do: do n$a ask SET title Dawn, wait_ms: 2000}
+        - {do: do n$b ask SET title Dusk}
+    - title: Using only a partition
+      steps:
+        - {do: link n$a all --cut, wait_ms: 2000}
+        - {do: do n$a ask SET title Dawn, wait_ms: 2000}
+        - {do: do n$b ask SET title Dusk, wait_ms: 2000}
+        - {do: heal}
+    - title: Writing the first title again
+      steps:
+        - {do: do n$a ask SET title Dawn, wait_ms: 2000}
+        - {do: do n$b ask SET title Dusk, wait_ms: 2000}
+        - {do: do n$a ask SET title Dawn}
