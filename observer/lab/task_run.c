@@ -225,7 +225,9 @@ bool task_run_diagnose(struct task_run *r, const char *cause, char *why, size_t 
     uint64_t reproduced_ns = r->attempt->end_ns;
     if (strcmp(cause, task->answer) == 0) {
         message_set_text(&r->attempt->cause, cause);
-        finish(r, true, task->causes[i]->symptom);
+        finish(r, true, "");
+        (void)snprintf(r->message, sizeof r->message, "%s %s", task->causes[i]->text,
+                       task->causes[i]->symptom);
         r->attempt->end_ns = reproduced_ns;
         return true;
     }

@@ -484,7 +484,7 @@
         {#if session.recorded}
             <section class="ctl" aria-label="Cluster controls"><p class="qq">This is a recording of {session.run.name}. You can inspect it, but you cannot change it.{#if session.carried && session.lab}{' '}To start a live run, use <code>orrery run {session.lab.name}</code>.{/if}{session.status?.trouble ? ` ${leftOff(session.status.trouble) ?? session.status.trouble}.` : ''}</p></section>
         {:else}
-            <Controls {nodes} {controls} {target} pace={session.status?.pace ?? 1} settings={{ ...session.usual, ...session.settings }} onact={line => void session.act(line)} ontarget={node => (target = node)} {drawer} narrow={column} ondrawer={() => (drawer = !drawer)}>
+            <Controls {nodes} {controls} {target} pace={session.status?.pace ?? 1} settings={{ ...session.usual, ...session.settings }} onact={line => void session.act(line)} ontarget={node => (target = node)} {drawer} narrow={column} wraps={session.lab?.task !== undefined} ondrawer={() => (drawer = !drawer)}>
                 {#snippet stepping(onhover)}
                     <button class="b" type="button" title={`Type a command: ${keys.label('type')}`} aria-label="Type a command" aria-expanded={typing} onclick={() => (typing = !typing)}><Icon name="type" /><span>Command</span></button>
                     {#if holdingNow.offered}<Stepping holding={holdingHere} current={holdingNow} kinds={session.messageKinds(holdingNow.types)} simulated={session.run?.simulated ?? false} now={looking.at} live={looking.live} untold={looking.live ? Math.max(0, (session.status?.held ?? 0) - holdingHere.messages.length) : 0}

@@ -10,8 +10,9 @@
     import Key from './Key.svelte';
     import Slider from './Slider.svelte';
 
-    let { nodes, controls, target, pace, settings, drawer, narrow, onact, ontarget, ondrawer, stepping }: {
+    let { nodes, controls, target, pace, settings, drawer, narrow, wraps = false, onact, ontarget, ondrawer, stepping }: {
         nodes: NodeStatus[]; controls: Control[]; target: number; pace: number; settings: Record<string, string>; drawer: boolean; narrow: boolean;
+        wraps?: boolean; // every control stays in view, on as many rows as that takes
         onact: (line: string) => void; ontarget: (node: number) => void; ondrawer: () => void;
         stepping?: Snippet<[(line: string) => void]>; // told what line is under the pointer
     } = $props();
@@ -34,14 +35,14 @@
     let drawerWide = $state(0); // of the inspector's button, where it has one
     const moreWide = 150;
     const room = $derived(Math.floor((stripWide - deedsWide - moreWide - drawerWide) / sliderWide));
-    const inline = $derived(narrow || sliders.length * sliderWide <= stripWide - deedsWide - drawerWide - 40 ? sliders : sliders.slice(0, Math.max(0, room)));
+    const inline = $derived(narrow || wraps || sliders.length * sliderWide <= stripWide - deedsWide - drawerWide - 40 ? sliders : sliders.slice(0, Math.max(0, room)));
     const rest = $derived(sliders.slice(inline.length));
 
 </script>
 
 <svelte:window onkeydown={event => event.key === 'Escape' && (more = false)} />
 
-<section class="ctl" aria-label="Cluster controls" bind:clientWidth={stripWide}>
+<section class="ctl" class:wraps aria-label="Cluster controls" bind:clientWidth={stripWide}>
     <span class="deeds" bind:clientWidth={deedsWide}>
         <label class="who"><span class="sr">Target node</span>
             <select value={target} onchange={e => ontarget(Number(e.currentTarget.value))} title="Press 1 to 9 to select a node">

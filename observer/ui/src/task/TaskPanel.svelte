@@ -82,9 +82,9 @@
             </fieldset>
         {/if}
         <div role="status" class:result={passed} class:badtext={phase === TaskPhase.TASK_FAILED}>
-            {#if passed}<h2><Icon name="check" /> Solved</h2>
-                <p>{progress?.lesson}</p>{/if}
+            {#if passed}<h2><Icon name="check" /> Solved</h2>{/if}
             {#if status}<p>{status}</p>{/if}
+            {#if passed}<p>{progress?.lesson}</p>{/if}
         </div>
         {#if progress?.failedSeed && !fixed}
             <a class="lnk" href={hrefWith(progress.settings, String(progress.failedSeed))}

@@ -143,7 +143,7 @@
         if (phase === 'live') return { icon: 'live', text: session.run?.simulated && !session.module ? `simulated, seed ${session.run.seed}` : 'live' };
         const pace = walker.shot?.paceAt(walker.ms) ?? 1;
         const slower = Number((1 / pace).toPrecision(1));
-        return { icon: 'tape', text: pace <= 0 || slower > 500 ? 'step by step' : slower > 1 ? `slow motion, ${slower} times slower` : 'replay' };
+        return { icon: 'tape', text: pace <= 0 || slower > 500 ? 'step by step' : slower > 1 ? `slow motion, 1/${slower} speed` : 'replay' };
     });
 
     function touch(name: string): void {
