@@ -1,0 +1,71 @@
+title: Block every participant
+promise: Crash the coordinator at the right moment, and control the outcome of the blocked payment.
+
+groups:
+  - name: bank
+    protocol: twopc
+    count: 4
+    settings: ["accounts=Amy:100 Bob:100 Cleo:100", vote_timeout_ms=5000, inquiry_ms=700, idle_ms=0]
+    peers: [bank, clients]
+  - name: clients
+    protocol: teller
+    count: 1
+    settings: [every_ms=0, think_ms=0, timeout_ms=8000]
+    peers: [bank, clients]
+
+controls:
+  - {kind: command, title: Send a payment, line: do n5 pay Amy Bob=2 Cleo=1}
+  - {kind: command, title: Restart n1, line: restart n1}
+  - kind: command
+    title: Crash n1 before
+    line: break n1 --at 'VALUE' --then kill
+    choices: [send Prepare, receive Vote, send Commit, receive Ack]
+
+task:
+  kind: cause
+  variants:
+    - outcome=COMMITTED, verb=commit, other=ABORTED, other_verb=abort, action=send, message=Commit, wrong=receive Vote
+    - outcome=ABORTED, verb=abort, other=COMMITTED, other_verb=commit, action=receive, message=Vote, wrong=send Commit
+  goal: >-
+    Crash the coordinator, n1, so that all three participants are blocked. Choose the moment so that the payment will $verb
+    when you restart the coordinator.
+  prepare:
+    - until: [{event: twopc.Recovered, count: 4, after: run}]
+    - {do: link all all --delay 200ms --jitter 0, wait_ms: 500}
+  conditions:
+    - text: All three participants are in doubt while the coordinator is down
+      until:
+        - {event: exit node=1}
+        - {event: send Question node=2, unless: spawn node=1}
+        - {event: send Question node=3, unless: spawn node=1}
+        - {event: send Question node=4, unless: spawn node=1}
+      unless: twopc.Finished outcome=$other
+      missing:
+        - Choose a crash point, and then send a payment. If the participants $other_verb the payment, try another point while n1 is running.
+        - The coordinator is down, but n2 is not asking for a decision. If no participant is in doubt, restart n1 and try again.
+        - n3 has not asked for the decision yet.
+        - n4 has not asked for the decision yet.
+    - text: All three participants $verb the blocked payment
+      needs_previous: true
+      until: [{event: twopc.Finished outcome=$outcome, count: 3}]
+      missing: The participants cannot learn the decision until the coordinator restarts.
+  hints:
+    - A participant is in doubt from the moment it votes yes until it receives the decision.
+    - After a restart, the coordinator commits only if it finds COMMIT in its log. Should it crash before or after the commit point?
+    - Crash n1 before “$action $message”, and send a payment. When the first condition is met, click Restart n1.
+  lesson: >-
+    A crash just before the commit point and a crash just after it look the same to the participants, but the outcomes are opposite.
+    Only the coordinator's log can tell the two apart, so the participants must keep their locks and wait.
+  solution:
+    steps:
+      - {do: ["break n1 --at '$wrong' --then kill", do n5 pay Amy Bob=2 Cleo=1], wait_ms: 6000}
+      - {do: restart n1, wait_ms: 3000}
+      - {do: ["break n1 --at '$action $message' --then kill", do n5 pay Amy Bob=2 Cleo=1], wait_ms: 12000}
+      - {do: restart n1}
+  mistakes:
+    - title: Crashing on the wrong side of the commit point
+      steps: [{do: ["break n1 --at '$wrong' --then kill", do n5 pay Amy Bob=2 Cleo=1], wait_ms: 6000}, {do: restart n1}]
+    - title: Crashing before the participants vote
+      steps: [{do: ["break n1 --at 'send Prepare' --then kill", do n5 pay Amy Bob=2 Cleo=1], wait_ms: 6000}, {do: restart n1}]
+    - title: Crashing after the decision has arrived
+      steps: [{do: ["break n1 --at 'receive Ack' --then kill", do n5 pay Amy Bob=2 Cleo=1], wait_ms: 6000}, {do: restart n1}]
