@@ -1,0 +1,66 @@
+title: Get twice the limit through
+promise: Time your requests so that a fixed window counter accepts twice its limit.
+
+# The fixed window counter is n1 because the view starts with n1 selected.
+groups:
+  - name: fixed-window
+    protocol: limiter
+    count: 1
+    roles: [{name: the fixed window counter, label: FW}]
+    settings: [role=gateway, algorithm=fixed-window, limit=$limit, window_ms=10000]
+  - name: sliding-log
+    protocol: limiter
+    count: 1
+    roles: [{name: a sliding window log for comparison, label: SW}]
+    settings: [role=gateway, algorithm=sliding-log, limit=$limit, window_ms=10000]
+  - name: traffic
+    protocol: limiter
+    count: 1
+    roles: [{name: the client, label: C}]
+    settings: [role=traffic, shape=silent, load=$rate, gap_ms=50]
+
+controls:
+  - {kind: command, title: Send one request, line: do n3 burst 1}
+  - {kind: command, title: Send a burst of $limit, line: do n3 burst $limit}
+  - {kind: setting, group: traffic, title: Background traffic, setting: shape, choices: [silent, steady]}
+
+task:
+  kind: cause
+  variants: ["limit=4, twice=8, rate=0.39", "limit=5, twice=10, rate=0.49", "limit=6, twice=12, rate=0.59"]
+  goal: >-
+    The limiter n1 accepts $limit requests in each fixed 10-second window, and it has just accepted one.
+    Make it accept $twice requests within 10 seconds without rejecting any.
+  prepare:
+    - wait_ms: 200
+    - do: do n3 burst 1
+      until: [{event: limiter.Decision node=n1, as: ready}]
+  conditions:
+    - text: n1 accepts $twice requests within 10 seconds
+      until: [{event: limiter.Decision node=n1 outcome=admitted, as: latest}]
+      readings: [{as: most, measure: worst-window on=n1, from: ready, to: latest}]
+      check: "{most} >= $twice"
+      missing: You have not sent a request yet.
+      failed: "So far, n1 has accepted at most {most} requests in any 10 seconds."
+      found: "n1 accepted {most} requests within 10 seconds."
+    - text: n1 rejects no requests
+      unless: limiter.Decision node=n1 outcome=refused
+      failed: You sent more requests than n1 had room for in the current window.
+    - text: n1 keeps its settings
+      unless: setting node=n1
+      failed: You changed a setting on n1. Change only the traffic.
+  hints:
+    - Watch n1's counter for 10 seconds. When does it forget the requests that it has accepted?
+    - The counter resets at each window boundary, no matter how recently the requests arrived. A 10-second interval can overlap two windows.
+    - >-
+      Wait until n1's counter resets to 0, and then wait about six more seconds. Click "Send a burst of $limit",
+      and click it again as soon as the counter resets.
+  lesson: >-
+    A fixed window counter resets at each boundary, so a client can use two windows' allowances in quick succession.
+    The sliding window log rejected the excess because it always counts the most recent 10 seconds.
+  solution:
+    steps: [{wait_ms: 16000}, {do: do n3 burst $limit, wait_ms: 6000}, {do: do n3 burst $limit}]
+  mistakes:
+    - {title: Sending both bursts in one window, steps: [{wait_ms: 11000}, {do: do n3 burst $limit, wait_ms: 3000}, {do: do n3 burst $limit}]}
+    - {title: Waiting too long between the bursts, steps: [{wait_ms: 12000}, {do: do n3 burst $limit, wait_ms: 12000}, {do: do n3 burst $limit}]}
+    - {title: Sending steadily, steps: [{do: set n3 shape=steady, wait_ms: 20000}]}
+    - {title: Raising the limit, steps: [{do: set n1 limit=20, wait_ms: 100}, {do: do n3 burst $twice}]}
