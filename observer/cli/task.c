@@ -109,7 +109,9 @@ bool task_load(const struct labs *labs, const char *name, const struct task_wish
     if (!labs_read_variant(labs, name, wish, file, why, why_size))
         return false;
     if (file->n_faults)
-        (void)snprintf(why, why_size, "%.*s", (int)file->faults.len - 1,
+        (void)snprintf(why, why_size, "%.*s",
+                       (int)((const uint8_t *)memchr(file->faults.base, '\n', file->faults.len) -
+                             file->faults.base),
                        (const char *)file->faults.base);
     else if (!file->lab->task)
         (void)snprintf(why, why_size, "%.80s is not a task", name);

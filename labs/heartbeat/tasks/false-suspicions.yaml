@@ -18,7 +18,8 @@ task:
     Users report that healthy servers are suspected although no heartbeats are lost. The timeout should be one second.
     Make it happen, and then identify the bug.
   prepare:
-    - until: [{event: move machine=peer to=trusted, count: 6}]
+    # The checker excuses suspicions during the first moments of a run.
+    - wait_ms: 3500
   conditions:
     - text: You change the network delay or a clock
       until: [{event: operator}]
@@ -46,6 +47,6 @@ task:
     A timeout must be several heartbeat intervals long, and it must be measured with a monotonic clock.
     Otherwise, ordinary jitter or a clock adjustment looks like a crash.
   solution:
-    steps: [{wait_ms: 4000}, {do: clock n2 --skew 5s}]
+    steps: [{do: clock n2 --skew 5s}]
   mistakes:
-    - {title: Blaming the wrong cause, steps: [{wait_ms: 4000}, {do: clock n2 --skew 5s}], cause: never-forgives}
+    - {title: Blaming the wrong cause, steps: [{do: clock n2 --skew 5s}], cause: never-forgives}

@@ -95,7 +95,7 @@ export class Session {
     private watching = 0;
     private kinds: string[] = [];
     private onHappening: (h: Happening) => void = () => undefined;
-    private looksOnly = false; // by its address
+    looksOnly = $state(false); // by its address
     private rejoining = false; // what is opened next is the run that is shown
     private generation = 0;
     private between = false; // the run is being begun anew: nobody can be asked of it yet

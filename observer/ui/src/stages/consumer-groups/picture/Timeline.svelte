@@ -15,14 +15,26 @@
         to: number;
         names: readonly string[];
         concealed?: string; // this group is drawn only up to its crash
-        showRounds: boolean;
+        showRounds?: boolean;
         frame: Frame;
         nameOf: (node: number) => string;
         beads: readonly Bead[];
         onbead: (n: number) => void;
     }
 
-    let { state: s, at, from, to, names, concealed, showRounds, frame, nameOf, beads, onbead }: Props = $props();
+    let {
+        state: s,
+        at,
+        from,
+        to,
+        names,
+        concealed,
+        showRounds = false,
+        frame,
+        nameOf,
+        beads,
+        onbead,
+    }: Props = $props();
     const { small, width, height } = $derived(frame);
     const fontSize = $derived(small ? 12 : 15);
     const [left, right] = $derived([small ? 28 : 96, width - 8]);
