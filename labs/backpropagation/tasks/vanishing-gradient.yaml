@@ -1,0 +1,46 @@
+title: Make the gradient vanish
+promise: Build a network whose first layer receives almost no gradient.
+
+groups:
+  - protocol: backpropagation
+    count: 1
+    settings: [seed=$weights, data=$data, "hidden=6,6", activation=tanh, rate=0.3, every_ms=400, check_every=100000]
+
+controls:
+  - {kind: setting, title: Hidden layers, setting: hidden, choices: ["6", "6,6", "16,16", "6,6,6,6", "6,6,6,6,6", "6,6,6,6,6,6"]}
+  - {kind: setting, title: Activation function, setting: activation, choices: [tanh, relu, sigmoid, linear]}
+  - {kind: setting, title: Learning rate, setting: rate, choices: ["0.001", "0.03", "0.3", "1"]}
+
+task:
+  kind: cause
+  variants:
+    - "weights=2, data=moons, limit=0.001, ratio=1/1000"
+    - "weights=3, data=circles, limit=0.002, ratio=1/500"
+    - "weights=1, data=spirals, limit=0.005, ratio=1/200"
+  goal: >-
+    Change the network so that the first layer's gradient stays below $ratio of the last layer's gradient for five training steps,
+    without becoming zero. The chart “Gradient by layer” shows both.
+  prepare:
+    - until: [{event: backpropagation.Step}]
+  conditions:
+    - text: The first layer's gradient is below 1/10 of the last layer's for five steps in a row
+      until: [{event: backpropagation.Step fade>0 fade<0.1, count: 5}]
+      unless: backpropagation.Step fade>=0.1
+      missing: The error signal loses little on its way back.
+    - text: The first layer's gradient is below $ratio of the last layer's for five steps in a row
+      until: [{event: backpropagation.Step fade>0 fade<$limit, count: 5}]
+      unless: backpropagation.Step fade>=$limit
+      missing: Too much of the error signal still reaches the first layer.
+  hints:
+    - On its way back, the error signal is multiplied by a weight and an activation slope in every layer.
+    - The slope of tanh and of ReLU can reach 1, but the slope of the sigmoid is at most 0.25. You need many small factors.
+    - Select the sigmoid and six hidden layers (6,6,6,6,6,6), and wait for a few steps.
+  lesson: >-
+    The chain rule multiplies one slope per layer, so small slopes make the gradient shrink exponentially with depth.
+    This is the vanishing gradient problem, and it is one reason why deep networks use ReLU instead of the sigmoid.
+  solution:
+    steps: [{do: set n1 activation=sigmoid, wait_ms: 3000}, {do: "set n1 hidden=6,6,6,6,6,6"}]
+  mistakes:
+    - {title: Lowering the learning rate, steps: [{do: set n1 rate=0.001}]}
+    - {title: Only adding layers, steps: [{do: "set n1 hidden=6,6,6,6,6,6"}]}
+    - {title: Only switching to the sigmoid, steps: [{do: set n1 activation=sigmoid}]}
