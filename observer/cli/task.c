@@ -219,10 +219,31 @@ static void print_line(void *ctx, const char *line)
     puts(cli_clean(line));
 }
 
-static void print_result_json(const Orrery__Lab *lab, const Orrery__TaskState *state, bool passed)
+static void print_attempt_json(const Orrery__TaskAttempt *attempt)
 {
-    printf("{\"task\":\"%s\",\"passed\":%s,\"message\":", lab->name, passed ? "true" : "false");
+    printf(",\"end_ns\":%llu,\"cause\":", (unsigned long long)attempt->end_ns);
+    text_json_print(attempt->cause);
+    printf(",\"settings\":[");
+    for (size_t i = 0; i < attempt->n_settings; i++) {
+        printf("%s", i ? "," : "");
+        text_json_print(attempt->settings[i]);
+    }
+    printf("],\"commands\":[");
+    for (size_t i = 0; i < attempt->n_commands; i++) {
+        printf("%s{\"at_ns\":%llu,\"line\":", i ? "," : "",
+               (unsigned long long)attempt->commands[i]->at_ns);
+        text_json_print(attempt->commands[i]->line);
+        putchar('}');
+    }
+    putchar(']');
+}
+
+static void print_result_json(const struct task_run *run, const Orrery__TaskState *state)
+{
+    printf("{\"task\":\"%s\",\"passed\":%s,\"message\":", run->lab->name,
+           run->attempt->passed ? "true" : "false");
     text_json_print(state->message);
+    print_attempt_json(run->attempt);
     printf(",\"conditions\":[");
     for (size_t i = 0; i < state->n_conditions; i++) {
         const Orrery__CheckState *condition = state->conditions[i];
@@ -243,7 +264,7 @@ static int report(const Orrery__Lab *lab, const struct task_trial *trial)
     Orrery__TaskState *state = task_run_state(task_trial_run(trial));
     bool passed = task_trial_passed(trial);
     if (given.json) {
-        print_result_json(lab, state, passed);
+        print_result_json(task_trial_run(trial), state);
     } else {
         print_line(NULL, lab->task->goal);
         task_text_changes(NULL, state, print_line, NULL);

@@ -1,6 +1,5 @@
 """Grades hand-made notebooks: honest, forged, copied, damaged and foreign ones."""
 
-import base64
 import csv
 import io
 import os
@@ -8,6 +7,8 @@ import re
 import subprocess
 import unittest
 from pathlib import Path
+
+from notebooks import solved_line
 
 ORRERY = f"{os.environ['ORRERY_BIN']}/orrery"
 CAUSE, TUNE, DIAGNOSE = (f"heartbeat/{name}" for name in ("mutual-suspicion", "fast-and-accurate", "false-suspicions"))
@@ -19,33 +20,9 @@ def orrery(*words):
     return subprocess.run([ORRERY, *words], capture_output=True, text=True, check=False)
 
 
-def varint(number):
-    return bytes([number]) if number < 128 else bytes([number & 127 | 128]) + varint(number >> 7)
-
-
-def field(number, value):
-    if isinstance(value, int):
-        return varint(number << 3) + varint(value)
-    data = value.encode() if isinstance(value, str) else value
-    return varint(number << 3 | 2) + varint(len(data)) + data
-
-
-def crc32c(data):
-    crc = 0xFFFFFFFF
-    for byte in data:
-        crc ^= byte
-        for _ in range(8):
-            crc = crc >> 1 ^ (0x82F63B78 if crc & 1 else 0)
-    return crc ^ 0xFFFFFFFF
-
-
 def claim(student, task, commands=(), settings=(), cause=""):
-    """A notebook line that says that the task was solved. See NotebookEntry and TaskAttempt in proto/lab.proto."""
-    attempt = field(1, student) + b"".join(field(2, setting) for setting in settings)
-    attempt += b"".join(field(3, field(1, (i + 1) * SECOND + 7) + field(2, line)) for i, line in enumerate(commands))
-    attempt += field(4, 15 * SECOND) + field(5, cause) + field(6, 1) + field(7, 1)
-    entry = field(1, task) + field(12, attempt)
-    return f"{crc32c(entry):08x} {base64.b64encode(entry).decode()}\n"
+    timed = [{"at_ns": (i + 1) * SECOND + 7, "line": line} for i, line in enumerate(commands)]
+    return solved_line(student, task, {"settings": settings, "commands": timed, "end_ns": 15 * SECOND, "cause": cause})
 
 
 def link_to_cut(student):

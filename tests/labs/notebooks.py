@@ -1,0 +1,32 @@
+"""Writes notebook lines by hand, as a dishonest student or a benchmark would."""
+
+import base64
+
+
+def varint(number):
+    return bytes([number]) if number < 128 else bytes([number & 127 | 128]) + varint(number >> 7)
+
+
+def field(number, value):
+    if isinstance(value, int):
+        return varint(number << 3) + varint(value)
+    data = value.encode() if isinstance(value, str) else value
+    return varint(number << 3 | 2) + varint(len(data)) + data
+
+
+def crc32c(data):
+    crc = 0xFFFFFFFF
+    for byte in data:
+        crc ^= byte
+        for _ in range(8):
+            crc = crc >> 1 ^ (0x82F63B78 if crc & 1 else 0)
+    return crc ^ 0xFFFFFFFF
+
+
+def solved_line(student, task, attempt):
+    """A line that says that the task was solved. `attempt` is like the output of `orrery task --headless --json`."""
+    packed = field(1, student) + b"".join(field(2, setting) for setting in attempt["settings"])
+    packed += b"".join(field(3, field(1, given["at_ns"]) + field(2, given["line"])) for given in attempt["commands"])
+    packed += field(4, attempt["end_ns"]) + field(5, attempt["cause"]) + field(6, 1)
+    entry = field(1, task) + field(12, packed)  # NotebookEntry and TaskAttempt in proto/lab.proto
+    return f"{crc32c(entry):08x} {base64.b64encode(entry).decode()}\n"
