@@ -1,0 +1,79 @@
+title: The lamp that stays on
+promise: Get two records with the same key applied in the wrong order, although the producer hashes every key.
+
+# The consumers come first, so that the picture's consumer 1 is n1.
+groups:
+  - name: consumers
+    protocol: consumer
+    count: 5
+    settings: [assignment=place, record_ms_min=100, record_ms_max=100, metadata_max_age_ms=300, fetch_max_wait_ms=800]
+    peers: [broker, consumers]
+  - name: broker
+    protocol: kafka
+    count: 1
+    settings: [num_partitions=3, default_replication_factor=1]
+    peers: [broker, producer, consumers]
+  - name: producer
+    protocol: producer
+    count: 1
+    settings: [autostart=false, partitioner=murmur2, rate=10, metadata_max_age_ms=200, keys=$lamp]
+    peers: [broker, producer]
+
+controls:
+  - {kind: pause, title: Pause}
+  - {kind: command, title: Send “on”, line: do n7 send $lamp on}
+  - {kind: command, title: Send “off”, line: do n7 send $lamp off}
+  - {kind: command, title: Partition count, line: do n6 partitions lamps VALUE, choices: ["4", "5"]}
+
+task:
+  kind: cause
+  variants:
+    - lamp=kitchen, owner=2, more=4
+    - lamp=attic, owner=2, more=5
+    - lamp=porch, owner=3, more=4
+    - lamp=garage, owner=1, more=5
+  goal: >-
+    Leave the $lamp lamp on, although the last command sent to it is “off”.
+    The producer hashes every key, and each partition has its own consumer (consumer 1 is n1, and so on).
+  prepare:
+    - until: [{event: producer.Learned partitions=3, after: run}, {event: consumer.Began, count: 3, after: run}]
+  hold_ms: 1000
+  conditions:
+    - text: The last command sent to the $lamp lamp is “off”
+      until: [{event: kafka.Record key=$lamp value=off}]
+      unless: kafka.Record key=$lamp value=on
+      missing: Either nothing has been sent, or the last command was “on”.
+    - text: A consumer applies “off”
+      needs_previous: true
+      until: [{event: consumer.Read key=$lamp value=off}]
+      missing: The “off” command is still waiting in its partition.
+    - text: An older “on” command is applied last
+      needs_previous: true
+      until: [{event: consumer.Read key=$lamp value=on}]
+      unless: consumer.Read key=$lamp value=off
+      missing: No “on” command has been applied since the lamp was turned off.
+    - text: The producer keeps hashing the key
+      unless: producer.Chose how!=BY_MURMUR2
+      failed: The producer chose a partition without using its hash function.
+  hints:
+    - Kafka keeps records in order only within a partition. The producer chooses the partition by taking the key's hash modulo the number of partitions.
+    - Keep an “on” command waiting in its partition, and then make the key move to another partition. Not every partition count moves every key. Partitions cannot be removed, so reset the task if you need to start over.
+    - Select n$owner and pause it. Send “on”, set the partition count to $more, and send “off”. Then resume n$owner.
+  lesson: >-
+    Adding partitions changes where many keys go, but the records that were already written stay where they are.
+    To preserve the order of each key, stop the producers and let the consumers catch up before you add partitions.
+  solution:
+    steps:
+      - {do: pause n$owner, wait_ms: 2000}
+      - {do: do n7 send $lamp on, wait_ms: 2000}
+      - {do: do n6 partitions lamps $more, wait_ms: 2000}
+      - {do: do n7 send $lamp off, wait_ms: 2000}
+      - {do: resume n$owner}
+  mistakes:
+    - title: Only pausing the consumer
+      steps: [{do: [pause n$owner, do n7 send $lamp on $lamp off], wait_ms: 2000}, {do: resume n$owner}]
+    - title: Only adding partitions
+      steps:
+        - {do: do n7 send $lamp on, wait_ms: 2000}
+        - {do: do n6 partitions lamps $more, wait_ms: 2000}
+        - {do: do n7 send $lamp off}
