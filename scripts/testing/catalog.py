@@ -209,6 +209,8 @@ class Catalog:
             yield Test(f"labs/{task}/more-variants", [*check, str(TASK_VARIANTS)], Suite.EXTENDED)
         for script in self.find("tests/labs/grade.py"):
             yield Test("labs/grading", [sys.executable, "-B", script], Suite.DEFAULT)
+        for script in self.find("tests/labs/classes.py"):
+            yield Test("labs/classes", [sys.executable, "-B", script], Suite.DEFAULT)
         for page in self.find("docs/labs.md"):
             for lab, text in re.findall(r"^```yaml\nname: (\S+)\n(.*?)^```", page.read_text(), re.M | re.S):
                 yield from play(f"docs/{lab}", "--documented", lab)
