@@ -35,7 +35,7 @@ describe('a walkthrough', () => {
         let deliver = (): void => undefined;
         const released = new Promise<void>((resolve) => (deliver = resolve));
         await page.route(/\/Picture-.*\.js$/, (route) => released.then(() => route.continue()));
-        await openRecording(own, page, labNamed(defaultPhoneLab));
+        await openRecording(own, page, labNamed('wal'));
         await page.locator('.drawn[aria-busy="true"]').waitFor({ state: 'attached' });
         deliver();
         await readUntil(page, 'held');
