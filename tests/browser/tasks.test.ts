@@ -42,7 +42,7 @@ describe('tasks', () => {
         expect(await axe(page)).toEqual([]);
 
         await panel.getByRole('link', { name: 'Next task' }).click();
-        await panel.getByText('These settings do not meet the goal').waitFor();
+        await panel.getByText('the results with the starting settings').waitFor();
         await panel.getByLabel('Heartbeat interval (ms)').fill('40');
         await panel.getByLabel('Timeout (ms)').fill('480');
         await panel.getByRole('button', { name: 'Test these settings' }).click();
@@ -78,7 +78,7 @@ describe('tasks', () => {
         await expectDrawn(page, 'exercises-phone');
         expect(await axe(page)).toEqual([]);
         await page.getByRole('link', { name: /Detect quickly/ }).click();
-        await page.getByText('These settings do not meet the goal').waitFor();
+        await page.getByText('the results with the starting settings').waitFor();
         await expectDrawn(page, 'task-phone');
         expect(await axe(page)).toEqual([]);
         expect(complaints).toEqual([]);

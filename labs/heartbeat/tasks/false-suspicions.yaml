@@ -15,8 +15,8 @@ task:
   kind: diagnose
   variants: [bug=wall-clock, bug=short-timeout]
   goal: >-
-    Users report that healthy servers are suspected although no heartbeats are lost. The timeout should be one second.
-    Make it happen, and then identify the bug.
+    These servers are supposed to suspect each other only after one second of silence, but users report false suspicions.
+    Reproduce one, and then identify the bug.
   prepare:
     # The checker excuses suspicions during the first moments of a run.
     - wait_ms: 3500
@@ -27,11 +27,12 @@ task:
     - text: A healthy server is suspected
       violated: heartbeat/accuracy
       needs_previous: true
-      missing: Every suspicion so far had a good reason.
+      missing: No server has been suspected without a good reason yet.
+      found: The next heartbeat cleared the suspicion. Follow the links to see when it happened and what came just before it.
   answer: $bug
   causes:
     - name: short-timeout
-      text: The timeout is no longer than the heartbeat interval.
+      text: The timeout equals the heartbeat interval.
       symptom: With that bug, a heartbeat that is only a few milliseconds late causes a suspicion.
     - name: wall-clock
       text: Silence is measured with the wall clock.

@@ -455,7 +455,7 @@
         {/if}
         {#if other}<Beside session={other} {looking} upright={phone} stage={stageName} parts={parts ?? { at: 0, event: 0 }} {target} onselect={selectOther} onpick={pick} />{/if}
         {#if session.lab?.task}
-            <TaskPanel {session} lab={session.lab} task={session.lab.task} progress={its?.task} {onguide} onreset={() => void again()} onjump={jump} />
+            <TaskPanel {session} lab={session.lab} task={session.lab.task} progress={its?.task} tried={route.page !== 'task' || (route.settings ?? []).length > 0} {onguide} onreset={() => void again()} onjump={jump} />
         {:else if session.lab}
             <Rail lab={session.lab} state={its} recorded={session.recorded} playing={looking.playing} ongo={goBeat} onwalk={walkable ? backToWalk : undefined} {onguide} onpause={session.recorded ? playStory : pauseWalk}
                 onagain={() => void again()} onlock={lock} onnumber={lockNumber} onjump={jump} judged={session.recorded ? judged : undefined} />

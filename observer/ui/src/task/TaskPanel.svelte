@@ -15,11 +15,12 @@
         lab: Lab;
         task: Task;
         progress: TaskState | undefined;
+        tried: boolean; // the learner has chosen the settings of a tuning task
         onguide: (() => void) | undefined;
         onreset: () => void;
         onjump: (ordinal: number) => void;
     }
-    let { session, lab, task, progress, onguide, onreset, onjump }: Props = $props();
+    let { session, lab, task, progress, tried, onguide, onreset, onjump }: Props = $props();
 
     const phase = $derived(progress?.phase ?? TaskPhase.TASK_PREPARING);
     const passed = $derived(phase === TaskPhase.TASK_PASSED);
@@ -29,10 +30,13 @@
     const next = $derived(siblings[siblings.findIndex((other) => other.name === lab.name) + 1]);
     const hrefWith = (settings: string[], seed = ''): string =>
         routeText({ page: 'task', name: lab.name, settings, seed });
+    const isBaseline = $derived(task.dials.length > 0 && !tried);
     const status = $derived.by(() => {
         if (phase === TaskPhase.TASK_PREPARING) return 'Preparing the cluster…';
         if (phase === TaskPhase.TASK_TESTING) return `Testing these settings in ${many(task.runs || 1, 'run')}…`;
         if (phase !== TaskPhase.TASK_FAILED) return progress?.message ?? '';
+        if (isBaseline)
+            return `${progress?.message ?? ''} These are the results with the starting settings. Find better ones.`;
         const advice = task.dials.length > 0 ? 'Change the settings and test again.' : 'Choose Reset to try again.';
         return `${progress?.message || 'These settings do not meet the goal.'} ${advice}`;
     });
@@ -81,7 +85,7 @@
                 {/each}
             </fieldset>
         {/if}
-        <div role="status" class:result={passed} class:badtext={phase === TaskPhase.TASK_FAILED}>
+        <div role="status" class:result={passed} class:badtext={phase === TaskPhase.TASK_FAILED && !isBaseline}>
             {#if passed}<h2><Icon name="check" /> Solved</h2>{/if}
             {#if status}<p>{status}</p>{/if}
             {#if passed}<p>{progress?.lesson}</p>{/if}
