@@ -69,6 +69,28 @@ export function usualControls(protocol: Pick<Protocol, 'module' | 'logs'> | unde
     return all.map(c => create(ControlSchema, c));
 }
 
+const choiceLabels = new Map([
+    ['true', 'On'], ['false', 'Off'],
+    ['twopc.Logging record=PREPARED', 'Writing its prepare record'],
+    ['twopc.Voted vote=YES', 'Voting yes'],
+    ['send Ack', 'Acknowledging the decision'],
+    ['twopc.Logging record=COMMIT', 'Writing the commit record'],
+    ['twopc.Decided outcome=COMMITTED', 'The commit point'],
+    ['twopc.Logging record=END', 'Writing the end record'],
+    ['append log=wal', 'Appending to the log'],
+    ['written log=wal', 'The write, before fsync'],
+    ['durable log=wal', 'The end of fsync'],
+    ['kv.PageFlush', 'Flushing a page'],
+    ['kafka.Appended', 'Appending a record'],
+    ['kafka.Confirmed', 'Acknowledging a record'],
+]);
+
+/** How a menu shows a choice. The command line still uses the choice itself. An interval of 0 ms turns something off. */
+export function choiceLabel(choice: string, unit: string): string {
+    if (unit === 'interval') return choice === '0' ? 'Off' : `Every ${choice} ms`;
+    return choiceLabels.get(choice) ?? choice;
+}
+
 /** The nodes of a group, by name. */
 export type Members = (group: string) => string[];
 const noGroups: Members = () => [];

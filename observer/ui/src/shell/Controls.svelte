@@ -1,5 +1,5 @@
 <!-- What can be done to the cluster: deeds as buttons, what can be set as sliders. Each says the command
-     line that does the same. What does not fit in the strip is behind "More". -->
+     line that does the same. "More" expands the strip to show the less important settings. -->
 <script lang="ts">
     import type { Control } from '../wire/gen/lab_pb';
     import type { Snippet } from 'svelte';
@@ -12,7 +12,7 @@
 
     let { nodes, controls, target, pace, settings, drawer, narrow, wraps = false, onact, ontarget, ondrawer, stepping }: {
         nodes: NodeStatus[]; controls: Control[]; target: number; pace: number; settings: Record<string, string>; drawer: boolean; narrow: boolean;
-        wraps?: boolean; // every control stays in view, on as many rows as that takes
+        wraps?: boolean; // no control is left behind "More"
         onact: (line: string) => void; ontarget: (node: number) => void; ondrawer: () => void;
         stepping?: Snippet<[(line: string) => void]>; // told what line is under the pointer
     } = $props();
@@ -28,22 +28,14 @@
     }))));
     const sliders = $derived(slidersFor(controls, name, pace, { ...said, ...settings }, members));
     let hovered = $state('');
-    let stripWide = $state(1100);
-    let deedsWide = $state(480);
     let more = $state(false);
-    const sliderWide = 166;
-    let drawerWide = $state(0); // of the inspector's button, where it has one
-    const moreWide = 150;
-    const room = $derived(Math.floor((stripWide - deedsWide - moreWide - drawerWide) / sliderWide));
-    const inline = $derived(narrow || wraps || sliders.length * sliderWide <= stripWide - deedsWide - drawerWide - 40 ? sliders : sliders.slice(0, Math.max(0, room)));
-    const rest = $derived(sliders.slice(inline.length));
-
+    const mainCount = 4; // They fit in one row beside "More".
+    const extra = $derived(narrow || wraps || sliders.length <= mainCount + 1 ? 0 : sliders.length - mainCount);
+    const shown = $derived(extra > 0 && !more ? sliders.slice(0, mainCount) : sliders);
 </script>
 
-<svelte:window onkeydown={event => event.key === 'Escape' && (more = false)} />
-
-<section class="ctl" class:wraps aria-label="Cluster controls" bind:clientWidth={stripWide}>
-    <span class="deeds" bind:clientWidth={deedsWide}>
+<section class="ctl" class:wraps aria-label="Cluster controls">
+    <span class="deeds">
         <label class="who"><span class="sr">Target node</span>
             <select value={target} onchange={e => ontarget(Number(e.currentTarget.value))} title="Press 1 to 9 to select a node">
                 {#each nodes as n (n.node)}<option value={n.node}>{n.name || `n${n.node}`}</option>{/each}
@@ -56,21 +48,12 @@
         {/each}
         {@render stepping?.(line => (hovered = line))}
     </span>
-    {#if inline.length > 0}<span class="sep"></span>{/if}
-    {#each inline as s (s.id)}
+    {#each shown as s (s.id)}
         <Slider {...s} onset={value => onact(s.line(value))} onhover={line => (hovered = line)} />
     {/each}
-    {#if rest.length > 0}
-        <button class="b morebtn" type="button" aria-expanded={more} aria-controls="more-settings" onclick={() => (more = !more)}><Icon name="set" /> More <span class="qq">{rest.length}</span></button>
+    {#if extra > 0}
+        <button class="b morebtn" type="button" aria-expanded={more} onclick={() => (more = !more)}><Icon name="set" /> {#if more}Fewer{:else}More <span class="qq">{extra}</span>{/if}</button>
     {/if}
-    <button class="b only-drawer" type="button" bind:clientWidth={drawerWide} aria-label="Inspector" aria-expanded={drawer} aria-controls="inspector" onclick={ondrawer}><Icon name="search" /> <span class="tx">Inspector</span> <Key of="inspector" /></button>
-    {#if more && rest.length > 0}
-        <div class="moresheet" id="more-settings" role="group" aria-label="More settings">
-            {#each rest as s (s.id)}
-                <Slider {...s} twin onset={value => onact(s.line(value))} onhover={() => undefined} />
-            {/each}
-            <button class="b" type="button" onclick={() => (more = false)}>Close <kbd>Esc</kbd></button>
-        </div>
-    {/if}
+    <button class="b only-drawer" type="button" aria-label="Inspector" aria-expanded={drawer} aria-controls="inspector" onclick={ondrawer}><Icon name="search" /> <span class="tx">Inspector</span> <Key of="inspector" /></button>
     <output class="twin" class:on={hovered !== ''}>{hovered ? typed.prompted(hovered) : ''}</output>
 </section>

@@ -1,8 +1,8 @@
 <script lang="ts">
-    import type { SliderSpec } from '../model/commands';
+    import { choiceLabel, type SliderSpec } from '../model/commands';
     import { typed } from '../model/typed.svelte';
-    let { label, min, max, step, unit, initial, log, choices, chosen, line, twin = false, onset, onhover }: SliderSpec & {
-        twin?: boolean; onset: (value: string) => void; onhover: (line: string) => void;
+    let { label, min, max, step, unit, initial, log, choices, chosen, line, onset, onhover }: SliderSpec & {
+        onset: (value: string) => void; onhover: (line: string) => void;
     } = $props();
     const parts = 200;
     // Moved by hand until the run itself says where it stands.
@@ -24,12 +24,12 @@
     }
 </script>
 
-<label class="sl" class:twinned={twin} title={twin ? undefined : typed.line(now)} onpointerenter={() => onhover(now)} onpointerleave={() => onhover('')}>
+<label class="sl" title={typed.line(now)} onpointerenter={() => onhover(now)} onpointerleave={() => onhover('')}>
     <span class="lb">{label}</span>
     {#if choices.length > 0}
         <select value={chosen} onchange={e => choose(e.currentTarget)} onfocus={() => onhover(now)} onblur={() => onhover('')}>
             {#if !chosen}<option value="">Choose…</option>{/if}
-            {#each choices as choice (choice)}<option value={choice}>{choice}</option>{/each}
+            {#each choices as choice (choice)}<option value={choice}>{choiceLabel(choice, unit)}</option>{/each}
         </select>
     {:else}
         <input type="range" min={log ? 0 : min} max={log ? parts : max} step={log ? 1 : step} value={toTrack(value)}
@@ -38,5 +38,4 @@
             onchange={() => onset(String(value))} />
         <output>{shown}</output>
     {/if}
-    {#if twin}<code class="own">{typed.prompted(now)}</code>{/if}
 </label>
