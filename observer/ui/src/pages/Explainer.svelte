@@ -9,7 +9,8 @@
     import { beganAt, Reader, stateAt } from '../model/story';
     import { heldKey, holding, lineFor, type Holding } from '../model/held';
     import { cutLines, type Pair } from '../model/cutting';
-    import { commandFor, commandsFor, paceControl, usualControls } from '../model/commands';
+    import { commandFor, commandsFor, paceControl } from '../model/commands';
+    import { sandboxControls } from '../model/sandbox';
     import { duration, eventName, instant } from '../model/format';
     import { headline } from '../model/inspect';
     import { leftOff } from '../model/library';
@@ -276,7 +277,7 @@
     const its = $derived(session.recorded ? stateAt(session.story, looking.at) : session.labState);
     const leads = $derived(session.selected && inspected === session ? ledTo(sceneHere(), session.selected.happening.ordinal) : []);
     const open = $derived(its?.exercises.findIndex(e => e.state === AnswerState.ANSWER_OPEN) ?? -1);
-    const controls = $derived(session.lab?.task ? [...session.lab.controls, paceControl] : session.lab?.controls ?? usualControls(session.protocols.find(p => p.name === session.run?.protocol), nodes.length, nodes.some(n => n.clientPort > 0)));
+    const controls = $derived(session.lab?.task ? [...session.lab.controls, paceControl] : session.lab?.controls ?? sandboxControls(session.run?.protocol ?? '', session.protocols, session.labs, nodes));
     const commands = $derived(session.recorded ? [] : commandsFor(controls, session.nameOf(target), nodes.find(n => n.node === target)?.state ?? ''));
     const linkFaults = $derived([...nodes.flatMap(n => n.faults), ...(session.status?.links ?? [])]);
     const walkable = $derived(session.recorded ? canWalk(session.story[session.story.length - 1]?.state) : session.lab !== undefined && !session.lab.task);

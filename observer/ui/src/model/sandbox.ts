@@ -1,0 +1,94 @@
+// A sandbox has the controls of the lab that teaches its protocol, as far as they fit its cluster.
+import { create, type MessageInitShape } from '@bufbuild/protobuf';
+import { ControlSchema, type Control, type Lab } from '../wire/gen/lab_pb';
+import type { NodeStatus, Protocol } from '../wire/gen/session_pb';
+import { usualControls } from './commands';
+
+type ControlInit = MessageInitShape<typeof ControlSchema>;
+
+interface Sandbox {
+    lab: string;
+    /** The sandbox's group for each group of the lab; '' means all nodes. Controls of other groups are dropped. */
+    groups?: Readonly<Record<string, string>>;
+    /** Controls that the lab does not have, or has only for its own cluster. `client` is the first client's name. */
+    own?: (client: string) => ControlInit[];
+}
+
+const traffic = { kind: 'setting', title: 'Background traffic' };
+const clientTraffic = {
+    ...traffic,
+    group: 'clients',
+    setting: 'every_ms',
+    unit: 'interval',
+    choices: ['0', '300', '2000'],
+};
+
+const sandboxes: Readonly<Record<string, Sandbox>> = {
+    attention: { lab: 'attention' },
+    backpropagation: { lab: 'backpropagation' },
+    breaker: { lab: 'circuit-breaker', groups: { load: '', with: '' } },
+    cap: { lab: 'cap', own: () => [clientTraffic] },
+    eventual: { lab: 'eventual-consistency', groups: { alone: '' } },
+    gossip: { lab: 'gossip' },
+    hashing: { lab: 'consistent-hashing', groups: { ring: '' } },
+    heartbeat: { lab: 'heartbeat' },
+    kafka: {
+        lab: 'producer-acks',
+        groups: { brokers: 'kafka', producer: 'producer' },
+        own: () => [{ ...traffic, group: 'producer', setting: 'by_itself', choices: ['true', 'false'] }],
+    },
+    kv: { lab: 'wal' },
+    lamport: { lab: 'lamport-clock' },
+    limiter: {
+        lab: 'rate-limiting',
+        groups: { shared: '' },
+        own: () => [
+            { kind: 'command', title: 'Send a burst of 8', line: 'do n1 burst 8' },
+            { ...traffic, setting: 'shape', choices: ['steady', 'uneven', 'bursts', 'boundary', 'tenants', 'silent'] },
+            { kind: 'setting', title: 'Request rate', setting: 'load', min: 1, max: 40, step: 1, unit: '/s' },
+        ],
+    },
+    quorum: { lab: 'quorum' },
+    raft: { lab: 'raft' },
+    tokenization: { lab: 'tokenization-embeddings' },
+    twopc: {
+        lab: 'two-phase-commit',
+        groups: { bank: 'twopc' },
+        own: (client) => [
+            { kind: 'command', title: 'Send a payment', line: `do ${client} pay a b=2 c=1` },
+            clientTraffic,
+        ],
+    },
+};
+
+// The default controls already cover the other kinds.
+const borrowedKinds = new Set(['setting', 'do', 'command', 'break', 'clock', 'power']);
+
+/** `running` names the run's protocols, such as "twopc+teller". */
+export function sandboxControls(
+    running: string,
+    protocols: readonly Protocol[],
+    labs: readonly Lab[],
+    nodes: readonly NodeStatus[],
+): Control[] {
+    const names = running.split('+');
+    const serves = nodes.some((n) => n.clientPort > 0);
+    const usual = usualControls(
+        protocols.find((p) => p.name === running),
+        nodes.length,
+        serves,
+    );
+    // Raft also runs beside other protocols, so the first name decides.
+    const sandbox = sandboxes[names[0] ?? ''];
+    if (!sandbox) return usual;
+
+    const client = nodes.find((n) => n.group === 'clients')?.name ?? 'NODE';
+    const own = (sandbox.own?.(client) ?? []).map((c) => create(ControlSchema, c));
+    const borrowed = (labs.find((lab) => lab.name === sandbox.lab)?.controls ?? []).flatMap((c) => {
+        const group = c.group === '' ? '' : sandbox.groups?.[c.group];
+        const replaced = c.kind === 'setting' && own.some((other) => other.setting === c.setting);
+        return group === undefined || replaced || !borrowedKinds.has(c.kind) ? [] : [{ ...c, group }];
+    });
+    const fitting = [...own, ...borrowed].filter((c) => c.group === '' || nodes.some((n) => n.group === c.group));
+    return [...fitting, ...usual];
+}
