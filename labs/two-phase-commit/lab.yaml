@@ -269,9 +269,14 @@ controls:
   - {kind: do, title: Vote no next time, setting: veto}
   - {kind: kill, title: Crash}
   - {kind: restart, title: Restart}
-  - kind: break
-    title: Crash at
-    choices: [twopc.Logging record=PREPARED, twopc.Voted vote=YES, twopc.Logging record=COMMIT, twopc.Decided outcome=COMMITTED, send Ack, twopc.Logging record=END]
+  - kind: command
+    title: Kill the coordinator at
+    line: break n1 --at 'VALUE' --then kill
+    choices: [twopc.Logging record=COMMIT, twopc.Decided outcome=COMMITTED, twopc.Logging record=END]
+  - kind: command
+    title: Kill participant n2 at
+    line: break n2 --at 'VALUE' --then kill
+    choices: [twopc.Logging record=PREPARED, twopc.Voted vote=YES, send Ack]
   - {kind: cut, title: Partition}
   - {kind: heal, title: Heal}
   - {kind: link, title: Network delay, setting: delay, min: 0, max: 500, step: 10, unit: ms}

@@ -11,7 +11,7 @@
     import { partOf } from './database';
     import Deciders from './Deciders.svelte';
     import { layOut } from './layout';
-    import { clustersOf, moneyOf, nameOfTransaction } from './scene';
+    import { clustersOf, moneyOf, nameOfTransaction, recordOf } from './scene';
     import { costOf } from './textbook';
     import type { Bank, Transaction } from './two-phase-commit';
     import Zones from './Zones.svelte';
@@ -21,7 +21,9 @@
     const cluster = $derived(clusters.find(c => [c.coordinator, ...c.participants].some(d => d?.node === target)) ?? clusters[0] ?? { coordinator: undefined, participants: [] });
     const { coordinator, participants: keepers } = $derived(cluster);
     let width = $state(700);
-    const height = $derived(isNarrow(width) ? 350 : 420);
+    const height = $derived(isNarrow(width) ? 350 : 280);
+    // A participant that only read releases its locks when it votes. It neither commits nor aborts, so it gets no badge.
+    const drawn = $derived({ coordinator, participants: keepers.map(d => ({ ...d, parts: d.parts.filter(p => p.vote !== 'read') })) });
     const layout = $derived(layOut({ x: 0, y: 0, width, height }, keepers.length));
     const cards = $derived([...(coordinator ? [{ node: coordinator.node, box: layout.coordinator }] : []), ...keepers.map((d, i) => ({ node: d.node, box: layout.participants[i] }))]);
     const money = $derived(moneyOf(s, cluster));
@@ -30,6 +32,8 @@
     const queues = $derived(keepers.flatMap(d => d.locks.flatMap(l => l.queue.map(w => ({ ...w, key: l.key, holders: l.holders })))));
 
     const ways: Record<Way, string> = { [Way.PRESUMED_ABORT]: 'presumed abort', [Way.PRESUMED_COMMIT]: 'presumed commit', [Way.BASIC]: 'basic' };
+    // The durable record decides, even if the coordinator crashed before it could report the decision.
+    const outcomeOf = (t: Transaction): string => (t.outcome === 'open' && coordinator && recordOf(coordinator, t.number) === 'COMMIT' ? 'committed' : t.outcome);
     const readers = (t: Transaction): number => keepers.filter(d => partOf(d, t.number)?.vote === 'read').length;
     const book = (t: Transaction): ReturnType<typeof costOf> => costOf(t.way, t.outcome !== 'aborted', t.participants.length, t.no.length, readers(t));
 </script>
@@ -37,7 +41,7 @@
 <div class="bankstage">
     <section aria-label="Databases" bind:clientWidth={width}>
         <svg class="picture" {width} {height} role="group" aria-label={`Bank: ${[...(coordinator ? [coordinator] : []), ...keepers].map(d => `${nameOf(d.node)} ${s.lives[d.node] ? lifeWords(s.lives[d.node] as never) : ''}`).join(', ')}`}>
-            <Cluster state={s} {at} {cluster} {layout} {nameOf} />
+            <Cluster state={s} {at} cluster={drawn} {layout} {nameOf} />
             {#each cards as { node, box } (node)}
                 <rect class="pick" class:picked={node === target} {...box} rx="6" role="button" tabindex="0" aria-label={nameOf(node)}
                     onclick={() => onpick(node)} onkeydown={e => (e.key === 'Enter' || e.key === ' ') && (e.preventDefault(), e.stopPropagation(), onpick(node))} />
@@ -61,9 +65,10 @@
             <table>
                 <thead><tr><th scope="col"><span class="sr">transaction</span></th><th scope="col">messages</th><th scope="col">forced writes</th></tr></thead>
                 <tbody>{#each newest as t (t.number)}
-                    <tr><th scope="row">{nameOfTransaction(t.number)} {t.outcome === 'open' ? 'open' : t.outcome} <EventLink id={t.event} {onjump} /></th><td>{t.messages} ({book(t).messages})</td><td>{t.forced} ({book(t).forced})</td></tr>
+                    <tr><th scope="row">{nameOfTransaction(t.number)} {outcomeOf(t)} <EventLink id={t.event} {onjump} /></th><td>{t.messages} ({book(t).messages})</td><td>{t.forced} ({book(t).forced})</td></tr>
                 {/each}</tbody>
             </table>
         {:else}<p class="bnote">No transaction has run yet. Try <code>do n1 ask INCRBY a 7</code></p>{/if}
+        {#if newest[0] && readers(newest[0]) > 0}<p class="bnote">A participant that only reads, as in {nameOfTransaction(newest[0].number)}, logs nothing and skips the second phase.</p>{/if}
     </section>
 </div>
