@@ -6,7 +6,7 @@ import { listKeys } from '../src/stages/consistent-hashing/keys';
 import { planOf } from '../src/stages/consistent-hashing/plan';
 import { dotsOf, groundOf, hasMoved, loadsOf, lostOf, movesIn, namesOf, rulesOf, slicesIn, standsOf, threadsOf, untoldOf } from '../src/stages/consistent-hashing/scene';
 import { sliceAt } from '../src/stages/consistent-hashing/slices';
-import { Way } from '../src/wire/gen/hashing_pb';
+import { Verb, Way } from '../src/wire/gen/hashing_pb';
 import { happenings } from './recorded';
 
 const all = happenings('hashing.tells.gz');
@@ -137,5 +137,26 @@ describe('a value on its way', () => {
         });
         expect(Math.max(...flying)).toBeGreaterThan(0);
         expect(flying[flying.length - 1]).toBe(0);
+    });
+});
+
+describe('a read during a write', () => {
+    const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
+    const key = bytes(listKeys(only(four).keys)[0]?.name ?? '');
+    const trace = all.find(h => h.event.body.case === 'trace') as (typeof all)[number];
+    const event = (type: string, call: number, verb: Verb, value: string) =>
+        ({ ...trace, event: trace.event, node: 1, message: { $typeName: `hashing.${type}`, call: BigInt(call), verb, key, value: bytes(value), absent: false, from: 0 } });
+    const write = (call: number, value: string) => [event('Asked', call, Verb.SET, value), event('Answered', call, Verb.SET, value)] as const;
+    const read = (value: string) => [event('Asked', 9, Verb.GET, ''), event('Answered', 9, Verb.GET, value)] as const;
+    const verdict = (...events: ReturnType<typeof event>[]) => only([...write(1, 'old'), ...events].reduce(apply, four)).reads.at(-1)?.how;
+    const [begins, ends] = write(2, 'new');
+
+    it('may return the old value or the new one', () => {
+        expect(verdict(begins, ...read('new'), ends)).toBe('right');
+        expect(verdict(read('old')[0], begins, ends, read('old')[1])).toBe('right');
+    });
+    it('is wrong if it returns another value, or begins after the write and misses it', () => {
+        expect(verdict(begins, ...read('other'), ends)).toBe('wrong');
+        expect(verdict(begins, ends, ...read('old'))).toBe('wrong');
     });
 });

@@ -1,7 +1,6 @@
 <!-- Keys and machines of each cluster; and for the one of the picked machine: who has how much, by which rule, where any key
      is, and what clients are told while keys move. -->
 <script lang="ts">
-    import { isNarrow } from '../shared/geometry';
     import './hashing.css';
     import { lifeWords } from '../../model/processes';
     import type { StageProps } from '../stage';
@@ -18,7 +17,7 @@
     let measured = $state(640);
     const width = $derived(Math.max(300, measured)); // less is never seen: the page is being laid out
     const cluster = $derived(clusterOf(s, target) ?? s.clusters[s.clusters.length - 1]);
-    const plan = $derived(planOf(s.clusters.length, width, isNarrow(width) ? 360 + 60 * s.clusters.length : 520, s.clusters.some(c => c.reads.length > 0)));
+    const plan = $derived(planOf(s.clusters.length, width, width < 400 ? 360 + 60 * s.clusters.length : 358, s.clusters.some(c => c.reads.length > 0)));
     const lives = $derived(s.clusters.flatMap(c => c.members).map(n => `${nameOf(n)} ${s.nodes[n] ? lifeWords(s.nodes[n]) : ''}`));
 </script>
 
@@ -41,8 +40,8 @@
     {#if cluster}
         <section aria-label="Servers and settings">
             <Loads state={s} {cluster} {target} {nameOf} {onpick} {act} />
-            <Rules {cluster} {target} {nameOf} {act} />
             <Finder {cluster} {target} {nameOf} {onjump} {act} />
+            <Rules {cluster} {target} {nameOf} {act} />
         </section>
     {/if}
 </div>

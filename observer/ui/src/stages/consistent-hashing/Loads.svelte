@@ -22,7 +22,11 @@
     const percent = (share: number): string => `${Math.round(100 * share)}%`;
     const inside = $derived(insideOf(c).includes(target));
     const name = $derived(nodeName(target));
-    const deeds = $derived([inside ? ['Leave', `do ${name} leave`] : ['Join', `do ${name} join`], isAlive(s.nodes[target]) ? ['Kill −9', `kill ${name}`] : ['Restart', `restart ${name}`], ['Add a server', 'add']] as const);
+    const deeds = $derived([inside ? ['Leave', `do ${name} leave`] : ['Join', `do ${name} join`], isAlive(s.nodes[target]) ? ['Kill −9', `kill ${name}`] : ['Restart', `restart ${name}`]] as const);
+    // A lab starts its spare servers outside the ring, and `add` only enlarges the first cluster.
+    const spare = $derived(c.ring ? c.members.find(node => !insideOf(c).includes(node) && isAlive(s.nodes[node])) : undefined);
+    const grow = $derived(spare === undefined ? (c === s.clusters[0] ? { title: 'Start another server', line: 'add' } : undefined)
+        : spare === target ? undefined : { title: `Join ${nameOf(spare)}`, line: `do ${nodeName(spare)} join` });
 </script>
 
 <h2>{grouped(keys)} keys on {counts.length} servers</h2>
@@ -39,4 +43,5 @@
 {#if keys > 0 && counts.length > 1}
     <p>The fullest server holds {(Math.max(...counts) / mean).toFixed(2)} times the mean. The standard deviation is {percent(spreadOf(counts))} of the mean{#if hasRing(wayOf(c)) && isEven}; <span class="note">with {points === 1 ? 'one virtual node' : `${points} virtual nodes`} per server, the expected value is about {percent(chance(counts.length, points, keys))}</span>{/if}.</p>
 {/if}
-{#if act}<p class="row">{#each deeds as [title, line] (title)}<button class="b" type="button" title={typed.line(line)} onclick={() => act(line)}>{title}{title === 'Add a server' ? '' : ` ${name}`}</button>{/each}</p>{/if}
+{#if act}<p class="row">{#each deeds as [title, line] (title)}<button class="b" type="button" title={typed.line(line)} onclick={() => act(line)}>{title} {name}</button>{/each}{#if grow}<button class="b" type="button" title={typed.line(grow.line)} onclick={() => act(grow.line)}>{grow.title}</button>{/if}</p>{/if}
+{#if spare !== undefined}<p class="note">{nameOf(spare)} is running, but it gets no keys until it joins.</p>{/if}

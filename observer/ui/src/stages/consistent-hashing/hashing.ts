@@ -6,7 +6,7 @@ import { Verb, Way, Why, type Answered, type Asked, type Dropped, type Follows, 
 import type { Happening } from '../../model/happening';
 import type { Reducer } from '../../model/fold';
 import { afterLife, lifeKinds, unborn, type Process } from '../../model/processes';
-import { changeKeys, keyAt, noKeys, textOf, type Keys } from './keys';
+import { changeKeys, keyAt, noKeys, textOf, type Key, type Keys } from './keys';
 import type { Points } from './slices';
 
 /** A node of a cluster. */
@@ -80,20 +80,35 @@ export interface Call {
     value: string;
 }
 
+/** A request that a node has not answered yet. */
+interface Request {
+    node: number;
+    call: bigint;
+    key: string;
+    writes: boolean;
+    value: Value; // what a write stores, or what the key held when a read began
+    concurrent: readonly Value[]; // of the writes to the same key that overlap with it
+}
+
+/** null: the key is absent. undefined: the key exists, but the page does not know its value. */
+type Value = string | null | undefined;
+
 export interface Hashing {
     nodes: Readonly<Record<number, Machine>>;
     clusters: readonly Cluster[];
     clients: Readonly<Record<number, string>>; // by node
     flights: readonly Flight[];
     calls: readonly Call[]; // the newest last
+    requests: readonly Request[];
     usual: number; // how long the last values took
 }
 
 const readsMax = 800;
 const flightsMax = 256;
 const callsMax = 8;
+const requestsMax = 256; // A killed node never answers its requests.
 const lingers = 1e9; // ns for which what arrived is remembered
-const initial: Hashing = { nodes: {}, clusters: [], clients: {}, flights: [], calls: [], usual: 1e7 };
+const initial: Hashing = { nodes: {}, clusters: [], clients: {}, flights: [], calls: [], requests: [], usual: 1e7 };
 
 const fresh = (): Machine => ({ ...unborn, name: '', keys: 0 });
 export const clusterOf = (s: Hashing, node: number): Cluster | undefined => s.clusters.find(c => c.members.includes(node));
@@ -191,6 +206,32 @@ function changeCall(s: Hashing, which: (c: Call) => boolean, change: Partial<Cal
     return call ? { ...s, calls: s.calls.with(at, { ...call, ...change }) } : s;
 }
 
+const keyOf = (s: Hashing, node: number, key: string): Key | undefined => clusterOf(s, node)?.keys.find(shelf => shelf.has(key))?.get(key);
+
+function valueOf(s: Hashing, node: number, key: string): Value {
+    const known = keyOf(s, node, key);
+    return known ? known.value : null;
+}
+
+function openRequest(s: Hashing, node: number, m: Asked): Hashing {
+    const [key, writes] = [textOf(m.key), m.verb !== Verb.GET];
+    const value = !writes ? valueOf(s, node, key) : m.verb === Verb.SET ? textOf(m.value) : null;
+    const overlaps = (r: Request): boolean => r.key === key && clusterOf(s, r.node) === clusterOf(s, node);
+    const concurrent = s.requests.filter(r => r.writes && overlaps(r)).map(r => r.value);
+    const others = s.requests.map(r => (writes && overlaps(r) ? { ...r, concurrent: [...r.concurrent, value] } : r));
+    return { ...s, requests: [...others, { node, call: m.call, key, writes, value, concurrent }].slice(-requestsMax) };
+}
+
+function closeRequest(s: Hashing, node: number, call: bigint): [Hashing, Request | undefined] {
+    const request = s.requests.findLast(r => r.node === node && r.call === call);
+    return [{ ...s, requests: s.requests.filter(r => r !== request) }, request];
+}
+
+function putValue(s: Hashing, node: number, key: Uint8Array, value: string | undefined): Hashing {
+    const known = keyOf(s, node, textOf(key));
+    return known ? putCluster(s, node, c => ({ keys: changeKeys(c.keys, [{ key, place: known.place }], k => ({ ...k, value })) })) : s;
+}
+
 /* Of a client that stands in the picture; others only read and write. */
 function onAsked(s: Hashing, h: Happening, m: Asked): Hashing {
     const key = textOf(m.key);
@@ -203,19 +244,22 @@ function read(s: Hashing, h: Happening, of: Omit<Read, 'ns' | 'node' | 'event'>)
 
 function onAnswered(before: Hashing, h: Happening, m: Answered): Hashing {
     const [key, value] = [textOf(m.key), textOf(m.value)];
-    const s = changeCall(before, c => isOpen(c, h.node, key), { left: h.ns });
-    const cluster = clusterOf(s, h.node);
-    const known = cluster?.keys.find(shelf => shelf.has(key))?.get(key);
-    if (m.verb === Verb.SET && known) return putCluster(s, h.node, c => ({ keys: changeKeys(c.keys, [{ key: m.key, place: known.place }], k => ({ ...k, value })) }));
+    const [s, request] = closeRequest(changeCall(before, c => isOpen(c, h.node, key), { left: h.ns }), h.node, m.call);
+    const concurrent = request?.concurrent ?? [];
+    // Concurrent writes may take effect in either order, whichever is acknowledged first.
+    if (m.verb === Verb.SET) return putValue(s, h.node, m.key, concurrent.length > 0 ? undefined : value);
     if (m.verb !== Verb.GET) return s;
-    const right = known ? !m.absent && (known.value === undefined || known.value === value) : m.absent;
+    // A read may return the value from before it began, or that of any concurrent write.
+    const allowed = [request ? request.value : valueOf(s, h.node, key), ...concurrent];
+    const right = m.absent ? allowed.includes(null) : allowed.includes(value) || allowed.includes(undefined);
     return read(s, h, { key, how: right ? 'right' : 'wrong', from: m.from });
 }
 
 function onRefused(s: Hashing, h: Happening, m: Refused): Hashing {
     const key = textOf(m.key);
-    const next = changeCall(s, c => isOpen(c, h.node, key), { left: h.ns });
-    return m.verb === Verb.GET ? read(next, h, { key, how: 'refused', from: 0 }) : next;
+    const [next] = closeRequest(changeCall(s, c => isOpen(c, h.node, key), { left: h.ns }), h.node, m.call);
+    // A refused write may still have taken effect.
+    return m.verb === Verb.GET ? read(next, h, { key, how: 'refused', from: 0 }) : putValue(next, h.node, m.key, undefined);
 }
 
 function onAsks(s: Hashing, h: Happening, m: Asks): Hashing {
@@ -236,7 +280,7 @@ function onTrace(s: Hashing, h: Happening): Hashing {
         case 'hashing.Kept': return onKept(s, h, told as Kept);
         case 'hashing.Dropped': return onDropped(s, h, told as Dropped);
         case 'hashing.Where': return onWhere(s, h, told as Where);
-        case 'hashing.Asked': return onAsked(s, h, told as Asked);
+        case 'hashing.Asked': return onAsked(openRequest(s, h.node, told as Asked), h, told as Asked);
         case 'hashing.Answered': return onAnswered(s, h, told as Answered);
         case 'hashing.Refused': return onRefused(s, h, told as Refused);
         case 'hashing.NodeView': return onView(s, h, told as NodeView);
