@@ -16,9 +16,10 @@ task:
   goal: >-
     In this untrained model, the last word's query matches the key of “$favorite” best and the key of “$rival” second best.
     Give “$favorite” at least $high% of the attention while “$rival” keeps at least $low%.
+    The scale multiplies the attention scores, and the temperature controls how random the model's choice of the next word is.
   dials:
     - {name: scale, title: Score scale (multiplies each dot product), start: 0.18, min: 0.01, max: 1.5, step: 0.01}
-    - {name: temperature, title: Temperature of the prediction, start: "1", choices: ["0.2", "1", "5"]}
+    - {name: temperature, title: Temperature (randomness of the next word), start: "1", choices: ["0.2", "1", "5"]}
   prepare:
     - until: [{event: attention.Text, after: run}]
   workload:
@@ -39,7 +40,7 @@ task:
     - Set the score scale to $best.
   lesson: >-
     Small scores spread attention evenly, while large scores saturate softmax, so that one word gets nearly all the weight and the gradients become tiny.
-    Transformers therefore divide each dot product by √d, which is a scale of 0.18 here, and let training sharpen the weights where that helps.
+    You sharpened the attention by hand, but a real transformer fixes the scale at 1/√d, where d is the number of dimensions in a key, and relies on training to sharpen it.
   solution:
     settings: [scale=$best]
   mistakes:

@@ -17,8 +17,8 @@ task:
   # Each text has seven words. `looks` has a row of seven weights for each layer and query, so the rows of the last word
   # start at 42 and 91. The repeated word is the first and the fourth.
   variants:
-    - "text=the dog bit the man last night, word=the, weights=1, rule=the causal mask on, key=mask, allowed=true, fix=cut=1, how=disable layer 1"
-    - "text=my aunt met my uncle in town, word=my, weights=3, rule=both layers enabled, key=cut, allowed=0, fix=mask=false, how=turn off the causal mask"
+    - "text=the dog bit the man last night, word=the, weights=1, rule=the causal mask on, key=mask, allowed=true, fix=cut=1, how=set “Disabled layer” to 1"
+    - "text=my aunt met my uncle in town, word=my, weights=3, rule=both layers enabled, key=cut, allowed=0, fix=mask=false, how=set “Causal mask” to Off"
   goal: >-
     The word “$word” occurs twice in this text. Make the last word give exactly the same attention weight to both occurrences,
     in each layer of this untrained model. Keep $rule.
@@ -44,7 +44,7 @@ task:
   hints:
     - Both occurrences start with the same embedding, so something else must make their scores differ. The positional encoding tells attention how far apart two words are.
     - In layer 1, the causal mask lets the two occurrences collect information from different words. They therefore enter layer 2 with different vectors.
-    - Turn off the positional encoding, and $how.
+    - Set “Positional encoding” to Off, and $how.
   lesson: >-
     Attention itself ignores word order, because equal keys get equal scores wherever they are.
     A transformer learns about order from its positional encoding, and also from the causal mask, which shows each word a different part of the text.

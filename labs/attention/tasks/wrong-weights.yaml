@@ -47,7 +47,7 @@ task:
     - Switch between n1 and n2 above the text, and compare their weights. Do not look only at the last word.
     - Select an early word as the query, and see which words it attends to. Then try a text that repeats one word.
     - >-
-      Select the second word as the query on n1. If it attends to later words, the mask is missing. Otherwise, read “pie pie pie pie pie pie” and select the last word.
+      Select the second word as the query on n1. If it attends to later words, the mask is missing. Otherwise, choose “pie pie pie pie pie pie” from the Text menu and select the last word.
       Equal weights mean that positions are ignored, and much sharper weights than on n2 mean that the scaling is missing.
   lesson: >-
     Broken attention still produces plausible weights that add up to 100%, so it needs tests that isolate each part.

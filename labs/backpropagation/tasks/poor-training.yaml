@@ -1,5 +1,5 @@
 title: Training goes wrong
-promise: Find out why a network learns badly although its forward pass is correct.
+promise: Find out why a network learns badly even though its forward pass is correct.
 
 groups:
   - name: suspect
@@ -54,8 +54,8 @@ task:
     - Switch between n1 and n2 above the network. Compare their weights, their gradient checks and the chart “Gradient by layer”.
     - Check a gradient in layer 1 and in the output layer. Then train with a learning rate of 0, which should keep the gradients at about the same size.
     - >-
-      Train, and check a gradient in layer 1. If the two numbers differ, the error signals pass through the wrong weights.
-      If both are 0, the weights started at zero. If they agree but the gradients grow at a learning rate of 0, the steps add up their gradients.
+      Click “Train both for 30 steps” and then “Check a gradient in layer 1”. If the two numbers differ, the error signals pass through the wrong weights.
+      If both are 0, the weights started at zero. If they agree but the gradients grow at a learning rate of 0, the gradients accumulate from one step to the next.
   lesson: >-
     A bug in training rarely causes a crash, and the loss may even keep falling. Finite differences test the backward pass,
     but you must also inspect the initial weights and the gradients that each update uses.

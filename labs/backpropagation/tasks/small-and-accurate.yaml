@@ -36,7 +36,7 @@ task:
       found: "The number of hidden neurons was {network.sizes.1}."
   hints:
     - Watch the loss curve. If it falls slowly and smoothly, the steps are too small. If it jumps up and down, they are too large.
-    - Each hidden neuron contributes one straight edge to the decision boundary, so use as many as you may. A network this small tolerates a learning rate above 1.
+    - Each hidden neuron contributes one straight edge to the decision boundary, so use as many as the task allows. A network this small tolerates a learning rate above 1.
     - Use $most hidden neurons and a learning rate of $best.
   lesson: >-
     A learning rate that is too low makes slow progress, and one that is too high overshoots the minimum.

@@ -18,19 +18,22 @@ task:
     - "weights=3, data=circles, limit=0.002, ratio=1/500"
     - "weights=1, data=spirals, limit=0.005, ratio=1/200"
   goal: >-
-    Change the network so that the first layer's gradient stays below $ratio of the last layer's gradient for five training steps,
-    without becoming zero. The chart “Gradient by layer” shows both.
+    Change the network so that the first layer's gradient stays above zero but below $ratio of the output layer's gradient
+    for five training steps. The chart “Gradient by layer” shows both gradients.
   prepare:
     - until: [{event: backpropagation.Step}]
   conditions:
-    - text: The first layer's gradient is below 1/10 of the last layer's for five steps in a row
-      until: [{event: backpropagation.Step fade>0 fade<0.1, count: 5}]
-      unless: backpropagation.Step fade>=0.1
-      missing: The error signal loses little on its way back.
-    - text: The first layer's gradient is below $ratio of the last layer's for five steps in a row
+    - text: The first layer's gradient is above zero but below $ratio of the output layer's
+      until: [{event: backpropagation.Step, as: latest}]
+      unless: backpropagation.Network
+      check: "{latest.fade} > 0 and {latest.fade} < $limit"
+      missing: The network has not finished its next training step yet.
+      failed: "The ratio of the two gradients is {latest.fade}. It must be between 0 and $limit."
+      found: "The ratio of the two gradients fell to {latest.fade}."
+    - text: The ratio stays in that range for five steps in a row
       until: [{event: backpropagation.Step fade>0 fade<$limit, count: 5}]
       unless: backpropagation.Step fade>=$limit
-      missing: Too much of the error signal still reaches the first layer.
+      missing: The ratio has not stayed between 0 and $limit for five steps yet.
   hints:
     - On its way back, the error signal is multiplied by a weight and an activation slope in every layer.
     - The slope of tanh and of ReLU can reach 1, but the slope of the sigmoid is at most 0.25. You need many small factors.

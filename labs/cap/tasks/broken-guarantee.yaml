@@ -53,7 +53,7 @@ task:
     - Both clusters work on a healthy network. Test reads and writes on both sides of a partition, and read again after it heals.
     - Under “Latest responses”, the AP cluster (n1 to n3) must never show an error. The CP cluster (n4 to n6) must never return a stale value or the value of a write that it rejected.
     - >-
-      Split the network, and have Bob write “beach”. If n3 returns an error, it waits for every replica.
+      Split the network, and have Bob write “beach”. If n3 returns an error, the AP cluster is waiting for every replica.
       If n6 returns an error but holds “beach”, it applied the write too early, so click Heal and have Bob read.
       Otherwise, have Alice write “zoo” and have Bob read. Replica n6 then returns “park” without contacting a quorum.
   lesson: >-

@@ -14,6 +14,7 @@ task:
     - "slow=350, delay=350ms, limit=950, best=800"
   goal: >-
     In this CP cluster, a message normally takes 50 ms, but it takes about $slow ms when the network is congested.
+    The timeout covers only a replica's wait for the other replicas, so Bob's reads can take longer than the timeout.
     Choose a timeout so that no read fails during congestion, but Bob gets an error within $limit ms when a partition cuts off his replica.
   dials:
     - {name: timeout_ms, title: Quorum timeout, start: 2000, min: 50, max: 2000, step: 10, unit: ms}
@@ -22,7 +23,8 @@ task:
     - do: [do n4 ask n1 SET x park, do n5 ask n3 GET x]
       until: [{event: caller.Told, count: 2}]
   workload:
-    - do: [link all all --delay $delay --jitter 20ms, set n5 every_ms=500]
+    # A replica serves a client's reads one at a time, so reads that are sent more often would queue up.
+    - do: [link all all --delay $delay --jitter 20ms, set n5 every_ms=1000]
       until: [{event: caller.Asks node=n5, as: began}, {event: caller.Told node=n5, count: 8, then: set n5 every_ms=0}]
       within_ms: 30000
     - wait_ms: 3000

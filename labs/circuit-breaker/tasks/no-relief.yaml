@@ -36,19 +36,19 @@ task:
   conditions:
     - text: n4 sends the database more calls than its rules allow
       violated: breaker/$invariant
-      missing: So far, n4 has followed its rules. Try each kind of database fault for about ten seconds.
-      found: Open the linked event, and watch the breaker, to see which rule n4 breaks.
+      missing: So far, n4 has followed its rules. Try one fault at a time for about ten seconds. Pause the database, raise its latency, or make half of its calls fail.
+      found: Open the linked event to see which rule n4 broke. Each retry appears in the timeline as a breaker.TriesAgain event.
   answer: $bug
   causes:
     - name: only-errors
       text: The breaker ignores slow calls.
-      symptom: With that bug, the breaker stays closed although every call in its window is slow.
+      symptom: With that bug, the breaker stays closed even though every call in its window is slow.
     - name: ignores-timeouts
       text: The breaker does not count timeouts as failures.
       symptom: With that bug, the breaker would stay closed while the database is paused.
     - name: all-try
       text: The half-open breaker lets every call through.
-      symptom: With that bug, far more than three calls take threads each time the breaker becomes half-open.
+      symptom: With that bug, far more than three calls reach the database each time the breaker becomes half-open.
     - name: retry-storm
       text: Retries ignore the 20% limit.
       symptom: With that bug, n4 retries every failed call immediately, so the database receives far more calls than there are purchases.
@@ -56,7 +56,7 @@ task:
     - A database can be slow, stop responding, or return errors. Each kind of fault tests a different rule, so try one at a time.
     - >-
       When calls are slow, check whether the breaker opens. When the database is paused, count the busy threads while the breaker is half-open.
-      When half of the calls fail, check whether retries hide more failures from the breaker than their limit should allow.
+      When half of the calls fail, search the timeline for breaker.TriesAgain, and check whether n4 retries more than 20% of the purchases.
     - >-
       Pause the database for ten seconds. If the condition is met, the half-open breaker lets every call through.
       Otherwise, resume the database, wait for the breaker to close, and set the latency to 700 ms. If the breaker stays closed, it ignores slow calls.

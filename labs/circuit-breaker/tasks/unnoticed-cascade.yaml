@@ -46,7 +46,7 @@ task:
         - The frontend has rejected some page views, but not 20 yet.
   hints:
     - This breaker counts only errors and timeouts. How else can a database tie up the frontend's threads?
-    - The number of busy threads is the purchase rate times the latency. All 8 threads must be busy, but no call may time out.
+    - The number of busy threads is the purchase rate multiplied by the latency. All 8 threads must be busy, but no call may time out.
     - Leave the database running with an error rate of 0%. Set its latency to $slow ms, and wait a few seconds.
   lesson: >-
     At $rate purchases per second, a latency above $needed ms fills all 8 threads even though every call succeeds.

@@ -1,14 +1,12 @@
 title: Create a hot spot
-promise: Choose which servers leave the ring so that one server ends up with most of the keys.
+promise: Make one server on the ring end up with most of the keys.
 
 groups:
   - protocol: hashing
     count: 5
     settings: [points=1]
 
-controls:
-  - {kind: command, title: NODE leaves the ring, line: do NODE leave}
-  - {kind: command, title: NODE joins the ring, line: do NODE join}
+# The task needs no controls, because the stage has Leave and Join buttons for the selected server.
 
 task:
   kind: cause
@@ -26,8 +24,8 @@ task:
         - {event: hashing.Settled node=n$hot, as: settled}
       # The second comparison is true only if the ring has a third server.
       check: "{settled.keys} > 30 and {change.ring.now.nodes.2} > 0"
-      missing: [No server has left the ring yet., The keys are still moving.]
-      failed: "n$hot holds {settled.keys} keys. It needs at least 31, with no more than two servers off the ring."
+      missing: [n$hot still holds only its original keys., The keys are still moving.]
+      failed: "n$hot holds {settled.keys} keys. It needs at least 31, and at least three servers must be on the ring."
       found: "n$hot holds {settled.keys} keys."
     - text: The ring's settings do not change
       unless: setting
@@ -38,7 +36,7 @@ task:
   hints:
     - When a server leaves, all of its keys go to one other server. Which one?
     - Keys go to the next server clockwise, so look at the servers that come just before n$hot on the ring.
-    - Click Reset. Select n$a and make it leave the ring, and then do the same with n$b.
+    - Reset the task. Select n$a and click “Leave n$a”. Then select n$b and click “Leave n$b”.
   lesson: >-
     When each server has one position, a departing server hands its whole range to its successor, which can become a hot spot.
     With virtual nodes, those keys would be spread across all the remaining servers.

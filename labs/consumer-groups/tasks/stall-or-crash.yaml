@@ -61,7 +61,7 @@ task:
     - After a crash, the coordinator waits for the session timeout. The other consumers learn of the rebalance only from their next heartbeat, so a short interval helps with both stalls and crashes.
     - Set the heartbeat interval to 300 ms and the session timeout to $best ms.
   lesson: >-
-    The session timeout must exceed the longest stall plus one heartbeat interval, and a takeover needs up to one interval more than that timeout.
+    The session timeout must exceed the longest stall plus one heartbeat interval, and a takeover can take as long as the timeout plus one more interval.
     A group that tolerates longer stalls therefore always recovers more slowly from a crash.
   solution:
     settings: [session_ms=$best, heartbeat_ms=300]

@@ -11,7 +11,7 @@ task:
     - "limit=700, budget=150, best=500"
     - "limit=1500, budget=60, best=1200"
   goal: >-
-    To repair lost updates, each replica periodically sends its state to the other two, which is called anti-entropy.
+    To repair lost updates, each replica periodically sends its state to the other two. This process is called anti-entropy.
     Choose the interval so that the replicas converge within $limit ms after a partition heals, but exchange at most $budget messages in 10 seconds when idle.
   dials:
     - {name: interval_ms, title: Anti-entropy interval, start: 3000, min: 100, max: 3000, step: 50, unit: ms}

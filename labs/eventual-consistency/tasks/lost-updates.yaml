@@ -10,7 +10,7 @@ controls:
   - {kind: command, title: Set title, line: do NODE ask SET title by-NODE}
   - {kind: cut, title: Isolate}
   - {kind: heal, title: Heal}
-  - {kind: clock, title: Clock offset, setting: skew, min: 0, max: 600, step: 30, unit: s}
+  - {kind: command, title: Clock offset of NODE, line: clock NODE --skew VALUE, choices: [0s, 60s, 600s]}
 
 task:
   kind: diagnose
@@ -27,7 +27,7 @@ task:
   conditions:
     - text: An update that should have survived is lost
       violated: $broken
-      missing: No such update has been lost yet. It is normal for last write wins to discard one of two concurrent titles.
+      missing: No such update has been lost yet. The last-write-wins rule is expected to discard one of two concurrent titles, so that does not count.
   answer: $bug
   causes:
     - name: plain-counter
@@ -48,9 +48,9 @@ task:
       Add likes on both sides of a partition. Overwrite a title that came from a replica with a fast clock, and compare the timestamps.
       Delete the title while one replica is isolated for a while.
     - >-
-      Isolate n1, add a like at n1 and another at n2, and click Heal. If a like is lost, the likes are a single total.
+      Isolate n1, add a like at n1 and another at n2, and click Heal. If a like is lost, the likes are stored as a single total.
       Next, isolate n1, delete the title at n2, wait ten seconds, and click Heal. If the title returns, the deletion was forgotten.
-      Finally, set n1's clock offset to 600 s, and set the title at n1 and then at n2. If the second title loses, its timestamp was too low.
+      Finally, set n1's clock offset to 600s, and set the title at n1 and then at n2. If the second title loses, its timestamp was too low.
   lesson: >-
     Convergence means only that the replicas agree, and they can agree on the wrong state.
     A correct merge needs enough metadata, such as a count for each replica, timestamps that never go backward, and a record of each deletion (a tombstone).

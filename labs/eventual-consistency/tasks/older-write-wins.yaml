@@ -1,5 +1,5 @@
 title: The older write wins
-promise: Make last write wins keep the first of two writes.
+promise: Make the last-write-wins rule keep the earlier of two writes.
 
 groups:
   - {protocol: eventual, count: 3, settings: [anti_entropy_ms=1000]}
@@ -9,7 +9,7 @@ controls:
   - {kind: command, title: Write “Dusk” at n$b, line: do n$b ask SET title Dusk}
   - {kind: cut, title: Isolate}
   - {kind: heal, title: Heal}
-  - {kind: clock, title: Clock offset, setting: skew, min: 0, max: 600, step: 30, unit: s}
+  - {kind: command, title: Clock offset of NODE, line: clock NODE --skew VALUE, choices: [0s, 60s, 600s]}
 
 task:
   kind: cause
@@ -34,13 +34,13 @@ task:
       needs_previous: true
       until: [{event: eventual.Merged node=n$b now.key=title now.value=Dawn}]
       unless: eventual.Merged node=n$b now.key=title now.value!=Dawn
-      missing: n$b has not received a “Dawn” with a higher timestamp than its “Dusk”.
+      missing: n$b has not received a “Dawn” with a higher timestamp than its “Dusk”. If n$b sees “Dawn” first, it gives “Dusk” a higher timestamp, whatever the clocks say.
   hints:
-    - The replicas do not know which write came last. They compare timestamps, and each replica has its own clock.
-    - A fast clock is not enough, because a replica always picks a timestamp higher than any that it has seen. Keep n$b from seeing “Dawn” until it has accepted “Dusk”.
-    - Select n$a, set its clock offset to 600 s, and click Isolate. Write “Dawn”, write “Dusk”, and then click Heal.
+    - The replicas do not know which write came last. They compare timestamps from their own clocks, but a replica that has already seen a write always gives its next write a higher timestamp.
+    - You need both a fast clock and a partition. Give “Dawn” a timestamp in the future, and keep n$b from seeing it until n$b has accepted “Dusk”.
+    - Select n$a, set its clock offset to 600s, and click Isolate. Write “Dawn”, write “Dusk”, and then click Heal.
   lesson: >-
-    Last write wins keeps the write with the highest timestamp, which is not always the write that came last.
+    The last-write-wins rule keeps the write with the highest timestamp, which is not always the write that came last.
     When two replicas accept writes while they cannot reach each other, a fast clock can make them silently discard the newer one.
   solution:
     steps:

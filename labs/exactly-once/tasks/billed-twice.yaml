@@ -1,5 +1,5 @@
 title: Billed twice
-promise: Find out why a customer is billed twice although the pipeline is configured for exactly-once processing.
+promise: Find out why a customer is billed twice even though the pipeline is configured for exactly-once processing.
 
 groups:
   - name: broker

@@ -54,7 +54,7 @@ task:
       until: [{event: consumer.Read node=n4 key=0/1}, {event: consumer.Read node=n4 key=0/1, count: $repeats}]
       missing:
         - The worker has not written a bill for the $item yet.
-        - The worker has not written that bill often enough. If it has already committed the bill, reset the task.
+        - The worker has not written that bill enough times. If it has already committed the bill, reset the task.
     - text: The read_committed consumer receives the $item bill once
       until: [{event: consumer.Read node=n5 key=0/1}]
       missing: No transaction with that bill has been committed yet.

@@ -32,7 +32,7 @@ task:
   kind: tune
   variants: ["work=20, total=6, first=600, best=12", "work=10, total=3, first=600, best=26", "work=40, total=9, first=650, best=7"]
   goal: >-
-    A worker must bill 100 waiting orders at $work ms each, and it crashes once along the way.
+    A worker must bill 100 waiting orders. Each order takes $work ms, and the worker crashes once along the way.
     The read_committed consumer must receive every bill exactly once, the first within $first ms and the last within $total seconds.
   dials:
     - {name: guarantee, title: Processing guarantee, start: exactly-once, choices: [at-least-once, exactly-once]}

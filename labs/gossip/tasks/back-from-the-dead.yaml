@@ -16,7 +16,8 @@ task:
   variants: ["target=2, a=1, b=3, c=4", "target=3, a=1, b=2, c=4", "target=4, a=1, b=2, c=3"]
   goal: >-
     These nodes ping each other and gossip about which of them are alive. Make n$a declare n$target dead without killing n$target,
-    and then get n$target back into the cluster.
+    and then get n$target back into the cluster. Each row of the table shows what one node believes about the nodes in the columns.
+    A question mark means suspected, and a cross means dead.
   prepare:
     - until: [{event: gossip.Compared, count: 4, after: run}]
   conditions:
@@ -37,8 +38,8 @@ task:
     - Cutting one link is not enough. When a ping gets no answer, the sender asks other nodes to ping on its behalf.
     - Select n$target and cut its links to n$a, n$b and n$c. Wait until n$a's row shows n$target as dead, and then click Heal.
   lesson: >-
-    Indirect probes hide the failure of a single link, but no protocol can tell an isolated node from a crashed one.
-    A node that was wrongly declared dead rejoins by gossiping a higher incarnation number, which overrides the older claim.
+    A node that nobody can reach looks exactly like a crashed node, so the cluster can declare a healthy node dead.
+    That node rejoins by gossiping a higher incarnation number, which is a version number that overrides older claims about the node.
   solution:
     steps:
       - {do: link n$target n$a --cut, wait_ms: 3000}

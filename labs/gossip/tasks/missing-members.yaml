@@ -48,7 +48,7 @@ task:
     - Isolate a node and watch its column in the table. A question mark means suspected, and a cross means dead.
     - Compare an outage of a few seconds with one that lasts until both sides list each other as dead. Does the node recover from each of them?
     - >-
-      Isolate n2, and click Heal after three seconds. If n2 was dead without being suspected, one failed probe is enough.
+      Isolate n2, and click Heal after three seconds. If n2 was declared dead without being suspected first, the bug is that one failed probe is enough.
       If n2 stays suspected, it cannot refute the suspicion. If n2 recovers, isolate it for 20 seconds and click Heal again.
       If the cluster then stays split, nodes never contact dead members. After the last Heal, wait 20 seconds for the checker.
   lesson: >-

@@ -1,5 +1,5 @@
 title: The lamp that stays on
-promise: Get two records with the same key applied in the wrong order, although the producer hashes every key.
+promise: Get two records with the same key applied in the wrong order, even though the producer hashes every key.
 
 # The consumers come first, so that the picture's consumer 1 is n1.
 groups:
@@ -33,7 +33,7 @@ task:
     - lamp=porch, owner=3, more=4
     - lamp=garage, owner=1, more=5
   goal: >-
-    Leave the $lamp lamp on, although the last command sent to it is “off”.
+    Make the $lamp lamp end up on, even though the last command sent to it is “off”.
     The producer hashes every key, and each partition has its own consumer (consumer 1 is n1, and so on).
   prepare:
     - until: [{event: producer.Learned partitions=3, after: run}, {event: consumer.Began, count: 3, after: run}]
@@ -61,7 +61,7 @@ task:
     - Select n$owner and pause it. Send “on”, set the partition count to $more, and send “off”. Then resume n$owner.
   lesson: >-
     Adding partitions changes where many keys go, but the records that were already written stay where they are.
-    To preserve the order of each key, stop the producers and let the consumers catch up before you add partitions.
+    To keep each key's records in order, stop the producers and let the consumers catch up before you add partitions.
   solution:
     steps:
       - {do: pause n$owner, wait_ms: 2000}

@@ -57,7 +57,7 @@ task:
       symptom: In that case, each producer always sends a key to the same partition, but the two compute different hashes for that key.
     - name: grow-under-keys
       text: The number of partitions changed while the topic was in use.
-      symptom: In that case, a key keeps its hash, but older and newer records take that hash modulo different numbers.
+      symptom: In that case, a key keeps its hash, but the number after “mod” differs between older and newer records.
     - name: broker-moves
       text: The broker moves records to balance the load.
       symptom: A Kafka broker always stores a record in the partition that the producer chose.

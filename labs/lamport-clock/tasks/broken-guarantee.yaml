@@ -1,5 +1,5 @@
 title: Timestamps that cannot be trusted
-promise: Find the bug in three services that use Lamport clocks to sort their events and share a lock.
+promise: Find the bug in a group of services that use Lamport clocks to sort their events and share a lock.
 
 groups:
   - protocol: lamport
@@ -36,7 +36,7 @@ task:
       symptom: With that bug, both ends of a message would have the same timestamp.
     - name: receive-without-max
       text: A receiver ignores the message's timestamp.
-      symptom: With that bug, a receiver only adds one to its own clock, so a message can arrive with a smaller timestamp than it was sent with.
+      symptom: With that bug, a receiver only adds one to its own clock, so a receive event can get a smaller timestamp than the matching send event.
     - name: no-tiebreak
       text: Ties between equal timestamps are not broken by service ID.
       symptom: With that bug, two services would hold the lock only if their requests had the same timestamp.
@@ -51,7 +51,7 @@ task:
       If a timestamp decreases along an arrow, the receiver ignores timestamps. If both services get the lock, n2's reply overtook its request.
   lesson: >-
     Lamport timestamps put causes first only if every receiver moves its clock past the timestamp of each message.
-    Lamport's lock also needs each link to deliver messages in order, so that a reply proves that no earlier request is still in flight.
+    Lamport's lock also needs each link to deliver messages in order, because only then does a reply prove that no earlier request is still in flight.
   solution:
     steps:
       - {do: link n2 n1 --one-way --delay 20s --reorder 0, wait_ms: 3000}

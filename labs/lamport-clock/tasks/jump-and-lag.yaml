@@ -5,9 +5,8 @@ groups:
   - protocol: lamport
     count: 3
 
+# The stage has its own buttons for local events and messages.
 controls:
-  - {kind: command, title: Local event on NODE, line: do NODE note work}
-  - {kind: command, title: Send from n$busy to n$jumper, line: do n$busy send n$jumper}
   - {kind: clock, title: Wall clock offset, setting: skew, min: -10, max: 10, step: 1, unit: s}
 
 task:
@@ -18,7 +17,7 @@ task:
     - jumper=3, busy=1, idle=2
   goal: >-
     Make n$jumper's Lamport clock increase by exactly 5 in a single event.
-    Then create a later event that has a smaller timestamp.
+    Then create a later event, on any node, whose timestamp is smaller than n$jumper's timestamp after the jump.
   prepare:
     - do: link all all --delay 300ms --jitter 0
   conditions:
@@ -29,7 +28,7 @@ task:
       missing: No event has happened on n$jumper yet.
       failed: The last event moved n$jumper's clock from {jumped.own} to {jumped.number}, an increase of {gain}.
       found: The clock jumped from {jumped.own} to {jumped.number}.
-    - text: A later event gets a smaller timestamp
+    - text: A later event gets a timestamp below n$jumper's timestamp after the jump
       needs_previous: true
       until: [{event: lamport.Happened, as: later}]
       check: "{later.number} < {jumped.number}"
@@ -42,11 +41,11 @@ task:
       A receiver takes the larger of its own clock and the message's timestamp, and then adds one. Sending is an event too.
       Keep the third node out of the conversation, so that its clock stays low.
     - >-
-      Reset the task, select n$busy, record three local events, and send a message to n$jumper.
-      When the message has arrived, select n$idle and record a local event.
+      Reset the task, select n$busy, click “Record a local event” three times, and click “Send to n$jumper”.
+      When the message has arrived, select n$idle and click “Record a local event”.
   lesson: >-
-    A Lamport clock advances only through its own node's events and the messages that the node receives.
-    A later event can therefore have a smaller timestamp, but only if the two events are concurrent.
+    The clock jumped because a receiver sets its clock to max(its own clock, the message's timestamp) + 1.
+    A node that has not heard about the jump keeps its low clock, so a later event can have a smaller timestamp, but only if the two events are concurrent.
   solution:
     steps:
       - {do: [do n$busy note work, do n$busy note work, do n$busy note work], wait_ms: 2000}

@@ -14,7 +14,7 @@ task:
     - fast=420, slow=360, limit=1000, fast_by=420ms, slow_by=360ms, faulty=700ms, best=900
   goal: >-
     A hybrid logical clock jumps forward to each timestamp that it receives, unless that timestamp is more than a maximum offset ahead of its wall clock.
-    Choose an offset that works while n2's wall clock is $fast ms fast and n3's is $slow ms slow, and that protects n3 when n2's clock later drifts further ahead.
+    Normally, n2's wall clock is $fast ms fast and n3's is $slow ms slow. Choose a maximum offset that tolerates this skew but protects n3 when n2's clock drifts further ahead.
   dials:
     - {name: offset_ms, title: Maximum offset, start: 0, min: 0, max: 2000, step: 50, unit: ms}
   prepare:
@@ -38,7 +38,7 @@ task:
       found: "When n2's message arrived, n3's hybrid clock was {drifted.ahead_ns} ahead."
   hints:
     - A node compares each incoming timestamp with its own wall clock, not with the true time. Which two wall clocks are furthest apart?
-    - The offset must cover n2's error plus n3's error. It is also the furthest that another node can pull n3's hybrid clock ahead.
+    - The offset must cover n2's error plus n3's error. It also limits how far another node can pull n3's hybrid clock ahead.
     - Set the maximum offset to $best ms.
   lesson: >-
     The maximum offset must exceed the skew between any two healthy clocks, or effects can sort before their causes.

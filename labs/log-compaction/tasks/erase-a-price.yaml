@@ -34,6 +34,7 @@ task:
   goal: >-
     The $item price at offset $at should be 3.00, not 0.03, and the consumer has not started yet.
     Make the consumer read the correct price without ever seeing the wrong one, and keep the prices of the other items.
+    The broker's log cleaner compacts the log in the background, and each log segment holds four records.
   prepare:
     - do: do n2 send cola $cola tea $tea soup $soup cake 3.90
       until: [{event: kafka.Record offset=3}]
@@ -44,7 +45,7 @@ task:
         - {event: kafka.Cleaned offset=$at why=SUPERSEDED}
       missing:
         - The wrong price is still the latest record for $item.
-        - The log has a newer record for $item, but the cleaner has not read it yet.
+        - The log has a newer record for $item, but the cleaner cannot use it while it is in the active segment. Waiting will not change that.
     - text: The consumer reads the correct $item price
       until: [{event: consumer.Read key=$item value=3.00}]
       missing: The consumer has not read a $item price of 3.00 yet.
@@ -56,7 +57,7 @@ task:
       failed: Retention deleted a whole segment, including the only prices of the other items.
   hints:
     - The cleaner removes a record only after it has read a newer record with the same key. Which segment does the cleaner never read?
-    - Your correction is in the active segment. A segment holds four records here, and it closes when a fifth record arrives.
+    - Your correction is in the active segment, which is the one that receives new records. That segment closes when a fifth record arrives.
     - Click "Correct the $item price" once and "Send a milk price" four times. When offset $at has disappeared, click "Start the consumer".
   lesson: >-
     The cleaner never reads the active segment, so an old value stays in the log until the segment with its replacement has closed.

@@ -34,7 +34,7 @@ task:
     - bug=size-limit, flaw=, policy=delete, bytes=350, keep=86400000
   goal: >-
     This topic should keep each tombstone for a day, but a consumer that was briefly offline still shows a deleted key.
-    Make it happen with soup, and then identify the cause.
+    Reproduce the problem with the key “soup”, and then identify the cause.
   prepare:
     - do: do n2 send cake 3.90 soup 5.00 cola 2.50 tea 2.10
       until: [{event: consumer.Read offset=3, as: stocked}]
@@ -70,11 +70,11 @@ task:
     - Send four prices at a time, and look at the log after each click. Does the tombstone disappear together with the old soup price? Does the cake price survive?
     - >-
       Take the consumer offline, delete soup, and click "Send four prices" until the tombstone is gone. Then bring the consumer back online.
-      If the cake price is gone too, the topic deletes whole segments. Otherwise, a tombstone that vanishes after the first click
-      was removed on the cleaner's first visit, and one that lasts until the second click had too short a retention period.
+      If the cake price is gone too, the topic deletes whole segments. Otherwise, count your clicks. If the tombstone vanished after the first click,
+      the cleaner removed it on its first pass. If it lasted until the second click, its retention period is too short.
   lesson: >-
     A consumer learns about a deletion only by reading the tombstone, and a gap in the offsets causes no error.
-    Whatever removes a tombstone too early therefore leaves a slow consumer with a key that no longer exists.
+    If a tombstone is removed too early for any reason, a slow consumer keeps a key that no longer exists.
   solution:
     steps:
       - {do: set n3 paused=true, wait_ms: 1000}

@@ -25,7 +25,7 @@ task:
     - offline=7, offline_ms=7000, limit=10, rest_ms=3000, best=6500
     - offline=9, offline_ms=9000, limit=12, rest_ms=3000, best=8500
   goal: >-
-    Four prices arrive every second, and soup is deleted just as the consumer goes offline for $offline seconds.
+    Four prices arrive every second, and the key “soup” is deleted just as the consumer goes offline for $offline seconds.
     The consumer must still read the tombstone, but the tombstone must be gone $limit seconds after the deletion.
   dials:
     - {name: retention_ms, title: Tombstone retention, start: 1000, min: 0, max: 15000, step: 500, unit: ms}
@@ -61,7 +61,7 @@ task:
     - Set the segment size to 400 bytes and the tombstone retention to $best ms.
   lesson: >-
     Tombstone retention must cover the longest time that a consumer can be offline.
-    It is only a lower bound, because the cleaner waits for segments to close, so larger segments keep deleted keys in the log for longer.
+    The cleaner also waits for segments to close, so with large segments a tombstone can stay well beyond its retention period.
   solution:
     settings: [retention_ms=$best, segment_bytes=400]
   mistakes:

@@ -41,7 +41,7 @@ task:
       readings: [{as: lost, measure: forgotten}]
       check: "{lost} >= $records"
       missing: n$stale has not been elected. By default, the controller elects only members of the ISR.
-      failed: "When n$stale was elected, the number of acknowledged records that it lacked was {lost}."
+      failed: "When n$stale was elected, it was missing {lost} of the acknowledged records."
       found: "{lost} acknowledged records were lost."
     - text: The producer keeps using acks=all
       unless: producer.Sent acks!=-1

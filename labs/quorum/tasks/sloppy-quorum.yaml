@@ -16,21 +16,23 @@ task:
   kind: cause
   variants: ["a=1, b=2, c=3", "a=2, b=1, c=3", "a=3, b=1, c=2"]
   goal: >-
-    This cluster has N = 3 and R = W = 2, but it uses a sloppy quorum, so spare nodes in the writer's rack act as substitutes for unreachable replicas.
-    Get a write acknowledged with n$a in its quorum, and then get a stale read.
+    The replicas are n1 to n3, the writer is n6, and the reader is n7, with N = 3 and R = W = 2.
+    The quorum is sloppy, so two spare nodes in the writer's rack, n4 and n5, act as substitutes for unreachable replicas.
+    Get a new write acknowledged with n$a in its quorum, and then get a stale read.
   prepare:
-    - do: do n6 ask SET x v1 W 3
+    # The slow link keeps the target replica out of the first write's quorum, so the opening picture does not look like a solution.
+    - do: [link n6 n$a --delay 100ms, do n6 ask SET x v1]
       until: [{event: quorum.Stored, count: 3}]
-      wait_ms: 100
+      wait_ms: 300
     # The substitutes are farther from the reader, so a read prefers two reachable replicas.
     - do: [link all all --delay 100ms --jitter 5ms, link n7 n4 --delay 200ms, link n7 n5 --delay 200ms]
       wait_ms: 10
   conditions:
-    - text: The latest write is acknowledged with n$a in its quorum
+    - text: Your latest write is acknowledged with n$a in its quorum
       until:
         - {event: quorum.Confirmed key=x nodes=$a, catch: version = writes}
       unless: quorum.Writes key=x
-      missing: Click Write to send a new version. The quorum consists of the first two nodes that acknowledge it.
+      missing: Version 1 was written during setup, so click Write to send a new version. The quorum consists of the first two nodes that acknowledge it.
       found: Version {version} was acknowledged.
     - text: A later read returns an older version
       needs_previous: true
@@ -44,7 +46,7 @@ task:
       unless: setting
       failed: A setting was changed. Use only network faults.
   hints:
-    - A read is stale only if neither of its two replies comes from a node that has the write. How few replicas can have an acknowledged write?
+    - A read is stale only if neither of its two replies comes from a node that has the write. What is the smallest number of replicas that can hold an acknowledged write?
     - If the writer can reach only one replica, a substitute supplies the second acknowledgment. The reader can still reach the other two replicas.
     - Cut the writer's rack off from n$b and from n$c, and click Write. Then cut the reader off from n$a, and click Read.
   lesson: >-

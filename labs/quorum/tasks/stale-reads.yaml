@@ -49,11 +49,11 @@ task:
   hints:
     - A correct cluster fails every request that can reach only one replica. Test this for writes and for reads.
     - >-
-      Keep the write away from as many replicas as you can, and let the reader reach only those replicas.
+      Keep the write away from as many replicas as you can, and let the reader reach only the replicas that missed it.
       Then look at which nodes are listed under “write quorum” and “read quorum”. Only n1, n2 and n3 are replicas.
     - >-
       Cut the writer's rack off from n2 and n3, and click Write. If the write is acknowledged, cut the reader off from n1 and click Read.
-      The write quorum then lists either n1 alone or a substitute as well. If the write fails, click Heal and wait a few seconds.
+      The write quorum then lists either n1 alone or n1 and a substitute. If the write fails, click Heal and wait a few seconds.
       Cut the writer's rack off from n3 and the reader off from n1 and n2, and then click Write and Read. The read succeeds with only one reply.
   lesson: >-
     R + W > N prevents stale reads only if every request really waits for its full quorum among the same N replicas.

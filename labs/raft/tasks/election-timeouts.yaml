@@ -49,7 +49,7 @@ task:
       check: "{needless} = 0"
       failed: "The number of followers that timed out was {needless}."
   hints:
-    - A follower cannot tell a pause from a crash. What is the longest time that it can go without a heartbeat from a leader that is alive?
+    - A follower cannot tell a pause from a crash. What is the longest time that it can go without a heartbeat from a healthy leader?
     - The minimum should exceed the pause plus one heartbeat interval. The maximum must leave time for the election, but a narrow range causes split votes.
     - Set the minimum election timeout to $low ms and the maximum to $high ms.
   lesson: >-

@@ -43,7 +43,7 @@ task:
     - text: A limiter accepts more requests than its algorithm allows
       violated: limiter/$invariant
       missing: Both limiters have stayed within their limits so far.
-      found: Open the linked events to see which limiter it was, and then study its decisions in the table.
+      found: Open the linked events to see which limiter exceeded its limit, and then study its decisions in the table.
   answer: $bug
   causes:
     - name: no-cap
@@ -65,7 +65,7 @@ task:
       and a delay should not change the gateways' total.
     - >-
       Click "Send a burst across a boundary" and wait three seconds. If that meets the condition, the bucket gains a whole
-      second's tokens at once. Otherwise, set the delay to 50 ms and send a burst of 12. The gateways now accept too many requests
+      second's tokens at once. Otherwise, set “Gateway link delay” to 50ms and send a burst of 12. The gateways now accept too many requests
       because they overwrite each other's updates.
   lesson: >-
     A rate limiter needs a precise clock, and it must check and update its counter in one atomic step.

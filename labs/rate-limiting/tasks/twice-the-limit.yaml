@@ -28,8 +28,9 @@ task:
   kind: cause
   variants: ["limit=4, twice=8, rate=0.39", "limit=5, twice=10, rate=0.49", "limit=6, twice=12, rate=0.59"]
   goal: >-
-    The limiter n1 accepts $limit requests in each fixed 10-second window, and it has just accepted one.
+    The limiter n1 accepts $limit requests in each fixed 10-second window, and it has already accepted one request during setup.
     Make it accept $twice requests within 10 seconds without rejecting any.
+    The diagram for n1 draws each window as a box, so a window boundary passes whenever a new box begins.
   prepare:
     - wait_ms: 200
     - do: do n3 burst 1
@@ -39,7 +40,7 @@ task:
       until: [{event: limiter.Decision node=n1 outcome=admitted, as: latest}]
       readings: [{as: most, measure: worst-window on=n1, from: ready, to: latest}]
       check: "{most} >= $twice"
-      missing: You have not sent a request yet.
+      missing: n1 has not accepted any requests since the setup.
       failed: "So far, n1 has accepted at most {most} requests in any 10 seconds."
       found: "n1 accepted {most} requests within 10 seconds."
     - text: n1 rejects no requests
@@ -52,8 +53,8 @@ task:
     - Watch n1's counter for 10 seconds. When does it forget the requests that it has accepted?
     - The counter resets at each window boundary, no matter how recently the requests arrived. A 10-second interval can overlap two windows.
     - >-
-      Wait until n1's counter resets to 0, and then wait about six more seconds. Click "Send a burst of $limit",
-      and click it again as soon as the counter resets.
+      Wait until a new window begins in n1's diagram, and then wait about six more seconds. Click "Send a burst of $limit",
+      and click it again as soon as the counter resets to 0.
   lesson: >-
     A fixed window counter resets at each boundary, so a client can use two windows' allowances in quick succession.
     The sliding window log rejected the excess because it always counts the most recent 10 seconds.

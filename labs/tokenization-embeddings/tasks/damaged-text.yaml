@@ -14,13 +14,13 @@ task:
   kind: diagnose
   variants: [bug=no-bytes, bug=spaces-only]
   goal: >-
-    This tokenizer handles everyday English, but users report that decoding the tokens does not always restore their text.
+    This tokenizer uses GPT-4's vocabulary, which is called cl100k. It handles everyday English, but users report that decoding the tokens does not always restore their text.
     Find an input whose tokens (the colored boxes) are wrong, and then identify the bug.
   prepare:
     - do: do n1 encode the cat sat on the mat
       until: [{event: tokenization.Encoded}]
   conditions:
-    - text: The tokens of a text no longer spell that text
+    - text: Decoding the tokens does not restore the original text
       violated: tokenization/whole
       missing: Every text so far can be restored from its tokens.
   answer: $bug
@@ -30,7 +30,7 @@ task:
       symptom: With that bug, “King” and “king” would get the same token ID.
     - name: no-bytes
       text: The base vocabulary has only ASCII characters instead of all 256 bytes.
-      symptom: With that bug, rare English words are split correctly, but emoji and accented letters disappear.
+      symptom: With that bug, rare English words are split correctly, but an emoji disappears, and so does any word that contains an accented letter.
     - name: drops-spaces
       text: The spaces between words are discarded.
       symptom: With that bug, no token would start with ␣, and the decoded words would run together.

@@ -16,7 +16,7 @@ task:
     - "first=cl100k, newer=GPT-4, second=r50k, older=GPT-2, kind=source code, example=addEventListener"
     - "first=o200k, newer=GPT-4o, second=cl100k, older=GPT-4, kind=text in languages other than English, example=Здравствуйте"
   goal: >-
-    Find a word that is one token in the vocabulary of $newer ($first) but at least three tokens in that of $older ($second).
+    Find a word that is one token in $newer's vocabulary ($first) but at least three tokens in $older's vocabulary ($second).
     Type a word or pick an example, and then switch the vocabulary.
   prepare:
     - do: do n1 encode gooseberries
@@ -34,7 +34,7 @@ task:
       failed: The number of tokens in $second is only {split.count}. Switch back, and try another word.
       found: It takes {split.count} tokens.
   hints:
-    - A word becomes one token only if it is frequent in the tokenizer's training text. Common English words are frequent in all of them.
+    - A word becomes one token only if it is frequent in the tokenizer's training text. Common English words are single tokens in every vocabulary.
     - The vocabulary $first has many more tokens for $kind than $second has.
     - Select $first and tokenize “$example”. Then select $second.
   lesson: >-

@@ -37,7 +37,7 @@ task:
       missing: No participant has voted yet. Choose a crash point first, and then send a payment.
     - text: The balances no longer add up to 300
       violated: twopc/sum
-      missing: No finished payment has changed the total. Restart any crashed nodes so that the payment can finish.
+      missing: No finished payment has changed the total. A payment can finish only while every node is running. If the last payment has finished, try a different crash point.
   answer: $bug
   causes:
     - name: forget-vote
@@ -50,7 +50,7 @@ task:
       text: A participant that is in doubt aborts after a timeout.
       symptom: With that bug, a participant aborts while the coordinator is down, even if the others have committed.
     - name: ignore-no
-      text: The coordinator commits although a participant voted no.
+      text: The coordinator commits even though a participant voted no.
       symptom: With that bug, a single no vote would change the total without any crash.
   hints:
     - A participant that has voted yes must stay in doubt until it learns the decision. Test that with a crash of the coordinator and a crash of a participant.

@@ -20,18 +20,18 @@ task:
     - "bug=no-fsync, sync=never, flaw=, damage={erased} > 0"
     - "bug=no-checksum, sync=group, flaw=no-checksum, damage={recovered.replayed} > {acknowledged}"
   goal: >-
-    After a power failure, this database sometimes has an outdated or corrupt value. Make it happen, and then identify the cause.
+    After a power failure, this database sometimes loses an acknowledged write or returns a corrupt value. Make it happen, and then identify the cause.
     The disk has been slowed so that an fsync takes eight seconds instead of a few milliseconds.
   prepare:
-    - do: do n1 ask SET x 1
-      until: [{event: history.Invoke, as: began}, {event: history.Complete}]
+    # The log starts empty, because an acknowledged record that is not synced would give away one of the causes.
+    - until: [{event: kv.RecoveryDone, as: began, after: run}]
     - do: disk n1 --slow 8s
   conditions:
     - text: The database crashes while a log record is not yet on disk
       until: [{event: exit lost_bytes>0}]
       missing: No power failure has destroyed any unsynced data yet.
     # The durability checker exempts a database with sync=never, so each variant has its own comparison.
-    - text: Recovery leaves the database with an outdated or corrupt value
+    - text: After recovery, an acknowledged write is missing or a value is corrupt
       until: [{event: exit lost_bytes>0}, {event: kv.RecoveryDone, as: recovered}]
       readings:
         - {as: erased, measure: lost on=n1}
@@ -61,7 +61,7 @@ task:
       If the record was marked OK before it was synced, the database replies too early. If recovery replayed the partly written record, it ignores checksums.
   lesson: >-
     A database must reply only after fsync, and recovery must verify each record's checksum.
-    Together, these rules ensure that recovery discards every damaged record and that none of those records was acknowledged.
+    Together, these rules ensure that recovery discards every damaged record without losing an acknowledged write.
   solution:
     steps:
       - {do: do n1 ask SET x AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA, wait_ms: 3000}

@@ -38,7 +38,7 @@ task:
       found: "The database acknowledged {writes} writes."
     - text: No acknowledged write is lost
       check: "{erased} = 0"
-      failed: "The number of acknowledged writes that were lost was {erased}."
+      failed: "The database lost {erased} of the acknowledged writes."
     - text: The database takes at most 4 checkpoints in 10 seconds
       check: "{checkpoints} <= 4"
       found: "The number of checkpoints was {checkpoints}."

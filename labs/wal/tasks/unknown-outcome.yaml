@@ -59,7 +59,7 @@ task:
       Click "Cut before next fsync", "Increment $lost", and "Restart".
       Then click "Cut after next fsync", "Increment $kept", and "Restart".
   lesson: >-
-    A write becomes durable when fsync finishes, which is before the client hears about it.
+    A write becomes durable when fsync finishes, before the client receives the reply.
     A client that receives no reply cannot know whether its write took effect, so retrying an increment may apply it twice.
   solution:
     steps:
