@@ -42,7 +42,7 @@ task:
     - text: The last command sent to the $lamp lamp is “off”
       until: [{event: kafka.Record key=$lamp value=off}]
       unless: kafka.Record key=$lamp value=on
-      missing: Either nothing has been sent, or the last command was “on”.
+      missing: The latest command must be “off”.
     - text: A consumer applies “off”
       needs_previous: true
       until: [{event: consumer.Read key=$lamp value=off}]
