@@ -214,7 +214,7 @@ exercises:
 
   - name: count-the-ticket-sales
     after_beat: 5
-    situation: Now a G-counter tracks ticket sales for a show with one seat left. While replica B is cut off, two customers each try to buy a ticket.
+    situation: Now a G-counter tracks ticket sales for a show with one seat left. We will cut replica B off, and then two customers will each try to buy a ticket.
     ask: How many sales are recorded once the replicas converge?
     choices: ["0, because both customers are refused", "1, because a merge takes the maximum", "2, because a merge keeps both sales"]
     show: [tickets, customers]

@@ -83,7 +83,7 @@ beats:
     within_ms: 30000
     tell:
       - {of: published, pause: true, say: "The source could send its update directly to the other 15 nodes, but it would do all the work."}
-      - {of: first, pause: true, say: "In a [gossip protocol], the source tells one random peer per [round]. The number of peers is the [fanout]."}
+      - {of: first, pause: true, say: "In a [gossip protocol], the source tells one random peer per [round]. The number told per round is called the [fanout]."}
       - {of: second, at: round, pause: true, say: "Each newly informed node does the same for the next 20 rounds."}
     shot: {from: published, to: second, pace: 0.09}
 

@@ -113,7 +113,7 @@ beats:
         after: candidacy
     within_ms: 20000
     tell:
-      - {of: reset, say: "The leader's heartbeats reset each follower's [election timeout]. Timeouts are random, which makes tied elections rare."}
+      - {of: reset, pause: true, say: "The leader's heartbeats reset each follower's [election timeout]. Timeouts are random, which makes tied elections rare."}
       - {of: candidacy, pause: true, say: "The leader crashes. B times out first and becomes a [candidate]. Each election starts a new [term]."}
       - {of: first_win, at: count, pause: true, say: "B wins a majority. Each server has one vote per term, so no term has two leaders."}
     shot: {pace: 0.4}

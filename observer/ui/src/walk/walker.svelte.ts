@@ -236,7 +236,7 @@ export class Walker {
         }
         this.runs = !this.isQuick;
         if (this.isNow) this.at = now;
-        else if (!this.runs) this.at = shown ? new Shot(shown).from : (!this.isStarting && this.at) || now;
+        else if (!this.runs) this.at = shown && this.scene?.exercise === -1 ? new Shot(shown).from : (!this.isStarting && this.at) || now;
         if (shown && this.seenMs > liveLeastMs && (!this.runs || this.doneMs > afterMs) && !this.stopped) this.again();
     }
 
