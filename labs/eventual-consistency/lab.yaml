@@ -154,7 +154,7 @@ beats:
     tell:
       - {of: all_seven, at: orders, pause: true, say: "The separate counts preserve all seven likes, and the order of the merges does not matter."}
       - {of: repeated, at: repeat, pause: true, show: [repeat], say: "Repeating a merge is harmless, too. Data that merges this way is a conflict-free replicated data type, or [CRDT]."}
-    shot: {from: all_seven, to: repeated, pace: 0.09}
+    shot: {from: all_seven, to: repeated, pace: 0.09, explain: all_seven}
 
   - title: Only one seat
     show: [tickets, customers]

@@ -192,7 +192,7 @@ beats:
       - {of: pending, at: transaction, pause: true, say: "A [transaction] writes the bill and the offset atomically. Both stay pending until a [coordinator] commits or aborts them."}
       - {of: crashed_again, at: worker, pause: true, show: [name], say: "This worker also crashes, but it has a [transactional ID], which stays the same across restarts."}
       - {of: aborted, at: coordinator, pause: true, say: "When the worker restarts, the coordinator recognizes that ID and [aborts] both writes."}
-    shot: {from: pending, to: aborted, pace: 0.09}
+    shot: {from: pending, to: aborted, pace: 0.09, explain: crashed_again}
 
   - title: The second attempt
     show: [transactional-worker, name]
@@ -254,7 +254,7 @@ exercises:
       - ""
     tell:
       - {of: committed, at: emails, pause: true, say: "Kafka can abort writes to its own logs, but it cannot take back an email."}
-    shot: {to: committed, still: true}
+    shot: {to: committed, still: true, explain: rewritten}
 
 invariants:
   - {text: "An idempotent producer's records are stored once and in order", checker: kafka, invariant: once}

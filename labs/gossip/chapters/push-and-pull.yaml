@@ -37,10 +37,11 @@ beats:
         after: run
         as: started
         then: link all all --delay 50ms
+      - {event: start node=1, after: run, as: source_started}
     within_ms: 60000
     tell:
       - {of: started, at: source, say: "This cluster has 64 nodes, and the source is about to publish an update."}
-    shot: {to: started, still: true}
+    shot: {to: started, still: true, explain: source_started}
 
   - title: Asking instead of waiting
     show: [update1, update2, chart]

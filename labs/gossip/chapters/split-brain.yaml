@@ -43,10 +43,11 @@ beats:
     until:
       - {event: gossip.Compared, count: 5, after: run}
       - {event: receive Ack, count: 5, as: started}
+      - {event: start node=1, after: run, as: first_started}
     within_ms: 30000
     tell:
       - {of: started, at: n5, say: "These five nodes ping each other to detect failures, as in SWIM. So far, they all believe that E is alive."}
-    shot: {to: started, still: true}
+    shot: {to: started, still: true, explain: first_started}
 
   - title: Node E suspects the others
     show: [members, own, incarnation]

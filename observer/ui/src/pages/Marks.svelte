@@ -67,7 +67,7 @@
         <p class="fatesrow">{#each ['acc', 'shp', 'rej', 'new'] as const as fate (fate)}<svg width="22" height="22" aria-hidden="true"><FateMark {fate} x={11} y={11} /></svg>{/each} <EventLink id={1273} onjump={nothing} /></p></section>
     <section><h2>Controls <span>Each control shows the equivalent command.</span></h2>
         <Controls nodes={[node]} {controls} target={3} pace={1} settings={{ detector: 'fixed' }} drawer={false} narrow={false} onact={nothing} ontarget={nothing} ondrawer={nothing} />
-        <div class="cards3"><div class="slot">{#each slidersFor(controls, 'n3', 0.5, {}) as s (s.id)}<Slider {...s} twin onset={nothing} onhover={nothing} />{/each}</div><div class="slot"><NodeCard {node} flaws={['short-timeout']} /></div>
+        <div class="cards3"><div class="slot">{#each slidersFor(controls, 'n3', 0.5, {}) as s (s.id)}<Slider {...s} onset={nothing} onhover={nothing} />{/each}</div><div class="slot"><NodeCard {node} flaws={['short-timeout']} /></div>
             <ul class="icons">{#each Object.keys(paths) as name (name)}<li><Icon name={name as IconName} /> {name}</li>{/each}</ul></div></section>
     <section><h2>Palette <span>Text has a contrast ratio of at least 4.5:1 in both themes.</span></h2>
         <ul class="swatches">{#each swatches as name (name)}<li><svg viewBox="0 0 10 3" preserveAspectRatio="none" aria-hidden="true"><rect class={`sw-${name}`} width="10" height="3" /></svg><b class="mono">{name}</b>{roles[name]}</li>{/each}</ul></section>

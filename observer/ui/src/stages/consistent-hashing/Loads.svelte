@@ -22,7 +22,7 @@
     const percent = (share: number): string => `${Math.round(100 * share)}%`;
     const inside = $derived(insideOf(c).includes(target));
     const name = $derived(nodeName(target));
-    const deeds = $derived([inside ? ['Leave', `do ${name} leave`] : ['Join', `do ${name} join`], isAlive(s.nodes[target]) ? ['Kill −9', `kill ${name}`] : ['Restart', `restart ${name}`]] as const);
+    const deeds = $derived<[string, string][]>([inside ? ['Leave', `do ${name} leave`] : ['Join', `do ${name} join`], isAlive(s.nodes[target]) ? ['Kill −9', `kill ${name}`] : ['Restart', `restart ${name}`]]);
     // A lab starts its spare servers outside the ring, and `add` only enlarges the first cluster.
     const spare = $derived(c.ring ? c.members.find(node => !insideOf(c).includes(node) && isAlive(s.nodes[node])) : undefined);
     const grow = $derived(spare === undefined ? (c === s.clusters[0] ? { title: 'Start another server', line: 'add' } : undefined)
