@@ -312,4 +312,32 @@ describe.runIf(site !== '')('a site of plain files', () => {
             .getByRole('button', { name: /^Delete/, disabled: true })
             .waitFor();
     });
+
+    it('lets a student solve tasks and hand in a file that the installed program grades', async () => {
+        const { page, complaints } = await visitor();
+        const solved = page.getByRole('heading', { name: 'Solved' });
+        await page.goto(`${served.address}#/exercises`);
+        await page.getByLabel('Your name or student ID').fill('Student 2');
+        await page.getByRole('link', { name: /Two servers suspect each other/ }).click();
+        await page
+            .getByText(/still receives heartbeats/)
+            .first()
+            .waitFor();
+        const [, from = '', to = ''] = /Make (n\d) and (n\d)/.exec(await page.locator('.task').innerText()) ?? [];
+        await page.getByLabel('Target node').selectOption({ label: from });
+        await page.getByLabel(/Cut the link/).selectOption(to);
+        await solved.waitFor();
+        await go(page, '#/task/heartbeat/fast-and-accurate?set=interval_ms=40&set=timeout_ms=480');
+        await page.getByText(/Detection took/).waitFor();
+        await solved.waitFor();
+        await page.getByRole('link', { name: 'Back to the exercises' }).click();
+        await page.getByText('You have completed 2 of').waitFor();
+        const saving = page.waitForEvent('download');
+        await page.getByRole('button', { name: 'Save a file to hand in' }).click();
+        const file = join(artefacts, 'site.notebook');
+        await (await saving).saveAs(file);
+        const table = own.orrery('grade', file, '--csv', '--page', join(own.folder, 'grades.html'));
+        expect(table.split('\n')[1]).toBe(`"Student 2","${file}",1,1,2,0,""`);
+        expect(complaints).toEqual([]);
+    });
 });
