@@ -25,13 +25,13 @@ static struct {
 
 const struct opt grade_opts[] = {
     {"--assignment", OPT_TEXT, &given.assignment, "FILE",
-     "The items to grade and their points (default: one point for each task that anybody started)"},
+     "The assignment to grade (default: every task that appears in the files, at one point each)"},
     {"--csv", OPT_FLAG, &given.csv, NULL,
      "Print a CSV table with one row per student and one column per item"},
     {"--page", OPT_TEXT, &given.page, "FILE",
      "Where to write the table as a web page (default: grades.html)"},
     {"--site", OPT_TEXT, &given.site, "URL",
-     "The Orrery that opens the runs on that page (default: http://127.0.0.1:7400/)"},
+     "Base URL for the web page's links to the students' runs (default: http://127.0.0.1:7400/)"},
     {NULL, 0, NULL, NULL, NULL}};
 
 /* --- the columns --- */

@@ -28,7 +28,7 @@ const struct opt notebook_opts[] = {
     {"--recording", OPT_TEXT, &given.recording, "FILE",
      "The run to include (default: the last run that the notebook mentions)"},
     {"--save", OPT_TEXT, &given.save, "FILE",
-     "Save your predictions and solved tasks to a file, to hand in or to move elsewhere"},
+     "Save the notebook to a file that you can hand in or use on another machine"},
     {"--add", OPT_TEXT, &given.add, "FILE",
      "Add the contents of a file that was written with --save"},
     {NULL, 0, NULL, NULL, NULL}};

@@ -49,8 +49,8 @@ static const struct cli_command commands[] = {
      "tasks --assignment week1.yaml --site https://example.org/lab/\n"
      "tasks check heartbeat",
      tasks_opts, tasks_main, false,
-     "'tasks check' is for authors. It verifies that each task's solution passes, and that both "
-     "doing nothing and the listed mistakes fail."},
+     "'tasks check' is for authors. It runs each task's reference solution, which must pass. It "
+     "also runs an empty attempt and the task's sample mistakes, which must fail."},
     {"task", "Getting started", "LAB/NAME [FLAGS]",
      "Start a hands-on task: cause a failure, tune a system, or diagnose a bug",
      "task heartbeat/mutual-suspicion\n"
@@ -159,7 +159,7 @@ static const struct cli_command commands[] = {
      "notebook --add mine.notebook",
      notebook_opts, notebook_main, false, NULL},
     {"grade", "Recordings", "FILE... [--csv] [FLAGS]",
-     "Grade the notebooks that students handed in, by replaying their solutions",
+     "Grade students' notebooks by replaying their solutions",
      "grade handed-in/*.notebook\n"
      "grade handed-in/*.notebook --assignment week1.yaml --csv > week1.csv",
      grade_opts, grade_main, false,
