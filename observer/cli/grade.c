@@ -27,7 +27,7 @@ const struct opt grade_opts[] = {
     {"--assignment", OPT_TEXT, &given.assignment, "FILE",
      "The assignment to grade (default: every task that appears in the files, at one point each)"},
     {"--csv", OPT_FLAG, &given.csv, NULL,
-     "Print a CSV table with one row per student and one column per item"},
+     "Print a CSV table with one row per file and one column per item"},
     {"--page", OPT_TEXT, &given.page, "FILE",
      "Where to write the table as a web page (default: grades.html)"},
     {"--site", OPT_TEXT, &given.site, "URL",

@@ -13,13 +13,14 @@ enum { WIDTH = 100, NAME_COLUMNS = 11, FLAG_COLUMNS = 24 };
 const char help_about[] =
     "runs distributed protocols as real processes, lets you break them, and shows what happens";
 const char help_nodes[] =
-    "You can name nodes individually (n2 or 2), as a list (n1,n3), as a range (n1-n5), as 'all', "
+    "You can specify nodes individually (n2 or 2), as a list (n1,n3), as a range (n1-n5), as "
+    "'all', "
     "or by a role that 'orrery status' shows. A role such as 'leader' selects one node, and a "
     "plural such as 'followers' selects every node with that role.";
 const char help_exit_codes[] =
-    "The exit code is 0 for success, 1 if a run or a check failed or the running cluster refused "
-    "a command (for example, because the node does not exist), 2 for invalid usage or an "
-    "unreadable file, and 3 if a check was inconclusive.";
+    "Exit code 0 means success. Exit code 1 means that a run or check failed, or that the cluster "
+    "refused a command. Exit code 2 means invalid usage or an unreadable file. Exit code 3 means "
+    "that a check was inconclusive.";
 static const char help_patterns[] =
     "A PATTERN is an event type followed by conditions on the event's fields, which you can "
     "compare with =, !=, <, <=, > or >=. For example, 'receive Beat from=2' matches when a node "

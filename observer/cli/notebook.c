@@ -26,7 +26,7 @@ const struct opt notebook_opts[] = {
      "Export the notebook and one run as a single HTML page"},
     {"--name", OPT_TEXT, &given.name, "NAME", "Your name, which is shown on the exported page"},
     {"--recording", OPT_TEXT, &given.recording, "FILE",
-     "The run to include (default: the last run that the notebook mentions)"},
+     "The run to include (default: the most recent run in which you answered a question)"},
     {"--save", OPT_TEXT, &given.save, "FILE",
      "Save the notebook to a file that you can hand in or use on another machine"},
     {"--add", OPT_TEXT, &given.add, "FILE",

@@ -49,8 +49,9 @@ static const struct cli_command commands[] = {
      "tasks --assignment week1.yaml --site https://example.org/lab/\n"
      "tasks check heartbeat",
      tasks_opts, tasks_main, false,
-     "'tasks check' is for authors. It runs each task's reference solution, which must pass. It "
-     "also runs an empty attempt and the task's sample mistakes, which must fail."},
+     "'tasks check' is for authors. It verifies that each task's reference solution passes. It "
+     "also verifies that the task is not solved by doing nothing or by any of its sample wrong "
+     "solutions."},
     {"task", "Getting started", "LAB/NAME [FLAGS]",
      "Start a hands-on task: cause a failure, tune a system, or diagnose a bug",
      "task heartbeat/mutual-suspicion\n"
@@ -134,7 +135,7 @@ static const struct cli_command commands[] = {
      "share calm-otter --at 2.5s",
      share_opts, share_main, false, NULL},
     {"open", "Recordings", "LINK [--headless] [FLAGS]",
-     "Reproduce the run in a share link and continue from where it ends",
+     "Reproduce a run from a share link and continue where the run left off",
      "open \"$(orrery share calm-otter.orr)\"", link_opts, link_main, false, NULL},
     {"check", "Recordings", "FILE... [--consistency NAME] [--json]",
      "Check recordings or Jepsen histories for violations",
@@ -163,10 +164,11 @@ static const struct cli_command commands[] = {
      "grade handed-in/*.notebook\n"
      "grade handed-in/*.notebook --assignment week1.yaml --csv > week1.csv",
      grade_opts, grade_main, false,
-     "Each file gets a row, even if it is damaged or is not a notebook. The exit code is 1 if any "
+     "The table of results has a row for every file, even one that is damaged or is not a "
+     "notebook. The exit code is 1 if any "
      "file could not be graded."},
     {"gallery", "Recordings", "DIR [FILE...] [FLAGS]",
-     "Build a static website from the labs, or from recordings and submitted pages",
+     "Build a static website from the labs, or from recordings and exported notebooks",
      "gallery site\n"
      "gallery site calm-otter.orr --force\n"
      "gallery site handed-in/*.html",

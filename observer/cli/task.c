@@ -31,7 +31,7 @@ const struct opt tasks_opts[] = {
     {"--site", OPT_TEXT, &given.site, "URL",
      "Base URL for the assignment's link (default: http://127.0.0.1:7400/)"},
     {"--variants", OPT_WHOLE, &given.variants, "N",
-     "With 'check', how many students to simulate (default: 20)"},
+     "With 'check', the number of sample students whose variants are tested (default: 20)"},
     {NULL, 0, NULL, NULL, NULL}};
 
 const struct opt task_opts[] = {
