@@ -17,6 +17,8 @@ describe('cutting by drawing', () => {
         const there = crossed(links, [...across, ...across.slice().reverse()]);
         expect(there.map(p => p.join('-')).sort()).toEqual(['1-2', '1-3', '1-4', '1-5']);
         expect(crossed(links, [{ x: 0, y: 0 }, { x: 640, y: 2 }])).toEqual([]);
+        const upright = [{ pair: [1, 2] as Pair, a: { x: 5, y: 0 }, b: { x: 5, y: 10 } }];
+        expect(crossed(upright, [0, 5, 10].map(x => ({ x, y: 5 })))).toEqual([[1, 2]]); // One sample lies on the link.
     });
     it('is one command where it parts the cluster, else one for each link', () => {
         const partition: Pair[] = [[1, 3], [1, 4], [2, 3], [2, 4]];

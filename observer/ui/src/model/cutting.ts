@@ -16,9 +16,10 @@ function side(a: Point, b: Point, p: Point): number {
     return (b.x - a.x) * (p.y - a.y) - (b.y - a.y) * (p.x - a.x);
 }
 
-/** Whether two strokes cross; where one only touches the other's end, they do not. */
+/** Whether the stroke from a to b crosses the line from c to d. Touching an end of the line does not count, but
+ *  ending on the line does, because a pointer's samples can fall exactly on it. */
 export function crosses(a: Point, b: Point, c: Point, d: Point): boolean {
-    return side(a, b, c) * side(a, b, d) < 0 && side(c, d, a) * side(c, d, b) < 0;
+    return side(a, b, c) * side(a, b, d) < 0 && side(c, d, a) * side(c, d, b) <= 0;
 }
 
 export function pairOf(a: number, b: number): Pair {
