@@ -80,7 +80,7 @@ static bool read_lab_about(const struct labs *labs, const char *protocol, struct
         (void)snprintf(why, why_size, "there are %zu labs about %s; choose one of these: %.*s", n,
                        protocol, (int)names.len, (const char *)names.base);
     buf_free(&names);
-    return n <= 1 && labs_read(labs, found ? found : protocol, file, why, why_size);
+    return n <= 1 && labs_read_to_play(labs, found ? found : protocol, NULL, file, why, why_size);
 }
 
 static bool report(const struct lab_file *file, bool read, const char *why)
@@ -99,7 +99,8 @@ bool names_read_chapter(const char *lab, const char *chapter, struct lab_file *f
     chapter_split(lab, core);
     snprintf(name, sizeof name, "%s/%.100s", core, chapter);
     *file = (struct lab_file){0};
-    bool read = labs_open(&labs, why, sizeof why) && labs_read(&labs, name, file, why, sizeof why);
+    bool read = labs_open(&labs, why, sizeof why) &&
+                labs_read_to_play(&labs, name, NULL, file, why, sizeof why);
     return report(file, read, why);
 }
 
@@ -116,7 +117,7 @@ bool names_read_lab(const char *word, struct lab_file *file)
     else if (read && !named && sim_find(without_nickname(word)))
         read = read_lab_about(&labs, without_nickname(word), file, why, sizeof why);
     else if (read)
-        read = labs_read(&labs, word, file, why, sizeof why);
+        read = labs_read_to_play(&labs, word, NULL, file, why, sizeof why);
     if (read && is_path)
         labs_lend(word, file->lab->name);
     return report(file, read, why);

@@ -106,7 +106,7 @@ Orrery__Labs *tasks_find(const struct labs *labs, const char *which)
 bool task_load(const struct labs *labs, const char *name, const struct task_wish *wish,
                struct lab_file *file, char *why, size_t why_size)
 {
-    if (!labs_read_variant(labs, name, wish, file, why, why_size))
+    if (!labs_read_to_play(labs, name, wish, file, why, why_size))
         return false;
     if (file->n_faults)
         (void)snprintf(why, why_size, "%.*s",

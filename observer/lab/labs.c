@@ -162,7 +162,6 @@ static bool load(const char *path, const char *chapter, const struct task_wish *
         lab_lint(file);
     if (file->n_faults == 0)
         chapters_lint(path, file);
-    load_guide(path, file->lab);
     return true;
 }
 
@@ -224,6 +223,7 @@ bool lab_file_load(const char *path, const char *chapter, struct lab_file *file,
         chapter = name;
     if (!load(core, chapter, &(struct task_wish){0}, file, why, why_size))
         return false;
+    load_guide(core, file->lab);
     if (file->n_faults == 0 && labs_open(&s, none, sizeof none)) {
         if (!chapter)
             check_name(file, &s, core);
@@ -232,13 +232,7 @@ bool lab_file_load(const char *path, const char *chapter, struct lab_file *file,
     return true;
 }
 
-bool labs_read(const struct labs *s, const char *name, struct lab_file *file, char *why,
-               size_t why_size)
-{
-    return labs_read_variant(s, name, &(struct task_wish){0}, file, why, why_size);
-}
-
-bool labs_read_variant(const struct labs *s, const char *name, const struct task_wish *wish,
+static bool read_named(const struct labs *s, const char *name, const struct task_wish *wish,
                        struct lab_file *file, char *why, size_t why_size)
 {
     char core[LAB_NAME_MAX];
@@ -255,5 +249,22 @@ bool labs_read_variant(const struct labs *s, const char *name, const struct task
         lab_fault(file, file->lab->name,
                   "name is '%.40s': expected %s, the name of the lab's folder", file->lab->name,
                   core);
+    return true;
+}
+
+bool labs_read(const struct labs *s, const char *name, struct lab_file *file, char *why,
+               size_t why_size)
+{
+    return read_named(s, name, &(struct task_wish){0}, file, why, why_size);
+}
+
+bool labs_read_to_play(const struct labs *s, const char *name, const struct task_wish *wish,
+                       struct lab_file *file, char *why, size_t why_size)
+{
+    char core[LAB_NAME_MAX];
+    if (!read_named(s, name, wish ? wish : &(struct task_wish){0}, file, why, why_size))
+        return false;
+    chapter_split(name, core);
+    load_guide(labs_find(s, core)->path, file->lab);
     return true;
 }

@@ -30,8 +30,8 @@ const struct found_lab *labs_find(const struct labs *s, const char *name); /* Or
  * faults are in `file`. lab_file_free() it in any case. */
 bool labs_read(const struct labs *s, const char *name, struct lab_file *file, char *why,
                size_t why_size);
-/* The same, but a task is read with the given student's values. */
-bool labs_read_variant(const struct labs *s, const char *name, const struct task_wish *wish,
+/* The same, with the lab's guide. A task is read with the values in `wish`, which may be NULL. */
+bool labs_read_to_play(const struct labs *s, const char *name, const struct task_wish *wish,
                        struct lab_file *file, char *why, size_t why_size);
 /* The same of any file, or of a folder's lab.yaml. `chapter` selects one of its chapters, or is
  * NULL. */

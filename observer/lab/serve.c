@@ -180,7 +180,7 @@ static bool read_lab(struct served *s, const Orrery__Open *open, char *why, size
                                    .settings = (const char *const *)open->settings,
                                    .n_settings = open->n_settings};
     if (!labs_open(&labs, why, why_size) ||
-        !labs_read_variant(&labs, open->lab, &wish, &s->file, why, why_size))
+        !labs_read_to_play(&labs, open->lab, &wish, &s->file, why, why_size))
         return false;
     if (s->file.n_faults)
         snprintf(why, why_size, "%s has errors: run 'orrery labs check' to list them",

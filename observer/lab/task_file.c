@@ -249,7 +249,10 @@ static void list_file(void *ctx, const char *file_name)
     if (strcmp(file_name + length, ".yaml") != 0 || !task_exists(l->core_path, task))
         return;
     (void)snprintf(name, sizeof name, "%.39s/%s", l->lab, task);
-    lab_part_path(l->core_path, "tasks", task, path);
+    /* The static site has summaries, so that listing the tasks does not download them all. */
+    lab_part_path(l->core_path, "summaries", task, path);
+    if (!file_is_there(path))
+        lab_part_path(l->core_path, "tasks", task, path);
     if (!lab_read_file(&file, path, why, sizeof why))
         return;
     Orrery__TaskSummary summary = ORRERY__TASK_SUMMARY__INIT;

@@ -26,11 +26,27 @@ function labTexts(file) {
     return Object.fromEntries(names.map(name => [name, readFileSync(join(labs, name, file), 'utf8')]));
 }
 
-function chapterTexts() {
-    const folders = readdirSync(labs).flatMap(name => [join(name, 'chapters'), join(name, 'tasks')]).filter(folder => existsSync(join(labs, folder))).sort();
-    const paths = folders.flatMap(folder => readdirSync(join(labs, folder)).sort().map(file => join(folder, file)));
-    return Object.fromEntries(paths.map(path => [path, readFileSync(join(labs, path), 'utf8')]));
+/** The paths of the files in a subfolder of each lab. */
+function partsOf(subfolder) {
+    const folders = readdirSync(labs).map(name => join(name, subfolder)).filter(folder => existsSync(join(labs, folder))).sort();
+    return folders.flatMap(folder => readdirSync(join(labs, folder)).sort().map(file => join(folder, file)));
 }
+const textOf = path => readFileSync(join(labs, path), 'utf8');
+
+/** Only the keys that the list of tasks shows. */
+function summaryOf(task) {
+    const keys = task.match(/^(title|promise):.*\n( +\S.*\n)*/gm) ?? [];
+    return `${keys.join('')}task: {kind: ${/^ +kind: (cause|tune|diagnose)\b/m.exec(task)?.[1] ?? 'cause'}}\n`;
+}
+
+const chapterTexts = () => Object.fromEntries([
+    ...partsOf('chapters').map(path => [path, textOf(path)]),
+    ...partsOf('tasks').map(path => [path.replace('/tasks/', '/summaries/'), summaryOf(textOf(path))]),
+]);
+
+/* A first visit needs no task, and at most one guide. */
+const onDemand = [...Object.keys(labTexts('guide.md')).map(name => join(name, 'guide.md')), ...partsOf('tasks')]
+    .map(name => ({ name, to: `data/${name.replaceAll('/', '.')}`, bytes: readFileSync(join(labs, name)) }));
 
 /** By name: what it is, and where it will lie. One that a server takes for packed would reach the page unpacked. */
 function dataFiles() {
@@ -40,10 +56,8 @@ function dataFiles() {
 }
 const dataFile = (name, bytes) => ({ name, to: `data/${name.replace(/\.gz$/, '.packed')}`, bytes });
 
-const list = () => ({
-    mark, labs: labTexts('lab.yaml'), chapters: chapterTexts(), guides: labTexts('guide.md'),
-    data: Object.fromEntries(texts.map(({ name, to, bytes }) => [name, { size: bytes.length, url: to + asOf(bytes) }])),
-});
+const remote = files => Object.fromEntries(files.map(({ name, to, bytes }) => [name, { size: bytes.length, url: to + asOf(bytes) }]));
+const list = () => ({ mark, labs: labTexts('lab.yaml'), chapters: chapterTexts(), onDemand: remote(onDemand), data: remote(texts) });
 
 /** What a first lab calls of the module, and the rest, which comes when something of it is called. */
 async function split(whole) {
@@ -56,7 +70,7 @@ async function split(whole) {
         wasmSplit('--instrument', '-o', at('told'));
         const { firstCalls } = await vite.ssrLoadModule('/scripts/alone.ts');
         const module = new WebAssembly.Module(readFileSync(at('told')));
-        writeFileSync(at('calls'), await firstCalls({ ...list(), module }, url => texts.find(({ to }) => to === url).bytes));
+        writeFileSync(at('calls'), await firstCalls({ ...list(), module }, url => [...texts, ...onDemand].find(({ to }) => to === url).bytes));
         wasmSplit(`--profile=${at('calls')}`, '--export-prefix=%', '-o1', at('first'), '-o2', at('rest'));
         return [readFileSync(at('first')), readFileSync(at('rest'))];
     } finally {
@@ -93,4 +107,4 @@ await build({
     build: { outDir: out, emptyOutDir: true },
 });
 mkdirSync(join(out, 'data'));
-for (const { to, bytes } of [...Object.values(first), ...texts]) writeFileSync(join(out, to), bytes);
+for (const { to, bytes } of [...Object.values(first), ...texts, ...onDemand]) writeFileSync(join(out, to), bytes);

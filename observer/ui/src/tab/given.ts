@@ -6,8 +6,8 @@ export interface Given {
     module: WebAssembly.Module;
     mark: number; // another one for each module
     labs: Record<string, string>; // the text of each, by name
-    chapters?: Record<string, string>; // by path, such as raft/chapters/majority.yaml; includes the tasks
-    guides?: Record<string, string>; // the guide of each lab that has one, by name
+    chapters?: Record<string, string>; // by path, such as raft/chapters/majority.yaml; includes the tasks' summaries
+    onDemand?: Record<string, { size: number; url: string }>; // guides and tasks, by path
     data: Record<string, { size: number; url: string }>; // files that only some labs read
     base: string; // what those addresses are beside
 }
@@ -49,8 +49,8 @@ export function layOut(given: Given, waiting: <T>(what: () => T) => T): Files {
     };
     for (const [name, text] of Object.entries(given.labs)) lay(`${places.labs}/${name}/lab.yaml`.slice(1), text);
     for (const [path, text] of Object.entries(given.chapters ?? {})) lay(`${places.labs}/${path}`.slice(1), text);
-    for (const [name, text] of Object.entries(given.guides ?? {})) lay(`${places.labs}/${name}/guide.md`.slice(1), text);
-    for (const [name, { size, url }] of Object.entries(given.data)) files.lay(`${places.data}/${name}`.slice(1), new File(fetched(new URL(url, given.base).href, size, waiting), given.mark));
+    for (const [folder, remote] of [[places.labs, given.onDemand ?? {}], [places.data, given.data]] as const)
+        for (const [name, { size, url }] of Object.entries(remote)) files.lay(`${folder}/${name}`.slice(1), new File(fetched(new URL(url, given.base).href, size, waiting), given.mark));
     lay('proc/self/exe', 'orrery'); // by its date the observer knows what an older one has found
     files.layFolder(places.state.slice(1));
     return files;
