@@ -15,14 +15,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { NAME_COLUMN = 44, STUDENTS_MAX = 10000 };
+enum { NAME_COLUMN = 48 };
 
 static struct {
     bool json, headless, solution, terminal, no_open, ascii, sim;
     const char *student, *record, *assignment, *site;
     struct opt_list settings;
-    uint64_t port, variants;
-} given = {.port = PAGE_NO_PORT, .variants = 20, .site = PAGE_USUAL_URL};
+    uint64_t port, variant, variants;
+} given = {.port = PAGE_NO_PORT, .variants = TASK_VARIANTS, .site = PAGE_USUAL_URL};
 
 const struct opt tasks_opts[] = {
     {"--json", OPT_FLAG, &given.json, NULL, "Print the list as JSON"},
@@ -31,7 +31,7 @@ const struct opt tasks_opts[] = {
     {"--site", OPT_TEXT, &given.site, "URL",
      "Base URL for the assignment's link (default: http://127.0.0.1:7400/)"},
     {"--variants", OPT_WHOLE, &given.variants, "N",
-     "With 'check', the number of sample students whose variants are tested (default: 20)"},
+     "With 'check', test only the first N variants (default: all 20)"},
     {NULL, 0, NULL, NULL, NULL}};
 
 const struct opt task_opts[] = {
@@ -45,6 +45,8 @@ const struct opt task_opts[] = {
     {"--headless", OPT_FLAG, &given.headless, NULL,
      "Run the task unattended; exit with 0 only if it is solved"},
     {"--solution", OPT_FLAG, &given.solution, NULL, "With --headless, run the reference solution"},
+    {"--variant", OPT_WHOLE, &given.variant, "N",
+     "With --headless, run this variant (1 to 20) instead of your own"},
     {"--sim", OPT_FLAG, &given.sim, NULL, "Ignored, because tasks always run in the simulator"},
     {"--record", OPT_TEXT, &given.record, "FILE", "Write the recording to this file"},
     {"--no-open", OPT_FLAG, &given.no_open, NULL, "Print the page's URL without opening a browser"},
@@ -193,8 +195,8 @@ int tasks_main(const struct cli_command *c, int argc, char **argv)
     size_t checks = words.n > 0 && strcmp(words.words[0], "check") == 0;
     if (words.n > checks + 1)
         return cli_bad_usage(c, "tasks takes the name of one lab");
-    if (given.variants < 1 || given.variants > STUDENTS_MAX)
-        return cli_bad_usage(c, "--variants must be between 1 and 10000");
+    if (given.variants < 1 || given.variants > TASK_VARIANTS)
+        return cli_bad_usage(c, "--variants must be between 1 and 20");
     if (!labs_open(&labs, why, sizeof why))
         return cli_fail(EXIT_BAD_USAGE, "%s", why);
     Orrery__Labs *found = tasks_find(&labs, words.n > checks ? words.words[checks] : NULL);
@@ -304,6 +306,7 @@ static int start(const struct labs *labs, const char *name)
     char why[1600];
     task_learner_read(&learner, notebook_path(), name, given.student);
     const struct task_wish wish = {.student = learner.student,
+                                   .variant = (uint32_t)given.variant,
                                    .settings = given.settings.items,
                                    .n_settings = given.settings.n};
     bool read = task_load(labs, name, &wish, &file, why, sizeof why);
@@ -332,6 +335,8 @@ int task_main(const struct cli_command *c, int argc, char **argv)
     if (words.n == 0 || !strchr(words.words[0], '/'))
         return cli_bad_usage(c,
                              "task needs a name of the form LAB/NAME; 'orrery tasks' lists them");
+    if (given.variant && (!given.headless || given.variant > TASK_VARIANTS))
+        return cli_bad_usage(c, "--variant needs --headless and a number from 1 to 20");
     if (given.solution && (!given.headless || given.settings.n))
         return cli_bad_usage(c, "--solution needs --headless, and cannot be combined with --set");
     if (!labs_open(&labs, why, sizeof why))

@@ -27,6 +27,6 @@ bool task_load_for(const struct labs *labs, const char *name, const struct task_
                    size_t why_size);
 
 /* task_check.c: plays every script of a task on many variants. Returns the exit code. */
-int tasks_check(const struct labs *labs, const Orrery__Labs *tasks, uint32_t students);
+int tasks_check(const struct labs *labs, const Orrery__Labs *tasks, uint32_t variants);
 
 #endif

@@ -86,27 +86,26 @@ static bool check_variant(struct checking *c)
     return fine;
 }
 
-static bool check_task(const struct labs *labs, const char *name, uint32_t students)
+static bool check_task(const struct labs *labs, const char *name, uint32_t variants)
 {
-    char student[32];
-    struct checking c = {.labs = labs, .name = name, .wish.student = student};
-    for (uint32_t i = 1; i <= students; i++) {
-        (void)snprintf(student, sizeof student, "s%u", i);
+    struct checking c = {.labs = labs, .name = name};
+    for (uint32_t i = 1; i <= variants; i++) {
+        c.wish.variant = i;
         if (check_variant(&c))
             continue;
-        cli_fail(0, "%s --student %s: %s", name, student, c.why);
+        cli_fail(0, "%s --variant %u: %s", name, i, c.why);
         return false;
     }
-    printf("%s passed on %u variant%s\n", name, students, students == 1 ? "" : "s");
+    printf("%s passed on %u variant%s\n", name, variants, variants == 1 ? "" : "s");
     (void)fflush(stdout);
     return true;
 }
 
-int tasks_check(const struct labs *labs, const Orrery__Labs *tasks, uint32_t students)
+int tasks_check(const struct labs *labs, const Orrery__Labs *tasks, uint32_t variants)
 {
     size_t failed = 0;
     for (size_t i = 0; i < tasks->n_tasks; i++)
-        failed += !check_task(labs, tasks->tasks[i]->name, students);
+        failed += !check_task(labs, tasks->tasks[i]->name, variants);
     printf("%zu tasks, %zu failed\n", tasks->n_tasks, failed);
     return failed ? EXIT_RUN_FAILED : EXIT_DONE;
 }

@@ -173,8 +173,7 @@ static bool parse_with_values(struct lab_file *file, const char *path, struct bu
 {
     Orrery__Task *task = parse(file, path, text);
     if (task && task->n_variants) {
-        uint64_t index = wish->variant ? wish->variant - 1 : draw;
-        substitute_variant(text, task->variants[index % task->n_variants]);
+        substitute_variant(text, task->variants[draw % task->n_variants]);
         task = parse(file, path, text);
     }
     if (!turn_dials(task, wish, why, why_size))
@@ -186,12 +185,22 @@ static bool parse_with_values(struct lab_file *file, const char *path, struct bu
     return turn_dials(parse(file, path, text), wish, why, why_size);
 }
 
+/* The random number from which a variant's values and seed are taken. */
+static uint64_t draw_of_variant(const char *lab, const char *task, const struct task_wish *wish)
+{
+    char name[16];
+    uint64_t own = hash_letters(hash_letters(task_student_key(wish->student), lab), task) >> 32;
+    uint32_t variant = wish->variant ? wish->variant : 1 + (uint32_t)(own % TASK_VARIANTS);
+    (void)snprintf(name, sizeof name, "s%u", variant);
+    return hash_letters(hash_letters(hash_letters(0, name), lab), task);
+}
+
 bool task_read(const char *core_path, const Orrery__Lab *core, const char *task,
                const struct task_wish *wish, struct lab_file *into, char *why, size_t why_size)
 {
     char path[LAB_PATH_MAX];
     struct buf saved = {0}, text = {0};
-    uint64_t draw = hash_letters(hash_letters(task_student_key(wish->student), core->name), task);
+    uint64_t draw = draw_of_variant(core->name, task, wish);
     *into = (struct lab_file){0};
     lab_part_path(core_path, "tasks", task, path);
     bool read = file_read(path, LAB_FILE_MAX, &saved, why, why_size);

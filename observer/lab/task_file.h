@@ -9,10 +9,12 @@
 #include "lab/read.h"
 #include "session.pb-c.h"
 
-enum { TASK_RUNS_MAX = 20, TASK_STUDENT_MAX = 200 };
+/* Every task has TASK_VARIANTS variants, each with a fixed seed and fixed values. There are so few
+ * that all of them can be checked, so no student gets one that cannot be solved. */
+enum { TASK_VARIANTS = 20, TASK_RUNS_MAX = 20, TASK_STUDENT_MAX = 200 };
 
 struct task_wish {
-    const char *student;         /* Selects the variant and the seed. May be NULL. */
+    const char *student;         /* Selects the variant. May be NULL. */
     uint32_t variant;            /* From 1; overrides the student's variant unless it is 0. */
     const char *const *settings; /* DIAL=VALUE. Other dials keep their starting values. */
     size_t n_settings;

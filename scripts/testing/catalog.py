@@ -49,7 +49,6 @@ THREADED_UNITS = re.compile(r"test_(loop|ring|disk)(_|$)")
 SIM_SEEDS = 500  # Unless tests/sim/PROTOCOL.txt has a `seeds` line.
 SIM_SEEDS_TO_CATCH_A_BUG = 1000
 SIM_SEEDS_SANITIZED = 25
-TASK_VARIANTS = 6
 
 
 class Suite(enum.Enum):
@@ -204,9 +203,9 @@ class Catalog:
             yield from play(f"{lab}/chapter/{file.stem}", lab, f"--chapter={file.stem}")
         for file in self.find("labs/*/tasks/*.yaml"):
             task = f"{file.parents[1].name}/{file.stem}"
-            check: list[str | Path] = [self.orrery, "tasks", "check", task, "--variants"]
-            yield Test(f"labs/{task}/first-variant", [*check, "1"], Suite.DEFAULT)
-            yield Test(f"labs/{task}/more-variants", [*check, str(TASK_VARIANTS)], Suite.EXTENDED)
+            check: list[str | Path] = [self.orrery, "tasks", "check", task]
+            yield Test(f"labs/{task}/first-variant", [*check, "--variants", "1"], Suite.DEFAULT)
+            yield Test(f"labs/{task}/all-variants", check, Suite.EXTENDED)
         for script in self.find("tests/labs/grade.py"):
             yield Test("labs/grading", [sys.executable, "-B", script], Suite.DEFAULT)
         for script in self.find("tests/labs/classes.py"):

@@ -18,7 +18,7 @@ describe('tasks', () => {
         const solved = panel.getByRole('heading', { name: 'Solved' });
         const assignment = `#/exercises?title=Week+1&item=${cause}:2&item=${tune}:3&item=${diagnose}:1`;
         await visit(page, own.address, assignment);
-        await page.getByLabel('Your name or student ID').fill('Student 1');
+        await page.getByLabel('Your name or student ID').fill('Student 3'); // This name's hidden bug is the wall clock.
         await page.getByRole('link', { name: /Two servers suspect each other/ }).click();
 
         await panel
@@ -65,7 +65,7 @@ describe('tasks', () => {
         const file = join(own.folder, 'handed-in');
         await (await saving).saveAs(file);
         const table = own.orrery('grade', file, '--csv', '--page', join(own.folder, 'grades.html'));
-        expect(table.split('\n')[1]).toBe(`"Student 1","${file}",1,1,1,3,1,""`);
+        expect(table.split('\n')[1]).toBe(`"Student 3","${file}",1,1,1,3,1,""`);
         await go(page, '#/');
         await page.getByRole('link', { name: /Heartbeats.*3 of 3 tasks/ }).waitFor();
         expect(complaints).toEqual([]);
