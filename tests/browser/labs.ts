@@ -45,10 +45,12 @@ export function expectWholeWalk(lab: Part, walked: Walked): void {
     expect(Math.abs(lab.seconds / seconds - 1), claim).toBeLessThan(0.2);
 }
 
+let recordings = 0; // Each gets its own file, because the observer may still have an earlier one open.
+
 /** Plays the lab in the simulator, opens its recording in the page, and returns the path of the recording. */
 export async function openRecording(observer: Observer, page: Page, lab: Part): Promise<string> {
     const folder = join(observer.folder, 'orrery', 'recordings');
-    const name = `${lab.name.replace('/', '-')}-${page.viewportSize()?.width}.orr`;
+    const name = `${lab.name.replace('/', '-')}-${page.viewportSize()?.width}-${++recordings}.orr`;
     mkdirSync(folder, { recursive: true });
     const part = lab.name.includes('/') ? [] : ['--chapter', 'core'];
     observer.orrery('run', lab.name, ...part, '--sim', '--headless', '--seed', seed, '--record', join(folder, name));
