@@ -13,18 +13,18 @@ struct agents_given {
 
 #define AGENTS_OPTS(given)                                                                         \
     {"--agents", OPT_TEXT, &(given).where, "ADDRESS:PORT",                                         \
-     "Listen on this address for remote agents, which then run the nodes (or set "                 \
+     "Run the nodes on remote agents, which connect to this address (environment variable: "       \
      "ORRERY_AGENTS)"},                                                                            \
         KEY_OPT(given),                                                                            \
     {                                                                                              \
         "--raw-clocks", OPT_FLAG, &(given).raw_clocks, NULL,                                       \
-            "Use the timestamps of other machines without correcting for clock offset"             \
+            "Use timestamps from other machines without correcting for clock offset"               \
     }
 
 #define KEY_OPT(given)                                                                             \
     {                                                                                              \
         "--key-file", OPT_TEXT, &(given).key_file, "FILE",                                         \
-            "File that contains the cluster's shared key (or set "                                 \
+            "File that contains the cluster's shared key (environment variable: "                  \
             "ORRERY_CLUSTER_KEY_FILE)"                                                             \
     }
 

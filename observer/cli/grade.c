@@ -25,13 +25,14 @@ static struct {
 
 const struct opt grade_opts[] = {
     {"--assignment", OPT_TEXT, &given.assignment, "FILE",
-     "The assignment to grade (default: every task that appears in the files, at one point each)"},
+     "The assignment to grade (default: every task that appears in the files, each worth one "
+     "point)"},
     {"--csv", OPT_FLAG, &given.csv, NULL,
-     "Print a CSV table with one row per file and one column per item"},
+     "Print a CSV table with one row per file and one column per task or lab"},
     {"--page", OPT_TEXT, &given.page, "FILE",
-     "Where to write the table as a web page (default: grades.html)"},
+     "Write the results to this HTML file (default: grades.html)"},
     {"--site", OPT_TEXT, &given.site, "URL",
-     "Base URL for the web page's links to the students' runs (default: http://127.0.0.1:7400/)"},
+     "Base URL for the links in the HTML file (default: http://127.0.0.1:7400/)"},
     {NULL, 0, NULL, NULL, NULL}};
 
 /* --- the columns --- */

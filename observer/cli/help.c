@@ -15,7 +15,7 @@ const char help_about[] =
 const char help_nodes[] =
     "You can specify nodes individually (n2 or 2), as a list (n1,n3), as a range (n1-n5), as "
     "'all', "
-    "or by a role that 'orrery status' shows. A role such as 'leader' selects one node, and a "
+    "or by role (see 'orrery status'). A role such as 'leader' selects one node, and a "
     "plural such as 'followers' selects every node with that role.";
 const char help_exit_codes[] =
     "Exit code 0 means success. Exit code 1 means that a run or check failed, or that the cluster "

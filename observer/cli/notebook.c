@@ -23,14 +23,13 @@ static struct {
 
 const struct opt notebook_opts[] = {
     {"--export", OPT_TEXT, &given.out, "FILE",
-     "Export the notebook and one run as a single HTML page"},
+     "Export your notebook, along with a recorded run, as a single HTML page"},
     {"--name", OPT_TEXT, &given.name, "NAME", "Your name, which is shown on the exported page"},
     {"--recording", OPT_TEXT, &given.recording, "FILE",
-     "The run to include (default: the most recent run in which you answered a question)"},
+     "With --export, the run to include (default: the last run in which you made a prediction)"},
     {"--save", OPT_TEXT, &given.save, "FILE",
      "Save the notebook to a file that you can hand in or use on another machine"},
-    {"--add", OPT_TEXT, &given.add, "FILE",
-     "Add the contents of a file that was written with --save"},
+    {"--add", OPT_TEXT, &given.add, "FILE", "Merge a file created with --save into your notebook"},
     {NULL, 0, NULL, NULL, NULL}};
 
 static size_t size_of(const Orrery__Notebook *book)

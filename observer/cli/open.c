@@ -16,7 +16,7 @@ static struct {
 
 const struct opt open_opts[] = {
     {"--port", OPT_WHOLE, &given.port, "NUMBER",
-     "Port for the web page (default: the first free port from 7400)"},
+     "Port for the web page (default: the first free port, starting at 7400)"},
     {"--host", OPT_TEXT, &given.host, "ADDRESS",
      "Listen on this address instead of loopback, so that other machines can open the page"},
     {"--no-open", OPT_FLAG, &given.no_open, NULL, "Print the page's URL without opening a browser"},

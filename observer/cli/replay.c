@@ -27,7 +27,7 @@ const struct opt replay_opts[] = {
      "Which incarnation to re-execute if the node was restarted (default: the latest)"},
     {"--page", OPT_FLAG, &given.page, NULL, "Open the recording in the browser"},
     {"--port", OPT_WHOLE, &given.port, "NUMBER",
-     "Port for the web page (default: the first free port from 7400)"},
+     "Port for the web page (default: the first free port, starting at 7400)"},
     {"--no-open", OPT_FLAG, &given.no_open, NULL, "Print the page's URL without opening a browser"},
     {"--all", OPT_FLAG, &given.all, NULL,
      "Print every event as a line of text instead of a diagram"},

@@ -45,7 +45,7 @@ const struct opt run_opts[] = {
     LECTURE_OPTS(given.watch, given.url),
     {"--no-open", OPT_FLAG, &given.no_open, NULL, "Print the page's URL without opening a browser"},
     {"--port", OPT_WHOLE, &given.port, "NUMBER",
-     "Port for the web page (default: the first free port from 7400)"},
+     "Port for the web page (default: the first free port, starting at 7400)"},
     {"--sim", OPT_FLAG, &given.sim, NULL, "Run in the simulator instead of as real processes"},
     {"--nodes", OPT_WHOLE, &given.nodes, "N", "Number of nodes (default: depends on the lab)"},
     {"--pace", OPT_DECIMAL, &given.pace, "FACTOR",

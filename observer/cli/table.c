@@ -30,7 +30,7 @@ static const struct cli_command commands[] = {
      "'labs reference' (alias: 'labs words') lists the settings, events, checks and measures that "
      "a lab can use."},
     {"run", "Getting started", "LAB [--headless] [FLAGS]",
-     "Open a lab: a guided walkthrough in which you predict what a real run will do",
+     "Open a guided lab, in which you predict what a cluster will do",
      "run heartbeat\n"
      "run wal --sim --seed 7\n"
      "run heartbeat --chapter phi-accrual\n"
@@ -49,9 +49,8 @@ static const struct cli_command commands[] = {
      "tasks --assignment week1.yaml --site https://example.org/lab/\n"
      "tasks check heartbeat",
      tasks_opts, tasks_main, false,
-     "'tasks check' is for authors. It verifies that each task's reference solution passes. It "
-     "also verifies that the task is not solved by doing nothing or by any of its sample wrong "
-     "solutions."},
+     "'tasks check' is for task authors. It verifies that the reference solution passes. It also "
+     "verifies that an empty solution fails, as do the task's sample mistakes."},
     {"task", "Getting started", "LAB/NAME [FLAGS]",
      "Start a hands-on task: cause a failure, tune a system, or diagnose a bug",
      "task heartbeat/mutual-suspicion\n"
@@ -117,7 +116,7 @@ static const struct cli_command commands[] = {
      "recordings delete two-leaders.orr",
      recordings_opts, recordings_main, false, NULL},
     {"replay", "Recordings", "FILE [--page | --rerun NODE [--to EVENT]]",
-     "Play back a recording, or re-execute one node from its recorded inputs",
+     "Play back a recording, or rerun one node using its recorded inputs",
      "replay calm-otter.orr\n"
      "replay calm-otter.orr --page\n"
      "replay calm-otter.orr --rerun n2 --to e1323",
@@ -135,7 +134,7 @@ static const struct cli_command commands[] = {
      "share calm-otter --at 2.5s",
      share_opts, share_main, false, NULL},
     {"open", "Recordings", "LINK [--headless] [FLAGS]",
-     "Reproduce a run from a share link and continue where the run left off",
+     "Reproduce a run from a share link and let the run continue",
      "open \"$(orrery share calm-otter.orr)\"", link_opts, link_main, false, NULL},
     {"check", "Recordings", "FILE... [--consistency NAME] [--json]",
      "Check recordings or Jepsen histories for violations",
@@ -145,14 +144,14 @@ static const struct cli_command commands[] = {
      "check calm-otter.orr --consistency sequential",
      check_opts, check_main, true, NULL},
     {"export", "Recordings", "FILE --to html|shiviz|perfetto|jepsen|clocks -o OUT",
-     "Convert a recording to a single HTML page or to the format of another tool",
+     "Convert a recording to a single HTML page or to another tool's format",
      "export calm-otter.orr --to html -o calm-otter.html\n"
      "export calm-otter.orr --to perfetto -o calm-otter.pftrace\n"
      "export calm-otter.orr --to jepsen -o calm-otter.edn\n"
      "export calm-otter.orr --to shiviz -o calm-otter.log --from e1000 --until e2000",
      export_opts, export_main, false, NULL},
     {"notebook", "Recordings", "[FLAGS]",
-     "Show your predictions and their results, or export them to hand in",
+     "Show your predictions and solved tasks, or save them to a file",
      "notebook\n"
      "notebook --export anna.html --name Anna\n"
      "notebook --export anna.html --recording calm-otter.orr\n"
@@ -164,7 +163,7 @@ static const struct cli_command commands[] = {
      "grade handed-in/*.notebook\n"
      "grade handed-in/*.notebook --assignment week1.yaml --csv > week1.csv",
      grade_opts, grade_main, false,
-     "The table of results has a row for every file, even one that is damaged or is not a "
+     "Every file gets a row in the results table, even if the file is damaged or is not a "
      "notebook. The exit code is 1 if any "
      "file could not be graded."},
     {"gallery", "Recordings", "DIR [FILE...] [FLAGS]",

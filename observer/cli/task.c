@@ -27,19 +27,18 @@ static struct {
 const struct opt tasks_opts[] = {
     {"--json", OPT_FLAG, &given.json, NULL, "Print the list as JSON"},
     {"--assignment", OPT_TEXT, &given.assignment, "FILE",
-     "List only this assignment's items, and print a link to it"},
+     "List the tasks and labs in this assignment file, and print a link for students"},
     {"--site", OPT_TEXT, &given.site, "URL",
      "Base URL for the assignment's link (default: http://127.0.0.1:7400/)"},
     {"--variants", OPT_WHOLE, &given.variants, "N",
-     "With 'check', test only the first N variants (default: all 20)"},
+     "With 'check', test only the first N variants of each task (default: all 20)"},
     {NULL, 0, NULL, NULL, NULL}};
 
 const struct opt task_opts[] = {
     {"--student", OPT_TEXT, &given.student, "NAME",
      "Your name or ID, which determines your variant of the task (default: the most recently used "
      "name)"},
-    {"--set", OPT_LIST, &given.settings, "KEY=VALUE",
-     "Choose a setting in a tuning task (repeatable)"},
+    {"--set", OPT_LIST, &given.settings, "KEY=VALUE", "Set a value in a tuning task (repeatable)"},
     {"--terminal", OPT_FLAG, &given.terminal, NULL,
      "Work on the task in this terminal instead of the browser"},
     {"--headless", OPT_FLAG, &given.headless, NULL,
@@ -51,7 +50,7 @@ const struct opt task_opts[] = {
     {"--record", OPT_TEXT, &given.record, "FILE", "Write the recording to this file"},
     {"--no-open", OPT_FLAG, &given.no_open, NULL, "Print the page's URL without opening a browser"},
     {"--port", OPT_WHOLE, &given.port, "NUMBER",
-     "Port for the web page (default: the first free port from 7400)"},
+     "Port for the web page (default: the first free port, starting at 7400)"},
     {"--ascii", OPT_FLAG, &given.ascii, NULL, "Draw with ASCII characters only"},
     {"--json", OPT_FLAG, &given.json, NULL,
      "Print the URL as JSON; with --headless, print the result as JSON"},

@@ -98,8 +98,7 @@ const struct verb verbs[] = {
      true,
      {"clock n2 --skew 5s", "clock n3 --drift 200", "clock all --skew 0"}},
     {"break",
-     "Set a breakpoint that stops a node at an event, before the event's effects are visible "
-     "externally",
+     "Set a breakpoint that pauses a node at an event, before other nodes see the event's effects",
      {NODES, FLAGGED("--at", "pattern", UNIT_TEXT, "PATTERN", "Pattern of the event to wait for"),
       FLAGGED("--then", "then", UNIT_ENUM, "kill|pause|power",
               "What to do to the node at the breakpoint (default: kill)"),
@@ -113,7 +112,7 @@ const struct verb verbs[] = {
      {"break n2 --at 'durable log=wal' --then power", "break n1 --at 'receive from=2' --then pause",
       "break all --clear"}},
     {"pace",
-     "Change the speed of the cluster's clock: 1 is normal, 0.1 is ten times slower, and 0 stops "
+     "Change how fast the cluster runs: 1 is normal speed, 0.1 is one-tenth speed, and 0 stops "
      "time",
      {{NULL, "factor", UNIT_FACTOR, true, false, "FACTOR", NULL},
       FLAGGED("--at", "at_ns", UNIT_WHOLE, "NS",
@@ -156,7 +155,7 @@ const struct verb verbs[] = {
      false,
      {"set all interval_ms=200", "set n1 detector=fixed timeout_ms=500"}},
     {"do",
-     "Send a protocol-specific command, such as checkpoint, to nodes",
+     "Send a protocol-specific command, such as 'checkpoint', to nodes",
      {NODES,
       {NULL, "verb", UNIT_TEXT, true, false, "VERB", NULL},
       {NULL, "words", UNIT_WORDS, false, false, "ARGUMENT", NULL},
