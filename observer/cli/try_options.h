@@ -1,0 +1,64 @@
+/* A test of the user's own program, as `orrery try` and `orrery maelstrom test` describe it, and
+ * the cluster that runs such a test on real processes or in the simulator. */
+#ifndef ORRERY_CLI_TRY_OPTIONS_H
+#define ORRERY_CLI_TRY_OPTIONS_H
+
+#include "cluster/cluster.h"
+#include "sim/nemesis.h"
+
+enum { TRY_NODES_MAX = 200, TRY_SETTINGS_MAX = 48 };
+
+/* All defaults are filled in. The strings are borrowed, so a copy can be changed freely. */
+struct try_options {
+    const char *workload;  /* "broadcast" */
+    const char *challenge; /* The Gossip Glomers preset, such as "3c"; NULL if there is none. */
+    /* The command line, terminated by NULL. It must never reach a setting or a recording. */
+    const char *const *program;
+
+    uint32_t nodes;    /* That run the program. They are lanes 1 to `nodes`. */
+    bool from_zero;    /* The last node is n0 on the wire. */
+    const char *names; /* Custom wire names, separated by commas; NULL if there are none. */
+    nsec latency;
+    const char *latency_distribution; /* "constant", "uniform" or "exponential" */
+    struct nemesis_options nemesis;
+
+    nsec duration; /* Of the main phase, from the moment at which the clients start. */
+    nsec recovery; /* Between the end of the faults and the final reads. */
+    double rate;   /* Requests per second of all clients together. */
+    uint32_t clients_per_node, clients; /* Exactly one of the two is not 0. */
+    /* The remaining settings of the workload, as KEY=VALUE. */
+    const char *settings[TRY_SETTINGS_MAX];
+    size_t n_settings;
+
+    uint64_t seed;      /* 0 if none was given. With `seeds`, this is the first seed. */
+    const char *record; /* NULL: in the state folder. */
+    bool no_record, headless, json;
+    uint64_t port; /* For cli/page.h. */
+    bool no_open;
+
+    bool simulated; /* --sim or --seeds */
+    uint64_t seeds; /* 0 unless --seeds was given. */
+    uint32_t jobs;  /* 0: one per processor. */
+    bool no_shrink;
+};
+
+enum { TRY_GROUP_NODES, TRY_GROUP_CLIENTS, TRY_GROUP_SERVICES, TRY_GROUPS };
+
+/* Points into itself, so it must not be moved. */
+struct try_groups {
+    struct cluster_group groups[TRY_GROUPS];
+    struct cluster_instance instances[TRY_GROUPS];
+    char *settings[TRY_GROUPS][2 * TRY_SETTINGS_MAX];
+};
+
+void try_groups_make(struct try_groups *g, const struct try_options *options);
+void try_groups_free(struct try_groups *g);
+
+/* Appends a shell command that runs the same test: "orrery try broadcast --nodes 5 ...". It has
+ * the flags that determine the run, including the seed, but neither the program nor the flags for
+ * output. It is therefore safe to store in a recording. */
+void try_options_print(const struct try_options *options, struct buf *into);
+/* Appends " -- python3 node.py", quoted for a shell. */
+void try_program_print(const struct try_options *options, struct buf *into);
+
+#endif
