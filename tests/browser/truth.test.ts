@@ -55,6 +55,23 @@ function inked(page: Page, token: string, least: number): Promise<unknown> {
     }, [token, least] as const);
 }
 
+/** Moves the pointer into a gap and returns the tooltip. The median of the gaps' pixels lies in one, even if there are several. */
+async function pointAtGap(page: Page): Promise<string> {
+    const gap = await page.locator('.tlbox canvas').evaluate((canvas: HTMLCanvasElement) => {
+        const hex = getComputedStyle(document.documentElement).getPropertyValue('--fault').trim();
+        const wanted = [1, 3, 5].map(i => parseInt(hex.slice(i, i + 2), 16));
+        const { data } = canvas.getContext('2d')!.getImageData(0, 0, canvas.width, canvas.height);
+        const at: [number, number][] = [];
+        for (let i = 0; i < data.length; i += 4) if (wanted.every((w, k) => Math.abs((data[i + k] ?? 0) - w) < 12)) at.push([(i / 4) % canvas.width, Math.floor(i / 4 / canvas.width)]);
+        const { left, top } = canvas.getBoundingClientRect();
+        const x = at.map(p => p[0]).sort((a, b) => a - b)[at.length >> 1] ?? 0;
+        const y = ((at[0]?.[1] ?? 0) + (at.at(-1)?.[1] ?? 0)) / 2;
+        return { x: left + x / devicePixelRatio, y: top + y / devicePixelRatio };
+    });
+    await page.mouse.move(gap.x, gap.y);
+    return (await page.locator('.tip').allInnerTexts()).join();
+}
+
 describe('clients', () => {
     let observer: Observer;
     const sockets: Socket[] = [];
@@ -176,22 +193,10 @@ describe('what did not fit a ring', () => {
         await page.keyboard.press('0');
         await inked(page, 'fault', 4); // Its edges suffice, because its width depends on the machine's speed.
         await expectDrawn(page, 'hole');
-        // In the middle of the gap there is nothing but what says that.
-        const canvas = (await page.locator('.tlbox canvas').boundingBox())!;
-        const gap = await page.evaluate(() => {
-            const el = document.querySelector<HTMLCanvasElement>('.tlbox canvas')!;
-            const ctx = el.getContext('2d')!;
-            const hex = getComputedStyle(document.documentElement).getPropertyValue('--fault').trim();
-            const wanted = [1, 3, 5].map(i => parseInt(hex.slice(i, i + 2), 16));
-            const { data } = ctx.getImageData(0, 0, el.width, el.height);
-            const at: [number, number][] = [];
-            for (let i = 0; i < data.length; i += 4) if (wanted.every((w, k) => Math.abs((data[i + k] ?? 0) - w) < 12)) at.push([(i / 4) % el.width, Math.floor(i / 4 / el.width)]);
-            const mid = (k: 0 | 1): number => (Math.min(...at.map(p => p[k])) + Math.max(...at.map(p => p[k]))) / 2;
-            return { x: mid(0) / devicePixelRatio, y: mid(1) / devicePixelRatio };
-        });
-        await page.mouse.move(canvas.x + gap.x, canvas.y + gap.y);
-        await page.locator('.tip', { hasText: /[\d,]+ events of n1 are missing, which leaves a gap of \d/ }).waitFor();
-        await page.mouse.click(canvas.x + gap.x, canvas.y + gap.y);
+        // The gap moves while finer tiles arrive, so the pointer follows it.
+        await expect.poll(() => pointAtGap(page), { timeout: 60_000 }).toMatch(/[\d,]+ events of n1 are missing, which leaves a gap of \d/);
+        await page.mouse.down();
+        await page.mouse.up();
         await page.getByRole('heading', { name: /\d+ events of n1 are missing/ }).waitFor();
         await page.getByText('reported by the observer').waitFor();
         const event = (await page.locator('.insp h2 .mono').first().innerText()).slice(1);

@@ -104,7 +104,8 @@ export function hitTest(scene: Scene, frame: Frame, view: View, p: Point, reach:
         const far = Math.hypot(at.x - p.x, at.y - p.y) + (mark.rank - 1) * 1.5;
         if (far <= least) [best, least] = [{ event: mark.event, mark }, far];
     }
-    best ??= holeAt(scene, frame, view, p, reach);
+    // In a narrow gap, the gap's own mark is always within reach, but it does not give the gap's length.
+    if (!best || best.mark?.shape === 'hole') best = holeAt(scene, frame, view, p, reach) ?? best;
     if (best || !scene.exact) return best;
     const perPixel = (view.to - view.from) / frame.length;
     const ns = view.from + ((frame.upright ? p.y : p.x) - frame.start) * perPixel;
