@@ -98,6 +98,8 @@ struct check {
     struct finding *findings; /* Room for one of each invariant that there is. */
     uint32_t n_findings;
     uint32_t findings_max;
+    void (*write_history)(void *ctx, struct bytes text); /* See check_stream_history(). */
+    void *history_ctx;
 };
 
 struct witness *check_witness(struct check *c, uint32_t node); /* NULL: out of bounds. */

@@ -1,6 +1,8 @@
 /* A whole timeline, told to a check entry by entry; and behind what cannot be read, to another. */
 #include "check/inner.h"
 
+#include "check/report.h"
+
 #include <inttypes.h>
 
 /* For what follows entries that cannot be read: nothing is known of what was, nor of what the user
@@ -83,6 +85,7 @@ bool check_walk(struct check *c, struct timeline *t, uint64_t upto, uint64_t end
         check_cut(c, "%s", timeline_ends_early(t));
     check_end(c, end_ns);
     take_part(c, now);
+    check_explain(c, t);
     return true;
 }
 

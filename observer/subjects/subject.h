@@ -15,9 +15,12 @@ struct cluster_load; /* cluster/cluster.h */
 struct entry;        /* timeline/timeline.h */
 struct measure;      /* check/measure_inner.h */
 struct reason;       /* timeline/reason.h */
+struct report;       /* check/report.h */
+struct timeline;     /* timeline/timeline.h */
 struct figure;       /* figure/inner.h */
 struct trial;        /* sim/trial.h */
 struct random;
+struct buf;
 struct bytes;
 
 /* What those who serve clients promise them: the histories are held against it. */
@@ -52,6 +55,10 @@ struct checker {
     /* What was found and not refuted, nor left open here, is proven then. May be NULL. */
     void (*end)(void *judge);
     void (*free)(void *judge);
+    /* Only for a checker that makes a report; check/report.h describes these. */
+    void (*explain)(void *judge, struct timeline *t);
+    const struct report *(*report)(void *judge);
+    void (*write_results)(void *judge, struct buf *into);
 };
 
 /* Who decides with the others, as one node knows it. */

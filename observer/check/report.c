@@ -1,0 +1,39 @@
+#include "check/report.h"
+
+#include "base/check.h"
+#include "check/inner.h"
+
+static const struct judge *reporter(const struct check *c)
+{
+    CHECK(c->ended);
+    for (uint32_t i = 0; i < c->n_judges; i++)
+        if (c->judges[i].met && c->judges[i].of->checker->report)
+            return &c->judges[i];
+    return NULL;
+}
+
+void check_explain(struct check *c, struct timeline *t)
+{
+    const struct judge *j = reporter(c);
+    if (j)
+        j->of->checker->explain(j->state, t);
+}
+
+const struct report *check_report(const struct check *c)
+{
+    const struct judge *j = reporter(c);
+    return j ? j->of->checker->report(j->state) : NULL;
+}
+
+void check_write_results(const struct check *c, struct buf *into)
+{
+    const struct judge *j = reporter(c);
+    if (j)
+        j->of->checker->write_results(j->state, into);
+}
+
+void check_stream_history(struct check *c, void (*write)(void *ctx, struct bytes text), void *ctx)
+{
+    c->write_history = write;
+    c->history_ctx = ctx;
+}

@@ -1,0 +1,83 @@
+/* The report on a run of a user's program: statistics, a verdict for each property, and the
+ * explanation of each failure. It follows from the run's events alone, so a live run, a simulation
+ * and `orrery check` agree. The statistics use Maelstrom's definitions.
+ *
+ * Each property is also a finding of the checker "workload", so check_verdict() covers it. All
+ * text is valid UTF-8 without control characters, except for the newlines in an explanation. */
+#ifndef ORRERY_CHECK_REPORT_H
+#define ORRERY_CHECK_REPORT_H
+
+#include "check/check.h"
+
+enum { REPORT_FUNCTIONS_MAX = 8, REPORT_PROPERTIES_MAX = 16, REPORT_FIGURES_MAX = 8 };
+
+struct report_property {
+    const char *name; /* "delivery" */
+    enum verdict verdict;
+    /* A problem that does not count, because it lies outside the workload's stated contract and
+     * the run is not strict. The verdict is then VERDICT_NOTHING. */
+    bool warning;
+    const char *summary; /* One sentence, in lowercase and without a period, as in a finding. */
+    /* Complete sentences that point to the cause, or an empty string. Each line ends with a newline
+     * and is not wrapped. Lines that start with a space belong to a table. */
+    const char *explanation;
+    uint32_t n_events;
+    uint64_t events[FINDING_EVENTS_MAX]; /* The ordinals of the events that show it, ascending. */
+};
+
+struct report_counts {
+    const char *f; /* "read"; NULL for the total. */
+    uint64_t count, ok, fail, info;
+};
+
+struct report_traffic {
+    uint64_t sent, received;
+    double per_operation; /* Messages sent, divided by all invoked operations. */
+};
+
+/* Quantiles 0, 0.5, 0.95, 0.99 and 1, in whole milliseconds. */
+struct report_latencies {
+    uint64_t n; /* The number of samples. Without any, the quantiles are meaningless. */
+    uint64_t min_ms, median_ms, p95_ms, p99_ms, max_ms;
+};
+
+/* A count that is specific to the workload. */
+struct report_figure {
+    const char *name; /* As in results.edn: "lost-count". */
+    int64_t value;
+};
+
+struct report {
+    const char *workload; /* "broadcast" */
+    enum verdict verdict; /* Of the whole run, as check_verdict() returns it. */
+    /* Failures come first, starting with the most likely root cause. Warnings follow them. */
+    struct report_property properties[REPORT_PROPERTIES_MAX];
+    uint32_t n_properties;
+
+    struct report_counts total;
+    struct report_counts by_f[REPORT_FUNCTIONS_MAX];
+    uint32_t n_functions;
+    double ok_fraction;                          /* Successful operations among those invoked. */
+    struct report_traffic all, clients, servers; /* `servers` includes the services. */
+    struct report_latencies latencies;           /* Of successful operations. */
+    struct report_latencies stable_latencies;    /* Only for broadcast and g-set. */
+    struct report_figure figures[REPORT_FIGURES_MAX];
+    uint32_t n_figures;
+};
+
+/* Traces failures back to their causes, which takes a second pass over the events. Call it after
+ * check_end(), with the timeline whose entries the check has read. check_walk() and
+ * check_timeline() call it themselves. Without it, the verdicts are the same, but the explanations
+ * describe only what the clients saw. */
+void check_explain(struct check *c, struct timeline *t);
+
+/* After check_end(). The report lives as long as `c`. NULL if no workload ran. */
+const struct report *check_report(const struct check *c);
+/* Appends the contents of Maelstrom's results.edn. Appends nothing if no workload ran. */
+void check_write_results(const struct check *c, struct buf *into);
+
+/* Call this before the first entry. The check then passes the text of Maelstrom's history.edn to
+ * `write` piece by piece, because a history can be larger than memory. */
+void check_stream_history(struct check *c, void (*write)(void *ctx, struct bytes text), void *ctx);
+
+#endif
