@@ -13,6 +13,7 @@ RUN apt-get update -q && apt-get install -q -y --no-install-recommends \
     && rm -rf /var/lib/apt/lists/*
 COPY --from=build /src/build/bin/orrery /src/build/bin/orrery-node /usr/local/bin/
 COPY labs /usr/local/share/orrery/labs
+COPY starters /usr/local/share/orrery/starters
 COPY --from=build /src/build/page/data /usr/local/share/orrery/data
 ENV XDG_STATE_HOME=/var/lib/orrery
 STOPSIGNAL SIGTERM

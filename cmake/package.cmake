@@ -14,6 +14,7 @@ add_custom_command(
 add_custom_target(told ALL DEPENDS ${told}/orrery.1)
 
 install(DIRECTORY labs DESTINATION ${CMAKE_INSTALL_DATADIR}/orrery)
+install(DIRECTORY starters DESTINATION ${CMAKE_INSTALL_DATADIR}/orrery PATTERN __pycache__ EXCLUDE)
 install(DIRECTORY ${ORRERY_PAGE_DIR}/data DESTINATION ${CMAKE_INSTALL_DATADIR}/orrery)
 install(FILES LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR} RENAME copyright)
 install(FILES ${told}/orrery.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)

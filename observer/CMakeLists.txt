@@ -29,6 +29,8 @@ observer_room(timeline node_base proto PkgConfig::ZSTD PkgConfig::UV)
 observer_room(history observer_timeline)
 observer_room(check observer_history observer_cluster node_codec m)
 observer_room(cluster observer_timeline)
+set_source_files_properties(cluster/starters.c PROPERTIES
+    COMPILE_DEFINITIONS ORRERY_STARTERS_SOURCE="$<IF:$<BOOL:${ORRERY_TAB}>,,${PROJECT_SOURCE_DIR}>/starters")
 observer_room(agent observer_io $<TARGET_NAME_IF_EXISTS:node_seal> PkgConfig::SODIUM)
 observer_room(ml node_core)
 orrery_cores(observer_ml ml modules_all)

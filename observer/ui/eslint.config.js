@@ -8,5 +8,7 @@ export default ts.config(js.configs.recommended, ts.configs.recommended, svelte.
     rules: {
         'svelte/no-unused-svelte-ignore': 'off', // Takes the words of a reason for names of warnings.
         'svelte/no-useless-mustaches': 'off', // Svelte drops a space before a block, but not {' '}.
+        // The starters are CommonJS, because Node cannot unload an ES module between simulated runs.
+        '@typescript-eslint/no-require-imports': ['error', { allow: ['^node:', '/orrery$'] }],
     },
 });
