@@ -232,8 +232,9 @@ bool lab_file_load(const char *path, const char *chapter, struct lab_file *file,
     return true;
 }
 
-static bool read_named(const struct labs *s, const char *name, const struct task_wish *wish,
-                       struct lab_file *file, char *why, size_t why_size)
+/* Returns the path of the lab's core, or NULL if the lab cannot be read. */
+static const char *read_named(const struct labs *s, const char *name, const struct task_wish *wish,
+                              struct lab_file *file, char *why, size_t why_size)
 {
     char core[LAB_NAME_MAX];
     const char *chapter = chapter_split(name, core);
@@ -241,30 +242,28 @@ static bool read_named(const struct labs *s, const char *name, const struct task
     *file = (struct lab_file){0};
     if (!lab) {
         say_unknown(s, name, why, why_size);
-        return false;
+        return NULL;
     }
-    if (!load(lab->path, chapter, wish, file, why, why_size))
-        return false;
+    if (!load(lab->path, chapter, wish ? wish : &(struct task_wish){0}, file, why, why_size))
+        return NULL;
     if (strcmp(file->lab->name, name) != 0 && file->n_faults == 0)
         lab_fault(file, file->lab->name,
                   "name is '%.40s': expected %s, the name of the lab's folder", file->lab->name,
                   core);
-    return true;
+    return lab->path;
 }
 
 bool labs_read(const struct labs *s, const char *name, struct lab_file *file, char *why,
                size_t why_size)
 {
-    return read_named(s, name, &(struct task_wish){0}, file, why, why_size);
+    return read_named(s, name, NULL, file, why, why_size) != NULL;
 }
 
 bool labs_read_to_play(const struct labs *s, const char *name, const struct task_wish *wish,
                        struct lab_file *file, char *why, size_t why_size)
 {
-    char core[LAB_NAME_MAX];
-    if (!read_named(s, name, wish ? wish : &(struct task_wish){0}, file, why, why_size))
-        return false;
-    chapter_split(name, core);
-    load_guide(labs_find(s, core)->path, file->lab);
-    return true;
+    const char *core = read_named(s, name, wish, file, why, why_size);
+    if (core)
+        load_guide(core, file->lab);
+    return core != NULL;
 }

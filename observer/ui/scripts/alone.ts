@@ -1,9 +1,8 @@
 // The observer of a site, in Node and by a clock of its own: an hour passes as fast as it is simulated.
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
 import { existsSync, openSync, readSync } from 'node:fs';
-import { File } from '../src/tab/files';
 import { layOut, type Given } from '../src/tab/given';
-import { begin, places, type Observer } from '../src/tab/module';
+import { begin, type Observer } from '../src/tab/module';
 import { AnswerState, BeatPhase, type LabState } from '../src/wire/gen/lab_pb';
 import { AskSchema, LabDoSchema, OpenSchema, QuerySchema, ShareAskSchema, ShowSchema, TellSchema, WatchSchema, WindowAskSchema } from '../src/wire/gen/session_pb';
 import type { Answer, Question } from '../src/wire/socket';
@@ -18,12 +17,7 @@ export class Alone {
 
     /** What a page is given, with the bytes that lie at an address of its data. */
     static async begin(given: Omit<Given, 'base'>, bytesOf: (url: string) => Uint8Array): Promise<Alone> {
-        const files = layOut({ ...given, base: 'http://nowhere' }, what => what());
-        for (const [folder, remote] of [[places.labs, given.onDemand ?? {}], [places.data, given.data]] as const)
-            for (const [name, { url, size }] of Object.entries(remote)) {
-                const read = (from: number, to: number): Uint8Array => bytesOf(url.replace(/\?.*/, '')).subarray(from, to);
-                files.lay(`${folder}/${name}`.slice(1), new File({ size, read }));
-            }
+        const files = layOut({ ...given, base: 'http://nowhere' }, url => bytesOf(url.pathname.slice(1)));
         const [said, told]: [string[], { id: number; kind: Answer }[]] = [[], []];
         const clock = { now: (): number => 0 };
         const machine = { files, awake: () => clock.now(), say: (line: string) => void said.push(line), write: () => undefined };

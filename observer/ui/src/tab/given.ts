@@ -23,22 +23,19 @@ export function lying(blob: Blob): Source {
     return { size: blob.size, blob, read: (from, to) => new Uint8Array(reader.readAsArrayBuffer(blob.slice(from, to))) };
 }
 
-/** All of it with the first look, and whoever looks waits. */
-function fetched(url: string, size: number, waiting: <T>(what: () => T) => T): Source {
-    let bytes: Uint8Array | undefined;
-    const fetchNow = (): Uint8Array => {
-        const request = new XMLHttpRequest();
-        request.open('GET', url, false);
-        request.responseType = 'arraybuffer';
-        request.send();
-        const answer = request.response as ArrayBuffer | null;
-        if (request.status !== 200 || answer?.byteLength !== size) throw new Error(`${url} could not be downloaded`);
-        return new Uint8Array(answer);
-    };
-    return { size, read: (from, to) => (bytes ??= waiting(fetchNow)).subarray(from, to) };
+/** Blocks until the whole file has arrived, because the observer's reads cannot wait for a promise. */
+export function download(url: URL, size: number): Uint8Array {
+    const request = new XMLHttpRequest();
+    request.open('GET', url, false);
+    request.responseType = 'arraybuffer';
+    request.send();
+    const answer = request.response as ArrayBuffer | null;
+    if (request.status !== 200 || answer?.byteLength !== size) throw new Error(`${url.href} could not be downloaded`);
+    return new Uint8Array(answer);
 }
 
-export function layOut(given: Given, waiting: <T>(what: () => T) => T): Files {
+/** `load` supplies a remote file's bytes when the observer first reads it. */
+export function layOut(given: Given, load: typeof download): Files {
     const files = new Files();
     const encoder = new TextEncoder();
     const lay = (path: string, text: string): void => {
@@ -50,7 +47,11 @@ export function layOut(given: Given, waiting: <T>(what: () => T) => T): Files {
     for (const [name, text] of Object.entries(given.labs)) lay(`${places.labs}/${name}/lab.yaml`.slice(1), text);
     for (const [path, text] of Object.entries(given.chapters ?? {})) lay(`${places.labs}/${path}`.slice(1), text);
     for (const [folder, remote] of [[places.labs, given.onDemand ?? {}], [places.data, given.data]] as const)
-        for (const [name, { size, url }] of Object.entries(remote)) files.lay(`${folder}/${name}`.slice(1), new File(fetched(new URL(url, given.base).href, size, waiting), given.mark));
+        for (const [name, { size, url }] of Object.entries(remote)) {
+            let bytes: Uint8Array | undefined;
+            const read = (from: number, to: number): Uint8Array => (bytes ??= load(new URL(url, given.base), size)).subarray(from, to);
+            files.lay(`${folder}/${name}`.slice(1), new File({ size, read }, given.mark));
+        }
     lay('proc/self/exe', 'orrery'); // by its date the observer knows what an older one has found
     files.layFolder(places.state.slice(1));
     return files;

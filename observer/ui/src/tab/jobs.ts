@@ -1,7 +1,7 @@
 // What would hold up a run is done by a second worker, one thing after the other: judging, exporting.
 import type { Given } from './given';
 import { begin, how } from './module';
-import { layOut, lying } from './given';
+import { download, layOut, lying } from './given';
 import { File } from './files';
 import { Ended } from './wasi';
 
@@ -38,7 +38,7 @@ export async function doJob({ given, job }: Work, answer: (answer: Answer) => vo
     };
     try {
         if (job.file && /^export\0.*\0--to\0orr(\0|$)/s.test(new TextDecoder().decode(job.words))) return await handOver(job.file, answer);
-        const files = layOut(given, what => what());
+        const files = layOut(given, download);
         if (job.file) files.lay(job.path, new File(lying(job.file)));
         const nothing = (): void => undefined;
         const module = await begin(given.module, { files, write, awake: () => performance.now(), say: line => said.push(line) }, {

@@ -1,5 +1,5 @@
 // The observer at work: it is given its turns when they are due, and questions of pages as they come.
-import { layOut, lying, type Given } from './given';
+import { download, layOut, lying, type Given } from './given';
 import { Jobs } from './jobs';
 import { Keeper } from './keeper';
 import { begin, type Observer } from './module';
@@ -35,7 +35,7 @@ export interface Told {
 
 export async function simulate(given: Given, hire: ConstructorParameters<typeof Jobs>[1], told: Told, took: Took): Promise<Simulation> {
     const awake = new Awake();
-    const files = layOut(given, what => awake.without(what));
+    const files = layOut(given, (url, size) => awake.without(() => download(url, size)));
     const keeper = new Keeper(files, lying, told.trouble, told.noted);
     await keeper.begin(openStore);
     const ports: (MessagePort | undefined)[] = [];
