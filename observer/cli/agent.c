@@ -15,10 +15,10 @@ static struct {
 
 const struct opt agent_opts[] = {
     {"--observer", OPT_TEXT, &given.observer, "HOST:PORT",
-     "Address at which the observer listens for agents"},
+     "Address of the remote Orrery instance, as passed to its --agents flag"},
     KEY_OPT(given.agents),
     {"--disk", OPT_TEXT, &given.disk, "FOLDER",
-     "Folder for the nodes' disks; the folder also identifies this agent (default: inside Orrery's "
+     "Folder that stores the nodes' disks and this agent's identity (default: inside Orrery's "
      "state folder)"},
     {"--address", OPT_TEXT, &given.address, "ADDRESS",
      "Address for the nodes to listen on (default: the address used to reach the observer)"},

@@ -17,8 +17,10 @@
 #include <unistd.h>
 
 const struct opt check_opts[] = {
-    {"--consistency", OPT_TEXT, NULL, "NAME", "Check only this model, such as serializable"},
-    {"--model", OPT_TEXT, NULL, "NAME", "Read the history as this data type, such as cas"},
+    {"--consistency", OPT_TEXT, NULL, "NAME",
+     "Check against only this consistency model, such as 'serializable'"},
+    {"--model", OPT_TEXT, NULL, "NAME",
+     "Data type that the operations act on, such as 'cas' (a compare-and-set register)"},
     {"--first", OPT_TEXT, NULL, "VALUE", "The initial value of every register"},
     {"--total", OPT_TEXT, NULL, "N", "Expected total balance in the bank workload"},
     {"--no-overdraft", OPT_FLAG, NULL, NULL, "Treat a negative balance as a violation"},

@@ -26,9 +26,8 @@ static struct {
 
 const struct opt export_opts[] = {
     {"--to", OPT_TEXT, &given.to, "html|shiviz|perfetto|jepsen|clocks",
-     "Output format: an HTML page, a ShiViz log, a Perfetto trace, the clients' history for "
-     "Jepsen, or JSON lines with the Lamport and vector clocks of each message event ('numbers' is "
-     "an alias of 'clocks')"},
+     "Output format. 'jepsen' exports the client history. 'clocks' (alias: 'numbers') exports "
+     "Lamport and vector timestamps as JSON Lines."},
     {"-o", OPT_TEXT, &given.out, "FILE", "Output file, or - for standard output"},
     {"--from", OPT_TEXT, &given.from, "EVENT", "First event to export, such as e1323"},
     {"--until", OPT_TEXT, &given.until, "EVENT", "Last event to export"},

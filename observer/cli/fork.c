@@ -24,7 +24,8 @@ static struct {
 
 const struct opt fork_opts[] = {
     {"--at", OPT_TEXT, &given.at, "EVENT|TIME",
-     "Where to branch: just before a recorded command, such as e1323, or at a time, such as 2.5s"},
+     "Branch at this time (such as 2.5s), or just before the command with this event ID (such as "
+     "e1323)"},
     {"--act", OPT_TEXT, &given.line, "COMMAND", "Command to run at that point, such as 'kill n2'"},
     {"--headless", OPT_FLAG, &given.headless, NULL,
      "Run without a browser and report where the two runs diverge"},

@@ -29,8 +29,7 @@ static struct {
 } given;
 
 const struct opt gallery_opts[] = {
-    {"--force", OPT_FLAG, &given.force, NULL,
-     "Write to the folder even if it contains other files"},
+    {"--force", OPT_FLAG, &given.force, NULL, "Write to DIR even if it contains other files"},
     {"--seed", OPT_WHOLE, &given.seed, "NUMBER", "Random seed (default: each lab's own seed)"},
     {NULL, 0, NULL, NULL, NULL}};
 

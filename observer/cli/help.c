@@ -22,12 +22,12 @@ const char help_exit_codes[] =
     "refused a command. Exit code 2 means invalid usage or an unreadable file. Exit code 3 means "
     "that a check was inconclusive.";
 static const char help_patterns[] =
-    "A PATTERN is an event type followed by conditions on the event's fields, which you can "
-    "compare with =, !=, <, <=, > or >=. For example, 'receive Beat from=2' matches when a node "
+    "A PATTERN is an event type followed by conditions on the event's fields. Conditions can use "
+    "the operators =, !=, <, <=, >, and >=. For example, 'receive Beat from=2' matches when a node "
     "receives a Beat message from n2. 'orrery labs reference PROTOCOL' lists a protocol's events.";
 static const char help_sides[] =
-    "If you name only one side, or write 'others' or 'rest' as the second side, the nodes are cut "
-    "off from all other nodes. 'orrery isolate NODES' does the same.";
+    "If you omit the second group, the first group is cut off from all other nodes. You can also "
+    "write 'others' or 'rest' for the second group. 'orrery isolate NODES' is a shortcut for this.";
 
 const struct opt help_opts[] = {
     {"--man", OPT_FLAG, NULL, NULL, "Print the help for all commands as a man page"},

@@ -24,7 +24,7 @@ const struct opt replay_opts[] = {
     {"--rerun", OPT_TEXT, &given.rerun, "NODE", "Re-execute this node from its recorded inputs"},
     {"--to", OPT_TEXT, &given.to, "EVENT", "With --rerun, stop at this event, such as e1323"},
     {"--boot", OPT_WHOLE, &given.boot, "N",
-     "Which incarnation to re-execute if the node was restarted (default: the latest)"},
+     "If the node was restarted, re-execute its Nth incarnation (default: the latest)"},
     {"--page", OPT_FLAG, &given.page, NULL, "Open the recording in the browser"},
     {"--port", OPT_WHOLE, &given.port, "NUMBER",
      "Port for the web page (default: the first free port, starting at 7400)"},

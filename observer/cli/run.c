@@ -37,11 +37,11 @@ static struct {
 
 const struct opt run_opts[] = {
     {"--headless", OPT_FLAG, &given.headless, NULL,
-     "Run the lab without a browser or pauses; exit with 0 only if every check passes"},
+     "Run the lab unattended; exit with code 0 only if every check passes"},
     {"--terminal", OPT_FLAG, &given.terminal, NULL,
      "Run the lab in this terminal instead of the browser"},
     {"--chapter", OPT_TEXT, &given.chapter, "NAME",
-     "Play only this chapter, or only the core if NAME is 'core'"},
+     "Run only this chapter; use 'core' for the main part of the lab"},
     LECTURE_OPTS(given.watch, given.url),
     {"--no-open", OPT_FLAG, &given.no_open, NULL, "Print the page's URL without opening a browser"},
     {"--port", OPT_WHOLE, &given.port, "NUMBER",
@@ -49,7 +49,7 @@ const struct opt run_opts[] = {
     {"--sim", OPT_FLAG, &given.sim, NULL, "Run in the simulator instead of as real processes"},
     {"--nodes", OPT_WHOLE, &given.nodes, "N", "Number of nodes (default: depends on the lab)"},
     {"--pace", OPT_DECIMAL, &given.pace, "FACTOR",
-     "Speed of the cluster's clock: 1 is normal, and 0.1 is ten times slower"},
+     "Cluster speed: 1 is normal speed, and 0.1 is one-tenth speed"},
     {"--seed", OPT_WHOLE, &given.seed, "NUMBER", "Random seed"},
     {"--record", OPT_TEXT, &given.record, "FILE", "Write the recording to this file"},
     {"--no-record", OPT_FLAG, &given.no_record, NULL, "Do not record the run"},

@@ -36,9 +36,9 @@ const struct opt sandbox_opts[] = {
     {"--set", OPT_LIST, &given.settings, "KEY=VALUE", "Change a protocol setting (repeatable)"},
     {"--flaw", OPT_LIST, &given.flaws, "BUG", "Inject a known bug (repeatable)"},
     {"--level", OPT_TEXT, &given.level, "LEVEL",
-     "Level of detail of events: full (default), summary or off"},
+     "Event detail level: full (default), summary, or off"},
     {"--pace", OPT_DECIMAL, &given.pace, "FACTOR",
-     "Speed of the cluster's clock: 1 is normal, and 0.1 is ten times slower"},
+     "Cluster speed: 1 is normal speed, and 0.1 is one-tenth speed"},
     {"--record", OPT_TEXT, &given.record, "FILE", "Write the recording to this file"},
     {"--no-record", OPT_FLAG, &given.no_record, NULL, "Do not record the run"},
     {"--disk", OPT_TEXT, &given.disk, "FOLDER",
@@ -49,7 +49,7 @@ const struct opt sandbox_opts[] = {
     {"--ascii", OPT_FLAG, &given.ascii, NULL, "Draw with ASCII characters only"},
     AGENTS_OPTS(given.agents),
     {"--json", OPT_FLAG, &given.json, NULL,
-     "Print the run's name, nodes and ports as JSON instead of the timeline"},
+     "Print the run's name, nodes, and ports as JSON instead of the timeline"},
     {NULL, 0, NULL, NULL, NULL},
 };
 

@@ -19,8 +19,8 @@ static const char *at;
 
 const struct opt share_opts[] = {
     {"--at", OPT_TEXT, &at, "EVENT|TIME",
-     "End the shared run just before an event, such as e1323, or at a time, such as 2.5s (default: "
-     "share the whole run)"},
+     "End the shared run at this time (such as 2.5s) or just before this event (such as e1323). By "
+     "default, the whole run is shared."},
     {NULL, 0, NULL, NULL, NULL},
 };
 
@@ -108,7 +108,7 @@ static struct {
 
 const struct opt link_opts[] = {
     {"--headless", OPT_FLAG, &given.headless, NULL,
-     "Run without a browser and print the number of events and their hash"},
+     "Run without a browser, then print the event count and a hash of the events"},
     {"--act", OPT_TEXT, &given.line, "COMMAND",
      "With --headless, a command to run at the end of the shared run, such as 'kill n2'"},
     {"--for", OPT_TIME, &given.length_ns, "DURATION",

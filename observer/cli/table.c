@@ -27,7 +27,7 @@ static const struct cli_command commands[] = {
      "labs check labs/heartbeat/lab.yaml\n"
      "labs reference raft",
      labs_opts, labs_main, false,
-     "'labs reference' (alias: 'labs words') lists the settings, events, checks and measures that "
+     "'labs reference' (alias: 'labs words') lists the settings, events, checks, and metrics that "
      "a lab can use."},
     {"run", "Getting started", "LAB [--headless] [FLAGS]",
      "Open a guided lab, in which you predict what a cluster will do",
@@ -40,7 +40,7 @@ static const struct cli_command commands[] = {
      "LAB is the name of a lab, the name of the protocol that it teaches, or the path of a lab "
      "file."},
     {"guide", "Getting started", "LAB",
-     "Print a lab's guide, with experiments, answers and further reading", "guide raft", no_opts,
+     "Print a lab's guide, with experiments, answers, and further reading", "guide raft", no_opts,
      guide_main, false, NULL},
     {"tasks", "Getting started", "[LAB] [--json] | check [LAB[/NAME]]",
      "List the hands-on tasks and show which ones you have solved",
@@ -50,7 +50,7 @@ static const struct cli_command commands[] = {
      "tasks check heartbeat",
      tasks_opts, tasks_main, false,
      "'tasks check' is for task authors. It verifies that the reference solution passes. It also "
-     "verifies that an empty solution fails, as do the task's sample mistakes."},
+     "verifies that an empty solution and the task's known incorrect solutions all fail."},
     {"task", "Getting started", "LAB/NAME [FLAGS]",
      "Start a hands-on task: cause a failure, tune a system, or diagnose a bug",
      "task heartbeat/mutual-suspicion\n"
@@ -64,9 +64,9 @@ static const struct cli_command commands[] = {
      "sandbox heartbeat --nodes 8 --set detector=phi-accrual --pace 0.2\n"
      "sandbox heartbeat --sim --seed 7",
      sandbox_opts, sandbox_main, true,
-     "The name of a lab also works as PROTOCOL. 'orrery sandbox PROTOCOL --help' lists a "
-     "protocol's settings, the bugs that you can inject, and its own commands."},
-    {"status", "Inspecting a run", "", "Show each node with its role, state, ports and faults",
+     "PROTOCOL can also be the name of a lab. 'orrery sandbox PROTOCOL --help' lists the "
+     "protocol's settings and commands, along with the bugs that you can inject."},
+    {"status", "Inspecting a run", "", "Show each node's role, state, ports, and faults",
      "status\n"
      "status --json",
      status_opts, status_main, false, NULL},
@@ -81,7 +81,7 @@ static const struct cli_command commands[] = {
      "show e1323 --causes\n"
      "show e1323 calm-otter.orr",
      show_opts, show_main, false,
-     "FILE is a recording. Without it, the event is looked up in the active run."},
+     "FILE is a recording. If you omit it, the event is looked up in the active run."},
     {"why", "Inspecting a run", "[EVENT|NODE] [FILE]",
      "Explain an event by listing the main steps that led to it",
      "why\n"
@@ -90,11 +90,10 @@ static const struct cli_command commands[] = {
      "why e1323\n"
      "why e1323 calm-otter.orr",
      why_opts, why_main, false,
-     "Without an event, this explains the most recent significant event, such as an election, a "
-     "suspicion or a crash. With a node, it explains the most recent such event that involves that "
-     "node. "
-     "In an active run, you can also name the node by its role, such as 'leader'. FILE is a "
-     "recording; without it, the active run is used."},
+     "By default, this command explains the most recent significant event, such as an election or "
+     "a crash. If you specify a node, only events that involve that node are considered. "
+     "In an active run, you can also specify the node by its role, such as 'leader'. FILE is a "
+     "recording. If you omit it, the active run is used."},
     {"log", "Inspecting a run", "NODE [--follow]", "Show what a node has printed to standard error",
      "log n2\n"
      "log n2 --follow",
@@ -108,7 +107,7 @@ static const struct cli_command commands[] = {
      "end --run calm-otter",
      end_opts, end_main, false, NULL},
     {"recordings", "Recordings", "[--json] | add FILE | rename NAME NEW_NAME | delete NAME",
-     "List, add, rename or delete recordings",
+     "List, add, rename, or delete recordings",
      "recordings\n"
      "recordings --json\n"
      "recordings add ~/Downloads/calm-otter.orr\n"
@@ -134,7 +133,7 @@ static const struct cli_command commands[] = {
      "share calm-otter --at 2.5s",
      share_opts, share_main, false, NULL},
     {"open", "Recordings", "LINK [--headless] [FLAGS]",
-     "Reproduce a run from a share link and let the run continue",
+     "Reproduce a run from a share link, then continue from where it left off",
      "open \"$(orrery share calm-otter.orr)\"", link_opts, link_main, false, NULL},
     {"check", "Recordings", "FILE... [--consistency NAME] [--json]",
      "Check recordings or Jepsen histories for violations",
@@ -188,8 +187,9 @@ static const struct cli_command commands[] = {
     {"completion", "Other commands", "bash|zsh|fish", "Print a tab-completion script for a shell",
      "completion bash > ~/.local/share/bash-completion/completions/orrery", no_opts,
      completion_main, false, NULL},
-    {"help", "Other commands", "[COMMAND]", "Show this overview, or the help for one command",
-     "help kill", help_opts, help_main, false, NULL},
+    {"help", "Other commands", "[COMMAND]",
+     "Show an overview of all commands, or help for a specific command", "help kill", help_opts,
+     help_main, false, NULL},
 };
 
 enum { COMMANDS = sizeof commands / sizeof commands[0] };

@@ -42,7 +42,7 @@ const struct opt task_opts[] = {
     {"--terminal", OPT_FLAG, &given.terminal, NULL,
      "Work on the task in this terminal instead of the browser"},
     {"--headless", OPT_FLAG, &given.headless, NULL,
-     "Run the task unattended; exit with 0 only if it is solved"},
+     "Run the task unattended; exit with code 0 only if it is solved"},
     {"--solution", OPT_FLAG, &given.solution, NULL, "With --headless, run the reference solution"},
     {"--variant", OPT_WHOLE, &given.variant, "N",
      "With --headless, run this variant (1 to 20) instead of your own"},

@@ -311,7 +311,7 @@ static const char *const orders[] = {"ask", NULL};
 
 const struct core_ops caller_ops = {
     .name = "caller",
-    .summary = "clients of a replicated register that send each request to several replicas",
+    .summary = "clients that send each request to several replicas of a register",
     .usual_nodes = 1,
     .size = sizeof(struct caller),
     .message = &caller__message__descriptor,

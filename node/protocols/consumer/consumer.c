@@ -232,7 +232,7 @@ static const struct fsm_table *const machines[] = {&member_machine, NULL};
 
 const struct core_ops consumer_ops = {
     .name = "consumer",
-    .summary = "Kafka consumers that read their partitions one record at a time",
+    .summary = "Kafka consumers that read records from their assigned partitions",
     .usual_nodes = 1,
     .size = sizeof(struct consumer),
     .message = &consumer__message__descriptor,

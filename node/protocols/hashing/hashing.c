@@ -326,8 +326,7 @@ static void log_options(const ProtobufCMessage *settings, uint32_t log, struct l
 
 const struct core_ops hashing_ops = {
     .name = "hashing",
-    .summary = "consistent hashing: a key's hash picks its node, so few keys move when nodes join "
-               "or leave",
+    .summary = "consistent hashing: only a few keys move when a node joins or leaves",
     .usual_nodes = 5,
     .size = sizeof(struct hashing),
     .message = &hashing__message__descriptor,

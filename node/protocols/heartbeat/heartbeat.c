@@ -374,7 +374,7 @@ static const struct fsm_table *const machines[] = {&peer_machine, NULL};
 
 const struct core_ops heartbeat_ops = {
     .name = "heartbeat",
-    .summary = "failure detection with heartbeats, comparing three kinds of detector",
+    .summary = "heartbeat-based failure detection, with three types of detectors",
     .usual_nodes = 5,
     .size = sizeof(struct heartbeat),
     .message = &heartbeat__message__descriptor,

@@ -127,7 +127,7 @@ static const char *const orders[] = {"send", "send-to", "delete", "begin", "comm
 
 const struct core_ops producer_ops = {
     .name = "producer",
-    .summary = "Kafka producers that choose a partition for each record and send it",
+    .summary = "Kafka producers that partition records and send them to brokers",
     .usual_nodes = 1,
     .size = sizeof(struct producer),
     .message = &producer__message__descriptor,
