@@ -1,0 +1,385 @@
+// Runs an unchanged Node program in the virtual time of Orrery's simulator, which preloads this file
+// through NODE_OPTIONS. It replaces the timers, clocks, random sources, stdin and stdout. A step ends
+// when Node's event loop has nothing left to do. docs/node-reference.md describes the step protocol.
+'use strict';
+
+const crypto = require('node:crypto');
+const fs = require('node:fs');
+const Module = require('node:module');
+const { Readable, Writable } = require('node:stream');
+const timers = require('node:timers');
+const timerPromises = require('node:timers/promises');
+const util = require('node:util');
+
+const STEP = /^\{"now":(\d+),"wall":(-?\d+)(?:,"seed":(\d+))?([,}])/;
+const { readSync, writeSync, createReadStream } = fs;
+const { setImmediate } = timers;
+const exit = process.reallyExit.bind(process);
+
+let nowUs = 0;
+let wallUs = 0;
+let inbox = ''; // Input that the program has not been given yet.
+let outbox = '';
+let stdin = null;
+
+// ---- The connection to the simulator ----
+
+function writeAll(fd, text) {
+    const bytes = Buffer.from(text);
+    for (let done = 0; done < bytes.length;) done += writeSync(fd, bytes, done);
+}
+
+// Sends all complete lines. An unfinished line stays behind, as it would in a pipe.
+function flush(ending = '') {
+    const end = outbox.lastIndexOf('\n') + 1;
+    writeAll(1, outbox.slice(0, end) + ending);
+    outbox = outbox.slice(end);
+}
+
+function writeOut(text) {
+    outbox += text;
+    if (outbox.length > 1 << 20) flush(); // The simulator can stop a flood only if it sees the output.
+}
+
+let buffer = Buffer.alloc(1 << 16);
+
+// Waits for the next step. Returns null for a reset, and otherwise the step's seed or 0.
+function receive() {
+    let length = 0;
+    while (buffer[length - 1] !== 10) {
+        if (length === buffer.length) buffer = Buffer.concat([buffer], 2 * length);
+        const count = readSync(0, buffer, length, buffer.length - length, null);
+        if (count === 0) exit(0);
+        length += count;
+    }
+    const line = buffer.toString('utf8', 0, length);
+    const step = STEP.exec(line);
+    if (!step) return null;
+    nowUs = Number(step[1]);
+    wallUs = Number(step[2]);
+    if (step[4] === ',') inbox += '{' + line.slice(step[0].length);
+    return Number(step[3] ?? 0);
+}
+
+function refusal(reason) {
+    return function () {
+        flush(JSON.stringify({ unsupported: reason }) + '\n');
+        exit(2);
+    };
+}
+
+// ---- Timers ----
+
+const pending = new Map(); // The active timers, by ID.
+let heap = []; // Entries stay in the heap after their timer is cleared, and are skipped later.
+let sequence = 0;
+
+const before = (a, b) => (a.dueUs - b.dueUs || a.order - b.order) < 0;
+
+function push(entry) {
+    let at = heap.length;
+    for (; at > 0 && before(entry, heap[(at - 1) >> 1]); at = (at - 1) >> 1) heap[at] = heap[(at - 1) >> 1];
+    heap[at] = entry;
+}
+
+function pop() {
+    const last = heap.pop();
+    let at = 0;
+    for (let child = 1; child < heap.length; at = child, child = 2 * at + 1) {
+        if (child + 1 < heap.length && before(heap[child + 1], heap[child])) child++;
+        if (!before(heap[child], last)) break;
+        heap[at] = heap[child];
+    }
+    if (at < heap.length) heap[at] = last;
+}
+
+function earliest() {
+    while (heap.length && pending.get(heap[0].timer.id) !== heap[0]) pop();
+    return heap[0];
+}
+
+class Timeout {
+    constructor(callback, ms, args, repeat) {
+        if (typeof callback !== 'function') throw new TypeError('The "callback" argument must be a function');
+        this.id = ++sequence;
+        this.delayUs = (ms >= 1 && ms < 2 ** 31 ? Math.trunc(ms) : 1) * 1000;
+        this.fire = () => {
+            if (repeat) this.refresh();
+            else pending.delete(this.id);
+            callback.apply(this, args);
+        };
+        this.refresh();
+    }
+    refresh() {
+        const entry = { timer: this, dueUs: nowUs + this.delayUs, order: ++sequence };
+        pending.set(this.id, entry);
+        push(entry);
+        return this;
+    }
+    close() {
+        pending.delete(this.id);
+    }
+    ref() {
+        return this;
+    }
+    unref() {
+        return this;
+    }
+    hasRef() {
+        return true;
+    }
+    [Symbol.toPrimitive]() {
+        return this.id;
+    }
+}
+
+function sleep(ms, value, { signal } = {}) {
+    return new Promise((resolve, reject) => {
+        const abort = () => reject(new DOMException('The operation was aborted', 'AbortError'));
+        if (signal?.aborted) return abort();
+        signal?.addEventListener('abort', abort, { once: true });
+        new Timeout(resolve, ms, [value], false);
+    });
+}
+
+function replaceTimers() {
+    const clear = (timer) => void pending.delete(Number(timer));
+    const virtual = {
+        setTimeout: (callback, ms, ...args) => new Timeout(callback, ms, args, false),
+        setInterval: (callback, ms, ...args) => new Timeout(callback, ms, args, true),
+        clearTimeout: clear,
+        clearInterval: clear,
+    };
+    virtual.setTimeout[util.promisify.custom] = sleep;
+    Object.assign(globalThis, virtual);
+    Object.assign(timers, virtual);
+    timerPromises.setTimeout = sleep;
+    timerPromises.scheduler.wait = (ms, options) => sleep(ms, undefined, options);
+    timerPromises.setInterval = async function* (ms, value, options) {
+        for (;;) yield await sleep(ms, value, options);
+    };
+    AbortSignal.timeout = (ms) => {
+        const controller = new AbortController();
+        new Timeout(() => controller.abort(new DOMException('The operation timed out', 'TimeoutError')), ms, []);
+        return controller.signal;
+    };
+}
+
+// ---- Clocks and random numbers ----
+
+function replaceClocks() {
+    const RealDate = Date;
+    Date.now = () => Math.floor(wallUs / 1000);
+    globalThis.Date = new Proxy(RealDate, {
+        construct: (_, args, target) => Reflect.construct(RealDate, args.length ? args : [Date.now()], target),
+        apply: () => new Date().toString(),
+    });
+    performance.now = () => nowUs / 1000;
+    Object.defineProperty(performance, 'timeOrigin', { get: () => (wallUs - nowUs) / 1000 });
+    process.uptime = () => nowUs / 1e6;
+    process.hrtime = ([seconds, nanoseconds] = [0, 0]) => {
+        const us = nowUs - seconds * 1e6 - nanoseconds / 1000;
+        return [Math.floor(us / 1e6), (us % 1e6) * 1000];
+    };
+    process.hrtime.bigint = () => BigInt(nowUs) * 1000n;
+}
+
+const generator = new Uint32Array(4);
+
+// The sfc32 generator.
+function random32() {
+    const [a, b, c, counter] = generator;
+    const result = (a + b + counter) >>> 0;
+    generator.set([b ^ (b >>> 9), c + (c << 3), ((c << 21) | (c >>> 11)) + result, counter + 1]);
+    return result;
+}
+
+function seedRandom(seed) {
+    generator.set([0, seed % 2 ** 32, seed / 2 ** 32, 1]);
+    for (let i = 0; i < 16; i++) random32();
+    // Programs put the process ID into identifiers. This one is above Linux's limit, so it names no real process.
+    Object.defineProperty(process, 'pid', { value: 2 ** 23 + (random32() >>> 9), configurable: true });
+}
+
+function replaceRandomness() {
+    const random = () => ((random32() >>> 5) * 2 ** 26 + (random32() >>> 6)) / 2 ** 53;
+    const fill = (target, offset = 0, size = target.byteLength - offset) => {
+        const bytes = new Uint8Array(target.buffer ?? target, (target.byteOffset ?? 0) + offset, size);
+        for (let i = 0; i < size; i++) bytes[i] = random32();
+        return target;
+    };
+    const randomUUID = () =>
+        'xxxxxxxx-xxxx-4xxx-yxxx-xxxxxxxxxxxx'.replace(/[xy]/g, (digit) =>
+            (digit === 'x' ? random32() % 16 : 8 + (random32() % 4)).toString(16),
+        );
+    const deliver = (value, callback) => (callback ? void setImmediate(callback, null, value) : value);
+    Math.random = random;
+    Object.assign(crypto.webcrypto, { randomUUID, getRandomValues: fill });
+    Object.assign(crypto, {
+        randomUUID,
+        randomFillSync: fill,
+        randomBytes: (size, callback) => deliver(fill(Buffer.alloc(size)), callback),
+        randomInt(...args) {
+            const callback = typeof args.at(-1) === 'function' ? args.pop() : null;
+            const [min, max] = args.length > 1 ? args : [0, args[0]];
+            return deliver(min + Math.floor(random() * (max - min)), callback);
+        },
+    });
+}
+
+// ---- Streams ----
+
+function outputStream(fd, write) {
+    const stream = new Writable({
+        decodeStrings: false,
+        write(chunk, _, done) {
+            write(typeof chunk === 'string' ? chunk : Buffer.from(chunk).toString());
+            done();
+        },
+    });
+    return Object.assign(stream, { fd });
+}
+
+let unread = Buffer.alloc(0);
+
+// A blocking read also blocks the timers, as it does in a real process.
+function readBlocking(target, ...args) {
+    const options = typeof args[0] === 'object' ? args[0] : { offset: args[0], length: args[1] };
+    const { offset = 0, length = target.length - offset } = options ?? {};
+    while (!unread.length) {
+        if (!inbox) {
+            flush('{"done":true}\n');
+            if (receive() === null) exit(0);
+        }
+        unread = Buffer.from(inbox);
+        inbox = '';
+    }
+    const count = unread.copy(target, offset, 0, length);
+    unread = unread.subarray(count);
+    return count;
+}
+
+function replaceStreams() {
+    const stdout = outputStream(1, writeOut);
+    const stderr = outputStream(2, (text) => writeAll(2, text));
+    Object.defineProperties(process, {
+        stdin: { get: () => stdin, configurable: true },
+        stdout: { get: () => stdout, configurable: true },
+        stderr: { get: () => stderr, configurable: true },
+    });
+    fs.readSync = (fd, ...args) => (fd === 0 ? readBlocking(...args) : readSync(fd, ...args));
+    fs.writeSync = (fd, data, ...args) => {
+        if (fd !== 1) return writeSync(fd, data, ...args);
+        const bytes = typeof data === 'string' ? Buffer.from(data) : Buffer.from(data).subarray(args[0]);
+        const length = typeof data === 'string' ? bytes.length : (args[1] ?? bytes.length);
+        writeOut(bytes.toString('utf8', 0, length));
+        return length;
+    };
+    fs.createReadStream = (path, options) => {
+        if (path !== '/dev/stdin' && options?.fd !== 0) return createReadStream(path, options);
+        return options?.encoding ? stdin.setEncoding(options.encoding) : stdin;
+    };
+}
+
+function refuseConcurrency() {
+    const noProcess = refusal('The program starts another process, which cannot be simulated.');
+    const noSocket = refusal('The program opens a network socket, which cannot be simulated.');
+    const processes = require('node:child_process');
+    for (const name of ['spawn', 'exec', 'execFile', 'fork', 'spawnSync', 'execSync', 'execFileSync']) {
+        processes[name] = noProcess;
+    }
+    const net = require('node:net');
+    net.Server.prototype.listen = net.Socket.prototype.connect = noSocket;
+    require('node:dgram').createSocket = noSocket;
+    require('node:worker_threads').Worker = refusal('The program starts a worker thread, which cannot be simulated.');
+    Atomics.wait = refusal('The program blocks in Atomics.wait(). Use setTimeout() instead.');
+}
+
+// ---- Steps and resets ----
+
+// Greets the simulator and waits for the first step, which the program then sees as it loads.
+function beginRun() {
+    pending.clear();
+    heap = [];
+    sequence = 0;
+    inbox = outbox = '';
+    stdin = Object.assign(new Readable({ read() {} }), { fd: 0, ref() {}, unref() {} });
+    let seed = null;
+    while (seed === null) {
+        flush('{"step":1,"reset":true}\n');
+        seed = receive();
+    }
+    seedRandom(seed);
+}
+
+// Returns a function that undoes what the program did to this process, or returns false if it cannot.
+function prepareReset() {
+    const builtins = [Object, Array, Set, Map, String, Number, BigInt, Promise];
+    const countMembers = () => builtins.flatMap((type) => [type, type.prototype].flatMap(Reflect.ownKeys)).length;
+    const members = countMembers();
+    const globals = new Set(Reflect.ownKeys(globalThis));
+    const emitters = [process, process.stdout, process.stderr];
+    const listeners = (emitter) => emitter.eventNames().flatMap((name) => emitter.listeners(name));
+    const ownListeners = new Set(emitters.flatMap(listeners));
+    const ownConsole = { ...console };
+    const { write } = process.stdout;
+
+    // Node cannot unload an ES module.
+    let importsModules = false;
+    const compile = Module.prototype._compile;
+    Module.prototype._compile = function (source, ...args) {
+        importsModules ||= /\bimport\s*\(|^\s*(import|export)\s/m.test(source);
+        return compile.call(this, source, ...args);
+    };
+
+    return () => {
+        if (importsModules || !process.mainModule || countMembers() !== members) return false;
+        for (const key of Reflect.ownKeys(globalThis)) {
+            if (!globals.has(key) && !Reflect.deleteProperty(globalThis, key)) return false;
+        }
+        for (const emitter of emitters) {
+            for (const name of emitter.eventNames()) {
+                for (const listener of emitter.listeners(name)) {
+                    if (!ownListeners.has(listener)) emitter.off(name, listener);
+                }
+            }
+        }
+        for (const path of Object.keys(require.cache)) delete require.cache[path];
+        Object.assign(console, ownConsole);
+        process.stdout.write = write;
+        return true;
+    };
+}
+
+let reset;
+
+// Does one thing at a time, so that the promises of one callback settle before the next callback runs.
+function whenIdle() {
+    for (;;) {
+        const next = earliest();
+        if (next?.dueUs <= nowUs) return setImmediate(next.timer.fire);
+        if (inbox) {
+            const input = inbox;
+            inbox = '';
+            return setImmediate(() => stdin.push(input));
+        }
+        flush(next ? `{"done":true,"wake":${next.dueUs}}\n` : '{"done":true}\n');
+        if (receive() === null) break;
+    }
+    if (!reset()) exit(0); // The simulator then starts a new process.
+    beginRun();
+    setImmediate(Module._load, process.mainModule.filename, null, true);
+}
+
+if (process.env.ORRERY_STEP) {
+    delete process.env.ORRERY_STEP;
+    replaceTimers();
+    replaceClocks();
+    replaceRandomness();
+    replaceStreams();
+    refuseConcurrency();
+    Module.syncBuiltinESMExports();
+    process.on('beforeExit', whenIdle).on('exit', () => flush());
+    reset = prepareReset();
+    beginRun();
+}
