@@ -9,7 +9,7 @@ RUN /src/orrery --yes --version
 FROM ${BASE}
 RUN apt-get update -q && apt-get install -q -y --no-install-recommends \
         liblz4-1 libncursesw6 libprotobuf-c1 libsnappy1v5 libsodium23 libuv1 libwebsockets17 \
-        libwebsockets-evlib-uv libyaml-0-2 libzstd1 ncurses-base zlib1g \
+        libwebsockets-evlib-uv libyajl2 libyaml-0-2 libzstd1 ncurses-base zlib1g \
     && rm -rf /var/lib/apt/lists/*
 COPY --from=build /src/build/bin/orrery /src/build/bin/orrery-node /usr/local/bin/
 COPY labs /usr/local/share/orrery/labs

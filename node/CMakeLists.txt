@@ -21,7 +21,7 @@ endfunction()
 
 node_layer(base m)
 node_layer(modules node_base PkgConfig::ZLIB)
-node_layer(codec node_base PkgConfig::ZLIB PkgConfig::ZSTD PkgConfig::LZ4 PkgConfig::SNAPPY)
+node_layer(codec node_base PkgConfig::ZLIB PkgConfig::ZSTD PkgConfig::LZ4 PkgConfig::SNAPPY PkgConfig::YAJL)
 node_layer(core node_base proto)
 node_layer(store node_core)
 node_layer(machine node_core node_codec)

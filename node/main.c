@@ -44,7 +44,8 @@ static const char usage[] =
     "orrery-node --version      Print the version\n\nOptions that the agent passes, with inherited "
     "file descriptors:\n  --control FD   Stream socket to the agent\n  --ring FD      Shared "
     "memory for the node's events\n  --ledger FD    Shared memory that tracks writes that are not "
-    "yet synced\n  --parent PID   The agent's process ID; the node exits when the agent does\n";
+    "yet synced\n  --parent PID   The agent's process ID; the node exits when the agent does\n  "
+    "--run COMMAND  The user's program and its arguments, for the protocol external\n";
 
 struct arguments {
     struct runtime_options runtime;
@@ -102,11 +103,24 @@ static int run(const struct arguments *a)
     return runtime_run(&a->runtime);
 }
 
+/* Everything after --run belongs to the user's program, so getopt must not see it. */
+static char *const *take_program(int *argc, char **argv)
+{
+    for (int i = 1; i + 1 < *argc; i++)
+        if (strcmp(argv[i], "--run") == 0) {
+            *argc = i;
+            argv[i] = NULL;
+            return argv + i + 1;
+        }
+    return NULL;
+}
+
 int main(int argc, char **argv)
 {
-    struct arguments a = {{-1, -1, -1}, -1};
+    struct arguments a = {{-1, -1, -1, NULL}, -1};
     bool listing = false;
     int option;
+    a.runtime.program = take_program(&argc, argv);
     while ((option = getopt_long(argc, argv, "", long_options, NULL)) != -1) {
         switch (option) {
         case OPTION_CONTROL:

@@ -25,6 +25,12 @@ target_include_directories(from_libyaml PUBLIC ${ORRERY_SOURCES}/libyaml/include
 target_compile_definitions(from_libyaml PRIVATE
     YAML_VERSION_STRING="0" YAML_VERSION_MAJOR=0 YAML_VERSION_MINOR=0 YAML_VERSION_PATCH=0)
 
+# Only the parser of YAJL. Its headers expect to be installed in a folder called yajl.
+from_source(yajl YAJL src/yajl.c src/yajl_alloc.c src/yajl_buf.c src/yajl_encode.c src/yajl_lex.c src/yajl_parser.c)
+file(COPY ${ORRERY_SOURCES}/yajl/src/api/ DESTINATION ${PROJECT_BINARY_DIR}/yajl/yajl)
+target_include_directories(from_yajl PUBLIC ${PROJECT_BINARY_DIR}/yajl)
+target_compile_definitions(from_yajl PRIVATE NDEBUG)
+
 # Recordings are compressed by the quickest way: the slower ones are left out, and called by its name.
 from_source(libzstd ZSTD lib/common/*.c lib/decompress/*.c lib/compress/fse*.c lib/compress/h*.c
             lib/compress/zstd_compress*.c lib/compress/zstd_fast.c lib/compress/zstd_ldm.c)

@@ -30,7 +30,10 @@ enum {
     FILES_MAX = 8,
     EFFECTS_MAX = 1024,  /* Of one step. */
     DATAGRAM_MAX = 1400, /* Bytes of a message that goes as a datagram, its envelope not counted. */
-    STREAM_MAX = 4 << 20, /* Bytes on their way to one peer by a stream: more resets it. */
+    STREAM_MAX = 4 << 20,       /* Bytes on their way to one peer by a stream: more resets it. */
+    PROGRAM_LINE_MAX = 4 << 20, /* Bytes of a line on a program's stdout. */
+    PROGRAM_ANNOTATION_MAX = 64 << 10,    /* Bytes of an @state or @event line on its stderr. */
+    ROUTED_MAX = PROGRAM_LINE_MAX + 1024, /* Bytes of a packed message for out_route(). */
 };
 #define NSEC_NEVER  UINT64_MAX
 #define NSEC_PER_MS UINT64_C(1000000)
@@ -89,6 +92,30 @@ enum input_kind {
     INPUT_ORDER,      /* A lab's command. */
     INPUT_ANSWER,     /* To what out_ask() asked. */
     INPUT_ADDRESS,    /* Where clients reach a member, this node too; only if core_ops.addresses. */
+    INPUT_PROGRAM,    /* Something came from the user's program; only if core_ops.program. */
+};
+
+/* The same values as OutputKind in event.proto. */
+enum output_kind {
+    OUTPUT_LINE,        /* `text` is a line of stdout, without its newline. */
+    OUTPUT_EXIT,        /* It exited with `code` or by `signal`. `text` is the end of stderr. */
+    OUTPUT_NOT_STARTED, /* `text` says why, without any path. */
+    OUTPUT_UNFINISHED,  /* `text` begins some output that no newline has followed. */
+    OUTPUT_TOO_LONG,    /* `text` begins a line of more than PROGRAM_LINE_MAX bytes. */
+    OUTPUT_NOT_READING, /* Its stdin is full, so the world drops lines. */
+    OUTPUT_FLOOD,       /* It writes to stdout without end. `text` is one of the lines. */
+    OUTPUT_UNFLUSHED,   /* `text` is output that stayed in its buffer until stdin was closed. */
+    OUTPUT_SILENT, /* It waits for more input without answering. `text` is the end of stderr. */
+    OUTPUT_ANNOTATIONS_LOST, /* The host has dropped an @state or @event line. */
+    OUTPUT_ANNOTATION, /* `text` is an @state or @event line. The step may only trace, and ask for
+                          a view, because logging must not change a run. */
+};
+
+struct program_output {
+    enum output_kind kind;
+    struct bytes text;
+    int32_t code;
+    int32_t signal;
 };
 
 struct input {
@@ -148,6 +175,7 @@ struct input {
             struct bytes host; /* A name, or an address. */
             uint16_t port;
         } address;
+        struct program_output program;
     };
 };
 
@@ -163,6 +191,7 @@ enum effect_kind {
     EFFECT_VIEW,
     EFFECT_VIOLATION,
     EFFECT_ASK,
+    EFFECT_FEED,
 };
 
 struct effect {
@@ -176,6 +205,7 @@ struct effect {
             const node_id *to;
             uint32_t n;
             enum transport transport;
+            nsec latency;
         } send;
         struct {
             uint32_t log;
@@ -237,6 +267,7 @@ struct out {
     struct log_states *logs; /* What was emitted in them so far, over all steps. */
     bool recovering;         /* Only what tells may be emitted. */
     bool viewing;            /* Only a view may. */
+    bool view_changed;       /* Set it to have a view emitted after this step. */
     struct random *random;
     uint64_t *lamport;
     const struct core_ops *ops;
@@ -266,6 +297,23 @@ void out_send_many_now(struct out *o, const node_id *to, uint32_t n, enum transp
                        const ProtobufCMessage *m);
 /* Over streams, of a message that is packed already, as long as the step. Not `held`: as _now. */
 void out_send_packed(struct out *o, const node_id *to, uint32_t n, struct bytes packed, bool held);
+
+/* The same values as external.Distribution. */
+enum latency_distribution { LATENCY_CONSTANT, LATENCY_UNIFORM, LATENCY_EXPONENTIAL };
+
+struct latency {
+    double mean_ms; /* 0: none. */
+    enum latency_distribution distribution;
+};
+
+/* For a protocol with core_ops.routed. Sends a datagram of up to ROUTED_MAX bytes at once. It
+ * travels for a time drawn from `latency`, in addition to any faults of the link. Returns false,
+ * and sends nothing, if the message is too large. */
+bool out_route(struct out *o, node_id to, struct latency latency, const ProtobufCMessage *m);
+/* Writes a line, without its newline, to the program's stdin. `line` must live as long as the step.
+ * If `held`, the line waits for the disk as a reply does. This effect has no event. */
+void out_feed(struct out *o, struct bytes line, bool held);
+
 void out_reply(struct out *o, client_id client, uint64_t request, struct body body);
 void out_reply_now(struct out *o, client_id client, uint64_t request, struct body body);
 void out_reply_part(struct out *o, client_id client, uint64_t request, struct body body);
@@ -386,6 +434,10 @@ struct core_ops {
     bool written;                 /* Wants INPUT_WRITTEN. */
     bool addresses; /* Wants INPUT_ADDRESS: all that are known follow START, the others when they
                        are, and each again when it moves. */
+    /* It is one of the protocols that test a user's program. They send with out_route(), get no
+     * INPUT_LINK for streams, and are left out of registry_at(). */
+    bool routed;
+    bool program; /* It stands for the user's program, so it needs host_io.feed. */
     void (*defaults)(ProtobufCMessage *settings);
     /* Writes a sentence and returns false when the settings make no sense. */
     bool (*accept)(const ProtobufCMessage *settings, char *why, size_t size);

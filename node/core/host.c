@@ -2,8 +2,10 @@
 #include "base/errors.h"
 #include "base/must.h"
 #include "core/host_internal.h"
+#include "core/registry.h"
 #include "history.pb-c.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -141,6 +143,10 @@ static bool instance_init(struct host *h, struct instance *in, const struct host
     CHECK(config->number > 0);
     in->number = config->number;
     in->ops = config->ops;
+    if (in->ops->program && !h->io.feed) {
+        (void)snprintf(why, why_size, "%s", REGISTRY_NEEDS_PROGRAM);
+        return false;
+    }
     in->n_logs = count_logs(config->ops);
     in->random = random_split(h->config.seed, config->number);
     memory_init(&in->memory, h->config.memory_limit);
@@ -265,6 +271,7 @@ void host_free(struct host *h)
     queue_free(&h->own[1]);
     queue_free(&h->reports);
     buf_free(&h->start);
+    program_log_free(&h->log);
     if (h->has_own_room)
         host_room_free(h->room);
     free(h);
@@ -437,6 +444,11 @@ nsec host_deadline(const struct host *h)
 uint64_t host_leaving(const struct host *h)
 {
     return h->leaving;
+}
+
+nsec host_latency(const struct host *h)
+{
+    return h->latency;
 }
 
 bool host_awaits(const struct host *h, uint32_t instance, uint32_t log)

@@ -76,6 +76,9 @@ struct host_io {
     /* A breakpoint was hit. True: go on, the effects leave (after a pause); false: the node is
      * dead, nothing leaves, and the host may only be freed. */
     bool (*halt)(void *ctx, const Orrery__Halt *halt);
+    /* A line for the program's stdin, without its newline; valid for the call. NULL if the world
+     * has no program: host_new() then refuses a protocol that needs one. */
+    void (*feed)(void *ctx, struct bytes line);
 };
 
 struct host_instance {
@@ -168,6 +171,17 @@ void host_order(struct host *h, struct moment at, uint32_t instance, const char 
 /* The same with a number by which its user knows it from others. */
 void host_order_numbered(struct host *h, struct moment at, uint32_t instance, uint64_t number,
                          const char *verb, const char *const *words, size_t n);
+
+/* These are for a host with a program, after host_start(). */
+bool host_has_program(const struct host *h);
+/* For OUTPUT_EXIT and OUTPUT_SILENT, the host fills in `text`. */
+void host_program(struct host *h, struct moment at, const struct program_output *output);
+/* Any piece of stderr. Each line becomes a LogLine event, or is only counted if it exceeds the rate
+ * limit. Logging cannot change a run: these events, and the traces and views that they cause, tick
+ * no clock and draw no random number. They only shift the numbers of later events. */
+void host_program_log(struct host *h, struct moment at, struct bytes chunk);
+void host_program_log_end(struct host *h, struct moment at); /* Call it before OUTPUT_EXIT. */
+
 /* What the world saw and no protocol is told: a drop, a held message, a violation, a stop, a
  * torn record, or a trace of the client port (its type by host_trace_type()). instance and body
  * count; the rest is filled in here. From within a callback of host_io it is allowed, and told when
@@ -179,6 +193,7 @@ uint32_t host_trace_type(const struct host *h, uint32_t instance,
 void host_view(struct host *h, struct moment at); /* A view of every instance, after a gap. */
 
 uint64_t host_leaving(const struct host *h);   /* In host_io.reply: its event, or 0. */
+nsec host_latency(const struct host *h);       /* In host_io.send: what out_route() has drawn. */
 nsec host_deadline(const struct host *h);      /* NSEC_NEVER when nothing is due. */
 bool host_wants_written(const struct host *h); /* A protocol or a breakpoint does. */
 bool host_wants_addresses(const struct host *h);

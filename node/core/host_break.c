@@ -60,6 +60,8 @@ bool host_wants_written(const struct host *h)
 
 void host_match(struct host *h, const struct happening *what)
 {
+    if (what->kind == ORRERY__EVENT__BODY__NOT_SET) /* An effect that has no event. */
+        return;
     struct bytes event = host_pack(h, what);
     for (uint32_t i = 0; i < h->n_breaks; i++) {
         struct breakpoint *b = &h->breaks[i];

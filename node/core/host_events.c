@@ -39,6 +39,7 @@ struct happening happening_effect(const struct host *h, const struct instance *i
         [EFFECT_VIEW] = ORRERY__EVENT__BODY_VIEW,
         [EFFECT_VIOLATION] = ORRERY__EVENT__BODY_VIOLATION,
         [EFFECT_ASK] = ORRERY__EVENT__BODY_SEND,
+        [EFFECT_FEED] = ORRERY__EVENT__BODY__NOT_SET,
     };
     const struct asker *asker = e->kind == EFFECT_REPLY ? asker_of(h, e->reply.client) : NULL;
     size_t bulk = memory_size(&e->body);
@@ -63,6 +64,8 @@ struct happening happening_input(const struct instance *in, Orrery__Event__BodyC
         bulk = input->request.body.len;
     if (input->kind == INPUT_DATA)
         bulk = input->data.body.len;
+    if (input->kind == INPUT_PROGRAM)
+        bulk = input->program.text.len;
     return (struct happening){.kind = kind, .instance = in->number, .bulk = bulk, .input = input};
 }
 
@@ -89,6 +92,7 @@ static bool always_shown(Orrery__Event__BodyCase kind)
     case ORRERY__EVENT__BODY_VIOLATION:
     case ORRERY__EVENT__BODY_HALT:
     case ORRERY__EVENT__BODY_TORN:
+    case ORRERY__EVENT__BODY_LOG_LINE:
         return true;
     default:
         return false;
@@ -103,6 +107,7 @@ static bool only_full(const struct happening *what)
     case ORRERY__EVENT__BODY_READ:
     case ORRERY__EVENT__BODY_DATA:
     case ORRERY__EVENT__BODY_CREDIT:
+    case ORRERY__EVENT__BODY_OUTPUT:
         return true;
     default:
         return what->detail;
@@ -295,6 +300,8 @@ static void pack_effect(struct back *w, const struct happening *what, bool full)
     case EFFECT_VIOLATION:
         pack_violation(w, e);
         break;
+    case EFFECT_FEED:
+        break;
     }
 }
 
@@ -360,6 +367,15 @@ static void pack_input(struct back *w, const struct happening *what, bool full)
     case INPUT_DISCONNECT:
         back_uint(w, 1, in->client.client);
         break;
+    case INPUT_PROGRAM:
+        back_uint(w, 5, (uint32_t)in->program.signal);
+        back_uint(w, 4, (uint32_t)in->program.code);
+        if (full)
+            back_bytes(w, 3, in->program.text);
+        else
+            back_uint(w, 2, in->program.text.len);
+        back_uint(w, 1, in->program.kind);
+        break;
     default:
         check_failed(__FILE__, __LINE__, "an input of a kind that cannot be packed here");
     }
@@ -392,6 +408,7 @@ static void pack_body(struct back *w, const struct happening *what, bool full)
     case ORRERY__EVENT__BODY_REQUEST:
     case ORRERY__EVENT__BODY_CREDIT:
     case ORRERY__EVENT__BODY_DISCONNECT:
+    case ORRERY__EVENT__BODY_OUTPUT:
         pack_input(w, what, full);
         break;
     case ORRERY__EVENT__BODY_RECOVERED:
@@ -412,6 +429,7 @@ static void pack_body(struct back *w, const struct happening *what, bool full)
     case ORRERY__EVENT__BODY_SETTING:
     case ORRERY__EVENT__BODY_ORDER:
     case ORRERY__EVENT__BODY_ADDRESS:
+    case ORRERY__EVENT__BODY_LOG_LINE:
     case ORRERY__EVENT__BODY_DROP:
     case ORRERY__EVENT__BODY_HALT:
         pack_message(w, what->message);
@@ -470,7 +488,7 @@ static bool fits(struct host *h, size_t bulk)
 
 uint64_t host_emit(struct host *h, const struct happening *what)
 {
-    if (ticks(what->kind)) {
+    if (ticks(what->kind) && !h->logging) {
         h->lamport++;
         if (h->n_vclock > 0)
             h->vclock[h->config.self - 1]++;
@@ -478,7 +496,7 @@ uint64_t host_emit(struct host *h, const struct happening *what)
     if (!shown(h->config.level, what))
         return 0;
     h->seq++;
-    h->since_view++;
+    h->since_view += !h->logging;
     bool full = h->config.level == ORRERY__LEVEL__LEVEL_FULL && fits(h, what->bulk);
     h->io.event(h->ctx, pack_event(h, what, full, h->seq, h->lamport));
     return h->seq;

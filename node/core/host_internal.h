@@ -3,6 +3,7 @@
  *   host.c         a life: made, recovered, started, fed with inputs
  *   host_packet.c  inputs from the network
  *   host_command.c inputs from users: settings, orders
+ *   host_program.c inputs from a user's program
  *   host_step.c    one step: runs it, lets its effects leave, delivers what it sent to itself
  *   host_hold.c    what waits for the disk
  *   host_ask.c     protocols that ask others as clients do
@@ -82,6 +83,19 @@ struct seen {
     uint32_t boot;
 };
 
+enum { PROGRAM_TAIL_LINES = 32, PROGRAM_TAIL_LINE_MAX = 400 };
+
+/* The state of a program's stderr. */
+struct program_log {
+    struct buf partial; /* A line that has not ended yet. */
+    struct buf text;    /* Room for the printable form of a line. */
+    struct buf tail;    /* The last lines, including those that exceeded the rate limit. */
+    uint32_t tail_lines;
+    nsec due[2];      /* The rate limits of plain lines and of annotations. */
+    uint64_t skipped; /* Lines dropped since the last event. */
+    bool flooded;     /* An annotation has been dropped. */
+};
+
 struct host {
     struct host_io io;
     void *ctx;
@@ -117,6 +131,10 @@ struct host {
     int32_t hit;        /* Index in breaks of the first that matched in this step; -1. */
     uint64_t input_seq; /* Of the event of the input at work; 0: the level did not show it. */
     uint64_t leaving;   /* The same of a reply on its way out. */
+    nsec latency;       /* Of the message on its way out. */
+
+    struct program_log log;
+    bool logging; /* A line of stderr is at work, so nothing ticks. */
 
     struct queue own[2]; /* Messages to ourselves: one is filled while the other is emptied. */
     uint32_t own_filled;
@@ -196,6 +214,10 @@ struct envelope host_envelope(struct host *h, const struct instance *in, const s
 void host_receive(struct host *h, const struct envelope *e, enum transport t);
 void host_tell(struct host *h, const struct happening *what); /* An event that no step answers. */
 struct bytes flatten(struct host *h, const struct instance *in, const struct body *body);
+
+/* host_program.c */
+void host_log_event(struct host *h, struct moment at, const Orrery__LogLine *line);
+void program_log_free(struct program_log *log);
 
 /* host_start.c */
 bool settings_begin(struct instance *in, const struct host_instance *config, char *why,

@@ -94,10 +94,12 @@ static void leave_send(struct host *h, const struct instance *in, const struct e
                        uint64_t event)
 {
     struct envelope envelope = host_envelope(h, in, e, event);
+    h->latency = e->send.latency;
     for (uint32_t i = 0; i < e->send.n; i++) {
         envelope.to = e->send.to[i];
         host_post(h, &envelope, e->send.transport);
     }
+    h->latency = 0;
 }
 
 static void leave_append(struct host *h, const struct instance *in, const struct effect *e,
@@ -123,6 +125,10 @@ static void leave_reply(struct host *h, const struct instance *in, const struct 
 
 void host_leave(struct host *h, struct instance *in, const struct effect *e)
 {
+    if (e->kind == EFFECT_FEED) {
+        h->io.feed(h->ctx, flatten(h, in, &e->body));
+        return;
+    }
     struct happening what = happening_effect(h, in, e);
     if (e->kind == EFFECT_APPEND)
         leave_append(h, in, e, &what.place);
@@ -162,6 +168,7 @@ static void out_open(struct host *h, struct instance *in)
     h->room->out.logs = &in->logs;
     h->room->out.recovering = h->phase == PHASE_RECOVERING;
     h->room->out.viewing = false;
+    h->room->out.view_changed = false;
     h->room->out.random = &in->random;
     h->room->out.lamport = &h->lamport;
     h->room->out.ops = in->ops;
@@ -182,6 +189,8 @@ void host_step(struct host *h, struct instance *in, const struct input *input)
 {
     out_open(h, in);
     in->ops->step(in->core, input, &h->room->out);
+    if (h->room->out.view_changed)
+        h->view_due = 0;
     if (h->n_breaks > 0)
         for (uint32_t i = 0; i < h->room->out.n; i++) {
             struct happening what = happening_effect(h, in, &h->room->out.effects[i]);

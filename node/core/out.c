@@ -115,12 +115,13 @@ static struct effect *send_body(struct out *o, const node_id *to, uint32_t n, en
     struct effect *e = add(o, EFFECT_SEND);
     e->body = body;
     CHECK(body.n == 1);
-    CHECK(t == TRANSPORT_STREAM || e->body.slices[0].memory.len <= DATAGRAM_MAX);
+    CHECK(t == TRANSPORT_STREAM || o->ops->routed || e->body.slices[0].memory.len <= DATAGRAM_MAX);
     e->send.to =
         (const node_id *)(const void *)arena_copy(o->arena, bytes_of(to, n * sizeof *to)).base;
     CHECK(e->send.to != NULL);
     e->send.n = n;
     e->send.transport = t;
+    e->send.latency = 0;
     return e;
 }
 
@@ -164,6 +165,37 @@ void out_send(struct out *o, node_id to, enum transport t, const ProtobufCMessag
 void out_send_now(struct out *o, node_id to, enum transport t, const ProtobufCMessage *m)
 {
     out_send_many_now(o, &to, 1, t, m);
+}
+
+static nsec draw_latency(struct random *random, struct latency latency)
+{
+    double mean = latency.mean_ms * (double)NSEC_PER_MS;
+    if (!(mean > 0))
+        return 0;
+    if (latency.distribution == LATENCY_UNIFORM)
+        return (nsec)(2 * mean * random_unit(random));
+    if (latency.distribution == LATENCY_EXPONENTIAL)
+        return (nsec)random_exponential(random, mean);
+    return (nsec)mean;
+}
+
+bool out_route(struct out *o, node_id to, struct latency latency, const ProtobufCMessage *m)
+{
+    CHECK(o->ops->routed && m->descriptor == o->ops->message);
+    struct body body = out_pack(o, m);
+    if (body.n == 0 || body.slices[0].memory.len > ROUTED_MAX)
+        return false;
+    send_body(o, &to, 1, TRANSPORT_DATAGRAM, body)->send.latency = draw_latency(o->random, latency);
+    return true;
+}
+
+void out_feed(struct out *o, struct bytes line, bool held)
+{
+    CHECK(o->ops->program);
+    struct effect *e = add(o, EFFECT_FEED);
+    e->body = body_of(o, line);
+    if (held)
+        hold_for_log(o, e);
 }
 
 void out_ask(struct out *o, node_id to, uint32_t instance, uint64_t id, struct body body)

@@ -15,7 +15,7 @@ const struct core_ops *registry_find(const char *name)
 const struct core_ops *registry_at(uint32_t i)
 {
     for (uint32_t n = 0; protocols_all[n]; n++)
-        if (n == i)
+        if (!protocols_all[n]->routed && i-- == 0)
             return protocols_all[n];
     return NULL;
 }

@@ -140,7 +140,14 @@ static void on_fetch(void *ctx, uint32_t instance, const struct slice *slice, st
     (void)into;
 }
 
+static void on_feed(void *ctx, struct bytes line)
+{
+    (void)ctx;
+    (void)line;
+}
+
 static const struct host_io io = {
+    .feed = on_feed,
     .send = on_send,
     .append = on_append,
     .truncate = on_truncate,
@@ -446,6 +453,23 @@ static bool again_disk(struct host *h, struct moment at, const Orrery__Event *e)
     return true;
 }
 
+static bool again_program(struct host *h, struct moment at, const Orrery__Event *e)
+{
+    if (!host_has_program(h))
+        return false;
+    if (e->body_case == ORRERY__EVENT__BODY_LOG_LINE) {
+        host_log_event(h, at, e->log_line);
+        return true;
+    }
+    const Orrery__Output *o = e->output;
+    if ((uint32_t)o->kind >= OUTPUT_ANNOTATION || o->text.len > PROGRAM_LINE_MAX)
+        return false;
+    host_program(h, at,
+                 &(struct program_output){(enum output_kind)o->kind, bytes_in(o->text),
+                                          (int32_t)o->code, (int32_t)o->signal});
+    return true;
+}
+
 /* What only a started host takes. False: it was no input, or none that could be. */
 static bool again_started(struct host *h, struct moment at, const Orrery__Event *e)
 {
@@ -476,6 +500,9 @@ static bool again_started(struct host *h, struct moment at, const Orrery__Event 
         host_order_numbered(h, at, e->instance, e->order->number, e->order->verb,
                             (const char *const *)e->order->words, e->order->n_words);
         return true;
+    case ORRERY__EVENT__BODY_OUTPUT:
+    case ORRERY__EVENT__BODY_LOG_LINE:
+        return again_program(h, at, e);
     case ORRERY__EVENT__BODY_VIEW:
         host_view(h, at);
         return true;
@@ -523,6 +550,8 @@ static bool lacks_body(const Orrery__Event *e)
         return e->request->size > e->request->body.len;
     case ORRERY__EVENT__BODY_DATA:
         return e->data->size > 0;
+    case ORRERY__EVENT__BODY_OUTPUT:
+        return e->output->size > 0;
     case ORRERY__EVENT__BODY_RECOVERED: /* Its size is that of the whole record. */
         return e->recovered->body.len == 0 && e->recovered->size > 1 << 10;
     default:

@@ -355,6 +355,7 @@ struct cluster *cluster_agent_new(struct uv_loop_s *loop, const struct cluster_s
     a->cluster = (struct cluster){.ops = &ops, .sink = *sink, .sink_ctx = ctx};
     a->loop = loop;
     a->program = program;
+    a->users_program = spec->program;
     a->directory = strdup(spec->directory);
     CHECK(a->directory);
     a->kept = spec->kept;

@@ -69,7 +69,8 @@ struct agent_held {
 struct agent {
     struct cluster cluster; /* First: the face is the object. */
     uv_loop_t *loop;
-    char *program; /* Path of orrery-node. */
+    char *program;                    /* Path of orrery-node. */
+    const char *const *users_program; /* cluster_spec.program */
     char *directory;
     bool kept; /* It outlives the run. */
     struct groups groups;

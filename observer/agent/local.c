@@ -156,7 +156,10 @@ int local_start(struct life *l, Orrery__NodeConfig *config, char *why, size_t wh
     char path[4096];
     struct local *local = calloc(1, sizeof *local);
     CHECK(local);
-    *local = (struct local){.process = {.io = &io, .ctx = local, .family = &a->family},
+    *local = (struct local){.process = {.io = &io,
+                                        .ctx = local,
+                                        .users_program = a->users_program,
+                                        .family = &a->family},
                             .life = l,
                             .seen_ns = now_elapsed()};
     l->ops = &ops;

@@ -1,6 +1,7 @@
 #include "agent/process.h"
 
 #include "base/check.h"
+#include "base/must.h"
 #include "cluster/frame.h"
 #include "io/reading.h"
 
@@ -89,9 +90,24 @@ static bool gifts_make(struct process *p, struct gifts *g, size_t capacity)
     return true;
 }
 
+static char **arguments(char *const *own, size_t n_own, const char *const *users_program)
+{
+    static char run[] = "--run";
+    size_t n = 0;
+    while (users_program && users_program[n])
+        n++;
+    char **argv = must_alloc(n_own + n + 2, sizeof *argv);
+    memcpy(argv, own, n_own * sizeof *argv);
+    if (n > 0) {
+        argv[n_own] = run;
+        memcpy(argv + n_own + 1, users_program, n * sizeof *argv);
+    }
+    return argv;
+}
+
 /* A process group of its own, so that ^C at our terminal reaches us alone and we end it in order.
  */
-static int spawn(const char *program, const char *name, const struct gifts *g, pid_t *pid)
+static int spawn(const char *program, const char *name, const struct gifts *g, struct process *p)
 {
     posix_spawn_file_actions_t actions;
     posix_spawnattr_t attributes;
@@ -118,9 +134,11 @@ static int spawn(const char *program, const char *name, const struct gifts *g, p
     snprintf(self, sizeof self, "%ld", (long)getpid());
     char path[] = "orrery-node", control[] = "--control=3", ring[] = "--ring=4";
     char ledger[] = "--ledger=5", parent[] = "--parent";
-    /* The name is for `ps`; the rest comes by the socket. */
-    char *argv[] = {path, shown, control, ring, ledger, parent, self, NULL};
-    int error = posix_spawn(pid, program, &actions, &attributes, argv, environ);
+    /* The name is for `ps`. The configuration comes by the socket, but never names a program. */
+    char *own[] = {path, shown, control, ring, ledger, parent, self};
+    char **argv = arguments(own, sizeof own / sizeof own[0], p->users_program);
+    int error = posix_spawn(&p->pid, program, &actions, &attributes, argv, environ);
+    free(argv);
     posix_spawnattr_destroy(&attributes);
     posix_spawn_file_actions_destroy(&actions);
     return error;
@@ -202,7 +220,7 @@ int process_start(struct process *p, struct family *f, const char *program, cons
     if (!gifts_make(p, &g, ring_capacity))
         error = errno;
     else
-        error = spawn(program, name, &g, &p->pid);
+        error = spawn(program, name, &g, p);
     if (error == EMFILE || error == ENFILE)
         snprintf(why, why_size,
                  "too many open files to start another node: raise the limit (ulimit -n), or start "

@@ -40,6 +40,7 @@ struct family {
 struct process {
     const struct process_io *io;
     void *ctx;
+    const char *const *users_program; /* Passed on to the node, up to NULL; may be NULL. */
     struct family *family;
     struct process *next;
     pid_t pid;
@@ -59,7 +60,8 @@ void family_open(struct family *f, uv_loop_t *loop);
 void family_close(struct family *f, void (*closed)(void *ctx), void *ctx);
 
 /* Path of the program that a node is, to be freed: see cluster_node_program(). `p` is zeroed but
- * for io and ctx. 0, or negative and a sentence; process_close() is due in both cases. */
+ * for io, ctx and users_program. 0, or negative and a sentence; process_close() is due in both
+ * cases. */
 int process_start(struct process *p, struct family *f, const char *program, const char *name,
                   size_t ring_capacity, char *why, size_t why_size);
 void process_say(struct process *p, struct bytes frame); /* Copied. */

@@ -85,6 +85,9 @@ struct cluster_spec {
     bool older;                        /* The same; see sim/world.h. */
     size_t ring_bytes;                 /* 0: chosen by the number of nodes. */
     struct pool *agents; /* Real processes: of other hosts' agents (agent/pool.h); NULL: here. */
+    /* Real processes on this machine: the user's program and its arguments, up to NULL, as
+     * program_resolve() returns them. It must outlive the cluster. NULL: there is none. */
+    const char *const *program;
 };
 
 /* What the cluster tells. */

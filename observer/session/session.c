@@ -313,6 +313,7 @@ static bool make_cluster(struct session *s, char *why, size_t why_size)
                                 .older = o->older,
                                 .world = o->world,
                                 .agents = o->agents,
+                                .program = o->program,
                                 .directory = s->files.disks,
                                 .kept = s->files.kept};
     s->cluster = o->simulated ? cluster_sim_new(&spec, &sink, s, why, why_size)

@@ -18,6 +18,7 @@ liblz4-dev          module:liblz4
 libsnappy-dev       module:snappy
 libsodium-dev       module:libsodium
 libncurses-dev      module:ncursesw
+libyajl-dev         module:yajl
 libyaml-dev         module:yaml-0.1
 libwebsockets-dev   module:libwebsockets
 libwebsockets-evlib-uv plugin:libwebsockets-evlib_uv.so

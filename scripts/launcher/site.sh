@@ -12,7 +12,7 @@ dpkg-dev            command:dpkg-source
 '
 
 # What goes into the module: see cmake/tab/libraries.cmake.
-sources_of_site='protobuf-c libyaml libzstd zlib libsodium'
+sources_of_site='protobuf-c libyaml libzstd zlib libsodium yajl'
 
 # Then there is a clang, by whose version the compiler's own arithmetic for WebAssembly is called.
 need_packages_of_site() {

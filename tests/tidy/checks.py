@@ -56,10 +56,10 @@ SYMBOLS_ALLOWED = re.compile(
     r"|bsearch|qsort|strto(d|l|ll|ul|ull)|__errno_location|__isoc23_strto\w+"
     r"|f?(abs|max|min)|floor|ceil|round|l?lround|trunc|sqrt|fmod|ldexp"
     r"|__(float|fix)\w+|__u?(div|mod)ti3"
-    r"|(in|de)flate\w*|crc32_z|snappy_\w+|(LZ4F|ZSTD)_\w+"
+    r"|(in|de)flate\w*|crc32_z|snappy_\w+|yajl_\w+|(LZ4F|ZSTD)_\w+"
     r"|protobuf_c_\w+|[a-z]\w*__\w+|schema_\w+"
     r"|maths_\w+|bytes_\w+|buf_\w+|memory_\w+|arena_\w+|crc32c|error_\w+|check_failed"
-    r"|out_\w+|fsm_\w+|history_\w+"
+    r"|roster_\w+|utf8_\w+|out_\w+|fsm_\w+|history_\w+"
     r")$")
 PURE = ("modules", "codec", "machine", "kafka", "protocols")
 # What runs under a seed may ask the C library for no function whose last bits it does not promise.

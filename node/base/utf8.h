@@ -1,0 +1,15 @@
+/* Text from a source that is not trusted, made safe to store in an event and to print. */
+#ifndef ORRERY_BASE_UTF8_H
+#define ORRERY_BASE_UTF8_H
+
+#include "base/bytes.h"
+
+/* The length of the valid UTF-8 sequence at the start of `text`, or 0 if there is none. */
+size_t utf8_next(struct bytes text, uint32_t *point);
+bool utf8_valid(struct bytes text);
+/* Copies `text` into `into`, which has room for text.len + 1 bytes, and returns `into`. Color codes
+ * are removed, a tab becomes a space, and any other control character or invalid byte becomes '?'.
+ * Newlines are kept if `newlines` is set. */
+char *utf8_printable(struct bytes text, bool newlines, char *into);
+
+#endif

@@ -1,0 +1,63 @@
+/* JSON (RFC 8259) from a source that is not trusted, parsed by YAJL into a tree in an arena.
+ *
+ * Every value keeps the span of text that it came from, so it can be passed on byte for byte.
+ * Numbers stay text until they are asked for, so 64-bit integers are exact. The functions that take
+ * a value accept NULL, which stands for a missing member, so lookups can be chained. */
+#ifndef ORRERY_CODEC_JSON_H
+#define ORRERY_CODEC_JSON_H
+
+#include "base/arena.h"
+
+enum { JSON_DEPTH_MAX = 256, JSON_ALL = JSON_DEPTH_MAX };
+
+enum json_type {
+    JSON_NULL,
+    JSON_FALSE,
+    JSON_TRUE,
+    JSON_NUMBER,
+    JSON_STRING,
+    JSON_ARRAY,
+    JSON_OBJECT,
+};
+
+struct json {
+    enum json_type type;
+    uint32_t n;               /* The number of elements or members. */
+    struct bytes raw;         /* The value as it was written, with its quotes or brackets. */
+    struct bytes text;        /* A string's contents, unescaped and without a terminator. */
+    struct bytes key;         /* The unescaped name, if the value is a member of an object. */
+    const struct json *first; /* The first element or member. */
+    const struct json *next;  /* The next one in the same array or object. */
+};
+
+struct json_error {
+    size_t offset; /* The byte at which parsing stopped. */
+    char why[96];  /* A phrase, such as "invalid char in json text". */
+};
+
+/* Parses exactly one value. The tree points into `text` and takes 80 bytes of the arena per value.
+ * All of the text is validated, but only `levels` levels below the root get nodes (JSON_ALL for all
+ * of them). A container on the last level has `raw` and `n`, and its `first` is NULL.
+ * Returns NULL if the text is invalid or too deep, or the arena is full. `error` may be NULL. */
+const struct json *json_parse(struct arena *arena, struct bytes text, uint32_t levels,
+                              struct json_error *error);
+
+static inline bool json_is(const struct json *value, enum json_type type)
+{
+    return value && value->type == type;
+}
+
+/* The member with this name, or NULL. If the name occurs twice, the last one counts. */
+const struct json *json_get(const struct json *object, const char *key);
+bool json_is_text(const struct json *value, const char *text); /* Whether it is this string. */
+/* False unless the value is an integer that fits, written without a fraction or an exponent. */
+bool json_int(const struct json *value, int64_t *into);
+const char *json_type_name(const struct json *value); /* "a string", "null"; "nothing" for NULL. */
+
+/* Appends a value that was parsed with JSON_ALL in a form that is the same for equal values: no
+ * spaces, members sorted by name, and strings escaped by json_quote(). Numbers stay as written. */
+void json_canonical(const struct json *value, struct buf *into);
+bool json_equal(const struct json *a, const struct json *b); /* By their canonical forms. */
+void json_quote(struct bytes text, struct buf *into);        /* Appends `text` as a JSON string. */
+
+#endif

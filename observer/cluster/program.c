@@ -1,0 +1,99 @@
+#include "cluster/program.h"
+
+#include "base/bytes.h"
+#include "base/must.h"
+
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+/* Symbolic links are not followed, because a Python virtual environment depends on its link. */
+static char *absolute(const char *path)
+{
+    char here[PATH_MAX];
+    if (path[0] == '/' || !getcwd(here, sizeof here))
+        return must_copy(path);
+    struct buf joined = {0};
+    buf_printf(&joined, "%s/%s", here, strncmp(path, "./", 2) == 0 ? path + 2 : path);
+    *buf_extend(&joined, 1) = '\0';
+    return (char *)joined.base;
+}
+
+static bool is_file(const char *path)
+{
+    struct stat st;
+    return stat(path, &st) == 0 && S_ISREG(st.st_mode);
+}
+
+static char *search_path(const char *name, char *why, size_t why_size)
+{
+    const char *list = getenv("PATH");
+    for (list = list ? list : "/usr/bin:/bin";; list += strcspn(list, ":") + 1) {
+        int len = (int)strcspn(list, ":");
+        char path[PATH_MAX];
+        snprintf(path, sizeof path, "%.*s/%s", len ? len : 1, len ? list : ".", name);
+        if (is_file(path) && access(path, X_OK) == 0)
+            return absolute(path);
+        if (!list[len])
+            break;
+    }
+    if (is_file(name))
+        snprintf(why, why_size,
+                 "the program '%.100s' was not found in PATH. To run the file in this directory, "
+                 "write ./%.100s",
+                 name, name);
+    else
+        snprintf(why, why_size,
+                 "the program '%.100s' was not found in PATH. Install it, or give its full path",
+                 name);
+    return NULL;
+}
+
+static char *find_program(const char *name, char *why, size_t why_size)
+{
+    if (!strchr(name, '/'))
+        return search_path(name, why, why_size);
+    if (access(name, F_OK) != 0)
+        snprintf(why, why_size, "the program '%.200s' does not exist. Check its path, or build it",
+                 name);
+    else if (!is_file(name))
+        snprintf(why, why_size, "the program '%.200s' is not a file. Name the executable itself",
+                 name);
+    else if (access(name, X_OK) != 0)
+        snprintf(why, why_size, "the program '%.100s' is not executable. Run: chmod +x %.100s",
+                 name, name);
+    else
+        return absolute(name);
+    return NULL;
+}
+
+/* A plain word such as "broadcast" may be a subcommand that happens to match a directory. */
+static bool names_path(const char *word)
+{
+    return is_file(word) || (strpbrk(word, "./") && access(word, F_OK) == 0);
+}
+
+char **program_resolve(const char *const *argv, char *why, size_t why_size)
+{
+    char *program = find_program(argv[0], why, why_size);
+    if (!program)
+        return NULL;
+    size_t n = 1;
+    while (argv[n])
+        n++;
+    char **resolved = must_alloc(n + 1, sizeof *resolved);
+    resolved[0] = program;
+    for (size_t i = 1; i < n; i++)
+        resolved[i] = names_path(argv[i]) ? absolute(argv[i]) : must_copy(argv[i]);
+    return resolved;
+}
+
+void program_free(char **argv)
+{
+    for (size_t i = 0; argv && argv[i]; i++)
+        free(argv[i]);
+    free(argv);
+}

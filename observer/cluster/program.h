@@ -1,0 +1,14 @@
+/* The command line of a user's program. Each node runs it in the node's own folder, so paths that
+ * are relative to the current directory must become absolute first. */
+#ifndef ORRERY_CLUSTER_PROGRAM_H
+#define ORRERY_CLUSTER_PROGRAM_H
+
+#include <stddef.h>
+
+/* Returns a copy of `argv` (up to NULL) that works from any directory. The program is looked up as
+ * a shell would do it. An argument becomes absolute if it names a file, or if it names a directory
+ * and contains a dot or a slash. Returns NULL and a sentence if the program cannot be run. */
+char **program_resolve(const char *const *argv, char *why, size_t why_size);
+void program_free(char **argv);
+
+#endif
