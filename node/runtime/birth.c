@@ -143,7 +143,9 @@ static void make_host(struct node *n, const Orrery__NodeConfig *config)
     };
     memcpy(host.secret, config->secret.data, SECRET_SIZE);
     char why[WHY_SIZE];
-    n->host = host_new(&host, &node_host_io, n, why, sizeof why);
+    struct host_io io = node_host_io;
+    io.feed = n->program.argv ? program_feed : NULL;
+    n->host = host_new(&host, &io, n, why, sizeof why);
     if (!n->host)
         node_fail(n, EXIT_USAGE, why);
     free(members);
@@ -268,6 +270,8 @@ void node_configure(struct node *n, const Orrery__NodeConfig *config)
         node_fail(n, EXIT_USAGE, "the encryption key must be 32 bytes long");
     set_clock(n, config);
     make_host(n, config);
+    if (host_has_program(n->host))
+        program_open(n, config->directory);
     node_open_parts(n, config);
     host_begin(n->host, node_moment(n));
     n->begun = true;

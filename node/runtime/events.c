@@ -55,13 +55,20 @@ void events_settled(struct events *e)
     ring_settled(&e->ring);
 }
 
+static uint64_t unread(const struct events *e)
+{
+    uint64_t head = atomic_load_explicit(&e->ring.header->head, memory_order_relaxed);
+    return head - atomic_load_explicit(&e->ring.header->tail, memory_order_acquire);
+}
+
+bool events_crowded(const struct events *e)
+{
+    return unread(e) > e->ring.capacity / 4;
+}
+
 bool events_wants_view(struct events *e)
 {
-    if (!e->gap)
-        return false;
-    uint64_t head = atomic_load_explicit(&e->ring.header->head, memory_order_relaxed);
-    uint64_t tail = atomic_load_explicit(&e->ring.header->tail, memory_order_acquire);
-    if (head - tail > e->ring.capacity / 2)
+    if (!e->gap || unread(e) > e->ring.capacity / 2)
         return false;
     e->gap = false;
     return true;

@@ -24,5 +24,6 @@ void events_stamped(struct events *e, uint64_t mono_ns);
 void events_settled(struct events *e);
 /* Once after a gap, when the ring is half empty: the moment for a view. */
 bool events_wants_view(struct events *e);
+bool events_crowded(const struct events *e); /* The observer is falling behind. */
 
 #endif

@@ -15,6 +15,7 @@ struct parcel {
     uint64_t event;
     const char *kind; /* Of what is held. */
     nsec since;
+    nsec latency;
     size_t size;
     uint8_t bytes[];
 };
@@ -119,6 +120,11 @@ static char *copy_of(const char *text)
     return text ? must_copy(text) : NULL;
 }
 
+static bool spared(const struct filter *f, node_id node)
+{
+    return f->spared_from != 0 && node >= f->spared_from;
+}
+
 static struct filter_link *link_of(struct filter *f, node_id to)
 {
     if (to >= FILTER_NODES_MAX)
@@ -129,7 +135,7 @@ static struct filter_link *link_of(struct filter *f, node_id to)
         for (uint32_t i = 0; i < n; i++) {
             if (i < f->n_links)
                 links[i] = f->links[i];
-            else
+            else if (!spared(f, i))
                 links[i] = (struct filter_link){.faults = f->faults_of_all,
                                                 .holding = f->hold_all,
                                                 .only = copy_of(f->only_all)};
@@ -191,8 +197,8 @@ static void delay(struct filter *f, struct filter_link *l, nsec at, struct parce
 }
 
 /* Past the holds: the link's faults decide. */
-static void decide(struct filter *f, struct filter_link *l, nsec now, node_id to, enum transport t,
-                   struct bytes frame, uint64_t event)
+static void decide(struct filter *f, struct filter_link *l, nsec now, nsec latency, node_id to,
+                   enum transport t, struct bytes frame, uint64_t event)
 {
     bool stream = t == TRANSPORT_STREAM;
     if (stream && (l->faults.cut || l->cut.first)) {
@@ -211,15 +217,17 @@ static void decide(struct filter *f, struct filter_link *l, nsec now, node_id to
         return;
     }
     for (uint32_t i = 0; i < v.copies; i++) {
-        if (v.at[i] <= now && !(stream && l->delayed)) {
+        if (v.at[i] + latency <= now && !(stream && l->delayed)) {
             f->io->pass(f->ctx, to, t, frame, event);
             continue;
         }
         struct parcel *p = parcel_new(f, now, to, t, frame, event);
-        if (p)
-            delay(f, l, v.at[i], p);
-        else
+        if (!p) {
             no_room(f, l, to, t, frame.len, event);
+            continue;
+        }
+        p->latency = latency;
+        delay(f, l, v.at[i] + latency, p);
     }
 }
 
@@ -227,21 +235,28 @@ static void decide(struct filter *f, struct filter_link *l, nsec now, node_id to
 static void decide_again(struct filter *f, nsec now, struct parcel *p)
 {
     f->waiting -= p->size;
-    decide(f, link_of(f, p->to), now, p->to, p->transport, bytes_of(p->bytes, p->size), p->event);
+    decide(f, link_of(f, p->to), now, p->latency, p->to, p->transport, bytes_of(p->bytes, p->size),
+           p->event);
     free(p);
 }
 
 void filter_send(struct filter *f, nsec now, node_id to, enum transport t, struct bytes frame,
                  uint64_t event)
 {
-    struct filter_link *l = f->links ? link_of(f, to) : NULL;
+    filter_send_slowly(f, now, 0, to, t, frame, event);
+}
+
+void filter_send_slowly(struct filter *f, nsec now, nsec latency, node_id to, enum transport t,
+                        struct bytes frame, uint64_t event)
+{
+    struct filter_link *l = f->links || latency > 0 ? link_of(f, to) : NULL;
     if (!l) {
         f->io->pass(f->ctx, to, t, frame, event);
         return;
     }
     const char *kind = l->holding ? f->io->kind(f->ctx, frame) : "";
     if (!l->holding || !listed(l->only, kind)) {
-        decide(f, l, now, to, t, frame, event);
+        decide(f, l, now, latency, to, t, frame, event);
         return;
     }
     struct parcel *p = parcel_new(f, now, to, t, frame, event);
@@ -250,6 +265,7 @@ void filter_send(struct filter *f, nsec now, node_id to, enum transport t, struc
         return;
     }
     p->kind = kind;
+    p->latency = latency;
     parcels_push(&f->held, p);
     f->io->held(f->ctx, to, t, event, kind);
 }
@@ -279,6 +295,8 @@ static uint64_t leaves(void *ctx, const struct heap_item *item)
     if (p->to != c->to)
         return item->key;
     nsec at = link_sooner(&c->link->faults, p->size, c->now, item->key);
+    if (at < p->since + p->latency)
+        at = p->since + p->latency;
     if (p->transport == TRANSPORT_STREAM)
         c->link->latest = at;
     return at;
@@ -299,7 +317,7 @@ static void fault_one(struct filter *f, nsec now, node_id to, const Orrery__Link
 static void fault_from(struct filter *f, nsec now, node_id from, node_id to,
                        const Orrery__LinkFault *fault)
 {
-    if (from != 0 && from != f->self)
+    if (from == 0 ? spared(f, f->self) : from != f->self)
         return;
     link_of(f, 1);
     if (to != 0) {
@@ -307,7 +325,7 @@ static void fault_from(struct filter *f, nsec now, node_id from, node_id to,
         return;
     }
     link_apply(&f->faults_of_all, fault);
-    for (node_id i = 1; i < f->n_links; i++)
+    for (node_id i = 1; i < f->n_links && !spared(f, i); i++)
         fault_one(f, now, i, fault);
 }
 
@@ -344,12 +362,12 @@ static void set_hold(bool *holding, char **only, const Orrery__Hold *hold)
 
 void filter_hold(struct filter *f, nsec now, const Orrery__Hold *hold)
 {
-    if (hold->from != 0 && hold->from != f->self)
+    if (hold->from == 0 ? spared(f, f->self) && !hold->off : hold->from != f->self)
         return;
     link_of(f, 1);
     if (hold->to == 0) {
         set_hold(&f->hold_all, &f->only_all, hold);
-        for (node_id i = 1; i < f->n_links; i++)
+        for (node_id i = 1; i < f->n_links && (hold->off || !spared(f, i)); i++)
             set_hold(&f->links[i].holding, &f->links[i].only, hold);
     } else if (link_of(f, hold->to)) {
         struct filter_link *l = link_of(f, hold->to);

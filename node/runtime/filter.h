@@ -47,7 +47,8 @@ struct filter {
     char *only_all; /* Of these kinds; NULL: of all. */
     struct heap delayed;
     struct parcels held;
-    size_t waiting; /* Bytes in all queues. */
+    node_id spared_from; /* "Every node" does not mean this one or later ones; 0: it means all. */
+    size_t waiting;      /* Bytes in all queues. */
 };
 
 void filter_init(struct filter *f, node_id self, uint64_t seed, const struct filter_io *io,
@@ -56,6 +57,9 @@ void filter_release(struct filter *f);
 
 void filter_send(struct filter *f, nsec now, node_id to, enum transport t, struct bytes frame,
                  uint64_t event);
+/* The same for a datagram that travels for `latency`, whatever happens to the link's faults. */
+void filter_send_slowly(struct filter *f, nsec now, nsec latency, node_id to, enum transport t,
+                        struct bytes frame, uint64_t event);
 /* Faults and holds that concern other senders only change nothing. */
 void filter_fault(struct filter *f, nsec now, const Orrery__LinkFault *fault);
 /* What is held, and is not to be any more, leaves as if it were sent now. Kinds that are not held

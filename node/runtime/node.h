@@ -11,6 +11,7 @@
 #include "runtime/events.h"
 #include "runtime/filter.h"
 #include "runtime/logs.h"
+#include "runtime/program.h"
 #include "runtime/streams.h"
 #include "runtime/udp.h"
 
@@ -52,6 +53,9 @@ struct node {
     char name[64];
     struct host *host;
     bool begun; /* The start event is told. */
+
+    bool routed; /* core_ops.routed: its datagrams travel on streams, so only faults lose them. */
+    struct program program;
 
     bool sealed; /* What it sends to other nodes. */
     struct datagrams datagrams;

@@ -208,6 +208,7 @@ static void close_node(struct node *n)
 {
     if (n->serves)
         clients_close(&n->clients);
+    program_close(n);
     host_free(n->host);
     streams_close(&n->streams);
     udp_close(&n->udp);
@@ -231,6 +232,7 @@ int runtime_run(const struct runtime_options *options)
 {
     prepare_process();
     struct node *n = must_alloc(1, sizeof *n);
+    n->program.argv = options->program;
     char why[WHY_SIZE];
     if (!open_basics(n, options, why, sizeof why)) {
         log_line(n, "error", why);

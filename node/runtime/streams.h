@@ -48,6 +48,9 @@ struct streams {
     node_id self;
     uint32_t boot;
     uint8_t secret[SECRET_SIZE];
+    /* The streams carry datagrams that only an injected fault may lose. More may wait, a slow
+     * connection gets more time, and a peer that restarts is found sooner. */
+    bool routed;
     bool sealed; /* By this key: */
     uint8_t key[SEAL_KEY];
     const struct streams_io *io;

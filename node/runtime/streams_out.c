@@ -7,7 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { FRAME_LENGTH = 4, LARGE = 16 << 10 };
+enum { FRAME_LENGTH = 4, LARGE = 16 << 10, ROUTED_QUEUE_MAX = 32 << 20 };
+
+static const nsec routed_retry_max = 100 * NSEC_PER_MS, routed_connect_max = 60 * NSEC_PER_S;
 
 /* One connection; it outlives its stream until libuv has closed it. */
 struct connection {
@@ -125,7 +127,8 @@ static void broke(struct outgoing *o, enum link_reason reason)
     if (lost) {
         o->state = OUT_PAUSING;
         o->retry_at = s->io->now(s->ctx) + o->pause;
-        o->pause = o->pause * 2 < STREAM_RETRY_MAX ? o->pause * 2 : STREAM_RETRY_MAX;
+        nsec longest = s->routed ? routed_retry_max : STREAM_RETRY_MAX;
+        o->pause = o->pause * 2 < longest ? o->pause * 2 : longest;
     }
     tell_down(o, reason);
 }
@@ -299,7 +302,7 @@ static void connect_out(struct outgoing *o)
     c->connect.data = c;
     o->connection = c;
     o->state = OUT_CONNECTING;
-    o->retry_at = s->io->now(s->ctx) + STREAM_RETRY_MAX;
+    o->retry_at = s->io->now(s->ctx) + (s->routed ? routed_connect_max : STREAM_RETRY_MAX);
     loop_noticed(s->loop);
     int error = uv_tcp_connect(&c->connect, &c->tcp, &o->address.any, on_connect);
     if (error < 0)
@@ -322,7 +325,7 @@ void streams_send(struct streams *s, node_id to, const union address *address, s
         o = outgoing_new(s, to);
     o->address = *address;
     size_t waiting = o->queue.len + (o->connection ? o->connection->writing.len : 0);
-    if (waiting > 0 && waiting + frame.len > STREAM_QUEUE_MAX) {
+    if (waiting > 0 && waiting + frame.len > (s->routed ? ROUTED_QUEUE_MAX : STREAM_QUEUE_MAX)) {
         s->io->dropped(s->ctx, s->self, to, event, frame.len, ORRERY__DROP_REASON__DROP_QUEUE);
         overflowed(o);
         return;

@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 static bool running(const struct node *n)
 {
@@ -36,7 +37,7 @@ static void tell_links(struct node *n)
 {
     for (uint32_t i = 0; i < n->n_changes; i++) { /* Telling may break others. */
         struct link_change c = n->changes[i];
-        if (running(n))
+        if (running(n) && !n->routed)
             host_link(n->host, node_moment(n), c.peer, c.up, c.reason);
     }
     n->n_changes = 0;
@@ -49,7 +50,7 @@ static void pass(void *ctx, node_id to, enum transport t, struct bytes frame, ui
     struct node *n = ctx;
     if (to >= n->n_peers || !n->peers[to].known)
         report_drop(n, n->self, to, event, frame.len, ORRERY__DROP_REASON__DROP_NO_LINK);
-    else if (t == TRANSPORT_DATAGRAM)
+    else if (t == TRANSPORT_DATAGRAM && !n->routed)
         udp_send(&n->udp, to, &n->peers[to].udp, frame, event);
     else
         streams_send(&n->streams, to, &n->peers[to].tcp, frame, event);
@@ -137,7 +138,8 @@ static void stream_received(void *ctx, node_id from, struct bytes frame)
     struct node *n = ctx;
     tell_links(n); /* That it is up comes before what it brings. */
     if (running(n))
-        host_packet(n->host, node_moment(n), TRANSPORT_STREAM, frame);
+        host_packet(n->host, node_moment(n), n->routed ? TRANSPORT_DATAGRAM : TRANSPORT_STREAM,
+                    frame);
 }
 
 static void stream_changed(void *ctx, node_id peer, bool up, enum link_reason reason)
@@ -254,7 +256,7 @@ static const struct clients_io clients_io = {clients_request, clients_credit, cl
 static void host_sends(void *ctx, node_id to, enum transport t, struct bytes frame, uint64_t event)
 {
     struct node *n = ctx;
-    filter_send(&n->filter, n->latest, to, t, frame, event);
+    filter_send_slowly(&n->filter, n->latest, host_latency(n->host), to, t, frame, event);
 }
 
 static void host_appends(void *ctx, uint32_t instance, uint32_t log, lsn at, uint8_t type,
@@ -347,7 +349,7 @@ static bool host_halts(void *ctx, const Orrery__Halt *halt)
     if (n->serves)
         clients_push(&n->clients);
     bool pause = strcmp(halt->action, "pause") == 0;
-    raise(pause ? SIGSTOP : SIGKILL);
+    kill(n->program.open ? 0 : getpid(), pause ? SIGSTOP : SIGKILL); /* 0: our process group. */
     return pause;
 }
 
@@ -392,6 +394,9 @@ void node_open_parts(struct node *n, const Orrery__NodeConfig *config)
 {
     logs_init(&n->logs, &n->loop, &logs_io, n);
     filter_init(&n->filter, n->self, config->seed, &filter_io, n);
+    n->routed = n->streams.routed = host_ops(n->host, 1)->routed;
+    if (n->routed && config->nodes > 2) /* The clients and the services are the last two lanes. */
+        n->filter.spared_from = config->nodes - 1;
     answers_init(n, config->seed);
     n->streams.loop = &n->loop;
     n->streams.self = n->self;
@@ -423,6 +428,7 @@ void node_start_parts(struct node *n)
 {
     udp_start(&n->udp);
     streams_start(&n->streams);
+    program_start(n);
     if (n->serves)
         clients_start(&n->clients);
 }
@@ -433,6 +439,7 @@ bool node_flush_parts(struct node *n)
     logs_flush(&n->logs, n->latest);
     if (running(n) && events_wants_view(&n->events))
         host_view(n->host, node_moment(n));
+    program_flush(n);
     udp_flush(&n->udp);
     streams_flush(&n->streams);
     if (n->serves)

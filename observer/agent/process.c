@@ -269,7 +269,7 @@ void process_say(struct process *p, struct bytes frame)
 void process_signal(const struct process *p, int number)
 {
     if (p->pid > 0 && !p->reaped)
-        kill(p->pid, number);
+        kill(-p->pid, number); /* Its process group, which includes a user's program. */
 }
 
 uint32_t process_read(struct process *p, uint32_t most, struct buf *scratch,
@@ -374,6 +374,9 @@ static bool take_one(struct family *f, struct process *only)
         p->io->stopped(p->ctx, info.si_code == CLD_STOPPED);
         return true;
     }
+    /* The program's keeper does this too, unless it was killed together with the node. */
+    if (p->users_program)
+        process_signal(p, SIGKILL);
     int status;
     if (waitpid(p->pid, &status, WNOHANG) != p->pid)
         return false;

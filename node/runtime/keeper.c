@@ -1,0 +1,220 @@
+#include "runtime/keeper.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <sched.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/prctl.h>
+#include <sys/signalfd.h>
+#include <sys/socket.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+/* The keeper's descriptors. The first three become the program's standard streams. */
+enum { FD_NODE = 3, FDS = 4, EXIT_NOT_STARTED = 127 };
+
+static void tell(const void *message, size_t size)
+{
+    (void)send(FD_NODE, message, size, MSG_NOSIGNAL);
+}
+
+/* Undoes what the node has set up for itself, and what exec() would pass on. */
+static void reset_inheritance(void)
+{
+    sigset_t none;
+    sigemptyset(&none);
+    for (int number = 1; number < NSIG; number++)
+        signal(number, SIG_DFL);
+    sigprocmask(SIG_SETMASK, &none, NULL);
+    sched_setscheduler(0, SCHED_OTHER, &(struct sched_param){0});
+}
+
+/* If memory runs out, the kernel should end the program before it ends Orrery. */
+static void volunteer_for_oom(void)
+{
+    int fd = open("/proc/self/oom_score_adj", O_WRONLY | O_CLOEXEC);
+    if (fd < 0)
+        return;
+    ssize_t ignored = write(fd, "500", 3);
+    (void)ignored;
+    close(fd);
+}
+
+static _Noreturn void run_program(char *const *argv, const char *directory, pid_t group, int errors)
+{
+    prctl(PR_SET_PDEATHSIG, SIGKILL);
+    reset_inheritance();
+    volunteer_for_oom();
+    if (setpgid(0, group) == 0 && chdir(directory) == 0) {
+        unsetenv("PWD");
+        execvp(argv[0], argv);
+    }
+    int error = errno;
+    ssize_t ignored = write(errors, &error, sizeof error);
+    (void)ignored;
+    _exit(EXIT_NOT_STARTED);
+}
+
+static pid_t parent_of(const char *pid)
+{
+    char path[64], stat[512];
+    snprintf(path, sizeof path, "/proc/%.20s/stat", pid);
+    int fd = open(path, O_RDONLY | O_CLOEXEC);
+    if (fd < 0)
+        return 0;
+    ssize_t n = read(fd, stat, sizeof stat - 1);
+    close(fd);
+    stat[n > 0 ? n : 0] = '\0';
+    const char *name_end = strrchr(stat, ')'); /* It is followed by " STATE PPID". */
+    return name_end && strlen(name_end) > 4 ? (pid_t)strtol(name_end + 4, NULL, 10) : 0;
+}
+
+/* Only our own children are signaled. Their numbers cannot be reused until we reap them. */
+static unsigned kill_children(void)
+{
+    DIR *all = opendir("/proc");
+    pid_t self = getpid();
+    unsigned killed = 0;
+    for (const struct dirent *entry; all && (entry = readdir(all));) {
+        pid_t pid = (pid_t)strtol(entry->d_name, NULL, 10);
+        if (pid <= 0 || parent_of(entry->d_name) != self)
+            continue;
+        /* A group dies at once, so its members cannot escape by forking. */
+        bool leads = getpgid(pid) == pid;
+        killed += kill(leads ? -pid : pid, SIGKILL) == 0;
+    }
+    if (all)
+        closedir(all);
+    return killed;
+}
+
+/* Each generation that dies leaves the next one to us. */
+static void kill_descendants(void)
+{
+    for (;;) {
+        pid_t reaped = waitpid(-1, NULL, WNOHANG);
+        if (reaped > 0)
+            continue;
+        unsigned killed = reaped == 0 ? kill_children() : 0;
+        if (killed == 0)
+            return;
+        while (killed-- > 0)
+            waitpid(-1, NULL, 0);
+    }
+}
+
+/* Returns true if the program has ended, and false if the node has. */
+static bool wait_for_end(pid_t program, int children, int *status)
+{
+    for (;;) {
+        int other;
+        for (pid_t pid; (pid = waitpid(-1, &other, WNOHANG)) > 0;)
+            if (pid == program) {
+                *status = other;
+                return true;
+            }
+        struct pollfd watched[] = {{FD_NODE, POLLIN, 0}, {children, POLLIN, 0}};
+        poll(watched, 2, -1);
+        if (watched[0].revents)
+            return false;
+        struct signalfd_siginfo info;
+        while (read(children, &info, sizeof info) > 0)
+            ;
+    }
+}
+
+static void keep_only(const int fds[FDS])
+{
+    int copies[FDS];
+    for (int i = 0; i < FDS; i++)
+        copies[i] = fcntl(fds[i], F_DUPFD, FDS);
+    for (int i = 0; i < FDS; i++)
+        dup2(copies[i], i);
+    closefrom(FDS);
+    fcntl(FD_NODE, F_SETFD, FD_CLOEXEC);
+}
+
+static _Noreturn void run_keeper(char *const *argv, const char *directory, const int fds[FDS])
+{
+    sigset_t all, child;
+    sigfillset(&all);
+    sigprocmask(SIG_SETMASK, &all, NULL); /* Only the end of the node or the program ends it. */
+    sigemptyset(&child);
+    sigaddset(&child, SIGCHLD);
+    pid_t group = getpgrp();
+    setpgid(0, 0);
+    prctl(PR_SET_NAME, "orrery-keeper");
+    prctl(PR_SET_CHILD_SUBREAPER, 1);
+    keep_only(fds);
+    int errors[2] = {-1, -1}, children = signalfd(-1, &child, SFD_NONBLOCK | SFD_CLOEXEC);
+    pid_t program = children >= 0 && pipe2(errors, O_CLOEXEC) == 0 ? fork() : -1;
+    if (program == 0)
+        run_program(argv, directory, group, errors[1]);
+    struct keeper_report report = {.error = program < 0 ? errno : 0};
+    for (int fd = 0; fd < FD_NODE; fd++)
+        close(fd);
+    close(errors[1]);
+    if (program > 0 && read(errors[0], &report.error, sizeof report.error) <= 0)
+        report.error = 0;
+    tell(&program, sizeof program);
+    if (program > 0 && !wait_for_end(program, children, &report.status) && getppid() != group)
+        kill(-group, SIGKILL);
+    kill_descendants();
+    tell(&report, sizeof report);
+    _exit(0);
+}
+
+static void close_all(const int *fds, int n)
+{
+    for (int i = 0; i < n; i++)
+        if (fds[i] >= 0)
+            close(fds[i]);
+}
+
+int keeper_start(struct keeper *k, char *const *argv, const char *directory)
+{
+    int in[2] = {-1, -1}, out[2] = {-1, -1}, err[2] = {-1, -1}, pair[2] = {-1, -1};
+    setpgid(0, 0); /* The agent has done this already. The keeper relies on it. */
+    bool open = pipe2(in, O_CLOEXEC) == 0 && pipe2(out, O_CLOEXEC) == 0 &&
+                pipe2(err, O_CLOEXEC) == 0 &&
+                socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, pair) == 0;
+    const int theirs[FDS] = {in[0], out[1], err[1], pair[1]};
+    const int ours[FDS] = {in[1], out[0], err[0], pair[0]};
+    pid_t pid = open ? fork() : -1;
+    if (pid == 0)
+        run_keeper(argv, directory, theirs);
+    int error = errno;
+    close_all(theirs, FDS);
+    if (pid < 0) {
+        close_all(ours, FDS);
+        return error;
+    }
+    *k = (struct keeper){.pid = pid, .socket = pair[0], .in = in[1], .out = out[0], .err = err[0]};
+    /* Once the program is in our process group, no pause or kill can miss it. */
+    while (read(k->socket, &k->program, sizeof k->program) < 0 && errno == EINTR)
+        ;
+    for (int i = 0; i < FDS; i++)
+        fcntl(ours[i], F_SETFL, O_NONBLOCK);
+    return 0;
+}
+
+struct keeper_report keeper_report(const struct keeper *k)
+{
+    struct keeper_report report;
+    if (read(k->socket, &report, sizeof report) == (ssize_t)sizeof report)
+        return report;
+    return (struct keeper_report){.status = SIGKILL}; /* The program dies with its keeper. */
+}
+
+void keeper_stop(struct keeper *k)
+{
+    close(k->socket);
+    while (waitpid(k->pid, NULL, 0) < 0 && errno == EINTR)
+        ;
+    close_all((const int[]){k->in, k->out, k->err}, 3);
+}

@@ -1,0 +1,34 @@
+/* The keeper is a small process between a node and the user's program. It exists because a node
+ * that gets SIGKILL cannot clean up. The keeper adopts every orphan among the program's
+ * descendants, including those that call setsid(), and kills them all as soon as the program or the
+ * node ends.
+ *
+ * The program joins the node's process group, so one signal pauses or kills both. The keeper has a
+ * group of its own, so it survives that signal. */
+#ifndef ORRERY_RUNTIME_KEEPER_H
+#define ORRERY_RUNTIME_KEEPER_H
+
+#include <stdbool.h>
+#include <sys/types.h>
+
+struct keeper {
+    pid_t pid;
+    pid_t program;
+    int socket; /* Becomes readable when the program has ended. */
+    int in;     /* The node's ends of the program's stdin, stdout and stderr. They never block. */
+    int out;
+    int err;
+};
+
+struct keeper_report {
+    int error;  /* An errno value if the program could not be started. */
+    int status; /* Otherwise, its status from waitpid(). */
+};
+
+/* Call it while the process has only one thread. Returns 0 or an errno value. */
+int keeper_start(struct keeper *k, char *const *argv, const char *directory);
+/* Call it once `socket` is readable. By then all of the program's processes have ended. */
+struct keeper_report keeper_report(const struct keeper *k);
+void keeper_stop(struct keeper *k); /* Ends the program, waits for that and closes everything. */
+
+#endif

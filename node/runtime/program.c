@@ -1,0 +1,332 @@
+#include "base/check.h"
+#include "runtime/node.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/ioctl.h>
+#include <sys/syscall.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+enum {
+    READ_SIZE = 64 << 10,
+    READS_AT_END = 64, /* More than a pipe holds. */
+    QUOTE_MAX = 1024,
+    INPUT_MAX = 64 << 20,
+    /* Waits are counted in ticks, so that a pause of the node uses up only one. */
+    TICK_MS = 250,
+    UNFINISHED_TICKS = 8,
+    PROBE_TICKS = 8,
+    /* Output needs credit, which comes with time and with input. A line costs its length plus the
+     * size of its events, and a line of input pays for sending it on to many nodes. */
+    LINE_COST = 128,
+    CREDIT_MAX = 32 << 20,
+    CREDIT_PER_TICK = 1 << 20,
+    CREDIT_FAN_OUT = 64,
+};
+
+static void tell(struct node *n, enum output_kind kind, struct bytes text)
+{
+    host_program(n->host, node_moment(n), &(struct program_output){.kind = kind, .text = text});
+}
+
+static struct bytes quote(struct bytes text)
+{
+    return bytes_of(text.base, text.len < QUOTE_MAX ? text.len : QUOTE_MAX);
+}
+
+/* The node ends with its program, so it shows as failed and can be restarted. */
+static _Noreturn void end_node(struct node *n, const char *why)
+{
+    streams_flush(&n->streams);
+    keeper_stop(&n->program.keeper);
+    node_fail(n, 1, why);
+}
+
+static _Noreturn void give_up(struct node *n, enum output_kind kind, struct bytes text)
+{
+    tell(n, kind, quote(text));
+    end_node(n, "the program was stopped because it broke the protocol");
+}
+
+static void add_credit(struct program *p, size_t more)
+{
+    p->credit = more < CREDIT_MAX - p->credit ? p->credit + more : CREDIT_MAX;
+}
+
+/* --- stdin --- */
+
+void program_feed(void *node, struct bytes line)
+{
+    struct program *p = &((struct node *)node)->program;
+    if (p->deaf)
+        return;
+    if (p->input.len - p->written + line.len >= INPUT_MAX) {
+        p->overflowed = true;
+        return;
+    }
+    buf_append(&p->input, line);
+    *buf_extend(&p->input, 1) = '\n';
+    add_credit(p, (line.len + LINE_COST) * CREDIT_FAN_OUT);
+}
+
+static void on_writable(uv_poll_t *poll, int status, int events)
+{
+    struct node *n = poll->data;
+    (void)status;
+    (void)events;
+    uv_poll_stop(poll);
+    n->program.blocked = false;
+}
+
+void program_flush(struct node *n)
+{
+    struct program *p = &n->program;
+    if (!p->open || n->phase != NODE_RUNNING)
+        return;
+    if (p->overflowed)
+        give_up(n, OUTPUT_NOT_READING, bytes_of(NULL, 0));
+    if (p->blocked || p->deaf || p->input.len == 0)
+        return;
+    ssize_t took = write(p->keeper.in, p->input.base + p->written, p->input.len - p->written);
+    p->deaf = took < 0 && errno == EPIPE;
+    p->written += took > 0 ? (size_t)took : 0;
+    if (p->written > p->input.len / 2) { /* This moves each byte at most once, on average. */
+        buf_consume(&p->input, p->written);
+        p->written = 0;
+    }
+    p->blocked = p->input.len > 0 && !p->deaf;
+    if (p->blocked) {
+        CHECK(uv_poll_start(&p->in, UV_WRITABLE, on_writable) == 0);
+        loop_noticed(&n->loop);
+    }
+}
+
+/* --- stdout and stderr --- */
+
+static void take_line(struct node *n, struct bytes line)
+{
+    struct program *p = &n->program;
+    if (line.len > PROGRAM_LINE_MAX)
+        give_up(n, OUTPUT_TOO_LONG, line);
+    if (line.len + LINE_COST > p->credit)
+        give_up(n, OUTPUT_FLOOD, line);
+    p->credit -= line.len + LINE_COST;
+    if (p->unfinished_ticks < UNFINISHED_TICKS)
+        p->unfinished_ticks = 0;
+    tell(n, OUTPUT_LINE, line);
+}
+
+/* Returns what read() did. */
+static ssize_t read_stdout(struct node *n)
+{
+    struct program *p = &n->program;
+    buf_reserve(&p->output, READ_SIZE);
+    uint8_t *line = p->output.base, *at = line + p->output.len;
+    ssize_t got = read(p->keeper.out, at, READ_SIZE);
+    if (got <= 0)
+        return got;
+    p->spoke = true;
+    const uint8_t *end = at + got;
+    if (p->probe_ticks > 0) {
+        const uint8_t *newline = memchr(at, '\n', (size_t)got);
+        give_up(n, OUTPUT_UNFLUSHED, bytes_of(at, (size_t)((newline ? newline : end) - at)));
+    }
+    for (; (at = memchr(at, '\n', (size_t)(end - at))); line = ++at)
+        take_line(n, bytes_of(line, (size_t)(at - line)));
+    p->output.len += (size_t)got;
+    buf_consume(&p->output, (size_t)(line - p->output.base));
+    if (p->output.len > PROGRAM_LINE_MAX)
+        give_up(n, OUTPUT_TOO_LONG, buf_bytes(&p->output));
+    return got;
+}
+
+static ssize_t read_stderr(struct node *n)
+{
+    uint8_t chunk[READ_SIZE];
+    ssize_t got = read(n->program.keeper.err, chunk, sizeof chunk);
+    if (got > 0)
+        host_program_log(n->host, node_moment(n), bytes_of(chunk, (size_t)got));
+    return got;
+}
+
+static void on_readable(uv_poll_t *poll, int status, int events);
+
+static void listen_to(struct node *n, uv_poll_t *poll)
+{
+    CHECK(uv_poll_start(poll, UV_READABLE, on_readable) == 0);
+    loop_noticed(&n->loop);
+}
+
+static void on_resume(uv_timer_t *timer)
+{
+    struct node *n = timer->data;
+    listen_to(n, &n->program.out);
+    listen_to(n, &n->program.err);
+}
+
+/* A program can outrun the observer. It is slowed down instead, because a checker cannot judge a
+ * run whose events have gaps. */
+static void on_readable(uv_poll_t *poll, int status, int events)
+{
+    struct node *n = poll->data;
+    struct program *p = &n->program;
+    (void)status;
+    (void)events;
+    if (n->phase != NODE_RUNNING) {
+        uv_poll_stop(poll);
+    } else if (events_crowded(&n->events)) {
+        uv_poll_stop(poll);
+        CHECK(uv_timer_start(&p->resume, on_resume, 1, 0) == 0);
+    } else if ((poll == &p->out ? read_stdout(n) : read_stderr(n)) == 0) {
+        uv_poll_stop(poll);
+    }
+}
+
+static void on_end(uv_poll_t *poll, int status, int events)
+{
+    struct node *n = poll->data;
+    struct program *p = &n->program;
+    (void)status;
+    (void)events;
+    uv_poll_stop(poll);
+    if (n->phase != NODE_RUNNING)
+        return;
+    struct keeper_report report = keeper_report(&p->keeper);
+    if (report.error) {
+        /* The observer has found the file, so a missing file is the script's interpreter. */
+        give_up(n, OUTPUT_NOT_STARTED,
+                bytes_str(report.error == ENOENT
+                              ? "The program, or the interpreter on its #! line, does not exist."
+                              : strerror(report.error)));
+    }
+    for (int i = 0; i < READS_AT_END && read_stderr(n) > 0; i++)
+        ;
+    for (int i = 0; i < READS_AT_END && read_stdout(n) > 0; i++)
+        ;
+    host_program_log_end(n->host, node_moment(n));
+    if (p->probe_ticks > 0)
+        give_up(n, OUTPUT_SILENT, bytes_of(NULL, 0));
+    if (p->output.len > 0 && report.status == 0 && p->unfinished_ticks < UNFINISHED_TICKS)
+        tell(n, OUTPUT_UNFINISHED, quote(buf_bytes(&p->output)));
+    bool signaled = WIFSIGNALED(report.status);
+    host_program(n->host, node_moment(n),
+                 &(struct program_output){.kind = OUTPUT_EXIT,
+                                          .code = signaled ? 0 : WEXITSTATUS(report.status),
+                                          .signal = signaled ? WTERMSIG(report.status) : 0});
+    end_node(n, "the program has exited");
+}
+
+/* --- mistakes that only time reveals --- */
+
+static ssize_t read_proc(pid_t pid, const char *file, char *text, size_t size)
+{
+    char path[96];
+    snprintf(path, sizeof path, "/proc/%d/task/%d/%s", pid, pid, file);
+    int fd = open(path, O_RDONLY | O_CLOEXEC);
+    if (fd < 0)
+        return -1;
+    ssize_t got = read(fd, text, size - 1);
+    close(fd);
+    text[got > 0 ? got : 0] = '\0';
+    return got;
+}
+
+static bool is_empty(int pipe)
+{
+    int waiting = 0;
+    return ioctl(pipe, FIONREAD, &waiting) == 0 && waiting == 0;
+}
+
+/* Whether the program has taken all input and can do nothing until it gets more: it has one thread
+ * and no children, and it is blocked in a read of stdin. Other programs get the full timeout. */
+static bool only_waits_for_input(const struct program *p)
+{
+    char text[4096], reading[32];
+    pid_t pid = p->keeper.program;
+    snprintf(reading, sizeof reading, "%d 0x0 ", SYS_read);
+    return p->input.len == 0 && is_empty(p->keeper.in) &&
+           read_proc(pid, "syscall", text, sizeof text) > 0 &&
+           strncmp(text, reading, strlen(reading)) == 0 &&
+           read_proc(pid, "children", text, sizeof text) == 0 &&
+           read_proc(pid, "status", text, sizeof text) > 0 && strstr(text, "\nThreads:\t1\n") &&
+           is_empty(p->keeper.out);
+}
+
+/* Such a program will never answer init. Once its stdin is closed, it exits and flushes stdout,
+ * which shows whether the answer was stuck in a buffer. */
+static void probe(struct program *p)
+{
+    int null = open("/dev/null", O_WRONLY | O_CLOEXEC);
+    if (null < 0)
+        return;
+    dup2(null, p->keeper.in);
+    close(null);
+    p->deaf = true;
+    p->probe_ticks = 1;
+}
+
+static void on_tick(uv_timer_t *timer)
+{
+    struct node *n = timer->data;
+    struct program *p = &n->program;
+    if (n->phase != NODE_RUNNING)
+        return;
+    add_credit(p, CREDIT_PER_TICK);
+    if (p->probe_ticks > 0 && p->probe_ticks++ > PROBE_TICKS)
+        give_up(n, OUTPUT_SILENT, bytes_of(NULL, 0));
+    if (!p->spoke && !p->deaf && !p->blocked && only_waits_for_input(p))
+        probe(p);
+    if (p->output.len > 0 && is_empty(p->keeper.out) && ++p->unfinished_ticks == UNFINISHED_TICKS)
+        tell(n, OUTPUT_UNFINISHED, quote(buf_bytes(&p->output)));
+}
+
+/* --- the life cycle --- */
+
+void program_open(struct node *n, const char *directory)
+{
+    struct program *p = &n->program;
+    int error = keeper_start(&p->keeper, p->argv, directory);
+    if (error) {
+        char why[WHY_SIZE];
+        snprintf(why, sizeof why, "cannot start the program: %s", strerror(error));
+        node_fail(n, 1, why);
+    }
+    uv_poll_t *polls[] = {&p->in, &p->out, &p->err, &p->end};
+    const int fds[] = {p->keeper.in, p->keeper.out, p->keeper.err, p->keeper.socket};
+    for (size_t i = 0; i < sizeof fds / sizeof fds[0]; i++) {
+        CHECK(uv_poll_init(&n->loop.uv, polls[i], fds[i]) == 0);
+        polls[i]->data = n;
+    }
+    CHECK(uv_timer_init(&n->loop.uv, &p->tick) == 0);
+    CHECK(uv_timer_init(&n->loop.uv, &p->resume) == 0);
+    p->tick.data = p->resume.data = n;
+    p->credit = CREDIT_MAX;
+    p->open = true;
+}
+
+void program_start(struct node *n)
+{
+    struct program *p = &n->program;
+    if (!p->open)
+        return;
+    on_resume(&p->resume);
+    CHECK(uv_poll_start(&p->end, UV_READABLE, on_end) == 0);
+    CHECK(uv_timer_start(&p->tick, on_tick, TICK_MS, TICK_MS) == 0);
+}
+
+void program_close(struct node *n)
+{
+    struct program *p = &n->program;
+    if (!p->open)
+        return;
+    void *handles[] = {&p->in, &p->out, &p->err, &p->end, &p->tick, &p->resume};
+    for (size_t i = 0; i < sizeof handles / sizeof handles[0]; i++)
+        uv_close(handles[i], NULL);
+    keeper_stop(&p->keeper);
+    buf_free(&p->input);
+    buf_free(&p->output);
+}

@@ -1,0 +1,38 @@
+/* The pipes of a user's program. Nothing here waits for the program, and everything that it can
+ * cause is bounded: the length of a line, the unread input, and output that no input explains. */
+#ifndef ORRERY_RUNTIME_PROGRAM_H
+#define ORRERY_RUNTIME_PROGRAM_H
+
+#include "core/core.h"
+#include "runtime/keeper.h"
+
+#include <uv.h>
+
+struct node;
+
+struct program {
+    char *const *argv; /* From our own command line; NULL if it names no program. */
+    bool open;
+    struct keeper keeper;
+    uv_poll_t in, out, err, end;
+    uv_timer_t tick;
+    uv_timer_t resume; /* Runs while stdout waits for the observer to catch up. */
+    struct buf input;  /* Lines for stdin, of which the first `written` bytes have gone. */
+    size_t written;
+    bool blocked;      /* The pipe is full, so we wait until it is writable. */
+    bool deaf;         /* The program's stdin is closed. */
+    bool overflowed;   /* A line did not fit into `input`. */
+    struct buf output; /* What stdout has brought since the last newline. */
+    bool spoke;
+    uint32_t unfinished_ticks;
+    uint32_t probe_ticks; /* Counts from 1 once we have closed stdin to find unflushed output. */
+    size_t credit;        /* Bytes that the program may still write to stdout. */
+};
+
+void program_open(struct node *n, const char *directory); /* Starts the process. */
+void program_start(struct node *n);                       /* Starts to listen to it. */
+void program_feed(void *node, struct bytes line);
+void program_flush(struct node *n);
+void program_close(struct node *n);
+
+#endif
