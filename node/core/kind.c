@@ -3,6 +3,23 @@
 #include "base/wire.h"
 #include "core/envelope.h"
 
+#include <string.h>
+
+enum { LABELS_MAX = 1024, LABEL_SIZE = 72 };
+
+/* A held message keeps its kind after its frame and its host are gone, so labels are interned. */
+static const char *intern(struct bytes label)
+{
+    static char labels[LABELS_MAX][LABEL_SIZE];
+    for (size_t i = 0; label.len > 0 && label.len < LABEL_SIZE && i < LABELS_MAX; i++) {
+        if (!labels[i][0])
+            memcpy(labels[i], label.base, label.len);
+        if (bytes_equal(bytes_str(labels[i]), label))
+            return labels[i];
+    }
+    return "";
+}
+
 const char *frame_kind(const struct host *h, struct bytes frame)
 {
     struct envelope e;
@@ -13,6 +30,10 @@ const char *frame_kind(const struct host *h, struct bytes frame)
     struct wire w = wire_of(e.body);
     if (!ops || !ops->message || wire_step(&w, &f) != 1)
         return "";
+    const ProtobufCFieldDescriptor *label =
+        protobuf_c_message_descriptor_get_field_by_name(ops->message, "type");
+    if (label && label->type == PROTOBUF_C_TYPE_STRING)
+        return intern(wire_bytes(e.body, label->id));
     /* One message with a oneof: its only field says which. */
     const ProtobufCFieldDescriptor *field =
         protobuf_c_message_descriptor_get_field(ops->message, f.number);

@@ -4,7 +4,8 @@
 
 #include "core/host.h"
 
-/* "RequestVote"; "" when it cannot be told. Lives as long as the program. */
+/* "RequestVote", or the `type` of a message that has this field instead of a oneof; "" when it
+ * cannot be told. Lives as long as the program. */
 const char *frame_kind(const struct host *h, struct bytes frame);
 
 #endif

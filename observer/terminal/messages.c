@@ -44,7 +44,8 @@ static void name_message(const struct lane *lane, const struct entry *e, struct 
 {
     uint32_t i = e->head.instance - 1;
     const struct schema_type *t = i < LANE_TYPES_MAX ? lane->messages[i] : NULL;
-    const char *set = t && body.len ? schema_case(t, body) : NULL;
+    char label[SCHEMA_LABEL_SIZE];
+    const char *set = t && body.len ? schema_label(t, body, label) : NULL;
     snprintf(kind, kind_size, "%s", set ? set : "message");
     snprintf(name, name_size, "%s", kind);
     if (!set)

@@ -2,8 +2,11 @@
  * by its schema. Nothing that comes from a node is printed as it is: see text.h. */
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "base/must.h"
+#include "base/utf8.h"
 #include "base/wire.h"
 #include "timeline/inside.h"
 #include "timeline/text.h"
@@ -63,7 +66,8 @@ static void message_words(struct timeline *t, const Orrery__Instance *instance, 
 {
     const struct schema_type *type =
         instance ? schema_find(t->schema, instance->message_type) : NULL;
-    const char *name = type ? schema_case(type, body) : NULL;
+    char label[SCHEMA_LABEL_SIZE];
+    const char *name = type ? schema_label(type, body, label) : NULL;
     if (!name) {
         buf_append(into, bytes_str("a message"));
         return;
@@ -502,6 +506,35 @@ static void tell_truncate(const struct telling *w)
                x->lsn);
 }
 
+static void tell_output(const struct telling *w)
+{
+    enum { QUOTED_MAX = 200 };
+    const Orrery__Output *o = w->event->output;
+    if (o->kind == ORRERY__OUTPUT_KIND__OUTPUT_LINE) {
+        buf_printf(w->into, "%s wrote to stdout: ", w->lane);
+        text_put(bytes_of(o->text.data, o->text.len < QUOTED_MAX ? o->text.len : QUOTED_MAX),
+                 w->into);
+        if (o->size > 0)
+            bytes_count(o->size, w->into);
+        else if (o->text.len > QUOTED_MAX)
+            buf_printf(w->into, "...");
+    } else {
+        bool ended = o->kind == ORRERY__OUTPUT_KIND__OUTPUT_EXIT;
+        buf_printf(w->into, "%s: the program %s", w->lane, ended ? "ended" : "broke the protocol");
+    }
+}
+
+static void tell_log_line(const struct telling *w)
+{
+    const Orrery__LogLine *line = w->event->log_line;
+    buf_printf(w->into, "%s logged: ", w->lane);
+    char *text = must_alloc(strlen(line->text) + 1, 1);
+    buf_append(w->into, bytes_str(utf8_printable(bytes_str(line->text), false, text)));
+    free(text);
+    if (line->skipped)
+        buf_printf(w->into, " (%" PRIu64 " earlier lines exceeded the rate limit)", line->skipped);
+}
+
 /* Kinds of which little is to be said. */
 static void tell_short(const struct telling *w)
 {
@@ -561,6 +594,8 @@ static void (*const tellers[])(const struct telling *) = {
     [ORRERY__EVENT__BODY_REQUEST] = tell_request,
     [ORRERY__EVENT__BODY_SETTING] = tell_setting,
     [ORRERY__EVENT__BODY_ORDER] = tell_order,
+    [ORRERY__EVENT__BODY_OUTPUT] = tell_output,
+    [ORRERY__EVENT__BODY_LOG_LINE] = tell_log_line,
     [ORRERY__EVENT__BODY_SEND] = tell_send,
     [ORRERY__EVENT__BODY_APPEND] = tell_append,
     [ORRERY__EVENT__BODY_TRUNCATE] = tell_truncate,

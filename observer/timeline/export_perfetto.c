@@ -208,13 +208,14 @@ static size_t flows_of(const struct perfetto *p, uint64_t sent, size_t *first)
 static void name_of(struct perfetto *p, const struct entry *e, char name[NAME_MAX_BYTES])
 {
     const char *kind = timeline_kind(e->head.body), *what = NULL;
+    char label[SCHEMA_LABEL_SIZE];
     struct wire_field body;
     uint32_t field = e->head.body == ORRERY__EVENT__BODY_SEND      ? 4
                      : e->head.body == ORRERY__EVENT__BODY_RECEIVE ? 6
                                                                    : 0;
     const struct schema_type *type = field ? timeline_message_type(p->t, e) : NULL;
     if (type && wire_find(e->head.payload, field, &body) && body.type == WIRE_BYTES)
-        what = schema_case(type, body.bytes);
+        what = schema_label(type, body.bytes, label);
     if (e->head.body == ORRERY__EVENT__BODY_TRACE && (type = timeline_trace_type(p->t, e)))
         what = schema_name(type);
     (void)snprintf(name, NAME_MAX_BYTES, "%s%s%s", kind, what ? " " : "", what ? what : "");

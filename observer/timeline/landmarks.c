@@ -46,6 +46,7 @@ bool landmarks_is_marked(uint32_t body)
     case ORRERY__EVENT__BODY_TRUNCATE:
     case ORRERY__EVENT__BODY_SNAPSHOT:
     case ORRERY__EVENT__BODY_HELD:
+    case ORRERY__EVENT__BODY_LOG_LINE:
         return true;
     default:
         return landmarks_is_rare(body);

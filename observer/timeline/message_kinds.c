@@ -64,6 +64,16 @@ static bool take(const char *typed, size_t n, const char *known, struct buf *kin
     return false;
 }
 
+/* A user's program chooses its own types, so any name may occur. */
+static bool has_labels(const struct schema *s, const Orrery__Start *const *starts, size_t n)
+{
+    for (size_t i = 0; i < n; i++)
+        for (size_t k = 0; k < starts[i]->n_instances; k++)
+            if (schema_label_field(schema_find(s, starts[i]->instances[k]->message_type)))
+                return true;
+    return false;
+}
+
 bool message_kinds(const char *text, const struct schema *s, const Orrery__Start *const *starts,
                    size_t n, struct buf *kinds, char *why, size_t why_size)
 {
@@ -74,7 +84,10 @@ bool message_kinds(const char *text, const struct schema *s, const Orrery__Start
     const char *names = known.len ? (const char *)known.base : "";
     for (const char *at = text + strspn(text, ", "); ok && *at; at += strspn(at, ", ")) {
         size_t len = strcspn(at, ", ");
-        ok = take(at, len, names, kinds);
+        if (has_labels(s, starts, n))
+            buf_printf(kinds, "%s%.*s", kinds->len ? "," : "", (int)len, at);
+        else
+            ok = take(at, len, names, kinds);
         if (!ok)
             snprintf(why, why_size,
                      "there is no message type '%.*s' in this run; the types are: %s", (int)len, at,

@@ -288,6 +288,22 @@ static bool add_term(struct compiling *c, const struct word *w)
     return true;
 }
 
+/* "send gossip" is short for "send type=gossip" where messages are labeled by their type. */
+static bool is_label(struct compiling *c, const struct word *w)
+{
+    struct place place;
+    return carries_message(c) && c->start->n_instances == 1 &&
+           schema_label_field(message_type(c, 0)) && !find_field(c, w->name, &place);
+}
+
+static bool add_label(struct compiling *c, const char *label)
+{
+    struct word w = {.name = "type", .compare = ORRERY__PATTERN__COMPARE__EQUAL};
+    w.value.len = strlen(label);
+    memcpy(w.value.text, label, w.value.len + 1);
+    return add_term(c, &w);
+}
+
 static bool set_instance(struct compiling *c, const struct pattern_text *value)
 {
     for (size_t i = 0; i < c->start->n_instances; i++) {
@@ -334,6 +350,8 @@ static bool take_word(struct compiling *c, const struct word *w, bool first)
     }
     if (alone && !c->scope.message_case && set_case(c, w->name))
         return true;
+    if (alone && is_label(c, w))
+        return add_label(c, w->name);
     if (equal && strcmp(w->name, "instance") == 0)
         return set_instance(c, &w->value);
     /* An exit or a hole has a field of this name: it means the node that they tell of. */

@@ -4,6 +4,7 @@
  *   heartbeat.Opinion peer=3 suspected=true level>=8    a trace, by its type
  *   send Beat number=41       a case of the protocol's message and its fields,
  *   send beat.number=41       or by the names of its .proto
+ *   send gossip               a message of a user's program, by its type
  *   durable log=wal lsn>=7    logs by number or by name
  *   move machine=peer to=suspected    and so machines and their states
  *   durable sync_ns>5ms       durations where a field's name ends in _ns

@@ -27,6 +27,14 @@ void schema_json(const struct schema_type *t, struct bytes body, struct buf *int
  * none. */
 const char *schema_case(const struct schema_type *t, struct bytes body);
 
+/* A message that has a string field `type` instead of a oneof is labeled by that field. This
+ * returns the field's number, or 0 for other messages. */
+uint32_t schema_label_field(const struct schema_type *t);
+/* What a message is called: its printable label, which is copied to `room`, or else its case. */
+enum { SCHEMA_LABEL_SIZE = 72 };
+const char *schema_label(const struct schema_type *t, struct bytes body,
+                         char room[SCHEMA_LABEL_SIZE]);
+
 /* A number by path, "peer", "kind.beat.number", or "sizes.0" of a list; false when it is not there.
  */
 bool schema_number(const struct schema_type *t, struct bytes body, const char *path, double *value);

@@ -1,4 +1,5 @@
 /* Messages of types that the observer was not compiled for, split into their fields. */
+#include "base/utf8.h"
 #include "timeline/types.h"
 
 #include <ctype.h>
@@ -132,6 +133,25 @@ const char *schema_case(const struct schema_type *t, struct bytes body)
         return field->name;
     const char *dot = strrchr(field->message->name, '.');
     return dot ? dot + 1 : field->message->name;
+}
+
+uint32_t schema_label_field(const struct schema_type *t)
+{
+    for (uint32_t i = 0; t && !t->is_enum && i < t->n; i++)
+        if (t->fields[i].type == FIELD_TYPE(STRING) && strcmp(t->fields[i].name, "type") == 0)
+            return t->fields[i].number;
+    return 0;
+}
+
+const char *schema_label(const struct schema_type *t, struct bytes body,
+                         char room[SCHEMA_LABEL_SIZE])
+{
+    uint32_t field = schema_label_field(t);
+    if (!field)
+        return schema_case(t, body);
+    struct bytes label = wire_bytes(body, field);
+    label.len = label.len < SCHEMA_LABEL_SIZE ? label.len : SCHEMA_LABEL_SIZE - 1;
+    return label.len > 0 ? utf8_printable(label, false, room) : NULL;
 }
 
 static double float_of(uint64_t bits)

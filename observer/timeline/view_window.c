@@ -56,7 +56,7 @@ uint32_t window_name(struct preparing *p, const char *text)
 
 /* "Beat": the case of a protocol's message, by the number that the head of its event has. */
 static uint32_t message_name(struct preparing *p, const Orrery__Start *start, uint32_t instance,
-                             uint32_t kind)
+                             uint32_t kind, struct bytes send)
 {
     if (kind == KIND_QUESTION || kind == KIND_ANSWER)
         return window_name(p, kind == KIND_QUESTION ? "question" : "answer");
@@ -65,6 +65,9 @@ static uint32_t message_name(struct preparing *p, const Orrery__Start *start, ui
     for (size_t i = 0; start && i < start->n_instances && !type; i++)
         if (start->instances[i]->number == instance)
             type = schema_find(timeline_schema(p->timeline), start->instances[i]->message_type);
+    char room[SCHEMA_LABEL_SIZE];
+    if (schema_label_field(type) && schema_label(type, wire_bytes(send, 4), room))
+        return window_name(p, room);
     for (uint32_t i = 0; type && kind && schema_field(type, i, &f); i++)
         if (f.number == kind && f.message) {
             const char *dot = strrchr(schema_name(f.message), '.');
@@ -106,7 +109,7 @@ static void sent(struct preparing *p, const struct entry *e)
     if (!send)
         return;
     const Orrery__Start *start = timeline_start_of(p->timeline, e->node, e->boot);
-    uint32_t name = message_name(p, start, e->head.instance, e->head.kind);
+    uint32_t name = message_name(p, start, e->head.instance, e->head.kind, e->head.payload);
     for (size_t i = 0; i < send->n_to; i++) {
         if (!window_asked_for(p, e->node) && !window_asked_for(p, send->to[i]))
             continue;
@@ -164,7 +167,8 @@ static void arrived_besides(struct preparing *p, const struct arrival *a)
         (!window_asked_for(p, a->from) && !window_asked_for(p, a->to)))
         return;
     const Orrery__Start *start = known ? timeline_start_of(p->timeline, e.node, e.boot) : NULL;
-    uint32_t name = message_name(p, start, known ? e.head.instance : 0, known ? e.head.kind : 0);
+    uint32_t name = message_name(p, start, known ? e.head.instance : 0, known ? e.head.kind : 0,
+                                 known ? e.head.payload : bytes_of(NULL, 0));
     (void)window_beside(p, &(struct message){
                                .sent_ns = (double)sent_ns,
                                .received_ns = a->fate == VIEW_RECEIVED ? (double)a->ns : 0,
@@ -398,7 +402,7 @@ static void add_bins(struct preparing *p, const struct pyramid_cells *cells, uin
             .lane = lane,
             .name = receive  ? window_name(p, "receive")
                     : stroke ? window_name(p, stroke)
-                    : send   ? message_name(p, start, c->instance, c->kind)
+                    : send   ? message_name(p, start, c->instance, c->kind, bytes_of(NULL, 0))
                              : happening_name(p, start, c->body, c->kind),
         };
     }

@@ -153,6 +153,9 @@ void why_torn(struct why_search *w, const struct why_step *s);
 /* By which event the node came to be in charge, if it is; 0. */
 uint64_t why_charge(struct why_search *w, uint32_t node, const struct entry *before);
 
+/* why_program.c: as why_before(), for a step that began with a line from a user's program. */
+uint64_t why_before_output(struct why_search *w, const struct why_step *s);
+
 /* why_step.c: the step that the entry is of, up to it; `whole`: and what came behind. */
 void why_step(struct why_search *w, const struct entry *e, bool whole, struct why_step *s);
 

@@ -363,6 +363,9 @@ uint64_t why_before(struct why_search *w, const struct why_step *s)
     case ORRERY__EVENT__BODY_ORDER:
     case ORRERY__EVENT__BODY_SETTING:
         return before_command(w, s);
+    case ORRERY__EVENT__BODY_OUTPUT:
+    case ORRERY__EVENT__BODY_LOG_LINE:
+        return why_before_output(w, s);
     case ORRERY__EVENT__BODY_LINK:
         return before_link(w, s);
     case ORRERY__EVENT__BODY_WAKE:

@@ -9,6 +9,7 @@ enum { STEP_EVENTS_MAX = 64 };
 static bool is_input(uint32_t body)
 {
     return (body >= ORRERY__EVENT__BODY_START && body <= ORRERY__EVENT__BODY_ORDER) ||
+           body == ORRERY__EVENT__BODY_OUTPUT || body == ORRERY__EVENT__BODY_LOG_LINE ||
            body >= ORRERY__EVENT__BODY_OPERATOR;
 }
 
