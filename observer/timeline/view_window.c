@@ -2,6 +2,7 @@
 #include "timeline/window_inside.h"
 
 #include "base/check.h"
+#include "base/wire.h"
 #include "timeline/column.h"
 #include "timeline/pyramid.h"
 
