@@ -100,6 +100,8 @@ static void make_instances(struct node *n, const Orrery__NodeConfig *config,
                      in->protocol);
             node_fail(n, EXIT_USAGE, why);
         }
+        if (ops->routed && !n->program.argv)
+            node_fail(n, EXIT_USAGE, REGISTRY_NEEDS_PROGRAM);
         instances[i] = (struct host_instance){
             .number = (uint32_t)i + 1,
             .ops = ops,

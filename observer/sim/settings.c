@@ -19,6 +19,12 @@ static const Orrery__Instance *instance_of(const Orrery__Start *start, uint32_t 
     return NULL;
 }
 
+static void feed_nobody(void *ctx, struct bytes line)
+{
+    (void)ctx;
+    (void)line;
+}
+
 /* A host of this one instance: making it is being asked. */
 static bool host_takes(const struct core_ops *ops, const Orrery__Instance *in,
                        const Orrery__KeyValue *const *settings, size_t n, char *why,
@@ -39,7 +45,7 @@ static bool host_takes(const struct core_ops *ops, const Orrery__Instance *in,
                                  .room = sim_room(),
                                  .instances = &instance,
                                  .n_instances = 1};
-    static const struct host_io none;
+    static const struct host_io none = {.feed = feed_nobody};
     struct host *h = host_new(&config, &none, NULL, why, why_size);
     if (h)
         host_free(h);

@@ -56,7 +56,7 @@ static void *shared(int *fd, const char *name, size_t size)
 }
 
 /* In the child: what it inherits, at the numbers that it is told. */
-static _Noreturn void become_node(const char *program, pid_t parent, const int fds[4])
+static _Noreturn void become_node(const struct life_plan *plan, pid_t parent, const int fds[4])
 {
     int high[4];
     for (int i = 0; i < 4; i++)
@@ -67,12 +67,13 @@ static _Noreturn void become_node(const char *program, pid_t parent, const int f
     dup2(high[3], STDERR_FILENO);
     char pid[24];
     snprintf(pid, sizeof pid, "%ld", (long)parent);
-    execl(program ? program : ORRERY_NODE, "orrery-node", "--control", "3", "--ring", "4",
-          "--ledger", "5", "--parent", pid, (char *)NULL);
+    execl(plan->program ? plan->program : ORRERY_NODE, "orrery-node", "--control", "3", "--ring",
+          "4", "--ledger", "5", "--parent", pid, plan->script ? "--run" : NULL, "/bin/sh", "-c",
+          plan->script, (char *)NULL);
     _exit(127);
 }
 
-static void spawn(struct life *l, const char *program, size_t ring_bytes)
+static void spawn(struct life *l, const struct life_plan *plan, size_t ring_bytes)
 {
     *l = (struct life){.keep = true};
     int sockets[2];
@@ -89,7 +90,7 @@ static void spawn(struct life *l, const char *program, size_t ring_bytes)
     l->pid = fork();
     must(l->pid >= 0, "cannot fork: %s", strerror(errno));
     if (l->pid == 0)
-        become_node(program, self, (int[]){sockets[1], ring_fd, ledger_fd, errors[1]});
+        become_node(plan, self, (int[]){sockets[1], ring_fd, ledger_fd, errors[1]});
     close(sockets[1]);
     close(errors[1]);
     close(ring_fd);
@@ -116,7 +117,7 @@ static void fill_settings(const struct life_plan *plan, Orrery__KeyValue *values
 
 void life_begin(struct life *l, const struct life_plan *plan)
 {
-    spawn(l, plan->program, plan->ring_bytes ? plan->ring_bytes : RING_BYTES);
+    spawn(l, plan, plan->ring_bytes ? plan->ring_bytes : RING_BYTES);
     Orrery__KeyValue values[LIFE_SETTINGS_MAX];
     Orrery__KeyValue *list[LIFE_SETTINGS_MAX];
     char keys[LIFE_SETTINGS_MAX][64];

@@ -39,6 +39,7 @@ struct life_plan {
     const char *protocol;
     const char *beside;                      /* NULL, or a second one, as instance 2. */
     const char *program;                     /* NULL: orrery-node. */
+    const char *script;                      /* NULL, or the user's program, for /bin/sh. */
     const char *settings[LIFE_SETTINGS_MAX]; /* KEY=VALUE, up to NULL. */
     const char *directory;
     uint32_t udp_port;

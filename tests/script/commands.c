@@ -19,6 +19,8 @@
  *   set NODE k=v ...
  *   do NODE VERB WORD...            an order of the lab
  *   client NODE cN WORD...          a request to its client port; of Kafka's: kafka_words.h
+ *   stdout NODE TEXT   stderr NODE TEXT     the user's program writes a line
+ *   exit NODE CODE [SIGNAL]                 the user's program ends
  *   record NODE LOG k=v ...    onto the disk of a node that is down
  *   sync NODE [LOG]   autosync      makes durable what was appended; after every command
  *   view NODE   deadline NODE
@@ -458,6 +460,43 @@ static bool do_deadline(struct call *c)
     return true;
 }
 
+static bool has_program(struct call *c)
+{
+    return (c->n > 1 && host_has_program(c->node->host)) ||
+           refuse(c, "expected a node with a program, and another word", c->words[0]);
+}
+
+static bool do_stdout(struct call *c)
+{
+    if (!has_program(c))
+        return false;
+    host_program(c->node->host, world_moment(c->node),
+                 &(struct program_output){.kind = OUTPUT_LINE, .text = bytes_str(c->words[1])});
+    return true;
+}
+
+static bool do_stderr(struct call *c)
+{
+    if (!has_program(c))
+        return false;
+    host_program_log(c->node->host, world_moment(c->node), bytes_str(c->words[1]));
+    host_program_log(c->node->host, world_moment(c->node), bytes_str("\n"));
+    return true;
+}
+
+static bool do_exit(struct call *c)
+{
+    uint64_t code, signal = 0;
+    if (!has_program(c))
+        return false;
+    if (!whole_parse(c->words[1], &code) || (c->n > 2 && !whole_parse(c->words[2], &signal)))
+        return refuse(c, "expected an exit code and a signal number", "exit");
+    host_program(c->node->host, world_moment(c->node),
+                 &(struct program_output){
+                     .kind = OUTPUT_EXIT, .code = (int32_t)code, .signal = (int32_t)signal});
+    return true;
+}
+
 /* What the first word must be. */
 enum wants { ANYTHING, A_WORD, A_NODE, A_LIVE_NODE };
 
@@ -466,19 +505,21 @@ static const struct {
     enum wants wants;
     bool (*run)(struct call *c);
 } commands[] = {
-    {"cluster", A_WORD, do_cluster}, {"hide", A_WORD, do_hide},
-    {"show", A_WORD, do_show},       {"start", A_NODE, do_start},
-    {"kill", A_LIVE_NODE, do_kill},  {"power", A_LIVE_NODE, do_power},
-    {"wipe", A_NODE, do_wipe},       {"boot", A_NODE, do_boot},
-    {"wake", A_LIVE_NODE, do_wake},  {"run", A_WORD, do_run},
-    {"latency", A_WORD, do_latency}, {"deliver", A_NODE, do_deliver},
-    {"lose", A_NODE, do_lose},       {"record", A_NODE, do_record},
-    {"among", A_WORD, do_among},     {"drop", ANYTHING, do_drop},
-    {"garble", A_NODE, do_garble},   {"link", A_LIVE_NODE, do_link},
-    {"wall", A_NODE, do_wall},       {"set", A_LIVE_NODE, do_set},
-    {"do", A_LIVE_NODE, do_order},   {"client", A_LIVE_NODE, do_client},
-    {"sync", A_LIVE_NODE, do_sync},  {"autosync", ANYTHING, do_autosync},
-    {"view", A_LIVE_NODE, do_view},  {"deadline", A_LIVE_NODE, do_deadline},
+    {"cluster", A_WORD, do_cluster},    {"hide", A_WORD, do_hide},
+    {"show", A_WORD, do_show},          {"start", A_NODE, do_start},
+    {"kill", A_LIVE_NODE, do_kill},     {"power", A_LIVE_NODE, do_power},
+    {"wipe", A_NODE, do_wipe},          {"boot", A_NODE, do_boot},
+    {"wake", A_LIVE_NODE, do_wake},     {"run", A_WORD, do_run},
+    {"latency", A_WORD, do_latency},    {"deliver", A_NODE, do_deliver},
+    {"lose", A_NODE, do_lose},          {"record", A_NODE, do_record},
+    {"among", A_WORD, do_among},        {"drop", ANYTHING, do_drop},
+    {"garble", A_NODE, do_garble},      {"link", A_LIVE_NODE, do_link},
+    {"wall", A_NODE, do_wall},          {"set", A_LIVE_NODE, do_set},
+    {"do", A_LIVE_NODE, do_order},      {"client", A_LIVE_NODE, do_client},
+    {"sync", A_LIVE_NODE, do_sync},     {"autosync", ANYTHING, do_autosync},
+    {"view", A_LIVE_NODE, do_view},     {"deadline", A_LIVE_NODE, do_deadline},
+    {"stdout", A_LIVE_NODE, do_stdout}, {"stderr", A_LIVE_NODE, do_stderr},
+    {"exit", A_LIVE_NODE, do_exit},
 };
 
 /* "@1000ms" is a time, "@+50ms" so much later. */

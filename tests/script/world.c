@@ -199,7 +199,18 @@ static bool on_halt(void *ctx, const Orrery__Halt *halt)
     return true;
 }
 
+static void on_feed(void *ctx, struct bytes line)
+{
+    struct world *w = node_of(ctx)->world;
+    if (hidden(w, "stdin"))
+        return;
+    buf_printf(w->text, "    n%u %8.1f ms  stdin ", node_of(ctx)->id, (double)w->now / 1e6);
+    print_bytes(line, w->text);
+    buf_printf(w->text, "\n");
+}
+
 static const struct host_io io = {
+    .feed = on_feed,
     .send = on_send,
     .append = on_append,
     .truncate = on_truncate,
