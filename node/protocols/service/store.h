@@ -1,0 +1,36 @@
+/* A key-value store that remembers recent versions. Each write creates the next version of the
+ * whole store. Keys and values are canonical JSON, so equal values have equal bytes. */
+#ifndef ORRERY_SERVICE_STORE_H
+#define ORRERY_SERVICE_STORE_H
+
+#include "base/memory.h"
+
+struct value {
+    struct value *older;
+    uint64_t version; /* The version that wrote it. */
+    size_t len;
+    uint8_t text[];
+};
+
+struct store_entry;
+
+struct store {
+    struct memory *memory;
+    struct store_entry **buckets;
+    size_t n_buckets;
+    size_t n_keys;
+};
+
+static inline struct bytes value_text(const struct value *v)
+{
+    return bytes_of(v->text, v->len);
+}
+
+/* The key's value as of `version`, or NULL. UINT64_MAX gives the latest value. */
+struct value *store_get(const struct store *s, struct bytes key, uint64_t version);
+/* Sets the key as of `version`, and frees its values that no version from `oldest` on can see.
+ * Returns false, and changes nothing, if memory has run out. */
+bool store_put(struct store *s, struct bytes key, struct bytes text, uint64_t version,
+               uint64_t oldest);
+
+#endif

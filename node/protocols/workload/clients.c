@@ -1,0 +1,457 @@
+/* Operation i of the plan has a time, a preferred worker and contents that depend only on the seed
+ * and on i. If its worker is busy, the next idle one takes it. If all workers stay busy, it is
+ * dropped, so that a stall is not followed by a burst.
+ *
+ * The client in slot s is called c(1 + s + replaced * n_slots), so its name leads to its worker. */
+#include "clients.h"
+
+#include "base/check.h"
+#include "core/step_memory.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum {
+    LATE_MAX_MS = 100,    /* How long an operation waits for an idle worker. */
+    PLAN_PER_STEP = 4096, /* Bounds the work of a step that only drops operations. */
+    REPLY_MAX = 1 << 20,
+    REPLY_LEVELS = 5,
+    EXCERPT_MAX = 400,
+    NAME_SIZE = 24,
+};
+
+/* How a request ended. */
+struct outcome {
+    Workload__Type type;
+    Workload__Failure failure;
+    int64_t code;
+    struct buf text;
+    struct bytes reply;
+};
+
+void *clients_resize(struct clients *c, void *p, size_t size)
+{
+    p = memory_resize(c->memory, p, size + 1);
+    CHECK(p);
+    return p;
+}
+
+static char *terminated(struct buf *text)
+{
+    *buf_extend(text, 1) = '\0';
+    return (char *)text->base;
+}
+
+static ProtobufCBinaryData binary(struct bytes b)
+{
+    return (ProtobufCBinaryData){b.len, (uint8_t *)(uintptr_t)b.base};
+}
+
+static char *client_name(const struct clients *c, const struct worker *w, char name[NAME_SIZE])
+{
+    (void)snprintf(name, NAME_SIZE, "c%" PRIu64,
+                   1 + w->number + (uint64_t)w->replaced * c->n_slots);
+    return name;
+}
+
+static void set_due(struct clients *c, struct worker *w, nsec due)
+{
+    w->due = due;
+    if (due < c->next_due)
+        c->next_due = due;
+}
+
+/* --- phases --- */
+
+static void enter(struct clients *c, Workload__Phase phase, uint32_t lasts_ms, struct out *out)
+{
+    c->phase = phase;
+    c->phase_began = c->now;
+    c->phase_ms = lasts_ms;
+    Workload__Progress m = WORKLOAD__PROGRESS__INIT;
+    m.phase = phase;
+    m.seed = c->settings.seed;
+    m.workers = c->n_workers;
+    m.nodes = c->roster.nodes;
+    m.lasts_ms = lasts_ms;
+    out_trace(out, &m.base);
+    out->view_changed = true;
+}
+
+static nsec phase_end(const struct clients *c)
+{
+    if (c->phase == WORKLOAD__PHASE__STARTED && c->phase_ms == 0)
+        return NSEC_NEVER;
+    return c->phase_began + c->phase_ms * NSEC_PER_MS;
+}
+
+static void schedule_next(struct clients *c, nsec after)
+{
+    struct random r = random_split(c->settings.seed, 2 * c->next_index);
+    double rate = c->settings.rate;
+    c->next_at = rate > 0 ? after + (nsec)(random_unit(&r) * 2e9 / rate) : NSEC_NEVER;
+}
+
+void clients_set_rate(struct clients *c, double rate)
+{
+    c->settings.rate = rate;
+    schedule_next(c, c->now);
+}
+
+static void mark_ready(struct clients *c, node_id node, struct out *out)
+{
+    c->n_ready += !c->ready[node];
+    c->ready[node] = true;
+    if (c->phase != WORKLOAD__PHASE__WAITING || c->n_ready < c->roster.nodes)
+        return;
+    if (c->settings.seed == 0)
+        c->settings.seed = 1 + out_random(out, UINT32_MAX);
+    enter(c, WORKLOAD__PHASE__STARTED, c->settings.time_limit_ms, out);
+    schedule_next(c, c->now);
+}
+
+void clients_finish(struct clients *c, struct out *out)
+{
+    if (c->phase == WORKLOAD__PHASE__WAITING)
+        enter(c, WORKLOAD__PHASE__DONE, 0, out);
+    else if (c->phase == WORKLOAD__PHASE__STARTED)
+        enter(c, WORKLOAD__PHASE__RECOVERY, c->workload->final ? c->settings.recovery_ms : 0, out);
+}
+
+/* --- requests --- */
+
+static bool is_setup(const struct clients *c, const struct worker *w)
+{
+    return w->number >= c->n_workers;
+}
+
+static void record(const struct clients *c, const struct worker *w, struct outcome *o,
+                   struct out *out)
+{
+    char name[NAME_SIZE];
+    Workload__Operation m = WORKLOAD__OPERATION__INIT;
+    m.id = w->id;
+    m.f = (char *)(uintptr_t)(w->rpc->f ? w->rpc->f : w->rpc->type);
+    m.process = w->process;
+    m.worker = w->number;
+    m.node = w->node;
+    m.client = client_name(c, w, name);
+    m.msg_id = w->msg_id;
+    m.request = (char *)(uintptr_t)w->request.base;
+    m.final = c->phase == WORKLOAD__PHASE__FINAL;
+    m.auxiliary = w->rpc->auxiliary;
+    m.index = w->index;
+    if (o) {
+        m.type = o->type;
+        m.reply = binary(o->reply);
+        m.failure = o->failure;
+        m.error_code = o->code;
+        if (o->text.len > 0)
+            m.error_text = terminated(&o->text);
+        m.took_ns = c->now - w->since;
+    }
+    out_trace(out, &m.base);
+}
+
+static void replace_client(struct worker *w)
+{
+    w->replaced++;
+    w->msg_id = 0;
+}
+
+static void invoke(struct clients *c, struct worker *w, const struct rpc *rpc,
+                   const struct buf *fields, struct out *out)
+{
+    if (rpc->new_client && w->msg_id > 0) {
+        w->process += c->n_workers;
+        replace_client(w);
+    }
+    struct buf body = {0};
+    buf_printf(&body, "{\"type\":\"%s\"", rpc->type);
+    buf_append(&body, buf_bytes(fields));
+    buf_printf(&body, ",\"msg_id\":%" PRIu64 "}", ++w->msg_id);
+    (void)terminated(&body);
+    memory_drop(c->memory, &w->request);
+    w->request = memory_keep(c->memory, buf_bytes(&body));
+    buf_free(&body);
+    w->rpc = rpc;
+    w->since = c->now;
+    set_due(c, w, c->now + c->timeout);
+    if (!is_setup(c, w)) {
+        w->id = ++c->invoked;
+        c->open++;
+        record(c, w, NULL, out);
+    }
+    char src[NAME_SIZE], dest[ROSTER_NAME_SIZE];
+    External__Message m = EXTERNAL__MESSAGE__INIT;
+    m.src = client_name(c, w, src);
+    (void)roster_name(&c->roster, w->node, dest);
+    m.dest = dest;
+    m.type = (char *)(uintptr_t)rpc->type;
+    m.body = (char *)(uintptr_t)w->request.base;
+    /* A request that is too large to send times out. */
+    (void)out_route(out, w->node, (struct latency){0}, &m.base);
+}
+
+static void complete_setup(struct clients *c, struct worker *w, struct outcome *o, struct out *out)
+{
+    w->rpc = NULL;
+    if (o->type == WORKLOAD__TYPE__OK) {
+        mark_ready(c, w->node, out);
+        return;
+    }
+    Workload__SetupFailed m = WORKLOAD__SETUP_FAILED__INIT;
+    m.node = w->node;
+    m.request = (char *)(uintptr_t)w->request.base;
+    m.reply = binary(o->reply);
+    m.failure = o->failure;
+    m.why = terminated(&o->text);
+    out_trace(out, &m.base);
+    if (c->phase == WORKLOAD__PHASE__WAITING)
+        enter(c, WORKLOAD__PHASE__DONE, 0, out);
+}
+
+static void complete(struct clients *c, struct worker *w, struct outcome *o,
+                     const struct json *reply, struct out *out)
+{
+    w->due = NSEC_NEVER;
+    if (is_setup(c, w)) {
+        complete_setup(c, w, o, out);
+        return;
+    }
+    const struct rpc *rpc = w->rpc;
+    record(c, w, o, out);
+    w->rpc = NULL;
+    c->open--;
+    c->ended[o->type] += !rpc->auxiliary;
+    if (o->type == WORKLOAD__TYPE__INFO) {
+        w->process += c->n_workers;
+        if (!c->workload->keeps_client)
+            replace_client(w);
+    }
+    if (c->phase == WORKLOAD__PHASE__FINAL)
+        set_due(c, w, c->now);
+    if (!c->workload->completed)
+        return;
+    struct buf fields = {0};
+    const struct json *request =
+        json_parse(out->arena, bytes_of(w->request.base, w->request.len - 1), JSON_ALL, NULL);
+    rpc = c->workload->completed(c, w, rpc, o->type, request,
+                                 o->type == WORKLOAD__TYPE__OK ? reply : NULL, &fields);
+    if (rpc)
+        invoke(c, w, rpc, &fields, out);
+    buf_free(&fields);
+}
+
+static Workload__Type classify(const struct rpc *rpc, int64_t code)
+{
+    static const int64_t definite[] = {1, 10, 11, 12, 14, 20, 21, 22, 30};
+    for (size_t i = 0; i < sizeof definite / sizeof definite[0]; i++)
+        if (code == definite[i] && rpc->errors == ERRORS_BY_CODE)
+            return WORKLOAD__TYPE__FAIL;
+    return rpc->errors == ERRORS_ALL_FAIL ? WORKLOAD__TYPE__FAIL : WORKLOAD__TYPE__INFO;
+}
+
+static void time_out(struct clients *c, struct worker *w, struct out *out)
+{
+    char name[ROSTER_NAME_SIZE];
+    struct outcome o = {.type = classify(w->rpc, 0), .failure = WORKLOAD__FAILURE__TIMEOUT};
+    buf_printf(&o.text, "%s did not answer the %s request within %g s.",
+               roster_name(&c->roster, w->node, name), w->rpc->type, (double)c->timeout / 1e9);
+    complete(c, w, &o, NULL, out);
+    buf_free(&o.text);
+}
+
+/* --- replies --- */
+
+static void take_error(const struct clients *c, const struct worker *w, const char *sender,
+                       const struct json *body, struct outcome *o)
+{
+    const struct json *text = json_get(body, "text");
+    o->type = classify(w->rpc, o->code);
+    o->failure = WORKLOAD__FAILURE__ERROR_REPLY;
+    if (is_setup(c, w))
+        buf_printf(&o->text, "%s answered the %s request with error %" PRId64 ". ", sender,
+                   w->rpc->type, o->code);
+    if (json_is(text, JSON_STRING))
+        reply_excerpt(text->text, EXCERPT_MAX, &o->text);
+}
+
+static void take_reply(struct clients *c, struct worker *w, const External__Message *m,
+                       const struct json *body, struct out *out)
+{
+    struct outcome o = {.type = WORKLOAD__TYPE__OK, .reply = body->raw};
+    struct buf why = {0};
+    if (!json_is_text(json_get(body, "type"), "error"))
+        (void)reply_valid(body, w->rpc->type, w->rpc->fields, &why);
+    else if (json_int(json_get(body, "code"), &o.code))
+        take_error(c, w, m->src, body, &o);
+    else
+        buf_printf(&why, "is an error without an integer in the field \"code\"");
+    if (why.len > 0) {
+        o.type = WORKLOAD__TYPE__INFO;
+        o.failure = WORKLOAD__FAILURE__MALFORMED_REPLY;
+        buf_printf(&o.text, "The reply from %s to the %s request %s.", m->src, w->rpc->type,
+                   terminated(&why));
+    }
+    complete(c, w, &o, body, out);
+    buf_free(&why);
+    buf_free(&o.text);
+}
+
+static void ignore(const struct input *in, const External__Message *m, bool late,
+                   const char *problem, struct out *out)
+{
+    struct buf why = {0}, body = {0};
+    buf_printf(&why, "%s ignored a message from %s because %s.", m->dest, m->src, problem);
+    reply_excerpt(bytes_str(m->body), EXCERPT_MAX, &body);
+    Workload__Ignored trace = WORKLOAD__IGNORED__INIT;
+    trace.node = in->message.from;
+    trace.client = m->dest;
+    trace.body = binary(buf_bytes(&body));
+    trace.late = late;
+    trace.why = terminated(&why);
+    out_trace(out, &trace.base);
+    buf_free(&why);
+    buf_free(&body);
+}
+
+static void node_started(struct clients *c, node_id node, struct out *out)
+{
+    if (!c->workload->setup) {
+        mark_ready(c, node, out);
+        return;
+    }
+    struct buf fields = {0};
+    const struct rpc *rpc = c->workload->setup(c, &fields);
+    invoke(c, &c->workers[c->n_workers + node - 1], rpc, &fields, out);
+    buf_free(&fields);
+}
+
+void clients_message(struct clients *c, const struct input *in, struct out *out)
+{
+    const External__Message *m = (const External__Message *)out_unpack(
+        out, &external__message__descriptor, in->message.body);
+    node_id from = in->message.from;
+    if (!m || c->n_slots == 0 || m->dest[0] != 'c') {
+        out_violation(out, from, "the message names no client", in->message.body);
+        return;
+    }
+    uint64_t number = strtoull(m->dest + 1, NULL, 10);
+    if (number == 0) {
+        if (from >= 1 && from <= c->roster.nodes && strcmp(m->type, "init_ok") == 0)
+            node_started(c, from, out);
+        return;
+    }
+    struct bytes text = bytes_str(m->body);
+    if (text.len > REPLY_MAX) {
+        ignore(in, m, false, "it is larger than the limit of 1 MiB", out);
+        return;
+    }
+    struct worker *w = &c->workers[(number - 1) % c->n_slots];
+    uint64_t replaced = (number - 1) / c->n_slots;
+    const struct json *body = json_parse(out->arena, text, REPLY_LEVELS, NULL);
+    int64_t id = 0;
+    if (!json_int(json_get(body, "in_reply_to"), &id))
+        ignore(in, m, false, "it has no integer in_reply_to. Copy the request's msg_id there", out);
+    else if (replaced == w->replaced && w->rpc && (uint64_t)id == w->msg_id)
+        take_reply(c, w, m, body, out);
+    else if (replaced < w->replaced ||
+             (replaced == w->replaced && id > 0 && (uint64_t)id <= w->msg_id))
+        ignore(in, m, true, "the request had already completed or timed out", out);
+    else
+        ignore(in, m, false, "its in_reply_to is not the msg_id of any request by that client",
+               out);
+}
+
+/* --- time --- */
+
+static void run_final(struct clients *c, struct worker *w, struct out *out)
+{
+    struct buf fields = {0};
+    const struct rpc *rpc = c->workload->final(c, w, &fields);
+    w->due = NSEC_NEVER;
+    w->index = 0;
+    w->final_requests++;
+    if (rpc)
+        invoke(c, w, rpc, &fields, out);
+    else
+        c->n_finished++;
+    buf_free(&fields);
+}
+
+static void run_due_workers(struct clients *c, struct out *out)
+{
+    if (c->now < c->next_due)
+        return;
+    c->next_due = NSEC_NEVER;
+    for (uint32_t i = 0; i < c->n_slots; i++) {
+        struct worker *w = &c->workers[i];
+        if (w->due > c->now || !out_has_room(out))
+            set_due(c, w, w->due);
+        else if (w->rpc)
+            time_out(c, w, out);
+        else
+            run_final(c, w, out);
+    }
+}
+
+static void run_next_operation(struct clients *c, bool late, struct out *out)
+{
+    uint64_t index = c->next_index++;
+    struct random r = random_split(c->settings.seed, 2 * index + 1);
+    /* A fraction keeps the later draws the same for any number of workers. */
+    uint32_t number = (uint32_t)(random_unit(&r) * c->n_workers);
+    bool wanted = (!*c->settings.only || ranges_contain(&c->only, index)) &&
+                  !ranges_contain(&c->skip, index) && !late;
+    while (wanted && c->workers[number].rpc)
+        number = (number + 1) % c->n_workers;
+    struct worker *w = &c->workers[number];
+    struct buf fields = {0};
+    const struct rpc *rpc = c->workload->generate(c, w, &r, &fields);
+    if (wanted) {
+        w->index = index;
+        invoke(c, w, rpc, &fields, out);
+    }
+    buf_free(&fields);
+    schedule_next(c, c->next_at);
+}
+
+static void run_plan(struct clients *c, struct out *out)
+{
+    for (uint32_t i = 0; i < PLAN_PER_STEP && c->next_at <= c->now && out_has_room(out); i++) {
+        bool late = c->now - c->next_at > LATE_MAX_MS * NSEC_PER_MS;
+        if (!late && c->open == c->n_workers)
+            return;
+        run_next_operation(c, late, out);
+    }
+}
+
+void clients_advance(struct clients *c, struct out *out)
+{
+    run_due_workers(c, out);
+    if (c->phase == WORKLOAD__PHASE__STARTED && c->now >= phase_end(c))
+        clients_finish(c, out);
+    if (c->phase == WORKLOAD__PHASE__STARTED)
+        run_plan(c, out);
+    if (c->phase == WORKLOAD__PHASE__RECOVERY && c->open == 0 && c->now >= phase_end(c)) {
+        enter(c, c->workload->final ? WORKLOAD__PHASE__FINAL : WORKLOAD__PHASE__DONE, 0, out);
+        for (uint32_t i = 0; c->workload->final && i < c->n_workers; i++)
+            set_due(c, &c->workers[i], c->now);
+    }
+    if (c->phase == WORKLOAD__PHASE__FINAL && c->n_finished == c->n_workers)
+        enter(c, WORKLOAD__PHASE__DONE, 0, out);
+}
+
+nsec clients_deadline(const struct clients *c)
+{
+    nsec due = c->phase == WORKLOAD__PHASE__DONE ? NSEC_NEVER : c->next_due;
+    bool running = c->phase == WORKLOAD__PHASE__STARTED;
+    if (running && c->open < c->n_workers && c->next_at < due)
+        due = c->next_at;
+    if ((running || (c->phase == WORKLOAD__PHASE__RECOVERY && c->open == 0)) && phase_end(c) < due)
+        due = phase_end(c);
+    return due;
+}

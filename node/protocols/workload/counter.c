@@ -1,0 +1,31 @@
+/* pn-counter: half of the operations add a number from -5 to 4, and the others read the sum.
+ * g-counter leaves out the negative numbers, so two thirds of its operations are reads. */
+#include "clients.h"
+
+static const struct rpc add = {.type = "add", .errors = ERRORS_ALL_INFO};
+static const struct rpc read = {
+    .type = "read", .fields = {{"value", &shape_integer}}, .errors = ERRORS_ALL_INFO};
+
+static const struct rpc *generate(struct clients *c, const struct worker *w, struct random *r,
+                                  struct buf *fields)
+{
+    (void)w;
+    int delta;
+    do {
+        if (random_below(r, 2))
+            return &read;
+        delta = (int)random_below(r, 10) - 5;
+    } while (delta < 0 && c->workload == &workload_g_counter);
+    buf_printf(fields, ",\"delta\":%d", delta);
+    return &add;
+}
+
+static const struct rpc * final(struct clients *c, struct worker *w, struct buf *fields)
+{
+    (void)c;
+    (void)fields;
+    return w->final_requests == 0 ? &read : NULL;
+}
+
+const struct workload workload_g_counter = {.generate = generate, .final = final};
+const struct workload workload_pn_counter = {.generate = generate, .final = final};

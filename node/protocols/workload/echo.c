@@ -1,0 +1,15 @@
+/* echo: the node returns the payload that it was sent. */
+#include "clients.h"
+
+static const struct rpc echo = {.type = "echo", .fields = {{"echo", &shape_any}}};
+
+static const struct rpc *generate(struct clients *c, const struct worker *w, struct random *r,
+                                  struct buf *fields)
+{
+    (void)c;
+    (void)w;
+    buf_printf(fields, ",\"echo\":\"hello %u\"", (unsigned)random_below(r, 1000000));
+    return &echo;
+}
+
+const struct workload workload_echo = {.generate = generate};

@@ -1,0 +1,264 @@
+/* kafka: each worker sends to logs and consumes a few of them. An assign picks the logs and asks
+ * for their committed offsets. Every poll that returns messages is followed by a commit.
+ *
+ * In the final phase, each worker reads every log from offset 0, a batch of logs at a time. It
+ * gives up after 10 s in which it has not reached the last acknowledged offset of any log. */
+#include "clients.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+enum {
+    ASSIGN_ONE_IN = 64,
+    ASSIGNED_MAX = 4,
+    FINAL_BATCH = 64,
+    CLIENT_LIFETIME_S = 30,
+    FINAL_TIMEOUT_MS = 10000,
+    FINAL_PAUSE_MS = 200,
+};
+
+struct position {
+    uint64_t key;
+    int64_t next; /* The offset that the next poll asks for. */
+};
+
+struct consumer {
+    uint32_t process; /* The positions are void if the worker has moved on to another process. */
+    uint32_t n;
+    struct position positions[FINAL_BATCH];
+    uint64_t next_key; /* In the final phase, the first key that has not been in a batch. */
+    nsec progress_at;
+    bool advanced; /* Whether the last poll moved any position. */
+};
+
+struct log {
+    bool sent;
+    int64_t end; /* One more than the highest acknowledged offset. */
+};
+
+struct kafka {
+    struct key_pool pool;
+    struct consumer *consumers;
+    struct log *logs; /* By key. */
+    uint64_t n_logs;
+};
+
+static bool fits_record(const struct json *record)
+{
+    int64_t offset;
+    return json_is(record, JSON_ARRAY) && record->n == 2 && json_int(record->first, &offset);
+}
+
+static const struct shape record = {
+    .kind = SHAPE_CUSTOM, .name = "a pair [offset, message]", .fits = fits_record};
+static const struct shape records = {
+    .kind = SHAPE_LIST, .name = "a list of pairs [offset, message]", .element = &record};
+static const struct shape messages = {
+    .kind = SHAPE_MAP, .name = "an object that maps keys to lists", .element = &records};
+static const struct shape offsets = {
+    .kind = SHAPE_MAP, .name = "an object that maps keys to offsets", .element = &shape_integer};
+
+static const struct rpc send = {.type = "send", .fields = {{"offset", &shape_integer}}};
+static const struct rpc poll = {.type = "poll", .fields = {{"msgs", &messages}}};
+static const struct rpc first_final_poll = {
+    .type = "poll", .fields = {{"msgs", &messages}}, .new_client = true};
+static const struct rpc commit = {.type = "commit_offsets", .auxiliary = true};
+static const struct rpc assign = {.type = "list_committed_offsets",
+                                  .f = "assign",
+                                  .fields = {{"offsets", &offsets}},
+                                  .errors = ERRORS_ALL_FAIL};
+static const struct rpc reconnect = {.type = "list_committed_offsets",
+                                     .f = "assign",
+                                     .fields = {{"offsets", &offsets}},
+                                     .errors = ERRORS_ALL_FAIL,
+                                     .new_client = true};
+
+static void init(struct clients *c)
+{
+    struct kafka *k = c->state;
+    keys_init(&k->pool, &c->settings);
+    k->consumers = clients_resize(c, NULL, c->n_workers * sizeof *k->consumers);
+}
+
+static const struct json *by_key(const struct json *map, uint64_t key)
+{
+    char name[24];
+    (void)snprintf(name, sizeof name, "%" PRIu64, key);
+    return json_get(map, name);
+}
+
+/* Reads a key from one of our own requests. */
+static uint64_t key_of(const struct json *text)
+{
+    uint64_t key = 0;
+    for (size_t i = 0; i < text->text.len; i++)
+        key = key * 10 + (uint64_t)(text->text.base[i] - '0');
+    return key;
+}
+
+static int64_t after(int64_t offset)
+{
+    return offset < INT64_MAX ? offset + 1 : offset;
+}
+
+static void put_positions(const struct consumer *me, struct buf *fields)
+{
+    buf_printf(fields, ",\"offsets\":{");
+    for (uint32_t i = 0; i < me->n; i++)
+        buf_printf(fields, "%s\"%" PRIu64 "\":%" PRId64, i ? "," : "", me->positions[i].key,
+                   me->positions[i].next);
+    buf_printf(fields, "}");
+}
+
+static void put_keys(const struct clients *c, struct random *r, struct buf *fields)
+{
+    const struct kafka *k = c->state;
+    uint64_t keys[ASSIGNED_MAX];
+    uint32_t n = 0;
+    buf_printf(fields, ",\"keys\":[");
+    for (uint32_t tries = 0; tries < ASSIGNED_MAX; tries++) {
+        keys[n] = keys_read(&k->pool, &c->settings, r);
+        uint32_t same = 0;
+        while (keys[same] != keys[n])
+            same++;
+        if (same < n)
+            continue;
+        buf_printf(fields, "%s\"%" PRIu64 "\"", n ? "," : "", keys[n]);
+        n++;
+    }
+    buf_printf(fields, "]");
+}
+
+static const struct rpc *generate(struct clients *c, const struct worker *w, struct random *r,
+                                  struct buf *fields)
+{
+    struct kafka *k = c->state;
+    const struct consumer *me = &k->consumers[w->number];
+    if (random_below(r, 2)) {
+        uint32_t value;
+        uint64_t key = keys_write(&k->pool, &c->settings, r, &value);
+        buf_printf(fields, ",\"key\":\"%" PRIu64 "\",\"msg\":%u", key, value);
+        return &send;
+    }
+    /* Only half of the operations get here, so the chances are doubled. */
+    double replace_chance = 2.0 * c->n_workers / (CLIENT_LIFETIME_S * c->settings.rate);
+    bool replaces = random_unit(r) < (replace_chance < 0.25 ? replace_chance : 0.25);
+    if (replaces || random_below(r, ASSIGN_ONE_IN / 2) == 0 || me->n == 0 ||
+        me->process != w->process) {
+        put_keys(c, r, fields);
+        return replaces ? &reconnect : &assign;
+    }
+    put_positions(me, fields);
+    return &poll;
+}
+
+static void note_send(struct clients *c, uint64_t key, const struct json *reply)
+{
+    struct kafka *k = c->state;
+    if (key >= k->n_logs) {
+        k->n_logs = 2 * key + 1;
+        k->logs = clients_resize(c, k->logs, k->n_logs * sizeof *k->logs);
+    }
+    int64_t offset;
+    k->logs[key].sent = true;
+    if (json_int(json_get(reply, "offset"), &offset) && offset >= k->logs[key].end)
+        k->logs[key].end = after(offset);
+}
+
+/* A key that stays assigned keeps its position. A new one starts at its committed offset. */
+static void note_assign(struct consumer *me, uint32_t process, const struct json *keys,
+                        const struct json *committed)
+{
+    struct consumer before = *me;
+    me->process = process;
+    me->n = 0;
+    for (const struct json *key = keys->first; key; key = key->next) {
+        struct position p = {.key = key_of(key)};
+        (void)json_int(by_key(committed, p.key), &p.next);
+        for (uint32_t i = 0; before.process == process && i < before.n; i++)
+            if (before.positions[i].key == p.key)
+                p = before.positions[i];
+        me->positions[me->n++] = p;
+    }
+}
+
+/* Advances the positions and writes the commit's fields. Returns whether there is any. */
+static bool note_poll(struct consumer *me, const struct json *msgs, struct buf *fields)
+{
+    uint32_t n = 0;
+    me->advanced = false;
+    buf_printf(fields, ",\"offsets\":{");
+    for (uint32_t i = 0; i < me->n; i++) {
+        struct position *p = &me->positions[i];
+        const struct json *list = by_key(msgs, p->key);
+        if (!list || !list->first)
+            continue;
+        int64_t highest = INT64_MIN, offset;
+        for (const struct json *pair = list->first; pair; pair = pair->next)
+            if (json_int(pair->first, &offset) && offset > highest)
+                highest = offset;
+        if (after(highest) > p->next) {
+            p->next = after(highest);
+            me->advanced = true;
+        }
+        buf_printf(fields, "%s\"%" PRIu64 "\":%" PRId64, n++ ? "," : "", p->key, highest);
+    }
+    buf_printf(fields, "}");
+    return n > 0;
+}
+
+/* Drops the logs that the final polls have read to the end. */
+static void drop_finished(struct clients *c, struct consumer *me)
+{
+    const struct kafka *k = c->state;
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < me->n; i++)
+        if (me->positions[i].next < k->logs[me->positions[i].key].end)
+            me->positions[kept++] = me->positions[i];
+    if (kept < me->n)
+        me->progress_at = c->now;
+    me->n = kept;
+}
+
+static const struct rpc *completed(struct clients *c, struct worker *w, const struct rpc *rpc,
+                                   Workload__Type type, const struct json *request,
+                                   const struct json *reply, struct buf *fields)
+{
+    struct kafka *k = c->state;
+    struct consumer *me = &k->consumers[w->number];
+    (void)type;
+    if (rpc == &send)
+        note_send(c, key_of(json_get(request, "key")), reply);
+    if (reply && (rpc == &assign || rpc == &reconnect))
+        note_assign(me, w->process, json_get(request, "keys"), json_get(reply, "offsets"));
+    bool polled = reply && (rpc == &poll || rpc == &first_final_poll);
+    bool commits = polled && note_poll(me, json_get(reply, "msgs"), fields);
+    if (c->phase == WORKLOAD__PHASE__FINAL) {
+        if (polled)
+            drop_finished(c, me);
+        if (me->n > 0 && (!reply || !me->advanced))
+            w->due = c->now + FINAL_PAUSE_MS * NSEC_PER_MS;
+    }
+    return commits ? &commit : NULL;
+}
+
+static const struct rpc * final(struct clients *c, struct worker *w, struct buf *fields)
+{
+    struct kafka *k = c->state;
+    struct consumer *me = &k->consumers[w->number];
+    if (w->final_requests == 0)
+        *me = (struct consumer){.progress_at = c->now};
+    for (; me->n < FINAL_BATCH && me->next_key < k->n_logs; me->next_key++)
+        if (k->logs[me->next_key].sent)
+            me->positions[me->n++] = (struct position){.key = me->next_key};
+    if (me->n == 0 || c->now - me->progress_at >= FINAL_TIMEOUT_MS * NSEC_PER_MS)
+        return NULL;
+    put_positions(me, fields);
+    return w->final_requests == 0 ? &first_final_poll : &poll;
+}
+
+const struct workload workload_kafka = {.size = sizeof(struct kafka),
+                                        .init = init,
+                                        .generate = generate,
+                                        .completed = completed,
+                                        .final = final};

@@ -1,0 +1,78 @@
+/* lin-kv: each group of 2N workers shares one key. Half of them read it, and the others do one
+ * write for every two compare-and-sets.
+ *
+ * Every operation that ends as info makes the key's history harder to check, and takes a new
+ * process. A group therefore moves to a new key once 20 processes have used its key. */
+#include "clients.h"
+
+enum { VALUES = 5, PROCESSES_MAX = 20, INFOS_LEAST = 2 };
+
+struct group {
+    uint32_t key;
+    uint32_t infos;
+};
+
+struct registers {
+    struct group *groups;
+    uint32_t next_key;
+};
+
+static const struct rpc read = {
+    .type = "read", .fields = {{"value", &shape_any}}, .errors = ERRORS_ALL_FAIL};
+static const struct rpc write = {.type = "write"};
+static const struct rpc cas = {.type = "cas"};
+
+static void init(struct clients *c)
+{
+    struct registers *s = c->state;
+    s->groups = clients_resize(c, NULL, c->n_workers * sizeof *s->groups);
+    for (; 2 * c->roster.nodes * s->next_key < c->n_workers; s->next_key++)
+        s->groups[s->next_key].key = s->next_key;
+}
+
+static struct group *group_of(const struct clients *c, const struct worker *w)
+{
+    const struct registers *s = c->state;
+    return &s->groups[w->number / (2 * c->roster.nodes)];
+}
+
+static const struct rpc *generate(struct clients *c, const struct worker *w, struct random *r,
+                                  struct buf *fields)
+{
+    buf_printf(fields, ",\"key\":%u", group_of(c, w)->key);
+    if (w->number / c->roster.nodes % 2 == 0)
+        return &read;
+    unsigned value = (unsigned)random_below(r, VALUES);
+    if (random_below(r, 3) == 0) {
+        buf_printf(fields, ",\"value\":%u", value);
+        return &write;
+    }
+    buf_printf(fields, ",\"from\":%u,\"to\":%u", value, (unsigned)random_below(r, VALUES));
+    return &cas;
+}
+
+static const struct rpc *completed(struct clients *c, struct worker *w, const struct rpc *rpc,
+                                   Workload__Type type, const struct json *request,
+                                   const struct json *reply, struct buf *fields)
+{
+    struct registers *s = c->state;
+    struct group *g = group_of(c, w);
+    (void)rpc;
+    (void)request;
+    (void)reply;
+    (void)fields;
+    g->infos += type == WORKLOAD__TYPE__INFO;
+    if (g->infos >= INFOS_LEAST && 2 * c->roster.nodes + g->infos > PROCESSES_MAX)
+        *g = (struct group){.key = s->next_key++};
+    return NULL;
+}
+
+const struct workload workload_lin_kv = {
+    .size = sizeof(struct registers),
+    .keeps_client = true,
+    .per_node = 2,
+    .timeout_ms = 1000,
+    .init = init,
+    .generate = generate,
+    .completed = completed,
+};

@@ -1,0 +1,31 @@
+/* Checks that a reply has exactly the fields that its request calls for. */
+#ifndef ORRERY_WORKLOAD_REPLY_H
+#define ORRERY_WORKLOAD_REPLY_H
+
+#include "codec/json.h"
+
+enum { REPLY_FIELDS_MAX = 4 };
+
+/* A list or a map may also be null, which is how Go writes an empty one. */
+struct shape {
+    enum { SHAPE_ANY, SHAPE_INTEGER, SHAPE_LIST, SHAPE_MAP, SHAPE_CUSTOM } kind;
+    const char *name;                       /* "a list of integers" */
+    const struct shape *element;            /* Of a list or a map. */
+    bool (*fits)(const struct json *value); /* Of SHAPE_CUSTOM. */
+};
+
+struct field {
+    const char *name;
+    const struct shape *shape;
+};
+
+extern const struct shape shape_any, shape_integer, shape_list;
+
+/* Whether `body` is a valid reply to a request of this type. If not, `why` gets a phrase that
+ * continues "The reply ...". */
+bool reply_valid(const struct json *body, const char *type,
+                 const struct field fields[REPLY_FIELDS_MAX], struct buf *why);
+/* Appends the beginning of `text`, without splitting a character. */
+void reply_excerpt(struct bytes text, size_t max, struct buf *into);
+
+#endif

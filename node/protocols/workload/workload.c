@@ -1,0 +1,185 @@
+/* The protocol that holds all clients: its settings, its view and the table of workloads. */
+#include "base/check.h"
+#include "clients.h"
+#include "core/settings.h"
+#include "schema_workload.h"
+
+#include <string.h>
+
+enum { TIMEOUT_USUAL_MS = 5000, HOUR_MS = 3600 * 1000 };
+
+static const struct workload *const workloads[] = {
+    [WORKLOAD__WORKLOAD__ECHO] = &workload_echo,
+    [WORKLOAD__WORKLOAD__UNIQUE_IDS] = &workload_unique_ids,
+    [WORKLOAD__WORKLOAD__BROADCAST] = &workload_broadcast,
+    [WORKLOAD__WORKLOAD__G_SET] = &workload_g_set,
+    [WORKLOAD__WORKLOAD__G_COUNTER] = &workload_g_counter,
+    [WORKLOAD__WORKLOAD__PN_COUNTER] = &workload_pn_counter,
+    [WORKLOAD__WORKLOAD__LIN_KV] = &workload_lin_kv,
+    [WORKLOAD__WORKLOAD__KAFKA] = &workload_kafka,
+    [WORKLOAD__WORKLOAD__TXN_LIST_APPEND] = &workload_txn_list_append,
+    [WORKLOAD__WORKLOAD__TXN_RW_REGISTER] = &workload_txn_rw_register,
+};
+
+static void defaults(ProtobufCMessage *settings)
+{
+    Workload__Settings *s = (Workload__Settings *)settings;
+    s->workload = WORKLOAD__WORKLOAD__LIN_KV;
+    s->rate = 5;
+    s->time_limit_ms = 60000;
+    s->recovery_ms = 10000;
+    s->key_count = 10;
+    s->max_txn_length = 4;
+    s->max_writes_per_key = 16;
+    s->consistency_models = (char *)(uintptr_t) "strict-serializable";
+    s->strict = true;
+}
+
+static bool accept_ranges(const char *name, const char *text, char *why, size_t size)
+{
+    if (ranges_valid(text))
+        return true;
+    (void)snprintf(why, size,
+                   "%s must list indexes in ascending order, such as 0-4,17, not '%.40s'", name,
+                   text);
+    return false;
+}
+
+static bool accept(const ProtobufCMessage *settings, char *why, size_t size)
+{
+    const Workload__Settings *s = (const Workload__Settings *)settings;
+    if (s->rate != 0 && !(s->rate >= 0.001 && s->rate <= 1e6)) {
+        (void)snprintf(why, size, "rate=%g must be 0 or between 0.001 and 1000000", s->rate);
+        return false;
+    }
+    if (!(s->availability >= 0 && s->availability <= 1)) {
+        (void)snprintf(why, size, "availability=%g is not between 0 and 1", s->availability);
+        return false;
+    }
+    return settings_within("concurrency", s->concurrency, 0, WORKERS_MAX, why, size) &&
+           settings_within("timeout_ms", s->timeout_ms, 0, HOUR_MS, why, size) &&
+           settings_within("key_count", s->key_count, 1, KEYS_MAX, why, size) &&
+           settings_within("max_txn_length", s->max_txn_length, 1, TXN_LENGTH_MAX, why, size) &&
+           settings_within("max_writes_per_key", s->max_writes_per_key, 1, UINT32_MAX, why, size) &&
+           accept_ranges("only", s->only, why, size) && accept_ranges("skip", s->skip, why, size) &&
+           roster_accept(s->names, why, size);
+}
+
+static char *keep(struct clients *c, const char *text)
+{
+    size_t size = strlen(text) + 1;
+    return memcpy(clients_resize(c, NULL, size), text, size);
+}
+
+static nsec timeout_of(const struct clients *c)
+{
+    uint64_t least = c->workload->timeout_ms, scaled = (uint64_t)10 * c->settings.latency_ms;
+    uint64_t usual = least == 0 ? TIMEOUT_USUAL_MS : scaled > least ? scaled : least;
+    return (c->settings.timeout_ms ? c->settings.timeout_ms : usual) * NSEC_PER_MS;
+}
+
+static void create_workers(struct clients *c)
+{
+    uint32_t nodes = c->roster.nodes, group = c->workload->per_node * nodes;
+    uint32_t n = c->settings.concurrency ? c->settings.concurrency : nodes;
+    c->n_workers = group ? (n + group - 1) / group * group : n;
+    c->n_slots = c->n_workers + (c->workload->setup ? nodes : 0);
+    c->workers = clients_resize(c, NULL, c->n_slots * sizeof *c->workers);
+    for (uint32_t i = 0; i < c->n_slots; i++) {
+        node_id node =
+            i < c->n_workers ? roster_listed(&c->roster, i % nodes) : i - c->n_workers + 1;
+        c->workers[i] = (struct worker){.number = i, .node = node, .process = i, .due = NSEC_NEVER};
+    }
+}
+
+static void init(void *core, const struct core_config *config)
+{
+    struct clients *c = core;
+    c->memory = config->memory;
+    c->settings = *(const Workload__Settings *)config->settings;
+    c->settings.only = keep(c, c->settings.only);
+    c->settings.skip = keep(c, c->settings.skip);
+    c->settings.names = keep(c, c->settings.names);
+    c->only = (struct ranges){.rest = c->settings.only, .first = 1};
+    c->skip = (struct ranges){.rest = c->settings.skip, .first = 1};
+    c->roster = roster_of(config->self - 1, c->settings.names);
+    c->workload = workloads[c->settings.workload];
+    c->timeout = timeout_of(c);
+    c->next_due = NSEC_NEVER;
+    c->ready = clients_resize(c, NULL, config->self * sizeof *c->ready);
+    c->state = clients_resize(c, NULL, c->workload->size);
+    if (c->roster.nodes > 0)
+        create_workers(c);
+    if (c->workload->init)
+        c->workload->init(c);
+}
+
+static void step(void *core, const struct input *in, struct out *out)
+{
+    struct clients *c = core;
+    c->now = in->now;
+    if (in->kind == INPUT_MESSAGE)
+        clients_message(c, in, out);
+    else if (in->kind == INPUT_ORDER)
+        clients_finish(c, out);
+    else if (in->kind == INPUT_SETTINGS)
+        clients_set_rate(c, ((const Workload__Settings *)in->settings)->rate);
+    clients_advance(c, out);
+}
+
+static nsec deadline(const void *core)
+{
+    return clients_deadline(core);
+}
+
+static void view(const void *core, struct out *out)
+{
+    const struct clients *c = core;
+    Workload__NodeView m = WORKLOAD__NODE_VIEW__INIT;
+    m.workload = c->settings.workload;
+    m.phase = c->phase;
+    m.phase_began_ns = c->phase_began;
+    m.phase_lasts_ms = c->phase_ms;
+    m.workers = c->n_workers;
+    m.open = c->open;
+    m.ok = c->ended[WORKLOAD__TYPE__OK];
+    m.fail = c->ended[WORKLOAD__TYPE__FAIL];
+    m.info = c->ended[WORKLOAD__TYPE__INFO];
+    out_view(out, &m.base);
+}
+
+static void check(const void *core)
+{
+    const struct clients *c = core;
+    CHECK(c->open <= c->n_workers && c->n_finished <= c->n_workers);
+}
+
+static const ProtobufCMessageDescriptor *const traces[] = {
+    &workload__operation__descriptor,
+    &workload__progress__descriptor,
+    &workload__setup_failed__descriptor,
+    &workload__ignored__descriptor,
+    NULL,
+};
+static const char *const orders[] = {"finish", NULL};
+
+const struct core_ops workload_ops = {
+    .name = "workload",
+    .summary = "the clients that test a user's program",
+    .usual_nodes = 1,
+    .size = sizeof(struct clients),
+    .message = &external__message__descriptor,
+    .settings = &workload__settings__descriptor,
+    .view_type = &workload__node_view__descriptor,
+    .traces = traces,
+    .orders = orders,
+    .schema = schema_workload,
+    .routed = true,
+    .defaults = defaults,
+    .accept = accept,
+    .init = init,
+    .step = step,
+    .deadline = deadline,
+    .view = view,
+    .check = check,
+};
