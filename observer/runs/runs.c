@@ -81,8 +81,10 @@ static void ready(void *ctx, bool up, const char *sentence)
 {
     struct run *run = ctx;
     snprintf(run->sentence, sizeof run->sentence, "%s", sentence);
+    if (run->owner)
+        run->owner->ready(run->owner->ctx, up, sentence);
     if (!up || !fork_acts(run)) {
-        if (run->keep)
+        if (run->keep && !run->owner)
             fprintf(stderr, "orrery: %s\n", run->sentence);
         end_run(run);
         return;
@@ -100,6 +102,22 @@ static void ticked(void *ctx)
     struct run *run = ctx;
     if (run->play && run->runs->labs.tick)
         run->runs->labs.tick(run->play);
+    if (run->owner)
+        run->owner->ticked(run->owner->ctx);
+}
+
+static void began(void *ctx, struct session *session)
+{
+    struct run *run = ctx;
+    if (run->owner)
+        run->owner->began(run->owner->ctx, session);
+}
+
+static void closing(void *ctx)
+{
+    struct run *run = ctx;
+    if (run->owner)
+        run->owner->closing(run->owner->ctx);
 }
 
 static void told(void *ctx, const Orrery__LabTold *what)
@@ -114,6 +132,8 @@ static void ended(void *ctx)
     struct run *run = ctx;
     struct runs *runs = run->runs;
     connections_over(run);
+    if (run->owner)
+        run->owner->ended(run->owner->ctx);
     for (struct run *other = runs->first; other; other = other->next)
         if (other->fork)
             fork_let_go(other->fork, run);
@@ -224,15 +244,19 @@ static bool begin(struct run *run, const char *recording, char *why, size_t why_
                                       .recording = recording,
                                       .no_recording = run->no_recording,
                                       .replay = run->replay};
-    if (!run->replay && !(open->fork    ? fork_run(run, &options, why, why_size)
-                          : *open->link ? linked_begin(run, &options, why, why_size)
-                          : *open->lab  ? lab(run, &options, why, why_size)
-                                        : sandbox(run, &options, why, why_size)))
+    if (run->owner)
+        options = *run->owner;
+    else if (!run->replay && !(open->fork    ? fork_run(run, &options, why, why_size)
+                               : *open->link ? linked_begin(run, &options, why, why_size)
+                               : *open->lab  ? lab(run, &options, why, why_size)
+                                             : sandbox(run, &options, why, why_size)))
         return false;
     options.agents = options.simulated || options.past ? NULL : run->runs->agents;
+    options.began = began;
     options.ready = ready;
     options.ticked = ticked;
     options.told = told;
+    options.closing = closing;
     options.ended = ended;
     options.ctx = run;
     run->session = session_new(run->runs->loop, &options, why, why_size);
@@ -286,6 +310,7 @@ static struct run *open_run(struct runs *runs, const Orrery__Open *open, const s
     run->no_recording = like->no_recording || (open->fork && open->fork->unrecorded);
     run->replay = like->replay;
     run->fork_of = like->fork_of;
+    run->owner = like->owner;
     copy_open(run, open);
     run->next = runs->first;
     runs->first = run;
@@ -303,7 +328,8 @@ struct run *runs_open(struct runs *runs, const Orrery__Open *open, const struct 
                              .pace = own && own->pace > 0 ? own->pace : 1,
                              .no_recording = own && own->no_recording,
                              .replay = own ? own->replay : NULL,
-                             .fork_of = own ? own->fork : NULL};
+                             .fork_of = own ? own->fork : NULL,
+                             .owner = own ? own->session : NULL};
     return open_run(runs, open, &like, own ? own->recording : NULL, why, why_size);
 }
 
@@ -441,6 +467,11 @@ struct run *runs_find_recording(struct runs *runs, const char *name)
 struct session *run_session(struct run *run)
 {
     return run->session;
+}
+
+bool runs_have_pages(const struct runs *runs)
+{
+    return runs->connections != NULL;
 }
 
 const char *runs_notebook(const struct runs *runs)

@@ -46,6 +46,10 @@ struct run_options {
     bool no_recording;
     const char *replay; /* A recording to look at, as a run without a cluster; NULL. */
     const char *fork;   /* A recording to be forked, as Open says; NULL: it says of which, too. */
+    /* NULL, or the complete description of the run, in which case the Open is empty. This is the
+     * only way to give a run a program. It is borrowed until its `ended` is called, and all of its
+     * callbacks but `told` must be set. */
+    const struct session_options *session;
 };
 
 /* Begins a run. With `own` it is kept although nobody looks at it: for `orrery run NAME`. NULL and
@@ -58,6 +62,7 @@ int run_again(struct run *run, char *why, size_t why_size);
 /* Also one that is not up yet; none that is ending. */
 struct run *runs_find(struct runs *runs, const char *name);
 struct session *run_session(struct run *run);
+bool runs_have_pages(const struct runs *runs); /* Whether any page is connected. */
 
 /* Where what one predicted is kept: see storage/notebook.h. "" when there is no such place. */
 const char *runs_notebook(const struct runs *runs);

@@ -26,6 +26,7 @@ struct run {
     struct past *linked; /* NULL: it did not begin from a link. */
     char note[500];      /* What is not as it was there; or "". */
     const char *fork_of; /* A recording that only who started the observer can name; NULL. */
+    const struct session_options *owner; /* See run_options.session; NULL for other runs. */
     bool keep;
     double pace;
     bool no_recording;

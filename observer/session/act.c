@@ -55,8 +55,11 @@ static bool deliver_of(struct session *s, const char **words, int *n, char from[
 static bool find_role(void *ctx, const char *role, struct node_list *into, char *why,
                       size_t why_size)
 {
+    const struct session *s = ctx;
     Orrery__Status *status = session_status(ctx);
     bool found = nodes_by_role(status, role, into, why, why_size);
+    if (found && s->program_nodes && strcmp(role, "all") == 0)
+        into->n = s->program_nodes;
     orrery__status__free_unpacked(status, NULL);
     return found;
 }
@@ -312,14 +315,16 @@ static int act(struct session *s, const char *line, const Orrery__Command *given
     if (command->verb_case == ORRERY__COMMAND__VERB_SET)
         use_original_keys(s, command->set);
     command_print(command, &printed);
+    program_expand(s, command);
     cluster_expand(s->cluster, command);
-    if (cluster_check(s->cluster, command, why, why_size) == 0 && complete(s, command, &sentence)) {
+    if (program_allows(s, command, why, why_size) &&
+        cluster_check(s->cluster, command, why, why_size) == 0 && complete(s, command, &sentence)) {
         if (command->verb_case == ORRERY__COMMAND__VERB_POWER ||
             command->verb_case == ORRERY__COMMAND__VERB_HOLD) {
             buf_clear(&printed);
             command_print(command, &printed);
         }
-        buf_append(&printed, bytes_str(note));
+        buf_append(&printed, bytes_str(*note ? note : program_note(s, command)));
         buf_append(&printed, bytes_of("", 1));
         settle(s);
         *seq = tell_timeline(s, (const char *)printed.base, command);

@@ -305,6 +305,7 @@ static bool make_cluster(struct session *s, char *why, size_t why_size)
         s->cluster = recorded_new(s->timeline, s->view);
         return true;
     }
+    s->program_nodes = o->program ? o->groups[0].nodes : 0;
     struct cluster_spec spec = {.groups = o->groups,
                                 .n_groups = o->n_groups,
                                 .seed = s->seed,
@@ -424,6 +425,8 @@ struct session *session_new(struct uv_loop_s *loop, const struct session_options
     s->viewers.cluster = s->cluster;
     s->last_tick_ns = now_awake();
     s->tick = timer_start(loop, 1, options->rushed ? 1 : TICK_MS, tick, s);
+    if (options->began)
+        options->began(options->ctx, s);
     if (!s->reliving)
         set_pace(s, options->pace);
     return s;
@@ -483,6 +486,8 @@ static void cluster_ended(void *ctx)
     s->cluster_done = true;
     timeline_flush(s->timeline);
     timeline_settle(s->timeline); /* Who hears that it is over may open the recording at once. */
+    if (s->options.closing)
+        s->options.closing(s->options.ctx);
     s->handles = 2;
     viewers_over(&s->viewers); /* Gives followers the last entries. */
     viewers_close(&s->viewers, all_closed);

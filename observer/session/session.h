@@ -35,6 +35,8 @@ struct session_options {
     struct pool *agents;   /* That run its nodes (agent/pool.h); NULL: they are here. */
     const char *const *program; /* As in cluster_spec. Only the command line may set it. */
     const char *line;           /* What began it, for the recording. */
+    /* NULL, or called before session_new() returns and before the timeline has any entry. */
+    void (*began)(void *ctx, struct session *s);
     /* Every node is there and the past is lived, or (false) none came up: `sentence` says why, and
      * the run ends. */
     void (*ready)(void *ctx, bool up, const char *sentence);
@@ -43,6 +45,8 @@ struct session_options {
     void (*ticked)(void *ctx);
     /* NULL, or: the past of a run in a link has come to where its lab was told this. */
     void (*told)(void *ctx, const Orrery__LabTold *told);
+    /* NULL, or called when the timeline has its last entry and can still be read. */
+    void (*closing)(void *ctx);
     void (*ended)(void *ctx); /* After session_end(): it may be freed. */
     void *ctx;
 };

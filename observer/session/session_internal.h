@@ -49,6 +49,7 @@ struct session {
     bool ending;
     bool cluster_done;
     int handles;
+    uint32_t program_nodes; /* How many nodes run the user's program; 0 in other runs. */
     uint32_t next_break;
     uint64_t commands;          /* That were given. */
     struct believer *believers; /* By node. */
@@ -97,6 +98,12 @@ void standing_free(struct session *s);
 void clients_entry(struct session *s, const struct entry *e);
 bool clients_allow(struct session *s, const Orrery__Pace *pace, char *why, size_t why_size);
 void clients_tick(struct session *s); /* A client that comes sets the pace to 1. */
+
+/* program.c: these change nothing in a run without a program. */
+void program_expand(const struct session *s, Orrery__Command *command); /* Replaces "all". */
+bool program_allows(const struct session *s, const Orrery__Command *command, char *why,
+                    size_t why_size);
+const char *program_note(const struct session *s, const Orrery__Command *command); /* Or "". */
 
 /* act.c */
 /* What the session does without being asked: `note` is told with the line. */
