@@ -45,8 +45,10 @@ static bool has_desktop(void)
 }
 
 /* Ours no longer once it runs: the browser may outlive us. */
-static void open_browser(const char *url)
+void page_open_browser(const char *url)
 {
+    if (!has_desktop())
+        return;
     pid_t pid = fork();
     if (pid > 0)
         waitpid(pid, NULL, 0);
@@ -69,6 +71,9 @@ static void say_where(const struct observer *o, const struct page_wish *wish, co
     bool walk = wish->open && *wish->open->lab; /* Spectators get the explore view. */
     snprintf(url, sizeof url, "%s%s%s%s", web_url(o->web), walk ? "&walk" : "", *run ? "&run=" : "",
              run);
+    if (*run && wish->event)
+        snprintf(url + strlen(url), sizeof url - strlen(url), "?event=%llu",
+                 (unsigned long long)wish->event);
     char watch[400] = "";
     if (wish->watch)
         snprintf(watch, sizeof watch, "%s%s%s", web_looking_url(o->web), *run ? "&run=" : "", run);
@@ -85,8 +90,8 @@ static void say_where(const struct observer *o, const struct page_wish *wish, co
             printf("Spectators can open %s\n", watch);
     }
     fflush(stdout);
-    if (!wish->no_open && !wish->json && has_desktop())
-        open_browser(url);
+    if (!wish->no_open && !wish->json)
+        page_open_browser(url);
 }
 
 /* As it was called then; one that is no plain word stands in the catalogue all the same. */
@@ -97,11 +102,11 @@ static const char *recorded_name(struct run *run)
     return plain > 0 && plain < 64 && !name[plain] ? name : "";
 }
 
-/* The port first: where it is taken, no node is started. */
-static bool begin(struct observer *o, const struct page_wish *wish, char *why, size_t why_size)
+struct web *page_listen(struct uv_loop_s *loop, struct runs *runs, const struct page_wish *wish,
+                        char *why, size_t why_size)
 {
     const struct web_options options = {
-        .runs = o->runs,
+        .runs = runs,
         .host = wish->host,
         .url = wish->url,
         .port = wish->port == PAGE_NO_PORT ? 0 : (uint16_t)wish->port,
@@ -109,11 +114,17 @@ static bool begin(struct observer *o, const struct page_wish *wish, char *why, s
         .assets = assets,
         .n_assets = assets_n,
     };
+    return web_new(loop, &options, why, why_size);
+}
+
+/* The port first: where it is taken, no node is started. */
+static bool begin(struct observer *o, const struct page_wish *wish, char *why, size_t why_size)
+{
     const char *name = "";
     if (wish->agents && agents_open(&o->loop, wish->agents, &o->pool, why, why_size) < 0)
         return false;
     runs_use_agents(o->runs, o->pool);
-    o->web = web_new(&o->loop, &options, why, why_size);
+    o->web = page_listen(&o->loop, o->runs, wish, why, why_size);
     if (!o->web)
         return false;
     if (wish->open) {

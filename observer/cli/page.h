@@ -17,11 +17,17 @@ struct page_wish {
     bool watch; /* Says a second address, too: of those who may look, and touch nothing. */
     const Orrery__Open *open;          /* A run to begin with; NULL: the catalogue. */
     struct run_options own;            /* Of that run. */
+    uint64_t event;                    /* The page opens at this event of the run; 0 for none. */
     const struct agents_given *agents; /* Of other hosts, that run its nodes; NULL: none do. */
 };
 
 bool page_port_ok(uint64_t port, char *why, size_t why_size);
 int page_serve(const struct page_wish *wish); /* The exit code. */
+
+/* The parts of page_serve(), for a command that has its own event loop. */
+struct web *page_listen(struct uv_loop_s *loop, struct runs *runs, const struct page_wish *wish,
+                        char *why, size_t why_size); /* NULL and a sentence if it cannot. */
+void page_open_browser(const char *url);             /* Does nothing without a desktop. */
 
 /* For the tables of options of the commands that serve a lecture. */
 #define LECTURE_OPTS(watch, url)                                                                   \

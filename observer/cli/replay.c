@@ -16,7 +16,7 @@ static struct {
     bool json, ascii, all, page;
     uint64_t port;
     bool no_open;
-    const char *rerun, *to;
+    const char *rerun, *to, *at;
     uint64_t boot;
 } given = {.port = PAGE_NO_PORT};
 
@@ -26,6 +26,7 @@ const struct opt replay_opts[] = {
     {"--boot", OPT_WHOLE, &given.boot, "N",
      "If the node was restarted, re-execute its Nth incarnation (default: the latest)"},
     {"--page", OPT_FLAG, &given.page, NULL, "Open the recording in the browser"},
+    {"--at", OPT_TEXT, &given.at, "EVENT", "With --page, start at this event, such as e1323"},
     {"--port", OPT_WHOLE, &given.port, "NUMBER",
      "Port for the web page (default: the first free port, starting at 7400)"},
     {"--no-open", OPT_FLAG, &given.no_open, NULL, "Print the page's URL without opening a browser"},
@@ -129,7 +130,11 @@ static int in_page(const char *path)
     const Orrery__Open open = ORRERY__OPEN__INIT;
     if (!page_port_ok(given.port, why, sizeof why))
         return cli_fail(EXIT_BAD_USAGE, "%s", why);
+    uint64_t event = 0;
+    if (given.at && (!whole_parse(given.at + (*given.at == 'e' ? 1 : 0), &event) || event == 0))
+        return cli_fail(EXIT_BAD_USAGE, "--at takes an event, such as e1323");
     const struct page_wish wish = {.port = given.port,
+                                   .event = event,
                                    .no_open = given.no_open,
                                    .json = given.json,
                                    .open = &open,
@@ -151,6 +156,8 @@ int replay_main(const struct cli_command *c, int argc, char **argv)
         return rerun(c, path);
     if (given.page)
         return in_page(path);
+    if (given.at)
+        return cli_bad_usage(c, "--at needs --page; to print one event, use 'orrery show'");
     struct timeline *t = timeline_open(path, why, sizeof why);
     if (!t)
         return cli_fail(EXIT_BAD_USAGE, "%s", why);
