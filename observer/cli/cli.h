@@ -63,7 +63,7 @@ int open_main(int argc, char **argv); /* orrery [FLAGS], with no command */
 extern const struct opt open_opts[];
 
 /* The entries of the table. */
-extern const struct opt agent_opts[];
+extern const struct opt agent_opts[], try_opts[], maelstrom_opts[];
 extern const struct opt labs_opts[], run_opts[], tasks_opts[], task_opts[], grade_opts[];
 extern const struct opt sandbox_opts[], status_opts[], show_opts[], why_opts[], timeline_opts[],
     log_opts[], runs_opts[], replay_opts[], fork_opts[], share_opts[], link_opts[],
@@ -77,6 +77,9 @@ int tasks_main(const struct cli_command *c, int argc, char **argv);
 int task_main(const struct cli_command *c, int argc, char **argv);
 int grade_main(const struct cli_command *c, int argc, char **argv);
 int sandbox_main(const struct cli_command *c, int argc, char **argv);
+int try_main(const struct cli_command *c, int argc, char **argv);
+void try_print_workloads(void); /* For its help. */
+int maelstrom_main(const struct cli_command *c, int argc, char **argv);
 int status_main(const struct cli_command *c, int argc, char **argv);
 int show_main(const struct cli_command *c, int argc, char **argv);
 int why_main(const struct cli_command *c, int argc, char **argv);

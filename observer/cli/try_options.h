@@ -26,13 +26,21 @@ struct try_options {
     nsec recovery; /* Between the end of the faults and the final reads. */
     double rate;   /* Requests per second of all clients together. */
     uint32_t clients_per_node, clients; /* Exactly one of the two is not 0. */
-    /* The remaining settings of the workload, as KEY=VALUE. */
+    const char *topology, *consistency;
+    uint32_t key_count, max_txn_length, max_writes_per_key;
+
+    /* Targets. One that is 0 is not checked. */
+    double availability, max_msgs_per_op;
+    nsec max_median_latency, max_latency;
+    bool lenient; /* Check only what Maelstrom checks. */
+
+    /* Further settings of the workload, as KEY=VALUE. They take precedence over the fields. */
     const char *settings[TRY_SETTINGS_MAX];
     size_t n_settings;
 
     uint64_t seed;      /* 0 if none was given. With `seeds`, this is the first seed. */
     const char *record; /* NULL: in the state folder. */
-    bool no_record, headless, json;
+    bool no_record, headless, json, log_stderr;
     uint64_t port; /* For cli/page.h. */
     bool no_open;
 
@@ -41,6 +49,40 @@ struct try_options {
     uint32_t jobs;  /* 0: one per processor. */
     bool no_shrink;
 };
+
+/* A workload or a Gossip Glomers challenge, which `orrery try` takes as its first argument. */
+struct try_preset {
+    const char *summary;
+    struct try_options options; /* A field that is 0 has the default that all presets share. */
+};
+
+const struct try_preset *try_preset(size_t i); /* NULL past the last. Workloads come first. */
+const char *try_preset_name(const struct try_preset *preset);
+/* Fills in the defaults of a preset. Returns false and a sentence if there is no such preset. */
+bool try_options_init(struct try_options *options, const char *name, char *why, size_t why_size);
+
+/* These convert a flag's value. A value out of range becomes one that the check refuses. */
+static inline nsec try_time(double ns)
+{
+    return ns >= 0 && ns < 1e18 ? (nsec)(ns + 0.5) : (nsec)1e18;
+}
+
+static inline uint32_t try_count(uint64_t count)
+{
+    return count < UINT32_MAX ? (uint32_t)count : UINT32_MAX;
+}
+
+/* These read the values that both commands take. They return false and a sentence. */
+bool try_parse_names(struct try_options *options, const char *names, char *why, size_t why_size);
+bool try_parse_concurrency(struct try_options *options, const char *text, char *why,
+                           size_t why_size);
+bool try_parse_availability(struct try_options *options, const char *text, char *why,
+                            size_t why_size);
+bool try_options_check(const struct try_options *options, char *why, size_t why_size);
+
+const char *try_names(const struct try_options *options); /* For roster_of(). */
+/* The allowed faults that can have an effect. A single node has no network faults. */
+uint32_t try_faults(const struct try_options *options);
 
 enum { TRY_GROUP_NODES, TRY_GROUP_CLIENTS, TRY_GROUP_SERVICES, TRY_GROUPS };
 

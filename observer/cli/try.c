@@ -1,0 +1,290 @@
+/* orrery try WORKLOAD -- COMMAND: tests the user's own program as the nodes of a cluster. */
+#include "cli/cli.h"
+#include "cli/page.h"
+#include "cli/try_options.h"
+#include "cli/try_report.h"
+#include "cli/try_run.h"
+#include "cli/try_seeds.h"
+
+#include "cluster/units.h"
+#include "timeline/text.h"
+
+#include <inttypes.h>
+#include <math.h>
+#include <stdio.h>
+#include <string.h>
+
+#define NOT_GIVEN UINT64_MAX
+
+/* The defaults depend on the workload, so a flag that is not given stays NULL, NaN or NOT_GIVEN. */
+static struct {
+    const char *nodes, *concurrency, *distribution, *faults, *topology, *consistency, *availability;
+    double duration, recovery, rate, latency, interval;
+    double max_msgs_per_op, max_median_latency, max_latency;
+    uint64_t key_count, max_txn_length, max_writes_per_key;
+    struct opt_list settings;
+    uint64_t seed, seeds, jobs, port;
+    const char *record;
+    bool from_zero, lenient, sim, no_shrink, no_record, headless, json, log_stderr, no_open;
+} given = {.duration = NAN,
+           .recovery = NAN,
+           .rate = NAN,
+           .latency = NAN,
+           .interval = NAN,
+           .max_msgs_per_op = NAN,
+           .max_median_latency = NAN,
+           .max_latency = NAN,
+           .key_count = NOT_GIVEN,
+           .max_txn_length = NOT_GIVEN,
+           .max_writes_per_key = NOT_GIVEN,
+           .seeds = NOT_GIVEN,
+           .port = PAGE_NO_PORT};
+
+const struct opt try_opts[] = {
+    {"--nodes", OPT_TEXT, &given.nodes, "N",
+     "Number of nodes, or their names separated by commas (default: depends on the workload)"},
+    {"--n0", OPT_FLAG, &given.from_zero, NULL,
+     "Call the last node n0, for programs that expect a node with that name"},
+    {"--for", OPT_TIME, &given.duration, "DURATION",
+     "How long the clients send requests; with 0, they continue until you stop them"},
+    {"--rate", OPT_DECIMAL, &given.rate, "NUMBER", "Requests per second of all clients together"},
+    {"--concurrency", OPT_TEXT, &given.concurrency, "N",
+     "Number of clients, such as 4, or number of clients per node, such as 2n"},
+    {"--faults", OPT_TEXT, &given.faults, "LIST",
+     "Faults to inject, separated by commas: partition, kill, pause, power, loss, duplication, "
+     "reorder, clock (simulator only) or none"},
+    {"--fault-interval", OPT_TIME, &given.interval, "DURATION",
+     "Mean length of a fault and of the gap between faults (default: 2s)"},
+    {"--recovery", OPT_TIME, &given.recovery, "DURATION",
+     "Time between the end of the faults and the final reads (default: 10s)"},
+    {"--latency", OPT_TIME, &given.latency, "DURATION", "Mean latency of messages between nodes"},
+    {"--latency-dist", OPT_TEXT, &given.distribution, "NAME",
+     "Distribution of the latency: constant (default), uniform or exponential"},
+    {"--topology", OPT_TEXT, &given.topology, "NAME",
+     "Neighbors that broadcast suggests: grid (default), line, total, tree2, tree3 or tree4"},
+    {"--key-count", OPT_WHOLE, &given.key_count, "N",
+     "Number of keys in use at a time, for kafka and transactions (default: 10)"},
+    {"--max-txn-length", OPT_WHOLE, &given.max_txn_length, "N",
+     "Most reads and writes in one transaction (default: 4)"},
+    {"--max-writes-per-key", OPT_WHOLE, &given.max_writes_per_key, "N",
+     "Number of writes after which a new key replaces a key (default: 16)"},
+    {"--set", OPT_LIST, &given.settings, "KEY=VALUE",
+     "Change another setting of the clients, such as timeout_ms (repeatable)"},
+    {"--consistency", OPT_TEXT, &given.consistency, "MODEL",
+     "Consistency model that transactions must satisfy (default: strict-serializable)"},
+    {"--availability", OPT_TEXT, &given.availability, "FRACTION",
+     "Fraction of operations that must succeed, or 'total'"},
+    {"--max-msgs-per-op", OPT_DECIMAL, &given.max_msgs_per_op, "NUMBER",
+     "Target for the messages between servers per operation"},
+    {"--max-median-latency", OPT_TIME, &given.max_median_latency, "DURATION",
+     "Target for the median time until a broadcast message is visible on every node"},
+    {"--max-latency", OPT_TIME, &given.max_latency, "DURATION",
+     "Target for the longest time until a broadcast message is visible on every node"},
+    {"--lenient", OPT_FLAG, &given.lenient, NULL,
+     "Check only the properties that Maelstrom checks"},
+    {"--seed", OPT_WHOLE, &given.seed, "NUMBER",
+     "Random seed of the requests and faults; with --seeds, the first seed"},
+    {"--sim", OPT_FLAG, &given.sim, NULL, "Run one seed in the simulator, in virtual time"},
+    {"--seeds", OPT_WHOLE, &given.seeds, "N", "Simulate N seeds and shrink the first failure"},
+    {"--jobs", OPT_WHOLE, &given.jobs, "N",
+     "Number of seeds to simulate in parallel (default: one per processor)"},
+    {"--no-shrink", OPT_FLAG, &given.no_shrink, NULL, "Do not shrink a failing seed"},
+    {"--record", OPT_TEXT, &given.record, "FILE", "Write the recording to this file"},
+    {"--no-record", OPT_FLAG, &given.no_record, NULL, "Do not record the run"},
+    {"--log-stderr", OPT_FLAG, &given.log_stderr, NULL,
+     "Print the lines that the program writes to standard error"},
+    {"--headless", OPT_FLAG, &given.headless, NULL, "Do not show the run in the browser"},
+    {"--no-open", OPT_FLAG, &given.no_open, NULL, "Print the page's URL without opening a browser"},
+    {"--port", OPT_WHOLE, &given.port, "NUMBER",
+     "Port for the web page (default: the first free port, starting at 7400)"},
+    {"--json", OPT_FLAG, &given.json, NULL, "Print the result as JSON; implies --headless"},
+    {NULL, 0, NULL, NULL, NULL},
+};
+
+void try_print_workloads(void)
+{
+    const struct try_preset *preset;
+    printf("\nWorkloads, with their default nodes and faults:\n");
+    for (size_t i = 0; (preset = try_preset(i)); i++) {
+        const struct try_options *o = &preset->options;
+        struct buf faults = {0};
+        nemesis_print(o->nemesis.faults, &faults);
+        if (o->challenge && !try_preset(i - 1)->options.challenge)
+            printf("\nGossip Glomers challenges:\n");
+        if (o->challenge)
+            printf("  %-3s %s\n", o->challenge, preset->summary);
+        else
+            printf("  %-16s %s (%u; %.*s)\n", o->workload, preset->summary, o->nodes,
+                   (int)faults.len, (const char *)faults.base);
+        buf_free(&faults);
+    }
+}
+
+static void take_text(const char **into, const char *text)
+{
+    *into = text ? text : *into;
+}
+
+static void take_time(nsec *into, double ns)
+{
+    *into = isnan(ns) ? *into : try_time(ns);
+}
+
+static void take_count(uint32_t *into, uint64_t count)
+{
+    *into = count == NOT_GIVEN ? *into : try_count(count);
+}
+
+static void take_plain_flags(struct try_options *o)
+{
+    take_time(&o->duration, given.duration);
+    take_time(&o->recovery, given.recovery);
+    take_time(&o->latency, given.latency);
+    take_time(&o->nemesis.interval, given.interval);
+    take_time(&o->max_median_latency, given.max_median_latency);
+    take_time(&o->max_latency, given.max_latency);
+    take_text(&o->latency_distribution, given.distribution);
+    take_text(&o->topology, given.topology);
+    take_text(&o->consistency, given.consistency);
+    take_count(&o->key_count, given.key_count);
+    take_count(&o->max_txn_length, given.max_txn_length);
+    take_count(&o->max_writes_per_key, given.max_writes_per_key);
+    take_count(&o->jobs, given.jobs);
+    o->rate = isnan(given.rate) ? o->rate : given.rate;
+    o->max_msgs_per_op = isnan(given.max_msgs_per_op) ? o->max_msgs_per_op : given.max_msgs_per_op;
+    o->from_zero = given.from_zero;
+    o->lenient = given.lenient;
+    o->seed = given.seed;
+    o->seeds = given.seeds == NOT_GIVEN ? 0 : given.seeds;
+    o->simulated = given.sim || o->seeds;
+    o->no_shrink = given.no_shrink;
+    o->record = given.record;
+    o->no_record = given.no_record;
+    o->headless = given.headless || given.json;
+    o->json = given.json;
+    o->log_stderr = given.log_stderr;
+    o->port = given.port;
+    o->no_open = given.no_open;
+}
+
+static bool take_nodes(struct try_options *o, char *why, size_t why_size)
+{
+    uint64_t count;
+    if (!strchr("+-.0123456789", given.nodes[0]))
+        return try_parse_names(o, given.nodes, why, why_size);
+    o->nodes = whole_parse(given.nodes, &count) ? try_count(count) : 0;
+    return true;
+}
+
+static const char *contradiction(const struct try_options *o)
+{
+    if (given.seeds == 0)
+        return "--seeds must be at least 1";
+    if (given.settings.n > TRY_SETTINGS_MAX / 2)
+        return "--set is given too many times";
+    if (o->record && o->no_record)
+        return "--record and --no-record cannot be used together";
+    if (o->names && o->from_zero)
+        return "--n0 cannot be used with a list of names; put n0 in the list instead";
+    if (!o->simulated && (o->nemesis.faults & NEMESIS_CLOCK))
+        return "the clock fault works only in the simulator, so add --sim or --seeds N";
+    if (!o->duration && o->simulated)
+        return "a simulation needs a length, so --for must not be 0";
+    if (!o->duration && given.faults && o->nemesis.faults)
+        return "faults can be planned only for a run of known length; with --for 0, inject them "
+               "from the page or from another terminal";
+    return NULL;
+}
+
+static bool take_flags(struct try_options *o, char *why, size_t why_size)
+{
+    take_plain_flags(o);
+    if (!o->duration || given.faults)
+        o->nemesis.faults = 0;
+    if ((given.nodes && !take_nodes(o, why, why_size)) ||
+        (given.concurrency && !try_parse_concurrency(o, given.concurrency, why, why_size)) ||
+        (given.availability && !try_parse_availability(o, given.availability, why, why_size)) ||
+        (given.faults && !nemesis_parse(given.faults, &o->nemesis.faults, why, why_size)))
+        return false;
+    const char *problem = contradiction(o);
+    if (problem) {
+        (void)snprintf(why, why_size, "%s", problem);
+        return false;
+    }
+    while (o->n_settings < given.settings.n) {
+        o->settings[o->n_settings] = given.settings.items[o->n_settings];
+        o->n_settings++;
+    }
+    return try_options_check(o, why, why_size);
+}
+
+/* Everything after the first "--" is the program's command line, and is never read as a flag. */
+static bool parse(int argc, char **argv, struct try_options *o, char *why, size_t why_size)
+{
+    struct opt_words words;
+    int end = 1;
+    while (end < argc && strcmp(argv[end], "--") != 0)
+        end++;
+    if (!options_parse(try_opts, end, argv, OPT_WORDS_MAX, &words, why, why_size))
+        return false;
+    if (words.n == 0) {
+        (void)snprintf(why, why_size,
+                       "try needs a workload and a program, as in 'orrery try broadcast -- python3 "
+                       "node.py'; 'orrery try --help' lists the workloads");
+        return false;
+    }
+    if (!try_options_init(o, words.words[0], why, why_size))
+        return false;
+    if (words.n > 1 || end + 1 >= argc) {
+        (void)snprintf(why, why_size,
+                       "put the command that starts your program after '--', as in 'orrery try %s "
+                       "-- python3 node.py'",
+                       words.words[0]);
+        return false;
+    }
+    o->program = (const char *const *)argv + end + 1;
+    return take_flags(o, why, why_size);
+}
+
+static void print_json(const struct try_options *o, const struct try_result *result)
+{
+    struct buf text = {0};
+    buf_printf(&text, "{\"workload\":\"%s\",\"run\":\"%s\",\"seed\":%" PRIu64 ",\"nodes\":%u,",
+               o->workload, result->run, result->seed, o->nodes);
+    buf_printf(&text, "\"finished\":%s,\"recording\":", result->finished ? "true" : "false");
+    text_json(bytes_str(result->recording), &text);
+    buf_printf(&text, ",");
+    try_report_json(result->check, try_result_verdict(result), &text);
+    printf("%.*s}\n", (int)text.len, (const char *)text.base);
+    buf_free(&text);
+}
+
+static int report(void *ctx, const struct try_result *result)
+{
+    const struct try_options *o = ctx;
+    if (o->json) {
+        print_json(o, result);
+    } else {
+        putchar('\n');
+        try_report_print(result->check);
+        printf("\n%s\n", try_result_sentence(result));
+        try_report_print_replay(result->check, result->recording);
+    }
+    return try_exit_code(try_result_verdict(result));
+}
+
+static int run_real(struct try_options *o)
+{
+    const struct try_client client = {.report = report, .ctx = o};
+    int code = try_run(o, &client);
+    return code < 0 ? EXIT_BAD_USAGE : code;
+}
+
+int try_main(const struct cli_command *c, int argc, char **argv)
+{
+    struct try_options options;
+    char why[600];
+    if (!parse(argc, argv, &options, why, sizeof why))
+        return cli_bad_usage(c, why);
+    return options.simulated ? try_seeds_main(&options) : run_real(&options);
+}

@@ -1,0 +1,123 @@
+/* The traces are read by field name, because only a protocol's subject may include its schema. */
+#include "cli/try_notice.h"
+
+#include "base/wire.h"
+#include "timeline/text.h"
+
+#include <stdio.h>
+#include <string.h>
+
+struct message {
+    const struct schema_type *type;
+    struct bytes body;
+};
+
+/* A field that is absent has its default value. */
+static struct wire_field field(struct message m, const char *name, const char **word)
+{
+    struct schema_field described;
+    struct wire_field found = {0};
+    for (uint32_t i = 0; schema_field(m.type, i, &described); i++) {
+        if (strcmp(described.name, name) != 0)
+            continue;
+        if (!wire_find(m.body, described.number, &found))
+            found = (struct wire_field){0};
+        if (word && described.message)
+            *word = schema_enum_name(described.message, (int32_t)found.value);
+        break;
+    }
+    return found;
+}
+
+static const char *enum_field(struct message m, const char *name)
+{
+    const char *word = NULL;
+    (void)field(m, name, &word);
+    return word ? word : "";
+}
+
+static bool is(const char *a, const char *b)
+{
+    return strcmp(a, b) == 0;
+}
+
+static struct notice of_progress(struct message m)
+{
+    const char *phase = enum_field(m, "phase");
+    return (struct notice){.kind = is(phase, "STARTED")    ? NOTICE_STARTED
+                                   : is(phase, "RECOVERY") ? NOTICE_RECOVERY
+                                   : is(phase, "DONE")     ? NOTICE_DONE
+                                                           : NOTICE_NONE,
+                           .lasts_ms = (uint32_t)field(m, "lasts_ms", NULL).value};
+}
+
+static struct notice of_mistake(struct message m, uint32_t node)
+{
+    const char *kind = enum_field(m, "kind");
+    bool fatal = is(kind, "NO_INIT_OK") || is(kind, "NOT_STARTED") || is(kind, "EXITED") ||
+                 is(kind, "NOT_READING") || is(kind, "FLOOD");
+    return (struct notice){.kind = fatal ? NOTICE_FATAL : NOTICE_MISTAKE,
+                           .node = node,
+                           .category = kind,
+                           .text = field(m, "text", NULL).bytes,
+                           .line = field(m, "line", NULL).bytes};
+}
+
+/* A mistake that the clients have found in a reply. */
+static struct notice of_reply(struct message m, const char *text, const char *line)
+{
+    return (struct notice){.kind = NOTICE_MISTAKE,
+                           .node = (uint32_t)field(m, "node", NULL).value,
+                           .category = schema_name(m.type),
+                           .text = field(m, text, NULL).bytes,
+                           .line = field(m, line, NULL).bytes};
+}
+
+struct notice notice_of(struct timeline *t, const struct entry *e)
+{
+    const struct schema_type *type =
+        e->head.body == ORRERY__EVENT__BODY_TRACE ? timeline_trace_type(t, e) : NULL;
+    if (!type)
+        return (struct notice){0};
+    const char *name = schema_name(type);
+    const struct message m = {type, trace_body(e->head.payload)};
+    if (is(name, "workload.Operation") && is(enum_field(m, "failure"), "MALFORMED_REPLY"))
+        return of_reply(m, "error_text", "reply");
+    if (is(name, "workload.Ignored") && !field(m, "late", NULL).value)
+        return of_reply(m, "why", "body");
+    if (is(name, "workload.SetupFailed"))
+        return of_reply(m, "why", "reply");
+    if (is(name, "workload.Progress"))
+        return of_progress(m);
+    return is(name, "external.Mistake") ? of_mistake(m, e->node) : (struct notice){0};
+}
+
+void notice_message(struct timeline *t, const struct entry *e, struct buf *into)
+{
+    enum { SEND_BODY = 4, RECEIVE_BODY = 6 };
+    struct wire_field body;
+    const struct schema_type *type = timeline_message_type(t, e);
+    bool sent = e->head.body == ORRERY__EVENT__BODY_SEND;
+    if (!type || !wire_find(e->head.payload, sent ? SEND_BODY : RECEIVE_BODY, &body))
+        return;
+    const struct message m = {type, body.bytes};
+    text_put(field(m, "src", NULL).bytes, into);
+    buf_printf(into, " -> ");
+    text_put(field(m, "dest", NULL).bytes, into);
+    buf_printf(into, " ");
+    notice_put_text(field(m, "body", NULL).bytes, into);
+}
+
+void notice_put_text(struct bytes text, struct buf *into)
+{
+    size_t plain = 0;
+    for (size_t i = 0; i <= text.len; i++) {
+        if (i < text.len && text.base[i] != '"' && text.base[i] != '\\')
+            continue;
+        if (i > plain)
+            text_put(bytes_of(text.base + plain, i - plain), into);
+        if (i < text.len)
+            buf_append(into, bytes_of(text.base + i, 1));
+        plain = i + 1;
+    }
+}

@@ -1,0 +1,30 @@
+/* The events of a test that the command line reports while the test is running. */
+#ifndef ORRERY_CLI_TRY_NOTICE_H
+#define ORRERY_CLI_TRY_NOTICE_H
+
+#include "timeline/timeline.h"
+
+enum notice_kind {
+    NOTICE_NONE,
+    NOTICE_STARTED,  /* The clients have started. */
+    NOTICE_RECOVERY, /* The time limit has passed. */
+    NOTICE_DONE,
+    NOTICE_MISTAKE,
+    NOTICE_FATAL, /* A mistake after which the node cannot take part any more. */
+};
+
+struct notice {
+    enum notice_kind kind;
+    uint32_t lasts_ms;       /* Of a phase. */
+    uint32_t node;           /* That made the mistake. */
+    const char *category;    /* Equal for mistakes of one kind. It lives as long as the run. */
+    struct bytes text, line; /* Untrusted. They point into the entry. */
+};
+
+struct notice notice_of(struct timeline *t, const struct entry *e);
+/* Appends a program's message as "n1 -> n2 {...}", if `e` is a send or a receive event. */
+void notice_message(struct timeline *t, const struct entry *e, struct buf *into);
+/* Appends untrusted text for a terminal. Quotes and backslashes stay as they are, as in JSON. */
+void notice_put_text(struct bytes text, struct buf *into);
+
+#endif

@@ -1,0 +1,183 @@
+#include "cli/try_options.h"
+
+#include "base/check.h"
+#include "base/must.h"
+#include "cluster/units.h"
+
+#include <inttypes.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+__attribute__((format(printf, 3, 4))) static void set(struct try_groups *g, size_t group,
+                                                      const char *format, ...)
+{
+    va_list args;
+    size_t *n = &g->instances[group].n_settings;
+    CHECK(*n < sizeof g->settings[group] / sizeof g->settings[group][0]);
+    va_start(args, format);
+    CHECK(vasprintf(&g->settings[group][(*n)++], format, args) >= 0);
+    va_end(args);
+}
+
+static uint64_t in_ms(nsec time)
+{
+    return time / 1000000;
+}
+
+const char *try_names(const struct try_options *o)
+{
+    return o->names ? o->names : o->from_zero ? "n0" : "";
+}
+
+uint32_t try_faults(const struct try_options *o)
+{
+    const uint32_t network =
+        NEMESIS_PARTITION | NEMESIS_LOSS | NEMESIS_DUPLICATION | NEMESIS_REORDER;
+    return o->nodes > 1 ? o->nemesis.faults : o->nemesis.faults & ~network;
+}
+
+static void set_workload(struct try_groups *g, const struct try_options *o)
+{
+    const size_t w = TRY_GROUP_CLIENTS;
+    set(g, w, "workload=%s", o->workload);
+    set(g, w, "rate=%.17g", o->rate);
+    set(g, w, "concurrency=%u", o->clients + o->clients_per_node * o->nodes);
+    set(g, w, "time_limit_ms=%" PRIu64, in_ms(o->duration));
+    set(g, w, "recovery_ms=%" PRIu64, in_ms(o->recovery));
+    set(g, w, "latency_ms=%" PRIu64, in_ms(o->latency));
+    set(g, w, "topology=%s", o->topology);
+    set(g, w, "key_count=%u", o->key_count);
+    set(g, w, "max_txn_length=%u", o->max_txn_length);
+    set(g, w, "max_writes_per_key=%u", o->max_writes_per_key);
+    set(g, w, "consistency_models=%s", o->consistency);
+    set(g, w, "availability=%.17g", o->availability);
+    set(g, w, "max_msgs_per_op=%.17g", o->max_msgs_per_op);
+    set(g, w, "max_median_latency_ms=%" PRIu64, in_ms(o->max_median_latency));
+    set(g, w, "max_latency_ms=%" PRIu64, in_ms(o->max_latency));
+    set(g, w, "strict=%s", o->lenient ? "false" : "true");
+    for (size_t i = 0; i < o->n_settings; i++)
+        set(g, w, "%s", o->settings[i]);
+}
+
+void try_groups_make(struct try_groups *g, const struct try_options *o)
+{
+    static const char *const protocols[TRY_GROUPS] = {"external", "workload", "service"};
+    static const char *const names[TRY_GROUPS] = {"nodes", "clients", "services"};
+    *g = (struct try_groups){0};
+    for (size_t i = 0; i < TRY_GROUPS; i++) {
+        g->instances[i].protocol = protocols[i];
+        g->instances[i].settings = (const char *const *)g->settings[i];
+        g->groups[i] = (struct cluster_group){.name = names[i],
+                                              .nodes = i == TRY_GROUP_NODES ? o->nodes : 1,
+                                              .instances = &g->instances[i],
+                                              .n_instances = 1,
+                                              .peers = (1U << TRY_GROUPS) - 1};
+        if (*try_names(o))
+            set(g, i, "names=%s", try_names(o));
+        if (i == TRY_GROUP_CLIENTS || !o->latency)
+            continue;
+        set(g, i, "latency_ms=%" PRIu64, in_ms(o->latency));
+        set(g, i, "latency_distribution=%s", o->latency_distribution);
+    }
+    set_workload(g, o);
+}
+
+void try_groups_free(struct try_groups *g)
+{
+    for (size_t i = 0; i < TRY_GROUPS; i++)
+        for (size_t k = 0; k < g->instances[i].n_settings; k++)
+            free(g->settings[i][k]);
+    *g = (struct try_groups){0};
+}
+
+/* Each of these prints its flag only if the value differs from the preset's. */
+
+static void put_word(struct buf *into, const char *flag, const char *word, const char *usual)
+{
+    if (strcmp(word, usual) == 0)
+        return;
+    buf_printf(into, " %s ", flag);
+    word_quote(word, into);
+}
+
+static void put_number(struct buf *into, const char *flag, double number, double usual)
+{
+    if (number < usual || number > usual)
+        buf_printf(into, " %s %.15g", flag, number);
+}
+
+static void put_time(struct buf *into, const char *flag, nsec time, nsec usual)
+{
+    if (time == usual)
+        return;
+    buf_printf(into, " %s ", flag);
+    duration_line((int64_t)time, into);
+}
+
+static void put_cluster(struct buf *into, const struct try_options *o, const struct try_options *p)
+{
+    if (o->names)
+        put_word(into, "--nodes", o->names, "");
+    else
+        put_number(into, "--nodes", o->nodes, p->nodes);
+    if (o->from_zero)
+        buf_printf(into, " --n0");
+    put_time(into, "--latency", o->latency, p->latency);
+    put_word(into, "--latency-dist", o->latency_distribution, p->latency_distribution);
+    if (o->nemesis.faults != p->nemesis.faults) {
+        buf_printf(into, " --faults ");
+        nemesis_print(o->nemesis.faults, into);
+    }
+    put_time(into, "--fault-interval", o->nemesis.interval, p->nemesis.interval);
+}
+
+static void put_workload(struct buf *into, const struct try_options *o, const struct try_options *p)
+{
+    put_time(into, "--for", o->duration, p->duration);
+    put_time(into, "--recovery", o->recovery, p->recovery);
+    put_number(into, "--rate", o->rate, p->rate);
+    put_number(into, "--concurrency", o->clients, 0);
+    if (o->clients_per_node && o->clients_per_node != p->clients_per_node)
+        buf_printf(into, " --concurrency %un", o->clients_per_node);
+    put_word(into, "--topology", o->topology, p->topology);
+    put_number(into, "--key-count", o->key_count, p->key_count);
+    put_number(into, "--max-txn-length", o->max_txn_length, p->max_txn_length);
+    put_number(into, "--max-writes-per-key", o->max_writes_per_key, p->max_writes_per_key);
+    put_word(into, "--consistency", o->consistency, p->consistency);
+    put_number(into, "--availability", o->availability, p->availability);
+    put_number(into, "--max-msgs-per-op", o->max_msgs_per_op, p->max_msgs_per_op);
+    put_time(into, "--max-median-latency", o->max_median_latency, p->max_median_latency);
+    put_time(into, "--max-latency", o->max_latency, p->max_latency);
+    if (o->lenient)
+        buf_printf(into, " --lenient");
+    for (size_t i = 0; i < o->n_settings; i++)
+        put_word(into, "--set", o->settings[i], "");
+}
+
+void try_options_print(const struct try_options *o, struct buf *into)
+{
+    struct try_options preset;
+    char why[200];
+    const char *name = o->challenge ? o->challenge : o->workload;
+    CHECK(try_options_init(&preset, name, why, sizeof why));
+    buf_printf(into, "orrery try %s", name);
+    put_cluster(into, o, &preset);
+    put_workload(into, o, &preset);
+    if (o->seeds)
+        buf_printf(into, " --seeds %" PRIu64, o->seeds);
+    else if (o->simulated)
+        buf_printf(into, " --sim");
+    if (o->seed)
+        buf_printf(into, " --seed %" PRIu64, o->seed);
+}
+
+void try_program_print(const struct try_options *o, struct buf *into)
+{
+    buf_printf(into, " --");
+    for (const char *const *word = o->program; *word; word++) {
+        buf_printf(into, " ");
+        word_quote(*word, into);
+    }
+}

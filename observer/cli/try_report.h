@@ -1,0 +1,19 @@
+/* Prints the report on a run of a user's program, for real and simulated runs alike. The check must
+ * have ended. */
+#ifndef ORRERY_CLI_TRY_REPORT_H
+#define ORRERY_CLI_TRY_REPORT_H
+
+#include "check/report.h"
+
+/* Prints the statistics, the verdict of each property and the explanations to stdout. */
+void try_report_print(const struct check *c);
+/* Prints the command that opens the recording at the first failure, or at its start if nothing
+ * failed. Prints nothing if `recording` is empty. */
+void try_report_print_replay(const struct check *c, const char *recording);
+/* Appends the same information as members of a JSON object, without the enclosing braces:
+ * "verdict", "findings" (as in `orrery check --json`, plus "explanation") and "statistics". */
+void try_report_json(const struct check *c, enum verdict verdict, struct buf *into);
+
+int try_exit_code(enum verdict verdict); /* 0, 1 or 3 */
+
+#endif

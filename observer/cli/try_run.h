@@ -1,0 +1,36 @@
+/* Runs a test of the user's program on real processes. It plays the fault plan, prints progress and
+ * protocol mistakes as they happen, and checks the events. */
+#ifndef ORRERY_CLI_TRY_RUN_H
+#define ORRERY_CLI_TRY_RUN_H
+
+#include "check/report.h"
+#include "cli/try_options.h"
+
+struct try_result {
+    const char *run; /* Its name. */
+    uint64_t seed;
+    const char *recording; /* A path, or "". */
+    const struct check *check;
+    bool finished; /* The workload reached its end. */
+    bool broken;   /* A program crashed, or it never became ready. */
+};
+
+/* A test that was stopped early can fail, but it cannot pass. */
+enum verdict try_result_verdict(const struct try_result *result);
+const char *try_result_sentence(const struct try_result *result); /* "The test passed." */
+
+struct try_client {
+    /* Called once, with a result that is valid only during the call. Returns the exit code. */
+    int (*report)(void *ctx, const struct try_result *result);
+    /* These may be NULL. */
+    void (*history)(void *ctx, struct bytes text);
+    void (*logged)(void *ctx, uint32_t node, struct bytes line);
+    void *ctx;
+    bool log_sends, log_receives; /* Print every message. */
+};
+
+/* Returns the exit code from `report`. If the cluster cannot start, this prints the reason and
+ * returns -1. */
+int try_run(const struct try_options *options, const struct try_client *client);
+
+#endif
