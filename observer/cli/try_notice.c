@@ -73,7 +73,7 @@ static struct notice of_reply(struct message m, const char *text, const char *li
                            .line = field(m, line, NULL).bytes};
 }
 
-struct notice notice_of(struct timeline *t, const struct entry *e)
+struct notice notice_read(struct timeline *t, const struct entry *e)
 {
     const struct schema_type *type =
         e->head.body == ORRERY__EVENT__BODY_TRACE ? timeline_trace_type(t, e) : NULL;

@@ -21,7 +21,7 @@ struct notice {
     struct bytes text, line; /* Untrusted. They point into the entry. */
 };
 
-struct notice notice_of(struct timeline *t, const struct entry *e);
+struct notice notice_read(struct timeline *t, const struct entry *e);
 /* Appends a program's message as "n1 -> n2 {...}", if `e` is a send or a receive event. */
 void notice_message(struct timeline *t, const struct entry *e, struct buf *into);
 /* Appends untrusted text for a terminal. Quotes and backslashes stay as they are, as in JSON. */

@@ -190,7 +190,7 @@ static void on_entry(void *ctx, const struct entry *e)
     } else if (e->head.body == ORRERY__EVENT__BODY_RECEIVE && r->client->log_receives) {
         print_message(r, e, "recv");
     } else {
-        const struct notice n = notice_of(session_timeline(r->session), e);
+        const struct notice n = notice_read(session_timeline(r->session), e);
         take_notice(r, e, &n);
     }
 }
@@ -397,6 +397,6 @@ int try_run(const struct try_options *options, const struct try_client *client)
     check_free(r.check);
     buf_free(&line);
     try_groups_free(&groups);
-    program_free(program);
+    program_argv_free(program);
     return r.code;
 }

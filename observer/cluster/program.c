@@ -91,7 +91,7 @@ char **program_resolve(const char *const *argv, char *why, size_t why_size)
     return resolved;
 }
 
-void program_free(char **argv)
+void program_argv_free(char **argv)
 {
     for (size_t i = 0; argv && argv[i]; i++)
         free(argv[i]);

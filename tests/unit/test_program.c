@@ -207,7 +207,7 @@ static void a_command_line_works_from_any_directory(void **state)
     assert_true(argv[0][0] == '/' && argv[1][0] == '/' && argv[3][0] == '/');
     assert_string_equal(argv[2], "docs");
     assert_string_equal(argv[4], "-x");
-    program_free(argv);
+    program_argv_free(argv);
     const char *const cases[][2] = {{"./README.md", "chmod +x"},
                                     {"README.md", "write ./README.md"},
                                     {"./missing", "does not exist"},
