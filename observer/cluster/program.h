@@ -9,6 +9,6 @@
  * a shell would do it. An argument becomes absolute if it names a file, or if it names a directory
  * and contains a dot or a slash. Returns NULL and a sentence if the program cannot be run. */
 char **program_resolve(const char *const *argv, char *why, size_t why_size);
-void program_free(char **argv);
+void program_argv_free(char **argv);
 
 #endif
