@@ -344,6 +344,11 @@ int agent_command(struct cluster *c, const Orrery__Command *command, uint64_t be
     case ORRERY__COMMAND__VERB_DO:
         act_do(&act);
         return 0;
+    case ORRERY__COMMAND__VERB_TRAFFIC:
+        snprintf(why, why_size,
+                 "traffic controls simulated clients, but this cluster runs real processes; start "
+                 "it with --sim");
+        return ERROR_REFUSED;
     default: {
         const uint32_t *nodes = command_nodes(command, &n);
         each_node(&act, nodes, n);

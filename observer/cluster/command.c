@@ -165,7 +165,7 @@ static bool read_enum(const struct place *p, const struct slot *s, const char *t
             return true;
         }
     }
-    return refuse(why, "%s takes %s, not '%s'", s->flag, s->place, text);
+    return refuse(why, "%s takes %s, not '%s'", s->flag ? s->flag : "this command", s->place, text);
 }
 
 static bool read_nodes(const struct place *p, const char *text, const struct sentence *why)

@@ -171,6 +171,11 @@ const struct verb verbs[] = {
      {NODES, {NULL, "words", UNIT_WORDS, true, false, "ARGUMENT", NULL}},
      false,
      {"ask n1 SET x 1", "ask n1 GET x"}},
+    {"traffic",
+     "Turn the background requests of simulated clients on or off",
+     {{NULL, "state", UNIT_ENUM, true, false, "on|off", NULL}},
+     false,
+     {"traffic off", "traffic on"}},
 };
 
 const unsigned verbs_n = sizeof verbs / sizeof verbs[0];

@@ -6,6 +6,7 @@
 #include "sim/inner.h"
 
 #include "base/check.h"
+#include "base/must.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -44,9 +45,7 @@ struct clients {
 
 void clients_init(struct world *w)
 {
-    w->clients = calloc(1, sizeof *w->clients);
-    if (!w->clients)
-        abort();
+    w->clients = must_alloc(1, sizeof *w->clients);
 }
 
 void clients_free(struct world *w)
@@ -429,6 +428,10 @@ static void burst_run(struct world *w, struct happening *h)
     struct sim_client *c = &w->clients->all[h->client.client];
     if (c->round != h->client.request || c->phase != CLIENT_IDLE)
         return;
+    if (w->traffic_off && !w->clients->finishing) {
+        idle(w, c);
+        return;
+    }
     c->phase = CLIENT_WAITING;
     c->round++;
     bool audit = c->audit || w->clients->finishing;
@@ -436,9 +439,7 @@ static void burst_run(struct world *w, struct happening *h)
     if (audit) {
         ask_all(w, c);
     } else {
-        char *value = malloc(w->options.value_max + 48);
-        if (!value)
-            abort();
+        char *value = must_alloc(w->options.value_max + 48, 1);
         uint32_t deep = w->options.pipeline ? w->options.pipeline : 1;
         for (uint64_t i = 1 + random_below(script(w, c), deep); i > 0; i--)
             ask_one(w, c, value);

@@ -294,6 +294,19 @@ static int ask(const struct order *o, const Orrery__AskNode *a)
     return error;
 }
 
+static int traffic(const struct order *o, const Orrery__Traffic *t)
+{
+    for (uint32_t i = 0; o->w->options.clients > 0 && i < o->w->n_nodes; i++)
+        if (o->w->nodes[i]->role->serves) {
+            o->w->traffic_off = t->state == ORRERY__SWITCH__SWITCH_OFF;
+            return 0;
+        }
+    snprintf(o->why, o->why_size,
+             "this cluster has no simulated clients; if its nodes generate traffic, use 'set' to "
+             "change their settings");
+    return ERROR_REFUSED;
+}
+
 static int add(const struct order *o, const Orrery__Add *add)
 {
     uint32_t count = add->has_count ? add->count : 1;
@@ -360,6 +373,8 @@ int world_command(struct world *w, const Orrery__Command *c, uint64_t because, c
         return do_order(&o, c->do_);
     case ORRERY__COMMAND__VERB_ASK:
         return ask(&o, c->ask);
+    case ORRERY__COMMAND__VERB_TRAFFIC:
+        return traffic(&o, c->traffic);
     default:
         snprintf(why, why_size, "the simulator does not support this command");
         return ERROR_UNSUPPORTED;

@@ -261,6 +261,7 @@ struct world {
     uint32_t under_way;     /* What is being done, and will be in a moment. */
     uint64_t events;
     struct clients *clients;
+    bool traffic_off; /* The user has told the clients to send nothing. */
     struct happening *pool[4];
 };
 

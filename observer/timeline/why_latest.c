@@ -76,7 +76,8 @@ static bool begins_episode(const struct entry *e)
     Orrery__Operator *o = orrery__operator__unpack(NULL, e->head.payload.len, e->head.payload.base);
     if (!o)
         return false;
-    bool begins = o->command && o->command->verb_case != ORRERY__COMMAND__VERB_ASK;
+    bool begins = o->command && o->command->verb_case != ORRERY__COMMAND__VERB_ASK &&
+                  o->command->verb_case != ORRERY__COMMAND__VERB_TRAFFIC;
     orrery__operator__free_unpacked(o, NULL);
     return begins;
 }

@@ -180,6 +180,15 @@ static void clients_have_a_port_with_faults(void **state)
     run(&s, 1000);
     assert_true(s.replies > before + 5);
 
+    act(s.cluster, "traffic off");
+    run(&s, 100); /* For the replies that are on their way. */
+    before = s.replies;
+    run(&s, 1000);
+    assert_int_equal(s.replies, before);
+    act(s.cluster, "traffic on");
+    run(&s, 1000);
+    assert_true(s.replies > before + 5);
+
     act(s.cluster, "link n1 clients --delay 500ms"); /* Less often, then. */
     before = s.replies;
     run(&s, 2000);
