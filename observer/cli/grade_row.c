@@ -14,6 +14,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
 
 enum { FILE_MAX = 32 << 20, REPLAYS_PER_TASK = 3 };
 
@@ -41,11 +42,19 @@ Orrery__Notebook *grade_read(const char *path, char *why, size_t why_size)
     struct buf file = {0};
     Orrery__Notebook *book = NULL;
     bool read = file_read(path, FILE_MAX, &file, why, why_size);
-    if (read && file.len > FILE_MAX)
+    struct stat info;
+    if (!read && stat(path, &info) == 0 && S_ISDIR(info.st_mode))
+        (void)snprintf(why, why_size, "this is a folder; to grade its files, write %.200s/*", path);
+    else if (read && file.len >= 4 && memcmp(file.base, "PK\3\4", 4) == 0)
+        (void)snprintf(why, why_size,
+                       "this is a ZIP archive or an office document, but grading needs .notebook "
+                       "files; if it is an archive, unpack it first");
+    else if (read && file.len > FILE_MAX)
         (void)snprintf(why, why_size, "the file is larger than 32 MB, so it is not a notebook");
     else if (read && single_page_is(buf_bytes(&file)))
         (void)snprintf(why, why_size,
-                       "this is an exported page, but grading needs a saved notebook");
+                       "this is an exported HTML page, which has no task solutions to replay; ask "
+                       "the student for the .notebook file from 'Save a file to hand in'");
     else if (read)
         book = notebook_read(path);
     buf_free(&file);

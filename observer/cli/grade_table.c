@@ -14,7 +14,9 @@ static const char page_head[] =
     "<title>Grades</title><style>:root{color-scheme:light dark;font:15px/1.4 system-ui,sans-serif}"
     "body{margin:24px}main{overflow-x:auto}table{border-collapse:collapse}"
     "th,td{padding:6px 10px;border-bottom:1px solid #8886;text-align:left;vertical-align:top}"
-    "small{display:block;font-weight:400}td:last-child{min-width:16em}</style>";
+    "small{display:block;font-weight:400}td:nth-child(3):not(:empty){min-width:16em}"
+    "th:first-child{position:sticky;left:0;background:Canvas;min-width:7em;overflow-wrap:anywhere}<"
+    "/style>";
 
 struct totals {
     uint32_t points, hints;
@@ -56,11 +58,27 @@ static void put_csv_text(const char *text, struct buf *into)
     buf_printf(into, "\"");
 }
 
+static bool is_ascii(const char *text)
+{
+    while (*text && (unsigned char)*text < 0x80)
+        text++;
+    return !*text;
+}
+
+static bool is_all_ascii(const struct grades *g)
+{
+    for (size_t k = 0; k < g->n; k++)
+        if (!is_ascii(g->rows[k]->student) || !is_ascii(g->rows[k]->file))
+            return false;
+    return true;
+}
+
 void grades_csv(const struct grades *g, struct buf *into)
 {
     const Orrery__Assignment *a = g->assignment;
     struct buf notes = {0};
-    buf_printf(into, "student,file");
+    /* Without a byte order mark, spreadsheets garble accented names. */
+    buf_printf(into, "%sstudent,file", is_all_ascii(g) ? "" : "\xef\xbb\xbf");
     for (size_t i = 0; i < a->n_items; i++)
         buf_printf(into, ",%s%s", assignment_item_name(a->items[i]),
                    *a->items[i]->task ? "" : " (self-reported)");
@@ -116,14 +134,14 @@ static void put_row(const struct grades *g, const Orrery__GradeRow *row, const c
     buf_printf(into, "<small>");
     html_put_text(row->file, into);
     buf_printf(into, "</small><td><b>%u</b>", totals_of(row).points);
+    join_notes(row, &notes);
+    buf_printf(into, "<td>");
+    html_put_text((const char *)notes.base, into);
     for (size_t i = 0; i < g->assignment->n_items; i++)
         if (i < row->n_cells)
             put_cell(row->cells[i], site, into);
         else
             buf_printf(into, "<td>");
-    join_notes(row, &notes);
-    buf_printf(into, "<td>");
-    html_put_text((const char *)notes.base, into);
     buf_printf(into, "\n");
     buf_free(&notes);
 }
@@ -138,12 +156,12 @@ void grades_page(const struct grades *g, const char *site, struct buf *into)
     html_put_text(site, into);
     buf_printf(into,
                ". Walkthroughs and hints are self-reported.</p><main><table><tr><th>Student"
-               "<th>Total<small>of %u</small>",
+               "<th>Total<small>of %u</small><th>Notes",
                possible_points(a));
     for (size_t i = 0; i < a->n_items; i++)
         buf_printf(into, "<th>%s<small>of %u</small>", assignment_item_name(a->items[i]),
                    a->items[i]->points);
-    buf_printf(into, "<th>Notes\n");
+    buf_printf(into, "\n");
     for (size_t k = 0; k < g->n; k++)
         put_row(g, g->rows[k], site, into);
     buf_printf(into, "</table></main>\n");

@@ -32,10 +32,14 @@ static Orrery__NotebookEntry *entry_of(const char *line, size_t length)
     static uint8_t packed[NOTEBOOK_LINE_MAX];
     uint32_t crc;
     size_t size;
+    if (length >= 3 && memcmp(line, "\xef\xbb\xbf", 3) == 0) { /* An editor's byte order mark. */
+        line += 3;
+        length -= 3;
+    }
     if (length <= CRC_DIGITS + 1 || !digits(line, &crc))
         return NULL;
     if (sodium_base642bin(packed, sizeof packed, line + CRC_DIGITS + 1, length - CRC_DIGITS - 1,
-                          "\r" /* As a mail may leave it. */, &size, NULL, BASE64) != 0)
+                          "\r \t" /* As a mail may leave it. */, &size, NULL, BASE64) != 0)
         return NULL;
     if (crc32c(0, packed, size) != crc)
         return NULL;
@@ -62,8 +66,10 @@ Orrery__Notebook *notebook_read(const char *path)
     n->attempts = must_alloc(NOTEBOOK_ENTRIES_MAX, sizeof(void *));
     FILE *in = fopen(path, "r");
     size_t length = 0; /* Past the end of `line`: it is too long to be one of ours. */
-    for (int c; in && (c = getc(in)) != EOF;) {
-        if (c != '\n') {
+    /* An editor or a submission form may drop the last newline, so the end also ends a line. */
+    for (int c = 0; in && c != EOF;) {
+        c = getc(in);
+        if (c != '\n' && c != EOF) {
             if (length < sizeof line)
                 line[length] = (char)c;
             length++;
@@ -75,7 +81,6 @@ Orrery__Notebook *notebook_read(const char *path)
         n->damaged += !entry && length > 1;
         length = 0;
     }
-    n->damaged += length > 1;
     if (in)
         fclose(in);
     return n;

@@ -77,6 +77,19 @@ class Grading(unittest.TestCase):
         for row, note in zip(rows, ["damaged.*duplicate", "duplicate", "not an Orrery notebook", "not an Orrery notebook"]):
             self.assertRegex(row["notes"], note)
 
+    def test_a_file_that_an_editor_saved_still_counts(self):
+        code, rows = grade({"marked": "\ufeff" + solved("Ed"), "trimmed": solved("Flo").rstrip()})
+        self.assertEqual((code, [(row["total"], row["notes"]) for row in rows]), (0, [("1", "")] * 2))
+
+    def test_an_archive_or_a_folder_gets_advice(self):
+        _, [archive, folder] = grade({"all.zip": "PK\3\4"}, ".")
+        self.assertIn("unpack it", archive["notes"])
+        self.assertIn("write ./*", folder["notes"])
+
+    def test_accented_names_get_a_byte_order_mark(self):
+        _, [row] = grade({"jose": solved("Jos\u00e9")})
+        self.assertEqual(row["\ufeffstudent"], "Jos\u00e9")
+
     def test_names_stay_text(self):
         name = '=HYPERLINK("x"),<script>'
         _, [row] = grade({"formula": solved(name)})

@@ -44,7 +44,7 @@
             value: { $typeName: 'orrery.NotebookAsk', asFile: true },
         });
         if (answer.case !== 'notebook') return;
-        const name = `${session.student.replace(/[^\p{L}\p{N}]+/gu, '-') || 'orrery'}.notebook`;
+        const name = `${session.student.replace(/[^\p{L}\p{N}]+/gu, '-').replace(/^-|-$/g, '') || 'orrery'}.notebook`;
         download(new Blob([answer.value.file]), name);
         session.say(`Saved ${name}. Send this file to your teacher.`);
     }
