@@ -6,7 +6,9 @@ groups:
     count: 5
     settings: [points=1]
 
-# The task needs no controls, because the stage has Leave and Join buttons for the selected server.
+controls:
+  - {kind: command, title: NODE leaves, line: do NODE leave}
+  - {kind: command, title: NODE joins, line: do NODE join}
 
 task:
   kind: cause
@@ -36,7 +38,7 @@ task:
   hints:
     - When a server leaves, all of its keys go to one other server. Which one?
     - Keys go to the next server clockwise, so look at the servers that come just before n$hot on the ring.
-    - Reset the task. Select n$a and click “Leave n$a”. Then select n$b and click “Leave n$b”.
+    - Reset the task. Select n$a and click “n$a leaves”. Then select n$b and click “n$b leaves”.
   lesson: >-
     When each server has one position, a departing server hands its whole range to its successor, which can become a hot spot.
     With virtual nodes, those keys would be spread across all the remaining servers.

@@ -63,7 +63,7 @@ task:
       symptom: A Kafka broker always stores a record in the partition that the producer chose.
   hints:
     - A record's partition is the hash of its key modulo the number of partitions. Which part of that calculation could differ between two records?
-    - Send a command to the same lamp from each producer. Then compare the calculations under “Latest records”, below the picture.
+    - Send a command to the same lamp from each producer. Then choose Details, and compare the calculations under “Latest records”.
     - Send “off” to the hall lamp from n1 and from n2. If the hashes differ, the producers use different hash functions. If the number after “mod” has changed since the “on” command, the topic has grown.
   lesson: >-
     A key stays in one partition only while every producer uses the same hash function and the same partition count.

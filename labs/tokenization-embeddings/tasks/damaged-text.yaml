@@ -38,7 +38,7 @@ task:
       text: The tokenizer looks up whole words and never uses subwords.
       symptom: With that bug, every out-of-vocabulary word becomes “?”, even if it contains only English letters.
   hints:
-    - Compare the colored boxes, not the diagram below them, with the text that you entered. Which kinds of text would a quick test overlook?
+    - Compare the colored boxes with the text that you entered. Which kinds of text would a quick test overlook?
     - Try a rare English word, and then try a text with an emoji.
     - Tokenize “eat three gooseberries” and “thanks 👍”. If “gooseberries” becomes “?”, the tokenizer never uses subwords. If only the emoji is lost, the base vocabulary lacks some bytes.
   lesson: >-

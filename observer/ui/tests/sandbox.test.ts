@@ -1,6 +1,7 @@
 import { create } from '@bufbuild/protobuf';
 import { describe, expect, it } from 'vitest';
 import { choiceLabel, commandsFor, slidersFor } from '../src/model/commands';
+import { learnLine } from '../src/model/faults';
 import { sandboxControls } from '../src/model/sandbox';
 import { LabSchema } from '../src/wire/gen/lab_pb';
 import { NodeStatusSchema } from '../src/wire/gen/session_pb';
@@ -27,6 +28,14 @@ describe('the controls of a sandbox', () => {
     it('leave out a command that only fits the cluster of the lab', () => {
         const lines = commandsFor(controls, 'n1', 'running', members).map((c) => c.line);
         expect(lines.filter((line) => line.includes(' pay '))).toEqual(['do n3 pay a b=2 c=1']);
+    });
+    it('switch the traffic of a simulated store, and show its state', () => {
+        const first = (simulated: boolean, settings: Record<string, string>) =>
+            slidersFor(sandboxControls('raft', [], [], nodes, simulated), 'n1', 1, settings)[0];
+        expect(first(true, {})).toMatchObject({ label: 'Background traffic', chosen: 'on' });
+        expect(first(true, {})?.line('off')).toBe('traffic off');
+        expect(first(true, learnLine({}, 'traffic off', []))?.chosen).toBe('off');
+        expect(first(false, {})?.label).not.toBe('Background traffic');
     });
     it('have plain labels', () => {
         expect([choiceLabel('0', 'interval'), choiceLabel('twopc.Voted vote=YES', '')]).toEqual(['Off', 'Voting yes']);

@@ -70,7 +70,7 @@ export function usualControls(protocol: Pick<Protocol, 'module' | 'logs'> | unde
 }
 
 const choiceLabels = new Map([
-    ['true', 'On'], ['false', 'Off'],
+    ['true', 'On'], ['false', 'Off'], ['on', 'On'], ['off', 'Off'],
     ['twopc.Logging record=PREPARED', 'Writing its prepare record'],
     ['twopc.Voted vote=YES', 'Voting yes'],
     ['send Ack', 'Acknowledging the decision'],
@@ -194,7 +194,7 @@ export function slidersFor(
             initial: c.kind === 'pace' ? pace : ofNode ? inUnit(told ?? '0', c.unit) : Number(told ?? min),
             log: c.logScale && min > 0,
             choices: c.choices,
-            chosen: ofNode ? '' : told ?? '',
+            chosen: c.line === 'traffic VALUE' ? settings.traffic ?? 'on' : ofNode ? '' : told ?? '',
             line: lineOf(c, on, members),
         };
     });

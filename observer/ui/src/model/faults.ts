@@ -32,6 +32,7 @@ export function learnLine(told: Told, line: string, names: readonly string[], ab
     const [typed = '', first = '', second = ''] = line.replace(/^orrery /, '').split(' ');
     const verb = typed === 'link' && second === 'clients' ? 'clients' : typed; // Of their port: it is no link between nodes.
     if (verb === 'heal') return without(told, key => /^(link|clients) /.test(key));
+    if (verb === 'traffic') return { ...told, traffic: first };
     if (verb === 'set') {
         const pairs = [...line.matchAll(/([\w-]+)=(\S+)/g)].map(([, key = '', value = '']) => [key.replaceAll('-', '_').toLowerCase(), value] as const);
         const set = (about ?? named([first], names)).flatMap(node => pairs.map(([key, value]) => [`set ${node} ${key}`, value]));

@@ -23,10 +23,21 @@ const clientTraffic = {
     choices: ['0', '300', '2000'],
 };
 
+const simulatedTraffic = { ...traffic, kind: 'command', line: 'traffic VALUE', choices: ['on', 'off'] };
+// The simulator gives these stores clients of its own.
+const stores = new Set(['eventual', 'hashing', 'kv', 'quorum', 'raft']);
+
 const sandboxes: Readonly<Record<string, Sandbox>> = {
     attention: { lab: 'attention' },
     backpropagation: { lab: 'backpropagation' },
-    breaker: { lab: 'circuit-breaker', groups: { load: '', with: '' } },
+    breaker: {
+        lab: 'circuit-breaker',
+        groups: { load: '', with: '' },
+        own: () => [
+            { kind: 'command', title: 'Stop traffic', line: 'set all buys=0 looks=0' },
+            { kind: 'command', title: 'Start traffic', line: 'set all buys=25 looks=25' },
+        ],
+    },
     cap: { lab: 'cap', own: () => [clientTraffic] },
     eventual: { lab: 'eventual-consistency', groups: { alone: '' } },
     gossip: { lab: 'gossip' },
@@ -38,7 +49,7 @@ const sandboxes: Readonly<Record<string, Sandbox>> = {
         own: () => [{ ...traffic, group: 'producer', setting: 'by_itself', choices: ['true', 'false'] }],
     },
     kv: { lab: 'wal' },
-    lamport: { lab: 'lamport-clock' },
+    lamport: { lab: 'lamport-clock', own: () => [{ ...clientTraffic, group: '', setting: 'talk_ms' }] },
     limiter: {
         lab: 'rate-limiting',
         groups: { shared: '' },
@@ -70,6 +81,7 @@ export function sandboxControls(
     protocols: readonly Protocol[],
     labs: readonly Lab[],
     nodes: readonly NodeStatus[],
+    simulated = false,
 ): Control[] {
     const names = running.split('+');
     const serves = nodes.some((n) => n.clientPort > 0);
@@ -83,7 +95,8 @@ export function sandboxControls(
     if (!sandbox) return usual;
 
     const client = nodes.find((n) => n.group === 'clients')?.name ?? 'NODE';
-    const own = (sandbox.own?.(client) ?? []).map((c) => create(ControlSchema, c));
+    const switches: ControlInit[] = simulated && stores.has(names[0] ?? '') ? [simulatedTraffic] : [];
+    const own = [...switches, ...(sandbox.own?.(client) ?? [])].map((c) => create(ControlSchema, c));
     const borrowed = (labs.find((lab) => lab.name === sandbox.lab)?.controls ?? []).flatMap((c) => {
         const group = c.group === '' ? '' : sandbox.groups?.[c.group];
         const replaced = c.kind === 'setting' && own.some((other) => other.setting === c.setting);

@@ -277,8 +277,9 @@
     const its = $derived(session.recorded ? stateAt(session.story, looking.at) : session.labState);
     const leads = $derived(session.selected && inspected === session ? ledTo(sceneHere(), session.selected.happening.ordinal) : []);
     const open = $derived(its?.exercises.findIndex(e => e.state === AnswerState.ANSWER_OPEN) ?? -1);
-    const controls = $derived(session.lab?.task ? [...session.lab.controls, paceControl] : session.lab?.controls ?? sandboxControls(session.run?.protocol ?? '', session.protocols, session.labs, nodes));
+    const controls = $derived(session.lab?.task ? [...session.lab.controls, paceControl] : session.lab?.controls ?? sandboxControls(session.run?.protocol ?? '', session.protocols, session.labs, nodes, session.run?.simulated));
     const commands = $derived(session.recorded ? [] : commandsFor(controls, session.nameOf(target), nodes.find(n => n.node === target)?.state ?? ''));
+    const probe = $derived(session.recorded || session.lab?.task?.kind === 'tune' ? undefined : (line: string): void => void session.act(line));
     const linkFaults = $derived([...nodes.flatMap(n => n.faults), ...(session.status?.links ?? [])]);
     const walkable = $derived(session.recorded ? canWalk(session.story[session.story.length - 1]?.state) : session.lab !== undefined && !session.lab.task);
     const failedNodes = $derived(nodes.filter(n => n.state === 'failed'));
@@ -474,7 +475,7 @@
                 {#await import('../stages/lamport-clock/Reckoned.svelte') then { default: Reckoned }}<Reckoned {session} at={looking.at} {target} onjump={jump} onpick={pick} onclose={() => (looking.reckoning = false)} />{/await}
             {:else if staged.view && folded !== undefined}
                 {@const View = staged.view}
-                <View state={folded} at={looking.at} live={looking.live} {target} nameOf={n => session.nameOf(n)} onjump={jump} onpick={pick} act={session.recorded ? undefined : line => void session.act(line)} future={forkable ? future : undefined} />
+                <View state={folded} at={looking.at} live={looking.live} {target} nameOf={n => session.nameOf(n)} onjump={jump} onpick={pick} act={session.lab?.task ? undefined : probe} {probe} future={forkable ? future : undefined} />
             {/if}
             {#if looking.cutting}<CutMap {nodes} faults={linkFaults} nameOf={n => session.nameOf(n)} onact={line => void session.act(line)} onclose={() => (looking.cutting = false)} />{/if}
         </main>

@@ -13,6 +13,8 @@ export interface StageProps<S> {
     onpick: (node: number) => void;
     /** Gives a command, as one would type it; a recording takes none. */
     act?: ((line: string) => void) | undefined;
+    /** Like `act`, for the few inputs that tasks rely on. During a task, `act` is missing, which hides all other inputs. */
+    probe?: ((line: string) => void) | undefined;
     /** What it would show at `to` if `acts` were done from `from` on, both ns. Only a simulated run has other futures. */
     future?: ((acts: readonly string[], from: number, to: number) => Promise<S>) | undefined;
 }

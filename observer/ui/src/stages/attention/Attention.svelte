@@ -15,7 +15,7 @@
     import Triangle from './Triangle.svelte';
     import Words from './Words.svelte';
 
-    let { state: s, target, nameOf, onpick, act }: StageProps<Attention> = $props();
+    let { state: s, target, nameOf, onpick, act, probe }: StageProps<Attention> = $props();
     const nets = $derived(Object.values(s.nets).filter(n => n.words.length > 0).sort((a, b) => a.node - b.node));
     const net = $derived(nets.find(n => n.node === target) ?? nets[0]);
     let room = $state(700);
@@ -55,7 +55,7 @@
     }
     function ask(place: number): void {
         chosen = { layer, head, from: place, to: -1 };
-        act?.(`do ${name} look ${place + 1} ${layer + 1} ${head + 1}`);
+        probe?.(`do ${name} look ${place + 1} ${layer + 1} ${head + 1}`);
     }
     function read(event: SubmitEvent): void {
         event.preventDefault();
@@ -101,7 +101,7 @@
                 {#each shares as share, i (i)}<button type="button" class="b ghost" aria-pressed={i === to} onclick={() => (chosen = { ...chosen, from, to: i })}>{written(net.words[i] ?? '')} {percent(share)}</button>{/each}
             </div>
             <div class="way"><Sum {net} look={keyOf(layer, head, from)} {to} /></div>
-        {:else if act && !off}<p class="qq">Select a word to see how its attention weights are computed.</p>{/if}
+        {:else if probe && !off}<p class="qq">Select a word to see how its attention weights are computed.</p>{/if}
         <svg {width} height="140" role="img" aria-label={`Prediction: ${likeliest}`}>
             <Columns known={net.known} shares={now} after={guess?.after ?? ''} box={{ ...plan.lower, y: 0, height: 140 }} small={plan.small} />
         </svg>

@@ -26,7 +26,7 @@
     let measured = $state(560);
     const width = $derived(Math.max(300, measured)); // less is never seen: the page is being laid out
     const scale = $derived(scaleOf(width, 520));
-    const poolHeight = $derived(60 * scale.unit);
+    const poolHeight = $derived((chains.length > 1 ? 46 : 60) * scale.unit);
     const pitch = $derived(chainHeight(poolHeight, scale) + scale.font * 4);
     const height = $derived(pitch * chains.length + 8);
     const stateWords = ['closed', 'open', 'half-open', 'disabled', 'metrics only', 'forced open'];

@@ -22,7 +22,7 @@
     }
 </script>
 
-<h2>Where is this key?</h2>
+{#if act || sum}<h2>Where is this key?</h2>{/if}
 {#if act}
     <form class="row" onsubmit={find}><input type="text" aria-label="Key" placeholder="any text" maxlength="60" bind:value={text} /><button class="b" type="submit">Find</button></form>
 {/if}

@@ -16,7 +16,8 @@
 </script>
 
 {#if act && now}
-    <h2>Algorithm</h2>
+<details>
+    <summary>Algorithm and weights</summary>
     <p class="row" role="group" aria-label="Algorithm">{#each ways as [way, name] (way)}{@const line = `set ${all} way=${name}`}<button class="b" type="button" aria-pressed={way === wayOf(c)} title={typed.line(line)} onclick={() => act(line)}>{way === Way.REMAINDER ? 'mod N' : name}</button>{/each}</p>
     {#if hasRing(now.way)}
         <Slider {...bare} label="Virtual nodes per server" min={1} max={512} log initial={now.points} line={set(all, 'points')} onset={v => act(set(all, 'points')(v))} />
@@ -26,4 +27,5 @@
     {/if}
     <Slider {...bare} label="Replicas per key" min={1} max={3} initial={now.copies} line={set(all, 'copies')} onset={v => act(set(all, 'copies')(v))} />
     <Slider {...bare} label={`Weight of ${nameOf(target)}`} min={1} max={8} initial={weight} line={set(nodeName(target), 'weight')} onset={v => act(set(nodeName(target), 'weight')(v))} />
+</details>
 {/if}

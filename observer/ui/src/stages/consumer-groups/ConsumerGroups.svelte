@@ -2,6 +2,7 @@
 <script lang="ts">
     import '../kafka/kafka.css';
     import GroupList from '../kafka/GroupList.svelte';
+    import Views from '../kafka/Views.svelte';
     import { canvasOf } from '../kafka/diagram/shapes';
     import type { StageProps } from '../stage';
     import { groupNames, type Ownership } from './ownership';
@@ -19,7 +20,7 @@
     const partitions = $derived(Math.max(3, s.partitions.length));
 </script>
 
-<div class="groupstage kafkalist">
+<div class="groupstage kafkalist" bind:clientWidth={null, (measured) => (width = measured ? measured - 24 : width)}>
     {#if names.length > 1}
         <div class="row">
             {#each names as one (one)}
@@ -29,21 +30,25 @@
             {/each}
         </div>
     {/if}
-    <div class="kafkapicture" bind:clientWidth={null, (measured) => (width = measured || width)}>
-        <Members {...common} last={s} {show} frame={canvasOf(Math.min(width, 820), 140 + 100 * partitions)} />
-        <Timeline
-            {...common}
-            from={at - RECENT_NS}
-            to={at}
-            frame={canvasOf(Math.min(width, 820), 110 + 34 * partitions)}
-        />
-    </div>
-    <GroupList state={s} {nameOf} {onjump} {act} />
+    <Views
+        >{#snippet diagram()}<div class="kafkapicture">
+                <Members {...common} last={s} {show} frame={canvasOf(Math.min(width, 820), 130 + 90 * partitions)} />
+            </div>{/snippet}
+        {#snippet tables()}<div class="kafkapicture">
+                <Timeline
+                    {...common}
+                    from={at - RECENT_NS}
+                    to={at}
+                    frame={canvasOf(Math.min(width, 820), 110 + 34 * partitions)}
+                />
+            </div>
+            <GroupList state={s} {nameOf} {onjump} {act} />{/snippet}</Views
+    >
 </div>
 
 <style>
     .groupstage {
-        padding: 8px 12px;
+        padding: 0 12px;
         overflow-x: auto;
     }
     .row {

@@ -14,7 +14,7 @@
     import { sheetOf, spotOf, type Spot } from './sheet';
     import { clocks, stampOf, type Clock } from './stamps';
 
-    let { state: s, at, target, nameOf, onjump, onpick, act }: StageProps<LamportClock> = $props();
+    let { state: s, at, target, nameOf, onjump, onpick, act, probe }: StageProps<LamportClock> = $props();
     let measured = $state(640);
     let clock = $state<Clock>('lamport');
     let wished = $state<Record<number, number>>({}); // ns by which lines are pulled
@@ -61,12 +61,12 @@
         if (!grip) return;
         const p = spot(event);
         const over = laneAt(sheet, p.y);
-        tip = over !== grip.node && act ? p : undefined;
+        tip = over !== grip.node && probe ? p : undefined;
         if (over === grip.node && Math.abs(p.x - grip.x) > 4) pull(grip.node, pulledBy(grip, p.x));
     }
     function drop(event: PointerEvent & { currentTarget: Element }): void {
         const to = laneAt(sheet, spot(event).y);
-        if (grip && tip && to && to !== grip.node) act?.(`do ${nameOf(grip.node)} send ${nameOf(to)}`);
+        if (grip && tip && to && to !== grip.node) probe?.(`do ${nameOf(grip.node)} send ${nameOf(to)}`);
         grip = tip = undefined;
     }
 </script>
@@ -90,7 +90,7 @@
         <Between marks={s.marks} {picked} {nameOf} {onjump} />
     </section>
     <section aria-label="Actions">
-        <Orders state={s} {target} picked={s.marks.find(m => m.id === picked[picked.length - 1])} {nameOf} {act} />
+        <Orders state={s} {target} picked={s.marks.find(m => m.id === picked[picked.length - 1])} {nameOf} act={probe} basic={!act} />
         <h2>Shift a lane in time</h2>
         {#each s.machines as node (node)}
             <label class="pull"><span>{nameOf(node)}</span><input type="range" min="-300" max="300" step="5" value={(pulls[node] ?? 0) / 1e6} aria-label={`Shift the lane of ${nameOf(node)}`}

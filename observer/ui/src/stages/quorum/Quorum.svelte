@@ -20,7 +20,7 @@
     import Substitutes from './Substitutes.svelte';
     import { nameOfVersion, readOf, sharedBy, writeOf } from './scene';
 
-    let { state: s, at, target, nameOf, onjump, onpick, act, future }: StageProps<Quorum> = $props();
+    let { state: s, at, target, nameOf, onjump, onpick, act, probe, future }: StageProps<Quorum> = $props();
     let measured = $state(640);
     const width = $derived(Math.max(300, measured));
     const plan = $derived(planOf(replicasOf(s), width, isNarrow(width) ? 360 : 400));
@@ -67,7 +67,7 @@
     <section aria-label="Requests">
         <p class="qnote">N = {s.rules.n}, R = {s.rules.r}, W = {s.rules.w}. {s.rules.sloppy ? 'The quorums are sloppy, so reads may be stale.' : meet ? 'The quorums always overlap.' : 'The quorums may not overlap.'}</p>
         {#if shared.length > 0}<p class="qnote">{list(shared.map(nameOf))} {shared.length === 1 ? 'is' : 'are'} in both quorums.</p>{/if}
-        {#if act}<Orders state={s} {nameOf} {act} />{/if}
+        {#if probe}<Orders state={s} {nameOf} act={probe} basic={!act} />{/if}
         {#if !s.rules.sloppy}<Sets state={s} />{/if}
         <h2 class="qh">Recent requests</h2>
         {#if newest.length === 0}<p class="qnote">None yet.</p>{/if}

@@ -6,16 +6,18 @@
     import { tokenOf, type Tokenization } from './tokenization';
     import Tree from './Tree.svelte';
 
-    let { state: s, width, node, act }: { state: Tokenization; width: number; node: string; act: ((line: string) => void) | undefined } = $props();
+    let { state: s, width, node, act, basic }: { state: Tokenization; basic: boolean; width: number; node: string; act: ((line: string) => void) | undefined } = $props();
     const [shownMost, byteLeast] = [400, 30]; // tokens; px that a byte's number needs in a tree
     let typed = $state('strawberry');
     let touched = $state(-1);
     const row = $derived(s.rows.length === 1 ? s.rows[0] : undefined);
     const pieces = $derived(!row ? [] : row.numbers.length > 0 ? row.pieces : row.top.map(b => row.text.slice(b.from, b.to)));
     const longest = $derived(pieces.reduce((best, piece, i) => (piece.length > (pieces[best]?.length ?? 0) ? i : best), 0));
-    const whole = $derived(row !== undefined && row.top.length > 0 && row.text.length * byteLeast <= width);
+    // With an injected bug, the tokens may not be the result of the merges, and then there is no tree to draw.
+    const merged = $derived(row !== undefined && pieces.join('') === row.text && (row.top.length === 0 || row.top.length === pieces.length));
+    const whole = $derived(row !== undefined && merged && row.top.length > 0 && row.text.length * byteLeast <= width);
     const chosen = $derived(whole ? -1 : touched >= 0 && touched < pieces.length ? touched : longest);
-    const tree = $derived(row && (whole ? row : tokenOf(row, chosen)));
+    const tree = $derived(row && merged ? (whole ? row : tokenOf(row, chosen)) : undefined);
 
     function cut(): void {
         touched = -1;
@@ -26,7 +28,7 @@
 {#if act}<form class="fields" onsubmit={event => { event.preventDefault(); cut(); }}>
     <input type="text" aria-label="Text to tokenize" value={typed} oninput={event => { typed = event.currentTarget.value; cut(); }} maxlength="240" />
     <button type="submit" class="b">Tokenize</button>
-    <button type="button" class="b" onclick={() => act(`do ${node} languages`)}>Five languages</button>
+    {#if !basic}<button type="button" class="b" onclick={() => act(`do ${node} languages`)}>Five languages</button>{/if}
 </form>{/if}
 {#if s.rows.length > 1}<svg class="picture" {width} height="360" role="img" aria-label={s.rows.map(r => `${r.name}: ${r.top.length} tokens`).join(', ')}><Languages rows={s.rows} {width} height={360} /></svg>
 {:else if row}

@@ -6,7 +6,7 @@
     import Meaning from './Meaning.svelte';
     import type { Tokenization } from './tokenization';
 
-    let { state: s, act, target }: StageProps<Tokenization> = $props();
+    let { state: s, act, probe, target }: StageProps<Tokenization> = $props();
     const parts = ['Tokenize', 'Learn a vocabulary', 'Embeddings'] as const;
     let part = $state<(typeof parts)[number]>('Tokenize');
     let measured = $state(640);
@@ -22,7 +22,7 @@
 </div>
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -- it scrolls, so the keyboard must reach it -->
 <section class="tok" aria-label={part} tabindex="0" bind:clientWidth={measured}>
-    {#if part === 'Tokenize'}<Cutting state={s} {width} {node} {act} />
+    {#if part === 'Tokenize'}<Cutting state={s} {width} {node} act={probe} basic={!act} />
     {:else if part === 'Learn a vocabulary'}<Joining state={s} {width} {node} {act} />
     {:else}<Meaning state={s} {width} {node} {act} />{/if}
 </section>

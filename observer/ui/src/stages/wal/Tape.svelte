@@ -64,12 +64,12 @@
         {#each shown as r, i (r.lsn)}
             {#if r.lsn === cut && r.fate === 'lost'}<li class="cutmark"><span>log ends here</span></li>{/if}
             <li data-lsn={r.lsn}>
-                <button type="button" class={`rec ${r.fate}`} class:replayed={r.replayed} class:now={replaying && store.replay?.at === r.lsn} class:picked={picked === r.lsn}
+                <button type="button" class={`rec ${r.torn ? 'doubtful' : r.fate}`} class:replayed={r.replayed} class:now={replaying && store.replay?.at === r.lsn} class:picked={picked === r.lsn}
                     style:width={`${Math.max(leastWidth, r.size * scale)}px`} style:--pass={passes(i)} title={`${r.size} bytes at ${r.offset}: ${r.words}`}
                     onclick={() => (picked = picked === r.lsn ? 0 : r.lsn)}>
                     <span class="head">{r.lsn}</span><span class="what">{short(r)}</span>
                     {#if r.acked}<span class="ack" title="acknowledged to the client">OK</span>{/if}
-                    <span class="sr">{r.words}, {words[r.fate]}{r.acked ? ', acknowledged' : ''}</span>
+                    <span class="sr">{r.words}, {r.torn ? 'partly written, but replayed' : words[r.fate]}{r.acked ? ', acknowledged' : ''}</span>
                 </button>
             </li>
             {#if r.lsn === lastSynced}<li class="syncline"><span>synced</span></li>{/if}
@@ -92,7 +92,7 @@
                     <tr class={r.fate} class:now={replaying && store.replay?.at === r.lsn}>
                         <th scope="row">{r.offset}</th>
                         <td class="says" title={r.bytes ? ascii(r.bytes.subarray(headerBytes)) : ''}>{r.words}</td>
-                        <td class="fate">{words[r.fate]}{r.acked ? ', acknowledged' : ''} <EventLink id={r.event} {onjump} /></td>
+                        <td class="fate">{r.torn ? 'partly written, but replayed' : words[r.fate]}{r.acked ? ', acknowledged' : ''} <EventLink id={r.event} {onjump} /></td>
                         {#each partsOf(Math.min(r.size, headerBytes + bodyShown)) as [part, from, to] (part)}
                             <td class={part}>{r.bytes ? hex(r.bytes.subarray(from, to)) : '··'}{part === 'body' && r.size > headerBytes + bodyShown ? ' …' : ''}</td>
                         {/each}

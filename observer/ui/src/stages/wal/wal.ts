@@ -8,7 +8,7 @@ import type { Happening } from '../../model/happening';
 import type { Reducer } from '../../model/fold';
 import { doneBy } from '../../model/commands';
 import { afterLife, lifeKinds, unborn, type Life, type Process } from '../../model/processes';
-import { encodeRecord } from './record';
+import { encodeRecord, headerBytes } from './record';
 import { briefly, keyOf, listed, pageOf, written, type Entry } from './table';
 
 export type Fate =
@@ -41,6 +41,7 @@ export interface LogRecord {
     policy: string; // the sync policy under which it was written
     latency: number; // ns from the append to the reply; 0 until then
     survived: boolean; // a recovery has read it back
+    torn?: boolean; // and replayed it, although a power failure had destroyed some of its bytes
 }
 
 /** One fsync of the log, in ns of cluster time, and the number of records that it made durable. */
@@ -320,6 +321,15 @@ function mark2(pages: PageState[]): PageState[] {
     return pages.map(p => ({ ...p, lsn: 0, dirty: false, entries: [], keys: 0, bytes: 0, held: [] }));
 }
 
+/* A recovery that ignores checksums replays a torn record, so show what it read instead of what was written. */
+function asRead(known: LogRecord, body: Uint8Array): LogRecord {
+    if (known.taken.length === 0) return known;
+    const whole = known.size === headerBytes + body.length;
+    const bytes = whole && known.bytes ? Uint8Array.from([...known.bytes.subarray(0, headerBytes), ...body]) : undefined;
+    if (bytes?.every((byte, i) => byte === known.bytes?.[i])) return known; // Only zeros were lost.
+    return { ...known, bytes, words: whole ? wordsOf(known.type, body) : known.words, torn: true };
+}
+
 function onRecovered(st: Store, h: Happening): Store {
     if (h.event.body.case !== 'recovered') return st;
     const r = h.event.body.value;
@@ -331,7 +341,7 @@ function onRecovered(st: Store, h: Happening): Store {
     const known = st.records.find(one => one.lsn === lsn);
     const writes = writesOf(r.type, r.body);
     const record: LogRecord = known
-        ? { ...known, fate: 'durable', replayed: true, survived: true, event: h.ordinal, floor: 'disk', steps: [...known.steps, h.ordinal] }
+        ? { ...asRead(known, r.body), fate: 'durable', replayed: true, survived: true, event: h.ordinal, floor: 'disk', steps: [...known.steps, h.ordinal] }
         : {
             lsn, type: r.type, offset: Number(r.offset), segment: Number(r.segment), size: r.size,
             bytes: undefined, words: wordsOf(r.type, r.body), fate: 'durable', replayed: true, acked: true, event: h.ordinal,
