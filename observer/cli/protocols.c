@@ -90,6 +90,8 @@ bool protocols_have(const char *protocol, char *why, size_t why_size)
         return true;
     if (found)
         return true;
+    if (sim_needs_program(protocol, why, why_size))
+        return false;
     const char *near = nearest_word(protocol, list, n);
     size_t at = (size_t)snprintf(why, why_size, "there is no protocol '%.60s'", protocol);
     if (near)

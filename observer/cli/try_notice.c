@@ -51,23 +51,21 @@ static struct notice of_progress(struct message m)
                            .lasts_ms = (uint32_t)field(m, "lasts_ms", NULL).value};
 }
 
-static struct notice of_mistake(struct message m, uint32_t node)
+static struct notice of_mistake(struct message m)
 {
     const char *kind = enum_field(m, "kind");
     bool fatal = is(kind, "NO_INIT_OK") || is(kind, "NOT_STARTED") || is(kind, "EXITED") ||
                  is(kind, "NOT_READING") || is(kind, "FLOOD");
     return (struct notice){.kind = fatal ? NOTICE_FATAL : NOTICE_MISTAKE,
-                           .node = node,
                            .category = kind,
                            .text = field(m, "text", NULL).bytes,
                            .line = field(m, "line", NULL).bytes};
 }
 
-/* A mistake that the clients have found in a reply. */
+/* A mistake that the clients or the services have found in a message. */
 static struct notice of_reply(struct message m, const char *text, const char *line)
 {
     return (struct notice){.kind = NOTICE_MISTAKE,
-                           .node = (uint32_t)field(m, "node", NULL).value,
                            .category = schema_name(m.type),
                            .text = field(m, text, NULL).bytes,
                            .line = field(m, line, NULL).bytes};
@@ -87,9 +85,11 @@ struct notice notice_read(struct timeline *t, const struct entry *e)
         return of_reply(m, "why", "body");
     if (is(name, "workload.SetupFailed"))
         return of_reply(m, "why", "reply");
+    if (is(name, "service.Rejected"))
+        return of_reply(m, "why", "body");
     if (is(name, "workload.Progress"))
         return of_progress(m);
-    return is(name, "external.Mistake") ? of_mistake(m, e->node) : (struct notice){0};
+    return is(name, "external.Mistake") ? of_mistake(m) : (struct notice){0};
 }
 
 void notice_message(struct timeline *t, const struct entry *e, struct buf *into)

@@ -61,7 +61,8 @@ static void print_statistics(const struct report *r)
     buf_free(&row);
 }
 
-/* The other checkers watch Orrery itself, so they are worth a line only if they object. */
+/* The other checkers watch Orrery itself, so they are worth a line only if they object and no
+ * property of the workload has failed. */
 static bool is_other_objection(const struct finding *f)
 {
     return strcmp(f->checker, "workload") != 0 &&
@@ -79,7 +80,8 @@ static void print_verdicts(const struct check *c, const struct report *r)
         print_row(p->warning ? "warning" : verdict_word(p->verdict), &row);
     }
     const struct finding *all;
-    for (uint32_t i = 0, n = check_findings(c, &all); i < n; i++)
+    bool explained = r && r->n_properties && r->properties[0].verdict == VERDICT_REFUTED;
+    for (uint32_t i = 0, n = check_findings(c, &all); i < n && !explained; i++)
         if (is_other_objection(&all[i])) {
             buf_printf(&row, "%s %s: %s", all[i].checker, all[i].invariant, all[i].sentence);
             print_row(verdict_word(all[i].verdict), &row);

@@ -98,9 +98,8 @@ static void print_mistake(struct run *r, const struct notice *n)
     if (r->n_categories == CATEGORIES_MAX)
         return;
     r->categories[r->n_categories++] = n->category;
-    char name[ROSTER_NAME_SIZE];
     struct buf text = {0};
-    buf_printf(&text, "orrery: %s: ", roster_name(&r->roster, n->node, name));
+    buf_printf(&text, "orrery: ");
     notice_put_text(n->text, &text);
     buf_printf(&text, "\n");
     put_indented(n->line, &text);
@@ -200,8 +199,11 @@ static void act(struct run *r, const char *line)
 {
     char why[600];
     uint64_t seq;
-    if (session_act(r->session, line, NULL, &seq, why, sizeof why) == 0)
-        print_progress(r, line);
+    if (session_act(r->session, line, NULL, &seq, why, sizeof why) < 0)
+        return;
+    bool cuts = strncmp(line, "cut ", 4) == 0, heals = strcmp(line, "link all all --no-cut") == 0;
+    (void)snprintf(why, sizeof why, "%s%s", cuts ? "partition" : "", cuts ? line + 3 : line);
+    print_progress(r, heals ? "heal the partition" : why);
 }
 
 static void play_faults(struct run *r, nsec elapsed)
@@ -282,7 +284,7 @@ static void on_ready(void *ctx, bool up, const char *sentence)
 {
     struct run *r = ctx;
     r->up = up;
-    if (!up && !r->broken)
+    if (!up)
         cli_fail(0, "%s", sentence);
     if (!up && r->options->headless) /* Otherwise the owner of the page's runs ends it. */
         session_end(r->session);
@@ -293,7 +295,7 @@ static void on_ready(void *ctx, bool up, const char *sentence)
 static void on_closing(void *ctx)
 {
     struct run *r = ctx;
-    if (!r->up && !r->broken)
+    if (!r->up)
         return;
     check_end(r->check, 0);
     check_explain(r->check, session_timeline(r->session));

@@ -55,11 +55,8 @@ static bool deliver_of(struct session *s, const char **words, int *n, char from[
 static bool find_role(void *ctx, const char *role, struct node_list *into, char *why,
                       size_t why_size)
 {
-    const struct session *s = ctx;
     Orrery__Status *status = session_status(ctx);
     bool found = nodes_by_role(status, role, into, why, why_size);
-    if (found && s->program_nodes && strcmp(role, "all") == 0)
-        into->n = s->program_nodes;
     orrery__status__free_unpacked(status, NULL);
     return found;
 }

@@ -14,9 +14,16 @@ static bool has_role(const Orrery__NodeStatus *n, struct bytes role)
     return has && strcmp(n->state, "removed") != 0;
 }
 
+/* In a test of the user's program, "all" leaves out the last two lanes: clients and services. */
+static size_t candidates(const Orrery__Status *s, struct bytes role)
+{
+    bool tests_program = s->run && strncmp(s->run->protocol, "external+", 9) == 0 && s->n_nodes > 2;
+    return tests_program && bytes_equal(role, bytes_str("all")) ? s->n_nodes - 2 : s->n_nodes;
+}
+
 static void collect(const Orrery__Status *s, struct bytes role, struct node_list *into)
 {
-    for (size_t i = 0; i < s->n_nodes; i++)
+    for (size_t i = 0; i < candidates(s, role); i++)
         if (has_role(s->nodes[i], role))
             into->nodes[into->n++] = s->nodes[i]->node;
 }

@@ -87,3 +87,11 @@ int sim_module_refuses(const Orrery__Command *command, char *why, size_t why_siz
     (void)snprintf(why, why_size, "%s", what);
     return ERROR_UNSUPPORTED;
 }
+
+bool sim_needs_program(const char *name, char *why, size_t why_size)
+{
+    const struct core_ops *ops = registry_find(name);
+    if (ops && ops->routed)
+        (void)snprintf(why, why_size, "%s", REGISTRY_NEEDS_PROGRAM);
+    return ops && ops->routed;
+}

@@ -17,5 +17,7 @@ bool sim_unmixed(const struct cluster_group *groups, size_t n, char *why, size_t
 void sim_modules_print(void); /* One line for each module, on stdout. */
 /* 0, or negative and a sentence for a command that has no meaning there. */
 int sim_module_refuses(const Orrery__Command *command, char *why, size_t why_size);
+/* Whether the protocol runs only with a user's program. If so, `why` gets a sentence. */
+bool sim_needs_program(const char *name, char *why, size_t why_size);
 
 #endif
