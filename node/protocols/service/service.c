@@ -18,6 +18,7 @@
 enum which { LIN_KV, SEQ_KV, LWW_KV, LIN_TSO, SERVICES };
 enum { SEQ_VERSIONS = 32, LWW_REPLICAS = 2, SHOWN_MAX = 120, WHY_SIZE = 256 };
 enum { REPLY_ROOM = 8 * PROGRAM_LINE_MAX }; /* What the parsed request must leave of the arena. */
+enum { VIEW_EVERY_MS = 250 };               /* The page takes its counts from views. */
 enum { UNAVAILABLE = 11, KEY_MISSING = 20, PRECONDITION_FAILED = 22 };
 
 static const char *const names[SERVICES] = {"lin-kv", "seq-kv", "lww-kv", "lin-tso"};
@@ -31,6 +32,7 @@ struct service {
     uint64_t requests[SERVICES];
     uint64_t stale[SERVICES];
     uint64_t lww_keys;
+    nsec view_due;
 };
 
 enum verb { READ, WRITE, CAS };
@@ -292,7 +294,10 @@ static void on_message(struct service *s, const struct input *in, struct out *ou
         out_violation(out, in->message.from, "the message names no service", in->message.body);
         return;
     }
-    s->requests[r.which]++;
+    if (s->requests[r.which]++ == 0 || in->now >= s->view_due) {
+        out->view_changed = true;
+        s->view_due = in->now + VIEW_EVERY_MS * NSEC_PER_MS;
+    }
     size_t used = out->arena->used;
     const struct json *body = json_parse(out->arena, bytes_str(r.message->body), JSON_ALL, NULL);
     if (!body || out->arena->cap - out->arena->used < REPLY_ROOM) {

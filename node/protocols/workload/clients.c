@@ -16,6 +16,7 @@
 enum {
     LATE_MAX_MS = 100,    /* How long an operation waits for an idle worker. */
     PLAN_PER_STEP = 4096, /* Bounds the work of a step that only drops operations. */
+    VIEW_EVERY_MS = 250,  /* The page takes its counts from views. */
     REPLY_MAX = 1 << 20,
     REPLY_LEVELS = 5,
     EXCERPT_MAX = 400,
@@ -226,6 +227,10 @@ static void complete(struct clients *c, struct worker *w, struct outcome *o,
     w->rpc = NULL;
     c->open--;
     c->ended[o->type] += !rpc->auxiliary;
+    if (c->now >= c->view_due) {
+        out->view_changed = true;
+        c->view_due = c->now + VIEW_EVERY_MS * NSEC_PER_MS;
+    }
     if (o->type == WORKLOAD__TYPE__INFO) {
         w->process += c->n_workers;
         if (!c->workload->keeps_client)

@@ -104,6 +104,7 @@ struct clients {
     nsec next_at;        /* and its time. */
     struct ranges only, skip;
     uint64_t invoked;
+    nsec view_due;
     uint64_t ended[4]; /* By Workload__Type. */
 };
 
