@@ -22,12 +22,12 @@ void view_act(struct view *v, const char *line)
 static void cut_line(const struct view *v, struct buf *line)
 {
     const struct lanes *l = &v->model.lanes;
-    buf_printf(line, "cut %s/", lanes_name(l, v->chosen));
+    buf_printf(line, "cut n%u/", v->chosen);
     const char *comma = "";
     for (uint32_t i = 1; i < l->n; i++) {
-        if (i == v->chosen)
+        if (i == v->chosen || l->lanes[i].spared)
             continue;
-        buf_printf(line, "%s%s", comma, lanes_name(l, i));
+        buf_printf(line, "%sn%u", comma, i);
         comma = ",";
     }
     buf_append(line, bytes_of("", 1));
@@ -48,7 +48,7 @@ void view_act_on_chosen(struct view *v, char key)
     if (key == 'x') {
         cut_line(v, &line);
     } else {
-        buf_printf(&line, "%s %s", verb, lanes_name(&v->model.lanes, v->chosen));
+        buf_printf(&line, "%s n%u", verb, v->chosen);
         buf_append(&line, bytes_of("", 1));
     }
     view_act(v, (const char *)line.base);

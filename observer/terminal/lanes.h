@@ -51,6 +51,7 @@ struct heard {
 
 struct lane {
     char name[LANE_NAME_SIZE];
+    bool spared; /* It holds a program's clients or services, so partitions leave it out. */
     char group[LANE_NAME_SIZE]; /* Its role; "" where there is none. */
     enum process state;
     struct roles roles;

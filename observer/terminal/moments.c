@@ -1,5 +1,6 @@
 /* What befalls a lane: commands, processes starting and ending, holes, and the smaller things. */
 #include "base/check.h"
+#include "base/roster.h"
 #include "base/wire.h"
 #include "terminal/beliefs.h"
 #include "terminal/resp.h"
@@ -228,7 +229,8 @@ static void spawn_row(struct model *m, const struct entry *e)
         return;
     struct lane *lane = s->node ? lanes_of(&m->lanes, s->node) : NULL;
     if (lane) {
-        lane_set_name(lane, s->name);
+        if (!lane->types_boot) /* A start event knows the name better. */
+            lane_set_name(lane, s->name);
         if (model_level(m, e) >= TERMINAL_MESSAGES) {
             struct row *r = model_add(m, ROW_MARK, e);
             r->lane = s->node;
@@ -242,11 +244,33 @@ static void spawn_row(struct model *m, const struct entry *e)
     orrery__spawn__free_unpacked(s, NULL);
 }
 
+/* Calls a lane what the user's program calls it. Commands and events still use the lane's own name,
+ * so that takes the place of the role. */
+static void name_for_program(struct lane *lane, const Orrery__Start *s)
+{
+    const Orrery__Instance *in = s->n_instances ? s->instances[0] : NULL;
+    if (!in || strcmp(in->message_type, "external.Message") != 0)
+        return;
+    const char *names = "";
+    for (size_t i = 0; i < in->n_settings; i++)
+        if (strcmp(in->settings[i]->key, "names") == 0)
+            names = in->settings[i]->value;
+    char name[ROSTER_NAME_SIZE];
+    const struct roster roster = roster_of(s->nodes > 2 ? s->nodes - 2 : 0, names);
+    lane->spared = s->node > roster.nodes;
+    if (lane->spared)
+        lane_set_name(lane, s->node == roster_clients(&roster) ? "clients" : "services");
+    else if (roster_accept(names, NULL, 0))
+        lane_set_name(lane, roster_name(&roster, s->node, name));
+    snprintf(lane->group, sizeof lane->group, "%s", strcmp(lane->name, s->name) ? s->name : "");
+}
+
 void moment_learn(struct model *m, struct lane *lane, uint32_t boot, const Orrery__Start *s)
 {
     snprintf(lane->group, sizeof lane->group, "%s", s->group);
     lane->types_boot = boot;
     lane_set_name(lane, s->name);
+    name_for_program(lane, s);
     memset(lane->messages, 0, sizeof lane->messages);
     const struct schema *schema = m->source.ops->schema(m->source.ctx);
     for (size_t i = 0; schema && i < s->n_instances && i < LANE_TYPES_MAX; i++) {
@@ -406,6 +430,7 @@ static const struct look looks[] = {
     {ORRERY__EVENT__BODY_DURABLE, TERMINAL_ROUNDS, true, "sync", GLYPH_DISK, STYLE_PROVEN},
     {ORRERY__EVENT__BODY_SNAPSHOT, TERMINAL_ROUNDS, true, "snapshot", GLYPH_DISK, STYLE_DATA},
     {ORRERY__EVENT__BODY_TRUNCATE, TERMINAL_ROUNDS, true, "truncate", GLYPH_DISK, STYLE_DATA},
+    {ORRERY__EVENT__BODY_LOG_LINE, TERMINAL_ROUNDS, true, "log", GLYPH_NOTE, STYLE_INK},
     {ORRERY__EVENT__BODY_RECOVERED, TERMINAL_ALL, false, "", GLYPH_DISK, STYLE_DATA},
     {ORRERY__EVENT__BODY_WRITTEN, TERMINAL_ALL, false, "", GLYPH_DISK, STYLE_FAINT},
     {ORRERY__EVENT__BODY_READ, TERMINAL_MESSAGES, false, "", GLYPH_DISK, STYLE_FAINT},
