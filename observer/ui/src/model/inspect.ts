@@ -1,7 +1,7 @@
 // What the inspector says of an event: a headline as one would say it, and its fields in words.
 import type { Happening } from './happening';
 import { bytes, duration, list } from './format';
-import { EventSchema, Means } from '../wire/gen/event_pb';
+import { EventSchema, Means, OutputKind } from '../wire/gen/event_pb';
 import { fields, type Field } from './text';
 import { yourClient } from './typing';
 import type { DescMessage, Message } from '@bufbuild/protobuf';
@@ -22,6 +22,7 @@ function chosenOf(message: Message | undefined): string {
 /** Of a message or a trace: "Beat". */
 export function messageName(h: Happening): string {
     const last = h.type.split('.').pop() || 'Message';
+    if (h.type === 'external.Message') return (h.message as { type?: string } | undefined)?.type?.slice(0, 72) || last;
     return (last === 'Message' && chosenOf(h.message)) || last;
 }
 
@@ -62,6 +63,8 @@ export function headline(h: Happening, nameOf: Names): string {
         case 'reply': return `${clientName(body.value.client)} received a reply`;
         case 'link': return `Link to ${nameOf(body.value.peer)} ${body.value.up ? 'up' : 'down'}`;
         case 'address': return `Clients reach ${nameOf(body.value.node)} at ${body.value.host}:${body.value.port}`;
+        case 'logLine': return 'Line on stderr';
+        case 'output': return body.value.kind === OutputKind.OUTPUT_LINE ? 'Line on stdout' : 'Report on the program';
         case 'wake': return 'A timer fired';
         case 'view': return 'State snapshot';
         case 'violation': return 'Message rejected';

@@ -16,6 +16,7 @@ import { Clock } from './clock';
 import { learnLine } from './faults';
 import { Lives, type Happening } from './happening';
 import { judge, protocols } from './library';
+import { laneLabel } from './program';
 import type { Look } from './share';
 import type { Glance } from './travel';
 import { typed } from './typed.svelte';
@@ -84,6 +85,7 @@ export class Session {
     protocols = $state.raw<Protocol[]>([]);
     verbs = $state.raw<Verb[]>([]); // of commands
     flaws = $state.raw<ReadonlyMap<number, string[]>>(new Map()); // by node that has one on
+    labels = $state.raw<ReadonlyMap<number, string>>(new Map()); // of the lanes that a user's program knows by other names
     said = $state.raw<{ text: string; bad: boolean } | undefined>();
     readonly clock = new Clock();
 
@@ -200,18 +202,20 @@ export class Session {
 
     private unpack(entries: Entries, each: (h: Happening) => void): void {
         for (const set of entries.schemas) this.schemas.add(set);
-        for (const start of entries.starts) this.noteFlaws(this.lives.open(start));
+        for (const start of entries.starts) this.noteStart(this.lives.open(start));
         for (const entry of entries.entries) {
             const h = this.lives.open(entry);
-            this.noteFlaws(h);
+            this.noteStart(h);
             if (h) each(h);
         }
     }
 
-    private noteFlaws(h: Happening | undefined): void {
+    private noteStart(h: Happening | undefined): void {
         if (h?.body !== 'start' || h.event.body.case !== 'start') return;
         const flaws = h.event.body.value.instances.flatMap(i => i.flaws);
         if (flaws.length > 0) this.flaws = new Map([...this.flaws, [h.node, flaws]]);
+        const label = laneLabel(h.event.body.value);
+        if (label && this.labels.get(h.node) !== label) this.labels = new Map([...this.labels, [h.node, label]]);
     }
 
     /** Settings as they are where nothing was set, of all that runs. */
@@ -262,6 +266,7 @@ export class Session {
         this.unjudged = '';
         this.settings = {};
         this.flaws = new Map();
+        this.labels = new Map();
         this.ended = '';
         this.watching = 0;
         this.kinds = [];
@@ -543,7 +548,18 @@ export class Session {
 
     /** Its group in the cluster; empty where all nodes are alike. */
     roleOf(node: number): string {
+        if (this.testsProgram) return this.labels.has(node) ? this.nameOf(node) : '';
         return this.status?.nodes.find(n => n.node === node)?.group ?? '';
+    }
+
+    /** It tests a user's program. */
+    get testsProgram(): boolean {
+        return this.run?.protocol.split('+')[0] === 'external';
+    }
+
+    /** What a lane is called in text and pictures. Commands take nameOf(). */
+    labelOf(node: number): string {
+        return this.labels.get(node) ?? this.nameOf(node);
     }
 
     nameOf(node: number): string {

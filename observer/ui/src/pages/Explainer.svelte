@@ -2,7 +2,7 @@
     import { onMount, untrack } from 'svelte';
     import type { Session } from '../model/session.svelte';
     import { forkOf, routeText, type Forking, type Route, type Spot } from '../model/route';
-    import { AnswerState, BeatPhase } from '../wire/gen/lab_pb';
+    import { AnswerState, BeatPhase, CheckResult } from '../wire/gen/lab_pb';
     import { Fold } from '../model/fold';
     import { copyLine } from '../model/copy';
     import type { Happening } from '../model/happening';
@@ -202,6 +202,21 @@
         if (inTab && session.run && !session.recorded) noteShown(session.ended || session.lab?.task ? undefined : session.run, walking);
     });
 
+    /* A test of the user's program is checked from its recording, which opens when the test ends. */
+    $effect(() => {
+        const name = session.status?.recording.split('/').pop() ?? '';
+        const ownName = session.run !== undefined && name.includes(session.run.name); // `--record` writes to another folder.
+        if (session.ended && session.testsProgram && !session.recorded && ownName) location.hash = routeText({ page: 'recording', name });
+    });
+    const evidence = $derived(session.testsProgram ? session.judgement?.checks.find(c => c.result === CheckResult.CHECK_REFUTED)?.events[0] : undefined);
+    $effect(() => {
+        if (spotted && evidence && !untrack(() => session.selected ?? ('at' in route || 'event' in route))) untrack(() => showEvidence(Number(evidence)));
+    });
+    function showEvidence(ordinal: number): void {
+        jump(ordinal);
+        void session.peek(ordinal).then(h => h && looking.goTo(h.ns));
+    }
+
     /* The address of a recording says where one looks, so that it can be passed on: it has no token. */
     let spotted = $state(false);
     async function toSpot(): Promise<void> {
@@ -265,6 +280,7 @@
 
     const stageName = $derived(session.lab?.stage || session.lab?.name || other?.lab?.stage || other?.lab?.name || '');
     const nodes = $derived(session.status?.nodes ?? []);
+    const cuttable = $derived(session.testsProgram ? nodes.slice(0, -2) : nodes); // Partitions spare a program's clients and services.
     const lanes = $derived(session.lanes);
     const folded = $derived(staged.at(looking.at, looking.live && !looking.recorded));
     const holdingHere = $derived.by(() => {
@@ -277,7 +293,7 @@
     const its = $derived(session.recorded ? stateAt(session.story, looking.at) : session.labState);
     const leads = $derived(session.selected && inspected === session ? ledTo(sceneHere(), session.selected.happening.ordinal) : []);
     const open = $derived(its?.exercises.findIndex(e => e.state === AnswerState.ANSWER_OPEN) ?? -1);
-    const controls = $derived(session.lab?.task ? [...session.lab.controls, paceControl] : session.lab?.controls ?? sandboxControls(session.run?.protocol ?? '', session.protocols, session.labs, nodes, session.run?.simulated));
+    const controls = $derived(session.lab?.task ? [...session.lab.controls, paceControl] : session.lab?.controls ?? sandboxControls(session.run?.protocol ?? '', session.protocols, session.labs, nodes, session.run?.simulated).filter(c => c.kind !== 'pace' || !session.testsProgram || session.run?.simulated));
     const commands = $derived(session.recorded ? [] : commandsFor(controls, session.nameOf(target), nodes.find(n => n.node === target)?.state ?? ''));
     const probe = $derived(session.recorded || session.lab?.task?.kind === 'tune' ? undefined : (line: string): void => void session.act(line));
     const linkFaults = $derived([...nodes.flatMap(n => n.faults), ...(session.status?.links ?? [])]);
@@ -418,7 +434,7 @@
         event.preventDefault();
     }
     function cut(pairs: Pair[]): void {
-        for (const line of cutLines(pairs, n => session.nameOf(n))) void session.act(line);
+        for (const line of cutLines(pairs.filter(([, higher]) => !session.testsProgram || higher <= cuttable.length), n => session.nameOf(n))) void session.act(line);
     }
     function toInspector(event: MouseEvent): void {
         event.preventDefault();
@@ -445,7 +461,7 @@
 {:else if walking}
     <Walk {session} {walker} {staged} {deeds} onopen={openInstrument} onagain={() => void again()} ontry={tryIt} {onguide} />
 {:else}
-    {#snippet judged()}<Judged judgement={session.judgement} trouble={session.unjudged} onjump={jump} />{/snippet}
+    {#snippet judged()}<Judged judgement={session.judgement} trouble={session.unjudged} onjump={session.testsProgram ? showEvidence : jump} />{/snippet}
     <div class="app" class:nolab={!session.lab && !session.recorded} class:phone class:forked={other}>
         {#if session.run.forked && parts}
             {@const of = session.run.forked}
@@ -477,7 +493,7 @@
                 {@const View = staged.view}
                 <View state={folded} at={looking.at} live={looking.live} {target} nameOf={n => session.nameOf(n)} onjump={jump} onpick={pick} act={session.lab?.task ? undefined : probe} {probe} future={forkable ? future : undefined} />
             {/if}
-            {#if looking.cutting}<CutMap {nodes} faults={linkFaults} nameOf={n => session.nameOf(n)} onact={line => void session.act(line)} onclose={() => (looking.cutting = false)} />{/if}
+            {#if looking.cutting}<CutMap nodes={cuttable} labelOf={n => session.labelOf(n)} faults={linkFaults} nameOf={n => session.nameOf(n)} onact={line => void session.act(line)} onclose={() => (looking.cutting = false)} />{/if}
         </main>
         <div class="timebox">
             <Timeline {session} {looking} {paper} {lanes} held={heldHere} upright={phone} {parts} curveName={staged.curves?.name ?? ''} curveTurn={staged.turn}
@@ -486,7 +502,7 @@
         {#if session.recorded}
             <section class="ctl" aria-label="Cluster controls"><p class="qq">This is a recording of {session.run.name}. You can inspect it, but you cannot change it.{#if session.carried && session.lab}{' '}To start a live run, use <code>orrery run {session.lab.name}</code>.{/if}{session.status?.trouble ? ` ${leftOff(session.status.trouble) ?? session.status.trouble}.` : ''}</p></section>
         {:else}
-            <Controls {nodes} {controls} {target} pace={session.status?.pace ?? 1} settings={{ ...session.usual, ...session.settings }} onact={line => void session.act(line)} ontarget={node => (target = node)} {drawer} narrow={column} wraps={session.lab?.task !== undefined} ondrawer={() => (drawer = !drawer)}>
+            <Controls {nodes} {controls} {target} labels={session.labels} pace={session.status?.pace ?? 1} settings={{ ...session.usual, ...session.settings }} onact={line => void session.act(line)} ontarget={node => (target = node)} {drawer} narrow={column} wraps={session.lab?.task !== undefined} ondrawer={() => (drawer = !drawer)}>
                 {#snippet stepping(onhover)}
                     <button class="b" type="button" title={`Type a command: ${keys.label('type')}`} aria-label="Type a command" aria-expanded={typing} onclick={() => (typing = !typing)}><Icon name="type" /><span>Command</span></button>
                     {#if holdingNow.offered}<Stepping holding={holdingHere} current={holdingNow} kinds={session.messageKinds(holdingNow.types)} simulated={session.run?.simulated ?? false} now={looking.at} live={looking.live} untold={looking.live ? Math.max(0, (session.status?.held ?? 0) - holdingHere.messages.length) : 0}

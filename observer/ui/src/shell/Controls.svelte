@@ -10,9 +10,10 @@
     import Key from './Key.svelte';
     import Slider from './Slider.svelte';
 
-    let { nodes, controls, target, pace, settings, drawer, narrow, wraps = false, onact, ontarget, ondrawer, stepping }: {
+    let { nodes, controls, target, pace, settings, drawer, narrow, wraps = false, labels, onact, ontarget, ondrawer, stepping }: {
         nodes: NodeStatus[]; controls: Control[]; target: number; pace: number; settings: Record<string, string>; drawer: boolean; narrow: boolean;
         wraps?: boolean; // no control is left behind "More"
+        labels?: ReadonlyMap<number, string>; // other names of the nodes
         onact: (line: string) => void; ontarget: (node: number) => void; ondrawer: () => void;
         stepping?: Snippet<[(line: string) => void]>; // told what line is under the pointer
     } = $props();
@@ -38,7 +39,7 @@
     <span class="deeds">
         <label class="who"><span class="sr">Target node</span>
             <select value={target} onchange={e => ontarget(Number(e.currentTarget.value))} title="Press 1 to 9 to select a node">
-                {#each nodes as n (n.node)}<option value={n.node}>{n.name || `n${n.node}`}</option>{/each}
+                {#each nodes as n (n.node)}<option value={n.node}>{nameOf(n)}{labels?.has(n.node) ? ` (${labels.get(n.node) ?? ''})` : ''}</option>{/each}
             </select>
         </label>
         {#each buttons as c (c.verb)}

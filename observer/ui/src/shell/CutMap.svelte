@@ -6,8 +6,8 @@
     import { distance } from '../timeline/geometry';
     import Icon from './Icon.svelte';
 
-    let { nodes, faults, nameOf, onact, onclose }: {
-        nodes: NodeStatus[]; faults: readonly string[]; nameOf: (node: number) => string; onact: (line: string) => void; onclose: () => void;
+    let { nodes, faults, nameOf, labelOf = nameOf, onact, onclose }: {
+        nodes: NodeStatus[]; faults: readonly string[]; nameOf: (node: number) => string; labelOf?: (node: number) => string; onact: (line: string) => void; onclose: () => void;
     } = $props();
     const [width, height] = [640, 400];
     const nodesMost = 24;
@@ -78,7 +78,7 @@
             {#if cut}<path class="xx" d={`M${(l.a.x + l.b.x) / 2 - 4} ${(l.a.y + l.b.y) / 2 - 4}l8 8m0-8l-8 8`} />{/if}
         {/each}
         {#each [...places] as [node, p] (node)}
-            <g class="cutnode" class:chosen={chosen === node} role="button" tabindex="0" aria-pressed={chosen === node} aria-label={`${nameOf(node)}: select two nodes to cut or heal the link between them`} onkeydown={e => key(e, node)}><circle cx={p.x} cy={p.y} r="17" /><text x={p.x} y={p.y + 4.5}>{nameOf(node).length > 5 ? `${nameOf(node).slice(0, 4)}…` : nameOf(node)}</text></g>
+            <g class="cutnode" class:chosen={chosen === node} role="button" tabindex="0" aria-pressed={chosen === node} aria-label={`${labelOf(node)}: select two nodes to cut or heal the link between them`} onkeydown={e => key(e, node)}><circle cx={p.x} cy={p.y} r="17" /><text x={p.x} y={p.y + 4.5}>{nameOf(node).length > 5 ? `${nameOf(node).slice(0, 4)}…` : nameOf(node)}</text></g>
         {/each}
         {#if path.length > 1}<polyline class="stroke" points={points(path)} />{/if}
     </svg>

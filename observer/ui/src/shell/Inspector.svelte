@@ -5,6 +5,7 @@
     import { duration, eventName, instant } from '../model/format';
     import { endsOf, fieldsOf, headline } from '../model/inspect';
     import { linkFigures, strokesOf } from '../model/link';
+    import { jsonFields } from '../model/program';
     import type { Scene } from '../timeline/scene';
     import { latencyWords } from '../timeline/tip';
     import { protoText } from '../model/text';
@@ -22,6 +23,7 @@
         ontab: (tab: Tab) => void; onjump: (ordinal: number) => void; oncopy: (line: string) => void;
     } = $props();
     const nameOf = (n: number): string => session.nameOf(n);
+    const labelOf = (n: number): string => session.labelOf(n);
     const chosen = $derived(session.selected);
     const own = $derived(chosen?.happening.message ? session.describe(chosen.happening.type) : undefined);
     const raw = $derived.by(() => {
@@ -30,15 +32,16 @@
         const inner = own && h.message ? `${h.type} {\n${protoText(own, h.message).replace(/^/gm, '  ')}\n}\n` : '';
         return inner + protoText(EventSchema, h.event);
     });
+    const json = $derived(chosen ? jsonFields(chosen.happening) : []);
     const ends = $derived(chosen ? endsOf(chosen.happening) : undefined);
     const shown = $derived(tab === 'link' && !ends ? 'event' : tab);
-    const link = $derived(ends ? `${nameOf(ends[0])} → ${nameOf(ends[1])}` : '');
+    const link = $derived(ends ? `${labelOf(ends[0])} → ${labelOf(ends[1])}` : '');
     const line = $derived(
         shown === 'event' && chosen ? `show ${eventName(chosen.happening.ordinal)} --causes`
         : shown === 'link' && ends ? `link ${nameOf(ends[0])} ${nameOf(ends[1])} --delay 100ms --one-way`
         : shown === 'node' && node ? `log ${node.name}` : '',
     );
-    const names = $derived({ event: 'Event', node: `Node ${node?.name ?? ''}`, link: `Link ${link}` });
+    const names = $derived({ event: 'Event', node: `Node ${node ? labelOf(node.node) : ''}`, link: `Link ${link}` });
     const tabs = $derived<Tab[]>(ends ? ['event', 'node', 'link'] : ['event', 'node']);
 
     function arrow(event: KeyboardEvent): void {
@@ -65,14 +68,18 @@
     <div class="body" role="tabpanel" tabindex="0" aria-labelledby={`tab-${shown}`}>
         {#if shown === 'event' && chosen}
             {@const h = chosen.happening}
-            <h2><span>{headline(h, nameOf)}</span> <span class="mono">{eventName(h.ordinal)}</span></h2>
-            <p class="lead">{h.node > 0 || h.body === 'operator' ? nameOf(h.node) : h.body === 'hole' || h.body === 'offset' ? 'reported by the observer' : session.run?.simulated ? 'reported by the simulator' : 'reported by the operating system'}, at {instant(h.ns)} s</p>
+            <h2><span>{headline(h, labelOf)}</span> <span class="mono">{eventName(h.ordinal)}</span></h2>
+            <p class="lead">{h.node > 0 || h.body === 'operator' ? labelOf(h.node) : h.body === 'hole' || h.body === 'offset' ? 'reported by the observer' : session.run?.simulated ? 'reported by the simulator' : 'reported by the operating system'}, at {instant(h.ns)} s</p>
+            {#each json as { name, text } (name)}
+                <p class="sub"><span>{name.charAt(0).toUpperCase() + name.slice(1)}</span><span>JSON</span></p>
+                {#await import('../stages/external/Tree.svelte') then { default: Tree }}<Tree {text} />{/await}
+            {/each}
             <Reasons {session} event={h.ordinal} {onjump} />
             <dl class="kv">
-                {#each fieldsOf(h, own, nameOf) as f (f.name)}<dt>{f.name}</dt><dd>{f.value}</dd>{/each}
+                {#each fieldsOf(h, own, labelOf).filter(f => !json.some(j => j.name === f.name)) as f (f.name)}<dt>{f.name}</dt><dd>{f.value}</dd>{/each}
                 {#if h.lamport}<dt>Lamport time</dt><dd>{h.lamport}</dd>{/if}
                 {#if h.node > 0}<dt>incarnation</dt><dd>{h.boot}</dd>{/if}
-                {#if h.cause || h.previous}<dt>caused by</dt><dd><EventLink id={h.cause || h.previous} {onjump} /> <span class="q">{chosen.because ? `${headline(chosen.because, nameOf)}, ${latencyWords(h.ns - chosen.because.ns, chosen.bound)} earlier` : h.cause ? 'the send event' : 'the previous event'}</span></dd>{/if}
+                {#if h.cause || h.previous}<dt>caused by</dt><dd><EventLink id={h.cause || h.previous} {onjump} /> <span class="q">{chosen.because ? `${headline(chosen.because, labelOf)}, ${latencyWords(h.ns - chosen.because.ns, chosen.bound)} earlier` : h.cause ? 'the send event' : 'the previous event'}</span></dd>{/if}
                 {#if leads.length > 0}<dt>leads to</dt><dd class="evs">{#each leads.slice(0, 5) as id (id)}<EventLink {id} {onjump} />{/each}{#if leads.length > 5}<span class="q">and {leads.length - 5} more</span>{/if}</dd>{/if}
                 {#if chosen.past || chosen.future}<dt>related events</dt><dd>{chosen.past} <span class="q">before,</span> {chosen.future} <span class="q">after</span></dd>{/if}
             </dl>

@@ -42,8 +42,8 @@ export class Staged {
         this.kinds = reducer.kinds;
         this.reducer = reducer;
         this.travel = new Travel(reducer, glance => this.fetch(reducer.kinds, glance), () => this.turn++, from);
-        // A lab's pictures show earlier messages and counts, which the nodes' views do not contain.
-        this.travel.readsWhole = session.recorded && session.lab !== undefined && (session.status?.newest ?? 0n) <= wholeRecordingMax;
+        // A lab's pictures show earlier messages and counts, which the nodes' views do not contain. Nor do they contain a program's log.
+        this.travel.readsWhole = session.recorded && (session.lab !== undefined || session.testsProgram) && (session.status?.newest ?? 0n) <= wholeRecordingMax;
         this.view = view.default;
         // A lab that was written for an earlier picture gets the explore view's drawing instead of a wrong one.
         this.picture = partsNamed(session.lab).every(part => picture?.parts.includes(part)) ? picture?.default : undefined;

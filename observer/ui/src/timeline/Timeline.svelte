@@ -74,7 +74,7 @@
     const height = $derived(upright ? 480 : heightFor(arranged.lanes.length, charged, tall * 0.4));
     const frame = $derived(frameOf(upright, { width, height, charge: charged, pinned: arranged.pinned, scroll }, arranged.lanes));
     const wide = $derived(upright ? width + scrollMost(frame) : width); // the canvas stays, and lanes pass under it: no browser draws one for thousands
-    const names = $derived(new Map([...nodeLanes.map((lane): [number, string] => [lane, session.nameOf(lane)]),
+    const names = $derived(new Map([...nodeLanes.map((lane): [number, string] => [lane, session.labelOf(lane)]),
         [clientsLane, 'clients'], ...connections.map((c): [number, string] => [c.lane, c.client === yourClient ? 'your client' : `client ${c.client}`])]));
     const roles = $derived(new Map([...nodeLanes.map((lane): [number, string] => [lane, session.roleOf(lane)]),
         ...connections.map((c): [number, string] => [c.lane, `on ${session.nameOf(c.node)}`])]));

@@ -16,7 +16,7 @@ const rules: [RegExp, Kind][] = [
     [/beat|ping|pong|alive|hello/, 'beat'],
     [/vote|prepare|ballot|elect|probe/, 'vote'],
     [/commit|abort|decide|assign|cancel|transfer|timeoutnow|order$/, 'control'],
-    [/append|entries|snapshot|page|state|sync|digest|delta|fetch/, 'data'],
+    [/gossip|replicate|append|entries|snapshot|page|state|sync|digest|delta|fetch/, 'data'],
 ];
 
 const known = new Map<string, Manner>();
@@ -27,8 +27,8 @@ export function mannerOf(name: string): Manner {
         const low = name.toLowerCase();
         manner = {
             kind: rules.find(([words]) => words.test(low))?.[1] ?? 'request',
-            reply: /reply|response|ack|result|granted|pong|^vote$|appended|received|answer|refused/.test(low),
-            refusal: /refus|reject|denied|nack/.test(low),
+            reply: /_ok$|^error$|reply|response|ack|result|granted|pong|^vote$|appended|received|answer|refused/.test(low),
+            refusal: /^error$|refus|reject|denied|nack/.test(low),
         };
         known.set(name, manner);
     }

@@ -1,0 +1,20 @@
+<!-- JSON text as a tree. Values that differ from `before` are marked. -->
+<script lang="ts">
+    import './external.css';
+    import { rowsOf } from './tree';
+
+    let { text, before = '' }: { text: string; before?: string } = $props();
+    const rows = $derived(rowsOf(text, before));
+</script>
+
+<ul class="jsontree">
+    {#each rows as row, i (i)}
+        <li style:--depth={Math.min(row.depth, 8)}>
+            {#if row.key}<span class="key">{row.key}</span>{/if}
+            <span
+                >{#each row.parts as part, j (j)}{#if part.changed}<mark class:removed={part.removed}>{part.text}</mark
+                        >{:else}{part.text}{/if}{/each}</span
+            >
+        </li>
+    {/each}
+</ul>

@@ -1,0 +1,6 @@
+import { stage } from '../stage';
+
+export default stage({
+    reducer: async () => (await import('./external')).external,
+    view: () => import('./External.svelte'),
+});
