@@ -78,9 +78,8 @@ static bool has_circle(struct transactions *t, enum anomaly a)
     return t->circles[a].n > 0;
 }
 
-static enum anomaly find_worst(struct transactions *t, enum consistency c)
+static enum anomaly find_up_to(struct transactions *t, enum anomaly mildest)
 {
-    enum anomaly mildest = levels[c].mildest;
     for (enum anomaly a = ANOMALY_GARBAGE; a < ANOMALY_G0 && a <= mildest; a++)
         if (t->versions.odd[a].count)
             return a;
@@ -101,6 +100,11 @@ static enum anomaly find_worst(struct transactions *t, enum consistency c)
     return ANOMALY_NONE;
 }
 
+static enum anomaly find_worst(struct transactions *t, enum consistency c)
+{
+    return find_up_to(t, levels[c].mildest);
+}
+
 static struct transactions *analyze(struct history *h)
 {
     if (!h->judged) {
@@ -115,12 +119,29 @@ bool transactions_use_lists(const struct history *h)
     return h->judged->versions.lists;
 }
 
-bool transactions_find_anomaly(struct history *h, enum consistency c, struct judgement *into)
+bool transactions_find_up_to(struct history *h, enum anomaly mildest, struct judgement *into)
 {
-    enum anomaly a = find_worst(analyze(h), c);
+    enum anomaly a = find_up_to(analyze(h), mildest);
     if (a != ANOMALY_NONE)
         transactions_refute(h->judged, a, into);
     return a != ANOMALY_NONE;
+}
+
+bool transactions_find_anomaly(struct history *h, enum consistency c, struct judgement *into)
+{
+    return transactions_find_up_to(h, levels[c].mildest, into);
+}
+
+bool transactions_find_cycle(struct history *h, struct way way, struct judgement *into)
+{
+    enum anomaly a = way.realtime ? ANOMALY_REALTIME : ANOMALY_PROCESS;
+    (void)has_circle(analyze(h), ANOMALY_G0); /* This builds the graph. */
+    struct transactions copy = *h->judged;    /* The original caches cycles of all edge kinds. */
+    circle_find(&copy.dependencies, way, &copy.circles[a]);
+    if (copy.circles[a].n)
+        transactions_refute(&copy, a, into);
+    free(copy.circles[a].steps);
+    return copy.circles[a].n > 0;
 }
 
 /* --- searches --- */

@@ -14,6 +14,11 @@ struct transactions {
     bool sought[ANOMALIES];
 };
 
+/* As transactions_find_anomaly(), for `mildest` and all worse anomalies. */
+bool transactions_find_up_to(struct history *h, enum anomaly mildest, struct judgement *into);
+/* The same for a cycle that includes process order or real-time order. */
+bool transactions_find_cycle(struct history *h, struct way way, struct judgement *into);
+
 /* transactions_words.c: the verdict with its example and the reasons. */
 void transactions_refute(const struct transactions *t, enum anomaly a, struct judgement *into);
 

@@ -58,3 +58,8 @@ uint32_t words_add(struct words *w, struct bytes b)
         grow(w);
     return w->n - 1;
 }
+
+uint32_t words_find(const struct words *w, struct bytes b)
+{
+    return w->table[slot(w, b)];
+}

@@ -14,6 +14,7 @@ struct words {
 
 void words_init(struct words *w);
 void words_free(struct words *w);
-uint32_t words_add(struct words *w, struct bytes b); /* From 1. */
+uint32_t words_add(struct words *w, struct bytes b);        /* From 1. */
+uint32_t words_find(const struct words *w, struct bytes b); /* 0 if it was never added. */
 
 #endif

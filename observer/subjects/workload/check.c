@@ -1,0 +1,534 @@
+/* The first pass over a run's events, and the report that follows from it. */
+#include "subjects/workload/check_internal.h"
+
+#include "base/must.h"
+#include "base/wire.h"
+#include "cluster/units.h"
+#include "external.pb-c.h"
+#include "subjects/workload/workload.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+enum {
+    TEXTS_MAX = 1 << 30,
+    ARENA_BYTES = 192 << 20, /* For the tree of the largest message. */
+    STDERR_LINES_MAX = 12,
+};
+
+/* A program may need this long after a fault to elect a leader or to catch up. */
+static const uint64_t settling_ns = 5 * NS_PER_S;
+
+const char *const workload_functions[FUNCTIONS] = {
+    "echo", "generate", "broadcast", "add",    "read",           "write",
+    "cas",  "send",     "poll",      "assign", "commit_offsets", "txn"};
+
+static const char *const workloads[] = {
+    "echo",       "unique-ids", "broadcast", "g-set",           "g-counter",
+    "pn-counter", "lin-kv",     "kafka",     "txn-list-append", "txn-rw-register"};
+
+/* By enum property_id. */
+static const struct invariant invariants[PROPERTIES + 1] = {
+    {"protocol", .asks = "the program keeps running and writes only valid messages"},
+    {"replies", .asks = "every reply answers a request and has the expected fields"},
+    {"echo", .of_silence = true, .asks = "every request gets its own payload back"},
+    {"unique", .asks = "no ID is returned twice"},
+    {"integrity", .of_silence = true, .asks = "reads return only values that clients added"},
+    {"delivery", .of_silence = true, .asks = "every acknowledged value reaches every node"},
+    {"sum", .of_silence = true, .asks = "every final read equals the sum of the additions"},
+    {"convergence", .asks = "all final reads return the same value"},
+    {"linearizable", .of_silence = true, .asks = "each key behaves like a single register"},
+    {"error-codes", .of_silence = true, .asks = "errors 20 and 22 agree with the key's value"},
+    {"isolation", .of_silence = true, .asks = "transactions satisfy the consistency model"},
+    {"log", .of_silence = true, .asks = "each record has one offset, and none is lost"},
+    {"polls", .asks = "a poll starts at the requested offset"},
+    {"committed-offsets", .of_silence = true, .asks = "nodes list the offsets that were committed"},
+    {"progress", .of_silence = true, .asks = "every kind of operation succeeds at least once"},
+    {"final-reads", .of_silence = true, .asks = "every node answers its final read"},
+    {"availability", .of_silence = true, .asks = "enough operations succeed"},
+    {"messages-per-op", .asks = "the nodes send fewer messages than the target"},
+    {"stable-latency", .asks = "values reach all nodes faster than the target"},
+    {"faults", .asks = "at least one fault coincides with a request"},
+};
+
+enum { OPERATION, PROGRESS, SETUP_FAILED, IGNORED, READY, MISTAKE };
+static const char *const traces[] = {"workload.Operation",
+                                     "workload.Progress",
+                                     "workload.SetupFailed",
+                                     "workload.Ignored",
+                                     "external.Ready",
+                                     "external.Mistake",
+                                     NULL};
+
+static void *begin(struct check *c)
+{
+    struct run *r = must_alloc(1, sizeof *r);
+    r->check = c;
+    return r;
+}
+
+static void release(void *judge)
+{
+    struct run *r = judge;
+    for (int i = 0; i < PROPERTIES; i++) {
+        buf_free(&r->properties[i].summary);
+        buf_free(&r->properties[i].explanation);
+    }
+    if (r->met)
+        arena_free(&r->arena);
+    set_free(r->set);
+    buf_free(&r->texts);
+    buf_free(&r->line);
+    buf_free(&r->results);
+    free(r->names);
+    free(r->models);
+    free(r->calls);
+    free(r->members);
+    free(r->crashes);
+    free(r);
+}
+
+/* --- settings --- */
+
+static Workload__Workload workload_named(const char *text)
+{
+    char name[32];
+    (void)snprintf(name, sizeof name, "%s", text ? text : "");
+    for (char *c = name; *c; c++)
+        *c = (char)(*c == '_' ? '-' : tolower((unsigned char)*c));
+    for (size_t i = 0; i < sizeof workloads / sizeof workloads[0]; i++)
+        if (strcmp(name, workloads[i]) == 0)
+            return (Workload__Workload)i;
+    return WORKLOAD__WORKLOAD__ECHO;
+}
+
+static bool flag(const Orrery__Instance *x, const char *key, bool otherwise)
+{
+    const char *text = instance_setting(x, key);
+    if (!text)
+        return otherwise;
+    return strchr("tTyY1", *text) || strcmp(text, "on") == 0;
+}
+
+static void take_settings(struct run *r, uint32_t lane, const Orrery__Instance *x)
+{
+    const char *names = instance_setting(x, "names");
+    const char *models = instance_setting(x, "consistency_models");
+    char why[200];
+    r->met = true;
+    r->workload = workload_named(instance_setting(x, "workload"));
+    r->names = must_copy(names && roster_accept(names, why, sizeof why) ? names : "");
+    r->models = must_copy(models && *models ? models : "strict-serializable");
+    r->roster = roster_of(lane - 1, r->names);
+    r->strict = flag(x, "strict", true);
+    r->expect_faults = flag(x, "expect_faults", false);
+    r->availability = instance_number(x, "availability", 0);
+    r->max_messages = instance_number(x, "max_msgs_per_op", 0);
+    r->max_median_ms = instance_number(x, "max_median_latency_ms", 0);
+    r->max_latency_ms = instance_number(x, "max_latency_ms", 0);
+    r->members = must_alloc(lane, sizeof *r->members);
+    arena_init(&r->arena, ARENA_BYTES);
+    if (r->workload == WORKLOAD__WORKLOAD__BROADCAST || r->workload == WORKLOAD__WORKLOAD__G_SET)
+        r->set = set_new();
+}
+
+/* --- faults --- */
+
+static bool links_are_faulty(const struct faults *f)
+{
+    for (uint32_t i = 0; i < f->nodes; i++)
+        for (size_t k = 0; k < f->links[i].n; k++)
+            if (f->links[i].rules[k].duplicate > 0 || f->links[i].rules[k].reorder > 0)
+                return true;
+    return !faults_carry(f, 0);
+}
+
+static void review_faults(struct run *r)
+{
+    bool faulty = links_are_faulty(&r->check->faults);
+    for (uint32_t node = 1; node <= r->roster.nodes; node++) {
+        const struct witness *w = check_witness(r->check, node);
+        struct member *m = &r->members[node];
+        bool down = !w->alive || w->paused || (w->boot > 1 && m->ready_boot != w->boot);
+        if (down || m->down_until == UINT64_MAX)
+            m->down_until = down ? UINT64_MAX : r->check->ordinal;
+        faulty |= down;
+    }
+    if (r->phase == WORKLOAD__PHASE__WAITING)
+        return;
+    if (r->faulty && !faulty)
+        r->calm_ns = r->check->now;
+    r->faulty = faulty;
+    r->any_fault |= faulty;
+    r->fault_met |= faulty && r->n_open > 0 && r->phase < WORKLOAD__PHASE__FINAL;
+}
+
+static void take_exit(struct run *r, const struct entry *e)
+{
+    if (r->n_crashes == r->crashes_cap) {
+        r->crashes_cap = 2 * r->crashes_cap + 16;
+        r->crashes = must_grow(r->crashes, r->n_crashes, r->crashes_cap, sizeof *r->crashes);
+    }
+    r->crashes[r->n_crashes++] = (struct crash){.node = (uint32_t)wire_number(e->head.payload, 1),
+                                                .boot = (uint32_t)wire_number(e->head.payload, 2),
+                                                .event = e->ordinal,
+                                                .ns = e->head.mono_ns};
+}
+
+static void take_outside(struct run *r, const struct entry *e)
+{
+    if (e->head.body == ORRERY__EVENT__BODY_EXIT)
+        take_exit(r, e);
+    else if (e->head.body == ORRERY__EVENT__BODY_OPERATOR)
+        edn_write_fault(r, phrase_text(wire_bytes(e->head.payload, 1)).text);
+    review_faults(r);
+}
+
+/* --- operations --- */
+
+static struct stored store(struct run *r, struct bytes text)
+{
+    if (r->texts.len + text.len > TEXTS_MAX) {
+        check_blind(r->check, &workload_checker,
+                    "the requests and replies exceed the limit of 1 GiB; use a shorter run");
+        return (struct stored){0};
+    }
+    struct stored s = {(uint32_t)r->texts.len, (uint32_t)text.len};
+    buf_append(&r->texts, text);
+    return s;
+}
+
+static void take_invoke(struct run *r, const struct entry *e, const Workload__Operation *m)
+{
+    enum function f = 0;
+    while (f < FUNCTIONS && strcmp(workload_functions[f], m->f) != 0)
+        f++;
+    if (m->id != (uint64_t)r->n_calls + 1 || f == FUNCTIONS || m->node < 1 ||
+        m->node > r->roster.nodes) {
+        check_blind(r->check, &workload_checker, "some operations are missing from the events");
+        return;
+    }
+    if (r->n_calls == r->calls_cap) {
+        r->calls_cap = 2 * r->calls_cap + 64;
+        r->calls = must_grow(r->calls, r->n_calls, r->calls_cap, sizeof *r->calls);
+    }
+    struct call *c = &r->calls[r->n_calls++];
+    *c = (struct call){.invoke_event = e->ordinal,
+                       .invoke_ns = e->head.mono_ns,
+                       .request = store(r, bytes_str(m->request)),
+                       .process = m->process,
+                       .node = m->node,
+                       .f = f,
+                       .final = m->final,
+                       .auxiliary = m->auxiliary};
+    r->n_open++;
+    r->fault_met |= !c->final && (r->faulty || check_witness(r->check, c->node)->boot > 1);
+    if (r->set)
+        set_invoke(r, r->n_calls - 1);
+    edn_write_operation(r, c, bytes_of(NULL, 0));
+}
+
+static void take_completion(struct run *r, const struct entry *e, const Workload__Operation *m)
+{
+    if (m->id < 1 || m->id > r->n_calls || r->calls[m->id - 1].complete_event ||
+        (unsigned)m->type > WORKLOAD__TYPE__INFO)
+        return;
+    struct call *c = &r->calls[m->id - 1];
+    struct bytes reply = bytes_of(m->reply.data, m->reply.len), kept = reply;
+    if ((r->set || m->type != WORKLOAD__TYPE__OK) && kept.len > (size_t)2 * SHOWN_BYTES_MAX)
+        kept.len = (size_t)2 * SHOWN_BYTES_MAX;
+    r->n_open--;
+    c->complete_event = e->ordinal;
+    c->complete_ns = e->head.mono_ns > c->invoke_ns ? e->head.mono_ns : c->invoke_ns;
+    c->type = m->type;
+    c->failure = m->failure;
+    c->error_code = m->error_code;
+    c->reply = store(r, kept);
+    c->error = store(r, bytes_str(m->error_text));
+    c->boot = check_witness(r->check, c->node)->boot;
+    c->node_down = r->members[c->node].down_until > c->invoke_event;
+    c->disturbed = r->faulty || (r->any_fault && r->calm_ns + settling_ns > c->invoke_ns);
+    if (r->set)
+        set_complete(r, (uint32_t)m->id - 1, reply);
+    edn_write_operation(r, c, reply);
+}
+
+/* --- mistakes --- */
+
+static void say_lines(struct property *p, const char *text, const char *indent)
+{
+    size_t lines = 0;
+    for (const char *c = text; *c; c++)
+        lines += *c == '\n' && c[1];
+    for (size_t n; *text; text += n + (text[n] != 0), lines--) {
+        char clean[600];
+        n = strcspn(text, "\n");
+        text_clean(clean, sizeof clean, bytes_of(text, n));
+        if (lines < STDERR_LINES_MAX)
+            property_say(p, "%s%s", indent, clean);
+    }
+}
+
+static void take_mistake(struct run *r, const struct entry *e, struct bytes body)
+{
+    static const char *const kinds[] = {"wrote a line that is not a JSON object",
+                                        "wrote output without a newline",
+                                        "sent a message with a missing or invalid field",
+                                        "sent a message with an extra top-level key",
+                                        "used an unknown name in a message",
+                                        "did not answer init",
+                                        "could not be started",
+                                        "exited",
+                                        "wrote a line that is too long",
+                                        "stopped reading its input",
+                                        "wrote too much output",
+                                        "wrote an invalid annotation to stderr"};
+    External__Mistake *m = external__mistake__unpack(NULL, body.len, body.base);
+    if (!m)
+        return;
+    const char *what =
+        (size_t)m->kind < sizeof kinds / sizeof kinds[0] ? kinds[m->kind] : "broke the protocol";
+    /* Under Maelstrom, stderr is a free log. */
+    struct property *p =
+        (m->kind == EXTERNAL__MISTAKE_KIND__BAD_ANNOTATION ? property_strict : property_fail)(
+            r, PROPERTY_PROTOCOL, "the program on %s %s", phrase_node(r, e->node).text, what);
+    say_lines(p, m->text, "");
+    say_lines(p, m->line, "  ");
+    property_show(p, e->ordinal);
+    external__mistake__free_unpacked(m, NULL);
+}
+
+static void take_setup_failure(struct run *r, const struct entry *e, struct bytes body)
+{
+    Workload__SetupFailed *m = workload__setup_failed__unpack(NULL, body.len, body.base);
+    if (!m)
+        return;
+    /* After a restart, another fault may explain a timeout. */
+    if (r->phase == WORKLOAD__PHASE__WAITING || m->failure != WORKLOAD__FAILURE__TIMEOUT) {
+        struct property *p =
+            property_fail(r, PROPERTY_REPLIES, "%s did not accept the topology request",
+                          phrase_node(r, m->node).text);
+        say_lines(p, m->why, "");
+        property_show(p, e->ordinal);
+    }
+    workload__setup_failed__free_unpacked(m, NULL);
+}
+
+static void take_ignored(struct run *r, const struct entry *e, struct bytes body)
+{
+    Workload__Ignored *m = workload__ignored__unpack(NULL, body.len, body.base);
+    if (!m)
+        return;
+    if (!m->late) {
+        struct property *p = property_strict(
+            r, PROPERTY_REPLIES, "%s sent a message to a client that answers no request",
+            phrase_node(r, m->node).text);
+        say_lines(p, m->why, "");
+        property_say(p, "  %s", phrase_text(bytes_of(m->body.data, m->body.len)).text);
+        property_show(p, e->ordinal);
+    }
+    workload__ignored__free_unpacked(m, NULL);
+}
+
+/* --- events --- */
+
+static void take_progress(struct run *r, const struct entry *e, struct bytes body)
+{
+    uint64_t phase = wire_number(body, 1);
+    if (phase <= r->phase || phase > WORKLOAD__PHASE__DONE)
+        return;
+    r->phase = (Workload__Phase)phase;
+    if (phase == WORKLOAD__PHASE__STARTED)
+        r->started_ns = e->head.mono_ns;
+    else if (phase == WORKLOAD__PHASE__RECOVERY)
+        r->recovery_ns = e->head.mono_ns;
+    else if (phase == WORKLOAD__PHASE__FINAL)
+        r->final_ns = e->head.mono_ns;
+    review_faults(r);
+}
+
+static void take_operation(struct run *r, const struct entry *e, struct bytes body)
+{
+    Workload__Operation *m = workload__operation__unpack(NULL, body.len, body.base);
+    if (!m)
+        return;
+    arena_clear(&r->arena);
+    (m->type == WORKLOAD__TYPE__INVOKE ? take_invoke : take_completion)(r, e, m);
+    workload__operation__free_unpacked(m, NULL);
+}
+
+static void take_message(struct run *r, const struct entry *e)
+{
+    struct message m;
+    if (!message_of(e, &m))
+        return;
+    uint32_t clients = roster_clients(&r->roster);
+    struct report_traffic *traffic =
+        m.from == clients || m.to == clients ? &r->report.clients : &r->report.servers;
+    if (e->head.body == ORRERY__EVENT__BODY_SEND)
+        traffic->sent++;
+    else
+        traffic->received++;
+    if (m.to == roster_services(&r->roster))
+        r->used_weak_store |=
+            bytes_equal(m.dest, bytes_str("seq-kv")) || bytes_equal(m.dest, bytes_str("lww-kv"));
+}
+
+static void entry(void *judge, const struct entry *e, int trace)
+{
+    struct run *r = judge;
+    if (r->phase == WORKLOAD__PHASE__DONE)
+        return;
+    if (!r->met && e->node && e->head.body == ORRERY__EVENT__BODY_START) {
+        const Orrery__Instance *x = witness_instance(check_witness(r->check, e->node), "workload");
+        if (x)
+            take_settings(r, e->node, x);
+    }
+    struct bytes body = trace >= 0 ? trace_body(e->head.payload) : bytes_of(NULL, 0);
+    if (trace == MISTAKE) /* A program may fail before the clients have started. */
+        take_mistake(r, e, body);
+    if (!r->met)
+        return;
+    if (e->node == 0) {
+        take_outside(r, e);
+    } else if (trace == OPERATION) {
+        take_operation(r, e, body);
+    } else if (trace == PROGRESS) {
+        take_progress(r, e, body);
+    } else if (trace == SETUP_FAILED) {
+        take_setup_failure(r, e, body);
+    } else if (trace == IGNORED) {
+        take_ignored(r, e, body);
+    } else if (trace == READY && e->node <= r->roster.nodes) {
+        r->members[e->node].ready_boot = e->boot;
+        review_faults(r);
+    } else {
+        take_message(r, e);
+    }
+}
+
+/* --- results --- */
+
+static void judge_workload(struct run *r)
+{
+    static void (*const judges[])(struct run *) = {
+        echo_judge,    ids_judge,       set_judge, set_judge,          counter_judge,
+        counter_judge, registers_judge, log_judge, transactions_check, transactions_check};
+    if (r->started_ns || r->n_calls)
+        judges[r->workload](r);
+    common_judge(r);
+}
+
+static const char *text_of(struct buf *b)
+{
+    buf_reserve(b, 1);
+    b->base[b->len] = 0;
+    return (const char *)b->base;
+}
+
+static void copy_events(const struct property *p, uint64_t *events, uint32_t *n)
+{
+    memcpy(events, p->events, sizeof p->events);
+    *n = p->n_events;
+}
+
+static void end(void *judge)
+{
+    struct run *r = judge;
+    if (r->met)
+        judge_workload(r);
+    for (int i = 0; i < PROPERTIES; i++) {
+        struct property *p = &r->properties[i];
+        if (!p->used)
+            continue;
+        struct finding *f = check_find(r->check, "workload", invariants[i].name);
+        f->verdict = p->verdict;
+        f->failed = p->verdict == VERDICT_REFUTED ? p->failed : 0;
+        f->judged = p->judged > f->failed ? p->judged : f->failed;
+        copy_events(p, f->events, &f->n_events);
+        (void)snprintf(f->sentence, sizeof f->sentence, "%s%s", p->warning ? "warning: " : "",
+                       text_of(&p->summary));
+        if (check_is_blind(r->check, &workload_checker) && invariants[i].of_silence)
+            f->verdict = VERDICT_NOTHING; /* The framework then makes it inconclusive. */
+    }
+}
+
+static struct finding *finding_of(const struct run *r, int property)
+{
+    for (uint32_t i = 0; i < r->check->n_findings; i++) {
+        struct finding *f = &r->check->findings[i];
+        if (strcmp(f->checker, "workload") == 0 &&
+            strcmp(f->invariant, invariants[property].name) == 0)
+            return f;
+    }
+    return NULL;
+}
+
+static void explain(void *judge, struct timeline *t)
+{
+    struct run *r = judge;
+    for (int i = 0; i < PROPERTIES && !r->explained; i++) {
+        struct property *p = &r->properties[i];
+        struct finding *f = finding_of(r, i);
+        if (!p->trace || !f || f->verdict != p->verdict)
+            continue;
+        arena_clear(&r->arena);
+        p->trace(r, p, t);
+        copy_events(p, f->events, &f->n_events);
+    }
+    r->explained = true;
+}
+
+/* The findings have the last word, because missing events can overturn a verdict. */
+static void list_property(struct run *r, int i, int rank)
+{
+    struct property *p = &r->properties[i];
+    const struct finding *f = finding_of(r, i);
+    if (!p->used || !f || r->report.n_properties == REPORT_PROPERTIES_MAX)
+        return;
+    bool stands = f->verdict == p->verdict, warning = stands && p->warning;
+    if (rank != (f->verdict == VERDICT_REFUTED   ? 0
+                 : warning                       ? 1
+                 : f->verdict == VERDICT_UNKNOWN ? 2
+                                                 : 3))
+        return;
+    struct report_property *into = &r->report.properties[r->report.n_properties++];
+    *into = (struct report_property){.name = invariants[i].name,
+                                     .verdict = f->verdict,
+                                     .warning = warning,
+                                     .summary = stands ? text_of(&p->summary) : f->sentence,
+                                     .explanation = stands ? text_of(&p->explanation) : ""};
+    if (stands)
+        copy_events(p, into->events, &into->n_events);
+}
+
+static const struct report *report(void *judge)
+{
+    struct run *r = judge;
+    r->report.workload = workloads[r->workload];
+    r->report.verdict = check_verdict(r->check);
+    r->report.n_properties = 0;
+    for (int rank = 0; rank < 4; rank++)
+        for (int i = 0; i < PROPERTIES; i++)
+            list_property(r, i, rank);
+    return &r->report;
+}
+
+static void write_results(void *judge, struct buf *into)
+{
+    (void)report(judge);
+    edn_write_results(judge, into);
+}
+
+const struct checker workload_checker = {
+    .invariants = invariants,
+    .traces = traces,
+    .begin = begin,
+    .entry = entry,
+    .end = end,
+    .free = release,
+    .explain = explain,
+    .report = report,
+    .write_results = write_results,
+};

@@ -1,0 +1,248 @@
+/* The statistics and the properties that every workload has. */
+#include "subjects/workload/check_internal.h"
+
+#include "base/must.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+enum { FEW_OPERATIONS = 10 };
+
+static void count(struct report_counts *into, const struct call *c)
+{
+    into->count++;
+    into->ok += call_ok(c);
+    into->fail += c->type == WORKLOAD__TYPE__FAIL;
+    into->info += !call_ok(c) && c->type != WORKLOAD__TYPE__FAIL;
+}
+
+static void take_statistics(struct run *r)
+{
+    struct report *s = &r->report;
+    struct report_counts by_f[FUNCTIONS] = {0};
+    uint64_t *ms = must_alloc(r->n_calls, sizeof *ms), n = 0;
+    for (uint32_t i = 0; i < r->n_calls; i++) {
+        const struct call *c = &r->calls[i];
+        if (c->auxiliary)
+            continue;
+        count(&s->total, c);
+        count(&by_f[c->f], c);
+        if (call_ok(c))
+            ms[n++] = (c->complete_ns - c->invoke_ns) / NS_PER_MS;
+    }
+    latencies_of(ms, n, &s->latencies);
+    free(ms);
+    for (int f = 0; f < FUNCTIONS && s->n_functions < REPORT_FUNCTIONS_MAX; f++) {
+        by_f[f].f = workload_functions[f];
+        if (by_f[f].count)
+            s->by_f[s->n_functions++] = by_f[f];
+    }
+    double operations = (double)s->total.count;
+    s->ok_fraction = s->total.count ? (double)s->total.ok / operations : 1;
+    s->all.sent = s->clients.sent + s->servers.sent;
+    s->all.received = s->clients.received + s->servers.received;
+    struct report_traffic *const traffic[] = {&s->all, &s->clients, &s->servers};
+    for (size_t i = 0; i < 3 && s->total.count; i++)
+        traffic[i]->per_operation = (double)traffic[i]->sent / operations;
+}
+
+static bool answered(const struct run *r, const struct call *c)
+{
+    return call_ok(c) || (r->workload == WORKLOAD__WORKLOAD__LIN_KV && call_rejected(c));
+}
+
+static void judge_replies(struct run *r)
+{
+    uint64_t replies = 0;
+    for (uint32_t i = 0; i < r->n_calls; i++) {
+        const struct call *c = &r->calls[i];
+        replies += c->complete_event && c->failure != WORKLOAD__FAILURE__TIMEOUT;
+        if (c->failure == WORKLOAD__FAILURE__MALFORMED_REPLY)
+            property_trace(property_strict(r, PROPERTY_REPLIES, "%s sent a malformed reply to %s",
+                                           phrase_node(r, c->node).text, workload_functions[c->f]),
+                           trace_request, c);
+    }
+    property_pass(r, PROPERTY_REPLIES, replies, "every reply had the expected fields");
+}
+
+/* Faults explain any failure. A few errors that invite a retry may just be bad luck. */
+static bool is_programs_fault(const struct call *c, uint64_t attempts)
+{
+    bool retryable = c->failure == WORKLOAD__FAILURE__ERROR_REPLY &&
+                     (c->error_code == 11 || c->error_code == 14 || c->error_code == 30);
+    return c->complete_event && !c->disturbed && !(retryable && attempts < FEW_OPERATIONS);
+}
+
+static void judge_function(struct run *r, enum function f)
+{
+    const struct call *example = NULL;
+    uint64_t attempts = 0;
+    bool auxiliary = true;
+    for (uint32_t i = 0; i < r->n_calls; i++) {
+        const struct call *c = &r->calls[i];
+        if (c->f != f)
+            continue;
+        if (answered(r, c))
+            return;
+        attempts++;
+        auxiliary &= c->auxiliary;
+        example = !example && is_programs_fault(c, attempts) ? c : example;
+    }
+    if (example)
+        property_trace((auxiliary && f != F_COMMIT ? property_strict : property_fail)(
+                           r, PROPERTY_PROGRESS, "no %s request succeeded in %s",
+                           workload_functions[f], counted(attempts, "attempt").text),
+                       trace_request, example);
+    else if (attempts && !auxiliary)
+        (void)property_settle(r, PROPERTY_PROGRESS, VERDICT_UNKNOWN,
+                              "no %s request succeeded, but faults or bad luck may explain that; "
+                              "try a longer run",
+                              workload_functions[f]);
+}
+
+static void judge_progress(struct run *r)
+{
+    for (enum function f = 0; f < FUNCTIONS; f++)
+        judge_function(r, f);
+    bool failed = r->properties[PROPERTY_PROTOCOL].verdict == VERDICT_REFUTED ||
+                  r->properties[PROPERTY_REPLIES].verdict == VERDICT_REFUTED;
+    if (r->n_calls == 0 && !failed && (r->strict || r->phase != WORKLOAD__PHASE__DONE))
+        (void)property_settle(r, PROPERTY_PROGRESS, VERDICT_UNKNOWN,
+                              "the run ended before the clients sent any request");
+    property_pass(r, PROPERTY_PROGRESS, r->n_calls,
+                  "every kind of operation succeeded at least once");
+}
+
+/* A node that a fault has stopped cannot answer, so its requests do not count. */
+static void judge_availability(struct run *r)
+{
+    const struct call *example = NULL;
+    uint64_t n = 0, good = 0, excused = 0;
+    for (uint32_t i = 0; i < r->n_calls; i++) {
+        const struct call *c = &r->calls[i];
+        if (c->auxiliary || !c->complete_event)
+            continue;
+        if (!answered(r, c) && c->node_down) {
+            excused++;
+            continue;
+        }
+        n++;
+        good += answered(r, c);
+        example = example || answered(r, c) ? example : c;
+    }
+    if (example && (double)good / (double)n < r->availability)
+        property_trace(property_fail(r, PROPERTY_AVAILABILITY,
+                                     "%" PRIu64 " of %s did not succeed, but %g%% must succeed",
+                                     n - good, counted(n, "request").text, 100 * r->availability),
+                       trace_request, example);
+    property_pass(r, PROPERTY_AVAILABILITY, n, "%" PRIu64 " of %s succeeded%s", good,
+                  counted(n, "request").text,
+                  excused ? ", not counting those to nodes that were down" : "");
+}
+
+static bool calm_before_final_reads(const struct run *r)
+{
+    return !r->faulty && r->calm_ns <= r->recovery_ns + (r->final_ns - r->recovery_ns) / 2;
+}
+
+bool final_reads_are_fair(struct run *r, enum property_id id)
+{
+    if (!r->final_ns || r->phase != WORKLOAD__PHASE__DONE)
+        (void)property_settle(r, id, VERDICT_UNKNOWN, "the run ended before the final reads");
+    else if (!calm_before_final_reads(r))
+        (void)property_settle(r, id, VERDICT_UNKNOWN,
+                              "a fault was still in effect shortly before the final reads, so the "
+                              "nodes had no time to catch up");
+    else
+        return true;
+    return false;
+}
+
+static void judge_final_reads(struct run *r)
+{
+    if (!r->final_ns || r->phase != WORKLOAD__PHASE__DONE || !calm_before_final_reads(r))
+        return;
+    bool *read = must_alloc(r->roster.nodes + 1, sizeof *read);
+    uint64_t nodes = 0;
+    for (uint32_t i = 0; i < r->n_calls; i++) {
+        const struct call *c = &r->calls[i];
+        if (c->final && !c->auxiliary && call_ok(c)) {
+            nodes += !read[c->node];
+            read[c->node] = true;
+        }
+    }
+    for (uint32_t i = 0; i < r->n_calls; i++) {
+        const struct call *c = &r->calls[i];
+        if (c->final && !c->auxiliary && !read[c->node])
+            property_trace(property_strict(r, PROPERTY_FINAL_READS,
+                                           "the final read on %s did not succeed, although all "
+                                           "faults had ended",
+                                           phrase_node(r, c->node).text),
+                           trace_request, c);
+    }
+    property_pass(r, PROPERTY_FINAL_READS, nodes, "%s answered the final read",
+                  counted(nodes, "node").text);
+    free(read);
+}
+
+static void judge_latency(struct run *r)
+{
+    const struct report_latencies *l = &r->report.stable_latencies;
+    bool median = r->max_median_ms > 0 && (double)l->median_ms >= r->max_median_ms;
+    if (l->n && (median || (r->max_latency_ms > 0 && (double)l->max_ms >= r->max_latency_ms)))
+        property_trace(
+            property_strict(r, PROPERTY_LATENCY,
+                            "the %s stable latency is %" PRIu64 " ms, but it must be below %g ms",
+                            median ? "median" : "maximum", median ? l->median_ms : l->max_ms,
+                            median ? r->max_median_ms : r->max_latency_ms),
+            set_trace_slowest, NULL);
+    property_pass(r, PROPERTY_LATENCY, l->n,
+                  "the median of %" PRIu64 " ms and the maximum of %" PRIu64 " ms meet the target",
+                  l->median_ms, l->max_ms);
+}
+
+static void judge_messages(struct run *r)
+{
+    double per_operation = r->report.servers.per_operation;
+    if (per_operation >= r->max_messages)
+        property_trace(property_strict(r, PROPERTY_MESSAGES,
+                                       "the nodes sent %.2f messages per operation, but they must "
+                                       "send fewer than %g",
+                                       per_operation, r->max_messages),
+                       trace_traffic, NULL);
+    property_pass(r, PROPERTY_MESSAGES, r->report.total.count,
+                  "the nodes sent %.2f messages per operation, which is below the target of %g",
+                  per_operation, r->max_messages);
+}
+
+static void judge_target(struct run *r, enum property_id id, void (*judge)(struct run *r))
+{
+    if (r->any_fault)
+        (void)property_settle(r, id, VERDICT_NOTHING,
+                              "the target applies only to runs without faults");
+    else
+        judge(r);
+}
+
+void common_judge(struct run *r)
+{
+    take_statistics(r);
+    property_pass(r, PROPERTY_PROTOCOL, r->report.all.sent,
+                  "the program kept running and wrote only valid messages");
+    judge_replies(r);
+    judge_progress(r);
+    judge_final_reads(r);
+    if (r->availability > 0)
+        judge_availability(r);
+    if (r->max_messages > 0)
+        judge_target(r, PROPERTY_MESSAGES, judge_messages);
+    if (r->set && (r->max_median_ms > 0 || r->max_latency_ms > 0))
+        judge_target(r, PROPERTY_LATENCY, judge_latency);
+    if (!r->expect_faults || !r->strict || r->n_calls == 0)
+        return;
+    if (!r->fault_met)
+        (void)property_settle(r, PROPERTY_FAULTS, VERDICT_UNKNOWN,
+                              "no fault coincided with a request, so fault tolerance was not "
+                              "tested; try a longer run or a higher rate");
+    property_pass(r, PROPERTY_FAULTS, 1, "requests were sent during or after faults");
+}

@@ -1,0 +1,239 @@
+/* The first pass over the events collects the clients' operations and the faults, and decides each
+ * property. It keeps no messages. If a property fails, a second pass over the timeline follows the
+ * few messages that explain the failure. */
+#ifndef ORRERY_SUBJECTS_WORKLOAD_CHECK_INTERNAL_H
+#define ORRERY_SUBJECTS_WORKLOAD_CHECK_INTERNAL_H
+
+#include "base/roster.h"
+#include "check/inner.h"
+#include "check/report.h"
+#include "codec/json.h"
+#include "history/consistency.h"
+#include "workload.pb-c.h"
+
+/* In the order of the report, which puts causes before their effects. */
+enum property_id {
+    PROPERTY_PROTOCOL,
+    PROPERTY_REPLIES,
+    PROPERTY_ECHO,
+    PROPERTY_UNIQUE,
+    PROPERTY_INTEGRITY,
+    PROPERTY_DELIVERY,
+    PROPERTY_SUM,
+    PROPERTY_CONVERGENCE,
+    PROPERTY_LINEARIZABLE,
+    PROPERTY_ERROR_CODES,
+    PROPERTY_ISOLATION,
+    PROPERTY_LOG,
+    PROPERTY_POLLS,
+    PROPERTY_OFFSETS,
+    PROPERTY_PROGRESS,
+    PROPERTY_FINAL_READS,
+    PROPERTY_AVAILABILITY,
+    PROPERTY_MESSAGES,
+    PROPERTY_LATENCY,
+    PROPERTY_FAULTS,
+    PROPERTIES,
+};
+
+enum function {
+    F_ECHO,
+    F_GENERATE,
+    F_BROADCAST,
+    F_ADD,
+    F_READ,
+    F_WRITE,
+    F_CAS,
+    F_SEND,
+    F_POLL,
+    F_ASSIGN,
+    F_COMMIT,
+    F_TXN,
+    FUNCTIONS,
+};
+extern const char *const workload_functions[FUNCTIONS];
+
+enum { CODE_NO_KEY = 20, CODE_PRECONDITION = 22, SHOWN_BYTES_MAX = 80 };
+
+/* A range of run.texts. */
+struct stored {
+    uint32_t at, len;
+};
+
+/* A client's operation. */
+struct call {
+    uint64_t invoke_event, complete_event; /* The latter is 0 while the operation is open. */
+    uint64_t invoke_ns, complete_ns;
+    int64_t error_code;
+    struct stored request, reply, error; /* Only the beginning of a set's read is kept. */
+    uint32_t process, node, boot;
+    enum function f;
+    Workload__Type type;
+    Workload__Failure failure;
+    bool final, auxiliary;
+    bool node_down; /* Its node was down, paused or starting while it was open. */
+    bool disturbed; /* Some fault was in effect while it was open, or shortly before. */
+};
+
+struct run;
+
+struct property {
+    bool used, warning;
+    enum verdict verdict;
+    uint64_t judged, failed;
+    struct buf summary, explanation;
+    uint64_t events[FINDING_EVENTS_MAX];
+    uint32_t n_events;
+    /* Adds the cause to the explanation in the second pass. May be NULL. */
+    void (*trace)(struct run *r, struct property *p, struct timeline *t);
+    const struct call *subject; /* The operation that `trace` starts from. */
+};
+
+/* The end of a node's process. */
+struct crash {
+    uint32_t node, boot;
+    uint64_t event, ns;
+};
+
+struct member {
+    uint32_t ready_boot; /* The incarnation that last answered init. */
+    uint64_t down_until; /* The last event at which it was down; UINT64_MAX while it is. */
+};
+
+struct run {
+    struct check *check;
+    bool met, explained, strict, expect_faults, used_weak_store;
+    Workload__Workload workload;
+    char *names, *models;
+    struct roster roster;
+    double availability, max_messages, max_median_ms, max_latency_ms;
+
+    Workload__Phase phase;
+    uint64_t started_ns, recovery_ns, final_ns;
+    struct call *calls; /* By Operation.id - 1. */
+    uint32_t n_calls, calls_cap, n_open;
+    struct buf texts;
+    struct arena arena;
+    struct buf line;
+    uint64_t n_lines;
+
+    struct member *members; /* By lane, for the nodes that run the program. */
+    struct crash *crashes;
+    uint32_t n_crashes, crashes_cap;
+    bool faulty, any_fault, fault_met;
+    uint64_t calm_ns; /* When the last fault ended. */
+
+    struct set_check *set;
+    struct property properties[PROPERTIES];
+    struct report report;
+    struct buf results; /* The workload's own entries in results.edn. */
+};
+
+/* A short text that can be passed to printf without a buffer of its own. */
+struct phrase {
+    char text[2 * SHOWN_BYTES_MAX];
+};
+
+#define PRINTF_LIKE(at) __attribute__((format(printf, at, (at) + 1)))
+
+/* check_text.c. A property keeps its first failure. The functions that report one return NULL if
+ * there already was one, and the functions that add to a property ignore NULL. */
+struct property *property_fail(struct run *r, enum property_id id, const char *format, ...)
+    PRINTF_LIKE(3);
+/* A failure in a strict run, and otherwise a warning. */
+struct property *property_strict(struct run *r, enum property_id id, const char *format, ...)
+    PRINTF_LIKE(3);
+struct property *property_warn(struct run *r, enum property_id id, const char *format, ...)
+    PRINTF_LIKE(3);
+/* Sets a verdict other than a failure, unless the property already has a result. */
+struct property *property_settle(struct run *r, enum property_id id, enum verdict verdict,
+                                 const char *format, ...) PRINTF_LIKE(4);
+/* Passes if `judged` cases were checked, and reports that there was nothing to check otherwise. */
+void property_pass(struct run *r, enum property_id id, uint64_t judged, const char *format, ...)
+    PRINTF_LIKE(4);
+void property_say(struct property *p, const char *format, ...) PRINTF_LIKE(2); /* One line. */
+void property_show(struct property *p, uint64_t event);
+void property_trace(struct property *p,
+                    void (*trace)(struct run *r, struct property *p, struct timeline *t),
+                    const struct call *subject);
+
+struct phrase phrase_node(const struct run *r, uint32_t lane);
+struct phrase phrase_nodes(const struct run *r, const bool *by_lane); /* "n1, n2 and n4" */
+struct phrase phrase_time(uint64_t ns);
+struct phrase phrase_times(uint64_t n);    /* "once", "twice", "3 times" */
+struct phrase phrase_text(struct bytes b); /* Shortened, and without control characters. */
+struct phrase phrase_json(const struct json *value);
+struct phrase phrase_request(struct run *r, const struct call *c); /* "write key 3 = 4" */
+struct phrase phrase_result(struct run *r, const struct call *c);
+
+struct bytes run_text(const struct run *r, struct stored s);
+/* The tree is valid until r->arena is cleared. NULL if the text is not JSON. */
+const struct json *run_parse(struct run *r, struct stored s);
+void run_figure(struct run *r, const char *name, int64_t value);
+/* The first end of this node's process between two events, or NULL. */
+const struct crash *run_crash(const struct run *r, uint32_t node, uint64_t after, uint64_t before);
+const struct call *run_call_at(const struct run *r, uint64_t invoke_event); /* May be NULL. */
+void latencies_of(uint64_t *ms, uint64_t n, struct report_latencies *into); /* Sorts `ms`. */
+
+static inline bool call_ok(const struct call *c)
+{
+    return c->type == WORKLOAD__TYPE__OK;
+}
+
+/* Whether a store answered with error 20 or 22, which is a result like any other. */
+static inline bool call_rejected(const struct call *c)
+{
+    return c->type == WORKLOAD__TYPE__FAIL && c->failure == WORKLOAD__FAILURE__ERROR_REPLY &&
+           (((c->f == F_READ || c->f == F_CAS) && c->error_code == CODE_NO_KEY) ||
+            (c->f == F_CAS && c->error_code == CODE_PRECONDITION));
+}
+
+/* check_common.c: the statistics and the properties of every workload. */
+void common_judge(struct run *r);
+/* Whether the final reads followed a period without faults. If not, `id` becomes inconclusive. */
+bool final_reads_are_fair(struct run *r, enum property_id id);
+
+/* The workloads' own properties. */
+void echo_judge(struct run *r);
+void ids_judge(struct run *r);
+void counter_judge(struct run *r);
+void registers_judge(struct run *r);
+void transactions_check(struct run *r);
+void log_judge(struct run *r);
+struct set_check *set_new(void);
+void set_free(struct set_check *s);
+void set_invoke(struct run *r, uint32_t call);
+void set_complete(struct run *r, uint32_t call, struct bytes reply);
+void set_judge(struct run *r);
+void set_trace_slowest(struct run *r, struct property *p, struct timeline *t);
+
+/* check_store.c: histories for the checkers in observer/history. */
+uint32_t word_of(struct words *words, const struct json *value); /* Null is VALUE_ABSENT. */
+struct operation *operation_of(struct history *h, const struct call *c, uint32_t actions);
+void show_example(struct run *r, struct property *p, const struct history *h,
+                  const struct judgement *j);
+
+/* check_trail.c and check_cause.c: the second pass. */
+struct message {
+    uint32_t from, to; /* Lanes. */
+    struct bytes src, dest, type, body;
+};
+bool message_of(const struct entry *e, struct message *into); /* Of a send or a receive. */
+/* Explains why a node in `lacking` (by lane) did not return the value that `add` added. */
+void trail_lost(struct run *r, struct property *p, struct timeline *t, const struct call *add,
+                struct bytes value, const bool *lacking);
+/* Describes the path of the value to the node of the read p->subject. */
+void trail_slow(struct run *r, struct property *p, struct timeline *t, const struct call *add,
+                struct bytes value);
+void trace_request(struct run *r, struct property *p, struct timeline *t);
+void trace_counter(struct run *r, struct property *p, struct timeline *t);
+void trace_traffic(struct run *r, struct property *p, struct timeline *t);
+
+/* check_edn.c */
+void edn_write_operation(struct run *r, const struct call *c, struct bytes reply);
+void edn_write_fault(struct run *r, const char *command);
+void edn_write_results(const struct run *r, struct buf *into);
+void edn_put(const struct json *value, struct buf *into);
+void edn_put_latencies(const struct report_latencies *l, struct buf *into);
+
+#endif

@@ -1,0 +1,444 @@
+/* The kafka workload. history/delivery.h checks the records. The requested offsets, the final polls
+ * and the committed offsets are checked here, because a history does not contain them. */
+#include "subjects/workload/check_internal.h"
+
+#include "base/must.h"
+#include "history/delivery.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+enum { COMMITS_SEARCHED_MAX = 1024 };
+
+struct record {
+    uint32_t key;
+    int64_t offset;
+    const struct call *call; /* That sent or first returned it. */
+};
+
+struct commit {
+    const struct call *call;
+    int64_t offset;
+    int64_t highest;   /* Among this commit and the earlier ones to its key. */
+    uint32_t previous; /* To the same key, as an index + 1. */
+};
+
+struct logs {
+    struct run *r;
+    struct history h;
+    struct record *records; /* Sorted by key and offset once all are known. */
+    size_t n_records, records_cap;
+    struct words places; /* The key and offset of each record. */
+    struct commit *commits;
+    uint32_t n_commits, commits_cap;
+    uint32_t *last_commit; /* By key, as an index + 1. */
+};
+
+static const struct json *members(const struct json *body, const char *name)
+{
+    const struct json *object = json_get(body, name);
+    return json_is(object, JSON_OBJECT) ? object->first : NULL;
+}
+
+static const struct json *elements(const struct json *array)
+{
+    return json_is(array, JSON_ARRAY) ? array->first : NULL;
+}
+
+static const struct json *member(const struct json *first, struct bytes key)
+{
+    while (first && !bytes_equal(first->key, key))
+        first = first->next;
+    return first;
+}
+
+static struct phrase key_of(const struct logs *l, uint32_t key)
+{
+    return phrase_text(l->h.keys.all[key]);
+}
+
+/* --- records --- */
+
+static void add_logged(struct logs *l, const struct call *c, struct logged one)
+{
+    struct history *h = &l->h;
+    if (h->n_logged == h->logged_cap) {
+        h->logged_cap = 2 * h->logged_cap + 64;
+        h->logged = must_grow(h->logged, h->n_logged, h->logged_cap, sizeof *h->logged);
+    }
+    h->logged[h->n_logged++] = one;
+    const int64_t place[] = {one.key, one.offset};
+    if (one.offset == OFFSET_UNKNOWN ||
+        words_add(&l->places, bytes_of(place, sizeof place)) <= l->n_records)
+        return;
+    if (l->n_records == l->records_cap) {
+        l->records_cap = 2 * l->records_cap + 64;
+        l->records = must_grow(l->records, l->n_records, l->records_cap, sizeof *l->records);
+    }
+    l->records[l->n_records++] = (struct record){one.key, one.offset, c};
+}
+
+static void add_action(struct logs *l, const struct call *c, enum action_kind kind, size_t from)
+{
+    struct operation *o = operation_of(&l->h, c, 1);
+    o->actions[0] = (struct action){
+        .kind = kind, .by = (int64_t)from, .number = (int64_t)(l->h.n_logged - from)};
+    operation_settle(o);
+}
+
+static void take_send(struct logs *l, const struct call *c)
+{
+    const struct json *m = run_parse(l->r, c->request), *key = json_get(m, "key");
+    if (!key)
+        return;
+    struct logged one = {words_add(&l->h.keys, key->text),
+                         word_of(&l->h.datatype.words, json_get(m, "msg")), OFFSET_UNKNOWN};
+    if (call_ok(c))
+        (void)json_int(json_get(run_parse(l->r, c->reply), "offset"), &one.offset);
+    add_logged(l, c, one);
+    add_action(l, c, ACTION_SEND, l->h.n_logged - 1);
+}
+
+static void take_poll(struct logs *l, const struct call *c)
+{
+    size_t from = l->h.n_logged;
+    add_action(l, c, ACTION_REWIND, from); /* Each poll names its own starting offsets. */
+    for (const struct json *k = members(run_parse(l->r, c->reply), "msgs"); k; k = k->next)
+        for (const struct json *pair = elements(k); pair; pair = pair->next) {
+            const struct json *offset = elements(pair), *msg = offset ? offset->next : NULL;
+            struct logged one = {.key = words_add(&l->h.keys, k->key)};
+            if (!msg || !json_int(offset, &one.offset))
+                continue;
+            one.value = msg->type == JSON_NULL ? words_add(&l->h.datatype.words, msg->raw)
+                                               : word_of(&l->h.datatype.words, msg);
+            add_logged(l, c, one);
+        }
+    add_action(l, c, ACTION_POLL, from);
+}
+
+static int by_place(const void *a, const void *b)
+{
+    const struct record *x = a, *y = b;
+    if (x->key != y->key)
+        return x->key < y->key ? -1 : 1;
+    return (x->offset > y->offset) - (x->offset < y->offset);
+}
+
+/* The key's first record at or after an offset, or NULL. */
+static const struct record *record_from(const struct logs *l, uint32_t key, int64_t offset)
+{
+    const struct record wanted = {.key = key, .offset = offset};
+    size_t low = 0, high = l->n_records;
+    while (low < high) {
+        size_t middle = low + (high - low) / 2;
+        if (by_place(&l->records[middle], &wanted) < 0)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return low < l->n_records && l->records[low].key == key ? &l->records[low] : NULL;
+}
+
+static void judge_records(struct logs *l)
+{
+    struct delivery all[DELIVERIES + BREACHES];
+    uint32_t n = delivery_judge(&l->h, all), worst = n;
+    for (uint32_t i = 0; i < n; i++) /* Two records at one offset cause most other anomalies. */
+        if (all[i].judgement.verdict == VERDICT_REFUTED &&
+            (worst == n || strcmp(all[i].promise, "readers") == 0))
+            worst = i;
+    if (worst < n) {
+        const struct judgement *j = &all[worst].judgement;
+        struct property *p = property_fail(l->r, PROPERTY_LOG, "the logs are inconsistent");
+        property_say(p, "The checker found this anomaly: %s.", j->sentence);
+        show_example(l->r, p, &l->h, j);
+    }
+    buf_printf(&l->r->results, "\n            :error-types [");
+    for (uint32_t i = 0, listed = 0; i < n; i++) {
+        if (all[i].judgement.verdict == VERDICT_REFUTED)
+            buf_printf(&l->r->results, "%s:%s", listed++ ? " " : "", all[i].judgement.anomaly);
+        judgement_free(&all[i].judgement);
+    }
+    buf_printf(&l->r->results, "],");
+    property_pass(l->r, PROPERTY_LOG, l->n_records,
+                  "no record was lost, duplicated or reordered (%s)",
+                  counted(l->n_records, "record").text);
+}
+
+/* --- polls --- */
+
+static void judge_start(struct logs *l, const struct call *c, uint32_t key, int64_t asked,
+                        int64_t first)
+{
+    const struct record *due = record_from(l, key, asked);
+    if (first >= asked && (!due || due->offset >= first))
+        return;
+    struct run *r = l->r;
+    struct property *p = property_fail(
+        r, PROPERTY_POLLS, "a poll on %s %s", phrase_node(r, c->node).text,
+        first < asked ? "returned records before the requested offset" : "skipped a record");
+    property_say(p,
+                 "At %s, the client asked for key %s from offset %" PRId64
+                 ", but the reply started at offset %" PRId64 ".",
+                 phrase_time(c->invoke_ns).text, key_of(l, key).text, asked, first);
+    if (first > asked && due) {
+        property_say(p, "The key has a record at offset %" PRId64 ", which %s %s at %s.",
+                     due->offset, phrase_node(r, due->call->node).text,
+                     due->call->f == F_SEND ? "acknowledged" : "returned",
+                     phrase_time(due->call->complete_ns).text);
+        property_show(p, due->call->complete_event);
+    }
+    property_show(p, c->invoke_event);
+    property_trace(p, trace_request, c);
+}
+
+/* A worker stops polling when it gets nothing more, so any later record never reaches it. */
+static void judge_end(struct logs *l, const struct call *c, const struct json *asked, bool *polled)
+{
+    for (; asked; asked = asked->next) {
+        int64_t from = 0;
+        uint32_t key = words_find(&l->h.keys, asked->key);
+        const struct record *due = json_int(asked, &from) ? record_from(l, key, from) : NULL;
+        if (!due || due->call->f != F_SEND)
+            continue;
+        struct run *r = l->r;
+        /* Maelstrom is content if any node returns the record. */
+        struct property *p = (polled[due - l->records] ? property_strict : property_fail)(
+            r, PROPERTY_DELIVERY, "the final polls on %s did not return an acknowledged record",
+            phrase_node(r, c->node).text);
+        if (!p)
+            continue;
+        property_say(p,
+                     "%s acknowledged a record for key %s at offset %" PRId64 " at %s. At %s, a "
+                     "poll on %s from offset %" PRId64 " still returned nothing.",
+                     phrase_node(r, due->call->node).text, key_of(l, key).text, due->offset,
+                     phrase_time(due->call->complete_ns).text, phrase_time(c->complete_ns).text,
+                     phrase_node(r, c->node).text, from);
+        const struct crash *crash = run_crash(r, c->node, due->call->invoke_event, c->invoke_event);
+        if (crash)
+            property_say(p, "In between, %s went down at %s and restarted with empty memory.",
+                         phrase_node(r, c->node).text, phrase_time(crash->ns).text);
+        property_show(p, crash ? crash->event : 0);
+        property_show(p, due->call->complete_event);
+        property_trace(p, trace_request, c);
+    }
+}
+
+static bool *find_polled(const struct logs *l)
+{
+    bool *polled = must_alloc(l->n_records, sizeof *polled);
+    for (uint32_t i = 0; i < l->h.operations.n; i++) {
+        const struct action *a = &l->h.operations.all[i]->actions[0];
+        for (int64_t k = a->by; a->kind == ACTION_POLL && k < a->by + a->number; k++) {
+            const struct record *record = record_from(l, l->h.logged[k].key, l->h.logged[k].offset);
+            if (record)
+                polled[record - l->records] = true;
+        }
+    }
+    return polled;
+}
+
+/* Returns whether the poll returned any record. */
+static bool judge_poll(struct logs *l, const struct call *c, const struct json *asked)
+{
+    int64_t *from = must_alloc(c->final ? l->h.keys.n : 0, sizeof *from);
+    for (const struct json *k = asked; k && c->final; k = k->next) /* These name every key. */
+        (void)json_int(k, &from[words_find(&l->h.keys, k->key)]);
+    bool any = false;
+    for (const struct json *k = members(run_parse(l->r, c->reply), "msgs"); k; k = k->next) {
+        uint32_t key = words_find(&l->h.keys, k->key);
+        int64_t first, offset = c->final ? from[key] : 0;
+        if (!json_int(elements(elements(k)), &first))
+            continue;
+        any = true;
+        if (c->final || json_int(member(asked, k->key), &offset))
+            judge_start(l, c, key, offset, first);
+    }
+    free(from);
+    return any;
+}
+
+static void judge_polls(struct logs *l)
+{
+    struct run *r = l->r;
+    bool fair = final_reads_are_fair(r, PROPERTY_DELIVERY), *polled = find_polled(l);
+    bool *ended = must_alloc(r->roster.nodes + 1, sizeof *ended);
+    uint64_t polls = 0, unseen = 0;
+    for (uint32_t i = r->n_calls; i-- > 0;) {
+        const struct call *c = &r->calls[i];
+        if (c->f != F_POLL || !call_ok(c))
+            continue;
+        polls++;
+        arena_clear(&r->arena);
+        const struct json *asked = members(run_parse(r, c->request), "offsets");
+        if (!judge_poll(l, c, asked) && fair && c->final && !ended[c->node])
+            judge_end(l, c, asked, polled);
+        ended[c->node] |= c->final;
+    }
+    for (size_t i = 0; i < l->n_records; i++)
+        unseen += !polled[i];
+    if (unseen)
+        (void)property_settle(r, PROPERTY_DELIVERY, VERDICT_UNKNOWN,
+                              "the final polls ended before they had reached %s",
+                              counted(unseen, "acknowledged record").text);
+    run_figure(r, "record-count", (int64_t)l->n_records);
+    run_figure(r, "unseen-count", (int64_t)unseen);
+    property_pass(r, PROPERTY_DELIVERY, l->n_records, "polls returned every acknowledged record");
+    property_pass(r, PROPERTY_POLLS, polls, "every poll started at the requested offset");
+    free(polled);
+    free(ended);
+}
+
+/* --- committed offsets --- */
+
+static void take_commit(struct logs *l, const struct call *c)
+{
+    for (const struct json *k = members(run_parse(l->r, c->request), "offsets"); k; k = k->next) {
+        uint32_t key = words_find(&l->h.keys, k->key), previous = l->last_commit[key];
+        struct commit one = {.call = c, .previous = previous};
+        if (!key || !json_int(k, &one.offset))
+            continue;
+        one.highest = previous && l->commits[previous - 1].highest > one.offset
+                          ? l->commits[previous - 1].highest
+                          : one.offset;
+        if (l->n_commits == l->commits_cap) {
+            l->commits_cap = 2 * l->commits_cap + 64;
+            l->commits = must_grow(l->commits, l->n_commits, l->commits_cap, sizeof *l->commits);
+        }
+        l->commits[l->n_commits++] = one;
+        l->last_commit[key] = l->n_commits;
+    }
+}
+
+/* A consumer that starts at the listed offset must not skip a record that nobody has committed. */
+static void judge_too_high(struct logs *l, const struct call *c, uint32_t key, int64_t listed)
+{
+    const struct commit *last = l->last_commit[key] ? &l->commits[l->last_commit[key] - 1] : NULL;
+    if (last && last->highest >= listed)
+        return;
+    const struct record *skipped = record_from(l, key, last ? last->highest + 1 : 0);
+    if (!skipped || skipped->offset >= listed)
+        return;
+    struct property *p =
+        property_fail(l->r, PROPERTY_OFFSETS, "%s listed an offset that no client had committed",
+                      phrase_node(l->r, c->node).text);
+    property_say(p,
+                 "At %s, list_committed_offsets returned %" PRId64 " for key %s. A consumer that "
+                 "starts there never processes the record at offset %" PRId64 ".",
+                 phrase_time(c->complete_ns).text, listed, key_of(l, key).text, skipped->offset);
+    if (last)
+        property_say(p, "The highest committed offset was %" PRId64 ".", last->highest);
+    property_show(p, last ? last->call->complete_event : 0);
+    property_show(p, c->complete_event);
+}
+
+/* A node may keep the highest commit or the latest one, so a listed offset is stale only if every
+ * commit that is at most as high had completed before a higher one began. Nodes may lag behind each
+ * other, so commits on other nodes count only in the final phase. */
+static const struct commit *find_forgotten(const struct logs *l, const struct call *c, uint32_t key,
+                                           int64_t listed)
+{
+    const struct commit *newest = NULL;
+    uint32_t at = l->last_commit[key];
+    for (int i = 0; at && i < COMMITS_SEARCHED_MAX; i++, at = l->commits[at - 1].previous) {
+        const struct commit *one = &l->commits[at - 1];
+        const struct call *by = one->call;
+        if (one->offset <= listed &&
+            (!newest || !call_ok(by) || by->complete_event > newest->call->invoke_event))
+            return NULL;
+        if (!newest && call_ok(by) && by->complete_event < c->invoke_event &&
+            (by->node == c->node || (c->final && !by->final)))
+            newest = one;
+    }
+    return at ? NULL : newest;
+}
+
+static void judge_too_low(struct logs *l, const struct call *c, uint32_t key,
+                          const struct json *value)
+{
+    struct run *r = l->r;
+    int64_t listed = 0;
+    (void)json_int(value, &listed);
+    const struct commit *forgotten = find_forgotten(l, c, key, listed);
+    if (!forgotten)
+        return;
+    /* The weak stores return stale values by design, and the workload allows using them. */
+    struct property *p = (r->used_weak_store || c->disturbed ? property_warn : property_strict)(
+        r, PROPERTY_OFFSETS, "%s did not list an offset that had been committed",
+        phrase_node(r, c->node).text);
+    property_say(p,
+                 "%s acknowledged a commit of offset %" PRId64 " for key %s at %s. At %s, "
+                 "list_committed_offsets on %s returned %s for that key.",
+                 phrase_node(r, forgotten->call->node).text, forgotten->offset, key_of(l, key).text,
+                 phrase_time(forgotten->call->complete_ns).text, phrase_time(c->complete_ns).text,
+                 phrase_node(r, c->node).text, phrase_json(value).text);
+    property_show(p, forgotten->call->complete_event);
+    property_trace(p, trace_request, c);
+}
+
+static int by_completion(const void *a, const void *b)
+{
+    uint64_t x = ((const struct call *)a)->complete_event;
+    uint64_t y = ((const struct call *)b)->complete_event;
+    return (x > y) - (x < y);
+}
+
+static void judge_offsets(struct logs *l)
+{
+    struct run *r = l->r;
+    struct call *lists = must_alloc(r->n_calls, sizeof *lists);
+    uint32_t n = 0, next = 0;
+    for (uint32_t i = 0; i < r->n_calls; i++)
+        if (r->calls[i].f == F_ASSIGN && call_ok(&r->calls[i]))
+            lists[n++] = r->calls[i];
+    qsort(lists, n, sizeof *lists, by_completion);
+    l->last_commit = must_alloc(l->h.keys.n, sizeof *l->last_commit);
+    for (uint32_t i = 0; i < n; i++) {
+        const struct call *c = run_call_at(r, lists[i].invoke_event);
+        for (; next < r->n_calls && r->calls[next].invoke_event < c->complete_event; next++) {
+            arena_clear(&r->arena);
+            if (r->calls[next].f == F_COMMIT)
+                take_commit(l, &r->calls[next]);
+        }
+        arena_clear(&r->arena);
+        const struct json *offsets = members(run_parse(r, c->reply), "offsets");
+        for (const struct json *k = elements(json_get(run_parse(r, c->request), "keys")); k;
+             k = k->next) {
+            uint32_t key = words_find(&l->h.keys, k->text);
+            const struct json *value = member(offsets, k->text);
+            int64_t listed;
+            if (json_int(value, &listed))
+                judge_too_high(l, c, key, listed);
+            judge_too_low(l, c, key, value);
+        }
+    }
+    property_pass(r, PROPERTY_OFFSETS, l->n_commits ? n : 0,
+                  "the listed offsets agree with the commits");
+    free(lists);
+}
+
+void log_judge(struct run *r)
+{
+    struct logs l = {.r = r};
+    history_init(&l.h, false);
+    l.h.log = true;
+    words_init(&l.places);
+    for (uint32_t i = 0; i < r->n_calls; i++) {
+        const struct call *c = &r->calls[i];
+        arena_clear(&r->arena);
+        if (c->f == F_SEND)
+            take_send(&l, c);
+        else if (c->f == F_POLL && call_ok(c))
+            take_poll(&l, c);
+    }
+    if (l.n_records)
+        qsort(l.records, l.n_records, sizeof *l.records, by_place);
+    judge_records(&l);
+    judge_polls(&l);
+    judge_offsets(&l);
+    history_free(&l.h);
+    words_free(&l.places);
+    free(l.records);
+    free(l.commits);
+    free(l.last_commit);
+}

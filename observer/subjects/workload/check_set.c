@@ -1,0 +1,384 @@
+/* The broadcast and g-set workloads.
+ *
+ * Maelstrom's statistics order all reads by invocation, and depend on the last read that has a
+ * value and the last read that lacks it. Reads are applied in that order and then discarded. A
+ * value's absence is noticed when it next appears, so a read costs no more than its own length. */
+#include "subjects/workload/check_internal.h"
+
+#include "base/must.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+enum { LISTED_MAX = 1000, DISTINCTIVE_VALUE = 10 };
+
+/* Operations are stored as their index + 1, so 0 means none. */
+struct element {
+    int64_t value;
+    uint32_t add;
+    uint32_t known; /* The first operation to complete that added or returned it. */
+    uint32_t last_present, last_absent;
+    uint32_t seen_by;     /* The read that is being parsed, if it contains the value. */
+    uint32_t final_reads; /* The number of final reads that returned it. */
+};
+
+struct range {
+    uint32_t first, last;
+};
+
+struct read {
+    struct range *ranges; /* Of elements, in no particular order. */
+    uint32_t n;
+};
+
+struct set_check {
+    struct element *elements; /* In the order of their additions. */
+    uint32_t n, cap;
+    struct words values; /* The number of a value is its index in `elements` + 1. */
+    struct read *reads;  /* By operation. Only final reads and those not yet applied have ranges. */
+    uint32_t reads_cap;
+    uint32_t applied, last_read;
+    uint32_t *members; /* Of the read that is being parsed. */
+    uint64_t n_reads;
+    uint32_t lost, slowest; /* The elements that the explanations follow. */
+};
+
+struct set_check *set_new(void)
+{
+    struct set_check *s = must_alloc(1, sizeof *s);
+    words_init(&s->values);
+    return s;
+}
+
+void set_free(struct set_check *s)
+{
+    if (!s)
+        return;
+    for (uint32_t i = 0; i < s->reads_cap; i++)
+        free(s->reads[i].ranges);
+    words_free(&s->values);
+    free(s->reads);
+    free(s->elements);
+    free(s->members);
+    free(s);
+}
+
+static const struct json *added_value(struct run *r, const struct call *c)
+{
+    return json_get(run_parse(r, c->request), c->f == F_BROADCAST ? "message" : "element");
+}
+
+void set_invoke(struct run *r, uint32_t call)
+{
+    struct set_check *s = r->set;
+    if (call == s->reads_cap) {
+        s->reads_cap = 2 * call + 64;
+        s->reads = must_grow(s->reads, call, s->reads_cap, sizeof *s->reads);
+    }
+    const struct json *value = added_value(r, &r->calls[call]);
+    int64_t number;
+    if (!json_int(value, &number) || words_add(&s->values, value->raw) <= s->n)
+        return;
+    if (s->n == s->cap) {
+        s->cap = 2 * s->n + 64;
+        s->elements = must_grow(s->elements, s->n, s->cap, sizeof *s->elements);
+        s->members = must_grow(s->members, s->n, s->cap, sizeof *s->members);
+    }
+    s->elements[s->n++] = (struct element){.value = number, .add = call + 1};
+}
+
+static struct element *element_of(const struct set_check *s, const struct json *value)
+{
+    uint32_t word = value ? words_find(&s->values, value->raw) : 0;
+    return word ? &s->elements[word - 1] : NULL;
+}
+
+static void report_invented(struct run *r, const struct call *read, const struct json *value)
+{
+    if (r->properties[PROPERTY_INTEGRITY].verdict == VERDICT_REFUTED)
+        return;
+    struct property *p =
+        property_fail(r, PROPERTY_INTEGRITY, "a read on %s returned %s, which no client had added",
+                      phrase_node(r, read->node).text, phrase_json(value).text);
+    int64_t number;
+    if (json_int(value, &number))
+        property_say(p,
+                     "When the read completed at %s, no request had contained this value. Check "
+                     "whether the node stores another field, such as msg_id, or a default value.",
+                     phrase_time(read->complete_ns).text);
+    else
+        property_say(p,
+                     "Clients add only integers, but this element is %s. A read must return a "
+                     "flat list of the values exactly as they were added.",
+                     value->type == JSON_NUMBER ? "a floating-point number"
+                                                : json_type_name(value));
+    property_show(p, read->complete_event);
+}
+
+static uint32_t find_members(struct run *r, uint32_t call, const struct json *list)
+{
+    struct set_check *s = r->set;
+    const struct call *c = &r->calls[call];
+    uint32_t n = 0;
+    for (const struct json *v = json_is(list, JSON_ARRAY) ? list->first : NULL; v; v = v->next) {
+        struct element *e = element_of(s, v);
+        if (!e) {
+            report_invented(r, c, v);
+        } else if (e->seen_by != call + 1) {
+            e->seen_by = call + 1;
+            e->known = e->known ? e->known : call + 1;
+            e->final_reads += c->final;
+            s->members[n++] = (uint32_t)(e - s->elements);
+        } else if (!r->properties[PROPERTY_INTEGRITY].used) {
+            property_show(property_warn(r, PROPERTY_INTEGRITY,
+                                        "a read on %s returned %" PRId64 " more than once",
+                                        phrase_node(r, c->node).text, e->value),
+                          c->complete_event);
+        }
+    }
+    return n;
+}
+
+static void take_read(struct run *r, uint32_t call, struct bytes reply)
+{
+    struct set_check *s = r->set;
+    const char *key = r->workload == WORKLOAD__WORKLOAD__BROADCAST ? "messages" : "value";
+    uint32_t n = find_members(r, call, json_get(json_parse(&r->arena, reply, 2, NULL), key));
+    uint32_t starts = 0;
+    for (uint32_t i = 0; i < n; i++)
+        if (s->members[i] == 0 || s->elements[s->members[i] - 1].seen_by != call + 1)
+            s->members[starts++] = s->members[i];
+    struct read *read = &s->reads[call];
+    *read = (struct read){must_alloc(starts, sizeof *read->ranges), starts};
+    for (uint32_t i = 0; i < starts; i++) {
+        uint32_t last = s->members[i];
+        while (last + 1 < s->n && s->elements[last + 1].seen_by == call + 1)
+            last++;
+        read->ranges[i] = (struct range){s->members[i], last};
+    }
+    s->n_reads++;
+}
+
+static void apply_reads(struct run *r, bool at_end)
+{
+    struct set_check *s = r->set;
+    for (; s->applied < r->n_calls && (at_end || r->calls[s->applied].complete_event);
+         s->applied++) {
+        const struct call *c = &r->calls[s->applied];
+        struct read *read = &s->reads[s->applied];
+        if (c->f != F_READ || !call_ok(c))
+            continue;
+        for (uint32_t i = 0; i < read->n; i++)
+            for (uint32_t k = read->ranges[i].first; k <= read->ranges[i].last; k++) {
+                struct element *e = &s->elements[k];
+                if (e->last_present != s->last_read)
+                    e->last_absent = s->last_read;
+                e->last_present = s->applied + 1;
+            }
+        s->last_read = s->applied + 1;
+        if (!c->final) {
+            free(read->ranges);
+            *read = (struct read){0};
+        }
+    }
+}
+
+void set_complete(struct run *r, uint32_t call, struct bytes reply)
+{
+    const struct call *c = &r->calls[call];
+    if (call_ok(c) && c->f == F_READ) {
+        take_read(r, call, reply);
+    } else if (call_ok(c)) {
+        struct element *e = element_of(r->set, added_value(r, c));
+        if (e && !e->known)
+            e->known = call + 1;
+    }
+    apply_reads(r, false);
+}
+
+/* --- Maelstrom's statistics --- */
+
+enum outcome { STABLE, LOST, NEVER_READ, STALE, OUTCOMES };
+
+static enum outcome outcome_of(const struct run *r, const struct element *e)
+{
+    if (e->last_present > e->last_absent)
+        return STABLE;
+    return e->known && e->last_absent &&
+                   r->calls[e->last_absent - 1].invoke_event > r->calls[e->known - 1].complete_event
+               ? LOST
+               : NEVER_READ;
+}
+
+static uint64_t stable_latency_ms(const struct run *r, const struct element *e)
+{
+    uint64_t known = r->calls[e->known - 1].complete_ns;
+    uint64_t stable = e->last_absent ? r->calls[e->last_absent - 1].invoke_ns : 0;
+    return stable > known ? (stable - known) / NS_PER_MS : 0;
+}
+
+static void take_statistics(struct run *r)
+{
+    static const char *const names[OUTCOMES][2] = {{"stable-count"},
+                                                   {"lost-count", "lost"},
+                                                   {"never-read-count", "never-read"},
+                                                   {"stale-count", "stale"}};
+    struct set_check *s = r->set;
+    struct buf lists[OUTCOMES] = {0};
+    uint32_t counts[OUTCOMES] = {0};
+    uint64_t *ms = must_alloc(s->n, sizeof *ms), longest = 0;
+    for (uint32_t i = 0; i < s->n; i++) {
+        struct element *e = &s->elements[i];
+        if (e->last_present != s->last_read)
+            e->last_absent = s->last_read;
+        enum outcome outcome = outcome_of(r, e);
+        if (outcome == STABLE) {
+            uint64_t latency = ms[counts[STABLE]++] = stable_latency_ms(r, e);
+            if (latency == 0)
+                continue;
+            s->slowest = latency >= longest ? i : s->slowest;
+            longest = latency > longest ? latency : longest;
+            outcome = STALE;
+        }
+        if (counts[outcome]++ < LISTED_MAX)
+            buf_printf(&lists[outcome], "%s%" PRId64, lists[outcome].len ? " " : "", e->value);
+    }
+    latencies_of(ms, counts[STABLE], &r->report.stable_latencies);
+    free(ms);
+    run_figure(r, "attempt-count", s->n);
+    for (int i = 0; i < OUTCOMES; i++) {
+        run_figure(r, names[i][0], counts[i]);
+        if (!names[i][1])
+            continue;
+        buf_printf(&r->results, "\n            :%s (", names[i][1]);
+        buf_append(&r->results, buf_bytes(&lists[i]));
+        buf_printf(&r->results, "),");
+        buf_free(&lists[i]);
+    }
+    buf_printf(&r->results, "\n            :stable-latencies ");
+    edn_put_latencies(&r->report.stable_latencies, &r->results);
+}
+
+/* --- properties --- */
+
+/* Marks the nodes whose final read lacks an element, and returns the first such read. */
+static const struct call *find_lacking(const struct run *r, uint32_t element, bool *lacking)
+{
+    const struct call *first = NULL;
+    for (uint32_t i = 0; i < r->n_calls; i++) {
+        const struct call *c = &r->calls[i];
+        const struct read *read = &r->set->reads[i];
+        bool has = !c->final || !call_ok(c);
+        for (uint32_t k = 0; k < read->n && !has; k++)
+            has = read->ranges[k].first <= element && element <= read->ranges[k].last;
+        lacking[c->node] |= !has;
+        first = first || has ? first : c;
+    }
+    return first;
+}
+
+static void trace_lost(struct run *r, struct property *p, struct timeline *t)
+{
+    const struct set_check *s = r->set;
+    bool *lacking = must_alloc(r->roster.nodes + 1, sizeof *lacking);
+    (void)find_lacking(r, s->lost, lacking);
+    trail_lost(r, p, t, &r->calls[s->elements[s->lost].add - 1], s->values.all[s->lost + 1],
+               lacking);
+    free(lacking);
+}
+
+void set_trace_slowest(struct run *r, struct property *p, struct timeline *t)
+{
+    const struct set_check *s = r->set;
+    const struct element *e = &s->elements[s->slowest];
+    if (r->report.stable_latencies.max_ms == 0)
+        return;
+    p->subject = &r->calls[e->last_absent - 1];
+    property_say(p,
+                 "The slowest value was %" PRId64 ". It was still missing from a read on %s after "
+                 "%" PRIu64 " ms.",
+                 e->value, phrase_node(r, p->subject->node).text, stable_latency_ms(r, e));
+    property_show(p, r->calls[e->add - 1].invoke_event);
+    property_show(p, p->subject->complete_event);
+    trail_slow(r, p, t, &r->calls[e->add - 1], s->values.all[s->slowest + 1]);
+}
+
+static void report_lost(struct run *r, uint32_t missing, uint32_t required)
+{
+    const struct element *e = &r->set->elements[r->set->lost];
+    const struct call *add = &r->calls[e->add - 1];
+    bool *lacking = must_alloc(r->roster.nodes + 1, sizeof *lacking);
+    const struct call *read = find_lacking(r, r->set->lost, lacking);
+    struct property *p =
+        property_fail(r, PROPERTY_DELIVERY, "%u of %s %s missing from at least one final read",
+                      missing, counted(required, "value").text, missing == 1 ? "is" : "are");
+    if (call_ok(add))
+        property_say(p,
+                     "%s acknowledged the value %" PRId64 " at %s, but at the end it was "
+                     "missing on %s.",
+                     phrase_node(r, add->node).text, e->value, phrase_time(add->complete_ns).text,
+                     phrase_nodes(r, lacking).text);
+    else
+        property_say(p,
+                     "%s returned the value %" PRId64 " in a read at %s, but at the end it was "
+                     "missing on %s.",
+                     phrase_node(r, r->calls[e->known - 1].node).text, e->value,
+                     phrase_time(r->calls[e->known - 1].complete_ns).text,
+                     phrase_nodes(r, lacking).text);
+    property_show(p, r->calls[e->known - 1].complete_event);
+    property_trace(p, trace_lost, read);
+    free(lacking);
+}
+
+static void judge_delivery(struct run *r)
+{
+    struct set_check *s = r->set;
+    uint32_t reads = 0, required = 0, missing = 0;
+    for (uint32_t i = 0; i < r->n_calls; i++)
+        reads += r->calls[i].final && call_ok(&r->calls[i]);
+    for (uint32_t i = 0; i < s->n; i++) {
+        const struct element *e = &s->elements[i];
+        if (!e->known || r->calls[e->known - 1].final)
+            continue;
+        required++;
+        if (e->final_reads == reads)
+            continue;
+        /* Small numbers also occur in messages as counts and flags, which confuses the trail. */
+        if (missing++ == 0 || s->elements[s->lost].value < DISTINCTIVE_VALUE)
+            s->lost = i;
+    }
+    if (missing)
+        report_lost(r, missing, required);
+    else if (reads == 0)
+        (void)property_settle(r, PROPERTY_DELIVERY, VERDICT_UNKNOWN, "no final read succeeded");
+    property_pass(r, PROPERTY_DELIVERY, required, "every final read contains %s%s",
+                  required == 1 ? "the " : "all ", counted(required, "acknowledged value").text);
+}
+
+static void judge_rejected(struct run *r, const struct element *e)
+{
+    const struct call *add = &r->calls[e->add - 1];
+    if (add->type != WORKLOAD__TYPE__FAIL || !e->known)
+        return;
+    struct property *p = property_strict(
+        r, PROPERTY_INTEGRITY, "a read returned %" PRId64 ", although %s had rejected that value",
+        e->value, phrase_node(r, add->node).text);
+    property_say(p,
+                 "Error %" PRId64 " is definite, so it promises that the request has no effect. "
+                 "Use error 0 or 13 if the outcome is unknown.",
+                 add->error_code);
+    property_show(p, add->complete_event);
+    property_show(p, r->calls[e->known - 1].complete_event);
+}
+
+void set_judge(struct run *r)
+{
+    apply_reads(r, true);
+    take_statistics(r);
+    for (uint32_t i = 0; i < r->set->n; i++)
+        judge_rejected(r, &r->set->elements[i]);
+    property_pass(r, PROPERTY_INTEGRITY, r->set->n_reads,
+                  "reads returned only values that clients had added");
+    if (final_reads_are_fair(r, PROPERTY_DELIVERY))
+        judge_delivery(r);
+}

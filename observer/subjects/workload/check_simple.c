@@ -1,0 +1,251 @@
+/* The echo, unique-ids and counter workloads. */
+#include "subjects/workload/check_internal.h"
+
+#include "base/must.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+enum { DUPLICATES_LISTED_MAX = 48, DELTA_MAX = 5, RANGES_LISTED_MAX = 48 };
+
+void echo_judge(struct run *r)
+{
+    uint64_t n = 0;
+    for (uint32_t i = 0; i < r->n_calls; i++) {
+        const struct call *c = &r->calls[i];
+        if (!c->complete_event || (!call_ok(c) && c->node_down))
+            continue;
+        n++;
+        arena_clear(&r->arena);
+        const struct json *sent = json_get(run_parse(r, c->request), "echo");
+        const struct json *got = json_get(run_parse(r, c->reply), "echo");
+        if (!call_ok(c)) {
+            property_trace(property_fail(r, PROPERTY_ECHO, "an echo request to %s did not succeed",
+                                         phrase_node(r, c->node).text),
+                           trace_request, c);
+        } else if (!sent || !got || !json_equal(sent, got)) {
+            struct property *p = property_fail(r, PROPERTY_ECHO, "%s returned a different payload",
+                                               phrase_node(r, c->node).text);
+            property_say(p, "The client sent %s, but the reply's echo field was %s.",
+                         phrase_json(sent).text, phrase_json(got).text);
+            property_show(p, c->invoke_event);
+            property_show(p, c->complete_event);
+        }
+    }
+    property_pass(r, PROPERTY_ECHO, n, "every request got its own payload back (%s)",
+                  counted(n, "request").text);
+}
+
+/* --- unique IDs --- */
+
+static void explain_duplicate(struct run *r, struct property *p, const struct call *a,
+                              const struct call *b)
+{
+    struct phrase id = phrase_json(json_get(run_parse(r, a->reply), "id"));
+    struct phrase first = phrase_node(r, a->node), second = phrase_node(r, b->node);
+    const struct crash *crash = run_crash(r, b->node, a->invoke_event, b->complete_event);
+    property_say(p, "%s returned the ID %s at %s, and %s returned it again at %s.", first.text,
+                 id.text, phrase_time(a->complete_ns).text, second.text,
+                 phrase_time(b->complete_ns).text);
+    property_show(p, a->complete_event);
+    property_show(p, b->complete_event);
+    if (crash) {
+        property_say(p, "In between, %s went down at %s and restarted with empty memory.",
+                     second.text, phrase_time(crash->ns).text);
+        property_show(p, crash->event);
+    }
+    if (a->node != b->node)
+        property_say(p, "Different nodes can generate the same ID unless it includes something "
+                        "that is unique to each node, such as the node's name.");
+    else if (crash)
+        property_say(p, "A counter in memory starts over after a restart. An ID also needs "
+                        "something that differs between runs of the process.");
+    else
+        property_say(p,
+                     "%s did not restart in between, so a single process produced the ID twice. "
+                     "A coarse clock or a race on a counter can cause this.",
+                     first.text);
+}
+
+static void list_duplicates(struct run *r, const struct words *ids, const uint32_t *times)
+{
+    buf_printf(&r->results, "\n            :duplicated {");
+    for (uint32_t id = 0, listed = 0; id < ids->n && listed < DUPLICATES_LISTED_MAX; id++) {
+        if (times[id] < 2)
+            continue;
+        arena_clear(&r->arena);
+        buf_printf(&r->results, "%s", listed++ ? ", " : "");
+        edn_put(id ? json_parse(&r->arena, ids->all[id], JSON_ALL, NULL) : NULL, &r->results);
+        buf_printf(&r->results, " %u", times[id]);
+    }
+    buf_printf(&r->results, "},");
+}
+
+void ids_judge(struct run *r)
+{
+    struct words ids;
+    words_init(&ids);
+    uint32_t *first = must_alloc((size_t)r->n_calls + 1, sizeof *first);
+    uint32_t *times = must_alloc((size_t)r->n_calls + 1, sizeof *times);
+    uint32_t acknowledged = 0, duplicated = 0;
+    const struct call *a = NULL, *b = NULL;
+    for (uint32_t i = 0; i < r->n_calls; i++) {
+        if (!call_ok(&r->calls[i]))
+            continue;
+        acknowledged++;
+        arena_clear(&r->arena);
+        uint32_t id = word_of(&ids, json_get(run_parse(r, r->calls[i].reply), "id"));
+        if (times[id]++ == 0)
+            first[id] = i;
+        if (times[id] == 2 && duplicated++ == 0) {
+            a = &r->calls[first[id]];
+            b = &r->calls[i];
+        }
+    }
+    if (a && b) {
+        struct property *p =
+            property_fail(r, PROPERTY_UNIQUE, "%s %s returned more than once",
+                          counted(duplicated, "ID").text, duplicated == 1 ? "was" : "were");
+        bool ordered = a->complete_event < b->complete_event;
+        explain_duplicate(r, p, ordered ? a : b, ordered ? b : a);
+    }
+    property_pass(r, PROPERTY_UNIQUE, acknowledged, "no ID was returned twice (%s)",
+                  counted(acknowledged, "ID").text);
+    run_figure(r, "attempted-count", r->n_calls);
+    run_figure(r, "acknowledged-count", acknowledged);
+    run_figure(r, "duplicated-count", duplicated);
+    list_duplicates(r, &ids, times);
+    words_free(&ids);
+    free(first);
+    free(times);
+}
+
+/* --- counters --- */
+
+/* The acknowledged additions plus any subset of those with an unknown outcome. */
+struct sums {
+    int64_t acknowledged, low, high;
+    uint32_t uncertain;
+    bool *possible; /* By sum - low. */
+};
+
+static int64_t delta_of(struct run *r, const struct call *c)
+{
+    int64_t delta = 0;
+    arena_clear(&r->arena);
+    bool valid = c->f == F_ADD && json_int(json_get(run_parse(r, c->request), "delta"), &delta);
+    return valid && delta >= -DELTA_MAX && delta <= DELTA_MAX ? delta : 0;
+}
+
+/* Equal deltas are added in groups of 1, 2, 4 and so on, which can form any count. Starting from
+ * the lowest sum, leaving out a negative delta is the same as adding a positive one. */
+static void find_sums(struct run *r, struct sums *s)
+{
+    size_t by_size[DELTA_MAX + 1] = {0};
+    for (uint32_t i = 0; i < r->n_calls; i++) {
+        const struct call *c = &r->calls[i];
+        int64_t delta = c->type == WORKLOAD__TYPE__FAIL ? 0 : delta_of(r, c);
+        s->acknowledged += call_ok(c) ? delta : 0;
+        s->low += call_ok(c) || delta < 0 ? delta : 0;
+        s->high += call_ok(c) || delta > 0 ? delta : 0;
+        s->uncertain += !call_ok(c) && delta != 0;
+        by_size[llabs(delta)] += !call_ok(c);
+    }
+    size_t width = (size_t)(s->high - s->low);
+    s->possible = must_alloc(width + 1, sizeof *s->possible);
+    s->possible[0] = true;
+    for (size_t size = 1; size <= DELTA_MAX; size++)
+        for (size_t left = by_size[size], group = 1; left > 0; left -= group, group *= 2) {
+            group = group < left ? group : left;
+            for (size_t sum = width; sum >= group * size; sum--)
+                s->possible[sum] |= s->possible[sum - group * size];
+        }
+}
+
+static void list_sums(const struct sums *s, struct buf *into)
+{
+    buf_printf(into, "\n            :acceptable (");
+    for (int64_t sum = s->low, listed = 0; sum <= s->high && listed < RANGES_LISTED_MAX; sum++) {
+        int64_t from = sum;
+        if (!s->possible[sum - s->low])
+            continue;
+        while (sum < s->high && s->possible[sum + 1 - s->low])
+            sum++;
+        buf_printf(into, "%s[%" PRId64 " %" PRId64 "]", listed++ ? " " : "", from, sum);
+    }
+    buf_printf(into, "),");
+}
+
+static void explain_sum(struct run *r, const struct sums *s, const struct call *read, int64_t value)
+{
+    struct phrase node = phrase_node(r, read->node);
+    struct property *p = property_fail(r, PROPERTY_SUM,
+                                       "the final read on %s returned %" PRId64
+                                       ", but the acknowledged additions sum to %" PRId64,
+                                       node.text, value, s->acknowledged);
+    if (!p)
+        return;
+    if (s->uncertain)
+        property_say(p, "The %s with an unknown outcome cannot account for the difference.",
+                     counted(s->uncertain, "addition").text);
+    int64_t own = 0;
+    for (uint32_t i = 0; i < r->n_calls; i++)
+        if (r->calls[i].node == read->node && call_ok(&r->calls[i]))
+            own += delta_of(r, &r->calls[i]);
+    if (own == value && own != 0)
+        property_say(p, "The value is exactly the sum of the additions that %s received itself.",
+                     node.text);
+    else if (value > s->high && r->workload == WORKLOAD__WORKLOAD__G_COUNTER)
+        property_say(p, "The value is too high, so some additions were counted more than once.");
+    property_trace(p, trace_counter, read);
+}
+
+static void explain_disagreement(struct run *r, const struct call *a, const struct call *b)
+{
+    struct property *p =
+        property_strict(r, PROPERTY_CONVERGENCE, "the final reads on %s and %s disagree",
+                        phrase_node(r, a->node).text, phrase_node(r, b->node).text);
+    property_say(p,
+                 "%s %s, but %s %s. An addition without a reply may or may not count, but all "
+                 "nodes must eventually agree on it.",
+                 phrase_node(r, a->node).text, phrase_result(r, a).text,
+                 phrase_node(r, b->node).text, phrase_result(r, b).text);
+    property_show(p, a->complete_event);
+    property_trace(p, trace_counter, b);
+}
+
+void counter_judge(struct run *r)
+{
+    struct sums s = {0};
+    find_sums(r, &s);
+    bool fair = final_reads_are_fair(r, PROPERTY_SUM);
+    const struct call *first = NULL, *other = NULL;
+    int64_t first_value = 0;
+    uint64_t n = 0;
+    buf_printf(&r->results, "\n            :final-reads (");
+    for (uint32_t i = 0; i < r->n_calls; i++) {
+        const struct call *c = &r->calls[i];
+        int64_t value = INT64_MAX; /* What a value beyond 64 bits counts as. */
+        if (!c->final || !call_ok(c))
+            continue;
+        arena_clear(&r->arena);
+        (void)json_int(json_get(run_parse(r, c->reply), "value"), &value);
+        buf_printf(&r->results, "%s%" PRId64, n++ ? " " : "", value);
+        if (fair && (value < s.low || value > s.high || !s.possible[value - s.low]))
+            explain_sum(r, &s, c, value);
+        other = first && !other && value != first_value ? c : other;
+        first_value = first ? first_value : value;
+        first = first ? first : c;
+    }
+    buf_printf(&r->results, "),");
+    list_sums(&s, &r->results);
+    run_figure(r, "acknowledged-sum", s.acknowledged);
+    property_pass(r, PROPERTY_SUM, n, "every final read is a possible sum of the additions");
+    if (fair && r->properties[PROPERTY_SUM].verdict == VERDICT_PROVEN) {
+        if (other)
+            explain_disagreement(r, first, other);
+        property_pass(r, PROPERTY_CONVERGENCE, n, "every final read returned %" PRId64,
+                      first_value);
+    }
+    free(s.possible);
+}

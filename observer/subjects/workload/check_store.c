@@ -1,0 +1,349 @@
+/* The lin-kv and transaction workloads, which the checkers in observer/history decide. */
+#include "subjects/workload/check_internal.h"
+
+#include "base/must.h"
+#include "history/isolation.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+enum {
+    ROWS_MAX = 16,
+    /* Searches are limited by steps and not by time, so that every machine reaches one verdict. */
+    SLICES_MIN = 1000,
+    OPERATIONS_PER_SLICE = 20,
+};
+
+static bool slices_end(void *ctx)
+{
+    uint32_t *left = ctx;
+    *left -= *left > 0;
+    return *left == 0;
+}
+
+uint32_t word_of(struct words *words, const struct json *value)
+{
+    if (!value || value->type == JSON_NULL)
+        return VALUE_ABSENT;
+    if (value->type == JSON_NUMBER)
+        return words_add(words, value->raw);
+    struct buf text = {0};
+    json_canonical(value, &text);
+    uint32_t word = words_add(words, buf_bytes(&text));
+    buf_free(&text);
+    return word;
+}
+
+struct operation *operation_of(struct history *h, const struct call *c, uint32_t actions)
+{
+    char process[16];
+    (void)snprintf(process, sizeof process, "%u", c->process);
+    struct operation *o = operation_new(actions ? actions : 1);
+    o->n = actions;
+    o->client = words_add(&h->clients, bytes_str(process));
+    o->fate = call_ok(c) ? FATE_OK : c->type == WORKLOAD__TYPE__FAIL ? FATE_DROPPED : FATE_UNKNOWN;
+    o->invoked = o->invoke_event = c->invoke_event;
+    o->completed = o->fate == FATE_UNKNOWN ? NEVER : c->complete_event;
+    o->complete_event = c->complete_event;
+    o->invoke_ns = c->invoke_ns;
+    o->complete_ns = c->complete_ns;
+    operations_add(&h->operations, o);
+    return o;
+}
+
+/* --- counterexamples --- */
+
+static void show_row(struct run *r, struct property *p, const struct history *h,
+                     const struct operation *o, uint32_t number)
+{
+    const struct call *c = run_call_at(r, o->invoke_event);
+    struct buf what = {0};
+    if (!c)
+        return;
+    arena_clear(&r->arena);
+    if (c->f == F_TXN || c->f == F_POLL)
+        history_print_operation(h, o, &what);
+    else
+        buf_printf(&what, "%s", phrase_request(r, c).text);
+    if ((c->f != F_TXN && c->f != F_POLL) || !call_ok(c))
+        buf_printf(&what, " (%s)", phrase_result(r, c).text);
+    property_say(p, "  T%-2u %-4s %9s to %9s  %.*s", number, phrase_node(r, c->node).text,
+                 phrase_time(c->invoke_ns).text,
+                 o->fate == FATE_UNKNOWN ? "unknown" : phrase_time(c->complete_ns).text,
+                 (int)what.len, (const char *)what.base);
+    buf_free(&what);
+}
+
+static void show_restart(const struct run *r, struct property *p, const struct judgement *j,
+                         const struct call *last)
+{
+    uint64_t first = UINT64_MAX;
+    for (uint32_t i = 0; i < j->example.n; i++)
+        if (j->example.all[i]->invoke_event < first)
+            first = j->example.all[i]->invoke_event;
+    const struct crash *crash = run_crash(r, last->node, first, last->complete_event);
+    if (!crash)
+        return;
+    property_say(p,
+                 "%s went down at %s, between these operations, and lost whatever it kept only in "
+                 "memory.",
+                 phrase_node(r, last->node).text, phrase_time(crash->ns).text);
+    property_show(p, crash->event);
+}
+
+void show_example(struct run *r, struct property *p, const struct history *h,
+                  const struct judgement *j)
+{
+    if (!p)
+        return;
+    const struct call *last = NULL;
+    uint32_t hidden = j->example.n > ROWS_MAX ? j->example.n - ROWS_MAX : 0;
+    if (hidden)
+        property_say(p, "  (%s omitted)", counted(hidden, "earlier operation").text);
+    for (uint32_t i = hidden; i < j->example.n; i++) {
+        const struct call *c = run_call_at(r, j->example.all[i]->invoke_event);
+        show_row(r, p, h, j->example.all[i], i + 1);
+        if (c && j->example.all[i]->fate == FATE_OK &&
+            (!last || c->complete_event > last->complete_event))
+            last = c;
+    }
+    for (uint32_t i = 0; i < j->n_reasons && i < ROWS_MAX; i++)
+        property_say(p, "T%u must come before T%u, because %s.", j->reasons[i].before + 1,
+                     j->reasons[i].after + 1, j->reasons[i].sentence);
+    if (last) {
+        property_trace(p, trace_request, last);
+        show_restart(r, p, j, last);
+    }
+    for (uint32_t i = j->example.n; i-- > hidden;) {
+        const struct operation *o = j->example.all[i];
+        property_show(p, o->fate == FATE_UNKNOWN ? o->invoke_event : o->complete_event);
+    }
+}
+
+/* --- lin-kv --- */
+
+/* Without `errors`, the history is Maelstrom's: a rejection or a read of null says nothing. */
+static void take_register(struct run *r, struct history *h, const struct call *c, bool errors)
+{
+    bool rejected = errors && call_rejected(c);
+    if (!rejected && (c->type == WORKLOAD__TYPE__FAIL || (c->f == F_READ && !call_ok(c))))
+        return;
+    arena_clear(&r->arena);
+    const struct json *m = run_parse(r, c->request);
+    struct words *values = &h->datatype.words;
+    struct action a = {.key = word_of(&h->keys, json_get(m, "key"))};
+    if (a.key == 0)
+        return;
+    if (rejected && c->error_code == CODE_NO_KEY) {
+        a.told = true;
+    } else if (c->f == F_READ) {
+        a.value = word_of(values, json_get(run_parse(r, c->reply), "value"));
+        a.told = errors || a.value != VALUE_ABSENT;
+    } else if (c->f == F_CAS) {
+        a.kind = ACTION_CAS;
+        a.expected = word_of(values, json_get(m, "from"));
+        a.value = word_of(values, json_get(m, "to"));
+        a.told = true;
+        a.number = !rejected;
+    } else {
+        a.kind = ACTION_WRITE;
+        a.value = word_of(values, json_get(m, "value"));
+    }
+    struct operation *o = operation_of(h, c, 1);
+    o->actions[0] = a;
+    o->fate = rejected ? FATE_OK : o->fate;
+    operation_settle(o);
+}
+
+static void explain_registers(struct run *r, struct property *p, const struct history *h,
+                              const struct judgement *j)
+{
+    if (!p || j->example.n == 0)
+        return;
+    uint32_t key = j->example.all[0]->actions[0].key;
+    uint32_t before = j->base ? j->base[key] : VALUE_ANY;
+    if (before == VALUE_ABSENT)
+        property_say(p, "Key %s did not exist at first.", phrase_text(h->keys.all[key]).text);
+    else if (before < h->datatype.words.n)
+        property_say(p, "Earlier operations had left key %s with the value %s.",
+                     phrase_text(h->keys.all[key]).text,
+                     phrase_text(h->datatype.words.all[before]).text);
+    if (j->example.n == 1)
+        property_say(p, "No write that could have taken effect by then explains this result:");
+    else
+        property_say(p, "Each operation must take effect at one instant between its request and "
+                        "its reply, but no such order explains these results:");
+    show_example(r, p, h, j);
+}
+
+static enum verdict check_registers(struct run *r, enum property_id id)
+{
+    struct history h;
+    struct judgement j;
+    uint32_t slices = SLICES_MIN + r->n_calls / OPERATIONS_PER_SLICE;
+    const struct patience patience = {slices_end, &slices, NULL};
+    bool errors = id == PROPERTY_ERROR_CODES;
+    history_init(&h, false);
+    for (uint32_t i = 0; i < r->n_calls; i++)
+        take_register(r, &h, &r->calls[i], errors);
+    consistency_judge(&h, CONSISTENCY_LINEARIZABLE, &patience, &j);
+    enum verdict verdict = j.verdict;
+    if (verdict == VERDICT_REFUTED && errors)
+        explain_registers(r,
+                          property_strict(r, id,
+                                          "a node reported a missing key (error 20) or a failed "
+                                          "comparison (error 22) that contradicts other results"),
+                          &h, &j);
+    else if (verdict == VERDICT_REFUTED)
+        explain_registers(r, property_fail(r, id, "the history is not linearizable"), &h, &j);
+    else if (verdict == VERDICT_UNKNOWN)
+        (void)property_settle(r, id, errors && !r->strict ? VERDICT_NOTHING : verdict, "%s",
+                              j.sentence);
+    else
+        property_pass(r, id, j.judged, "%s",
+                      errors ? "errors 20 and 22 agree with all other results" : j.sentence);
+    judgement_free(&j);
+    history_free(&h);
+    return verdict;
+}
+
+void registers_judge(struct run *r)
+{
+    if (check_registers(r, PROPERTY_LINEARIZABLE) <= VERDICT_NOTHING)
+        (void)check_registers(r, PROPERTY_ERROR_CODES);
+}
+
+/* --- transactions --- */
+
+static const struct json *element(const struct json *array, uint32_t i)
+{
+    const struct json *at = json_is(array, JSON_ARRAY) ? array->first : NULL;
+    while (at && i-- > 0)
+        at = at->next;
+    return at;
+}
+
+static void take_list(struct history *h, const struct json *list, struct action *a)
+{
+    if (h->n_elements + list->n > h->elements_cap) {
+        size_t cap = 2 * (h->n_elements + list->n);
+        h->elements = must_grow(h->elements, h->elements_cap, cap, sizeof *h->elements);
+        h->elements_cap = cap;
+    }
+    a->kind = ACTION_LIST;
+    a->by = (int64_t)h->n_elements;
+    a->number = list->n;
+    for (const struct json *v = list->first; v; v = v->next)
+        h->elements[h->n_elements++] = v->type == JSON_NULL ? words_add(&h->datatype.words, v->raw)
+                                                            : word_of(&h->datatype.words, v);
+}
+
+/* Returns what is wrong with one micro-operation of a reply, or NULL. */
+static const char *take_result(const struct run *r, struct history *h, const struct json *asked,
+                               const struct json *got, struct action *a)
+{
+    const struct json *value = element(got, 2);
+    for (uint32_t i = 0; i < (a->kind == ACTION_READ ? 2U : 3U); i++)
+        if (!value || !element(asked, i) || !json_equal(element(asked, i), element(got, i)))
+            return "The reply must repeat the request's operations in the same order, and fill in "
+                   "only the values of reads.";
+    if (a->kind != ACTION_READ)
+        return NULL;
+    bool lists = r->workload == WORKLOAD__WORKLOAD__TXN_LIST_APPEND;
+    if (value->type != JSON_NULL && (value->type == JSON_ARRAY) != lists)
+        return lists ? "A read must return a list, or null if the key does not exist."
+                     : "A read must return a single value, or null if the key does not exist.";
+    a->told = true;
+    if (value->type == JSON_ARRAY)
+        take_list(h, value, a);
+    else
+        a->value = word_of(&h->datatype.words, value);
+    return NULL;
+}
+
+static void report_mismatch(struct run *r, const struct call *c, const struct json *asked,
+                            const struct json *got, const char *wrong)
+{
+    struct property *p = property_fail(r, PROPERTY_REPLIES,
+                                       "%s returned a transaction that does not fit the request",
+                                       phrase_node(r, c->node).text);
+    property_say(p, "%s", wrong);
+    property_say(p, "  request: %s", phrase_json(asked).text);
+    property_say(p, "  reply:   %s", phrase_json(got).text);
+    property_show(p, c->complete_event);
+}
+
+static void take_transaction(struct run *r, struct history *h, const struct call *c)
+{
+    arena_clear(&r->arena);
+    const struct json *asked = json_get(run_parse(r, c->request), "txn");
+    const struct json *got = call_ok(c) ? json_get(run_parse(r, c->reply), "txn") : NULL;
+    if (!json_is(asked, JSON_ARRAY) || asked->n == 0)
+        return;
+    struct operation *o = operation_of(h, c, asked->n);
+    const struct json *result = element(got, 0);
+    const char *wrong = got && got->n > asked->n ? "The reply has too many operations." : NULL;
+    struct action *a = o->actions;
+    for (const struct json *step = asked->first; step; step = step->next, a++) {
+        a->kind = json_is_text(element(step, 0), "r")   ? ACTION_READ
+                  : json_is_text(element(step, 0), "w") ? ACTION_WRITE
+                                                        : ACTION_APPEND;
+        a->key = words_add(&h->keys, element(step, 1) ? element(step, 1)->raw : step->raw);
+        a->value = word_of(&h->datatype.words, element(step, 2));
+        if (call_ok(c) && !wrong)
+            wrong = take_result(r, h, step, result, a);
+        result = result ? result->next : NULL;
+    }
+    if (wrong)
+        report_mismatch(r, c, asked, got, wrong);
+    operation_settle(o);
+}
+
+static void check_model(struct run *r, struct history *h, const char *model)
+{
+    struct judgement j;
+    uint32_t slices = SLICES_MIN + r->n_calls / OPERATIONS_PER_SLICE;
+    const struct patience patience = {slices_end, &slices, NULL};
+    if (!isolation_known(model)) {
+        (void)property_settle(r, PROPERTY_ISOLATION, VERDICT_UNKNOWN,
+                              "there is no consistency model named '%s'",
+                              phrase_text(bytes_str(model)).text);
+        return;
+    }
+    isolation_judge(h, model, &patience, &j);
+    if (j.verdict == VERDICT_REFUTED) {
+        struct property *p =
+            property_fail(r, PROPERTY_ISOLATION, "the transactions are not %s", model);
+        property_say(p, "The checker found this anomaly: %s.", j.sentence);
+        show_example(r, p, h, &j);
+        if (p && j.anomaly && !strchr(j.anomaly, ' '))
+            buf_printf(&r->results, "\n            :anomaly-types (:%s),", j.anomaly);
+    } else if (j.verdict == VERDICT_UNKNOWN && r->strict) {
+        (void)property_settle(r, PROPERTY_ISOLATION, VERDICT_UNKNOWN, "%s", j.sentence);
+    } else if (j.verdict == VERDICT_UNKNOWN) { /* Maelstrom only looks for anomalies. */
+        (void)property_warn(r, PROPERTY_ISOLATION, "%s", j.sentence);
+    }
+    judgement_free(&j);
+}
+
+void transactions_check(struct run *r)
+{
+    struct history h;
+    history_init(&h, false);
+    h.transactional = true;
+    for (uint32_t i = 0; i < r->n_calls; i++)
+        take_transaction(r, &h, &r->calls[i]);
+    for (const char *rest = r->models; *rest;) {
+        char model[64];
+        size_t n = strcspn(rest, ", ");
+        (void)snprintf(model, sizeof model, "%.*s", (int)n, rest);
+        if (n > 0 && r->properties[PROPERTY_ISOLATION].verdict != VERDICT_REFUTED)
+            check_model(r, &h, model);
+        rest += n + (rest[n] != 0);
+    }
+    property_pass(r, PROPERTY_ISOLATION, history_succeeded(&h),
+                  "no violation of %s was found in %s", phrase_text(bytes_str(r->models)).text,
+                  counted(history_succeeded(&h), "committed transaction").text);
+    history_free(&h);
+}

@@ -1,0 +1,288 @@
+/* Properties, and the phrases from which their explanations are built. */
+#include "subjects/workload/check_internal.h"
+
+#include "cluster/units.h"
+
+#include <inttypes.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+__attribute__((format(printf, 2, 0))) static void put(struct buf *into, const char *format,
+                                                      va_list args)
+{
+    char text[1024];
+    (void)vsnprintf(text, sizeof text, format, args);
+    buf_append(into, bytes_str(text));
+}
+
+/* A failure replaces a warning, and nothing else replaces anything. */
+__attribute__((format(printf, 3, 0))) static struct property *
+report_problem(struct property *p, bool warning, const char *format, va_list args)
+{
+    p->failed += !warning;
+    if (p->verdict == VERDICT_REFUTED || (p->used && warning))
+        return NULL;
+    buf_clear(&p->summary);
+    buf_clear(&p->explanation);
+    p->n_events = 0;
+    p->trace = NULL;
+    p->used = true;
+    p->warning = warning;
+    p->verdict = warning ? VERDICT_NOTHING : VERDICT_REFUTED;
+    put(&p->summary, format, args);
+    return p;
+}
+
+struct property *property_fail(struct run *r, enum property_id id, const char *format, ...)
+{
+    va_list args;
+    va_start(args, format);
+    struct property *p = report_problem(&r->properties[id], false, format, args);
+    va_end(args);
+    return p;
+}
+
+struct property *property_strict(struct run *r, enum property_id id, const char *format, ...)
+{
+    va_list args;
+    va_start(args, format);
+    struct property *p = report_problem(&r->properties[id], !r->strict, format, args);
+    va_end(args);
+    return p;
+}
+
+struct property *property_warn(struct run *r, enum property_id id, const char *format, ...)
+{
+    va_list args;
+    va_start(args, format);
+    struct property *p = report_problem(&r->properties[id], true, format, args);
+    va_end(args);
+    return p;
+}
+
+struct property *property_settle(struct run *r, enum property_id id, enum verdict verdict,
+                                 const char *format, ...)
+{
+    struct property *p = &r->properties[id];
+    if (p->used)
+        return NULL;
+    p->used = true;
+    p->verdict = verdict;
+    va_list args;
+    va_start(args, format);
+    put(&p->summary, format, args);
+    va_end(args);
+    return p;
+}
+
+void property_pass(struct run *r, enum property_id id, uint64_t judged, const char *format, ...)
+{
+    struct property *p = &r->properties[id];
+    p->judged = judged;
+    if (judged == 0)
+        (void)property_settle(r, id, VERDICT_NOTHING, "no operation in this run tests it");
+    if (p->used)
+        return;
+    p->used = true;
+    p->verdict = VERDICT_PROVEN;
+    va_list args;
+    va_start(args, format);
+    put(&p->summary, format, args);
+    va_end(args);
+}
+
+void property_say(struct property *p, const char *format, ...)
+{
+    if (!p)
+        return;
+    va_list args;
+    va_start(args, format);
+    put(&p->explanation, format, args);
+    va_end(args);
+    buf_append(&p->explanation, bytes_str("\n"));
+}
+
+void property_show(struct property *p, uint64_t event)
+{
+    if (!p || event == 0 || p->n_events == FINDING_EVENTS_MAX)
+        return;
+    uint32_t at = 0;
+    while (at < p->n_events && p->events[at] < event)
+        at++;
+    if (at < p->n_events && p->events[at] == event)
+        return;
+    memmove(p->events + at + 1, p->events + at, (p->n_events++ - at) * sizeof event);
+    p->events[at] = event;
+}
+
+void property_trace(struct property *p,
+                    void (*trace)(struct run *r, struct property *p, struct timeline *t),
+                    const struct call *subject)
+{
+    if (!p)
+        return;
+    p->trace = trace;
+    p->subject = subject;
+    property_show(p, subject ? subject->complete_event : 0);
+}
+
+/* --- phrases --- */
+
+PRINTF_LIKE(1) static struct phrase phrase(const char *format, ...)
+{
+    char text[4 * sizeof(struct phrase)];
+    va_list args;
+    va_start(args, format);
+    (void)vsnprintf(text, sizeof text, format, args);
+    va_end(args);
+    struct phrase p;
+    text_clean(p.text, sizeof p.text, bytes_str(text));
+    return p;
+}
+
+struct phrase phrase_text(struct bytes b)
+{
+    char text[SHOWN_BYTES_MAX + 1];
+    text_clean(text, sizeof text, b);
+    return phrase("%s%s", text, b.len > SHOWN_BYTES_MAX ? "..." : "");
+}
+
+struct phrase phrase_json(const struct json *value)
+{
+    return value ? phrase_text(value->raw) : phrase("nothing");
+}
+
+struct phrase phrase_node(const struct run *r, uint32_t lane)
+{
+    char name[ROSTER_NAME_SIZE];
+    if (r->met && lane == roster_services(&r->roster))
+        return phrase("the service");
+    if (lane < 1 || lane > r->roster.nodes)
+        return phrase("n%u", lane);
+    return phrase("%s", roster_name(&r->roster, lane, name));
+}
+
+struct phrase phrase_nodes(const struct run *r, const bool *by_lane)
+{
+    enum { NAMED_MAX = 4 };
+    struct phrase all = {""};
+    uint32_t n = 0, named = 0;
+    for (uint32_t lane = 1; lane <= r->roster.nodes; lane++)
+        n += by_lane[lane];
+    for (uint32_t lane = 1; lane <= r->roster.nodes; lane++) {
+        if (!by_lane[lane])
+            continue;
+        if (n > NAMED_MAX && named == NAMED_MAX - 1)
+            return phrase("%s and %u other nodes", all.text, n - named);
+        const char *between = named == 0 ? "" : named + 1 == n ? " and " : ", ";
+        all = phrase("%s%s%s", all.text, between, phrase_node(r, lane).text);
+        named++;
+    }
+    return all;
+}
+
+struct phrase phrase_time(uint64_t ns)
+{
+    struct phrase p;
+    seconds_print(p.text, sizeof p.text, ns);
+    return p;
+}
+
+struct phrase phrase_times(uint64_t n)
+{
+    return n == 1 ? phrase("once") : n == 2 ? phrase("twice") : phrase("%" PRIu64 " times", n);
+}
+
+static struct phrase field(const struct json *body, const char *key)
+{
+    return phrase_json(json_get(body, key));
+}
+
+struct phrase phrase_request(struct run *r, const struct call *c)
+{
+    const struct json *m = run_parse(r, c->request);
+    switch (c->f) {
+    case F_READ:
+        return json_get(m, "key") ? phrase("read key %s", field(m, "key").text) : phrase("read");
+    case F_WRITE:
+        return phrase("write %s to key %s", field(m, "value").text, field(m, "key").text);
+    case F_CAS:
+        return phrase("cas key %s from %s to %s", field(m, "key").text, field(m, "from").text,
+                      field(m, "to").text);
+    case F_SEND:
+        return phrase("send %s to key %s", field(m, "msg").text, field(m, "key").text);
+    default:
+        return phrase("%s", workload_functions[c->f]);
+    }
+}
+
+struct phrase phrase_result(struct run *r, const struct call *c)
+{
+    if (!c->complete_event || c->failure == WORKLOAD__FAILURE__TIMEOUT)
+        return phrase("no reply");
+    if (c->failure == WORKLOAD__FAILURE__MALFORMED_REPLY)
+        return phrase("malformed reply");
+    if (!call_ok(c))
+        return phrase("error %" PRId64, c->error_code);
+    const struct json *m = run_parse(r, c->reply);
+    if (c->f == F_SEND)
+        return phrase("offset %s", field(m, "offset").text);
+    return c->f == F_READ ? phrase("returned %s", field(m, "value").text) : phrase("ok");
+}
+
+/* --- lookups --- */
+
+struct bytes run_text(const struct run *r, struct stored s)
+{
+    return s.len ? bytes_of(r->texts.base + s.at, s.len) : bytes_str("");
+}
+
+const struct json *run_parse(struct run *r, struct stored s)
+{
+    return json_parse(&r->arena, run_text(r, s), JSON_ALL, NULL);
+}
+
+void run_figure(struct run *r, const char *name, int64_t value)
+{
+    if (r->report.n_figures < REPORT_FIGURES_MAX)
+        r->report.figures[r->report.n_figures++] = (struct report_figure){name, value};
+}
+
+const struct crash *run_crash(const struct run *r, uint32_t node, uint64_t after, uint64_t before)
+{
+    for (uint32_t i = 0; i < r->n_crashes; i++)
+        if (r->crashes[i].node == node && r->crashes[i].event > after &&
+            r->crashes[i].event < before)
+            return &r->crashes[i];
+    return NULL;
+}
+
+static int by_invocation(const void *event, const void *call)
+{
+    uint64_t a = *(const uint64_t *)event, b = ((const struct call *)call)->invoke_event;
+    return (a > b) - (a < b);
+}
+
+const struct call *run_call_at(const struct run *r, uint64_t invoke_event)
+{
+    return r->n_calls
+               ? bsearch(&invoke_event, r->calls, r->n_calls, sizeof *r->calls, by_invocation)
+               : NULL;
+}
+
+static int ascending(const void *a, const void *b)
+{
+    uint64_t x = *(const uint64_t *)a, y = *(const uint64_t *)b;
+    return (x > y) - (x < y);
+}
+
+void latencies_of(uint64_t *ms, uint64_t n, struct report_latencies *into)
+{
+    *into = (struct report_latencies){0};
+    if (n == 0)
+        return;
+    qsort(ms, (size_t)n, sizeof *ms, ascending);
+    *into = (struct report_latencies){
+        n, ms[0], ms[n / 2], ms[n * 95 / 100], ms[n * 99 / 100], ms[n - 1]};
+}

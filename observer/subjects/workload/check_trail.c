@@ -1,0 +1,387 @@
+/* Follows one value through the messages between nodes. A message carries the value if its body
+ * contains that number and its sender has received the value before. */
+#include "subjects/workload/check_internal.h"
+
+#include "base/must.h"
+#include "base/wire.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+enum { HOPS_NAMED_MAX = 10 };
+
+struct copy {
+    uint32_t from, to;
+    uint64_t event, ns;
+    uint64_t drop_event;
+    Orrery__DropReason reason;
+    bool arrived;
+    struct phrase *type; /* Only of a copy that was the first to arrive. Owned. */
+};
+
+struct holder {
+    bool has, ever;
+    uint32_t copy; /* That first brought the value to this incarnation, as an index + 1. */
+    uint64_t got_event, got_ns;
+    uint64_t lost_event, lost_ns; /* When it last went down with the value. */
+    uint64_t read_event, read_ns; /* When it last returned the value to a client. */
+};
+
+struct trail {
+    struct run *r;
+    struct bytes value;
+    struct phrase name;
+    uint32_t origin, lanes;
+    struct holder *holders; /* By lane. */
+    struct copy *copies;
+    uint32_t n, cap;
+    struct words sends; /* The node, incarnation and sequence number of each copy. */
+};
+
+bool message_of(const struct entry *e, struct message *into)
+{
+    enum { SEND_TO = 1, SEND_BODY = 4, RECEIVE_BODY = 6 };
+    bool sent = e->head.body == ORRERY__EVENT__BODY_SEND;
+    if (!sent && e->head.body != ORRERY__EVENT__BODY_RECEIVE)
+        return false;
+    uint64_t to = e->node;
+    if (sent) {
+        struct wire recipients = wire_of(wire_bytes(e->head.payload, SEND_TO));
+        if (!wire_take(&recipients, &to))
+            to = wire_number(e->head.payload, SEND_TO);
+    }
+    struct bytes m = wire_bytes(e->head.payload, sent ? SEND_BODY : RECEIVE_BODY);
+    *into = (struct message){sent ? e->node : e->head.peer,
+                             (uint32_t)to,
+                             wire_bytes(m, 1),
+                             wire_bytes(m, 2),
+                             wire_bytes(m, 3),
+                             wire_bytes(m, 4)};
+    return true;
+}
+
+static bool mentions(const struct json *v, struct bytes value)
+{
+    if (bytes_equal(v->key, bytes_str("msg_id")) || bytes_equal(v->key, bytes_str("in_reply_to")))
+        return false;
+    if (bytes_equal(v->key, value) || bytes_equal(v->type == JSON_STRING ? v->text : v->raw, value))
+        return true;
+    for (const struct json *child = v->first; child; child = child->next)
+        if (mentions(child, value))
+            return true;
+    return false;
+}
+
+static bool contains(struct trail *t, struct bytes body)
+{
+    bool digits = false;
+    for (size_t i = 0; i + t->value.len <= body.len && !digits; i++)
+        digits = body.base[i] == t->value.base[0] &&
+                 memcmp(body.base + i, t->value.base, t->value.len) == 0;
+    arena_clear(&t->r->arena);
+    const struct json *root = digits ? json_parse(&t->r->arena, body, JSON_ALL, NULL) : NULL;
+    return root && mentions(root, t->value);
+}
+
+static void take_send(struct trail *t, const struct entry *e, const struct message *m)
+{
+    struct holder *sender = &t->holders[m->from];
+    if (!sender->has || !contains(t, m->body))
+        return;
+    if (m->to == roster_clients(&t->r->roster)) {
+        if (bytes_equal(m->type, bytes_str("read_ok"))) {
+            sender->read_event = e->ordinal;
+            sender->read_ns = e->head.mono_ns;
+        }
+        return;
+    }
+    const uint64_t id[] = {e->node, e->boot, e->head.seq};
+    if (words_add(&t->sends, bytes_of(id, sizeof id)) <= t->n)
+        return;
+    if (t->n == t->cap) {
+        t->cap = 2 * t->cap + 64;
+        t->copies = must_grow(t->copies, t->n, t->cap, sizeof *t->copies);
+    }
+    t->copies[t->n++] =
+        (struct copy){.from = m->from, .to = m->to, .event = e->ordinal, .ns = e->head.mono_ns};
+}
+
+/* The copy that a receive or a drop refers to, as an index + 1. */
+static uint32_t copy_of(const struct trail *t, const struct entry *e)
+{
+    const uint64_t id[] = {e->head.peer, e->head.peer_boot, e->head.peer_seq};
+    return words_find(&t->sends, bytes_of(id, sizeof id));
+}
+
+static void take_receive(struct trail *t, const struct entry *e, const struct message *m)
+{
+    struct holder *h = &t->holders[m->to];
+    uint32_t copy = copy_of(t, e);
+    bool request = m->to == t->origin && m->from == roster_clients(&t->r->roster) && !h->ever &&
+                   contains(t, m->body);
+    if (copy)
+        t->copies[copy - 1].arrived = true;
+    if (h->has || (!copy && !request))
+        return;
+    h->has = h->ever = true;
+    h->copy = copy;
+    h->got_event = e->ordinal;
+    h->got_ns = e->head.mono_ns;
+    if (copy && !t->copies[copy - 1].type) {
+        t->copies[copy - 1].type = must_alloc(1, sizeof(struct phrase));
+        *t->copies[copy - 1].type = phrase_text(m->type);
+    }
+}
+
+static void take_entry(struct trail *t, const struct entry *e)
+{
+    struct message m;
+    if (message_of(e, &m)) {
+        if (m.from < t->lanes && m.to < t->lanes)
+            (e->head.body == ORRERY__EVENT__BODY_SEND ? take_send : take_receive)(t, e, &m);
+    } else if (e->head.body == ORRERY__EVENT__BODY_DROP && copy_of(t, e)) {
+        struct copy *c = &t->copies[copy_of(t, e) - 1];
+        c->drop_event = e->ordinal;
+        c->reason = (Orrery__DropReason)wire_number(e->head.payload, 1);
+    } else if (e->head.body == ORRERY__EVENT__BODY_EXIT) {
+        uint64_t node = wire_number(e->head.payload, 1);
+        struct holder *h = &t->holders[node < t->lanes ? node : 0];
+        h->lost_event = h->has ? e->ordinal : h->lost_event;
+        h->lost_ns = h->has ? e->head.mono_ns : h->lost_ns;
+        h->has = false;
+    }
+}
+
+/* False if the timeline no longer has all of the events. The trail must be freed in any case. */
+static bool follow(struct trail *t, struct timeline *timeline, const struct call *add,
+                   uint64_t until)
+{
+    t->name = phrase_text(t->value);
+    t->origin = add->node;
+    t->lanes = roster_services(&t->r->roster) + 1;
+    t->holders = must_alloc(t->lanes, sizeof *t->holders);
+    words_init(&t->sends);
+    struct entry e;
+    for (uint64_t i = add->invoke_event; i <= until; i++) {
+        if (!timeline_get(timeline, i, &e))
+            return false;
+        take_entry(t, &e);
+    }
+    return true;
+}
+
+static void trail_free(struct trail *t)
+{
+    for (uint32_t i = 0; i < t->n; i++)
+        free(t->copies[i].type);
+    words_free(&t->sends);
+    free(t->copies);
+    free(t->holders);
+}
+
+/* --- a lost value --- */
+
+/* The copies that were sent to one node and did not arrive. */
+struct attempts {
+    uint32_t n, cut, lost, down;
+    const struct copy *first, *last;
+    struct phrase senders;
+};
+
+static struct attempts attempts_to(const struct trail *t, uint32_t node)
+{
+    struct attempts a = {0};
+    bool *senders = must_alloc(t->lanes, sizeof *senders);
+    for (const struct copy *c = t->copies; c < t->copies + t->n; c++) {
+        if (c->to != node || c->arrived || c->event < t->holders[node].lost_event)
+            continue;
+        senders[c->from] = true;
+        a.first = a.n++ ? a.first : c;
+        a.last = c;
+        if (c->drop_event && c->reason == ORRERY__DROP_REASON__DROP_CUT)
+            a.cut++;
+        else if (c->drop_event && c->reason == ORRERY__DROP_REASON__DROP_LOSS)
+            a.lost++;
+        else
+            a.down += run_crash(t->r, node, 0, UINT64_MAX) != NULL;
+    }
+    a.senders = phrase_nodes(t->r, senders);
+    if (a.last && !a.senders.text[0])
+        a.senders = phrase_node(t->r, a.last->from);
+    free(senders);
+    return a;
+}
+
+static void say_attempts(const struct trail *t, struct property *p, uint32_t node,
+                         const struct attempts *a)
+{
+    struct phrase target = phrase_node(t->r, node);
+    const char *them = a->n == 1 ? "it" : "every copy";
+    char fate[2 * sizeof target];
+    if (a->cut == a->n)
+        (void)snprintf(fate, sizeof fate, "The partition dropped %s", them);
+    else if (a->lost == a->n)
+        (void)snprintf(fate, sizeof fate, "The network lost %s", them);
+    else if (a->down == a->n)
+        (void)snprintf(fate, sizeof fate, "%s was down and missed %s", target.text, them);
+    else if (a->cut + a->lost + a->down == a->n)
+        (void)snprintf(fate, sizeof fate, "Faults dropped %s", them);
+    else
+        (void)snprintf(fate, sizeof fate, "Nothing had arrived by the final read");
+    if (a->n == 1)
+        property_say(p, "%s sent %s to %s once. %s, and no node sent it again.", a->senders.text,
+                     t->name.text, target.text, fate);
+    else
+        property_say(p, "%s sent %s to %s %s. %s, and no node tried again after %s.",
+                     a->senders.text, t->name.text, target.text, phrase_times(a->n).text, fate,
+                     phrase_time(a->last->ns).text);
+    property_show(p, a->last->event);
+    property_show(p, a->last->drop_event);
+    property_show(p, a->first->event);
+    property_show(p, a->first->drop_event);
+    const struct holder *sender = &t->holders[a->last->from];
+    if (sender->lost_event > a->last->event) {
+        property_say(p, "%s went down at %s and forgot any retry that it had planned.",
+                     phrase_node(t->r, a->last->from).text, phrase_time(sender->lost_ns).text);
+        property_show(p, sender->lost_event);
+    }
+}
+
+static void say_source(const struct trail *t, struct property *p, uint32_t node)
+{
+    const struct holder *h = &t->holders[node];
+    const struct copy *c = h->copy ? &t->copies[h->copy - 1] : NULL;
+    if (c)
+        property_say(p, "%s received %s from %s at %s, in a message of type '%s'.",
+                     phrase_node(t->r, node).text, t->name.text, phrase_node(t->r, c->from).text,
+                     phrase_time(h->got_ns).text, c->type->text);
+    property_show(p, h->got_event);
+}
+
+static void say_forgotten(const struct trail *t, struct property *p, uint32_t node)
+{
+    const struct holder *h = &t->holders[node];
+    struct attempts a = attempts_to(t, node);
+    say_source(t, p, node);
+    property_say(p, "%s went down at %s and lost %s, because it kept the value only in memory.%s",
+                 phrase_node(t->r, node).text, phrase_time(h->lost_ns).text, t->name.text,
+                 a.n ? "" : " No node sent it the value after the restart.");
+    property_show(p, h->lost_event);
+    if (a.n)
+        say_attempts(t, p, node, &a);
+}
+
+static void say_omitted(const struct trail *t, struct property *p, uint32_t node)
+{
+    const struct holder *h = &t->holders[node];
+    struct phrase name = phrase_node(t->r, node);
+    say_source(t, p, node);
+    if (h->read_event > h->got_event) {
+        property_say(p,
+                     "%s still returned %s at %s and did not restart, so it later removed the "
+                     "value or replaced its set with another one.",
+                     name.text, t->name.text, phrase_time(h->read_ns).text);
+        property_show(p, h->read_event);
+    } else {
+        property_say(p,
+                     "%s did not restart after receiving %s, so it either did not store the value "
+                     "or left it out of its reply.",
+                     name.text, t->name.text);
+    }
+}
+
+static void say_never_sent(const struct trail *t, struct property *p, uint32_t node)
+{
+    bool *reached = must_alloc(t->lanes, sizeof *reached);
+    uint32_t n = 0;
+    for (uint32_t lane = 1; lane <= t->r->roster.nodes; lane++) {
+        reached[lane] = t->holders[lane].ever;
+        n += reached[lane];
+    }
+    if (n > 1)
+        property_say(p, "%s reached %s, but none of them sent it to %s.", t->name.text,
+                     phrase_nodes(t->r, reached).text, phrase_node(t->r, node).text);
+    else
+        property_say(p, "%s never sent a message that contains %s to %s.",
+                     phrase_node(t->r, t->origin).text, t->name.text,
+                     t->n ? phrase_node(t->r, node).text : "another node");
+    free(reached);
+    for (uint32_t lane = 1; lane <= t->r->roster.nodes; lane++) {
+        if (!t->holders[lane].lost_event)
+            continue;
+        property_say(p, "%s went down at %s, before it had passed the value on.",
+                     phrase_node(t->r, lane).text, phrase_time(t->holders[lane].lost_ns).text);
+        property_show(p, t->holders[lane].lost_event);
+        break;
+    }
+}
+
+void trail_lost(struct run *r, struct property *p, struct timeline *timeline,
+                const struct call *add, struct bytes value, const bool *lacking)
+{
+    struct trail t = {.r = r, .value = value};
+    if (!follow(&t, timeline, add, p->subject->complete_event) || !t.holders[add->node].ever) {
+        trail_free(&t);
+        return;
+    }
+    /* The cause lies at the node that came closest to having the value. */
+    bool *addressed = must_alloc(t.lanes, sizeof *addressed);
+    for (uint32_t i = 0; i < t.n; i++)
+        addressed[t.copies[i].to] = true;
+    uint32_t node = p->subject->node;
+    for (int best = 0, lane = 1; lane <= (int)r->roster.nodes; lane++) {
+        int rank = t.holders[lane].ever ? 2 + (lane == (int)t.origin) : addressed[lane];
+        if (lacking[lane] && rank > best) {
+            best = rank;
+            node = (uint32_t)lane;
+        }
+    }
+    struct attempts a = attempts_to(&t, node);
+    if (t.holders[node].has)
+        say_omitted(&t, p, node);
+    else if (t.holders[node].ever)
+        say_forgotten(&t, p, node);
+    else if (a.n)
+        say_attempts(&t, p, node, &a);
+    else
+        say_never_sent(&t, p, node);
+    free(addressed);
+    trail_free(&t);
+}
+
+/* --- a slow value --- */
+
+void trail_slow(struct run *r, struct property *p, struct timeline *timeline,
+                const struct call *add, struct bytes value)
+{
+    struct trail t = {.r = r, .value = value};
+    uint32_t node = p->subject->node, hops = 0, path[HOPS_NAMED_MAX];
+    if (!follow(&t, timeline, add, timeline_newest(timeline)) || !t.holders[node].copy) {
+        trail_free(&t);
+        return;
+    }
+    uint64_t network_ns = 0, waiting_ns = 0;
+    for (uint32_t at = node; t.holders[at].copy && hops < t.lanes; hops++) {
+        const struct copy *c = &t.copies[t.holders[at].copy - 1];
+        uint64_t had_ns = t.holders[c->from].got_ns;
+        network_ns += t.holders[at].got_ns > c->ns ? t.holders[at].got_ns - c->ns : 0;
+        waiting_ns += c->ns > had_ns ? c->ns - had_ns : 0;
+        property_show(p, t.holders[at].got_event);
+        if (hops < HOPS_NAMED_MAX)
+            path[hops] = at;
+        at = c->from;
+    }
+    property_say(p,
+                 "It took %s from %s to %s. It spent %" PRIu64
+                 " ms in the network and waited %" PRIu64 " ms on nodes.",
+                 counted(hops, "hop").text, phrase_node(r, t.origin).text,
+                 phrase_node(r, node).text, network_ns / NS_PER_MS, waiting_ns / NS_PER_MS);
+    if (hops > 1 && hops <= HOPS_NAMED_MAX) {
+        buf_printf(&p->explanation, "  %s", phrase_node(r, t.origin).text);
+        while (hops-- > 0)
+            buf_printf(&p->explanation, " -> %s", phrase_node(r, path[hops]).text);
+        buf_printf(&p->explanation, "\n");
+    }
+    trail_free(&t);
+}

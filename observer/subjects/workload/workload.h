@@ -1,0 +1,9 @@
+/* The checker of a run of a user's program. check/report.h describes its results. */
+#ifndef ORRERY_SUBJECTS_WORKLOAD_H
+#define ORRERY_SUBJECTS_WORKLOAD_H
+
+#include "subjects/subject.h"
+
+extern const struct checker workload_checker;
+
+#endif
