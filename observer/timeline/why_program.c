@@ -70,7 +70,8 @@ uint64_t why_before_output(struct why_search *w, const struct why_step *s)
     uint64_t cause = e.cause;
     char gap[24];
     why_time(s->ns > e.head.mono_ns ? s->ns - e.head.mono_ns : 0, gap);
-    struct why_turn *turn = why_add(w, WHY_HEARD, &e);
+    /* For a program, the message is a request, and it stays in even the shortest explanation. */
+    struct why_turn *turn = why_add(w, WHY_CLIENT, &e);
     why_tell(w, &e, &(struct why_step){0}, turn);
     why_say(turn->detail, sizeof turn->detail,
             answered ? "the program answered it %s later"
