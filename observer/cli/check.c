@@ -21,10 +21,11 @@ const struct opt check_opts[] = {
      "Check against only this consistency model, such as 'serializable'"},
     {"--model", OPT_TEXT, NULL, "NAME",
      "Data type that the operations act on, such as 'cas' (a compare-and-set register)"},
-    {"--first", OPT_TEXT, NULL, "VALUE", "The initial value of every register"},
+    {"--first", OPT_TEXT, NULL, "VALUE", "Initial value of every register"},
     {"--total", OPT_TEXT, NULL, "N", "Expected total balance in the bank workload"},
     {"--no-overdraft", OPT_FLAG, NULL, NULL, "Treat a negative balance as a violation"},
-    {"--seconds", OPT_DECIMAL, NULL, "N", "The time limit for each search (default: 60)"},
+    {"--seconds", OPT_DECIMAL, NULL, "N",
+     "Time limit, in seconds, for each consistency check (default: 60)"},
     {"--json", OPT_FLAG, NULL, NULL, "Print the results as JSON, one line for each file"},
     {NULL, 0, NULL, NULL, NULL}};
 

@@ -29,7 +29,7 @@ static struct {
 
 const struct opt why_opts[] = {RUN_AND_JSON};
 const struct opt show_opts[] = {
-    {"--causes", OPT_FLAG, &given.causes, NULL, "Also show the events that led to it"},
+    {"--causes", OPT_FLAG, &given.causes, NULL, "Also show the events that led to this event"},
     RUN_AND_JSON};
 
 /* What is asked about, and where it is looked for. */

@@ -24,13 +24,13 @@ static struct {
 
 const struct opt fork_opts[] = {
     {"--at", OPT_TEXT, &given.at, "EVENT|TIME",
-     "Branch at this time (such as 2.5s), or just before the command with this event ID (such as "
-     "e1323)"},
+     "Branch at a time (such as 2.5s) or just before a recorded command, identified by its event "
+     "ID (such as e1323)"},
     {"--act", OPT_TEXT, &given.line, "COMMAND", "Command to run at that point, such as 'kill n2'"},
     {"--headless", OPT_FLAG, &given.headless, NULL,
      "Run without a browser and report where the two runs diverge"},
     {"--for", OPT_TIME, &given.length_ns, "DURATION",
-     "With --headless, how long to continue after the branch point (default: 10s)"},
+     "With --headless, continue for this long after the branch point (default: 10s)"},
     {"--record", OPT_TEXT, &given.record, "FILE", "Write the recording to this file"},
     {"--no-record", OPT_FLAG, &given.no_record, NULL, "Do not record the run"},
     {"--port", OPT_WHOLE, &given.port, "NUMBER",

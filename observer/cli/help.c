@@ -27,7 +27,8 @@ static const char help_patterns[] =
     "receives a Beat message from n2. 'orrery labs reference PROTOCOL' lists a protocol's events.";
 static const char help_sides[] =
     "If you omit the second group, the first group is cut off from all other nodes. You can also "
-    "write 'others' or 'rest' for the second group. 'orrery isolate NODES' is a shortcut for this.";
+    "write 'others' or 'rest' for the second group. 'orrery isolate NODES' is a shortcut for "
+    "'orrery cut NODES/others'.";
 
 const struct opt help_opts[] = {
     {"--man", OPT_FLAG, NULL, NULL, "Print the help for all commands as a man page"},

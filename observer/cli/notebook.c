@@ -26,7 +26,8 @@ const struct opt notebook_opts[] = {
      "Export your notebook, along with a recorded run, as a single HTML page"},
     {"--name", OPT_TEXT, &given.name, "NAME", "Your name, which is shown on the exported page"},
     {"--recording", OPT_TEXT, &given.recording, "FILE",
-     "With --export, the run to include (default: the last run in which you made a prediction)"},
+     "With --export, include this recording (default: the last run in which you made a "
+     "prediction)"},
     {"--save", OPT_TEXT, &given.save, "FILE",
      "Save the notebook to a file that you can hand in or use on another machine"},
     {"--add", OPT_TEXT, &given.add, "FILE", "Merge a file created with --save into your notebook"},

@@ -30,7 +30,8 @@ static struct {
 
 const struct opt sandbox_opts[] = {
     {"--nodes", OPT_WHOLE, &given.nodes, "N", "Number of nodes (default: depends on the protocol)"},
-    {"--sim", OPT_FLAG, &given.sim, NULL, "Run in the simulator instead of as real processes"},
+    {"--sim", OPT_FLAG, &given.sim, NULL,
+     "Simulate the nodes instead of running them as real processes"},
     {"--seed", OPT_WHOLE, &given.seed, "NUMBER",
      "Random seed, which also determines the name of the run"},
     {"--set", OPT_LIST, &given.settings, "KEY=VALUE", "Change a protocol setting (repeatable)"},

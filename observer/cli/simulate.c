@@ -6,9 +6,10 @@
 #include "sim/sim.h"
 
 const struct opt sim_opts[] = {
-    {"--seeds", OPT_WHOLE, NULL, "N", "Simulate N seeds"},
+    {"--seeds", OPT_WHOLE, NULL, "N", "Run N simulations, each with a different seed"},
     {"--from", OPT_WHOLE, NULL, "S", "First seed for --seeds (default: 1)"},
-    {"--seed", OPT_WHOLE, NULL, "S", "Simulate only this seed and print the hash of its events"},
+    {"--seed", OPT_WHOLE, NULL, "S",
+     "Run one simulation with this seed and print a hash of the run's events"},
     {"--nodes", OPT_WHOLE, NULL, "N", "Number of nodes (default: chosen by the seed)"},
     {"--seconds", OPT_WHOLE, NULL, "N",
      "Length of each run in simulated seconds (default: chosen by the seed)"},
@@ -30,7 +31,8 @@ const struct opt figure_opts[] = {
     {"--svg", OPT_TEXT, NULL, "FILE", "Draw the result as an SVG chart"},
     {"--json", OPT_FLAG, NULL, NULL, "Print the table as JSON"},
     {"--simulated", OPT_FLAG, NULL, NULL, "Skip the measurements that need real processes"},
-    {"--trials", OPT_WHOLE, NULL, "N", "Number of trials, for figures that repeat a measurement"},
+    {"--trials", OPT_WHOLE, NULL, "N",
+     "Number of trials for experiments that take repeated measurements"},
     {NULL, 0, NULL, NULL, NULL}};
 
 int sim_main(const struct cli_command *c, int argc, char **argv)

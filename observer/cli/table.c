@@ -58,7 +58,7 @@ static const struct cli_command commands[] = {
      "task heartbeat/mutual-suspicion --headless --solution",
      task_opts, task_main, false, NULL},
     {"sandbox", "Getting started", "PROTOCOL [--nodes N] [FLAGS]",
-     "Start a cluster to experiment with and show its timeline in this terminal",
+     "Start a cluster for your own experiments, and show its timeline in this terminal",
      "sandbox heartbeat --nodes 5\n"
      "sandbox raft\n"
      "sandbox heartbeat --nodes 8 --set detector=phi-accrual --pace 0.2\n"
@@ -115,7 +115,7 @@ static const struct cli_command commands[] = {
      "recordings delete two-leaders.orr",
      recordings_opts, recordings_main, false, NULL},
     {"replay", "Recordings", "FILE [--page | --rerun NODE [--to EVENT]]",
-     "Play back a recording, or rerun one node using its recorded inputs",
+     "Play back a recording, or re-execute one node from its recorded inputs",
      "replay calm-otter.orr\n"
      "replay calm-otter.orr --page\n"
      "replay calm-otter.orr --rerun n2 --to e1323",
@@ -133,7 +133,7 @@ static const struct cli_command commands[] = {
      "share calm-otter --at 2.5s",
      share_opts, share_main, false, NULL},
     {"open", "Recordings", "LINK [--headless] [FLAGS]",
-     "Reproduce a run from a share link, then continue from where it left off",
+     "Reproduce a shared run from its link, then continue where the run left off",
      "open \"$(orrery share calm-otter.orr)\"", link_opts, link_main, false, NULL},
     {"check", "Recordings", "FILE... [--consistency NAME] [--json]",
      "Check recordings or Jepsen histories for violations",

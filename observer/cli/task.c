@@ -29,7 +29,7 @@ const struct opt tasks_opts[] = {
     {"--assignment", OPT_TEXT, &given.assignment, "FILE",
      "List the tasks and labs in this assignment file, and print a link for students"},
     {"--site", OPT_TEXT, &given.site, "URL",
-     "Base URL for the assignment's link (default: http://127.0.0.1:7400/)"},
+     "Base URL for the student link that --assignment prints (default: http://127.0.0.1:7400/)"},
     {"--variants", OPT_WHOLE, &given.variants, "N",
      "With 'check', test only the first N variants of each task (default: all 20)"},
     {NULL, 0, NULL, NULL, NULL}};

@@ -24,7 +24,7 @@ const struct opt timeline_opts[] = {
     {"--follow", OPT_FLAG, &given.follow, NULL,
      "Keep showing new events; in a terminal, open the interactive diagram"},
     {"--last", OPT_WHOLE, &given.last, "N",
-     "Start with the last N events (default: 20000 for the diagram, 300 for lines of text)"},
+     "Start with the last N events (default: 20000 in the diagram view, 300 in the text view)"},
     {"--from", OPT_WHOLE, &given.from, "N", "Start at event number N; the first event is 1"},
     {"--pattern", OPT_TEXT, &given.pattern, "PATTERN",
      "Print only events that match the pattern, one per line"},

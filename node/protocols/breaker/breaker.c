@@ -209,7 +209,7 @@ static const struct fsm_table *const machines[] = {&breaker_machine, NULL};
 
 const struct core_ops breaker_ops = {
     .name = "breaker",
-    .summary = "services that call a failing database, protected by circuit breakers and retries",
+    .summary = "services that use circuit breakers and retries when calling a failing database",
     .usual_nodes = 1 + 2 * CHAIN,
     .size = sizeof(struct service),
     .message = &breaker__message__descriptor,

@@ -374,7 +374,7 @@ static const struct fsm_table *const machines[] = {&peer_machine, NULL};
 
 const struct core_ops heartbeat_ops = {
     .name = "heartbeat",
-    .summary = "heartbeat-based failure detection, with three types of detectors",
+    .summary = "three types of heartbeat-based failure detectors",
     .usual_nodes = 5,
     .size = sizeof(struct heartbeat),
     .message = &heartbeat__message__descriptor,
