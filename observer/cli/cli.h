@@ -94,6 +94,8 @@ int link_main(const struct cli_command *c, int argc, char **argv); /* orrery ope
 int export_main(const struct cli_command *c, int argc, char **argv);
 int gallery_main(const struct cli_command *c, int argc, char **argv);
 int notebook_main(const struct cli_command *c, int argc, char **argv);
+extern const struct opt new_opts[];
+int new_main(const struct cli_command *c, int argc, char **argv);
 int sim_main(const struct cli_command *c, int argc, char **argv);
 int check_main(const struct cli_command *c, int argc, char **argv);
 int figure_main(const struct cli_command *c, int argc, char **argv);

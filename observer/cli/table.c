@@ -66,6 +66,14 @@ static const struct cli_command commands[] = {
      sandbox_opts, sandbox_main, true,
      "PROTOCOL can also be the name of a lab. 'orrery sandbox PROTOCOL --help' lists the "
      "protocol's settings and commands, along with the bugs that you can inject."},
+    {"new", "Getting started", "WORKLOAD [--language LANGUAGE] [FOLDER]",
+     "Create a starter program for writing your own node",
+     "new broadcast\n"
+     "new echo --language go my-echo",
+     new_opts, new_main, false,
+     "WORKLOAD is echo, unique-ids, broadcast, g-set, g-counter, pn-counter, lin-kv, kafka, "
+     "txn-list-append, or txn-rw-register. FOLDER defaults to the workload's name. Existing files "
+     "are never overwritten."},
     {"status", "Inspecting a run", "", "Show each node's role, state, ports, and faults",
      "status\n"
      "status --json",
