@@ -55,6 +55,11 @@ clang               command:clang
 llvm                command:llvm-symbolizer
 '
 
+# Only the extended suite's test of the Go starter needs a Go compiler.
+packages_of_go='
+golang-go           command:go
+'
+
 # The container test starts its own Docker engine, in a private network namespace.
 packages_of_containers='
 docker.io           command:dockerd

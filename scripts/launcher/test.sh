@@ -24,6 +24,7 @@ install_for_tests() {
     if needed 'sanitize:.*'; then need_packages "be tested with sanitizers" "$packages_to_sanitize$(fuzz_runtime_package)"; fi
     if needed 'site|tab'; then need_packages_of_site; fi
     if needed site; then need_firefox; fi
+    if needed go; then need_packages "test its Go starter" "$packages_of_go"; fi
     if needed packages; then need_packages "be packaged" "$packages_to_package"; fi
     if needed containers && [ "$(id -u)" = 0 ]; then need_packages "be tested in containers" "$packages_of_containers"; fi
 }

@@ -129,6 +129,7 @@ class Catalog:
             *self.labs(),
             *self.programs("sim"),
             *self.simulations(),
+            *self.own_nodes(),
             *self.webassembly(),
             *self.fuzzers(),
             *self.sanitized(),
@@ -177,6 +178,13 @@ class Catalog:
             for bug in self.unpinned_bugs(protocol):
                 command = [*sim, "--seeds", str(SIM_SEEDS_TO_CATCH_A_BUG), "--first", "--flaw", bug]
                 yield Test(f"sim/{protocol}/{bug}", command, Suite.DEFAULT, exit_code=1)
+
+    def own_nodes(self) -> Iterator[Test]:
+        for script in self.find("tests/programs/check.py"):
+            command: list[str | Path] = [sys.executable, "-B", script, self.orrery]
+            yield Test("sim/programs/quick", [*command, "quick"], Suite.DEFAULT, report=Report.LINES)
+            yield Test("sim/programs/full", [*command, "full"], Suite.EXTENDED, report=Report.LINES)
+            yield Test("sim/programs/go", [*command, "go"], Suite.EXTENDED, Load.COMPILES, ("go",), Report.LINES)
 
     def unpinned_bugs(self, protocol: str) -> list[str]:
         """Returns the injected bugs that sim/test_flaws does not cover, because no `flaw` line names them."""

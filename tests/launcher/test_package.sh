@@ -31,7 +31,8 @@ has_files() { # FOLDER
     local file missing=0
     for file in bin/orrery bin/orrery-node share/orrery/labs/heartbeat/lab.yaml share/orrery/labs/heartbeat/guide.md \
         share/man/man1/orrery.1 share/bash-completion/completions/orrery share/zsh/vendor-completions/_orrery \
-        share/fish/vendor_completions.d/orrery.fish share/doc/orrery/copyright share/orrery/data/copyright; do
+        share/fish/vendor_completions.d/orrery.fish share/doc/orrery/copyright share/orrery/data/copyright \
+        share/orrery/starters/workloads.txt share/orrery/starters/launchers/launcher.cjs; do
         [ -s "$1/$file" ] || { echo "$file is missing or empty" && missing=1; }
     done
     # Everybody may read it, and nothing came along that nobody named.
