@@ -1,6 +1,6 @@
 import { create } from '@bufbuild/protobuf';
 import { describe, expect, it } from 'vitest';
-import { choiceLabel, commandsFor, slidersFor } from '../src/model/commands';
+import { choiceLabel, commandsFor, slidersFor, type SliderSpec } from '../src/model/commands';
 import { learnLine } from '../src/model/faults';
 import { sandboxControls } from '../src/model/sandbox';
 import { LabSchema } from '../src/wire/gen/lab_pb';
@@ -30,7 +30,7 @@ describe('the controls of a sandbox', () => {
         expect(lines.filter((line) => line.includes(' pay '))).toEqual(['do n3 pay a b=2 c=1']);
     });
     it('switch the traffic of a simulated store, and show its state', () => {
-        const first = (simulated: boolean, settings: Record<string, string>) =>
+        const first = (simulated: boolean, settings: Record<string, string>): SliderSpec | undefined =>
             slidersFor(sandboxControls('raft', [], [], nodes, simulated), 'n1', 1, settings)[0];
         expect(first(true, {})).toMatchObject({ label: 'Background traffic', chosen: 'on' });
         expect(first(true, {})?.line('off')).toBe('traffic off');

@@ -18,6 +18,7 @@
     const name = $derived(names.includes(chosen) ? chosen : (names[0] ?? ''));
     const common = $derived({ state: s, at, names: [name], nameOf, beads: [], onbead: () => undefined });
     const partitions = $derived(Math.max(3, s.partitions.length));
+    const height = $derived(act ? 110 + 70 * partitions : 130 + 90 * partitions); // A task leaves more room.
 </script>
 
 <div class="groupstage kafkalist" bind:clientWidth={null, (measured) => (width = measured ? measured - 24 : width)}>
@@ -32,7 +33,7 @@
     {/if}
     <Views
         >{#snippet diagram()}<div class="kafkapicture">
-                <Members {...common} last={s} {show} frame={canvasOf(Math.min(width, 820), 130 + 90 * partitions)} />
+                <Members {...common} last={s} {show} frame={canvasOf(Math.min(width, 820), height)} />
             </div>{/snippet}
         {#snippet tables()}<div class="kafkapicture">
                 <Timeline
