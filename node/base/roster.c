@@ -18,7 +18,7 @@ static struct bytes take(const char **list)
 }
 
 /* The number in a name such as n12, or -1. Each number has only one spelling. */
-static int64_t number_after(char letter, struct bytes name)
+static int64_t number_after(uint8_t letter, struct bytes name)
 {
     if (name.len < 2 || name.len > 11 || name.base[0] != letter ||
         (name.base[1] == '0' && name.len > 2))

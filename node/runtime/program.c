@@ -176,14 +176,11 @@ static void on_readable(uv_poll_t *poll, int status, int events)
     struct program *p = &n->program;
     (void)status;
     (void)events;
-    if (n->phase != NODE_RUNNING) {
-        uv_poll_stop(poll);
-    } else if (events_crowded(&n->events)) {
-        uv_poll_stop(poll);
+    bool running = n->phase == NODE_RUNNING, crowded = events_crowded(&n->events);
+    if (running && crowded)
         CHECK(uv_timer_start(&p->resume, on_resume, 1, 0) == 0);
-    } else if ((poll == &p->out ? read_stdout(n) : read_stderr(n)) == 0) {
+    if (!running || crowded || (poll == &p->out ? read_stdout(n) : read_stderr(n)) == 0)
         uv_poll_stop(poll);
-    }
 }
 
 static void on_end(uv_poll_t *poll, int status, int events)
