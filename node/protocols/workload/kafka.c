@@ -157,7 +157,7 @@ static void note_send(struct clients *c, uint64_t key, const struct json *reply)
     struct kafka *k = c->state;
     if (key >= k->n_logs) {
         k->n_logs = 2 * key + 1;
-        k->logs = clients_resize(c, k->logs, k->n_logs * sizeof *k->logs);
+        k->logs = clients_resize(c, k->logs, (size_t)k->n_logs * sizeof *k->logs);
     }
     int64_t offset;
     k->logs[key].sent = true;
