@@ -21,7 +21,8 @@ const struct opt agent_opts[] = {
      "Folder that stores the nodes' disks and this agent's identity (default: inside Orrery's "
      "state folder)"},
     {"--address", OPT_TEXT, &given.address, "ADDRESS",
-     "Address for the nodes to listen on (default: the local address of the connection to Orrery)"},
+     "Address for the nodes to listen on (default: the address from which this machine connects to "
+     "the remote instance)"},
     {"--advertise", OPT_TEXT, &given.advertise, "HOST",
      "Host that Kafka brokers advertise to clients, if it differs from the listening address"},
     {NULL, 0, NULL, NULL, NULL},

@@ -24,7 +24,8 @@ static struct {
 
 const struct opt fork_opts[] = {
     {"--at", OPT_TEXT, &given.at, "EVENT|TIME",
-     "Branch at a time (such as 2.5s) or just before a recorded command, identified by its event "
+     "Branch at the given time (such as 2.5s) or just before a recorded command, identified by its "
+     "event "
      "ID (such as e1323)"},
     {"--act", OPT_TEXT, &given.line, "COMMAND", "Command to run at that point, such as 'kill n2'"},
     {"--headless", OPT_FLAG, &given.headless, NULL,

@@ -148,7 +148,7 @@ static const char *const orders[] = {"topic", "partitions", "config", "forget", 
 
 const struct core_ops kafka_ops = {
     .name = "kafka",
-    .summary = "Kafka-compatible brokers with topics, partitions and replication",
+    .summary = "Kafka-compatible brokers with topics, partitions, and replication",
     .usual_nodes = 3,
     .size = sizeof(struct kafka),
     .message = &kafka__message__descriptor,

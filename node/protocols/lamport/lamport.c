@@ -178,7 +178,7 @@ static void log_options(const ProtobufCMessage *settings, uint32_t log, struct l
 
 const struct core_ops lamport_ops = {
     .name = "lamport",
-    .summary = "Lamport, vector and hybrid logical clocks, and distributed mutual exclusion",
+    .summary = "logical clocks (Lamport, vector, and hybrid) and distributed mutual exclusion",
     .usual_nodes = 3,
     .size = sizeof(struct lamport),
     .message = &lamport__message__descriptor,

@@ -118,7 +118,7 @@ static const char *const orders[] = {"work", NULL};
 
 const struct core_ops worker_ops = {
     .name = "worker",
-    .summary = "Kafka workers that process records at most once, at least once or exactly once",
+    .summary = "Kafka workers that process records at most once, at least once, or exactly once",
     .usual_nodes = 1,
     .size = sizeof(struct worker),
     .message = &worker__message__descriptor,
