@@ -107,6 +107,7 @@ enum output_kind {
     OUTPUT_UNFLUSHED,   /* `text` is output that stayed in its buffer until stdin was closed. */
     OUTPUT_SILENT, /* It waits for more input without answering. `text` is the end of stderr. */
     OUTPUT_ANNOTATIONS_LOST, /* The host has dropped an @state or @event line. */
+    OUTPUT_STOPPED,    /* The simulator has stopped it. `text` says why, after "The program". */
     OUTPUT_ANNOTATION, /* `text` is an @state or @event line. The step may only trace, and ask for
                           a view, because logging must not change a run. */
 };

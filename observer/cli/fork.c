@@ -4,9 +4,11 @@
 #include "cli/lived.h"
 #include "cli/page.h"
 
+#include "cluster/program.h"
 #include "cluster/units.h"
 #include "runs/fork.h"
 #include "session/past.h"
+#include "sim/program_pipes.h"
 #include "timeline/text.h"
 #include "timeline/view.h"
 
@@ -20,6 +22,7 @@ static struct {
     uint64_t port;
     bool headless, no_open, no_record, json;
     double length_ns;
+    struct sim_programs *programs; /* From the command line after "--", or NULL. */
 } given = {.port = PAGE_NO_PORT, .length_ns = 10e9};
 
 const struct opt fork_opts[] = {
@@ -65,8 +68,13 @@ static void print_words(struct session *s, const struct past *past, int parted, 
 {
     const Orrery__Forked *forked = past_forked(past);
     uint64_t figures = past_figures(past);
-    printf("%s is identical to %s up to %.6f s", session_name(s), forked->run,
-           (double)forked->at_ns / 1e9);
+    if (parted == PAST_PARTED && ns < forked->at_ns)
+        printf("%s differs from %s before the branch point, so the program has changed or is not "
+               "deterministic",
+               session_name(s), forked->run);
+    else
+        printf("%s is identical to %s up to %.6f s", session_name(s), forked->run,
+               (double)forked->at_ns / 1e9);
     if (figures > 0)
         printf(", except for the last digits of %" PRIu64 " floating-point values", figures);
     puts(".");
@@ -91,7 +99,8 @@ static void tell(struct session *s, const struct past *past)
 static int run_headless(const Orrery__Fork *wish, const char *path)
 {
     char why[600];
-    struct session_options options = {.recording = given.record, .no_recording = given.no_record};
+    struct session_options options = {
+        .recording = given.record, .no_recording = given.no_record, .programs = given.programs};
     const struct lived_wish lived = {given.line, given.length_ns, NULL, tell};
     struct fork *fork = fork_new(NULL, wish, path, &options, why, sizeof why);
     if (!fork)
@@ -108,12 +117,14 @@ static int in_page(const Orrery__Fork *wish, const char *path)
     open.fork = (Orrery__Fork *)(uintptr_t)wish;
     if (!page_port_ok(given.port, why, sizeof why))
         return cli_fail(EXIT_BAD_USAGE, "%s", why);
-    const struct page_wish page = {
-        .port = given.port,
-        .no_open = given.no_open,
-        .json = given.json,
-        .open = &open,
-        .own = {.fork = path, .recording = given.record, .no_recording = given.no_record}};
+    const struct page_wish page = {.port = given.port,
+                                   .no_open = given.no_open,
+                                   .json = given.json,
+                                   .open = &open,
+                                   .own = {.fork = path,
+                                           .programs = given.programs,
+                                           .recording = given.record,
+                                           .no_recording = given.no_record}};
     return page_serve(&page);
 }
 
@@ -159,12 +170,41 @@ static bool read_at(Orrery__Fork *fork)
     return true;
 }
 
+static int run_fork(const Orrery__Fork *fork, const char *path, const char *const *command)
+{
+    char why[600];
+    char **program = command ? program_resolve(command, why, sizeof why) : NULL;
+    if (command && !program)
+        return cli_fail(EXIT_BAD_USAGE, "%s", why);
+    given.programs = program ? program_pipes_new((const char *const *)program) : NULL;
+    int code = given.headless ? run_headless(fork, path) : in_page(fork, path);
+    if (program) {
+        program_pipes_free(given.programs);
+        program_argv_free(program);
+    }
+    return code;
+}
+
+/* A "--" that comes before the recording only ends the flags. */
+static int program_position(int argc, char **argv)
+{
+    for (int i = 2; i < argc; i++) {
+        struct opt_words words;
+        char why[400];
+        if (strcmp(argv[i], "--") == 0 &&
+            options_parse(fork_opts, i, argv, 1, &words, why, sizeof why) && words.n == 1)
+            return i;
+    }
+    return argc;
+}
+
 int fork_main(const struct cli_command *c, int argc, char **argv)
 {
     struct opt_words words;
     char why[400];
     Orrery__Fork fork = ORRERY__FORK__INIT;
-    if (!options_parse(fork_opts, argc, argv, 1, &words, why, sizeof why))
+    int end = program_position(argc, argv);
+    if (!options_parse(fork_opts, end, argv, 1, &words, why, sizeof why))
         return cli_bad_usage(c, why);
     if (words.n == 0)
         return cli_bad_usage(c, "fork needs a recording or the name of a run; 'orrery recordings' "
@@ -176,5 +216,5 @@ int fork_main(const struct cli_command *c, int argc, char **argv)
     const char *path = cli_recording(words.words[0]);
     if (access(path, F_OK) < 0 && run_name_ok(path) && !(path = recording_of(path)))
         return EXIT_BAD_USAGE;
-    return given.headless ? run_headless(&fork, path) : in_page(&fork, path);
+    return run_fork(&fork, path, end + 1 < argc ? (const char *const *)argv + end + 1 : NULL);
 }

@@ -24,7 +24,7 @@ static struct {
     uint64_t key_count, max_txn_length, max_writes_per_key;
     struct opt_list settings;
     uint64_t seed, seeds, jobs, port;
-    const char *record;
+    const char *record, *only_faults;
     bool from_zero, lenient, sim, no_shrink, no_record, headless, json, log_stderr, no_open;
 } given = {.duration = NAN,
            .recovery = NAN,
@@ -55,6 +55,8 @@ const struct opt try_opts[] = {
      "reorder, clock (simulator only) or none"},
     {"--fault-interval", OPT_TIME, &given.interval, "DURATION",
      "Mean length of a fault and of the gap between faults (default: 2s)"},
+    {"--only-faults", OPT_TEXT, &given.only_faults, "LIST",
+     "Inject only these faults of the seed's plan, counted from 0, such as 0-2,7 or none"},
     {"--recovery", OPT_TIME, &given.recovery, "DURATION",
      "Time between the end of the faults and the final reads (default: 10s)"},
     {"--latency", OPT_TIME, &given.latency, "DURATION", "Mean latency of messages between nodes"},
@@ -159,6 +161,7 @@ static void take_plain_flags(struct try_options *o)
     o->seeds = given.seeds == NOT_GIVEN ? 0 : given.seeds;
     o->simulated = given.sim || o->seeds;
     o->no_shrink = given.no_shrink;
+    o->nemesis.only = given.only_faults;
     o->record = given.record;
     o->no_record = given.no_record;
     o->headless = given.headless || given.json;
@@ -189,6 +192,8 @@ static const char *contradiction(const struct try_options *o)
         return "--n0 cannot be used with a list of names; put n0 in the list instead";
     if (!o->simulated && (o->nemesis.faults & NEMESIS_CLOCK))
         return "the clock fault works only in the simulator, so add --sim or --seeds N";
+    if (o->nemesis.only && !nemesis_only_is_valid(o->nemesis.only))
+        return "--only-faults needs a list of numbers, such as 0-2,7, or the word none";
     if (!o->duration && o->simulated)
         return "a simulation needs a length, so --for must not be 0";
     if (!o->duration && given.faults && o->nemesis.faults)
@@ -274,7 +279,7 @@ static int report(void *ctx, const struct try_result *result)
     return try_exit_code(try_result_verdict(result));
 }
 
-static int run_real(struct try_options *o)
+static int run_once(struct try_options *o)
 {
     const struct try_client client = {.report = report, .ctx = o};
     int code = try_run(o, &client);
@@ -287,5 +292,5 @@ int try_main(const struct cli_command *c, int argc, char **argv)
     char why[600];
     if (!parse(argc, argv, &options, why, sizeof why))
         return cli_bad_usage(c, why);
-    return options.simulated ? try_seeds_main(&options) : run_real(&options);
+    return options.seeds ? try_seeds_main(&options) : run_once(&options);
 }

@@ -131,6 +131,8 @@ static void put_cluster(struct buf *into, const struct try_options *o, const str
         nemesis_print(o->nemesis.faults, into);
     }
     put_time(into, "--fault-interval", o->nemesis.interval, p->nemesis.interval);
+    if (o->nemesis.only)
+        put_word(into, "--only-faults", o->nemesis.only, "");
 }
 
 static void put_workload(struct buf *into, const struct try_options *o, const struct try_options *p)

@@ -67,6 +67,12 @@ static inline nsec try_time(double ns)
     return ns >= 0 && ns < 1e18 ? (nsec)(ns + 0.5) : (nsec)1e18;
 }
 
+/* A simulated test plays its faults on whole milliseconds, which a run reaches at every pace. */
+static inline nsec try_simulated_start(nsec started)
+{
+    return started - started % NSEC_PER_MS;
+}
+
 static inline uint32_t try_count(uint64_t count)
 {
     return count < UINT32_MAX ? (uint32_t)count : UINT32_MAX;

@@ -10,6 +10,7 @@
 #include "cluster/program.h"
 #include "cluster/units.h"
 #include "io/ending.h"
+#include "sim/program_pipes.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -172,7 +173,7 @@ static void take_notice(struct run *r, const struct entry *e, const struct notic
         r->recovery_ms = n->lasts_ms;
     if (n->kind != NOTICE_STARTED)
         return;
-    r->started_ns = e->head.mono_ns;
+    r->started_ns = r->options->simulated ? try_simulated_start(e->head.mono_ns) : e->head.mono_ns;
     /* A program that cannot start ends the run at once, and the browser would find nothing. */
     if (!r->options->headless && !r->options->no_open)
         page_open_browser(r->page.url);
@@ -379,6 +380,8 @@ int try_run(const struct try_options *options, const struct try_client *client)
     try_groups_make(&groups, options);
     try_options_print(options, &line);
     buf_append(&line, bytes_of("", 1));
+    struct sim_programs *programs =
+        options->simulated ? program_pipes_new((const char *const *)program) : NULL;
     const struct session_options session = {.groups = groups.groups,
                                             .n_groups = TRY_GROUPS,
                                             .seed = options->seed,
@@ -386,6 +389,9 @@ int try_run(const struct try_options *options, const struct try_client *client)
                                             .recording = options->record,
                                             .no_recording = options->no_record,
                                             .program = (const char *const *)program,
+                                            .programs = programs,
+                                            .simulated = options->simulated,
+                                            .rushed = options->simulated && options->headless,
                                             .line = (const char *)line.base,
                                             .began = on_began,
                                             .ready = on_ready,
@@ -394,6 +400,8 @@ int try_run(const struct try_options *options, const struct try_client *client)
                                             .ended = on_ended,
                                             .ctx = &r};
     run_loop(&r, &session);
+    if (programs)
+        program_pipes_free(programs);
     free(r.lines);
     trial_free(&r.plan);
     check_free(r.check);

@@ -1,5 +1,5 @@
-/* Runs a test of the user's program on real processes. It plays the fault plan, prints progress and
- * protocol mistakes as they happen, and checks the events. */
+/* Runs a test of the user's program on real processes or in the simulator. It plays the fault plan,
+ * prints progress and protocol mistakes as they happen, and checks the events. */
 #ifndef ORRERY_CLI_TRY_RUN_H
 #define ORRERY_CLI_TRY_RUN_H
 

@@ -1,4 +1,4 @@
-/* `orrery try` in the simulator: --sim and --seeds. */
+/* `orrery try --seeds`: simulates many seeds, and shrinks and explains the first failure. */
 #ifndef ORRERY_CLI_TRY_SEEDS_H
 #define ORRERY_CLI_TRY_SEEDS_H
 

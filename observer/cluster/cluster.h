@@ -71,6 +71,7 @@ struct cluster_load { /* Of the clients that a simulated cluster has. */
 enum { CLIENT_YOURS = 1000000 };
 
 struct pool;
+struct sim_programs;
 struct world_options;
 
 struct cluster_spec {
@@ -88,6 +89,7 @@ struct cluster_spec {
     /* Real processes on this machine: the user's program and its arguments, up to NULL, as
      * program_resolve() returns them. It must outlive the cluster. NULL: there is none. */
     const char *const *program;
+    struct sim_programs *programs; /* The same for a simulated cluster; see sim/program.h. */
 };
 
 /* What the cluster tells. */

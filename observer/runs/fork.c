@@ -141,6 +141,10 @@ struct fork *fork_new(struct runs *runs, const Orrery__Fork *fork, const char *p
         return NULL;
     }
     write_line(f, fork, &o);
+    if (f->of) /* Only a run that is still going passes its program on. A recording has none. */
+        options->programs = session_programs(f->of->session);
+    if (options->programs)
+        past_allow_changes(f->past);
     options->past = f->past;
     options->until_ns = fork->until_ns;
     options->line = (const char *)f->line.base;

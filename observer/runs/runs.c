@@ -233,6 +233,7 @@ static bool lab(struct run *run, struct session_options *options, char *why, siz
 
 static bool fork_run(struct run *run, struct session_options *options, char *why, size_t why_size)
 {
+    options->programs = run->programs;
     run->fork = fork_new(run->runs, run->open->fork, run->fork_of, options, why, why_size);
     return run->fork != NULL;
 }
@@ -310,6 +311,7 @@ static struct run *open_run(struct runs *runs, const Orrery__Open *open, const s
     run->no_recording = like->no_recording || (open->fork && open->fork->unrecorded);
     run->replay = like->replay;
     run->fork_of = like->fork_of;
+    run->programs = like->programs;
     run->owner = like->owner;
     copy_open(run, open);
     run->next = runs->first;
@@ -329,6 +331,7 @@ struct run *runs_open(struct runs *runs, const Orrery__Open *open, const struct 
                              .no_recording = own && own->no_recording,
                              .replay = own ? own->replay : NULL,
                              .fork_of = own ? own->fork : NULL,
+                             .programs = own ? own->programs : NULL,
                              .owner = own ? own->session : NULL};
     return open_run(runs, open, &like, own ? own->recording : NULL, why, why_size);
 }

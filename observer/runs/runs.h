@@ -46,6 +46,7 @@ struct run_options {
     bool no_recording;
     const char *replay; /* A recording to look at, as a run without a cluster; NULL. */
     const char *fork;   /* A recording to be forked, as Open says; NULL: it says of which, too. */
+    struct sim_programs *programs; /* The program for that fork, or NULL. Borrowed. */
     /* NULL, or the complete description of the run, in which case the Open is empty. This is the
      * only way to give a run a program. It is borrowed until its `ended` is called, and all of its
      * callbacks but `told` must be set. */

@@ -27,6 +27,7 @@ struct run {
     char note[500];      /* What is not as it was there; or "". */
     const char *fork_of; /* A recording that only who started the observer can name; NULL. */
     const struct session_options *owner; /* See run_options.session; NULL for other runs. */
+    struct sim_programs *programs;       /* See run_options.programs. */
     bool keep;
     double pace;
     bool no_recording;

@@ -35,6 +35,8 @@ struct past {
     struct given *given;   /* Ascending. */
     size_t n_given, next;
     bool extended;
+    bool allows_changes;
+    uint64_t compared; /* Then: the other run's last output that has been compared. */
     uint64_t known_ns; /* Then: how far the other run had come. */
     int parted;
     uint64_t parted_ordinal, parted_ns;
@@ -264,6 +266,16 @@ void past_extend(struct past *p, uint64_t ns)
     p->given[p->n_given++] = (struct given){.event = operated(&deed), .ns = p->known_ns};
 }
 
+void past_allow_changes(struct past *p)
+{
+    p->allows_changes = true;
+}
+
+bool past_allows_changes(const struct past *p)
+{
+    return p->allows_changes;
+}
+
 void past_free(struct past *p)
 {
     if (!p)
@@ -369,6 +381,34 @@ static void compare_hash(struct past *p, const struct entry *e)
         part(p, PAST_PARTED, e->ordinal, e->head.mono_ns);
 }
 
+static bool next_output(struct past *p, struct entry *e)
+{
+    while (p->of && timeline_get(p->of, p->compared + 1, e)) {
+        if (e->head.body == ORRERY__EVENT__BODY_OUTPUT)
+            return true;
+        p->compared++;
+    }
+    return false;
+}
+
+/* Log lines shift the numbers of events, so outputs are matched by their order. */
+static void compare_output(struct past *p, const struct entry *e)
+{
+    struct entry other;
+    bool known = next_output(p, &other), is_output = e->head.body == ORRERY__EVENT__BODY_OUTPUT;
+    if (!known) {
+        bool ended = !p->of || !timeline_get(p->of, p->compared, &other) ||
+                     other.head.mono_ns <= e->head.mono_ns;
+        if (is_output)
+            part(p, ended ? PAST_ALONE : PAST_PARTED, e->ordinal, e->head.mono_ns);
+    } else if (is_output && other.node == e->node && other.head.mono_ns == e->head.mono_ns &&
+               bytes_equal(other.head.payload, e->head.payload)) {
+        p->compared++;
+    } else if (is_output || other.head.mono_ns < e->head.mono_ns) {
+        part(p, PAST_PARTED, e->ordinal, e->head.mono_ns);
+    }
+}
+
 void past_compare(struct past *p, const struct entry *e)
 {
     struct entry other;
@@ -376,6 +416,10 @@ void past_compare(struct past *p, const struct entry *e)
         return;
     if (p->shared) {
         compare_hash(p, e);
+        return;
+    }
+    if (p->allows_changes) {
+        compare_output(p, e);
         return;
     }
     bool known = p->of && timeline_get(p->of, e->ordinal, &other);
@@ -389,8 +433,9 @@ void past_over(struct past *p, uint64_t newest)
     p->over = p->shared != NULL;
     if (p->shared && p->parted == PAST_SAME && newest < p->shared->events)
         part(p, PAST_PARTED, newest + 1, p->forked.at_ns);
-    if (p->parted != PAST_SAME || !p->of || !timeline_get(p->of, newest + 1, &next) ||
-        next.head.mono_ns >= p->forked.at_ns || is_beyond(p, &next))
+    if (p->parted != PAST_SAME || p->allows_changes || !p->of ||
+        !timeline_get(p->of, newest + 1, &next) || next.head.mono_ns >= p->forked.at_ns ||
+        is_beyond(p, &next))
         return;
     part(p, PAST_PARTED, newest + 1, next.head.mono_ns);
 }

@@ -29,6 +29,10 @@ struct past *past_new(struct timeline_view *of, uint64_t now_ns, const char *rec
 /* Before it is lived: it ends at `ns`, where the other run has not been yet. What lies in between
  * is lived as if that went on by itself, and compared with nothing. */
 void past_extend(struct past *p, uint64_t ns);
+/* Before it is lived: it has a user's program, which may have been edited since. Only what the
+ * program writes to stdout is compared, and a past that differs is played to its end anyway. */
+void past_allow_changes(struct past *p);
+bool past_allows_changes(const struct past *p);
 /* Of a run in a link: takes it, also where that fails. */
 struct past *past_of_shared(Orrery__SharedRun *run, char *why, size_t why_size);
 void past_free(struct past *p);

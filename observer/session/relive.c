@@ -28,7 +28,7 @@ static void relived(struct session *s)
     s->reliving = false;
     past_over(s->options.past, timeline_newest(s->timeline));
     int parted = past_parted(s->options.past, &ordinal, &ns);
-    if (parted == PAST_SAME)
+    if (parted == PAST_SAME || past_allows_changes(s->options.past))
         return;
     const char *run = past_forked(s->options.past)->run;
     const Orrery__SharedRun *shared = past_shared(s->options.past);
@@ -86,7 +86,8 @@ bool session_act_again(struct session *s)
 static bool is_lost(const struct session *s)
 {
     uint64_t ordinal, ns;
-    return past_parted(s->options.past, &ordinal, &ns) != PAST_SAME;
+    return !past_allows_changes(s->options.past) &&
+           past_parted(s->options.past, &ordinal, &ns) != PAST_SAME;
 }
 
 void relive(struct session *s)

@@ -305,7 +305,7 @@ static bool make_cluster(struct session *s, char *why, size_t why_size)
         s->cluster = recorded_new(s->timeline, s->view);
         return true;
     }
-    s->program_nodes = o->program ? o->groups[0].nodes : 0;
+    s->program_nodes = o->program || o->programs ? o->groups[0].nodes : 0;
     struct cluster_spec spec = {.groups = o->groups,
                                 .n_groups = o->n_groups,
                                 .seed = s->seed,
@@ -315,6 +315,7 @@ static bool make_cluster(struct session *s, char *why, size_t why_size)
                                 .world = o->world,
                                 .agents = o->agents,
                                 .program = o->program,
+                                .programs = o->programs,
                                 .directory = s->files.disks,
                                 .kept = s->files.kept};
     s->cluster = o->simulated ? cluster_sim_new(&spec, &sink, s, why, why_size)
@@ -573,6 +574,11 @@ uint64_t session_commands(const struct session *s)
 uint64_t session_seed(const struct session *s)
 {
     return s->seed;
+}
+
+struct sim_programs *session_programs(const struct session *s)
+{
+    return s->options.programs;
 }
 
 struct timeline *session_timeline(struct session *s)

@@ -33,8 +33,9 @@ struct session_options {
     const char *recording; /* A path; NULL: in the state folder, named after the run. */
     const char *disks;     /* A folder for the nodes' disks, which is kept; NULL: for this run. */
     struct pool *agents;   /* That run its nodes (agent/pool.h); NULL: they are here. */
-    const char *const *program; /* As in cluster_spec. Only the command line may set it. */
-    const char *line;           /* What began it, for the recording. */
+    const char *const *program;    /* As in cluster_spec. Only the command line may set it. */
+    struct sim_programs *programs; /* The same. */
+    const char *line;              /* What began it, for the recording. */
     /* NULL, or called before session_new() returns and before the timeline has any entry. */
     void (*began)(void *ctx, struct session *s);
     /* Every node is there and the past is lived, or (false) none came up: `sentence` says why, and
@@ -71,6 +72,7 @@ const char *session_recording(const struct session *s); /* Path, or "". */
 const char *session_trouble(const struct session *s);   /* Why it stopped before the end; or "". */
 const char *session_disks(const struct session *s);
 uint64_t session_seed(const struct session *s);
+struct sim_programs *session_programs(const struct session *s); /* NULL if it has none. */
 struct timeline *session_timeline(struct session *s);
 struct timeline_view *session_view(struct session *s);
 struct cluster *session_cluster(struct session *s);

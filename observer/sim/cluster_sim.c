@@ -128,6 +128,7 @@ struct cluster *cluster_sim_new(const struct cluster_spec *spec, const struct cl
     options.seed = spec->seed;
     options.level = spec->level;
     options.older = spec->older;
+    options.programs = spec->programs;
     if (spec->load) {
         options.clients = spec->load->clients;
         options.pipeline = 1;

@@ -10,6 +10,7 @@
 #include "cluster/taken.h"
 #include "core/host.h"
 #include "core/link.h"
+#include "sim/program.h"
 #include "sim/world.h"
 #include "store/disk_memory.h"
 #include "store/log.h"
@@ -27,6 +28,7 @@ enum concern {
     CONCERN_SCHEDULER,
     CONCERN_CLIENT,
     CONCERN_REQUEST, /* What clients ask, where that hangs on nothing else. */
+    CONCERN_PROGRAM, /* Seeds of the user's program, by node and boot. */
 };
 struct random concern_random(const struct world *w, enum concern concern, uint64_t which);
 
@@ -181,6 +183,20 @@ struct ending {
     uint64_t because;
 };
 
+struct node_program {
+    struct sim_program *running; /* NULL before the node's first step. */
+    uint32_t boot;               /* The incarnation for which it was started. */
+    uint64_t seed;
+    nsec wake;
+};
+
+/* What all programs have done in one simulated second. */
+struct program_traffic {
+    uint64_t second, wakes;
+    uint64_t prompted, prompted_before; /* Messages in response to a client or a timer. */
+    uint64_t reactions;                 /* Messages in response to any other message. */
+};
+
 struct sim_node {
     struct world *world;
     uint32_t id;
@@ -221,6 +237,7 @@ struct sim_node {
     bool port_cut;           /* they are reset. */
     struct kept_setting *kept;
     size_t n_kept;
+    struct node_program program;
 };
 
 /* What the nodes of a group run, and with whom. */
@@ -261,7 +278,9 @@ struct world {
     uint32_t under_way;     /* What is being done, and will be in a moment. */
     uint64_t events;
     struct clients *clients;
-    bool traffic_off; /* The user has told the clients to send nothing. */
+    struct program_traffic traffic;
+    bool programs_stopped; /* One has exceeded a limit, so none takes another step. */
+    bool traffic_off;      /* The user has told the clients to send nothing. */
     struct happening *pool[4];
 };
 
@@ -304,6 +323,12 @@ void kept_free(struct sim_node *n);
 extern const struct host_io node_io;
 void node_unstash(struct sim_node *n);
 void node_stash_free(struct sim_node *n);
+
+/* program.c */
+struct host_io program_io(const struct world *w); /* node_io, with `feed` if there is a program. */
+void program_stop(struct sim_node *n);
+/* Whether the node holds a program's clients or services, which faults spare unless named. */
+bool program_spares(const struct world *w, uint32_t node);
 
 /* disks.c */
 int disks_open(struct sim_node *n, char *why, size_t why_size);

@@ -51,7 +51,8 @@ struct host *kept_host(struct sim_node *n, struct host_config *config, char *why
     }
     config->instances = instances;
     config->n_instances = count;
-    struct host *h = host_new(config, &node_io, n, why, size);
+    const struct host_io io = program_io(n->world);
+    struct host *h = host_new(config, &io, n, why, size);
     for (uint32_t i = 0; i < count; i++) {
         free(lists[i]);
         free(members[i]);

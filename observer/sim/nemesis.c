@@ -4,6 +4,7 @@
 #include "base/must.h"
 #include "cluster/units.h"
 
+#include <ctype.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -65,6 +66,30 @@ void nemesis_print(uint32_t kinds, struct buf *into)
             buf_printf(into, "%s%s", separator, names[i].name);
             separator = ",";
         }
+}
+
+/* Returns 1 if the list has the index, 0 if it does not, and -1 if the list is invalid. */
+static int find_index(const char *list, size_t index)
+{
+    if (strcmp(list, "none") == 0)
+        return 0;
+    for (char *end; isdigit((unsigned char)*list); list = end + 1) {
+        unsigned long long first = strtoull(list, &end, 10), last = first;
+        if (*end == '-' && isdigit((unsigned char)end[1]))
+            last = strtoull(end + 1, &end, 10);
+        if (last < first || last > UINT32_MAX - 1)
+            return -1;
+        if (index >= first && index <= last)
+            return 1;
+        if (*end != ',')
+            return *end ? -1 : 0;
+    }
+    return -1;
+}
+
+bool nemesis_only_is_valid(const char *only)
+{
+    return find_index(only, UINT32_MAX) == 0;
 }
 
 /* --- when faults happen --- */
@@ -284,6 +309,7 @@ void nemesis_plan(struct trial *t, const struct nemesis_options *o, uint32_t nod
     t->nodes = nodes;
     t->calm = duration;
     for (size_t i = 0; i < n; i++)
-        nemesis_add(t, &faults[i], nodes);
+        if (!o->only || find_index(o->only, i) > 0)
+            nemesis_add(t, &faults[i], nodes);
     free(faults);
 }

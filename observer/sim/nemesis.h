@@ -24,6 +24,7 @@ enum nemesis_fault {
 /* Parses a list such as "partition,kill" or "none" and adds its kinds to `kinds`. Returns false
  * and a sentence for an unknown name. */
 bool nemesis_parse(const char *list, uint32_t *kinds, char *why, size_t why_size);
+bool nemesis_only_is_valid(const char *only);
 /* Appends the list that nemesis_parse() reads as `kinds`. */
 void nemesis_print(uint32_t kinds, struct buf *into);
 
@@ -33,6 +34,8 @@ struct nemesis_options {
      * and also a subset of the kinds, because a run with few kinds of faults goes deeper. */
     nsec interval;
     bool maelstrom; /* Follow Maelstrom's schedule, in which a short run may have no fault. */
+    /* The indexes of the episodes to play, such as "0-2,7" or "none". NULL means all of them. */
+    const char *only;
 };
 
 enum { NEMESIS_FAULTS_MAX = 10000 }; /* Of each kind. Later faults are left out. */

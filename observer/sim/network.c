@@ -127,8 +127,10 @@ static void datagram_send(struct sim_node *n, node_id to, struct bytes frame, ui
                         .to = to, .event = event, .size = (uint32_t)frame.len, .reason = v.reason});
         return;
     }
+    nsec routed = n->host ? host_latency(n->host) : 0;
     for (uint32_t i = 0; i < v.copies; i++)
-        happening_at(w, v.at[i] + latency(n), frame_new(n, to, TRANSPORT_DATAGRAM, frame, event));
+        happening_at(w, v.at[i] + routed + latency(n),
+                     frame_new(n, to, TRANSPORT_DATAGRAM, frame, event));
 }
 
 static void path_break(struct sim_node *n, struct path *p)
@@ -377,7 +379,7 @@ static bool hold_back(struct sim_node *n, node_id to, enum transport t, struct b
     struct world *w = n->world;
     const char *kind = w->faults.n_holds ? frame_kind(n->host, frame) : "";
     const Orrery__Hold *by = faults_holder(&w->faults, n->id, to, kind);
-    if (!by)
+    if (!by || (program_spares(w, n->id) && !by->from) || (program_spares(w, to) && !by->to))
         return false;
     struct happening *h = frame_new(n, to, t, frame, event);
     h->deliver.kind = by->edition ? kind : "";

@@ -63,6 +63,7 @@ void node_free(struct sim_node *n)
     forget_life(n);
     network_free(n);
     kept_free(n);
+    program_stop(n);
     disk_memory_free(&n->disk.memory);
     free(n->reports);
     free(n->stash);

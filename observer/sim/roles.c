@@ -88,7 +88,8 @@ static bool try_host(struct world *w, const struct role *r, char *why, size_t wh
         .level = w->options.level,
         .room = sim_room(),
     };
-    struct host *h = host_new(&config, &node_io, NULL, why, why_size);
+    const struct host_io io = program_io(w);
+    struct host *h = host_new(&config, &io, NULL, why, why_size);
     if (!h) {
         for (size_t i = 0; i < r->n_instances; i++)
             settings_error_standard(r->instances[i].ops->name, why, why_size);

@@ -13,6 +13,7 @@
 #include "cluster/cluster.h"
 #include "core/core.h"
 
+struct sim_programs;
 struct world;
 
 struct world_options { /* What a seed draws of it stands in its recording, too: began.c. */
@@ -20,6 +21,7 @@ struct world_options { /* What a seed draws of it stands in its recording, too: 
     size_t n_groups;
     uint64_t seed;
     Orrery__Level level;
+    struct sim_programs *programs; /* Runs the user's program (program.h); NULL if there is none. */
     bool older; /* Nodes are not told when the run began, as an older version did not. */
 
     nsec latency;        /* Of a message when nothing is wrong, and */

@@ -1,0 +1,18 @@
+/* Runs the seeds of `orrery try --seeds` on several processes. */
+#ifndef ORRERY_CLI_TRY_WORKERS_H
+#define ORRERY_CLI_TRY_WORKERS_H
+
+#include "cli/try_options.h"
+
+struct try_tally {
+    uint64_t passed, inconclusive;
+    uint64_t first_inconclusive; /* A seed, or 0. */
+    uint64_t failed;             /* The lowest seed that failed, or 0. */
+    bool crashed;                /* A worker itself has died. */
+};
+
+/* Adds the seeds after the first one to `tally`, and stops at a failure. All lower seeds are still
+ * completed, so the failing seed does not depend on the number of processes or on their speed. */
+void try_workers_run(const struct try_options *o, const char *const *argv, struct try_tally *tally);
+
+#endif
