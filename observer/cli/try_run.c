@@ -296,7 +296,8 @@ static void on_ready(void *ctx, bool up, const char *sentence)
 static void on_closing(void *ctx)
 {
     struct run *r = ctx;
-    if (!r->up)
+    const struct sim_programs *programs = session_programs(r->session);
+    if (!r->up || (programs && programs->worst == STEP_UNSUPPORTED))
         return;
     check_end(r->check, 0);
     check_explain(r->check, session_timeline(r->session));

@@ -185,6 +185,10 @@ class Catalog:
             yield Test("sim/programs/quick", [*command, "quick"], Suite.DEFAULT, report=Report.LINES)
             yield Test("sim/programs/full", [*command, "full"], Suite.EXTENDED, report=Report.LINES)
             yield Test("sim/programs/go", [*command, "go"], Suite.EXTENDED, Load.COMPILES, ("go",), Report.LINES)
+        for script in self.find("tests/programs/simulator.py"):
+            for part, suite in (("quick", Suite.DEFAULT), ("limits", Suite.EXTENDED)):
+                command = [sys.executable, "-B", script, self.orrery, part]
+                yield Test(f"sim/programs/simulator-{part}", command, suite, report=Report.LINES)
 
     def unpinned_bugs(self, protocol: str) -> list[str]:
         """Returns the injected bugs that sim/test_flaws does not cover, because no `flaw` line names them."""

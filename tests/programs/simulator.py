@@ -1,0 +1,86 @@
+"""simulator.py ORRERY PART: tests `orrery try --seeds`, `--sim` and `orrery fork` with programs.
+
+PART is "quick" or "limits". Prints "ok WHAT" or "not ok WHAT" for each case."""
+
+import json
+import os
+import re
+import shlex
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+HERE = Path(__file__).resolve().parent
+STEPPED = [sys.executable, "-IS", str(HERE / "stepped.py")]  # -I keeps the launcher out.
+ECHO = ["try", "echo", "--nodes", "1", "--for", "2s"]
+orrery, part = sys.argv[1:]
+failures = []
+
+
+def expect(what, words, code, pattern=""):
+    done = subprocess.run([orrery, *words], cwd=scratch, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
+                          stderr=subprocess.STDOUT, text=True, timeout=280, check=False)
+    if done.returncode == code and re.search(pattern, done.stdout, re.S):
+        print("ok", what, flush=True)
+    else:
+        print(f"not ok {what}\n{shlex.join(words)} exited with {done.returncode}:\n{done.stdout}", flush=True)
+        failures.append(what)
+    return done.stdout
+
+
+def misbehaves(mode, code, pattern, flags=("--seeds", "3")):
+    expect(f"{mode} with {flags[0]}", [*ECHO, *flags, "--", *STEPPED, mode], code, pattern)
+
+
+def shrinks_and_replays():
+    subprocess.run(["cc", HERE / "broadcast.c", "-o", "broadcast"], cwd=scratch, check=True)
+    words = ["try", "broadcast", "--for", "4s", "--recovery", "3s", "--seeds", "6"]
+    expect("a correct program passes", [*words, "--", "./broadcast"], 0, "6 seeds, 0 failed")
+    result = json.loads(expect("a wrong program fails", [*words, "--json", "--", "./broadcast", "no-retry"], 1))
+    assert result["nodes"] == 2 and result["statistics"]["operations"]["count"] <= 4, result
+    replay = shlex.split(result["replay"])[1:]
+    expect("the replay fails", [*replay[:-3], "--record", "replay.orr", *replay[-3:]], 1, "delivery")
+    expect("the replay passes after the fix", replay[:-1], 0, "The test passed")
+    fork = ["--at", "3s", "--headless", "--for", "1s"]
+    for recording in (result["recording"], "replay.orr"):
+        expect("a fork repeats the run", ["fork", recording, *fork, *replay[-3:]], 0, "identical.*do not diverge")
+    expect("a recording supplies no program", ["fork", "replay.orr", *fork], 2, "command line")
+
+
+def forks():
+    expect("a run is recorded", [*ECHO, "--sim", "--seed", "1", "--headless", "--record", "echo.orr", "--",
+                                 *STEPPED, "correct"], 0)
+    fork = ["fork", "echo.orr", "--at", "1.5s", "--headless", "--for", "200ms", "--", *STEPPED]
+    expect("logging changes nothing", [*fork, "log"], 0, "identical.*do not diverge")
+    expect("a changed program diverges", [*fork, "changed"], 0, "has changed.*diverge at e")
+
+
+def leaves_no_process():
+    fifo = os.path.join(scratch, "fifo")
+    os.mkfifo(fifo)
+    with subprocess.Popen([orrery, *ECHO, "--seeds", "3", "--", *STEPPED, "orphan", fifo]) as parent:
+        with open(fifo) as child:
+            assert child.readline() == "alive\n"
+            parent.kill()
+            assert child.read() == ""
+    print("ok the program's child dies with Orrery", flush=True)
+
+
+with tempfile.TemporaryDirectory() as scratch:
+    os.environ["XDG_STATE_HOME"] = os.environ["XDG_RUNTIME_DIR"] = scratch
+    if part == "quick":
+        shrinks_and_replays()
+        forks()
+        leaves_no_process()
+        misbehaves("crash", 1, "the last words")
+        misbehaves("clock", 3, "not deterministic.*first run: .*second run: ")
+        misbehaves("storm", 1, "message\\s+storm")
+        misbehaves("wall", 1, "clock n1 --skew", ("--seeds", "3", "--faults", "clock"))
+        expect("a wrong greeting is refused", [*ECHO, "--seeds", "3", "--", "echo", "hello"], 2, "without --seeds")
+    else:
+        misbehaves("loop", 1, "endless\\s+loop", ("--sim", "--headless"))
+        misbehaves("block", 1, "blocked", ("--sim", "--headless"))
+        misbehaves("flood", 1, "50,000 lines")
+        expect("a silent program is refused", [*ECHO, "--sim", "--headless", "--", "cat"], 2, "without --seeds")
+sys.exit(1 if failures else 0)
