@@ -8,6 +8,7 @@
 #include "cluster/groups.h"
 #include "core/registry.h"
 #include "sim/began.h"
+#include "sim/modules.h"
 #include "timeline/pattern.h"
 
 #include <inttypes.h>
@@ -31,6 +32,8 @@ bool trial_draw(struct trial *t, uint64_t seed, const struct trial_wish *wish, c
                 size_t why_size)
 {
     *t = (struct trial){.seed = seed};
+    if (sim_needs_program(wish->protocol, why, why_size))
+        return false;
     if (!registry_find(wish->protocol)) {
         int at = snprintf(why, why_size, "there is no protocol called %s; the protocols are",
                           wish->protocol);
