@@ -150,6 +150,8 @@ void help_command(const struct cli_command *c)
     if (c->opts && c->opts->flag)
         printf("\nFlags:\n");
     print_flags(c->opts);
+    if (c->run == try_main)
+        try_print_workloads();
     print_examples(c->examples);
 }
 

@@ -11,6 +11,7 @@
 #include <ctype.h>
 #include <errno.h>
 #include <stdlib.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 enum { VALID = 0, INVALID = 1, UNKNOWN = 2, BAD_ARGUMENTS = 254, ABORTED = 255 };
@@ -266,7 +267,8 @@ static int test(const struct opt_words *arguments)
         return cli_fail(BAD_ARGUMENTS, "%s", why);
     }
     /* Maelstrom looks for --bin in the current directory, even if the name has no slash. */
-    bool here = !strchr(given.bin, '/') && access(given.bin, F_OK) == 0;
+    struct stat file;
+    bool here = !strchr(given.bin, '/') && stat(given.bin, &file) == 0 && S_ISREG(file.st_mode);
     buf_printf(&bin, "%s%s%c", here ? "./" : "", given.bin, 0);
     const char **program = must_alloc(arguments->n + 1, sizeof *program);
     program[0] = (const char *)bin.base;

@@ -66,7 +66,7 @@ static const struct cli_command commands[] = {
      sandbox_opts, sandbox_main, true,
      "PROTOCOL can also be the name of a lab. 'orrery sandbox PROTOCOL --help' lists the "
      "protocol's settings and commands, along with the bugs that you can inject."},
-    {"new", "Getting started", "WORKLOAD [--language LANGUAGE] [FOLDER]",
+    {"new", "Writing your own node", "WORKLOAD [--language LANGUAGE] [FOLDER]",
      "Create a starter program for writing your own node",
      "new broadcast\n"
      "new echo --language go my-echo",
@@ -74,6 +74,27 @@ static const struct cli_command commands[] = {
      "WORKLOAD is echo, unique-ids, broadcast, g-set, g-counter, pn-counter, lin-kv, kafka, "
      "txn-list-append, or txn-rw-register. FOLDER defaults to the workload's name. Existing files "
      "are never overwritten."},
+    {"try", "Writing your own node", "WORKLOAD [FLAGS] -- COMMAND...",
+     "Run your own program as the nodes of a cluster, inject faults and check the result",
+     "try broadcast -- python3 node.py\n"
+     "try broadcast --nodes 3 --faults partition,loss --headless -- ./node\n"
+     "try 3d -- node broadcast.js\n"
+     "try broadcast --seeds 500 -- python3 node.py",
+     try_opts, try_main, false,
+     "Each node runs COMMAND, which exchanges JSON messages on standard input and output, as in "
+     "Maelstrom. WORKLOAD is a workload, such as broadcast, or a Gossip Glomers challenge, such as "
+     "3c. The program runs with your permissions and without a sandbox. The exit code is 0 if the "
+     "test passes, 1 if it fails and 3 if it is inconclusive."},
+    {"maelstrom", "Writing your own node", "test --bin FILE [FLAGS] | serve",
+     "Test your own program with Maelstrom's command line",
+     "maelstrom test -w broadcast --bin ./node --node-count 5 --time-limit 20 --rate 10\n"
+     "maelstrom serve",
+     maelstrom_opts, maelstrom_main, false,
+     "'test' writes results.edn, history.edn, the nodes' logs and a recording to store/latest. "
+     "'serve' opens that recording in the browser. The exit codes are Maelstrom's: 0 if the "
+     "history is valid, 1 if it is invalid, 2 if that is unknown, 254 for invalid arguments, and "
+     "255 if a node crashes or does not start. A link to Orrery that is named 'maelstrom' runs "
+     "this command."},
     {"status", "Inspecting a run", "", "Show each node's role, state, ports, and faults",
      "status\n"
      "status --json",
@@ -360,15 +381,24 @@ static int dispatch(int argc, char **argv)
     return c->run(c, argc, argv);
 }
 
+static bool is_called_maelstrom(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+    return strcmp(slash ? slash + 1 : path, "maelstrom") == 0;
+}
+
 int cli_main(int argc, char **argv)
 {
-    static char orrery[] = "orrery";
+    static char orrery[] = "orrery", maelstrom[] = "maelstrom";
     static char *alone[] = {orrery, NULL};
     setlocale(LC_ALL, "");
     setlocale(LC_NUMERIC, "C");
     signal(SIGPIPE, SIG_IGN); /* Whoever stops reading is told of by the write. */
     int code;
-    if (argc < 2) {
+    if (argc > 0 && is_called_maelstrom(argv[0])) {
+        argv[0] = maelstrom;
+        code = dispatch(argc, argv);
+    } else if (argc < 2) {
         code = open_main(1, alone);
     } else if (strcmp(argv[1], "--help") == 0 || strcmp(argv[1], "-h") == 0) {
         help_all();

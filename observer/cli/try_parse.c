@@ -4,6 +4,7 @@
 #include "base/roster.h"
 #include "cli/page.h"
 #include "cluster/units.h"
+#include "history/isolation.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -67,6 +68,23 @@ static bool is_among(const char *word, const char *const *words)
     return *words != NULL;
 }
 
+static bool check_models(const char *list, char *why, size_t why_size)
+{
+    for (;; list += strcspn(list, ",") + 1) {
+        char name[64];
+        size_t n = strcspn(list, ",");
+        (void)snprintf(name, sizeof name, "%.*s", (int)n, list);
+        if (!isolation_known(name))
+            return refuse(why, why_size,
+                          "there is no consistency model '%s'; use one such as "
+                          "strict-serializable, serializable, snapshot-isolation, read-committed "
+                          "or read-uncommitted",
+                          name);
+        if (!list[n])
+            return true;
+    }
+}
+
 static bool check_words(const struct try_options *o, char *why, size_t why_size)
 {
     static const char *const distributions[] = {"constant", "uniform", "exponential", NULL};
@@ -84,7 +102,7 @@ static bool check_words(const struct try_options *o, char *why, size_t why_size)
     for (size_t i = 0; i < o->n_settings; i++)
         if (!strchr(o->settings[i], '='))
             return refuse(why, why_size, "--set takes KEY=VALUE, not '%.60s'", o->settings[i]);
-    return true;
+    return check_models(o->consistency, why, why_size);
 }
 
 static bool check_numbers(const struct try_options *o, char *why, size_t why_size)

@@ -48,7 +48,8 @@ enum verdict try_result_verdict(const struct try_result *result)
     enum verdict verdict = check_verdict(result->check);
     if (verdict == VERDICT_REFUTED || result->broken)
         return VERDICT_REFUTED;
-    return verdict == VERDICT_PROVEN && result->finished ? VERDICT_PROVEN : VERDICT_UNKNOWN;
+    bool checked = result->finished && check_report(result->check);
+    return verdict == VERDICT_PROVEN && checked ? VERDICT_PROVEN : VERDICT_UNKNOWN;
 }
 
 const char *try_result_sentence(const struct try_result *result)
@@ -62,12 +63,13 @@ const char *try_result_sentence(const struct try_result *result)
 
 /* --- what is printed during the run --- */
 
+/* The time is that of the timeline, which the explanations use too. */
 static void print_progress(const struct run *r, const char *text)
 {
-    if (r->options->json)
+    if (r->options->json || !r->up)
         return;
     nsec now = cluster_now(session_cluster(r->session));
-    printf("%7.1f s  %s\n", (double)(now - r->started_ns) / 1e9, text);
+    printf("%7.1f s  %s\n", (double)now / 1e9, text);
     (void)fflush(stdout);
 }
 
@@ -174,6 +176,7 @@ static void take_notice(struct run *r, const struct entry *e, const struct notic
     if (n->kind != NOTICE_STARTED)
         return;
     r->started_ns = r->options->simulated ? try_simulated_start(e->head.mono_ns) : e->head.mono_ns;
+    print_progress(r, "all nodes are ready, and the clients start");
     /* A program that cannot start ends the run at once, and the browser would find nothing. */
     if (!r->options->headless && !r->options->no_open)
         page_open_browser(r->page.url);
@@ -233,7 +236,7 @@ static void repair(struct run *r)
         act(r, line);
     }
     (void)snprintf(line, sizeof line,
-                   "Waiting %g s for the nodes to converge before the final reads",
+                   "waiting %g s for the nodes to converge before the final reads",
                    r->recovery_ms / 1e3);
     if (r->recovery_ms)
         print_progress(r, line);

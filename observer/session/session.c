@@ -122,7 +122,7 @@ static void look_whether_up(struct session *s)
         bool never = !s->options.simulated && !n.udp_port && n.state != NODE_REMOVED;
         missing += never;
         running += n.state != NODE_FAILED;
-        if ((never || n.state == NODE_FAILED) && !failed.node)
+        if ((never && missing == 1) || (n.state == NODE_FAILED && !failed.node))
             failed = n;
     }
     tell_start(s, nodes, running, missing, &failed);
