@@ -58,6 +58,7 @@ static void add_node(struct agent *a, size_t group, uint64_t because)
     snprintf(n->address, sizeof n->address, "127.0.0.1");
     a->nodes[a->n_nodes++] = n;
     faults_grow(&a->faults, a->n_nodes);
+    a->faults.spared = a->users_program ? 2 : 0; /* Its clients and its services. */
     agent_want(n, because);
 }
 

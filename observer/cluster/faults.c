@@ -187,13 +187,22 @@ void faults_heal(struct faults *f, const Orrery__Heal *heal, faults_tell *each, 
     }
 }
 
+static void link_say(struct faults *f, uint32_t from, uint32_t to, const Orrery__LinkFault *what,
+                     faults_tell *each, void *ctx)
+{
+    if (from != 0)
+        rule_say(f, from, to, what, each, ctx);
+    for (uint32_t node = 1; from == 0 && node + f->spared <= f->nodes; node++)
+        rule_say(f, node, to, what, each, ctx);
+}
+
 void faults_link(struct faults *f, const Orrery__LinkFault *link, faults_tell *each, void *ctx)
 {
     Orrery__LinkFault what = ORRERY__LINK_FAULT__INIT;
     overlay(&what, link);
-    rules_say(f, link->from, link->to, &what, each, ctx);
+    link_say(f, link->from, link->to, &what, each, ctx);
     if (!link->one_way && (link->from || link->to))
-        rules_say(f, link->to, link->from, &what, each, ctx);
+        link_say(f, link->to, link->from, &what, each, ctx);
 }
 
 Orrery__LinkFault *faults_port(struct faults *f, uint32_t node)

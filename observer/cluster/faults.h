@@ -22,6 +22,7 @@ struct fault_break {
 
 struct faults {
     uint32_t nodes;
+    uint32_t spared; /* A link fault from "all" leaves out this many senders at the end. */
     struct fault_links *links;  /* [nodes], by sender - 1 */
     Orrery__LinkFault *ports;   /* [nodes]: of what they answer clients. */
     Orrery__DiskFault *disks;   /* [nodes] */
