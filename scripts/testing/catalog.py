@@ -123,6 +123,7 @@ class Catalog:
             *self.scripts("manual", Load.WAITS, Suite.EXTENDED),
             *self.scripts("client", Load.WAITS),
             *self.programs("cluster", Load.WAITS),
+            *self.own_programs(),
             *self.programs("web", Load.WAITS),
             *self.programs("client", Load.WAITS),
             *self.browser(),
@@ -147,6 +148,12 @@ class Catalog:
         for script in self.find(f"tests/{kind}/test_*.sh"):
             name = f"{kind}/{script.name}"
             yield Test(name, ["bash", script], suite or suite_of(name), load, needs, Report.LINES)
+
+    def own_programs(self) -> Iterator[Test]:
+        for script in self.find("tests/cluster/try.py"):
+            yield Test("cluster/try/commands", [sys.executable, "-B", script, "Commands"], Suite.DEFAULT, Load.WAITS)
+            yield Test("cluster/try/faults", [sys.executable, "-B", script, "Faults"], Suite.EXTENDED, Load.WAITS)
+            yield Test("cluster/try/glomers", [sys.executable, "-B", script, "Glomers"], Suite.EXTENDED, Load.WAITS)
 
     def transcripts(self) -> Iterator[Test]:
         for file in self.find("tests/script/*/*.txt"):
