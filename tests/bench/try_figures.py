@@ -1,0 +1,112 @@
+"""Measures `orrery try`. Prints one JSON line per figure, and its progress to stderr."""
+
+import json
+import os
+import re
+import statistics
+import subprocess
+import sys
+import tempfile
+import time
+from pathlib import Path
+
+ORRERY = f"{os.environ['ORRERY_BIN']}/orrery"
+RELAY = str(Path(os.environ["ORRERY_BIN"]).parent / "tests/relay")
+PROGRAMS = Path(os.environ["ORRERY_ROOT"]) / "tests/programs"
+TOKENS = "64"
+# Server messages per operation in Maelstrom's guide, for flooding on 25 nodes.
+PUBLISHED = {"grid": 27.8, "tree4": 12.0, "total": 290.6}
+
+
+def progress(text: str) -> None:
+    print(f"  {text}", file=sys.stderr, flush=True)
+
+
+def figure(what: str, value: float, unit: str, aim: str = "", met: bool = True) -> None:
+    target = {"aim": aim, "met": met} if aim else {}
+    print(json.dumps({"what": what, "value": value, "unit": unit, **target}), flush=True)
+
+
+def orrery_try(flags: str, *program: str) -> subprocess.CompletedProcess[str]:
+    command = [ORRERY, "try", *flags.split(), "--json", "--", *program]
+    run = subprocess.run(command, capture_output=True, text=True, check=False)
+    if run.returncode != 0:
+        sys.exit(f"{' '.join(command)} exited with code {run.returncode}:\n{run.stdout}{run.stderr}")
+    return run
+
+
+def reported(name: str, text: str, nodes: int) -> list[int]:
+    values = [int(value) for value in re.findall(rf"{name}=(\d+)", text)]
+    if len(values) != nodes:
+        sys.exit(f"expected {name} from {nodes} relays, but got:\n{text}")
+    return values
+
+
+def raw_pipes() -> int:
+    pipes = [os.pipe(), os.pipe()]
+    relays = [
+        subprocess.Popen([RELAY, "2", TOKENS, "3", str(i + 1)], stdin=pipes[i][0], stdout=pipes[1 - i][1], stderr=subprocess.PIPE, text=True)
+        for i in range(2)
+    ]
+    for end in (*pipes[0], *pipes[1]):
+        os.close(end)
+    try:
+        return sum(reported("per_second", "".join(relay.stderr.readline() for relay in relays if relay.stderr), 2))
+    finally:
+        for relay in relays:
+            relay.kill()
+            relay.wait()
+
+
+def throughput() -> None:
+    progress("messages between two C programs, over plain pipes and through Orrery")
+    figure("messages over plain pipes", raw_pipes(), "per second")
+    run = orrery_try("echo --nodes 2 --for 4s --log-stderr", RELAY, "2", TOKENS, "3")
+    routed = sum(reported("per_second", run.stderr, 2))
+    figure("messages routed, checked and recorded", routed, "per second", ">= 100000", routed >= 100000)
+
+
+def latency() -> None:
+    progress("latency on 25 nodes")
+    run = orrery_try("echo --nodes 25 --rate 100 --latency 100ms --for 8s --log-stderr", RELAY, "25", "10", "4")
+    added = statistics.median(reported("median_ns", run.stderr, 25)) / 1e6 - 100
+    figure("median latency added to 100 ms on 25 nodes", added, "ms", "< 2", added < 2)
+
+
+def flooding(broadcast: str) -> None:
+    for topology, published in PUBLISHED.items():
+        progress(f"flooding with the {topology} topology")
+        flags = f"broadcast --nodes 25 --rate 100 --latency 100ms --for 12s --recovery 2s --faults none --topology {topology}"
+        result = json.loads(orrery_try(flags, broadcast, "no-retry").stdout)["statistics"]
+        messages = result["server_messages"]["per_operation"]
+        figure(f"flooding, {topology}", messages, "messages per operation", f"{published} +- 10%", abs(messages / published - 1) <= 0.1)
+        figure(f"flooding, {topology}: median stable latency", result["stable_latency_ms"]["median"], "ms")
+
+
+def seeds(broadcast: str) -> None:
+    for language, aim, program in (
+        ("C", 1000, [broadcast]),
+        ("Python", 100, [sys.executable, "-B", str(PROGRAMS / "broadcast.py")]),
+        ("Node", 100, ["node", str(PROGRAMS / "broadcast.js")]),
+    ):
+        count = aim // 4
+        progress(f"{count} simulated seeds of the {language} program")
+        began = time.monotonic()
+        orrery_try(f"broadcast --nodes 5 --seeds {count}", *program)
+        rate = count * 60 / (time.monotonic() - began)
+        figure(f"simulated seeds, {language}", rate, "per minute", f">= {aim}", rate >= aim)
+
+
+def main() -> None:
+    with tempfile.TemporaryDirectory() as folder:
+        os.environ["XDG_STATE_HOME"] = folder
+        os.environ.setdefault("ORRERY_SEED", "1")
+        broadcast = f"{folder}/broadcast"
+        subprocess.run(["cc", "-O2", "-o", broadcast, PROGRAMS / "broadcast.c"], check=True)
+        throughput()
+        latency()
+        flooding(broadcast)
+        seeds(broadcast)
+
+
+main()
