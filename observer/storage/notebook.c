@@ -39,7 +39,7 @@ static Orrery__NotebookEntry *entry_of(const char *line, size_t length)
     if (length <= CRC_DIGITS + 1 || !digits(line, &crc))
         return NULL;
     if (sodium_base642bin(packed, sizeof packed, line + CRC_DIGITS + 1, length - CRC_DIGITS - 1,
-                          "\r \t" /* As a mail may leave it. */, &size, NULL, BASE64) != 0)
+                          " \t" /* As a mail may leave it. */, &size, NULL, BASE64) != 0)
         return NULL;
     if (crc32c(0, packed, size) != crc)
         return NULL;
@@ -66,10 +66,11 @@ Orrery__Notebook *notebook_read(const char *path)
     n->attempts = must_alloc(NOTEBOOK_ENTRIES_MAX, sizeof(void *));
     FILE *in = fopen(path, "r");
     size_t length = 0; /* Past the end of `line`: it is too long to be one of ours. */
-    /* An editor or a submission form may drop the last newline, so the end also ends a line. */
+    /* An editor or a submission form may drop the last newline or change the line endings, so
+     * a carriage return and the end of the file also end a line. */
     for (int c = 0; in && c != EOF;) {
         c = getc(in);
-        if (c != '\n' && c != EOF) {
+        if (c != '\n' && c != '\r' && c != EOF) {
             if (length < sizeof line)
                 line[length] = (char)c;
             length++;

@@ -81,6 +81,12 @@ class Grading(unittest.TestCase):
         code, rows = grade({"marked": "\ufeff" + solved("Ed"), "trimmed": solved("Flo").rstrip()})
         self.assertEqual((code, [(row["total"], row["notes"]) for row in rows]), (0, [("1", "")] * 2))
 
+    def test_line_endings_and_trailing_spaces_do_not_matter(self):
+        endings = {"cr": "\r", "crlf": "\r\n", "spaces": "  \n", "tab-and-cr": " \t\r"}
+        files = {name: solved(name) + claim(name, TUNE, settings=["interval_ms=40", "timeout_ms=480"]) for name in endings}
+        code, rows = grade({name: text.replace("\n", endings[name]) for name, text in files.items()})
+        self.assertEqual((code, [(row["total"], row["notes"]) for row in rows]), (0, [("2", "")] * len(endings)))
+
     def test_an_archive_or_a_folder_gets_advice(self):
         _, [archive, folder] = grade({"all.zip": "PK\3\4"}, ".")
         self.assertIn("unpack it", archive["notes"])
