@@ -19,7 +19,7 @@
     const isTable = $derived(nodes.length <= tableMost && members.some(m => Object.keys(m.holds).length > 0));
     let measured = $state(560);
     const width = $derived(Math.max(300, measured)); // less is never seen: the page is being laid out
-    const height = $derived(isTable ? Math.min(900, Math.max(300, 62 + nodes.length * 16)) : 326);
+    const height = $derived(isTable ? Math.min(900, Math.max(300, 62 + nodes.length * 16)) : 300);
     const plan = $derived(isTable ? tableOf(nodes, width, height, 12) : ringOf(nodes, width, height));
     const cells = $derived(isTable ? cellsOf(members, at) : []);
     const newest = $derived(s.pieces[s.pieces.length - 1]);

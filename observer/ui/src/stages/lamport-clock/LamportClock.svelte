@@ -24,7 +24,7 @@
     let tip = $state.raw<Spot | undefined>(); // of a message that is being drawn
 
     const width = $derived(Math.max(300, measured));
-    const height = $derived(Math.max((isNarrow(width) ? 96 : 120) * Math.min(4, Math.max(3, s.machines.length)), 44 * s.machines.length));
+    const height = $derived(Math.max(s.machines.length > 3 ? (isNarrow(width) ? 360 : 480) : isNarrow(width) ? 288 : 360, 44 * s.machines.length));
     /* What was reckoned for others has no time of day. */
     const offered = $derived(clocks.filter(one => one !== 'hybrid' || s.marks.some(m => m.hybrid[0] !== 0)));
     const most = $derived(Math.round(width / (clock === 'lamport' ? 42 : 62)));

@@ -30,7 +30,7 @@
     const shared = $derived(sharedBy(write, read));
     let picked = $state(0);
     const dot = $derived(s.dots.find(d => d.event === picked) ?? s.dots.findLast(d => d.old));
-    const newest = $derived(s.requests.filter(r => !s.ordered.key || r.key === s.ordered.key).slice(-6).reverse());
+    const newest = $derived(s.requests.filter(r => !s.ordered.key || r.key === s.ordered.key).slice(-5).reverse());
     const key = $derived(write?.key ?? read?.key ?? '');
     const hints = $derived(s.hints.filter(h => !s.ordered.key || h.key === s.ordered.key).slice(-4).reverse());
     const meet = $derived(s.rules.r + s.rules.w > s.rules.n);
