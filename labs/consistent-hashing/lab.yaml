@@ -259,5 +259,5 @@ controls:
   - {kind: setting, title: Virtual nodes per server, setting: points, min: 1, max: 512, step: 1, log_scale: true, group: ring}
   - {kind: setting, title: Replicas, setting: copies, min: 1, max: 3, step: 1, group: ring}
   - {kind: setting, title: Algorithm, setting: way, choices: [ring, remainder, rendezvous, jump, maglev, bounded], group: ring}
-  - {kind: link, title: Network delay, setting: delay, min: 0, max: 200, step: 10, unit: ms}
+  - {kind: link, title: Delay, setting: delay, min: 0, max: 200, step: 10, unit: ms}
   - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}

@@ -259,7 +259,7 @@ controls:
   - {kind: do, title: Join, setting: join}
   - {kind: do, title: Leave, setting: leave}
   - {kind: setting, title: Assignment strategy, setting: partition_assignment_strategy, choices: [range, round-robin, sticky, cooperative-sticky], group: readers}
-  - {kind: setting, title: group.instance.id, setting: group_instance_id, choices: ["''", fixed], group: readers}
+  - {kind: setting, title: Static member (group.instance.id), setting: group_instance_id, choices: ["''", fixed], group: readers}
   - {kind: setting, title: Rejoin after a restart, setting: by_itself, choices: ["true", "false"], group: readers}
   - {kind: setting, title: Heartbeat interval, setting: heartbeat_interval_ms, min: 100, max: 1900, step: 100, unit: ms, group: readers}
   - {kind: setting, title: Longest processing time, setting: record_ms_max, min: 160, max: 1000, step: 10, unit: ms, group: readers}

@@ -300,7 +300,7 @@ controls:
   - {kind: restart, title: Restart}
   - {kind: pause, title: Pause}
   - {kind: resume, title: Resume}
-  - {kind: setting, title: enable.idempotence, setting: enable_idempotence, choices: ["true", "false"], group: shop}
-  - {kind: setting, title: isolation.level, setting: isolation_level, choices: [read-committed, read-uncommitted], group: committed}
+  - {kind: setting, title: Idempotent producer, setting: enable_idempotence, choices: ["true", "false"], group: shop}
+  - {kind: setting, title: Isolation level, setting: isolation_level, choices: [read-committed, read-uncommitted], group: committed}
   - {kind: link, title: Delay on all links, setting: delay, group: all, min: 0, max: 200, step: 10, unit: ms}
   - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}

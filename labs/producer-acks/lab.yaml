@@ -258,10 +258,10 @@ controls:
   - {kind: pause, title: Pause}
   - {kind: resume, title: Resume}
   - {kind: cut, title: Isolate}
-  - {kind: setting, title: acks, setting: acks, choices: ["0", "1", all], group: producer}
+  - {kind: setting, title: Acknowledgments (acks), setting: acks, choices: ["0", "1", all], group: producer}
   - {kind: setting, title: Send continuously, setting: by_itself, choices: ["true", "false"], group: producer}
   - {kind: setting, title: Records per second, setting: rate, min: 1, max: 200, step: 1, log_scale: true, group: producer}
-  - {kind: setting, title: min.insync.replicas, setting: min_insync_replicas, choices: ["1", "2", "3"], group: brokers}
+  - {kind: setting, title: Minimum ISR (min.insync.replicas), setting: min_insync_replicas, choices: ["1", "2", "3"], group: brokers}
   - {kind: setting, title: Unclean leader election, setting: unclean_leader_election_enable, choices: ["true", "false"], group: brokers}
   - {kind: break, title: Kill −9 at, choices: [kafka.Appended, kafka.Confirmed]}
   - {kind: link, title: Link delay of, setting: delay, min: 0, max: 1500, step: 10, unit: ms}

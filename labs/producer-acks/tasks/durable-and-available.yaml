@@ -21,9 +21,9 @@ task:
     Broker 3 stalls for $stall ms and recovers. Later, it loses its link to the leader, and then broker 2 does too.
     Keep writes flowing while two replicas are connected, but never acknowledge a record that only the leader has.
   dials:
-    - {name: acks, title: acks, start: "1", choices: ["1", all]}
-    - {name: min_isr, title: min.insync.replicas, start: "1", choices: ["1", "2", "3"]}
-    - {name: lag_ms, title: replica.lag.time.max.ms, start: 6000, min: 500, max: 6000, step: 250, unit: ms}
+    - {name: acks, title: Acknowledgments (acks), start: "1", choices: ["1", all]}
+    - {name: min_isr, title: Minimum ISR (min.insync.replicas), start: "1", choices: ["1", "2", "3"]}
+    - {name: lag_ms, title: "Follower timeout, replica.lag.time.max.ms", start: 6000, min: 500, max: 6000, step: 250, unit: ms}
   runs: 2
   prepare:
     - until:

@@ -18,7 +18,7 @@ controls:
   - {kind: kill, title: Kill}
   - {kind: command, title: Send a record, line: do n6 send 1}
   - {kind: command, title: Allow unclean election, line: do n5 config notes unclean.leader.election.enable=true}
-  - {kind: setting, title: min.insync.replicas, setting: min_insync_replicas, choices: ["1", "2", "3"], group: brokers}
+  - {kind: setting, title: Minimum ISR (min.insync.replicas), setting: min_insync_replicas, choices: ["1", "2", "3"], group: brokers}
 
 task:
   kind: cause

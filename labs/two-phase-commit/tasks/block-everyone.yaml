@@ -24,8 +24,8 @@ controls:
 task:
   kind: cause
   variants:
-    - outcome=COMMITTED, verb=commit, other=ABORTED, other_verb=abort, action=send, message=Commit, wrong=receive Vote
-    - outcome=ABORTED, verb=abort, other=COMMITTED, other_verb=commit, action=receive, message=Vote, wrong=send Commit
+    - outcome=COMMITTED, verb=commit, other=ABORTED, other_verb=abort, action=send, moment=Sending, message=Commit, wrong=receive Vote
+    - outcome=ABORTED, verb=abort, other=COMMITTED, other_verb=commit, action=receive, moment=Receiving, message=Vote, wrong=send Commit
   goal: >-
     Crash the coordinator, n1, so that all three participants are blocked. Choose the moment so that the payment will $verb
     when you restart the coordinator.
@@ -52,7 +52,7 @@ task:
   hints:
     - A participant is in doubt from the moment it votes yes until it receives the decision.
     - After a restart, the coordinator commits only if it finds COMMIT in its log. Should it crash before or after the commit point?
-    - Crash n1 before “$action $message”, and send a payment. When the first condition is met, click Restart n1.
+    - Crash n1 before “$moment $message”, and send a payment. When the first condition is met, click Restart n1.
   lesson: >-
     A crash just before the commit point and a crash just after it look the same to the participants, but the outcomes are opposite.
     Only the coordinator's log can tell the two apart, so the participants must keep their locks and wait.

@@ -56,9 +56,9 @@ task:
     - A participant that has voted yes must stay in doubt until it learns the decision. Test that with a crash of the coordinator and a crash of a participant.
     - Watch the status and the log of each participant. The total changes only if the participants end up with different outcomes.
     - >-
-      Click “n2 votes no”, crash n1 before “receive Vote”, and send a payment. If n3 and n4 commit or abort within ten seconds,
+      Click “n2 votes no”, crash n1 before “Receiving Vote”, and send a payment. If n3 and n4 commit or abort within ten seconds,
       they decide alone. Otherwise, check whether they logged PREPARED. If the total is still 300, restart n1, crash n3 before
-      “receive Commit”, and send another payment. When n2 and n4 have committed, crash n1, restart n3, wait five seconds, and restart n1.
+      “Receiving Commit”, and send another payment. When n2 and n4 have committed, crash n1, restart n3, wait five seconds, and restart n1.
   lesson: >-
     A yes vote is a promise to follow the coordinator's decision, even after a crash or a long silence.
     A participant must therefore log its change before it votes, and it must never decide alone afterward.

@@ -48,7 +48,7 @@ task:
   hints:
     - This disk can finish only ten fsync calls per second. Which sync policy lets several writes share one call?
     - Recovery replays everything that was logged since the last checkpoint. About 22 writes arrive per second, and each record is about as large as its value.
-    - Set the sync policy to "group" and the checkpoint interval to $best bytes.
+    - Set the sync policy to "Group commit" and the checkpoint interval to $best bytes.
   lesson: >-
     Group commit lets concurrent writes share one fsync, so it raises throughput without giving up durability.
     Frequent checkpoints shorten recovery, but each checkpoint has to write the dirty pages to disk.

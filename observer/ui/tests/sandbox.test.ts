@@ -1,6 +1,7 @@
 import { create } from '@bufbuild/protobuf';
 import { describe, expect, it } from 'vitest';
-import { choiceLabel, commandsFor, slidersFor, type SliderSpec } from '../src/model/commands';
+import { choiceLabel } from '../src/model/choices';
+import { commandsFor, slidersFor, type SliderSpec } from '../src/model/commands';
 import { learnLine } from '../src/model/faults';
 import { sandboxControls } from '../src/model/sandbox';
 import { LabSchema } from '../src/wire/gen/lab_pb';

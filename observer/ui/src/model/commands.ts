@@ -29,6 +29,7 @@ export interface SliderSpec {
     initial: number;
     log: boolean;
     choices: string[];
+    setting?: string; // what the choices are values of, which decides their labels
     chosen: string; // empty: a choice is a deed, not a state
     line: (value: string) => string;
 }
@@ -67,28 +68,6 @@ export function usualControls(protocol: Pick<Protocol, 'module' | 'logs'> | unde
         paceControl,
     ];
     return all.map(c => create(ControlSchema, c));
-}
-
-const choiceLabels = new Map([
-    ['true', 'On'], ['false', 'Off'], ['on', 'On'], ['off', 'Off'],
-    ['twopc.Logging record=PREPARED', 'Writing its prepare record'],
-    ['twopc.Voted vote=YES', 'Voting yes'],
-    ['send Ack', 'Acknowledging the decision'],
-    ['twopc.Logging record=COMMIT', 'Writing the commit record'],
-    ['twopc.Decided outcome=COMMITTED', 'The commit point'],
-    ['twopc.Logging record=END', 'Writing the end record'],
-    ['append log=wal', 'Appending to the log'],
-    ['written log=wal', 'The write, before fsync'],
-    ['durable log=wal', 'The end of fsync'],
-    ['kv.PageFlush', 'Flushing a page'],
-    ['kafka.Appended', 'Appending a record'],
-    ['kafka.Confirmed', 'Acknowledging a record'],
-]);
-
-/** How a menu shows a choice. The command line still uses the choice itself. An interval of 0 ms turns something off. */
-export function choiceLabel(choice: string, unit: string): string {
-    if (unit === 'interval') return choice === '0' ? 'Off' : `Every ${choice} ms`;
-    return choiceLabels.get(choice) ?? choice;
 }
 
 /** The nodes of a group, by name. */
@@ -160,7 +139,7 @@ const defaults: Record<string, { min: number; max: number; step: number; unit: s
 function deedsOf(c: Control, node: string, controls: Control[]): SliderSpec[] {
     const bare = { min: 0, max: 0, step: 1, unit: '', initial: 0, log: false, chosen: '', choices: c.choices };
     const title = c.title || c.kind;
-    if (c.kind === 'power') return [{ ...bare, id: `power ${node}`, label: `${title}, losing`, line: how => `power ${node} --lose ${how}` }];
+    if (c.kind === 'power') return [{ ...bare, id: `power ${node}`, setting: 'lose', label: `${title}, losing`, line: how => `power ${node} --lose ${how}` }];
     const thens = controls.some(other => other.kind === 'power') ? ['kill', 'power'] : ['kill'];
     return thens.map(then => ({
         ...bare, id: `break ${node} ${then}`, label: then === 'power' ? 'Cut power at' : thens.length > 1 ? 'Kill −9 at' : title,
@@ -194,6 +173,7 @@ export function slidersFor(
             initial: c.kind === 'pace' ? pace : ofNode ? inUnit(told ?? '0', c.unit) : Number(told ?? min),
             log: c.logScale && min > 0,
             choices: c.choices,
+            setting: c.setting,
             chosen: c.line === 'traffic VALUE' ? settings.traffic ?? 'on' : ofNode ? '' : told ?? '',
             line: lineOf(c, on, members),
         };

@@ -27,7 +27,7 @@ const simulatedTraffic = { ...traffic, kind: 'command', line: 'traffic VALUE', c
 // The simulator gives these stores clients of its own.
 const stores = new Set(['eventual', 'hashing', 'kv', 'quorum', 'raft']);
 
-const sandboxes: Readonly<Record<string, Sandbox>> = {
+export const sandboxes: Readonly<Record<string, Sandbox>> = {
     attention: { lab: 'attention' },
     backpropagation: { lab: 'backpropagation' },
     breaker: {

@@ -5,6 +5,7 @@
     import type { Protocol } from '../wire/gen/session_pb';
     import { many } from '../model/format';
     import { protocols } from '../model/library';
+    import { choiceLabel } from '../model/choices';
     import { routeText, sandboxLine, type Sandbox } from '../model/route';
     import Icon from '../shell/Icon.svelte';
     import { inFormOrder, protocolTitle } from './protocols';
@@ -74,7 +75,7 @@
                     <details><summary>{many(protocol.settings.length, 'setting')}{settings.length > 0 ? `, ${settings.length} changed` : ''}</summary>
                     <div class="grid">{#each protocol.settings as s (`${protocol.name} ${s.key}`)}
                         <label class="field" class:brass={settings.some(kv => kv.startsWith(`${s.key}=`))}><span>{words(s.key)}</span>
-                            {#if s.choices.length > 0}<select value={changed[s.key] ?? s.usual} onchange={e => (changed = { ...changed, [s.key]: e.currentTarget.value })}>{#each s.choices as choice (choice)}<option>{choice}</option>{/each}</select>
+                            {#if s.choices.length > 0}<select value={changed[s.key] ?? s.usual} onchange={e => (changed = { ...changed, [s.key]: e.currentTarget.value })}>{#each s.choices as choice (choice)}<option value={choice}>{choiceLabel(choice, '', s.key)}</option>{/each}</select>
                             {:else}<input inputmode={s.number ? 'decimal' : 'text'} placeholder={s.usual} value={changed[s.key] ?? ''} oninput={e => (changed = { ...changed, [s.key]: e.currentTarget.value.trim() })} />{/if}</label>
                     {/each}</div></details>
                 </fieldset>

@@ -1,7 +1,8 @@
 <script lang="ts">
-    import { choiceLabel, type SliderSpec } from '../model/commands';
+    import { choiceLabel } from '../model/choices';
+    import type { SliderSpec } from '../model/commands';
     import { typed } from '../model/typed.svelte';
-    let { label, min, max, step, unit, initial, log, choices, chosen, line, onset, onhover }: SliderSpec & {
+    let { label, min, max, step, unit, initial, log, choices, setting = '', chosen, line, onset, onhover }: SliderSpec & {
         onset: (value: string) => void; onhover: (line: string) => void;
     } = $props();
     const parts = 200;
@@ -29,7 +30,7 @@
     {#if choices.length > 0}
         <select value={chosen} onchange={e => choose(e.currentTarget)} onfocus={() => onhover(now)} onblur={() => onhover('')}>
             {#if !chosen}<option value="">Choose…</option>{/if}
-            {#each choices as choice (choice)}<option value={choice}>{choiceLabel(choice, unit)}</option>{/each}
+            {#each choices as choice (choice)}<option value={choice}>{choiceLabel(choice, unit, setting)}</option>{/each}
         </select>
     {:else}
         <input type="range" min={log ? 0 : min} max={log ? parts : max} step={log ? 1 : step} value={toTrack(value)}

@@ -1,5 +1,6 @@
 <!-- The settings of a tuning task. Testing them starts the task again with the chosen values. -->
 <script lang="ts">
+    import { choiceLabel } from '../model/choices';
     import type { TaskDial } from '../wire/gen/lab_pb';
     import Icon from '../shell/Icon.svelte';
 
@@ -29,7 +30,9 @@
             <span>{dial.title}{dial.unit ? ` (${dial.unit})` : ''}</span>
             {#if dial.choices.length > 0}
                 <select value={valueOf(dial)} {disabled} onchange={choose}>
-                    {#each dial.choices as choice (choice)}<option value={choice}>{choice}</option>{/each}
+                    {#each dial.choices as choice (choice)}<option value={choice}
+                            >{choiceLabel(choice, dial.unit, dial.name)}</option
+                        >{/each}
                 </select>
             {:else}
                 <input type="number" required {...range} oninput={choose} />

@@ -1,0 +1,66 @@
+import { readFileSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { create } from '@bufbuild/protobuf';
+import { describe, expect, it } from 'vitest';
+import { choiceLabel } from '../src/model/choices';
+import { commandsFor, slidersFor } from '../src/model/commands';
+import { sandboxControls, sandboxes } from '../src/model/sandbox';
+import { ControlSchema, type Control } from '../src/wire/gen/lab_pb';
+import { NodeStatusSchema } from '../src/wire/gen/session_pb';
+
+const labs = join(process.env.ORRERY_ROOT ?? '', 'labs');
+const files = readdirSync(labs).flatMap((lab) => [
+    join(lab, 'lab.yaml'),
+    ...readdirSync(join(labs, lab, 'tasks')).map((task) => join(lab, 'tasks', task)),
+]);
+
+/** The controls and dials of a lab or task file. A dial is read as a setting. */
+function controlsIn(file: string): Control[] {
+    const lists = readFileSync(join(labs, file), 'utf8').matchAll(/^( *)(?:controls|dials):\n((?:\1 +.*\n)+)/gm);
+    const items = [...lists].flatMap((list) => (list[2] ?? '').split(/^ *- /m).slice(1));
+    return items.map((item) => {
+        const field = (key: string): string => new RegExp(`\\b${key}: "?([^,}"\\n]*)`).exec(item)?.[1] ?? '';
+        const choices = /choices: \[(.*)\]/.exec(item)?.[1]?.match(/"[^"]*"|[^,\s][^,]*/g) ?? [];
+        return create(ControlSchema, {
+            kind: field('kind') || 'setting',
+            title: field('title'),
+            setting: field('setting') || field('name'),
+            line: /\bline: (.*)/.exec(item)?.[1] ?? '',
+            choices: choices.map((choice) => choice.replaceAll('"', '')),
+        });
+    });
+}
+
+// The choices of these commands are data: node names, keys, values, sample texts and durations.
+const takesData = /^"?(do|set|link|cut|clock) /;
+// A label starts with a capital or a digit, unless it is a name that is always written in lowercase.
+const plain = /^([A-Z\d]|(kill|n\d|all|\w+\d+k) )[^_=]*$/;
+
+function check(controls: Control[]): void {
+    expect(controls.length).toBeGreaterThan(0);
+    for (const button of commandsFor(controls, 'N1', 'running')) expect(button.title).toMatch(plain);
+    for (const menu of slidersFor(controls, 'N1', 1, {})) {
+        expect(menu.label.replace('φ', 'Phi')).toMatch(plain);
+        const labels = menu.choices.map((choice) => choiceLabel(choice, menu.unit, menu.setting));
+        expect(new Set(labels).size, menu.label).toBe(labels.length);
+        for (const choice of menu.choices) expect(menu.line(choice)).toContain(choice);
+        if (!menu.setting && takesData.test(menu.line(''))) expect(labels).toEqual(menu.choices);
+        else for (const label of labels) expect(label, menu.label).toMatch(plain);
+    }
+}
+
+describe('controls and their choices have plain labels', () => {
+    it.each(files)('in %s', (file) => {
+        check(controlsIn(file));
+    });
+    it.each(Object.keys(sandboxes))('in the %s sandbox', (name) => {
+        const nodes = ['clients', 'producer'].map((group) => create(NodeStatusSchema, { name: 'n1', group }));
+        check(sandboxControls(name, [], [], nodes, true));
+    });
+    it('that depend on the setting', () => {
+        expect(choiceLabel('silent', '', 'shape')).toBe('Off');
+        expect(choiceLabel('by-chain', '', 'breaker')).toBe('At the database');
+        expect(choiceLabel('round-robin', '', 'partitioner')).toBe('Round robin');
+        expect(choiceLabel('all', '', 'acks')).not.toBe(choiceLabel('all', '', 'lose'));
+    });
+});
