@@ -78,14 +78,6 @@ static int exit_code(enum verdict v)
 
 /* --- recordings --- */
 
-static const char *explanation_of(const struct report *r, const struct finding *f)
-{
-    for (uint32_t i = 0; r && i < r->n_properties; i++)
-        if (strcmp(f->checker, "workload") == 0 && strcmp(f->invariant, r->properties[i].name) == 0)
-            return r->properties[i].explanation;
-    return "";
-}
-
 static void print_json(const struct check *c, uint64_t entries)
 {
     const struct finding *all;
@@ -99,9 +91,9 @@ static void print_json(const struct check *c, uint64_t entries)
             ",\"failed\":%" PRIu64 ",\"sentence\":",
             i ? "," : "", f->checker, f->invariant, verdict_name(f->verdict), f->judged, f->failed);
         text_json_print(f->sentence);
-        if (*explanation_of(check_report(c), f)) {
+        if (*check_explanation(c, f)) {
             (void)printf(",\"explanation\":");
-            text_json_print(explanation_of(check_report(c), f));
+            text_json_print(check_explanation(c, f));
         }
         (void)printf(",\"events\":[");
         for (uint32_t k = 0; k < f->n_events; k++)
@@ -129,9 +121,9 @@ static void print_hint(const struct check *c, const char *path)
     buf_free(&file);
 }
 
-static void print_explanation(const struct report *r, const struct finding *f)
+static void print_explanation(const struct check *c, const struct finding *f)
 {
-    const char *line = explanation_of(r, f);
+    const char *line = check_explanation(c, f);
     for (size_t n; *line; line += n + (line[n] != 0)) {
         n = strcspn(line, "\n");
         (void)printf("%-12s %.*s\n", "", (int)n, line);
@@ -146,7 +138,7 @@ static void print_text(const struct check *c, uint64_t entries, const char *path
         const struct finding *f = &all[i];
         (void)printf("%-12s %s %s: %s\n", verdict_word(f->verdict), f->checker, f->invariant,
                      f->sentence);
-        print_explanation(check_report(c), f);
+        print_explanation(c, f);
         for (uint32_t k = 0; k < f->n_events; k++)
             (void)printf("%s e%" PRIu64 "%s", k ? "," : "             shown by", f->events[k],
                          k + 1 == f->n_events ? "\n" : "");

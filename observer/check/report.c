@@ -25,6 +25,16 @@ const struct report *check_report(const struct check *c)
     return j ? j->of->checker->report(j->state) : NULL;
 }
 
+const char *check_explanation(const struct check *c, const struct finding *f)
+{
+    const struct judge *j = reporter(c);
+    const struct report *r = j && strcmp(j->of->name, f->checker) == 0 ? check_report(c) : NULL;
+    for (uint32_t i = 0; r && i < r->n_properties; i++)
+        if (strcmp(f->invariant, r->properties[i].name) == 0)
+            return r->properties[i].explanation;
+    return "";
+}
+
 void check_write_results(const struct check *c, struct buf *into)
 {
     const struct judge *j = reporter(c);

@@ -73,6 +73,8 @@ void check_explain(struct check *c, struct timeline *t);
 
 /* After check_end(). The report lives as long as `c`. NULL if no workload ran. */
 const struct report *check_report(const struct check *c);
+/* The explanation of the property behind a finding, or an empty string. */
+const char *check_explanation(const struct check *c, const struct finding *f);
 /* Appends the contents of Maelstrom's results.edn. Appends nothing if no workload ran. */
 void check_write_results(const struct check *c, struct buf *into);
 

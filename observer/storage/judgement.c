@@ -1,6 +1,7 @@
 #include "storage/judgement.h"
 
 #include "base/must.h"
+#include "check/report.h"
 #include "storage/paths.h"
 #include "timeline/clean.h"
 
@@ -20,14 +21,26 @@ static const Orrery__CheckResult results[] = {
     [VERDICT_REFUTED] = ORRERY__CHECK_RESULT__CHECK_REFUTED,
 };
 
-static Orrery__CheckState *state_of(const struct finding *f)
+/* The finding's sentence, followed by its explanation on the same line. */
+static char *sentence_of(const struct finding *f, const char *explanation)
+{
+    struct buf text = {0};
+    buf_printf(&text, "%s%s%s", f->sentence, *explanation ? ". " : "", explanation);
+    for (size_t i = 0; i < text.len; i++)
+        if (*explanation && text.base[i] == '\n')
+            text.base[i] = i + 1 < text.len ? ' ' : 0;
+    buf_append(&text, bytes_of("", 1));
+    return (char *)text.base;
+}
+
+static Orrery__CheckState *state_of(const struct check *c, const struct finding *f)
 {
     char text[128];
     Orrery__CheckState *s = must_alloc(1, sizeof *s);
     orrery__check_state__init(s);
     snprintf(text, sizeof text, "%s: %s", f->checker, f->invariant);
     s->text = must_copy(text);
-    s->sentence = must_copy(f->sentence);
+    s->sentence = sentence_of(f, check_explanation(c, f));
     s->result = results[f->verdict];
     s->n_events = f->n_events;
     s->events = must_alloc(f->n_events, sizeof *s->events);
@@ -45,7 +58,7 @@ Orrery__Judgement *judgement_of(const struct check *c, uint64_t entries)
     j->events = entries;
     j->checks = must_alloc(n, sizeof(void *));
     for (uint32_t i = 0; i < n; i++)
-        j->checks[j->n_checks++] = state_of(&all[i]);
+        j->checks[j->n_checks++] = state_of(c, &all[i]);
     clean_message(&j->base); /* Sentences have names from the events in them. */
     return j;
 }

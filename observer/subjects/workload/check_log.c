@@ -241,20 +241,15 @@ static bool *find_polled(const struct logs *l)
 /* Returns whether the poll returned any record. */
 static bool judge_poll(struct logs *l, const struct call *c, const struct json *asked)
 {
-    int64_t *from = must_alloc(c->final ? l->h.keys.n : 0, sizeof *from);
-    for (const struct json *k = asked; k && c->final; k = k->next) /* These name every key. */
-        (void)json_int(k, &from[words_find(&l->h.keys, k->key)]);
     bool any = false;
     for (const struct json *k = members(run_parse(l->r, c->reply), "msgs"); k; k = k->next) {
-        uint32_t key = words_find(&l->h.keys, k->key);
-        int64_t first, offset = c->final ? from[key] : 0;
+        int64_t first, offset;
         if (!json_int(elements(elements(k)), &first))
             continue;
         any = true;
-        if (c->final || json_int(member(asked, k->key), &offset))
-            judge_start(l, c, key, offset, first);
+        if (json_int(member(asked, k->key), &offset))
+            judge_start(l, c, words_find(&l->h.keys, k->key), offset, first);
     }
-    free(from);
     return any;
 }
 
