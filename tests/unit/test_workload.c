@@ -289,7 +289,9 @@ static void kafka_commits_its_polls_and_gives_up_on_a_missing_offset(void **stat
         answer_ok(m, strcmp(m->type, "send") == 0   ? ",\"offset\":9"
                      : strcmp(m->type, "poll") == 0 ? ",\"msgs\":{}"
                                                     : ",\"offsets\":{\"0\":4}");
-    assert_contains(m->body, "\"poll\",\"offsets\":{\"0\":0}");
+    assert_contains(m->body, "\"list_committed_offsets\",\"keys\":[\"0\"]");
+    answer_ok(m, ",\"offsets\":{}");
+    assert_contains((m = next_request())->body, "\"poll\",\"offsets\":{\"0\":0}");
     answer_ok(m, ",\"msgs\":{\"0\":[[2,1],[5,2]]}");
     assert_contains((m = next_request())->body, "\"commit_offsets\",\"offsets\":{\"0\":5}");
     answer_ok(m, "");

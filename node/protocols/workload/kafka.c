@@ -2,7 +2,8 @@
  * for their committed offsets. Every poll that returns messages is followed by a commit.
  *
  * In the final phase, each worker reads every log from offset 0, a batch of logs at a time. It
- * gives up after 10 s in which it has not reached the last acknowledged offset of any log. */
+ * gives up after 10 s in which it has not reached the last acknowledged offset of any log.
+ * In a strict run, it first lists some committed offsets, which every node should know by then. */
 #include "clients.h"
 
 #include <inttypes.h>
@@ -12,6 +13,7 @@ enum {
     ASSIGN_ONE_IN = 64,
     ASSIGNED_MAX = 4,
     FINAL_BATCH = 64,
+    FINAL_LISTED = 16,
     CLIENT_LIFETIME_S = 30,
     FINAL_TIMEOUT_MS = 10000,
     FINAL_PAUSE_MS = 200,
@@ -72,6 +74,12 @@ static const struct rpc reconnect = {.type = "list_committed_offsets",
                                      .fields = {{"offsets", &offsets}},
                                      .errors = ERRORS_ALL_FAIL,
                                      .new_client = true};
+
+static const struct rpc final_list = {.type = "list_committed_offsets",
+                                      .f = "assign",
+                                      .fields = {{"offsets", &offsets}},
+                                      .errors = ERRORS_ALL_FAIL,
+                                      .auxiliary = true};
 
 static void init(struct clients *c)
 {
@@ -246,7 +254,16 @@ static const struct rpc * final(struct clients *c, struct worker *w, struct buf 
 {
     struct kafka *k = c->state;
     struct consumer *me = &k->consumers[w->number];
-    if (w->final_requests == 0)
+    uint32_t lists = c->settings.strict && k->n_logs > 0;
+    if (w->final_requests < lists) {
+        buf_printf(fields, ",\"keys\":[");
+        for (uint64_t key = 0, n = 0; key < k->n_logs && n < FINAL_LISTED; key++)
+            if (k->logs[key].sent)
+                buf_printf(fields, "%s\"%" PRIu64 "\"", n++ ? "," : "", key);
+        buf_printf(fields, "]");
+        return &final_list;
+    }
+    if (w->final_requests == lists)
         *me = (struct consumer){.progress_at = c->now};
     for (; me->n < FINAL_BATCH && me->next_key < k->n_logs; me->next_key++)
         if (k->logs[me->next_key].sent)
@@ -254,7 +271,7 @@ static const struct rpc * final(struct clients *c, struct worker *w, struct buf 
     if (me->n == 0 || c->now - me->progress_at >= FINAL_TIMEOUT_MS * NSEC_PER_MS)
         return NULL;
     put_positions(me, fields);
-    return w->final_requests == 0 ? &first_final_poll : &poll;
+    return w->final_requests == lists ? &first_final_poll : &poll;
 }
 
 const struct workload workload_kafka = {.size = sizeof(struct kafka),
