@@ -151,8 +151,13 @@ TEST(availability_and_progress)
     begin("workload=unique-ids availability=1 expect_faults=true");
     kill_node(1);
     call(1, "generate", "{}", NULL);
-    call(2, "generate", "{}", "{'id':1}");
+    start(1, "external", "");
+    call(1, "generate", "{}", "{'id':1}");
     passes();
+    begin("workload=unique-ids expect_faults=true");
+    restart(1);
+    call(2, "generate", "{}", "{'id':1}");
+    expect(VERDICT_UNKNOWN, "faults", "recovery was not tested");
     begin("workload=unique-ids availability=1");
     call(2, "generate", "{}", "{'id':1}");
     struct request q;

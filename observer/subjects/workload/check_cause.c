@@ -151,14 +151,15 @@ static void say_failure(struct run *r, struct property *p, const struct call *c)
     text_clean(error, sizeof error, run_text(r, c->error));
     property_show(p, c->invoke_event);
     if (c->failure == WORKLOAD__FAILURE__TIMEOUT) {
-        property_say(p, "%s did not answer the %s request of %s within %s.", node.text, f, at.text,
-                     phrase_time(c->complete_ns - c->invoke_ns).text);
+        property_say(p, "%s did not answer the %s request sent at %s within %s.", node.text, f,
+                     at.text, phrase_time(c->complete_ns - c->invoke_ns).text);
     } else if (c->failure == WORKLOAD__FAILURE__MALFORMED_REPLY) {
         property_say(p, "%s", error);
         property_say(p, "  %s", phrase_text(run_text(r, c->reply)).text);
     } else {
-        property_say(p, "%s answered the %s request of %s with error %" PRId64 "%s%s%s.", node.text,
-                     f, at.text, c->error_code, *error ? " (" : "", error, *error ? ")" : "");
+        property_say(p, "%s answered the %s request sent at %s with error %" PRId64 "%s%s%s.",
+                     node.text, f, at.text, c->error_code, *error ? " (" : "", error,
+                     *error ? ")" : "");
     }
 }
 

@@ -224,6 +224,22 @@ static void judge_target(struct run *r, enum property_id id, void (*judge)(struc
         judge(r);
 }
 
+static void judge_faults(struct run *r)
+{
+    bool restart_tested = r->n_crashes == 0;
+    for (uint32_t i = 0; i < r->n_calls; i++)
+        restart_tested |= r->calls[i].boot > 1 && r->calls[i].failure != WORKLOAD__FAILURE__TIMEOUT;
+    if (!restart_tested)
+        (void)property_settle(r, PROPERTY_FAULTS, VERDICT_UNKNOWN,
+                              "no node answered a request after a restart, so recovery was not "
+                              "tested; try a longer run");
+    if (!r->fault_met)
+        (void)property_settle(r, PROPERTY_FAULTS, VERDICT_UNKNOWN,
+                              "no fault coincided with a request, so fault tolerance was not "
+                              "tested; try a longer run or a higher rate");
+    property_pass(r, PROPERTY_FAULTS, 1, "requests were sent during or after faults");
+}
+
 void common_judge(struct run *r)
 {
     take_statistics(r);
@@ -238,11 +254,6 @@ void common_judge(struct run *r)
         judge_target(r, PROPERTY_MESSAGES, judge_messages);
     if (r->set && (r->max_median_ms > 0 || r->max_latency_ms > 0))
         judge_target(r, PROPERTY_LATENCY, judge_latency);
-    if (!r->expect_faults || !r->strict || r->n_calls == 0)
-        return;
-    if (!r->fault_met)
-        (void)property_settle(r, PROPERTY_FAULTS, VERDICT_UNKNOWN,
-                              "no fault coincided with a request, so fault tolerance was not "
-                              "tested; try a longer run or a higher rate");
-    property_pass(r, PROPERTY_FAULTS, 1, "requests were sent during or after faults");
+    if (r->expect_faults && r->strict && r->n_calls > 0)
+        judge_faults(r);
 }

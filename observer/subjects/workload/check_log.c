@@ -139,6 +139,15 @@ static const struct record *record_from(const struct logs *l, uint32_t key, int6
     return low < l->n_records && l->records[low].key == key ? &l->records[low] : NULL;
 }
 
+/* Kafka's partitions are called keys here, where a partition is a network fault. */
+static void say_anomaly(struct property *p, const char *sentence)
+{
+    const char *word = strstr(sentence, "partition");
+    int before = (int)(word ? (size_t)(word - sentence) : strlen(sentence));
+    property_say(p, "The checker found this anomaly: %.*s%s%s.", before, sentence,
+                 word ? "key" : "", word ? word + strlen("partition") : "");
+}
+
 static void judge_records(struct logs *l)
 {
     struct delivery all[DELIVERIES + BREACHES];
@@ -150,7 +159,7 @@ static void judge_records(struct logs *l)
     if (worst < n) {
         const struct judgement *j = &all[worst].judgement;
         struct property *p = property_fail(l->r, PROPERTY_LOG, "the logs are inconsistent");
-        property_say(p, "The checker found this anomaly: %s.", j->sentence);
+        say_anomaly(p, j->sentence);
         show_example(l->r, p, &l->h, j);
     }
     buf_printf(&l->r->results, "\n            :error-types [");

@@ -233,9 +233,9 @@ static void say_attempts(const struct trail *t, struct property *p, uint32_t nod
         property_say(p, "%s sent %s to %s once. %s, and no node sent it again.", a->senders.text,
                      t->name.text, target.text, fate);
     else
-        property_say(p, "%s sent %s to %s %s. %s, and no node tried again after %s.",
-                     a->senders.text, t->name.text, target.text, phrase_times(a->n).text, fate,
-                     phrase_time(a->last->ns).text);
+        property_say(p, "%s sent %s to %s %s, most recently at %s. %s, and no node sent it again.",
+                     a->senders.text, t->name.text, target.text, phrase_times(a->n).text,
+                     phrase_time(a->last->ns).text, fate);
     property_show(p, a->last->event);
     property_show(p, a->last->drop_event);
     property_show(p, a->first->event);
