@@ -112,6 +112,13 @@ void evidence_take(struct check *c, const struct check *later)
     }
 }
 
+/* A checker with a report knows which nodes' events its verdicts depend on. */
+static bool reports_gaps_itself(const struct finding *f)
+{
+    const struct subject *of = subject_find(f->checker);
+    return of && of->checker && of->checker->report;
+}
+
 void evidence_weigh(struct check *c)
 {
     uint64_t heard = NS_NEVER; /* Up to where nothing is missing of anybody. */
@@ -124,8 +131,8 @@ void evidence_weigh(struct check *c)
         finding_unknown(check_find(c, "recording", "whole"), "%s", c->cut);
     for (uint32_t i = 0; i < c->n_findings; i++) {
         struct finding *f = &c->findings[i];
-        bool told =
-            strcmp(f->invariant, "survival") == 0; /* By the observer, who misses nothing. */
+        /* The observer itself reports survival, and it misses nothing. */
+        bool told = strcmp(f->invariant, "survival") == 0 || reports_gaps_itself(f);
         if (*c->cut && f->verdict < VERDICT_UNKNOWN)
             leave_open(f, "the rest of the run is missing and might contain a violation");
         else if (c->holes && f->verdict < VERDICT_UNKNOWN && !told)

@@ -111,6 +111,10 @@ TEST(unfair_runs_are_inconclusive)
     run.seq[CLIENTS]++;
     final_reads(has_17, has_17, empty);
     assert_int_equal(finish()->verdict, VERDICT_UNKNOWN);
+    broadcast_17("workload=broadcast", ARRIVES);
+    run.seq[2]++; /* The verdict does not depend on a node's own events. */
+    final_reads(has_17, has_17, has_17);
+    passes();
 }
 
 static void slow_broadcast(const char *settings)

@@ -255,6 +255,8 @@ static const struct rpc * final(struct clients *c, struct worker *w, struct buf 
     struct kafka *k = c->state;
     struct consumer *me = &k->consumers[w->number];
     uint32_t lists = c->settings.strict && k->n_logs > 0;
+    if (w->final_requests <= lists)
+        *me = (struct consumer){.progress_at = c->now};
     if (w->final_requests < lists) {
         buf_printf(fields, ",\"keys\":[");
         for (uint64_t key = 0, n = 0; key < k->n_logs && n < FINAL_LISTED; key++)
@@ -263,8 +265,6 @@ static const struct rpc * final(struct clients *c, struct worker *w, struct buf 
         buf_printf(fields, "]");
         return &final_list;
     }
-    if (w->final_requests == lists)
-        *me = (struct consumer){.progress_at = c->now};
     for (; me->n < FINAL_BATCH && me->next_key < k->n_logs; me->next_key++)
         if (k->logs[me->next_key].sent)
             me->positions[me->n++] = (struct position){.key = me->next_key};

@@ -408,6 +408,14 @@ static void entry(void *judge, const struct entry *e, int trace)
     }
 }
 
+/* The verdicts rest on the clients' events. The other lanes only supply counts and causes. */
+static void missing(void *judge, uint32_t node)
+{
+    struct run *r = judge;
+    if (r->met && node == roster_clients(&r->roster) && r->phase != WORKLOAD__PHASE__DONE)
+        check_blind(r->check, &workload_checker, "some of the clients' events are missing");
+}
+
 /* --- results --- */
 
 static void judge_workload(struct run *r)
@@ -449,7 +457,8 @@ static void end(void *judge)
         copy_events(p, f->events, &f->n_events);
         (void)snprintf(f->sentence, sizeof f->sentence, "%s%s", p->warning ? "warning: " : "",
                        text_of(&p->summary));
-        if (check_is_blind(r->check, &workload_checker) && invariants[i].of_silence)
+        bool incomplete = check_is_blind(r->check, &workload_checker) || check_is_cut(r->check);
+        if (incomplete && invariants[i].of_silence)
             f->verdict = VERDICT_NOTHING; /* The framework then makes it inconclusive. */
     }
 }
@@ -526,6 +535,7 @@ const struct checker workload_checker = {
     .traces = traces,
     .begin = begin,
     .entry = entry,
+    .missing = missing,
     .end = end,
     .free = release,
     .explain = explain,

@@ -80,12 +80,14 @@ static void take_entry(const struct run *r, struct timeline *t, const struct ent
     }
 }
 
-/* False if the timeline no longer has all of these events. */
+/* False if some events are missing, because an absence then proves nothing. */
 static bool observe(const struct run *r, struct timeline *t, uint32_t node, uint64_t from,
                     uint64_t to, struct activity *a)
 {
     struct entry e;
     *a = (struct activity){0};
+    if (r->check->holes)
+        return false;
     for (uint64_t i = from; i <= to; i++) {
         if (!timeline_get(t, i, &e))
             return false;

@@ -210,6 +210,9 @@ static void judge_messages(struct run *r)
                                        "send fewer than %g",
                                        per_operation, r->max_messages),
                        trace_traffic, NULL);
+    if (r->check->holes)
+        (void)property_settle(r, PROPERTY_MESSAGES, r->strict ? VERDICT_UNKNOWN : VERDICT_NOTHING,
+                              "events are missing, so the message count is too low");
     property_pass(r, PROPERTY_MESSAGES, r->report.total.count,
                   "the nodes sent %.2f messages per operation, which is below the target of %g",
                   per_operation, r->max_messages);

@@ -153,7 +153,7 @@ static void take_entry(struct trail *t, const struct entry *e)
     }
 }
 
-/* False if the timeline no longer has all of the events. The trail must be freed in any case. */
+/* False if some events are missing. The trail must be freed in any case. */
 static bool follow(struct trail *t, struct timeline *timeline, const struct call *add,
                    uint64_t until)
 {
@@ -168,7 +168,7 @@ static bool follow(struct trail *t, struct timeline *timeline, const struct call
             return false;
         take_entry(t, &e);
     }
-    return true;
+    return t->r->check->holes == 0;
 }
 
 static void trail_free(struct trail *t)
