@@ -149,6 +149,11 @@ static void print_heading(const struct run *r)
     nemesis_print(try_faults(o), &line);
     printf("%.*s; seed %" PRIu64 "; run %s)\n", (int)line.len, (const char *)line.base,
            session_seed(r->session), session_name(r->session));
+    if (o->from_zero)
+        printf("Faults and commands refer to the node n0 as n%u.\n", o->nodes);
+    else if (o->names)
+        printf("Faults and commands refer to the nodes %s as n1 to n%u.\n", cli_clean(o->names),
+               o->nodes);
     if (!o->headless)
         printf("Watch the run at %s\n", r->page.url);
     if (!o->duration)

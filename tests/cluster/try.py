@@ -112,7 +112,7 @@ class Commands(Case):
 
     def test_an_interrupted_test_does_not_pass(self):
         run = self.start("try echo --for 3600s --headless --", *ECHO)
-        run.stdout.readline()
+        run.stdout.readline()  # The heading shows that the run is up.
         self.wait_for("workload.Operation type=OK")
         run.send_signal(signal.SIGINT)
         self.assertIn("stopped early", self.finish(run, 3)[0])
