@@ -149,13 +149,15 @@ static const struct cli_command commands[] = {
      "replay calm-otter.orr --page\n"
      "replay calm-otter.orr --rerun n2 --to e1323",
      replay_opts, replay_main, false, NULL},
-    {"fork", "Recordings", "FILE|RUN --at EVENT|TIME [--command COMMAND] [FLAGS]",
+    {"fork", "Recordings", "FILE|RUN --at EVENT|TIME [--command COMMAND] [FLAGS] [-- PROGRAM...]",
      "Branch a simulated run at a chosen point",
      "fork calm-otter.orr --at e1323 --command 'kill n2'\n"
      "fork calm-otter --at 2.5s\n"
-     "fork calm-otter.orr --at 2.5s --command 'cut n1/n2,n3' --headless --for 5s",
+     "fork calm-otter.orr --at 2.5s --command 'cut n1/n2,n3' --headless --for 5s\n"
+     "fork try-broadcast-1.orr --at 2.5s --headless -- python3 node.py",
      fork_opts, fork_main, false,
-     "Only simulated runs can be forked, because real runs are not repeatable."},
+     "Only simulated runs can be forked, because real runs are not repeatable. To fork a run of "
+     "your own program, put its command after '--'."},
     {"share", "Recordings", "[FILE|RUN] [--at EVENT|TIME]",
      "Print a short link that reproduces a simulated run",
      "share calm-otter.orr\n"

@@ -9,6 +9,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+/* Settings can keep the clients from ever finishing, so a test ends this long after it was due. */
+static const nsec overdue = 600 * NSEC_PER_S;
+
 struct player {
     struct try_case *result;
     struct session *session;
@@ -66,9 +69,10 @@ static void play(struct player *p, const struct try_options *o, uint64_t give_up
     struct trial plan = {0};
     nemesis_plan(&plan, &o->nemesis, o->nodes, o->duration, o->seed);
     struct trial_line *lines = trial_lines(&plan, 0, NSEC_NEVER, &n);
-    while (!p->done && (!give_up_ns || now_awake() < give_up_ns)) {
+    nsec now = 0, last = o->duration + o->recovery + overdue;
+    while (!p->done && now < last && (!give_up_ns || now_awake() < give_up_ns)) {
         session_advance(p->session, NSEC_NEVER);
-        nsec now = cluster_now(session_cluster(p->session));
+        now = cluster_now(session_cluster(p->session));
         while (p->started && !p->done && played < n && p->started_ns + lines[played].at <= now) {
             const char *line = lines[played++].line;
             if (session_act(p->session, line, NULL, &seq, why, sizeof why) == 0)

@@ -2,6 +2,7 @@
 
 #include "runs/runs_internal.h"
 #include "session/past.h"
+#include "sim/modules.h"
 #include "storage/recordings.h"
 
 #include "base/must.h"
@@ -127,6 +128,27 @@ static void write_line(struct fork *f, const Orrery__Fork *fork, const struct or
     buf_append(&f->line, bytes_of("", 1));
 }
 
+/* A run that is still going passes its program on to its forks. A recording never supplies one. */
+static bool find_program(struct fork *f, struct session_options *options, char *why,
+                         size_t why_size)
+{
+    const struct past_cluster cluster = past_cluster(f->past);
+    if (!sim_needs_program(cluster.groups[0].instances[0].protocol, why, why_size)) {
+        snprintf(why, why_size,
+                 "%s is not a test of your own program, so leave out the command after '--'",
+                 past_forked(f->past)->run);
+        return !options->programs;
+    }
+    if (f->of)
+        options->programs = session_programs(f->of->session);
+    past_allow_changes(f->past);
+    snprintf(why, why_size,
+             "%s tested your own program, which only the command line can name. Run: orrery fork "
+             "FILE --at TIME -- COMMAND",
+             past_forked(f->past)->run);
+    return options->programs != NULL;
+}
+
 struct fork *fork_new(struct runs *runs, const Orrery__Fork *fork, const char *path,
                       struct session_options *options, char *why, size_t why_size)
 {
@@ -136,15 +158,11 @@ struct fork *fork_new(struct runs *runs, const Orrery__Fork *fork, const char *p
                      ? of_run(f, runs, fork->run, &o, why, why_size)
                      : of_recording(f, runs, fork->recording, path, &o, why, why_size);
     f->past = found ? past_for(fork, &o, why, why_size) : NULL;
-    if (!f->past) {
+    if (!f->past || !find_program(f, options, why, why_size)) {
         fork_free(f);
         return NULL;
     }
     write_line(f, fork, &o);
-    if (f->of) /* Only a run that is still going passes its program on. A recording has none. */
-        options->programs = session_programs(f->of->session);
-    if (options->programs)
-        past_allow_changes(f->past);
     options->past = f->past;
     options->until_ns = fork->until_ns;
     options->line = (const char *)f->line.base;

@@ -113,22 +113,13 @@ static int heal(const struct order *o, const Orrery__Heal *h)
     return error;
 }
 
-struct link_order {
-    struct world *w;
-    const Orrery__LinkFault *given;
-};
-
-static bool is_affected(const struct link_order *o, uint32_t node)
-{
-    return !program_spares(o->w, node) || node == o->given->from || node == o->given->to;
-}
-
+/* In a run of a user's program, "all" leaves out the clients and the services. */
 static void tell_program_link(void *ctx, uint32_t sender, const Orrery__LinkFault *fault)
 {
-    const struct link_order *o = ctx;
-    for (uint32_t to = 1; is_affected(o, sender) && to <= o->w->n_nodes; to++)
-        if (to != sender && (fault->to ? to == fault->to : is_affected(o, to)))
-            network_fault(world_find(o->w, sender), to, fault);
+    struct world *w = ctx;
+    for (uint32_t to = 1; to <= w->n_nodes; to++)
+        if (to != sender && (fault->to ? to == fault->to : !program_spares(w, to)))
+            network_fault(world_find(w, sender), to, fault);
 }
 
 static int link_fault(const struct order *o, const Orrery__LinkFault *f)
@@ -137,10 +128,7 @@ static int link_fault(const struct order *o, const Orrery__LinkFault *f)
         return no_such_node(o, f->from);
     if (f->to && f->to != ORRERY__LINK_END__CLIENTS && !world_find(o->w, f->to))
         return no_such_node(o, f->to);
-    if (o->w->options.programs)
-        faults_link(&o->w->faults, f, tell_program_link, &(struct link_order){o->w, f});
-    else
-        faults_link(&o->w->faults, f, tell_link, o->w);
+    faults_link(&o->w->faults, f, o->w->options.programs ? tell_program_link : tell_link, o->w);
     return 0;
 }
 

@@ -137,6 +137,7 @@ struct world *world_new(const struct world_options *options, const struct cluste
     }
     clients_init(w);
     faults_grow(&w->faults, nodes);
+    w->faults.spared = options->programs ? nodes - options->groups[0].nodes : 0;
     for (uint32_t i = 1; i <= nodes; i++)
         node_add(w, groups_of(&w->groups, i));
     for (uint32_t i = 0; i < w->n_nodes; i++)
