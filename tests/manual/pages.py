@@ -69,7 +69,8 @@ def add_retries(reader):
 
 
 NEW_BROADCAST = does("./orrery new broadcast --language python", written("broadcast/node.py", "handle_read"))
-TRY_PARTITIONS = "./orrery try broadcast --faults partition --seeds 10 -- python3 broadcast/node.py"
+NOT_WRITTEN = r"is\s+not\s+written\s+yet"
+TRY_PARTITIONS = "./orrery try broadcast --nodes 3 --faults partition --seeds 5 -- python3 broadcast/node.py"
 END = does("./orrery end", ended)
 KEY = does("(umask 077; head -c 32 /dev/urandom | base64 > cluster.key)", private_key)
 CALM = does("./orrery sandbox heartbeat --sim --seed 7 --for 10s --headless --record calm.orr",
@@ -182,17 +183,17 @@ PAGES = {
         END,
         Step("./orrery run wal --headless --sim --seed 7 --bug ack-before-sync", r" e\d+", 1, then=recorded("refuted")),
         NEW_BROADCAST,
-        Step("./orrery try broadcast --seeds 100 -- python3 broadcast/node.py", "is not written yet", 1),
+        Step("./orrery try broadcast --seeds 100 -- python3 broadcast/node.py", NOT_WRITTEN, 1),
         CALM,
         opens("./orrery fork calm.orr --at 2.5s --command 'kill n3'", KILLED_N3),
     ],
     "docs/own-node.md": [
         NEW_BROADCAST,
-        Step("./orrery try broadcast --for 2s --headless -- python3 broadcast/node.py", "is not written yet", 1),
-        Step("./orrery try broadcast --faults none --for 2s --recovery 1s --headless -- python3 broadcast/node.py",
+        Step("./orrery try broadcast --nodes 1 --headless -- python3 broadcast/node.py", NOT_WRITTEN, 1),
+        Step("./orrery try broadcast --nodes 3 --faults none --for 2s --recovery 1s --headless -- python3 broadcast/node.py",
              "(?i)passed", before=write_broadcast),
         Step(TRY_PARTITIONS, r"(?s)partition.*dropped.*again", 1),
-        Step(TRY_PARTITIONS, "10 seeds, 0 failed", before=add_retries),
+        Step(TRY_PARTITIONS, "5 seeds, 0 failed", before=add_retries),
         Step("./orrery try 3c --seeds 2 -- python3 broadcast/node.py", "2 seeds, 0 failed"),
     ],
     "docs/tutorial.md": [

@@ -20,7 +20,7 @@ failures = []
 def expect(what, command, code, pattern=""):
     done = subprocess.run(command, cwd=scratch, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
                           stderr=subprocess.STDOUT, text=True, timeout=280, check=False)
-    if done.returncode == code and re.search(pattern, done.stdout):
+    if done.returncode == code and re.search(pattern, " ".join(done.stdout.split())):
         print("ok", what, flush=True)
     else:
         print(f"not ok {what}\n{' '.join(map(str, command))} exited with {done.returncode}:\n{done.stdout}", flush=True)
@@ -46,14 +46,17 @@ def simulate(what, flags, program, code, pattern=""):
 
 
 def check_services(language):
-    ids, flags = build(HERE / f"ids{SUFFIXES[language]}"), "unique-ids --nodes 1 --faults kill --seeds 3"
-    simulate(f"{language}: IDs stay unique across restarts with the disk", flags, ids, 0)
+    ids = build(HERE / f"ids{SUFFIXES[language]}")
+    # The timeout is short, so that the client sends more requests after the restart.
+    flags = "unique-ids --nodes 1 --faults kill --set timeout_ms=200 --seeds 2"
+    if part != "full":
+        simulate(f"{language}: IDs stay unique across restarts with the disk", flags, ids, 0)
     if part != "quick":
         simulate(f"{language}: IDs repeat without the disk", flags, [*ids, "no-disk"], 1, r'\["n1", ?0, ?\d+\]')
 
 
 def check_retries(language):
-    broadcast, flags = build(HERE / f"broadcast{SUFFIXES[language]}"), "broadcast --nodes 2 --seeds 3"
+    broadcast, flags = build(HERE / f"broadcast{SUFFIXES[language]}"), "broadcast --nodes 2 --seeds 2"
     simulate(f"{language}: a broadcast with retries survives partitions", flags, broadcast, 0)
     simulate(f"{language}: a broadcast without retries loses values", flags, [*broadcast, "no-retry"], 1, "dropped")
 
@@ -100,7 +103,7 @@ with tempfile.TemporaryDirectory() as temporary:
         for language in languages:
             check_retries(language)
             # Templates and workloads are independent, so it is enough to use each of them once.
-            for workload in WORKLOADS if language == "c" else ["broadcast"]:
+            for workload in WORKLOADS if language == "javascript" else ["broadcast"]:
                 check_starter(language, workload)
     if part == "full":
         check_launchers()

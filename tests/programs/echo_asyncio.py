@@ -18,14 +18,15 @@ async def main():
     while line := await (reader.readline() if "pipe" in sys.argv else asyncio.to_thread(sys.stdin.readline)):
         request = json.loads(line)
         body = request["body"]
+        if body["type"] == "note":
+            continue
         await asyncio.sleep(random.random() / 10)
         reply = {"type": body["type"] + "_ok", "in_reply_to": body["msg_id"]}
         if "echo" in body:
             reply["echo"] = body["echo"]
-        note = {"type": "note", "in_reply_to": 0, "values": [str(uuid.uuid4()), str(datetime.datetime.now()), *{"a", "b"}]}
-        if "in_reply_to" not in body:
-            for dest, outgoing in ((request["src"], reply), (request["dest"], note)):
-                print(json.dumps({"src": request["dest"], "dest": dest, "body": outgoing}), flush=True)
+        note = {"type": "note", "values": [str(uuid.uuid4()), str(datetime.datetime.now()), *{"a", "b"}]}
+        for dest, outgoing in ((request["src"], reply), (request["dest"], note)):
+            print(json.dumps({"src": request["dest"], "dest": dest, "body": outgoing}), flush=True)
 
 
 asyncio.run(main())
