@@ -152,6 +152,7 @@ static void take_plain_flags(struct try_options *o)
     o->duration = try_time(given.time_limit * 1e9);
     o->recovery = try_time(given.recovery * 1e9);
     o->rate = given.rate;
+    o->timeout_under_kills = 0;
     o->latency = try_time(given.latency * 1e6);
     o->latency_distribution = given.distribution;
     o->nemesis = (struct nemesis_options){.interval = try_time(given.interval * 1e9)};

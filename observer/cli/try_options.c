@@ -57,6 +57,9 @@ static void set_workload(struct try_groups *g, const struct try_options *o)
     set(g, w, "max_median_latency_ms=%" PRIu64, in_ms(o->max_median_latency));
     set(g, w, "max_latency_ms=%" PRIu64, in_ms(o->max_latency));
     set(g, w, "strict=%s", o->lenient ? "false" : "true");
+    if (o->timeout_under_kills && !o->simulated &&
+        (o->nemesis.faults & (NEMESIS_KILL | NEMESIS_POWER)))
+        set(g, w, "timeout_ms=%" PRIu64, in_ms(o->timeout_under_kills + 10 * o->latency));
     /* In the simulator, a seed whose faults miss every request is normal, so it may pass. */
     if (try_faults(o) && !o->simulated && !o->lenient && !o->nemesis.maelstrom)
         set(g, w, "expect_faults=true");

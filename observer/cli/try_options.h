@@ -26,6 +26,9 @@ struct try_options {
     nsec recovery; /* Between the end of the faults and the final reads. */
     double rate;   /* Requests per second of all clients together. */
     uint32_t clients_per_node, clients; /* Exactly one of the two is not 0. */
+    /* If not 0, the clients' timeout on real processes that get killed. With the usual 5 s, a
+     * client can still be waiting for a dead node when that node is killed for the second time. */
+    nsec timeout_under_kills;
     const char *topology, *consistency;
     uint32_t key_count, max_txn_length, max_writes_per_key;
 

@@ -22,6 +22,7 @@ static const struct try_preset presets[] = {
      {.workload = "unique-ids",
       .nodes = 3,
       .rate = 50,
+      .timeout_under_kills = MS(250),
       .nemesis.faults = NEMESIS_PARTITION | NEMESIS_KILL}},
     {"Deliver each message to every node", {.workload = "broadcast", .nodes = 5, PARTITION}},
     {"Replicate a set that only grows", {.workload = "g-set", .nodes = 3, PARTITION}},
