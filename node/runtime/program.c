@@ -115,6 +115,7 @@ static void take_line(struct node *n, struct bytes line)
     if (line.len + LINE_COST > p->credit)
         give_up(n, OUTPUT_FLOOD, line);
     p->credit -= line.len + LINE_COST;
+    p->wrote_line = true;
     if (p->unfinished_ticks < UNFINISHED_TICKS)
         p->unfinished_ticks = 0;
     tell(n, OUTPUT_LINE, line);
@@ -277,8 +278,11 @@ static void on_tick(uv_timer_t *timer)
         give_up(n, OUTPUT_SILENT, bytes_of(NULL, 0));
     if (!p->spoke && !p->deaf && !p->blocked && only_waits_for_input(p))
         probe(p);
-    if (p->output.len > 0 && is_empty(p->keeper.out) && ++p->unfinished_ticks == UNFINISHED_TICKS)
-        tell(n, OUTPUT_UNFINISHED, quote(buf_bytes(&p->output)));
+    if (p->output.len == 0 || !is_empty(p->keeper.out) || ++p->unfinished_ticks != UNFINISHED_TICKS)
+        return;
+    if (!p->wrote_line) /* There is no point in waiting for init to time out. */
+        give_up(n, OUTPUT_UNFINISHED, buf_bytes(&p->output));
+    tell(n, OUTPUT_UNFINISHED, quote(buf_bytes(&p->output)));
 }
 
 /* --- the life cycle --- */

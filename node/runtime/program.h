@@ -23,7 +23,8 @@ struct program {
     bool deaf;         /* The program's stdin is closed. */
     bool overflowed;   /* A line did not fit into `input`. */
     struct buf output; /* What stdout has brought since the last newline. */
-    bool spoke;
+    bool spoke;        /* It has written something to stdout, */
+    bool wrote_line;   /* and that included a newline. */
     uint32_t unfinished_ticks;
     uint32_t probe_ticks; /* Counts from 1 once we have closed stdin to find unflushed output. */
     size_t credit;        /* Bytes that the program may still write to stdout. */
