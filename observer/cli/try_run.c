@@ -187,12 +187,23 @@ static void take_notice(struct run *r, const struct entry *e, const struct notic
         page_open_browser(r->page.url);
 }
 
+/* A node fails only after it has reported a mistake that its program cannot recover from. */
+static void take_exit(struct run *r, const struct entry *e)
+{
+    Orrery__Exit *exit = orrery__exit__unpack(NULL, e->head.payload.len, e->head.payload.base);
+    if (exit && exit->node <= r->roster.nodes && exit->code != 0 && exit->because == 0)
+        r->broken = true;
+    orrery__exit__free_unpacked(exit, NULL);
+}
+
 static void on_entry(void *ctx, const struct entry *e)
 {
     struct run *r = ctx;
     check_entry(r->check, e);
     if (e->head.body == ORRERY__EVENT__BODY_LOG_LINE) {
         take_log_line(r, e);
+    } else if (e->head.body == ORRERY__EVENT__BODY_EXIT) {
+        take_exit(r, e);
     } else if (e->head.body == ORRERY__EVENT__BODY_SEND && r->client->log_sends) {
         print_message(r, e, "send");
     } else if (e->head.body == ORRERY__EVENT__BODY_RECEIVE && r->client->log_receives) {
