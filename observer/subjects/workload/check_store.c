@@ -208,10 +208,15 @@ static enum verdict check_registers(struct run *r, enum property_id id)
     return verdict;
 }
 
+/* An order that also explains the errors settles both properties with a single search. */
 void registers_judge(struct run *r)
 {
-    if (check_registers(r, PROPERTY_LINEARIZABLE) <= VERDICT_NOTHING)
-        (void)check_registers(r, PROPERTY_ERROR_CODES);
+    struct property *errors = &r->properties[PROPERTY_ERROR_CODES];
+    if (check_registers(r, PROPERTY_ERROR_CODES) == VERDICT_PROVEN)
+        property_pass(r, PROPERTY_LINEARIZABLE, errors->judged,
+                      "an order that respects real time explains every result");
+    else if (check_registers(r, PROPERTY_LINEARIZABLE) == VERDICT_REFUTED)
+        errors->used = false; /* The error codes are not the problem. */
 }
 
 /* --- transactions --- */
