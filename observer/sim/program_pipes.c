@@ -2,6 +2,7 @@
 
 #include "base/must.h"
 #include "base/now.h"
+#include "sim/program_answer.h"
 #include "sim/program_process.h"
 
 #include <errno.h>
@@ -9,7 +10,6 @@
 #include <limits.h>
 #include <poll.h>
 #include <signal.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -21,14 +21,10 @@ enum {
     PROCESSOR_MS_MAX = 2000,
     FIRST_PROCESSOR_MS_MAX = 5000,
     IDLE_MS_MAX = 2000,
-    LINES_MAX = 50000,
-    OUTPUT_MAX = 32 << 20,
     LOG_MAX = 4 << 20,
     SAMPLE_MS = 100,
     CHUNK = 64 << 10,
 };
-
-static const char use_real_processes[] = "Run it without --seeds and --sim";
 
 struct pipes {
     struct sim_programs interface;
@@ -50,79 +46,12 @@ struct sim_program {
 /* The wait for one answer. */
 struct exchange {
     struct sim_program *p;
-    struct program_step *step;
-    bool greeting;
+    struct answer answer;
     uint64_t processor_ms_max;
-    size_t written, scanned, line_start, lines;
-    bool out_closed, err_closed, over;
+    size_t written;
+    bool out_closed, err_closed;
     uint64_t next_sample_ns, samples, first_processor_ms, last_processor_ms, idle_ms;
 };
-
-__attribute__((format(printf, 3, 4))) static void give_up(struct exchange *x, enum step_end end,
-                                                          const char *format, ...)
-{
-    va_list args;
-    va_start(args, format);
-    (void)vsnprintf(x->step->why, sizeof x->step->why, format, args);
-    va_end(args);
-    x->step->end = end;
-    x->over = true;
-}
-
-static void refuse_silence(struct exchange *x)
-{
-    give_up(x, STEP_UNSUPPORTED,
-            "cannot run in the simulator, because it does not speak the step protocol. The "
-            "simulator runs Python asyncio programs, Node programs and programs that use Orrery's "
-            "libraries. %s.",
-            use_real_processes);
-}
-
-static bool skip_prefix(struct bytes *line, const char *prefix)
-{
-    size_t n = strlen(prefix);
-    if (line->len < n || memcmp(line->base, prefix, n) != 0)
-        return false;
-    *line = bytes_of(line->base + n, line->len - n);
-    return true;
-}
-
-/* `rest` follows {"done":true */
-static void take_done(struct exchange *x, struct bytes rest)
-{
-    uint64_t us = 0;
-    bool wakes = skip_prefix(&rest, ",\"wake\":");
-    for (; wakes && rest.len > 0 && *rest.base >= '0' && *rest.base <= '9'; rest.base++, rest.len--)
-        us = us < NSEC_NEVER / 10000 ? us * 10 + (uint64_t)(*rest.base - '0') : us;
-    x->step->wake = wakes && us < NSEC_NEVER / 10000 ? us * 1000 : NSEC_NEVER;
-    x->over = true;
-    if (!bytes_equal(rest, bytes_str("}")))
-        give_up(x, STEP_STOPPED,
-                "ended a step with an invalid line. It must write exactly {\"done\":true} or "
-                "{\"done\":true,\"wake\":MICROSECONDS}.");
-}
-
-static void take_line(struct exchange *x, struct bytes line)
-{
-    if (skip_prefix(&line, "{\"unsupported\":")) {
-        while (skip_prefix(&line, " ") || skip_prefix(&line, "\"")) {
-        }
-        while (line.len > 0 && strchr("\"}.", line.base[line.len - 1]))
-            line.len--;
-        give_up(x, STEP_UNSUPPORTED, "cannot run in the simulator: %.*s. %s.",
-                line.len < 280 ? (int)line.len : 280, (const char *)line.base, use_real_processes);
-    } else if (x->greeting) {
-        x->over = true;
-        x->p->resets = bytes_equal(line, bytes_str("{\"step\":1,\"reset\":true}"));
-        if (!x->p->resets && !bytes_equal(line, bytes_str("{\"step\":1}")))
-            refuse_silence(x);
-    } else if (skip_prefix(&line, "{\"done\":true")) {
-        take_done(x, line);
-    } else {
-        x->line_start = x->scanned;
-        x->lines++;
-    }
-}
 
 /* Returns the number of bytes read, 0 at the end of the stream, or -1 if there are none yet. */
 static ssize_t read_into(int fd, struct buf *into)
@@ -138,21 +67,7 @@ static bool read_output(struct exchange *x)
     struct buf *output = &x->p->output;
     ssize_t n = read_into(x->p->process.out, output);
     x->out_closed = n == 0;
-    while (!x->over && x->scanned < output->len) {
-        const uint8_t *end = memchr(output->base + x->scanned, '\n', output->len - x->scanned);
-        x->scanned = end ? (size_t)(end + 1 - output->base) : output->len;
-        size_t len = x->scanned - x->line_start - (end != NULL);
-        if (len > PROGRAM_LINE_MAX)
-            give_up(x, STEP_STOPPED,
-                    "wrote a line of more than 4 MiB to stdout. End each message with a newline, "
-                    "and send large data in several messages.");
-        else if (end)
-            take_line(x, bytes_of(output->base + x->line_start, len));
-    }
-    if (!x->over && (x->lines > LINES_MAX || output->len > OUTPUT_MAX))
-        give_up(x, STEP_STOPPED,
-                "wrote more than 50,000 lines or 32 MiB to stdout in response to one input. Look "
-                "for a loop that sends without waiting.");
+    answer_read(&x->answer, buf_bytes(output));
     return n > 0;
 }
 
@@ -191,28 +106,30 @@ static void sample(struct exchange *x)
     bool loops = usage.processor_ms > x->first_processor_ms + x->processor_ms_max;
     if (!loops && x->idle_ms < IDLE_MS_MAX)
         return;
-    if (x->greeting)
-        refuse_silence(x);
+    if (x->answer.greeting)
+        answer_refuse_silence(&x->answer);
     else if (loops)
-        give_up(x, STEP_STOPPED,
-                "used more than %" PRIu64 " s of processor time on one input. Look for an endless "
-                "loop. Simulated time does not pass while a program runs, so a loop that waits "
-                "for the clock never ends.",
-                x->processor_ms_max / 1000);
+        answer_give_up(
+            &x->answer, STEP_STOPPED,
+            "used more than %" PRIu64 " s of processor time on one input. Look for an endless "
+            "loop. Simulated time does not pass while a program runs, so a loop that waits "
+            "for the clock never ends.",
+            x->processor_ms_max / 1000);
     else
-        give_up(x, STEP_STOPPED,
-                "blocked for %d s without finishing its step. In the simulator, a handler must "
-                "return instead of sleeping or waiting for input; use a timer instead.",
-                IDLE_MS_MAX / 1000);
+        answer_give_up(
+            &x->answer, STEP_STOPPED,
+            "blocked for %d s without finishing its step. In the simulator, a handler must "
+            "return instead of sleeping or waiting for input; use a timer instead.",
+            IDLE_MS_MAX / 1000);
 }
 
 static void take_exit(struct exchange *x)
 {
-    while (!x->over && read_output(x)) {
+    while (!x->answer.over && read_output(x)) {
     }
-    if (!x->over)
-        x->step->end = STEP_EXITED;
-    x->over = true;
+    if (!x->answer.over)
+        x->answer.step->end = STEP_EXITED;
+    x->answer.over = true;
 }
 
 static void wait_once(struct exchange *x)
@@ -229,8 +146,8 @@ static void wait_once(struct exchange *x)
         (void)read_log(x);
     if (fds[0].revents)
         (void)read_output(x);
-    bool due = !x->over && now_awake() >= x->next_sample_ns;
-    if (!x->over && (due || x->out_closed) && program_process_has_exited(process)) {
+    bool due = !x->answer.over && now_awake() >= x->next_sample_ns;
+    if (!x->answer.over && (due || x->out_closed) && program_process_has_exited(process)) {
         take_exit(x);
     } else if (due) {
         sample(x);
@@ -242,20 +159,20 @@ static void wait_once(struct exchange *x)
 static void exchange(struct sim_program *p, bool greeting, struct program_step *step)
 {
     struct exchange x = {.p = p,
-                         .step = step,
-                         .greeting = greeting,
+                         .answer = {.step = step, .greeting = greeting},
                          .processor_ms_max = p->fresh ? FIRST_PROCESSOR_MS_MAX : PROCESSOR_MS_MAX,
                          .next_sample_ns = now_awake() + SAMPLE_MS * NSEC_PER_MS};
     *step = (struct program_step){.wake = NSEC_NEVER};
     buf_clear(&p->output);
     if (p->input.len > 0)
         write_input(&x);
-    while (!x.over)
+    while (!x.answer.over)
         wait_once(&x);
     while (read_log(&x)) {
     }
     buf_clear(&p->input);
-    step->lines = bytes_of(p->output.base, x.line_start);
+    p->resets = greeting ? x.answer.resets : p->resets;
+    step->lines = bytes_of(p->output.base, x.answer.line_start);
     step->log = buf_bytes(&p->log);
     if (step->end == STEP_DONE)
         return;
