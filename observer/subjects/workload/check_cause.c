@@ -185,7 +185,7 @@ void trace_request(struct run *r, struct property *p, struct timeline *t)
                      phrase_node(r, c->node).text, phrase_time(c->complete_ns).text);
     else
         say_dropped(r, p, c->node, &a);
-    if (!answered && a.log.n && c->failure != WORKLOAD__FAILURE__MALFORMED_REPLY) {
+    if (a.log.n && c->failure == WORKLOAD__FAILURE__TIMEOUT) {
         property_say(p, "Its last line on stderr in that time was:\n  %s", a.log.text.text);
         property_show(p, a.log.event);
     }
