@@ -1,5 +1,5 @@
-# What is installed beside the programs, and what cpack makes of it all: a Debian package, and a tarball
-# that runs from any folder, since the program looks for its labs and for orrery-node from where it lies.
+# What is installed beside the programs, and the Debian package that cpack makes of it all. An
+# installation runs from any folder, because the program finds its labs and orrery-node relative to itself.
 set(told ${PROJECT_BINARY_DIR}/told)
 file(MAKE_DIRECTORY ${told})
 # The manual page and the completions come from the tables that the program itself reads words by.
@@ -17,15 +17,27 @@ install(DIRECTORY labs DESTINATION ${CMAKE_INSTALL_DATADIR}/orrery)
 install(DIRECTORY starters DESTINATION ${CMAKE_INSTALL_DATADIR}/orrery PATTERN __pycache__ EXCLUDE)
 install(DIRECTORY ${ORRERY_PAGE_DIR}/data DESTINATION ${CMAKE_INSTALL_DATADIR}/orrery)
 install(FILES LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR} RENAME copyright)
+# The page, which is embedded in the program, contains these fonts and libraries.
+set(licenses ${CMAKE_INSTALL_DOCDIR}/licenses)
+install(FILES observer/ui/src/style/fonts/OFL.txt DESTINATION ${licenses} RENAME fonts)
+if(ORRERY_PAGE)
+    foreach(license svelte/LICENSE.md marked/LICENSE.md)
+        get_filename_component(library ${license} DIRECTORY)
+        install(FILES ${ORRERY_PAGE_DIR}/node_modules/${license} DESTINATION ${licenses} RENAME ${library})
+    endforeach()
+    # This npm package has no license file, so the sources with its two notices are shipped instead.
+    foreach(source index.js wire/varint.js)
+        install(FILES ${ORRERY_PAGE_DIR}/node_modules/@bufbuild/protobuf/dist/esm/${source} DESTINATION ${licenses}/protobuf-es)
+    endforeach()
+endif()
 install(FILES ${told}/orrery.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
 set(share ${CMAKE_INSTALL_DATADIR})
 install(FILES ${told}/bash DESTINATION ${share}/bash-completion/completions RENAME orrery)
 install(FILES ${told}/zsh DESTINATION ${share}/zsh/vendor-completions RENAME _orrery)
 install(FILES ${told}/fish DESTINATION ${share}/fish/vendor_completions.d RENAME orrery.fish)
 
-set(CPACK_GENERATOR DEB TGZ)
+set(CPACK_GENERATOR DEB)
 set(CPACK_PACKAGE_CONTACT "Orrery's maintainers <orrery@localhost>")
-set(CPACK_PACKAGE_FILE_NAME ${PROJECT_NAME}-${PROJECT_VERSION}-${CMAKE_SYSTEM_PROCESSOR})
 set(CPACK_STRIP_FILES ON)
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SECTION education)

@@ -393,8 +393,10 @@ int cli_main(int argc, char **argv)
 {
     static char orrery[] = "orrery", maelstrom[] = "maelstrom";
     static char *alone[] = {orrery, NULL};
-    setlocale(LC_ALL, "");
-    setlocale(LC_NUMERIC, "C");
+    /* The terminal needs only the encoding. The user's locale may not be installed, or a static
+     * program may not find it, and then UTF-8 is the best guess. */
+    if (!setlocale(LC_CTYPE, ""))
+        setlocale(LC_CTYPE, "C.UTF-8");
     signal(SIGPIPE, SIG_IGN); /* Whoever stops reading is told of by the write. */
     int code;
     if (argc > 0 && is_called_maelstrom(argv[0])) {

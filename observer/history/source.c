@@ -70,9 +70,16 @@ static void put_point(uint32_t p, struct buf *into)
     buf_append(into, bytes_of(utf8, n));
 }
 
-/* `high`: which byte of two is the higher one. */
-static void from_utf16(struct bytes file, size_t high, struct buf *into)
+bool source_from_utf16(struct bytes file, struct buf *into)
 {
+    if (file.len < 2 || file.len % 2 != 0)
+        return false;
+    uint8_t first = file.base[0], second = file.base[1];
+    bool little = (first == 0xff && second == 0xfe) || (first && !second);
+    bool big = (first == 0xfe && second == 0xff) || (!first && second);
+    if (!little && !big)
+        return false;
+    size_t high = little; /* The index of the more significant byte in each pair. */
     buf_reserve(into, file.len);
     for (size_t i = 0; i + 1 < file.len; i += 2) {
         uint32_t p = (uint32_t)file.base[i + high] << 8 | file.base[i + 1 - high];
@@ -84,6 +91,7 @@ static void from_utf16(struct bytes file, size_t high, struct buf *into)
         }
         put_point(p, into);
     }
+    return true;
 }
 
 /* Lines of very old programs end with \r alone, and what a terminal showed has its colours. */
@@ -106,14 +114,8 @@ static void clean(struct bytes text, struct buf *into)
 bool source_text(struct bytes file, struct buf *into, struct bytes *text, const char **what)
 {
     static const char mark[] = "\xef\xbb\xbf";
-    const uint8_t *b = file.base;
-    bool two = file.len >= 2 && file.len % 2 == 0;
-    bool little = two && ((b[0] == 0xff && b[1] == 0xfe) || (b[0] && !b[1]));
-    bool big = two && ((b[0] == 0xfe && b[1] == 0xff) || (!b[0] && b[1]));
-    if (little || big) {
-        from_utf16(file, little ? 1 : 0, into);
+    if (source_from_utf16(file, into))
         file = buf_bytes(into);
-    }
     if (file.len >= 3 && memcmp(file.base, mark, 3) == 0)
         file = bytes_of(file.base + 3, file.len - 3);
     *what = file.len == 0 ? "empty" : other(file);

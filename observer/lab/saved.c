@@ -1,36 +1,12 @@
 #include "lab/saved.h"
 
+#include "history/source.h"
+
 #include <ctype.h>
-#include <iconv.h>
 #include <stdio.h>
 #include <string.h>
 
 /* --- the file --- */
-
-/* By its mark, or by its zeroes: a lab begins with ASCII, of which UTF-16 makes every second byte
- * one. NULL: it is read as UTF-8. */
-static const char *encoding_of(struct bytes b)
-{
-    if (b.len < 2)
-        return NULL;
-    uint8_t first = b.base[0], second = b.base[1];
-    if ((first == 0xff && second == 0xfe) || (first && !second))
-        return "UTF-16LE";
-    return (first == 0xfe && second == 0xff) || (!first && second) ? "UTF-16BE" : NULL;
-}
-
-static bool convert(struct bytes from, const char *encoding, struct buf *into)
-{
-    iconv_t c = iconv_open("UTF-8", encoding);
-    if (c == (iconv_t)-1)
-        return false;
-    size_t room = from.len * 2, left = room;
-    char *in = (char *)(uintptr_t)from.base, *out = (char *)buf_extend(into, room);
-    bool whole = iconv(c, &in, &from.len, &out, &left) != (size_t)-1;
-    into->len -= left;
-    iconv_close(c);
-    return whole;
-}
 
 struct look_alike {
     const char *letter, *typed;
@@ -53,8 +29,7 @@ static const struct look_alike *find(const struct look_alike *table, const void 
 void saved_text(struct bytes file, struct buf *into)
 {
     struct buf converted = {0};
-    const char *encoding = encoding_of(file);
-    if (encoding && convert(file, encoding, &converted))
+    if (source_from_utf16(file, &converted))
         file = buf_bytes(&converted);
     buf_reserve(into, file.len + 1);
     for (size_t at = 0; at < file.len;) {

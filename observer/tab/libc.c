@@ -3,7 +3,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <iconv.h>
 #include <limits.h>
 #include <sodium.h>
 #include <stdio.h>
@@ -71,25 +70,6 @@ void qsort_r(void *things, size_t n, size_t size, int (*order)(const void *, con
     with = order;
     with_ctx = ctx;
     qsort(things, n, size, compare);
-}
-
-/* Labs of a page are in UTF-8, and a table of all the others is as large as the simulator. */
-iconv_t iconv_open(const char *to, const char *from)
-{
-    (void)to, (void)from;
-    return (iconv_t)-1;
-}
-
-size_t iconv(iconv_t by, char **in, size_t *in_left, char **out, size_t *out_left)
-{
-    (void)by, (void)in, (void)in_left, (void)out, (void)out_left;
-    return (size_t)-1;
-}
-
-int iconv_close(iconv_t by)
-{
-    (void)by;
-    return 0;
 }
 
 struct bytes compression_unpack(enum compression by, struct bytes packed, struct arena *a)

@@ -12,7 +12,7 @@ dpkg-dev            command:dpkg-source
 '
 
 # What goes into the module: see cmake/tab/libraries.cmake.
-sources_of_site='protobuf-c libyaml libzstd zlib libsodium yajl'
+sources_of_site=(protobuf-c libyaml libzstd zlib libsodium yajl)
 
 # Then there is a clang, by whose version the compiler's own arithmetic for WebAssembly is called.
 need_packages_of_site() {
@@ -29,46 +29,9 @@ need_firefox() {
     fi
 }
 
-# apt with lists of its own: nothing of the machine's is changed, and nobody needs to be root.
-apt_for_sources() { # FOLDER WORDS...
-    local own=$1
-    shift
-    apt-get -q -o "Dir::State::Lists=$own/lists" -o "Dir::Cache=$own/cache" -o "Dir::Etc::SourceList=$own/sources.list" \
-        -o Dir::Etc::SourceParts=- -o APT::Sandbox::User=root "$@"
-}
-
-# The libraries' sources into FOLDER, from where this machine has its packages: each under its package's
-# name. Those of the release itself do; corrections come with the next.
-fetch_sources() { # FOLDER
-    local folder=$1 own=$1/apt name log=$1/fetched.log
-    local -a missing=()
-    for name in $sources_of_site; do [ -d "$folder/$name" ] || missing+=("$name"); done
-    [ ${#missing[@]} != 0 ] || return 0
-    debian_like || refuse "the site is built from Debian's source packages, but this is not Debian or Ubuntu. Build it on one of those systems; any web server can then serve it."
-    say "Fetching the sources of ${missing[*]}."
-    mkdir -p "$own/lists/partial" "$own/cache/archives/partial"
-    # shellcheck disable=SC2016 # apt's own variables.
-    apt-get indextargets --format 'deb-src $(REPO_URI) $(CODENAME) $(COMPONENT)' 'Created-By: Packages' |
-        awk '$3 !~ /-/' | sort -u >"$own/sources.list"
-    {
-        apt_for_sources "$own" update &&
-            (cd "$own" && apt_for_sources "$own" source --download-only "${missing[@]}")
-    } >"$log" 2>&1 || {
-        tail -n 5 "$log" >&2
-        refuse "the sources could not be fetched. Check your network connection. The full output is in $log"
-    }
-    for name in "${missing[@]}"; do
-        (cd "$own" && dpkg-source --no-check -x "$name"_*.dsc "$name") >>"$log" 2>&1 ||
-            refuse "the sources of $name could not be unpacked: see $log"
-        mv "$own/$name" "$folder/"
-    done
-    rm -rf "$own"
-}
-
 # What is WebAssembly: build_for_tab TARGET. 0, or 1 with the reason said.
 build_for_tab() {
-    mkdir -p "$build/sources"
-    fetch_sources "$build/sources"
+    fetch_sources "$build/sources" "${sources_of_site[@]}"
     configure_and_build "$build/tab" "$1" -DCMAKE_BUILD_TYPE=Release \
         -DCMAKE_TOOLCHAIN_FILE="$root/cmake/tab/toolchain.cmake" -DORRERY_SOURCES="$build/sources"
 }

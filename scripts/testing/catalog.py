@@ -118,7 +118,7 @@ class Catalog:
         """Longer tests come first, so that no processor is idle at the end."""
         return [
             *self.tidy(),
-            *self.scripts("launcher", Load.HEAVY, Suite.EXTENDED, ("packages",)),
+            *self.scripts("launcher", Load.HEAVY, Suite.EXTENDED, ("portable",)),
             *self.scripts("container", Load.WAITS, Suite.EXTENDED, ("containers",)),
             *self.scripts("manual", Load.WAITS, Suite.EXTENDED),
             *self.scripts("client", Load.WAITS),

@@ -34,7 +34,7 @@ house() {
     cp -r "$root/orrery" "$root/scripts" "$1/"
     cat >"$1/CMakeLists.txt" <<'CMAKE'
 cmake_minimum_required(VERSION 3.25)
-project(small LANGUAGES C)
+project(small VERSION 1 LANGUAGES C)
 add_executable(orrery main.c)
 set_target_properties(orrery PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
 add_custom_target(programs DEPENDS orrery)
@@ -258,10 +258,13 @@ test_package() {
     house "$dir"
     cat >>"$dir/CMakeLists.txt" <<'CMAKE'
 install(TARGETS orrery RUNTIME DESTINATION bin)
+add_custom_target(told)
+add_custom_target(portable COMMAND mkdir -p portable COMMAND touch portable/orrery portable/orrery-node)
 set(CPACK_GENERATOR TGZ)
 include(CPack)
 CMAKE
-    expect "package takes no arguments" 2 'takes no arguments' "$dir/orrery" package now
+    mkdir -p "$dir/build/sources/libwebsockets"
+    expect "package names the processors that it knows" 2 "for 'vax'.*arm64" "$dir/orrery" package vax
     expect "package says which tools are missing" 2 'not Debian.*dpkg-dev, file' env PATH="$scratch/elsewhere" bash "$dir/orrery" package
     expect "package makes packages" 0 '' env PATH="$all_there:$PATH" "$dir/orrery" package
     tail -n 1 "$out" | grep -qxF "These packages are in $dir/build/packages" && [ -s "$dir/build/packages/$(head -n 1 "$out")" ]

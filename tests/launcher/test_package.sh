@@ -1,5 +1,5 @@
 # What is installed, from the tests' own build: both packages are unpacked into a folder, and play a lab
-# from there while neither the sources nor the build can be reached.
+# from there while neither the sources nor the build can be reached. The tarball also runs in an empty root.
 set -u
 root=${ORRERY_ROOT:?} built=${ORRERY_BIN%/bin}
 scratch=$(mktemp -d)
@@ -37,7 +37,7 @@ has_files() { # FOLDER
     done
     # Everybody may read it, and nothing came along that nobody named.
     find "$1" ! -perm -a+r -print | grep . && missing=1
-    find "$1" -type f | grep -vE '/(bin/orrery(-node)?|share/(orrery/(labs|data)|man/man1|bash-completion|zsh|fish|doc/orrery)/.*)$' && missing=1
+    find "$1" -type f | grep -vE '/(bin/orrery(-node)?|share/(orrery/(labs|data|starters)|man/man1|bash-completion|zsh|fish|doc/orrery)/.*)$' && missing=1
     return "$missing"
 }
 
@@ -69,12 +69,57 @@ test_installed() { # NAME FOLDER
     tried "$1: completes protocols" completes "$2" "orrery sandbox" raft
 }
 
-tried "cpack makes the packages" cpack --config "$built/CPackConfig.cmake" -B "$scratch/packages"
+# A root that holds only the unpacked tarball: no shell, no libraries, no locales and no user database.
+exec_in_empty_root() { # ARGUMENT...
+    # shellcheck disable=SC2016
+    exec unshare --user --map-root-user --mount sh -c '
+        mkdir -p "$0/proc" "$0/dev" "$0/tmp" && mount --rbind /proc "$0/proc" && mount --rbind /dev "$0/dev" || exit
+        exec env -i HOME=/tmp "$(command -v unshare)" --root "$0" "/my lab/bin/orrery" "$@"' "$scratch/empty" "$@"
+}
+
+in_empty_root() (exec_in_empty_root "$@")
+
+serves_the_page() {
+    local line status
+    mkfifo "$scratch/address"
+    exec_in_empty_root --no-open --json >"$scratch/address" &
+    exec 7<"$scratch/address"
+    read -r -t 60 line <&7
+    node -e 'fetch(JSON.parse(process.argv[1]).url).then(r => r.text()).then(t => process.exit(+!t.includes("<title>Orrery")))' "$line"
+    status=$?
+    kill $! && wait $!
+    exec 7<&-
+    return "$status"
+}
+
+# The launcher's own steps, with the packages in a folder of ours.
+make_packages() (
+    set -eo pipefail
+    # shellcheck disable=SC2034 # The launcher's parts read these.
+    build=$built portable=$built/portable
+    # shellcheck source=/dev/null
+    . "$root/scripts/launcher/package.sh"
+    write_packages "$scratch/packages" "$(uname -m)"
+)
+
+tried "the launcher makes the packages" make_packages
 deb=$(echo "$scratch"/packages/orrery_*_*.deb)
 tried "the Debian package unpacks" dpkg-deb -x "$deb" "$scratch/deb"
 test_installed "Debian package" "$scratch/deb/usr"
 tried "and names the libraries that it needs" grep -E 'libuv1.*libwebsockets|libwebsockets.*libuv1' <(dpkg-deb -f "$deb" Depends)
 tried "among them the one that is opened late" grep libwebsockets-evlib-uv <(dpkg-deb -f "$deb" Depends)
-mkdir "$scratch/tar"
-tried "the tarball unpacks" tar -xzf "$scratch"/packages/orrery-*.tar.gz -C "$scratch/tar" --strip-components=1
-test_installed "tarball" "$scratch/tar"
+tarball="$scratch/empty/my lab"
+mkdir -p "$tarball"
+tried "the tarball unpacks" tar -xzf "$scratch"/packages/orrery-*.tar.gz -C "$tarball" --strip-components=1
+test_installed "tarball" "$tarball"
+tried "tarball: has the licenses of what it bundles" ls "$tarball"/share/doc/orrery/licenses/{libc6,libuv1,libwebsockets,svelte,fonts}
+if hidden true 2>/dev/null; then
+    tried "tarball: starts real nodes in an empty root" in_empty_root sandbox raft --headless --for 1s
+    tried "tarball: serves the page in an empty root" serves_the_page
+    tried "tarball: finds its data in an empty root" in_empty_root run tokenization-embeddings --headless --sim --chapter core
+    cp -r "$root/labs/wal" "$scratch/empty/wal"
+    iconv -f UTF-8 -t UTF-16 "$root/labs/wal/lab.yaml" >"$scratch/empty/wal/lab.yaml"
+    tried "tarball: reads a lab in UTF-16 in an empty root" in_empty_root labs check /wal/lab.yaml
+else
+    echo "skip the tarball in an empty root: this user may not make namespaces"
+fi

@@ -1,0 +1,67 @@
+# Statically linked copies of the two programs, for a tarball that runs on any Linux system. They reuse
+# this build's objects. Only the web server is compiled again, because it needs its own libwebsockets:
+# the distributions' builds load libuv support as a plugin, which a static program cannot do.
+set(ORRERY_WEBSOCKETS_SOURCE "" CACHE PATH "The sources of libwebsockets, which './orrery package' fetches")
+if(NOT EXISTS "${ORRERY_WEBSOCKETS_SOURCE}/CMakeLists.txt")
+    return()
+endif()
+
+include(ExternalProject)
+set(portable ${PROJECT_BINARY_DIR}/portable)
+set(websockets ${portable}/websockets)
+find_path(UV_INCLUDE uv.h HINTS ${UV_INCLUDE_DIRS} ${UV_INCLUDEDIR} REQUIRED)
+find_library(UV_ARCHIVE NAMES libuv_a.a libuv.a HINTS ${UV_LIBRARY_DIRS} REQUIRED)
+ExternalProject_Add(static_websockets
+    SOURCE_DIR ${ORRERY_WEBSOCKETS_SOURCE}
+    BINARY_DIR ${websockets}
+    CMAKE_ARGS -DCMAKE_BUILD_TYPE=Release -DCMAKE_C_COMPILER=${CMAKE_C_COMPILER} -DDISABLE_WERROR=ON
+               -DLWS_WITH_SHARED=OFF -DLWS_WITHOUT_TESTAPPS=ON -DLWS_WITHOUT_CLIENT=ON
+               -DLWS_WITH_SSL=OFF -DLWS_WITH_HTTP2=OFF -DLWS_HAVE_LIBCAP=OFF
+               -DLWS_WITH_LIBUV=ON -DLWS_WITH_EVLIB_PLUGINS=OFF
+               -DLWS_LIBUV_INCLUDE_DIRS=${UV_INCLUDE} -DLWS_LIBUV_LIBRARIES=${UV_ARCHIVE}
+    INSTALL_COMMAND ""
+    BUILD_BYPRODUCTS ${websockets}/lib/libwebsockets.a
+    EXCLUDE_FROM_ALL ON)
+
+file(CONFIGURE OUTPUT ${portable}/name_services.c CONTENT [=[
+#include <nss.h>
+
+/* Other name services are shared libraries of the host, which may not match our C library. */
+__attribute__((constructor)) static void use_built_in_name_services(void)
+{
+    __nss_configure_lookup("passwd", "files");
+    __nss_configure_lookup("hosts", "files dns");
+}
+]=])
+
+# portable_program(NAME LIKE FOLDERS SOURCE...): compiled like the target LIKE, and linked with the
+# libraries that FOLDERS define.
+function(portable_program name like folders)
+    set(target portable-${name})
+    add_executable(${target} EXCLUDE_FROM_ALL ${ARGN} ${portable}/name_services.c)
+    set_target_properties(${target} PROPERTIES OUTPUT_NAME ${name} RUNTIME_OUTPUT_DIRECTORY ${portable}
+                                               EXPORT_COMPILE_COMMANDS OFF)
+    target_include_directories(${target} PRIVATE ${websockets}/include $<TARGET_PROPERTY:${like},INCLUDE_DIRECTORIES>)
+    target_compile_definitions(${target} PRIVATE $<TARGET_PROPERTY:${like},COMPILE_DEFINITIONS>)
+    foreach(folder ${folders})
+        get_property(libraries DIRECTORY ${folder} PROPERTY BUILDSYSTEM_TARGETS)
+        foreach(library ${libraries})
+            get_target_property(type ${library} TYPE)
+            if(type STREQUAL STATIC_LIBRARY AND NOT library STREQUAL like)
+                target_link_libraries(${target} PRIVATE $<TARGET_FILE:${library}>)
+                add_dependencies(${target} ${library})
+            endif()
+        endforeach()
+    endforeach()
+    target_link_directories(${target} PRIVATE ${UV_LIBRARY_DIRS})
+    target_link_options(${target} PRIVATE -static -s)
+    target_link_libraries(${target} PRIVATE ${UV_ARCHIVE} protobuf-c zstd z lz4 snappy sodium yajl_s yaml
+                                            ncursesw tinfo stdc++ m)
+endfunction()
+
+file(GLOB web_sources CONFIGURE_DEPENDS observer/web/*.c)
+portable_program(orrery-node orrery-node "proto;node" node/main.c)
+portable_program(orrery observer_web "proto;node;observer" observer/main.c ${web_sources})
+target_link_libraries(portable-orrery PRIVATE observer_page ${websockets}/lib/libwebsockets.a)
+add_dependencies(portable-orrery static_websockets)
+add_custom_target(portable DEPENDS portable-orrery portable-orrery-node)
