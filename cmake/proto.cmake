@@ -1,7 +1,8 @@
 # From each .proto: C code, and its FileDescriptorSet as bytes, so that programs can say what their
 # types look like: schema_NAME() in schema_NAME.h.
-find_program(PROTOC_C protoc-c REQUIRED)
 find_program(PROTOC protoc REQUIRED)
+find_program(PROTOC_GEN_C protoc-gen-c REQUIRED)
+set(PROTOC_C ${PROTOC} --plugin=protoc-gen-c=${PROTOC_GEN_C})
 
 function(orrery_proto name)
     set(source ${PROJECT_SOURCE_DIR}/proto/${name}.proto)

@@ -17,12 +17,12 @@ version_of() {
 
 report_packages() { # LIST STATE-WHEN-MISSING
     local package probe
-    while read -r package probe; do
+    while read -r package probe _; do
         [ -n "$package" ] || continue
         if [ -z "$(missing_of "$package $probe")" ]; then
             report ok "$package" "$(version_of "$package")"
         else
-            report "$2" "$package" "apt-get install $package"
+            report "$2" "$package" "$(install_command "$package" || echo "install your system's equivalent")"
         fi
     done <<<"$1"
 }
@@ -32,11 +32,11 @@ report_compiler() {
     dir=$(mktemp -d)
     printf '#include <stdio.h>\nint main(void) { return puts("runs") < 0; }\n' >"$dir/a.c"
     if ! have cc; then
-        report missing "C compiler" "apt-get install gcc libc6-dev"
+        report missing "C compiler" "there is no command called cc"
     elif cc -std=c11 -o "$dir/a" "$dir/a.c" 2>/dev/null && "$dir/a" >/dev/null; then
         report ok "C compiler" "$(cc --version | head -1)"
     else
-        report missing "C compiler" "$(command -v cc) cannot compile and run a program: apt-get install gcc libc6-dev"
+        report missing "C compiler" "$(command -v cc) cannot compile and run a program"
     fi
     rm -rf "$dir"
 }
@@ -86,7 +86,8 @@ run_doctor() {
     [ $# = 0 ] || refuse "doctor takes no arguments. Run ./orrery doctor"
     echo "To run:"
     report_compiler
-    report_packages "$packages_to_run" missing
+    report_packages "$packages_to_build" missing
+    report_packages "$packages_of_texts" absent
     report_kernel
     report_ports
     choose_build_folder

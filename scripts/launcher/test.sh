@@ -19,7 +19,7 @@ build_with_tests() { # TARGETS
 }
 
 install_for_tests() {
-    need_packages "be tested" "$packages_to_run$packages_to_test$(browser_package)"
+    need_packages "be tested" "$packages_to_build$packages_of_texts$packages_to_test$(browser_package)"
     if needed linters; then need_packages "be linted" "$packages_to_lint"; fi
     if needed 'sanitize:.*'; then need_packages "be tested with sanitizers" "$packages_to_sanitize$(fuzz_runtime_package)"; fi
     if needed 'site|tab'; then need_packages_of_site; fi

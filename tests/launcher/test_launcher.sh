@@ -158,10 +158,16 @@ STUB
 exit 1
 STUB
     local tool
-    for tool in bash env readlink dirname id tr awk sed head cut grep cat mkdir cksum find; do
+    for tool in bash env uname readlink dirname id tr awk sed head cut grep cat mkdir cksum find; do
         ln -sf "$(command -v "$tool")" "$scratch/elsewhere/$tool"
     done
     expect "elsewhere than on Debian the list is printed; exit 2" 2 'not Debian.*libuv1-dev' env PATH="$scratch/elsewhere" bash "$dir/orrery"
+    stub "$scratch/fedora" dnf </dev/null
+    expect "Fedora's own package names are printed" 2 'sudo dnf install cmake ninja-build .*libuv-devel' env PATH="$scratch/fedora:$scratch/elsewhere" bash "$dir/orrery"
+    stub "$scratch/arch" pacman </dev/null
+    expect "Arch's are printed, each once" 2 'sudo pacman -S --needed cmake ninja .*libuv protobuf-c protobuf zstd' env PATH="$scratch/arch:$scratch/elsewhere" bash "$dir/orrery"
+    expect "macOS is pointed to the containers and the site" 2 'needs Linux.*containers.*browser version' env OSTYPE=darwin24 bash "$dir/orrery"
+    expect "Windows is pointed to WSL2" 2 'WSL2' env OSTYPE=msys bash "$dir/orrery"
 }
 
 test_read_only() {
