@@ -7,6 +7,7 @@ clang               command:clang
 lld                 command:wasm-ld
 llvm                command:llvm-link
 binaryen            command:wasm-split
+zopfli              command:zopfli
 wasi-libc           header:wasm32-wasi/stdio.h
 dpkg-dev            command:dpkg-source
 '

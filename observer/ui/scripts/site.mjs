@@ -6,7 +6,6 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { gzipSync } from 'node:zlib';
 import { build, createServer } from 'vite';
 
 const [module, labs, data, out] = process.argv.slice(2).map(path => resolve(path));
@@ -99,7 +98,16 @@ const begins = {
     transformIndexHtml: { order: 'pre', handler: html => html.replace('/src/main.ts', '/src/tab/start.ts') },
 };
 
-const pack = (to, what) => ({ to, bytes: gzipSync(what, { level: 9 }) });
+/** Zopfli writes ordinary gzip files, about 5% smaller than zlib's. It reads only from files. */
+function pack(to, what) {
+    const folder = mkdtempSync(join(tmpdir(), 'orrery-site-'));
+    try {
+        writeFileSync(join(folder, to), what);
+        return { to, bytes: execFileSync('zopfli', ['--i1', '-c', join(folder, to)], { maxBuffer: Infinity }) };
+    } finally {
+        rmSync(folder, { recursive: true });
+    }
+}
 const first = { module: pack('orrery.packed', code), labs: pack('labs.packed', JSON.stringify(list())) };
 const wanted = Object.entries(first).map(([id, { to, bytes }]) => `<link id="${id}" rel="preload" as="fetch" crossorigin href="./${to}${asOf(bytes)}">\n`).join('');
 await build({
