@@ -99,7 +99,7 @@ run_doctor() {
     report_packages "$packages_to_test$(browser_package)" absent
     echo
     echo "For the extended tests:"
-    report_packages "$packages_to_lint$packages_to_sanitize$(fuzz_runtime_package)$packages_of_containers" absent
+    report_packages "$packages_to_lint$packages_to_sanitize$(fuzz_runtime_package)$packages_of_go$packages_of_containers" absent
     echo
     echo "To build the static site:"
     report_packages "$packages_of_site" absent
