@@ -31,7 +31,7 @@ static const char *language_name;
 
 const struct opt new_opts[] = {
     {"--language", OPT_TEXT, &language_name, "LANGUAGE",
-     "Write the starter in python (the default), javascript, c, or go"},
+     "Language of the starter program: python (default), javascript, c, or go"},
     {NULL, 0, NULL, NULL, NULL},
 };
 

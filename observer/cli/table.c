@@ -75,26 +75,27 @@ static const struct cli_command commands[] = {
      "txn-list-append, or txn-rw-register. FOLDER defaults to the workload's name. Existing files "
      "are never overwritten."},
     {"try", "Writing your own node", "WORKLOAD [FLAGS] -- COMMAND...",
-     "Run your own program as the nodes of a cluster, inject faults and check the result",
+     "Run your own program on every node of a cluster, inject faults, and check the result",
      "try broadcast -- python3 node.py\n"
      "try broadcast --nodes 3 --faults partition,loss --headless -- ./node\n"
      "try 3d -- node broadcast.js\n"
      "try broadcast --seeds 500 -- python3 node.py",
      try_opts, try_main, false,
      "Each node runs COMMAND, which exchanges JSON messages on standard input and output, as in "
-     "Maelstrom. WORKLOAD is a workload, such as broadcast, or a Gossip Glomers challenge, such as "
+     "Maelstrom. WORKLOAD is the name of a workload, such as broadcast, or a Gossip Glomers "
+     "challenge, such as "
      "3c. The program runs with your permissions and without a sandbox. The exit code is 0 if the "
-     "test passes, 1 if it fails and 3 if it is inconclusive."},
+     "test passes, 1 if it fails, and 3 if it is inconclusive."},
     {"maelstrom", "Writing your own node", "test --bin FILE [FLAGS] | serve",
-     "Test your own program with Maelstrom's command line",
+     "Test your own program using a Maelstrom-compatible command line",
      "maelstrom test -w broadcast --bin ./node --node-count 5 --time-limit 20 --rate 10\n"
      "maelstrom serve",
      maelstrom_opts, maelstrom_main, false,
-     "'test' writes results.edn, history.edn, the nodes' logs and a recording to store/latest. "
-     "'serve' opens that recording in the browser. The exit codes are Maelstrom's: 0 if the "
-     "history is valid, 1 if it is invalid, 2 if that is unknown, 254 for invalid arguments, and "
-     "255 if a node crashes or does not start. A link to Orrery that is named 'maelstrom' runs "
-     "this command."},
+     "'test' writes results.edn, history.edn, the nodes' logs, and a recording to store/latest. "
+     "'serve' opens that recording in the browser. The exit codes match Maelstrom's: 0 if the "
+     "history is valid, 1 if it is invalid, 2 if the check is inconclusive, 254 if the arguments "
+     "are invalid, and 255 if a node crashes or fails to start. Orrery also runs this command if "
+     "you invoke it through a symbolic link named 'maelstrom'."},
     {"status", "Inspecting a run", "", "Show each node's role, state, ports, and faults",
      "status\n"
      "status --json",

@@ -24,7 +24,7 @@ struct try_options {
 
     nsec duration; /* Of the main phase, from the moment at which the clients start. */
     nsec recovery; /* Between the end of the faults and the final reads. */
-    double rate;   /* Requests per second of all clients together. */
+    double rate;   /* Total requests per second across all clients. */
     uint32_t clients_per_node, clients; /* Exactly one of the two is not 0. */
     /* If not 0, the clients' timeout on real processes that get killed. With the usual 5 s, a
      * client can still be waiting for a dead node when that node is killed for the second time. */

@@ -92,7 +92,7 @@ static bool check_words(const struct try_options *o, char *why, size_t why_size)
                                              "tree2", "tree3", "tree4", NULL};
     if (!is_among(o->latency_distribution, distributions))
         return refuse(why, why_size,
-                      "--latency-dist takes constant, uniform or exponential, not '%.40s'",
+                      "--latency-dist takes constant, uniform, or exponential, not '%.40s'",
                       o->latency_distribution);
     if (!is_among(o->topology, topologies))
         return refuse(
