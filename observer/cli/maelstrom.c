@@ -24,7 +24,7 @@ static struct {
     struct opt_list node;
     uint64_t node_count, test_count, key_count, max_txn_length, max_writes_per_key, seed, port;
     double rate, time_limit, latency, interval, recovery;
-    bool log_stderr, log_sends, log_receives, lenient, unused_flag;
+    bool log_stderr, log_sends, log_receives, strict, unused_flag;
 } given = {.workload = "lin-kv",
            .concurrency = "1n",
            .distribution = "constant",
@@ -92,8 +92,8 @@ const struct opt maelstrom_opts[] = {
      "Random seed for requests and faults (Orrery-specific flag)"},
     {"--recovery", OPT_DECIMAL, &given.recovery, "SECONDS",
      "Time before the final reads (default: 10; Orrery-specific flag)"},
-    {"--lenient", OPT_FLAG, &given.lenient, NULL,
-     "Check only the properties that Maelstrom checks (Orrery-specific flag)"},
+    {"--strict", OPT_FLAG, &given.strict, NULL,
+     "Fail on problems that are otherwise only warnings (Orrery-specific flag)"},
     {"--port", OPT_WHOLE, &given.port, "NUMBER", "With 'serve', the port for the web page"},
     {"--logging-json", OPT_FLAG, &given.unused_flag, NULL, ignored},
     {"--leave-db-running", OPT_FLAG, &given.unused_flag, NULL, ignored},
@@ -163,7 +163,7 @@ static void take_plain_flags(struct try_options *o)
     o->key_count = try_count(given.key_count);
     o->max_txn_length = try_count(given.max_txn_length);
     o->max_writes_per_key = try_count(given.max_writes_per_key);
-    o->lenient = given.lenient;
+    o->lenient = !given.strict;
     o->seed = given.seed;
     o->log_stderr = given.log_stderr;
     o->headless = true;
