@@ -3,6 +3,7 @@
 
 #include "base/must.h"
 #include "history/isolation.h"
+#include "history/linear_quick.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -10,6 +11,7 @@
 
 enum {
     ROWS_MAX = 16,
+    QUICK_FROM = 1000, /* Operations. Shorter histories need no shortcut. */
     /* Searches are limited by steps and not by time, so that every machine reaches one verdict. */
     SLICES_MIN = 1000,
     OPERATIONS_PER_SLICE = 20,
@@ -187,7 +189,12 @@ static enum verdict check_registers(struct run *r, enum property_id id)
     history_init(&h, false);
     for (uint32_t i = 0; i < r->n_calls; i++)
         take_register(r, &h, &r->calls[i], errors);
-    consistency_judge(&h, CONSISTENCY_LINEARIZABLE, &patience, &j);
+    if (h.operations.n > QUICK_FROM && linear_quick(&h)) {
+        j = (struct judgement){.judged = h.operations.n};
+        judgement_say(&j, VERDICT_PROVEN, "an order that respects real time explains the results");
+    } else {
+        consistency_judge(&h, CONSISTENCY_LINEARIZABLE, &patience, &j);
+    }
     enum verdict verdict = j.verdict;
     if (verdict == VERDICT_REFUTED && errors)
         explain_registers(r,
