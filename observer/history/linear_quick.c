@@ -5,7 +5,7 @@
 
 #include <stdlib.h>
 
-enum { STEPS_EACH = 100, STEPS_MIN = 100000, VISITED_BITS = 18 };
+enum { STEPS_EACH = 200, STEPS_MIN = 1000000, VISITED_BITS = 18 };
 
 /* An operation that has been placed, and the state before it. */
 struct choice {
@@ -22,7 +22,7 @@ struct search {
     uint32_t depth, state, required;
     uint64_t placed;   /* A hash of the set of placed operations. */
     uint64_t *visited; /* A lossy cache of hashes. A false hit can only hide a linearization. */
-    uint64_t steps;
+    uint64_t lateness; /* Where operations are assumed to take effect: 0 early, 2 late. */
 };
 
 static const struct operation *operation_at(const struct search *s, uint32_t i)
@@ -30,11 +30,12 @@ static const struct operation *operation_at(const struct search *s, uint32_t i)
     return s->h->operations.all[i - 1];
 }
 
-/* Operations tend to take effect in the middle of their intervals. */
 static uint64_t rank(const struct search *s, uint32_t i)
 {
     const struct operation *o = operation_at(s, i);
-    return o->fate == FATE_OK ? o->invoked + o->completed : UINT64_MAX / 2 + o->invoked;
+    if (o->fate != FATE_OK)
+        return UINT64_MAX / 2 + o->invoked;
+    return (2 - s->lateness) * o->invoked + s->lateness * o->completed;
 }
 
 static bool precedes(const struct search *s, uint32_t a, uint32_t b)
@@ -96,17 +97,17 @@ static uint32_t backtrack(struct search *s)
 
 static bool is_new(struct search *s)
 {
-    uint64_t hash = hash_word(s->placed, s->state);
+    uint64_t hash = hash_word(hash_word(s->placed, s->state), s->lateness);
     uint64_t *slot = &s->visited[hash >> (64 - VISITED_BITS)];
     bool found = *slot == hash;
     *slot = hash;
     return !found;
 }
 
-static bool search_key(struct search *s)
+static bool search(struct search *s, uint64_t steps)
 {
     for (uint32_t tried = 0; s->required > 0;) {
-        if (s->steps-- == 0)
+        if (steps-- == 0)
             return false;
         struct choice c = choose(s, tried);
         if (c.operation)
@@ -118,6 +119,25 @@ static bool search_key(struct search *s)
     return true;
 }
 
+/* A search that has gone wrong early rarely recovers, so each attempt starts from another guess. */
+static bool search_key(struct search *s)
+{
+    static const uint64_t guesses[] = {1, 0, 2};
+    uint64_t steps = STEPS_MIN;
+    for (uint32_t i = s->next[0]; i; i = s->next[i]) {
+        s->required += operation_at(s, i)->fate == FATE_OK;
+        steps += STEPS_EACH;
+    }
+    for (size_t i = 0; i < sizeof guesses / sizeof guesses[0]; i++) {
+        s->lateness = guesses[i];
+        if (search(s, steps))
+            return true;
+        while (s->depth > 0)
+            (void)backtrack(s);
+    }
+    return false;
+}
+
 bool linear_quick(struct history *h)
 {
     uint32_t n = h->operations.n, *first = must_alloc(h->keys.n, sizeof *first);
@@ -125,8 +145,7 @@ bool linear_quick(struct history *h)
                        .next = must_alloc((size_t)n + 1, sizeof *s.next),
                        .previous = must_alloc((size_t)n + 1, sizeof *s.previous),
                        .path = must_alloc(n, sizeof *s.path),
-                       .visited = must_alloc((size_t)1 << VISITED_BITS, sizeof *s.visited),
-                       .steps = STEPS_MIN + (uint64_t)STEPS_EACH * n};
+                       .visited = must_alloc((size_t)1 << VISITED_BITS, sizeof *s.visited)};
     for (uint32_t i = n; i > 0; i--) {
         uint32_t key = operation_at(&s, i)->actions[0].key;
         s.next[i] = first[key];
@@ -138,8 +157,6 @@ bool linear_quick(struct history *h)
         s.next[0] = first[key];
         s.depth = 0;
         s.state = history_first(h, key);
-        for (uint32_t i = first[key]; i; i = s.next[i])
-            s.required += operation_at(&s, i)->fate == FATE_OK;
         found = search_key(&s);
     }
     free(first);
