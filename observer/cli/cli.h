@@ -37,6 +37,9 @@ void cli_tell_trouble(struct timeline *t); /* On stderr: what of an opened recor
 bool cli_newest_recording(const char *run, char path[PATH_ROOM]);
 /* "orrery replay PATH", for a shell and a terminal. */
 void cli_say_recorded(const char *path);
+/* How the user starts Orrery, quoted for a shell. It is "orrery" unless the launcher of a source
+ * checkout has put its own path in ORRERY_COMMAND. */
+const char *cli_invocation(void);
 /* Text of a user, fit for a terminal. It lives until a few more were asked for. */
 const char *cli_clean(const char *text);
 /* False, with errno set, if it cannot be written; no partial file is left. */

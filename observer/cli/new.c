@@ -3,6 +3,7 @@
 #include "cli/cli.h"
 
 #include "cluster/starters.h"
+#include "cluster/units.h"
 #include "storage/files.h"
 
 #include <errno.h>
@@ -16,15 +17,16 @@ enum { SOURCE_MAX = 1 << 20 };
 
 struct language {
     const char *name, *starter, *library;
+    /* In these commands, a word that starts with @ is a file in the starter's folder. */
     const char *build; /* NULL for a script. */
     const char *command;
 };
 
 static const struct language languages[] = {
-    {"python", "node.py", "orrery.py", NULL, "python3 node.py"},
-    {"javascript", "node.js", "orrery.js", NULL, "node node.js"},
-    {"c", "node.c", "orrery.h", "cc -o node node.c", "./node"},
-    {"go", "node.go", "orrery.go", "go build -o node node.go orrery.go", "./node"},
+    {"python", "node.py", "orrery.py", NULL, "python3 @node.py"},
+    {"javascript", "node.js", "orrery.js", NULL, "node @node.js"},
+    {"c", "node.c", "orrery.h", "cc -o @node @node.c", "@node"},
+    {"go", "node.go", "orrery.go", "go build -o @node @node.go @orrery.go", "@node"},
 };
 
 static const char *language_name;
@@ -158,21 +160,39 @@ static int create_files(const char *folder, const struct language *language,
     return code;
 }
 
+/* Prints a command of `struct language` so that it works in the current folder. */
+static void print_command(const char *command, const char *folder)
+{
+    struct buf line = {0};
+    for (const char *at = command; *at; at++) {
+        if (*at != '@') {
+            buf_printf(&line, "%c", *at);
+            continue;
+        }
+        buf_printf(&line, "%s", *folder == '-' ? "./" : "");
+        word_quote(folder, &line);
+        buf_printf(&line, "%s", folder[strlen(folder) - 1] == '/' ? "" : "/");
+    }
+    printf("%.*s\n", (int)line.len, text_of(&line));
+    buf_free(&line);
+}
+
 static void print_next_steps(const char *folder, const char *workload,
                              const struct language *language)
 {
     printf("Created the starter %s and its library %s in %s.\n\n", language->starter,
            language->library, cli_clean(folder));
     printf("The starter runs, but it fails because its handlers are not written yet. Try it:\n\n");
-    const char *quote = strpbrk(folder, " \t\"$&()*;<>?[]\\`|") ? "'" : "";
-    if (strcmp(folder, ".") != 0)
-        printf("  cd %s%s%s\n", quote, cli_clean(folder), quote);
-    if (language->build)
-        printf("  %s\n", language->build);
-    printf("  orrery try %s -- %s\n\n", workload, language->command);
-    printf("Then write the handlers in %s%s, and test your node in the simulator:\n\n",
+    if (language->build) {
+        printf("  ");
+        print_command(language->build, folder);
+    }
+    printf("  %s try %s -- ", cli_invocation(), workload);
+    print_command(language->command, folder);
+    printf("\nThen write the handlers in %s%s, and test your node in the simulator:\n\n",
            language->starter, language->build ? ", build it again" : "");
-    printf("  orrery try %s --seeds 100 -- %s\n", workload, language->command);
+    printf("  %s try %s --seeds 20 -- ", cli_invocation(), workload);
+    print_command(language->command, folder);
 }
 
 static int create(const char *name, const char *folder, const struct language *language)

@@ -92,7 +92,8 @@ void cli_say_recorded(const char *path)
     if (*path == '-')
         buf_printf(&word, "./");
     word_quote(path, &word);
-    printf("To replay the recording: orrery replay %.*s\n", (int)word.len, (const char *)word.base);
+    printf("To replay the recording: %s replay %.*s\n", cli_invocation(), (int)word.len,
+           (const char *)word.base);
     buf_free(&word);
 }
 

@@ -281,6 +281,17 @@ const char *cli_clean(const char *text)
     return (const char *)b->base;
 }
 
+const char *cli_invocation(void)
+{
+    static struct buf quoted;
+    if (quoted.len == 0) {
+        const char *launcher = getenv("ORRERY_COMMAND");
+        word_quote(launcher && *launcher ? launcher : "orrery", &quoted);
+        buf_append(&quoted, bytes_of("", 1));
+    }
+    return (const char *)quoted.base;
+}
+
 int cli_bad_usage(const struct cli_command *c, const char *why)
 {
     (void)c;

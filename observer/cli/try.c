@@ -269,6 +269,16 @@ static void print_json(const struct try_options *o, const struct try_result *res
     buf_free(&text);
 }
 
+static void print_repeat(const struct try_options *o, uint64_t seed)
+{
+    struct try_options again = *o;
+    again.seed = seed;
+    try_report_print_repeat(
+        "The next command repeats the same schedule of requests and faults. The timing of "
+        "real\nprocesses may differ, so the result may differ too.",
+        &again);
+}
+
 static int report(void *ctx, const struct try_result *result)
 {
     const struct try_options *o = ctx;
@@ -279,6 +289,8 @@ static int report(void *ctx, const struct try_result *result)
         try_report_print(result->check);
         printf("\n%s\n", try_result_sentence(result));
         try_report_print_replay(result->check, result->recording);
+        if (!o->simulated && try_result_verdict(result) == VERDICT_REFUTED)
+            print_repeat(o, result->seed);
     }
     return try_exit_code(try_result_verdict(result));
 }

@@ -75,8 +75,11 @@ static void play(struct player *p, const struct try_options *o, uint64_t give_up
         now = cluster_now(session_cluster(p->session));
         while (p->started && !p->done && played < n && p->started_ns + lines[played].at <= now) {
             const char *line = lines[played++].line;
-            if (session_act(p->session, line, NULL, &seq, why, sizeof why) == 0)
-                buf_printf(&p->result->faults, "%9.3f s  %s\n", (double)now / 1e9, line);
+            if (session_act(p->session, line, NULL, &seq, why, sizeof why) != 0)
+                continue;
+            buf_printf(&p->result->faults, "%9.3f s  ", (double)now / 1e9);
+            notice_put_fault(line, &p->result->faults);
+            buf_printf(&p->result->faults, "\n");
         }
     }
     free(lines);

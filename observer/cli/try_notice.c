@@ -121,3 +121,13 @@ void notice_put_text(struct bytes text, struct buf *into)
         plain = i + 1;
     }
 }
+
+void notice_put_fault(const char *command, struct buf *into)
+{
+    if (strncmp(command, "cut ", 4) == 0)
+        buf_printf(into, "partition %s", command + 4);
+    else if (strcmp(command, "link all all --no-cut") == 0)
+        buf_printf(into, "heal the partition");
+    else
+        buf_printf(into, "%s", command);
+}

@@ -23,6 +23,8 @@ struct notice {
 struct notice notice_read(struct timeline *t, const struct entry *e);
 /* Appends a program's message as "n1 -> n2 {...}", if `e` is a send or a receive event. */
 void notice_message(struct timeline *t, const struct entry *e, struct buf *into);
+/* Appends the description of a fault command, such as "partition n1/n2" for "cut n1/n2". */
+void notice_put_fault(const char *command, struct buf *into);
 /* Appends untrusted text for a terminal. Quotes and backslashes stay as they are, as in JSON. */
 void notice_put_text(struct bytes text, struct buf *into);
 

@@ -1,5 +1,7 @@
 #include "cli/try_options.h"
 
+#include "cli/cli.h"
+
 #include "base/check.h"
 #include "base/must.h"
 #include "cluster/units.h"
@@ -164,13 +166,13 @@ static void put_workload(struct buf *into, const struct try_options *o, const st
         put_word(into, "--set", o->settings[i], "");
 }
 
-void try_options_print(const struct try_options *o, struct buf *into)
+static void put_command(const char *orrery, const struct try_options *o, struct buf *into)
 {
     struct try_options preset;
     char why[200];
     const char *name = o->challenge ? o->challenge : o->workload;
     CHECK(try_options_init(&preset, name, why, sizeof why));
-    buf_printf(into, "orrery try %s", name);
+    buf_printf(into, "%s try %s", orrery, name);
     put_cluster(into, o, &preset);
     put_workload(into, o, &preset);
     if (o->seeds)
@@ -181,9 +183,15 @@ void try_options_print(const struct try_options *o, struct buf *into)
         buf_printf(into, " --seed %" PRIu64, o->seed);
 }
 
-void try_program_print(const struct try_options *o, struct buf *into)
+void try_options_print(const struct try_options *o, struct buf *into)
 {
-    buf_printf(into, " --");
+    put_command("orrery", o, into);
+}
+
+void try_repeat_print(const struct try_options *o, struct buf *into)
+{
+    put_command(cli_invocation(), o, into);
+    buf_printf(into, "%s --", o->headless ? " --headless" : "");
     for (const char *const *word = o->program; *word; word++) {
         buf_printf(into, " ");
         word_quote(*word, into);

@@ -109,7 +109,7 @@ void try_groups_free(struct try_groups *g);
  * the flags that determine the run, including the seed, but neither the program nor the flags for
  * output. It is therefore safe to store in a recording. */
 void try_options_print(const struct try_options *options, struct buf *into);
-/* Appends " -- python3 node.py", quoted for a shell. */
-void try_program_print(const struct try_options *options, struct buf *into);
+/* Appends the whole command for the user to paste, including the program. */
+void try_repeat_print(const struct try_options *options, struct buf *into);
 
 #endif

@@ -32,6 +32,18 @@ static void print_row(const char *label, struct buf *text)
     buf_clear(text);
 }
 
+/* Maelstrom's definition counts a value as stable if the very last read has it, even if other nodes
+ * never got it. The stable latency of such a value is only the time until the end of the run. */
+static bool lost_values(const struct report *r)
+{
+    for (uint32_t i = 0; i < r->n_properties; i++) {
+        const struct report_property *p = &r->properties[i];
+        if (strcmp(p->name, "delivery") == 0)
+            return p->verdict == VERDICT_REFUTED || p->warning;
+    }
+    return false;
+}
+
 static void print_statistics(const struct report *r)
 {
     struct buf row = {0};
@@ -50,7 +62,7 @@ static void print_statistics(const struct report *r)
                    l->median_ms, l->max_ms);
         print_row("Latency", &row);
     }
-    if (stable->n) {
+    if (stable->n && !lost_values(r)) {
         buf_printf(&row,
                    "median %" PRIu64 " ms, maximum %" PRIu64
                    " ms until every read returns a value (stable latency)",
@@ -130,12 +142,21 @@ void try_report_print_replay(const struct check *c, const char *recording)
     struct buf path = {0};
     uint64_t event = failure_event(check_report(c));
     word_quote(recording, &path);
-    printf("To see %s on the timeline, run:\n  orrery replay %.*s --page",
-           event ? "the failure" : "the run", (int)path.len, (const char *)path.base);
+    printf("To see %s on the timeline, run:\n  %s replay %.*s --page",
+           event ? "the failure" : "the run", cli_invocation(), (int)path.len,
+           (const char *)path.base);
     if (event)
         printf(" --at e%" PRIu64, event);
     putchar('\n');
     buf_free(&path);
+}
+
+void try_report_print_repeat(const char *introduction, const struct try_options *o)
+{
+    struct buf line = {0};
+    try_repeat_print(o, &line);
+    printf("%s\n  %.*s\n", introduction, (int)line.len, (const char *)line.base);
+    buf_free(&line);
 }
 
 static const struct report_property *property_of(const struct report *r, const struct finding *f)

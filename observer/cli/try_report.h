@@ -4,12 +4,15 @@
 #define ORRERY_CLI_TRY_REPORT_H
 
 #include "check/report.h"
+#include "cli/try_options.h"
 
 /* Prints the statistics, the verdict of each property and the explanations to stdout. */
 void try_report_print(const struct check *c);
 /* Prints the command that opens the recording at the first failure, or at its start if nothing
  * failed. Prints nothing if `recording` is empty. */
 void try_report_print_replay(const struct check *c, const char *recording);
+/* Prints the introduction and, below it, the command that runs the test `o`. */
+void try_report_print_repeat(const char *introduction, const struct try_options *o);
 /* Appends the same information as members of a JSON object, without the enclosing braces:
  * "verdict", "findings" (as in `orrery check --json`, plus "explanation") and "statistics". */
 void try_report_json(const struct check *c, enum verdict verdict, struct buf *into);

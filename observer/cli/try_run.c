@@ -157,7 +157,7 @@ static void print_heading(const struct run *r)
     if (!o->headless)
         printf("Watch the run at %s\n", r->page.url);
     if (!o->duration)
-        printf("To end the test with the final checks, run 'orrery do n%u finish'.\n",
+        printf("To end the test with the final checks, run '%s do n%u finish'.\n", cli_invocation(),
                roster_clients(&r->roster));
     (void)fflush(stdout);
     buf_free(&line);
@@ -221,9 +221,11 @@ static void act(struct run *r, const char *line)
     uint64_t seq;
     if (session_act(r->session, line, NULL, &seq, why, sizeof why) < 0)
         return;
-    bool cuts = strncmp(line, "cut ", 4) == 0, heals = strcmp(line, "link all all --no-cut") == 0;
-    (void)snprintf(why, sizeof why, "%s%s", cuts ? "partition" : "", cuts ? line + 3 : line);
-    print_progress(r, heals ? "heal the partition" : why);
+    struct buf text = {0};
+    notice_put_fault(line, &text);
+    buf_append(&text, bytes_of("", 1));
+    print_progress(r, (const char *)text.base);
+    buf_free(&text);
 }
 
 static void play_faults(struct run *r, nsec elapsed)

@@ -31,22 +31,8 @@ static struct try_options one_seed(const struct campaign *c, uint64_t seed)
     struct try_options o = c->options;
     o.seeds = 0;
     o.seed = seed;
+    o.headless = true;
     return o;
-}
-
-static void put_replay(const struct try_options *o, struct buf *into)
-{
-    try_options_print(o, into);
-    buf_printf(into, " --headless");
-    try_program_print(o, into);
-}
-
-static void print_replay(const char *introduction, const struct try_options *o)
-{
-    struct buf line = {0};
-    put_replay(o, &line);
-    printf("%s\n  %.*s\n", introduction, (int)line.len, (const char *)line.base);
-    buf_free(&line);
 }
 
 static void print_json_start(const struct campaign *c)
@@ -157,7 +143,7 @@ static void print_failure_json(const struct campaign *c, const struct try_option
                                const struct try_case *result, const char *recording)
 {
     struct buf text = {0}, replay = {0};
-    put_replay(o, &replay);
+    try_repeat_print(o, &replay);
     buf_printf(&text, "\"seed\":%" PRIu64 ",\"nodes\":%u,\"replay\":", o->seed, o->nodes);
     text_json(buf_bytes(&replay), &text);
     buf_printf(&text, ",\"recording\":");
@@ -195,7 +181,7 @@ static void print_failure(const struct try_shrunk *s, const struct try_case *ori
     try_report_print(result->check);
     putchar('\n');
     try_report_print_replay(result->check, recording);
-    print_replay("To run exactly this test again after a fix, run:", o);
+    try_report_print_repeat("To run exactly this test again after a fix, run:", o);
 }
 
 static int report_failure(struct campaign *c, const struct try_case *original)
@@ -239,7 +225,9 @@ static int report_no_failure(const struct campaign *c)
     if (t->inconclusive) {
         const struct try_options o = one_seed(c, t->first_inconclusive);
         printf("The result was inconclusive for %" PRIu64 " of the seeds. ", t->inconclusive);
-        print_replay("To see why for the first one, run:", &o);
+        try_report_print_repeat("To see why for the first one, run:", &o);
+    } else {
+        puts(t->passed == 1 ? "The seed passed." : "Every seed passed.");
     }
     printf("%" PRIu64 " seeds, 0 failed\n", t->passed + t->inconclusive);
     return try_exit_code(verdict);

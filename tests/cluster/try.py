@@ -80,11 +80,14 @@ class Commands(Case):
         self.assertGreater(result["statistics"]["operations"]["ok"], 0)
         self.orrery(0, "check run.orr")
 
-    def test_a_failure_ends_with_a_command_that_opens_it(self):
+    def test_a_failure_ends_with_commands_that_open_and_repeat_it(self):
+        self.environment["ORRERY_COMMAND"] = "my lab/orrery"
         out, _ = self.orrery(1, "try echo --for 200ms --rate 200 --port 0 --", *answering('{"echo": 0}'))
         self.assertIn("Watch the run at http://127.0.0.1:", out)
         self.assertIn("The test failed.", out)
-        line, event = re.search(r"orrery (replay .* --at e(\d+))\n$", out).groups()
+        seed = re.search(r"; seed (\d+);", out).group(1)
+        self.assertRegex(out, rf"may differ too.\n  'my lab/orrery' try echo --for \S+ --rate 200 --seed {seed} -- ")
+        line, event = re.search(r"'my lab/orrery' (replay .* --at e(\d+))\n", out).groups()
         page = self.start(f"{line} --json --port 0")
         self.assertTrue(json.loads(page.stdout.readline())["url"].endswith(f"?event={event}"))
         page.send_signal(signal.SIGINT)
@@ -93,6 +96,10 @@ class Commands(Case):
     def test_a_crash_ends_the_test_at_once(self):
         _, err = self.orrery(1, "try echo --for 3600s --headless -- sh -c", "echo the last words >&2; exit 4")
         self.assertIn("the last words", err)
+
+    def test_an_endless_first_line_ends_the_test(self):
+        _, err = self.orrery(1, "try echo --nodes 1 --for 3600s --headless -- cat /dev/zero")
+        self.assertIn("more than 4 MiB", err)
 
     def test_commands_work_on_a_running_test(self):
         run = self.start("try echo --nodes 2 --for 0 --headless --", *answering('{"echo": body["echo"], "extra": 1}'))

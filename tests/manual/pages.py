@@ -183,7 +183,7 @@ PAGES = {
         END,
         Step("./orrery run wal --headless --sim --seed 7 --bug ack-before-sync", r" e\d+", 1, then=recorded("refuted")),
         NEW_BROADCAST,
-        Step("./orrery try broadcast --seeds 100 -- python3 broadcast/node.py", NOT_WRITTEN, 1),
+        Step("./orrery try broadcast --seeds 20 -- python3 broadcast/node.py", NOT_WRITTEN, 1),
         CALM,
         opens("./orrery fork calm.orr --at 2.5s --command 'kill n3'", KILLED_N3),
     ],

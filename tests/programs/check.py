@@ -65,11 +65,11 @@ def check_starter(language, workload):
     folder = scratch / f"{language}-{workload}"
     subprocess.run([orrery, "new", workload, "--language", language, folder], stdout=subprocess.DEVNULL, check=True)
     simulate(f"{language}: the {workload} starter fails and says why", f"{workload} --nodes 1 --faults none --seeds 1",
-             build(folder / f"node{SUFFIXES[language]}"), 1, "is not written yet")
+             build(folder / f"node{SUFFIXES[language]}"), 1, r'error 10 \(not supported\): "the [^"]* is not written yet"')
 
 
 def check_new():
-    expect("new prints the next steps", [orrery, "new", "g-set"], 0, "orrery try g-set -- python3 node.py")
+    expect("new prints the next steps", [orrery, "new", "g-set"], 0, "orrery try g-set -- python3 g-set/node.py")
     starter, library = scratch / "g-set/node.py", scratch / "g-set/orrery.py"
     starter.write_text("my work")
     expect("new refuses to overwrite a starter", [orrery, "new", "g-set"], 2, "node.py already exists")

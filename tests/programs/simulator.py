@@ -36,7 +36,7 @@ def misbehaves(mode, code, pattern, flags=("--seeds", "3")):
 def shrinks_and_replays():
     subprocess.run(["cc", HERE / "broadcast.c", "-o", "broadcast"], cwd=scratch, check=True)
     words = ["try", "broadcast", "--for", "4s", "--recovery", "3s", "--seeds", "6"]
-    expect("a correct program passes", [*words, "--", "./broadcast"], 0, "6 seeds, 0 failed")
+    expect("a correct program passes", [*words, "--", "./broadcast"], 0, "Every seed passed.\n6 seeds, 0 failed")
     result = json.loads(expect("a wrong program fails", [*words, "--json", "--", "./broadcast", "no-retry"], 1))
     assert result["nodes"] == 2 and result["statistics"]["operations"]["count"] <= 4, result
     replay = shlex.split(result["replay"])[1:]

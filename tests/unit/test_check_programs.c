@@ -59,6 +59,14 @@ TEST(lost_values_are_traced)
     fails("delivery",
           "n1 sent 17 to n3 once. The partition dropped it, and no node sent it again.");
     assert_int_equal(check_report(run.check)->properties[0].n_events, 4);
+    for (int copies = 1; copies <= 2; copies++) {
+        broadcast_17("workload=broadcast", CUT);
+        for (int i = 0; i < copies; i++)
+            message(2, 3, "gossip", "{'values':[17]}", CUT);
+        final_reads(has_17, has_17, empty);
+        fails("delivery", copies == 1 ? "n1 and n2 sent 17 to n3 once each"
+                                      : "n1 and n2 sent 17 to n3 3 times in total");
+    }
     broadcast_17("workload=broadcast", ARRIVES);
     restart(2);
     final_reads(has_17, empty, has_17); /* Maelstrom looks only at the last read. */
@@ -171,7 +179,7 @@ TEST(availability_and_progress)
     fails("availability", "A partition dropped a message from n1 to n2");
     begin("workload=unique-ids");
     call(1, "generate", "{}", "10");
-    fails("progress", "with error 10");
+    fails("progress", "with error 10 (not supported)");
 }
 
 TEST(mistakes)

@@ -261,6 +261,25 @@ static void clients_have_faults_of_their_own(void **state)
     faults_free(&f);
 }
 
+/* The last two lanes of a run of a user's program are its clients and its services. */
+static void a_fault_on_all_links_spares_the_last_lanes(void **state)
+{
+    (void)state;
+    struct faults f = {.spared = 2};
+    faults_grow(&f, 4);
+    Orrery__LinkFault link = ORRERY__LINK_FAULT__INIT;
+    link.has_cut = link.cut = 1;
+    faults_link(&f, &link, nothing, NULL);
+    link.to = 1; /* As when n1 is isolated. */
+    faults_link(&f, &link, nothing, NULL);
+    for (uint32_t i = 0; i < 4; i++)
+        assert_int_equal(f.links[i].n > 0, i < 2);
+    link.from = 3; /* A fault that names the clients still applies to them. */
+    faults_link(&f, &link, nothing, NULL);
+    assert_true(f.links[2].n > 0);
+    faults_free(&f);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -268,6 +287,7 @@ int main(void)
         cmocka_unit_test(telling_agrees_with_the_rules),
         cmocka_unit_test(faults_are_said_in_words),
         cmocka_unit_test(clients_have_faults_of_their_own),
+        cmocka_unit_test(a_fault_on_all_links_spares_the_last_lanes),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

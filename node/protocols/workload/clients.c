@@ -6,6 +6,7 @@
 #include "clients.h"
 
 #include "base/check.h"
+#include "base/error_codes.h"
 #include "core/step_memory.h"
 
 #include <inttypes.h>
@@ -277,11 +278,14 @@ static void take_error(const struct clients *c, const struct worker *w, const ch
     const struct json *text = json_get(body, "text");
     o->type = classify(w->rpc, o->code);
     o->failure = WORKLOAD__FAILURE__ERROR_REPLY;
-    if (is_setup(c, w))
-        buf_printf(&o->text, "%s answered the %s request with error %" PRId64 ". ", sender,
-                   w->rpc->type, o->code);
-    if (json_is(text, JSON_STRING))
+    bool setup = is_setup(c, w), has_text = json_is(text, JSON_STRING);
+    if (setup)
+        buf_printf(&o->text, "%s answered the %s request with error %" PRId64 " (%s)%s", sender,
+                   w->rpc->type, o->code, error_code_meaning(o->code), has_text ? ": \"" : "");
+    if (has_text)
         reply_excerpt(text->text, EXCERPT_MAX, &o->text);
+    if (setup)
+        buf_printf(&o->text, "%s.", has_text ? "\"" : "");
 }
 
 static void take_reply(struct clients *c, struct worker *w, const External__Message *m,

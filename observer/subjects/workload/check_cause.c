@@ -1,6 +1,7 @@
 /* What a node did while a request was open, and what happened to it during the whole run. */
 #include "subjects/workload/check_internal.h"
 
+#include "base/error_codes.h"
 #include "base/wire.h"
 #include "cluster/units.h"
 #include "service.pb-c.h"
@@ -159,9 +160,9 @@ static void say_failure(struct run *r, struct property *p, const struct call *c)
         property_say(p, "%s", error);
         property_say(p, "  %s", phrase_text(run_text(r, c->reply)).text);
     } else {
-        property_say(p, "%s answered the %s request sent at %s with error %" PRId64 "%s%s%s.",
-                     node.text, f, at.text, c->error_code, *error ? " (" : "", error,
-                     *error ? ")" : "");
+        property_say(p, "%s answered the %s request sent at %s with error %" PRId64 " (%s)%s%s%s.",
+                     node.text, f, at.text, c->error_code, error_code_meaning(c->error_code),
+                     *error ? ": \"" : "", error, *error ? "\"" : "");
     }
 }
 

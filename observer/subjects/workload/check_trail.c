@@ -184,7 +184,7 @@ static void trail_free(struct trail *t)
 
 /* The copies that were sent to one node and did not arrive. */
 struct attempts {
-    uint32_t n, cut, lost, down;
+    uint32_t n, cut, lost, down, n_senders;
     const struct copy *first, *last;
     struct phrase senders;
 };
@@ -196,6 +196,7 @@ static struct attempts attempts_to(const struct trail *t, uint32_t node)
     for (const struct copy *c = t->copies; c < t->copies + t->n; c++) {
         if (c->to != node || c->arrived || c->event < t->holders[node].lost_event)
             continue;
+        a.n_senders += !senders[c->from] && c->from <= t->r->roster.nodes;
         senders[c->from] = true;
         a.first = a.n++ ? a.first : c;
         a.last = c;
@@ -211,6 +212,16 @@ static struct attempts attempts_to(const struct trail *t, uint32_t node)
         a.senders = phrase_node(t->r, a.last->from);
     free(senders);
     return a;
+}
+
+static struct phrase how_often(const struct attempts *a)
+{
+    struct phrase text = phrase_times(a->n);
+    if (a->n_senders > 1 && a->n == a->n_senders)
+        (void)snprintf(text.text, sizeof text.text, "once each");
+    else if (a->n_senders > 1)
+        (void)snprintf(text.text, sizeof text.text, "%u times in total", a->n);
+    return text;
 }
 
 static void say_attempts(const struct trail *t, struct property *p, uint32_t node,
@@ -234,7 +245,7 @@ static void say_attempts(const struct trail *t, struct property *p, uint32_t nod
                      t->name.text, target.text, fate);
     else
         property_say(p, "%s sent %s to %s %s, most recently at %s. %s, and no node sent it again.",
-                     a->senders.text, t->name.text, target.text, phrase_times(a->n).text,
+                     a->senders.text, t->name.text, target.text, how_often(a).text,
                      phrase_time(a->last->ns).text, fate);
     property_show(p, a->last->event);
     property_show(p, a->last->drop_event);
