@@ -43,6 +43,9 @@ SLOW = {
     "sim/test_damage",
 }
 
+# These protocols run only around a user's program, so tests/programs simulates them.
+NEED_A_PROGRAM = {"external", "service", "workload"}
+
 QUICK_TIDY_CHECKS = "walls loop words clocks lengths waits protos docs older symbols tables maths"
 SLOW_TIDY_CHECKS = "c page prettier headers format shell python types"
 THREADED_UNITS = re.compile(r"test_(loop|ring|disk)(_|$)")
@@ -100,7 +103,7 @@ class Catalog:
         self.root = root
         self.build = build
         self.orrery = build / "bin/orrery"
-        self.protocols = [path.name for path in self.find("node/protocols/*")]
+        self.protocols = [path.name for path in self.find("node/protocols/*") if path.name not in NEED_A_PROGRAM]
 
     def find(self, pattern: str) -> list[Path]:
         return sorted(self.root.glob(pattern))
