@@ -56,8 +56,8 @@ const struct opt try_opts[] = {
     {"--fault-interval", OPT_TIME, &given.interval, "DURATION",
      "Mean duration of each fault and of each gap between faults (default: 2s)"},
     {"--only-faults", OPT_TEXT, &given.only_faults, "LIST",
-     "Inject only these faults from the random schedule, such as 0-2,7 or 'none'. Faults are "
-     "numbered starting at 0."},
+     "Inject only the faults with these numbers (such as 0-2,7), or 'none'. The faults in a run "
+     "are numbered starting at 0."},
     {"--recovery", OPT_TIME, &given.recovery, "DURATION",
      "Time between the end of the faults and the final reads (default: 10s)"},
     {"--latency", OPT_TIME, &given.latency, "DURATION", "Mean latency of messages between nodes"},
@@ -83,7 +83,7 @@ const struct opt try_opts[] = {
     {"--max-median-latency", OPT_TIME, &given.max_median_latency, "DURATION",
      "Limit on the median time until a broadcast message is visible on every node"},
     {"--max-latency", OPT_TIME, &given.max_latency, "DURATION",
-     "Limit on the longest time until a broadcast message is visible on every node"},
+     "Maximum time allowed for any broadcast message to become visible on every node"},
     {"--lenient", OPT_FLAG, &given.lenient, NULL,
      "Check only the properties that Maelstrom checks"},
     {"--seed", OPT_WHOLE, &given.seed, "NUMBER",
