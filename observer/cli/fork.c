@@ -27,9 +27,8 @@ static struct {
 
 const struct opt fork_opts[] = {
     {"--at", OPT_TEXT, &given.at, "EVENT|TIME",
-     "Branch at the given time (such as 2.5s) or just before a recorded command, identified by its "
-     "event "
-     "ID (such as e1323)"},
+     "Branch at this time (such as 2.5s) or just before this event (such as e1323). The event must "
+     "be a command that was issued during the run."},
     {"--act", OPT_TEXT, &given.line, "COMMAND", "Command to run at that point, such as 'kill n2'"},
     {"--headless", OPT_FLAG, &given.headless, NULL,
      "Run without a browser and report where the two runs diverge"},

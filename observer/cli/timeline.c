@@ -22,7 +22,7 @@ static struct {
 
 const struct opt timeline_opts[] = {
     {"--follow", OPT_FLAG, &given.follow, NULL,
-     "Keep showing new events; in a terminal, open the interactive diagram"},
+     "Show new events as they occur (in an interactive diagram if the output is a terminal)"},
     {"--last", OPT_WHOLE, &given.last, "N",
      "Start with the last N events (default: 20000 in the diagram view, 300 in the text view)"},
     {"--from", OPT_WHOLE, &given.from, "N", "Start at event number N; the first event is 1"},

@@ -44,7 +44,8 @@ const struct opt try_opts[] = {
     {"--nodes", OPT_TEXT, &given.nodes, "N",
      "Number of nodes, or their names separated by commas (default: depends on the workload)"},
     {"--n0", OPT_FLAG, &given.from_zero, NULL,
-     "Use n0 as the name of the last node, for programs that expect that name"},
+     "Rename the last node to n0, for programs that require that name (names normally start at "
+     "n1)"},
     {"--for", OPT_TIME, &given.duration, "DURATION",
      "How long the clients send requests; with 0, they continue until you stop them"},
     {"--rate", OPT_DECIMAL, &given.rate, "NUMBER", "Total requests per second across all clients"},
@@ -56,8 +57,8 @@ const struct opt try_opts[] = {
     {"--fault-interval", OPT_TIME, &given.interval, "DURATION",
      "Mean duration of each fault and of each gap between faults (default: 2s)"},
     {"--only-faults", OPT_TEXT, &given.only_faults, "LIST",
-     "Inject only the faults with these numbers (such as 0-2,7), or 'none'. The faults in a run "
-     "are numbered starting at 0."},
+     "Inject only the listed faults (such as 0-2,7), or use 'none' to inject no faults. Faults are "
+     "numbered starting at 0."},
     {"--recovery", OPT_TIME, &given.recovery, "DURATION",
      "Time between the end of the faults and the final reads (default: 10s)"},
     {"--latency", OPT_TIME, &given.latency, "DURATION", "Mean latency of messages between nodes"},
@@ -79,7 +80,7 @@ const struct opt try_opts[] = {
     {"--availability", OPT_TEXT, &given.availability, "FRACTION",
      "Fraction of operations that must succeed; 'total' requires all of them"},
     {"--max-msgs-per-op", OPT_DECIMAL, &given.max_msgs_per_op, "NUMBER",
-     "Limit on the number of messages between nodes per operation"},
+     "Maximum number of inter-node messages per operation"},
     {"--max-median-latency", OPT_TIME, &given.max_median_latency, "DURATION",
      "Limit on the median time until a broadcast message is visible on every node"},
     {"--max-latency", OPT_TIME, &given.max_latency, "DURATION",

@@ -120,8 +120,9 @@ const struct verb verbs[] = {
      "Change how fast the cluster runs: 1 is normal speed, 0.1 is one-tenth speed, and 0 stops "
      "time",
      {{NULL, "factor", UNIT_FACTOR, true, false, "FACTOR", NULL},
-      FLAGGED("--at", "at_ns", UNIT_WHOLE, "NS",
-              "When the change takes effect, in nanoseconds on the machine's monotonic clock")},
+      FLAGGED(
+          "--at", "at_ns", UNIT_WHOLE, "NS",
+          "Time at which to apply the change, in nanoseconds on the machine's monotonic clock")},
      false,
      {"pace 0.1", "pace 1"}},
     {"hold",
