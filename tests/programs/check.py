@@ -65,7 +65,7 @@ def check_starter(language, workload):
     folder = scratch / f"{language}-{workload}"
     subprocess.run([orrery, "new", workload, "--language", language, folder], stdout=subprocess.DEVNULL, check=True)
     simulate(f"{language}: the {workload} starter fails and says why", f"{workload} --nodes 1 --faults none --seeds 1",
-             build(folder / f"node{SUFFIXES[language]}"), 1, r'error 10 \(not supported\): "the [^"]* is not written yet"')
+             build(folder / f"node{SUFFIXES[language]}"), 1, r'error 10 \(not supported\): "[^"]+\sis\s+not\s+written\s+yet"')
 
 
 def check_new():
