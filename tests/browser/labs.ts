@@ -59,7 +59,7 @@ export async function openRecording(observer: Observer, page: Page, lab: Part): 
 }
 
 export async function expectSoundExploreView(page: Page, name: string): Promise<void> {
-    await page.locator('main.stage[data-drawn] > :not(.sr)').first().waitFor();
+    await page.locator('main.stage[data-drawn] > :not(.sr):visible').first().waitFor();
     await expectDrawn(page, name);
     expect(await unsound(page), name).toEqual([]);
 }

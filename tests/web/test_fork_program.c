@@ -68,10 +68,11 @@ static void a_live_run_passes_its_program_on_but_a_recording_does_not(void **sta
     (void)lab_wait(&t.lab, fork.event + 1, "send type=echo_ok", NULL, 0);
 
     struct lab other = t.lab;
+    const char *program = ORRERY_SOURCE "/tests/programs/stepped.py";
     snprintf(recording, sizeof recording, "%s/orrery/recordings/old.orr", t.lab.home);
     assert_int_equal(LAB_RUN(&other, text, "try", "echo", "--sim", "--for", "1s", "--nodes", "1",
                              "--seed", "1", "--headless", "--record", recording, "--", "python3",
-                             "-IS", ORRERY_SOURCE "/tests/programs/stepped.py", "correct"),
+                             "-IS", program, "correct"),
                      0);
     fork = (Orrery__Fork)ORRERY__FORK__INIT;
     fork.recording = strrchr(recording, '/') + 1;

@@ -74,7 +74,7 @@ static void put_transaction(const struct json *txn, struct buf *into)
     for (const struct json *step = json_is(txn, JSON_ARRAY) ? txn->first : NULL; step;
          step = step->next) {
         const struct json *f = step->type == JSON_ARRAY ? step->first : NULL;
-        if (json_is_text(f, "r") || json_is_text(f, "w") || json_is_text(f, "append")) {
+        if (f && (json_is_text(f, "r") || json_is_text(f, "w") || json_is_text(f, "append"))) {
             buf_printf(into, "[:%.*s", (int)f->text.len, (const char *)f->text.base);
             for (const struct json *part = f->next; part; part = part->next) {
                 buf_printf(into, " ");
