@@ -193,7 +193,8 @@ static struct attempts attempts_to(const struct trail *t, uint32_t node)
 {
     struct attempts a = {0};
     bool *senders = must_alloc(t->lanes, sizeof *senders);
-    for (const struct copy *c = t->copies; c < t->copies + t->n; c++) {
+    for (size_t i = 0; i < t->n; i++) {
+        const struct copy *c = &t->copies[i];
         if (c->to != node || c->arrived || c->event < t->holders[node].lost_event)
             continue;
         a.n_senders += !senders[c->from] && c->from <= t->r->roster.nodes;
