@@ -24,11 +24,11 @@ fetch_sysroot() {
     local -a foreign=(-o "APT::Architecture=$2" -o "APT::Architectures=$2" -o Dir::State::status=/dev/null)
     say "Fetching the libraries for $2."
     write_apt_sources "$own" deb
-    # libcap is not linked, but the pkg-config file of libwebsockets requires it.
+    # libcap and OpenSSL are not linked, but the pkg-config file and headers of libwebsockets need them.
     # shellcheck disable=SC2086
     {
         private_apt "$own" "${foreign[@]}" update &&
-            (cd "$own" && private_apt "$own" "${foreign[@]}" download $bundled_libraries libcap-dev)
+            (cd "$own" && private_apt "$own" "${foreign[@]}" download $bundled_libraries libcap-dev libssl-dev)
     } >"$log" 2>&1 || refuse "the libraries for $2 could not be fetched from this system's package archive. See $log"
     for package in "$own"/*.deb; do dpkg-deb -x "$package" "$own/root"; done
     mv "$own/root" "$1"
