@@ -21,6 +21,7 @@ enum { CUTS = 12, PARTS = 16 };
 
 static char folder[64], path[80], copy[80];
 static struct buf whole;
+static uint64_t entries_read; /* By the latest verdict_of(). */
 
 static int set_up(void **state)
 {
@@ -64,11 +65,11 @@ static void record(const char *lab, const char *flaw)
 static enum verdict verdict_of(const char *file)
 {
     char why[600];
-    uint64_t entries;
+    entries_read = 0;
     struct timeline *t = timeline_open(file, why, sizeof why);
     if (!t)
         return VERDICT_NOTHING;
-    struct check *c = check_timeline(t, 0, 0, NULL, &entries);
+    struct check *c = check_timeline(t, 0, 0, NULL, &entries_read);
     enum verdict v = check_verdict(c);
     check_free(c);
     timeline_free(t);
@@ -131,9 +132,12 @@ static void split(struct buf *into)
             continue;
         }
         buf_clear(&events);
-        size_t n = ZSTD_decompress(buf_extend(&events, c.size), c.size,
-                                   whole.base + at + ORR_CHUNK_HEADER, c.stored);
-        assert_int_equal(n, c.size);
+        const uint8_t *stored = whole.base + at + ORR_CHUNK_HEADER;
+        if (c.codec == ORR_RAW) /* A chunk of very few events does not compress. */
+            buf_append(&events, bytes_of(stored, c.stored));
+        else
+            assert_int_equal(ZSTD_decompress(buf_extend(&events, c.size), c.size, stored, c.stored),
+                             c.size);
         const uint8_t *from = events.base, *end = events.base + events.len;
         struct orr_chunk part = c;
         part.count = c.count / PARTS + 1;
@@ -165,10 +169,11 @@ static void damage_parts(const char *lab, enum verdict sound, bool behind)
 static void damage(const char *lab, const char *flaw, bool behind)
 {
     struct orr_chunk c;
-    size_t chunks = 0, events = 0, lost = 0;
+    size_t chunks = 0, events = 0;
     record(lab, flaw);
     enum verdict sound = verdict_of(path);
     assert_int_equal(sound, flaw ? VERDICT_REFUTED : VERDICT_PROVEN);
+    uint64_t all_entries = entries_read;
     for (size_t at = ORR_FILE_HEADER; at + ORR_CHUNK_HEADER < whole.len; chunks++) {
         assert_int_equal(orr_chunk_read(whole.base + at, &c), 0);
         size_t end = at + ORR_CHUNK_HEADER + c.stored;
@@ -176,7 +181,9 @@ static void damage(const char *lab, const char *flaw, bool behind)
         for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++) {
             enum verdict now = verdict_with(whole.len, wrong[i]);
             expect(lab, sound, now, "by", wrong[i]);
-            lost += c.type == ORR_EVENTS && now == VERDICT_UNKNOWN;
+            /* The verdict itself may survive: a slower machine writes more chunks, and each of
+             * them may show the violation. */
+            assert_true(c.type != ORR_EVENTS || entries_read < all_entries);
         }
         events += c.type == ORR_EVENTS;
         at = end;
@@ -184,7 +191,6 @@ static void damage(const char *lab, const char *flaw, bool behind)
             break;
     }
     assert_true(events > 0 && chunks > events);
-    assert_true(lost > 0); /* Else nothing was damaged. */
     damage_parts(lab, sound, behind);
     for (size_t i = 1; i < CUTS; i++) {
         size_t n = whole.len * i / CUTS;
