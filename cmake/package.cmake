@@ -13,7 +13,7 @@ add_custom_command(
     VERBATIM)
 add_custom_target(told ALL DEPENDS ${told}/orrery.1)
 
-install(DIRECTORY labs DESTINATION ${CMAKE_INSTALL_DATADIR}/orrery)
+install(DIRECTORY labs assignments DESTINATION ${CMAKE_INSTALL_DATADIR}/orrery)
 install(DIRECTORY starters DESTINATION ${CMAKE_INSTALL_DATADIR}/orrery PATTERN __pycache__ EXCLUDE)
 install(DIRECTORY ${ORRERY_PAGE_DIR}/data DESTINATION ${CMAKE_INSTALL_DATADIR}/orrery)
 install(FILES LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR} RENAME copyright)

@@ -29,22 +29,20 @@ observer_room(timeline node_base proto PkgConfig::ZSTD PkgConfig::UV)
 observer_room(history observer_timeline)
 observer_room(check observer_history observer_cluster node_codec m)
 observer_room(cluster observer_timeline)
-set_source_files_properties(cluster/starters.c PROPERTIES
-    COMPILE_DEFINITIONS ORRERY_STARTERS_SOURCE="$<IF:$<BOOL:${ORRERY_TAB}>,,${PROJECT_SOURCE_DIR}>/starters")
+# Where the program finds its files when it runs from a build folder.
+set_source_files_properties(cluster/installed.c PROPERTIES COMPILE_DEFINITIONS
+    "ORRERY_CHECKOUT=\"$<IF:$<BOOL:${ORRERY_TAB}>,,${PROJECT_SOURCE_DIR}>\";ORRERY_BUILT_FILES=\"$<IF:$<BOOL:${ORRERY_TAB}>,,${ORRERY_PAGE_DIR}>\"")
 observer_room(agent observer_io $<TARGET_NAME_IF_EXISTS:node_seal> PkgConfig::SODIUM)
 observer_room(ml node_core)
 orrery_cores(observer_ml ml modules_all)
 observer_room(sim observer_cluster observer_check observer_ml node_core node_store)
-# What modules read, when the program runs from its build folder; and where a tab's files are.
-target_compile_definitions(observer_sim PRIVATE ORRERY_DATA="$<IF:$<BOOL:${ORRERY_TAB}>,,${ORRERY_PAGE_DIR}>/data")
 observer_room(io observer_cluster PkgConfig::UV)
 observer_room(storage observer_io observer_check)
 observer_room(viewers observer_storage)
 observer_room(session observer_viewers observer_agent observer_sim PkgConfig::SODIUM PkgConfig::ZLIB)
 observer_room(runs observer_session)
 observer_room(lab observer_runs PkgConfig::YAML)
-# Where the labs lie when the program runs from its build folder, wherever that is.
-target_compile_definitions(observer_lab PRIVATE ORRERY_LABS_SOURCE="$<IF:$<BOOL:${ORRERY_TAB}>,,${PROJECT_SOURCE_DIR}>/labs")
+observer_room(course observer_lab)
 observer_room(figure observer_session)
 observer_room(subjects observer_figure observer_sim observer_check)
 
@@ -81,7 +79,7 @@ if(ORRERY_TAB)
 endif()
 observer_room(terminal observer_timeline PkgConfig::NCURSES)
 observer_room(web observer_runs PkgConfig::WEBSOCKETS PkgConfig::SODIUM PkgConfig::ZLIB)
-observer_room(cli observer_lab observer_terminal observer_figure observer_web observer_page)
+observer_room(cli observer_course observer_terminal observer_figure observer_web observer_page)
 
 add_executable(orrery-observer main.c)
 set_target_properties(orrery-observer PROPERTIES OUTPUT_NAME orrery

@@ -3,7 +3,7 @@
 #define ORRERY_CLI_MAELSTROM_STORE_H
 
 #include "check/check.h"
-#include "cli/try_options.h"
+#include "course/try_options.h"
 
 #include <stdio.h>
 

@@ -2,7 +2,7 @@
  * starter is the language's template, filled in with the workload's part of workloads.txt. */
 #include "cli/cli.h"
 
-#include "cluster/starters.h"
+#include "cluster/installed.h"
 #include "cluster/units.h"
 #include "storage/files.h"
 
@@ -97,7 +97,7 @@ static void expand(struct buf *out, const char *template, const char *workload)
 static bool read_source(const char *subfolder, const char *name, struct buf *into)
 {
     char folder[PATH_ROOM], path[2 * PATH_ROOM], why[PATH_ROOM];
-    starters_folder(folder, sizeof folder);
+    installed_folder("starters", folder, sizeof folder);
     snprintf(path, sizeof path, "%s/%s/%s", folder, subfolder, name);
     if (!file_read(path, SOURCE_MAX, into, why, sizeof why)) {
         cli_fail(EXIT_BAD_USAGE, "%s; Orrery's starters are missing, so reinstall Orrery", why);

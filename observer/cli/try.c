@@ -1,17 +1,21 @@
 /* orrery try WORKLOAD -- COMMAND: tests the user's own program as the nodes of a cluster. */
 #include "cli/cli.h"
 #include "cli/page.h"
-#include "cli/try_options.h"
+#include "cli/try_assignment.h"
 #include "cli/try_report.h"
 #include "cli/try_run.h"
 #include "cli/try_seeds.h"
+#include "course/try_options.h"
 
+#include "base/listed.h"
+#include "base/must.h"
 #include "cluster/units.h"
 #include "timeline/text.h"
 
 #include <inttypes.h>
 #include <math.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #define NOT_GIVEN UINT64_MAX
@@ -24,8 +28,8 @@ static struct {
     uint64_t key_count, max_txn_length, max_writes_per_key;
     struct opt_list settings;
     uint64_t seed, seeds, jobs, port;
-    const char *record, *only_faults;
-    bool from_zero, lenient, sim, no_shrink, no_record, headless, json, log_stderr, no_open;
+    const char *record, *only_faults, *scenario;
+    bool from_zero, lenient, sim, real, no_shrink, no_record, headless, json, log_stderr, no_open;
 } given = {.duration = NAN,
            .recovery = NAN,
            .rate = NAN,
@@ -41,6 +45,9 @@ static struct {
            .port = PAGE_NO_PORT};
 
 const struct opt try_opts[] = {
+    {"--scenario", OPT_TEXT, &given.scenario, "NAME", "Run only this scenario of an assignment"},
+    {"--real", OPT_FLAG, &given.real, NULL,
+     "Run on real processes, which is the default except for assignments"},
     {"--nodes", OPT_TEXT, &given.nodes, "N",
      "Number of nodes, or their names separated by commas (default: depends on the workload)"},
     {"--n0", OPT_FLAG, &given.from_zero, NULL,
@@ -163,8 +170,10 @@ static void take_plain_flags(struct try_options *o)
     o->from_zero = given.from_zero;
     o->lenient = given.lenient;
     o->seed = given.seed;
-    o->seeds = given.seeds == NOT_GIVEN ? 0 : given.seeds;
+    o->seeds = given.seeds != NOT_GIVEN ? given.seeds : given.sim || given.real ? 0 : o->seeds;
     o->simulated = given.sim || o->seeds;
+    if (!o->simulated) /* A scenario's other faults can still be tested. */
+        o->nemesis.faults &= ~(uint32_t)NEMESIS_CLOCK;
     o->no_shrink = given.no_shrink;
     o->nemesis.only = given.only_faults;
     o->record = given.record;
@@ -189,6 +198,10 @@ static const char *contradiction(const struct try_options *o)
 {
     if (given.seeds == 0)
         return "--seeds must be at least 1";
+    if (given.real && o->simulated)
+        return "--real cannot be used with --sim or --seeds";
+    if (given.scenario && !o->assignment)
+        return "only assignments have scenarios, so leave out --scenario";
     if (given.settings.n > TRY_SETTINGS_MAX / 2)
         return "--set is given too many times";
     if (o->record && o->no_record)
@@ -222,52 +235,24 @@ static bool take_flags(struct try_options *o, char *why, size_t why_size)
         (void)snprintf(why, why_size, "%s", problem);
         return false;
     }
-    while (o->n_settings < given.settings.n) {
-        o->settings[o->n_settings] = given.settings.items[o->n_settings];
-        o->n_settings++;
-    }
-    return try_options_check(o, why, why_size);
+    for (size_t i = 0; i < given.settings.n; i++)
+        o->settings[o->n_settings++] = given.settings.items[i];
+    return try_options_check(o, why, why_size) && page_port_ok(o->port, why, why_size);
 }
 
-/* Everything after the first "--" is the program's command line, and is never read as a flag. */
-static bool parse(int argc, char **argv, struct try_options *o, char *why, size_t why_size)
-{
-    struct opt_words words;
-    int end = 1;
-    while (end < argc && strcmp(argv[end], "--") != 0)
-        end++;
-    if (!options_parse(try_opts, end, argv, OPT_WORDS_MAX, &words, why, why_size))
-        return false;
-    if (words.n == 0) {
-        (void)snprintf(why, why_size,
-                       "try needs a workload and a program, as in 'orrery try broadcast -- python3 "
-                       "node.py'; 'orrery try --help' lists the workloads");
-        return false;
-    }
-    if (!try_options_init(o, words.words[0], why, why_size))
-        return false;
-    if (words.n > 1 || end + 1 >= argc) {
-        (void)snprintf(why, why_size,
-                       "put the command that starts your program after '--', as in 'orrery try %s "
-                       "-- python3 node.py'",
-                       words.words[0]);
-        return false;
-    }
-    o->program = (const char *const *)argv + end + 1;
-    return take_flags(o, why, why_size);
-}
+struct once {
+    const struct try_options *options;
+    struct buf *json;
+};
 
-static void print_json(const struct try_options *o, const struct try_result *result)
+static void put_json(const struct try_options *o, const struct try_result *result, struct buf *into)
 {
-    struct buf text = {0};
-    buf_printf(&text, "{\"workload\":\"%s\",\"run\":\"%s\",\"seed\":%" PRIu64 ",\"nodes\":%u,",
+    buf_printf(into, "\"workload\":\"%s\",\"run\":\"%s\",\"seed\":%" PRIu64 ",\"nodes\":%u,",
                o->workload, result->run, result->seed, o->nodes);
-    buf_printf(&text, "\"finished\":%s,\"recording\":", result->finished ? "true" : "false");
-    text_json(bytes_str(result->recording), &text);
-    buf_printf(&text, ",");
-    try_report_json(result->check, try_result_verdict(result), &text);
-    printf("%.*s}\n", (int)text.len, (const char *)text.base);
-    buf_free(&text);
+    buf_printf(into, "\"finished\":%s,\"recording\":", result->finished ? "true" : "false");
+    text_json(bytes_str(result->recording), into);
+    buf_printf(into, ",");
+    try_report_json(result->check, try_result_verdict(result), into);
 }
 
 static void print_repeat(const struct try_options *o, uint64_t seed)
@@ -282,9 +267,10 @@ static void print_repeat(const struct try_options *o, uint64_t seed)
 
 static int report(void *ctx, const struct try_result *result)
 {
-    const struct try_options *o = ctx;
+    const struct once *once = ctx;
+    const struct try_options *o = once->options;
     if (o->json) {
-        print_json(o, result);
+        put_json(o, result, once->json);
     } else {
         putchar('\n');
         try_report_print(result->check);
@@ -296,18 +282,126 @@ static int report(void *ctx, const struct try_result *result)
     return try_exit_code(try_result_verdict(result));
 }
 
-static int run_once(struct try_options *o)
+int try_once(const struct try_options *options, struct buf *json)
 {
-    const struct try_client client = {.report = report, .ctx = o};
-    int code = try_run(o, &client);
+    struct once once = {options, json};
+    const struct try_client client = {.report = report, .ctx = &once};
+    int code = try_run(options, &client);
     return code < 0 ? EXIT_BAD_USAGE : code;
 }
 
+static int try_workload(const struct cli_command *c, struct try_options *o)
+{
+    char why[600];
+    struct buf json = {0};
+    if (!take_flags(o, why, sizeof why))
+        return cli_bad_usage(c, why);
+    int code = o->seeds ? try_seeds_run(o, &json) : try_once(o, &json);
+    if (json.len > 0)
+        printf("{%.*s}\n", (int)json.len, (const char *)json.base);
+    buf_free(&json);
+    return code;
+}
+
+/* --- assignments --- */
+
+/* This lists the flags that leave the tests as they are, so that a new flag is safe by default. */
+static const char *first_changing_flag(int argc, char **argv)
+{
+    static const char harmless[] = "--seeds,--jobs,--no-shrink,--record,--no-record,--log-stderr,"
+                                   "--headless,--no-open,--port,--json";
+    for (int i = 1; i < argc; i++)
+        for (const struct opt *opt = try_opts; opt->flag; opt++) {
+            struct bytes flag = bytes_of(argv[i], strcspn(argv[i], "="));
+            if (bytes_equal(flag, bytes_str(opt->flag)) && !listed(harmless, opt->flag))
+                return opt->flag;
+        }
+    return NULL;
+}
+
+static bool add_tests(struct try_plan *plan, const struct assignment *a, const char *const *program,
+                      char *why, size_t why_size)
+{
+    for (size_t i = 0; i < a->file->n_scenarios; i++) {
+        struct try_options o = a->tests[i];
+        if (given.scenario && strcmp(a->file->scenarios[i]->name, given.scenario) != 0)
+            continue;
+        o.program = program;
+        if (!take_flags(&o, why, why_size))
+            return false;
+        if (o.seeds < a->tests[i].seeds && !plan->changed_by)
+            plan->changed_by = "--seeds";
+        plan->tests = must_grow(plan->tests, plan->n, plan->n + 1, sizeof o);
+        plan->tests[plan->n++] = o;
+    }
+    return true;
+}
+
+static void no_such_scenario(const struct assignments *stages, char *why, size_t why_size)
+{
+    struct buf names = {0};
+    for (size_t i = 0; i < stages->n; i++)
+        for (size_t k = 0; k < stages->all[i]->file->n_scenarios; k++)
+            buf_printf(&names, "%s%s", names.len ? ", " : "",
+                       stages->all[i]->file->scenarios[k]->name);
+    (void)snprintf(why, why_size, "there is no scenario '%.60s'; choose from %.*s", given.scenario,
+                   (int)names.len, (const char *)names.base);
+    buf_free(&names);
+}
+
+static int try_stages(const struct cli_command *c, struct try_plan *plan,
+                      const struct assignments *stages, const char *const *program)
+{
+    char why[600];
+    bool valid = true;
+    for (size_t i = 0; valid && i < stages->n; i++)
+        valid = add_tests(plan, stages->all[i], program, why, sizeof why);
+    if (valid && plan->n == 0)
+        no_such_scenario(stages, why, sizeof why);
+    /* A page stays open after its run, which would keep the next scenario from starting. */
+    for (size_t i = 0; plan->n > 1 && i < plan->n; i++)
+        plan->tests[i].headless = true;
+    int code = valid && plan->n > 0 ? try_assignment_main(plan) : cli_bad_usage(c, why);
+    free(plan->tests);
+    return code;
+}
+
+/* Everything after the first "--" is the program's command line, and is never read as a flag. */
 int try_main(const struct cli_command *c, int argc, char **argv)
 {
-    struct try_options options;
+    struct opt_words words;
+    struct try_options workload;
+    struct assignments stages = {0};
     char why[600];
-    if (!parse(argc, argv, &options, why, sizeof why))
+    int end = 1, code;
+    while (end < argc && strcmp(argv[end], "--") != 0)
+        end++;
+    if (!options_parse(try_opts, end, argv, OPT_WORDS_MAX, &words, why, sizeof why))
         return cli_bad_usage(c, why);
-    return options.seeds ? try_seeds_main(&options) : run_once(&options);
+    if (words.n == 0)
+        return cli_bad_usage(c,
+                             "try needs a workload and a program, as in 'orrery try broadcast -- "
+                             "python3 node.py'; 'orrery try --help' lists the workloads");
+    const char *name = words.words[0], *const *program = (const char *const *)argv + end + 1;
+    if (!try_options_init(&workload, name, why, sizeof why)) {
+        if (!assignments_open(&stages, name))
+            return EXIT_BAD_USAGE;
+        if (stages.n == 0)
+            return cli_bad_usage(c, why);
+    }
+    if (words.n > 1 || end + 1 >= argc) {
+        (void)snprintf(why, sizeof why,
+                       "put the command that starts your program after '--', as in 'orrery try %s "
+                       "-- python3 node.py'",
+                       name);
+        code = cli_bad_usage(c, why);
+    } else if (stages.n > 0) {
+        struct try_plan plan = {.changed_by = first_changing_flag(end, argv)};
+        code = try_stages(c, &plan, &stages, program);
+    } else {
+        workload.program = program;
+        code = try_workload(c, &workload);
+    }
+    assignments_free(&stages);
+    return code;
 }

@@ -154,7 +154,7 @@ void try_report_print_replay(const struct check *c, const char *recording)
 void try_report_print_repeat(const char *introduction, const struct try_options *o)
 {
     struct buf line = {0};
-    try_repeat_print(o, &line);
+    try_repeat_print(cli_invocation(), o, &line);
     printf("%s\n  %.*s\n", introduction, (int)line.len, (const char *)line.base);
     buf_free(&line);
 }

@@ -4,7 +4,7 @@
 #define ORRERY_CLI_TRY_REPORT_H
 
 #include "check/report.h"
-#include "cli/try_options.h"
+#include "course/try_options.h"
 
 /* Prints the statistics, the verdict of each property and the explanations to stdout. */
 void try_report_print(const struct check *c);

@@ -2,8 +2,8 @@
 
 #include "cli/cli.h"
 #include "cli/page.h"
-#include "cli/try_notice.h"
 #include "cli/try_page.h"
+#include "course/try_notice.h"
 
 #include "base/check.h"
 #include "base/roster.h"

@@ -4,7 +4,7 @@
 #define ORRERY_CLI_TRY_RUN_H
 
 #include "check/report.h"
-#include "cli/try_options.h"
+#include "course/try_options.h"
 
 struct try_result {
     const char *run; /* Its name. */

@@ -1,13 +1,14 @@
 #include "cli/try_seeds.h"
 
 #include "cli/cli.h"
-#include "cli/try_case.h"
-#include "cli/try_notice.h"
 #include "cli/try_report.h"
 #include "cli/try_workers.h"
+#include "course/try_case.h"
+#include "course/try_notice.h"
 
 #include "cluster/program.h"
 #include "cluster/progress.h"
+#include "course/assignment.h"
 #include "sim/program_pipes.h"
 #include "storage/paths.h"
 #include "timeline/text.h"
@@ -23,6 +24,7 @@ struct campaign {
     const char *const *argv;
     struct sim_programs *programs;
     struct try_tally tally;
+    struct buf *json;
 };
 
 /* The options of `orrery try --sim` for one seed. */
@@ -35,10 +37,10 @@ static struct try_options one_seed(const struct campaign *c, uint64_t seed)
     return o;
 }
 
-static void print_json_start(const struct campaign *c)
+static void put_json_start(const struct campaign *c)
 {
-    printf("{\"workload\":\"%s\",\"passed\":%" PRIu64 ",\"inconclusive\":%" PRIu64 ",",
-           c->options.workload, c->tally.passed, c->tally.inconclusive);
+    buf_printf(c->json, "\"workload\":\"%s\",\"passed\":%" PRIu64 ",\"inconclusive\":%" PRIu64 ",",
+               c->options.workload, c->tally.passed, c->tally.inconclusive);
 }
 
 /* --- nondeterminism --- */
@@ -81,12 +83,10 @@ static int report_nondeterminism(const struct campaign *c, uint64_t seed, struct
                      "a hash map (in Go, sort the keys), threads,\nand files outside the node's "
                      "working directory. Remove the cause, or run without --seeds.\n");
     if (c->options.json) {
-        buf_append(text, bytes_of("", 1));
-        print_json_start(c);
-        printf("\"verdict\":\"%s\",\"seed\":%" PRIu64 ",\"nondeterminism\":",
-               verdict_name(VERDICT_UNKNOWN), seed);
-        text_json_print((const char *)text->base);
-        puts("}");
+        put_json_start(c);
+        buf_printf(c->json, "\"verdict\":\"%s\",\"seed\":%" PRIu64 ",\"nondeterminism\":",
+                   verdict_name(VERDICT_UNKNOWN), seed);
+        text_json(buf_bytes(text), c->json);
     } else {
         printf("Your program is not deterministic: two runs of seed %" PRIu64 " differ.\n%.*s",
                seed, (int)text->len, (const char *)text->base);
@@ -133,25 +133,26 @@ static void choose_recording(const struct try_options *o, struct buf *path)
     if (o->record)
         buf_printf(path, "%s", o->record);
     else if (!o->no_record && paths_make(&paths, why, sizeof why))
-        buf_printf(path, "%s/try-%s-%" PRIu64 ".orr", paths.recordings, o->workload, o->seed);
+        buf_printf(path, "%s/try-%s-%" PRIu64 ".orr", paths.recordings,
+                   o->assignment ? o->assignment->name : o->workload, o->seed);
     else if (!o->no_record)
         cli_fail(0, "%s", why);
     buf_append(path, bytes_of("", 1));
 }
 
-static void print_failure_json(const struct campaign *c, const struct try_options *o,
-                               const struct try_case *result, const char *recording)
+static void put_failure_json(const struct campaign *c, const struct try_options *o,
+                             const struct try_case *result, const char *recording)
 {
     struct buf text = {0}, replay = {0};
-    try_repeat_print(o, &replay);
+    try_repeat_print(cli_invocation(), o, &replay);
     buf_printf(&text, "\"seed\":%" PRIu64 ",\"nodes\":%u,\"replay\":", o->seed, o->nodes);
     text_json(buf_bytes(&replay), &text);
     buf_printf(&text, ",\"recording\":");
     text_json(bytes_str(recording), &text);
     buf_printf(&text, ",");
     try_report_json(result->check, VERDICT_REFUTED, &text);
-    print_json_start(c);
-    printf("%.*s}\n", (int)text.len, (const char *)text.base);
+    put_json_start(c);
+    buf_append(c->json, buf_bytes(&text));
     buf_free(&text);
     buf_free(&replay);
 }
@@ -202,7 +203,7 @@ static int report_failure(struct campaign *c, const struct try_case *original)
     progress_clear();
     int code = result.refusal[0] ? cli_fail(EXIT_BAD_USAGE, "%s", result.refusal) : EXIT_RUN_FAILED;
     if (code == EXIT_RUN_FAILED && whole.json) {
-        print_failure_json(c, &shrunk.options, &result, recording);
+        put_failure_json(c, &shrunk.options, &result, recording);
     } else if (code == EXIT_RUN_FAILED) {
         print_failure(&shrunk, original, &result, recording);
         printf("%" PRIu64 " seeds, 1 failed\n", whole.seed - c->options.seed + 1);
@@ -216,10 +217,12 @@ static int report_failure(struct campaign *c, const struct try_case *original)
 static int report_no_failure(const struct campaign *c)
 {
     const struct try_tally *t = &c->tally;
-    enum verdict verdict = t->passed ? VERDICT_PROVEN : VERDICT_UNKNOWN;
+    bool enough = c->options.assignment ? assignment_enough_passed(t->passed, t->inconclusive)
+                                        : t->passed > 0;
+    enum verdict verdict = enough ? VERDICT_PROVEN : VERDICT_UNKNOWN;
     if (c->options.json) {
-        print_json_start(c);
-        printf("\"verdict\":\"%s\"}\n", verdict_name(verdict));
+        put_json_start(c);
+        buf_printf(c->json, "\"verdict\":\"%s\"", verdict_name(verdict));
         return try_exit_code(verdict);
     }
     if (t->inconclusive) {
@@ -258,13 +261,13 @@ static int run_campaign(struct campaign *c, struct try_case *result)
     return code == EXIT_DONE ? report_failure(c, result) : code;
 }
 
-int try_seeds_main(const struct try_options *options)
+int try_seeds_run(const struct try_options *options, struct buf *json)
 {
     char why[600];
     char **argv = program_resolve(options->program, why, sizeof why);
     if (!argv)
         return cli_fail(EXIT_BAD_USAGE, "%s", why);
-    struct campaign c = {.options = *options, .argv = (const char *const *)argv};
+    struct campaign c = {.options = *options, .argv = (const char *const *)argv, .json = json};
     struct try_case result = {0};
     c.options.seed = options->seed ? options->seed : 1;
     c.programs = program_pipes_new(c.argv);

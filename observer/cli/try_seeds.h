@@ -2,8 +2,11 @@
 #ifndef ORRERY_CLI_TRY_SEEDS_H
 #define ORRERY_CLI_TRY_SEEDS_H
 
-#include "cli/try_options.h"
+#include "course/try_options.h"
 
-int try_seeds_main(const struct try_options *options); /* Returns the exit code. */
+/* Both return the exit code. With --json, they print nothing to stdout, and append the members of a
+ * JSON object to `json` instead. */
+int try_seeds_run(const struct try_options *options, struct buf *json);
+int try_once(const struct try_options *options, struct buf *json); /* Without --seeds. */
 
 #endif

@@ -1,6 +1,6 @@
 #include "cli/try_workers.h"
 
-#include "cli/try_case.h"
+#include "course/try_case.h"
 
 #include "base/check.h"
 #include "cluster/progress.h"

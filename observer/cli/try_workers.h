@@ -2,7 +2,7 @@
 #ifndef ORRERY_CLI_TRY_WORKERS_H
 #define ORRERY_CLI_TRY_WORKERS_H
 
-#include "cli/try_options.h"
+#include "course/try_options.h"
 
 struct try_tally {
     uint64_t passed, inconclusive;

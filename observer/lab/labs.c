@@ -1,6 +1,7 @@
 #include "lab/labs.h"
 
 #include "base/must.h"
+#include "cluster/installed.h"
 #include "cluster/units.h"
 #include "lab/chapter.h"
 #include "lab/lint.h"
@@ -63,13 +64,11 @@ static bool add_folder(struct labs *s, const char *folder, char *why, size_t why
     return false;
 }
 
-/* Beside the program where it is installed, else where it was built from. */
 static bool add_built_in(struct labs *s, char *why, size_t why_size)
 {
-    char own[512], folder[600];
-    program_folder(own, sizeof own);
-    snprintf(folder, sizeof folder, "%s/../share/orrery/labs", own);
-    return add_folder(s, folder_is_there(folder) ? folder : ORRERY_LABS_SOURCE, why, why_size);
+    char folder[LAB_PATH_MAX];
+    installed_folder("labs", folder, sizeof folder);
+    return add_folder(s, folder, why, why_size);
 }
 
 static int by_name(const void *a, const void *b)

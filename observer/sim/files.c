@@ -1,6 +1,7 @@
 #include "sim/files.h"
 
 #include "base/crc32c.h"
+#include "cluster/installed.h"
 
 #include <fcntl.h>
 #include <limits.h>
@@ -18,7 +19,7 @@ static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 
 static struct bytes mapped(const char *folder, const char *name)
 {
-    char path[PATH_MAX];
+    char path[PATH_MAX + NAME_MAX + 2];
     struct stat st;
     (void)snprintf(path, sizeof path, "%s/%s", folder, name);
     int fd = open(path, O_RDONLY | O_CLOEXEC);
@@ -32,14 +33,9 @@ static struct bytes mapped(const char *folder, const char *name)
 
 static struct bytes find(const char *name)
 {
-    static const char beside[] = "/../share/orrery/data";
-    char folder[PATH_MAX] = "";
-    ssize_t n = readlink("/proc/self/exe", folder, sizeof folder - sizeof beside);
-    char *slash = n > 0 ? strrchr(folder, '/') : NULL;
-    if (slash)
-        memcpy(slash, beside, sizeof beside);
-    struct bytes found = mapped(folder, name);
-    return found.base ? found : mapped(ORRERY_DATA, name);
+    char folder[PATH_MAX];
+    installed_folder("data", folder, sizeof folder);
+    return mapped(folder, name);
 }
 
 const struct core_file *sim_file(const char *name)

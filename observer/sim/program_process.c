@@ -2,7 +2,7 @@
 
 #include "base/check.h"
 #include "base/must.h"
-#include "cluster/starters.h"
+#include "cluster/installed.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -33,7 +33,7 @@ char **program_environment(void)
     while (environ[inherited])
         inherited++;
     char **all = must_alloc(inherited + 5, sizeof *all);
-    starters_folder(starters, sizeof starters);
+    installed_folder("starters", starters, sizeof starters);
     all[own++] = must_copy("ORRERY_STEP=1");
     all[own++] = must_copy("PYTHONHASHSEED=0");
     CHECK(asprintf(&all[own++], "NODE_OPTIONS=--require \"%s/launchers/launcher.cjs\" %s", starters,

@@ -62,12 +62,3 @@ bool folder_each(const char *path, void (*each)(void *ctx, const char *name), vo
     closedir(all);
     return true;
 }
-
-void program_folder(char *into, size_t size)
-{
-    char self[PATH_MAX];
-    ssize_t n = readlink("/proc/self/exe", self, sizeof self - 1);
-    self[n > 0 ? n : 0] = 0;
-    char *slash = strrchr(self, '/');
-    snprintf(into, size, "%.*s", slash ? (int)(slash - self) : 0, self);
-}

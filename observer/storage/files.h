@@ -18,7 +18,4 @@ bool file_resolve(const char *path, char *into, size_t size);
 /* False when there is no such folder. */
 bool folder_each(const char *path, void (*each)(void *ctx, const char *name), void *ctx);
 
-/* Where this program lies; "" when that cannot be known. */
-void program_folder(char *into, size_t size);
-
 #endif

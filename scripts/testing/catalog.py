@@ -15,6 +15,7 @@ KINDS = {
     "script": "protocol transcripts",
     "sim": "simulated clusters, injected bugs and published figures",
     "labs": "every lab and its injected bugs",
+    "assignments": "the programming assignments, with correct and wrong solutions",
     "cluster": "real processes under kill, pause and power loss",
     "web": "the web server",
     "client": "real Redis and Kafka clients",
@@ -134,6 +135,7 @@ class Catalog:
             *self.programs("sim"),
             *self.simulations(),
             *self.own_nodes(),
+            *self.assignments(),
             *self.webassembly(),
             *self.fuzzers(),
             *self.sanitized(),
@@ -199,6 +201,13 @@ class Catalog:
             for part, suite in (("quick", Suite.DEFAULT), ("limits", Suite.EXTENDED)):
                 command = [sys.executable, "-B", script, self.orrery, part]
                 yield Test(f"sim/programs/simulator-{part}", command, suite, report=Report.LINES)
+
+    def assignments(self) -> Iterator[Test]:
+        check: list[str | Path] = [sys.executable, "-B", self.root / "tests/assignments/check.py", self.orrery]
+        for file in self.find("assignments/*/assignment.yaml"):
+            name = file.parent.name
+            yield Test(f"assignments/{name}/solution", [*check, name, "--seeds=1", "--only=solution"], Suite.DEFAULT, report=Report.LINES)
+            yield Test(f"assignments/{name}/mistakes", [*check, name], Suite.EXTENDED, report=Report.LINES)
 
     def unpinned_bugs(self, protocol: str) -> list[str]:
         """Returns the injected bugs that sim/test_flaws does not cover, because no `flaw` line names them."""

@@ -1,6 +1,6 @@
 /* Delta debugging (Zeller and Hildebrandt, 2002) on the faults and operations of a failing test.
  * Each of them depends only on the seed and its own index, so removing one changes no other. */
-#include "cli/try_case.h"
+#include "course/try_case.h"
 
 #include "base/listed.h"
 #include "base/must.h"

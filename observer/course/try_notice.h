@@ -1,6 +1,6 @@
 /* The events of a test that the command line reports while the test is running. */
-#ifndef ORRERY_CLI_TRY_NOTICE_H
-#define ORRERY_CLI_TRY_NOTICE_H
+#ifndef ORRERY_COURSE_TRY_NOTICE_H
+#define ORRERY_COURSE_TRY_NOTICE_H
 
 #include "timeline/timeline.h"
 

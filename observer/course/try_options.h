@@ -1,7 +1,7 @@
 /* A test of the user's own program, as `orrery try` and `orrery maelstrom test` describe it, and
  * the cluster that runs such a test on real processes or in the simulator. */
-#ifndef ORRERY_CLI_TRY_OPTIONS_H
-#define ORRERY_CLI_TRY_OPTIONS_H
+#ifndef ORRERY_COURSE_TRY_OPTIONS_H
+#define ORRERY_COURSE_TRY_OPTIONS_H
 
 #include "cluster/cluster.h"
 #include "sim/nemesis.h"
@@ -12,6 +12,8 @@ enum { TRY_NODES_MAX = 200, TRY_SETTINGS_MAX = 48 };
 struct try_options {
     const char *workload;  /* "broadcast" */
     const char *challenge; /* The Gossip Glomers preset, such as "3c"; NULL if there is none. */
+    const struct assignment *assignment; /* NULL unless the test derives from an assignment. */
+    size_t scenario;                     /* An index into the assignment's scenarios. */
     /* The command line, terminated by NULL. It must never reach a setting or a recording. */
     const char *const *program;
 
@@ -61,6 +63,8 @@ struct try_preset {
 
 const struct try_preset *try_preset(size_t i); /* NULL past the last. Workloads come first. */
 const char *try_preset_name(const struct try_preset *preset);
+/* Fills in the defaults that all presets and scenarios share. */
+void try_options_fill(struct try_options *options);
 /* Fills in the defaults of a preset. Returns false and a sentence if there is no such preset. */
 bool try_options_init(struct try_options *options, const char *name, char *why, size_t why_size);
 
@@ -109,7 +113,8 @@ void try_groups_free(struct try_groups *g);
  * the flags that determine the run, including the seed, but neither the program nor the flags for
  * output. It is therefore safe to store in a recording. */
 void try_options_print(const struct try_options *options, struct buf *into);
-/* Appends the whole command for the user to paste, including the program. */
-void try_repeat_print(const struct try_options *options, struct buf *into);
+/* Appends the whole command for the user to paste, including the program. `orrery` is how the
+ * user starts Orrery. */
+void try_repeat_print(const char *orrery, const struct try_options *options, struct buf *into);
 
 #endif

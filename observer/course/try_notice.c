@@ -1,5 +1,5 @@
 /* The traces are read by field name, because only a protocol's subject may include its schema. */
-#include "cli/try_notice.h"
+#include "course/try_notice.h"
 
 #include "base/wire.h"
 #include "timeline/text.h"

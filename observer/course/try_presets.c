@@ -1,7 +1,6 @@
 /* The defaults of each workload, and the Gossip Glomers challenges (fly.io/dist-sys). */
-#include "cli/try_options.h"
+#include "course/try_options.h"
 
-#include "cli/page.h"
 #include "cluster/units.h"
 
 #include <stdio.h>
@@ -80,7 +79,7 @@ const char *try_preset_name(const struct try_preset *preset)
     return preset->options.challenge ? preset->options.challenge : preset->options.workload;
 }
 
-static void fill_shared_defaults(struct try_options *o)
+void try_options_fill(struct try_options *o)
 {
     o->duration = o->duration ? o->duration : SECONDS(10);
     o->rate = o->rate > 0 ? o->rate : 20;
@@ -93,7 +92,6 @@ static void fill_shared_defaults(struct try_options *o)
     o->key_count = 10;
     o->max_txn_length = 4;
     o->max_writes_per_key = 16;
-    o->port = PAGE_NO_PORT;
 }
 
 bool try_options_init(struct try_options *options, const char *name, char *why, size_t why_size)
@@ -103,7 +101,7 @@ bool try_options_init(struct try_options *options, const char *name, char *why, 
         names[i] = try_preset_name(&presets[i]);
         if (strcmp(names[i], name) == 0) {
             *options = presets[i].options;
-            fill_shared_defaults(options);
+            try_options_fill(options);
             return true;
         }
     }

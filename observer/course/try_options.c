@@ -1,6 +1,6 @@
-#include "cli/try_options.h"
+#include "course/try_options.h"
 
-#include "cli/cli.h"
+#include "course/assignment.h"
 
 #include "base/check.h"
 #include "base/must.h"
@@ -148,7 +148,8 @@ static void put_workload(struct buf *into, const struct try_options *o, const st
     put_time(into, "--for", o->duration, p->duration);
     put_time(into, "--recovery", o->recovery, p->recovery);
     put_number(into, "--rate", o->rate, p->rate);
-    put_number(into, "--concurrency", o->clients, 0);
+    if (o->clients)
+        put_number(into, "--concurrency", o->clients, p->clients);
     if (o->clients_per_node && o->clients_per_node != p->clients_per_node)
         buf_printf(into, " --concurrency %un", o->clients_per_node);
     put_word(into, "--topology", o->topology, p->topology);
@@ -162,17 +163,31 @@ static void put_workload(struct buf *into, const struct try_options *o, const st
     put_time(into, "--max-latency", o->max_latency, p->max_latency);
     if (o->lenient)
         buf_printf(into, " --lenient");
-    for (size_t i = 0; i < o->n_settings; i++)
+    for (size_t i = p->n_settings; i < o->n_settings; i++)
         put_word(into, "--set", o->settings[i], "");
 }
 
-static void put_command(const char *orrery, const struct try_options *o, struct buf *into)
+static void put_command(const char *orrery, const struct try_options *o, bool with_path,
+                        struct buf *into)
 {
+    const struct assignment *a = o->assignment;
     struct try_options preset;
     char why[200];
-    const char *name = o->challenge ? o->challenge : o->workload;
-    CHECK(try_options_init(&preset, name, why, sizeof why));
-    buf_printf(into, "%s try %s", orrery, name);
+    buf_printf(into, "%s try ", orrery);
+    if (a) {
+        preset = a->tests[o->scenario];
+        word_quote(with_path && *a->path ? a->path : a->name, into);
+        if (a->file->n_scenarios > 1)
+            buf_printf(into, " --scenario %s", a->file->scenarios[o->scenario]->name);
+        if (!o->simulated)
+            buf_printf(into, " --real");
+        if (!o->simulated)
+            preset.nemesis.faults &= ~(uint32_t)NEMESIS_CLOCK;
+    } else {
+        const char *name = o->challenge ? o->challenge : o->workload;
+        CHECK(try_options_init(&preset, name, why, sizeof why));
+        buf_printf(into, "%s", name);
+    }
     put_cluster(into, o, &preset);
     put_workload(into, o, &preset);
     if (o->seeds)
@@ -185,12 +200,12 @@ static void put_command(const char *orrery, const struct try_options *o, struct 
 
 void try_options_print(const struct try_options *o, struct buf *into)
 {
-    put_command("orrery", o, into);
+    put_command("orrery", o, false, into);
 }
 
-void try_repeat_print(const struct try_options *o, struct buf *into)
+void try_repeat_print(const char *orrery, const struct try_options *o, struct buf *into)
 {
-    put_command(cli_invocation(), o, into);
+    put_command(orrery, o, true, into);
     buf_printf(into, "%s --", o->headless ? " --headless" : "");
     for (const char *const *word = o->program; *word; word++) {
         buf_printf(into, " ");

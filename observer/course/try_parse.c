@@ -1,8 +1,7 @@
 /* The values and limits that `orrery try` and `orrery maelstrom test` have in common. */
-#include "cli/try_options.h"
+#include "course/try_options.h"
 
 #include "base/roster.h"
-#include "cli/page.h"
 #include "cluster/units.h"
 #include "history/isolation.h"
 
@@ -131,7 +130,7 @@ static bool check_numbers(const struct try_options *o, char *why, size_t why_siz
         return refuse(why, why_size, "--max-writes-per-key must be at least 1");
     if (!(o->max_msgs_per_op >= 0))
         return refuse(why, why_size, "--max-msgs-per-op must not be negative");
-    return page_port_ok(o->port, why, why_size);
+    return true;
 }
 
 bool try_options_check(const struct try_options *options, char *why, size_t why_size)

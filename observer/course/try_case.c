@@ -1,6 +1,6 @@
-#include "cli/try_case.h"
+#include "course/try_case.h"
 
-#include "cli/try_notice.h"
+#include "course/try_notice.h"
 
 #include "base/now.h"
 #include "base/roster.h"

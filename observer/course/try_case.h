@@ -1,10 +1,10 @@
 /* One simulated test of the user's program that nobody watches. It has the same events as
  * `orrery try --sim` with the same options. */
-#ifndef ORRERY_CLI_TRY_CASE_H
-#define ORRERY_CLI_TRY_CASE_H
+#ifndef ORRERY_COURSE_TRY_CASE_H
+#define ORRERY_COURSE_TRY_CASE_H
 
 #include "check/report.h"
-#include "cli/try_options.h"
+#include "course/try_options.h"
 #include "sim/program.h"
 
 struct try_case {

@@ -1,0 +1,18 @@
+#include "cluster/installed.h"
+
+#include <limits.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+void installed_folder(const char *name, char *out, size_t size)
+{
+    char self[PATH_MAX] = "";
+    const char *slash =
+        readlink("/proc/self/exe", self, sizeof self - 1) > 0 ? strrchr(self, '/') : NULL;
+    if (slash)
+        (void)snprintf(out, size, "%.*s/../share/orrery/%s", (int)(slash - self), self, name);
+    if (!slash || access(out, R_OK) != 0)
+        (void)snprintf(out, size, "%s/%s",
+                       strcmp(name, "data") == 0 ? ORRERY_BUILT_FILES : ORRERY_CHECKOUT, name);
+}

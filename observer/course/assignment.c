@@ -1,0 +1,241 @@
+/* Reads assignment.yaml and turns each scenario into the options of a test. */
+#include "course/assignment.h"
+
+#include "base/must.h"
+#include "cluster/units.h"
+#include "lab/message.h"
+#include "sim/settings.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { DEFAULT_SEEDS = 100 };
+
+/* Keys are applied one at a time, so that an error belongs to the key that was applied last. */
+struct reader {
+    struct lab_file *file;
+    struct try_options test, valid;
+    char why[600];
+};
+
+static void settle(struct reader *r, const char *key, const void *field, bool parsed)
+{
+    if (parsed && try_options_check(&r->test, r->why, sizeof r->why)) {
+        r->valid = r->test;
+        return;
+    }
+    if (strncmp(r->why, "--", 2) == 0) /* The sentence starts with the corresponding flag. */
+        lab_fault(r->file, field, "%s%s", key, r->why + strcspn(r->why, " "));
+    else
+        lab_fault(r->file, field, "%s", r->why);
+    r->test = r->valid;
+}
+
+static void take_count(struct reader *r, const char *key, const uint32_t *field, uint32_t *into)
+{
+    *into = lab_said(r->file, field) ? *field : *into;
+    settle(r, key, field, true);
+}
+
+static void take_number(struct reader *r, const char *key, const double *field, double *into)
+{
+    *into = lab_said(r->file, field) ? *field : *into;
+    settle(r, key, field, true);
+}
+
+static void take_word(struct reader *r, const char *key, const char *text, const char **into)
+{
+    *into = *text ? text : *into;
+    settle(r, key, text, true);
+}
+
+static void take_time(struct reader *r, const char *key, const char *text, nsec *into)
+{
+    double ns;
+    if (!*text)
+        return;
+    if (duration_parse(text, &ns))
+        *into = try_time(ns);
+    else
+        lab_fault(r->file, text, "%s is '%.40s': expected a duration with a unit, such as 500ms",
+                  key, text);
+    settle(r, key, text, true);
+}
+
+static void take_parsed(struct reader *r, const char *key, const char *text,
+                        bool (*parse)(struct try_options *, const char *, char *, size_t))
+{
+    settle(r, key, text, !*text || parse(&r->test, text, r->why, sizeof r->why));
+}
+
+static bool parse_faults(struct try_options *o, const char *text, char *why, size_t why_size)
+{
+    return nemesis_parse(text, &o->nemesis.faults, why, why_size);
+}
+
+/* The clients' own code decides which workloads and settings exist. */
+static bool clients_accept(const struct try_options *o, char *why, size_t why_size)
+{
+    struct try_groups g;
+    Orrery__Instance instance = ORRERY__INSTANCE__INIT, *instances = &instance;
+    Orrery__Start start = ORRERY__START__INIT;
+    instance.protocol = (char *)"workload";
+    start.instances = &instances;
+    start.n_instances = 1;
+    try_groups_make(&g, o);
+    bool accepted = settings_accepted(&start, instance.number, g.settings[TRY_GROUP_CLIENTS],
+                                      g.instances[TRY_GROUP_CLIENTS].n_settings, why, why_size);
+    try_groups_free(&g);
+    return accepted;
+}
+
+/* Settings may depend on each other, so an error belongs to the one after the longest valid list.
+ */
+static void take_settings(struct reader *r, const Orrery__Scenario *s)
+{
+    if (s->n_settings > ASSIGNMENT_SETTINGS_MAX) {
+        lab_fault(r->file, s->settings[ASSIGNMENT_SETTINGS_MAX],
+                  "settings has too many elements: the limit is %d", ASSIGNMENT_SETTINGS_MAX);
+        return;
+    }
+    struct try_options *o = &r->test;
+    for (o->n_settings = 0; o->n_settings < s->n_settings; o->n_settings++)
+        o->settings[o->n_settings] = s->settings[o->n_settings];
+    const char *culprit = NULL;
+    while (!clients_accept(o, r->why, sizeof r->why)) {
+        culprit = o->n_settings ? o->settings[o->n_settings - 1] : o->workload;
+        if (o->n_settings == 0)
+            break;
+        o->n_settings--;
+    }
+    if (culprit)
+        lab_fault(r->file, culprit, "%s", r->why);
+}
+
+#define TAKE(kind, key, into) take_##kind(&r, #key, s->key, (into))
+#define TAKE_AT(kind, key)    take_##kind(&r, #key, &s->key, &r.test.key)
+
+static struct try_options read_scenario(struct lab_file *f, const Orrery__Scenario *s,
+                                        const char *workload)
+{
+    struct reader r = {.file = f, .test = {.workload = workload, .nodes = 3}};
+    try_options_fill(&r.test);
+    r.valid = r.test;
+    TAKE_AT(count, nodes);
+    TAKE_AT(count, key_count);
+    TAKE_AT(count, max_txn_length);
+    TAKE_AT(count, max_writes_per_key);
+    TAKE_AT(number, rate);
+    TAKE_AT(number, max_msgs_per_op);
+    TAKE(time, duration, &r.test.duration);
+    TAKE(time, recovery, &r.test.recovery);
+    TAKE(time, latency, &r.test.latency);
+    TAKE(time, fault_interval, &r.test.nemesis.interval);
+    TAKE(time, max_median_latency, &r.test.max_median_latency);
+    TAKE(time, max_latency, &r.test.max_latency);
+    TAKE(word, latency_distribution, &r.test.latency_distribution);
+    TAKE(word, topology, &r.test.topology);
+    TAKE(word, consistency, &r.test.consistency);
+    TAKE(parsed, concurrency, try_parse_concurrency);
+    TAKE(parsed, availability, try_parse_availability);
+    for (size_t i = 0; i < s->n_faults; i++)
+        take_parsed(&r, "faults", s->faults[i], parse_faults);
+    if (r.test.duration == 0)
+        lab_fault(f, s->duration, "duration must not be 0");
+    if (*workload)
+        take_settings(&r, s);
+    return r.test;
+}
+
+static void check_name(struct lab_file *f, const char *key, const char *name)
+{
+    if (*name && !lab_name_ok(name))
+        lab_fault(f, name, "%s is '%.60s': use at most %d lowercase letters, digits and hyphens",
+                  key, name, LAB_NAME_MAX - 1);
+}
+
+static void take_seeds(struct lab_file *f, uint32_t *seeds, uint32_t usual)
+{
+    if (!lab_said(f, seeds))
+        *seeds = usual;
+    else if (*seeds < 1 || *seeds > ASSIGNMENT_SEEDS_MAX)
+        lab_fault(f, seeds, "seeds must be between 1 and %d", ASSIGNMENT_SEEDS_MAX);
+}
+
+static void add_test(struct assignment *a, struct lab_file *f, size_t i)
+{
+    Orrery__Scenario *s = a->file->scenarios[i];
+    if (!*s->name)
+        lab_fault(f, s, "this scenario needs a name");
+    check_name(f, "name", s->name);
+    for (size_t k = 0; k < i; k++)
+        if (*s->name && strcmp(a->file->scenarios[k]->name, s->name) == 0)
+            lab_fault(f, s->name, "there is already a scenario called %s", s->name);
+    take_seeds(f, &s->seeds, a->file->seeds);
+    struct try_options *test = &a->tests[i];
+    *test = read_scenario(f, s, *s->workload ? s->workload : a->file->workload);
+    test->assignment = a;
+    test->scenario = i;
+    test->seeds = s->seeds;
+    test->simulated = true;
+}
+
+static void interpret(struct assignment *a, struct lab_file *f)
+{
+    Orrery__ProgrammingAssignment *file = a->file;
+    if (!*file->title)
+        lab_fault(f, file, "title is missing");
+    if (!*file->workload)
+        lab_fault(f, file, "workload is missing: name one, such as broadcast");
+    if (file->n_scenarios == 0)
+        lab_fault(f, file, "scenarios is missing: list at least one");
+    check_name(f, "series", file->series);
+    check_name(f, "explainer", file->explainer);
+    check_name(f, "starter", file->starter);
+    take_seeds(f, &file->seeds, DEFAULT_SEEDS);
+    a->tests = must_alloc(file->n_scenarios, sizeof *a->tests);
+    for (size_t i = 0; i < file->n_scenarios; i++)
+        add_test(a, f, i);
+    if (!*file->starter)
+        message_set_text(&file->starter, file->workload);
+}
+
+/* Several scenarios may object to the same key of the assignment. */
+static void append_distinct_lines(struct bytes lines, struct buf *into)
+{
+    for (size_t at = 0, n; at < lines.len; at += n) {
+        const uint8_t *line = lines.base + at;
+        n = (size_t)((const uint8_t *)memchr(line, '\n', lines.len - at) - line) + 1;
+        if (!memmem(lines.base, at, line, n))
+            buf_append(into, bytes_of(line, n));
+    }
+}
+
+struct assignment *assignment_parse(const char *name, const char *shown, struct bytes text,
+                                    struct buf *errors)
+{
+    struct lab_file f;
+    struct assignment *a = must_alloc(1, sizeof *a);
+    (void)snprintf(a->name, sizeof a->name, "%s", name);
+    a->file = lab_read_as(&f, shown, text, &orrery__programming_assignment__descriptor);
+    if (a->file && f.n_faults == 0)
+        interpret(a, &f);
+    if (!a->file || f.n_faults > 0) {
+        append_distinct_lines(buf_bytes(&f.faults), errors);
+        assignment_free(a);
+        a = NULL;
+    }
+    lab_file_free(&f);
+    return a;
+}
+
+void assignment_free(struct assignment *a)
+{
+    if (!a)
+        return;
+    if (a->file)
+        orrery__programming_assignment__free_unpacked(a->file, NULL);
+    free(a->tests);
+    free(a);
+}

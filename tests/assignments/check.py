@@ -1,0 +1,102 @@
+"""Checks that an assignment accepts its reference solution and explains each classic mistake.
+
+tests/assignments/NAME/cases.txt has these kinds of lines, and comments that start with #:
+
+    source ../OTHER/solution.c              the solution's source (default: solution.c)
+    passes ARGUMENT                         another correct design, which must pass every scenario
+    fails ARGUMENT | SCENARIO | PHRASE      a mistake, whose explanation must contain the phrase
+
+The solution receives ARGUMENT on its command line. Without an argument, it must pass. A mistake must fail
+within the scenario's default seeds. This prints "ok WHAT" or "not ok WHAT" for each case."""
+
+import argparse
+import json
+import os
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+from typing import Any
+
+HERE = Path(__file__).resolve().parent
+
+
+class Checker:
+    def __init__(self, options: argparse.Namespace, scratch: Path) -> None:
+        self.options = options
+        self.scratch = scratch
+        self.solution = scratch / "solution"
+        self.failed = False
+
+    def compile(self, source: Path) -> None:
+        subprocess.run(["cc", "-std=c11", "-Wall", "-Wextra", "-Werror", source, "-o", self.solution], check=True)
+
+    def run(self, argument: str, *flags: str) -> dict[str, Any]:
+        """Returns the result of the last scenario that ran."""
+        command = [self.options.orrery.resolve(), "try", self.options.name, "--json", "--jobs=1", "--no-record", *flags]
+        state = {"XDG_STATE_HOME": str(self.scratch), "XDG_RUNTIME_DIR": str(self.scratch)}
+        done = subprocess.run([*command, "--", self.solution, *argument.split()], cwd=self.scratch, env={**os.environ, **state},
+                              stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, text=True, check=False)
+        result: dict[str, Any] = json.loads(done.stdout)["scenarios"][-1] if done.stdout else {"verdict": "error"}
+        return result
+
+    def report(self, good: bool, what: str, result: dict[str, Any]) -> None:
+        print("ok" if good else "not ok", f"{self.options.name}: {what}", flush=True)
+        if not good or self.options.verbose:
+            print(*(f"{key}={result.get(key)}" for key in ("verdict", "scenario", "seed", "passed", "inconclusive")))
+            print(explanation(result), result.get("nondeterminism", ""), flush=True)
+        self.failed |= not good
+
+    def passes(self, argument: str) -> None:
+        result = self.run(argument, "--no-shrink", f"--seeds={self.options.seeds}")
+        self.report(result["verdict"] == "proven", f"{argument or 'the solution'} passes", result)
+
+    def fails(self, argument: str, scenario: str, phrase: str) -> None:
+        # Shrinking has a time limit, so its result would depend on the machine's load.
+        flags = [f"--scenario={scenario}", *([] if self.options.shrink else ["--no-shrink"])]
+        if self.options.margin:
+            results = [self.run(argument, *flags, "--seeds=1", f"--seed={seed + 1}") for seed in range(self.options.margin)]
+            print(f"{argument}: {sum(result['verdict'] == 'refuted' for result in results)} of {len(results)} seeds fail,",
+                  f"{sum(explains(result, phrase) for result in results)} with the phrase")
+        else:
+            result = self.run(argument, *flags)
+            self.report(explains(result, phrase), f"{argument} fails with '{phrase}'", result)
+
+
+def failures(result: dict[str, Any]) -> list[dict[str, Any]]:
+    return [finding for finding in result.get("findings", []) if finding["verdict"] == "refuted"]
+
+
+def explanation(result: dict[str, Any]) -> str:
+    return "\n".join(f"{finding['invariant']}: {finding['sentence']}\n{finding['explanation']}" for finding in failures(result))
+
+
+def explains(result: dict[str, Any], phrase: str) -> bool:
+    return phrase in " ".join(explanation(result).split()) and any(finding["events"] for finding in failures(result))
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("orrery", type=Path)
+    parser.add_argument("name")
+    parser.add_argument("--seeds", type=int, default=3, help="seeds per scenario for correct solutions")
+    parser.add_argument("--only", metavar="ARGUMENT", help="check one case; 'solution' is the one without an argument")
+    parser.add_argument("--verbose", action="store_true", help="print every explanation")
+    parser.add_argument("--shrink", action="store_true", help="shrink failures, as `orrery try` does by default")
+    parser.add_argument("--margin", type=int, metavar="N", help="count how many of N seeds catch each mistake")
+    options = parser.parse_args()
+    folder = HERE / options.name
+    lines = ["passes", *(folder / "cases.txt").read_text().splitlines()]
+    cases = [line.strip().partition(" ")[::2] for line in lines if line.strip() and not line.startswith("#")]
+    with tempfile.TemporaryDirectory() as scratch:
+        checker = Checker(options, Path(scratch))
+        checker.compile(folder / dict(cases).get("source", "solution.c").strip())
+        for kind, rest in cases:
+            fields = [field.strip() for field in rest.split("|", 2)]
+            if kind != "source" and options.only in (None, fields[0] or "solution"):
+                {"passes": checker.passes, "fails": checker.fails}[kind](*fields)  # type: ignore[operator]
+        return int(checker.failed)
+
+
+if __name__ == "__main__":
+    sys.exit(main())
