@@ -60,7 +60,7 @@ const struct opt try_opts[] = {
      "Number of clients, such as 4, or number of clients per node, such as 2n"},
     {"--faults", OPT_TEXT, &given.faults, "LIST",
      "Faults to inject, separated by commas: partition, kill, pause, power, loss, duplication, "
-     "reorder, clock (simulator only), or none"},
+     "reorder, clock (simulator only), short-pause, light-loss, or none"},
     {"--fault-interval", OPT_TIME, &given.interval, "DURATION",
      "Mean duration of each fault and of each gap between faults (default: 2s)"},
     {"--only-faults", OPT_TEXT, &given.only_faults, "LIST",

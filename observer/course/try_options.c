@@ -35,8 +35,8 @@ const char *try_names(const struct try_options *o)
 
 uint32_t try_faults(const struct try_options *o)
 {
-    const uint32_t network =
-        NEMESIS_PARTITION | NEMESIS_LOSS | NEMESIS_DUPLICATION | NEMESIS_REORDER;
+    const uint32_t network = NEMESIS_PARTITION | NEMESIS_LOSS | NEMESIS_DUPLICATION |
+                             NEMESIS_REORDER | NEMESIS_LIGHT_LOSS;
     return o->nodes > 1 ? o->nemesis.faults : o->nemesis.faults & ~network;
 }
 

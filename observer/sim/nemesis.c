@@ -13,8 +13,10 @@
 /* Up to this size, any subset of the nodes fits in a command line. Larger clusters are split into
  * ranges of consecutive nodes. */
 enum { SHUFFLED_NODES_MAX = 25 };
+enum { SHORT_PAUSE_MS = 300, LIGHT_LOSS_PERCENT = 10 };
 
 static const uint32_t process_faults = NEMESIS_KILL | NEMESIS_PAUSE | NEMESIS_POWER;
+static const uint32_t severities = NEMESIS_SHORT_PAUSE | NEMESIS_LIGHT_LOSS;
 
 /* The first name of each kind is the one that is printed. */
 static const struct {
@@ -30,6 +32,8 @@ static const struct {
     {"reorder", NEMESIS_REORDER},
     {"clock", NEMESIS_CLOCK},
     {"none", 0},
+    {"short-pause", NEMESIS_PAUSE | NEMESIS_SHORT_PAUSE},
+    {"light-loss", NEMESIS_LOSS | NEMESIS_LIGHT_LOSS},
     {"cut", NEMESIS_PARTITION},
     {"crash", NEMESIS_KILL},
     {"restart", NEMESIS_KILL},
@@ -44,10 +48,11 @@ bool nemesis_parse(const char *list, uint32_t *kinds, char *why, size_t why_size
         while (i < NAMES && !bytes_equal(bytes_of(list, length), bytes_str(names[i].name)))
             i++;
         if (i == NAMES) {
-            (void)snprintf(why, why_size,
-                           "there is no fault called '%.*s'; choose from partition, kill, pause, "
-                           "power, loss, duplication, reorder, clock and none",
-                           length < 40 ? (int)length : 40, list);
+            (void)snprintf(
+                why, why_size,
+                "there is no fault called '%.*s'; choose from partition, kill, pause, "
+                "power, loss, duplication, reorder, clock, short-pause, light-loss and none",
+                length < 40 ? (int)length : 40, list);
             return false;
         }
         *kinds |= names[i].kinds;
@@ -63,7 +68,11 @@ void nemesis_print(uint32_t kinds, struct buf *into)
         buf_printf(into, "none");
     for (size_t i = 0; i < KINDS; i++)
         if (kinds & names[i].kinds) {
-            buf_printf(into, "%s%s", separator, names[i].name);
+            const char *prefix =
+                names[i].kinds == NEMESIS_PAUSE && (kinds & NEMESIS_SHORT_PAUSE) ? "short-"
+                : names[i].kinds == NEMESIS_LOSS && (kinds & NEMESIS_LIGHT_LOSS) ? "light-"
+                                                                                 : "";
+            buf_printf(into, "%s%s%s", separator, prefix, names[i].name);
             separator = ",";
         }
 }
@@ -98,6 +107,7 @@ struct schedule {
     struct nemesis_episode *faults;
     size_t n, capacity;
     uint64_t duration_ms, interval_ms;
+    uint32_t severities;
     bool maelstrom;
 };
 
@@ -129,6 +139,10 @@ static void draw_series(struct schedule *s, uint32_t kinds, struct random r)
         struct nemesis_episode *f = &s->faults[s->n++];
         until = until < last ? until : last;
         f->kind = certain && (kinds & NEMESIS_KILL) ? NEMESIS_KILL : any_kind(&r, kinds);
+        if (f->kind == NEMESIS_PAUSE && (s->severities & NEMESIS_SHORT_PAUSE) &&
+            until > at + SHORT_PAUSE_MS)
+            until = at + SHORT_PAUSE_MS;
+        f->light = f->kind == NEMESIS_LOSS && (s->severities & NEMESIS_LIGHT_LOSS);
         f->at = at * NSEC_PER_MS;
         f->until = until * NSEC_PER_MS;
         f->seed = random_u64(&r);
@@ -150,9 +164,10 @@ struct nemesis_episode *nemesis_draw(const struct nemesis_options *o, nsec durat
 {
     struct schedule s = {.duration_ms = duration / NSEC_PER_MS,
                          .interval_ms = o->interval / NSEC_PER_MS,
+                         .severities = o->faults & severities,
                          .maelstrom = o->maelstrom};
     struct random swarm = random_split(seed, UINT64_C(0x6e656d65736973));
-    uint32_t kinds = o->faults;
+    uint32_t kinds = o->faults & ~severities;
     if (o->interval == 0 && kinds) {
         s.interval_ms = s.duration_ms / trial_between(&swarm, 3, 10);
         kinds &= (uint32_t)random_u64(&swarm);
@@ -252,7 +267,10 @@ static void add_link_fault(struct trial *t, const struct nemesis_episode *f, str
     bool delays = f->kind == NEMESIS_REORDER;
     const char *flag = delays ? "jitter" : f->kind == NEMESIS_LOSS ? "loss" : "duplicate";
     SAY(p->begin, "link all all --%s %" PRIu64 "%s", flag,
-        delays ? trial_between(r, 10, 300) : trial_between(r, 5, 40), delays ? "ms" : "%");
+        delays     ? trial_between(r, 10, 300)
+        : f->light ? LIGHT_LOSS_PERCENT
+                   : trial_between(r, 5, 40),
+        delays ? "ms" : "%");
     SAY(p->end[0], "link all all --%s 0", flag);
 }
 

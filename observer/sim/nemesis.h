@@ -19,6 +19,10 @@ enum nemesis_fault {
     NEMESIS_DUPLICATION = 1 << 5,
     NEMESIS_REORDER = 1 << 6,
     NEMESIS_CLOCK = 1 << 7, /* The wall clock jumps. Only simulated programs notice. */
+
+    /* These are not kinds of their own. Each one fixes the severity of a kind above. */
+    NEMESIS_SHORT_PAUSE = 1 << 16, /* A pause lasts at most 300 ms. */
+    NEMESIS_LIGHT_LOSS = 1 << 17,  /* The network loses 10% of the messages. */
 };
 
 /* Parses a list such as "partition,kill" or "none" and adds its kinds to `kinds`. Returns false
@@ -46,6 +50,7 @@ struct nemesis_episode {
     nsec until;
     uint64_t seed; /* Chooses the nodes and the severity. */
     bool splits;   /* If it is a partition, it is not a ring, which leaves the nodes connected. */
+    bool light;    /* If it is message loss, its rate is that of NEMESIS_LIGHT_LOSS. */
 };
 
 /* Returns the faults in the order of their starts; the caller frees them. Their kinds and times do

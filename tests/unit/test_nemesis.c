@@ -84,7 +84,7 @@ static void partitions_have_four_shapes(void **state)
     (void)state;
     bool smallest_view[10] = {0};
     for (uint64_t seed = 0; seed < 40; seed++) {
-        const struct nemesis_episode f = {NEMESIS_PARTITION, 1, 2, seed, false};
+        const struct nemesis_episode f = {NEMESIS_PARTITION, 1, 2, seed, false, false};
         struct trial t = {0};
         struct damage d = {0};
         uint32_t smallest = 9;

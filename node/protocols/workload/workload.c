@@ -19,6 +19,7 @@ static const struct workload *const workloads[] = {
     [WORKLOAD__WORKLOAD__KAFKA] = &workload_kafka,
     [WORKLOAD__WORKLOAD__TXN_LIST_APPEND] = &workload_txn_list_append,
     [WORKLOAD__WORKLOAD__TXN_RW_REGISTER] = &workload_txn_rw_register,
+    [WORKLOAD__WORKLOAD__DETECTOR] = &workload_detector,
 };
 
 static void defaults(ProtobufCMessage *settings)
@@ -33,6 +34,8 @@ static void defaults(ProtobufCMessage *settings)
     s->max_writes_per_key = 16;
     s->consistency_models = (char *)(uintptr_t) "strict-serializable";
     s->strict = true;
+    s->max_detection_ms = 1500;
+    s->max_rejoin_ms = 1000;
 }
 
 static bool accept_ranges(const char *name, const char *text, char *why, size_t size)

@@ -21,12 +21,20 @@ enum {
 static const uint64_t settling_ns = 5 * NS_PER_S;
 
 const char *const workload_functions[FUNCTIONS] = {
-    "echo", "generate", "broadcast", "add",    "read",           "write",
-    "cas",  "send",     "poll",      "assign", "commit_offsets", "txn"};
+    "echo", "generate", "suspects", "broadcast",      "add", "read", "write", "cas",
+    "send", "poll",     "assign",   "commit_offsets", "txn"};
 
-static const char *const workloads[] = {
-    "echo",       "unique-ids", "broadcast", "g-set",           "g-counter",
-    "pn-counter", "lin-kv",     "kafka",     "txn-list-append", "txn-rw-register"};
+static const char *const workloads[] = {"echo",
+                                        "unique-ids",
+                                        "broadcast",
+                                        "g-set",
+                                        "g-counter",
+                                        "pn-counter",
+                                        "lin-kv",
+                                        "kafka",
+                                        "txn-list-append",
+                                        "txn-rw-register",
+                                        [WORKLOAD__WORKLOAD__DETECTOR] = "detector"};
 
 /* By enum property_id. */
 static const struct invariant invariants[PROPERTIES + 1] = {
@@ -34,6 +42,8 @@ static const struct invariant invariants[PROPERTIES + 1] = {
     {"replies", .asks = "every reply answers a request and has the expected fields"},
     {"echo", .of_silence = true, .asks = "every request gets its own payload back"},
     {"unique", .asks = "no ID is returned twice"},
+    {"completeness", .of_silence = true, .asks = "every node soon suspects a crashed node"},
+    {"accuracy", .of_silence = true, .asks = "no node suspects a running node"},
     {"integrity", .of_silence = true, .asks = "reads return only values that clients added"},
     {"sum", .of_silence = true, .asks = "every final read equals the sum of the additions"},
     {"convergence", .asks = "all final reads return the same value"},
@@ -48,6 +58,7 @@ static const struct invariant invariants[PROPERTIES + 1] = {
     {"final-reads", .of_silence = true, .asks = "every node answers its final read"},
     {"availability", .of_silence = true, .asks = "enough operations succeed"},
     {"messages-per-op", .asks = "the nodes send fewer messages than the target"},
+    {"message-rate", .asks = "each node sends fewer messages per second than the target"},
     {"stable-latency", .asks = "values reach all nodes faster than the target"},
     {"faults", .asks = "at least one fault coincides with a request"},
 };
@@ -78,6 +89,7 @@ static void release(void *judge)
     if (r->met)
         arena_free(&r->arena);
     set_free(r->set);
+    detector_free(r->detector);
     buf_free(&r->texts);
     buf_free(&r->line);
     buf_free(&r->results);
@@ -98,7 +110,7 @@ static Workload__Workload workload_named(const char *text)
     for (char *c = name; *c; c++)
         *c = (char)(*c == '_' ? '-' : tolower((unsigned char)*c));
     for (size_t i = 0; i < sizeof workloads / sizeof workloads[0]; i++)
-        if (strcmp(name, workloads[i]) == 0)
+        if (workloads[i] && strcmp(name, workloads[i]) == 0)
             return (Workload__Workload)i;
     return WORKLOAD__WORKLOAD__ECHO;
 }
@@ -125,12 +137,15 @@ static void take_settings(struct run *r, uint32_t lane, const Orrery__Instance *
     r->expect_faults = flag(x, "expect_faults", false);
     r->availability = instance_number(x, "availability", 0);
     r->max_messages = instance_number(x, "max_msgs_per_op", 0);
+    r->max_message_rate = instance_number(x, "max_msgs_per_second", 0);
     r->max_median_ms = instance_number(x, "max_median_latency_ms", 0);
     r->max_latency_ms = instance_number(x, "max_latency_ms", 0);
     r->members = must_alloc(lane, sizeof *r->members);
     arena_init(&r->arena, ARENA_BYTES);
     if (r->workload == WORKLOAD__WORKLOAD__BROADCAST || r->workload == WORKLOAD__WORKLOAD__G_SET)
         r->set = set_new();
+    if (r->workload == WORKLOAD__WORKLOAD__DETECTOR)
+        r->detector = detector_new(r, x);
 }
 
 /* --- faults --- */
@@ -157,6 +172,8 @@ static void review_faults(struct run *r)
     }
     if (r->phase == WORKLOAD__PHASE__WAITING)
         return;
+    if (r->detector)
+        detector_review(r);
     if (r->faulty && !faulty)
         r->calm_ns = r->check->now;
     r->faulty = faulty;
@@ -251,6 +268,8 @@ static void take_completion(struct run *r, const struct entry *e, const Workload
     c->disturbed = r->faulty || (r->any_fault && r->calm_ns + settling_ns > c->invoke_ns);
     if (r->set)
         set_complete(r, (uint32_t)m->id - 1, reply);
+    if (r->detector)
+        detector_complete(r, (uint32_t)m->id - 1);
     edn_write_operation(r, c, reply);
 }
 
@@ -370,6 +389,11 @@ static void take_message(struct run *r, const struct entry *e)
         traffic->sent++;
     else
         traffic->received++;
+    if (e->head.body == ORRERY__EVENT__BODY_SEND && m.from < clients && m.to != clients &&
+        r->phase == WORKLOAD__PHASE__STARTED) {
+        r->members[m.from].sent++;
+        r->members[m.from].last_send = e->ordinal;
+    }
     if (m.to == roster_services(&r->roster))
         r->used_weak_store |=
             bytes_equal(m.dest, bytes_str("seq-kv")) || bytes_equal(m.dest, bytes_str("lww-kv"));
@@ -420,9 +444,17 @@ static void missing(void *judge, uint32_t node)
 
 static void judge_workload(struct run *r)
 {
-    static void (*const judges[])(struct run *) = {
-        echo_judge,    ids_judge,       set_judge, set_judge,          counter_judge,
-        counter_judge, registers_judge, log_judge, transactions_check, transactions_check};
+    static void (*const judges[])(struct run *) = {echo_judge,
+                                                   ids_judge,
+                                                   set_judge,
+                                                   set_judge,
+                                                   counter_judge,
+                                                   counter_judge,
+                                                   registers_judge,
+                                                   log_judge,
+                                                   transactions_check,
+                                                   transactions_check,
+                                                   [WORKLOAD__WORKLOAD__DETECTOR] = detector_judge};
     if (r->started_ns || r->n_calls)
         judges[r->workload](r);
     common_judge(r);

@@ -218,6 +218,28 @@ static void judge_messages(struct run *r)
                   per_operation, r->max_messages);
 }
 
+static void judge_message_rate(struct run *r)
+{
+    if (r->recovery_ns <= r->started_ns)
+        return;
+    uint32_t busiest = 1;
+    for (uint32_t node = 2; node <= r->roster.nodes; node++)
+        busiest = r->members[node].sent > r->members[busiest].sent ? node : busiest;
+    const struct member *m = &r->members[busiest];
+    double rate = (double)m->sent * 1e9 / (double)(r->recovery_ns - r->started_ns);
+    if (rate > r->max_message_rate) {
+        struct property *p = property_fail(r, PROPERTY_MESSAGE_RATE,
+                                           "%s sent %.1f messages per second, but the limit is %g",
+                                           phrase_node(r, busiest).text, rate, r->max_message_rate);
+        property_say(p, "Every message to another node counts, including replies. Send less often, "
+                        "and do not forward a message that brings nothing new.");
+        property_show(p, m->last_send);
+    }
+    property_pass(r, PROPERTY_MESSAGE_RATE, r->report.total.count,
+                  "the busiest node sent %.1f messages per second, and the limit is %g", rate,
+                  r->max_message_rate);
+}
+
 static void judge_target(struct run *r, enum property_id id, void (*judge)(struct run *r))
 {
     if (r->any_fault)
@@ -255,6 +277,8 @@ void common_judge(struct run *r)
         judge_availability(r);
     if (r->max_messages > 0)
         judge_target(r, PROPERTY_MESSAGES, judge_messages);
+    if (r->max_message_rate > 0)
+        judge_message_rate(r);
     if (r->set && (r->max_median_ms > 0 || r->max_latency_ms > 0))
         judge_target(r, PROPERTY_LATENCY, judge_latency);
     if (r->expect_faults && r->strict && r->n_calls > 0)

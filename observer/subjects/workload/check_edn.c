@@ -51,6 +51,7 @@ static const char *template_of(const struct run *r, const struct call *c)
     static const char *const templates[FUNCTIONS][2] = {
         [F_ECHO] = {"$echo", "{:type \"echo_ok\", :echo @echo}"},
         [F_GENERATE] = {"nil", "@id"},
+        [F_SUSPECTS] = {"nil", "@suspects"},
         [F_BROADCAST] = {"$message", "$message"},
         [F_ADD] = {"$delta", "$delta"},
         [F_READ] = {"nil", "@value"},

@@ -17,6 +17,8 @@ enum property_id {
     PROPERTY_REPLIES,
     PROPERTY_ECHO,
     PROPERTY_UNIQUE,
+    PROPERTY_COMPLETENESS,
+    PROPERTY_ACCURACY,
     PROPERTY_INTEGRITY,
     PROPERTY_SUM,
     PROPERTY_CONVERGENCE,
@@ -31,6 +33,7 @@ enum property_id {
     PROPERTY_FINAL_READS,
     PROPERTY_AVAILABILITY,
     PROPERTY_MESSAGES,
+    PROPERTY_MESSAGE_RATE,
     PROPERTY_LATENCY,
     PROPERTY_FAULTS,
     PROPERTIES,
@@ -39,6 +42,7 @@ enum property_id {
 enum function {
     F_ECHO,
     F_GENERATE,
+    F_SUSPECTS,
     F_BROADCAST,
     F_ADD,
     F_READ,
@@ -96,8 +100,9 @@ struct crash {
 };
 
 struct member {
-    uint32_t ready_boot; /* The incarnation that last answered init. */
-    uint64_t down_until; /* The last event at which it was down; UINT64_MAX while it is. */
+    uint32_t ready_boot;      /* The incarnation that last answered init. */
+    uint64_t down_until;      /* The last event at which it was down; UINT64_MAX while it is. */
+    uint64_t sent, last_send; /* Its messages to nodes and services since the clients started. */
 };
 
 struct run {
@@ -107,6 +112,7 @@ struct run {
     char *names, *models;
     struct roster roster;
     double availability, max_messages, max_median_ms, max_latency_ms;
+    double max_message_rate;
 
     Workload__Phase phase;
     uint64_t started_ns, recovery_ns, final_ns;
@@ -124,6 +130,7 @@ struct run {
     uint64_t calm_ns; /* When the last fault ended. */
 
     struct set_check *set;
+    struct detector_check *detector;
     struct property properties[PROPERTIES];
     struct report report;
     struct buf results; /* The workload's own entries in results.edn. */
@@ -206,6 +213,13 @@ void set_invoke(struct run *r, uint32_t call);
 void set_complete(struct run *r, uint32_t call, struct bytes reply);
 void set_judge(struct run *r);
 void set_trace_slowest(struct run *r, struct property *p, struct timeline *t);
+
+/* check_detector.c */
+struct detector_check *detector_new(const struct run *r, const Orrery__Instance *x);
+void detector_free(struct detector_check *d);
+void detector_review(struct run *r); /* After any change of the faults. */
+void detector_complete(struct run *r, uint32_t call);
+void detector_judge(struct run *r);
 
 /* check_store.c: histories for the checkers in observer/history. */
 uint32_t word_of(struct words *words, const struct json *value); /* Null is VALUE_ABSENT. */

@@ -1,0 +1,25 @@
+title: Failure detector
+summary: Detect crashed nodes quickly, without suspecting nodes that are running.
+order: 20
+explainer: heartbeat
+workload: detector
+seeds: 20
+scenarios:
+  - name: crashes
+    summary: Nodes crash and restart on a reliable network.
+    nodes: 3
+    duration: 10s
+    rate: 20
+    latency: 5ms
+    faults: kill
+    availability: total
+    settings: [max_detection_ms=1500, max_rejoin_ms=1000, max_msgs_per_second=50]
+  - name: unreliable
+    summary: In addition, the network loses messages, nodes pause, and wall clocks jump.
+    nodes: 3
+    duration: 15s
+    rate: 30
+    latency: 5ms
+    faults: [kill, short-pause, light-loss, clock]
+    availability: total
+    settings: [max_detection_ms=1500, max_rejoin_ms=1000, max_msgs_per_second=50]

@@ -1,0 +1,27 @@
+/* detector: each operation asks a node which of its peers it suspects of having crashed. */
+#include "clients.h"
+
+static bool is_string(const struct json *value)
+{
+    return value->type == JSON_STRING;
+}
+
+static const struct shape name = {.kind = SHAPE_CUSTOM, .name = "a node's name", .fits = is_string};
+static const struct shape names = {
+    .kind = SHAPE_LIST, .name = "a list of node names", .element = &name};
+static const struct rpc suspects = {
+    .type = "suspects", .fields = {{"suspects", &names}}, .errors = ERRORS_ALL_FAIL};
+
+static const struct rpc *generate(struct clients *c, const struct worker *w, struct random *r,
+                                  struct buf *fields)
+{
+    (void)c;
+    (void)w;
+    (void)r;
+    (void)fields;
+    return &suspects;
+}
+
+/* With a short timeout, a client that waits for a dead node is back soon after the restart. */
+const struct workload workload_detector = {
+    .keeps_client = true, .timeout_ms = 1000, .generate = generate};
