@@ -205,8 +205,8 @@ need_packages() {
     [ -n "$missing" ] || return 0
     local install without_root='Without root, use conda-forge or the tarball, as docs/install.md describes.'
     install=$(install_command "$missing") ||
-        refuse "to $what, Orrery needs missing packages, and this is not Debian or Ubuntu. Install your system's equivalents of these: ${missing// /, }. $without_root"
-    debian_like || refuse "to $what, Orrery needs missing packages. Install them with 'sudo $install', then try again. $without_root"
+        refuse "to $what, Orrery needs packages that are not installed. This is not Debian or Ubuntu, so install your system's equivalents of these: ${missing// /, }. $without_root"
+    debian_like || refuse "to $what, Orrery needs packages that are not installed. Install them with 'sudo $install', then try again. $without_root"
     say "To $what, Orrery needs these missing packages: $missing"
     can_be_root || refuse "sudo is not available. Ask an administrator to run '$install'. $without_root"
     [ "$(id -u)" = 0 ] || install="sudo $install"
