@@ -1,0 +1,13 @@
+# Compiling is most of the first start, so a release build optimizes only as much as each part needs.
+# The code that handles every message or event keeps -O3. The WebAssembly and sanitized builds
+# choose their own levels.
+if(CMAKE_BUILD_TYPE STREQUAL Release AND NOT ORRERY_TAB AND NOT ORRERY_SANITIZE)
+    function(optimize level targets)
+        set(matches "$<FILTER:$<TARGET_PROPERTY:NAME>,INCLUDE,^(${targets})$>")
+        add_compile_options("$<$<BOOL:${matches}>:${level}>")
+    endfunction()
+
+    optimize(-O0 "proto|observer_page") # Tables, and functions that only call protobuf-c.
+    optimize(-O1 "observer_(cli|course|figure|lab|runs|storage|terminal)")
+    optimize(-O2 "observer_(agent|cluster|session|subjects)")
+endif()
