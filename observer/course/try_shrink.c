@@ -15,7 +15,7 @@ enum { OPERATIONS_MAX = 1 << 22 };
 
 /* These are judged over a whole run, and even a correct program can miss them in a tiny one. */
 static const char statistical[] =
-    "progress,availability,messages-per-op,message-rate,stable-latency";
+    "progress,availability,messages-per-op,message-rate,appends-per-write,stable-latency";
 
 /* The indexes that are still part of the test, ascending. */
 struct indexes {

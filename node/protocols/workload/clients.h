@@ -134,6 +134,6 @@ uint64_t keys_write(struct key_pool *p, const Workload__Settings *s, struct rand
 extern const struct workload workload_echo, workload_unique_ids, workload_broadcast, workload_g_set,
     workload_g_counter, workload_pn_counter, workload_lin_kv, workload_kafka,
     workload_txn_list_append, workload_txn_rw_register;
-extern const struct workload workload_detector;
+extern const struct workload workload_detector, workload_durable_kv;
 
 #endif

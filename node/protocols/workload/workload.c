@@ -20,6 +20,7 @@ static const struct workload *const workloads[] = {
     [WORKLOAD__WORKLOAD__TXN_LIST_APPEND] = &workload_txn_list_append,
     [WORKLOAD__WORKLOAD__TXN_RW_REGISTER] = &workload_txn_rw_register,
     [WORKLOAD__WORKLOAD__DETECTOR] = &workload_detector,
+    [WORKLOAD__WORKLOAD__DURABLE_KV] = &workload_durable_kv,
 };
 
 static void defaults(ProtobufCMessage *settings)

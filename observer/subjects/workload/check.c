@@ -34,7 +34,8 @@ static const char *const workloads[] = {"echo",
                                         "kafka",
                                         "txn-list-append",
                                         "txn-rw-register",
-                                        [WORKLOAD__WORKLOAD__DETECTOR] = "detector"};
+                                        [WORKLOAD__WORKLOAD__DETECTOR] = "detector",
+                                        [WORKLOAD__WORKLOAD__DURABLE_KV] = "durable-kv"};
 
 /* By enum property_id. */
 static const struct invariant invariants[PROPERTIES + 1] = {
@@ -47,6 +48,7 @@ static const struct invariant invariants[PROPERTIES + 1] = {
     {"integrity", .of_silence = true, .asks = "reads return only values that clients added"},
     {"sum", .of_silence = true, .asks = "every final read equals the sum of the additions"},
     {"convergence", .asks = "all final reads return the same value"},
+    {"durability", .of_silence = true, .asks = "no crash loses a value that a client has seen"},
     {"linearizable", .of_silence = true, .asks = "each key behaves like a single register"},
     {"error-codes", .of_silence = true, .asks = "errors 20 and 22 agree with the key's value"},
     {"isolation", .of_silence = true, .asks = "transactions satisfy the consistency model"},
@@ -59,6 +61,7 @@ static const struct invariant invariants[PROPERTIES + 1] = {
     {"availability", .of_silence = true, .asks = "enough operations succeed"},
     {"messages-per-op", .asks = "the nodes send fewer messages than the target"},
     {"message-rate", .asks = "each node sends fewer messages per second than the target"},
+    {"appends-per-write", .asks = "the nodes append fewer records than the target"},
     {"stable-latency", .asks = "values reach all nodes faster than the target"},
     {"faults", .asks = "at least one fault coincides with a request"},
 };
@@ -138,6 +141,8 @@ static void take_settings(struct run *r, uint32_t lane, const Orrery__Instance *
     r->availability = instance_number(x, "availability", 0);
     r->max_messages = instance_number(x, "max_msgs_per_op", 0);
     r->max_message_rate = instance_number(x, "max_msgs_per_second", 0);
+    r->max_appends = instance_number(x, "max_appends_per_write", 0);
+    r->distinct_values = flag(x, "distinct_values", false);
     r->max_median_ms = instance_number(x, "max_median_latency_ms", 0);
     r->max_latency_ms = instance_number(x, "max_latency_ms", 0);
     r->members = must_alloc(lane, sizeof *r->members);
@@ -389,6 +394,7 @@ static void take_message(struct run *r, const struct entry *e)
         traffic->sent++;
     else
         traffic->received++;
+    r->nodes_talked |= m.from < clients && m.to < clients;
     if (e->head.body == ORRERY__EVENT__BODY_SEND && m.from < clients && m.to != clients &&
         r->phase == WORKLOAD__PHASE__STARTED) {
         r->members[m.from].sent++;
@@ -427,6 +433,9 @@ static void entry(void *judge, const struct entry *e, int trace)
     } else if (trace == READY && e->node <= r->roster.nodes) {
         r->members[e->node].ready_boot = e->boot;
         review_faults(r);
+    } else if (e->head.body == ORRERY__EVENT__BODY_APPEND && e->node <= r->roster.nodes) {
+        r->appends++;
+        r->last_append = e->ordinal;
     } else {
         take_message(r, e);
     }
@@ -454,7 +463,8 @@ static void judge_workload(struct run *r)
                                                    log_judge,
                                                    transactions_check,
                                                    transactions_check,
-                                                   [WORKLOAD__WORKLOAD__DETECTOR] = detector_judge};
+                                                   [WORKLOAD__WORKLOAD__DETECTOR] = detector_judge,
+                                                   [WORKLOAD__WORKLOAD__DURABLE_KV] = wal_judge};
     if (r->started_ns || r->n_calls)
         judges[r->workload](r);
     common_judge(r);

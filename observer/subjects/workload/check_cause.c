@@ -28,7 +28,7 @@ static void sight(struct sighting *s, const struct entry *e, uint32_t peer, stru
     *s = (struct sighting){s->n + 1, e->ordinal, e->head.mono_ns, peer, phrase_text(text)};
 }
 
-static bool is_trace(struct timeline *t, const struct entry *e, const char *name)
+bool is_trace(struct timeline *t, const struct entry *e, const char *name)
 {
     const Orrery__Start *start =
         e->head.body == ORRERY__EVENT__BODY_TRACE ? timeline_start_of(t, e->node, e->boot) : NULL;
@@ -283,7 +283,8 @@ void trace_traffic(struct run *r, struct property *p, struct timeline *t)
             m.to == clients)
             continue;
         counts[types.n < TYPES_MAX ? words_add(&types, m.type) : words_find(&types, m.type)]++;
-        n++;
+        if (n++ == 0)
+            property_show(p, i);
     }
     property_say(p, "The nodes sent %s for %s. The most common types were:",
                  counted(r->report.servers.sent, "message").text,

@@ -62,7 +62,8 @@ static const char *template_of(const struct run *r, const struct call *c)
         [F_ASSIGN] = {"$keys", "$keys"},
         [F_COMMIT] = {"$offsets", "$offsets"},
         [F_TXN] = {"$txn", "@txn"}};
-    if (c->f == F_READ && r->workload == WORKLOAD__WORKLOAD__LIN_KV)
+    if (c->f == F_READ && (r->workload == WORKLOAD__WORKLOAD__LIN_KV ||
+                           r->workload == WORKLOAD__WORKLOAD__DURABLE_KV))
         return "[$key @value]";
     if (c->f == F_READ && r->workload == WORKLOAD__WORKLOAD__BROADCAST)
         return "@messages";

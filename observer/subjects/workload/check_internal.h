@@ -22,6 +22,7 @@ enum property_id {
     PROPERTY_INTEGRITY,
     PROPERTY_SUM,
     PROPERTY_CONVERGENCE,
+    PROPERTY_DURABILITY,
     PROPERTY_LINEARIZABLE,
     PROPERTY_ERROR_CODES,
     PROPERTY_ISOLATION,
@@ -34,6 +35,7 @@ enum property_id {
     PROPERTY_AVAILABILITY,
     PROPERTY_MESSAGES,
     PROPERTY_MESSAGE_RATE,
+    PROPERTY_APPENDS,
     PROPERTY_LATENCY,
     PROPERTY_FAULTS,
     PROPERTIES,
@@ -112,7 +114,10 @@ struct run {
     char *names, *models;
     struct roster roster;
     double availability, max_messages, max_median_ms, max_latency_ms;
-    double max_message_rate;
+    double max_message_rate, max_appends;
+    bool distinct_values;
+    bool nodes_talked; /* Some node has sent a message to another node. */
+    uint64_t appends, last_append;
 
     Workload__Phase phase;
     uint64_t started_ns, recovery_ns, final_ns;
@@ -221,6 +226,12 @@ void detector_review(struct run *r); /* After any change of the faults. */
 void detector_complete(struct run *r, uint32_t call);
 void detector_judge(struct run *r);
 
+/* check_wal.c and check_merge.c, and what they use of the other files. */
+void wal_judge(struct run *r);
+void trace_sum(struct run *r, struct property *p, struct timeline *t);
+enum verdict check_registers(struct run *r, enum property_id id);
+int64_t counter_delta(struct run *r, const struct call *c); /* 0 unless it is an add. */
+
 /* check_store.c: histories for the checkers in observer/history. */
 uint32_t word_of(struct words *words, const struct json *value); /* Null is VALUE_ABSENT. */
 struct operation *operation_of(struct history *h, const struct call *c, uint32_t actions);
@@ -232,6 +243,7 @@ struct message {
     uint32_t from, to; /* Lanes. */
     struct bytes src, dest, type, body;
 };
+bool is_trace(struct timeline *t, const struct entry *e, const char *name);
 bool message_of(const struct entry *e, struct message *into); /* Of a send or a receive. */
 /* Explains why a node in `lacking` (by lane) did not return the value that `add` added. */
 void trail_lost(struct run *r, struct property *p, struct timeline *t, const struct call *add,
@@ -239,6 +251,9 @@ void trail_lost(struct run *r, struct property *p, struct timeline *t, const str
 /* Describes the path of the value to the node of the read p->subject. */
 void trail_slow(struct run *r, struct property *p, struct timeline *t, const struct call *add,
                 struct bytes value);
+/* Counts how often the node of the read p->subject had received the value. */
+void trail_repeated(struct run *r, struct property *p, struct timeline *t, const struct call *add,
+                    struct bytes value);
 void trace_request(struct run *r, struct property *p, struct timeline *t);
 void trace_counter(struct run *r, struct property *p, struct timeline *t);
 void trace_traffic(struct run *r, struct property *p, struct timeline *t);

@@ -40,7 +40,8 @@ struct set_check {
     uint32_t applied, last_read;
     uint32_t *members; /* Of the read that is being parsed. */
     uint64_t n_reads;
-    uint32_t lost, slowest; /* The elements that the explanations follow. */
+    uint32_t lost, slowest, repeated; /* The elements that the explanations follow. */
+    uint32_t repeated_in;             /* The read that contains `repeated` twice. */
 };
 
 struct set_check *set_new(void)
@@ -115,6 +116,26 @@ static void report_invented(struct run *r, const struct call *read, const struct
     property_show(p, read->complete_event);
 }
 
+static void trace_repeated(struct run *r, struct property *p, struct timeline *t)
+{
+    const struct set_check *s = r->set;
+    p->subject = &r->calls[s->repeated_in];
+    trail_repeated(r, p, t, &r->calls[s->elements[s->repeated].add - 1],
+                   s->values.all[s->repeated + 1]);
+}
+
+static void report_repeated(struct run *r, const struct call *read, const struct element *e)
+{
+    struct property *p = (r->distinct_values ? property_fail : property_warn)(
+        r, PROPERTY_INTEGRITY, "a read on %s returned %" PRId64 " more than once",
+        phrase_node(r, read->node).text, e->value);
+    property_show(p, read->complete_event);
+    r->set->repeated = (uint32_t)(e - r->set->elements);
+    r->set->repeated_in = (uint32_t)(read - r->calls);
+    if (r->distinct_values)
+        property_trace(p, trace_repeated, NULL);
+}
+
 static uint32_t find_members(struct run *r, uint32_t call, const struct json *list)
 {
     struct set_check *s = r->set;
@@ -130,10 +151,7 @@ static uint32_t find_members(struct run *r, uint32_t call, const struct json *li
             e->final_reads += c->final;
             s->members[n++] = (uint32_t)(e - s->elements);
         } else if (!r->properties[PROPERTY_INTEGRITY].used) {
-            property_show(property_warn(r, PROPERTY_INTEGRITY,
-                                        "a read on %s returned %" PRId64 " more than once",
-                                        phrase_node(r, c->node).text, e->value),
-                          c->complete_event);
+            report_repeated(r, c, e);
         }
     }
     return n;

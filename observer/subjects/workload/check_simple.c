@@ -129,7 +129,7 @@ struct sums {
     bool *possible; /* By sum - low. */
 };
 
-static int64_t delta_of(struct run *r, const struct call *c)
+int64_t counter_delta(struct run *r, const struct call *c)
 {
     int64_t delta = 0;
     arena_clear(&r->arena);
@@ -144,7 +144,7 @@ static void find_sums(struct run *r, struct sums *s)
     size_t by_size[DELTA_MAX + 1] = {0};
     for (uint32_t i = 0; i < r->n_calls; i++) {
         const struct call *c = &r->calls[i];
-        int64_t delta = c->type == WORKLOAD__TYPE__FAIL ? 0 : delta_of(r, c);
+        int64_t delta = c->type == WORKLOAD__TYPE__FAIL ? 0 : counter_delta(r, c);
         s->acknowledged += call_ok(c) ? delta : 0;
         s->low += call_ok(c) || delta < 0 ? delta : 0;
         s->high += call_ok(c) || delta > 0 ? delta : 0;
@@ -191,13 +191,13 @@ static void explain_sum(struct run *r, const struct sums *s, const struct call *
     int64_t own = 0;
     for (uint32_t i = 0; i < r->n_calls; i++)
         if (r->calls[i].node == read->node && call_ok(&r->calls[i]))
-            own += delta_of(r, &r->calls[i]);
+            own += counter_delta(r, &r->calls[i]);
     if (own == value && own != 0)
         property_say(p, "The value is exactly the sum of the additions that %s received itself.",
                      node.text);
     else if (value > s->high && r->workload == WORKLOAD__WORKLOAD__G_COUNTER)
         property_say(p, "The value is too high, so some additions were counted more than once.");
-    property_trace(p, trace_counter, read);
+    property_trace(p, trace_sum, read);
 }
 
 static void explain_disagreement(struct run *r, const struct call *a, const struct call *b)

@@ -141,7 +141,7 @@ static void take_register(struct run *r, struct history *h, const struct call *c
         a.told = true;
     } else if (c->f == F_READ) {
         a.value = word_of(values, json_get(run_parse(r, c->reply), "value"));
-        a.told = errors || a.value != VALUE_ABSENT;
+        a.told = errors || a.value != VALUE_ABSENT || r->workload == WORKLOAD__WORKLOAD__DURABLE_KV;
     } else if (c->f == F_CAS) {
         a.kind = ACTION_CAS;
         a.expected = word_of(values, json_get(m, "from"));
@@ -179,7 +179,7 @@ static void explain_registers(struct run *r, struct property *p, const struct hi
     show_example(r, p, h, j);
 }
 
-static enum verdict check_registers(struct run *r, enum property_id id)
+enum verdict check_registers(struct run *r, enum property_id id)
 {
     struct history h;
     struct judgement j;

@@ -397,3 +397,26 @@ void trail_slow(struct run *r, struct property *p, struct timeline *timeline,
     }
     trail_free(&t);
 }
+
+/* --- a repeated value --- */
+
+void trail_repeated(struct run *r, struct property *p, struct timeline *timeline,
+                    const struct call *add, struct bytes value)
+{
+    struct trail t = {.r = r, .value = value};
+    uint32_t node = p->subject->node, received = node == add->node;
+    bool complete = follow(&t, timeline, add, p->subject->complete_event);
+    for (uint32_t i = 0; complete && i < t.n; i++) {
+        if (t.copies[i].to != node || !t.copies[i].arrived)
+            continue;
+        if (received++ < 2)
+            property_show(p, t.copies[i].event);
+    }
+    if (received > 1)
+        property_say(p, "By %s, %s had received %s in %u different messages.",
+                     phrase_time(p->subject->complete_ns).text, phrase_node(r, node).text,
+                     t.name.text, received);
+    property_say(p, "A value can arrive again along another path, in a retry or in a duplicated "
+                    "message. A node must not store or forward a value that it already has.");
+    trail_free(&t);
+}

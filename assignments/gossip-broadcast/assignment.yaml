@@ -1,0 +1,41 @@
+title: Broadcast
+summary: Deliver every value to every node, despite long partitions and with few messages.
+order: 30
+explainer: gossip
+workload: broadcast
+seeds: 20
+scenarios:
+  - name: lossy
+    summary: The network loses and duplicates messages.
+    nodes: 5
+    duration: 5s
+    recovery: 10s
+    rate: 20
+    latency: 10ms
+    faults: [loss, duplication]
+    availability: total
+    settings: [timeout_ms=1000, distinct_values=true]
+  - name: partitions
+    summary: In addition, the network is partitioned for up to 30 seconds at a time.
+    nodes: 5
+    duration: 40s
+    recovery: 10s
+    rate: 3
+    latency: 10ms
+    faults: [partition, loss, duplication]
+    fault_interval: 17s
+    availability: total
+    settings: [timeout_ms=1000, distinct_values=true]
+  - name: efficiency
+    summary: Without faults, values must spread quickly and with few messages.
+    seeds: 10
+    nodes: 9
+    duration: 4s
+    recovery: 3s
+    rate: 100
+    latency: 100ms
+    availability: total
+    max_msgs_per_op: 7
+    max_median_latency: 1s
+    max_latency: 2s
+    settings: [timeout_ms=1000, distinct_values=true]

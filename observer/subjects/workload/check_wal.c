@@ -1,0 +1,222 @@
+/* The durable-kv workload. A value that a crash takes back also violates linearizability, but it is
+ * reported separately, because the events of the node's disk then show the cause. */
+#include "subjects/workload/check_internal.h"
+
+#include "base/must.h"
+#include "base/wire.h"
+#include "cluster/units.h"
+#include "external.pb-c.h"
+
+#include <stdlib.h>
+
+/* A write, and the operation that showed a client its effect: the write itself or a read. */
+struct visible {
+    const struct call *write, *proof;
+};
+
+/* For each key, the write that began last among those whose effect a client has seen. */
+struct key_state {
+    struct visible latest, before_crash;
+    uint32_t crashes; /* How many had happened when `before_crash` was brought up to date. */
+};
+
+struct store_history {
+    struct words keys, values;
+    struct key_state *by_key;
+    const struct call **by_value; /* The write of each value. */
+};
+
+static struct phrase field_of(struct run *r, struct stored body, const char *name)
+{
+    return phrase_json(json_get(run_parse(r, body), name));
+}
+
+/* --- the cause of a lost value --- */
+
+/* Ordinals of events, or 0. */
+struct record_fate {
+    uint64_t appended, durable, loaded;
+    uint64_t lsn;
+};
+
+static bool holds(struct bytes text, struct bytes part)
+{
+    for (size_t i = 0; i + part.len <= text.len; i++)
+        if (memcmp(text.base + i, part.base, part.len) == 0)
+            return true;
+    return false;
+}
+
+static void take_disk_event(struct timeline *t, const struct entry *e, struct bytes value,
+                            const struct crash *crash, struct record_fate *f)
+{
+    enum { LSN = 2, BODY = 7, DISK_TYPE = 1 };
+    struct bytes m = e->head.payload;
+    if (e->boot > crash->boot) {
+        if (is_trace(t, e, external__disk__descriptor.name) &&
+            bytes_equal(wire_bytes(trace_body(m), DISK_TYPE), bytes_str("load")))
+            f->loaded = e->ordinal;
+    } else if (e->head.body == ORRERY__EVENT__BODY_APPEND && !f->appended) {
+        struct bytes record = wire_bytes(m, BODY); /* It is left out if it is large. */
+        f->appended = record.len == 0 || holds(record, value) ? e->ordinal : 0;
+        f->lsn = wire_number(m, LSN);
+    } else if (e->head.body == ORRERY__EVENT__BODY_DURABLE && f->appended && !f->durable) {
+        f->durable = wire_number(m, LSN) >= f->lsn ? e->ordinal : 0;
+    }
+}
+
+static void trace_lost_write(struct run *r, struct property *p, struct timeline *t)
+{
+    const struct call *write = p->subject;
+    const struct crash *crash = run_crash(r, write->node, write->invoke_event, UINT64_MAX);
+    struct phrase node = phrase_node(r, write->node), value = field_of(r, write->request, "value");
+    struct record_fate f = {0};
+    struct entry e;
+    if (!crash || r->check->holes)
+        return;
+    /* The last event to show is the reply to the stale read. */
+    for (uint64_t i = write->invoke_event; i < p->events[p->n_events - 1]; i++) {
+        if (!timeline_get(t, i, &e))
+            return;
+        if (e.node == write->node)
+            take_disk_event(t, &e, bytes_str(value.text), crash, &f);
+    }
+    if (!f.appended)
+        property_say(p, "Before the crash, %s had not appended any record that contains %s.",
+                     node.text, value.text);
+    else if (!f.durable)
+        property_say(p, "%s had appended %s to its log, but the record was not durable yet.",
+                     node.text, value.text);
+    else if (!f.loaded)
+        property_say(p,
+                     "The record with %s was durable, but %s did not load its log after the "
+                     "restart. A node must replay its log before it answers requests.",
+                     value.text, node.text);
+    else
+        property_say(p,
+                     "The record with %s was durable, and %s loaded its log after the restart. "
+                     "Check that it replays every record, oldest first, before it answers init.",
+                     value.text, node.text);
+    if (!f.durable)
+        property_say(p, "A node must wait for the disk's reply before it %s.",
+                     call_ok(write) ? "acknowledges a write" : "lets reads see a new value");
+    property_show(p, f.appended);
+    property_show(p, f.durable);
+    property_show(p, f.loaded);
+}
+
+static void report_lost(struct run *r, struct visible lost, const struct call *read)
+{
+    const struct crash *crash = run_crash(r, read->node, lost.write->invoke_event, UINT64_MAX);
+    bool acknowledged = call_ok(lost.write);
+    const struct call *proof = acknowledged ? lost.write : lost.proof;
+    struct phrase node = phrase_node(r, read->node), key = field_of(r, read->request, "key");
+    struct phrase value = field_of(r, lost.write->request, "value");
+    if (!crash)
+        return;
+    struct property *p =
+        property_fail(r, PROPERTY_DURABILITY, "%s lost %s in a crash", node.text,
+                      acknowledged ? "an acknowledged write" : "a value that a client had read");
+    property_say(p,
+                 acknowledged
+                     ? "%s acknowledged the write of %s to key %s at %s."
+                     : "%s returned %s for key %s at %s, before it had acknowledged that write.",
+                 node.text, value.text, key.text, phrase_time(proof->complete_ns).text);
+    property_say(
+        p, "%s crashed at %s. After the restart, a read of that key at %s %s, which is stale.",
+        node.text, phrase_time(crash->ns).text, phrase_time(read->complete_ns).text,
+        phrase_result(r, read).text);
+    property_show(p, proof->complete_event);
+    property_show(p, crash->event);
+    property_show(p, read->complete_event);
+    if (p) {
+        p->trace = trace_lost_write;
+        p->subject = lost.write;
+    }
+}
+
+/* --- durability --- */
+
+/* Returns whether the operation is a read that could have revealed a lost value. */
+static bool take_call(struct run *r, struct store_history *h, const struct call *c,
+                      uint32_t crashes)
+{
+    arena_clear(&r->arena);
+    const struct json *request = run_parse(r, c->request);
+    struct key_state *k = &h->by_key[word_of(&h->keys, json_get(request, "key"))];
+    if (k->crashes < crashes)
+        *k = (struct key_state){k->latest, k->latest, crashes};
+    if (!call_ok(c))
+        return false;
+    const struct call *write = c;
+    struct visible old = k->before_crash;
+    bool tested = c->f == F_READ && old.write && old.proof->complete_event < c->invoke_event;
+    if (c->f == F_READ) {
+        const struct json *value = json_get(run_parse(r, c->reply), "value");
+        write = value ? h->by_value[words_find(&h->values, value->raw)] : NULL;
+        bool stale =
+            write ? tested && call_ok(write) && write->complete_event < old.write->invoke_event
+                  : json_is(value, JSON_NULL);
+        if (tested && stale)
+            report_lost(r, old, c);
+    }
+    if (write && write->invoke_event < c->complete_event &&
+        (!k->latest.write || write->invoke_event > k->latest.write->invoke_event))
+        k->latest = (struct visible){write, c};
+    return tested;
+}
+
+static void judge_durability(struct run *r)
+{
+    struct store_history h = {.by_key = must_alloc((size_t)r->n_calls + 1, sizeof *h.by_key),
+                              .by_value = must_alloc((size_t)r->n_calls + 1, sizeof(void *))};
+    uint64_t reads = 0;
+    words_init(&h.keys);
+    words_init(&h.values);
+    for (uint32_t i = 0; i < r->n_calls; i++) {
+        arena_clear(&r->arena);
+        const struct json *value = json_get(run_parse(r, r->calls[i].request), "value");
+        if (value)
+            h.by_value[words_add(&h.values, value->raw)] = &r->calls[i];
+    }
+    for (uint32_t i = 0, crashes = 0; i < r->n_calls; i++) {
+        while (crashes < r->n_crashes && r->crashes[crashes].event < r->calls[i].invoke_event)
+            crashes++;
+        reads += take_call(r, &h, &r->calls[i], crashes);
+    }
+    property_pass(r, PROPERTY_DURABILITY, reads, "no crash lost a value that a client had seen");
+    words_free(&h.keys);
+    words_free(&h.values);
+    free(h.by_key);
+    free((void *)h.by_value);
+}
+
+static void judge_appends(struct run *r)
+{
+    uint64_t writes = 0;
+    for (uint32_t i = 0; i < r->n_calls; i++)
+        writes += r->calls[i].f == F_WRITE;
+    double ratio = writes ? (double)r->appends / (double)writes : 0;
+    if (ratio > r->max_appends) {
+        struct property *p = property_fail(r, PROPERTY_APPENDS,
+                                           "there were %.2f appends per write, but the limit is %g",
+                                           ratio, r->max_appends);
+        property_say(p,
+                     "The disk received %s for %s. One record is enough to redo a write, and "
+                     "neither a read nor a replayed record needs a new one.",
+                     counted(r->appends, "record").text, counted(writes, "write").text);
+        property_show(p, r->last_append);
+    }
+    property_pass(r, PROPERTY_APPENDS, writes,
+                  "there were %.2f appends per write, and the limit is %g", ratio, r->max_appends);
+}
+
+void wal_judge(struct run *r)
+{
+    if (r->roster.nodes == 1) /* With replicas, a stale read has other possible causes. */
+        judge_durability(r);
+    if (r->properties[PROPERTY_DURABILITY].verdict != VERDICT_REFUTED)
+        (void)check_registers(r, PROPERTY_LINEARIZABLE);
+    if (r->max_appends > 0)
+        judge_appends(r);
+}

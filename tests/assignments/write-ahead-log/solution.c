@@ -1,0 +1,75 @@
+/* A write takes effect, and is acknowledged, only once its record is durable. The disk confirms
+ * records in the order of the log, so a replay arrives at the same state. */
+#include "../mistake.h"
+
+enum { KEYS_MAX = 1000 };
+
+static long long values[KEYS_MAX];
+static bool written[KEYS_MAX];
+
+static size_t key_of(struct json body)
+{
+    return (size_t)json_int(json_get(body, "key")) % KEYS_MAX;
+}
+
+static void apply(struct json record)
+{
+    values[key_of(record)] = json_int(json_get(record, "value"));
+    written[key_of(record)] = true;
+}
+
+static void appended(const struct message *reply, void *context)
+{
+    struct message *request = context;
+    (void)reply;
+    if (!mistake("reply-before-sync") && !mistake("read-unsynced"))
+        apply(request->body);
+    if (!mistake("reply-before-sync"))
+        node_reply(request, "{}");
+    free(request);
+}
+
+static void handle_write(const struct message *request)
+{
+    struct message *copy = message_copy(request);
+    disk_append(copy->body.text, appended, copy);
+    if (mistake("two-records"))
+        disk_append(copy->body.text, NULL, NULL);
+    if (mistake("reply-before-sync") || mistake("read-unsynced"))
+        apply(request->body);
+    if (mistake("reply-before-sync"))
+        node_reply(request, "{}");
+}
+
+static void handle_read(const struct message *request)
+{
+    if (written[key_of(request->body)])
+        node_reply(request, "{\"value\":%lld}", values[key_of(request->body)]);
+    else
+        node_reply(request, "{\"value\":null}");
+}
+
+static void loaded(const struct message *reply, void *init)
+{
+    struct json records = json_get(reply->body, "values");
+    for (struct json record = {0}; json_next(records, &record);)
+        if (!mistake("first-record-wins") || !written[key_of(record)])
+            apply(record);
+    node_reply(init, "{}");
+    free(init);
+}
+
+static void handle_init(const struct message *request)
+{
+    disk_load(loaded, message_copy(request));
+}
+
+int main(int argc, char **argv)
+{
+    choose_mistake(argc, argv);
+    if (!mistake("no-replay"))
+        node_on("init", handle_init);
+    node_on("write", handle_write);
+    node_on("read", handle_read);
+    return node_run();
+}
