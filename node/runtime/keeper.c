@@ -1,5 +1,7 @@
 #include "runtime/keeper.h"
 
+#include "base/process_stat.h"
+
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -60,20 +62,6 @@ static _Noreturn void run_program(char *const *argv, const char *directory, pid_
     _exit(EXIT_NOT_STARTED);
 }
 
-static pid_t parent_of(const char *pid)
-{
-    char path[64], stat[512];
-    snprintf(path, sizeof path, "/proc/%.20s/stat", pid);
-    int fd = open(path, O_RDONLY | O_CLOEXEC);
-    if (fd < 0)
-        return 0;
-    ssize_t n = read(fd, stat, sizeof stat - 1);
-    close(fd);
-    stat[n > 0 ? n : 0] = '\0';
-    const char *name_end = strrchr(stat, ')'); /* It is followed by " STATE PPID". */
-    return name_end && strlen(name_end) > 4 ? (pid_t)strtol(name_end + 4, NULL, 10) : 0;
-}
-
 /* Only our own children are signaled. Their numbers cannot be reused until we reap them. */
 static unsigned kill_children(void)
 {
@@ -82,7 +70,8 @@ static unsigned kill_children(void)
     unsigned killed = 0;
     for (const struct dirent *entry; all && (entry = readdir(all));) {
         pid_t pid = (pid_t)strtol(entry->d_name, NULL, 10);
-        if (pid <= 0 || parent_of(entry->d_name) != self)
+        struct process_stat stat;
+        if (pid <= 0 || !process_stat_read(pid, &stat) || stat.parent != self)
             continue;
         /* A group dies at once, so its members cannot escape by forking. */
         bool leads = getpgid(pid) == pid;

@@ -2,6 +2,7 @@
 
 #include "base/check.h"
 #include "base/must.h"
+#include "base/process_stat.h"
 #include "cluster/installed.h"
 
 #include <dirent.h>
@@ -129,25 +130,13 @@ int program_process_end(struct program_process *p)
     return status;
 }
 
-/* The fields are described in proc(5). The command's name may contain spaces and parentheses. */
 static void add_usage(const struct program_process *p, pid_t pid, struct program_usage *usage)
 {
-    enum { USER_TIME = 14, SYSTEM_TIME = 15 };
-    char path[40], text[1024];
-    (void)snprintf(path, sizeof path, "/proc/%d/stat", pid);
-    int fd = pid == p->pid || getpgid(pid) == p->keeper ? open(path, O_RDONLY | O_CLOEXEC) : -1;
-    if (fd < 0)
+    struct process_stat stat;
+    if ((pid != p->pid && getpgid(pid) != p->keeper) || !process_stat_read(pid, &stat))
         return;
-    ssize_t n = read(fd, text, sizeof text - 1);
-    close(fd);
-    text[n > 0 ? n : 0] = 0;
-    const char *at = strrchr(text, ')');
-    for (int field = 3; at && field <= SYSTEM_TIME && (at = strchr(at + 1, ' ')); field++) {
-        if (field == 3)
-            usage->runnable = usage->runnable || at[1] == 'R' || at[1] == 'D';
-        else if (field >= USER_TIME)
-            usage->processor_ms += strtoull(at, NULL, 10) * 1000 / (uint64_t)sysconf(_SC_CLK_TCK);
-    }
+    usage->runnable = usage->runnable || stat.state == 'R' || stat.state == 'D';
+    usage->processor_ms += stat.processor_ms;
 }
 
 struct program_usage program_process_usage(const struct program_process *p)

@@ -1,6 +1,7 @@
 /* Who may come in. */
 #include "unit/unit.h"
 
+#include "base/process_stat.h"
 #include "page.h"
 
 #include <poll.h>
@@ -288,18 +289,9 @@ static void half_requests_keep_nobody_out(void **state)
 /* Seconds of a processor that it has used. */
 static double used(const struct observed *o)
 {
-    char path[64], line[1024];
-    unsigned long user = 0, kernel = 0;
-    snprintf(path, sizeof path, "/proc/%d/stat", (int)o->pid);
-    FILE *in = fopen(path, "r");
-    assert_non_null(in);
-    assert_non_null(fgets(line, sizeof line, in));
-    fclose(in);
-    assert_int_equal(sscanf(strrchr(line, ')'),
-                            ") %*c %*d %*d %*d %*d %*d %*u %*u %*u %*u %*u %lu %lu", &user,
-                            &kernel),
-                     2);
-    return (double)(user + kernel) / (double)sysconf(_SC_CLK_TCK);
+    struct process_stat stat;
+    assert_true(process_stat_read(o->pid, &stat));
+    return (double)stat.processor_ms / 1000;
 }
 
 static void who_finds_no_descriptor_free_waits_for_one(void **state)
