@@ -158,10 +158,13 @@ def open_file(file: Any, mode: str = "r", buffering: int = -1, *args: Any, **kwa
 class Selector(selectors.SelectSelector):
     """Every asyncio event loop blocks here. Only stdin can become readable, and output is always writable."""
 
+    # The base class maintains these. Its public get_map() is too slow for every turn of the event loop.
+    _fd_to_key: dict[int, selectors.SelectorKey]
+    _writers: set[int]
+
     def select(self, timeout: Optional[float] = None) -> list[tuple[selectors.SelectorKey, int]]:
-        keys = self.get_map()
-        stdin = keys.get(0)
-        ready = [(key, selectors.EVENT_WRITE) for key in keys.values() if key.events & selectors.EVENT_WRITE]
+        stdin = self._fd_to_key.get(0)
+        ready = [(self._fd_to_key[fd], selectors.EVENT_WRITE) for fd in sorted(self._writers)] if self._writers else []
         if not ready:
             world.poll(timeout, until_input=stdin is not None)
         return ready + [(stdin, selectors.EVENT_READ)] if stdin and world.inbox else ready

@@ -103,14 +103,15 @@ class Node:
         """Sends a request once and returns the reply's body. Raises RPCError on an error or a timeout."""
         self._last_msg_id += 1
         msg_id = self._last_msg_id
-        self._calls[msg_id] = self._loop.create_future()
+        call = self._calls[msg_id] = self._loop.create_future()
         self.send(dest, {**body, "msg_id": msg_id})
+        timer = None if timeout is None else self._loop.call_later(timeout, self._expire, msg_id, dest)
         try:
-            reply = await asyncio.wait_for(self._calls[msg_id], timeout)
-        except asyncio.TimeoutError:
-            raise RPCError(TIMEOUT, f"{dest} did not reply in time") from None
+            reply = await call
         finally:
             del self._calls[msg_id]
+            if timer:
+                timer.cancel()
         if reply.get("type") == "error":
             raise RPCError(reply.get("code", CRASH), reply.get("text", ""))
         return reply
@@ -123,7 +124,8 @@ class Node:
         """Calls function(*args) once, after a delay. The result has a cancel() method."""
         async def timer() -> None:
             await self._ready.wait()
-            await asyncio.sleep(seconds)
+            if seconds > 0:
+                await asyncio.sleep(seconds)
             await self._call(function, *args)
         return self._start(timer())
 
@@ -181,14 +183,22 @@ class Node:
             self._loop.call_soon(self._loop.stop)
         elif b"\n" in data:
             *lines, self._input = self._input.split(b"\n")
-            for message in map(json.loads, lines):
+            for line in lines:
+                message = json.loads(line.decode())
                 self._receive(Message(message["src"], message["dest"], message["body"]))
 
     def _receive(self, message: Message) -> None:
         if "in_reply_to" not in message.body:
             self._start(self._handle(message))
-        elif (call := self._calls.get(message.body["in_reply_to"])) and not call.done():
-            call.set_result(message.body)
+        else:
+            self._resolve(message.body["in_reply_to"], message.body)
+
+    def _resolve(self, msg_id: int, reply: Body) -> None:
+        if (call := self._calls.get(msg_id)) and not call.done():
+            call.set_result(reply)
+
+    def _expire(self, msg_id: int, dest: str) -> None:
+        self._resolve(msg_id, {"type": "error", "code": TIMEOUT, "text": f"{dest} did not reply in time"})
 
     async def _handle(self, request: Message) -> None:
         kind = request.body["type"]
