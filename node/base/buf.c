@@ -51,15 +51,18 @@ void buf_append(struct buf *b, struct bytes more)
 void buf_printf(struct buf *b, const char *format, ...)
 {
     va_list args;
+    size_t room = b->cap - b->len;
     va_start(args, format);
-    int n = vsnprintf(NULL, 0, format, args);
+    int n = vsnprintf(room ? (char *)b->base + b->len : NULL, room, format, args);
     va_end(args);
     CHECK(n >= 0);
     size_t len = (size_t)n;
-    buf_reserve(b, len + 1); /* The terminator is written, and not counted. */
-    va_start(args, format);
-    (void)vsnprintf((char *)b->base + b->len, len + 1, format, args);
-    va_end(args);
+    if (len >= room) {
+        buf_reserve(b, len + 1); /* The terminator is written, and not counted. */
+        va_start(args, format);
+        (void)vsnprintf((char *)b->base + b->len, len + 1, format, args);
+        va_end(args);
+    }
     b->len += len;
 }
 

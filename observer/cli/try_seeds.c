@@ -102,14 +102,14 @@ static int run_twice(struct campaign *c, uint64_t seed, struct try_case *first)
     struct buf text = {0};
     int code = EXIT_DONE;
     progress("Running seed %" PRIu64 " twice", seed);
-    try_case_run(first, &o, c->programs, &(struct try_case_wish){0});
+    try_case_run(first, &o, c->programs, &(struct try_case_wish){.output = true});
     if (first->refusal[0]) {
         progress_clear();
         return cli_fail(EXIT_BAD_USAGE, "%s", first->refusal);
     }
     if (first->worst == STEP_STOPPED) /* Reaching a limit takes seconds each time. */
         return EXIT_DONE;
-    try_case_run(&second, &o, c->programs, &(struct try_case_wish){0});
+    try_case_run(&second, &o, c->programs, &(struct try_case_wish){.output = true});
     progress_clear();
     if (!bytes_equal(buf_bytes(&first->output), buf_bytes(&second.output))) {
         put_difference(&first->output, &second.output, &text);
@@ -198,8 +198,9 @@ static int report_failure(struct campaign *c, const struct try_case *original)
         try_shrink(&shrunk, &whole, c->programs, original->property);
     choose_recording(&whole, &path);
     const char *recording = (const char *)path.base;
-    try_case_run(&result, &shrunk.options, c->programs,
-                 &(struct try_case_wish){*recording ? recording : NULL, true, 0});
+    try_case_run(
+        &result, &shrunk.options, c->programs,
+        &(struct try_case_wish){.recording = *recording ? recording : NULL, .explain = true});
     progress_clear();
     int code = result.refusal[0] ? cli_fail(EXIT_BAD_USAGE, "%s", result.refusal) : EXIT_RUN_FAILED;
     if (code == EXIT_RUN_FAILED && whole.json) {

@@ -9,6 +9,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
+#include <sched.h>
 #include <signal.h>
 #include <stdatomic.h>
 #include <stdio.h>
@@ -51,8 +52,24 @@ static _Noreturn void work(const struct try_options *o, const char *const *argv,
     _exit(0);
 }
 
-static pid_t start(const struct try_options *o, const char *const *argv, struct queue *queue,
-                   int fd)
+/* A worker and its programs take turns, and switching between them on one processor costs much
+ * less than waking another processor. The programs inherit the worker's affinity. If there are more
+ * processors than workers, the kernel is left to find the idle ones. */
+static void pin_worker(uint64_t worker, uint64_t jobs)
+{
+    cpu_set_t allowed, own;
+    if (sched_getaffinity(0, sizeof allowed, &allowed) != 0 ||
+        jobs != (uint64_t)CPU_COUNT(&allowed))
+        return;
+    CPU_ZERO(&own);
+    for (size_t cpu = 0, seen = 0; cpu < CPU_SETSIZE; cpu++)
+        if (CPU_ISSET(cpu, &allowed) && seen++ == worker)
+            CPU_SET(cpu, &own);
+    (void)sched_setaffinity(0, sizeof own, &own);
+}
+
+/* Returns 0 in the worker. */
+static pid_t fork_worker(void)
 {
     pid_t parent = getpid(), pid = fork();
     CHECK(pid >= 0);
@@ -62,7 +79,7 @@ static pid_t start(const struct try_options *o, const char *const *argv, struct 
     (void)signal(SIGINT, SIG_IGN); /* The parent reports the interruption. */
     if (getppid() != parent)
         _exit(1);
-    work(o, argv, queue, fd);
+    return 0;
 }
 
 static uint64_t lowest(uint64_t known, uint64_t seed)
@@ -102,8 +119,13 @@ void try_workers_run(const struct try_options *o, const char *const *argv, struc
         mmap(NULL, sizeof *queue, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
     CHECK(queue != MAP_FAILED && pipe2(ends, O_CLOEXEC) == 0);
     (void)fflush(NULL);
-    for (uint64_t i = 0; i < jobs; i++)
-        workers[i] = start(o, argv, queue, ends[1]);
+    for (uint64_t i = 0; i < jobs; i++) {
+        workers[i] = fork_worker();
+        if (workers[i] == 0) {
+            pin_worker(i, jobs);
+            work(o, argv, queue, ends[1]);
+        }
+    }
     close(ends[1]);
     collect(o, ends[0], tally);
     close(ends[0]);

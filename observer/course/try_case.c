@@ -17,7 +17,7 @@ struct player {
     struct session *session;
     struct roster roster;
     nsec started_ns;
-    bool started, done;
+    bool started, done, keeps_output;
 };
 
 static void note_output(struct player *p, const struct entry *e)
@@ -40,7 +40,7 @@ static void on_entry(void *ctx, const struct entry *e)
 {
     struct player *p = ctx;
     check_entry(p->result->check, e);
-    if (e->head.body == ORRERY__EVENT__BODY_OUTPUT)
+    if (p->keeps_output && e->head.body == ORRERY__EVENT__BODY_OUTPUT)
         note_output(p, e);
     const struct notice n = notice_read(session_timeline(p->session), e);
     if (n.kind == NOTICE_STARTED && !p->started) {
@@ -110,6 +110,7 @@ void try_case_run(struct try_case *c, const struct try_options *o, struct sim_pr
     struct try_groups groups;
     struct buf line = {0};
     struct player p = {.result = c, .roster = roster_of(o->nodes, try_names(o))};
+    p.keeps_output = wish->output;
     *c = (struct try_case){.verdict = VERDICT_UNKNOWN, .check = check_new()};
     check_at_the_end(c->check);
     try_groups_make(&groups, o);

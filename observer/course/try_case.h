@@ -11,7 +11,7 @@ struct try_case {
     enum verdict verdict;
     char property[64]; /* The first one that failed, or "". */
     struct check *check;
-    struct buf output;   /* Every line that the programs wrote to stdout, with its time and node. */
+    struct buf output;   /* If requested: every line of stdout, with its time and node. */
     struct buf faults;   /* The faults that were played, one per line. */
     struct buf fatal;    /* Why the program could not continue; empty if it could. */
     char refusal[600];   /* Why the test could not start; "" if it could. */
@@ -22,6 +22,7 @@ struct try_case_wish {
     const char *recording; /* A path, or NULL. */
     bool explain;          /* Trace failures back to their causes. */
     uint64_t give_up_ns;   /* By now_awake(), or 0. A test that is cut short is inconclusive. */
+    bool output;           /* Keep what the programs write to stdout. */
 };
 
 void try_case_run(struct try_case *c, const struct try_options *o, struct sim_programs *programs,

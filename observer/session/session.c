@@ -269,7 +269,8 @@ static bool make_timeline(struct session *s, char *why, size_t why_size)
     if (s->options.replay)
         return open_timeline(s, why, why_size);
     struct timeline_options options = {.recording =
-                                           s->files.recording[0] ? s->files.recording : NULL};
+                                           s->files.recording[0] ? s->files.recording : NULL,
+                                       .unwatched = !s->viewers.loop};
     orrery__run_info__init(&options.info);
     options.info.name = s->name;
     options.info.protocol = s->protocol;

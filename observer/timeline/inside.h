@@ -24,6 +24,7 @@ struct timeline {
     struct lives lives;
     struct schema *schema;
     struct pyramid *pyramid;
+    bool uncounted;        /* The pyramid stays empty, and a tile is counted on request. */
     uint32_t pyramid_from; /* Of an opened recording: finer levels are read when asked for: */
     uint32_t pyramid_read; /* a bit for each that was. */
     struct landmarks landmarks;

@@ -164,7 +164,7 @@ static void count_again(struct timeline *t, struct pyramid *p, uint64_t from_ns,
 
 bool timeline_tile(struct timeline *t, uint32_t level, uint64_t tile, struct pyramid_cells *cells)
 {
-    if (pyramid_tile(t->pyramid, level, tile, cells))
+    if (!t->uncounted && pyramid_tile(t->pyramid, level, tile, cells))
         return true;
     if (level >= PYRAMID_LEVELS)
         return false;

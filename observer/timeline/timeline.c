@@ -53,6 +53,7 @@ struct timeline *timeline_new(const struct timeline_options *options, char *why,
     Orrery__RunInfo info = options->info;
     info.base = (ProtobufCMessage){.descriptor = &orrery__run_info__descriptor};
     t->info = info_copy(&info);
+    t->uncounted = options->unwatched && !options->recording; /* A recording stores the tiles. */
     if (options->recording) {
         struct recorder_options recording = {
             .path = options->recording,
@@ -272,7 +273,8 @@ static void leave(void *ctx, struct stream *stream, const struct event_head *hea
     e.event = recent_add(&t->recent, &e);
     e.head.payload.base = e.event.base + payload_at;
     stream_note(stream, head->seq, e.ordinal, t->recent.oldest);
-    count(t, &e);
+    if (!t->uncounted)
+        count(t, &e);
     landmarks_note(&t->landmarks, t, &e);
     if (t->recorder)
         recorder_entry(t->recorder, &e);

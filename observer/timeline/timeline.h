@@ -54,6 +54,7 @@ struct timeline_options {
     size_t window_bytes;      /* 0: as is usual. Older entries are read back from the recording. */
     const char *recording;    /* A path, or NULL: nothing is recorded. */
     uint64_t recording_bytes; /* Cap; 0: 4 GiB. At the cap recording stops and says so. */
+    bool unwatched;           /* No viewer will ask for tiles, so they are not prepared. */
     Orrery__RunInfo info;
 };
 

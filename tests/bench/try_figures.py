@@ -3,6 +3,7 @@
 import json
 import os
 import re
+import shutil
 import statistics
 import subprocess
 import sys
@@ -83,16 +84,19 @@ def flooding(broadcast: str) -> None:
         figure(f"flooding, {topology}: median stable latency", result["stable_latency_ms"]["median"], "ms")
 
 
-def seeds(broadcast: str) -> None:
+def seeds(broadcast: str, folder: str) -> None:
+    # The copies let Python cache the library's bytecode, as it does in a learner's folder.
+    for name in ("broadcast.py", "orrery.py"):
+        shutil.copy(PROGRAMS / name, folder)
     for language, aim, program in (
         ("C", 1000, [broadcast]),
-        ("Python", 100, [sys.executable, "-B", str(PROGRAMS / "broadcast.py")]),
+        ("Python", 100, [sys.executable, f"{folder}/broadcast.py"]),
         ("Node", 100, ["node", str(PROGRAMS / "broadcast.js")]),
     ):
         count = aim // 4
         progress(f"{count} simulated seeds of the {language} program")
         began = time.monotonic()
-        orrery_try(f"broadcast --nodes 5 --seeds {count}", *program)
+        orrery_try(f"broadcast --nodes 5 --for 12s --seeds {count}", *program)  # About 2,000 steps each.
         rate = count * 60 / (time.monotonic() - began)
         figure(f"simulated seeds, {language}", rate, "per minute", f">= {aim}", rate >= aim)
 
@@ -106,7 +110,7 @@ def main() -> None:
         throughput()
         latency()
         flooding(broadcast)
-        seeds(broadcast)
+        seeds(broadcast, folder)
 
 
 main()
