@@ -44,7 +44,8 @@ const char *cli_invocation(void);
 const char *cli_clean(const char *text);
 /* False, with errno set, if it cannot be written; no partial file is left. */
 bool cli_write_file(const char *path, struct bytes contents);
-bool cli_flush(void); /* False when nobody reads our output any more. */
+const char *cli_notebook_path(void); /* "" if there is no state folder. */
+bool cli_flush(void);                /* False when nobody reads our output any more. */
 
 /* help.c */
 void help_all(void);
@@ -97,7 +98,8 @@ int link_main(const struct cli_command *c, int argc, char **argv); /* orrery ope
 int export_main(const struct cli_command *c, int argc, char **argv);
 int gallery_main(const struct cli_command *c, int argc, char **argv);
 int notebook_main(const struct cli_command *c, int argc, char **argv);
-extern const struct opt new_opts[];
+extern const struct opt new_opts[], assignments_opts[];
+int assignments_main(const struct cli_command *c, int argc, char **argv);
 int new_main(const struct cli_command *c, int argc, char **argv);
 int sim_main(const struct cli_command *c, int argc, char **argv);
 int check_main(const struct cli_command *c, int argc, char **argv);

@@ -26,6 +26,8 @@ static const char *names_of(const char *command)
     if (strcmp(command, "sandbox") == 0 || strcmp(command, "sim") == 0)
         return "help sandbox 2>/dev/null | "
                "sed -nE \"1,/^Protocols:/d; s/^ +([a-z][a-z0-9-]*) .*/\\1/p\"";
+    if (strcmp(command, "assignments") == 0 || strcmp(command, "new") == 0)
+        return "assignments 2>/dev/null | sed -nE \"s/^([a-z][a-z0-9-]*) .*/\\1/p\"";
     if (strcmp(command, "try") == 0)
         return "help try 2>/dev/null | "
                "sed -nE \"1,/^Workloads/d; /^Examples/q; s/^ +([a-z0-9-]+) .*/\\1/p\"";

@@ -210,7 +210,7 @@ int grade_main(const struct cli_command *c, int argc, char **argv)
     if (!labs_open(&labs, why, sizeof why))
         return cli_fail(EXIT_BAD_USAGE, "%s", why);
     Orrery__Assignment *assignment =
-        given.assignment ? assignment_read(&labs, given.assignment) : tasks_started(&labs, &files);
+        given.assignment ? homework_read(&labs, given.assignment) : tasks_started(&labs, &files);
     if (!assignment)
         return EXIT_BAD_USAGE;
     struct grades g = {.assignment = assignment, .rows = must_alloc(files.n, sizeof(void *))};

@@ -2,7 +2,7 @@
 #ifndef ORRERY_CLI_GRADE_H
 #define ORRERY_CLI_GRADE_H
 
-#include "cli/assignment.h"
+#include "cli/homework.h"
 
 struct grades {
     const Orrery__Assignment *assignment;

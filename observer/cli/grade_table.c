@@ -80,7 +80,7 @@ void grades_csv(const struct grades *g, struct buf *into)
     /* Without a byte order mark, spreadsheets garble accented names. */
     buf_printf(into, "%sstudent,file", is_all_ascii(g) ? "" : "\xef\xbb\xbf");
     for (size_t i = 0; i < a->n_items; i++)
-        buf_printf(into, ",%s%s", assignment_item_name(a->items[i]),
+        buf_printf(into, ",%s%s", homework_item_name(a->items[i]),
                    *a->items[i]->task ? "" : " (self-reported)");
     buf_printf(into, ",total,hints (self-reported),notes\n");
     for (size_t k = 0; k < g->n; k++) {
@@ -159,7 +159,7 @@ void grades_page(const struct grades *g, const char *site, struct buf *into)
                "<th>Total<small>of %u</small><th>Notes",
                possible_points(a));
     for (size_t i = 0; i < a->n_items; i++)
-        buf_printf(into, "<th>%s<small>of %u</small>", assignment_item_name(a->items[i]),
+        buf_printf(into, "<th>%s<small>of %u</small>", homework_item_name(a->items[i]),
                    a->items[i]->points);
     buf_printf(into, "\n");
     for (size_t k = 0; k < g->n; k++)

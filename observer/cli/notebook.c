@@ -5,6 +5,7 @@
 #include "cli/export_html.h"
 
 #include "base/must.h"
+#include "course/results.h"
 #include "storage/notebook.h"
 #include "storage/recordings.h"
 #include "web/single.h"
@@ -33,6 +34,16 @@ const struct opt notebook_opts[] = {
     {"--add", OPT_TEXT, &given.add, "FILE", "Merge a file created with --save into your notebook"},
     {NULL, 0, NULL, NULL, NULL}};
 
+const char *cli_notebook_path(void)
+{
+    static char path[PATH_ROOM + 16];
+    struct paths paths;
+    char why[300];
+    if (paths_make(&paths, why, sizeof why))
+        (void)snprintf(path, sizeof path, "%s/notebook", paths.state);
+    return path;
+}
+
 static size_t size_of(const Orrery__Notebook *book)
 {
     return book->n_entries + book->n_attempts;
@@ -44,7 +55,8 @@ static const char *contents_of(const Orrery__Notebook *book)
     static char text[80];
     int n = snprintf(text, sizeof text, "%zu predictions", book->n_entries);
     if (book->n_attempts)
-        (void)snprintf(text + n, sizeof text - (size_t)n, " and your work on tasks");
+        (void)snprintf(text + n, sizeof text - (size_t)n,
+                       " and your work on tasks and assignments");
     return text;
 }
 
@@ -52,7 +64,9 @@ static int print(const Orrery__Notebook *book)
 {
     for (size_t i = 0; i < book->n_attempts; i++) {
         const Orrery__NotebookEntry *e = book->attempts[i];
-        if (e->attempt->passed)
+        if (results_is_entry(e) && e == results_best(book, e->lab))
+            printf("%s (%s): %s\n", cli_clean(e->lab), cli_clean(e->ask), cli_clean(e->measured));
+        else if (!results_is_entry(e) && e->attempt->passed)
             printf("solved %s with %u hint%s: %s\n", cli_clean(e->lab), e->attempt->hints,
                    e->attempt->hints == 1 ? "" : "s", cli_clean(e->ask));
     }
@@ -213,7 +227,7 @@ int notebook_main(const struct cli_command *c, int argc, char **argv)
 {
     struct opt_words words;
     struct paths paths;
-    char why[600], path[PATH_ROOM + 16];
+    char why[600];
     if (!options_parse(notebook_opts, argc, argv, 0, &words, why, sizeof why))
         return cli_bad_usage(c, why);
     if (!given.out && (given.name || given.recording))
@@ -222,7 +236,7 @@ int notebook_main(const struct cli_command *c, int argc, char **argv)
         return cli_bad_usage(c, "use only one of --export, --save and --add");
     if (!paths_make(&paths, why, sizeof why))
         return cli_fail(EXIT_BAD_USAGE, "%s", why);
-    snprintf(path, sizeof path, "%s/notebook", paths.state);
+    const char *path = cli_notebook_path();
     if (given.add)
         return add(path);
     Orrery__Notebook *book = notebook_read(path);

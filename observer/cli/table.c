@@ -66,25 +66,38 @@ static const struct cli_command commands[] = {
      sandbox_opts, sandbox_main, true,
      "PROTOCOL can also be the name of a lab. 'orrery sandbox PROTOCOL --help' lists the "
      "protocol's settings and commands, along with the bugs that you can inject."},
-    {"new", "Writing your own node", "WORKLOAD [--language LANGUAGE] [FOLDER]",
-     "Create a starter program for writing your own node",
+    {"assignments", "Writing your own node", "[NAME] [--json]",
+     "List the programming assignments, or print the statement of one",
+     "assignments\n"
+     "assignments id-generator\n"
+     "assignments ./my-assignment --json",
+     assignments_opts, assignments_main, false,
+     "NAME is an assignment, a series of stages such as raft, or the path of a folder that "
+     "contains assignment.yaml. Errors in that file are reported with their line numbers."},
+    {"new", "Writing your own node", "NAME [--language LANGUAGE] [FOLDER]",
+     "Create a starter program for an assignment or a workload",
+     "new id-generator\n"
      "new broadcast\n"
      "new echo --language go my-echo",
      new_opts, new_main, false,
-     "WORKLOAD is echo, unique-ids, broadcast, g-set, g-counter, pn-counter, lin-kv, kafka, "
-     "txn-list-append, or txn-rw-register. FOLDER defaults to the workload's name. Existing files "
-     "are never overwritten."},
-    {"try", "Writing your own node", "WORKLOAD [FLAGS] -- COMMAND...",
+     "NAME is an assignment (see 'orrery assignments'), the path of an assignment, or a workload: "
+     "echo, unique-ids, broadcast, g-set, g-counter, pn-counter, lin-kv, kafka, txn-list-append, "
+     "or txn-rw-register. FOLDER defaults to that name. Existing files are never overwritten."},
+    {"try", "Writing your own node", "NAME [FLAGS] -- COMMAND...",
      "Run your own program on every node of a cluster, inject faults, and check the result",
      "try broadcast -- python3 node.py\n"
      "try broadcast --nodes 3 --faults partition,loss --headless -- ./node\n"
+     "try id-generator -- python3 node.py\n"
      "try 3d -- node broadcast.js\n"
      "try broadcast --seeds 500 -- python3 node.py",
      try_opts, try_main, false,
      "Each node runs COMMAND, which exchanges JSON messages on standard input and output, as in "
-     "Maelstrom. WORKLOAD is the name of a workload, such as broadcast, or a Gossip Glomers "
-     "challenge, such as "
-     "3c. The program runs with your permissions and without a sandbox. The exit code is 0 if the "
+     "Maelstrom. NAME is a workload such as broadcast, a Gossip Glomers challenge such as 3c, an "
+     "assignment such as id-generator, or the path of an assignment. An assignment runs each of "
+     "its "
+     "scenarios in the simulator with many seeds. It counts as passed only if no flag changes or "
+     "shortens its tests. The program runs with your permissions and without a sandbox. The exit "
+     "code is 0 if the "
      "test passes, 1 if it fails, and 3 if it is inconclusive."},
     {"maelstrom", "Writing your own node", "test --bin FILE [FLAGS] | serve",
      "Test your own program using a Maelstrom-compatible command line",

@@ -2,8 +2,8 @@
 #include "cli/task.h"
 
 #include "base/must.h"
-#include "cli/assignment.h"
 #include "cli/cli.h"
+#include "cli/homework.h"
 #include "cli/page.h"
 #include "cli/task_text.h"
 #include "lab/chapter.h"
@@ -58,16 +58,6 @@ const struct opt task_opts[] = {
 
 /* --- finding tasks --- */
 
-static const char *notebook_path(void)
-{
-    static char path[PATH_ROOM + 16];
-    struct paths paths;
-    char why[300];
-    if (paths_make(&paths, why, sizeof why))
-        (void)snprintf(path, sizeof path, "%s/notebook", paths.state);
-    return path;
-}
-
 static void keep_only(Orrery__Labs *found, const char *const *names, size_t n)
 {
     size_t kept = 0;
@@ -87,7 +77,7 @@ Orrery__Labs *tasks_find(const struct labs *labs, const char *which)
 {
     char lab[LAB_NAME_MAX] = "";
     const char *task = which ? chapter_split(which, lab) : NULL;
-    Orrery__Notebook *notebook = notebook_read(notebook_path());
+    Orrery__Notebook *notebook = notebook_read(cli_notebook_path());
     Orrery__Labs *found = must_alloc(1, sizeof *found);
     orrery__labs__init(found);
     for (size_t i = 0; i < labs->n; i++)
@@ -166,13 +156,13 @@ static bool apply_assignment(const struct labs *labs, Orrery__Labs *found)
 {
     const char *names[LAB_LIST_MAX];
     struct buf link = {0};
-    Orrery__Assignment *a = assignment_read(labs, given.assignment);
+    Orrery__Assignment *a = homework_read(labs, given.assignment);
     if (!a)
         return false;
     for (size_t i = 0; i < a->n_items; i++)
         names[i] = a->items[i]->task;
     keep_only(found, names, a->n_items);
-    assignment_link(a, given.site, &link);
+    homework_link(a, given.site, &link);
     if (!given.json)
         printf("%s\n%.*s\n\n", *a->title ? cli_clean(a->title) : "Assignment", (int)link.len,
                (const char *)link.base);
@@ -303,7 +293,7 @@ static int start(const struct labs *labs, const char *name)
     struct task_learner learner;
     struct lab_file file;
     char why[1600];
-    task_learner_read(&learner, notebook_path(), name, given.student);
+    task_learner_read(&learner, cli_notebook_path(), name, given.student);
     const struct task_wish wish = {.student = learner.student,
                                    .variant = (uint32_t)given.variant,
                                    .settings = given.settings.items,

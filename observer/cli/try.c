@@ -1,4 +1,5 @@
 /* orrery try WORKLOAD -- COMMAND: tests the user's own program as the nodes of a cluster. */
+#include "cli/assignments.h"
 #include "cli/cli.h"
 #include "cli/page.h"
 #include "cli/try_assignment.h"
@@ -7,7 +8,6 @@
 #include "cli/try_seeds.h"
 #include "course/try_options.h"
 
-#include "base/listed.h"
 #include "base/must.h"
 #include "cluster/units.h"
 #include "timeline/text.h"
@@ -28,7 +28,7 @@ static struct {
     uint64_t key_count, max_txn_length, max_writes_per_key;
     struct opt_list settings;
     uint64_t seed, seeds, jobs, port;
-    const char *record, *only_faults, *scenario;
+    const char *record, *only_faults, *scenario, *student;
     bool from_zero, lenient, sim, real, no_shrink, no_record, headless, json, log_stderr, no_open;
 } given = {.duration = NAN,
            .recovery = NAN,
@@ -46,6 +46,8 @@ static struct {
 
 const struct opt try_opts[] = {
     {"--scenario", OPT_TEXT, &given.scenario, "NAME", "Run only this scenario of an assignment"},
+    {"--student", OPT_TEXT, &given.student, "NAME",
+     "Your name or ID, which is saved in the notebook with an assignment's result"},
     {"--real", OPT_FLAG, &given.real, NULL,
      "Run on real processes, which is the default except for assignments"},
     {"--nodes", OPT_TEXT, &given.nodes, "N",
@@ -133,6 +135,7 @@ void try_print_workloads(void)
                    (int)faults.len, (const char *)faults.base);
         buf_free(&faults);
     }
+    assignments_print_names();
 }
 
 static void take_text(const char **into, const char *text)
@@ -200,8 +203,8 @@ static const char *contradiction(const struct try_options *o)
         return "--seeds must be at least 1";
     if (given.real && o->simulated)
         return "--real cannot be used with --sim or --seeds";
-    if (given.scenario && !o->assignment)
-        return "only assignments have scenarios, so leave out --scenario";
+    if ((given.scenario || given.student) && !o->assignment)
+        return "--scenario and --student work only with an assignment";
     if (given.settings.n > TRY_SETTINGS_MAX / 2)
         return "--set is given too many times";
     if (o->record && o->no_record)
@@ -308,14 +311,17 @@ static int try_workload(const struct cli_command *c, struct try_options *o)
 /* This lists the flags that leave the tests as they are, so that a new flag is safe by default. */
 static const char *first_changing_flag(int argc, char **argv)
 {
-    static const char harmless[] = "--seeds,--jobs,--no-shrink,--record,--no-record,--log-stderr,"
-                                   "--headless,--no-open,--port,--json";
-    for (int i = 1; i < argc; i++)
-        for (const struct opt *opt = try_opts; opt->flag; opt++) {
-            struct bytes flag = bytes_of(argv[i], strcspn(argv[i], "="));
-            if (bytes_equal(flag, bytes_str(opt->flag)) && !listed(harmless, opt->flag))
-                return opt->flag;
-        }
+    static const char *const harmless[] = {
+        "--seeds",    "--jobs",    "--no-shrink", "--record", "--no-record", "--log-stderr",
+        "--headless", "--no-open", "--port",      "--json",   "--student"};
+    for (int i = 1; i < argc; i++) {
+        const struct bytes flag = bytes_of(argv[i], strcspn(argv[i], "="));
+        bool changes = argv[i][0] == '-';
+        for (size_t k = 0; changes && k < sizeof harmless / sizeof *harmless; k++)
+            changes = !bytes_equal(flag, bytes_str(harmless[k]));
+        if (changes)
+            return argv[i];
+    }
     return NULL;
 }
 
@@ -386,8 +392,10 @@ int try_main(const struct cli_command *c, int argc, char **argv)
     if (!try_options_init(&workload, name, why, sizeof why)) {
         if (!assignments_open(&stages, name))
             return EXIT_BAD_USAGE;
-        if (stages.n == 0)
+        if (stages.n == 0) {
+            assignments_unknown(name, true, why, sizeof why);
             return cli_bad_usage(c, why);
+        }
     }
     if (words.n > 1 || end + 1 >= argc) {
         (void)snprintf(why, sizeof why,
@@ -396,7 +404,8 @@ int try_main(const struct cli_command *c, int argc, char **argv)
                        name);
         code = cli_bad_usage(c, why);
     } else if (stages.n > 0) {
-        struct try_plan plan = {.changed_by = first_changing_flag(end, argv)};
+        struct try_plan plan = {.changed_by = first_changing_flag(end, argv),
+                                .student = given.student};
         code = try_stages(c, &plan, &stages, program);
     } else {
         workload.program = program;

@@ -9,10 +9,8 @@ struct try_plan {
     size_t n;
     /* The first flag that makes these tests differ from the assignment's, or NULL. */
     const char *changed_by;
+    const char *student; /* NULL: the name that the notebook already has. */
 };
-
-/* Like assignments_find(), but prints the errors. */
-bool assignments_open(struct assignments *list, const char *word);
 
 /* Stops at the first test that does not pass, and returns the exit code. */
 int try_assignment_main(const struct try_plan *plan);

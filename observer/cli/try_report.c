@@ -113,6 +113,15 @@ static void print_explanation(const char *text)
     }
 }
 
+/* One failed request can violate several properties. */
+static bool explained_earlier(const struct report *r, uint32_t i)
+{
+    for (uint32_t k = 0; k < i; k++)
+        if (strcmp(r->properties[k].explanation, r->properties[i].explanation) == 0)
+            return true;
+    return false;
+}
+
 void try_report_print(const struct check *c)
 {
     const struct report *r = check_report(c);
@@ -120,7 +129,7 @@ void try_report_print(const struct check *c)
         print_statistics(r);
     print_verdicts(c, r);
     for (uint32_t i = 0; r && i < r->n_properties; i++)
-        if (*r->properties[i].explanation)
+        if (*r->properties[i].explanation && !explained_earlier(r, i))
             print_explanation(r->properties[i].explanation);
 }
 

@@ -1,6 +1,8 @@
 /* Reads assignment.yaml and turns each scenario into the options of a test. */
 #include "course/assignment.h"
 
+#include "base/crc32c.h"
+#include "base/listed.h"
 #include "base/must.h"
 #include "cluster/units.h"
 #include "lab/message.h"
@@ -181,6 +183,37 @@ static void add_test(struct assignment *a, struct lab_file *f, size_t i)
     test->simulated = true;
 }
 
+static void take_services(struct assignment *a, struct lab_file *f)
+{
+    static const char known[] = "lin-kv,seq-kv,lww-kv,lin-tso,disk";
+    (void)snprintf(a->services, sizeof a->services, "%s", a->file->n_services ? "" : "none");
+    for (size_t i = 0; i < a->file->n_services; i++) {
+        const char *service = a->file->services[i];
+        size_t used = strlen(a->services);
+        if (strchr(service, ',') || !listed(known, service))
+            lab_fault(f, service,
+                      "there is no service '%.40s': choose from lin-kv, seq-kv, lww-kv and lin-tso",
+                      service);
+        else if (used == 0 || !listed(a->services, service))
+            (void)snprintf(a->services + used, sizeof a->services - used, "%s%s", used ? "," : "",
+                           service);
+    }
+}
+
+/* The checksum covers only what decides whether a program passes, so a teacher can fix a title. */
+static void make_id(struct assignment *a)
+{
+    struct buf packed = {0};
+    buf_printf(&packed, "%s %s", a->file->workload, a->services);
+    for (size_t i = 0; i < a->file->n_scenarios; i++) {
+        Orrery__Scenario s = *a->file->scenarios[i];
+        s.summary = NULL;
+        orrery__scenario__pack(&s, buf_extend(&packed, orrery__scenario__get_packed_size(&s)));
+    }
+    (void)snprintf(a->id, sizeof a->id, "%s@%08x", a->name, crc32c(0, packed.base, packed.len));
+    buf_free(&packed);
+}
+
 static void interpret(struct assignment *a, struct lab_file *f)
 {
     Orrery__ProgrammingAssignment *file = a->file;
@@ -194,11 +227,13 @@ static void interpret(struct assignment *a, struct lab_file *f)
     check_name(f, "explainer", file->explainer);
     check_name(f, "starter", file->starter);
     take_seeds(f, &file->seeds, DEFAULT_SEEDS);
+    take_services(a, f);
     a->tests = must_alloc(file->n_scenarios, sizeof *a->tests);
     for (size_t i = 0; i < file->n_scenarios; i++)
         add_test(a, f, i);
     if (!*file->starter)
         message_set_text(&file->starter, file->workload);
+    make_id(a);
 }
 
 /* Several scenarios may object to the same key of the assignment. */

@@ -12,6 +12,10 @@ enum { ASSIGNMENT_SEEDS_MAX = 1000000, ASSIGNMENT_SETTINGS_MAX = 16 };
 
 struct assignment {
     char name[LAB_NAME_MAX];
+    /* What results are filed under: the name of a built-in assignment, or else NAME@CHECKSUM. A
+     * pass of an easier copy therefore never counts for the original. */
+    char id[LAB_NAME_MAX + 9];
+    char services[40];                   /* The allowed ones, separated by commas, or "none". */
     char folder[LAB_PATH_MAX];           /* "" unless it was loaded from a file. */
     char path[LAB_PATH_MAX];             /* As the user gave it; "" if the name is enough. */
     Orrery__ProgrammingAssignment *file; /* `starter` and all `seeds` are filled in. */

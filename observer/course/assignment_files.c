@@ -116,6 +116,7 @@ static void add_built_in(void *ctx, const char *name)
         lab_name_ok(name) && file_is_there(path) ? assignment_load(path, s->errors) : NULL;
     if (a) {
         a->path[0] = 0;
+        memcpy(a->id, a->name, sizeof a->name);
         add(s->list, a);
     }
 }

@@ -122,12 +122,45 @@ void notice_put_text(struct bytes text, struct buf *into)
     }
 }
 
+/* The sentences for the fault commands that have the form "VERB NODES --FLAG VALUE". */
+static const struct {
+    const char *flag, *before, *after, *end;
+} settings[] = {
+    {"--loss ", "drop ", " of the messages between nodes", "stop dropping messages"},
+    {"--duplicate ", "duplicate ", " of the messages between nodes", "stop duplicating messages"},
+    {"--jitter ", "reorder messages with a jitter of ", "", "stop reordering messages"},
+    {"--slow ", "delay each disk sync by ", "", "restore the disk's speed"},
+    {"--skew ", "shift the wall clock by ", "", "correct the wall clock"},
+};
+
+static bool put_setting(const char *command, struct buf *into)
+{
+    const char *nodes = strchr(command, ' '), *flag = strstr(command, " --");
+    for (size_t i = 0; flag && i < sizeof settings / sizeof *settings; i++) {
+        if (strncmp(flag + 1, settings[i].flag, strlen(settings[i].flag)) != 0)
+            continue;
+        const char *value = flag + 1 + strlen(settings[i].flag);
+        size_t digits = strspn(value, "-0123456789");
+        if (is(value, "0"))
+            buf_printf(into, "%s", settings[i].end);
+        else
+            buf_printf(into, "%s%.*s%s%s%s", settings[i].before, (int)digits, value,
+                       value[digits] == '%' ? "" : " ", value + digits, settings[i].after);
+        if (strncmp(command, "link all all ", 13) != 0)
+            buf_printf(into, " on%.*s", (int)(flag - nodes), nodes);
+        return true;
+    }
+    return false;
+}
+
 void notice_put_fault(const char *command, struct buf *into)
 {
     if (strncmp(command, "cut ", 4) == 0)
         buf_printf(into, "partition %s", command + 4);
-    else if (strcmp(command, "link all all --no-cut") == 0)
+    else if (strncmp(command, "power ", 6) == 0)
+        buf_printf(into, "cut the power to %s", command + 6);
+    else if (is(command, "link all all --no-cut"))
         buf_printf(into, "heal the partition");
-    else
+    else if (!put_setting(command, into))
         buf_printf(into, "%s", command);
 }

@@ -84,6 +84,8 @@ void try_groups_make(struct try_groups *g, const struct try_options *o)
                                               .peers = (1U << TRY_GROUPS) - 1};
         if (*try_names(o))
             set(g, i, "names=%s", try_names(o));
+        if (i == TRY_GROUP_NODES && o->assignment)
+            set(g, i, "services=%s", o->assignment->services);
         if (i == TRY_GROUP_CLIENTS || !o->latency)
             continue;
         set(g, i, "latency_ms=%" PRIu64, in_ms(o->latency));

@@ -11,7 +11,7 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 STARTERS = HERE.parents[1] / "starters"
-WORKLOADS = re.findall(r"^= (\S+)", (STARTERS / "workloads.txt").read_text(), re.M)
+WORKLOADS = "echo unique-ids broadcast g-set g-counter pn-counter lin-kv kafka txn-list-append txn-rw-register".split()
 SUFFIXES = {"python": ".py", "javascript": ".js", "c": ".c", "go": ".go"}
 orrery, part = sys.argv[1:]
 failures = []
@@ -76,7 +76,7 @@ def check_new():
     starter.rename(library)
     expect("new refuses to overwrite a library", [orrery, "new", "g-set"], 2, "orrery.py already exists")
     assert library.read_text() == "my work" and not starter.exists()
-    expect("new lists the workloads", [orrery, "new", "ech"], 2, ", ".join(WORKLOADS))
+    expect("new suggests a workload", [orrery, "new", "ech"], 2, "did you mean echo")
     expect("new lists the languages", [orrery, "new", "echo", "--language", "cobol"], 2, "'cobol'.*python")
 
 

@@ -76,7 +76,7 @@ with tempfile.TemporaryDirectory() as scratch:
         misbehaves("crash", 1, "the last words")
         misbehaves("clock", 3, "not deterministic.*first run: .*second run: ")
         misbehaves("storm", 1, "message\\s+storm")
-        misbehaves("wall", 1, "clock n1 --skew", ("--seeds", "3", "--faults", "clock"))
+        misbehaves("wall", 1, "shift the wall clock by", ("--seeds", "3", "--faults", "clock"))
         expect("a wrong greeting is refused", [*ECHO, "--seeds", "3", "--", "echo", "hello"], 2, "without --seeds")
     else:
         misbehaves("loop", 1, "endless\\s+loop", ("--sim", "--headless"))

@@ -30,7 +30,7 @@ NO_SCHEMA = {"base", "modules", "codec", "seal"}
 # Of node's code the observer knows base; the simulator also core and the stores, the agent how to
 # seal; the modules of ml are step functions, and know core's interface.
 NODE_IN_OBSERVER = {"sim": {"base", "core", "store"}, "agent": {"base", "seal"}, "ml": {"base", "core"},
-                    "check": {"base", "codec"}, "tab": {"base", "codec"}}
+                    "check": {"base", "codec"}, "course": {"base", "codec"}, "tab": {"base", "codec"}}
 # Patterns mean the same to a node's breakpoints and to who looks at the timeline; and one reads the answers to what he
 # asked a node.
 OBSERVER_DOORS = {("observer/viewers/filter.c", "core/pattern.h"), ("observer/timeline/why_reasons.c", "core/pattern.h"),
@@ -45,7 +45,7 @@ UV_ALLOWED = re.compile(
     r"^(node/(runtime/|main\.c$)|observer/((agent|cluster|io|cli|web)/|main\.c$|timeline/record))")
 # A run and its lab reach event loop, threads, files and sockets by the rooms io and storage alone, so that they can live
 # where there are other ones.
-WITHOUT_SYSTEM = re.compile(r"^observer/(viewers|session|runs|lab)/")
+WITHOUT_SYSTEM = re.compile(r"^observer/(viewers|session|runs|lab|course)/")
 SYSTEM = re.compile(r"^(uv|pthread|threads|dirent|fcntl|unistd|poll|sys/\w+)\.h$")
 
 # What protocols, modules and codecs may ask of others: no clock, no random, no socket, no heap.

@@ -38,6 +38,38 @@ void echo_judge(struct run *r)
 
 /* --- unique IDs --- */
 
+/* The last event from `from` to `to` that changed this node's wall clock, or 0. */
+static uint64_t find_clock_jump(struct timeline *t, uint32_t node, uint64_t from, uint64_t to)
+{
+    uint64_t found = 0;
+    struct entry e;
+    for (uint64_t i = from; i < to && timeline_get(t, i, &e); i++) {
+        if (e.head.body != ORRERY__EVENT__BODY_OPERATOR)
+            continue;
+        Orrery__Operator *m =
+            orrery__operator__unpack(NULL, e.head.payload.len, e.head.payload.base);
+        bool clock = m && m->command && m->command->verb_case == ORRERY__COMMAND__VERB_CLOCK;
+        for (size_t k = 0; clock && k < m->n_nodes; k++)
+            found = m->nodes[k] == node ? i : found;
+        orrery__operator__free_unpacked(m, NULL);
+    }
+    return found;
+}
+
+/* The property's first two events are the replies that have the same ID. */
+static void trace_clock(struct run *r, struct property *p, struct timeline *t)
+{
+    struct entry e;
+    uint64_t jump = find_clock_jump(t, p->subject->node, p->events[0], p->subject->complete_event);
+    if (!jump || !timeline_get(t, jump, &e))
+        return;
+    property_say(p,
+                 "The wall clock of %s jumped at %s. If the ID contains the time, a clock that is "
+                 "set back produces the same IDs again.",
+                 phrase_node(r, p->subject->node).text, phrase_time(e.head.mono_ns).text);
+    property_show(p, jump);
+}
+
 static void explain_duplicate(struct run *r, struct property *p, const struct call *a,
                               const struct call *b)
 {
@@ -65,6 +97,8 @@ static void explain_duplicate(struct run *r, struct property *p, const struct ca
                      "%s did not restart in between, so a single process produced the ID twice. "
                      "A coarse clock or a race on a counter can cause this.",
                      first.text);
+    if (a->node == b->node)
+        property_trace(p, trace_clock, b);
 }
 
 static void list_duplicates(struct run *r, const struct words *ids, const uint32_t *times)

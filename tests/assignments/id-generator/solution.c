@@ -23,16 +23,27 @@ static void handle_init(const struct message *request)
     disk_load(loaded, message_copy(request));
 }
 
-static void handle_generate(const struct message *request)
+/* Like a Snowflake ID, this is unique only if the clock never goes back. */
+static void reply_with_time(const struct message *request)
 {
     static long long last_ms;
-    last_ms = node_wall() > last_ms ? node_wall() : last_ms + 1;
+    counter = node_wall() == last_ms ? counter + 1 : 0;
+    last_ms = node_wall();
+    node_reply(request, "{\"id\":\"%s-%lld-%d\"}", node.id, last_ms, counter);
+}
+
+static void handle_generate(const struct message *request)
+{
     if (mistake("counter"))
         node_reply(request, "{\"id\":%d}", counter++);
     else if (mistake("name-and-counter"))
         node_reply(request, "{\"id\":\"%s-%d\"}", node.id, counter++);
     else if (mistake("name-and-clock"))
-        node_reply(request, "{\"id\":\"%s-%lld\"}", node.id, last_ms);
+        reply_with_time(request);
+    else if (mistake("service"))
+        node_timestamp(started, message_copy(request));
+    else if (mistake("random"))
+        node_reply(request, "{\"id\":\"%.0f\"}", node_random() * 1e15);
     else
         node_reply(request, "{\"id\":\"%s-%d-%d\"}", node.id, incarnation, counter++);
 }

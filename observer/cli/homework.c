@@ -1,4 +1,4 @@
-#include "cli/assignment.h"
+#include "cli/homework.h"
 
 #include "cli/cli.h"
 #include "lab/chapter.h"
@@ -10,7 +10,7 @@
 
 enum { POINTS_MAX = 1000 };
 
-const char *assignment_item_name(const Orrery__AssignmentItem *item)
+const char *homework_item_name(const Orrery__AssignmentItem *item)
 {
     return *item->task ? item->task : item->walkthrough;
 }
@@ -27,7 +27,7 @@ static void check_item(struct lab_file *f, const struct labs *labs, const Orrery
                        size_t i)
 {
     Orrery__AssignmentItem *item = a->items[i];
-    const char *name = assignment_item_name(item);
+    const char *name = homework_item_name(item);
     if (!*item->task == !*item->walkthrough)
         lab_fault(f, item, "an item needs either task or walkthrough, but not both");
     else if (*item->task && !is_task(labs, name))
@@ -35,7 +35,7 @@ static void check_item(struct lab_file *f, const struct labs *labs, const Orrery
     else if (*item->walkthrough && !labs_find(labs, name))
         lab_fault(f, name, "there is no lab '%.80s'; 'orrery labs' lists them", name);
     for (size_t k = 0; k < i; k++)
-        if (*name && strcmp(assignment_item_name(a->items[k]), name) == 0)
+        if (*name && strcmp(homework_item_name(a->items[k]), name) == 0)
             lab_fault(f, name, "%.80s is listed twice", name);
     if (!lab_said(f, &item->points))
         item->points = 1;
@@ -43,7 +43,7 @@ static void check_item(struct lab_file *f, const struct labs *labs, const Orrery
         lab_fault(f, &item->points, "points is %u: the limit is %d", item->points, POINTS_MAX);
 }
 
-Orrery__Assignment *assignment_read(const struct labs *labs, const char *path)
+Orrery__Assignment *homework_read(const struct labs *labs, const char *path)
 {
     struct buf text = {0};
     struct lab_file file;
@@ -69,7 +69,7 @@ Orrery__Assignment *assignment_read(const struct labs *labs, const char *path)
     return a;
 }
 
-void assignment_link(const Orrery__Assignment *assignment, const char *site, struct buf *into)
+void homework_link(const Orrery__Assignment *assignment, const char *site, struct buf *into)
 {
     buf_printf(into, "%.*s#/exercises?title=", (int)strcspn(site, "#"), site);
     for (const unsigned char *at = (const unsigned char *)assignment->title; *at; at++)
@@ -78,6 +78,6 @@ void assignment_link(const Orrery__Assignment *assignment, const char *site, str
         else
             buf_printf(into, "%%%02X", *at);
     for (size_t i = 0; i < assignment->n_items; i++)
-        buf_printf(into, "&item=%s:%u", assignment_item_name(assignment->items[i]),
+        buf_printf(into, "&item=%s:%u", homework_item_name(assignment->items[i]),
                    assignment->items[i]->points);
 }

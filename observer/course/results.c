@@ -1,0 +1,88 @@
+#include "course/results.h"
+
+#include "base/now.h"
+#include "cluster/units.h"
+#include "codec/json.h"
+#include "storage/notebook.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+static const char marker[] = "programming";
+
+bool results_is_entry(const Orrery__NotebookEntry *entry)
+{
+    return entry->attempt && strcmp(entry->exercise, marker) == 0;
+}
+
+const Orrery__NotebookEntry *results_best(const Orrery__Notebook *notebook, const char *id)
+{
+    const Orrery__NotebookEntry *best = NULL;
+    for (size_t i = 0; i < notebook->n_attempts && !(best && best->attempt->passed); i++)
+        if (results_is_entry(notebook->attempts[i]) && strcmp(notebook->attempts[i]->lab, id) == 0)
+            best = notebook->attempts[i];
+    return best;
+}
+
+bool results_passed(const Orrery__Notebook *notebook, const char *id)
+{
+    const Orrery__NotebookEntry *best = results_best(notebook, id);
+    return best && best->attempt->passed;
+}
+
+static void describe(const struct assignment *a, const Orrery__Scenario *failed, char *into,
+                     size_t size)
+{
+    uint64_t seeds = 0;
+    for (size_t i = 0; i < a->file->n_scenarios; i++)
+        seeds += a->file->scenarios[i]->seeds;
+    if (failed)
+        (void)snprintf(into, size, "failed in the scenario %s", failed->name);
+    else
+        (void)snprintf(into, size, "passed %" PRIu64 " seed%s", seeds, seeds == 1 ? "" : "s");
+}
+
+bool results_record(const char *notebook_path, const struct assignment *a,
+                    const Orrery__Scenario *failed, const char *student, char *why, size_t why_size)
+{
+    char result[LAB_NAME_MAX + 40], name[TASK_STUDENT_MAX];
+    Orrery__Notebook *notebook = notebook_read(notebook_path);
+    const Orrery__NotebookEntry *best = results_best(notebook, a->id);
+    describe(a, failed, result, sizeof result);
+    text_clean(name, sizeof name,
+               bytes_str(student && *student ? student : task_student_of(notebook)));
+    bool known = best && (best->attempt->passed || strcmp(best->measured, result) == 0) &&
+                 strcmp(name, task_student_of(notebook)) == 0;
+    orrery__notebook__free_unpacked(notebook, NULL);
+    if (known)
+        return true;
+    Orrery__TaskAttempt attempt = ORRERY__TASK_ATTEMPT__INIT;
+    Orrery__NotebookEntry entry = ORRERY__NOTEBOOK_ENTRY__INIT;
+    attempt.student = name;
+    attempt.passed = !failed;
+    entry.attempt = &attempt;
+    entry.lab = (char *)(uintptr_t)a->id;
+    entry.exercise = (char *)(uintptr_t)marker;
+    entry.ask = a->file->title;
+    entry.measured = result;
+    entry.wall_ns = now_wall();
+    return notebook_add(notebook_path, &entry, why, why_size);
+}
+
+enum result_kind results_read_json(struct bytes json, const char *id)
+{
+    struct arena arena;
+    arena_init(&arena, 1 << 20);
+    const struct json *root = json.len ? json_parse(&arena, json, 3, NULL) : NULL;
+    const struct json *stages = json_get(root, "assignments");
+    enum result_kind kind = json_is(stages, JSON_ARRAY) ? RESULT_ABSENT : RESULT_INVALID;
+    for (const struct json *stage = kind == RESULT_ABSENT ? stages->first : NULL; stage;
+         stage = stage->next)
+        if (json_is_text(json_get(stage, "id"), id))
+            kind = !json_is(json_get(root, "complete"), JSON_TRUE) ? RESULT_CHANGED
+                   : json_is(json_get(stage, "passed"), JSON_TRUE) ? RESULT_PASSED
+                                                                   : RESULT_FAILED;
+    arena_free(&arena);
+    return kind;
+}
