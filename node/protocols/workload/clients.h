@@ -135,5 +135,6 @@ extern const struct workload workload_echo, workload_unique_ids, workload_broadc
     workload_g_counter, workload_pn_counter, workload_lin_kv, workload_kafka,
     workload_txn_list_append, workload_txn_rw_register;
 extern const struct workload workload_detector, workload_durable_kv;
+extern const struct workload workload_leader_election, workload_raft_kv, workload_bank;
 
 #endif

@@ -76,3 +76,23 @@ const struct workload workload_lin_kv = {
     .generate = generate,
     .completed = completed,
 };
+
+static const struct rpc *read_once_more(struct clients *c, struct worker *w, struct buf *fields)
+{
+    if (w->final_requests > 0 || w->number / c->roster.nodes % 2 != 0)
+        return NULL;
+    buf_printf(fields, ",\"key\":%u", group_of(c, w)->key);
+    return &read;
+}
+
+/* The final reads show whether the cluster has a working leader once the faults have ended. */
+const struct workload workload_raft_kv = {
+    .size = sizeof(struct registers),
+    .keeps_client = true,
+    .per_node = 2,
+    .timeout_ms = 1000,
+    .init = init,
+    .generate = generate,
+    .completed = completed,
+    .final = read_once_more,
+};

@@ -21,6 +21,9 @@ static const struct workload *const workloads[] = {
     [WORKLOAD__WORKLOAD__TXN_RW_REGISTER] = &workload_txn_rw_register,
     [WORKLOAD__WORKLOAD__DETECTOR] = &workload_detector,
     [WORKLOAD__WORKLOAD__DURABLE_KV] = &workload_durable_kv,
+    [WORKLOAD__WORKLOAD__LEADER_ELECTION] = &workload_leader_election,
+    [WORKLOAD__WORKLOAD__RAFT_KV] = &workload_raft_kv,
+    [WORKLOAD__WORKLOAD__BANK] = &workload_bank,
 };
 
 static void defaults(ProtobufCMessage *settings)

@@ -21,8 +21,8 @@ enum {
 static const uint64_t settling_ns = 5 * NS_PER_S;
 
 const char *const workload_functions[FUNCTIONS] = {
-    "echo", "generate", "suspects", "broadcast",      "add", "read", "write", "cas",
-    "send", "poll",     "assign",   "commit_offsets", "txn"};
+    "echo", "generate", "suspects", "broadcast",      "add", "read",       "write",   "cas",
+    "send", "poll",     "assign",   "commit_offsets", "txn", "get_leader", "transfer"};
 
 static const char *const workloads[] = {"echo",
                                         "unique-ids",
@@ -35,12 +35,25 @@ static const char *const workloads[] = {"echo",
                                         "txn-list-append",
                                         "txn-rw-register",
                                         [WORKLOAD__WORKLOAD__DETECTOR] = "detector",
-                                        [WORKLOAD__WORKLOAD__DURABLE_KV] = "durable-kv"};
+                                        [WORKLOAD__WORKLOAD__DURABLE_KV] = "durable-kv",
+                                        [WORKLOAD__WORKLOAD__LEADER_ELECTION] = "leader-election",
+                                        [WORKLOAD__WORKLOAD__RAFT_KV] = "raft-kv",
+                                        [WORKLOAD__WORKLOAD__BANK] = "bank"};
 
 /* By enum property_id. */
 static const struct invariant invariants[PROPERTIES + 1] = {
     {"protocol", .asks = "the program keeps running and writes only valid messages"},
     {"replies", .asks = "every reply answers a request and has the expected fields"},
+    {"events", .asks = "the events that the program reports have the required fields"},
+    {"recovery", .of_silence = true, .asks = "votes and committed entries survive restarts"},
+    {"votes", .of_silence = true, .asks = "each node votes once per term, and a majority elects"},
+    {"election-safety", .of_silence = true, .asks = "each term has at most one leader"},
+    {"commit-rule", .of_silence = true, .asks = "a leader commits by an entry of its own term"},
+    {"leader-completeness", .asks = "every leader has all committed entries"},
+    {"state-machine-safety", .of_silence = true, .asks = "all nodes apply the same entries"},
+    {"atomicity", .of_silence = true, .asks = "a transfer changes both accounts or neither"},
+    {"termination", .of_silence = true, .asks = "every prepared transaction commits or aborts"},
+    {"balances", .of_silence = true, .asks = "no money is created or lost"},
     {"echo", .of_silence = true, .asks = "every request gets its own payload back"},
     {"unique", .asks = "no ID is returned twice"},
     {"completeness", .of_silence = true, .asks = "every node soon suspects a crashed node"},
@@ -57,6 +70,7 @@ static const struct invariant invariants[PROPERTIES + 1] = {
     {"delivery", .of_silence = true, .asks = "every acknowledged value reaches every node"},
     {"committed-offsets", .of_silence = true, .asks = "nodes list the offsets that were committed"},
     {"progress", .of_silence = true, .asks = "every kind of operation succeeds at least once"},
+    {"liveness", .of_silence = true, .asks = "connected nodes make progress soon after a fault"},
     {"final-reads", .of_silence = true, .asks = "every node answers its final read"},
     {"availability", .of_silence = true, .asks = "enough operations succeed"},
     {"messages-per-op", .asks = "the nodes send fewer messages than the target"},
@@ -66,14 +80,10 @@ static const struct invariant invariants[PROPERTIES + 1] = {
     {"faults", .asks = "at least one fault coincides with a request"},
 };
 
-enum { OPERATION, PROGRESS, SETUP_FAILED, IGNORED, READY, MISTAKE };
-static const char *const traces[] = {"workload.Operation",
-                                     "workload.Progress",
-                                     "workload.SetupFailed",
-                                     "workload.Ignored",
-                                     "external.Ready",
-                                     "external.Mistake",
-                                     NULL};
+enum { OPERATION, PROGRESS, SETUP_FAILED, IGNORED, READY, MISTAKE, EVENT };
+static const char *const traces[] = {
+    "workload.Operation", "workload.Progress", "workload.SetupFailed", "workload.Ignored",
+    "external.Ready",     "external.Mistake",  "external.Event",       NULL};
 
 static void *begin(struct check *c)
 {
@@ -93,6 +103,7 @@ static void release(void *judge)
         arena_free(&r->arena);
     set_free(r->set);
     detector_free(r->detector);
+    reports_free(r->reports);
     buf_free(&r->texts);
     buf_free(&r->line);
     buf_free(&r->results);
@@ -151,6 +162,9 @@ static void take_settings(struct run *r, uint32_t lane, const Orrery__Instance *
         r->set = set_new();
     if (r->workload == WORKLOAD__WORKLOAD__DETECTOR)
         r->detector = detector_new(r, x);
+    double liveness_ms = instance_number(x, "liveness_ms", 0);
+    bool given = liveness_ms >= 1 && liveness_ms <= UINT32_MAX;
+    r->reports = reports_new(r->workload, (given ? (uint64_t)liveness_ms : 3000) * NS_PER_MS);
 }
 
 /* --- faults --- */
@@ -179,6 +193,8 @@ static void review_faults(struct run *r)
         return;
     if (r->detector)
         detector_review(r);
+    if (r->reports)
+        reports_review(r);
     if (r->faulty && !faulty)
         r->calm_ns = r->check->now;
     r->faulty = faulty;
@@ -430,6 +446,8 @@ static void entry(void *judge, const struct entry *e, int trace)
         take_setup_failure(r, e, body);
     } else if (trace == IGNORED) {
         take_ignored(r, e, body);
+    } else if (trace == EVENT && r->reports) {
+        reports_take(r, e, body);
     } else if (trace == READY && e->node <= r->roster.nodes) {
         r->members[e->node].ready_boot = e->boot;
         review_faults(r);
@@ -464,7 +482,11 @@ static void judge_workload(struct run *r)
                                                    transactions_check,
                                                    transactions_check,
                                                    [WORKLOAD__WORKLOAD__DETECTOR] = detector_judge,
-                                                   [WORKLOAD__WORKLOAD__DURABLE_KV] = wal_judge};
+                                                   [WORKLOAD__WORKLOAD__DURABLE_KV] = wal_judge,
+                                                   [WORKLOAD__WORKLOAD__LEADER_ELECTION] =
+                                                       raft_judge,
+                                                   [WORKLOAD__WORKLOAD__RAFT_KV] = raft_judge,
+                                                   [WORKLOAD__WORKLOAD__BANK] = transfers_judge};
     if (r->started_ns || r->n_calls)
         judges[r->workload](r);
     common_judge(r);

@@ -169,7 +169,7 @@ static void say_failure(struct run *r, struct property *p, const struct call *c)
 void trace_request(struct run *r, struct property *p, struct timeline *t)
 {
     const struct call *c = p->subject;
-    bool answered = call_ok(c) || (call_rejected(c) && r->workload == WORKLOAD__WORKLOAD__LIN_KV);
+    bool answered = call_ok(c) || (call_rejected(c) && run_has_registers(r));
     struct activity a;
     if (!answered)
         say_failure(r, p, c);

@@ -48,7 +48,7 @@ static void take_statistics(struct run *r)
 
 static bool answered(const struct run *r, const struct call *c)
 {
-    return call_ok(c) || (r->workload == WORKLOAD__WORKLOAD__LIN_KV && call_rejected(c));
+    return call_ok(c) || (run_has_registers(r) && call_rejected(c));
 }
 
 static void judge_replies(struct run *r)
@@ -272,7 +272,8 @@ void common_judge(struct run *r)
                   "the program kept running and wrote only valid messages");
     judge_replies(r);
     judge_progress(r);
-    judge_final_reads(r);
+    if (r->workload != WORKLOAD__WORKLOAD__RAFT_KV) /* Only the leader has to answer. */
+        judge_final_reads(r);
     if (r->availability > 0)
         judge_availability(r);
     if (r->max_messages > 0)

@@ -61,9 +61,10 @@ static const char *template_of(const struct run *r, const struct call *c)
         [F_POLL] = {"[[:poll]]", "[[:poll @msgs]]"},
         [F_ASSIGN] = {"$keys", "$keys"},
         [F_COMMIT] = {"$offsets", "$offsets"},
+        [F_GET_LEADER] = {"nil", "[@term @leader]"},
+        [F_TRANSFER] = {"[$from $to $amount]", "[$from $to $amount]"},
         [F_TXN] = {"$txn", "@txn"}};
-    if (c->f == F_READ && (r->workload == WORKLOAD__WORKLOAD__LIN_KV ||
-                           r->workload == WORKLOAD__WORKLOAD__DURABLE_KV))
+    if (c->f == F_READ && (run_has_registers(r) || r->workload == WORKLOAD__WORKLOAD__DURABLE_KV))
         return "[$key @value]";
     if (c->f == F_READ && r->workload == WORKLOAD__WORKLOAD__BROADCAST)
         return "@messages";

@@ -15,6 +15,16 @@
 enum property_id {
     PROPERTY_PROTOCOL,
     PROPERTY_REPLIES,
+    PROPERTY_EVENTS,
+    PROPERTY_RECOVERY,
+    PROPERTY_VOTES,
+    PROPERTY_ONE_LEADER,
+    PROPERTY_COMMIT_RULE,
+    PROPERTY_LEADER_COMPLETENESS,
+    PROPERTY_STATE_MACHINE,
+    PROPERTY_ATOMICITY,
+    PROPERTY_TERMINATION,
+    PROPERTY_BALANCES,
     PROPERTY_ECHO,
     PROPERTY_UNIQUE,
     PROPERTY_COMPLETENESS,
@@ -31,6 +41,7 @@ enum property_id {
     PROPERTY_DELIVERY,
     PROPERTY_OFFSETS,
     PROPERTY_PROGRESS,
+    PROPERTY_LIVENESS,
     PROPERTY_FINAL_READS,
     PROPERTY_AVAILABILITY,
     PROPERTY_MESSAGES,
@@ -55,6 +66,8 @@ enum function {
     F_ASSIGN,
     F_COMMIT,
     F_TXN,
+    F_GET_LEADER,
+    F_TRANSFER,
     FUNCTIONS,
 };
 extern const char *const workload_functions[FUNCTIONS];
@@ -136,6 +149,7 @@ struct run {
 
     struct set_check *set;
     struct detector_check *detector;
+    struct reports *reports; /* NULL unless the workload checks the program's own events. */
     struct property properties[PROPERTIES];
     struct report report;
     struct buf results; /* The workload's own entries in results.edn. */
@@ -192,6 +206,12 @@ static inline bool call_ok(const struct call *c)
     return c->type == WORKLOAD__TYPE__OK;
 }
 
+/* Whether the workload is a key-value store with read, write and cas. */
+static inline bool run_has_registers(const struct run *r)
+{
+    return r->workload == WORKLOAD__WORKLOAD__LIN_KV || r->workload == WORKLOAD__WORKLOAD__RAFT_KV;
+}
+
 /* Whether a store answered with error 20 or 22, which is a result like any other. */
 static inline bool call_rejected(const struct call *c)
 {
@@ -218,6 +238,14 @@ void set_invoke(struct run *r, uint32_t call);
 void set_complete(struct run *r, uint32_t call, struct bytes reply);
 void set_judge(struct run *r);
 void set_trace_slowest(struct run *r, struct property *p, struct timeline *t);
+void raft_judge(struct run *r);
+void transfers_judge(struct run *r);
+
+/* check_reports.c. reports_new() returns NULL for a workload that needs no events. */
+struct reports *reports_new(Workload__Workload workload, uint64_t liveness_ns);
+void reports_free(struct reports *s);
+void reports_take(struct run *r, const struct entry *e, struct bytes trace);
+void reports_review(struct run *r); /* Call it whenever a fault or the phase has changed. */
 
 /* check_detector.c */
 struct detector_check *detector_new(const struct run *r, const Orrery__Instance *x);

@@ -1,0 +1,34 @@
+title: "Raft 1: Leader Election"
+summary: Elect at most one leader per term, and replace a leader that fails.
+order: 100
+series: raft
+explainer: raft
+workload: leader-election
+seeds: 20
+scenarios:
+  - name: no-faults
+    summary: Three nodes must elect a leader and keep it.
+    seeds: 5
+    nodes: 3
+    duration: 6s
+    recovery: 0s
+    rate: 5
+    latency: 5ms
+  - name: failover
+    summary: Partitions and pauses separate the leader from the other nodes.
+    nodes: 5
+    duration: 16s
+    recovery: 4s
+    rate: 5
+    latency: 5ms
+    faults: [partition, pause]
+    fault_interval: 3s
+  - name: unreliable
+    summary: The network is partitioned often, and it loses, duplicates and reorders messages.
+    nodes: 4
+    duration: 12s
+    recovery: 4s
+    rate: 5
+    latency: 5ms
+    faults: [partition, loss, duplication, reorder]
+    fault_interval: 1s

@@ -1,0 +1,26 @@
+title: "Raft 3: Persistence"
+summary: Keep votes and committed entries through crashes and power failures.
+order: 102
+series: raft
+explainer: raft
+workload: raft-kv
+seeds: 30
+scenarios:
+  - name: restarts
+    summary: Nodes crash or lose power, sometimes all at once, and then restart.
+    nodes: 3
+    duration: 16s
+    recovery: 4s
+    rate: 30
+    latency: 5ms
+    faults: [kill, power]
+    fault_interval: 1s
+  - name: everything
+    summary: Five nodes suffer the faults of all three stages at once.
+    nodes: 5
+    duration: 16s
+    recovery: 4s
+    rate: 30
+    latency: 5ms
+    faults: [partition, kill, power, pause, loss, duplication, reorder]
+    fault_interval: 1500ms

@@ -1,0 +1,34 @@
+title: "Raft 2: Log Replication"
+summary: Build a linearizable key-value store on a replicated log.
+order: 101
+series: raft
+explainer: raft
+workload: raft-kv
+seeds: 30
+scenarios:
+  - name: no-faults
+    summary: The leader of three nodes must serve every request that it receives.
+    seeds: 5
+    nodes: 3
+    duration: 8s
+    recovery: 0s
+    rate: 30
+    latency: 5ms
+  - name: failover
+    summary: Partitions and pauses separate the leader from the other nodes.
+    nodes: 3
+    duration: 16s
+    recovery: 4s
+    rate: 30
+    latency: 5ms
+    faults: [partition, pause]
+    fault_interval: 2s
+  - name: unreliable
+    summary: The network is partitioned often, and it loses, duplicates and reorders messages.
+    nodes: 5
+    duration: 12s
+    recovery: 4s
+    rate: 30
+    latency: 5ms
+    faults: [partition, loss, duplication, reorder]
+    fault_interval: 1s

@@ -1,0 +1,34 @@
+title: Two-Phase Commit
+summary: Move money between accounts on different nodes without ever creating or losing any.
+order: 90
+explainer: two-phase-commit
+workload: bank
+seeds: 30
+scenarios:
+  - name: no-faults
+    summary: Concurrent transfers and reads must not interfere with each other.
+    seeds: 10
+    nodes: 4
+    duration: 6s
+    recovery: 4s
+    rate: 30
+    latency: 5ms
+    latency_distribution: exponential
+  - name: partitions
+    summary: Nodes that can reach each other must keep transferring money during long partitions.
+    nodes: 4
+    duration: 16s
+    recovery: 4s
+    rate: 10
+    latency: 5ms
+    faults: partition
+    fault_interval: 5s
+  - name: crashes
+    summary: Nodes crash or lose power while the network loses and duplicates messages.
+    nodes: 4
+    duration: 16s
+    recovery: 4s
+    rate: 15
+    latency: 5ms
+    faults: [kill, power, loss, duplication]
+    fault_interval: 1s

@@ -1,0 +1,33 @@
+/* leader-election: the clients ask each node for its term and for the leader of that term. */
+#include "clients.h"
+
+static bool fits_leader(const struct json *value)
+{
+    return json_is(value, JSON_STRING) || json_is(value, JSON_NULL);
+}
+
+static const struct shape leader = {
+    .kind = SHAPE_CUSTOM, .name = "a node's name or null", .fits = fits_leader};
+static const struct rpc get_leader = {.type = "get_leader",
+                                      .fields = {{"term", &shape_integer}, {"leader", &leader}},
+                                      .errors = ERRORS_ALL_FAIL};
+
+static const struct rpc *generate(struct clients *c, const struct worker *w, struct random *r,
+                                  struct buf *fields)
+{
+    (void)c;
+    (void)w;
+    (void)r;
+    (void)fields;
+    return &get_leader;
+}
+
+static const struct rpc *ask_once_more(struct clients *c, struct worker *w, struct buf *fields)
+{
+    (void)c;
+    (void)fields;
+    return w->final_requests == 0 ? &get_leader : NULL;
+}
+
+const struct workload workload_leader_election = {
+    .keeps_client = true, .timeout_ms = 1000, .generate = generate, .final = ask_once_more};

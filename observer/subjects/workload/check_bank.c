@@ -1,0 +1,466 @@
+/* The bank workload: transfers between accounts on different nodes must commit atomically. The
+ * balances show that something went wrong, and the participants' events show where. */
+#include "subjects/workload/check_reports.h"
+
+#include "base/must.h"
+#include "cluster/units.h"
+#include "subjects/workload/workload.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+enum { OPENING_BALANCE = 100, FAILURES_ALLOWED = 2 };
+/* Transactions that start closer together than this may compete for a lock. */
+static const uint64_t contention_ns = 50 * NS_PER_MS;
+
+struct transaction {
+    const struct call *call;
+    int64_t id, amount;
+    uint32_t from, to;             /* 0 for a read. */
+    const struct reported *commit; /* The first one on any node, or NULL. */
+    uint64_t last_commit_ns;
+};
+
+/* What one node reported about one transaction. A duplicated request may be refused once and
+ * accepted once, so an abort counts only if the node never commits. */
+struct part {
+    const struct reported *prepared, *committed, *aborted;
+};
+
+/* A time in which a node had voted yes and did not know the outcome. */
+struct doubt {
+    uint32_t node;
+    uint64_t begin_ns, end_ns;
+};
+
+struct bank {
+    struct run *run;
+    struct transaction *transactions; /* By call. */
+    struct part *parts;               /* By lane, for the transaction that is being checked. */
+    int64_t *balances;                /* By lane, after all committed transfers. */
+    struct doubt *doubts;
+    size_t n_doubts;
+    bool settled; /* The run ended with enough time for every transaction to finish. */
+};
+
+static int by_transaction(const void *left, const void *right)
+{
+    const struct reported *a = left, *b = right;
+    if (a->txn != b->txn)
+        return compare_numbers(a->txn, b->txn);
+    return a->node != b->node ? compare_numbers(a->node, b->node)
+                              : compare_numbers((int64_t)a->event, (int64_t)b->event);
+}
+
+static int by_begin(const void *left, const void *right)
+{
+    const struct doubt *a = left, *b = right;
+    return compare_numbers((int64_t)a->begin_ns, (int64_t)b->begin_ns);
+}
+
+static uint32_t account(const struct run *r, const struct json *name)
+{
+    uint32_t lane = json_is(name, JSON_STRING) ? roster_lane(&r->roster, name->text) : 0;
+    return lane <= r->roster.nodes ? lane : 0;
+}
+
+static struct transaction transaction_of(struct run *r, const struct call *c)
+{
+    arena_clear(&r->arena);
+    const struct json *m = run_parse(r, c->request);
+    struct transaction t = {
+        .call = c, .from = account(r, json_get(m, "from")), .to = account(r, json_get(m, "to"))};
+    (void)json_int(json_get(m, "txn"), &t.id);
+    (void)json_int(json_get(m, "amount"), &t.amount);
+    t.amount = (int32_t)t.amount; /* So that no sum overflows, whatever a recording contains. */
+    return t;
+}
+
+static void say_transaction(const struct run *r, struct property *p, const struct transaction *t)
+{
+    struct phrase coordinator = phrase_node(r, t->call->node);
+    if (t->call->f == F_READ)
+        property_say(p, "Transaction %" PRId64 " is a read, and %s is its coordinator.", t->id,
+                     coordinator.text);
+    else
+        property_say(p,
+                     "Transaction %" PRId64 " moves %" PRId64
+                     " from %s to %s, and %s is its coordinator.",
+                     t->id, t->amount, phrase_node(r, t->from).text, phrase_node(r, t->to).text,
+                     coordinator.text);
+    property_show(p, t->call->invoke_event);
+}
+
+/* --- termination --- */
+
+static bool say_forgotten_vote(const struct run *r, struct property *p, const struct reported *vote)
+{
+    const struct crash *crash = run_crash(r, vote->node, vote->event, UINT64_MAX);
+    if (!crash)
+        return false;
+    property_say(p,
+                 "%s went down at %s, after its vote. A participant must make a yes vote durable "
+                 "before it reports and sends the vote. After a restart, it must take the lock "
+                 "again and ask for the outcome.",
+                 phrase_node(r, vote->node).text, phrase_time(crash->ns).text);
+    property_show(p, crash->event);
+    return true;
+}
+
+static void check_doubt(struct bank *b, const struct transaction *t, const struct reported *vote,
+                        uint64_t end_ns)
+{
+    struct run *r = b->run;
+    const struct reports *s = r->reports;
+    /* A read changes nothing, so its locks need not survive a crash. */
+    const struct crash *crash = run_crash(r, vote->node, vote->event, UINT64_MAX);
+    if (t->call->f == F_READ && crash && end_ns == NS_NEVER)
+        end_ns = crash->ns;
+    b->doubts[b->n_doubts++] = (struct doubt){vote->node, vote->ns, end_ns};
+    for (size_t i = 0; end_ns > vote->ns + s->liveness_ns && i < s->n_periods; i++) {
+        const struct period *period = &s->periods[i];
+        uint64_t due = s->liveness_ns + (vote->ns > period->begin_ns ? vote->ns : period->begin_ns);
+        if (!period->healthy || due > period->end_ns || due >= end_ns ||
+            !reports_complete(r, PROPERTY_TERMINATION))
+            continue;
+        struct phrase node = phrase_node(r, vote->node);
+        struct property *p =
+            property_fail(r, PROPERTY_TERMINATION,
+                          "%s did not finish transaction %" PRId64 " in time", node.text, t->id);
+        say_transaction(r, p, t);
+        property_say(p,
+                     "%s voted yes at %s. It had neither committed nor aborted by %s, although "
+                     "all nodes had been connected since %s.",
+                     node.text, phrase_time(vote->ns).text, phrase_time(due).text,
+                     phrase_time(period->begin_ns).text);
+        if (!crash || crash->ns > due || !say_forgotten_vote(r, p, vote))
+            property_say(p, "The decision can be lost, so the coordinator must send it again or "
+                            "the participant must keep asking for it.");
+        property_show(p, vote->event);
+        return;
+    }
+}
+
+/* `events` belong to one transaction, and are sorted by node and then by time. */
+static void take_events(struct bank *b, struct transaction *t, struct selection events)
+{
+    const struct reported *vote = NULL;
+    memset(b->parts, 0, (b->run->roster.nodes + 1) * sizeof *b->parts);
+    for (size_t i = 0; i < events.n; i++) {
+        const struct reported *x = &events.all[i];
+        struct part *part = &b->parts[x->node];
+        if (x->kind == TXN_PREPARED) {
+            part->prepared = part->prepared ? part->prepared : x;
+            vote = vote ? vote : x;
+        } else if (x->kind == TXN_ABORTED) {
+            part->aborted = x;
+        } else if (!part->committed) {
+            part->committed = x;
+            t->commit = t->commit && t->commit->event < x->event ? t->commit : x;
+            t->last_commit_ns = x->ns > t->last_commit_ns ? x->ns : t->last_commit_ns;
+        }
+        bool last = i + 1 == events.n || x[1].node != x->node;
+        if (vote && (last || x->kind != TXN_PREPARED)) {
+            check_doubt(b, t, vote, x->kind == TXN_PREPARED ? NS_NEVER : x->ns);
+            vote = NULL;
+        }
+    }
+}
+
+/* --- atomicity --- */
+
+static void explain_abort(const struct run *r, struct property *p, const struct transaction *t,
+                          const struct part *part)
+{
+    const struct reported *x = part->aborted;
+    struct phrase node = phrase_node(r, x->node);
+    const struct crash *crash = run_crash(r, t->call->node, t->call->invoke_event, x->event);
+    if (!part->prepared) {
+        property_say(p,
+                     "%s aborted it at %s and never voted yes. A commit needs a yes vote from "
+                     "every participant.",
+                     node.text, phrase_time(x->ns).text);
+    } else {
+        property_say(p, "%s voted yes at %s, but aborted at %s.", node.text,
+                     phrase_time(part->prepared->ns).text, phrase_time(x->ns).text);
+        property_show(p, part->prepared->event);
+        if (crash)
+            property_say(
+                p,
+                "The coordinator went down at %s. It must make its decision durable "
+                "before it tells anyone, so that it gives the same answer after a restart.",
+                phrase_time(crash->ns).text);
+        property_say(p, "After a yes vote, a participant may abort only if it learns that this is "
+                        "the decision, however long that takes.");
+        property_show(p, crash ? crash->event : 0);
+    }
+    property_show(p, x->event);
+}
+
+/* The transfer has committed on some node or has been acknowledged, so `node` must commit too. */
+static void check_participant(struct bank *b, const struct transaction *t, uint32_t node)
+{
+    struct run *r = b->run;
+    const struct part *part = &b->parts[node];
+    if (part->committed || (!part->aborted && !b->settled) ||
+        !reports_complete(r, PROPERTY_ATOMICITY))
+        return;
+    struct phrase name = phrase_node(r, node);
+    struct property *p =
+        property_fail(r, PROPERTY_ATOMICITY, "transaction %" PRId64 " was %s, but %s %s it", t->id,
+                      t->commit ? "committed" : "acknowledged", name.text,
+                      part->aborted ? "aborted" : "never committed");
+    say_transaction(r, p, t);
+    if (t->commit)
+        property_say(p, "%s committed it at %s.", phrase_node(r, t->commit->node).text,
+                     phrase_time(t->commit->ns).text);
+    else
+        property_say(p, "The client received transfer_ok at %s.",
+                     phrase_time(t->call->complete_ns).text);
+    property_show(p, t->commit ? t->commit->event : t->call->complete_event);
+    if (part->aborted) {
+        explain_abort(r, p, t, part);
+    } else if (part->prepared) {
+        property_say(p, "%s voted yes at %s, but reported no outcome.", name.text,
+                     phrase_time(part->prepared->ns).text);
+        if (!say_forgotten_vote(r, p, part->prepared))
+            property_say(p, "The decision can be lost, so the coordinator must send it again or "
+                            "the participant must keep asking for it.");
+        property_show(p, part->prepared->event);
+    } else {
+        property_say(p,
+                     "%s reported no prepared event for it. A commit needs a yes vote from every "
+                     "participant.",
+                     name.text);
+    }
+}
+
+static void check_transfer(struct bank *b, const struct transaction *t)
+{
+    const struct call *c = t->call;
+    if (t->commit && c->type == WORKLOAD__TYPE__FAIL) {
+        struct property *p =
+            property_fail(b->run, PROPERTY_ATOMICITY,
+                          "transaction %" PRId64 " committed although it failed", t->id);
+        say_transaction(b->run, p, t);
+        property_say(p,
+                     "The client received error %" PRId64 ", which guarantees that the transfer "
+                     "never takes effect, but %s committed it at %s.",
+                     c->error_code, phrase_node(b->run, t->commit->node).text,
+                     phrase_time(t->commit->ns).text);
+        property_show(p, c->complete_event);
+        property_show(p, t->commit->event);
+    }
+    if (!t->commit && !call_ok(c))
+        return;
+    check_participant(b, t, t->from);
+    check_participant(b, t, t->to);
+    b->balances[t->from] -= t->amount;
+    b->balances[t->to] += t->amount;
+}
+
+/* --- balances --- */
+
+static void report_final_balance(struct bank *b, const struct call *c, uint32_t node,
+                                 int64_t balance)
+{
+    struct run *r = b->run;
+    struct phrase name = phrase_node(r, node);
+    struct property *p = property_fail(r, PROPERTY_BALANCES,
+                                       "the final balance of %s is %" PRId64 " instead of %" PRId64,
+                                       name.text, balance, b->balances[node]);
+    const struct crash *crash = run_crash(r, node, 0, c->invoke_event);
+    property_say(p,
+                 "An account starts with %d, and each committed transfer must change it exactly "
+                 "once, even if a message arrives twice.",
+                 OPENING_BALANCE);
+    if (crash)
+        property_say(p, "%s went down at %s, so also check what it recovers from its disk.",
+                     name.text, phrase_time(crash->ns).text);
+    property_show(p, crash ? crash->event : 0);
+    property_show(p, c->complete_event);
+}
+
+static void report_total(struct bank *b, const struct call *c, const struct json *balances,
+                         int64_t total)
+{
+    struct run *r = b->run;
+    int64_t expected = (int64_t)OPENING_BALANCE * r->roster.nodes;
+    struct property *p =
+        property_fail(r, PROPERTY_BALANCES, "a read saw a total of %" PRId64 " instead of %" PRId64,
+                      total, expected);
+    property_say(p, "%s returned %s at %s.", phrase_node(r, c->node).text,
+                 phrase_json(balances).text, phrase_time(c->complete_ns).text);
+    property_show(p, c->complete_event);
+    for (uint32_t i = 0; p && i < r->n_calls; i++) {
+        const struct transaction *t = &b->transactions[i];
+        if (!t->commit || t->commit->ns > c->complete_ns || t->last_commit_ns < c->invoke_ns ||
+            (t->amount != total - expected && t->amount != expected - total))
+            continue;
+        say_transaction(r, p, t);
+        property_say(p, "The read saw only one half of this transfer. A read must lock the "
+                        "accounts too, and hold each lock until it has all of them.");
+        property_show(p, t->commit->event);
+        return;
+    }
+    property_say(p, "A read must lock all accounts, and each transfer must be applied only once.");
+}
+
+static void check_read(struct bank *b, const struct call *c)
+{
+    struct run *r = b->run;
+    arena_clear(&r->arena);
+    const struct json *balances = json_get(run_parse(r, c->reply), "balances");
+    uint64_t total = 0; /* Unsigned, because a program's numbers may overflow. */
+    for (uint32_t node = 1; node <= r->roster.nodes; node++) {
+        char name[ROSTER_NAME_SIZE];
+        int64_t balance;
+        if (!json_int(json_get(balances, roster_name(&r->roster, node, name)), &balance)) {
+            struct property *p =
+                property_fail(r, PROPERTY_REPLIES, "a read returned no balance for %s", name);
+            property_say(p, "%s returned %s, but a read must include every node's account.",
+                         phrase_node(r, c->node).text, phrase_json(balances).text);
+            property_show(p, c->complete_event);
+            return;
+        }
+        total += (uint64_t)balance;
+        if (c->final && b->settled && balance != b->balances[node] &&
+            reports_complete(r, PROPERTY_BALANCES))
+            report_final_balance(b, c, node, balance);
+    }
+    if (total != (uint64_t)OPENING_BALANCE * r->roster.nodes)
+        report_total(b, c, balances, (int64_t)total);
+}
+
+/* --- liveness --- */
+
+/* Whether neither a fault nor another transaction explains a failure of transfer number `i`. */
+static bool is_unobstructed(const struct bank *b, uint32_t i, const struct period *period,
+                            const uint64_t *locked_until)
+{
+    const struct run *r = b->run;
+    const struct transaction *t = &b->transactions[i];
+    const struct call *c = t->call;
+    uint32_t group = period->group[c->node];
+    return c->f == F_TRANSFER && c->complete_event && c->complete_ns <= period->end_ns &&
+           c->invoke_ns >= period->begin_ns + r->reports->liveness_ns && group &&
+           period->group[t->from] == group && period->group[t->to] == group &&
+           locked_until[t->from] < c->invoke_ns - contention_ns &&
+           locked_until[t->to] < c->invoke_ns - contention_ns &&
+           (i == 0 || c[-1].invoke_ns + contention_ns < c->invoke_ns) &&
+           (i + 1 == r->n_calls || c->invoke_ns + contention_ns < c[1].invoke_ns);
+}
+
+static void report_unavailable(struct run *r, const struct transaction *t,
+                               const struct period *period)
+{
+    struct property *p =
+        property_fail(r, PROPERTY_LIVENESS, "transfers between connected nodes keep failing");
+    say_transaction(r, p, t);
+    property_say(p,
+                 "Since %s, %s had been running and could reach each other, and neither account "
+                 "had a prepared transaction. A transfer must not depend on any other node.",
+                 phrase_time(period->begin_ns).text,
+                 phrase_group(r, period, period->group[t->from]).text);
+    property_trace(p, trace_request, t->call);
+}
+
+static void check_liveness(struct bank *b)
+{
+    struct run *r = b->run;
+    const struct reports *s = r->reports;
+    if (s->n_periods == 0 || !reports_complete(r, PROPERTY_LIVENESS))
+        return;
+    uint64_t *locked_until = must_alloc(r->roster.nodes + 1, sizeof *locked_until), checked = 0;
+    size_t period = 0, next = 0, failures = 0;
+    if (b->n_doubts > 0)
+        qsort(b->doubts, b->n_doubts, sizeof *b->doubts, by_begin);
+    for (uint32_t i = 0; i < r->n_calls; i++) {
+        const struct call *c = &r->calls[i];
+        while (period + 1 < s->n_periods && s->periods[period].end_ns < c->invoke_ns)
+            period++;
+        for (; next < b->n_doubts && b->doubts[next].begin_ns < c->invoke_ns; next++)
+            if (b->doubts[next].end_ns > locked_until[b->doubts[next].node])
+                locked_until[b->doubts[next].node] = b->doubts[next].end_ns;
+        if (!is_unobstructed(b, i, &s->periods[period], locked_until))
+            continue;
+        checked++;
+        failures = call_ok(c) ? 0 : failures + 1;
+        if (failures > FAILURES_ALLOWED)
+            report_unavailable(r, &b->transactions[i], &s->periods[period]);
+    }
+    property_pass(r, PROPERTY_LIVENESS, checked, "connected nodes could transfer money");
+    free(locked_until);
+}
+
+static void report_unknown_transaction(struct run *r, const struct reported *x)
+{
+    struct property *p = property_fail(r, PROPERTY_EVENTS,
+                                       "%s reported an event for the unknown transaction %" PRId64,
+                                       phrase_node(r, x->node).text, x->txn);
+    property_say(p, "The field \"txn\" must hold the number from the client's request.");
+    property_show(p, x->event);
+}
+
+static void check_transactions(struct bank *b, struct selection events)
+{
+    struct run *r = b->run;
+    size_t next = 0;
+    for (uint32_t i = 0; i < r->n_calls; i++) {
+        struct transaction *t = &b->transactions[i];
+        *t = transaction_of(r, &r->calls[i]);
+        for (; next < events.n && events.all[next].txn < t->id; next++)
+            report_unknown_transaction(r, &events.all[next]);
+        size_t first = next;
+        while (next < events.n && events.all[next].txn == t->id)
+            next++;
+        take_events(b, t,
+                    (struct selection){next > first ? events.all + first : NULL, next - first});
+        if (t->call->f == F_TRANSFER)
+            check_transfer(b, t);
+    }
+    if (next < events.n && !check_is_blind(r->check, &workload_checker))
+        report_unknown_transaction(r, &events.all[next]);
+}
+
+void transfers_judge(struct run *r)
+{
+    const struct reports *s = r->reports;
+    const struct period *last = s->n_periods ? &s->periods[s->n_periods - 1] : NULL;
+    struct selection events = reports_select(r, UINT32_MAX, by_transaction);
+    struct bank b = {.run = r,
+                     .transactions = must_alloc(r->n_calls, sizeof *b.transactions),
+                     .parts = must_alloc(r->roster.nodes + 1, sizeof *b.parts),
+                     .balances = must_alloc(r->roster.nodes + 1, sizeof *b.balances),
+                     .doubts = must_alloc(events.n, sizeof *b.doubts),
+                     .settled = last && last->healthy && r->phase == WORKLOAD__PHASE__DONE &&
+                                last->begin_ns + s->liveness_ns <= r->final_ns &&
+                                r->recovery_ns + s->liveness_ns <= r->final_ns};
+    uint64_t reads = 0;
+    for (uint32_t node = 1; node <= r->roster.nodes; node++)
+        b.balances[node] = OPENING_BALANCE;
+    check_transactions(&b, events);
+    /* From the end, because a wrong final balance also explains the wrong totals before it. */
+    for (uint32_t i = r->n_calls; i-- > 0;) {
+        if (r->calls[i].f == F_READ && call_ok(&r->calls[i])) {
+            check_read(&b, &r->calls[i]);
+            reads++;
+        }
+    }
+    check_liveness(&b);
+    if (!b.settled)
+        (void)property_settle(r, PROPERTY_ATOMICITY, VERDICT_UNKNOWN,
+                              "the run ended before all transactions had time to finish");
+    property_pass(r, PROPERTY_ATOMICITY, events.n,
+                  "each transfer changed both accounts or neither");
+    property_pass(r, PROPERTY_TERMINATION, b.n_doubts,
+                  "every prepared transaction finished within %g s of healing",
+                  (double)s->liveness_ns / 1e9);
+    property_pass(r, PROPERTY_BALANCES, reads, "%s saw the correct total",
+                  counted(reads, "read").text);
+    free(b.doubts);
+    free(b.balances);
+    free(b.parts);
+    free(b.transactions);
+    free(events.all);
+}

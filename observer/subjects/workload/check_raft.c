@@ -1,0 +1,472 @@
+/* The safety properties of Raft (figure 3 of the paper), checked on the events that the program
+ * reports. A client's history rarely shows a violation, because that takes several more faults. */
+#include "subjects/workload/check_reports.h"
+
+#include "base/must.h"
+#include "cluster/units.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+static int by_term_and_node(const void *left, const void *right)
+{
+    const struct reported *a = left, *b = right;
+    if (a->term != b->term)
+        return compare_numbers(a->term, b->term);
+    return a->node != b->node ? compare_numbers(a->node, b->node)
+                              : compare_numbers((int64_t)a->event, (int64_t)b->event);
+}
+
+static int by_index(const void *left, const void *right)
+{
+    const struct reported *a = left, *b = right;
+    return a->index != b->index ? compare_numbers(a->index, b->index)
+                                : compare_numbers((int64_t)a->event, (int64_t)b->event);
+}
+
+static int find_leader(const void *key, const void *element)
+{
+    const struct reported *a = key, *b = element;
+    return a->term != b->term ? compare_numbers(a->term, b->term)
+                              : compare_numbers(a->node, b->node);
+}
+
+static bool was_elected(const struct selection *leaders, uint32_t node, int64_t term)
+{
+    const struct reported key = {.node = node, .term = term};
+    return leaders->n && bsearch(&key, leaders->all, leaders->n, sizeof key, find_leader);
+}
+
+static void show_pair(struct property *p, const struct reported *a, const struct reported *b)
+{
+    property_show(p, a->event);
+    property_show(p, b->event);
+}
+
+/* --- elections --- */
+
+/* A leader has voted for itself, whether or not it has reported that. */
+static uint32_t choice(const struct reported *x)
+{
+    return x->kind == RAFT_ELECTED ? x->node : x->vote;
+}
+
+static void report_second_vote(struct run *r, const struct reported *a, const struct reported *b)
+{
+    struct phrase node = phrase_node(r, a->node);
+    struct property *p =
+        property_fail(r, PROPERTY_VOTES, "%s voted twice in term %" PRId64, node.text, a->term);
+    property_say(p, "%s voted for %s at %s, and %s %s at %s.", node.text,
+                 phrase_node(r, choice(a)).text, phrase_time(a->ns).text,
+                 b->kind == RAFT_ELECTED ? "counted a vote for" : "for",
+                 phrase_node(r, choice(b)).text, phrase_time(b->ns).text);
+    const struct crash *crash = run_crash(r, a->node, a->event, b->event);
+    if (crash)
+        property_say(p, "It went down at %s and forgot the first vote, so votes must be on disk.",
+                     phrase_time(crash->ns).text);
+    else
+        property_say(p, "A node must remember its vote until its term increases. A candidate has "
+                        "already voted for itself.");
+    show_pair(p, a, b);
+    property_show(p, crash ? crash->event : 0);
+}
+
+/* `votes` holds the votes of the leader's term, sorted by node. */
+static void check_majority(struct run *r, const struct reported *leader, struct selection votes)
+{
+    uint32_t n = r->roster.nodes, count = 0;
+    bool *voters = must_alloc(n + 1, sizeof *voters);
+    for (size_t i = 0; i < votes.n; i++) {
+        const struct reported *x = &votes.all[i];
+        if (choice(x) == leader->node && x->ns <= leader->ns + REPORT_DELAY_NS &&
+            !voters[x->node]) {
+            voters[x->node] = true;
+            count++;
+        }
+    }
+    if (count <= n / 2 && reports_complete(r, PROPERTY_VOTES)) {
+        struct phrase node = phrase_node(r, leader->node);
+        struct property *p = property_fail(
+            r, PROPERTY_VOTES, "%s became the leader of term %" PRId64 " without a majority",
+            node.text, leader->term);
+        property_say(
+            p, "%s needed %u of %u votes at %s, but only %s had voted for it in that term.",
+            node.text, n / 2 + 1, n, phrase_time(leader->ns).text, phrase_nodes(r, voters).text);
+        property_say(p, "Count each voter once, ignore replies from earlier terms, and report a "
+                        "voted event for every vote.");
+        property_show(p, leader->event);
+        for (size_t i = 0; i < votes.n; i++)
+            property_show(p, choice(&votes.all[i]) == leader->node ? votes.all[i].event : 0);
+    }
+    free(voters);
+}
+
+static void check_term(struct run *r, struct selection votes)
+{
+    const struct reported *leader = NULL;
+    for (size_t i = 0; i < votes.n; i++) {
+        const struct reported *x = &votes.all[i];
+        if (i > 0 && x[-1].node == x->node && choice(x - 1) != choice(x))
+            report_second_vote(r, x - 1, x);
+        if (x->kind != RAFT_ELECTED || (leader && leader->node == x->node))
+            continue;
+        check_majority(r, x, votes);
+        if (leader) {
+            struct property *p =
+                property_fail(r, PROPERTY_ONE_LEADER, "term %" PRId64 " had two leaders", x->term);
+            property_say(p, "%s was elected at %s, and %s was elected at %s.",
+                         phrase_node(r, leader->node).text, phrase_time(leader->ns).text,
+                         phrase_node(r, x->node).text, phrase_time(x->ns).text);
+            show_pair(p, leader, x);
+        }
+        leader = x;
+    }
+}
+
+static void check_elections(struct run *r, size_t n_leaders)
+{
+    struct selection votes =
+        reports_select(r, 1 << RAFT_VOTED | 1 << RAFT_ELECTED, by_term_and_node);
+    for (size_t first = 0, end = 0; first < votes.n; first = end) {
+        while (end < votes.n && votes.all[end].term == votes.all[first].term)
+            end++;
+        check_term(r, (struct selection){votes.all + first, end - first});
+    }
+    property_pass(r, PROPERTY_VOTES, votes.n,
+                  "no node voted twice in a term, and every leader had a majority");
+    property_pass(r, PROPERTY_ONE_LEADER, n_leaders, "no term had two leaders in %s",
+                  counted(n_leaders, "successful election").text);
+    free(votes.all);
+}
+
+static void check_named_leaders(struct run *r, const struct selection *leaders)
+{
+    for (uint32_t i = 0; i < r->n_calls; i++) {
+        const struct call *c = &r->calls[i];
+        arena_clear(&r->arena);
+        const struct json *reply = call_ok(c) ? run_parse(r, c->reply) : NULL;
+        const struct json *name = json_get(reply, "leader");
+        int64_t term;
+        if (!json_is(name, JSON_STRING) || !json_int(json_get(reply, "term"), &term) ||
+            was_elected(leaders, roster_lane(&r->roster, name->text), term) ||
+            !reports_complete(r, PROPERTY_ONE_LEADER))
+            continue;
+        struct property *p = property_fail(r, PROPERTY_ONE_LEADER,
+                                           "%s named a leader that was not elected in that term",
+                                           phrase_node(r, c->node).text);
+        property_say(p,
+                     "At %s, %s answered that %s leads term %" PRId64
+                     ", but that node reported no elected event for this term.",
+                     phrase_time(c->complete_ns).text, phrase_node(r, c->node).text,
+                     phrase_text(name->text).text, term);
+        property_say(p, "When a node's term increases, its leader is null until it hears from the "
+                        "new leader.");
+        property_show(p, c->complete_event);
+    }
+}
+
+/* --- the log --- */
+
+static void check_commit(struct run *r, const struct reported *x, const struct selection *leaders)
+{
+    struct phrase node = phrase_node(r, x->node);
+    struct property *p = NULL;
+    if (!was_elected(leaders, x->node, x->term) && reports_complete(r, PROPERTY_COMMIT_RULE)) {
+        p = property_fail(r, PROPERTY_COMMIT_RULE,
+                          "%s committed an entry in term %" PRId64 ", which it did not lead",
+                          node.text, x->term);
+        property_say(p, "Only a leader reports committed events. A follower learns the commit "
+                        "index from its leader and reports only applied events.");
+    } else if (x->entry_term != x->term) {
+        p = property_fail(r, PROPERTY_COMMIT_RULE,
+                          "%s committed an entry from an earlier term by counting replicas",
+                          node.text);
+        property_say(p,
+                     "At %s, %s led term %" PRId64 " and advanced its commit index to %" PRId64
+                     ", but that entry is from term %" PRId64 ".",
+                     phrase_time(x->ns).text, node.text, x->term, x->index, x->entry_term);
+        property_say(p, "A later leader can still overwrite such an entry, even if a majority "
+                        "stores it (figure 8 of the Raft paper). It is safe only once an entry "
+                        "from the current term is committed after it.");
+    }
+    property_show(p, x->event);
+}
+
+/* A client may be told of a success only after the leader has committed its request. */
+static void check_acknowledgments(struct run *r, const struct selection *commits)
+{
+    size_t next = 0;
+    for (uint32_t i = 0; i < r->n_calls; i++) {
+        const struct call *c = &r->calls[i];
+        while (next < commits->n && commits->all[next].event < c->invoke_event)
+            next++;
+        if (!call_ok(c) || c->f == F_READ ||
+            (next < commits->n && commits->all[next].ns <= c->complete_ns + REPORT_DELAY_NS) ||
+            (c->complete_ns + REPORT_DELAY_NS > r->check->now) ||
+            !reports_complete(r, PROPERTY_COMMIT_RULE))
+            continue;
+        struct property *p =
+            property_fail(r, PROPERTY_COMMIT_RULE, "%s acknowledged a %s before it was committed",
+                          phrase_node(r, c->node).text, workload_functions[c->f]);
+        property_say(p,
+                     "No leader reported a committed event between the request at %s and the "
+                     "reply at %s. Reply only after the entry is committed and applied.",
+                     phrase_time(c->invoke_ns).text, phrase_time(c->complete_ns).text);
+        property_show(p, c->invoke_event);
+        property_show(p, c->complete_event);
+    }
+}
+
+static void report_incomplete_leader(struct run *r, const struct reported *commit,
+                                     const struct reported *leader)
+{
+    struct phrase node = phrase_node(r, leader->node);
+    struct property *p =
+        property_fail(r, PROPERTY_LEADER_COMPLETENESS,
+                      "%s was elected although it lacked a committed entry", node.text);
+    property_say(p, "%s committed entry %" PRId64 " from term %" PRId64 " at %s.",
+                 phrase_node(r, commit->node).text, commit->index, commit->entry_term,
+                 phrase_time(commit->ns).text);
+    property_say(p,
+                 "%s won term %" PRId64 " at %s with a log that ended at entry %" PRId64
+                 " from term %" PRId64 ".",
+                 node.text, leader->term, phrase_time(leader->ns).text, leader->index,
+                 leader->entry_term);
+    property_say(p,
+                 "Either the entry was not stored on a majority, or a voter ignored the election "
+                 "restriction: it must refuse a candidate whose log is less up to date than its "
+                 "own. Compare the last terms first, and then the lengths.");
+    show_pair(p, commit, leader);
+}
+
+static void check_completeness(struct run *r, const struct selection *leaders)
+{
+    struct selection commits = reports_select(r, 1 << RAFT_COMMITTED, by_term_and_node);
+    const struct reported *highest = NULL;
+    size_t next = 0;
+    for (size_t i = 0; i < leaders->n; i++) {
+        const struct reported *x = &leaders->all[i];
+        for (; next < commits.n && commits.all[next].term < x->term; next++)
+            if (!highest || commits.all[next].index > highest->index)
+                highest = &commits.all[next];
+        if (highest && (x->index < highest->index || x->entry_term < highest->entry_term))
+            report_incomplete_leader(r, highest, x);
+    }
+    property_pass(r, PROPERTY_LEADER_COMPLETENESS, commits.n,
+                  "every leader had all committed entries");
+    free(commits.all);
+}
+
+static void say_applied(const struct run *r, struct property *p, const struct reported *x)
+{
+    const struct words *commands = &r->reports->commands;
+    property_say(p, "  %s at %s: term %" PRId64 ", command %s", phrase_node(r, x->node).text,
+                 phrase_time(x->ns).text, x->entry_term,
+                 x->command == VALUE_ABSENT ? "null" : phrase_text(commands->all[x->command]).text);
+    property_show(p, x->event);
+}
+
+static void check_same_entries(struct run *r)
+{
+    struct selection applied = reports_select(r, 1 << RAFT_APPLIED, by_index);
+    for (size_t i = 1; i < applied.n; i++) {
+        const struct reported *a = &applied.all[i - 1], *b = a + 1;
+        if (a->index != b->index || (a->entry_term == b->entry_term && a->command == b->command))
+            continue;
+        struct property *p =
+            property_fail(r, PROPERTY_STATE_MACHINE,
+                          "two different entries were applied at index %" PRId64, a->index);
+        say_applied(r, p, a);
+        say_applied(r, p, b);
+        property_say(p, "A follower must check the previous entry's term, replace conflicting "
+                        "entries, and commit only entries that it knows match the leader's.");
+    }
+    property_pass(r, PROPERTY_STATE_MACHINE, applied.n,
+                  "all nodes applied the same entries in the same order");
+    free(applied.all);
+}
+
+static void check_order_of_entries(struct run *r, const struct selection *commits)
+{
+    const struct selection *events = &r->reports->events;
+    struct reported *last = must_alloc(r->roster.nodes + 1, sizeof *last);
+    int64_t committed = INT64_MIN;
+    size_t next = 0;
+    for (size_t i = 0; i < events->n; i++) {
+        const struct reported *x = &events->all[i], *before = &last[x->node];
+        if (x->kind != RAFT_APPLIED)
+            continue;
+        for (; next < commits->n && commits->all[next].ns <= x->ns + REPORT_DELAY_NS; next++)
+            committed = commits->all[next].index > committed ? commits->all[next].index : committed;
+        bool repeated = before->boot == x->boot && x->index <= before->index;
+        if (repeated || (x->index > committed && reports_complete(r, PROPERTY_STATE_MACHINE))) {
+            struct property *p =
+                property_fail(r, PROPERTY_STATE_MACHINE, "%s applied entry %" PRId64 " %s",
+                              phrase_node(r, x->node).text, x->index,
+                              repeated ? "twice or out of order" : "before it was committed");
+            property_say(p, "This happened at %s. %s", phrase_time(x->ns).text,
+                         repeated ? "A node must apply each entry once, in the order of the log."
+                                  : "No leader had reported a committed event with this index or "
+                                    "a higher one.");
+            show_pair(p, repeated ? before : x, x);
+        }
+        last[x->node] = *x;
+    }
+    free(last);
+}
+
+/* --- restarts --- */
+
+static void say_crash(const struct run *r, struct property *p, const struct reported *before,
+                      const struct reported *recovery)
+{
+    const struct crash *crash = run_crash(r, recovery->node, before->event, recovery->event);
+    property_show(p, crash ? crash->event : 0);
+    show_pair(p, before, recovery);
+}
+
+static void check_recovered_vote(struct run *r, const struct reported *vote,
+                                 const struct reported *x)
+{
+    if (!vote->event || x->term > vote->term || (x->term == vote->term && x->vote == vote->vote))
+        return;
+    struct phrase node = phrase_node(r, x->node);
+    struct property *p = property_fail(r, PROPERTY_RECOVERY, "%s forgot its %s when it restarted",
+                                       node.text, x->term < vote->term ? "term and vote" : "vote");
+    property_say(p,
+                 "%s voted for %s in term %" PRId64 " at %s. It then went down, and at %s it "
+                 "recovered term %" PRId64 " with a vote for %s.",
+                 node.text, phrase_node(r, vote->vote).text, vote->term, phrase_time(vote->ns).text,
+                 phrase_time(x->ns).text, x->term,
+                 x->vote ? phrase_node(r, x->vote).text : "nobody");
+    property_say(p, "It could now vote twice in one term. The term and the vote must be durable "
+                    "before a node reports or sends the vote.");
+    say_crash(r, p, vote, x);
+}
+
+struct node_memory {
+    struct reported vote;     /* The one with the highest term. */
+    struct reported recovery; /* The latest. */
+    /* The entry with the highest index that had been committed before that recovery. */
+    struct reported commit;
+};
+
+/* A committed entry is on a majority of the disks, so only a minority can restart without it. */
+static void check_recovered_logs(struct run *r, const struct node_memory *nodes, int64_t last_index)
+{
+    uint32_t n = r->roster.nodes, count = 0;
+    bool *lacking = must_alloc(n + 1, sizeof *lacking);
+    const struct reported *commit = NULL;
+    for (uint32_t node = 1; node <= n; node++) {
+        const struct node_memory *m = &nodes[node];
+        lacking[node] =
+            m->commit.event && m->recovery.index <= last_index && last_index < m->commit.index;
+        count += lacking[node];
+        if (lacking[node] && (!commit || m->commit.event < commit->event))
+            commit = &m->commit;
+    }
+    if (commit && n - count <= n / 2) {
+        struct property *p =
+            property_fail(r, PROPERTY_RECOVERY, "a committed entry was lost in a restart");
+        property_say(p, "Entry %" PRId64 " was committed by %s, but %s later recovered without it.",
+                     last_index + 1, phrase_time(commit->ns).text, phrase_nodes(r, lacking).text);
+        property_say(p, "An entry must be durable before a follower acknowledges it, and before "
+                        "the leader counts its own copy.");
+        for (uint32_t node = 1; node <= n; node++)
+            if (lacking[node])
+                say_crash(r, p, commit, &nodes[node].recovery);
+    }
+    free(lacking);
+}
+
+static void check_recovery_reported(struct run *r, uint32_t node, uint32_t boot, uint64_t event,
+                                    const struct node_memory *m)
+{
+    if (boot <= 1 || m->recovery.boot == boot || !reports_complete(r, PROPERTY_RECOVERY))
+        return;
+    struct property *p =
+        property_fail(r, PROPERTY_RECOVERY, "%s restarted but reported no recovered event",
+                      phrase_node(r, node).text);
+    property_say(p, "In the init handler, load the disk and report what it held before you reply.");
+    property_show(p, event);
+}
+
+static void check_recoveries(struct run *r)
+{
+    const struct selection *events = &r->reports->events;
+    struct node_memory *nodes = must_alloc(r->roster.nodes + 1, sizeof *nodes);
+    struct reported commit = {0};
+    uint64_t restarts = 0;
+    for (size_t i = 0; i < events->n; i++) {
+        const struct reported *x = &events->all[i];
+        struct node_memory *m = &nodes[x->node];
+        if (x->kind == RAFT_RECOVERED) {
+            restarts += x->boot > 1;
+            m->recovery = *x;
+            m->commit = commit;
+            check_recovered_vote(r, &m->vote, x);
+            for (uint32_t node = 1;
+                 commit.event && x->index < commit.index && node <= r->roster.nodes; node++)
+                check_recovered_logs(r, nodes, nodes[node].recovery.index);
+        }
+        check_recovery_reported(r, x->node, x->boot, x->event, m);
+        if (x->kind == RAFT_VOTED && (!m->vote.event || x->term > m->vote.term))
+            m->vote = *x;
+        if (x->kind == RAFT_COMMITTED && (!commit.event || x->index > commit.index))
+            commit = *x;
+    }
+    if (r->n_crashes > 0)
+        property_pass(r, PROPERTY_RECOVERY, restarts, "no vote or committed entry was lost in %s",
+                      counted(restarts, "restart").text);
+    free(nodes);
+}
+
+/* --- stale reads --- */
+
+static void explain_stale_read(struct run *r, struct property *p, const struct selection *leaders)
+{
+    const struct call *c = p->subject;
+    const struct reported *own = NULL, *newest = NULL;
+    if (!p->used || p->verdict != VERDICT_REFUTED || !c || c->f != F_READ)
+        return;
+    for (size_t i = 0; i < leaders->n; i++) {
+        const struct reported *x = &leaders->all[i];
+        newest = x->event < c->complete_event ? x : newest;
+        own = x->event < c->complete_event && x->node == c->node ? x : own;
+    }
+    if (own && own != newest) {
+        property_say(
+            p, "%s had been the leader of term %" PRId64 ", but %s won term %" PRId64 " at %s.",
+            phrase_node(r, own->node).text, own->term, phrase_node(r, newest->node).text,
+            newest->term, phrase_time(newest->ns).text);
+        property_show(p, newest->event);
+    }
+    property_say(p, "A leader's own state can be stale, because it may have been replaced or may "
+                    "not have applied all committed entries yet. Put reads in the log too.");
+}
+
+void raft_judge(struct run *r)
+{
+    struct selection leaders = reports_select(r, 1 << RAFT_ELECTED, by_term_and_node);
+    check_elections(r, leaders.n);
+    if (r->workload == WORKLOAD__WORKLOAD__LEADER_ELECTION) {
+        check_named_leaders(r, &leaders);
+    } else {
+        struct selection commits = reports_select(r, 1 << RAFT_COMMITTED, NULL);
+        check_recoveries(r);
+        for (size_t i = 0; i < commits.n; i++)
+            check_commit(r, &commits.all[i], &leaders);
+        check_acknowledgments(r, &commits);
+        property_pass(r, PROPERTY_COMMIT_RULE, commits.n,
+                      "each leader committed entries of its own term before it replied");
+        check_completeness(r, &leaders);
+        check_order_of_entries(r, &commits);
+        check_same_entries(r);
+        registers_judge(r);
+        explain_stale_read(r, &r->properties[PROPERTY_LINEARIZABLE], &leaders);
+        explain_stale_read(r, &r->properties[PROPERTY_ERROR_CODES], &leaders);
+        free(commits.all);
+    }
+    raft_check_liveness(r);
+    free(leaders.all);
+}

@@ -1,0 +1,279 @@
+/* Once a majority of the nodes has been connected for liveness_ms, it must have a leader that stays
+ * in office, serves requests and keeps its followers up to date.
+ *
+ * A busy machine can delay a real process long enough to cause an election. An occasional election
+ * is therefore allowed, and the requests around it may fail. */
+#include "subjects/workload/check_reports.h"
+
+#include "base/must.h"
+#include "cluster/units.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+enum { NODES_MIN = 3, ELECTIONS_ALLOWED = 2 };
+static const uint64_t election_ns = NS_PER_S;
+
+struct progress {
+    int64_t term;                   /* The highest one in which the node has voted. */
+    uint64_t voted_ns;              /* When it last took part in an election. */
+    const struct reported *elected; /* These two are the latest ones, or NULL. */
+    const struct reported *applied;
+};
+
+/* Reads the events once, from one period to the next. */
+struct sweep {
+    struct run *run;
+    const struct period *period;
+    struct selection votes;
+    size_t next_vote, next_event;
+    uint32_t next_call;
+    struct progress *nodes;
+    const struct reported *leader; /* The latest that the majority has had in this period. */
+};
+
+static bool in_majority(const struct sweep *s, uint32_t node)
+{
+    return s->period->group[node] == s->period->majority;
+}
+
+/* Whether the process that reported `x` is still running in this period. */
+static bool is_current(const struct sweep *s, const struct reported *x)
+{
+    return x && !run_crash(s->run, x->node, x->event, s->period->event);
+}
+
+/* The election of the leader of the majority's highest term, or NULL. */
+static const struct reported *current_leader(const struct sweep *s)
+{
+    const struct reported *leader = NULL;
+    int64_t term = INT64_MIN;
+    for (uint32_t node = 1; node <= s->run->roster.nodes; node++) {
+        const struct progress *n = &s->nodes[node];
+        if (!in_majority(s, node))
+            continue;
+        term = n->term > term ? n->term : term;
+        if (n->elected && (!leader || n->elected->term > leader->term))
+            leader = n->elected;
+    }
+    return leader && leader->term >= term && is_current(s, leader) ? leader : NULL;
+}
+
+static void advance(struct sweep *s, uint64_t ns)
+{
+    for (; s->next_vote < s->votes.n && s->votes.all[s->next_vote].ns <= ns; s->next_vote++) {
+        const struct reported *x = &s->votes.all[s->next_vote];
+        struct progress *n = &s->nodes[x->node];
+        n->term = x->term > n->term ? x->term : n->term;
+        n->voted_ns = x->ns;
+        if (x->kind == RAFT_ELECTED)
+            n->elected = x;
+        if (x->kind == RAFT_ELECTED && in_majority(s, x->node))
+            s->leader = x;
+    }
+}
+
+/* Whether the majority held an election shortly before `from`, or between then and `to`. */
+static bool election_near(const struct sweep *s, uint64_t from, uint64_t to)
+{
+    for (uint32_t node = 1; node <= s->run->roster.nodes; node++)
+        if (in_majority(s, node) && s->nodes[node].voted_ns + election_ns > from)
+            return true;
+    for (size_t i = s->next_vote; i < s->votes.n && s->votes.all[i].ns <= to; i++)
+        if (in_majority(s, s->votes.all[i].node))
+            return true;
+    return false;
+}
+
+static void say_period(const struct sweep *s, struct property *p)
+{
+    const struct period *period = s->period;
+    property_say(p, "From %s to %s, %s were running and could reach each other.",
+                 phrase_time(period->begin_ns).text, phrase_time(period->end_ns).text,
+                 phrase_group(s->run, period, period->majority).text);
+    property_show(p, period->event);
+}
+
+/* Counts the new terms in which the majority voted from vote number `first` until `until`. */
+static uint64_t count_terms(const struct sweep *s, size_t first, uint64_t until, struct property *p)
+{
+    uint64_t count = 0;
+    int64_t term = INT64_MIN;
+    for (size_t i = first; i < s->votes.n && s->votes.all[i].ns <= until; i++) {
+        const struct reported *x = &s->votes.all[i];
+        if (!in_majority(s, x->node) || x->term <= term)
+            continue;
+        term = x->term;
+        count++;
+        property_show(p, x->event);
+    }
+    return count;
+}
+
+static void report_no_leader(const struct sweep *s, size_t first_vote, uint64_t ns)
+{
+    struct property *p =
+        property_fail(s->run, PROPERTY_LIVENESS, "a connected majority had no leader after %g s",
+                      (double)(ns - s->period->begin_ns) / 1e9);
+    say_period(s, p);
+    uint64_t terms = count_terms(s, first_vote, ns, p);
+    if (terms > 1)
+        property_say(p,
+                     "They voted in %s, but no candidate reported an elected event. Candidates "
+                     "that time out together split the vote, so draw a new random timeout for "
+                     "each election. Any node that sees a higher term must become a follower and "
+                     "be free to vote again.",
+                     counted(terms, "term").text);
+    else
+        property_say(p,
+                     "%s A follower or candidate that hears from no leader must time out and "
+                     "start a new election.",
+                     terms ? "They held only one election." : "None of them reported a vote.");
+}
+
+static void check_stability(const struct sweep *s)
+{
+    uint64_t terms = count_terms(s, s->next_vote, s->period->end_ns, NULL);
+    uint64_t seconds = (s->period->end_ns - s->period->begin_ns) / NS_PER_S;
+    if (terms <= ELECTIONS_ALLOWED + seconds / 10)
+        return;
+    struct property *p = property_fail(s->run, PROPERTY_LIVENESS,
+                                       "the nodes kept holding elections although nothing failed");
+    say_period(s, p);
+    property_say(p,
+                 "After the first %g s, they still held %s. A leader must send heartbeats well "
+                 "within the election timeout, and each heartbeat must reset the follower's timer.",
+                 (double)s->run->reports->liveness_ns / 1e9, counted(terms, "election").text);
+    (void)count_terms(s, s->next_vote, s->period->end_ns, p);
+}
+
+static bool names_leader(struct run *r, const struct call *c, const struct reported *leader)
+{
+    int64_t term;
+    arena_clear(&r->arena);
+    const struct json *reply = run_parse(r, c->reply), *name = json_get(reply, "leader");
+    return json_is(name, JSON_STRING) && roster_lane(&r->roster, name->text) == leader->node &&
+           json_int(json_get(reply, "term"), &term) && term == leader->term;
+}
+
+static void check_call(const struct sweep *s, const struct call *c, const struct reported *leader)
+{
+    struct run *r = s->run;
+    bool query = c->f == F_GET_LEADER, answered = call_ok(c) || call_rejected(c);
+    if (query ? answered && names_leader(r, c, leader) : answered || c->node != leader->node)
+        return;
+    struct phrase node = phrase_node(r, c->node);
+    struct property *p = property_fail(r, PROPERTY_LIVENESS, "%s %s", node.text,
+                                       query ? "did not name the current leader"
+                                             : "was the leader but did not serve a request");
+    say_period(s, p);
+    property_say(p, "%s had been the leader of term %" PRId64 " since %s.",
+                 phrase_node(r, leader->node).text, leader->term, phrase_time(leader->ns).text);
+    property_show(p, leader->event);
+    if (!answered) {
+        property_trace(p, trace_request, c);
+        return;
+    }
+    const struct json *reply = run_parse(r, c->reply);
+    property_say(p,
+                 "At %s, %s answered with term %s and leader %s. Any node that receives a "
+                 "heartbeat with its own term or a higher one must follow the sender, even if it "
+                 "was a leader or a candidate.",
+                 phrase_time(c->complete_ns).text, node.text,
+                 phrase_json(json_get(reply, "term")).text,
+                 phrase_json(json_get(reply, "leader")).text);
+    property_show(p, c->complete_event);
+}
+
+static void check_calls(struct sweep *s, uint64_t from)
+{
+    const struct run *r = s->run;
+    for (; s->next_call < r->n_calls && r->calls[s->next_call].invoke_ns <= s->period->end_ns;
+         s->next_call++) {
+        const struct call *c = &r->calls[s->next_call];
+        if (c->invoke_ns < from || !c->complete_event || c->complete_ns > s->period->end_ns ||
+            !in_majority(s, c->node))
+            continue;
+        advance(s, c->invoke_ns);
+        if (election_near(s, c->invoke_ns, c->complete_ns + election_ns))
+            continue;
+        const struct reported *leader = current_leader(s);
+        if (leader)
+            check_call(s, c, leader);
+        else
+            report_no_leader(s, s->next_vote, c->invoke_ns);
+    }
+}
+
+static void check_followers(struct sweep *s)
+{
+    struct run *r = s->run;
+    const struct selection *events = &r->reports->events;
+    const struct reported *commit = NULL;
+    for (; s->next_event < events->n && events->all[s->next_event].ns <= s->period->end_ns;
+         s->next_event++) {
+        const struct reported *x = &events->all[s->next_event];
+        if (x->kind == RAFT_APPLIED)
+            s->nodes[x->node].applied = x;
+        if (x->kind == RAFT_COMMITTED && in_majority(s, x->node) && x->ns >= s->period->begin_ns &&
+            x->ns + r->reports->liveness_ns <= s->period->end_ns)
+            commit = x;
+    }
+    if (!commit || election_near(s, commit->ns + election_ns, s->period->end_ns))
+        return;
+    for (uint32_t node = 1; node <= r->roster.nodes; node++) {
+        const struct reported *x = s->nodes[node].applied;
+        if (!in_majority(s, node) || (is_current(s, x) && x->index >= commit->index))
+            continue;
+        struct phrase name = phrase_node(r, node);
+        struct property *p =
+            property_fail(r, PROPERTY_LIVENESS, "%s did not catch up with the leader", name.text);
+        say_period(s, p);
+        property_say(p,
+                     "%s committed entry %" PRId64 " at %s, but %s reported no applied event for "
+                     "it in that time. When a follower rejects entries, the leader must retry at "
+                     "once from an earlier index. Heartbeats must carry the commit index.",
+                     phrase_node(r, commit->node).text, commit->index, phrase_time(commit->ns).text,
+                     name.text);
+        property_show(p, commit->event);
+        property_show(p, x ? x->event : 0);
+    }
+}
+
+static void check_period(struct sweep *s)
+{
+    uint64_t from = s->period->begin_ns + s->run->reports->liveness_ns;
+    advance(s, s->period->begin_ns);
+    size_t first_vote = s->next_vote;
+    s->leader = current_leader(s);
+    advance(s, from);
+    if (!s->leader)
+        report_no_leader(s, first_vote, from);
+    check_stability(s);
+    check_calls(s, from);
+    check_followers(s);
+}
+
+void raft_check_liveness(struct run *r)
+{
+    const struct reports *reports = r->reports;
+    /* Shrinking must not turn a failure into that of a program which expects to have peers. */
+    if (r->roster.nodes < NODES_MIN || !reports_complete(r, PROPERTY_LIVENESS))
+        return;
+    struct sweep s = {.run = r,
+                      .votes = reports_select(r, 1 << RAFT_VOTED | 1 << RAFT_ELECTED, NULL),
+                      .nodes = must_alloc(r->roster.nodes + 1, sizeof *s.nodes)};
+    uint64_t checked = 0;
+    for (size_t i = 0; i < reports->n_periods; i++) {
+        s.period = &reports->periods[i];
+        if (!s.period->majority || s.period->begin_ns + reports->liveness_ns > s.period->end_ns)
+            continue;
+        check_period(&s);
+        checked++;
+    }
+    property_pass(r, PROPERTY_LIVENESS, checked,
+                  "a connected majority always had a working leader within %g s",
+                  (double)reports->liveness_ns / 1e9);
+    free(s.nodes);
+    free(s.votes.all);
+}
