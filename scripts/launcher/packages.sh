@@ -58,6 +58,11 @@ clang               command:clang
 llvm                command:llvm-symbolizer
 '
 
+packages_of_platforms='
+qemu-user           command:qemu-aarch64
+mmdebstrap          command:mmdebstrap
+'
+
 # Only the extended suite's test of the Go starter needs a Go compiler.
 packages_of_go='
 golang-go           command:go

@@ -24,6 +24,7 @@ install_for_tests() {
     if needed 'sanitize:.*'; then need_packages "be tested with sanitizers" "$packages_to_sanitize$(fuzz_runtime_package)"; fi
     if needed 'site|tab'; then need_packages_of_site; fi
     if needed site; then need_firefox; fi
+    if needed tarballs; then need_packages "be tested on other platforms" "$packages_of_platforms"; fi
     if needed go; then need_packages "test its Go starter" "$packages_of_go"; fi
     if needed portable; then need_packages "be packaged" "$packages_to_package"; fi
     if needed containers && [ "$(id -u)" = 0 ]; then need_packages "be tested in containers" "$packages_of_containers"; fi
@@ -60,6 +61,7 @@ build_for_tests() {
     build_with_tests "$(needed_targets release)" || return
     if needed page; then copy_page_tests; fi
     if needed portable; then build_portable "$(uname -m)" || return; fi
+    if needed tarballs; then { (run_package x86-64) && (run_package arm64); } || return; fi
     # The WebAssembly build has long steps that use one processor, so it runs beside the others.
     build_webassembly >"$build/webassembly.log" 2>&1 &
     webassembly=$!

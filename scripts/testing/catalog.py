@@ -135,6 +135,7 @@ class Catalog:
             *self.programs("sim"),
             *self.simulations(),
             *self.own_nodes(),
+            *self.platforms(),
             *self.assignments(),
             *self.webassembly(),
             *self.fuzzers(),
@@ -159,6 +160,10 @@ class Catalog:
             yield Test("cluster/try/commands", [sys.executable, "-B", script, "Commands"], Suite.DEFAULT, Load.WAITS)
             yield Test("cluster/try/faults", [sys.executable, "-B", script, "Faults"], Suite.EXTENDED, Load.WAITS)
             yield Test("cluster/try/glomers", [sys.executable, "-B", script, "Glomers"], Suite.EXTENDED, Load.WAITS)
+
+    def platforms(self) -> Iterator[Test]:
+        for script in self.find("tests/launcher/platforms.sh"):
+            yield Test("launcher/platforms", ["bash", script], Suite.BY_NAME, Load.HEAVY, ("tarballs",), Report.LINES)
 
     def transcripts(self) -> Iterator[Test]:
         for file in self.find("tests/script/*/*.txt"):

@@ -4,19 +4,9 @@ set -u
 root=${ORRERY_ROOT:?} built=${ORRERY_BIN%/bin}
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
-said=$scratch/said
 export HOME=$scratch XDG_STATE_HOME=$scratch/state XDG_RUNTIME_DIR=$scratch
-
-tried() { # WHAT COMMAND...
-    local what=$1
-    shift
-    if "$@" >"$said" 2>&1; then
-        echo "ok $what"
-    else
-        echo "not ok $what"
-        sed 's/^/    /' "$said"
-    fi
-}
+# shellcheck source=tests/launcher/checks.sh
+. "$root/tests/launcher/checks.sh"
 
 # With empty folders in the place of the sources and the build, in namespaces of its own.
 hidden() { # COMMAND...
@@ -79,19 +69,6 @@ exec_in_empty_root() { # ARGUMENT...
 
 in_empty_root() (exec_in_empty_root "$@")
 
-serves_the_page() {
-    local line status
-    mkfifo "$scratch/address"
-    exec_in_empty_root --no-open --json >"$scratch/address" &
-    exec 7<"$scratch/address"
-    read -r -t 60 line <&7
-    node -e 'fetch(JSON.parse(process.argv[1]).url).then(r => r.text()).then(t => process.exit(+!t.includes("<title>Orrery")))' "$line"
-    status=$?
-    kill $! && wait $!
-    exec 7<&-
-    return "$status"
-}
-
 # The launcher's own steps, with the packages in a folder of ours.
 make_packages() (
     set -eo pipefail
@@ -115,7 +92,7 @@ test_installed "tarball" "$tarball"
 tried "tarball: has the licenses of what it bundles" ls "$tarball"/share/doc/orrery/licenses/{libc6,libuv1,libwebsockets,svelte,fonts}
 if hidden true 2>/dev/null; then
     tried "tarball: starts real nodes in an empty root" in_empty_root sandbox raft --headless --for 1s
-    tried "tarball: serves the page in an empty root" serves_the_page
+    tried "tarball: serves the page in an empty root" serves_the_page exec_in_empty_root
     tried "tarball: finds its data in an empty root" in_empty_root run tokenization-embeddings --headless --sim --chapter core
     cp -r "$root/labs/wal" "$scratch/empty/wal"
     iconv -f UTF-8 -t UTF-16 "$root/labs/wal/lab.yaml" >"$scratch/empty/wal/lab.yaml"
