@@ -10,7 +10,7 @@ export default defineConfig({
     plugins: [svelte()],
     base: './',
     // Everything comes as files of our own: the policy that the observer sends allows nothing inline.
-    build: { target: 'es2022', assetsInlineLimit: 0, cssCodeSplit: false, modulePreload: false, sourcemap: false },
+    build: { target: 'es2022', assetsInlineLimit: 0, cssCodeSplit: false, modulePreload: false, sourcemap: false, reportCompressedSize: false },
     test: {
         include: suite === 'extended' ? needSite : [all],
         exclude: suite === 'default' ? needSite : [],

@@ -22,10 +22,13 @@ function files(folder) {
     });
 }
 
-function numbers(bytes) {
+const escapes = Array.from({ length: 256 }, (_, byte) => `\\${byte.toString(8)}`);
+
+/** A C array of these bytes. A compiler reads a string literal ten times as fast as a list of numbers. */
+function array(name, bytes) {
     const lines = [];
-    for (let at = 0; at < bytes.length; at += 32) lines.push([...bytes.subarray(at, at + 32)].join(','));
-    return lines.join(',\n');
+    for (let at = 0; at < bytes.length; at += 256) lines.push(`"${Array.from(bytes.subarray(at, at + 256), byte => escapes[byte]).join('')}"`);
+    return `static const uint8_t ${name}[${bytes.length}] =\n${lines.join('\n')};\n`;
 }
 
 const [dist, out] = process.argv.slice(2);
@@ -40,7 +43,7 @@ found.forEach((path, i) => {
     const raw = readFileSync(path);
     const bytes = gzip ? gzipSync(raw, { level: 9 }) : raw;
     total += bytes.length;
-    parts.push(`static const uint8_t file_${i}[] = {\n${numbers(bytes)}};\n`);
+    parts.push(array(`file_${i}`, bytes));
     rows.push(`    {"/${relative(dist, path)}", "${type}", {file_${i}, sizeof file_${i}}, ${gzip}},`);
 });
 parts.push(`const struct asset assets[] = {\n${rows.join('\n')}\n};\n`);
@@ -50,7 +53,7 @@ const single = {
     gallery_page: gzipSync(await galleryPage(dist, 'src'), { level: 9 }),
 };
 for (const [name, bytes] of Object.entries(single)) {
-    parts.push(`static const uint8_t ${name}_bytes[] = {\n${numbers(bytes)}};\n`);
+    parts.push(array(`${name}_bytes`, bytes));
     parts.push(`const struct bytes ${name} = {${name}_bytes, sizeof ${name}_bytes};\n`);
 }
 writeFileSync(out, parts.join('\n'));

@@ -1,9 +1,9 @@
 // The built page as one HTML file that asks nobody for anything: its script, styles and fonts are in
 // it, its policy allows these alone, and a run has its place in it.
+import { build } from 'esbuild';
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { build } from 'vite';
 
 const place = '<!--run-->'; // as observer/web/single.c looks for it
 
@@ -35,11 +35,8 @@ export function styleOf(dist) {
 
 /** A script with all parts in it that it would fetch when they are needed. */
 async function wholeScript(path) {
-    const made = await build({
-        configFile: false, logLevel: 'warn',
-        build: { write: false, target: 'es2022', modulePreload: false, rollupOptions: { input: path, output: { inlineDynamicImports: true } } },
-    });
-    return made.output[0].code;
+    const made = await build({ entryPoints: [path], bundle: true, format: 'esm', target: 'es2022', minify: true, write: false, logLevel: 'error' });
+    return made.outputFiles[0].text;
 }
 
 export async function singlePage(dist) {
