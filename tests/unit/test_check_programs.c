@@ -280,6 +280,22 @@ static void append_out_of_order(const char *model)
     call(2, "txn", "{'txn':[['r',1,null]]}", "{'txn':[['r',1,[2,1]]]}");
 }
 
+TEST(durable_store)
+{
+    static const char key[] = "{'key':1}", first[] = "{'value':10}", missing[] = "{'value':null}";
+    begin("workload=durable-kv");
+    call(1, "read", key, missing);
+    call(1, "write", "{'key':1,'value':10}", "{}");
+    call(1, "write", "{'key':1,'value':11}", NULL);
+    call(1, "read", key, first);
+    call(1, "read", key, "{'value':11}");
+    passes();
+    begin("workload=durable-kv");
+    call(1, "write", "{'key':1,'value':10}", "{}");
+    call(1, "read", key, missing);
+    fails("linearizable", "returned null");
+}
+
 TEST(consistency_models)
 {
     assert_true(isolation_known("PL-2+") && isolation_known("repeatable-read"));
@@ -393,6 +409,7 @@ int main(void)
         cmocka_unit_test(mistakes),
         cmocka_unit_test(counters),
         cmocka_unit_test(registers),
+        cmocka_unit_test(durable_store),
         cmocka_unit_test(consistency_models),
         cmocka_unit_test(transactions),
         cmocka_unit_test(logs),

@@ -130,12 +130,34 @@ static void lists_of_faults_are_parsed_and_printed(void **state)
     buf_free(&list);
 }
 
+static void mild_faults_are_bounded(void **state)
+{
+    (void)state;
+    char why[200];
+    struct nemesis_options o = {.interval = 2 * NSEC_PER_S};
+    struct buf list = {0};
+    struct trial t = {0};
+    assert_true(nemesis_parse("light-loss,short-pause", &o.faults, why, sizeof why));
+    nemesis_print(o.faults, &list);
+    assert_true(bytes_equal(buf_bytes(&list), bytes_str("short-pause,light-loss")));
+    nemesis_plan(&t, &o, 3, 100 * NSEC_PER_S, 1);
+    assert_true(t.n_faults > 20);
+    for (size_t i = 0; i < t.n_faults; i++)
+        if (strncmp(t.faults[i].begin, "pause ", 6) == 0)
+            assert_true(t.faults[i].until - t.faults[i].at <= 300 * NSEC_PER_MS);
+        else
+            assert_string_equal(t.faults[i].begin, "link all all --loss 10%");
+    trial_free(&t);
+    buf_free(&list);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_fault_is_valid_and_repaired_in_time),
         cmocka_unit_test(partitions_have_four_shapes),
         cmocka_unit_test(a_short_run_has_an_early_fault),
+        cmocka_unit_test(mild_faults_are_bounded),
         cmocka_unit_test(lists_of_faults_are_parsed_and_printed),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
