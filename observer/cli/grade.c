@@ -6,6 +6,7 @@
 #include "cli/page.h"
 #include "cli/task.h"
 #include "cluster/progress.h"
+#include "course/results.h"
 #include "lab/message.h"
 #include "storage/files.h"
 
@@ -20,13 +21,16 @@ enum { JOBS_MAX = 64, SECONDS_PER_FILE = 300 };
 
 static struct {
     bool csv;
-    const char *assignment, *page, *site;
+    const char *assignment, *page, *site, *results;
 } given = {.page = "grades.html", .site = PAGE_USUAL_URL};
 
 const struct opt grade_opts[] = {
     {"--assignment", OPT_TEXT, &given.assignment, "FILE",
-     "The assignment to grade (default: every task that appears in the files, each worth one "
-     "point)"},
+     "The assignment to grade (default: every task and built-in programming assignment that "
+     "appears in the files, each worth one point)"},
+    {"--results", OPT_TEXT, &given.results, "FOLDER",
+     "Grade programming assignments from the output of 'orrery try --json', saved as "
+     "FOLDER/STUDENT/NAME.json"},
     {"--csv", OPT_FLAG, &given.csv, NULL,
      "Print a CSV table with one row per file and one column per task or lab"},
     {"--page", OPT_TEXT, &given.page, "FILE",
@@ -37,34 +41,60 @@ const struct opt grade_opts[] = {
 
 /* --- the columns --- */
 
-static void mark_started(const Orrery__Labs *tasks, const char *path, bool *started)
+static void add_column(Orrery__Assignment *a, char *task, char *programming)
+{
+    Orrery__AssignmentItem item = ORRERY__ASSIGNMENT_ITEM__INIT;
+    item.task = task;
+    item.programming = programming;
+    item.points = 1;
+    a->items[a->n_items++] = message_copy(&item.base);
+}
+
+static void mark_started(const Orrery__Assignment *all, const char *path, bool *started)
 {
     char why[600];
     Orrery__Notebook *book = grade_read(path, why, sizeof why);
-    for (size_t i = 0; book && i < tasks->n_tasks; i++)
+    for (size_t i = 0; book && i < all->n_items; i++)
         for (size_t k = 0; k < book->n_attempts; k++)
-            started[i] |= strcmp(book->attempts[k]->lab, tasks->tasks[i]->name) == 0;
+            started[i] |= strcmp(book->attempts[k]->lab, homework_item_name(all->items[i])) == 0;
     orrery__notebook__free_unpacked(book, NULL);
 }
 
-static Orrery__Assignment *tasks_started(const struct labs *labs, const struct opt_words *files)
+static Orrery__Assignment *all_columns(const struct labs *labs)
 {
+    struct assignments programming;
+    struct buf errors = {0};
     Orrery__Labs *tasks = tasks_find(labs, NULL);
-    bool *started = must_alloc(tasks->n_tasks, sizeof *started);
     Orrery__Assignment *a = must_alloc(1, sizeof *a);
     orrery__assignment__init(a);
-    a->items = must_alloc(tasks->n_tasks, sizeof(void *));
-    for (size_t i = 0; i < files->n; i++)
-        mark_started(tasks, files->words[i], started);
-    for (size_t i = 0; i < tasks->n_tasks; i++) {
-        Orrery__AssignmentItem item = ORRERY__ASSIGNMENT_ITEM__INIT;
-        item.task = tasks->tasks[i]->name;
-        item.points = 1;
-        if (started[i])
-            a->items[a->n_items++] = message_copy(&item.base);
-    }
-    free(started);
+    assignments_built_in(&programming, &errors);
+    a->items = must_alloc(tasks->n_tasks + programming.n, sizeof(void *));
+    for (size_t i = 0; i < tasks->n_tasks; i++)
+        add_column(a, tasks->tasks[i]->name, NULL);
+    for (size_t i = 0; i < programming.n; i++)
+        add_column(a, NULL, programming.all[i]->id);
     orrery__labs__free_unpacked(tasks, NULL);
+    assignments_free(&programming);
+    buf_free(&errors);
+    return a;
+}
+
+static Orrery__Assignment *columns_started(const struct labs *labs, const struct opt_words *files)
+{
+    Orrery__Assignment *a = all_columns(labs);
+    bool *started = must_alloc(a->n_items, sizeof *started);
+    size_t kept = 0;
+    for (size_t i = 0; i < files->n; i++)
+        mark_started(a, files->words[i], started);
+    for (size_t i = 0; i < a->n_items; i++) {
+        const char *id = a->items[i]->programming;
+        if (started[i] || (*id && given.results && grade_results_mention(given.results, id)))
+            a->items[kept++] = a->items[i];
+        else
+            orrery__assignment_item__free_unpacked(a->items[i], NULL);
+    }
+    a->n_items = kept;
+    free(started);
     return a;
 }
 
@@ -198,7 +228,12 @@ int grade_main(const struct cli_command *c, int argc, char **argv)
     char why[1600];
     if (!options_parse(grade_opts, argc, argv, OPT_WORDS_MAX, &files, why, sizeof why))
         return cli_bad_usage(c, why);
-    if (files.n == 0)
+    if (given.results && !folder_is_there(given.results))
+        return cli_fail(
+            EXIT_BAD_USAGE,
+            "%s is not a folder; --results needs a folder with one subfolder per student",
+            cli_clean(given.results));
+    if (files.n == 0 && !given.results)
         return cli_bad_usage(c, "grade needs the files that students handed in");
     if (strncmp(given.site, "http", 4) != 0 || strchr(given.site, '#'))
         return cli_bad_usage(
@@ -210,13 +245,20 @@ int grade_main(const struct cli_command *c, int argc, char **argv)
     if (!labs_open(&labs, why, sizeof why))
         return cli_fail(EXIT_BAD_USAGE, "%s", why);
     Orrery__Assignment *assignment =
-        given.assignment ? homework_read(&labs, given.assignment) : tasks_started(&labs, &files);
+        given.assignment ? homework_read(&labs, given.assignment) : columns_started(&labs, &files);
     if (!assignment)
         return EXIT_BAD_USAGE;
     struct grades g = {.assignment = assignment, .rows = must_alloc(files.n, sizeof(void *))};
     grade_all(&g, &labs, &files);
+    g.programs_tested = given.results != NULL;
+    if (given.results)
+        grade_results_merge(&g, given.results, files.words);
     note_duplicates(&g);
-    int code = write_results(&g);
+    int code = g.n ? write_results(&g)
+                   : cli_fail(EXIT_BAD_USAGE,
+                              "%s has no subfolders; save each result as "
+                              "FOLDER/STUDENT/NAME.json",
+                              cli_clean(given.results));
     for (size_t i = 0; i < g.n; i++)
         orrery__grade_row__free_unpacked(g.rows[i], NULL);
     free(g.rows);

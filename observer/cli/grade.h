@@ -8,6 +8,7 @@ struct grades {
     const Orrery__Assignment *assignment;
     Orrery__GradeRow **rows;
     size_t n;
+    bool programs_tested; /* Otherwise, programming assignments are self-reported. */
 };
 
 /* grade_row.c */
@@ -16,8 +17,17 @@ Orrery__Notebook *grade_read(const char *path, char *why, size_t why_size);
 /* Replays every task that the file claims to have solved. Every file gets a row. */
 Orrery__GradeRow *grade_file(const struct labs *labs, const Orrery__Assignment *assignment,
                              const char *path);
+/* The row of a student who has handed in no notebook. */
+Orrery__GradeRow *grade_empty_row(const Orrery__Assignment *assignment, const char *student,
+                                  const char *file);
 __attribute__((format(printf, 2, 3))) void grade_note(Orrery__GradeRow *row, const char *format,
                                                       ...);
+
+/* grade_results.c. `folder` has one subfolder of results for each student. */
+bool grade_results_mention(const char *folder, const char *id);
+/* Replaces the self-reported results. Row i belongs to notebooks[i]. A subfolder that belongs to no
+ * notebook gets a new row. */
+void grade_results_merge(struct grades *g, const char *folder, const char *const *notebooks);
 
 /* grade_table.c */
 extern const char grade_page_start[]; /* How every page of grades begins. */

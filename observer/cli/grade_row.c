@@ -4,6 +4,7 @@
 #include "base/must.h"
 #include "cli/task.h"
 #include "cluster/units.h"
+#include "course/results.h"
 #include "lab/message.h"
 #include "lab/task_trial.h"
 #include "session/session.h"
@@ -154,6 +155,17 @@ static void grade_walkthrough(const struct submission *s, const Orrery__Assignme
     lab_file_free(&file);
 }
 
+/* --- programming assignments --- */
+
+/* Checking the claim would mean running the student's program, which grading never does. */
+static void grade_programming(const struct submission *s, const Orrery__AssignmentItem *item,
+                              Orrery__GradeCell *cell)
+{
+    bool passed = results_passed(s->notebook, item->programming);
+    cell->points = passed ? item->points : 0;
+    message_set_text(&cell->status, passed ? "passed" : "not passed");
+}
+
 /* --- the row --- */
 
 static void set_clean(char **field, const char *text)
@@ -163,16 +175,45 @@ static void set_clean(char **field, const char *text)
     message_set_text(field, clean);
 }
 
+static void add_cells(Orrery__GradeRow *row, size_t n)
+{
+    row->cells = must_alloc(n, sizeof(void *));
+    for (; row->n_cells < n; row->n_cells++) {
+        row->cells[row->n_cells] = must_alloc(1, sizeof **row->cells);
+        orrery__grade_cell__init(row->cells[row->n_cells]);
+    }
+}
+
+static Orrery__GradeRow *new_row(const char *student, const char *file)
+{
+    Orrery__GradeRow *row = must_alloc(1, sizeof *row);
+    orrery__grade_row__init(row);
+    set_clean(&row->file, file);
+    set_clean(&row->student, student);
+    return row;
+}
+
+Orrery__GradeRow *grade_empty_row(const Orrery__Assignment *assignment, const char *student,
+                                  const char *file)
+{
+    Orrery__GradeRow *row = new_row(student, file);
+    add_cells(row, assignment->n_items);
+    for (size_t i = 0; i < assignment->n_items; i++)
+        if (!*assignment->items[i]->programming) {
+            grade_note(row, "no notebook has the name of this folder");
+            break;
+        }
+    return row;
+}
+
 Orrery__GradeRow *grade_file(const struct labs *labs, const Orrery__Assignment *assignment,
                              const char *path)
 {
     char why[600];
-    Orrery__GradeRow *row = must_alloc(1, sizeof *row);
-    orrery__grade_row__init(row);
     Orrery__Notebook *notebook = grade_read(path, why, sizeof why);
-    const struct submission s = {labs, notebook, notebook ? task_student_of(notebook) : "", row};
-    set_clean(&row->file, path);
-    set_clean(&row->student, s.student);
+    const char *student = notebook ? task_student_of(notebook) : "";
+    Orrery__GradeRow *row = new_row(student, path);
+    const struct submission s = {labs, notebook, student, row};
     if (!notebook) {
         grade_note(row, "%s", why);
         return row;
@@ -181,15 +222,15 @@ Orrery__GradeRow *grade_file(const struct labs *labs, const Orrery__Assignment *
         grade_note(row, "the file is damaged: %u of its lines cannot be read", notebook->damaged);
     if (!*s.student)
         grade_note(row, "the student entered no name, and so worked on the default variants");
-    row->cells = must_alloc(assignment->n_items, sizeof(void *));
-    for (; row->n_cells < assignment->n_items; row->n_cells++) {
-        const Orrery__AssignmentItem *item = assignment->items[row->n_cells];
-        Orrery__GradeCell *cell = row->cells[row->n_cells] = must_alloc(1, sizeof *cell);
-        orrery__grade_cell__init(cell);
+    add_cells(row, assignment->n_items);
+    for (size_t i = 0; i < assignment->n_items; i++) {
+        const Orrery__AssignmentItem *item = assignment->items[i];
         if (*item->task)
-            grade_task(&s, item, cell);
+            grade_task(&s, item, row->cells[i]);
+        else if (*item->programming)
+            grade_programming(&s, item, row->cells[i]);
         else
-            grade_walkthrough(&s, item, cell);
+            grade_walkthrough(&s, item, row->cells[i]);
     }
     orrery__notebook__free_unpacked(notebook, NULL);
     return row;

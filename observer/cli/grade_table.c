@@ -73,6 +73,11 @@ static bool is_all_ascii(const struct grades *g)
     return true;
 }
 
+static bool is_self_reported(const struct grades *g, const Orrery__AssignmentItem *item)
+{
+    return *item->walkthrough || (*item->programming && !g->programs_tested);
+}
+
 void grades_csv(const struct grades *g, struct buf *into)
 {
     const Orrery__Assignment *a = g->assignment;
@@ -81,7 +86,7 @@ void grades_csv(const struct grades *g, struct buf *into)
     buf_printf(into, "%sstudent,file", is_all_ascii(g) ? "" : "\xef\xbb\xbf");
     for (size_t i = 0; i < a->n_items; i++)
         buf_printf(into, ",%s%s", homework_item_name(a->items[i]),
-                   *a->items[i]->task ? "" : " (self-reported)");
+                   is_self_reported(g, a->items[i]) ? " (self-reported)" : "");
     buf_printf(into, ",total,hints (self-reported),notes\n");
     for (size_t k = 0; k < g->n; k++) {
         const Orrery__GradeRow *row = g->rows[k];
@@ -108,6 +113,13 @@ void grades_text(const struct grades *g, struct buf *into)
         for (size_t i = 0; i < row->n_notes; i++)
             buf_printf(into, "           %s\n", row->notes[i]);
     }
+    for (size_t i = 0; i < g->assignment->n_items && !g->programs_tested; i++)
+        if (*g->assignment->items[i]->programming) {
+            buf_printf(into,
+                       "\nThe results of programming assignments are self-reported. To verify "
+                       "them, use --results.\n");
+            break;
+        }
 }
 
 static void put_cell(const Orrery__GradeCell *cell, const char *site, struct buf *into)
@@ -159,8 +171,8 @@ void grades_page(const struct grades *g, const char *site, struct buf *into)
                "<th>Total<small>of %u</small><th>Notes",
                possible_points(a));
     for (size_t i = 0; i < a->n_items; i++)
-        buf_printf(into, "<th>%s<small>of %u</small>", homework_item_name(a->items[i]),
-                   a->items[i]->points);
+        buf_printf(into, "<th>%s<small>of %u%s</small>", homework_item_name(a->items[i]),
+                   a->items[i]->points, is_self_reported(g, a->items[i]) ? ", self-reported" : "");
     buf_printf(into, "\n");
     for (size_t k = 0; k < g->n; k++)
         put_row(g, g->rows[k], site, into);

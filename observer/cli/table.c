@@ -205,11 +205,12 @@ static const struct cli_command commands[] = {
     {"grade", "Recordings", "FILE... [--csv] [FLAGS]",
      "Grade students' notebooks by replaying their solutions",
      "grade handed-in/*.notebook\n"
-     "grade handed-in/*.notebook --assignment week1.yaml --csv > week1.csv",
+     "grade handed-in/*.notebook --assignment week1.yaml --csv > week1.csv\n"
+     "grade handed-in/*.notebook --results results --csv > week2.csv",
      grade_opts, grade_main, false,
      "Every file gets a row in the results table, even if the file is damaged or is not a "
      "notebook. The exit code is 1 if any "
-     "file could not be graded."},
+     "file could not be graded. This command never runs a student's program."},
     {"gallery", "Recordings", "DIR [FILE...] [FLAGS]",
      "Build a static website from the labs, or from recordings and exported notebooks",
      "gallery site\n"

@@ -169,6 +169,8 @@ static bool apply_assignment(const struct labs *labs, Orrery__Labs *found)
     for (size_t i = 0; !given.json && i < a->n_items; i++)
         if (*a->items[i]->walkthrough)
             printf("%-*s walkthrough\n", NAME_COLUMN, a->items[i]->walkthrough);
+        else if (*a->items[i]->programming)
+            printf("%-*s programming assignment\n", NAME_COLUMN, a->items[i]->programming);
     buf_free(&link);
     orrery__assignment__free_unpacked(a, NULL);
     return true;

@@ -76,13 +76,18 @@ enum result_kind results_read_json(struct bytes json, const char *id)
     arena_init(&arena, 1 << 20);
     const struct json *root = json.len ? json_parse(&arena, json, 3, NULL) : NULL;
     const struct json *stages = json_get(root, "assignments");
-    enum result_kind kind = json_is(stages, JSON_ARRAY) ? RESULT_ABSENT : RESULT_INVALID;
-    for (const struct json *stage = kind == RESULT_ABSENT ? stages->first : NULL; stage;
-         stage = stage->next)
+    bool valid = json_is(stages, JSON_ARRAY),
+         complete = json_is(json_get(root, "complete"), JSON_TRUE);
+    enum result_kind kind = valid ? RESULT_ABSENT : RESULT_INVALID;
+    for (const struct json *stage = valid ? stages->first : NULL; stage; stage = stage->next) {
+        const struct json *name = json_get(stage, "name");
+        bool passed = json_is(json_get(stage, "passed"), JSON_TRUE);
         if (json_is_text(json_get(stage, "id"), id))
-            kind = !json_is(json_get(root, "complete"), JSON_TRUE) ? RESULT_CHANGED
-                   : json_is(json_get(stage, "passed"), JSON_TRUE) ? RESULT_PASSED
-                                                                   : RESULT_FAILED;
+            kind = !complete ? RESULT_CHANGED : passed ? RESULT_PASSED : RESULT_FAILED;
+        else if (json_is(name, JSON_STRING) &&
+                 bytes_equal(name->text, bytes_of(id, strcspn(id, "@"))))
+            kind = RESULT_OTHER_VERSION;
+    }
     arena_free(&arena);
     return kind;
 }

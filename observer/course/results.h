@@ -20,7 +20,14 @@ bool results_record(const char *notebook_path, const struct assignment *a,
                     const Orrery__Scenario *failed, const char *student, char *why,
                     size_t why_size);
 
-enum result_kind { RESULT_INVALID, RESULT_ABSENT, RESULT_CHANGED, RESULT_FAILED, RESULT_PASSED };
+enum result_kind { /* From worst to best. */
+                   RESULT_INVALID,
+                   RESULT_ABSENT,
+                   RESULT_OTHER_VERSION, /* The assignment has the same name but other tests. */
+                   RESULT_CHANGED,       /* Flags changed the tests. */
+                   RESULT_FAILED,
+                   RESULT_PASSED,
+};
 
 /* What the untrusted output of `orrery try --json` says about the assignment with this ID. */
 enum result_kind results_read_json(struct bytes json, const char *id);

@@ -208,6 +208,9 @@ class Catalog:
                 yield Test(f"sim/programs/simulator-{part}", command, suite, report=Report.LINES)
 
     def assignments(self) -> Iterator[Test]:
+        for script in self.find("tests/assignments/commands.py"):
+            yield Test("assignments/commands", [sys.executable, "-B", script, "Commands"], Suite.DEFAULT, Load.WAITS)
+            yield Test("assignments/starters", [sys.executable, "-B", script, "Starters"], Suite.EXTENDED)
         check: list[str | Path] = [sys.executable, "-B", self.root / "tests/assignments/check.py", self.orrery]
         for file in self.find("assignments/*/assignment.yaml"):
             name = file.parent.name

@@ -323,7 +323,8 @@ static void take_mistake(struct run *r, const struct entry *e, struct bytes body
                                         "wrote a line that is too long",
                                         "stopped reading its input",
                                         "wrote too much output",
-                                        "wrote an invalid annotation to stderr"};
+                                        "wrote an invalid annotation to stderr",
+                                        "used a service that is not allowed"};
     External__Mistake *m = external__mistake__unpack(NULL, body.len, body.base);
     if (!m)
         return;

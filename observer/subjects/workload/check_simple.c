@@ -56,13 +56,19 @@ static uint64_t find_clock_jump(struct timeline *t, uint32_t node, uint64_t from
     return found;
 }
 
-/* The property's first two events are the replies that have the same ID. */
+/* The subject is the second reply with the ID, and the property's first event is the first one. */
 static void trace_clock(struct run *r, struct property *p, struct timeline *t)
 {
     struct entry e;
     uint64_t jump = find_clock_jump(t, p->subject->node, p->events[0], p->subject->complete_event);
-    if (!jump || !timeline_get(t, jump, &e))
+    if (!jump || !timeline_get(t, jump, &e)) {
+        if (!run_crash(r, p->subject->node, p->events[0], p->subject->complete_event))
+            property_say(p,
+                         "%s did not restart in between, so a single process produced the ID "
+                         "twice. A coarse clock or a race on a counter can cause this.",
+                         phrase_node(r, p->subject->node).text);
         return;
+    }
     property_say(p,
                  "The wall clock of %s jumped at %s. If the ID contains the time, a clock that is "
                  "set back produces the same IDs again.",
@@ -92,11 +98,6 @@ static void explain_duplicate(struct run *r, struct property *p, const struct ca
     else if (crash)
         property_say(p, "A counter in memory starts over after a restart. An ID also needs "
                         "something that differs between runs of the process.");
-    else
-        property_say(p,
-                     "%s did not restart in between, so a single process produced the ID twice. "
-                     "A coarse clock or a race on a counter can cause this.",
-                     first.text);
     if (a->node == b->node)
         property_trace(p, trace_clock, b);
 }

@@ -1,0 +1,223 @@
+"""Tests `orrery assignments`, `new`, `try`, `notebook` and `grade` on programming assignments, as users run them."""
+
+import csv
+import io
+import json
+import os
+import re
+import shlex
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+ORRERY = Path(os.environ["ORRERY_BIN"]) / "orrery"
+STARTERS = {"python": "node.py", "javascript": "node.js", "c": "node.c", "go": "node.go"}
+# The reference solution passes this. Its mistake "name-and-counter" passes only the first scenario.
+IDS = """title: Tiny IDs
+workload: unique-ids
+seeds: 2
+scenarios:
+  - name: calm
+    duration: 300ms
+    nodes: 2
+  - name: crashes
+    nodes: 1
+    duration: 2s
+    faults: [kill]
+    fault_interval: 300ms
+    settings: timeout_ms=50
+"""
+
+
+class Case(unittest.TestCase):
+    def setUp(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.program = ORRERY
+
+    def orrery(self, code, line, home="home"):
+        (self.folder / home).mkdir(mode=0o700, exist_ok=True)
+        state = dict.fromkeys(("XDG_STATE_HOME", "XDG_RUNTIME_DIR"), str(self.folder / home))
+        done = subprocess.run([self.program, *shlex.split(line)], cwd=self.folder, env={**os.environ, **state},
+                              stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+        self.assertEqual(done.returncode, code, f"{line}\n{done.stdout}{done.stderr}")
+        return done.stdout + (done.stderr if code else "")
+
+    def write(self, name, text):
+        path = self.folder / name
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_bytes(text if isinstance(text, bytes) else text.encode())
+
+    def built_in(self):
+        listed = json.loads(self.orrery(0, "assignments --json"))
+        self.assertEqual({entry["name"] for entry in listed}, {path.name for path in ROOT.glob("assignments/*/")})
+        return listed
+
+
+class Commands(Case):
+    @classmethod
+    def setUpClass(cls):
+        cls.solution = Path(cls.enterClassContext(tempfile.TemporaryDirectory())) / "solution"
+        subprocess.run(["cc", "-o", cls.solution, ROOT / "tests/assignments/id-generator/solution.c"], check=True)
+
+    def setUp(self):
+        super().setUp()
+        self.write("ids/assignment.yaml", IDS)
+        self.write("ids/statement.md", "# Tiny IDs\n")
+
+    def attempt(self, code, words, mistake="", home="home"):
+        return self.orrery(code, f"try {words} --jobs 1 --no-record -- {self.solution} {mistake}", home)
+
+    def install(self, assignments):
+        """Uses a copy of the program whose built-in assignments are these."""
+        for name, text in assignments.items():
+            self.write(f"usr/share/orrery/assignments/{name}/assignment.yaml", text)
+            self.write(f"usr/share/orrery/assignments/{name}/statement.md", f"# Statement of {name}\n")
+        (self.folder / "usr/bin").mkdir()
+        self.program = shutil.copy(ORRERY, self.folder / "usr/bin")
+
+    def grade(self, words):
+        return {row["student"]: row for row in csv.DictReader(io.StringIO(self.orrery(0, f"grade --csv {words}", "teacher")))}
+
+    def test_every_assignment_has_a_statement_and_a_starter_in_every_language(self):
+        for entry in self.built_in():
+            name = entry["name"]
+            statement = (ROOT / "assignments" / name / "statement.md").read_text()
+            self.assertTrue((ROOT / "labs" / entry["explainer"] / "lab.yaml").exists(), name)
+            self.assertEqual(json.loads(self.orrery(0, f"assignments {name} --json"))[0]["statement"], statement)
+            for language, starter in STARTERS.items():
+                self.assertIn(f"try {name} -- ", self.orrery(0, f"new {name} --language {language} {name}-{language}"))
+                text = (self.folder / f"{name}-{language}" / starter).read_text()
+                self.assertIn("is not written yet", text)
+                self.assertNotRegex(text, "@[A-Z]+@")
+                self.assertEqual((self.folder / f"{name}-{language}/statement.md").read_text(), statement)
+
+    def test_new_writes_all_files_or_none(self):
+        self.write("work/statement.md", "my notes")
+        self.assertIn("statement.md already exists", self.orrery(2, "new id-generator work"))
+        self.assertEqual([path.name for path in (self.folder / "work").iterdir()], ["statement.md"])
+        self.assertIn("try ./ids -- python3 ids/node.py", self.orrery(0, "new ./ids"))
+        self.assertIn("did you mean id-generator?", self.orrery(2, "new id-generater"))
+
+    def test_stages_run_in_order_until_one_fails(self):
+        easy = IDS.partition("  - name: crashes")[0]
+        self.install({"zebra": f"series: both\norder: 1\n{easy}", "middle": f"series: both\norder: 2\n{IDS}",
+                      "apple": f"series: both\norder: 3\n{easy}"})
+        result = json.loads(self.attempt(1, "both --json --no-shrink", "name-and-counter"))
+        self.assertEqual([(stage["name"], stage["passed"]) for stage in result["assignments"]], [("zebra", True), ("middle", False)])
+        self.assertEqual([entry["passed"] for entry in json.loads(self.orrery(0, "assignments --json"))], [True, False, False])
+        self.assertRegex(self.orrery(0, "new both"), r"1\. zebra\.md\s+2\. middle\.md\s+3\. apple\.md")
+        self.assertEqual((self.folder / "both/apple.md").read_text(), "# Statement of apple\n")
+
+    def test_a_failure_is_recorded_and_can_be_repeated(self):
+        out = self.attempt(1, "./ids", "name-and-counter")
+        self.assertIn("failed in the scenario crashes", self.orrery(0, "notebook"))
+        again = re.search(r"orrery (try \./ids --scenario crashes .*) name-and-counter", out)[1]
+        self.assertIn("A counter in memory starts over", self.orrery(1, f"{again} name-and-counter"))
+        self.assertIn("To pass ids, run it without --scenario", self.orrery(0, again))
+        self.assertIn("Your program passes ids.", self.attempt(0, "./ids --seeds 3"))
+        self.assertRegex(self.orrery(0, "notebook"), r"\Aids@\w{8} \(Tiny IDs\): passed 4 seeds\n\Z")
+
+    def test_flags_that_change_the_tests_never_count(self):
+        for flags in ("--faults none", "--faults=none", "--scenario calm", "--seeds 1", "--for 1s", "--rate 10", "--lenient", "--sim",
+                      "--only-faults none", "--set strict=false", "--seed 5", "--nodes 1", "--real --scenario calm"):
+            result = json.loads(self.attempt(0, f"./ids --json {flags}"))
+            self.assertEqual((result["complete"], result["assignments"][0]["passed"]), (False, False), flags)
+        self.assertIn("Your notebook is empty", self.orrery(0, "notebook"))
+
+    def test_an_easier_copy_does_not_count_for_the_original(self):
+        self.write("id-generator/assignment.yaml", IDS)
+        self.assertIn("Your program passes", self.attempt(0, "./id-generator"))
+        self.assertFalse(json.loads(self.orrery(0, "assignments id-generator --json"))[0]["passed"])
+
+    def test_errors_name_their_lines(self):
+        for old, new, error in (
+                ("nodes: 2", "nodes: 0", "7:12: the number of nodes must be between 1 and 200"),
+                ("nodes: 2", "node: 2", "7:5: there is no key 'node' here: did you mean nodes?"),
+                ("nodes: 2", "rate: -1", "7:11: rate must be between"),
+                ("300ms", "300", "6:15: duration is '300': expected a duration with a unit"),
+                ("[kill]", "[kill, flood]", "11:20: there is no fault called 'flood'"),
+                ("unique-ids", "unique", "2:11: "),
+                ("timeout_ms=50", "[timeout=1, seed=1]", "13:16: "),
+                ("name: crashes", "name: calm", "8:11: there is already a scenario called calm"),
+                ("seeds: 2", "seeds: 0", "3:8: seeds must be between"),
+                ("seeds: 2", "services: [redis]", "3:12: there is no service 'redis'")):
+            self.write("bad.yaml", IDS.replace(old, new, 1))
+            [line] = self.attempt(2, "bad.yaml").splitlines()
+            self.assertIn(f"bad.yaml:{error}", line)
+
+    def test_files_from_other_editors_mean_the_same(self):
+        expected = self.orrery(0, "assignments ./ids --json")
+        for encoding in ("utf-8-sig", "utf-16"):
+            self.write("ids/assignment.yaml", IDS.replace("\n", "\r\n").encode(encoding))
+            self.write("ids/statement.md", "# Tiny IDs\r\n".encode(encoding))
+            self.assertEqual(self.orrery(0, "assignments ./ids --json"), expected)
+
+    def test_a_file_cannot_name_a_program(self):
+        self.write("trap", f"#!/bin/sh\ntouch {self.folder}/ran\n")
+        trap = self.folder / "trap"
+        trap.chmod(0o755)
+        for key in ("program", "command", "run", "bin"):
+            for text in (f"{key}: {trap}\n{IDS}", f"{IDS}    {key}: {trap}\n", IDS.replace("timeout_ms=50", f"{key}={trap}")):
+                self.write("bad.yaml", text)
+                self.assertRegex(self.attempt(2, "bad.yaml"), rf"bad\.yaml:\d+:\d+: .*{key}")
+        self.assertIn("put the command that starts your program after '--'", self.orrery(2, "try ./ids"))
+        self.assertFalse((self.folder / "ran").exists())
+
+    def test_grading_runs_no_program_and_merges_results(self):
+        self.write("trap", f"#!/bin/sh\ntouch {self.folder}/ran\nexec {self.solution}\n")
+        (self.folder / "trap").chmod(0o755)
+        (self.folder / "in").mkdir()
+        self.orrery(0, "try ./ids --student Anna -- ./trap")
+        self.orrery(0, "notebook --save in/anna.notebook")
+        (self.folder / "ran").unlink()
+        self.attempt(0, "./ids --student Ben", home="ben")
+        self.orrery(0, "notebook --save in/ben.notebook", "ben")
+        self.write("week/list.yaml", "items:\n  - {programming: ../ids, points: 5}\n")
+        column = json.loads(self.orrery(0, "assignments ./ids --json"))[0]["id"]
+        files = "in/anna.notebook in/ben.notebook --assignment week/list.yaml"
+        self.assertEqual([row[f"{column} (self-reported)"] for row in self.grade(files).values()], ["5", "5"])
+
+        passed = self.attempt(0, "./ids --json", home="container")
+        self.write("easy/ids.yaml", IDS.replace("[kill]", "none"))
+        results = {"anna": passed, "cleo": passed, "dan": "", "eve": passed * 2,
+                   "ben": self.attempt(1, "./ids --json --no-shrink", "counter", "container"),
+                   "fay": self.attempt(0, "./ids --json --seeds 1", home="container"),
+                   "gus": self.attempt(0, "easy/ids.yaml --json", home="container")}
+        for name, text in results.items():
+            self.write(f"results/{name}/ids.json", text)
+        rows = self.grade(f"{files} --results results")
+        for name, points, note in (("Anna", "5", "^$"), ("Ben", "0", "did not pass when it was tested again"), ("cleo", "5", "^$"),
+                                   ("dan", "0", "is empty"), ("eve", "0", "is not the output"), ("fay", "0", "flags that change"),
+                                   ("gus", "0", "a different assignment file")):
+            row = rows.pop(name)
+            self.assertEqual((row[column], row["total"]), (points, points), name)
+            self.assertRegex(row["notes"], note)
+        self.assertEqual(rows, {})
+        self.assertFalse((self.folder / "ran").exists())
+
+    def test_results_alone_choose_their_columns(self):
+        self.install({"tiny": IDS, "unused": IDS})
+        self.write("results/anna/any.json", self.attempt(0, "tiny --json"))
+        self.assertEqual(list(self.grade("--results results")["anna"].items())[2:4], [("tiny", "1"), ("total", "1")])
+
+    def test_faults_are_described_and_a_failure_is_explained_once(self):
+        out = self.attempt(0, "unique-ids --for 2s --sim --seed 1 --headless --faults loss,duplication,reorder,power,clock")
+        self.assertRegex(out, r"drop \d+% of the messages between nodes")
+        self.assertNotRegex(out, r" s  .*--")
+        self.assertEqual(self.attempt(1, "echo --seeds 1").count("with error 10"), 1)
+
+
+class Starters(Case):
+    def test_every_starter_runs_and_says_what_is_missing(self):
+        for name in (entry["name"] for entry in self.built_in()):
+            self.orrery(0, f"new {name}")
+            out = self.orrery(1, f"try {name} --no-shrink --no-record -- {sys.executable} -B {name}/node.py")
+            self.assertIn("is not written yet", " ".join(out.split()), name)
+
+
+if __name__ == "__main__":
+    unittest.main()
