@@ -14,8 +14,8 @@ static const uint64_t time_allowed_ns = 20 * NSEC_PER_S;
 enum { OPERATIONS_MAX = 1 << 22 };
 
 /* These are judged over a whole run, and even a correct program can miss them in a tiny one. */
-static const char statistical[] =
-    "progress,availability,messages-per-op,message-rate,appends-per-write,stable-latency";
+static const char statistical[] = "progress,availability,messages-per-op,message-rate,appends-per-"
+                                  "write,stable-latency,reply-latency,load-balance";
 
 /* The indexes that are still part of the test, ascending. */
 struct indexes {

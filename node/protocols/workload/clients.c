@@ -246,8 +246,13 @@ static void complete(struct clients *c, struct worker *w, struct outcome *o,
         json_parse(out->arena, bytes_of(w->request.base, w->request.len - 1), JSON_ALL, NULL);
     rpc = c->workload->completed(c, w, rpc, o->type, request,
                                  o->type == WORKLOAD__TYPE__OK ? reply : NULL, &fields);
-    if (rpc)
+    if (rpc && rpc->delay_ms) {
+        w->delayed = rpc;
+        c->open++;
+        set_due(c, w, c->now + rpc->delay_ms * NSEC_PER_MS);
+    } else if (rpc) {
         invoke(c, w, rpc, &fields, out);
+    }
     buf_free(&fields);
 }
 
@@ -391,6 +396,13 @@ static void run_final(struct clients *c, struct worker *w, struct out *out)
     buf_free(&fields);
 }
 
+static void run_delayed(struct clients *c, struct worker *w, struct out *out)
+{
+    c->open--;
+    invoke(c, w, w->delayed, &(struct buf){0}, out);
+    w->delayed = NULL;
+}
+
 static void run_due_workers(struct clients *c, struct out *out)
 {
     if (c->now < c->next_due)
@@ -402,6 +414,8 @@ static void run_due_workers(struct clients *c, struct out *out)
             set_due(c, w, w->due);
         else if (w->rpc)
             time_out(c, w, out);
+        else if (w->delayed)
+            run_delayed(c, w, out);
         else
             run_final(c, w, out);
     }
@@ -415,7 +429,7 @@ static void run_next_operation(struct clients *c, bool late, struct out *out)
     uint32_t number = (uint32_t)(random_unit(&r) * c->n_workers);
     bool wanted = (!*c->settings.only || ranges_contain(&c->only, index)) &&
                   !ranges_contain(&c->skip, index) && !late;
-    while (wanted && c->workers[number].rpc)
+    while (wanted && (c->workers[number].rpc || c->workers[number].delayed))
         number = (number + 1) % c->n_workers;
     struct worker *w = &c->workers[number];
     struct buf fields = {0};

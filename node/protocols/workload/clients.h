@@ -28,8 +28,9 @@ struct rpc {
     const char *f; /* The function's name in the history, if it differs from the type. */
     struct field fields[REPLY_FIELDS_MAX]; /* The fields of the reply. */
     enum errors errors;
-    bool auxiliary;  /* See workload.Operation. */
-    bool new_client; /* The worker replaces its client before it sends the request. */
+    bool auxiliary;    /* See workload.Operation. */
+    bool new_client;   /* The worker replaces its client before it sends the request. */
+    uint32_t delay_ms; /* A follow-up without fields may wait this long before it is sent. */
 };
 
 /* A worker has at most one open request. */
@@ -41,6 +42,7 @@ struct worker {
     uint64_t msg_id;   /* The last one that its client used. */
     nsec due;          /* When the open request times out, or when a final request is due. */
     uint32_t final_requests;
+    const struct rpc *delayed; /* A follow-up that is sent at `due`. It counts as open. */
 
     const struct rpc *rpc; /* The open request, or NULL. */
     struct bytes request;  /* Its body, including a terminator. */
@@ -134,6 +136,7 @@ uint64_t keys_write(struct key_pool *p, const Workload__Settings *s, struct rand
 extern const struct workload workload_echo, workload_unique_ids, workload_broadcast, workload_g_set,
     workload_g_counter, workload_pn_counter, workload_lin_kv, workload_kafka,
     workload_txn_list_append, workload_txn_rw_register;
+extern const struct workload workload_lock, workload_register;
 extern const struct workload workload_detector, workload_durable_kv;
 extern const struct workload workload_leader_election, workload_raft_kv, workload_bank;
 

@@ -21,8 +21,9 @@ enum {
 static const uint64_t settling_ns = 5 * NS_PER_S;
 
 const char *const workload_functions[FUNCTIONS] = {
-    "echo", "generate", "suspects", "broadcast",      "add", "read",       "write",   "cas",
-    "send", "poll",     "assign",   "commit_offsets", "txn", "get_leader", "transfer"};
+    "echo", "generate",   "suspects", "broadcast", "add",  "read",   "write",
+    "cas",  "lock",       "unlock",   "send",      "poll", "assign", "commit_offsets",
+    "txn",  "get_leader", "transfer"};
 
 static const char *const workloads[] = {"echo",
                                         "unique-ids",
@@ -34,6 +35,8 @@ static const char *const workloads[] = {"echo",
                                         "kafka",
                                         "txn-list-append",
                                         "txn-rw-register",
+                                        [WORKLOAD__WORKLOAD__LOCK] = "lock",
+                                        [WORKLOAD__WORKLOAD__REGISTER] = "register",
                                         [WORKLOAD__WORKLOAD__DETECTOR] = "detector",
                                         [WORKLOAD__WORKLOAD__DURABLE_KV] = "durable-kv",
                                         [WORKLOAD__WORKLOAD__LEADER_ELECTION] = "leader-election",
@@ -65,6 +68,8 @@ static const struct invariant invariants[PROPERTIES + 1] = {
     {"linearizable", .of_silence = true, .asks = "each key behaves like a single register"},
     {"error-codes", .of_silence = true, .asks = "errors 20 and 22 agree with the key's value"},
     {"isolation", .of_silence = true, .asks = "transactions satisfy the consistency model"},
+    {"mutual-exclusion", .of_silence = true, .asks = "at most one client holds the lock"},
+    {"grants", .of_silence = true, .asks = "every client gets the lock in time"},
     {"log", .of_silence = true, .asks = "each record has one offset, and none is lost"},
     {"polls", .asks = "a poll starts at the requested offset"},
     {"delivery", .of_silence = true, .asks = "every acknowledged value reaches every node"},
@@ -77,6 +82,8 @@ static const struct invariant invariants[PROPERTIES + 1] = {
     {"message-rate", .asks = "each node sends fewer messages per second than the target"},
     {"appends-per-write", .asks = "the nodes append fewer records than the target"},
     {"stable-latency", .asks = "values reach all nodes faster than the target"},
+    {"reply-latency", .asks = "the nodes answer faster than the target"},
+    {"load-balance", .asks = "no node receives far more messages than the others"},
     {"faults", .asks = "at least one fault coincides with a request"},
 };
 
@@ -112,6 +119,8 @@ static void release(void *judge)
     free(r->calls);
     free(r->members);
     free(r->crashes);
+    free(r->unreachable_until);
+    free(r->conflict);
     free(r);
 }
 
@@ -156,6 +165,8 @@ static void take_settings(struct run *r, uint32_t lane, const Orrery__Instance *
     r->distinct_values = flag(x, "distinct_values", false);
     r->max_median_ms = instance_number(x, "max_median_latency_ms", 0);
     r->max_latency_ms = instance_number(x, "max_latency_ms", 0);
+    r->max_load_ratio = instance_number(x, "max_load_ratio", 0);
+    r->max_reply_ms = instance_number(x, "max_median_reply_ms", 0);
     r->members = must_alloc(lane, sizeof *r->members);
     arena_init(&r->arena, ARENA_BYTES);
     if (r->workload == WORKLOAD__WORKLOAD__BROADCAST || r->workload == WORKLOAD__WORKLOAD__G_SET)
@@ -195,6 +206,8 @@ static void review_faults(struct run *r)
         detector_review(r);
     if (r->reports)
         reports_review(r);
+    if (r->workload == WORKLOAD__WORKLOAD__REGISTER)
+        register_review_faults(r);
     if (r->faulty && !faulty)
         r->calm_ns = r->check->now;
     r->faulty = faulty;
@@ -291,6 +304,8 @@ static void take_completion(struct run *r, const struct entry *e, const Workload
         set_complete(r, (uint32_t)m->id - 1, reply);
     if (r->detector)
         detector_complete(r, (uint32_t)m->id - 1);
+    if (r->workload == WORKLOAD__WORKLOAD__REGISTER)
+        register_complete(r, c);
     edn_write_operation(r, c, reply);
 }
 
@@ -417,6 +432,10 @@ static void take_message(struct run *r, const struct entry *e)
         r->members[m.from].sent++;
         r->members[m.from].last_send = e->ordinal;
     }
+    if (e->head.body == ORRERY__EVENT__BODY_RECEIVE && m.to < clients && m.from < clients) {
+        r->members[m.to].received++;
+        r->members[m.to].last_receive = e->ordinal;
+    }
     if (m.to == roster_services(&r->roster))
         r->used_weak_store |=
             bytes_equal(m.dest, bytes_str("seq-kv")) || bytes_equal(m.dest, bytes_str("lww-kv"));
@@ -482,6 +501,8 @@ static void judge_workload(struct run *r)
                                                    log_judge,
                                                    transactions_check,
                                                    transactions_check,
+                                                   [WORKLOAD__WORKLOAD__LOCK] = lock_check,
+                                                   [WORKLOAD__WORKLOAD__REGISTER] = register_check,
                                                    [WORKLOAD__WORKLOAD__DETECTOR] = detector_judge,
                                                    [WORKLOAD__WORKLOAD__DURABLE_KV] = wal_judge,
                                                    [WORKLOAD__WORKLOAD__LEADER_ELECTION] =

@@ -271,7 +271,8 @@ void common_judge(struct run *r)
     property_pass(r, PROPERTY_PROTOCOL, r->report.all.sent,
                   "the program kept running and wrote only valid messages");
     judge_replies(r);
-    judge_progress(r);
+    if (r->properties[PROPERTY_GRANTS].verdict != VERDICT_REFUTED) /* It would say the same. */
+        judge_progress(r);
     if (r->workload != WORKLOAD__WORKLOAD__RAFT_KV) /* Only the leader has to answer. */
         judge_final_reads(r);
     if (r->availability > 0)
@@ -282,6 +283,10 @@ void common_judge(struct run *r)
         judge_message_rate(r);
     if (r->set && (r->max_median_ms > 0 || r->max_latency_ms > 0))
         judge_target(r, PROPERTY_LATENCY, judge_latency);
+    if (r->max_reply_ms > 0)
+        judge_target(r, PROPERTY_REPLY_LATENCY, check_reply_latency);
+    if (r->max_load_ratio > 0)
+        judge_target(r, PROPERTY_BALANCE, check_load_balance);
     if (r->expect_faults && r->strict && r->n_calls > 0)
         judge_faults(r);
 }

@@ -57,6 +57,8 @@ static const char *template_of(const struct run *r, const struct call *c)
         [F_READ] = {"nil", "@value"},
         [F_WRITE] = {"[$key $value]", "[$key $value]"},
         [F_CAS] = {"[$key [$from $to]]", "[$key [$from $to]]"},
+        [F_LOCK] = {"nil", "nil"},
+        [F_UNLOCK] = {"nil", "nil"},
         [F_SEND] = {"[[:send $key $msg]]", "[[:send $key [@offset $msg]]]"},
         [F_POLL] = {"[[:poll]]", "[[:poll @msgs]]"},
         [F_ASSIGN] = {"$keys", "$keys"},
@@ -66,6 +68,8 @@ static const char *template_of(const struct run *r, const struct call *c)
         [F_TXN] = {"$txn", "@txn"}};
     if (c->f == F_READ && (run_has_registers(r) || r->workload == WORKLOAD__WORKLOAD__DURABLE_KV))
         return "[$key @value]";
+    if (c->f == F_WRITE && r->workload == WORKLOAD__WORKLOAD__REGISTER)
+        return "$value";
     if (c->f == F_READ && r->workload == WORKLOAD__WORKLOAD__BROADCAST)
         return "@messages";
     return c->f == F_ADD && r->set ? "$element" : templates[c->f][call_ok(c)];

@@ -36,6 +36,8 @@ enum property_id {
     PROPERTY_LINEARIZABLE,
     PROPERTY_ERROR_CODES,
     PROPERTY_ISOLATION,
+    PROPERTY_EXCLUSION,
+    PROPERTY_GRANTS,
     PROPERTY_LOG,
     PROPERTY_POLLS,
     PROPERTY_DELIVERY,
@@ -48,6 +50,8 @@ enum property_id {
     PROPERTY_MESSAGE_RATE,
     PROPERTY_APPENDS,
     PROPERTY_LATENCY,
+    PROPERTY_REPLY_LATENCY,
+    PROPERTY_BALANCE,
     PROPERTY_FAULTS,
     PROPERTIES,
 };
@@ -61,6 +65,8 @@ enum function {
     F_READ,
     F_WRITE,
     F_CAS,
+    F_LOCK,
+    F_UNLOCK,
     F_SEND,
     F_POLL,
     F_ASSIGN,
@@ -86,6 +92,7 @@ struct call {
     int64_t error_code;
     struct stored request, reply, error; /* Only the beginning of a set's read is kept. */
     uint32_t process, node, boot;
+    uint32_t reachable; /* In a register, the nodes that its node could reach while it was open. */
     enum function f;
     Workload__Type type;
     Workload__Failure failure;
@@ -106,6 +113,7 @@ struct property {
     /* Adds the cause to the explanation in the second pass. May be NULL. */
     void (*trace)(struct run *r, struct property *p, struct timeline *t);
     const struct call *subject; /* The operation that `trace` starts from. */
+    const struct call *other;   /* An operation that conflicts with it, if `trace` needs one. */
 };
 
 /* The end of a node's process. */
@@ -115,8 +123,9 @@ struct crash {
 };
 
 struct member {
-    uint32_t ready_boot;      /* The incarnation that last answered init. */
-    uint64_t down_until;      /* The last event at which it was down; UINT64_MAX while it is. */
+    uint32_t ready_boot; /* The incarnation that last answered init. */
+    uint64_t down_until; /* The last event at which it was down; UINT64_MAX while it is. */
+    uint64_t received, last_receive; /* Messages from other nodes, and the last such event. */
     uint64_t sent, last_send; /* Its messages to nodes and services since the clients started. */
 };
 
@@ -127,6 +136,7 @@ struct run {
     char *names, *models;
     struct roster roster;
     double availability, max_messages, max_median_ms, max_latency_ms;
+    double max_load_ratio, max_reply_ms;
     double max_message_rate, max_appends;
     bool distinct_values;
     bool nodes_talked; /* Some node has sent a message to another node. */
@@ -148,6 +158,8 @@ struct run {
     uint64_t calm_ns; /* When the last fault ended. */
 
     struct set_check *set;
+    uint64_t *unreachable_until;     /* Like down_until, for each pair of a register's nodes. */
+    struct register_value *conflict; /* See check_register.h. */
     struct detector_check *detector;
     struct reports *reports; /* NULL unless the workload checks the program's own events. */
     struct property properties[PROPERTIES];
@@ -199,6 +211,8 @@ void run_figure(struct run *r, const char *name, int64_t value);
 /* The first end of this node's process between two events, or NULL. */
 const struct crash *run_crash(const struct run *r, uint32_t node, uint64_t after, uint64_t before);
 const struct call *run_call_at(const struct run *r, uint64_t invoke_event); /* May be NULL. */
+/* The successful operations in the order of completion. The caller frees the array. */
+const struct call **run_successes(const struct run *r, uint32_t *n);
 void latencies_of(uint64_t *ms, uint64_t n, struct report_latencies *into); /* Sorts `ms`. */
 
 static inline bool call_ok(const struct call *c)
@@ -260,6 +274,19 @@ void trace_sum(struct run *r, struct property *p, struct timeline *t);
 enum verdict check_registers(struct run *r, enum property_id id);
 int64_t counter_delta(struct run *r, const struct call *c); /* 0 unless it is an add. */
 
+/* check_lock.c, check_register.c and check_targets.c */
+void lock_check(struct run *r);
+void register_review_faults(struct run *r);
+void register_complete(struct run *r, struct call *c);
+void register_check(struct run *r);
+void check_load_balance(struct run *r);
+void check_reply_latency(struct run *r);
+
+/* check_log_cause.c. The subject is a send, a send and a poll, respectively. */
+void trace_shared_offset(struct run *r, struct property *p, struct timeline *t);
+void trace_appended_twice(struct run *r, struct property *p, struct timeline *t);
+void trace_skipped(struct run *r, struct property *p, struct timeline *t);
+
 /* check_store.c: histories for the checkers in observer/history. */
 uint32_t word_of(struct words *words, const struct json *value); /* Null is VALUE_ABSENT. */
 struct operation *operation_of(struct history *h, const struct call *c, uint32_t actions);
@@ -273,6 +300,8 @@ struct message {
 };
 bool is_trace(struct timeline *t, const struct entry *e, const char *name);
 bool message_of(const struct entry *e, struct message *into); /* Of a send or a receive. */
+/* Whether the value occurs in a body, other than as a message's ID. */
+bool body_mentions(const struct json *v, struct bytes value);
 /* Explains why a node in `lacking` (by lane) did not return the value that `add` added. */
 void trail_lost(struct run *r, struct property *p, struct timeline *t, const struct call *add,
                 struct bytes value, const bool *lacking);

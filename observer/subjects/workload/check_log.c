@@ -11,7 +11,7 @@
 enum { COMMITS_SEARCHED_MAX = 1024 };
 
 struct record {
-    uint32_t key;
+    uint32_t key, value;
     int64_t offset;
     const struct call *call; /* That sent or first returned it. */
 };
@@ -75,7 +75,7 @@ static void add_logged(struct logs *l, const struct call *c, struct logged one)
         l->records_cap = 2 * l->records_cap + 64;
         l->records = must_grow(l->records, l->n_records, l->records_cap, sizeof *l->records);
     }
-    l->records[l->n_records++] = (struct record){one.key, one.offset, c};
+    l->records[l->n_records++] = (struct record){one.key, one.value, one.offset, c};
 }
 
 static void add_action(struct logs *l, const struct call *c, enum action_kind kind, size_t from)
@@ -148,6 +148,49 @@ static void say_anomaly(struct property *p, const char *sentence)
                  word ? "key" : "", word ? word + strlen("partition") : "");
 }
 
+/* NULL if no client sent that record, or if the run ended while the send was open. */
+static const struct call *send_of(const struct logs *l, uint32_t key, uint32_t value)
+{
+    for (uint32_t i = 0; i < l->h.operations.n; i++) {
+        const struct operation *o = l->h.operations.all[i];
+        if (o->actions[0].kind == ACTION_SEND && o->complete_event &&
+            l->h.logged[o->actions[0].by].key == key &&
+            l->h.logged[o->actions[0].by].value == value)
+            return run_call_at(l->r, o->invoke_event);
+    }
+    return NULL;
+}
+
+static void blame_skip(const struct logs *l, struct property *p, const struct call *poll,
+                       const struct record *skipped)
+{
+    const struct call *send = p && skipped ? send_of(l, skipped->key, skipped->value) : NULL;
+    if (!send)
+        return;
+    property_trace(p, trace_skipped, poll);
+    p->other = send;
+}
+
+/* An example consists of the two records that contradict each other. */
+static void blame_anomaly(const struct logs *l, struct property *p, const struct judgement *j)
+{
+    if (!p || j->example.n == 0)
+        return;
+    const struct operation *first = j->example.all[0], *last = j->example.all[j->example.n - 1];
+    const struct logged *a = &l->h.logged[first->actions[0].by];
+    const struct logged *b = &l->h.logged[last->actions[last->n - 1].by];
+    const struct call *send = send_of(l, a->key, a->value), *rival = send_of(l, b->key, b->value);
+    if (strcmp(j->anomaly, "int-poll-skip") == 0) {
+        blame_skip(l, p, run_call_at(l->r, first->invoke_event),
+                   record_from(l, a->key, a->offset + 1));
+    } else if (strcmp(j->anomaly, "duplicate") == 0 && send) {
+        property_trace(p, trace_appended_twice, send);
+    } else if (strcmp(j->anomaly, "inconsistent-offsets") == 0 && send && rival) {
+        property_trace(p, trace_shared_offset, rival);
+        p->other = send;
+    }
+}
+
 static void judge_records(struct logs *l)
 {
     struct delivery all[DELIVERIES + BREACHES];
@@ -161,6 +204,7 @@ static void judge_records(struct logs *l)
         struct property *p = property_fail(l->r, PROPERTY_LOG, "the logs are inconsistent");
         say_anomaly(p, j->sentence);
         show_example(l->r, p, &l->h, j);
+        blame_anomaly(l, p, j);
     }
     buf_printf(&l->r->results, "\n            :error-types [");
     for (uint32_t i = 0, listed = 0; i < n; i++) {
@@ -199,6 +243,7 @@ static void judge_start(struct logs *l, const struct call *c, uint32_t key, int6
     }
     property_show(p, c->invoke_event);
     property_trace(p, trace_request, c);
+    blame_skip(l, p, c, first > asked ? due : NULL);
 }
 
 /* A worker stops polling when it gets nothing more, so any later record never reaches it. */
@@ -380,25 +425,17 @@ static void judge_too_low(struct logs *l, const struct call *c, uint32_t key,
     property_trace(p, trace_request, c);
 }
 
-static int by_completion(const void *a, const void *b)
-{
-    uint64_t x = ((const struct call *)a)->complete_event;
-    uint64_t y = ((const struct call *)b)->complete_event;
-    return (x > y) - (x < y);
-}
-
 static void judge_offsets(struct logs *l)
 {
     struct run *r = l->r;
-    struct call *lists = must_alloc(r->n_calls, sizeof *lists);
-    uint32_t n = 0, next = 0;
-    for (uint32_t i = 0; i < r->n_calls; i++)
-        if (r->calls[i].f == F_ASSIGN && call_ok(&r->calls[i]))
-            lists[n++] = r->calls[i];
-    qsort(lists, n, sizeof *lists, by_completion);
+    uint32_t n_done, n = 0, next = 0;
+    const struct call **done = run_successes(r, &n_done);
     l->last_commit = must_alloc(l->h.keys.n, sizeof *l->last_commit);
-    for (uint32_t i = 0; i < n; i++) {
-        const struct call *c = run_call_at(r, lists[i].invoke_event);
+    for (uint32_t i = 0; i < n_done; i++) {
+        const struct call *c = done[i];
+        if (c->f != F_ASSIGN)
+            continue;
+        n++;
         for (; next < r->n_calls && r->calls[next].invoke_event < c->complete_event; next++) {
             arena_clear(&r->arena);
             if (r->calls[next].f == F_COMMIT)
@@ -418,7 +455,7 @@ static void judge_offsets(struct logs *l)
     }
     property_pass(r, PROPERTY_OFFSETS, l->n_commits ? n : 0,
                   "the listed offsets agree with the commits");
-    free(lists);
+    free(done);
 }
 
 void log_judge(struct run *r)

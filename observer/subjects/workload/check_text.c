@@ -1,6 +1,7 @@
 /* Properties, and the phrases from which their explanations are built. */
 #include "subjects/workload/check_internal.h"
 
+#include "base/must.h"
 #include "cluster/units.h"
 
 #include <inttypes.h>
@@ -269,6 +270,24 @@ const struct call *run_call_at(const struct run *r, uint64_t invoke_event)
     return r->n_calls
                ? bsearch(&invoke_event, r->calls, r->n_calls, sizeof *r->calls, by_invocation)
                : NULL;
+}
+
+static int by_completion(const void *a, const void *b)
+{
+    const struct call *const *x = a, *const *y = b;
+    return ((*x)->complete_event > (*y)->complete_event) -
+           ((*x)->complete_event < (*y)->complete_event);
+}
+
+const struct call **run_successes(const struct run *r, uint32_t *n)
+{
+    const struct call **all = must_alloc(r->n_calls, sizeof(const struct call *));
+    *n = 0;
+    for (uint32_t i = 0; i < r->n_calls; i++)
+        if (call_ok(&r->calls[i]))
+            all[(*n)++] = &r->calls[i];
+    qsort(all, *n, sizeof(const struct call *), by_completion);
+    return all;
 }
 
 static int ascending(const void *a, const void *b)

@@ -61,14 +61,14 @@ bool message_of(const struct entry *e, struct message *into)
     return true;
 }
 
-static bool mentions(const struct json *v, struct bytes value)
+bool body_mentions(const struct json *v, struct bytes value)
 {
     if (bytes_equal(v->key, bytes_str("msg_id")) || bytes_equal(v->key, bytes_str("in_reply_to")))
         return false;
     if (bytes_equal(v->key, value) || bytes_equal(v->type == JSON_STRING ? v->text : v->raw, value))
         return true;
     for (const struct json *child = v->first; child; child = child->next)
-        if (mentions(child, value))
+        if (body_mentions(child, value))
             return true;
     return false;
 }
@@ -81,7 +81,7 @@ static bool contains(struct trail *t, struct bytes body)
                  memcmp(body.base + i, t->value.base, t->value.len) == 0;
     arena_clear(&t->r->arena);
     const struct json *root = digits ? json_parse(&t->r->arena, body, JSON_ALL, NULL) : NULL;
-    return root && mentions(root, t->value);
+    return root && body_mentions(root, t->value);
 }
 
 static void take_send(struct trail *t, const struct entry *e, const struct message *m)

@@ -1,0 +1,24 @@
+/* register: all workers read and write a single value. No value is written twice, so the checker
+ * knows which write a read saw. */
+#include "clients.h"
+
+#include <inttypes.h>
+
+/* Explanations look for a value in messages, so it should not resemble a version number. */
+enum { FIRST_VALUE = 1000 };
+
+static const struct rpc read = {
+    .type = "read", .fields = {{"value", &shape_any}}, .errors = ERRORS_ALL_FAIL};
+static const struct rpc write = {.type = "write"};
+
+static const struct rpc *generate(struct clients *c, const struct worker *w, struct random *r,
+                                  struct buf *fields)
+{
+    (void)w;
+    if (random_below(r, 3) != 0)
+        return &read;
+    buf_printf(fields, ",\"value\":%" PRIu64, FIRST_VALUE + c->next_index);
+    return &write;
+}
+
+const struct workload workload_register = {.timeout_ms = 1000, .generate = generate};

@@ -1,0 +1,319 @@
+/* The lock workload. A client holds the lock from the reply to `lock` until it sends `unlock`.
+ *
+ * The verdicts rest on the clients' operations alone. The explanations assume that a node's first
+ * message to a peer after `lock` is its request, and read its timestamp from the field "ts". */
+#include "subjects/workload/check_traffic.h"
+
+#include "base/must.h"
+#include "cluster/units.h"
+
+#include <stdlib.h>
+
+/* No logical clock counts this far in a test, but a Unix time does, even in seconds. */
+static const double wall_clock_least = 1e9;
+
+/* What one node sent to another in order to get the lock. */
+struct claim {
+    const struct call *call;
+    const struct transfer *request; /* NULL if it sent nothing while it waited. */
+    struct phrase node, body, ts;
+    bool has_ts;
+    double time;
+};
+
+static struct claim claim_of(const struct traffic *t, const struct call *c, uint32_t peer)
+{
+    struct claim claim = {.call = c, .node = phrase_node(t->r, c->node)};
+    const struct transfer *m = traffic_next(t, c->node, peer, traffic_arrival(t, c));
+    if (!m || m->sent.event > c->complete_event || m->to > t->r->roster.nodes)
+        return claim;
+    const struct json *body = transfer_body(t, m), *ts = json_get(body, "ts");
+    claim.request = m;
+    claim.body = phrase_json(body);
+    claim.ts = phrase_json(ts);
+    claim.has_ts = json_is(ts, JSON_NUMBER);
+    claim.time = strtod(claim.ts.text, NULL);
+    return claim;
+}
+
+/* --- two holders --- */
+
+static void say_claim(struct property *p, const struct claim *x, const struct claim *y)
+{
+    const struct transfer *m = x->request;
+    if (!m) {
+        property_say(p, "%s sent no message to %s before it granted the lock.", x->node.text,
+                     y->node.text);
+        return;
+    }
+    bool arrived = m->received.event != NEVER;
+    property_say(p, "At %s, %s sent %s to %s, which %s%s.", phrase_time(m->sent.ns).text,
+                 x->node.text, x->body.text, y->node.text,
+                 arrived ? "received it at " : "had not received it yet",
+                 arrived ? phrase_time(m->received.ns).text : "");
+    property_show(p, m->sent.event);
+    property_show(p, arrived ? m->received.event : 0);
+}
+
+/* Lamport's clock condition: if x's request happened before y's, it has the lower timestamp. */
+static bool say_clock(struct property *p, const struct claim *x, const struct claim *y)
+{
+    if (!x->has_ts || !y->has_ts || x->request->received.event > y->request->sent.event ||
+        y->time > x->time)
+        return false;
+    property_say(p,
+                 "%s made its request after it had received the request from %s, but its "
+                 "timestamp %s is not greater than %s. %s",
+                 y->node.text, x->node.text, y->ts.text, x->ts.text,
+                 y->time >= wall_clock_least
+                     ? "These timestamps look like wall-clock times, which can differ between "
+                       "nodes. Use a logical clock."
+                     : "A node must advance its clock past every timestamp that it receives.");
+    return true;
+}
+
+static bool say_tie(struct property *p, const struct claim *x, const struct claim *y)
+{
+    if (!x->has_ts || !y->has_ts || x->time < y->time || x->time > y->time)
+        return false;
+    property_say(p,
+                 "The requests from %s and %s both have the timestamp %s. All nodes must break "
+                 "such a tie in the same way, for example by node ID.",
+                 x->node.text, y->node.text, x->ts.text);
+    return true;
+}
+
+/* Whether x's request came first, but y missed it because it swapped places with another message.
+ * That is harmless in some algorithms, so this is only a suspect once the timestamps look right. */
+static bool say_reordered(const struct traffic *t, struct property *p, const struct claim *x,
+                          const struct claim *y)
+{
+    const struct transfer *request = x->request;
+    if (!x->has_ts || !y->has_ts || x->time > y->time)
+        return false;
+    for (const struct transfer *m = traffic_next(t, request->from, request->to, 0); m;
+         m = traffic_next(t, request->from, request->to, m->sent.event)) {
+        bool later = m > request && request->received.event > y->call->complete_event;
+        bool earlier = m < request && request->received.event < m->received.event;
+        if ((!later && !earlier) || m->received.event > y->call->complete_event)
+            continue;
+        property_say(p,
+                     "The request from %s %s '%s' message on its way to %s. The network does not "
+                     "keep messages in order.",
+                     x->node.text, later ? "was overtaken by a later" : "overtook an earlier",
+                     transfer_type(t, m).text, y->node.text);
+        property_show(p, m->received.event);
+        return true;
+    }
+    return false;
+}
+
+static void say_permission(const struct traffic *t, struct property *p, const struct claim *holder,
+                           const struct claim *second)
+{
+    const struct transfer *m = second->request, *last = NULL;
+    for (uint64_t after = m->received.event;
+         (m = traffic_next(t, holder->call->node, second->call->node, after));
+         after = m->sent.event)
+        last = m->received.event < second->call->complete_event ? m : last;
+    if (!last) {
+        property_say(p, "%s granted the lock without waiting for an answer from %s.",
+                     second->node.text, holder->node.text);
+        return;
+    }
+    property_say(p, "At %s, %s sent %s to %s, although it was %s the lock itself.",
+                 phrase_time(last->sent.ns).text, holder->node.text,
+                 phrase_json(transfer_body(t, last)).text, second->node.text,
+                 last->sent.event > holder->call->complete_event ? "holding" : "about to take");
+    property_show(p, last->sent.event);
+}
+
+/* A request may overtake the messages that released the node's previous hold on the lock. */
+static uint64_t previous_start(const struct run *r, const struct call *c)
+{
+    for (const struct call *earlier = c; earlier > r->calls;)
+        if ((--earlier)->node == c->node)
+            return earlier->invoke_event;
+    return c->invoke_event;
+}
+
+static void trace_overlap(struct run *r, struct property *p, struct timeline *timeline)
+{
+    const struct call *a = p->other, *b = p->subject;
+    uint64_t from_a = previous_start(r, a), from_b = previous_start(r, b);
+    struct traffic t;
+    if (traffic_read(&t, r, timeline, from_a < from_b ? from_a : from_b, b->complete_event) &&
+        a->node != b->node) {
+        const struct claim x = claim_of(&t, a, b->node), y = claim_of(&t, b, a->node);
+        say_claim(p, a < b ? &x : &y, a < b ? &y : &x);
+        say_claim(p, a < b ? &y : &x, a < b ? &x : &y);
+        if (!say_clock(p, &x, &y) && !say_clock(p, &y, &x) && !say_tie(p, &x, &y) &&
+            !say_reordered(&t, p, &x, &y) && !say_reordered(&t, p, &y, &x) && y.request)
+            say_permission(&t, p, &x, &y);
+    }
+    traffic_free(&t);
+}
+
+/* The event at which the client gave up the lock that it got from this call. */
+static uint64_t release_of(const struct run *r, const struct call *lock)
+{
+    for (const struct call *c = lock + 1; c < r->calls + r->n_calls; c++)
+        if (c->process == lock->process)
+            return c->invoke_event;
+    return NEVER;
+}
+
+static void check_exclusion(struct run *r, uint64_t until)
+{
+    uint32_t n;
+    const struct call **done = run_successes(r, &n), *holder = NULL;
+    uint64_t grants = 0;
+    for (uint32_t i = 0; i < n && done[i]->complete_event < until; i++) {
+        const struct call *c = done[i];
+        if (c->f != F_LOCK)
+            continue;
+        struct property *p =
+            holder && release_of(r, holder) > c->complete_event
+                ? property_fail(r, PROPERTY_EXCLUSION, "two clients held the lock at the same time")
+                : NULL;
+        if (p) {
+            property_say(p,
+                         "%s granted the lock at %s. Before its client had released the lock, %s "
+                         "also granted it, at %s.",
+                         phrase_node(r, holder->node).text, phrase_time(holder->complete_ns).text,
+                         phrase_node(r, c->node).text, phrase_time(c->complete_ns).text);
+            property_show(p, holder->complete_event);
+            property_trace(p, trace_overlap, c);
+            p->other = holder;
+        }
+        holder = c;
+        grants++;
+    }
+    property_pass(r, PROPERTY_EXCLUSION, grants, "at most one client held the lock at a time (%s)",
+                  counted(grants, "grant").text);
+    free(done);
+}
+
+/* --- a request that is never granted --- */
+
+static bool is_waiting(const struct call *c, uint64_t event)
+{
+    return c->f == F_LOCK && c->invoke_event < event && c->complete_event >= event;
+}
+
+/* Whether the peer received the request, and then sent its node something besides requests. */
+static bool was_answered(const struct traffic *t, const struct transfer *request)
+{
+    const struct transfer *m =
+        request ? traffic_next(t, request->to, request->from, request->received.event) : NULL;
+    while (m && m->type == request->type)
+        m = traffic_next(t, m->from, m->to, m->sent.event);
+    return m != NULL;
+}
+
+static void say_answers(const struct traffic *t, struct property *p, const struct claim *first)
+{
+    bool *silent = must_alloc(t->r->roster.nodes + 1, sizeof *silent), any = false;
+    for (uint32_t peer = 1; peer <= t->r->roster.nodes; peer++) {
+        const struct transfer *request = claim_of(t, first->call, peer).request;
+        silent[peer] = request && request->received.event != NEVER && !was_answered(t, request);
+        any |= silent[peer];
+        property_show(p, silent[peer] ? request->received.event : 0);
+    }
+    if (any)
+        property_say(p, "%s received the request from %s but never answered it.",
+                     phrase_nodes(t->r, silent).text, first->node.text);
+    else if (first->request)
+        property_say(p,
+                     "The request from %s was answered, so check what else that node waits for. "
+                     "The network does not keep messages in order.",
+                     first->node.text);
+    else
+        property_say(p, "%s sent no message to another node while it waited.", first->node.text);
+    free(silent);
+}
+
+/* The other requests wait for the one with the lowest timestamp, so the cause lies there. */
+static void say_stuck(const struct traffic *t, struct property *p)
+{
+    const struct run *r = t->r;
+    struct claim first = claim_of(t, p->subject, 0), tied = {0};
+    for (const struct call *c = r->calls; c < r->calls + r->n_calls; c++) {
+        if (c == p->subject || !is_waiting(c, p->subject->complete_event))
+            continue;
+        const struct claim claim = claim_of(t, c, 0);
+        if (!claim.has_ts || !first.has_ts || claim.time > first.time)
+            continue;
+        tied = claim.time < first.time ? (struct claim){0} : claim;
+        first = claim.time < first.time ? claim : first;
+    }
+    if (tied.call) {
+        bool yields = was_answered(t, claim_of(t, tied.call, first.call->node).request);
+        if (yields == was_answered(t, claim_of(t, first.call, tied.call->node).request)) {
+            (void)say_tie(p, &first, &tied);
+            property_show(p, first.request->sent.event);
+            property_show(p, tied.request->sent.event);
+            return;
+        }
+        first = yields ? tied : first;
+    }
+    if (first.has_ts)
+        property_say(p, "%s was next in line, with the timestamp %s.", first.node.text,
+                     first.ts.text);
+    property_show(p, first.request ? first.request->sent.event : 0);
+    say_answers(t, p, &first);
+}
+
+static void trace_wait(struct run *r, struct property *p, struct timeline *timeline)
+{
+    const struct call *c = p->subject;
+    bool *waiting = must_alloc(r->roster.nodes + 1, sizeof *waiting);
+    uint64_t grants = 0, free_since = c->invoke_ns;
+    for (const struct call *o = r->calls; o < r->calls + r->n_calls; o++) {
+        waiting[o->node] |= is_waiting(o, c->complete_event);
+        if (o->f == F_UNLOCK && o->invoke_event > c->invoke_event &&
+            o->invoke_event < c->complete_event) {
+            grants++;
+            free_since = o->invoke_ns;
+        }
+    }
+    property_show(p, c->invoke_event);
+    property_say(p, "A client asked %s for the lock at %s and gave up after %s.",
+                 phrase_node(r, c->node).text, phrase_time(c->invoke_ns).text,
+                 phrase_time(c->complete_ns - c->invoke_ns).text);
+    if (grants)
+        property_say(p, "In that time, other clients held the lock %s.", phrase_times(grants).text);
+    if (c->complete_ns > free_since + NS_PER_S)
+        property_say(p, "Nobody held the lock after %s, but %s kept waiting.",
+                     phrase_time(free_since).text, phrase_nodes(r, waiting).text);
+    struct traffic t;
+    if (traffic_read(&t, r, timeline, c->invoke_event, c->complete_event))
+        say_stuck(&t, p);
+    traffic_free(&t);
+    free(waiting);
+}
+
+void lock_check(struct run *r)
+{
+    const struct call *failed = NULL;
+    for (uint32_t i = 0; i < r->n_calls; i++) {
+        const struct call *c = &r->calls[i];
+        if (c->complete_event && !call_ok(c) &&
+            (!failed || c->complete_event < failed->complete_event))
+            failed = c;
+    }
+    /* A client that has given up may still get the lock, so later grants prove nothing. */
+    check_exclusion(r, failed ? failed->complete_event : NEVER);
+    if (failed && r->n_crashes > 0 && r->crashes[0].event < failed->complete_event)
+        (void)property_settle(r, PROPERTY_GRANTS, VERDICT_UNKNOWN,
+                              "a request failed after a crash, which the lock need not survive");
+    else if (failed)
+        property_trace(property_fail(r, PROPERTY_GRANTS, "%s did not %s the lock",
+                                     phrase_node(r, failed->node).text,
+                                     failed->f == F_LOCK ? "grant" : "release"),
+                       failed->f == F_LOCK && failed->failure == WORKLOAD__FAILURE__TIMEOUT
+                           ? trace_wait
+                           : trace_request,
+                       failed);
+    property_pass(r, PROPERTY_GRANTS, r->n_calls, "every client got the lock in time");
+}

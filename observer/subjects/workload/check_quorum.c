@@ -1,0 +1,315 @@
+/* Why a register is not linearizable, in terms of quorums.
+ *
+ * The program chooses its own messages, so their roles are inferred. A message is a reply if it has
+ * in_reply_to or if its type ends in "_ok". An operation's other messages form rounds, one for each
+ * type, and a round's quorum is the coordinator plus the nodes that replied before it moved on. */
+#include "subjects/workload/check_register.h"
+#include "subjects/workload/check_traffic.h"
+
+#include "base/error_codes.h"
+#include "base/must.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+enum { ROUNDS_MAX = 3, OPERATIONS_MAX = 6 };
+
+struct round {
+    const struct transfer *request; /* The first one. */
+    uint64_t end;                   /* The event at which the coordinator moved on. */
+    bool *quorum;                   /* By lane. */
+    uint32_t size;
+    const struct transfer *duplicate; /* A reply that arrived twice, or NULL. */
+};
+
+struct coordination {
+    const struct call *call;
+    struct phrase node, value;
+    struct round rounds[ROUNDS_MAX];
+    uint32_t n_rounds;
+    bool sent_value; /* Whether any of its requests contained its value. */
+};
+
+struct inquiry {
+    struct run *r;
+    struct property *p;
+    struct traffic traffic;
+    struct coordination all[OPERATIONS_MAX]; /* In the order of invocation. */
+    uint32_t n;
+    bool saw_reply;
+};
+
+static bool is_reply(const struct traffic *t, const struct transfer *m)
+{
+    struct bytes type = t->types.all[m->type];
+    return (type.len > 3 && memcmp(type.base + type.len - 3, "_ok", 3) == 0) ||
+           json_get(transfer_body(t, m), "in_reply_to");
+}
+
+/* The node's next request to a peer, or to any peer if `peer` is 0, while the call is open. */
+static const struct transfer *next_request(const struct traffic *t, const struct call *c,
+                                           uint32_t peer, uint64_t after)
+{
+    const struct transfer *m = traffic_next(t, c->node, peer, after);
+    while (m && m->sent.event < c->complete_event && (m->to > t->r->roster.nodes || is_reply(t, m)))
+        m = traffic_next(t, c->node, peer, m->sent.event);
+    return m && m->sent.event < c->complete_event ? m : NULL;
+}
+
+static void find_quorum(struct inquiry *q, const struct call *c, struct round *round)
+{
+    const struct traffic *t = &q->traffic;
+    round->quorum = must_alloc(q->r->roster.nodes + 1, sizeof *round->quorum);
+    round->quorum[c->node] = true;
+    round->size = 1;
+    for (uint32_t peer = 1; peer <= q->r->roster.nodes; peer++) {
+        const struct transfer *m = next_request(t, c, peer, round->request->sent.event - 1);
+        /* Any copy of the request may be the one that arrived. */
+        while (m && m->received.event > round->end)
+            m = next_request(t, c, peer, m->sent.event);
+        m = m ? traffic_next(t, peer, c->node, m->received.event) : NULL;
+        for (; m && m->sent.event < round->end; m = traffic_next(t, peer, c->node, m->sent.event)) {
+            if (m->received.event > round->end || !is_reply(t, m))
+                continue;
+            q->saw_reply = true;
+            if (peer != c->node && (round->quorum[peer] || m->received_again.event < round->end))
+                round->duplicate = m;
+            round->size += !round->quorum[peer];
+            round->quorum[peer] = true;
+        }
+    }
+}
+
+static void find_rounds(struct inquiry *q, struct coordination *o)
+{
+    const struct traffic *t = &q->traffic;
+    const struct call *c = o->call;
+    o->node = phrase_node(q->r, c->node);
+    o->value = register_value_of(q->r, c);
+    for (const struct transfer *m = next_request(t, c, 0, traffic_arrival(t, c)); m;
+         m = next_request(t, c, 0, m->sent.event)) {
+        const struct json *body = transfer_body(t, m);
+        o->sent_value |= body && body_mentions(body, bytes_str(o->value.text));
+        struct round *last = o->n_rounds ? &o->rounds[o->n_rounds - 1] : NULL;
+        if ((last && last->request->type == m->type) || o->n_rounds == ROUNDS_MAX)
+            continue;
+        if (last)
+            last->end = m->sent.event;
+        o->rounds[o->n_rounds++] = (struct round){.request = m, .end = c->complete_event};
+    }
+    for (uint32_t i = 0; i < o->n_rounds; i++)
+        find_quorum(q, c, &o->rounds[i]);
+}
+
+static const struct coordination *find(const struct inquiry *q, const struct call *c)
+{
+    for (uint32_t i = 0; i < q->n; i++)
+        if (q->all[i].call == c)
+            return &q->all[i];
+    return NULL;
+}
+
+static void add(struct inquiry *q, const struct call *c)
+{
+    if (!c || !c->complete_event || find(q, c))
+        return;
+    uint32_t at = q->n++;
+    for (; at > 0 && q->all[at - 1].call > c; at--)
+        q->all[at] = q->all[at - 1];
+    q->all[at] = (struct coordination){.call = c};
+}
+
+static void say_row(const struct inquiry *q, const struct coordination *o)
+{
+    const struct call *c = o->call;
+    property_say(q->p, "  %-4s %9s to %9s  %s %s%s", o->node.text, phrase_time(c->invoke_ns).text,
+                 phrase_time(c->complete_ns).text, c->f == F_WRITE ? "write" : "read returned",
+                 o->value.text, call_ok(c) ? "" : " (not acknowledged)");
+    for (uint32_t i = 0; i < o->n_rounds && q->saw_reply; i++)
+        property_say(q->p, "%32s'%s' round with %s", "",
+                     transfer_type(&q->traffic, o->rounds[i].request).text,
+                     phrase_nodes(q->r, o->rounds[i].quorum).text);
+}
+
+/* --- causes --- */
+
+static bool say_local(const struct inquiry *q, const struct coordination *o)
+{
+    if (o->n_rounds > 0 || !call_ok(o->call) || q->r->roster.nodes == 1)
+        return false;
+    property_say(q->p, "%s answered the %s at %s without contacting another node.", o->node.text,
+                 workload_functions[o->call->f], phrase_time(o->call->complete_ns).text);
+    property_show(q->p, o->call->complete_event);
+    return true;
+}
+
+static bool say_small_quorum(const struct inquiry *q, const struct coordination *o)
+{
+    uint32_t nodes = q->r->roster.nodes;
+    for (uint32_t i = 0; i < o->n_rounds && q->saw_reply; i++) {
+        const struct round *round = &o->rounds[i];
+        if (round->size > nodes / 2 || (i + 1 == o->n_rounds && !call_ok(o->call)))
+            continue;
+        property_say(q->p,
+                     "%s ended the '%s' round that it began at %s with only %u of the %u nodes, "
+                     "including itself.",
+                     o->node.text, transfer_type(&q->traffic, round->request).text,
+                     phrase_time(round->request->sent.ns).text, round->size, nodes);
+        const struct transfer *m = round->duplicate;
+        if (m) {
+            property_say(q->p,
+                         "It had received '%s' from %s twice. Count the nodes that have replied, "
+                         "not the replies.",
+                         transfer_type(&q->traffic, m).text, phrase_node(q->r, m->from).text);
+            property_show(q->p, m->received.event);
+            property_show(q->p, m->received_again.event < round->end ? m->received_again.event : 0);
+        } else {
+            property_say(q->p,
+                         "Two quorums are certain to overlap only if their sizes add up to more "
+                         "than %u (R + W > N).",
+                         nodes);
+        }
+        property_show(q->p, round->request->sent.event);
+        property_show(q->p, round->end);
+        return true;
+    }
+    return false;
+}
+
+/* The remaining causes concern an operation and a later one that may have missed its value. */
+
+static bool say_no_write_back(const struct inquiry *q, const struct coordination *early,
+                              const struct coordination *late)
+{
+    (void)late;
+    if (early->call->f != F_READ || early->sent_value)
+        return false;
+    property_say(q->p,
+                 "%s returned %s before the write of that value had completed, and it did not "
+                 "pass the value on. Unless a majority already has the value, a read must write it "
+                 "back before it returns.",
+                 early->node.text, early->value.text);
+    property_show(q->p, early->call->complete_event);
+    return true;
+}
+
+static bool in_both(const struct coordination *early, const struct coordination *late,
+                    uint32_t node)
+{
+    return (early->n_rounds ? early->rounds[early->n_rounds - 1].quorum[node]
+                            : node == early->call->node) &&
+           (late->n_rounds ? late->rounds[0].quorum[node] : node == late->call->node);
+}
+
+static bool say_forgotten(const struct inquiry *q, const struct coordination *early,
+                          const struct coordination *late)
+{
+    const struct crash *crash = NULL;
+    for (uint32_t node = 1; node <= q->r->roster.nodes; node++) {
+        if (!in_both(early, late, node))
+            continue;
+        crash = run_crash(q->r, node, early->call->invoke_event, late->call->complete_event);
+        if (!crash)
+            return false;
+    }
+    if (!crash)
+        return false;
+    property_say(q->p,
+                 "%s had accepted %s, but it went down at %s. No node that stayed up was in the "
+                 "quorums of both operations. A replica must have a value on disk before it "
+                 "acknowledges the value, and it must load the value after a restart.",
+                 phrase_node(q->r, crash->node).text, early->value.text,
+                 phrase_time(crash->ns).text);
+    property_show(q->p, crash->event);
+    return true;
+}
+
+static bool say_no_query(const struct inquiry *q, const struct coordination *early,
+                         const struct coordination *late)
+{
+    if (late->call->f != F_WRITE || late->n_rounds != 1 || !late->sent_value)
+        return false;
+    property_say(q->p,
+                 "%s sent %s to the replicas without first asking for their versions, so the "
+                 "version that it chose may be lower than that of %s.",
+                 late->node.text, late->value.text, early->value.text);
+    property_show(q->p, late->rounds[0].request->sent.event);
+    return true;
+}
+
+static void say_cause(const struct inquiry *q)
+{
+    static bool (*const causes[])(const struct inquiry *, const struct coordination *,
+                                  const struct coordination *) = {say_forgotten, say_no_write_back,
+                                                                  say_no_query};
+    for (uint32_t i = q->n; i-- > 0;)
+        if (say_local(q, &q->all[i]) || say_small_quorum(q, &q->all[i]))
+            return;
+    for (size_t k = 0; k < sizeof causes / sizeof causes[0]; k++)
+        for (int side = 0; side < 2; side++) {
+            const struct coordination *early = find(q, q->r->conflict[!side].first);
+            const struct coordination *late = find(q, q->r->conflict[side].latest);
+            if (early && late && causes[k](q, early, late))
+                return;
+        }
+    if (q->saw_reply)
+        property_say(q->p, "The quorums overlap, so check the versions. A write needs a unique "
+                           "version that is higher than all versions in its quorum, and a replica "
+                           "must never replace a higher version with a lower one.");
+}
+
+void trace_conflict(struct run *r, struct property *p, struct timeline *timeline)
+{
+    struct inquiry q = {.r = r, .p = p};
+    uint64_t last = 0;
+    for (int side = 0; side < 2; side++) {
+        add(&q, r->conflict[side].write);
+        add(&q, r->conflict[side].first);
+        add(&q, r->conflict[side].latest);
+    }
+    for (uint32_t i = 0; i < q.n; i++)
+        last = q.all[i].call->complete_event > last ? q.all[i].call->complete_event : last;
+    bool complete = traffic_read(&q.traffic, r, timeline, q.all[0].call->invoke_event, last);
+    for (uint32_t i = 0; i < q.n && complete; i++)
+        find_rounds(&q, &q.all[i]);
+    for (uint32_t i = 0; i < q.n && complete; i++)
+        say_row(&q, &q.all[i]);
+    if (complete)
+        say_cause(&q);
+    for (uint32_t i = 0; i < q.n; i++) {
+        property_show(p, q.all[i].call->complete_event);
+        for (uint32_t k = 0; k < q.all[i].n_rounds; k++)
+            free(q.all[i].rounds[k].quorum);
+    }
+    traffic_free(&q.traffic);
+}
+
+void trace_failed_write(struct run *r, struct property *p, struct timeline *timeline)
+{
+    const struct call *write = p->other;
+    struct phrase node = phrase_node(r, write->node), value = register_value_of(r, write);
+    struct traffic t;
+    property_say(p,
+                 "%s answered the write at %s with error %" PRId64 " (%s). That error is definite, "
+                 "so it promises that the write never takes effect.",
+                 node.text, phrase_time(write->complete_ns).text, write->error_code,
+                 error_code_meaning(write->error_code));
+    property_show(p, write->complete_event);
+    const struct transfer *m =
+        traffic_read(&t, r, timeline, write->invoke_event, write->complete_event)
+            ? next_request(&t, write, 0, write->invoke_event)
+            : NULL;
+    for (; m; m = next_request(&t, write, 0, m->sent.event)) {
+        const struct json *body = transfer_body(&t, m);
+        if (m->to == m->from || !body || !body_mentions(body, bytes_str(value.text)))
+            continue;
+        property_say(p, "However, %s had already sent %s to %s at %s, in a '%s' message.",
+                     node.text, value.text, phrase_node(r, m->to).text,
+                     phrase_time(m->sent.ns).text, transfer_type(&t, m).text);
+        property_show(p, m->sent.event);
+        break;
+    }
+    property_say(p, "Once any replica may have the value, answer with error 0 (timeout), which "
+                    "leaves the outcome open.");
+    traffic_free(&t);
+}

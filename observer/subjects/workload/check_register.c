@@ -1,0 +1,240 @@
+/* The register workload. Because no value is written twice, linearizability needs no search: the
+ * history is linearizable unless a read returns a value that had not been written, or two values
+ * must each come before the other (Gibbons and Korach, "Testing Shared Memories", 1997). That also
+ * yields the few operations to blame, whose messages check_quorum.c then examines. */
+#include "subjects/workload/check_register.h"
+
+#include "base/must.h"
+#include "cluster/units.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+struct history_of_values {
+    struct run *r;
+    struct words words;
+    struct register_value *values; /* By word. Word 0 is the initial null. */
+    uint32_t *word_of_call;
+};
+
+struct phrase register_value_of(struct run *r, const struct call *c)
+{
+    arena_clear(&r->arena);
+    return phrase_json(json_get(run_parse(r, c->f == F_WRITE ? c->request : c->reply), "value"));
+}
+
+static void collect(struct history_of_values *h)
+{
+    struct run *r = h->r;
+    words_init(&h->words);
+    h->values = must_alloc(r->n_calls + 1, sizeof *h->values);
+    h->word_of_call = must_alloc(r->n_calls, sizeof *h->word_of_call);
+    for (uint32_t i = 0; i < r->n_calls; i++) {
+        const struct call *c = &r->calls[i];
+        if (c->f != F_WRITE && !call_ok(c))
+            continue;
+        arena_clear(&r->arena);
+        const struct json *value =
+            json_get(run_parse(r, c->f == F_WRITE ? c->request : c->reply), "value");
+        if (value && value->type != JSON_NULL)
+            h->word_of_call[i] = words_add(&h->words, value->raw);
+        struct register_value *v = &h->values[h->word_of_call[i]];
+        if (c->f == F_WRITE)
+            v->write = v->latest = c;
+        if (h->word_of_call[i] && call_ok(c) &&
+            (!v->first || c->complete_event < v->first->complete_event))
+            v->first = c;
+    }
+}
+
+static struct property *fail(struct run *r)
+{
+    return property_fail(r, PROPERTY_LINEARIZABLE, "the history is not linearizable");
+}
+
+/* Whether some write can have supplied the value that the read returned. */
+static bool check_origin(struct run *r, const struct call *read, const struct call *write)
+{
+    bool written = write && write->invoke_event < read->complete_event;
+    if (written && write->type != WORKLOAD__TYPE__FAIL)
+        return true;
+    struct property *p = fail(r);
+    property_say(p, "At %s, a read on %s returned %s, %s.", phrase_time(read->complete_ns).text,
+                 phrase_node(r, read->node).text, register_value_of(r, read).text,
+                 written ? "although the write of that value had been reported as failed"
+                         : "which no client had written");
+    property_trace(p, written ? trace_failed_write : NULL, read);
+    if (p)
+        p->other = write;
+    return false;
+}
+
+static uint64_t latest_start(const struct register_value *v)
+{
+    return v && v->latest ? v->latest->invoke_event : 0;
+}
+
+/* From this event on, the register must have this value or a later one. */
+static uint64_t established_at(const struct register_value *v)
+{
+    return v->first ? v->first->complete_event : 0;
+}
+
+/* Keeps the two values whose latest operations started last, so that one of them is always a rival
+ * for any third value and for the other. */
+static void promote(const struct register_value *top[2], const struct register_value *v)
+{
+    if (top[0] == v)
+        return;
+    if (latest_start(v) > latest_start(top[0])) {
+        top[1] = top[0];
+        top[0] = v;
+    } else if (latest_start(v) > latest_start(top[1])) {
+        top[1] = v;
+    }
+}
+
+static void report_conflict(struct run *r, const struct register_value *stale,
+                            const struct register_value *rival)
+{
+    struct property *p = fail(r);
+    r->conflict = must_alloc(2, sizeof *r->conflict);
+    struct register_value *newer = &r->conflict[1];
+    r->conflict[0] = *stale;
+    r->conflict[1] = *rival;
+    /* Fewer operations make a simpler example. */
+    if (rival->write->invoke_event > established_at(stale))
+        newer->latest = rival->write;
+    else if (rival->first->invoke_event > established_at(stale))
+        newer->latest = rival->first;
+    const struct call *read = stale->latest, *seen = newer->first;
+    struct phrase old = register_value_of(r, read), value = register_value_of(r, seen);
+    property_say(p, "%s %s %s at %s. After that, a read on %s still returned %s.",
+                 phrase_node(r, seen->node).text,
+                 seen->f == F_WRITE ? "acknowledged the write of" : "answered a read with",
+                 value.text, phrase_time(seen->complete_ns).text, phrase_node(r, read->node).text,
+                 old.text);
+    if (stale->first)
+        property_say(p,
+                     "%s is the older value, because a %s of %s had ended before a %s of %s began.",
+                     old.text, workload_functions[stale->first->f], old.text,
+                     workload_functions[newer->latest->f], value.text);
+    property_show(p, seen->complete_event);
+    property_trace(p, trace_conflict, read);
+}
+
+/* Goes through the reads in the order in which they started. `top` holds only values that some
+ * operation had already written or returned by then. */
+static void check_linearizable(struct run *r)
+{
+    struct history_of_values h = {.r = r};
+    const struct register_value *top[2] = {NULL, NULL};
+    uint32_t n, next = 0;
+    const struct call **done = run_successes(r, &n);
+    collect(&h);
+    for (uint32_t i = 0; i < r->n_calls; i++) {
+        const struct call *read = &r->calls[i];
+        if (read->f != F_READ || !call_ok(read))
+            continue;
+        struct register_value *v = &h.values[h.word_of_call[i]];
+        if (v != h.values && !check_origin(r, read, v->write))
+            break;
+        for (; next < n && done[next]->complete_event < read->invoke_event; next++)
+            if (h.word_of_call[done[next] - r->calls])
+                promote(top, &h.values[h.word_of_call[done[next] - r->calls]]);
+        if (read->invoke_event > latest_start(v))
+            v->latest = read;
+        const struct register_value *rival = top[top[0] == v];
+        if (latest_start(rival) > established_at(v)) {
+            report_conflict(r, v, rival);
+            break;
+        }
+        if (v->first && established_at(v) < read->invoke_event)
+            promote(top, v);
+    }
+    property_pass(r, PROPERTY_LINEARIZABLE, n,
+                  "an order that respects real time explains every result");
+    words_free(&h.words);
+    free(h.values);
+    free(h.word_of_call);
+    free(done);
+}
+
+/* --- availability --- */
+
+static bool link_is_impaired(const struct faults *f, uint32_t from, uint32_t to)
+{
+    const Orrery__LinkFault *rule = NULL;
+    for (size_t i = 0; from <= f->nodes && i < f->links[from - 1].n; i++)
+        if (f->links[from - 1].rules[i].to == 0 || f->links[from - 1].rules[i].to == to)
+            rule = &f->links[from - 1].rules[i];
+    return f->n_holds > 0 || (rule && (rule->cut || rule->loss > 0 || rule->delay_ns ||
+                                       rule->jitter_ns || rule->bandwidth));
+}
+
+static bool node_is_impaired(const struct run *r, uint32_t node)
+{
+    const struct faults *f = &r->check->faults;
+    const Orrery__DiskFault *disk = node <= f->nodes ? &f->disks[node - 1] : NULL;
+    return r->members[node].down_until == UINT64_MAX ||
+           (disk && (disk->slow_ns || disk->full || disk->eio));
+}
+
+static uint64_t *unreachable_until(const struct run *r, uint32_t node, uint32_t peer)
+{
+    return &r->unreachable_until[(size_t)(node - 1) * r->roster.nodes + peer - 1];
+}
+
+void register_review_faults(struct run *r)
+{
+    const struct faults *f = &r->check->faults;
+    uint32_t nodes = r->roster.nodes;
+    if (!r->unreachable_until)
+        r->unreachable_until = must_alloc((size_t)nodes * nodes, sizeof *r->unreachable_until);
+    for (uint32_t a = 1; a <= nodes; a++)
+        for (uint32_t b = 1; b <= nodes; b++) {
+            uint64_t *until = unreachable_until(r, a, b);
+            if (node_is_impaired(r, a) || node_is_impaired(r, b) ||
+                (a != b && (link_is_impaired(f, a, b) || link_is_impaired(f, b, a))))
+                *until = UINT64_MAX;
+            else if (*until == UINT64_MAX)
+                *until = r->check->ordinal;
+        }
+}
+
+void register_complete(struct run *r, struct call *c)
+{
+    for (uint32_t peer = 1; r->unreachable_until && peer <= r->roster.nodes; peer++)
+        c->reachable += *unreachable_until(r, c->node, peer) < c->invoke_event;
+}
+
+static void check_availability(struct run *r)
+{
+    uint64_t n = 0;
+    for (uint32_t i = 0; i < r->n_calls; i++) {
+        const struct call *c = &r->calls[i];
+        if (c->reachable <= r->roster.nodes / 2)
+            continue;
+        n++;
+        if (call_ok(c))
+            continue;
+        struct property *p = property_fail(r, PROPERTY_AVAILABILITY,
+                                           "a %s on %s failed, although a majority was reachable",
+                                           workload_functions[c->f], phrase_node(r, c->node).text);
+        if (c->reachable < r->roster.nodes)
+            property_say(p,
+                         "%s could reach %u of the %u nodes, including itself, for as long as the "
+                         "request was open. It must not wait for the others.",
+                         phrase_node(r, c->node).text, c->reachable, r->roster.nodes);
+        property_trace(p, trace_request, c);
+    }
+    property_pass(r, PROPERTY_AVAILABILITY, n,
+                  "every request succeeded when its node could reach a majority (%s)",
+                  counted(n, "request").text);
+}
+
+void register_check(struct run *r)
+{
+    check_linearizable(r);
+    check_availability(r);
+}

@@ -1,0 +1,22 @@
+/* What check_register.c finds in a register's history, and check_quorum.c explains. */
+#ifndef ORRERY_SUBJECTS_WORKLOAD_CHECK_REGISTER_H
+#define ORRERY_SUBJECTS_WORKLOAD_CHECK_REGISTER_H
+
+#include "subjects/workload/check_internal.h"
+
+/* The operations that wrote or returned one value. The initial null has only `latest`. */
+struct register_value {
+    const struct call *write;
+    const struct call *first;  /* The successful one that completed first. */
+    const struct call *latest; /* The one that started last, among those checked so far. */
+};
+
+/* The value that a write carried or that a successful read returned. Clears the run's arena. */
+struct phrase register_value_of(struct run *r, const struct call *c);
+
+/* Explains run.conflict, which holds the stale value and then the newer one. */
+void trace_conflict(struct run *r, struct property *p, struct timeline *t);
+/* Explains why a read returned the value of p->other, a write that had failed. */
+void trace_failed_write(struct run *r, struct property *p, struct timeline *t);
+
+#endif
