@@ -226,7 +226,7 @@ static void say_answers(const struct traffic *t, struct property *p, const struc
     else if (first->request)
         property_say(p,
                      "The request from %s was answered, so check what else that node waits for. "
-                     "The network does not keep messages in order.",
+                     "Remember that the network does not keep messages in order.",
                      first->node.text);
     else
         property_say(p, "%s sent no message to another node while it waited.", first->node.text);
@@ -247,19 +247,15 @@ static void say_stuck(const struct traffic *t, struct property *p)
         tied = claim.time < first.time ? (struct claim){0} : claim;
         first = claim.time < first.time ? claim : first;
     }
-    if (tied.call) {
-        bool yields = was_answered(t, claim_of(t, tied.call, first.call->node).request);
-        if (yields == was_answered(t, claim_of(t, first.call, tied.call->node).request)) {
-            (void)say_tie(p, &first, &tied);
-            property_show(p, first.request->sent.event);
-            property_show(p, tied.request->sent.event);
-            return;
-        }
+    bool yields = tied.call && was_answered(t, claim_of(t, tied.call, first.call->node).request);
+    if (tied.call && yields == was_answered(t, claim_of(t, first.call, tied.call->node).request)) {
+        (void)say_tie(p, &first, &tied);
+        property_show(p, tied.request->sent.event);
+    } else if (first.has_ts) {
         first = yields ? tied : first;
-    }
-    if (first.has_ts)
         property_say(p, "%s was next in line, with the timestamp %s.", first.node.text,
                      first.ts.text);
+    }
     property_show(p, first.request ? first.request->sent.event : 0);
     say_answers(t, p, &first);
 }

@@ -61,9 +61,10 @@ static void say_accesses(struct run *r, struct property *p, const struct accesse
 {
     if (a->n == 0)
         return;
-    property_say(p, "While it handled the request to %s, %s sent these %srequests to the store:",
+    property_say(p, "While it handled the request to %s, %s sent %s to the store%s:",
                  phrase_request(r, a->call).text, phrase_node(r, a->call->node).text,
-                 a->n > ROWS_MAX ? "last " : "");
+                 a->n == 1 ? "this request" : "these requests",
+                 a->n > ROWS_MAX ? ", among others" : "");
     for (uint32_t i = a->n > ROWS_MAX ? a->n - ROWS_MAX : 0; i < a->n; i++)
         property_say(p, "  %9s  %s key %s (%s)", phrase_time(a->all[i].request->sent.ns).text,
                      a->all[i].type.text, a->all[i].key.text, a->all[i].result.text);

@@ -1,0 +1,24 @@
+title: Distributed Lock
+summary: Use Lamport clocks to grant a lock to one client at a time, without a central server.
+order: 60
+explainer: lamport-clock
+workload: lock
+seeds: 50
+scenarios:
+  - name: contention
+    summary: All clients compete for the lock, and the nodes must share the work evenly.
+    nodes: 5
+    duration: 3s
+    rate: 50
+    latency: 20ms
+    max_msgs_per_op: 13
+    settings: [max_load_ratio=2, timeout_ms=10000]
+  - name: reordering
+    summary: Messages are delayed and reordered, and the wall clocks disagree.
+    nodes: 5
+    duration: 10s
+    rate: 10
+    latency: 20ms
+    latency_distribution: exponential
+    faults: [reorder, clock]
+    settings: timeout_ms=10000

@@ -1,0 +1,31 @@
+title: Replicated Log
+summary: Serve Kafka-style logs from several nodes, on top of a linearizable key-value store.
+order: 80
+explainer: kafka-partitioning
+workload: kafka
+services: lin-kv
+seeds: 50
+scenarios:
+  - name: steady
+    summary: Without faults, every request must succeed, and the nodes must send few messages.
+    nodes: 3
+    duration: 3s
+    recovery: 2s
+    rate: 40
+    latency: 5ms
+    key_count: 2
+    availability: total
+    max_msgs_per_op: 10
+    settings: timeout_ms=2000
+  - name: crashes
+    summary: Nodes crash, the network is unreliable, and the store is sometimes slow.
+    nodes: 3
+    duration: 6s
+    recovery: 3s
+    rate: 40
+    latency: 10ms
+    latency_distribution: exponential
+    key_count: 2
+    faults: [kill, partition, duplication]
+    fault_interval: 1s
+    settings: timeout_ms=2000
