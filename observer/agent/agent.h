@@ -50,8 +50,9 @@ struct agent_node {
     bool removed;
     bool spawn_wanted;
     uint64_t spawn_because;
-    uint64_t lost;   /* Events of ended lives that did not fit. */
-    char **settings; /* Changed while it ran: "KEY=VALUE", by instance. */
+    uint64_t lost_connection; /* The connection of its agent with which it went down, or 0. */
+    uint64_t lost;            /* Events of ended lives that did not fit. */
+    char **settings;          /* Changed while it ran: "KEY=VALUE", by instance. */
     uint32_t *settings_of;
     size_t n_settings;
     char *words;
@@ -129,6 +130,9 @@ bool agent_takes(uint32_t nodes, char *why, size_t why_size); /* False: that is 
 /* spawn.c */
 void agent_want(struct agent_node *n, uint64_t because); /* A new life, as soon as may be. */
 void agent_spawn_tick(uv_timer_t *timer);
+/* A node that went down with its agent restarts when the agent is back with the same disk. */
+void agent_await_reconnection(struct agent_node *n);
+void agent_restart_if_reconnected(struct agent_node *n);
 
 /* control.c */
 void agent_send_members(struct agent *a, struct agent_node *to); /* NULL: to all. */

@@ -13,6 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/wait.h>
 
 enum {
     EVENTS_A_BATCH = 4096,
@@ -174,6 +175,9 @@ static void on_ended(void *ctx, int status)
     Orrery__FromAgent message = ORRERY__FROM_AGENT__INIT;
     exited.life = l->life;
     exited.status = status;
+    /* A node that crashes while it stops has still crashed. */
+    exited.shutdown = l->uplink->daemon->stopping &&
+                      (status == 0 || (WIFSIGNALED(status) && WTERMSIG(status) == SIGKILL));
     message.kind_case = ORRERY__FROM_AGENT__KIND_EXITED;
     message.exited = &exited;
     uplink_say(l->uplink, &message);
@@ -298,6 +302,7 @@ void child_begin(struct uplink *p, Orrery__Begin *b)
     }
     process_inherit_unsynced(&l->process, l->path);
     configure(l, b->config);
+    daemon_sweep(s);
     tell_begun(p, b->life, l->process.pid, at_ns, "");
 }
 

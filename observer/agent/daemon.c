@@ -114,6 +114,14 @@ static void on_signal(void *ctx)
 static void on_sweep(uv_timer_t *timer)
 {
     children_sweep(timer->data);
+    if (!children_any(timer->data))
+        uv_timer_stop(timer);
+}
+
+void daemon_sweep(struct daemon *s)
+{
+    if (!uv_is_active((uv_handle_t *)&s->sweep))
+        CHECK(uv_timer_start(&s->sweep, on_sweep, SWEEP_MS, SWEEP_MS) == 0);
 }
 
 static void open_handles(struct daemon *s)
@@ -123,7 +131,6 @@ static void open_handles(struct daemon *s)
     CHECK(uv_timer_init(&s->loop, &s->sweep) == 0);
     CHECK(uv_timer_init(&s->loop, &s->grace) == 0);
     s->sweep.data = s->grace.data = s;
-    CHECK(uv_timer_start(&s->sweep, on_sweep, SWEEP_MS, SWEEP_MS) == 0);
     for (size_t i = 0; i < AGENT_PORTS; i++)
         if (s->options.observer.port + i <= UINT16_MAX)
             uplink_open(&s->uplinks[i], s, (uint16_t)(s->options.observer.port + i));

@@ -75,6 +75,7 @@ void uplink_close(struct uplink *p);
 void uplink_say(struct uplink *p, Orrery__FromAgent *message);
 
 /* daemon.c */
-void daemon_look(struct daemon *s); /* Something ended: perhaps that was the last. */
+void daemon_sweep(struct daemon *s); /* Forwards events for as long as there are children. */
+void daemon_look(struct daemon *s);  /* Something ended: perhaps that was the last. */
 
 #endif

@@ -55,15 +55,16 @@ struct life {
     uint64_t bound_ns; /* Of its clock, as was told, in cluster time; 0: nothing was. */
     bool ready;
     bool ended;
-    bool failed;      /* It said why it cannot come up. */
-    bool stopped;     /* By SIGSTOP, as the operating system tells. */
-    int status;       /* As wait() gives it, once it ended; */
-    bool vanished;    /* or nobody can tell. */
-    bool cut;         /* Not all that is in its ring was read: there was no time. */
-    struct buf words; /* Of its stderr: the last bytes. */
-    uint64_t because; /* Lane 0: why it will end; 0 nobody asked. */
-    bool asked;       /* It was asked to end, or killed by a command. */
-    bool power;       /* What was not synced is to be lost. */
+    bool failed;         /* It said why it cannot come up. */
+    bool stopped;        /* By SIGSTOP, as the operating system tells. */
+    int status;          /* As wait() gives it, once it ended; */
+    bool vanished;       /* or nobody can tell. */
+    bool agent_shutdown; /* Its agent stopped it in order to shut down. */
+    bool cut;            /* Not all that is in its ring was read: there was no time. */
+    struct buf words;    /* Of its stderr: the last bytes. */
+    uint64_t because;    /* Lane 0: why it will end; 0 nobody asked. */
+    bool asked;          /* It was asked to end, or killed by a command. */
+    bool power;          /* What was not synced is to be lost. */
     enum ledger_loss loss;
     uint64_t power_seed;
     uv_timer_t *grace; /* Until a stop becomes a kill. */

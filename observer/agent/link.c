@@ -44,6 +44,13 @@ static void broke(struct link *l, const char *why)
     link_close(l);
 }
 
+static void failed(struct link *l, int error)
+{
+    char why[sizeof l->why];
+    snprintf(why, sizeof why, "failed: %s", uv_strerror(error));
+    broke(l, why);
+}
+
 /* --- saying --- */
 
 struct saying {
@@ -60,7 +67,7 @@ static void said(uv_write_t *request, int status)
     buf_free(&s->bytes);
     free(s);
     if (status < 0)
-        broke(l, uv_strerror(status));
+        failed(l, status);
 }
 
 static struct saying *saying_new(struct link *l)
@@ -148,11 +155,14 @@ static void read_some(uv_stream_t *stream, ssize_t n, const uv_buf_t *buf)
     struct link *l = stream->data;
     if (l->over || n == 0)
         return;
+    if (n < 0 && n != UV_EOF) {
+        failed(l, (int)n);
+        return;
+    }
     if (n < 0) {
-        broke(l, n != UV_EOF ? uv_strerror((int)n)
-                 : l->up     ? "was closed"
-                         : "was closed during the handshake: the other end has a different cluster "
-                           "key, or none");
+        broke(l, l->up ? "was closed"
+                       : "was closed during the handshake: the other end has a different cluster "
+                         "key, or none");
         return;
     }
     buf_append(&l->read, bytes_of(buf->base, (size_t)n));
@@ -200,7 +210,7 @@ static void connected(uv_connect_t *request, int status)
     if (l->over)
         return;
     if (status < 0) {
-        broke(l, uv_strerror(status));
+        failed(l, status);
         return;
     }
     listen_to(l);
@@ -214,7 +224,7 @@ void link_call(struct link *l, uv_loop_t *loop, const uint8_t key[SEAL_KEY],
     l->connect.data = l;
     int error = uv_tcp_connect(&l->connect, &l->tcp, to, connected);
     if (error < 0)
-        broke(l, uv_strerror(error));
+        failed(l, error);
 }
 
 bool link_accept(struct link *l, uv_stream_t *listener, const uint8_t key[SEAL_KEY])

@@ -59,8 +59,7 @@ static void vanish(struct caller *c, const char *why)
     char sentence[400];
     while (c->lives) {
         struct remote *r = c->lives;
-        snprintf(sentence, sizeof sentence,
-                 "the connection to its agent %s (%s) %s, so the agent will stop the node",
+        snprintf(sentence, sizeof sentence, "the connection to its agent %s (%s) %s",
                  r->worker->host, r->worker->address, why);
         remote_vanished(r, sentence);
         CHECK(c->lives != r);
@@ -156,6 +155,7 @@ static void is_present(struct caller *c, const Orrery__Present *who)
                              : crc32c(0, s->disk, sizeof s->disk);
     s->offset = (struct offset){.known = false};
     s->caller = c;
+    s->connections++;
     c->worker = s;
     p->arrived_ns = now_elapsed();
     welcome(c, "");
@@ -380,6 +380,11 @@ const struct cluster_key *pool_key(const struct pool *p)
 static bool is_there(const struct worker *s)
 {
     return s->caller && s->offset.samples >= FIRST_PINGS / 2;
+}
+
+bool worker_reconnected(const struct worker *worker, uint64_t connection)
+{
+    return worker->connections > connection && is_there(worker);
 }
 
 static struct worker *least_laden(const struct pool *p)

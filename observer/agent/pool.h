@@ -42,6 +42,7 @@ struct worker {
     char address[ADDRESS_ROOM];
     char advertised[ADDRESS_ROOM]; /* Where clients reach its nodes, if that is somewhere else. */
     struct caller *caller;         /* NULL: it is not there now. */
+    uint64_t connections;          /* How often it has connected. */
     bool one_clock;                /* It reads the very clock that we do. */
     uint64_t clock;                /* Else which: agents of one machine have the same. */
     struct offset offset;
@@ -75,6 +76,8 @@ const struct cluster_key *pool_key(const struct pool *p);
  * the cluster began to wait. */
 int pool_assign(struct pool *p, uint32_t n, uint64_t since_ns, struct worker **workers);
 void pool_leave(struct worker *worker);
+/* Whether the agent is ready to start nodes on a later connection than the one with this number. */
+bool worker_reconnected(const struct worker *worker, uint64_t connection);
 /* Where a node is, and how its clock stands to ours. */
 void worker_tell(const struct worker *worker, struct cluster_node *into);
 void pool_forget(struct pool *p, const char *run); /* Its disks may go. */

@@ -14,6 +14,8 @@ static enum node_state state_after(const struct life *l)
     int status = l->status;
     if (l->vanished)
         return NODE_FAILED;
+    if (l->agent_shutdown)
+        return NODE_STOPPED;
     if (WIFSIGNALED(status) && WTERMSIG(status) == SIGKILL)
         return NODE_KILLED;
     if (WIFEXITED(status) && WEXITSTATUS(status) == 0 && l->asked)
@@ -31,6 +33,7 @@ static void tell_exit(struct life *l, struct taken *taken)
     exit.boot = l->boot;
     exit.pid = l->pid;
     exit.unseen = l->vanished;
+    exit.agent_shutdown = l->agent_shutdown;
     exit.code = l->vanished ? EXIT_UNKNOWN_CODE : WIFEXITED(status) ? WEXITSTATUS(status) : 0;
     exit.signal = !l->vanished && WIFSIGNALED(status) ? WTERMSIG(status) : 0;
     exit.because = l->because;
@@ -97,7 +100,8 @@ void life_vanished(struct life *l, const char *why)
 {
     struct buf line = {0};
     buf_printf(&line, "%s\n", why);
-    life_worded(l, buf_bytes(&line));
+    if (!l->agent_shutdown) /* Then the reason is known already. */
+        life_worded(l, buf_bytes(&line));
     buf_free(&line);
     if (!l->ended) { /* Else it is known, and only what its disk lost is not. */
         l->ended = l->vanished = true;
@@ -117,6 +121,8 @@ void life_settled(struct life *l, struct taken *taken)
     bool was_ready = l->ready;
     uint64_t lost = l->ops->lost(l);
     n->state = state_after(l);
+    if ((l->vanished || l->agent_shutdown) && !l->asked)
+        agent_await_reconnection(n);
     keep_words(l);
     if (*taken->spared)
         agent_words(n, taken->spared);

@@ -135,6 +135,20 @@ static void are_events(struct remote *r, const Orrery__Events *events)
         life_event(r->life, bytes_of(events->events[i].data, events->events[i].len));
 }
 
+static void has_exited(struct remote *r, const Orrery__Exited *exited)
+{
+    struct life *l = r->life;
+    r->phase = REMOTE_ENDED;
+    l->agent_shutdown = exited->shutdown && !l->asked && !l->because;
+    if (l->agent_shutdown) {
+        struct buf line = {0};
+        buf_printf(&line, "its agent %s (%s) was shut down\n", r->worker->host, r->worker->address);
+        life_worded(l, buf_bytes(&line));
+        buf_free(&line);
+    }
+    life_ended(l, exited->status);
+}
+
 /* An older agent says only how many bytes are gone. */
 static void has_settled(struct life *l, const Orrery__Settled *settled)
 {
@@ -170,8 +184,7 @@ void remote_heard(struct remote *r, const Orrery__FromAgent *m)
             are_events(r, m->events);
             break;
         case ORRERY__FROM_AGENT__KIND_EXITED:
-            r->phase = REMOTE_ENDED;
-            life_ended(l, m->exited->status);
+            has_exited(r, m->exited);
             break;
         default:
             break;
@@ -248,10 +261,11 @@ int remote_start(struct life *l, Orrery__NodeConfig *config, char *why, size_t w
         return ERROR_NOT_FOUND;
     }
     if (!worker->caller) {
-        snprintf(why, why_size,
-                 "its disk is on the agent %s (%s), which is not connected: restart the node once "
-                 "the agent is back",
-                 worker->host, worker->address);
+        snprintf(
+            why, why_size,
+            "its disk is on the agent %s (%s), which is not connected: the node will restart when "
+            "the agent reconnects",
+            worker->host, worker->address);
         return ERROR_NOT_FOUND;
     }
     struct remote *r = calloc(1, sizeof *r);

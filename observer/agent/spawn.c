@@ -190,6 +190,8 @@ void life_could_not(struct life *l, const char *why)
     n->life = NULL;
     n->state = n->removed ? NODE_REMOVED : NODE_FAILED;
     agent_words(n, why);
+    if (!l->asked)
+        agent_await_reconnection(n);
     life_close(l);
     agent_changed(a, n);
     if (n->spawn_wanted && !a->ending)
@@ -204,6 +206,7 @@ static void spawn(struct agent_node *n)
     char why[4300];
     struct config c = {0};
     n->spawn_wanted = false;
+    n->lost_connection = 0;
     n->boot++;
     agent_words(n, "");
     struct life *l = some(1, sizeof *l);
@@ -278,4 +281,16 @@ void agent_want(struct agent_node *n, uint64_t because)
     n->spawn_because = because;
     if (!a->ending && !uv_is_active((uv_handle_t *)&a->spawner))
         CHECK(uv_timer_start(&a->spawner, agent_spawn_tick, 0, 1) == 0);
+}
+
+void agent_await_reconnection(struct agent_node *n)
+{
+    n->lost_connection = n->worker ? n->worker->connections : 0;
+}
+
+void agent_restart_if_reconnected(struct agent_node *n)
+{
+    if (n->lost_connection && !n->removed && !n->spawn_wanted && !n->agent->ending &&
+        worker_reconnected(n->worker, n->lost_connection))
+        agent_want(n, 0);
 }

@@ -188,8 +188,10 @@ void agent_sweep(uv_timer_t *timer)
     for (; looked < a->n_nodes && now_awake() < until; looked++) {
         a->sweep_from = (a->sweep_from + 1) % a->n_nodes;
         struct life *l = a->nodes[a->sweep_from]->life;
-        if (!l)
+        if (!l) {
+            agent_restart_if_reconnected(a->nodes[a->sweep_from]);
             continue;
+        }
         watch_clock(l);
         uint32_t n = l->ops->read(l, A_NODE_A_SWEEP);
         left_over = left_over || n == A_NODE_A_SWEEP;

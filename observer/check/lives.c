@@ -43,7 +43,8 @@ static void judge(struct lives_check *l, const Orrery__Exit *m, uint64_t ordinal
         return;
     struct finding *f = check_find(l->check, "lives", "survival");
     f->judged++;
-    if (m->because || s->halted || (m->code == 0 && m->signal == 0) || s->disk_faulty)
+    if (m->because || m->agent_shutdown || s->halted || (m->code == 0 && m->signal == 0) ||
+        s->disk_faulty)
         return;
     uint64_t events[] = {m->node <= l->n ? l->spawned[m->node - 1] : 0, ordinal};
     const char *words = m->n_words ? m->words[m->n_words - 1] : "";

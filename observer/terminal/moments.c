@@ -316,6 +316,8 @@ static void exit_words(struct row *r, const Orrery__Exit *x, bool stopped, const
     const char *colon = *last ? ": " : "";
     if (x->unseen)
         row_text(r, "%s %s unreachable%s%s", names, is, colon, last);
+    else if (x->agent_shutdown)
+        row_text(r, "%s stopped%s%s", names, colon, last);
     else if (x->signal == 9 && x->lost_bytes)
         row_text(r, "%s %s dead, %" PRIu64 " unsynced bytes lost", names, is, x->lost_bytes);
     else if (x->signal == 9)
@@ -339,8 +341,9 @@ static void exit_row(struct model *m, const struct entry *e)
         struct entry there = *e;
         there.node = x->node; /* It is told on lane 0, of another. */
         uint64_t detail = 0x10000 + (uint64_t)(uint16_t)x->signal * 2 + !!x->because;
-        struct row *r = mark(m, &there, crash ? GLYPH_KILLED : GLYPH_ENDS,
-                             crash ? STYLE_FAULT : STYLE_INK, crash ? 0 : detail);
+        struct row *r =
+            mark(m, &there, crash ? GLYPH_KILLED : GLYPH_ENDS, crash ? STYLE_FAULT : STYLE_INK,
+                 crash || x->agent_shutdown ? 0 : detail);
         char names[128];
         who(m, r, names, sizeof names);
         exit_words(r, x, lane->stopping, names);

@@ -278,6 +278,12 @@ static void tell_exit(const struct telling *w)
         buf_printf(w->into, "%s is unreachable: %s", name, why);
         return;
     }
+    if (x->agent_shutdown) {
+        const char *why = x->n_words ? x->words[x->n_words - 1] : "its agent was shut down";
+        buf_printf(w->into, "%s stopped because ", name);
+        text_put(bytes_str(why), w->into);
+        return;
+    }
     if (signal)
         buf_printf(w->into, "%s exited: SIG%s", name, signal);
     else if (x->signal > 0)

@@ -389,7 +389,8 @@ static void exit_words(struct why_search *w, const struct entry *e, struct why_t
     if (!x)
         return;
     const char *name = why_name(w, x->node);
-    const char *did = x->unseen              ? "went out of reach"
+    const char *did = x->unseen              ? "became unreachable"
+                      : x->agent_shutdown    ? "was stopped"
                       : x->lost_bytes        ? "lost power"
                       : x->signal == 9       ? "was killed"
                       : x->signal || x->code ? "crashed"
@@ -402,6 +403,10 @@ static void exit_words(struct why_search *w, const struct entry *e, struct why_t
     if (x->lost_bytes)
         why_say(turn->detail, sizeof turn->detail, "%" PRIu64 " bytes of unsynced data were lost",
                 x->lost_bytes);
+    else if (x->agent_shutdown)
+        why_say(turn->detail, sizeof turn->detail, "its agent was shut down");
+    else if (x->unseen)
+        why_say(turn->detail, sizeof turn->detail, "the connection to its agent was lost");
     else if (!why_tell_charge(w, x->node, e->head.mono_ns, turn) && !x->because)
         why_say(turn->detail, sizeof turn->detail, "no command caused this");
     orrery__exit__free_unpacked(x, NULL);

@@ -156,29 +156,6 @@ static int agent_of_node(const struct yard *y, int node)
     return -1;
 }
 
-/* Is tried until its agent is back. */
-static void restart_until_up(struct lab *l, const char *node, const char *boot)
-{
-    char pattern[80], text[16384];
-    snprintf(pattern, sizeof pattern, "%s     running", node);
-    for (;;) {
-        uint64_t asked = LAB_DO(l, "restart", node);
-        for (;;) {
-            assert_int_equal(LAB_RUN(l, text, "status"), 0);
-            if (strstr(text, pattern)) {
-                snprintf(pattern, sizeof pattern, "spawn node=%s boot>=%s", node + 1, boot);
-                lab_wait(l, asked, pattern, NULL, 0);
-                return;
-            }
-            snprintf(pattern, sizeof pattern, "%s     failed", node);
-            bool failed = strstr(text, pattern) != NULL;
-            snprintf(pattern, sizeof pattern, "%s     running", node);
-            if (failed)
-                break;
-        }
-    }
-}
-
 static void commands_do_what_they_do_here(void **state)
 {
     struct yard *y = *state;
@@ -278,8 +255,47 @@ static void a_lost_link_is_told_as_what_it_is(void **state)
 
     LAB_DO(l, "restart", "n2"); /* Nobody is there to do it, and that is said. */
     y->agents[lost] = start_agent(y, lost, y->key);
-    restart_until_up(l, "n2", "2");
-    trusts(l, exit, "n1", 2);
+    trusts(l, lab_wait(l, exit, "start node=n2", NULL, 0), "n1", 2);
+    assert_int_equal(lab_end(l), 0);
+}
+
+static void shut_down_agent(struct yard *y, int i)
+{
+    int status;
+    assert_int_equal(kill(y->agents[i], SIGTERM), 0);
+    assert_int_equal(waitpid(y->agents[i], &status, 0), y->agents[i]);
+    y->agents[i] = 0;
+    assert_true(WIFEXITED(status) && WEXITSTATUS(status) == 0);
+}
+
+static void nodes_stop_and_return_with_their_agent(void **state)
+{
+    struct yard *y = *state;
+    struct lab *l = &y->lab;
+    char reply[200], line[8192];
+    for (int i = 1; i < AGENTS; i++)
+        end_agent(y, i);
+    lab_begin(l, kv);
+    int client = lab_client(l->ports[1]);
+    assert_true(lab_ask(client, "SET kept yes\r\n", reply, sizeof reply));
+    close(client);
+    uint64_t killed = lab_wait(l, LAB_DO(l, "kill", "n1"), "exit", NULL, 0);
+
+    shut_down_agent(y, 0);
+    uint64_t exit = lab_wait(l, killed, "exit node=2 agent_shutdown=true", line, sizeof line);
+    assert_non_null(strstr(line, "n2 stopped because its agent"));
+    assert_int_equal(LAB_RUN(l, line, "status"), 0);
+    assert_non_null(strstr(line, "n2     stopped"));
+
+    y->agents[0] = start_agent(y, 0, y->key);
+    lab_wait(l, exit, "kv.RecoveryDone node=n2", NULL, 0);
+    lab_wait(l, exit, "kv.RecoveryDone node=n3", NULL, 0);
+    client = lab_client(l->ports[1]);
+    assert_true(lab_ask(client, "GET kept\r\n", reply, sizeof reply));
+    assert_string_equal(reply, "yes");
+    close(client);
+    assert_int_equal(LAB_RUN(l, line, "status"), 0);
+    assert_non_null(strstr(line, "n1     killed")); /* The user killed it, so it stays down. */
     assert_int_equal(lab_end(l), 0);
 }
 
@@ -295,13 +311,8 @@ static void nothing_is_left_when_the_observer_is_killed(void **state)
     lab_begin(l, heartbeat); /* The agents have waited for the next one. */
     trusts(l, 1, "n1", 2);
     assert_int_equal(lab_end(l), 0);
-    for (int i = 0; i < AGENTS; i++) {
-        assert_int_equal(kill(y->agents[i], SIGTERM), 0);
-        int status;
-        assert_int_equal(waitpid(y->agents[i], &status, 0), y->agents[i]);
-        assert_true(WIFEXITED(status) && WEXITSTATUS(status) == 0);
-        y->agents[i] = 0;
-    }
+    for (int i = 0; i < AGENTS; i++)
+        shut_down_agent(y, i);
 }
 
 static void reads_file(const char *path, char *text, size_t size)
@@ -488,6 +499,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(commands_do_what_they_do_here, set_up, tear_down),
         cmocka_unit_test_setup_teardown(a_power_cut_takes_what_was_not_synced, set_up, tear_down),
         cmocka_unit_test_setup_teardown(a_lost_link_is_told_as_what_it_is, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(nodes_stop_and_return_with_their_agent, set_up, tear_down),
         cmocka_unit_test_setup_teardown(nothing_is_left_when_the_observer_is_killed, set_up,
                                         tear_down),
         cmocka_unit_test_setup_teardown(every_address_of_a_name_is_called, set_up, tear_down),

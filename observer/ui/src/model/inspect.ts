@@ -40,7 +40,9 @@ export function headline(h: Happening, nameOf: Names): string {
         case 'operator': return body.value.line.replace(/^orrery /, '');
         case 'spawn': return `${nameOf(body.value.node)} is starting`;
         case 'exit': {
-            const { node, signal, lostBytes, code } = body.value;
+            const { node, signal, lostBytes, code, unseen, agentShutdown } = body.value;
+            if (unseen) return `${nameOf(node)} is unreachable: the connection to its agent was lost`;
+            if (agentShutdown) return `${nameOf(node)} stopped because its agent was shut down`;
             if (lostBytes > 0n) return `${nameOf(node)} lost power`;
             return signal === 9 ? `${nameOf(node)} was killed (kill −9)` : signal ? `${nameOf(node)} was terminated by signal ${signal}` : `${nameOf(node)} exited with code ${code}`;
         }

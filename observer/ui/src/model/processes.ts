@@ -39,10 +39,10 @@ function told(h: Happening, known: (node: number) => Process | undefined): [numb
         case 'start': return [[h.node, { life: 'running', boot: h.boot, unplugged: false }]];
         case 'halt': return body.value.action === 'pause' && known(h.node)?.life === 'running' ? [[h.node, { life: 'paused' }]] : [];
         case 'exit': {
-            const { node, boot, signal, lostBytes } = body.value;
+            const { node, boot, signal, lostBytes, unseen } = body.value;
             const old = known(node);
             if (old && boot < old.boot) return [];
-            return [[node, { life: lostBytes > 0n || old?.unplugged ? 'powerless' : signal === 9 ? 'killed' : 'stopped' }]];
+            return [[node, { life: lostBytes > 0n || old?.unplugged ? 'powerless' : signal === 9 || unseen ? 'killed' : 'stopped' }]];
         }
         case 'operator': {
             const { verb, nodes } = doneBy(body.value);
