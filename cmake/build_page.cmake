@@ -20,7 +20,7 @@ if(EXISTS ${DIR}/node_modules/.orrery)
     file(READ ${DIR}/node_modules/.orrery fetched)
 endif()
 if(NOT fetched STREQUAL lock)
-    run(${NPM} ci --prefer-offline --no-progress --loglevel=error)
+    run(${NPM} ci --ignore-scripts --prefer-offline --no-progress --loglevel=error)
     file(WRITE ${DIR}/node_modules/.orrery ${lock})
 endif()
 # Lists of pieces that modules read (observer/sim/files.h).
