@@ -81,7 +81,7 @@ static int report_nondeterminism(const struct campaign *c, uint64_t seed, struct
     buf_printf(text, "The usual causes are random numbers or UUIDs that the simulator does not "
                      "seed, the real clock,\nprocess IDs, memory addresses, the iteration order of "
                      "a hash map (in Go, sort the keys), threads,\nand files outside the node's "
-                     "working directory. Remove the cause, or run without --seeds.\n");
+                     "working directory. Remove the cause, or use real processes (--real).\n");
     if (c->options.json) {
         put_json_start(c);
         buf_printf(c->json, "\"verdict\":\"%s\",\"seed\":%" PRIu64 ",\"nondeterminism\":",

@@ -73,7 +73,10 @@ static void take_parsed(struct reader *r, const char *key, const char *text,
 
 static bool parse_faults(struct try_options *o, const char *text, char *why, size_t why_size)
 {
-    return nemesis_parse(text, &o->nemesis.faults, why, why_size);
+    if (!strstr(text, ", "))
+        return nemesis_parse(text, &o->nemesis.faults, why, why_size);
+    (void)snprintf(why, why_size, "put the list of faults in brackets, as in [partition, kill]");
+    return false;
 }
 
 /* The clients' own code decides which workloads and settings exist. */

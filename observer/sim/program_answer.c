@@ -6,7 +6,7 @@
 
 enum { LINES_MAX = 50000, OUTPUT_MAX = 32 << 20 };
 
-static const char use_real_processes[] = "Run it without --seeds and --sim";
+static const char use_real_processes[] = "Run it with --real and without --seeds or --sim";
 
 void answer_give_up(struct answer *a, enum step_end end, const char *format, ...)
 {

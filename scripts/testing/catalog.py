@@ -209,8 +209,8 @@ class Catalog:
 
     def assignments(self) -> Iterator[Test]:
         for script in self.find("tests/assignments/commands.py"):
-            yield Test("assignments/commands", [sys.executable, "-B", script, "Commands"], Suite.DEFAULT, Load.WAITS)
-            yield Test("assignments/starters", [sys.executable, "-B", script, "Starters"], Suite.EXTENDED)
+            yield Test("assignments/rules", [sys.executable, "-B", script, "Rules"], Suite.DEFAULT)
+            yield Test("assignments/commands", [sys.executable, "-B", script, "Commands"], Suite.EXTENDED, Load.WAITS)
         check: list[str | Path] = [sys.executable, "-B", self.root / "tests/assignments/check.py", self.orrery]
         for file in self.find("assignments/*/assignment.yaml"):
             name = file.parent.name

@@ -8,7 +8,6 @@ import re
 import shlex
 import shutil
 import subprocess
-import sys
 import tempfile
 import unittest
 from pathlib import Path
@@ -57,7 +56,7 @@ class Case(unittest.TestCase):
         return listed
 
 
-class Commands(Case):
+class WithSolution(Case):
     @classmethod
     def setUpClass(cls):
         cls.solution = Path(cls.enterClassContext(tempfile.TemporaryDirectory())) / "solution"
@@ -82,16 +81,21 @@ class Commands(Case):
     def grade(self, words):
         return {row["student"]: row for row in csv.DictReader(io.StringIO(self.orrery(0, f"grade --csv {words}", "teacher")))}
 
+
+class Commands(WithSolution):
     def test_every_assignment_has_a_statement_and_a_starter_in_every_language(self):
         for entry in self.built_in():
             name = entry["name"]
             statement = (ROOT / "assignments" / name / "statement.md").read_text()
             self.assertTrue((ROOT / "labs" / entry["explainer"] / "lab.yaml").exists(), name)
+            self.assertRegex((ROOT / "docs/assignments.md").read_text(), f"`{name}`.*`{entry['explainer']}`")
             self.assertEqual(json.loads(self.orrery(0, f"assignments {name} --json"))[0]["statement"], statement)
             for language, starter in STARTERS.items():
                 self.assertIn(f"try {name} -- ", self.orrery(0, f"new {name} --language {language} {name}-{language}"))
                 text = (self.folder / f"{name}-{language}" / starter).read_text()
                 self.assertIn("is not written yet", text)
+                if language == "python":
+                    compile(text, name, "exec")
                 self.assertNotRegex(text, "@[A-Z]+@")
                 self.assertEqual((self.folder / f"{name}-{language}/statement.md").read_text(), statement)
 
@@ -123,15 +127,10 @@ class Commands(Case):
 
     def test_flags_that_change_the_tests_never_count(self):
         for flags in ("--faults none", "--faults=none", "--scenario calm", "--seeds 1", "--for 1s", "--rate 10", "--lenient", "--sim",
-                      "--only-faults none", "--set strict=false", "--seed 5", "--nodes 1", "--real --scenario calm"):
+                      "--only-faults none", "--set strict=false", "--seed 5", "--nodes 1", "--real --scenario calm --rate 500 --seed 1"):
             result = json.loads(self.attempt(0, f"./ids --json {flags}"))
             self.assertEqual((result["complete"], result["assignments"][0]["passed"]), (False, False), flags)
         self.assertIn("Your notebook is empty", self.orrery(0, "notebook"))
-
-    def test_an_easier_copy_does_not_count_for_the_original(self):
-        self.write("id-generator/assignment.yaml", IDS)
-        self.assertIn("Your program passes", self.attempt(0, "./id-generator"))
-        self.assertFalse(json.loads(self.orrery(0, "assignments id-generator --json"))[0]["passed"])
 
     def test_errors_name_their_lines(self):
         for old, new, error in (
@@ -140,8 +139,9 @@ class Commands(Case):
                 ("nodes: 2", "rate: -1", "7:11: rate must be between"),
                 ("300ms", "300", "6:15: duration is '300': expected a duration with a unit"),
                 ("[kill]", "[kill, flood]", "11:20: there is no fault called 'flood'"),
-                ("unique-ids", "unique", "2:11: "),
-                ("timeout_ms=50", "[timeout=1, seed=1]", "13:16: "),
+                ("[kill]", "kill, pause", "11:13: put the list of faults in brackets"),
+                ("unique-ids", "unique", "2:11: workload must be one of echo"),
+                ("timeout_ms=50", "[timeout=1, seed=1]", "13:16: there is no setting 'timeout'"),
                 ("name: crashes", "name: calm", "8:11: there is already a scenario called calm"),
                 ("seeds: 2", "seeds: 0", "3:8: seeds must be between"),
                 ("seeds: 2", "services: [redis]", "3:12: there is no service 'redis'")):
@@ -155,6 +155,31 @@ class Commands(Case):
             self.write("ids/assignment.yaml", IDS.replace("\n", "\r\n").encode(encoding))
             self.write("ids/statement.md", "# Tiny IDs\r\n".encode(encoding))
             self.assertEqual(self.orrery(0, "assignments ./ids --json"), expected)
+
+    def test_results_alone_choose_their_columns(self):
+        self.install({"tiny": IDS, "unused": IDS})
+        self.write("results/anna/any.json", self.attempt(0, "tiny --json"))
+        self.assertEqual(list(self.grade("--results results")["anna"].items())[2:4], [("tiny", "1"), ("total", "1")])
+
+    def test_faults_are_described_and_a_failure_is_explained_once(self):
+        out = self.attempt(0, "unique-ids --for 2s --sim --seed 1 --headless --faults loss,duplication,reorder,power,clock")
+        self.assertRegex(out, r"drop \d+% of the messages between nodes")
+        self.assertNotRegex(out, r" s  .*--")
+        self.assertEqual(self.attempt(1, "echo --seeds 1").count("with error 10"), 1)
+
+    def test_every_starter_runs_and_says_what_is_missing(self):
+        for name in dict.fromkeys(entry["series"] or entry["name"] for entry in self.built_in()):
+            self.orrery(0, f"new {name} --language c")
+            subprocess.run(["cc", "-Wall", "-Werror", "-o", "node", "node.c"], cwd=self.folder / name, check=True)
+            out = self.orrery(1, f"try {name} --no-shrink --no-record -- {name}/node")
+            self.assertIn("is not written yet", " ".join(out.split()), name)
+
+
+class Rules(WithSolution):
+    def test_an_easier_copy_does_not_count_for_the_original(self):
+        self.write("id-generator/assignment.yaml", IDS)
+        self.assertIn("Your program passes", self.attempt(0, "./id-generator"))
+        self.assertFalse(json.loads(self.orrery(0, "assignments id-generator --json"))[0]["passed"])
 
     def test_a_file_cannot_name_a_program(self):
         self.write("trap", f"#!/bin/sh\ntouch {self.folder}/ran\n")
@@ -198,25 +223,6 @@ class Commands(Case):
             self.assertRegex(row["notes"], note)
         self.assertEqual(rows, {})
         self.assertFalse((self.folder / "ran").exists())
-
-    def test_results_alone_choose_their_columns(self):
-        self.install({"tiny": IDS, "unused": IDS})
-        self.write("results/anna/any.json", self.attempt(0, "tiny --json"))
-        self.assertEqual(list(self.grade("--results results")["anna"].items())[2:4], [("tiny", "1"), ("total", "1")])
-
-    def test_faults_are_described_and_a_failure_is_explained_once(self):
-        out = self.attempt(0, "unique-ids --for 2s --sim --seed 1 --headless --faults loss,duplication,reorder,power,clock")
-        self.assertRegex(out, r"drop \d+% of the messages between nodes")
-        self.assertNotRegex(out, r" s  .*--")
-        self.assertEqual(self.attempt(1, "echo --seeds 1").count("with error 10"), 1)
-
-
-class Starters(Case):
-    def test_every_starter_runs_and_says_what_is_missing(self):
-        for name in (entry["name"] for entry in self.built_in()):
-            self.orrery(0, f"new {name}")
-            out = self.orrery(1, f"try {name} --no-shrink --no-record -- {sys.executable} -B {name}/node.py")
-            self.assertIn("is not written yet", " ".join(out.split()), name)
 
 
 if __name__ == "__main__":

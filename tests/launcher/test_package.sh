@@ -27,12 +27,19 @@ has_files() { # FOLDER
     done
     # Everybody may read it, and nothing came along that nobody named.
     find "$1" ! -perm -a+r -print | grep . && missing=1
-    find "$1" -type f | grep -vE '/(bin/orrery(-node)?|share/(orrery/(labs|data|starters)|man/man1|bash-completion|zsh|fish|doc/orrery)/.*)$' && missing=1
+    find "$1" -type f | grep -vE '/(bin/orrery(-node)?|share/(orrery/(labs|assignments|data|starters)|man/man1|bash-completion|zsh|fish|doc/orrery)/.*)$' && missing=1
     return "$missing"
 }
 
 lists_the_labs() { # FOLDER
     diff <(cd "$root/labs" && printf '%s\n' */lab.yaml) <(cd "$1/share/orrery/labs" && printf '%s\n' */lab.yaml)
+}
+
+# The comparison is exact, so a reference solution in this folder would fail it.
+has_the_assignments_without_solutions() { # FOLDER
+    diff <(cd "$root/assignments" && printf '%s\n' */assignment.yaml */statement.md | sort) \
+        <(find "$1/share/orrery/assignments" -type f -printf '%P\n' | sort) &&
+        ! find "$1" -name 'solution*' -o -name mistake.h -o -name cases.txt | grep .
 }
 
 completes() { # FOLDER LINE WORD: WORD is among what bash offers after LINE
@@ -47,7 +54,9 @@ completes() { # FOLDER LINE WORD: WORD is among what bash offers after LINE
 test_installed() { # NAME FOLDER
     tried "$1: has its files, and no others" has_files "$2"
     tried "$1: has every lab" lists_the_labs "$2"
+    tried "$1: has every assignment, but no solution" has_the_assignments_without_solutions "$2"
     if hidden true 2>/dev/null; then
+        tried "$1: creates an assignment's starter, without the sources" hidden "$2/bin/orrery" new raft "$scratch/raft for $1"
         tried "$1: plays a lab under the simulator, without the sources" hidden "$2/bin/orrery" run heartbeat --headless --sim
         tried "$1: starts real nodes, without the sources" hidden "$2/bin/orrery" sandbox heartbeat --headless --for 1s
     else

@@ -35,9 +35,26 @@ def does(line, *conditions, **more):
     return Step(line, then=all_of(*conditions), **more)
 
 
+def yaml_blocks(reader, name):
+    with open(f"{reader.root}/docs/{name}", encoding="utf-8") as page:
+        return re.findall(r"^```yaml\n(.*?)^```", page.read(), re.M | re.S)
+
+
 def save_assignment(reader):
-    with open(f"{reader.root}/docs/teaching.md", encoding="utf-8") as page:
-        reader.write("week1.yaml", re.search(r"^```yaml\n(.*?)^```", page.read(), re.M | re.S)[1])
+    for week, text in enumerate(yaml_blocks(reader, "teaching.md"), 1):
+        reader.write(f"week{week}.yaml", text)
+
+
+def save_programming_assignment(reader):
+    reader.write("shared-set/assignment.yaml", yaml_blocks(reader, "assignments.md")[0])
+    reader.write("shared-set/statement.md", "# A shared set\n")
+
+
+def test_a_submission(reader):
+    """Does what the page's script does, but without a container."""
+    line = (f"cc -o node '{reader.root}/tests/assignments/id-generator/solution.c' && mkdir -p results/anna && "
+            "./orrery try id-generator --json -- ./node > results/anna/id-generator.json")
+    reader.type(line, Step(line))
 
 
 def solve_and_hand_in(reader):
@@ -71,6 +88,7 @@ def add_retries(reader):
 NEW_BROADCAST = does("./orrery new broadcast --language python", written("broadcast/node.py", "handle_read"))
 NOT_WRITTEN = r"is\s+not\s+written\s+yet"
 TRY_PARTITIONS = "./orrery try broadcast --nodes 3 --faults partition --seeds 5 -- python3 broadcast/node.py"
+LIST_ASSIGNMENTS = Step("./orrery assignments", r"(?s)id-generator.*raft-persistence")
 END = does("./orrery end", ended)
 KEY = does("(umask 077; head -c 32 /dev/urandom | base64 > cluster.key)", private_key)
 CALM = does("./orrery sandbox heartbeat --sim --seed 7 --for 10s --headless --record calm.orr",
@@ -92,6 +110,8 @@ PAGES = {
         does("./orrery grade handed-in/* --assignment week1.yaml --csv > week1.csv",
              written("week1.csv", '"Anna","handed-in/anna.notebook",0,0,3,3'), written("grades.html", "Anna"),
              before=solve_and_hand_in),
+        does("./orrery grade handed-in/* --assignment week2.yaml --results results --csv > week2.csv",
+             written("week2.csv", '"Anna","handed-in/anna.notebook",0,5,5'), before=test_a_submission),
         does("./orrery run heartbeat --headless --sim --seed 7 --record anna.orr", verdict("anna.orr", "proven")),
         does("./orrery notebook --export anna.html --name Anna --recording anna.orr", written("anna.html")),
         does("./orrery gallery results exported/*", written("results/index.html", "Anna"), before=collect_submissions),
@@ -184,6 +204,7 @@ PAGES = {
         Step("./orrery run wal --headless --sim --seed 7 --bug ack-before-sync", r" e\d+", 1, then=recorded("refuted")),
         NEW_BROADCAST,
         Step("./orrery try broadcast --seeds 20 -- python3 broadcast/node.py", NOT_WRITTEN, 1),
+        LIST_ASSIGNMENTS,
         CALM,
         opens("./orrery fork calm.orr --at 2.5s --command 'kill n3'", KILLED_N3),
     ],
@@ -195,6 +216,15 @@ PAGES = {
         Step(TRY_PARTITIONS, r"(?s)partition.*dropped.*again", 1),
         Step(TRY_PARTITIONS, "5 seeds, 0 failed", before=add_retries),
         Step("./orrery try 3c --seeds 2 -- python3 broadcast/node.py", "2 seeds, 0 failed"),
+    ],
+    "docs/assignments.md": [
+        LIST_ASSIGNMENTS,
+        Step("./orrery assignments id-generator", "# Unique IDs"),
+        does("./orrery new id-generator --language python", written("id-generator/statement.md", "generate_ok")),
+        Step("./orrery try id-generator -- python3 id-generator/node.py", NOT_WRITTEN, 1),
+        Step("./orrery assignments ./shared-set", "# A shared set", before=save_programming_assignment),
+        does("./orrery new ./shared-set work", written("work/node.py", "handle_add")),
+        Step("./orrery try ./shared-set -- python3 work/node.py", NOT_WRITTEN, 1),
     ],
     "docs/tutorial.md": [
         starts("./orrery sandbox heartbeat --nodes 5", "heartbeat", 5),
