@@ -103,6 +103,15 @@ TEST(only_severe_faults_excuse_a_suspicion)
     passes();
 }
 
+TEST(an_explanation_covers_the_time_before_the_first_request)
+{
+    begin("workload=detector");
+    message(2, 1, "heartbeat", "{}", ARRIVES);
+    kill_node(2);
+    ask_after(2000, nobody);
+    fails("completeness", "The last message from n2 had reached n1");
+}
+
 TEST(suspects_must_be_peers)
 {
     begin_steady();
@@ -119,6 +128,7 @@ int main(void)
         cmocka_unit_test(a_crash_must_be_detected_in_time),
         cmocka_unit_test(a_restarted_peer_may_be_suspected_for_a_second),
         cmocka_unit_test(only_severe_faults_excuse_a_suspicion),
+        cmocka_unit_test(an_explanation_covers_the_time_before_the_first_request),
         cmocka_unit_test(suspects_must_be_peers),
     };
     return cmocka_run_group_tests(tests, NULL, forget);

@@ -30,6 +30,7 @@ struct wrong_reply {
 
 struct detector_check {
     uint64_t detection_ns, recovery_ns;
+    uint64_t started_event;
     uint64_t links_ns;  /* Since when the links have been good enough. */
     struct peer *peers; /* By lane. */
     bool *excused;      /* By pair: the peer was down, and no reply has left it out since. */
@@ -112,6 +113,7 @@ static void review_node(struct run *r, uint32_t node)
 void detector_review(struct run *r)
 {
     struct detector_check *d = r->detector;
+    d->started_event = d->started_event ? d->started_event : r->check->ordinal;
     for (uint32_t node = 1; node <= r->roster.nodes; node++)
         review_node(r, node);
     if (!links_are_tolerable(&r->check->faults))
@@ -178,7 +180,7 @@ static bool listen(const struct run *r, struct timeline *t, const struct wrong_r
     const struct call *c = &r->calls[w->call];
     struct entry e;
     *h = (struct hearing_log){.last.from.ns = w->since_ns};
-    for (uint64_t i = r->calls[0].invoke_event; i < c->complete_event; i++) {
+    for (uint64_t i = r->detector->started_event; i < c->complete_event; i++) {
         if (!timeline_get(t, i, &e))
             return false;
         if (e.head.body == ORRERY__EVENT__BODY_OPERATOR)
@@ -275,9 +277,11 @@ static void trace_suspected(struct run *r, struct property *p, struct timeline *
                      "peer when it hears from that peer again.",
                      node.text, counted(h.received, "message").text, peer.text);
         property_show(p, h.last.from.event);
-    } else {
-        say_silence(r, p, w, &h);
     }
+    if (!w->after_outage || h.longest.paused || h.longest.drops > 1)
+        say_silence(r, p, w, &h);
+    else if (h.clock.ns >= w->since_ns)
+        say_clock(r, p, &h);
 }
 
 /* --- replies --- */
@@ -308,7 +312,9 @@ static void report_suspected(struct run *r, uint32_t call, uint32_t peer)
     const struct call *c = &r->calls[call];
     const struct peer *live = &d->peers[peer];
     struct phrase node = phrase_node(r, c->node), name = phrase_node(r, peer);
-    bool after_outage = *excused(r, c->node, peer);
+    /* Long after a restart, the reason may only be that no client has asked in the meantime. */
+    bool after_outage = *excused(r, c->node, peer) &&
+                        !lasted(live->up_ns, d->recovery_ns + d->detection_ns, c->invoke_ns);
     struct property *p =
         after_outage
             ? property_fail(r, PROPERTY_ACCURACY, "%s still suspected %s %s after the restart",

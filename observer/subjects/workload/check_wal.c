@@ -23,7 +23,7 @@ struct key_state {
 struct store_history {
     struct words keys, values;
     struct key_state *by_key;
-    const struct call **by_value; /* The write of each value. */
+    struct visible *by_value; /* With the earliest proof. */
 };
 
 static struct phrase field_of(struct run *r, struct stored body, const char *name)
@@ -148,28 +148,27 @@ static bool take_call(struct run *r, struct store_history *h, const struct call 
         *k = (struct key_state){k->latest, k->latest, crashes};
     if (!call_ok(c))
         return false;
-    const struct call *write = c;
+    const struct json *value = json_get(c->f == F_READ ? run_parse(r, c->reply) : request, "value");
+    struct visible *seen = &h->by_value[value ? words_find(&h->values, value->raw) : 0];
     struct visible old = k->before_crash;
     bool tested = c->f == F_READ && old.write && old.proof->complete_event < c->invoke_event;
-    if (c->f == F_READ) {
-        const struct json *value = json_get(run_parse(r, c->reply), "value");
-        write = value ? h->by_value[words_find(&h->values, value->raw)] : NULL;
-        bool stale =
-            write ? tested && call_ok(write) && write->complete_event < old.write->invoke_event
-                  : json_is(value, JSON_NULL);
-        if (tested && stale)
-            report_lost(r, old, c);
-    }
-    if (write && write->invoke_event < c->complete_event &&
-        (!k->latest.write || write->invoke_event > k->latest.write->invoke_event))
-        k->latest = (struct visible){write, c};
+    bool older = tested && seen->proof && seen->write != old.write &&
+                 seen->proof->complete_event < old.proof->invoke_event;
+    if (older || (tested && json_is(value, JSON_NULL)))
+        report_lost(r, old, c);
+    if (!seen->write || seen->write->invoke_event > c->complete_event)
+        return tested;
+    if (!seen->proof || c->complete_event < seen->proof->complete_event)
+        seen->proof = c;
+    if (!k->latest.write || seen->write->invoke_event >= k->latest.write->invoke_event)
+        k->latest = (struct visible){seen->write, c};
     return tested;
 }
 
 static void judge_durability(struct run *r)
 {
     struct store_history h = {.by_key = must_alloc((size_t)r->n_calls + 1, sizeof *h.by_key),
-                              .by_value = must_alloc((size_t)r->n_calls + 1, sizeof(void *))};
+                              .by_value = must_alloc((size_t)r->n_calls + 1, sizeof *h.by_value)};
     uint64_t reads = 0;
     words_init(&h.keys);
     words_init(&h.values);
@@ -177,7 +176,7 @@ static void judge_durability(struct run *r)
         arena_clear(&r->arena);
         const struct json *value = json_get(run_parse(r, r->calls[i].request), "value");
         if (value)
-            h.by_value[words_add(&h.values, value->raw)] = &r->calls[i];
+            h.by_value[words_add(&h.values, value->raw)].write = &r->calls[i];
     }
     for (uint32_t i = 0, crashes = 0; i < r->n_calls; i++) {
         while (crashes < r->n_crashes && r->crashes[crashes].event < r->calls[i].invoke_event)
@@ -188,7 +187,7 @@ static void judge_durability(struct run *r)
     words_free(&h.keys);
     words_free(&h.values);
     free(h.by_key);
-    free((void *)h.by_value);
+    free(h.by_value);
 }
 
 static void judge_appends(struct run *r)

@@ -8,7 +8,7 @@ static long long entries[2 * NODES_MAX]; /* The increments and the decrements of
 
 static void add(long long delta)
 {
-    int self = 0;
+    size_t self = 0;
     while (!mistake("maximum-of-totals") && strcmp(node.ids[self], node.id) != 0)
         self++;
     if (delta >= 0 || mistake("one-vector"))
@@ -67,7 +67,7 @@ static void handle_add(const struct message *request)
 static void handle_read(const struct message *request)
 {
     long long value = 0;
-    for (int i = 0; i < node.count; i++)
+    for (size_t i = 0; i < (size_t)node.count; i++)
         value += entries[2 * i] - entries[2 * i + 1];
     node_reply(request, "{\"value\":%lld}", value);
 }
