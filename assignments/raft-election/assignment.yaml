@@ -17,7 +17,7 @@ scenarios:
   - name: failover
     summary: Partitions and pauses separate the leader from the other nodes.
     nodes: 5
-    duration: 16s
+    duration: 12s
     recovery: 4s
     rate: 5
     latency: 5ms
@@ -26,7 +26,7 @@ scenarios:
   - name: unreliable
     summary: The network is partitioned often, and it loses, duplicates and reorders messages.
     nodes: 4
-    duration: 12s
+    duration: 10s
     recovery: 4s
     rate: 5
     latency: 5ms

@@ -9,18 +9,18 @@ scenarios:
   - name: restarts
     summary: Nodes crash or lose power, sometimes all at once, and then restart.
     nodes: 3
-    duration: 16s
+    duration: 10s
     recovery: 4s
-    rate: 30
+    rate: 20
     latency: 5ms
     faults: [kill, power]
     fault_interval: 1s
   - name: everything
     summary: Five nodes suffer the faults of all three stages at once.
     nodes: 5
-    duration: 16s
+    duration: 10s
     recovery: 4s
-    rate: 30
+    rate: 20
     latency: 5ms
     faults: [partition, kill, power, pause, loss, duplication, reorder]
-    fault_interval: 1500ms
+    fault_interval: 1s

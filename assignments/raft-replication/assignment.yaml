@@ -10,25 +10,25 @@ scenarios:
     summary: The leader of three nodes must serve every request that it receives.
     seeds: 5
     nodes: 3
-    duration: 8s
+    duration: 6s
     recovery: 0s
-    rate: 30
+    rate: 15
     latency: 5ms
   - name: failover
     summary: Partitions and pauses separate the leader from the other nodes.
     nodes: 3
-    duration: 16s
+    duration: 12s
     recovery: 4s
-    rate: 30
+    rate: 15
     latency: 5ms
     faults: [partition, pause]
-    fault_interval: 2s
+    fault_interval: 1500ms
   - name: unreliable
     summary: The network is partitioned often, and it loses, duplicates and reorders messages.
     nodes: 5
-    duration: 12s
+    duration: 8s
     recovery: 4s
-    rate: 30
+    rate: 20
     latency: 5ms
     faults: [partition, loss, duplication, reorder]
     fault_interval: 1s

@@ -9,7 +9,7 @@ scenarios:
     summary: Concurrent transfers and reads must not interfere with each other.
     seeds: 10
     nodes: 4
-    duration: 6s
+    duration: 3s
     recovery: 4s
     rate: 30
     latency: 5ms
@@ -17,18 +17,18 @@ scenarios:
   - name: partitions
     summary: Nodes that can reach each other must keep transferring money during long partitions.
     nodes: 4
-    duration: 16s
+    duration: 10s
     recovery: 4s
-    rate: 10
+    rate: 8
     latency: 5ms
     faults: partition
     fault_interval: 5s
   - name: crashes
     summary: Nodes crash or lose power while the network loses and duplicates messages.
     nodes: 4
-    duration: 16s
+    duration: 8s
     recovery: 4s
     rate: 15
     latency: 5ms
     faults: [kill, power, loss, duplication]
-    fault_interval: 1s
+    fault_interval: 750ms

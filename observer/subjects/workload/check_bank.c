@@ -33,11 +33,19 @@ struct doubt {
     uint64_t begin_ns, end_ns;
 };
 
+/* A transfer that a node committed and later aborted. This is harmless if the abort only refers to
+ * a late copy of a request, so it merely explains a wrong balance. */
+struct reversal {
+    const struct transaction *transaction;
+    const struct reported *committed, *aborted;
+};
+
 struct bank {
     struct run *run;
     struct transaction *transactions; /* By call. */
     struct part *parts;               /* By lane, for the transaction that is being checked. */
     int64_t *balances;                /* By lane, after all committed transfers. */
+    struct reversal *reversals;       /* By lane. */
     struct doubt *doubts;
     size_t n_doubts;
     bool settled; /* The run ended with enough time for every transaction to finish. */
@@ -93,18 +101,22 @@ static void say_transaction(const struct run *r, struct property *p, const struc
 
 /* --- termination --- */
 
-static bool say_forgotten_vote(const struct run *r, struct property *p, const struct reported *vote)
+/* Explains why a participant had no outcome at `until_ns`. */
+static void explain_doubt(const struct run *r, struct property *p, const struct reported *vote,
+                          uint64_t until_ns)
 {
     const struct crash *crash = run_crash(r, vote->node, vote->event, UINT64_MAX);
-    if (!crash)
-        return false;
-    property_say(p,
-                 "%s went down at %s, after its vote. A participant must make a yes vote durable "
-                 "before it reports and sends the vote. After a restart, it must take the lock "
-                 "again and ask for the outcome.",
-                 phrase_node(r, vote->node).text, phrase_time(crash->ns).text);
-    property_show(p, crash->event);
-    return true;
+    if (crash && crash->ns <= until_ns) {
+        property_say(p,
+                     "%s went down at %s, after its vote. A participant must make a yes vote "
+                     "durable before it reports and sends the vote. After a restart, it must take "
+                     "the lock again.",
+                     phrase_node(r, vote->node).text, phrase_time(crash->ns).text);
+        property_show(p, crash->event);
+    }
+    property_say(p, "The decision can be lost, so the coordinator must send it again or the "
+                    "participant must keep asking for it.");
+    property_show(p, vote->event);
 }
 
 static void check_doubt(struct bank *b, const struct transaction *t, const struct reported *vote,
@@ -133,10 +145,7 @@ static void check_doubt(struct bank *b, const struct transaction *t, const struc
                      "all nodes had been connected since %s.",
                      node.text, phrase_time(vote->ns).text, phrase_time(due).text,
                      phrase_time(period->begin_ns).text);
-        if (!crash || crash->ns > due || !say_forgotten_vote(r, p, vote))
-            property_say(p, "The decision can be lost, so the coordinator must send it again or "
-                            "the participant must keep asking for it.");
-        property_show(p, vote->event);
+        explain_doubt(r, p, vote, due);
         return;
     }
 }
@@ -154,6 +163,8 @@ static void take_events(struct bank *b, struct transaction *t, struct selection 
             vote = vote ? vote : x;
         } else if (x->kind == TXN_ABORTED) {
             part->aborted = x;
+            if (part->committed && t->call->f == F_TRANSFER)
+                b->reversals[x->node] = (struct reversal){t, part->committed, x};
         } else if (!part->committed) {
             part->committed = x;
             t->commit = t->commit && t->commit->event < x->event ? t->commit : x;
@@ -169,12 +180,24 @@ static void take_events(struct bank *b, struct transaction *t, struct selection 
 
 /* --- atomicity --- */
 
+static void say_coordinator_crash(const struct run *r, struct property *p,
+                                  const struct transaction *t, const struct reported *aborted)
+{
+    const struct crash *crash = run_crash(r, t->call->node, t->call->invoke_event, aborted->event);
+    if (!crash)
+        return;
+    property_say(p,
+                 "The coordinator went down at %s. It must make its decision durable before it "
+                 "tells anyone, so that it gives the same answer after a restart.",
+                 phrase_time(crash->ns).text);
+    property_show(p, crash->event);
+}
+
 static void explain_abort(const struct run *r, struct property *p, const struct transaction *t,
                           const struct part *part)
 {
     const struct reported *x = part->aborted;
     struct phrase node = phrase_node(r, x->node);
-    const struct crash *crash = run_crash(r, t->call->node, t->call->invoke_event, x->event);
     if (!part->prepared) {
         property_say(p,
                      "%s aborted it at %s and never voted yes. A commit needs a yes vote from "
@@ -184,15 +207,9 @@ static void explain_abort(const struct run *r, struct property *p, const struct 
         property_say(p, "%s voted yes at %s, but aborted at %s.", node.text,
                      phrase_time(part->prepared->ns).text, phrase_time(x->ns).text);
         property_show(p, part->prepared->event);
-        if (crash)
-            property_say(
-                p,
-                "The coordinator went down at %s. It must make its decision durable "
-                "before it tells anyone, so that it gives the same answer after a restart.",
-                phrase_time(crash->ns).text);
+        say_coordinator_crash(r, p, t, x);
         property_say(p, "After a yes vote, a participant may abort only if it learns that this is "
                         "the decision, however long that takes.");
-        property_show(p, crash ? crash->event : 0);
     }
     property_show(p, x->event);
 }
@@ -223,10 +240,7 @@ static void check_participant(struct bank *b, const struct transaction *t, uint3
     } else if (part->prepared) {
         property_say(p, "%s voted yes at %s, but reported no outcome.", name.text,
                      phrase_time(part->prepared->ns).text);
-        if (!say_forgotten_vote(r, p, part->prepared))
-            property_say(p, "The decision can be lost, so the coordinator must send it again or "
-                            "the participant must keep asking for it.");
-        property_show(p, part->prepared->event);
+        explain_doubt(r, p, part->prepared, NS_NEVER);
     } else {
         property_say(p,
                      "%s reported no prepared event for it. A commit needs a yes vote from every "
@@ -269,6 +283,18 @@ static void report_final_balance(struct bank *b, const struct call *c, uint32_t 
     struct property *p = property_fail(r, PROPERTY_BALANCES,
                                        "the final balance of %s is %" PRId64 " instead of %" PRId64,
                                        name.text, balance, b->balances[node]);
+    const struct reversal *reversal = &b->reversals[node];
+    property_show(p, c->complete_event);
+    if (reversal->transaction) {
+        say_transaction(r, p, reversal->transaction);
+        property_say(p, "%s committed it at %s, but aborted it at %s.", name.text,
+                     phrase_time(reversal->committed->ns).text,
+                     phrase_time(reversal->aborted->ns).text);
+        say_coordinator_crash(r, p, reversal->transaction, reversal->aborted);
+        property_show(p, reversal->committed->event);
+        property_show(p, reversal->aborted->event);
+        return;
+    }
     const struct crash *crash = run_crash(r, node, 0, c->invoke_event);
     property_say(p,
                  "An account starts with %d, and each committed transfer must change it exactly "
@@ -278,7 +304,6 @@ static void report_final_balance(struct bank *b, const struct call *c, uint32_t 
         property_say(p, "%s went down at %s, so also check what it recovers from its disk.",
                      name.text, phrase_time(crash->ns).text);
     property_show(p, crash ? crash->event : 0);
-    property_show(p, c->complete_event);
 }
 
 static void report_total(struct bank *b, const struct call *c, const struct json *balances,
@@ -432,6 +457,7 @@ void transfers_judge(struct run *r)
                      .transactions = must_alloc(r->n_calls, sizeof *b.transactions),
                      .parts = must_alloc(r->roster.nodes + 1, sizeof *b.parts),
                      .balances = must_alloc(r->roster.nodes + 1, sizeof *b.balances),
+                     .reversals = must_alloc(r->roster.nodes + 1, sizeof *b.reversals),
                      .doubts = must_alloc(events.n, sizeof *b.doubts),
                      .settled = last && last->healthy && r->phase == WORKLOAD__PHASE__DONE &&
                                 last->begin_ns + s->liveness_ns <= r->final_ns &&
@@ -459,6 +485,7 @@ void transfers_judge(struct run *r)
     property_pass(r, PROPERTY_BALANCES, reads, "%s saw the correct total",
                   counted(reads, "read").text);
     free(b.doubts);
+    free(b.reversals);
     free(b.balances);
     free(b.parts);
     free(b.transactions);

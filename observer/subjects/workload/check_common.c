@@ -82,7 +82,8 @@ static void judge_function(struct run *r, enum function f)
         const struct call *c = &r->calls[i];
         if (c->f != f)
             continue;
-        if (answered(r, c))
+        /* A Raft follower may refuse every request. The liveness check covers the leader. */
+        if (answered(r, c) || (r->workload == WORKLOAD__WORKLOAD__RAFT_KV && c->error_code == 11))
             return;
         attempts++;
         auxiliary &= c->auxiliary;

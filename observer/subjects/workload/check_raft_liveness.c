@@ -170,6 +170,9 @@ static void check_call(const struct sweep *s, const struct call *c, const struct
     property_say(p, "%s had been the leader of term %" PRId64 " since %s.",
                  phrase_node(r, leader->node).text, leader->term, phrase_time(leader->ns).text);
     property_show(p, leader->event);
+    if (!query && c->failure == WORKLOAD__FAILURE__TIMEOUT)
+        property_say(p, "A leader can commit only if a majority has its whole log. When a follower "
+                        "rejects entries, the leader must retry at once from an earlier index.");
     if (!answered) {
         property_trace(p, trace_request, c);
         return;

@@ -294,7 +294,8 @@ static void start_election(void *unused)
 
 static void send_vote(const struct pending *p)
 {
-    node_event("voted", "{\"term\":%lld,\"for\":\"%s\"}", p->term, node.ids[p->peer]);
+    node_event("voted", "{\"term\":%lld,\"%s\":\"%s\"}", p->term,
+               mistake("wrong-field") ? "candidate" : "for", node.ids[p->peer]);
     node_send(node.ids[p->peer], "vote", "{\"term\":%lld}", p->term);
 }
 
@@ -363,11 +364,12 @@ static void on_appended(const struct message *m)
 static void on_rejected(const struct message *m)
 {
     int peer = node_index(m->src);
-    if (!observe_term(m) || role != LEADER || mistake("no-backtracking") ||
-        number(m, "index") + 1 >= next_index[peer])
+    long long known =
+        number(m, "index") > match_index[peer] ? number(m, "index") : match_index[peer];
+    if (!observe_term(m) || role != LEADER || known + 1 >= next_index[peer] ||
+        mistake("no-backtracking"))
         return;
-    next_index[peer] =
-        (number(m, "index") > match_index[peer] ? number(m, "index") : match_index[peer]) + 1;
+    next_index[peer] = known + 1;
     send_entries(peer);
 }
 

@@ -123,11 +123,9 @@ static void ask_for_outcome(void *unused)
 static bool takes_part(const struct message *client, const char *name, long long *delta)
 {
     *delta = json_int(json_get(client->body, "amount"));
-    if (json_is(json_get(client->body, "from"), name))
-        *delta = -*delta;
-    else if (!json_is(json_get(client->body, "to"), name))
-        return strcmp(client->type, "read") == 0;
-    return true;
+    *delta *=
+        json_is(json_get(client->body, "to"), name) - json_is(json_get(client->body, "from"), name);
+    return *delta != 0 || strcmp(client->type, "read") == 0;
 }
 
 static void announce(struct transaction *t, bool commit)
