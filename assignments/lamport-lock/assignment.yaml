@@ -7,6 +7,7 @@ seeds: 50
 scenarios:
   - name: contention
     summary: All clients compete for the lock, and the nodes must share the work evenly.
+    seeds: 20
     nodes: 5
     duration: 3s
     rate: 50

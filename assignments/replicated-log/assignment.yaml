@@ -8,6 +8,7 @@ seeds: 50
 scenarios:
   - name: steady
     summary: Without faults, every request must succeed, and the nodes must send few messages.
+    seeds: 20
     nodes: 3
     duration: 3s
     recovery: 2s

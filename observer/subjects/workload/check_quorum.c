@@ -205,6 +205,8 @@ static bool say_forgotten(const struct inquiry *q, const struct coordination *ea
                           const struct coordination *late)
 {
     const struct crash *crash = NULL;
+    if (early->n_rounds > 0 && !early->sent_value)
+        return false;
     for (uint32_t node = 1; node <= q->r->roster.nodes; node++) {
         if (!in_both(early, late, node))
             continue;

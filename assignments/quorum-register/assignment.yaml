@@ -1,0 +1,35 @@
+title: Quorum Register
+summary: Keep a linearizable register available on any majority of the nodes.
+order: 70
+explainer: quorum
+workload: register
+seeds: 40
+scenarios:
+  - name: steady
+    summary: Without faults, an operation may take two round trips.
+    seeds: 5
+    nodes: 5
+    duration: 2s
+    rate: 15
+    latency: 50ms
+    max_msgs_per_op: 21
+    settings: max_median_reply_ms=290
+  - name: partitions
+    summary: The network is partitioned, and it delays and duplicates messages.
+    nodes: 5
+    duration: 5s
+    rate: 60
+    latency: 25ms
+    latency_distribution: exponential
+    faults: [partition, duplication]
+    fault_interval: 600ms
+  - name: power
+    summary: Nodes lose power and restart.
+    seeds: 30
+    nodes: 3
+    duration: 5s
+    rate: 70
+    latency: 10ms
+    latency_distribution: exponential
+    faults: power
+    fault_interval: 1s
