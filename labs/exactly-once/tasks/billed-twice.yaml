@@ -31,7 +31,7 @@ groups:
     peers: [broker, committed]
 
 controls:
-  - {kind: command, title: Order, line: do n2 send 1}
+  - {kind: command, title: Place an order, line: do n2 send 1}
   - {kind: command, title: Hold acks, line: hold n1 n2}
   - {kind: command, title: Release acks, line: hold n1 n2 --off}
   - {kind: command, title: Crash after write, line: break n3 --at worker.Wrote --then kill}

@@ -21,14 +21,14 @@ task:
     # The checker excuses suspicions during the first moments of a run.
     - wait_ms: 3500
   conditions:
-    - text: You change the network delay or a clock
+    - text: You test the detector by changing the network delay or a clock
       until: [{event: operator}]
       missing: Try one of the controls.
     - text: A healthy server is suspected
       violated: heartbeat/accuracy
       needs_previous: true
       missing: No server has been suspected without a good reason yet.
-      found: The next heartbeat cleared the suspicion. Follow the links to see when it happened and what came just before it.
+      found: The links lead to the first false suspicion. Check whether it came before your change or because of it.
   answer: $bug
   causes:
     - name: short-timeout

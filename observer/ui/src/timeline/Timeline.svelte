@@ -392,7 +392,7 @@
                     {#if looking.told}<option value={0}>narration speed</option>{/if}
                     {#each [0.1, 0.25, 0.5, 1, 2, 5, 10] as pace (pace)}<option value={pace}>×{pace}</option>{/each}
                 </select></label>{/if}
-        {#if level > 0}<span class="qq only-desk" title={`Simplified view: ${levelNames[level]}. Zoom in to see every message.`}>{levelNames[level]}</span>{/if}
+        {#if level > 0}<span class="qq only-desk" title={`Simplified view: ${levelNames[level]}. Zoom in to see every message.`}>simplified view</span>{/if}
         {#if session.missed > 0}<span class="qq only-desk">{many(session.missed, 'event')} skipped</span>{/if}
         {#if level < 2 && scene.thinned >= 1}<span class="qq only-desk">{many(Math.round(scene.thinned), 'mark')} hidden</span>{/if}
         {#if causes && session.selected}{@const s = session.selected}

@@ -18,7 +18,7 @@
             {#each nets as n (n.node)}<button type="button" class="b" aria-pressed={n.node === net.node} onclick={() => onpick(n.node)}>{nameOf(n.node)}</button>{/each}
         </span>
         <span>{net.sizes.join('–')}, {activations[net.activation]}, {dataNames[net.data]}{net.flaws.length > 0 ? `, injected bug: ${net.flaws.join(', ')}` : ''}</span>
-        <span class="end mono">step {net.step}{net.untold > 0 ? ` (${net.untold} steps not shown)` : ''}</span>
+        <span class="end mono">step {net.step}{net.untold > 0 ? ` (${net.untold} ${net.untold === 1 ? 'step' : 'steps'} not shown)` : ''}</span>
         <span class="mono">{percent(net.accuracy)}</span>
     </div>
     <div class="bp">

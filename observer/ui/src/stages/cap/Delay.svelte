@@ -20,7 +20,7 @@
         {#each lines as l (l.way)}{#each l.points as p (p.way)}<circle class={`way${l.way}`} cx={x(p.way)} cy={y(p.took)} r="3.5" />{/each}
             {#if l.points.length > 1}<path class={`line way${l.way}`} d={`M${l.points.map(p => `${x(p.way)} ${y(p.took)}`).join('L')}`} />{/if}{/each}
     </svg>
-    <p class="note">Filled dots are AP reads, and hollow dots are CP reads. Change the network delay to add more.</p>
+    <p class="note">Filled dots are AP reads, and hollow dots are CP reads. Each network delay that you try adds more dots.</p>
 {/if}
 
 <style>

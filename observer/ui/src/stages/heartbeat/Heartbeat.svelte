@@ -31,6 +31,7 @@
     const deadWatcher = $derived(s.truth[watcher]?.life !== 'running');
     // The needles of a watcher that stands still stand still too.
     const seenAt = $derived(deadWatcher ? Math.min(at, s.truth[watcher]?.since ?? at) : at);
+    const wrong = $derived(s.mistakes[rules.decides]);
     const race = $derived(s.race);
     const rows = $derived.by(() => {
         if (!race) return [];
@@ -95,7 +96,7 @@
                     <td>{rest.length > 0 ? `${rest.length} of ${Math.max(rest.length, s.nodes.length - 2)}: ${duration(Math.min(...rest))}${rest.length > 1 ? ` to ${duration(Math.max(...rest))}` : ''}` : 'none yet'}</td>
                     <td>{#if s.mistakes[row.d]}<Icon name="kill" /> {s.mistakes[row.d]?.count} <EventLink id={s.mistakes[row.d]?.event ?? 0} {onjump} />{:else}<span class="okc"><Icon name="check" /> none</span>{/if}</td>
                 </tr>
-            {:else}<tr><td class="quiet" colspan="4"><span>Kill or pause a node to compare how quickly the three detectors notice.</span></td></tr>
+            {:else}<tr><td class="quiet" colspan="4"><span>{#if wrong}False suspicions so far: {wrong.count}. The latest is <EventLink id={wrong.event} {onjump} />.{:else}When a node is killed or paused, this table shows how quickly each detector notices.{/if}</span></td></tr>
             {/each}
         </tbody>
     </table>

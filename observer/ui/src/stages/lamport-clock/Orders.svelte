@@ -15,7 +15,7 @@
 {#snippet button(line: string, title: string)}<button class="b" type="button" title={typed.line(line)} onclick={() => act?.(line)}>{title}</button>{/snippet}
 
 {#if act}
-    <h2>{nameOf(target)} <span class="qq">or drag from one lane to another</span></h2>
+    <h2>Actions of {nameOf(target)} <span class="qq">You can also drag between two lanes to send a message.</span></h2>
     <p class="row">
         {#each others as to (to)}{@render button(`do ${nameOf(target)} send ${nameOf(to)}`, `Send to ${nameOf(to)}`)}{/each}
         {@render button(`do ${nameOf(target)} note price`, 'Record a local event')}

@@ -19,6 +19,13 @@
     const chosen = $derived(whole ? -1 : touched >= 0 && touched < pieces.length ? touched : longest);
     const tree = $derived(row && merged ? (whole ? row : tokenOf(row, chosen)) : undefined);
 
+    // An example from the controls replaces the text too, but a late answer must not undo what is being typed.
+    let field = $state<HTMLInputElement>();
+    const tokenized = $derived(row?.text);
+    $effect(() => {
+        if (tokenized !== undefined && document.activeElement !== field) typed = new TextDecoder().decode(Uint8Array.from(tokenized, c => c.charCodeAt(0)));
+    });
+
     function cut(): void {
         touched = -1;
         if (typed) act?.(`do ${node} encode -- ${quoted(typed.replace(/^ /, '␣'))}`);
@@ -26,7 +33,7 @@
 </script>
 
 {#if act}<form class="fields" onsubmit={event => { event.preventDefault(); cut(); }}>
-    <input type="text" aria-label="Text to tokenize" value={typed} oninput={event => { typed = event.currentTarget.value; cut(); }} maxlength="240" />
+    <input bind:this={field} type="text" aria-label="Text to tokenize" value={typed} oninput={event => { typed = event.currentTarget.value; cut(); }} maxlength="240" />
     <button type="submit" class="b">Tokenize</button>
     {#if !basic}<button type="button" class="b" onclick={() => act(`do ${node} languages`)}>Five languages</button>{/if}
 </form>{/if}

@@ -40,7 +40,7 @@
 
 <section class="deciders" aria-label="What if a node crashed now?">
     <h2 class="bh">What if a node crashed now?</h2>
-    {#if !future}<p class="bnote">This experiment needs a run that can be forked, such as <code>orrery sandbox twopc --sim</code></p>
+    {#if !future}<p class="bnote">This experiment needs a run that can be forked, such as <code>orrery sandbox twopc --sim</code>.</p>
     {:else if transaction === 0 && answers.length === 0}<p class="bnote">No transaction is waiting for a decision{live ? '' : ' at this moment'}.</p>
     {:else}
         <p><button class="b" type="button" disabled={busy || transaction === 0} onclick={() => void ask()}><Icon name="fork" /> {busy ? 'Crashing each node in its own fork…' : `Try each crash for ${nameOfTransaction(transaction || asked.transaction)}`}</button></p>

@@ -16,7 +16,7 @@
     import type { Bank, Transaction } from './two-phase-commit';
     import Zones from './Zones.svelte';
 
-    let { state: s, at, live, target, nameOf, onjump, onpick, future }: StageProps<Bank> = $props();
+    let { state: s, at, live, target, nameOf, onjump, onpick, act, future }: StageProps<Bank> = $props();
     const clusters = $derived(clustersOf(s));
     const cluster = $derived(clusters.find(c => [c.coordinator, ...c.participants].some(d => d?.node === target)) ?? clusters[0] ?? { coordinator: undefined, participants: [] });
     const { coordinator, participants: keepers } = $derived(cluster);
@@ -54,7 +54,7 @@
     </section>
     <section class="side" aria-label="Transactions">
         <p class="together" class:wrong={money.missing !== 0}>Total of all balances: <b>{money.total}</b>{money.pending || money.missing ? ` (initially ${money.total + money.pending + money.missing})` : ''}</p>
-        {#if coordinator}<Deciders state={s} {at} {live} {future} {nameOf} />{/if}
+        {#if coordinator && (future || act)}<Deciders state={s} {at} {live} {future} {nameOf} />{/if}
         {#if queues.length > 0}
             <h2 class="bh">Waiting for a lock</h2>
             <ul>{#each queues as w (`${w.key} ${w.transaction}`)}<li>{nameOfTransaction(w.transaction)} has waited {duration(at - w.since)} for {w.key}, which is locked by {list(w.holders.map(nameOfTransaction))} <EventLink id={w.event} {onjump} /></li>{/each}</ul>

@@ -19,7 +19,7 @@ export function grid(ctx: Ctx, d: Drawn, c: Colours): void {
         const a = Math.round(along(frame, view, tick.ns)) + 0.5;
         if (a < frame.start) continue;
         line(ctx, spot(frame, a, frame.first), spot(frame, a, frame.upright ? d.width : frame.last));
-        if (frame.upright) ctx.fillText(tick.label, frame.first - 6, a);
+        if (frame.upright) ctx.fillText(tick.label, frame.first - (d.charges.length > 0 ? 15 : 6), a); // Beside the leaders' strip.
         else ctx.fillText(tick.label, a, frame.last + 7);
     }
 }
@@ -29,7 +29,8 @@ function happened(d: Drawn): number {
     return Math.min(d.view.to, d.live ? d.at : Math.max(d.happened, d.at));
 }
 
-const led = (d: Drawn, c: Charge): string => `${c.term ? `term ${c.term} · ` : ''}${d.names.get(c.lane) ?? ''} leads`;
+// Kafka's brokers elect their controller with Raft. That leader is not the leader of a partition.
+const led = (d: Drawn, c: Charge): string => (c.term ? `term ${c.term} · Raft leader ${d.names.get(c.lane) ?? ''}` : `${d.names.get(c.lane) ?? ''} leads`);
 
 /** The row on top: who led and for how long; hatched with its length where nobody did. */
 export function charges(ctx: Ctx, d: Drawn, c: Colours): void {

@@ -12,14 +12,26 @@
 
     let { lamps, box, colorOf, small }: Props = $props();
     const size = $derived(small ? 12 : 16);
-    const listOf = (values: readonly string[]): string => values.map((value) => value.slice(0, 4)).join(', ') || '–';
+    const share = $derived(box.width / lamps.length);
+    // Many lamps on a narrow screen leave no room beside the bulb, so a small bulb goes in front of the name.
+    const tight = $derived(share < 130);
+    const placeOf = (i: number): { x: number; y: number; r: number } =>
+        tight
+            ? { x: box.x + i * share + 11, y: box.y + box.height / 2 - size * 1.3, r: 6 }
+            : lampAt(box, i, lamps.length);
+    const listOf = (values: readonly string[]): string =>
+        values
+            .slice(tight ? -2 : 0)
+            .map((value) => value.slice(0, 4))
+            .join(', ') || '–';
 </script>
 
 <g class="lamps" font-size={size} data-on={lamps.filter((lamp) => lamp.on).length}>
     <rect {...box} rx="6" />
     {#each lamps as lamp, i (lamp.key)}
-        {@const { x, y, r } = lampAt(box, i, lamps.length)}
-        {@const left = x + r * 1.3}
+        {@const { x, y, r } = placeOf(i)}
+        {@const left = tight ? x - r : x + r * 1.3}
+        {@const middle = lampAt(box, i, lamps.length).y}
         <g class="lamp" class:on={lamp.on} class:wrong={lamp.wrong} data-lamp={lamp.key}>
             {#if lamp.on}<circle class="glow" cx={x} cy={y} r={r * 1.15} />{/if}
             <path
@@ -27,9 +39,11 @@
                 transform="translate({x} {y}) scale({r / 10})"
                 d="M-3.5 6C-4 3-7.5 1.5-7.5-3a7.5 7.5 0 1 1 15 0c0 4.5-3.5 6-4 9zM-3 8.5h6M-2 11h4"
             />
-            <text x={left} y={y - size * 0.9} style:fill={colorOf(lamp.key)}>{lamp.key.slice(0, 8)} lamp</text>
-            <text x={left} y={y + size * 0.35}>sent: {listOf(lamp.sent)}</text>
-            <text class="applied" x={left} y={y + size * 1.6}>applied: {listOf(lamp.applied)}</text>
+            <text x={x + r * 1.3} y={middle - size * 0.9} style:fill={colorOf(lamp.key)}
+                >{lamp.key.slice(0, 8)} lamp</text
+            >
+            <text x={left} y={middle + size * 0.35}>sent: {listOf(lamp.sent)}</text>
+            <text class="applied" x={left} y={middle + size * 1.6}>applied: {listOf(lamp.applied)}</text>
         </g>
     {/each}
 </g>
