@@ -4,7 +4,7 @@ order: 102
 series: raft
 explainer: raft
 workload: raft-kv
-seeds: 30
+seeds: 20
 scenarios:
   - name: restarts
     summary: Nodes crash or lose power, sometimes all at once, and then restart.

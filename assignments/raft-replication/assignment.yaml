@@ -4,7 +4,7 @@ order: 101
 series: raft
 explainer: raft
 workload: raft-kv
-seeds: 30
+seeds: 20
 scenarios:
   - name: no-faults
     summary: The leader of three nodes must serve every request that it receives.

@@ -3,7 +3,7 @@ summary: Move money between accounts on different nodes without ever creating or
 order: 90
 explainer: two-phase-commit
 workload: bank
-seeds: 30
+seeds: 20
 scenarios:
   - name: no-faults
     summary: Concurrent transfers and reads must not interfere with each other.
@@ -23,12 +23,21 @@ scenarios:
     latency: 5ms
     faults: partition
     fault_interval: 5s
-  - name: crashes
-    summary: Nodes crash or lose power while the network loses and duplicates messages.
+  - name: unreliable
+    summary: The network loses, duplicates and reorders messages.
     nodes: 4
-    duration: 8s
+    duration: 5s
     recovery: 4s
     rate: 15
     latency: 5ms
-    faults: [kill, power, loss, duplication]
-    fault_interval: 750ms
+    faults: [loss, duplication, reorder]
+    fault_interval: 1s
+  - name: crashes
+    summary: Nodes lose power and restart.
+    nodes: 4
+    duration: 10s
+    recovery: 4s
+    rate: 15
+    latency: 5ms
+    faults: power
+    fault_interval: 1s

@@ -421,13 +421,13 @@ static void check_recoveries(struct run *r)
     free(nodes);
 }
 
-/* --- stale reads --- */
+/* --- the clients' history --- */
 
-static void explain_stale_read(struct run *r, struct property *p, const struct selection *leaders)
+static void explain_history(struct run *r, struct property *p, const struct selection *leaders)
 {
     const struct call *c = p->subject;
     const struct reported *own = NULL, *newest = NULL;
-    if (!p->used || p->verdict != VERDICT_REFUTED || !c || c->f != F_READ)
+    if (!p->used || p->verdict != VERDICT_REFUTED || !c)
         return;
     for (size_t i = 0; i < leaders->n; i++) {
         const struct reported *x = &leaders->all[i];
@@ -441,8 +441,10 @@ static void explain_stale_read(struct run *r, struct property *p, const struct s
             newest->term, phrase_time(newest->ns).text);
         property_show(p, newest->event);
     }
-    property_say(p, "A leader's own state can be stale, because it may have been replaced or may "
-                    "not have applied all committed entries yet. Put reads in the log too.");
+    property_say(p, "There are three common causes. A leader answers from its own state, which may "
+                    "be stale, instead of putting reads in the log too. A forwarded request is "
+                    "duplicated and takes effect twice. Or a leader reports the result of an entry "
+                    "that has replaced the client's entry at the same index.");
 }
 
 void raft_judge(struct run *r)
@@ -463,8 +465,8 @@ void raft_judge(struct run *r)
         check_order_of_entries(r, &commits);
         check_same_entries(r);
         registers_judge(r);
-        explain_stale_read(r, &r->properties[PROPERTY_LINEARIZABLE], &leaders);
-        explain_stale_read(r, &r->properties[PROPERTY_ERROR_CODES], &leaders);
+        explain_history(r, &r->properties[PROPERTY_LINEARIZABLE], &leaders);
+        explain_history(r, &r->properties[PROPERTY_ERROR_CODES], &leaders);
         free(commits.all);
     }
     raft_check_liveness(r);
