@@ -1,4 +1,4 @@
-title: Distributed Lock
+title: Distributed lock
 summary: Use Lamport clocks to grant a lock to one client at a time, without a central server.
 order: 60
 explainer: lamport-clock

@@ -1,4 +1,4 @@
-title: Quorum Register
+title: Quorum register
 summary: Keep a linearizable register available on any majority of the nodes.
 order: 70
 explainer: quorum

@@ -1,4 +1,4 @@
-title: "Raft 1: Leader Election"
+title: "Raft 1: Leader election"
 summary: Elect at most one leader per term, and replace a leader that fails.
 order: 100
 series: raft

@@ -1,4 +1,4 @@
-title: "Raft 2: Log Replication"
+title: "Raft 2: Log replication"
 summary: Build a linearizable key-value store on a replicated log.
 order: 101
 series: raft

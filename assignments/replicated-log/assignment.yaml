@@ -1,4 +1,4 @@
-title: Replicated Log
+title: Replicated log
 summary: Serve Kafka-style logs from several nodes, on top of a linearizable key-value store.
 order: 80
 explainer: kafka-partitioning

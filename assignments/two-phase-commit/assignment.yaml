@@ -1,4 +1,4 @@
-title: Two-Phase Commit
+title: Two-phase commit
 summary: Move money between accounts on different nodes without ever creating or losing any.
 order: 90
 explainer: two-phase-commit

@@ -133,8 +133,9 @@ static void choose_recording(const struct try_options *o, struct buf *path)
     if (o->record)
         buf_printf(path, "%s", o->record);
     else if (!o->no_record && paths_make(&paths, why, sizeof why))
-        buf_printf(path, "%s/try-%s-%" PRIu64 ".orr", paths.recordings,
-                   o->assignment ? o->assignment->name : o->workload, o->seed);
+        buf_printf(path, "%s/try-%s%s%s-%" PRIu64 ".orr", paths.recordings,
+                   o->assignment ? o->assignment->name : o->workload, o->assignment ? "-" : "",
+                   o->assignment ? o->assignment->file->scenarios[o->scenario]->name : "", o->seed);
     else if (!o->no_record)
         cli_fail(0, "%s", why);
     buf_append(path, bytes_of("", 1));
@@ -163,21 +164,36 @@ static uint64_t operations(const struct try_case *c)
     return r ? r->total.count : 0;
 }
 
+/* A long list would push the explanation off the screen. */
+static void print_faults(struct bytes lines)
+{
+    enum { FAULTS_SHOWN = 10 };
+    size_t count = 0, shown_len = 0;
+    for (size_t i = 0; i < lines.len; i++)
+        if (lines.base[i] == '\n' && ++count <= FAULTS_SHOWN)
+            shown_len = i + 1;
+    if (count == 0)
+        printf("It fails without any fault.\n");
+    else
+        printf("It has these faults:\n%.*s", (int)shown_len, (const char *)lines.base);
+    if (count > FAULTS_SHOWN)
+        printf("  and %zu more, which the replay shows\n", count - FAULTS_SHOWN);
+}
+
 static void print_failure(const struct try_shrunk *s, const struct try_case *original,
                           const struct try_case *result, const char *recording)
 {
     const struct try_options *o = &s->options;
     uint64_t n = operations(result);
-    if (s->runs > 0)
-        printf("Shrinking %s. The test now has %u node%s and %" PRIu64
-               " operation%s instead of %" PRIu64 ".\n",
+    if (s->runs > 0) {
+        printf("Shrinking %s. The test now has %u node%s and %" PRIu64 " operation%s",
                s->out_of_time ? "reached its time limit" : "is complete", o->nodes,
-               o->nodes == 1 ? "" : "s", n, n == 1 ? "" : "s", operations(original));
-    if (result->faults.len > 0)
-        printf("It has these faults:\n%.*s", (int)result->faults.len,
-               (const char *)result->faults.base);
-    else
-        printf("It fails without any fault.\n");
+               o->nodes == 1 ? "" : "s", n, n == 1 ? "" : "s");
+        if (n != operations(original))
+            printf(" instead of %" PRIu64, operations(original));
+        printf(".\n");
+    }
+    print_faults(buf_bytes(&result->faults));
     putchar('\n');
     try_report_print(result->check);
     putchar('\n');

@@ -156,11 +156,12 @@ static void check_named_leaders(struct run *r, const struct selection *leaders)
                                            phrase_node(r, c->node).text);
         property_say(p,
                      "At %s, %s answered that %s leads term %" PRId64
-                     ", but that node reported no elected event for this term.",
+                     ", but %s reported no elected event for this term.",
                      phrase_time(c->complete_ns).text, phrase_node(r, c->node).text,
-                     phrase_text(name->text).text, term);
-        property_say(p, "When a node's term increases, its leader is null until it hears from the "
-                        "new leader.");
+                     phrase_text(name->text).text, term, phrase_text(name->text).text);
+        property_say(
+            p, "When a node's term increases, its leader must be null until it hears from the "
+               "new leader.");
         property_show(p, c->complete_event);
     }
 }
