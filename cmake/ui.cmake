@@ -23,7 +23,7 @@ if(ORRERY_PAGE)
                             "apt-get install nodejs npm. Without a page: -DORRERY_PAGE=OFF")
     endif()
     set(ui ${PROJECT_SOURCE_DIR}/observer/ui)
-    file(GLOB_RECURSE page_sources CONFIGURE_DEPENDS ${ui}/src/*.ts ${ui}/src/*.svelte
+    file(GLOB_RECURSE page_sources CONFIGURE_DEPENDS ${ui}/src/*.ts ${ui}/src/*.js ${ui}/src/*.svelte
          ${ui}/src/*.css ${ui}/src/*.woff2 ${ui}/src/*.svg ${ui}/scripts/*)
     list(FILTER page_sources EXCLUDE REGEX "/src/wire/gen/")
     file(GLOB page_schema CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/proto/*.proto)

@@ -73,6 +73,7 @@ target_link_libraries(observer_timeline INTERFACE observer_subjects)
 
 if(ORRERY_TAB)
     observer_room(tab observer_lab)
+    observer_room(workbench observer_course observer_tab)
     set_source_files_properties(tab/copying.c PROPERTIES COMPILE_OPTIONS "-O2;-fno-builtin;-mbulk-memory")
     add_subdirectory(tab)
     return()

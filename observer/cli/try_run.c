@@ -3,6 +3,7 @@
 #include "cli/cli.h"
 #include "cli/page.h"
 #include "cli/try_page.h"
+#include "course/try_case.h"
 #include "course/try_notice.h"
 
 #include "base/check.h"
@@ -215,8 +216,9 @@ static void on_entry(void *ctx, const struct entry *e)
 }
 
 /* A command is refused if the user has changed the node's state in the meantime. That is fine. */
-static void act(struct run *r, const char *line)
+static void act(void *ctx, const char *line)
 {
+    struct run *r = ctx;
     char why[600];
     uint64_t seq;
     if (session_act(r->session, line, NULL, &seq, why, sizeof why) < 0)
@@ -234,25 +236,12 @@ static void play_faults(struct run *r, nsec elapsed)
         act(r, r->lines[r->played++].line);
 }
 
-/* The final reads are fair only on a healthy cluster, so this also undoes the user's own faults. */
 static void repair(struct run *r)
 {
-    struct cluster *c = session_cluster(r->session);
     char line[120];
     bool by_hand = session_commands(r->session) > r->played;
     play_faults(r, NSEC_NEVER);
-    if (by_hand)
-        act(r, "heal");
-    if (c->ops->held(c))
-        act(r, "hold --off");
-    for (uint32_t i = 1; by_hand && i <= r->options->nodes; i++) {
-        struct cluster_node n;
-        if (!c->ops->node(c, i, &n) || n.state == NODE_RUNNING || n.state == NODE_STARTING)
-            continue;
-        (void)snprintf(line, sizeof line, "%s n%u", n.state == NODE_PAUSED ? "resume" : "restart",
-                       i);
-        act(r, line);
-    }
+    try_undo_faults(r->session, r->options->nodes, by_hand, act, r);
     (void)snprintf(line, sizeof line,
                    "waiting %g s for the nodes to converge before the final reads",
                    r->recovery_ms / 1e3);

@@ -9,28 +9,6 @@
 #include <stdio.h>
 #include <string.h>
 
-static const char marker[] = "programming";
-
-bool results_is_entry(const Orrery__NotebookEntry *entry)
-{
-    return entry->attempt && strcmp(entry->exercise, marker) == 0;
-}
-
-const Orrery__NotebookEntry *results_best(const Orrery__Notebook *notebook, const char *id)
-{
-    const Orrery__NotebookEntry *best = NULL;
-    for (size_t i = 0; i < notebook->n_attempts && !(best && best->attempt->passed); i++)
-        if (results_is_entry(notebook->attempts[i]) && strcmp(notebook->attempts[i]->lab, id) == 0)
-            best = notebook->attempts[i];
-    return best;
-}
-
-bool results_passed(const Orrery__Notebook *notebook, const char *id)
-{
-    const Orrery__NotebookEntry *best = results_best(notebook, id);
-    return best && best->attempt->passed;
-}
-
 static void describe(const struct assignment *a, const Orrery__Scenario *failed, char *into,
                      size_t size)
 {
@@ -63,7 +41,7 @@ bool results_record(const char *notebook_path, const struct assignment *a,
     attempt.passed = !failed;
     entry.attempt = &attempt;
     entry.lab = (char *)(uintptr_t)a->id;
-    entry.exercise = (char *)(uintptr_t)marker;
+    entry.exercise = (char *)(uintptr_t)results_marker;
     entry.ask = a->file->title;
     entry.measured = result;
     entry.wall_ns = now_wall();

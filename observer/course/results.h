@@ -4,14 +4,7 @@
 #define ORRERY_COURSE_RESULTS_H
 
 #include "course/assignment.h"
-#include "session.pb-c.h"
-
-/* Such an entry is one of the notebook's attempts. Its `lab` is the assignment's ID, its `ask` is
- * the title, and its `measured` is the result in words. */
-bool results_is_entry(const Orrery__NotebookEntry *entry);
-/* The first pass of the assignment with this ID, or else the latest failure, or else NULL. */
-const Orrery__NotebookEntry *results_best(const Orrery__Notebook *notebook, const char *id);
-bool results_passed(const Orrery__Notebook *notebook, const char *id);
+#include "lab/assignment_list.h"
 
 /* Records the result of an unchanged assignment in the notebook file, unless it adds nothing new.
  * `failed` is the scenario that failed, or NULL if all of them passed with all of their seeds.

@@ -2,9 +2,10 @@
 
 #include "course/try_notice.h"
 
+#include "base/must.h"
 #include "base/now.h"
 #include "base/roster.h"
-#include "session/session.h"
+#include "runs/runs.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -16,8 +17,14 @@ struct player {
     struct try_case *result;
     struct session *session;
     struct roster roster;
+    struct try_groups groups;
+    struct buf line;
+    struct session_options session_options;
+    struct trial plan;
+    struct trial_line *lines;
+    size_t n_lines, played;
     nsec started_ns;
-    bool started, done, keeps_output;
+    bool started, recovering, done, keeps_output;
 };
 
 static void note_output(struct player *p, const struct entry *e)
@@ -49,6 +56,7 @@ static void on_entry(void *ctx, const struct entry *e)
     }
     if (n.kind == NOTICE_FATAL && p->result->fatal.len == 0)
         notice_put_text(n.text, &p->result->fatal);
+    p->recovering = p->recovering || n.kind == NOTICE_RECOVERY;
     p->done = p->done || n.kind == NOTICE_DONE || n.kind == NOTICE_FATAL;
 }
 
@@ -61,29 +69,29 @@ static void on_ready(void *ctx, bool up, const char *sentence)
     p->done = true;
 }
 
-static void play(struct player *p, const struct try_options *o, uint64_t give_up_ns)
+static void play_due_faults(struct player *p, nsec now)
 {
     char why[600];
     uint64_t seq;
-    size_t n, played = 0;
-    struct trial plan = {0};
-    nemesis_plan(&plan, &o->nemesis, o->nodes, o->duration, o->seed);
-    struct trial_line *lines = trial_lines(&plan, 0, NSEC_NEVER, &n);
+    while (p->started && !p->done && p->played < p->n_lines &&
+           p->started_ns + p->lines[p->played].at <= now) {
+        const char *line = p->lines[p->played++].line;
+        if (session_act(p->session, line, NULL, &seq, why, sizeof why) != 0)
+            continue;
+        buf_printf(&p->result->faults, "%9.3f s  ", (double)now / 1e9);
+        notice_put_fault(line, &p->result->faults);
+        buf_printf(&p->result->faults, "\n");
+    }
+}
+
+static void play(struct player *p, const struct try_options *o, uint64_t give_up_ns)
+{
     nsec now = 0, last = o->duration + o->recovery + overdue;
     while (!p->done && now < last && (!give_up_ns || now_awake() < give_up_ns)) {
         session_advance(p->session, NSEC_NEVER);
         now = cluster_now(session_cluster(p->session));
-        while (p->started && !p->done && played < n && p->started_ns + lines[played].at <= now) {
-            const char *line = lines[played++].line;
-            if (session_act(p->session, line, NULL, &seq, why, sizeof why) != 0)
-                continue;
-            buf_printf(&p->result->faults, "%9.3f s  ", (double)now / 1e9);
-            notice_put_fault(line, &p->result->faults);
-            buf_printf(&p->result->faults, "\n");
-        }
+        play_due_faults(p, now);
     }
-    free(lines);
-    trial_free(&plan);
 }
 
 static void conclude(struct player *p, bool explain)
@@ -104,35 +112,58 @@ static void conclude(struct player *p, bool explain)
         (void)snprintf(c->property, sizeof c->property, "%s", r->properties[0].name);
 }
 
+static void player_init(struct player *p, struct try_case *c, const struct try_options *o,
+                        struct sim_programs *programs)
+{
+    *p = (struct player){.result = c, .roster = roster_of(o->nodes, try_names(o))};
+    *c = (struct try_case){.verdict = VERDICT_UNKNOWN, .check = check_new()};
+    check_at_the_end(c->check);
+    try_groups_make(&p->groups, o);
+    try_options_print(o, &p->line);
+    buf_append(&p->line, bytes_of("", 1));
+    nemesis_plan(&p->plan, &o->nemesis, o->nodes, o->duration, o->seed);
+    p->lines = trial_lines(&p->plan, 0, NSEC_NEVER, &p->n_lines);
+    p->session_options = (struct session_options){.groups = p->groups.groups,
+                                                  .n_groups = TRY_GROUPS,
+                                                  .seed = o->seed,
+                                                  .pace = 1,
+                                                  .simulated = true,
+                                                  .programs = programs,
+                                                  .line = (const char *)p->line.base,
+                                                  .ready = on_ready,
+                                                  .ctx = p};
+    programs->worst = STEP_DONE;
+}
+
+static void player_free(struct player *p)
+{
+    free(p->lines);
+    trial_free(&p->plan);
+    buf_free(&p->line);
+    try_groups_free(&p->groups);
+}
+
+static void follow(void *ctx, struct session *s)
+{
+    struct player *p = ctx;
+    p->session = s;
+    (void)timeline_follow(session_timeline(s), on_entry, p);
+}
+
 void try_case_run(struct try_case *c, const struct try_options *o, struct sim_programs *programs,
                   const struct try_case_wish *wish)
 {
-    struct try_groups groups;
-    struct buf line = {0};
-    struct player p = {.result = c, .roster = roster_of(o->nodes, try_names(o))};
-    p.keeps_output = wish->output;
-    *c = (struct try_case){.verdict = VERDICT_UNKNOWN, .check = check_new()};
-    check_at_the_end(c->check);
-    try_groups_make(&groups, o);
-    try_options_print(o, &line);
-    buf_append(&line, bytes_of("", 1));
-    const struct session_options options = {.groups = groups.groups,
-                                            .n_groups = TRY_GROUPS,
-                                            .seed = o->seed,
-                                            .pace = 1,
-                                            .recording = wish->recording,
-                                            .programs = programs,
-                                            .line = (const char *)line.base,
-                                            .ready = on_ready,
-                                            .ctx = &p};
+    struct player p;
     char why[sizeof c->refusal];
-    programs->worst = STEP_DONE;
-    p.session = session_detached(&options, why, sizeof why);
-    if (p.session) {
-        (void)timeline_follow(session_timeline(p.session), on_entry, &p);
+    player_init(&p, c, o, programs);
+    p.keeps_output = wish->output;
+    p.session_options.recording = wish->recording;
+    struct session *session = session_detached(&p.session_options, why, sizeof why);
+    if (session) {
+        follow(&p, session);
         play(&p, o, wish->give_up_ns);
         conclude(&p, wish->explain);
-        session_discard(p.session);
+        session_discard(session);
     } else {
         (void)snprintf(c->refusal, sizeof c->refusal, "%s", why);
     }
@@ -140,8 +171,7 @@ void try_case_run(struct try_case *c, const struct try_options *o, struct sim_pr
     if (c->worst == STEP_UNSUPPORTED)
         (void)snprintf(c->refusal, sizeof c->refusal, "%.*s", (int)c->fatal.len,
                        (const char *)c->fatal.base);
-    buf_free(&line);
-    try_groups_free(&groups);
+    player_free(&p);
 }
 
 void try_case_free(struct try_case *c)
@@ -152,4 +182,92 @@ void try_case_free(struct try_case *c)
     buf_free(&c->faults);
     buf_free(&c->fatal);
     *c = (struct try_case){0};
+}
+
+/* --- a test that a page watches --- */
+
+void try_undo_faults(struct session *s, uint32_t nodes, bool by_hand,
+                     void (*act)(void *ctx, const char *line), void *ctx)
+{
+    struct cluster *c = session_cluster(s);
+    char line[40];
+    if (by_hand)
+        act(ctx, "heal");
+    if (c->ops->held(c))
+        act(ctx, "hold --off");
+    for (uint32_t i = 1; by_hand && i <= nodes; i++) {
+        struct cluster_node n;
+        if (!c->ops->node(c, i, &n) || n.state == NODE_RUNNING || n.state == NODE_STARTING)
+            continue;
+        (void)snprintf(line, sizeof line, "%s n%u", n.state == NODE_PAUSED ? "resume" : "restart",
+                       i);
+        act(ctx, line);
+    }
+}
+
+struct watched {
+    struct player player; /* This comes first, so that both have the same address. */
+    struct try_case result;
+    bool repaired;
+    void (*finished)(const struct try_case *c, const char *recording);
+};
+
+static void watched_act(void *ctx, const char *line)
+{
+    char why[600];
+    uint64_t seq;
+    (void)session_act(ctx, line, NULL, &seq, why, sizeof why);
+}
+
+static void watched_tick(void *ctx)
+{
+    struct watched *w = ctx;
+    struct player *p = &w->player;
+    play_due_faults(p, cluster_now(session_cluster(p->session)));
+    if (p->done) {
+        session_end(p->session);
+    } else if (p->recovering && !w->repaired) {
+        try_undo_faults(p->session, p->roster.nodes, session_commands(p->session) > p->played,
+                        watched_act, p->session);
+        w->repaired = true;
+    }
+}
+
+static void watched_closing(void *ctx)
+{
+    conclude(ctx, true);
+}
+
+static void watched_free(struct watched *w)
+{
+    try_case_free(&w->result);
+    player_free(&w->player);
+    free(w);
+}
+
+static void watched_ended(void *ctx)
+{
+    struct watched *w = ctx;
+    w->finished(&w->result, session_recording(w->player.session));
+    watched_free(w);
+}
+
+const char *try_case_watch(struct runs *runs, const struct try_options *o,
+                           struct sim_programs *programs,
+                           void (*finished)(const struct try_case *c, const char *recording),
+                           char *why, size_t why_size)
+{
+    const Orrery__Open open = ORRERY__OPEN__INIT;
+    struct watched *w = must_alloc(1, sizeof *w);
+    struct session_options *session = &w->player.session_options;
+    player_init(&w->player, &w->result, o, programs);
+    w->finished = finished;
+    session->began = follow;
+    session->ticked = watched_tick;
+    session->closing = watched_closing;
+    session->ended = watched_ended;
+    if (runs_open(runs, &open, &(struct run_options){.session = session}, why, why_size))
+        return session_name(w->player.session);
+    watched_free(w);
+    return NULL;
 }

@@ -29,6 +29,21 @@ void try_case_run(struct try_case *c, const struct try_options *o, struct sim_pr
                   const struct try_case_wish *wish);
 void try_case_free(struct try_case *c);
 
+struct runs;
+struct session;
+
+/* Runs the same test at the pace of the clock, as a run that a page can join. `o` is borrowed until
+ * `finished` is called. Returns the run's name, or NULL and a sentence. */
+const char *try_case_watch(struct runs *runs, const struct try_options *o,
+                           struct sim_programs *programs,
+                           void (*finished)(const struct try_case *c, const char *recording),
+                           char *why, size_t why_size);
+
+/* The final reads are fair only on a healthy cluster. This passes `act` the commands that undo a
+ * user's faults. `by_hand` says whether the run has had commands other than the planned ones. */
+void try_undo_faults(struct session *s, uint32_t nodes, bool by_hand,
+                     void (*act)(void *ctx, const char *line), void *ctx);
+
 /* A smaller test that fails in the same way. Its options point into it, so it must not be moved. */
 struct try_shrunk {
     struct try_options options;

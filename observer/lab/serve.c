@@ -3,6 +3,7 @@
 #include "base/check.h"
 #include "base/must.h"
 #include "cluster/units.h"
+#include "lab/assignment_list.h"
 #include "lab/chapter.h"
 #include "lab/groups.h"
 #include "lab/labs.h"
@@ -105,6 +106,7 @@ static Orrery__Labs *catalogue(void *ctx)
         }
         lab_file_free(&file);
     }
+    assignments_list(notebook, all);
     all->student = must_copy(task_student_of(notebook));
     orrery__notebook__free_unpacked(notebook, NULL);
     return all;

@@ -3,15 +3,22 @@
 set(link_options -O0 -Wl,-z,stack-size=1048576 -Wl,--stack-first -Wl,--strip-all -Wl,--compress-relocations)
 list(APPEND link_options -Wl,--wrap=close) # See locks.c.
 
-# The observer as a module for a tab: what ./orrery site puts into its folder.
+# The parts of the command line and the web server that export a recording.
+add_library(tab_export OBJECT ../cli/export.c ../cli/export_html.c ../cli/options.c ../web/single.c ../web/unzip.c)
+target_link_libraries(tab_export PUBLIC observer_lab PkgConfig::ZLIB)
+
+# The modules that ./orrery site puts into its folder. The workbench's module is the observer plus the code that
+# tests a learner's program. It is a separate download, so that a first visit stays small.
 add_executable(orrery.wasm $<TARGET_OBJECTS:observer_tab>)
-set_target_properties(orrery.wasm PROPERTIES LINKER_LANGUAGE C)
-target_link_libraries(orrery.wasm PRIVATE observer_lab PkgConfig::ZLIB)
-# Of the command line and of what serves the page: how a recording is exported.
-target_sources(orrery.wasm PRIVATE ../cli/export.c ../cli/export_html.c ../cli/options.c ../web/single.c
-                                   ../web/unzip.c)
-# With a limit of 512 MiB an allocation fails, and the page says so, before a phone ends the whole tab.
-target_link_options(orrery.wasm PRIVATE -mexec-model=reactor -Wl,--max-memory=536870912 ${link_options})
+add_executable(workbench.wasm $<TARGET_OBJECTS:observer_tab> $<TARGET_OBJECTS:observer_workbench> ../cli/try_report.c)
+target_link_libraries(workbench.wasm PRIVATE observer_course)
+add_dependencies(orrery.wasm workbench.wasm)
+foreach(module orrery.wasm workbench.wasm)
+    set_target_properties(${module} PROPERTIES LINKER_LANGUAGE C)
+    target_link_libraries(${module} PRIVATE tab_export)
+    # With a limit of 512 MiB an allocation fails, and the page says so, before a phone ends the whole tab.
+    target_link_options(${module} PRIVATE -mexec-model=reactor -Wl,--max-memory=536870912 ${link_options})
+endforeach()
 
 # wasi-libc defines lseek() as a macro that uses this extension.
 set_source_files_properties(../storage/notebook.c TARGET_DIRECTORY observer_storage

@@ -11,6 +11,7 @@
 TO_PAGE("room") void *tab_room(size_t n); /* The call that takes the bytes frees them. */
 
 /* In the first worker: the observer. */
+struct runs *tab_runs(void); /* After tab_boot(). */
 TO_PAGE("boot") void tab_boot(void);
 TO_PAGE("ask") void tab_ask(uint32_t page, uint8_t *at, size_t n); /* A packed Ask. */
 TO_PAGE("taken") void tab_taken(uint32_t page, size_t n);          /* Of what it was told. */

@@ -46,6 +46,11 @@ void tab_boot(void)
     lab_serve(runs);
 }
 
+struct runs *tab_runs(void)
+{
+    return runs;
+}
+
 void tab_gone(uint32_t page)
 {
     if (page >= PAGES_MAX || !pages[page].connection)

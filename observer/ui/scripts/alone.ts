@@ -61,6 +61,19 @@ export class Alone {
     }
 }
 
+/** Asks the workbench's module for the scenarios of an assignment. Throws if the assignment is invalid. */
+export async function scenariosOf(module: WebAssembly.Module, name: string, yaml: string): Promise<unknown> {
+    const files = layOut({ module, mark: 1, labs: {}, data: {}, assignments: { [name]: yaml }, base: '' }, () => new Uint8Array());
+    const nothing = (): void => undefined;
+    let output = '';
+    const machine = { files, awake: () => 0, say: nothing, write: (bytes: Uint8Array) => void (output += Buffer.from(bytes).toString()) };
+    const { exports, text } = await begin(module, machine, { tell: nothing, begin: nothing, stop: nothing });
+    (exports.workbench_open as (...texts: number[]) => void)(text(name), text(''));
+    if (output) throw new Error(output);
+    (exports.workbench_scenarios as () => void)();
+    return (JSON.parse(output) as { result: unknown }).result;
+}
+
 const ticks = '/proc/thread-self/schedstat';
 const stat = existsSync(ticks) ? openSync(ticks, 'r') : undefined;
 const figures = Buffer.alloc(100);

@@ -1,15 +1,18 @@
 // Makes a folder of plain files in which the page and its observer are, for any web server and under any address:
-// node site.mjs MODULE LABS DATA OUT. The module is the observer as WebAssembly; DATA holds texts that some labs read.
+// node site.mjs MODULES ORRERY SOURCES DATA OUT. MODULES is the folder with the WebAssembly modules, ORRERY is the
+// native program, SOURCES is the checkout, and DATA holds texts that some labs read.
 // It is run in the folder that the page was built in.
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { build, createServer } from 'vite';
 
-const [module, labs, data, out] = process.argv.slice(2).map(path => resolve(path));
-if (!out) throw new Error('usage: node site.mjs MODULE LABS DATA OUT');
+const [modules, orrery, sources, data, out] = process.argv.slice(2).map(path => resolve(path));
+if (!out) throw new Error('usage: node site.mjs MODULES ORRERY SOURCES DATA OUT');
+const [module, labs, assignments] = [join(modules, 'orrery.wasm'), join(sources, 'labs'), join(sources, 'assignments')];
 
 process.env.NODE_ENV = 'production'; // or a page that is built beside a server of vite is one for developers
 
@@ -43,6 +46,14 @@ const chapterTexts = () => Object.fromEntries([
     ...partsOf('tasks').map(path => [path.replace('/tasks/', '/summaries/'), summaryOf(textOf(path))]),
 ]);
 
+/** What `read` returns for each assignment, by name. */
+async function eachAssignment(read) {
+    const all = {};
+    for (const name of readdirSync(assignments).sort()) all[name] = await read(name, file => readFileSync(join(assignments, name, file), 'utf8'));
+    return all;
+}
+const assignmentSummaries = await eachAssignment((_, text) => text('assignment.yaml').match(/^(title|summary|order|series|explainer):.*\n( +\S.*\n)*/gm).join(''));
+
 /* A first visit needs no task, and at most one guide. */
 const onDemand = [...Object.keys(labTexts('guide.md')).map(name => join(name, 'guide.md')), ...partsOf('tasks')]
     .map(name => ({ name, to: `data/${name.replaceAll('/', '.')}`, bytes: readFileSync(join(labs, name)) }));
@@ -56,26 +67,55 @@ function dataFiles() {
 const dataFile = (name, bytes) => ({ name, to: `data/${name.replace(/\.gz$/, '.packed')}`, bytes });
 
 const remote = files => Object.fromEntries(files.map(({ name, to, bytes }) => [name, { size: bytes.length, url: to + asOf(bytes) }]));
-const list = () => ({ mark, labs: labTexts('lab.yaml'), chapters: chapterTexts(), onDemand: remote(onDemand), data: remote(texts) });
+const list = () => ({ mark, labs: labTexts('lab.yaml'), chapters: chapterTexts(), assignments: assignmentSummaries, onDemand: remote(onDemand), data: remote(texts) });
+
+const folder = mkdtempSync(join(tmpdir(), 'orrery-site-'));
+process.on('exit', () => rmSync(folder, { recursive: true }));
+
+const vite = await createServer({ server: { middlewareMode: true, hmr: false, ws: false, watch: null }, optimizeDeps: { noDiscovery: true }, appType: 'custom', logLevel: 'warn' });
+const { firstCalls, scenariosOf } = await vite.ssrLoadModule('/scripts/alone.ts').finally(() => vite.close());
 
 /** What a first lab calls of the module, and the rest, which comes when something of it is called. */
 async function split(whole) {
-    const folder = mkdtempSync(join(tmpdir(), 'orrery-site-'));
     const at = name => join(folder, name);
     const has = ['simd', 'bulk-memory', 'sign-ext', 'nontrapping-float-to-int', 'mutable-globals'].map(name => `--enable-${name}`);
     const wasmSplit = (...words) => execFileSync('wasm-split', [whole, ...has, ...words], { stdio: 'inherit' });
-    const vite = await createServer({ server: { middlewareMode: true, hmr: false, ws: false, watch: null }, optimizeDeps: { noDiscovery: true }, appType: 'custom', logLevel: 'warn' });
-    try {
-        wasmSplit('--instrument', '-o', at('told'));
-        const { firstCalls } = await vite.ssrLoadModule('/scripts/alone.ts');
-        const module = new WebAssembly.Module(readFileSync(at('told')));
-        writeFileSync(at('calls'), await firstCalls({ ...list(), module }, url => [...texts, ...onDemand].find(({ to }) => to === url).bytes));
-        wasmSplit(`--profile=${at('calls')}`, '--export-prefix=%', '-o1', at('first'), '-o2', at('rest'));
-        return [readFileSync(at('first')), readFileSync(at('rest'))];
-    } finally {
-        await vite.close();
-        rmSync(folder, { recursive: true });
-    }
+    wasmSplit('--instrument', '-o', at('told'));
+    const module = new WebAssembly.Module(readFileSync(at('told')));
+    writeFileSync(at('calls'), await firstCalls({ ...list(), module }, url => [...texts, ...onDemand].find(({ to }) => to === url).bytes));
+    wasmSplit(`--profile=${at('calls')}`, '--export-prefix=%', '-o1', at('first'), '-o2', at('rest'));
+    return [readFileSync(at('first')), readFileSync(at('rest'))];
+}
+
+/** The files that the workbench downloads when it opens: see src/workbench/course.ts. */
+async function workbenchFiles() {
+    const workbench = readFileSync(join(modules, 'workbench.wasm'));
+    const module = new WebAssembly.Module(workbench);
+    const course = {
+        library: readFileSync(join(sources, 'starters/javascript/orrery.js'), 'utf8'),
+        assignments: await eachAssignment(async (name, text) => {
+            execFileSync(orrery, ['new', name, join(folder, name), '--language', 'javascript']);
+            const [yaml, starter] = [text('assignment.yaml'), readFileSync(join(folder, name, 'node.js'), 'utf8')];
+            return { yaml, starter, statement: text('statement.md'), scenarios: await scenariosOf(module, name, yaml) };
+        }),
+    };
+    const files = { course: JSON.stringify(course), workbench, quickjs: readFileSync('node_modules/quickjs-wasi/quickjs.wasm') };
+    return Object.fromEntries(Object.entries(files).map(([id, bytes]) => [id, { to: `data/${id}.packed`, bytes: gzipSync(bytes) }]));
+}
+
+/** The notices of everything from npm that the site contains, and of its fonts. */
+function licenses() {
+    const { packages } = JSON.parse(readFileSync('package-lock.json', 'utf8'));
+    const folders = ['node_modules/svelte', ...Object.keys(packages).filter(path => path && !packages[path].dev)];
+    // The package of protobuf-es has no license file, so its notices come from its sources.
+    const protobuf = ['index.js', 'wire/varint.js'].map(file => `node_modules/@bufbuild/protobuf/dist/esm/${file}`);
+    const files = folders.flatMap(path => readdirSync(path).filter(file => /^LICENSE/.test(file)).map(file => join(path, file)));
+    const notice = path => (protobuf.includes(path) ? /^(\/\/.*\n)+/.exec(readFileSync(path, 'utf8'))[0] : readFileSync(path, 'utf8'));
+    const quickjs = 'The engine in quickjs-wasi is QuickJS-NG. It is licensed under the same MIT terms as quickjs-wasi, and is ' +
+        'copyright Fabrice Bellard, Charlie Gordon, Ben Noordhuis and Saúl Ibarra Corretgé. Its Unicode tables ' +
+        'are copyright Unicode, Inc., under the Unicode License v3 (https://www.unicode.org/license.txt).';
+    const sections = [...files, ...protobuf, 'src/style/fonts/OFL.txt'].map(path => `== ${path.replace('node_modules/', '')} ==\n\n${notice(path)}`);
+    return [`== Orrery ==\n\n${readFileSync(join(sources, 'LICENSE'), 'utf8')}`, ...sections, `== QuickJS ==\n\n${quickjs}\n`].join('\n');
 }
 
 const texts = dataFiles();
@@ -100,19 +140,17 @@ const begins = {
 
 /** Zopfli writes ordinary gzip files, about 5% smaller than zlib's. It reads only from files. */
 function pack(to, what) {
-    const folder = mkdtempSync(join(tmpdir(), 'orrery-site-'));
-    try {
-        writeFileSync(join(folder, to), what);
-        return { to, bytes: execFileSync('zopfli', ['--i1', '-c', join(folder, to)], { maxBuffer: Infinity }) };
-    } finally {
-        rmSync(folder, { recursive: true });
-    }
+    writeFileSync(join(folder, to), what);
+    return { to, bytes: execFileSync('zopfli', ['--i1', '-c', join(folder, to)], { maxBuffer: Infinity }) };
 }
 const first = { module: pack('orrery.packed', code), labs: pack('labs.packed', JSON.stringify(list())) };
-const wanted = Object.entries(first).map(([id, { to, bytes }]) => `<link id="${id}" rel="preload" as="fetch" crossorigin href="./${to}${asOf(bytes)}">\n`).join('');
+const later = await workbenchFiles();
+const links = (files, attributes) => Object.entries(files).map(([id, { to, bytes }]) => `<link id="${id}" ${attributes} href="./${to}${asOf(bytes)}">\n`).join('');
+const wanted = links(first, 'rel="preload" as="fetch" crossorigin') + links(later, 'rel="related"');
 await build({
     mode: 'tab', logLevel: 'warn', plugins: [begins, beside], worker: { format: 'es' },
-    build: { outDir: out, emptyOutDir: true },
+    build: { outDir: out, emptyOutDir: true, chunkSizeWarningLimit: 700 },
 });
+writeFileSync(join(out, 'licenses.txt'), licenses());
 mkdirSync(join(out, 'data'));
-for (const { to, bytes } of [...Object.values(first), ...texts, ...onDemand]) writeFileSync(join(out, to), bytes);
+for (const { to, bytes } of [...Object.values({ ...first, ...later }), ...texts, ...onDemand]) writeFileSync(join(out, to), bytes);

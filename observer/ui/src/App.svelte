@@ -54,6 +54,8 @@
         if (route.page === 'notebook') return [home, { text: 'Notebook' }];
         if (route.page === 'glossary') return [home, { text: 'Glossary' }];
         if (route.page === 'exercises') return [home, { text: 'Exercises' }];
+        if (route.page === 'assignments') return [home, { text: 'Assignments' }];
+        if (route.page === 'assignment') return [home, { text: 'Assignments', href: routeText({ page: 'assignments' }) }, { text: session.assignments.find(a => a.name === route.name)?.title ?? route.name }];
         if (route.page === 'task') return [home, { text: 'Exercises', href: session.exercisesHref }, { text: session.lab?.title || route.name }];
         if (route.page === 'recordings') return [home, shelf];
         if (route.page === 'marks') return [home, { text: 'Legend' }];
@@ -95,6 +97,8 @@
         {:else if route.page === 'notebook'}<Notebook {session} />
         {:else if route.page === 'glossary'}{#await import('./pages/Glossary.svelte') then { default: Glossary }}<Glossary {session} />{/await}
         {:else if route.page === 'exercises'}{#await import('./task/Exercises.svelte') then { default: Exercises }}<Exercises {session} assignment={route.assignment} />{/await}
+        {:else if route.page === 'assignments'}{#await import('./assignment/Assignments.svelte') then { default: Assignments }}<Assignments {session} />{/await}
+        {:else if route.page === 'assignment'}{#await import('./assignment/Assignment.svelte') then { default: Assignment }}<Assignment {session} name={route.name} timeline={route.timeline ?? false} />{/await}
         {:else if route.page === 'recordings'}<Recordings {session} />
         {:else if route.page === 'marks'}{#await import('./pages/Marks.svelte') then { default: Marks }}<Marks {session} />{/await}
         {:else if route.page === 'choose'}<Choose {session} />

@@ -2,13 +2,18 @@
 <script lang="ts">
     import { onMount } from 'svelte';
 
-    let { title, text, onclose }: { title: string; text: string; onclose: () => void } = $props();
+    let {
+        label = 'Guide',
+        title,
+        text,
+        onclose,
+    }: { label?: string; title: string; text: string; onclose: () => void } = $props();
     let dialog: HTMLDialogElement;
     onMount(() => dialog.showModal());
 </script>
 
-<dialog bind:this={dialog} class="guide" aria-label={`Guide: ${title}`} {onclose}>
-    <form method="dialog"><span>Guide</span><button class="b">Close <kbd>Esc</kbd></button></form>
+<dialog bind:this={dialog} class="guide" aria-label={`${label}: ${title}`} {onclose}>
+    <form method="dialog"><span>{label}</span><button class="b">Close <kbd>Esc</kbd></button></form>
     {#await import('./Markdown.svelte')}
         <p class="qq" role="status">Loading the guide…</p>
     {:then { default: Markdown }}

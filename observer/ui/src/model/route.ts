@@ -3,6 +3,7 @@
 // #/fork/calm-otter.orr?event=127&act=kill+n2, #/link/2Fv06...z (a whole simulated run, as observer/session/shared.h says),
 // #/lab/heartbeat?instrument (not its walk), #/lab/raft/chapter/majority?step=2,
 // #/task/raft/split-vote?set=timeout=5, #/exercises, #/exercises?title=Week+1&item=raft:1&item=raft/split-vote:2,
+// #/assignments, #/assignment/failure-detector, #/assignment/failure-detector/timeline,
 // #/glossary, #/course/interview, #/notebook, #/marks; and what the observer puts there when it opens the page.
 
 export interface Spot {
@@ -30,6 +31,7 @@ export interface Forking {
 export interface Assignment {
     title: string;
     items: { name: string; points: number }[];
+    programming?: { name: string; points: number }[]; // the programming assignments among them
 }
 
 export type Route =
@@ -38,6 +40,8 @@ export type Route =
     | { page: 'glossary' }
     | { page: 'recordings' }
     | { page: 'exercises'; assignment?: Assignment }
+    | { page: 'assignments' } // the programming assignments
+    | { page: 'assignment'; name: string; timeline?: boolean }
     | { page: 'task'; name: string; settings?: string[]; seed?: string }
     | { page: 'marks' } // how each thing is drawn
     | { page: 'choose' } // what a sandbox is to run
@@ -86,11 +90,13 @@ function labOf(lab: string, how: string[], query: URLSearchParams): Route {
 }
 
 function exercisesOf(query: URLSearchParams): Route {
-    const items = query.getAll('item').flatMap(item => {
-        const [, name, points] = /^([a-z0-9-]+(?:\/[a-z0-9-]+)?):(\d{1,4})$/.exec(item) ?? [];
+    const listed = (key: string): Assignment['items'] => query.getAll(key).flatMap(item => {
+        const [, name, points] = /^([a-z0-9-]+(?:[/@][a-z0-9-]+)?):(\d{1,4})$/.exec(item) ?? [];
         return name ? [{ name, points: Number(points) }] : [];
     });
-    return items.length > 0 ? { page: 'exercises', assignment: { title: (query.get('title') ?? '').slice(0, 200), items } } : { page: 'exercises' };
+    const [items, programming] = [listed('item'), listed('programming')];
+    if (items.length + programming.length === 0) return { page: 'exercises' };
+    return { page: 'exercises', assignment: { title: (query.get('title') ?? '').slice(0, 200), items, ...(programming.length > 0 ? { programming } : {}) } };
 }
 
 export function parseRoute(fragment: string): Route {
@@ -99,7 +105,7 @@ export function parseRoute(fragment: string): Route {
     const opened = /(?:^|&)(run|lab|sandbox)=([^&]*)/.exec(path);
     const parts = opened ? [opened[1] ?? '', opened[2] ?? ''] : path.replace(/^\//, '').split('/');
     const [page = '', what = '', ...how] = parts;
-    if (page === 'notebook' || page === 'glossary' || page === 'recordings' || page === 'marks') return { page };
+    if (page === 'notebook' || page === 'glossary' || page === 'recordings' || page === 'marks' || page === 'assignments') return { page };
     if (page === 'exercises') return exercisesOf(query);
     if (page === 'sandbox' && what === '') return { page: 'choose' };
     if (page === 'fork' && (file.test(what) || word.test(what))) return { page, name: what, ...spotOf(query), act: (query.get('act') ?? '').slice(0, 400) };
@@ -108,6 +114,7 @@ export function parseRoute(fragment: string): Route {
     if (!word.test(what)) return { page: 'catalogue' };
     if (page === 'course') return { page: 'catalogue', course: what };
     if (page === 'task' && word.test(how[0] ?? '')) return { page, name: `${what}/${how[0]}`, settings: query.getAll('set').filter(text => pair.test(text)), ...seedOf(query) };
+    if (page === 'assignment') return { page, name: what, ...(how[0] === 'timeline' ? { timeline: true } : {}) };
     if (page === 'lab') return labOf(what, how, query);
     if (page === 'sandbox') return sandboxOf(what, how, query);
     if (page === 'run') return { page, name: what, ...spotOf(query), ...(path.split('&').includes('walk') ? { walk: true } : {}) };
@@ -122,6 +129,7 @@ function asked(route: Route): string {
     if (route.page === 'exercises' && route.assignment) {
         pairs.push(['title', route.assignment.title]);
         for (const { name, points } of route.assignment.items) pairs.push(['item', `${name}:${points}`]);
+        for (const { name, points } of route.assignment.programming ?? []) pairs.push(['programming', `${name}:${points}`]);
     } else if (route.page === 'sandbox') {
         for (const flaw of route.flaws ?? []) pairs.push(['flaw', flaw]);
     } else if (route.page === 'run' || route.page === 'recording' || route.page === 'fork' || route.page === 'link') {
@@ -136,7 +144,8 @@ function asked(route: Route): string {
 export function routeText(route: Route): string {
     if (route.page === 'catalogue') return route.course ? `#/course/${route.course}` : '#/';
     if (route.page === 'choose') return '#/sandbox';
-    if (route.page === 'notebook' || route.page === 'glossary' || route.page === 'recordings' || route.page === 'marks') return `#/${route.page}`;
+    if (route.page === 'notebook' || route.page === 'glossary' || route.page === 'recordings' || route.page === 'marks' || route.page === 'assignments') return `#/${route.page}`;
+    if (route.page === 'assignment') return `#/assignment/${route.name}${route.timeline ? '/timeline' : ''}`;
     if (route.page === 'exercises') return `#/exercises${asked(route)}`;
     if (route.page === 'task') return `#/task/${route.name}${asked(route)}`;
     if (route.page === 'link') return `#/link/${route.link}${asked(route)}`;

@@ -2,7 +2,7 @@
 import { create } from '@bufbuild/protobuf';
 import {
     LabDoSchema, OpenSchema, QuerySchema, WatchSchema, WindowAskSchema,
-    type Entries, type Hailed, type Judgement, type LabDo, type Opened, type Protocol, type Reach, type Status, type Turn, type Verb, type Window,
+    type AssignmentSummary, type Entries, type Hailed, type Judgement, type LabDo, type Opened, type Protocol, type Reach, type Status, type Turn, type Verb, type Window,
 } from '../wire/gen/session_pb';
 import { LinkEnd } from '../wire/gen/command_pb';
 import type { Lab, LabMoment, LabProgress, LabState, NotebookEntry, TaskSummary } from '../wire/gen/lab_pb';
@@ -11,6 +11,7 @@ import type { Joined } from '../tab/notebook';
 import { Schemas } from '../wire/schemas';
 import { Wire, type Answer, type Line, type Question, type Socket } from '../wire/socket';
 import type { MessageInitShape } from '@bufbuild/protobuf';
+import type { Component } from 'svelte';
 import { coreOf } from './chapters';
 import { Clock } from './clock';
 import { learnLine } from './faults';
@@ -58,6 +59,7 @@ export class Session {
     labs = $state.raw<Lab[]>([]);
     chapters = $state.raw<Lab[]>([]); // of all labs
     tasks = $state.raw<TaskSummary[]>([]);
+    assignments = $state.raw<AssignmentSummary[]>([]); // the programming assignments, in order
     student = $state(''); // the name in the notebook, which selects each task's variant
     typedStudent = $state(''); // replaces that name when the next task starts
     exercisesHref = '#/exercises'; // leads back to the assignment that was open last
@@ -109,6 +111,8 @@ export class Session {
     where: () => Look = () => ({});
     /** Of an observer whose files are in no folder: see tab/notebook.ts. */
     notebookFile: ((joining: string) => Promise<Joined>) | undefined;
+    /** Loads the code editor. Only the browser version has one. */
+    workbench: (() => Promise<{ default: Component<{ session: Session; assignment: AssignmentSummary; timeline: boolean }> }>) | undefined;
 
     /** `carried`: the run came with the page, and there is no observer. */
     constructor(private readonly connect: () => Socket, private readonly token: string, readonly carried = false) {
@@ -282,6 +286,7 @@ export class Session {
             this.labs = answer.value.labs;
             this.chapters = answer.value.chapters;
             this.tasks = answer.value.tasks;
+            this.assignments = answer.value.assignments;
             this.student = answer.value.student;
             this.progress = answer.value.progress;
             this.trouble = answer.value.trouble;
@@ -296,6 +301,12 @@ export class Session {
         const core = this.labs.find(lab => lab.name === coreOf(name))?.title;
         const chapter = [...this.chapters, ...this.tasks].find(lab => lab.name === name)?.title;
         return chapter ? `${core}: ${chapter}` : (name === coreOf(name) && core) || name;
+    }
+
+    /** The programming assignment that a lab explains, preferring one that has not been passed yet. */
+    assignmentOf(lab: string): AssignmentSummary | undefined {
+        const explained = this.assignments.filter(a => a.explainer === coreOf(lab));
+        return explained.find(a => !a.passed) ?? explained[0];
     }
 
     async loadNotebook(): Promise<void> {

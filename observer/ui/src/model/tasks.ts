@@ -1,11 +1,22 @@
-import type { TaskSummary } from '../wire/gen/lab_pb';
+import { create } from '@bufbuild/protobuf';
+import { TaskSummarySchema, type TaskSummary } from '../wire/gen/lab_pb';
+import type { AssignmentSummary } from '../wire/gen/session_pb';
 import { coreOf } from './chapters';
 
-const kindTitles: Record<string, string> = { cause: 'Cause it', tune: 'Tune it', diagnose: 'Diagnose it' };
+const kindTitles: Record<string, string> = {
+    cause: 'Cause it',
+    tune: 'Tune it',
+    diagnose: 'Diagnose it',
+    program: 'Build it',
+};
 
 export const kindTitle = (kind: string): string => kindTitles[kind] ?? 'Task';
 
 export const tasksOf = (lab: string, tasks: readonly TaskSummary[]): TaskSummary[] =>
     tasks.filter((task) => coreOf(task.name) === coreOf(lab));
+
+/** A programming assignment as a row in a list of tasks. */
+export const asTask = ({ name, title, summary, passed }: AssignmentSummary): TaskSummary =>
+    create(TaskSummarySchema, { name, title, promise: summary, solved: passed, kind: 'program' });
 
 export const countSolved = (tasks: readonly TaskSummary[]): number => tasks.filter((task) => task.solved).length;

@@ -1,5 +1,5 @@
 <script lang="ts">
-    import { onMount, untrack } from 'svelte';
+    import { onMount, untrack, type Snippet } from 'svelte';
     import type { Session } from '../model/session.svelte';
     import { forkOf, routeText, type Forking, type Route, type Spot } from '../model/route';
     import { AnswerState, BeatPhase, CheckResult } from '../wire/gen/lab_pb';
@@ -40,7 +40,8 @@
     import Walk from '../walk/Walk.svelte';
     import { Walker } from '../walk/walker.svelte';
 
-    let { session, route }: { session: Session; route: Route } = $props();
+    /* The workbench embeds this view with a side panel of its own. The view then leaves the page's address alone. */
+    let { session, route, panel }: { session: Session; route: Route; panel?: Snippet<[(event: number) => void]> } = $props();
     const looking = new Looking(untrack(() => session));
     const paper = new Paper(wish => session.look(wish), () => lanes);
     const staged = new Staged(untrack(() => session));
@@ -63,7 +64,7 @@
 
     async function begin(): Promise<void> {
         opened = true;
-        const resumed = inTab ? await resume(session) : undefined;
+        const resumed = inTab && !panel ? await resume(session) : undefined;
         if (resumed) return settle(resumed.walking);
         if (route.page === 'fork') await join(route.name.endsWith('.orr') ? { recording: route.name } : { run: route.name });
         if (route.page === 'link') session.said = undefined; // of the run before
@@ -199,14 +200,14 @@
     });
 
     $effect(() => {
-        if (inTab && session.run && !session.recorded) noteShown(session.ended || session.lab?.task ? undefined : session.run, walking);
+        if (inTab && !panel && session.run && !session.recorded) noteShown(session.ended || session.lab?.task ? undefined : session.run, walking);
     });
 
     /* A test of the user's program is checked from its recording, which opens when the test ends. */
     $effect(() => {
         const name = session.status?.recording.split('/').pop() ?? '';
         const ownName = session.run !== undefined && name.includes(session.run.name); // `--record` writes to another folder.
-        if (session.ended && session.testsProgram && !session.recorded && ownName) location.hash = routeText({ page: 'recording', name });
+        if (session.ended && session.testsProgram && !session.recorded && ownName && !panel) location.hash = routeText({ page: 'recording', name });
     });
     const evidence = $derived(session.testsProgram ? session.judgement?.checks.find(c => c.result === CheckResult.CHECK_REFUTED)?.events[0] : undefined);
     $effect(() => {
@@ -225,7 +226,7 @@
         looking.tick(performance.now(), 0);
         if (spot.at !== undefined) looking.goTo(spot.at * 1e9);
         else if (!spot.event) await toFirstDeed();
-        if (spot.event) jump(spot.event);
+        if (spot.event) (panel ? showEvidence : jump)(spot.event);
         spotted = true;
     }
     function spotHere(): Spot {
@@ -241,7 +242,7 @@
         if (deeds.length > 0 && !moved) looking.goTo(Math.min(...deeds));
     }
     $effect(() => {
-        if (!spotted || !session.recorded || (route.page !== 'recording' && route.page !== 'run')) return;
+        if (!spotted || panel || !session.recorded || (route.page !== 'recording' && route.page !== 'run')) return;
         const { page, name } = route;
         const spot = spotHere();
         const soon = setTimeout(() => history.replaceState(null, '', routeText({ page, name, ...spot })), 250);
@@ -305,7 +306,7 @@
     }
 
     /* Where the run may be forked: just before a command that is selected, else where the needle is. */
-    const forkable = $derived(session.run?.cluster !== undefined && !session.carried && !session.lab?.task);
+    const forkable = $derived(session.run?.cluster !== undefined && !session.carried && !session.lab?.task && !panel);
     const chosen = $derived(session.selected?.happening);
     const instead = $derived(chosen?.event.body.case === 'operator' && chosen.event.body.value.command ? chosen.event.body.value.line : '');
     const forkLimit = $derived.by(() => {
@@ -462,7 +463,7 @@
     <Walk {session} {walker} {staged} {deeds} onopen={openInstrument} onagain={() => void again()} ontry={tryIt} {onguide} />
 {:else}
     {#snippet judged()}<Judged judgement={session.judgement} trouble={session.unjudged} onjump={session.testsProgram ? showEvidence : jump} />{/snippet}
-    <div class="app" class:nolab={!session.lab && !session.recorded} class:phone class:forked={other}>
+    <div class="app" class:nolab={!session.lab && !session.recorded && !panel} class:phone class:forked={other}>
         {#if session.run.forked && parts}
             {@const of = session.run.forked}
             <p class="parting" role="status"><Icon name="fork" /> <span>This fork is identical to <b>{of.run}</b> up to {instant(parts.at)} s.
@@ -472,10 +473,12 @@
                 {#if !other}{of.run} is no longer available, so only the fork is shown.{/if}</span></p>
         {/if}
         {#if other}<Beside session={other} {looking} upright={phone} stage={stageName} parts={parts ?? { at: 0, event: 0 }} {target} onselect={selectOther} onpick={pick} />{/if}
-        {#if session.lab?.task}
+        {#if panel}
+            {@render panel(showEvidence)}
+        {:else if session.lab?.task}
             <TaskPanel {session} lab={session.lab} task={session.lab.task} progress={its?.task} tried={route.page !== 'task' || (route.settings ?? []).length > 0} {onguide} onreset={() => void again()} onjump={jump} />
         {:else if session.lab}
-            <Rail lab={session.lab} state={its} recorded={session.recorded} playing={looking.playing} ongo={goBeat} onwalk={walkable ? backToWalk : undefined} {onguide} onpause={session.recorded ? playStory : pauseWalk}
+            <Rail lab={session.lab} assignment={session.assignmentOf(session.lab.name)} state={its} recorded={session.recorded} playing={looking.playing} ongo={goBeat} onwalk={walkable ? backToWalk : undefined} {onguide} onpause={session.recorded ? playStory : pauseWalk}
                 onagain={() => void again()} onlock={lock} onnumber={lockNumber} onjump={jump} judged={session.recorded ? judged : undefined} />
         {:else if session.recorded}
             <aside class="rail" aria-label="Recording"><div class="head long"><h1>{session.run.name}</h1><p class="obj">{session.run.line || session.run.protocol}</p></div>{@render judged()}</aside>

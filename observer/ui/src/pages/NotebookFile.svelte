@@ -27,7 +27,7 @@
 
 <p class="say">The notebook is stored only in this browser, which may delete it without warning. Safari can do so after seven days without a visit. Save it as a file to keep it.</p>
 <p class="files">
-    <button class="b adder" type="button" disabled={session.notebook.length === 0 && !session.tasks.some(task => task.solved)} onclick={() => void save()}><Icon name="book" /> Save as a file</button>
+    <button class="b adder" type="button" disabled={session.notebook.length === 0 && !session.tasks.some(task => task.solved) && !session.assignments.some(one => one.passed)} onclick={() => void save()}><Icon name="book" /> Save as a file</button>
     <label class="b adder"><Icon name="plus" /> Import a file <input class="sr" type="file" disabled={session.line !== 'open'} onchange={e => void take(e.currentTarget)} /></label>
 </p>
 

@@ -20,6 +20,7 @@
     const doors = [
         { page: 'catalogue', text: 'Catalog', href: routeText({ page: 'catalogue' }) },
         { page: 'exercises', text: 'Exercises', href: routeText({ page: 'exercises' }) },
+        { page: 'assignments', text: 'Assignments', href: routeText({ page: 'assignments' }) },
         { page: 'choose', text: 'Sandbox', href: routeText({ page: 'choose' }) },
         { page: 'recordings', text: 'Recordings', href: routeText({ page: 'recordings' }) },
         { page: 'glossary', text: 'Glossary', href: routeText({ page: 'glossary' }) },

@@ -1,6 +1,8 @@
 <script lang="ts">
     import type { Snippet } from 'svelte';
     import { AnswerState, BeatPhase, type Lab, type LabState } from '../wire/gen/lab_pb';
+    import type { AssignmentSummary } from '../wire/gen/session_pb';
+    import { routeText } from '../model/route';
     import { clock } from '../model/format';
     import { rolesOf } from '../model/roles';
     import { stepSeconds, stepStarts } from '../walk/scenes';
@@ -12,8 +14,8 @@
     import Key from './Key.svelte';
     import Predict from './Predict.svelte';
 
-    let { lab, state: its, recorded, playing, ongo, onwalk, onguide, onpause, onagain, onlock, onnumber, onjump, judged }: {
-        lab: Lab; state: LabState | undefined; recorded: boolean; playing: boolean;
+    let { lab, assignment, state: its, recorded, playing, ongo, onwalk, onguide, onpause, onagain, onlock, onnumber, onjump, judged }: {
+        lab: Lab; assignment: AssignmentSummary | undefined; state: LabState | undefined; recorded: boolean; playing: boolean;
         ongo: (beat: number) => void;
         onwalk: (() => void) | undefined; // takes the walk up again; nothing where there are no shots to play
         onguide: (() => void) | undefined; // undefined if the lab has no guide
@@ -53,6 +55,7 @@
         <div class="exits">
             {#if onwalk}<button class="b" type="button" onclick={onwalk}><Icon name="prev" /> Back to the walkthrough</button>{/if}
             {#if onguide}<button class="b" type="button" onclick={onguide}><Icon name="book" /> Guide</button>{/if}
+            {#if assignment}<a class="b" href={routeText({ page: 'assignment', name: assignment.name })} title={assignment.title}><Icon name="code" /> Assignment</a>{/if}
         </div></div>
     <div class="walk">
         <span class="t">{clock(starts[Math.max(0, beat - 1)] ?? 0)}</span>

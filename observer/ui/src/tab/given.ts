@@ -7,6 +7,7 @@ export interface Given {
     mark: number; // another one for each module
     labs: Record<string, string>; // the text of each, by name
     chapters?: Record<string, string>; // by path, such as raft/chapters/majority.yaml; includes the tasks' summaries
+    assignments?: Record<string, string>; // each assignment.yaml, by the assignment's name
     onDemand?: Record<string, { size: number; url: string }>; // guides and tasks, by path
     data: Record<string, { size: number; url: string }>; // files that only some labs read
     base: string; // what those addresses are beside
@@ -46,6 +47,7 @@ export function layOut(given: Given, load: typeof download): Files {
     };
     for (const [name, text] of Object.entries(given.labs)) lay(`${places.labs}/${name}/lab.yaml`.slice(1), text);
     for (const [path, text] of Object.entries(given.chapters ?? {})) lay(`${places.labs}/${path}`.slice(1), text);
+    for (const [name, text] of Object.entries(given.assignments ?? {})) lay(`assignments/${name}/assignment.yaml`, text);
     for (const [folder, remote] of [[places.labs, given.onDemand ?? {}], [places.data, given.data]] as const)
         for (const [name, { size, url }] of Object.entries(remote)) {
             let bytes: Uint8Array | undefined;

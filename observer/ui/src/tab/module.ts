@@ -1,11 +1,15 @@
 // The observer as a module of WebAssembly: what can be called of it, and what it calls.
 import { importsFor, wasi, type Machine } from './wasi';
 
+/** Runs one step of a node's program: see workbench_step() in observer/workbench/program.c. */
+export type StepProgram = (node: number, seed: number, nowUs: number, wallUs: number, line: Uint8Array) => Uint8Array;
+
 /** What the module says of its own; bytes that it hands over are a copy. */
 export interface Hearer {
     tell: (page: number, bytes: Uint8Array<ArrayBuffer>) => void;
     begin: (job: number, words: Uint8Array<ArrayBuffer>) => void; // for another module's `work`
     stop: (job: number) => void;
+    step?: StepProgram; // Only the workbench's module calls it.
 }
 
 export const how = { part: 0, done: 1, failed: 2 };
@@ -33,6 +37,7 @@ export interface Observer {
     join: (notebook: string) => { offered: number; added: number }; // the path of another one
     done: (job: number, bytes: Uint8Array, how: number) => void;
     work: (words: Uint8Array) => number;
+    text: (text: string) => number; // copies it into the module's memory, for a call that frees it
     size: () => number; // bytes of its memory
     exports: WebAssembly.Exports;
 }
@@ -65,6 +70,8 @@ export async function begin(module: WebAssembly.Module, machine: Omit<Machine, '
         tell: (page: number, at: number, n: number) => hearer.tell(page, copy(at, n)),
         begin: (job: number, at: number, n: number) => hearer.begin(job, copy(at, n)),
         stop: hearer.stop,
+        step: (node: number, seed: number, nowUs: number, wallUs: number, at: number, n: number) =>
+            put(hearer.step?.(node, seed, nowUs, wallUs, copy(at, n)) ?? new Uint8Array()),
     };
     const placeholder = callsOfRest(module, () => instance.exports, () => machine.files.file(places.rest)?.copy(0) ?? new Uint8Array());
     const instance = await WebAssembly.instantiate(module, importsFor(module, calls, { tab, placeholder }));
@@ -78,11 +85,12 @@ export async function begin(module: WebAssembly.Module, machine: Omit<Machine, '
         new Uint8Array(it.memory.buffer, at, bytes.length).set(bytes);
         return at;
     };
+    const text = (value: string): number => put(new TextEncoder().encode(`${value}\0`));
     return {
-        boot: it.boot, gone: it.gone, taken: it.taken, turn: it.turn,
+        text, boot: it.boot, gone: it.gone, taken: it.taken, turn: it.turn,
         ask: (page, bytes) => it.ask(page, put(bytes), bytes.length),
         join(path) {
-            const [offered = 0, added = 0] = new Uint32Array(copy(it.join(put(new TextEncoder().encode(`${path}\0`))), 8).buffer);
+            const [offered = 0, added = 0] = new Uint32Array(copy(it.join(text(path)), 8).buffer);
             return { offered, added };
         },
         done: (job, bytes, as) => it.done(job, put(bytes), bytes.length, as),

@@ -2,7 +2,7 @@
 import { download, layOut, lying, type Given } from './given';
 import { Jobs } from './jobs';
 import { Keeper } from './keeper';
-import { begin, type Observer } from './module';
+import { begin, type Observer, type StepProgram } from './module';
 import { plain } from './files';
 import { join, type Joined } from './notebook';
 import { openStore } from './store';
@@ -25,6 +25,13 @@ export interface Simulation {
     hidden: () => void; // it may be the last that is heard of the page
     seen: () => void;
     notebook: (joining: string) => Promise<Joined>;
+    call: (what: (observer: Observer) => void) => void;
+}
+
+/** The workbench's simulation runs a learner's program and keeps nothing in the browser's storage. */
+export interface Bench {
+    step: StepProgram;
+    write: (bytes: Uint8Array) => void; // receives the module's standard output
 }
 
 export interface Told {
@@ -33,15 +40,16 @@ export interface Told {
     over: (error: unknown) => void; // it cannot go on
 }
 
-export async function simulate(given: Given, hire: ConstructorParameters<typeof Jobs>[1], told: Told, took: Took): Promise<Simulation> {
+export async function simulate(given: Given, hire: ConstructorParameters<typeof Jobs>[1], told: Told, took: Took, bench?: Bench): Promise<Simulation> {
     const awake = new Awake();
     const files = layOut(given, (url, size) => awake.without(() => download(url, size)));
     const keeper = new Keeper(files, lying, told.trouble, told.noted);
-    await keeper.begin(openStore);
+    if (!bench) await keeper.begin(openStore);
     const ports: (MessagePort | undefined)[] = [];
     const untaken = new Map<number, number[]>(); // by page: when each message was told that it has yet to take
     const jobs = new Jobs(given, hire, (id, bytes, how) => now(it => it.done(id, bytes, how)));
-    const observer = await begin(given.module, { files, awake: () => awake.now(), say: line => console.info(line), write: () => undefined }, {
+    const observer = await begin(given.module, { files, awake: () => awake.now(), say: line => console.info(line), write: bytes => bench?.write(bytes) }, {
+        step: bench?.step,
         tell(page, bytes) {
             untaken.get(page)?.push(performance.now());
             ports[page]?.postMessage(bytes, [bytes.buffer]);
@@ -84,6 +92,7 @@ export async function simulate(given: Given, hire: ConstructorParameters<typeof 
     now();
 
     return {
+        call: now,
         join(port) {
             const page = Array.from({ length: pagesMost }, (_, i) => i).find(i => !ports[i]);
             if (page === undefined) return port.postMessage(null); // later, perhaps

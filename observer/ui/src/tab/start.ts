@@ -6,6 +6,7 @@ import { Tab } from './tab';
 const tab = new Tab(trouble => (session.unkept = trouble));
 const session = new Session(() => tab.connect(), '');
 session.notebookFile = joining => tab.notebook(joining);
+session.workbench = () => import('../workbench/Workbench.svelte');
 document.addEventListener('visibilitychange', () => {
     if (!document.hidden && session.run && !session.ended) void session.refresh(); // its time stood still meanwhile
 });

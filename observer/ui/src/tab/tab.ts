@@ -16,9 +16,9 @@ export class Missing extends Error {
     }
 }
 
-/** Both come packed: many servers send them as they lie. */
-async function fetched(id: string, type: string): Promise<Response> {
-    const { href } = document.getElementById(id) as HTMLLinkElement; // the browser is fetching it already
+/** Fetches the file that a link element names. The files are compressed, because many servers do not compress them. */
+export async function fetched(id: string, type: string): Promise<Response> {
+    const { href } = document.getElementById(id) as HTMLLinkElement;
     const answer = await fetch(href).catch(() => undefined);
     if (!answer?.ok || !answer.body) throw new Missing(new URL(href).pathname.split('/').at(-1) ?? href);
     return new Response(answer.body.pipeThrough(new DecompressionStream('gzip')), { headers: { 'content-type': type } });
@@ -102,7 +102,7 @@ export class Tab {
     }
 }
 
-class TabSocket implements Socket {
+export class TabSocket implements Socket {
     binaryType = 'arraybuffer';
     readyState = 0;
     onopen: Socket['onopen'] = null;

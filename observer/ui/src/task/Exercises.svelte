@@ -6,7 +6,7 @@
     import { download } from '../model/copy';
     import { routeText, type Assignment } from '../model/route';
     import type { Session } from '../model/session.svelte';
-    import { countSolved, tasksOf } from '../model/tasks';
+    import { asTask, countSolved, tasksOf } from '../model/tasks';
     import { alongPath } from '../pages/courses';
     import Icon from '../shell/Icon.svelte';
     import TaskList from './TaskList.svelte';
@@ -36,7 +36,13 @@
     }
     const points = $derived(assignment && new Map(assignment.items.map((item) => [item.name, item.points])));
     const listed = $derived(points ? [...points.keys()].flatMap(itemNamed) : tasks);
-    const unknown = $derived([...(points?.keys() ?? [])].filter((name) => itemNamed(name).length === 0));
+    const programPoints = $derived(new Map(assignment?.programming?.map((item) => [item.name, item.points])));
+    const programs = $derived(session.assignments.filter((one) => programPoints.has(one.name)).map(asTask));
+    const unknown = $derived([
+        ...[...(points?.keys() ?? [])].filter((name) => itemNamed(name).length === 0),
+        ...[...programPoints.keys()].filter((name) => !programs.some((one) => one.name === name)),
+    ]);
+    const solved = $derived(countSolved([...listed, ...programs]));
 
     async function handIn(): Promise<void> {
         const answer = await session.ask({
@@ -54,7 +60,7 @@
     <h1>{assignment ? assignment.title || 'Assignment' : 'Exercises'}</h1>
     <p class="say">
         In each task, you work on a simulated cluster, and Orrery checks the result from its events. You have completed
-        {countSolved(listed)} of {listed.length}.
+        {solved} of {listed.length + programs.length}.
     </p>
     <div class="hand-in">
         <label>
@@ -66,7 +72,12 @@
                 oninput={(event) => (session.typedStudent = event.currentTarget.value.trim())}
             />
         </label>
-        <button class="b" type="button" disabled={countSolved(listed) === 0} onclick={() => void handIn()}>
+        <button
+            class="b"
+            type="button"
+            disabled={solved === 0 && !session.assignments.some((one) => one.passed)}
+            onclick={() => void handIn()}
+        >
             <Icon name="book" /> Save a file to hand in
         </button>
         <p class="qq">
@@ -78,7 +89,12 @@
         <p class="troubled">This installation of Orrery does not have {unknown.join(', ')}.</p>
     {/if}
     {#if assignment}
-        <TaskList title="What to do" tasks={listed} {points} />
+        {#if listed.length > 0}<TaskList title="What to do" tasks={listed} {points} />{/if}
+        {#if programs.length > 0}<TaskList
+                title="Programming assignments"
+                tasks={programs}
+                points={programPoints}
+            />{/if}
     {:else}
         {#each alongPath(session.labs) as lab (lab.name)}
             {@const own = tasksOf(lab.name, tasks)}

@@ -9,16 +9,19 @@
         title: string;
         tasks: TaskSummary[];
         points?: ReadonlyMap<string, number> | undefined; // by name; a name without a slash is a walkthrough
+        numbered?: boolean;
     }
-    let { title, tasks, points }: Props = $props();
+    let { title, tasks, points, numbered = false }: Props = $props();
 
     const isTask = (name: string): boolean => name.includes('/');
-    const hrefOf = (name: string): string =>
-        routeText(isTask(name) ? { page: 'task', name } : { page: 'lab', name, simulated: false, nodes: 0 });
-    function statusOf({ name, solved, hints }: TaskSummary): string {
+    function hrefOf({ name, kind }: TaskSummary): string {
+        if (kind === 'program') return routeText({ page: 'assignment', name });
+        return routeText(isTask(name) ? { page: 'task', name } : { page: 'lab', name, simulated: false, nodes: 0 });
+    }
+    function statusOf({ name, kind, solved, hints }: TaskSummary): string {
         const worth = points?.get(name);
         const parts = [
-            solved ? (isTask(name) ? 'Solved' : 'Done') : '',
+            solved ? (kind === 'program' ? 'Passed' : isTask(name) ? 'Solved' : 'Done') : '',
             hints > 0 ? many(hints, 'hint') : '',
             worth === undefined ? '' : many(worth, 'point'),
         ];
@@ -26,11 +29,11 @@
     }
 </script>
 
-<section aria-label={title}>
+<section aria-label={title} class:numbered>
     <h2>{title}</h2>
-    {#each tasks as task (task.name)}
-        <a href={hrefOf(task.name)} class:solved={task.solved}>
-            <span class="kind">{isTask(task.name) ? kindTitle(task.kind) : 'Walkthrough'}</span>
+    {#each tasks as task, i (task.kind + task.name)}
+        <a href={hrefOf(task)} class:solved={task.solved}>
+            <span class="kind">{numbered ? i + 1 : task.kind ? kindTitle(task.kind) : 'Walkthrough'}</span>
             <span class="title">{task.title}<small>{task.promise}</small></span>
             <span class="status"
                 >{#if task.solved}<Icon name="check" />{/if}
@@ -57,6 +60,9 @@
         padding: 10px 0;
         border-top: 1px solid var(--line);
     }
+    .numbered a {
+        grid-template-columns: 20px 1fr auto;
+    }
     a:hover .title {
         color: var(--brass);
     }
@@ -79,10 +85,10 @@
         color: var(--ok);
     }
     @media (max-width: 700px) {
-        a {
+        section:not(.numbered) a {
             grid-template-columns: 1fr auto;
         }
-        .title {
+        section:not(.numbered) .title {
             grid-area: 2 / 1 / 3 / 3;
         }
     }

@@ -24,6 +24,14 @@
     const chapters = $derived(chaptersOf(coreOf(lab.name), session.chapters).filter((c) => c.name !== lab.name));
     const tasks = $derived(tasksOf(lab.name, session.tasks));
     const task = $derived(tasks.find((one) => !one.solved) ?? tasks[0]);
+    const assignments = $derived(session.assignments.filter((one) => one.explainer === coreOf(lab.name)));
+    // A series is offered once, at its first stage that has not been passed.
+    const offered = $derived(
+        assignments.filter((one) => {
+            const stages = assignments.filter((other) => other === one || (one.series && other.series === one.series));
+            return one === (stages.find((stage) => !stage.passed) ?? stages[0]);
+        }),
+    );
     const suggested = $derived([...(ending?.next ?? []), ...(core?.ending?.next ?? [])]);
     const next = $derived(suggested.find((one) => session.labs.some((other) => other.name === one.lab)));
     const simulated = $derived(live && !session.simulatesOnly && !session.module && (session.run?.simulated ?? false));
@@ -68,6 +76,11 @@
             <Icon name="check" /><span>Try it yourself<small>{task.promise}</small></span>
         </a>
     {/if}
+    {#each offered as assignment (assignment.name)}
+        <a href={routeText({ page: 'assignment', name: assignment.name })}>
+            <Icon name="code" /><span>Write the code: {assignment.title}<small>{assignment.summary}</small></span>
+        </a>
+    {/each}
     {#if next}
         <a href={hrefOf(next.lab)}><Icon name="to" /><span>{next.say}<small>{next.hint}</small></span></a>
     {/if}

@@ -1,0 +1,291 @@
+<!-- The statement, the editor and the result side by side, or the timeline of the latest run. -->
+<script lang="ts">
+    import { onMount, tick, untrack } from 'svelte';
+    import type { AssignmentSummary } from '../wire/gen/session_pb';
+    import Statement from '../assignment/Statement.svelte';
+    import Guide from '../guide/Guide.svelte';
+    import { download } from '../model/copy';
+    import { kept } from '../model/keep';
+    import { routeText } from '../model/route';
+    import type { Session } from '../model/session.svelte';
+    import Explainer from '../pages/Explainer.svelte';
+    import Icon from '../shell/Icon.svelte';
+    import type { AssignmentFiles } from './course';
+    import { createEditor, type Editor } from './editor';
+    import Result from './Result.svelte';
+    import { Tester } from './tester.svelte';
+
+    interface Props {
+        session: Session;
+        assignment: AssignmentSummary;
+        files: AssignmentFiles;
+        library: string;
+        timeline: boolean;
+    }
+    let { session, assignment, files, library, timeline }: Props = $props();
+
+    const { name, series } = untrack(() => assignment);
+    const storageKey = `orrery-code-${series || name}`; // The stages of a series share one program.
+    const tester = untrack(() => new Tester(session, name, files.scenarios));
+    const codeHref = routeText({ page: 'assignment', name });
+    const timelineHref = routeText({ page: 'assignment', name, timeline: true });
+
+    let source = kept.getItem(storageKey) ?? untrack(() => files.starter);
+    let saved = $state(true);
+    let scenario = $state(0);
+    let seed = $state(1);
+    let host: HTMLElement;
+    let editor: Editor | undefined;
+    let libraryOpen = $state(false);
+
+    const shown = $derived(timeline ? tester.shown : undefined);
+    const busy = $derived(tester.outcome.kind === 'busy');
+    const next = $derived(session.assignments[session.assignments.findIndex((one) => one.name === name) + 1]);
+    const statement = $derived(
+        files.statement.replace(
+            /^```sh\norrery [^`]*```/m,
+            'Write your program in the editor, and choose **Test all seeds**.',
+        ),
+    );
+
+    function save(text: string): void {
+        source = text;
+        kept.setItem(storageKey, text);
+        saved = kept.getItem(storageKey) === text;
+    }
+    /* Without this, typing in an older tab would overwrite newer code. */
+    function followOtherTab({ key, newValue }: StorageEvent): void {
+        if (key === storageKey && newValue !== null && newValue !== source && !document.hasFocus())
+            editor?.replace(newValue);
+    }
+    function reset(): void {
+        editor?.replace(files.starter);
+        session.say('The starter has replaced your code. To get your code back, use Undo in the editor.');
+    }
+    async function run(event: SubmitEvent): Promise<void> {
+        event.preventDefault();
+        if (await tester.watch(source, scenario, seed)) location.hash = timelineHref;
+    }
+    function showEvent(event: number): void {
+        tester.select(event);
+        location.hash = timelineHref;
+    }
+    async function showLine(line: number): Promise<void> {
+        if (timeline) {
+            location.hash = codeHref;
+            await new Promise((done) => window.addEventListener('hashchange', done, { once: true }));
+            await tick();
+        }
+        editor?.selectLine(line);
+    }
+
+    $effect(() => {
+        const { outcome } = tester;
+        if (outcome.kind !== 'report') return;
+        scenario = files.scenarios.findIndex((one) => one.name === outcome.scenario);
+        seed = outcome.seed;
+    });
+    $effect(() => {
+        if (timeline && !tester.shown) location.replace(codeHref);
+    });
+    // On a phone, the editor lies below the statement.
+    $effect(() => {
+        if (timeline) return () => void tick().then(() => host?.scrollIntoView({ block: 'center' }));
+    });
+    onMount(() => {
+        editor = createEditor(host, source, { change: save, test: () => void tester.testAll(source) });
+        return () => {
+            editor?.destroy();
+            tester.stop();
+        };
+    });
+</script>
+
+<svelte:window onstorage={followOtherTab} />
+
+{#if shown}
+    {#key shown}
+        <Explainer session={shown.session} route={shown.route}>
+            {#snippet panel(jump)}
+                <aside class="rail" aria-label="Result">
+                    <div class="side">
+                        <p><a class="b pri" href={codeHref}><Icon name="code" /> Back to the code</a></p>
+                        <Result outcome={tester.outcome} onevent={jump} online={showLine} />
+                    </div>
+                </aside>
+            {/snippet}
+        </Explainer>
+    {/key}
+    {#if shown.session.said}
+        <p class="toast" class:bad={shown.session.said.bad} role="status">{shown.session.said.text}</p>
+    {/if}
+{/if}
+
+<!-- This stays mounted behind the timeline, so that the editor keeps its cursor and its undo history. -->
+<main class="bench" id={shown ? undefined : 'main'} hidden={shown !== undefined}>
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex (the statement must be scrollable by keyboard) -->
+    <section class="text" aria-label="Statement" tabindex="0">
+        <Statement {session} {assignment} text={statement} />
+    </section>
+    <div class="file">
+        <b class="mono">node.js</b>
+        {#if saved}<span class="qq">Saved in this browser as you type</span>
+        {:else}<span class="unsaved" role="alert">This browser cannot save your code, so download it.</span>{/if}
+        <span class="end">
+            <button class="b ghost" type="button" onclick={() => (libraryOpen = true)}>Library</button>
+            <button class="b ghost" type="button" onclick={reset}>Reset</button>
+            <button class="b ghost" type="button" onclick={() => download(new Blob([source]), 'node.js')}
+                >Download</button
+            >
+        </span>
+    </div>
+    <div class="editor" bind:this={host}></div>
+    <form class="actions" onsubmit={run}>
+        <button class="b" type="submit"><Icon name="resume" /> Run</button>
+        <label>
+            Scenario
+            <select bind:value={scenario} title={files.scenarios[scenario]?.summary}>
+                {#each files.scenarios as { name }, i (name)}<option value={i}>{name}</option>{/each}
+            </select>
+        </label>
+        <label>Seed <input type="number" min="1" max="999999999" required bind:value={seed} /></label>
+        <span class="end">
+            {#if tester.shown}<a class="b" href={timelineHref}>Timeline</a>{/if}
+            {#if busy}<button class="b" type="button" onclick={() => tester.stop()}><Icon name="stop" /> Stop</button
+                >{/if}
+            <button
+                class="b pri"
+                type="button"
+                title="In the editor: Ctrl+Enter or ⌘Enter"
+                onclick={() => void tester.testAll(source)}
+            >
+                <Icon name="check" /> Test all seeds
+            </button>
+        </span>
+    </form>
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex (a long result must be scrollable by keyboard) -->
+    <section class="result" aria-label="Result" aria-busy={busy} tabindex="0">
+        <Result outcome={tester.outcome} onevent={showEvent} online={showLine} />
+        {#if tester.outcome.kind === 'passed' && next}
+            <p>
+                <a class="b" href={routeText({ page: 'assignment', name: next.name })}
+                    >Next: {next.title} <Icon name="to" /></a
+                >
+            </p>
+        {/if}
+    </section>
+</main>
+{#if libraryOpen}
+    <Guide
+        label="Library"
+        title="orrery.js"
+        text={`# orrery.js\n\nYour program loads this library with \`require('./orrery')\`.\n\n\`\`\`\`\n${library}\`\`\`\``}
+        onclose={() => (libraryOpen = false)}
+    />
+{/if}
+
+<style>
+    .bench:not([hidden]) {
+        display: grid;
+        grid-template: auto minmax(120px, 1fr) auto auto / minmax(340px, 38%) minmax(0, 1fr);
+        height: calc(100dvh - var(--topbar));
+    }
+    .text {
+        grid-row: 1 / -1;
+        padding: 16px 24px 0;
+        overflow-y: auto;
+        border-right: 1px solid var(--line);
+        background: var(--bg-1);
+        outline-offset: -2px;
+    }
+    .file,
+    .actions,
+    .end,
+    label {
+        display: flex;
+        flex-wrap: wrap;
+        gap: 6px 12px;
+        align-items: center;
+        font-size: 13px;
+    }
+    .file,
+    .actions {
+        padding: 6px 16px;
+        border-bottom: 1px solid var(--line);
+        background: var(--bg-1);
+    }
+    .actions {
+        border-top: 1px solid var(--line-2);
+    }
+    .file b {
+        font-weight: 500;
+    }
+    .end,
+    label {
+        gap: 6px;
+    }
+    .end {
+        margin-left: auto;
+    }
+    .unsaved {
+        color: var(--fault);
+    }
+    label {
+        color: var(--ink-2);
+    }
+    input,
+    select {
+        height: 28px;
+        padding: 0 6px;
+        border: 1px solid var(--line-2);
+        border-radius: var(--r-2);
+        background: var(--bg-2);
+        color: var(--ink);
+    }
+    input {
+        width: 72px;
+    }
+    .editor {
+        font-size: 13px;
+    }
+    .result {
+        min-height: 76px;
+        max-height: 36vh;
+        padding: 10px 16px;
+        overflow-y: auto;
+        background: var(--bg-1);
+        outline-offset: -2px;
+    }
+    .side {
+        padding: 12px 16px;
+        background: var(--bg-1);
+    }
+    .side > p {
+        margin-bottom: 12px;
+    }
+    @media (max-width: 899px) {
+        .bench:not([hidden]) {
+            display: block;
+            height: auto;
+        }
+        .text {
+            padding-inline: 16px;
+            border: 0;
+        }
+        .file {
+            border-top: 1px solid var(--line-2);
+        }
+        .editor {
+            height: 60vh;
+        }
+        .result {
+            min-height: 30vh;
+            max-height: none;
+        }
+        .b,
+        input,
+        select {
+            height: var(--touch);
+        }
+    }
+</style>

@@ -1,0 +1,131 @@
+<!-- The progress or the result of a test. All text from the program is shown as text. -->
+<script lang="ts">
+    import { many } from '../model/format';
+    import EventLink from '../shell/EventLink.svelte';
+    import Icon from '../shell/Icon.svelte';
+    import type { Finding, Verdict } from './protocol';
+    import type { Outcome } from './tester.svelte';
+
+    interface Props {
+        outcome: Outcome;
+        onevent: (event: number) => void;
+        online: (line: number) => void;
+    }
+    let { outcome, onevent, online }: Props = $props();
+
+    const labels = { refuted: 'Failed', unknown: 'Inconclusive', 'nothing to judge': 'Warning', proven: 'Passed' };
+    const verbOf = (verdict: Verdict): string =>
+        /proven|refuted/.test(verdict) ? labels[verdict].toLowerCase() : 'was inconclusive';
+
+    /** As in the terminal, Orrery's checks of itself appear only if they object and the workload's checks do not. */
+    function worthShowing(findings: Finding[]): Finding[] {
+        const own = findings.filter((f) => f.checker === 'workload' && (f.verdict !== 'nothing to judge' || f.warning));
+        const others = findings.filter((f) => f.checker !== 'workload' && /refuted|unknown/.test(f.verdict));
+        const rank = (f: Finding): number => Object.keys(labels).indexOf(f.verdict);
+        return [...own, ...(own.some((f) => f.verdict === 'refuted') ? [] : others)].sort((a, b) => rank(a) - rank(b));
+    }
+
+    /** Lines that start with a space form a table, and the other lines are paragraphs. */
+    const blocksOf = (explanation: string): string[] => explanation.match(/(?:^ .*\n?)+|^.+/gm) ?? [];
+</script>
+
+{#snippet withLineLinks(text: string)}
+    {#each text.split(/\b(node\.js:\d+)/) as part, i (i)}
+        {#if i % 2}<button class="ev" type="button" onclick={() => online(Number(part.slice(8)))}>{part}</button
+            >{:else}{part}{/if}
+    {/each}
+{/snippet}
+
+{#if outcome.kind === 'none'}
+    <p class="q">
+        <b>Run</b> shows one seed on a live timeline. <b>Test all seeds</b> checks every scenario and explains the first failure.
+        A seed determines the requests and the faults.
+    </p>
+{:else if outcome.kind === 'busy'}
+    <p>{outcome.text}</p>
+    <progress aria-label="Progress of the test" max={outcome.total} {...outcome.total ? { value: outcome.done } : {}}
+    ></progress>
+{:else if outcome.kind === 'live'}
+    <div role="status"><h2>Seed {outcome.seed} of {outcome.scenario} is running.</h2></div>
+    <p class="q">You can inject faults of your own. The result appears here when the run ends.</p>
+{:else if outcome.kind === 'error'}
+    <p class="refuted" role="alert">{outcome.text}</p>
+{:else if outcome.kind === 'passed'}
+    <div role="status"><h2 class="proven"><Icon name="check" /> Your program passes this assignment.</h2></div>
+    <p>
+        It was tested with {outcome.seeds} seeds. The pass is recorded in your
+        <a class="lnk" href="#/notebook">notebook</a>.
+    </p>
+{:else}
+    {@const { report } = outcome}
+    <div role="status">
+        <h2 class={report.verdict}>Seed {outcome.seed} of {outcome.scenario} {verbOf(report.verdict)}.</h2>
+    </div>
+    {#if outcome.intro}<p>{outcome.intro}</p>{/if}
+    {#each worthShowing(report.findings).filter((f) => !report.fatal || f.verdict === 'refuted') as finding (finding.checker + finding.invariant)}
+        <div class="finding">
+            <p>
+                <b class={finding.verdict}>{labels[finding.verdict]}</b>
+                <b>{finding.invariant}:</b>
+                {@render withLineLinks(finding.sentence)}.
+            </p>
+            {#each blocksOf(finding.explanation) as block, i (i)}
+                {#if block.startsWith(' ')}<pre>{@render withLineLinks(block)}</pre>
+                {:else}<p>{@render withLineLinks(block)}</p>{/if}
+            {/each}
+            {#if finding.verdict !== 'proven' && finding.events.length > 0}
+                <p class="events">
+                    <span class="q">Show on the timeline:</span>
+                    {#each new Set(finding.events) as id (id)}<EventLink {id} onjump={onevent} />{/each}
+                </p>
+            {/if}
+        </div>
+    {/each}
+    {#if report.shrunk}
+        <p class="q">
+            The timeline shows the smallest test that Orrery found with this failure. It has
+            {many(report.nodes, 'node')}, {many(report.statistics?.operations.count ?? 0, 'request')} and
+            {report.faults ? 'these faults:' : 'no faults.'}
+        </p>
+        {#if report.faults}<pre>{report.faults}</pre>{/if}
+    {/if}
+{/if}
+
+<style>
+    h2 {
+        font: 400 20px/1.25 var(--serif);
+        margin-bottom: 6px;
+    }
+    p,
+    pre {
+        margin: 6px 0;
+        overflow-wrap: anywhere;
+    }
+    pre {
+        color: var(--ink-2);
+        font: 400 12px/1.5 var(--mono);
+        white-space: pre-wrap;
+    }
+    b {
+        font-weight: 500;
+    }
+    progress {
+        width: 100%;
+        accent-color: var(--brass);
+    }
+    .finding {
+        border-top: 1px solid var(--line);
+    }
+    .events {
+        display: flex;
+        flex-wrap: wrap;
+        gap: 4px 10px;
+        align-items: baseline;
+    }
+    .refuted {
+        color: var(--fault);
+    }
+    .proven {
+        color: var(--ok);
+    }
+</style>

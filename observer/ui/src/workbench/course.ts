@@ -1,0 +1,42 @@
+// The files that the workbench downloads when it is first opened. scripts/site.mjs writes them.
+import { fetched } from '../tab/tab';
+import type { Scenario, Setup } from './protocol';
+
+export interface AssignmentFiles {
+    yaml: string;
+    statement: string;
+    starter: string;
+    scenarios: Scenario[];
+}
+
+interface Course {
+    library: string; // orrery.js
+    assignments: Record<string, AssignmentFiles>;
+}
+
+/** A failed download is attempted again by the next call. */
+function once<T>(load: () => Promise<T>): () => Promise<T> {
+    let result: Promise<T> | undefined;
+    return () =>
+        (result ??= load().catch((error: unknown) => {
+            result = undefined;
+            throw error;
+        }));
+}
+
+export const loadCourse = once(async () => (await (await fetched('course', 'application/json')).json()) as Course);
+
+const compile = (id: string): Promise<WebAssembly.Module> =>
+    WebAssembly.compileStreaming(fetched(id, 'application/wasm'));
+export const loadModules = once(() => Promise.all([compile('workbench'), compile('quickjs')]));
+
+export async function loadSetup(assignment: string, student: string, source: string): Promise<Setup> {
+    const [{ library, assignments }, [module, engine]] = await Promise.all([loadCourse(), loadModules()]);
+    const files = { [assignment]: assignments[assignment]?.yaml ?? '' };
+    return {
+        given: { module, mark: 1, labs: {}, data: {}, assignments: files, base: document.baseURI },
+        assignment,
+        student,
+        program: { engine, library, source },
+    };
+}

@@ -1,0 +1,83 @@
+// The code editor, which is CodeMirror with Orrery's colors.
+import { autocompletion, closeBrackets, closeBracketsKeymap } from '@codemirror/autocomplete';
+import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
+import { javascript } from '@codemirror/lang-javascript';
+import { bracketMatching, HighlightStyle, indentOnInput, indentUnit, syntaxHighlighting } from '@codemirror/language';
+import { searchKeymap } from '@codemirror/search';
+import { EditorState } from '@codemirror/state';
+import { EditorView, highlightActiveLineGutter, keymap, lineNumbers } from '@codemirror/view';
+import { tags } from '@lezer/highlight';
+
+const colors = HighlightStyle.define([
+    { tag: tags.comment, color: 'var(--ink-3)' },
+    { tag: tags.keyword, color: 'var(--k-control)' },
+    { tag: [tags.string, tags.regexp], color: 'var(--k-data)' },
+    { tag: [tags.number, tags.bool, tags.null], color: 'var(--k-vote)' },
+    { tag: [tags.function(tags.variableName), tags.function(tags.propertyName)], color: 'var(--k-request)' },
+]);
+
+const panel = { background: 'var(--bg-2)', color: 'var(--ink)', borderColor: 'var(--line-2)' };
+const theme = EditorView.theme({
+    '&': { height: '100%', color: 'var(--ink)' },
+    '&.cm-focused': { outline: '1px solid var(--brass-2)', outlineOffset: '-1px' },
+    '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '1.55' },
+    '.cm-content': { caretColor: 'var(--brass)', padding: '8px 0' },
+    '.cm-gutters': { background: 'var(--bg-0)', color: 'var(--ink-3)', borderColor: 'var(--line)' },
+    '.cm-activeLineGutter': { background: 'var(--bg-3)', color: 'var(--ink)' },
+    '&.cm-focused .cm-matchingBracket, .cm-searchMatch': {
+        background: 'var(--brass-bg)',
+        outline: '1px solid var(--brass-2)',
+    },
+    '.cm-tooltip, .cm-panels, .cm-textfield, .cm-button': panel,
+    '.cm-tooltip-autocomplete > ul > li[aria-selected]': { background: 'var(--brass)', color: 'var(--on-brass)' },
+});
+
+export interface Editor {
+    replace: (text: string) => void; // The learner can undo this.
+    selectLine: (line: number) => void;
+    destroy: () => void;
+}
+
+export function createEditor(
+    host: HTMLElement,
+    text: string,
+    on: { change: (text: string) => void; test: () => void },
+): Editor {
+    // The site's content security policy forbids style elements. In a shadow root, CodeMirror does not need one.
+    const root = host.attachShadow({ mode: 'open' });
+    const test = { key: 'Mod-Enter', run: () => (on.test(), true) };
+    const extensions = [
+        lineNumbers(),
+        highlightActiveLineGutter(),
+        history(),
+        indentOnInput(),
+        indentUnit.of('    '),
+        bracketMatching(),
+        closeBrackets(),
+        autocompletion(),
+        javascript(),
+        syntaxHighlighting(colors),
+        theme,
+        keymap.of([test, ...closeBracketsKeymap, ...defaultKeymap, ...searchKeymap, ...historyKeymap, indentWithTab]),
+        EditorView.contentAttributes.of({
+            'aria-label': 'Your program. To leave the editor, press Escape and then Tab.',
+            tabindex: '0',
+        }),
+        EditorView.updateListener.of((update) => update.docChanged && on.change(update.state.doc.toString())),
+    ];
+    const view = new EditorView({ state: EditorState.create({ doc: text, extensions }), root, parent: root });
+    // Typing must not trigger the page's shortcuts.
+    host.addEventListener('keydown', (event) => event.stopPropagation());
+    return {
+        replace: (insert) => view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert } }),
+        selectLine(number) {
+            const { from, to } = view.state.doc.line(Math.max(1, Math.min(number, view.state.doc.lines)));
+            view.dispatch({
+                selection: { anchor: from, head: to },
+                effects: EditorView.scrollIntoView(from, { y: 'center' }),
+            });
+            view.focus();
+        },
+        destroy: () => view.destroy(),
+    };
+}

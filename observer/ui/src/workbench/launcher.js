@@ -1,0 +1,161 @@
+// Runs inside QuickJS, before the learner's program. It provides the small part of Node's API that the starters use,
+// in virtual time. Timers and random numbers behave as in starters/launchers/launcher.cjs, so that a seed gives the
+// same run in the page and under `orrery try`.
+'use strict';
+
+(() => {
+    let nowUs = 0;
+    let input = '';
+    let onLine = null;
+    let stdout = '';
+    let stderr = '';
+    let exitCode = null;
+
+    const timers = new Map();
+    const immediates = [];
+    let sequence = 0;
+
+    function startTimer(callback, ms, args, repeat) {
+        if (typeof callback !== 'function') throw new TypeError('The "callback" argument must be a function');
+        const id = ++sequence;
+        const delayUs = (ms >= 1 && ms < 2 ** 31 ? Math.trunc(ms) : 1) * 1000;
+        const timer = {
+            refresh: () => (timers.set(id, { dueUs: nowUs + delayUs, order: ++sequence, fire }), timer),
+            ref: () => timer,
+            unref: () => timer,
+            [Symbol.toPrimitive]: () => id,
+        };
+        function fire() {
+            if (repeat) timer.refresh();
+            else timers.delete(id);
+            callback(...args);
+        }
+        return timer.refresh();
+    }
+
+    function earliest() {
+        let first;
+        for (const timer of timers.values()) {
+            if (!first || (timer.dueUs - first.dueUs || timer.order - first.order) < 0) first = timer;
+        }
+        return first;
+    }
+
+    // The sfc32 generator.
+    let [a, b, c, counter] = [0, 0, 0, 1];
+    function random32() {
+        const result = (a + b + counter++) >>> 0;
+        [a, b, c] = [b ^ (b >>> 9), (c + (c << 3)) | 0, (((c << 21) | (c >>> 11)) + result) | 0];
+        return result;
+    }
+
+    function describe(value) {
+        if (value instanceof Error) return `${value}\n${value.stack ?? ''}`.replace(/\n.*launcher\.js.*/g, '').trim();
+        return typeof value === 'object' ? JSON.stringify(value) : String(value);
+    }
+    const writeOut = (text) => void (exitCode === null && (stdout += text));
+    const writeError = (text) => void (exitCode === null && (stderr += text));
+    const printer =
+        (write) =>
+        (...values) =>
+            write(values.map(describe).join(' ') + '\n');
+    const exit = (code = 0) => void (exitCode ??= Number(code) & 255);
+    function crash(error) {
+        printer(writeError)(error);
+        exit(1);
+    }
+
+    function clone(value, seen = new Map()) {
+        if (typeof value !== 'object' || value === null) return value;
+        if (value instanceof Date) return new Date(value);
+        if (seen.has(value)) return seen.get(value);
+        const copy = new ([Array, Map, Set].find((type) => value instanceof type) ?? Object)();
+        seen.set(value, copy);
+        if (value instanceof Map) value.forEach((item, key) => copy.set(clone(key, seen), clone(item, seen)));
+        else if (value instanceof Set) value.forEach((item) => copy.add(clone(item, seen)));
+        else for (const key of Object.keys(value)) copy[key] = clone(value[key], seen);
+        return copy;
+    }
+
+    const clear = (timer) => void timers.delete(Number(timer));
+    Math.random = () => ((random32() >>> 5) * 2 ** 26 + (random32() >>> 6)) / 2 ** 53;
+    Object.assign(globalThis, {
+        setTimeout: (callback, ms, ...args) => startTimer(callback, ms, args, false),
+        setInterval: (callback, ms, ...args) => startTimer(callback, ms, args, true),
+        setImmediate: (callback, ...args) => void immediates.push(() => callback(...args)),
+        clearTimeout: clear,
+        clearInterval: clear,
+        structuredClone: (value) => clone(value),
+        performance: { now: () => nowUs / 1000 },
+        console: { log: printer(writeOut), error: printer(writeError), warn: printer(writeError) },
+        process: {
+            argv: ['node', 'node.js'],
+            env: {},
+            stdout: { write: writeOut },
+            stderr: { write: writeError },
+            exit,
+        },
+        orreryPlatform: {
+            readLines: (callback) => (onLine = callback),
+            writeLine: (line) => writeOut(line + '\n'),
+            logLine: (line) => writeError(line + '\n'),
+            setTimer: (callback, ms) => startTimer(callback, ms, [], false),
+            clearTimer: clear,
+            now: () => nowUs / 1000,
+            crash,
+        },
+    });
+
+    return {
+        crash,
+
+        // `library` and `program` are CommonJS modules, each wrapped in a function.
+        load(seed, library, program) {
+            [b, c] = [seed % 2 ** 32, Math.floor(seed / 2 ** 32)];
+            for (let i = 0; i < 16; i++) random32();
+            process.pid = 2 ** 23 + (random32() >>> 9);
+            let loaded;
+            function require(name) {
+                if (!/^\.\/orrery(\.js)?$/.test(name)) {
+                    throw new Error(`Cannot find module '${name}'. In the browser, only './orrery' is available.`);
+                }
+                if (!loaded) library(require, (loaded = { exports: {} }), loaded.exports);
+                return loaded.exports;
+            }
+            require.main = { exports: {} };
+            program(require, require.main, require.main.exports);
+        },
+
+        begin(now, line) {
+            nowUs = now;
+            input = line;
+        },
+
+        // Runs one callback, so that its promises can settle before the next one. Returns false if none was due.
+        advance() {
+            if (exitCode !== null) return false;
+            const timer = earliest();
+            if (immediates.length > 0) {
+                immediates.shift()();
+            } else if (timer?.dueUs <= nowUs) {
+                timer.fire();
+            } else if (input) {
+                const line = input;
+                input = '';
+                onLine?.(line);
+            } else {
+                return false;
+            }
+            return true;
+        },
+
+        // Returns the step's complete lines, after a header with the exit code, the next deadline and stdout's length.
+        finish() {
+            const end = stdout.lastIndexOf('\n') + 1;
+            const result = `${exitCode ?? -1} ${earliest()?.dueUs ?? -1} ${end}\n${stdout.slice(0, end)}${stderr}`;
+            stdout = stdout.slice(end);
+            stderr = '';
+            return result;
+        },
+    };
+})();

@@ -1,0 +1,31 @@
+// Connects the simulator's nodes to their sandboxes.
+import type { StepProgram } from '../tab/module';
+import { Sandbox, type Program, type Step } from './sandbox';
+
+const encoder = new TextEncoder();
+const decoder = new TextDecoder();
+
+/** The layout of `struct reply` in observer/workbench/program.c. */
+function encode({ stdout, stderr, stopped = '', wakeUs = -1, exitCode = -1 }: Step): Uint8Array {
+    const parts = [stdout, stderr, stopped].map((text) => encoder.encode(text));
+    let at = 24;
+    const bytes = new Uint8Array(parts.reduce((sum, part) => sum + part.length, at));
+    const header = new DataView(bytes.buffer);
+    header.setFloat64(0, wakeUs, true);
+    header.setInt32(8, exitCode, true);
+    parts.forEach((part, i) => {
+        header.setUint32(12 + 4 * i, part.length, true);
+        bytes.set(part, at);
+        at += part.length;
+    });
+    return bytes;
+}
+
+/** A seed that is not negative begins a new incarnation of the node. */
+export function stepper(program: Program): StepProgram {
+    const sandboxes: Sandbox[] = [];
+    return (node, seed, nowUs, wallUs, line) => {
+        if (seed >= 0) sandboxes[node] = new Sandbox(program, seed);
+        return encode((sandboxes[node] as Sandbox).step({ nowUs, wallUs, line: decoder.decode(line) }));
+    };
+}

@@ -1,0 +1,63 @@
+// What the page and the workbench's workers say to each other. The commands are in observer/workbench/commands.c.
+import type { Given } from '../tab/given';
+import type { Work } from '../tab/jobs';
+import type { Program } from './sandbox';
+
+export interface Scenario {
+    name: string;
+    summary: string;
+    seeds: number;
+}
+
+export type Verdict = 'proven' | 'refuted' | 'unknown' | 'nothing to judge';
+
+/** As in the output of `orrery try --json`. */
+export interface Finding {
+    checker: string;
+    invariant: string;
+    verdict: Verdict;
+    warning: boolean;
+    sentence: string;
+    explanation: string;
+    events: number[];
+}
+
+export interface Report {
+    verdict: Verdict;
+    findings: Finding[];
+    statistics: { operations: { count: number }; server_messages: { sent: number } } | null;
+    nodes: number;
+    faults: string; // One per line.
+    fatal: string; // Why the program could not continue; empty if it could.
+    shrunk: boolean;
+    recording: string; // A file name.
+}
+
+/** The arguments and the result of each command. A scenario is given by its index. */
+export interface Commands {
+    /** Runs one seed and returns only the verdict. */
+    test: { args: [scenario: number, seed: number]; result: Verdict };
+    /** Runs and records one seed. If `shrink` is 1, a failure is first reduced to a small test. */
+    explain: { args: [scenario: number, seed: number, shrink: number]; result: Report };
+    /** Starts a run in real time and returns its name. A `finished` message follows when the run ends. */
+    watch: { args: [scenario: number, seed: number]; result: string };
+    /** Whether a scenario without a failure has enough conclusive seeds to pass. */
+    enough: { args: [passed: number, inconclusive: number]; result: boolean };
+    /** Returns a notebook file that contains a pass of the assignment. */
+    pass: { args: []; result: string };
+}
+
+export interface Setup {
+    given: Given;
+    assignment: string;
+    student: string;
+    program: Program;
+}
+
+export type ToWorker =
+    | Work
+    | { kind: 'begin'; setup: Setup }
+    | { kind: 'join'; port: MessagePort }
+    | { kind: 'command'; name: keyof Commands; args: number[] };
+
+export type FromWorker = { result: unknown } | { finished: Report } | { error: string } | { alive: true };

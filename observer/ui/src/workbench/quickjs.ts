@@ -1,0 +1,145 @@
+// One QuickJS engine in a WebAssembly instance of its own. Its imports are all that it can reach: a clock, and
+// callbacks for interrupts and rejected promises.
+//
+// The quickjs-wasi package creates engines only asynchronously, but the simulator restarts a node in the middle of a
+// synchronous call. This file therefore calls the package's WebAssembly module directly.
+import type { QuickJS } from 'quickjs-wasi';
+
+type Exports = ReturnType<QuickJS['_getExports']>;
+
+/** A value inside the engine. */
+export class Handle {
+    constructor(readonly pointer: number) {}
+}
+
+/** An exception that the JavaScript inside the engine did not catch. */
+export class Uncaught extends Error {
+    constructor(
+        readonly value: Handle,
+        readonly fatal: boolean, // An interrupt or a lack of memory, which the program cannot catch.
+    ) {
+        super('uncaught exception');
+    }
+}
+
+export interface EngineHost {
+    wallUs: () => number;
+    /** Called after about every 10,000 function calls and loop iterations. */
+    shouldInterrupt: () => boolean;
+}
+
+const stackBytes = 256 << 10;
+const notSupported = 52; // WASI's ENOSYS
+const encoder = new TextEncoder();
+const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
+
+export class Engine {
+    private readonly exports: Exports;
+    private readonly rejected = new Map<number, [promise: number, reason: number]>();
+    private readonly scratch: number; // Room for the arguments of a call, or for a string's length.
+    private readonly undefined: number;
+
+    constructor(module: WebAssembly.Module, host: EngineHost) {
+        const provided: WebAssembly.ModuleImports = {
+            host_interrupt: () => Number(host.shouldInterrupt()),
+            host_promise_rejection: (promise: number, reason: number, handled: number) =>
+                this.trackRejection(promise, reason, handled !== 0),
+            clock_time_get: (_clock: number, _precision: bigint, out: number) => {
+                this.view().setBigInt64(out, BigInt(host.wallUs()) * 1000n, true);
+                return 0;
+            },
+        };
+        const imports: WebAssembly.Imports = {};
+        for (const { module: from, name } of WebAssembly.Module.imports(module))
+            (imports[from] ??= {})[name] = provided[name] ?? ((): number => (from === 'env' ? 0 : notSupported));
+        this.exports = new WebAssembly.Instance(module, imports).exports as unknown as Exports;
+        this.exports._initialize();
+        this.exports.qjs_init();
+        this.exports.qjs_set_max_stack_size(stackBytes);
+        this.exports.qjs_set_interrupt_handler(1);
+        this.exports.qjs_set_promise_rejection_handler(1);
+        this.scratch = this.exports.wasm_malloc(64);
+        this.undefined = this.exports.qjs_get_undefined();
+    }
+
+    limitMemory(bytes: number): void {
+        this.exports.qjs_set_memory_limit(bytes);
+    }
+
+    evaluate(source: string, filename: string): Handle {
+        const { exports } = this;
+        return this.checked(
+            this.withText(filename, (name) => this.withText(source, (at, n) => exports.qjs_eval(at, n, name, 0))),
+        );
+    }
+
+    property(object: Handle, name: string): Handle {
+        return this.checked(this.withText(name, (at) => this.exports.qjs_get_prop_string(object.pointer, at)));
+    }
+
+    /** Calls a function that returns a string, a boolean or nothing. */
+    call(callee: Handle, ...args: (Handle | string | number)[]): string | boolean {
+        const { exports } = this;
+        const pointers = args.map((arg) => this.newValue(arg));
+        pointers.forEach((pointer, i) => this.view().setUint32(this.scratch + 4 * i, pointer, true));
+        const { pointer } = this.checked(exports.qjs_call(callee.pointer, this.undefined, args.length, this.scratch));
+        const result = exports.qjs_is_string(pointer) ? this.readString(pointer) : exports.qjs_get_bool(pointer) > 0;
+        for (const value of [pointer, ...pointers]) exports.qjs_free_value(value);
+        return result;
+    }
+
+    /** Runs all promise callbacks. As in Node, a rejection that nobody has handled by then is an uncaught exception. */
+    settlePromises(): void {
+        const { exports } = this;
+        while (exports.qjs_is_job_pending()) if (exports.qjs_execute_pending_job() < 0) throw this.exception();
+        for (const [, reason] of this.rejected.values()) throw this.uncaught(reason);
+    }
+
+    private trackRejection(promise: number, reason: number, handled: boolean): void {
+        const key = this.exports.qjs_get_value_ptr(promise);
+        if (!handled) return void this.rejected.set(key, [promise, reason]);
+        for (const value of [promise, reason, ...(this.rejected.get(key) ?? [])]) this.exports.qjs_free_value(value);
+        this.rejected.delete(key);
+    }
+
+    private checked(pointer: number): Handle {
+        if (this.exports.qjs_is_exception(pointer)) throw this.exception();
+        return new Handle(pointer);
+    }
+
+    private exception(): Uncaught {
+        return this.uncaught(this.exports.qjs_get_exception());
+    }
+
+    private uncaught(pointer: number): Uncaught {
+        return new Uncaught(new Handle(pointer), this.exports.qjs_is_uncatchable_error(pointer) !== 0);
+    }
+
+    private newValue(value: Handle | string | number): number {
+        if (value instanceof Handle) return this.exports.qjs_dup_value(value.pointer);
+        if (typeof value === 'number') return this.exports.qjs_new_number(value);
+        return this.checked(this.withText(value, this.exports.qjs_new_string)).pointer;
+    }
+
+    private withText(text: string, use: (at: number, length: number) => number): number {
+        const bytes = encoder.encode(`${text}\0`);
+        const at = this.exports.wasm_malloc(bytes.length);
+        new Uint8Array(this.exports.memory.buffer).set(bytes, at);
+        const result = use(at, bytes.length - 1);
+        this.exports.wasm_free(at);
+        return result;
+    }
+
+    private readString(pointer: number): string {
+        const at = this.exports.qjs_get_string_len(pointer, this.scratch);
+        if (!at) throw this.exception();
+        const length = this.view().getUint32(this.scratch, true);
+        const text = decoder.decode(new Uint8Array(this.exports.memory.buffer, at, length));
+        this.exports.qjs_free_cstring(at);
+        return text;
+    }
+
+    private view(): DataView {
+        return new DataView(this.exports.memory.buffer);
+    }
+}

@@ -1,0 +1,67 @@
+// The page's side of a workbench worker. The worker can be terminated at any time, so no program can freeze the tab.
+import { TabSocket } from '../tab/tab';
+import type { Socket } from '../wire/socket';
+import type { Commands, FromWorker, Report, Setup, ToWorker } from './protocol';
+
+// The sandbox cannot interrupt a built-in function. The worker's silence reveals one that never returns.
+const silentSecondsMax = 30;
+const stuck =
+    `Your program ran for more than ${silentSecondsMax} s on one input, so it was stopped. ` +
+    'Look for an endless loop, or for an operation on a huge array or string.';
+
+export class Runner {
+    /** Called when a run that was started by `watch` has ended. */
+    onFinished: (report: Report) => void = () => undefined;
+    onError: (error: Error) => void = () => undefined;
+
+    private readonly worker = new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' });
+    private readonly waiting: { resolve: (result: never) => void; reject: (error: Error) => void }[] = [];
+    private error: Error | undefined;
+    // Counting ticks instead of reading a clock keeps a suspended computer from looking like a stuck worker.
+    private silentSeconds = 0;
+    private readonly watchdog = setInterval(() => ++this.silentSeconds > silentSecondsMax && this.fail(stuck), 1000);
+
+    constructor(setup: Setup) {
+        this.worker.onerror = () =>
+            this.fail('The simulator could not be started. Check your connection and try again.');
+        this.worker.onmessage = ({ data }: MessageEvent<FromWorker>) => {
+            this.silentSeconds = 0;
+            if ('result' in data) this.waiting.shift()?.resolve(data.result as never);
+            else if ('finished' in data) this.onFinished(data.finished);
+            else if ('error' in data) this.fail(data.error);
+        };
+        this.post({ kind: 'begin', setup });
+    }
+
+    call<Name extends keyof Commands>(name: Name, ...args: Commands[Name]['args']): Promise<Commands[Name]['result']> {
+        if (this.error) return Promise.reject(this.error);
+        this.post({ kind: 'command', name, args });
+        return new Promise((resolve, reject) => this.waiting.push({ resolve, reject }));
+    }
+
+    /** A connection to the worker's observer, for the timeline. */
+    connect(): Socket {
+        const socket = new TabSocket(() => undefined);
+        this.post({ kind: 'join', port: socket.far }, [socket.far]);
+        queueMicrotask(() => socket.open());
+        return socket;
+    }
+
+    /** Rejects all unanswered calls. */
+    stop(error = new Error('The test was stopped.')): void {
+        this.error ??= error;
+        clearInterval(this.watchdog);
+        this.worker.terminate();
+        for (const { reject } of this.waiting.splice(0)) reject(error);
+    }
+
+    private fail(sentence: string): void {
+        const error = new Error(sentence);
+        this.stop(error);
+        this.onError(error);
+    }
+
+    private post(message: ToWorker, transfer: Transferable[] = []): void {
+        this.worker.postMessage(message, transfer);
+    }
+}

@@ -1,0 +1,133 @@
+// Runs one incarnation of the learner's program, one step at a time, within limits on memory and work.
+import launcher from './launcher.js?raw';
+import { Engine, Uncaught, type Handle } from './quickjs';
+
+export interface Program {
+    engine: WebAssembly.Module; // QuickJS
+    library: string; // orrery.js
+    source: string;
+}
+
+export interface StepInput {
+    nowUs: number;
+    wallUs: number;
+    line: string; // Empty if a timer is due.
+}
+
+export interface Step {
+    stdout: string;
+    stderr: string;
+    wakeUs?: number;
+    exitCode?: number;
+    stopped?: string; // Which limit the program exceeded, as sentences that follow "The program".
+}
+
+const memoryMiB = 32;
+const pollsPerStep = 1000; // QuickJS polls after every 10,000 function calls and loop iterations.
+const secondsPerStep = 10; // This stops a loop whose iterations spend their time in built-in functions.
+
+const loopAdvice =
+    'Look for an endless loop. Simulated time does not pass while a program runs, so a loop that waits for the ' +
+    'clock never ends.';
+const outOfMemory = `used more than ${memoryMiB} MiB of memory. Look for an array, map or string that grows without end.`;
+const tooDeep = 'ran out of stack space. Look for a function that calls itself without end.';
+
+/** The wrapper shares the first line with the source, so that errors have the right line numbers. */
+const asModule = (source: string): string =>
+    `(function (require, module, exports) {${source.replace(/^\uFEFF?#!/, '//')}\n})`;
+
+export class Sandbox {
+    private readonly engine: Engine;
+    private readonly launcher: Record<'crash' | 'load' | 'begin' | 'advance' | 'finish', Handle>;
+    private loaded = false;
+    private wallUs = 0;
+    private polls = 0;
+    private began = performance.now();
+    private exceeded = '';
+
+    constructor(
+        private readonly program: Program,
+        private readonly seed: number,
+    ) {
+        const host = { wallUs: () => this.wallUs, shouldInterrupt: () => this.poll() };
+        const engine = (this.engine = new Engine(program.engine, host));
+        const functions = engine.evaluate(launcher, 'launcher.js');
+        const get = (name: string): Handle => engine.property(functions, name);
+        this.launcher = {
+            crash: get('crash'),
+            load: get('load'),
+            begin: get('begin'),
+            advance: get('advance'),
+            finish: get('finish'),
+        };
+        engine.limitMemory(memoryMiB << 20);
+    }
+
+    /** After a step in which the program has exited or was stopped, the sandbox must be discarded. */
+    step(input: StepInput): Step {
+        this.wallUs = input.wallUs;
+        this.resetBudget();
+        try {
+            this.run(input);
+            return this.finish();
+        } catch (error) {
+            return this.fail(error);
+        }
+    }
+
+    private run({ nowUs, line }: StepInput): void {
+        const { engine, launcher, program } = this;
+        engine.call(launcher.begin, nowUs, line);
+        if (!this.loaded) {
+            this.loaded = true;
+            const library = engine.evaluate(asModule(program.library), 'orrery.js');
+            engine.call(launcher.load, this.seed, library, engine.evaluate(asModule(program.source), 'node.js'));
+        }
+        do engine.settlePromises();
+        while (engine.call(launcher.advance));
+    }
+
+    private finish(): Step {
+        const text = String(this.engine.call(this.launcher.finish));
+        const start = text.indexOf('\n') + 1;
+        const [exitCode = -1, wakeUs = -1, length = 0] = text.slice(0, start).split(' ').map(Number);
+        return {
+            stdout: text.slice(start, start + length),
+            stderr: text.slice(start + length),
+            ...(exitCode >= 0 ? { exitCode } : wakeUs >= 0 ? { wakeUs } : {}),
+        };
+    }
+
+    /** Any error other than `Uncaught` means that the engine has exhausted the browser's stack. */
+    private fail(error: unknown): Step {
+        if (!(error instanceof Uncaught)) return { stdout: '', stderr: '', stopped: tooDeep };
+        const stopped = this.exceeded || (error.fatal ? outOfMemory : '');
+        try {
+            this.resetBudget();
+            this.engine.limitMemory((3 * memoryMiB) << 20); // Reporting the error needs memory too.
+            this.engine.call(this.launcher.crash, error.value);
+            const last = this.finish();
+            const place = /node\.js:\d+/.exec(last.stderr.slice(last.stderr.lastIndexOf('InternalError')))?.[0];
+            if (!stopped) return last;
+            return {
+                stdout: '',
+                stderr: last.stderr,
+                stopped: place ? `${stopped} It was stopped near ${place}.` : stopped,
+            };
+        } catch {
+            return { stdout: '', stderr: '', ...(stopped ? { stopped } : { exitCode: 1 }) };
+        }
+    }
+
+    private resetBudget(): void {
+        [this.polls, this.began, this.exceeded] = [0, performance.now(), ''];
+    }
+
+    private poll(): boolean {
+        if (++this.polls > pollsPerStep)
+            this.exceeded = `ran more than 10 million loop iterations and function calls on one input. ${loopAdvice}`;
+        else if (this.polls > 1 && performance.now() - this.began > secondsPerStep * 1000)
+            this.exceeded = `ran for more than ${secondsPerStep} s on one input. ${loopAdvice}`;
+        return this.exceeded !== '';
+    }
+}

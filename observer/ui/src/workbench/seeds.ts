@@ -1,0 +1,31 @@
+// Runs a scenario's seeds on several workers.
+import type { Verdict } from './protocol';
+
+export interface Tally {
+    passed: number;
+    inconclusive: number[];
+    failed?: number; // The lowest seed that failed.
+}
+
+/** Stops at a failure, but completes all lower seeds, so the result does not depend on the workers' speed. */
+export async function runSeeds(
+    count: number,
+    workers: ((seed: number) => Promise<Verdict>)[],
+    onProgress: (done: number) => void,
+): Promise<Tally> {
+    const tally: Tally = { passed: 0, inconclusive: [] };
+    let next = 1;
+    await Promise.all(
+        workers.map(async (test) => {
+            while (next <= count && tally.failed === undefined) {
+                const seed = next++;
+                const verdict = await test(seed);
+                if (verdict === 'refuted') tally.failed = Math.min(seed, tally.failed ?? seed);
+                else if (verdict === 'proven') tally.passed++;
+                else tally.inconclusive.push(seed);
+                onProgress(tally.passed + tally.inconclusive.length);
+            }
+        }),
+    );
+    return tally;
+}

@@ -1,0 +1,134 @@
+// Tests the learner's program and holds the latest result. Each test starts fresh workers and ends the previous ones.
+import type { Route } from '../model/route';
+import { Session } from '../model/session.svelte';
+import { loadSetup } from './course';
+import type { Report, Scenario, Setup } from './protocol';
+import { Runner } from './runner';
+import { runSeeds } from './seeds';
+
+export type Outcome =
+    | { kind: 'none' }
+    | { kind: 'busy'; text: string; done?: number; total?: number }
+    | { kind: 'live'; scenario: string; seed: number }
+    | { kind: 'report'; scenario: string; seed: number; report: Report; intro: string }
+    | { kind: 'passed'; seeds: number }
+    | { kind: 'error'; text: string };
+
+const workersMax = 4;
+
+export class Tester {
+    outcome = $state.raw<Outcome>({ kind: 'none' });
+    /** The run that the timeline shows. */
+    shown = $state.raw<{ session: Session; route: Route } | undefined>();
+
+    private runners: Runner[] = [];
+    private generation = 0;
+
+    constructor(
+        private readonly page: Session,
+        private readonly assignment: string,
+        private readonly scenarios: Scenario[],
+    ) {}
+
+    /** Runs one seed in real time. Resolves to false if the run did not start. */
+    async watch(source: string, index: number, seed: number): Promise<boolean> {
+        const scenario = this.scenarios[index]?.name ?? '';
+        await this.attempt(source, async (runner) => {
+            // A crash is reported at once, beside the code, instead of partway through the live run.
+            const report = await runner.call('explain', index, seed, 0);
+            if (report.fatal) return this.show(runner, { kind: 'report', scenario, seed, report, intro: '' });
+            runner.onFinished = (report) => this.show(runner, { kind: 'report', scenario, seed, report, intro: '' });
+            const name = await runner.call('watch', index, seed);
+            this.outcome = { kind: 'live', scenario, seed };
+            this.connect(runner, { page: 'run', name });
+        });
+        return this.outcome.kind === 'live';
+    }
+
+    /** Runs every seed of every scenario, and records a pass in the notebook. */
+    testAll(source: string): Promise<void> {
+        return this.attempt(source, async (runner, setup) => {
+            const total = this.scenarios.reduce((sum, scenario) => sum + scenario.seeds, 0);
+            const workers = Math.min(workersMax, Math.max(1, navigator.hardwareConcurrency - 1));
+            while (this.runners.length < workers) this.runners.push(new Runner(setup));
+            let before = 0;
+            for (const [index, scenario] of this.scenarios.entries()) {
+                const progress = (done: number): void => {
+                    const text = `Scenario ${scenario.name}: ${done} of ${scenario.seeds} seeds`;
+                    this.outcome = { kind: 'busy', text, done: before + done, total };
+                };
+                progress(0);
+                if (!(await this.testScenario(runner, index, scenario, progress))) return;
+                before += scenario.seeds;
+            }
+            const pass = await runner.call('pass');
+            this.stop({ kind: 'passed', seeds: total });
+            await this.page.notebookFile?.(pass);
+            await this.page.loadLabs();
+        });
+    }
+
+    /** Makes the timeline open at an event of the recording. */
+    select(event: number): void {
+        const { shown } = this;
+        if (shown?.route.page === 'recording') this.shown = { ...shown, route: { ...shown.route, event } };
+    }
+
+    stop(outcome: Outcome = { kind: 'none' }): void {
+        this.generation++;
+        this.shown?.session.stop();
+        this.shown = undefined;
+        for (const runner of this.runners.splice(0)) runner.stop();
+        this.outcome = outcome;
+    }
+
+    private async attempt(source: string, test: (runner: Runner, setup: Setup) => Promise<void>): Promise<void> {
+        this.stop({ kind: 'busy', text: 'Starting the simulator…' });
+        const { generation } = this;
+        const fail = (error: unknown): void => {
+            if (generation !== this.generation) return;
+            this.stop({ kind: 'error', text: error instanceof Error ? error.message : String(error) });
+        };
+        try {
+            const setup = await loadSetup(this.assignment, this.page.typedStudent || this.page.student, source);
+            if (generation !== this.generation) return;
+            const runner = new Runner(setup);
+            runner.onError = fail;
+            this.runners.push(runner);
+            await test(runner, setup);
+        } catch (error) {
+            fail(error);
+        }
+    }
+
+    private async testScenario(
+        first: Runner,
+        index: number,
+        { name, seeds }: Scenario,
+        progress: (done: number) => void,
+    ): Promise<boolean> {
+        const workers = this.runners.map((runner) => (seed: number) => runner.call('test', index, seed));
+        const { passed, inconclusive, failed } = await runSeeds(seeds, workers, progress);
+        if (!failed && (await first.call('enough', passed, inconclusive.length))) return true;
+
+        for (const runner of this.runners.splice(1)) runner.stop();
+        const seed = failed ?? Math.min(...inconclusive);
+        if (failed) this.outcome = { kind: 'busy', text: `Seed ${seed} failed. Reducing it to a small test…` };
+        const report = await first.call('explain', index, seed, 1);
+        const intro = failed ? '' : `${inconclusive.length} of ${seeds} seeds were inconclusive, which is too many.`;
+        this.show(first, { kind: 'report', scenario: name, seed, report, intro });
+        return false;
+    }
+
+    private show(runner: Runner, outcome: Outcome & { kind: 'report' }): void {
+        this.outcome = outcome;
+        this.connect(runner, { page: 'recording', name: outcome.report.recording });
+    }
+
+    private connect(runner: Runner, route: Route): void {
+        this.shown?.session.stop();
+        const session = new Session(() => runner.connect(), '');
+        session.start();
+        this.shown = { session, route };
+    }
+}

@@ -1,0 +1,115 @@
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { parseRoute, routeText } from '../src/model/route';
+import { Sandbox, type Step } from '../src/workbench/sandbox';
+import { runSeeds } from '../src/workbench/seeds';
+
+const starters = join(process.env.ORRERY_ROOT ?? '', 'starters');
+const engine = new WebAssembly.Module(readFileSync('node_modules/quickjs-wasi/quickjs.wasm'));
+const library = readFileSync(join(starters, 'javascript/orrery.js'), 'utf8');
+const seed = 2 ** 52 + 12345;
+const epochUs = 1.7e15;
+
+const message = (body: object): string => JSON.stringify({ src: 'c1', dest: 'n1', body });
+const init = message({ type: 'init', msg_id: 1, node_id: 'n1', node_ids: ['n1', 'n2'] });
+const request = message({ type: 'go', msg_id: 2 });
+/** The handler's body is line 4. */
+const programWith = (handler: string): string =>
+    `#!/usr/bin/env node\nconst node = require('./orrery');\nnode.on('go', async (request) => {\n${handler}\n});\nnode.run();\n`;
+
+function handle(handler: string): Step {
+    const sandbox = new Sandbox({ engine, library, source: programWith(handler) }, seed);
+    const first = sandbox.step({ nowUs: 0, wallUs: epochUs, line: init });
+    return first.exitCode === undefined ? sandbox.step({ nowUs: 1000, wallUs: epochUs, line: request }) : first;
+}
+
+describe('the sandbox', () => {
+    it('writes the same lines and sets the same timers as Node does under the simulator', () => {
+        const source = programWith(`
+            const say = (what) => node.send('n2', { type: 'say', what, now: node.now(), wall: node.wall() });
+            const timer = setInterval(() => say(node.random()), 2);
+            setTimeout(() => Promise.resolve().then(() => say('promise')), 2);
+            node.after(2, () => say([...structuredClone(new Map([['é', [1]]]))]));
+            node.after(5, () => clearInterval(timer));
+            await node.rpc('n2', { type: 'ping' }, 4).catch((error) => say(error.code));
+            node.reply(request);`);
+        const steps = [init, request, '', '', ''].map((line, i) => ({
+            nowUs: 2000 * i,
+            wallUs: epochUs + i * 1e6,
+            line,
+        }));
+        const sandbox = new Sandbox({ engine, library, source }, seed);
+        const inQuickJS = steps.map((input) => {
+            const { stdout, wakeUs } = sandbox.step(input);
+            return `${stdout}${JSON.stringify({ done: true, wake: wakeUs })}\n`;
+        });
+
+        const folder = mkdtempSync(join(tmpdir(), 'orrery-'));
+        onTestFinished(() => rmSync(folder, { recursive: true }));
+        writeFileSync(join(folder, 'orrery.js'), library);
+        writeFileSync(join(folder, 'node.js'), source);
+        const lines = steps.map(({ nowUs, wallUs, line }, i) =>
+            JSON.stringify({ now: nowUs, wall: wallUs, ...(i ? {} : { seed }), ...JSON.parse(line || '{}') }),
+        );
+        // The launcher expects each read to return one line, as it does when the simulator waits for an answer.
+        const feed = `const lines = ${JSON.stringify(lines)};
+            require('node:fs').readSync = (_, buffer) => (lines.length ? buffer.write(lines.shift() + '\\n') : 0);`;
+        writeFileSync(join(folder, 'feed.js'), feed);
+        const args = ['-r', './feed.js', '-r', join(starters, 'launchers/launcher.cjs'), 'node.js'];
+        const inNode = execFileSync(process.execPath, args, {
+            cwd: folder,
+            env: { ORRERY_STEP: '1' },
+            encoding: 'utf8',
+        });
+        expect(inQuickJS.join('')).toBe(inNode.slice(inNode.indexOf('\n') + 1));
+        expect(inNode).toContain('go_ok');
+    });
+
+    it('stops an endless loop, even if the program catches exceptions', () => {
+        const step = handle('node.log("before"); for (;;) try { for (;;); } catch {}');
+        expect(step.stopped).toMatch(/endless loop.*node\.js:4/);
+        expect(step.stderr).toContain('before');
+    });
+
+    it('stops a program that uses too much memory', () => {
+        expect(handle('const all = []; for (;;) all.push(new Uint8Array(1 << 20));').stopped).toContain('32 MiB');
+    });
+
+    it.each([
+        ['a syntax error', 'let 1;', 'SyntaxError'],
+        ['an exception', 'missing();', 'ReferenceError'],
+        ['an unhandled rejection', 'void (async () => { throw new Error("lost"); })();', 'lost'],
+        ['a module of Node', 'require("node:fs");', "only './orrery' is available"],
+    ])('exits after %s and names the line', (_, handler, words) => {
+        const { exitCode, stderr } = handle(handler);
+        expect(exitCode).toBe(1);
+        expect(stderr).toContain(words);
+        expect(stderr).toContain('node.js:4');
+    });
+
+    it('survives endless recursion', () => {
+        const { stopped, stderr } = handle('(function deeper() { deeper(); })();');
+        expect(stopped ?? stderr).toMatch(/stack/);
+    });
+});
+
+describe('a scenario on several workers', () => {
+    it('reports the lowest failing seed, even if a higher one fails first', async () => {
+        let release = (): void => undefined;
+        const held = new Promise<void>((resolve) => (release = resolve));
+        const test = async (seed: number): Promise<'proven' | 'refuted'> => {
+            if (seed === 2) await held;
+            if (seed === 4) release();
+            return seed % 2 ? 'proven' : 'refuted';
+        };
+        expect(await runSeeds(9, [test, test], () => undefined)).toEqual({ passed: 2, inconclusive: [], failed: 2 });
+    });
+});
+
+it.each(['#/assignments', '#/assignment/raft-election/timeline', '#/exercises?title=A&programming=id-generator%3A3'])(
+    'understands the address %s',
+    (address) => expect(routeText(parseRoute(address))).toBe(address),
+);
