@@ -189,6 +189,19 @@ static void malformed_replies_are_named(void **state)
     }
 }
 
+static void a_lock_is_released_even_after_the_time_limit(void **state)
+{
+    (void)state;
+    begin_clients(1, "workload=lock rate=1000 time_limit_ms=10");
+    answer_ok(next_request(), "");
+    nsec granted = rig.now;
+    const External__Message *unlock = next_request();
+    assert_string_equal(unlock->type, "unlock");
+    assert_int_equal(rig.now - granted, 20 * NSEC_PER_MS);
+    answer_ok(unlock, "");
+    assert_null(next_request());
+}
+
 static void errors_are_classified(void **state)
 {
     (void)state;
@@ -387,6 +400,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(malformed_replies_are_named),
+        cmocka_unit_test(a_lock_is_released_even_after_the_time_limit),
         cmocka_unit_test(errors_are_classified),
         cmocka_unit_test(topology_follows_every_start),
         cmocka_unit_test(leaving_operations_out_changes_no_other),

@@ -4,7 +4,6 @@
 #include "base/must.h"
 #include "base/wire.h"
 #include "cluster/units.h"
-#include "external.pb-c.h"
 #include "subjects/workload/workload.h"
 
 #include <ctype.h>
@@ -14,7 +13,6 @@
 enum {
     TEXTS_MAX = 1 << 30,
     ARENA_BYTES = 192 << 20, /* For the tree of the largest message. */
-    STDERR_LINES_MAX = 12,
 };
 
 /* A program may need this long after a fault to elect a leader or to catch up. */
@@ -309,84 +307,6 @@ static void take_completion(struct run *r, const struct entry *e, const Workload
     edn_write_operation(r, c, reply);
 }
 
-/* --- mistakes --- */
-
-static void say_lines(struct property *p, const char *text, const char *indent)
-{
-    size_t lines = 0;
-    for (const char *c = text; *c; c++)
-        lines += *c == '\n' && c[1];
-    for (size_t n; *text; text += n + (text[n] != 0), lines--) {
-        char clean[600];
-        n = strcspn(text, "\n");
-        text_clean(clean, sizeof clean, bytes_of(text, n));
-        if (lines < STDERR_LINES_MAX)
-            property_say(p, "%s%s", indent, clean);
-    }
-}
-
-static void take_mistake(struct run *r, const struct entry *e, struct bytes body)
-{
-    static const char *const kinds[] = {"wrote a line that is not a JSON object",
-                                        "wrote output without a newline",
-                                        "sent a message with a missing or invalid field",
-                                        "sent a message with an extra top-level key",
-                                        "used an unknown name in a message",
-                                        "did not answer init",
-                                        "could not be started",
-                                        "exited",
-                                        "wrote a line that is too long",
-                                        "stopped reading its input",
-                                        "wrote too much output",
-                                        "wrote an invalid annotation to stderr",
-                                        "used a service that is not allowed"};
-    External__Mistake *m = external__mistake__unpack(NULL, body.len, body.base);
-    if (!m)
-        return;
-    const char *what =
-        (size_t)m->kind < sizeof kinds / sizeof kinds[0] ? kinds[m->kind] : "broke the protocol";
-    /* Under Maelstrom, stderr is a free log. */
-    struct property *p =
-        (m->kind == EXTERNAL__MISTAKE_KIND__BAD_ANNOTATION ? property_strict : property_fail)(
-            r, PROPERTY_PROTOCOL, "the program on %s %s", phrase_node(r, e->node).text, what);
-    say_lines(p, m->text, "");
-    say_lines(p, m->line, "  ");
-    property_show(p, e->ordinal);
-    external__mistake__free_unpacked(m, NULL);
-}
-
-static void take_setup_failure(struct run *r, const struct entry *e, struct bytes body)
-{
-    Workload__SetupFailed *m = workload__setup_failed__unpack(NULL, body.len, body.base);
-    if (!m)
-        return;
-    /* After a restart, another fault may explain a timeout. */
-    if (r->phase == WORKLOAD__PHASE__WAITING || m->failure != WORKLOAD__FAILURE__TIMEOUT) {
-        struct property *p =
-            property_fail(r, PROPERTY_REPLIES, "%s did not accept the topology request",
-                          phrase_node(r, m->node).text);
-        say_lines(p, m->why, "");
-        property_show(p, e->ordinal);
-    }
-    workload__setup_failed__free_unpacked(m, NULL);
-}
-
-static void take_ignored(struct run *r, const struct entry *e, struct bytes body)
-{
-    Workload__Ignored *m = workload__ignored__unpack(NULL, body.len, body.base);
-    if (!m)
-        return;
-    if (!m->late) {
-        struct property *p = property_strict(
-            r, PROPERTY_REPLIES, "%s sent a message to a client that answers no request",
-            phrase_node(r, m->node).text);
-        say_lines(p, m->why, "");
-        property_say(p, "  %s", phrase_text(bytes_of(m->body.data, m->body.len)).text);
-        property_show(p, e->ordinal);
-    }
-    workload__ignored__free_unpacked(m, NULL);
-}
-
 /* --- events --- */
 
 static void take_progress(struct run *r, const struct entry *e, struct bytes body)
@@ -453,7 +373,7 @@ static void entry(void *judge, const struct entry *e, int trace)
     }
     struct bytes body = trace >= 0 ? trace_body(e->head.payload) : bytes_of(NULL, 0);
     if (trace == MISTAKE) /* A program may fail before the clients have started. */
-        take_mistake(r, e, body);
+        protocol_take_mistake(r, e, body);
     if (!r->met)
         return;
     if (e->node == 0) {
@@ -463,9 +383,9 @@ static void entry(void *judge, const struct entry *e, int trace)
     } else if (trace == PROGRESS) {
         take_progress(r, e, body);
     } else if (trace == SETUP_FAILED) {
-        take_setup_failure(r, e, body);
+        protocol_take_setup_failure(r, e, body);
     } else if (trace == IGNORED) {
-        take_ignored(r, e, body);
+        protocol_take_ignored(r, e, body);
     } else if (trace == EVENT && r->reports) {
         reports_take(r, e, body);
     } else if (trace == READY && e->node <= r->roster.nodes) {

@@ -234,6 +234,11 @@ static inline bool call_rejected(const struct call *c)
             (c->f == F_CAS && c->error_code == CODE_PRECONDITION));
 }
 
+/* check_protocol.c. `body` is the event's trace. */
+void protocol_take_mistake(struct run *r, const struct entry *e, struct bytes body);
+void protocol_take_setup_failure(struct run *r, const struct entry *e, struct bytes body);
+void protocol_take_ignored(struct run *r, const struct entry *e, struct bytes body);
+
 /* check_common.c: the statistics and the properties of every workload. */
 void common_judge(struct run *r);
 /* Whether the final reads followed a period without faults. If not, `id` becomes inconclusive. */
