@@ -22,6 +22,9 @@ struct disk_ops {
      * not, and must be read. Only for the thread that plans. May be missing. */
     const uint8_t *(*look)(void *ctx, const char *name, uint64_t offset, size_t n);
     int (*size)(void *ctx, const char *name, uint64_t *size);
+    /* An offset behind which the file has only zeros, so that recovery need not read them. It may
+     * be missing. */
+    uint64_t (*zeros_from)(void *ctx, const char *name);
     /* Shorter, or longer by zeros; whole or not at all, and durable on return. */
     int (*truncate)(void *ctx, const char *name, uint64_t size);
     int (*rename)(void *ctx, const char *from, const char *to); /* Durable on return. */

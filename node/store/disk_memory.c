@@ -242,6 +242,12 @@ static int do_size(void *ctx, const char *name, uint64_t *size)
     return 0;
 }
 
+static uint64_t do_zeros_from(void *ctx, const char *name)
+{
+    const struct disk_memory_file *f = find(ctx, name);
+    return f ? f->seen.len : UINT64_MAX;
+}
+
 static int do_truncate(void *ctx, const char *name, uint64_t size)
 {
     struct disk_memory *m = ctx;
@@ -306,6 +312,7 @@ static const struct disk_ops memory_ops = {
     .sync = do_sync,
     .read = do_read,
     .size = do_size,
+    .zeros_from = do_zeros_from,
     .truncate = do_truncate,
     .rename = do_rename,
     .remove = do_remove,

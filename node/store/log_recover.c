@@ -224,8 +224,11 @@ static bool all_zero(struct bytes b)
 /* Whether nothing but zeros follows `offset`. */
 static int rest_is_zero(struct recovery *r, const char *name, uint64_t offset, bool *zero)
 {
+    const struct disk *disk = &r->l->disk;
+    uint64_t end = disk->ops->zeros_from ? disk->ops->zeros_from(disk->ctx, name) : UINT64_MAX;
+    end = end < r->file_size ? end : r->file_size;
     *zero = all_zero(view(r, offset));
-    while (*zero && r->window_at + r->window.len < r->file_size) {
+    while (*zero && r->window_at + r->window.len < end) {
         r->window_at += r->window.len;
         buf_clear(&r->window);
         int error = read_more(r, name, WINDOW);
