@@ -86,6 +86,10 @@ static void traces(bool full)
     Quorum__Writes writes = QUORUM__WRITES__INIT;
     Quorum__Stored stored = QUORUM__STORED__INIT;
     Quorum__Confirmed confirmed = QUORUM__CONFIRMED__INIT;
+    Quorum__Answered answered = QUORUM__ANSWERED__INIT;
+    Quorum__Version *siblings[] = {&version, &version};
+    uint64_t had[] = {UINT64_MAX, 0, 1};
+    fill(&answered.base, full);
     fill(&asked.base, full);
     fill(&version.base, full);
     fill(&writes.base, full);
@@ -93,6 +97,11 @@ static void traces(bool full)
     fill(&confirmed.base, full);
     writes.version = &version;
     writes.n_seen = versions_write(&d, &writes.seen, &out);
+    answered.versions = siblings;
+    answered.n_versions = full ? 2 : 0;
+    answered.had = had;
+    answered.n_had = full ? 3 : 0;
+    same(packed_answered(&answered, &out), &answered.base);
     same(packed_asked(&asked, &out), &asked.base);
     same(packed_writes(&writes, &d, &out), &writes.base);
     same(packed_stored(&stored, &out), &stored.base);

@@ -140,7 +140,7 @@ void answers_found(struct quorum *q, const Quorum__Found *m, node_id from, struc
     t->writes = dvv_writes(&found);
     struct bytes has = versions_pack(&found, out);
     call_set(q, c, &is, out);
-    t->state = bytes_equal(has, c->versions) ? c->state : table_hash(has) | 1;
+    t->state = bytes_equal(has, c->versions) ? c->state : versions_hash(has);
     answers_look(q, c, out);
 }
 

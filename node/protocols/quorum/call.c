@@ -175,7 +175,7 @@ void call_set(struct quorum *q, struct call *c, const struct dvv *versions, stru
         return;
     memory_drop(q->memory, &c->versions);
     c->versions = memory_keep(q->memory, packed);
-    uint64_t state = table_hash(packed) | 1;
+    uint64_t state = versions_hash(packed);
     c->round += state != c->state;
     c->state = state;
 }

@@ -185,3 +185,31 @@ struct bytes packed_confirmed(const Quorum__Confirmed *m, struct out *out)
     back_uint(&w, 1, m->call);
     return written(&w, end);
 }
+
+struct bytes packed_answered(const Quorum__Answered *m, struct out *out)
+{
+    size_t bulk = m->key.len + m->n_had * WIRE_VARINT_MAX +
+                  (m->n_nodes + m->n_substitutes + m->n_repaired) * NODE_ROOM;
+    for (size_t i = 0; i < m->n_versions; i++)
+        bulk += ENTRY_ROOM + VALUE_ROOM + m->versions[i]->value.len;
+    struct back w = room(out, bulk);
+    const uint8_t *end = w.at;
+    back_uint(&w, 12, m->by);
+    back_uint(&w, 11, m->differ != 0);
+    back_uint(&w, 10, m->for_write != 0);
+    back_uint(&w, 9, m->took_ns);
+    back_nodes(&w, 8, m->repaired, m->n_repaired);
+    back_nodes(&w, 7, m->substitutes, m->n_substitutes);
+    const uint8_t *had_end = w.at;
+    for (size_t i = m->n_had; i-- > 0;)
+        back_varint(&w, m->had[i]);
+    if (m->n_had > 0)
+        back_around(&w, 6, had_end);
+    back_nodes(&w, 5, m->nodes, m->n_nodes);
+    back_uint(&w, 4, m->writes);
+    for (size_t i = m->n_versions; i-- > 0;)
+        back_version(&w, 3, m->versions[i]);
+    back_binary(&w, 2, m->key);
+    back_uint(&w, 1, m->call);
+    return written(&w, end);
+}

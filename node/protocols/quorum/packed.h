@@ -21,5 +21,6 @@ struct bytes packed_asked(const Quorum__Asked *m, struct out *out);
 struct bytes packed_writes(const Quorum__Writes *m, const struct dvv *seen, struct out *out);
 struct bytes packed_stored(const Quorum__Stored *m, struct out *out);
 struct bytes packed_confirmed(const Quorum__Confirmed *m, struct out *out);
+struct bytes packed_answered(const Quorum__Answered *m, struct out *out);
 
 #endif

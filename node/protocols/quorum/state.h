@@ -182,6 +182,7 @@ size_t versions_write(const struct dvv *d, Quorum__Entry ***into, struct out *ou
 size_t versions_list(const struct dvv *d, Quorum__Version ***into, struct out *out);
 struct dvv versions_unpack(struct bytes packed, struct out *out); /* Our own. */
 struct bytes versions_pack(const struct dvv *d, struct out *out);
+uint64_t versions_hash(struct bytes packed); /* Never 0. */
 struct dvv versions_sync(const struct dvv *a, const struct dvv *b, struct out *out);
 bool versions_alive(const struct dvv *d); /* Some value is none that says "deleted". */
 struct bytes context_text(struct bytes key, const struct dvv *d, struct out *out);

@@ -110,7 +110,7 @@ void told_answered(const struct quorum *q, const struct call *c, const struct dv
     m.n_repaired = repaired.n;
     m.took_ns = q->now - c->began;
     m.for_write = for_write;
-    out_trace(out, &m.base);
+    out_trace_packed(out, m.base.descriptor, packed_answered(&m, out), false);
 }
 
 void told_failed(const struct quorum *q, const struct call *c, const char *why, struct out *out)

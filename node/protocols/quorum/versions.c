@@ -4,6 +4,7 @@
 
 #include "base/check.h"
 #include "base/crc32c.h"
+#include "base/hash.h"
 #include "machine/context_tag.h"
 
 #include <inttypes.h>
@@ -109,6 +110,11 @@ struct bytes versions_pack(const struct dvv *d, struct out *out)
     struct bytes b = dvv_pack(d, out->arena);
     CHECK(b.base);
     return b;
+}
+
+uint64_t versions_hash(struct bytes packed)
+{
+    return hash_bytes(0, packed) | 1;
 }
 
 struct dvv versions_sync(const struct dvv *a, const struct dvv *b, struct out *out)
