@@ -116,17 +116,27 @@ void arena_clear(struct arena *a)
     a->used = 0;
 }
 
-void *arena_alloc(struct arena *a, size_t n)
+static void *take(struct arena *a, size_t n)
 {
-    CHECK(a->used <= a->cap);
     size_t left = a->cap - a->used;
-    if (n > left)
-        return NULL;
-    if (a->in_blocks)
-        find_block(a, n);
     void *p = a->base + (a->used - a->from);
     a->used += rounded(n) < left ? rounded(n) : left;
     return p;
+}
+
+/* If this were inlined, every allocation would pay for saving its registers. */
+__attribute__((noinline)) static void *take_from_block(struct arena *a, size_t n)
+{
+    find_block(a, n);
+    return take(a, n);
+}
+
+void *arena_alloc(struct arena *a, size_t n)
+{
+    CHECK(a->used <= a->cap);
+    if (n > a->cap - a->used)
+        return NULL;
+    return a->in_blocks ? take_from_block(a, n) : take(a, n);
 }
 
 struct bytes arena_copy(struct arena *a, struct bytes b)

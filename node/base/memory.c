@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+enum { SMALL_MAX = 1000 };
+
 struct memory_block {
     struct memory_block *next;
     struct memory_block *previous;
@@ -48,8 +50,12 @@ void *memory_alloc(struct memory *m, size_t n)
     CHECK(m->used <= m->limit);
     if (n > m->limit - m->used || n > SIZE_MAX - sizeof(struct memory_block))
         return NULL;
-    struct memory_block *b = calloc(1, sizeof *b + n);
+    /* Only malloc() uses glibc's fast cache of small blocks, and only calloc() leaves the pages of
+     * a large block untouched. */
+    struct memory_block *b = n <= SMALL_MAX ? malloc(sizeof *b + n) : calloc(1, sizeof *b + n);
     CHECK(b != NULL);
+    if (n <= SMALL_MAX)
+        memset(b->bytes, 0, n);
     b->size = n;
     link_block(m, b);
     m->used += n;

@@ -55,7 +55,7 @@ bool resp_word_is(struct bytes b, const char *word)
 
 /* A header line: its type, a number, CR LF. Returns 1 and moves *at behind it, 0 when it is not
  * whole yet, ERROR_MALFORMED when it never will be. */
-static int read_header(struct bytes b, size_t *at, int64_t *n)
+static int read_any_header(struct bytes b, size_t *at, int64_t *n)
 {
     size_t left = b.len - *at;
     size_t most = 1 + RESP_DIGITS_MAX + 2;
@@ -67,6 +67,20 @@ static int read_header(struct bytes b, size_t *at, int64_t *n)
     if (len < 4 || end[-1] != '\r' || !resp_number(bytes_of(line + 1, len - 3), n))
         return ERROR_MALFORMED;
     *at += len;
+    return 1;
+}
+
+/* The same, with a shortcut for the numbers from 1 to 99, which nearly all headers have. */
+static inline int read_header(struct bytes b, size_t *at, int64_t *n)
+{
+    const uint8_t *line = b.base + *at;
+    if (b.len - *at < 5 || line[1] < '1' || line[1] > '9')
+        return read_any_header(b, at, n);
+    bool two_digits = line[2] >= '0' && line[2] <= '9';
+    if (line[2 + two_digits] != '\r' || line[3 + two_digits] != '\n')
+        return read_any_header(b, at, n);
+    *n = two_digits ? (line[1] - '0') * 10 + (line[2] - '0') : line[1] - '0';
+    *at += 4u + two_digits;
     return 1;
 }
 

@@ -89,8 +89,8 @@ void call_begin(struct run *r, const struct machine_call *call, struct bytes *ro
     r->n = call->n;
     r->kind = call->kind;
     if (!r->args) {
-        int n = resp_parse(call->frame, NULL, 0);
-        CHECK(n > 0 && resp_parse(call->frame, room, (uint32_t)n) == n);
+        int n = resp_parse(call->frame, room, RESP_ARGS_MAX); /* call_room() has counted them. */
+        CHECK(n > 0);
         r->args = room;
         r->n = (uint32_t)n;
         r->kind = call_find(machine_calls, room[0]);

@@ -109,6 +109,8 @@ enum machine_outcome session_look(struct sessions *all, const struct session_tic
     drop_answered(s, t->answered, memory);
     if (t->sequence <= s->forgotten)
         return MACHINE_UNKNOWN;
+    if (!s->replies_end || t->sequence > s->replies_end->sequence)
+        return MACHINE_DONE; /* Most commands are new, so the list need not be searched. */
     for (const struct kept_reply *k = s->replies; k && k->sequence <= t->sequence; k = k->next)
         if (k->sequence == t->sequence) {
             *kept = bytes_of(k->bytes, k->len);
