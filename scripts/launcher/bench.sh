@@ -1,7 +1,8 @@
-# ./orrery bench [NAME] [--json FILE]: runs tests/bench/bench_NAME.c and bench_NAME.sh. Each prints, a
-# line each, what it measured, as JSON: {"what": "cost of an event", "value": 0.21, "unit": "us"}, and
-# where there is one "aim": "< 0.3" and "met": true; for a median, "range": [0.19, 0.3] of what it is
-# the median of; "name" will do for "what". Other lines it prints are passed through.
+# ./orrery bench [NAME...] [--quick] [--json FILE] runs tests/bench/bench_NAME.c and bench_NAME.sh.
+# Each of them prints one line of JSON per result: {"what": "cost of an event", "value": 0.21, "unit": "us"}.
+# A result may add a target ("aim": "< 0.3", "met": true) and the range of its samples ("range": [0.19, 0.3]).
+# "name" is an alias of "what", and other lines are passed through.
+# --quick sets ORRERY_BENCH_QUICK, which tells each benchmark to finish within a minute.
 
 packages_to_bench='
 python3             command:python3
@@ -47,7 +48,8 @@ run_benches() {
             json=$2
             shift
             ;;
-        -*) refuse "unknown option '$1'. Usage: ./orrery bench [NAME...] [--json FILE]" ;;
+        --quick) export ORRERY_BENCH_QUICK=1 ;;
+        -*) refuse "unknown option '$1'. Usage: ./orrery bench [NAME...] [--quick] [--json FILE]" ;;
         *)
             case " $all" in
             *" $1 "*) names+=("$1") ;;
@@ -74,7 +76,7 @@ run_benches() {
     lines=$(mktemp)
     for name in "${names[@]}"; do
         say "measuring $name ..."
-        run_bench "$name" | sed "s/^{/{\"bench\": \"$name\", /" >>"$lines" || {
+        run_bench "$name" | python3 -B "$root/scripts/launcher/bench_progress.py" "$name" >>"$lines" || {
             say "orrery: the benchmark $name failed"
             status=1
         }

@@ -6,19 +6,20 @@ import json
 import os
 import platform
 import sys
+from typing import Any, Optional
 
 
-def machine():
+def machine() -> dict[str, Any]:
     model = ""
     try:
         with open("/proc/cpuinfo", encoding="utf-8") as lines:
-            model = next((l.split(":", 1)[1].strip() for l in lines if l.startswith("model name")), "")
+            model = next((line.split(":", 1)[1].strip() for line in lines if line.startswith("model name")), "")
     except OSError:
         pass
     return {"system": platform.platform(), "processor": model, "cores": os.cpu_count()}
 
 
-def number(value):
+def number(value: Any) -> str:
     if not isinstance(value, (int, float)) or isinstance(value, bool):
         return str(value)
     if abs(value) >= 1000:
@@ -26,24 +27,30 @@ def number(value):
     return f"{value:.3g}"
 
 
-def main():
-    options = argparse.ArgumentParser()
-    options.add_argument("--json")
-    options = options.parse_args()
+def parse_result(line: str) -> Optional[dict[str, Any]]:
+    try:
+        result = json.loads(line)
+    except ValueError:
+        return None
+    if not (isinstance(result, dict) and "value" in result and ("what" in result or "name" in result)):
+        return None
+    result["what"] = str(result.get("what", result.pop("name", "")))
+    return result
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser()
+    parser.add_argument("--json")
+    options = parser.parse_args()
     results = []
     for line in sys.stdin:
-        try:
-            result = json.loads(line)
-        except ValueError:
-            result = None
-        if isinstance(result, dict) and "value" in result and ("what" in result or "name" in result):
-            result["what"] = str(result.get("what", result.pop("name", "")))
+        if result := parse_result(line):
             results.append(result)
         else:
             print(line.rstrip("\n"))
     rows = [("", "what", "measured", "range", "unit", "aim", "")]
     for r in results:
-        met = {True: "met", False: "NOT MET"}.get(r.get("met"), "")
+        met = "" if r.get("met") is None else "met" if r["met"] else "NOT MET"
         span = " - ".join(map(number, r.get("range", ())))
         rows.append((str(r.get("bench", "")), r["what"], number(r["value"]), span, str(r.get("unit", "")),
                      str(r.get("aim", "")), met))

@@ -1,5 +1,7 @@
 /* Training alone, and as a module with its events: steps a second of one core, batches of
  * sixteen. */
+#include "bench.h"
+
 #include "base/check.h"
 #include "core/host.h"
 #include "ml/backpropagation/trainer.h"
@@ -102,6 +104,7 @@ static void bench_module(const char *burst, const char *grain, double grains)
 
 int main(void)
 {
+    bench_start();
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
         bench_trainer(&kinds[i]);
     bench_module("1", "step", 1);

@@ -1,6 +1,8 @@
 /* What it takes to judge histories: the folder's that ORRERY_HISTORIES names, beside what another
  * checker takes for the same files on a like machine; and large ones, made with a seed. Processor
  * time, the least of several: others use the machine too. */
+#include "bench.h"
+
 #include "base/check.h"
 #include "base/random.h"
 #include "history/consistency.h"
@@ -219,6 +221,7 @@ static void measure_transactions(uint32_t n)
 
 int main(void)
 {
+    bench_start();
     const char *folder = getenv("ORRERY_HISTORIES");
     if (folder)
         measure_files(folder);
@@ -237,6 +240,7 @@ int main(void)
                 &(struct toy_history){
                     .seed = 1, .kind = TOY_CAS, .operations = 4000, .clients = 8, .values = 5});
     measure_transactions(100000);
-    measure_transactions(1000000);
+    if (!bench_is_quick())
+        measure_transactions(1000000);
     return 0;
 }

@@ -1,6 +1,8 @@
 /* What one event costs a node: the step that makes it, the host that stamps and packs it, and the
  * ring in which it lands. Beside it the same bytes copied into the same ring, which no event can
  * beat. */
+#include "bench.h"
+
 #include "base/check.h"
 #include "base/ring.h"
 #include "heartbeat.pb-c.h"
@@ -146,6 +148,7 @@ static double copy_round(size_t len)
 
 int main(void)
 {
+    bench_start();
     void *memory =
         mmap(NULL, ring_size(RING), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
     CHECK(memory != MAP_FAILED);

@@ -1,6 +1,8 @@
 /* Look-ups a second for each way to place keys, beside a memcached client's (libmemcached, where it
  * is installed) and an array that only the key's hash is read from; and keys that move a second
  * between two processes, beside what the disk and a socket take of the same bytes. */
+#include "bench.h"
+
 #include "base/check.h"
 #include "figure/drive.h"
 #include "figure/load.h"
@@ -278,6 +280,7 @@ static bool measure_moves(void)
 
 int main(void)
 {
+    bench_start();
     CHECK(setenv("ORRERY_NODE", ORRERY_NODE, 1) == 0);
     for (int i = 0; i < KEYS; i++)
         names[i] = bytes_of(keys[i], (size_t)snprintf(keys[i], sizeof keys[i], "key%d", i));

@@ -1,6 +1,8 @@
 /* What a beat costs the node that hears it, with 200 peers watched by three detectors: from the
  * frame to the events, without sockets. Two hundred processes at one beat a second hear 39,800
  * together. */
+#include "bench.h"
+
 #include "base/check.h"
 #include "core/envelope.h"
 #include "core/host.h"
@@ -95,6 +97,7 @@ static void measure(const char *name, Orrery__Level level)
 
 int main(void)
 {
+    bench_start();
     measure("events in full", ORRERY__LEVEL__LEVEL_FULL);
     measure("events in summary", ORRERY__LEVEL__LEVEL_SUMMARY);
     measure("events off", ORRERY__LEVEL__LEVEL_OFF);

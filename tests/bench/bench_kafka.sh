@@ -7,6 +7,12 @@
 set -eu
 
 load=${ORRERY_BIN:?}/../tests/kafka_load
+quick=${ORRERY_BENCH_QUICK-}
+clusters=(1 3)
+if [ -n "$quick" ]; then
+    clusters=(3)
+    : "${ORRERY_BENCH_SECONDS:=1}"
+fi
 seconds=${ORRERY_BENCH_SECONDS:-3}
 folder=$(mktemp -d "$(cd "$ORRERY_BIN/.." && pwd)/bench-kafka-XXXXXX")
 export XDG_RUNTIME_DIR=$folder/run XDG_STATE_HOME=$folder/state
@@ -81,17 +87,20 @@ with_kcat() { # BROKERS SIZE
     rm "$folder/lines"
 }
 
-for brokers in 1 3; do
+for brokers in "${clusters[@]}"; do
+    target=0.7
+    [ "$brokers" = 1 ] || target=0.75
     for size in 100 1000; do
         begin "$brokers" # Anew, so that what is read again has this size.
         limit=$(measure copy "$folder/copy" "$size" "$brokers")
         say "$brokers socket(s) and file(s), $size bytes" "$limit" records/s
-        say "acks=1, $brokers broker(s), $size bytes" "$(measure produce "$port" "$size" 1)" records/s "$limit" 0.7
+        say "acks=1, $brokers broker(s), $size bytes" "$(measure produce "$port" "$size" 1)" records/s "$limit" "$target"
         say "acks=all, $brokers broker(s), $size bytes" "$(measure produce "$port" "$size" -1)" records/s
         [ "$brokers" = 1 ] || limit=$(measure copy "$folder/copy" "$size" 1)
         say "read again, $brokers broker(s), $size bytes" "$(measure fetch "$port" "$size" 1)" records/s "$limit" 0.8
         say "acks=0, $brokers broker(s), $size bytes" "$(measure produce "$port" "$size" 0)" records/s
         finish
+        [ -z "$quick" ] || continue
         begin "$brokers"
         with_kcat "$brokers" "$size"
         finish

@@ -11,6 +11,7 @@ for program in redis-server redis-benchmark redis-cli; do
     }
 done
 programs=${ORRERY_BIN:?}/../tests
+[ -z "${ORRERY_BENCH_QUICK-}" ] || : "${ORRERY_BENCH_ROUNDS:=1}"
 rounds=${ORRERY_BENCH_ROUNDS:-5}
 many=${ORRERY_BENCH_SETS_64:-50000}
 few=${ORRERY_BENCH_SETS_1:-3000}

@@ -1,5 +1,7 @@
 /* Launch of clusters of 5, 200 and 1,000 processes until every node is up; the private memory of a
  * node; what 200 nodes that all watch each other cost at one beat a second. */
+#include "bench.h"
+
 #include "base/check.h"
 
 #include <fcntl.h>
@@ -160,13 +162,15 @@ static void measure(uint32_t nodes)
 
 int main(void)
 {
+    bench_start();
     char home[] = "/tmp/orrery-bench-XXXXXX", command[64];
     CHECK(mkdtemp(home));
     CHECK(setenv("XDG_STATE_HOME", home, 1) == 0);
     CHECK(unsetenv("XDG_RUNTIME_DIR") == 0);
     measure(5);
     measure(200);
-    measure(1000);
+    if (!bench_is_quick())
+        measure(1000);
     (void)snprintf(command, sizeof command, "rm -rf '%s'", home);
     return system(command) == 0 ? 0 : 1;
 }

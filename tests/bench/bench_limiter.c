@@ -1,5 +1,7 @@
 /* Decisions a second: of the five modules alone, and of a gateway process whose client pipelines.
  * Bytes that each algorithm keeps for a key. */
+#include "bench.h"
+
 #include "base/bytes.h"
 #include "base/check.h"
 #include "life.h"
@@ -144,6 +146,7 @@ static void measure_gateway(const char *level, bool events)
 
 int main(void)
 {
+    bench_start();
     for (enum limiter_kind kind = 0; kind < LIMITER_KINDS; kind++)
         measure_module(kind);
     measure_gateway("events in full", true);

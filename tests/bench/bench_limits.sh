@@ -1,13 +1,15 @@
 # Speed limits of scenarios that the tests set up (see tests/unit/speed.h). Fails if one is not met.
 set -euo pipefail
 cd "${ORRERY_ROOT:?}/tests"
-lines=$(
-    grep -l report_speed {unit,cluster}/test_*.c | while read -r source; do
-        program=${source%.c}
-        "${ORRERY_BUILD:?}/tests/${program/\//_}" 2>&1 </dev/null | grep '^{"what"' || exit
-    done
-)
-echo "$lines"
+sources=(unit/test_*.c)
+[ -n "${ORRERY_BENCH_QUICK-}" ] || sources+=(cluster/test_*.c)
+missed=0
+while read -r source; do
+    program=${source%.c}
+    lines=$("${ORRERY_BUILD:?}/tests/${program/\//_}" 2>&1 </dev/null | grep '^{"what"')
+    echo "$lines"
+    [[ $lines != *'"met": false'* ]] || missed=1
+done < <(grep -l report_speed "${sources[@]}")
 # This figure compares group commit with the speed of the real disk.
-"${ORRERY_BIN:?}/orrery" figure wal >&2
-[[ $lines != *'"met": false'* ]]
+[ -n "${ORRERY_BENCH_QUICK-}" ] || "${ORRERY_BIN:?}/orrery" figure wal >&2
+exit "$missed"

@@ -2,6 +2,8 @@
  * they do by default: events that reach the timeline and events that had to be left out, how late
  * one is there (from its node's stamp until whoever follows is told), memory, and how long an end
  * takes. */
+#include "bench.h"
+
 #include "base/check.h"
 #include "session/session.h"
 
@@ -126,9 +128,10 @@ static void measure(uint32_t nodes)
  * words. */
 int main(int argc, char **argv)
 {
+    bench_start();
     uint32_t sizes[] = {5, 50, 100, 200};
-    size_t n = sizeof sizes / sizeof *sizes;
-    if (argc > 1 && (size_t)argc <= n)
+    size_t all = sizeof sizes / sizeof *sizes, n = bench_is_quick() ? 2 : all;
+    if (argc > 1 && (size_t)argc <= all)
         for (n = 0; argv[n + 1]; n++)
             sizes[n] = (uint32_t)strtoul(argv[n + 1], NULL, 10);
     CHECK(setenv("ORRERY_NODE", ORRERY_NODE, 1) == 0);

@@ -1,5 +1,7 @@
 /* A thousand logs of one node, and one that is written and read in large records: what a broker
  * needs of the disk and of the way to a client. */
+#include "bench.h"
+
 #include "life.h"
 #include "socket.h"
 #include "toy/toy.h"
@@ -232,6 +234,7 @@ static void measure_long(void)
 
 int main(void)
 {
+    bench_start();
     if (!mkdtemp(folder))
         fail(folder);
     measure_many();

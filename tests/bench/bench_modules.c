@@ -1,5 +1,7 @@
 /* For how long a module holds the observer's loop at one go, its judge included: the longest
  * command, or millisecond of its time, while it does all that it can. */
+#include "bench.h"
+
 #include "base/check.h"
 #include "check/check.h"
 #include "cluster/cluster.h"
@@ -91,9 +93,10 @@ static void play(const struct play *p, bool first, double least[SCENES_MAX][TURN
 
 int main(void)
 {
+    bench_start();
     static double least[SCENES_MAX][TURNS_MAX + 1];
     for (const struct play *p = plays; p < plays + sizeof plays / sizeof plays[0]; p++) {
-        for (int round = 0; round < ROUNDS; round++)
+        for (int round = 0; round < (bench_is_quick() ? 1 : ROUNDS); round++)
             play(p, round == 0, least);
         for (int s = 0; p->scenes[s].command; s++) {
             double longest = 0;

@@ -1,5 +1,7 @@
 /* What a node costs before it does anything, and two hundred of them that watch each other: the
  * time from fork to Ready, private memory, processor time. */
+#include "bench.h"
+
 #include "life.h"
 
 #include <inttypes.h>
@@ -166,6 +168,7 @@ static void bench_many(void)
 
 int main(void)
 {
+    bench_start();
     bench_launch();
     bench_many();
     return 0;

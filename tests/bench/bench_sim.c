@@ -1,4 +1,6 @@
 /* Simulated events a second: real protocols, hosts, codecs, every event packed, on one core. */
+#include "bench.h"
+
 #include "sim/trial.h"
 #include "sim/world.h"
 
@@ -26,7 +28,6 @@ static void count(void *ctx, uint32_t node, uint32_t boot, struct bytes event)
 static void say(const char *name, double value, const char *unit)
 {
     (void)printf("{\"name\":\"%s\",\"value\":%.0f,\"unit\":\"%s\"}\n", name, value, unit);
-    (void)fflush(stdout);
 }
 
 static void measure_world(const char *name, const char *protocol, uint32_t nodes,
@@ -56,8 +57,12 @@ static void measure_world(const char *name, const char *protocol, uint32_t nodes
     world_free(w);
 }
 
-/* With faults, checkers and the hash: what a campaign gets through. */
-static void measure_campaign(const char *name, const char *protocol)
+struct rates {
+    double events, seeds; /* Per second of processor time. */
+};
+
+/* A campaign includes the faults, the checkers and the hash. */
+static struct rates measure_campaign(const char *protocol)
 {
     struct trial_wish wish = {.protocol = protocol};
     char why[256];
@@ -74,14 +79,27 @@ static void measure_campaign(const char *name, const char *protocol)
         trial_free(&t);
     }
     char full[96];
-    (void)snprintf(full, sizeof full, "%s events", name);
+    (void)snprintf(full, sizeof full, "sim campaign %s events", protocol);
     say(full, (double)events / took, "events/s");
-    (void)snprintf(full, sizeof full, "%s seeds", name);
+    (void)snprintf(full, sizeof full, "sim campaign %s seeds", protocol);
     say(full, (double)seeds / took * 60, "seeds/min");
+    return (struct rates){(double)events / took, (double)seeds / took};
+}
+
+/* The seeds of different protocols differ in length, so events are the measure of equal work. */
+static void compare_with_raft(const char *protocol, struct rates raft)
+{
+    struct rates own = measure_campaign(protocol);
+    (void)printf("{\"name\":\"%s beside raft, events\",\"value\":%.2f,\"unit\":\"x\","
+                 "\"aim\":\">= 1\",\"met\":%s}\n",
+                 protocol, own.events / raft.events, own.events >= raft.events ? "true" : "false");
+    (void)printf("{\"name\":\"%s beside raft, seeds\",\"value\":%.2f,\"unit\":\"x\"}\n", protocol,
+                 own.seeds / raft.seeds);
 }
 
 int main(void)
 {
+    bench_start();
     measure_world("sim heartbeat 10 nodes full", "heartbeat", 10, NULL, 0,
                   ORRERY__LEVEL__LEVEL_FULL);
     measure_world("sim heartbeat 50 nodes full", "heartbeat", 50, NULL, 0,
@@ -89,7 +107,10 @@ int main(void)
     measure_world("sim heartbeat 50 nodes summary", "heartbeat", 50, NULL, 0,
                   ORRERY__LEVEL__LEVEL_SUMMARY);
     measure_world("sim kv 1 node 8 clients full", "kv", 1, NULL, 0, ORRERY__LEVEL__LEVEL_FULL);
-    measure_campaign("sim campaign heartbeat", "heartbeat");
-    measure_campaign("sim campaign kv", "kv");
+    (void)measure_campaign("heartbeat");
+    (void)measure_campaign("kv");
+    struct rates raft = measure_campaign("raft");
+    compare_with_raft("twopc", raft);
+    compare_with_raft("kafka", raft);
     return 0;
 }

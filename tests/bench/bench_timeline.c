@@ -3,6 +3,8 @@
  * open. A process of its own writes the rings as fast as they are read.
  *
  *   bench_timeline [EVENTS]      the large recording's size; 10,000,000 */
+#include "bench.h"
+
 #include <fcntl.h>
 #include <sched.h>
 #include <signal.h>
@@ -292,15 +294,19 @@ static void opening(uint64_t events, const char *path)
 
 int main(int argc, char **argv)
 {
+    bench_start();
     char path[64];
     const char *folder = getenv("TMPDIR");
-    uint64_t events = argc > 1 ? strtoull(argv[1], NULL, 10) : 10000000;
+    uint64_t events = argc > 1           ? strtoull(argv[1], NULL, 10)
+                      : bench_is_quick() ? 1000000
+                                         : 10000000;
     (void)snprintf(path, sizeof path, "%.40s/bench-%d.orr", folder ? folder : "/tmp",
                    (int)getpid());
 
     rates(1, path);
     rates(10, path);
-    rates(100, path);
+    if (!bench_is_quick())
+        rates(100, path);
     if (events >= 1000)
         opening(events, path);
     return 0;

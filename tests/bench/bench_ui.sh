@@ -14,9 +14,13 @@ record() {
     [ -s "$folder/$1.orr" ] || { cat "$folder/$1.log" >&2; exit 1; }
 }
 
+if [ -n "${ORRERY_BENCH_QUICK-}" ]; then
+    : "${ORRERY_BENCH_UI_SIZES:=1e4}"
+    export ORRERY_BENCH_UI_SECONDS=${ORRERY_BENCH_UI_SECONDS:-5}
+fi
 sizes=${ORRERY_BENCH_UI_SIZES:-1e2 1e4 1e6 1e7}
 node "$ORRERY_ROOT/tests/bench/ui_live.mjs"
-node "$ORRERY_ROOT/tests/bench/ui_walks.mjs"
+[ -n "${ORRERY_BENCH_QUICK-}" ] || node "$ORRERY_ROOT/tests/bench/ui_walks.mjs"
 for size in $sizes; do
     case $size in
     1e2) record 1e2 2 1 1000 ;;

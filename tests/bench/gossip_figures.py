@@ -17,6 +17,7 @@ import sys
 import time
 
 from raft_clusters import Failed, begin
+from turns import QUICK
 
 LIVES = {5: 4, 20: 4, 50: 2, 100: 1}
 LIMIT_S = 220
@@ -91,7 +92,7 @@ def main():
         signal.signal(number, stop)
     until = time.monotonic() + LIMIT_S
     try:
-        for nodes in map(int, os.environ.get("ORRERY_BENCH_NODES", "5 20 50 100").split()):
+        for nodes in map(int, os.environ.get("ORRERY_BENCH_NODES", "5" if QUICK else "5 20 50 100").split()):
             results = {}
             for turn in TURNS:
                 results |= live(turn, nodes, until)

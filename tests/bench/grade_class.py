@@ -13,7 +13,7 @@ from pathlib import Path
 from notebooks import solved_line
 
 ORRERY = f"{os.environ['ORRERY_BIN']}/orrery"
-STUDENTS = int(os.environ.get("ORRERY_STUDENTS", "200"))
+STUDENTS = int(os.environ.get("ORRERY_STUDENTS", 20 if os.environ.get("ORRERY_BENCH_QUICK") else 200))
 LABS = ("heartbeat", "gossip", "raft", "two-phase-commit", "quorum", "wal", "rate-limiting", "cap", "producer-acks", "consumer-groups")
 
 

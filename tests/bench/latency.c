@@ -1,7 +1,6 @@
-/* What things take, in microseconds: one write and sync while so many others begin one at the same
- * instant, each in a file of its own; a PING of a server; a SET of each server. They take turns,
- * one by one, and medians are told, a line each, since a disk has its moods. latency FOLDER WRITERS
- * PORT... */
+/* latency FOLDER WRITERS [PORT...] prints these medians in microseconds, one per line: a write and
+ * sync while WRITERS threads sync their own files at once, a PING of the first server, and a SET on
+ * each server. The measurements alternate, because the speed of a disk varies over time. */
 #include "socket.h"
 
 #include <fcntl.h>
@@ -90,8 +89,8 @@ int main(int argc, char **argv)
     static double sync[SAMPLES], ping[SAMPLES], set[SERVERS_MAX][SAMPLES];
     int servers = argc - 3;
     unsigned writers = argc > 2 ? (unsigned)strtoul(argv[2], NULL, 10) : 0;
-    if (writers < 1 || writers > WRITERS_MAX || servers < 1 || servers > SERVERS_MAX) {
-        fputs("usage: latency FOLDER WRITERS PORT...\n", stderr);
+    if (writers < 1 || writers > WRITERS_MAX || servers > SERVERS_MAX) {
+        fputs("usage: latency FOLDER WRITERS [PORT...]\n", stderr);
         return 2;
     }
     pthread_barrier_t together;
@@ -113,14 +112,16 @@ int main(int argc, char **argv)
         pthread_barrier_wait(&together);
         sync[i] = one_sync(all[0].fd, i);
         pthread_barrier_wait(&together);
-        ping[i] = one_command(clients[0], "*1\r\n$4\r\nPING\r\n");
+        if (servers > 0)
+            ping[i] = one_command(clients[0], "*1\r\n$4\r\nPING\r\n");
         for (int k = 0; k < servers; k++)
             set[k][i] = one_command(clients[k], words);
     }
     for (unsigned i = 1; i < writers; i++)
         pthread_join(threads[i], NULL);
     tell_median(sync);
-    tell_median(ping);
+    if (servers > 0)
+        tell_median(ping);
     for (int k = 0; k < servers; k++)
         tell_median(set[k]);
     return 0;

@@ -54,7 +54,7 @@ def measure(folder):
                  "quorum, W=2": (two, "set"), "redis with a replica and WAIT 1": (redis, "wait"), "raft": (raft, "set"),
                  "quorum, gets with R=1": (one, "get"), "redis, gets": (redis, "get"),
                  "quorum, gets with R=2": (two, "get"), "raft, gets": (raft, "get")}
-        for cluster, _ in kinds.values():
+        for cluster in (one, two, redis, raft):
             load(cluster, 64, "set")  # All keys are there then.
         for clients in CLIENTS:
             results = {name: [] for name in kinds}
@@ -70,12 +70,12 @@ def tell(results, clients):
     for name, rounds in results.items():
         say(f"{name}, {label}", rates[name], "/s")
         say(f"{name}, {label}, median", [r[1] for r in rounds], "ms")
-    for ours, other, aim in (("quorum, W=1", "redis with a replica", False),
-                             ("quorum, W=2", "redis with a replica and WAIT 1", True),
-                             ("quorum, W=2", "raft", False), ("quorum, gets with R=1", "redis, gets", False),
-                             ("quorum, gets with R=2", "raft, gets", False)):
-        say(f"{ours} beside {other}, {label}", ratios(rates[ours], rates[other]), "x", ">= 1" if aim else None,
-            lambda x: x >= 1)
+    for ours, other, aim in (("quorum, W=1", "redis with a replica", 1 if clients > 1 else None),
+                             ("quorum, W=2", "redis with a replica and WAIT 1", 1),
+                             ("quorum, W=2", "raft", None), ("quorum, gets with R=1", "redis, gets", 0.95),
+                             ("quorum, gets with R=2", "raft, gets", None)):
+        say(f"{ours} beside {other}, {label}", ratios(rates[ours], rates[other]), "x", aim and f">= {aim}",
+            lambda x, aim=aim: x >= aim)
 
 
 if __name__ == "__main__":

@@ -11,11 +11,11 @@ import sys
 import time
 
 from raft_clusters import PROGRAMS, VALUE_BYTES, Etcd, Failed, Ours, Redis, Trusting, begin
-from turns import ROUNDS, SECONDS, ratios, run, say
+from turns import QUICK, ROUNDS, SECONDS, ratios, run, say
 
-TRIALS = int(os.environ.get("ORRERY_BENCH_TRIALS", "9"))
-CLIENTS = (1, 16, 64, 256)
-TIMES = ((10, 100), (50, 500), (100, 1000))
+TRIALS = int(os.environ.get("ORRERY_BENCH_TRIALS", 1 if QUICK else 9))
+CLIENTS = (64,) if QUICK else (1, 16, 64, 256)
+TIMES = ((10, 100),) if QUICK else ((10, 100), (50, 500), (100, 1000))
 RAFT, ETCD, SHARED, REDIS = Ours.name, Etcd.name, "etcd over one connection", Redis.name
 
 
@@ -83,7 +83,7 @@ def say_throughput(results, clients):
         say(f"{about}, 99th percentile", results.column(name, clients, 2), "ms")
     if clients > 1:
         say_beside(results, clients, SHARED)
-    say_beside(results, clients, ETCD, 5)
+    say_beside(results, clients, ETCD, 6)
     say_beside(results, clients, REDIS, 0.5)
 
 
@@ -126,8 +126,8 @@ def measure_latency(folder, ours, redis):
     say("one round trip", trip, "us")
     say("raft, one set of 1 client", ours_set, "us")
     say("redis, one set of 1 client", redis_set, "us")
-    say("raft, 1 client, beside one sync of three and one round trip", ratios(ours_set, least), "x", "<= 1.5",
-        lambda x: x <= 1.5)
+    say("raft, 1 client, beside one sync of three and one round trip", ratios(ours_set, least), "x", "<= 1.3",
+        lambda x: x <= 1.3)
 
 
 def measure_events(folder):
@@ -185,7 +185,8 @@ def measure(folder):
     with Ours(f"{folder}/raft") as ours, Etcd(f"{folder}/etcd") as etcd, Redis(f"{folder}/redis") as redis:
         measure_throughput(ours, etcd, redis)
         measure_latency(folder, ours, redis)
-    measure_events(folder)
+    if not QUICK:
+        measure_events(folder)
     measure_lives(folder)
 
 

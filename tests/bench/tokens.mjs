@@ -5,6 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { get_encoding } from 'tiktoken';
 
 const [folder, lists, program] = process.argv.slice(2);
+const quick = Boolean(process.env.ORRERY_BENCH_QUICK);
 const bits = [
     ' ', '  ', '\n', '\r\n', '\t', '\u00a0', '\u0085', '\u2028', '\u3000', '\ufeff', '\u200b', "'s", "'S", "'ſ", "'ll", "'LL", "'re", "'vE", "'", 'a', 'A',
     'The', 'the', 'ABC', 'é', 'É', 'ǅ', 'ß', 'ʰ', '中', '文字', 'の', 'ा', 'हिन्दी', '\u0301', '0', '12', '１', 'Ⅷ', '½', '!', '...', '/', '//', '-',
@@ -19,8 +20,8 @@ const around = x => `${x}'s${x}a ${x}${x}A1${x}`;
 
 // What ends a text ends all rules, too: so each of them is cut by itself.
 const end = '<|endoftext|>';
-writeFileSync(`${folder}/odd`, Array.from({ length: 1e6 }, odd).join(end));
-writeFileSync(`${folder}/characters`, Array.from({ length: 0x110000 }, (_, point) => around(character(point))).join(end));
+writeFileSync(`${folder}/odd`, Array.from({ length: quick ? 1e5 : 1e6 }, odd).join(end));
+writeFileSync(`${folder}/characters`, Array.from({ length: quick ? 0x10000 : 0x110000 }, (_, point) => around(character(point))).join(end));
 
 // What no rule cuts, or what one may look through again and again. Time by the square would be ten times as much a byte.
 const endless = ['a', 'A', 'ab', 'Aa', ' ', ' \n', '\n', '=', '1', '中', '\u0301', 'A\u0301', "'", '<', '<|endoftext'];
@@ -30,7 +31,7 @@ function speedOf(list, bit, times) {
 }
 
 const say = line => console.log(JSON.stringify(line));
-for (const list of ['cl100k', 'r50k', 'o200k']) {
+for (const list of quick ? ['cl100k'] : ['cl100k', 'r50k', 'o200k']) {
     const theirs = get_encoding(`${list}_base`);
     for (const name of ['corpus', 'odd', 'characters']) {
         const text = readFileSync(`${folder}/${name}`, 'utf8');

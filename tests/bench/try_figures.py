@@ -10,10 +10,12 @@ import sys
 import tempfile
 import time
 from pathlib import Path
+from typing import Callable
 
 ORRERY = f"{os.environ['ORRERY_BIN']}/orrery"
 RELAY = str(Path(os.environ["ORRERY_BIN"]).parent / "tests/relay")
 PROGRAMS = Path(os.environ["ORRERY_ROOT"]) / "tests/programs"
+QUICK = bool(os.environ.get("ORRERY_BENCH_QUICK"))
 TOKENS = "64"
 # Server messages per operation in Maelstrom's guide, for flooding on 25 nodes.
 PUBLISHED = {"grid": 27.8, "tree4": 12.0, "total": 290.6}
@@ -75,7 +77,7 @@ def latency() -> None:
 
 
 def flooding(broadcast: str) -> None:
-    for topology, published in PUBLISHED.items():
+    for topology, published in list(PUBLISHED.items())[:1 if QUICK else None]:
         progress(f"flooding with the {topology} topology")
         flags = f"broadcast --nodes 25 --rate 100 --latency 100ms --for 12s --recovery 2s --faults none --topology {topology}"
         result = json.loads(orrery_try(flags, broadcast, "no-retry").stdout)["statistics"]
@@ -93,7 +95,7 @@ def seeds(broadcast: str, folder: str) -> None:
         ("Python", 100, [sys.executable, f"{folder}/broadcast.py"]),
         ("Node", 100, ["node", str(PROGRAMS / "broadcast.js")]),
     ):
-        count = aim // 4
+        count = aim // (16 if QUICK else 4)
         progress(f"{count} simulated seeds of the {language} program")
         began = time.monotonic()
         orrery_try(f"broadcast --nodes 5 --for 12s --seeds {count}", *program)  # About 2,000 steps each.
@@ -107,10 +109,17 @@ def main() -> None:
         os.environ.setdefault("ORRERY_SEED", "1")
         broadcast = f"{folder}/broadcast"
         subprocess.run(["cc", "-O2", "-o", broadcast, PROGRAMS / "broadcast.c"], check=True)
-        throughput()
-        latency()
-        flooding(broadcast)
-        seeds(broadcast, folder)
+        parts: dict[str, Callable[[], None]] = {
+            "throughput": throughput,
+            "latency": latency,
+            "flooding": lambda: flooding(broadcast),
+            "seeds": lambda: seeds(broadcast, folder),
+        }
+        wanted = os.environ.get("ORRERY_BENCH_TRY", "").split() or list(parts)
+        if unknown := [name for name in wanted if name not in parts]:
+            sys.exit(f"ORRERY_BENCH_TRY contains '{unknown[0]}', but it may only contain: {' '.join(parts)}")
+        for name in wanted:
+            parts[name]()
 
 
 main()

@@ -10,8 +10,9 @@ import tempfile
 
 from raft_clusters import Failed
 
-ROUNDS = int(os.environ.get("ORRERY_BENCH_ROUNDS", "5"))
-SECONDS = int(os.environ.get("ORRERY_BENCH_SECONDS", "2"))
+QUICK = bool(os.environ.get("ORRERY_BENCH_QUICK"))
+ROUNDS = int(os.environ.get("ORRERY_BENCH_ROUNDS", 1 if QUICK else 5))
+SECONDS = int(os.environ.get("ORRERY_BENCH_SECONDS", 1 if QUICK else 2))
 
 
 def say(what, measured, unit, aim=None, met=None):
