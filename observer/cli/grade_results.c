@@ -102,14 +102,13 @@ static void merge_row(const Orrery__Assignment *a, Orrery__GradeRow *row, const 
                                         [RESULT_CHANGED] = "no result",
                                         [RESULT_FAILED] = "not passed",
                                         [RESULT_PASSED] = "passed"};
-    bool first = true;
+    if (folder) /* This adds the notes once, even if no item is a programming assignment. */
+        (void)best_result(folder, "", row);
     for (size_t i = 0; i < a->n_items; i++) {
         const char *id = a->items[i]->programming;
         if (!*id)
             continue;
-        enum result_kind kind =
-            folder ? best_result(folder, id, first ? row : NULL) : RESULT_ABSENT;
-        first = false;
+        enum result_kind kind = folder ? best_result(folder, id, NULL) : RESULT_ABSENT;
         if (kind == RESULT_OTHER_VERSION)
             grade_note(row, "%s was tested with a different assignment file", id);
         else if (kind == RESULT_CHANGED)
