@@ -17,7 +17,7 @@ static struct {
     long long round, timer;
     bool storing;
     struct version newest;
-    bool replied[NODES_MAX], disagree;
+    bool replied[NODES_MAX];
     int replies;
 } op;
 
@@ -120,7 +120,6 @@ static void on_client(const struct message *request)
     end_operation(); /* The client has given up on any earlier request. */
     op.client = message_copy(request);
     op.newest = (struct version){0};
-    op.disagree = false;
     op.timer = node_after(TIMEOUT_MS, on_timeout, NULL);
     if (mistake("no-query") && strcmp(request->type, "write") == 0) {
         op.newest = (struct version){replica.counter + 1, version_of(request->body).value};
@@ -148,16 +147,14 @@ static void on_reply(const struct message *reply)
         return;
     op.replied[from] = true;
     struct version seen = op.storing ? op.newest : version_of(reply->body);
-    op.disagree |= op.replies > 0 && (is_newer(seen, op.newest) || is_newer(op.newest, seen));
     if (is_newer(seen, op.newest))
         op.newest = seen;
     if (++op.replies < quorum())
         return;
     bool writes = strcmp(op.client->type, "write") == 0;
-    bool writes_back = !mistake("no-write-back") && (op.disagree || !mistake("fast-reads"));
     if (!op.storing && writes)
         op.newest = (struct version){op.newest.counter + 1, version_of(op.client->body).value};
-    if (!op.storing && (writes || writes_back)) {
+    if (!op.storing && (writes || !mistake("no-write-back"))) {
         start_round(true);
         return;
     }
