@@ -1,42 +1,53 @@
-# Runs the observer and N nodes on a single host. The observer has its own container, and so does
-# each node, together with its agent. Create the key once, and then start the containers:
+# Runs the observer and five agents on one host, each in its own container. See docs/deploy.md.
 #
-#   (umask 077; head -c 32 /dev/urandom | base64 > cluster.key)   # anyone with this key can join
-#   docker-compose up --build --scale node=5                      # prints the address of the web UI
-#   docker-compose exec observer orrery run heartbeat --headless
-#   docker-compose exec observer orrery status
-#
-# The web UI is published only on this machine's loopback address. The key is passed as a file, so
-# it never appears on a command line or in an environment variable.
-version: "3.7"
+#   docker compose up --build      # prints the address of the web UI
+
+x-container: &container
+  image: ${ORRERY_IMAGE:-orrery}
+  read_only: true
+  cap_drop: [ALL]
+  security_opt: ["no-new-privileges:true"]
 
 services:
-  observer:
+  # Creates the cluster key on the first start. A Compose secret would keep the owner and the mode
+  # that its file has on the host, so the containers' user might not be able to read it.
+  key:
+    <<: *container
     build: .
-    image: ${ORRERY_IMAGE:-orrery}
-    command: ["--host", "0.0.0.0", "--port", "${ORRERY_PORT:-7400}", "--no-open"]
+    entrypoint: [sh, -c, "cd /etc/orrery && test -s cluster.key || head -c 32 /dev/urandom | base64 > cluster.key"]
+    network_mode: none
+    volumes:
+      - key:/etc/orrery
+
+  observer:
+    <<: *container
+    command: [--host, 0.0.0.0, --port, "${ORRERY_PORT:-7400}", --no-open]
     environment:
       ORRERY_AGENTS: 0.0.0.0:7500
-      ORRERY_CLUSTER_KEY_FILE: /run/secrets/cluster_key
+      ORRERY_CLUSTER_KEY_FILE: /etc/orrery/cluster.key
     ports:
       - "127.0.0.1:${ORRERY_PORT:-7400}:${ORRERY_PORT:-7400}"
-    secrets: [cluster_key]
-    security_opt: ["no-new-privileges:true"]
     volumes:
+      - key:/etc/orrery:ro
       - state:/var/lib/orrery
+    tmpfs: [/tmp]
+    restart: on-failure
+    depends_on:
+      key: { condition: service_completed_successfully }
 
   node:
-    image: ${ORRERY_IMAGE:-orrery}
-    command: ["agent", "--observer", "observer:7500"]
+    <<: *container
+    command: [agent, --observer, "observer:7500"]
     environment:
-      ORRERY_CLUSTER_KEY_FILE: /run/secrets/cluster_key
-    secrets: [cluster_key]
-    security_opt: ["no-new-privileges:true"]
+      ORRERY_CLUSTER_KEY_FILE: /etc/orrery/cluster.key
+    volumes:
+      - key:/etc/orrery:ro
+      - /var/lib/orrery # Anonymous, so that each replica has its own disk.
+    restart: on-failure
+    deploy:
+      replicas: 5
     depends_on: [observer]
 
 volumes:
+  key:
   state:
-
-secrets:
-  cluster_key:
-    file: ${ORRERY_KEY:-./cluster.key}
