@@ -73,6 +73,9 @@ run_benches() {
         need_packages "be tested" "$packages_to_test"
         build_with_tests 'unit_tests cluster_tests' || exit 1
     fi
+    if [[ " ${names[*]} " == *" engines "* ]] && [ "$(id -u)" = 0 ]; then
+        need_packages "be measured on Kubernetes" "$packages_of_containers$packages_of_engines"
+    fi
     lines=$(mktemp)
     for name in "${names[@]}"; do
         say "measuring $name ..."

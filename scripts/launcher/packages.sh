@@ -75,6 +75,22 @@ docker-compose      command:docker-compose
 iptables            command:iptables
 iproute2            command:ip
 curl                command:curl
+jq                  command:jq
+'
+
+# tests/engines/prepare.sh installs Kubernetes itself and Compose v2 from conda-forge.
+packages_of_engines='
+containerd          command:containerd
+containernetworking-plugins command:/usr/lib/cni/ptp
+mmdebstrap          command:mmdebstrap
+slirp4netns         command:slirp4netns
+openssl             command:openssl
+'
+
+packages_of_manifests='
+kubernetes-client   command:kubectl
+python3-kubernetes  python:kubernetes
+python3-yaml        python:yaml
 '
 
 have() {
@@ -194,7 +210,7 @@ install_command() {
 }
 
 need_linux() {
-    local elsewhere='You can also use the containers (docs/machines.md) or the browser version (docs/site.md).'
+    local elsewhere='You can also use the containers (docs/deploy.md) or the browser version (docs/site.md).'
     case $OSTYPE in
     linux*) ;;
     msys* | cygwin*) refuse "Orrery needs Linux. On Windows, run it in WSL2 with Ubuntu or Debian. $elsewhere" ;;

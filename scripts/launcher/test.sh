@@ -28,6 +28,8 @@ install_for_tests() {
     if needed go; then need_packages "test its Go starter" "$packages_of_go"; fi
     if needed portable; then need_packages "be packaged" "$packages_to_package"; fi
     if needed containers && [ "$(id -u)" = 0 ]; then need_packages "be tested in containers" "$packages_of_containers"; fi
+    if needed engines && [ "$(id -u)" = 0 ]; then need_packages "be tested on Kubernetes and Swarm" "$packages_of_engines"; fi
+    if needed manifests; then need_packages "validate its manifests" "$packages_of_manifests"; fi
 }
 
 # The page's tests run in the copy of the page that was built, because npm's packages are there.

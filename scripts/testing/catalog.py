@@ -22,7 +22,8 @@ KINDS = {
     "browser": "the page's types and modules, and the page in Chromium",
     "tab": "the simulator compiled to WebAssembly",
     "manual": "every command in the README and the manual",
-    "container": "the compose file under a private Docker engine",
+    "container": "the deployment manifests, and the Compose file under a private Docker engine",
+    "engines": "the Dockerfile's image on Kubernetes, Swarm and Compose v2",
     "launcher": "set-up, packages and the test runner",
     "sanitize": "tests under the address and undefined-behavior sanitizers",
     "thread": "threaded code under the thread sanitizer",
@@ -58,6 +59,7 @@ SIM_SEEDS_SANITIZED = 25
 class Suite(enum.Enum):
     DEFAULT = "default"
     EXTENDED = "extended"
+    ENGINES = "engines"  # Too slow for either suite.
     BY_NAME = "by name"  # A part of another test, listed so that it can be rerun alone.
 
 
@@ -124,6 +126,8 @@ class Catalog:
             *self.tidy(),
             *self.scripts("launcher", Load.HEAVY, Suite.EXTENDED, ("portable",)),
             *self.scripts("container", Load.WAITS, Suite.EXTENDED, ("containers",)),
+            *self.manifests(),
+            *self.scripts("engines", Load.HEAVY, Suite.ENGINES, ("containers", "engines")),
             *self.scripts("manual", Load.WAITS, Suite.EXTENDED),
             *self.scripts("client", Load.WAITS),
             *self.programs("cluster", Load.WAITS),
@@ -154,6 +158,11 @@ class Catalog:
         for script in self.find(f"tests/{kind}/test_*.sh"):
             name = f"{kind}/{script.name}"
             yield Test(name, ["bash", script], suite or suite_of(name), load, needs, Report.LINES)
+
+    def manifests(self) -> Iterator[Test]:
+        for script in self.find("tests/container/manifests.py"):
+            command: list[str | Path] = ["/usr/bin/python3", "-B", script]  # It imports Debian's modules.
+            yield Test("container/manifests", command, Suite.EXTENDED, needs=("manifests",), report=Report.LINES)
 
     def own_programs(self) -> Iterator[Test]:
         for script in self.find("tests/cluster/try.py"):

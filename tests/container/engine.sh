@@ -1,70 +1,94 @@
-# A private Docker engine, and an image of the programs that were just built. The caller must be in
-# its own network and mount namespaces, because the engine changes bridges and firewall rules.
+# What the tests of Compose, Swarm and Kubernetes share: reporting, waiting, and a private Docker engine.
+# shellcheck disable=SC2154 # isolate sets `scratch`.
+set -u -o pipefail
+# shellcheck source=tests/container/isolate.sh
+. "$ORRERY_ROOT/tests/container/isolate.sh"
 
-engine=$(mktemp -d /tmp/orrery-engine-XXXXXX)
-export DOCKER_HOST=unix://$engine/docker.sock
-export DOCKER_CONFIG=$engine
+failures=0
 
-skip_all() { # WHY: nothing can be tried here.
+skip_all() { # WHY
     echo "skip containers: $1"
     exit 0
 }
 
-# For as long as it takes, but not for ever: wait_for WHAT COMMAND...
-wait_for() {
-    local what=$1 deadline=$((SECONDS + 60))
+# The command runs in this shell, so it can set variables for later checks.
+check() { # WHAT COMMAND...
+    local what=$1 output status=0
+    shift
+    output=$(mktemp)
+    "$@" >"$output" 2>&1 || status=$?
+    if [ "$status" = 0 ]; then
+        echo "ok $what"
+    else
+        echo "not ok $what (exit $status): $*"
+        tail -n 25 "$output" | sed 's/^/# /'
+        failures=$((failures + 1))
+    fi
+    rm "$output"
+    return "$status"
+}
+
+# Like check, for a step that the rest of the test depends on. A test defines `diagnose` to print its logs.
+require() {
+    check "$@" && return
+    if declare -F diagnose >/dev/null; then diagnose 2>&1 | cut -c1-300 | sed 's/^/# /'; fi
+    exit 1
+}
+
+wait_for() { # WHAT COMMAND...
+    local what=$1 deadline=$((SECONDS + 240)) pause=1
     shift
     until "$@" >/dev/null 2>&1; do
         if [ "$SECONDS" -ge "$deadline" ]; then
-            echo "# $what did not come within a minute"
+            echo "Gave up waiting for $what after four minutes."
+            "$@"
             return 1
         fi
-        sleep 0.1 # polls
+        sleep "0.$pause" # polls, less often as time passes because each attempt starts a client
+        pause=$((pause < 9 ? pause + 1 : 9))
     done
 }
 
-engine_start() {
+need_tools() {
     local tool
-    for tool in dockerd docker docker-compose iptables ip; do
-        command -v "$tool" >/dev/null || skip_all "$tool is not installed"
-    done
-    ip link set lo up
-    # The engine leaves sockets under /run, whatever folders it is given.
-    mount -t tmpfs none /run
-    mkdir -p "$engine/data" "$engine/exec"
-    echo '{}' >"$engine/daemon.json"
-    dockerd --config-file "$engine/daemon.json" --data-root "$engine/data" --exec-root "$engine/exec" \
-        --pidfile "$engine/pid" -H "$DOCKER_HOST" >"$engine/log" 2>&1 &
-    engine_pid=$!
-    wait_for "the engine" docker info || true
-    docker info >/dev/null 2>&1 ||
-        skip_all "the engine does not start here: $(grep -E 'failed|error|Error' "$engine/log" | tail -n 1 | cut -c1-200)"
+    for tool in "$@"; do command -v "$tool" >/dev/null || skip_all "$tool is not installed"; done
 }
 
-# What it mounted and made goes with it.
-engine_stop() {
-    if [ -n "${engine_pid-}" ]; then
-        kill "$engine_pid" 2>/dev/null
-        wait "$engine_pid" 2>/dev/null
-    fi
-    awk -v below="$engine" 'index($2, below) == 1 { print $2 }' /proc/mounts | sort -r |
-        while read -r place; do umount "$place" 2>/dev/null || umount -l "$place"; done
-    rm -rf "$engine"
+docker_answers_or_ended() { # PID
+    docker version || ! kill -0 "$1"
 }
 
-# The image needs no registry: it holds our programs, a few tools, and this machine's copies of their libraries.
-image_make() { # NAME
-    local stage=$engine/stage tools plugins
-    mkdir -p "$stage"/{tmp,etc,var/lib/orrery,usr/local/bin,usr/local/share/orrery}
+# Starts an engine and points the `docker` command at it. docker_start NAME [COMMAND THAT RUNS DOCKERD...]
+docker_start() {
+    local folder=$scratch/$1
+    shift
+    need_tools dockerd docker iptables ip jq
+    export DOCKER_HOST=unix://$folder/docker.sock DOCKER_CONFIG=$scratch/docker-config
+    mkdir -p "$folder"
+    echo "${docker_settings:-{\}}" >"$folder/daemon.json"
+    "$@" dockerd --config-file "$folder/daemon.json" --data-root "$folder/data" --exec-root "$folder/exec" \
+        --pidfile "$folder/pid" -H "$DOCKER_HOST" >"$folder/log" 2>&1 &
+    wait_for "the engine" docker_answers_or_ended $!
+    docker version >/dev/null 2>&1 || skip_all "the Docker engine does not start here: $(tail -n 1 "$folder/log" | cut -c1-200)"
+}
+
+# Makes an image that is laid out like the Dockerfile's, from the programs that are already built and
+# this machine's libraries. It takes seconds and needs no network. import_built_programs NAME
+import_built_programs() {
+    local stage=$scratch/stage
+    local -a files
+    mkdir -p "$stage"/{tmp,etc,var/lib,usr/bin,usr/share/orrery}
     chmod 1777 "$stage/tmp"
-    cp "$ORRERY_BIN/orrery" "$ORRERY_BIN/orrery-node" "$stage/usr/local/bin/"
-    cp -r "$ORRERY_ROOT/labs" "$ORRERY_BUILD/page/data" "$stage/usr/local/share/orrery/"
-    tools=(/bin/sh /bin/cat)
-    mapfile -t plugins < <(find /usr/lib -maxdepth 2 -name libwebsockets-evlib_uv.so)
+    install -d -o 1000 -g 1000 -m 700 "$stage"/{var/lib,etc}/orrery
+    mapfile -t files < <(type -P sh cat head base64 test redis-cli)
+    cp "$ORRERY_BIN/orrery" "$ORRERY_BIN/orrery-node" "${files[@]}" "$stage/usr/bin/" || return
+    cp -r "$ORRERY_ROOT/labs" "$ORRERY_BUILD/page/data" "$stage/usr/share/orrery/" || return
+    mapfile -t files < <(find /usr/lib -maxdepth 2 -name libwebsockets-evlib_uv.so)
     {
-        printf '%s\n' "${tools[@]}" "${plugins[@]}"
-        ldd "$stage"/usr/local/bin/* "${tools[@]}" "${plugins[@]}" | grep -oP '\s\K/\S+'
+        printf '%s\n' "${files[@]}"
+        ldd "$stage"/usr/bin/* "${files[@]}" | grep -oP '\s\K/\S+'
     } | sort -u | xargs cp --parents --dereference -t "$stage" || return
-    tar -C "$stage" --owner=0 --group=0 -c . |
-        docker import -c 'ENV XDG_STATE_HOME=/var/lib/orrery' -c 'ENTRYPOINT ["orrery"]' - "$1" >/dev/null
+    chmod -R a+rX "$stage"/{usr,lib*}
+    tar -C "$stage" -c . | docker import -c 'USER 1000:1000' -c 'ENV PATH=/usr/bin XDG_STATE_HOME=/var/lib/orrery' \
+        -c 'ENTRYPOINT ["orrery"]' - "$1" >/dev/null
 }

@@ -9,7 +9,7 @@ from effects import (agent_runs_nodes, all_of, believed, clock_ahead, cluster, d
                      prints, private_key, recorded, serves, spectator_url, status, suspected, verdict, written)
 from reader import OTHER_ADDRESS, Step
 
-DOCKER = "needs a Docker engine"
+ENGINE = "needs a container engine, which tests/engines provides"
 MINUTES = "takes minutes"
 URL = r"http://127\S+#\S+\s"
 HASH = r"hash [0-9a-f]{16}"
@@ -323,16 +323,37 @@ PAGES = {
         Step("./orrery why EVENT", "n2 was killed"),
         Step("./orrery show EVENT --causes", r"(?s)silent_ns.*n2 was killed"),
     ],
-    "docs/machines.md": [
+    "docs/deploy.md": [
         KEY,
         stays("./orrery run heartbeat --agents 10.0.0.1:7500 --key-file cluster.key", OTHER_ADDRESS),
         stays("./orrery agent --observer 10.0.0.1:7500 --key-file cluster.key", 'link="up"', beside=True,
               then=agent_runs_nodes),
+        Step("docker compose up --build", skip=ENGINE),
+        Step("docker compose exec observer orrery sandbox heartbeat", skip=ENGINE),
+        Step("docker compose exec observer orrery status", skip=ENGINE),
+        Step("docker kill orrery-node-1", skip=ENGINE),
+        Step("docker start orrery-node-1", skip=ENGINE),
+        Step("docker compose down --volumes", skip=ENGINE),
+        Step("docker build -t orrery .", skip=ENGINE),
         Step(KEY.line, then=private_key, before=lambda reader: reader.close_terminals()),
-        Step("docker compose up --build --scale node=5", skip=DOCKER),
-        Step("docker compose exec observer orrery sandbox heartbeat", skip=DOCKER),
-        Step("docker compose exec observer orrery status", skip=DOCKER),
-        Step('docker kill "$(docker compose ps -q node | head -n 1)"', skip=DOCKER),
+        Step("kubectl apply -k deploy/kubernetes", skip=ENGINE),
+        Step("kubectl -n orrery create secret generic cluster-key --from-file=cluster.key", skip=ENGINE),
+        Step("kubectl -n orrery rollout status statefulset/observer", skip=ENGINE),
+        Step("kubectl -n orrery logs observer-0", skip=ENGINE),
+        Step("kubectl -n orrery port-forward observer-0 7400", skip=ENGINE),
+        Step("kubectl -n orrery exec -it observer-0 -- orrery sandbox raft", skip=ENGINE),
+        Step("kubectl -n orrery exec observer-0 -- orrery status", skip=ENGINE),
+        Step("kubectl -n orrery delete pod agent-1", skip=ENGINE),
+        Step("kubectl -n orrery scale statefulset agent --replicas 10", skip=ENGINE),
+        Step("kubectl delete -k deploy/kubernetes", skip=ENGINE),
+        KEY,
+        Step("docker secret create orrery-cluster-key cluster.key", skip=ENGINE),
+        Step("docker stack deploy -c deploy/swarm/stack.yml orrery", skip=ENGINE),
+        Step("docker service logs orrery_observer", skip=ENGINE),
+        Step("deploy/swarm/port-forward.sh", skip=ENGINE),
+        Step('docker exec -it "$(docker ps -qf name=orrery_observer)" orrery sandbox raft', skip=ENGINE),
+        Step('docker kill "$(docker ps -qf name=orrery_agent-a)"', skip=ENGINE),
+        Step("docker stack rm orrery", skip=ENGINE),
     ],
     "docs/recordings.md": [
         CALM,
