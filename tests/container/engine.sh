@@ -82,7 +82,7 @@ import_built_programs() {
     install -d -o 1000 -g 1000 -m 700 "$stage"/{var/lib,etc}/orrery
     mapfile -t files < <(type -P sh cat head base64 test redis-cli)
     cp "$ORRERY_BIN/orrery" "$ORRERY_BIN/orrery-node" "${files[@]}" "$stage/usr/bin/" || return
-    cp -r "$ORRERY_ROOT/labs" "$ORRERY_BUILD/page/data" "$stage/usr/share/orrery/" || return
+    cp -r "$ORRERY_ROOT"/{labs,assignments} "$ORRERY_BUILD/page/data" "$stage/usr/share/orrery/" || return
     mapfile -t files < <(find /usr/lib -maxdepth 2 -name libwebsockets-evlib_uv.so)
     {
         printf '%s\n' "${files[@]}"
