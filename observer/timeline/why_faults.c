@@ -549,7 +549,7 @@ static void operator_words(struct why_search *w, const struct entry *e, struct w
         why_say(turn->head, sizeof turn->head, "%s %s told%.*s", names, were, (int)order.len,
                 (const char *)order.base);
     else
-        why_say(turn->head, sizeof turn->head, "You ran the command: %.*s", (int)line.len,
+        why_say(turn->head, sizeof turn->head, "This command was run: %.*s", (int)line.len,
                 (const char *)line.base);
     bool led = *did && whom.n == 1 && why_tell_charge(w, whom.all[0], e->head.mono_ns, turn);
     if ((*did || link) && !led)

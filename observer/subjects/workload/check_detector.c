@@ -208,7 +208,8 @@ static void say_clock(const struct run *r, struct property *p, const struct hear
         return;
     property_say(p,
                  "The wall clock of %s jumped at %s. If you measure the timeout with the wall "
-                 "clock, use the node's own monotonic clock instead.",
+                 "clock, use the node's own monotonic clock instead, which is now() in the "
+                 "starter's library.",
                  phrase_node(r, h->clock_node).text, phrase_time(h->clock.ns).text);
     property_show(p, h->clock.event);
 }
@@ -292,9 +293,9 @@ static void report_missed(struct run *r, uint32_t call, uint32_t peer, const str
     const struct call *c = &r->calls[call];
     const struct peer *dead = &d->peers[peer];
     struct phrase node = phrase_node(r, c->node), name = phrase_node(r, peer);
-    struct property *p =
-        property_fail(r, PROPERTY_COMPLETENESS, "%s did not suspect %s within %s of the crash",
-                      node.text, name.text, phrase_time(d->detection_ns).text);
+    struct property *p = property_fail(
+        r, PROPERTY_COMPLETENESS, "%s did not suspect %s, which had been down for more than %s",
+        node.text, name.text, phrase_time(d->detection_ns).text);
     if (!p)
         return;
     property_say(p, "%s crashed at %s, but at %s, the list of suspects on %s was %s.", name.text,

@@ -62,7 +62,9 @@
         <h2 class={report.verdict}>Seed {outcome.seed} of {outcome.scenario} {verbOf(report.verdict)}.</h2>
     </div>
     {#if outcome.intro}<p>{outcome.intro}</p>{/if}
-    {#each worthShowing(report.findings).filter((f) => !report.fatal || f.verdict === 'refuted') as finding (finding.checker + finding.invariant)}
+    {@const findings = worthShowing(report.findings)}
+    {@const failed = findings.filter((f) => f.verdict === 'refuted')}
+    {#each failed.length > 0 || report.fatal ? failed : findings as finding (finding.checker + finding.invariant)}
         <div class="finding">
             <p>
                 <b class={finding.verdict}>{labels[finding.verdict]}</b>
@@ -75,12 +77,16 @@
             {/each}
             {#if finding.verdict !== 'proven' && finding.events.length > 0}
                 <p class="events">
-                    <span class="q">Show on the timeline:</span>
+                    <span class="q">Events that show this:</span>
                     {#each new Set(finding.events) as id (id)}<EventLink {id} onjump={onevent} />{/each}
                 </p>
             {/if}
         </div>
     {/each}
+    {@const passed = findings.filter((f) => f.verdict === 'proven').map((f) => f.invariant)}
+    {#if failed.length > 0 && passed.length > 0 && !report.fatal}
+        <p class="finding q">These checks passed: {passed.join(', ')}.</p>
+    {/if}
     {#if report.shrunk}
         <p class="q">
             The timeline shows the smallest test that Orrery found with this failure. It has

@@ -105,7 +105,10 @@
     </ul>
     {#if programs.length > 0 && programs.every((p) => !p.state)}
         <p class="note qq">
-            <span>To see a node's state here, write a line such as <code>{'@state {"term": 3}'}</code> to stderr.</span>
+            <span
+                >To see a node's state here, call the library's <code>state</code> function, or write a line such as
+                <code>{'@state {"term": 3}'}</code> to stderr.</span
+            >
         </p>
     {/if}
 </div>
