@@ -6,7 +6,9 @@ isolate
 # shellcheck source=tests/engines/kubernetes.sh
 . "$ORRERY_ROOT/tests/engines/kubernetes.sh"
 
-nodes=${ORRERY_BENCH_NODES:-50}
+nodes=50
+[ -z "${ORRERY_BENCH_QUICK-}" ] || nodes=6
+nodes=${ORRERY_BENCH_NODES:-$nodes}
 
 measure() { # NAME COMMAND THAT RUNS ANOTHER WHERE THE OBSERVER IS...
     python3 -B "$ORRERY_ROOT/tests/bench/engine_figures.py" "$nodes" "$@"

@@ -10,8 +10,7 @@ import sys
 import time
 from typing import Any
 
-RUNS = 3
-SECONDS = 10
+RUNS, SECONDS = (1, 2) if os.environ.get("ORRERY_BENCH_QUICK") else (3, 10)
 NODES, NAME, BESIDE = int(sys.argv[1]), sys.argv[2], sys.argv[3:]
 
 
