@@ -109,7 +109,7 @@ TEST(an_explanation_covers_the_time_before_the_first_request)
     message(2, 1, "heartbeat", "{}", ARRIVES);
     kill_node(2);
     ask_after(2000, nobody);
-    fails("completeness", "The last message from n2 had reached n1");
+    fails("completeness", "The last message from n2 had arrived at n1");
 }
 
 TEST(suspects_must_be_peers)

@@ -109,7 +109,7 @@ static void explain_doubt(const struct run *r, struct property *p, const struct 
     if (crash && crash->ns <= until_ns) {
         property_say(p,
                      "%s went down at %s, after its vote. A participant must make a yes vote "
-                     "durable before it reports and sends the vote. After a restart, it must take "
+                     "durable before it reports or sends the vote. After a restart, it must take "
                      "the lock again.",
                      phrase_node(r, vote->node).text, phrase_time(crash->ns).text);
         property_show(p, crash->event);
@@ -208,8 +208,8 @@ static void explain_abort(const struct run *r, struct property *p, const struct 
                      phrase_time(part->prepared->ns).text, phrase_time(x->ns).text);
         property_show(p, part->prepared->event);
         say_coordinator_crash(r, p, t, x);
-        property_say(p, "After a yes vote, a participant may abort only if it learns that this is "
-                        "the decision, however long that takes.");
+        property_say(p, "After a yes vote, a participant may abort only if the coordinator decided "
+                        "to abort. It must wait for the decision, however long that takes.");
     }
     property_show(p, x->event);
 }
@@ -243,7 +243,7 @@ static void check_participant(struct bank *b, const struct transaction *t, uint3
         explain_doubt(r, p, part->prepared, NS_NEVER);
     } else {
         property_say(p,
-                     "%s reported no prepared event for it. A commit needs a yes vote from every "
+                     "%s reported no 'prepared' event for it. A commit needs a yes vote from every "
                      "participant.",
                      name.text);
     }
@@ -253,9 +253,10 @@ static void check_transfer(struct bank *b, const struct transaction *t)
 {
     const struct call *c = t->call;
     if (t->commit && c->type == WORKLOAD__TYPE__FAIL) {
-        struct property *p =
-            property_fail(b->run, PROPERTY_ATOMICITY,
-                          "transaction %" PRId64 " committed although it failed", t->id);
+        struct property *p = property_fail(
+            b->run, PROPERTY_ATOMICITY,
+            "transaction %" PRId64 " committed although the client was told that it had failed",
+            t->id);
         say_transaction(b->run, p, t);
         property_say(p,
                      "The client received error %" PRId64 ", which guarantees that the transfer "
@@ -323,7 +324,7 @@ static void report_total(struct bank *b, const struct call *c, const struct json
             (t->amount != total - expected && t->amount != expected - total))
             continue;
         say_transaction(r, p, t);
-        property_say(p, "The read saw only one half of this transfer. A read must lock the "
+        property_say(p, "The read saw only half of this transfer. A read must lock the "
                         "accounts too, and hold each lock until it has all of them.");
         property_show(p, t->commit->event);
         return;
@@ -384,7 +385,8 @@ static void report_unavailable(struct run *r, const struct transaction *t,
     say_transaction(r, p, t);
     property_say(p,
                  "Since %s, %s had been running and could reach each other, and neither account "
-                 "had a prepared transaction. A transfer must not depend on any other node.",
+                 "had a prepared transaction. A transfer must not depend on nodes that are not "
+                 "involved in it.",
                  phrase_time(period->begin_ns).text,
                  phrase_group(r, period, period->group[t->from]).text);
     property_trace(p, trace_request, t->call);
@@ -479,9 +481,10 @@ void transfers_judge(struct run *r)
                               "the run ended before all transactions had time to finish");
     property_pass(r, PROPERTY_ATOMICITY, events.n,
                   "each transfer changed both accounts or neither");
-    property_pass(r, PROPERTY_TERMINATION, b.n_doubts,
-                  "every prepared transaction finished within %g s of healing",
-                  (double)s->liveness_ns / 1e9);
+    property_pass(
+        r, PROPERTY_TERMINATION, b.n_doubts,
+        "every prepared transaction finished within %g s after all nodes were connected again",
+        (double)s->liveness_ns / 1e9);
     property_pass(r, PROPERTY_BALANCES, reads, "%s saw the correct total",
                   counted(reads, "read").text);
     free(b.doubts);

@@ -223,10 +223,11 @@ static void trace_missed(struct run *r, struct property *p, struct timeline *t)
     if (!listen(r, t, w, &h))
         return;
     if (h.received)
-        property_say(p,
-                     "The last message from %s had reached %s %s earlier. Either the timeout is "
-                     "longer than that, or it did not expire.",
-                     peer.text, node.text, phrase_time(c->complete_ns - h.last.from.ns).text);
+        property_say(
+            p,
+            "The last message from %s had arrived at %s about %s earlier. Either the timeout is "
+            "longer than that, or it did not expire.",
+            peer.text, node.text, phrase_time(c->complete_ns - h.last.from.ns).text);
     else
         property_say(p,
                      "%s has received no message from %s since it started at %s. To notice a "
@@ -318,8 +319,9 @@ static void report_suspected(struct run *r, uint32_t call, uint32_t peer)
                         !lasted(live->up_ns, d->recovery_ns + d->detection_ns, c->invoke_ns);
     struct property *p =
         after_outage
-            ? property_fail(r, PROPERTY_ACCURACY, "%s still suspected %s %s after the restart",
-                            node.text, name.text, phrase_time(c->invoke_ns - live->up_ns).text)
+            ? property_fail(r, PROPERTY_ACCURACY,
+                            "%s still suspected %s, which had restarted %s earlier", node.text,
+                            name.text, phrase_time(c->invoke_ns - live->up_ns).text)
             : property_fail(r, PROPERTY_ACCURACY, "%s suspected %s, which was running", node.text,
                             name.text);
     if (!p)

@@ -224,10 +224,11 @@ static void say_answers(const struct traffic *t, struct property *p, const struc
         property_say(p, "%s received the request from %s but never answered it.",
                      phrase_nodes(t->r, silent).text, first->node.text);
     else if (first->request)
-        property_say(p,
-                     "The request from %s was answered, so check what else that node waits for. "
-                     "Remember that the network does not keep messages in order.",
-                     first->node.text);
+        property_say(
+            p,
+            "The request from %s was answered, so check what else that node is waiting for. "
+            "Remember that the network does not keep messages in order.",
+            first->node.text);
     else
         property_say(p, "%s sent no message to another node while it waited.", first->node.text);
     free(silent);
@@ -301,8 +302,9 @@ void lock_check(struct run *r)
     /* A client that has given up may still get the lock, so later grants prove nothing. */
     check_exclusion(r, failed ? failed->complete_event : NEVER);
     if (failed && r->n_crashes > 0 && r->crashes[0].event < failed->complete_event)
-        (void)property_settle(r, PROPERTY_GRANTS, VERDICT_UNKNOWN,
-                              "a request failed after a crash, which the lock need not survive");
+        (void)property_settle(
+            r, PROPERTY_GRANTS, VERDICT_UNKNOWN,
+            "a request failed after a crash, but the lock is not required to tolerate crashes");
     else if (failed)
         property_trace(property_fail(r, PROPERTY_GRANTS, "%s did not %s the lock",
                                      phrase_node(r, failed->node).text,

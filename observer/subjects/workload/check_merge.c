@@ -106,14 +106,14 @@ static void say_repeated_message(struct run *r, struct property *p, struct timel
 
 static void say_lost_increment(struct run *r, struct property *p, const struct additions *a)
 {
-    property_say(
-        p,
-        "All nodes agree on this value, so the merge probably loses concurrent additions. "
-        "For example, %s added %" PRId64 " at %s, and %s added %" PRId64 " at %s. If each "
-        "node has a single total, keeping the larger or the newer one discards an addition.",
-        phrase_node(r, a->first->node).text, counter_delta(r, a->first),
-        phrase_time(a->first->complete_ns).text, phrase_node(r, a->second->node).text,
-        counter_delta(r, a->second), phrase_time(a->second->complete_ns).text);
+    property_say(p,
+                 "All nodes agree on this value, so the merge probably loses concurrent additions. "
+                 "For example, %s added %" PRId64 " at %s, and %s added %" PRId64 " at %s. If each "
+                 "node stores only one total, a merge that keeps the larger or newer total loses "
+                 "an addition.",
+                 phrase_node(r, a->first->node).text, counter_delta(r, a->first),
+                 phrase_time(a->first->complete_ns).text, phrase_node(r, a->second->node).text,
+                 counter_delta(r, a->second), phrase_time(a->second->complete_ns).text);
     property_show(p, a->first->complete_event);
     property_show(p, a->second->complete_event);
 }
@@ -123,7 +123,7 @@ static void say_lost_decrement(struct run *r, struct property *p, const struct a
     property_say(p,
                  "The value is too high, so a decrement was lost%s. For example, %s added %" PRId64
                  " at %s. A merge that takes the maximum works only for numbers that never "
-                 "decrease, because an older and larger number would win.",
+                 "decrease. Otherwise, an old, larger value overwrites a newer, smaller one.",
                  a->increments ? " or an increment was counted twice" : "",
                  phrase_node(r, a->decrement->node).text, counter_delta(r, a->decrement),
                  phrase_time(a->decrement->complete_ns).text);

@@ -62,11 +62,13 @@ static void report_second_vote(struct run *r, const struct reported *a, const st
                  phrase_node(r, choice(b)).text, phrase_time(b->ns).text);
     const struct crash *crash = run_crash(r, a->node, a->event, b->event);
     if (crash)
-        property_say(p, "It went down at %s and forgot the first vote, so votes must be on disk.",
+        property_say(p,
+                     "The node went down at %s and forgot its first vote. Votes must be on disk.",
                      phrase_time(crash->ns).text);
     else
-        property_say(p, "A node must remember its vote until its term increases. A candidate has "
-                        "already voted for itself.");
+        property_say(p,
+                     "A node must remember its vote until its term increases. A candidate has "
+                     "already voted for itself, so it cannot vote for another node in that term.");
     show_pair(p, a, b);
     property_show(p, crash ? crash->event : 0);
 }
@@ -93,7 +95,7 @@ static void check_majority(struct run *r, const struct reported *leader, struct 
             p, "%s needed %u of %u votes at %s, but only %s had voted for it in that term.",
             node.text, n / 2 + 1, n, phrase_time(leader->ns).text, phrase_nodes(r, voters).text);
         property_say(p, "Count each voter once, ignore replies from earlier terms, and report a "
-                        "voted event for every vote.");
+                        "'voted' event for every vote.");
         property_show(p, leader->event);
         for (size_t i = 0; i < votes.n; i++)
             property_show(p, choice(&votes.all[i]) == leader->node ? votes.all[i].event : 0);
@@ -134,7 +136,7 @@ static void check_elections(struct run *r, size_t n_leaders)
     }
     property_pass(r, PROPERTY_VOTES, votes.n,
                   "no node voted twice in a term, and every leader had a majority");
-    property_pass(r, PROPERTY_ONE_LEADER, n_leaders, "no term had two leaders in %s",
+    property_pass(r, PROPERTY_ONE_LEADER, n_leaders, "no term had two leaders (%s)",
                   counted(n_leaders, "successful election").text);
     free(votes.all);
 }
@@ -156,12 +158,12 @@ static void check_named_leaders(struct run *r, const struct selection *leaders)
                                            phrase_node(r, c->node).text);
         property_say(p,
                      "At %s, %s answered that %s leads term %" PRId64
-                     ", but %s reported no elected event for this term.",
+                     ", but %s reported no 'elected' event for this term.",
                      phrase_time(c->complete_ns).text, phrase_node(r, c->node).text,
                      phrase_text(name->text).text, term, phrase_text(name->text).text);
-        property_say(
-            p, "When a node's term increases, its leader must be null until it hears from the "
-               "new leader.");
+        property_say(p, "When a node's term increases, it must report the leader as null until it "
+                        "hears from the "
+                        "new leader.");
         property_show(p, c->complete_event);
     }
 }
@@ -176,8 +178,8 @@ static void check_commit(struct run *r, const struct reported *x, const struct s
         p = property_fail(r, PROPERTY_COMMIT_RULE,
                           "%s committed an entry in term %" PRId64 ", which it did not lead",
                           node.text, x->term);
-        property_say(p, "Only a leader reports committed events. A follower learns the commit "
-                        "index from its leader and reports only applied events.");
+        property_say(p, "Only a leader reports 'committed' events. A follower learns the commit "
+                        "index from its leader and reports only 'applied' events.");
     } else if (x->entry_term != x->term) {
         p = property_fail(r, PROPERTY_COMMIT_RULE,
                           "%s committed an entry from an earlier term by counting replicas",
@@ -210,7 +212,7 @@ static void check_acknowledgments(struct run *r, const struct selection *commits
             property_fail(r, PROPERTY_COMMIT_RULE, "%s acknowledged a %s before it was committed",
                           phrase_node(r, c->node).text, workload_functions[c->f]);
         property_say(p,
-                     "No leader reported a committed event between the request at %s and the "
+                     "No leader reported a 'committed' event between the request at %s and the "
                      "reply at %s. Reply only after the entry is committed and applied.",
                      phrase_time(c->invoke_ns).text, phrase_time(c->complete_ns).text);
         property_show(p, c->invoke_event);
@@ -233,10 +235,10 @@ static void report_incomplete_leader(struct run *r, const struct reported *commi
                  " from term %" PRId64 ".",
                  node.text, leader->term, phrase_time(leader->ns).text, leader->index,
                  leader->entry_term);
-    property_say(p,
-                 "Either the entry was not stored on a majority, or a voter ignored the election "
-                 "restriction: it must refuse a candidate whose log is less up to date than its "
-                 "own. Compare the last terms first, and then the lengths.");
+    property_say(
+        p, "Either the entry was not stored on a majority, or a voter ignored the election "
+           "restriction. A voter must reject a candidate whose log is less up to date than its "
+           "own. Compare the terms of the last entries first, and then the lengths of the logs.");
     show_pair(p, commit, leader);
 }
 
@@ -279,8 +281,10 @@ static void check_same_entries(struct run *r)
                           "two different entries were applied at index %" PRId64, a->index);
         say_applied(r, p, a);
         say_applied(r, p, b);
-        property_say(p, "A follower must check the previous entry's term, replace conflicting "
-                        "entries, and commit only entries that it knows match the leader's.");
+        property_say(
+            p,
+            "A follower must check the previous entry's term, replace conflicting "
+            "entries, and commit an entry only after confirming that it matches the leader's log.");
     }
     property_pass(r, PROPERTY_STATE_MACHINE, applied.n,
                   "all nodes applied the same entries in the same order");
@@ -307,7 +311,7 @@ static void check_order_of_entries(struct run *r, const struct selection *commit
                               repeated ? "twice or out of order" : "before it was committed");
             property_say(p, "This happened at %s. %s", phrase_time(x->ns).text,
                          repeated ? "A node must apply each entry once, in the order of the log."
-                                  : "No leader had reported a committed event with this index or "
+                                  : "No leader had reported a 'committed' event with this index or "
                                     "a higher one.");
             show_pair(p, repeated ? before : x, x);
         }
@@ -369,8 +373,9 @@ static void check_recovered_logs(struct run *r, const struct node_memory *nodes,
     if (commit && n - count <= n / 2) {
         struct property *p =
             property_fail(r, PROPERTY_RECOVERY, "a committed entry was lost in a restart");
-        property_say(p, "Entry %" PRId64 " was committed by %s, but %s later recovered without it.",
-                     last_index + 1, phrase_time(commit->ns).text, phrase_nodes(r, lacking).text);
+        property_say(
+            p, "Entry %" PRId64 " was already committed at %s, but %s later restarted without it.",
+            last_index + 1, phrase_time(commit->ns).text, phrase_nodes(r, lacking).text);
         property_say(p, "An entry must be durable before a follower acknowledges it, and before "
                         "the leader counts its own copy.");
         for (uint32_t node = 1; node <= n; node++)
@@ -386,9 +391,10 @@ static void check_recovery_reported(struct run *r, uint32_t node, uint32_t boot,
     if (boot <= 1 || m->recovery.boot == boot || !reports_complete(r, PROPERTY_RECOVERY))
         return;
     struct property *p =
-        property_fail(r, PROPERTY_RECOVERY, "%s restarted but reported no recovered event",
+        property_fail(r, PROPERTY_RECOVERY, "%s restarted but reported no 'recovered' event",
                       phrase_node(r, node).text);
-    property_say(p, "In the init handler, load the disk and report what it held before you reply.");
+    property_say(p,
+                 "In the init handler, load the saved state from disk, report it, and then reply.");
     property_show(p, event);
 }
 
@@ -442,10 +448,12 @@ static void explain_history(struct run *r, struct property *p, const struct sele
             newest->term, phrase_time(newest->ns).text);
         property_show(p, newest->event);
     }
-    property_say(p, "There are three common causes. A leader answers from its own state, which may "
-                    "be stale, instead of putting reads in the log too. A forwarded request is "
-                    "duplicated and takes effect twice. Or a leader reports the result of an entry "
-                    "that has replaced the client's entry at the same index.");
+    property_say(
+        p, "There are three common causes. First, a leader answers reads from its own state, which "
+           "may "
+           "be stale, instead of adding them to the log. Second, a forwarded request is "
+           "duplicated and takes effect twice. Third, a leader reports the result of an entry "
+           "that has replaced the client's entry at the same index.");
 }
 
 void raft_judge(struct run *r)

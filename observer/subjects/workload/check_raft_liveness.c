@@ -118,12 +118,13 @@ static void report_no_leader(const struct sweep *s, size_t first_vote, uint64_t 
     say_period(s, p);
     uint64_t terms = count_terms(s, first_vote, ns, p);
     if (terms > 1)
-        property_say(p,
-                     "They voted in %s, but no candidate reported an elected event. Candidates "
-                     "that time out together split the vote, so draw a new random timeout for "
-                     "each election. Any node that sees a higher term must become a follower and "
-                     "be free to vote again.",
-                     counted(terms, "term").text);
+        property_say(
+            p,
+            "They held elections in %s, but no candidate reported an 'elected' event. Candidates "
+            "that time out together split the vote, so draw a new random timeout for "
+            "each election. Any node that sees a higher term must become a follower and "
+            "be free to vote again.",
+            counted(terms, "term").text);
     else
         property_say(p,
                      "%s A follower or candidate that hears from no leader must time out and "
@@ -233,7 +234,7 @@ static void check_followers(struct sweep *s)
             property_fail(r, PROPERTY_LIVENESS, "%s did not catch up with the leader", name.text);
         say_period(s, p);
         property_say(p,
-                     "%s committed entry %" PRId64 " at %s, but %s reported no applied event for "
+                     "%s committed entry %" PRId64 " at %s, but %s reported no 'applied' event for "
                      "it in that time. When a follower rejects entries, the leader must retry at "
                      "once from an earlier index. Heartbeats must carry the commit index.",
                      phrase_node(r, commit->node).text, commit->index, phrase_time(commit->ns).text,

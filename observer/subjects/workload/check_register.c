@@ -153,7 +153,7 @@ static void check_linearizable(struct run *r)
             promote(top, v);
     }
     property_pass(r, PROPERTY_LINEARIZABLE, n,
-                  "an order that respects real time explains every result");
+                  "all results are consistent with a sequential order that respects real time");
     words_free(&h.words);
     free(h.values);
     free(h.word_of_call);
@@ -222,10 +222,11 @@ static void check_availability(struct run *r)
                                            "a %s on %s failed, although a majority was reachable",
                                            workload_functions[c->f], phrase_node(r, c->node).text);
         if (c->reachable < r->roster.nodes)
-            property_say(p,
-                         "%s could reach %u of the %u nodes, including itself, for as long as the "
-                         "request was open. It must not wait for the others.",
-                         phrase_node(r, c->node).text, c->reachable, r->roster.nodes);
+            property_say(
+                p,
+                "%s could reach %u of the %u nodes, including itself, for as long as the "
+                "request was open. A node must not wait for replies from more than a majority.",
+                phrase_node(r, c->node).text, c->reachable, r->roster.nodes);
         property_trace(p, trace_request, c);
     }
     property_pass(r, PROPERTY_AVAILABILITY, n,

@@ -95,7 +95,8 @@ static void trace_lost_write(struct run *r, struct property *p, struct timeline 
     else
         property_say(p,
                      "The record with %s was durable, and %s loaded its log after the restart. "
-                     "Check that it replays every record, oldest first, before it answers init.",
+                     "Check that it replays every record, oldest first, before it replies to the "
+                     "init message.",
                      value.text, node.text);
     if (!f.durable)
         property_say(p, "A node must wait for the disk's reply before it %s.",
@@ -123,7 +124,8 @@ static void report_lost(struct run *r, struct visible lost, const struct call *r
                      : "%s returned %s for key %s at %s, before it had acknowledged that write.",
                  node.text, value.text, key.text, phrase_time(proof->complete_ns).text);
     property_say(
-        p, "%s crashed at %s. After the restart, a read of that key at %s %s, which is stale.",
+        p,
+        "%s crashed at %s. After the restart, at %s, a read of that key %s. That result is stale.",
         node.text, phrase_time(crash->ns).text, phrase_time(read->complete_ns).text,
         phrase_result(r, read).text);
     property_show(p, proof->complete_event);
@@ -202,7 +204,7 @@ static void judge_appends(struct run *r)
                                            ratio, r->max_appends);
         property_say(p,
                      "The disk received %s for %s. One record is enough to redo a write, and "
-                     "neither a read nor a replayed record needs a new one.",
+                     "a node should not append records for reads or during replay.",
                      counted(r->appends, "record").text, counted(writes, "write").text);
         property_show(p, r->last_append);
     }
