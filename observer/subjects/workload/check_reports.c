@@ -182,6 +182,12 @@ static bool is_up(const struct run *r, uint32_t node)
     return r->members[node].down_until != UINT64_MAX;
 }
 
+static bool has_slow_disk(const struct run *r, uint32_t node)
+{
+    const struct faults *f = &r->check->faults;
+    return node <= f->nodes && f->disks[node - 1].slow_ns > 0;
+}
+
 static void find_groups(const struct run *r, struct period *p)
 {
     uint32_t n = r->roster.nodes, *size = must_alloc(n + 1, sizeof *size);
@@ -194,6 +200,7 @@ static void find_groups(const struct run *r, struct period *p)
     }
     for (uint32_t a = 1; a <= n; a++) {
         read_links(r, a, links);
+        broken[p->group[a]] |= has_slow_disk(r, a);
         for (uint32_t b = 1; p->group[a] && b <= n; b++)
             if (p->group[b] && links[b] != (p->group[a] == p->group[b] ? LINK_PERFECT : LINK_CUT))
                 broken[p->group[a]] = broken[p->group[b]] = true;

@@ -36,8 +36,8 @@ struct selection {
     size_t n;
 };
 
-/* A group is a set of live nodes that have perfect links to each other and no links to any other
- * live node. It is named after its lowest lane. */
+/* A group is a set of live nodes that have fast disks, perfect links to each other and no links to
+ * any other live node. It is named after its lowest lane. */
 struct period {
     uint64_t event, begin_ns, end_ns;
     uint32_t *group;   /* By lane. 0 if the node is down or belongs to no group. */
