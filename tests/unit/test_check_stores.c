@@ -58,6 +58,26 @@ TEST(a_register_must_answer_with_a_majority)
     }
 }
 
+TEST(a_slow_disk_excuses_a_request)
+{
+    uint32_t node = 1;
+    Orrery__DiskFault slow = ORRERY__DISK_FAULT__INIT;
+    Orrery__Command command = ORRERY__COMMAND__INIT;
+    Orrery__Operator action = ORRERY__OPERATOR__INIT;
+    slow.nodes = &node;
+    slow.n_nodes = 1;
+    slow.has_slow_ns = true;
+    slow.slow_ns = 500 * MS;
+    command.verb_case = ORRERY__COMMAND__VERB_DISK;
+    command.disk = &slow;
+    action.command = &command;
+    begin("workload=register");
+    call(1, "read", "{}", "{'value':null}");
+    (void)EMIT(0, OPERATOR, operator_, &action);
+    call(1, "read", "{}", NULL);
+    passes();
+}
+
 TEST(a_register_returns_only_written_values)
 {
     begin("workload=register");
@@ -136,6 +156,7 @@ int main(void)
         cmocka_unit_test(a_lock_is_checked_without_timestamps),
         cmocka_unit_test(a_lock_need_not_survive_a_crash),
         cmocka_unit_test(a_register_must_answer_with_a_majority),
+        cmocka_unit_test(a_slow_disk_excuses_a_request),
         cmocka_unit_test(a_register_returns_only_written_values),
         cmocka_unit_test(the_register_checker_agrees_with_a_search),
         cmocka_unit_test(slow_writes_are_not_hidden_by_fast_reads),
