@@ -83,7 +83,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     strcpy(msg_id, ":1}");
     workload->defaults(&load.base);
     const ProtobufCEnumDescriptor *all = &workload__workload__descriptor;
-    load.workload = all->values[size ? (uint8_t)(data[0] - '0') % all->n_values : 0].value;
+    load.workload =
+        (Workload__Workload)all->values[size ? (uint8_t)(data[0] - '0') % all->n_values : 0].value;
     load.time_limit_ms = 3000;
     void *clients =
         begin(workload, (struct core_config){.self = 2, .settings = &load.base, .memory = &memory});

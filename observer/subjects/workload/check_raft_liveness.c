@@ -141,10 +141,17 @@ static void check_stability(const struct sweep *s)
     struct property *p = property_fail(s->run, PROPERTY_LIVENESS,
                                        "the nodes kept holding elections although nothing failed");
     say_period(s, p);
-    property_say(p,
-                 "After the first %g s, they still held %s. A leader must send heartbeats well "
-                 "within the election timeout, and each heartbeat must reset the follower's timer.",
+    uint64_t won = 0;
+    for (size_t i = s->next_vote; i < s->votes.n && s->votes.all[i].ns <= s->period->end_ns; i++)
+        won += s->votes.all[i].kind == RAFT_ELECTED && in_majority(s, s->votes.all[i].node);
+    property_say(p, "After the first %g s, they still held %s.",
                  (double)s->run->reports->liveness_ns / 1e9, counted(terms, "election").text);
+    if (2 * won <= terms)
+        property_say(p, "Many of them had no winner. Candidates that time out together split the "
+                        "vote, so draw a new random timeout for each election.");
+    if (won > 0)
+        property_say(p, "A leader must send heartbeats well within the election timeout, and each "
+                        "heartbeat must reset the follower's timer.");
     (void)count_terms(s, s->next_vote, s->period->end_ns, p);
 }
 
