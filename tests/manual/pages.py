@@ -114,7 +114,7 @@ PAGES = {
              written("week2.csv", '"Anna","handed-in/anna.notebook",0,5,5'), before=test_a_submission),
         does("./orrery run heartbeat --headless --sim --seed 7 --record anna.orr", verdict("anna.orr", "proven")),
         does("./orrery notebook --export anna.html --name Anna --recording anna.orr", written("anna.html")),
-        does("./orrery gallery results exported/*", written("results/index.html", "Anna"), before=collect_submissions),
+        does("./orrery gallery overview exported/*", written("overview/index.html", "Anna"), before=collect_submissions),
         Step("./orrery check exported/*.orr", r"(?s)ben\.orr.*cleo\.orr.*2 files"),
         does("./orrery gallery site --seed 7", written("site/index.html", "raft"), written("site/raft.html")),
     ],
