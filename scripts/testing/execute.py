@@ -41,8 +41,14 @@ class Result:
 
 def cases_from_lines(test: Test, output: str) -> list[Case]:
     statuses = {"ok": "passed", "not ok": "failed", "skip": "skipped"}
-    found = re.findall(r"^(ok|not ok|skip) (.*)", output, re.M)
-    return [Case(f"{test.name}: {what}", statuses[word], [test.name], output) for word, what in found]
+    found = list(re.finditer(r"^(ok|not ok|skip) (.*)", output, re.M))
+    # A case's details are the output between its neighbors, so that later cases cannot push them out of view.
+    starts = [0, *(line.end() for line in found)]
+    ends = [*(line.start() for line in found[1:]), len(output)]
+    return [
+        Case(f"{test.name}: {line[2]}", statuses[line[1]], [test.name], output[start:end])
+        for line, start, end in zip(found, starts, ends)
+    ]
 
 
 def cases_from_vitest(report: Path) -> list[Case]:
