@@ -375,8 +375,8 @@ static void put(struct writer *w, struct bytes b)
 static void write_number(struct writer *w, size_t width, int64_t v)
 {
     uint8_t bytes[8];
-    put_big(bytes, width, v);
-    put(w, bytes_of(bytes, width));
+    put_big(bytes, sizeof bytes, v);
+    put(w, bytes_of(bytes + sizeof bytes - width, width));
 }
 
 static void write_varint(struct writer *w, uint64_t v)
