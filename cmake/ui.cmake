@@ -30,9 +30,18 @@ if(ORRERY_PAGE)
     list(APPEND page_sources ${page_schema} ${ui}/index.html ${ui}/vite.config.ts
          ${ui}/svelte.config.js ${ui}/tsconfig.json)
     add_custom_command(
+        OUTPUT ${ORRERY_PAGE_DIR}/node_modules/.orrery
+        COMMAND ${CMAKE_COMMAND} -DUI=${ui} -DDIR=${ORRERY_PAGE_DIR} -DNPM=${NPM}
+                -DFOR_TESTS=$<OR:$<BOOL:${ORRERY_TESTS}>,$<BOOL:${ORRERY_BENCH}>>
+                -P ${PROJECT_SOURCE_DIR}/cmake/page_packages.cmake
+        DEPENDS ${ui}/package-lock.json
+        COMMENT "Installing the page's packages"
+        VERBATIM)
+    add_custom_target(page_packages DEPENDS ${ORRERY_PAGE_DIR}/node_modules/.orrery)
+    add_custom_command(
         OUTPUT ${page_c}
         COMMAND ${CMAKE_COMMAND} -DUI=${ui} -DPROTO=${PROJECT_SOURCE_DIR}/proto
-                -DDIR=${ORRERY_PAGE_DIR} -DOUT=${page_c} -DNPM=${NPM} -DNODE=${NODE}
+                -DDIR=${ORRERY_PAGE_DIR} -DOUT=${page_c} -DNODE=${NODE}
                 -DPROTOC=${PROTOC} -P ${PROJECT_SOURCE_DIR}/cmake/build_page.cmake
         DEPENDS ${page_sources} ${ui}/package.json ${ui}/package-lock.json
                 ${PROJECT_SOURCE_DIR}/cmake/build_page.cmake
@@ -52,5 +61,8 @@ const struct bytes gallery_page = {0};
 ]=])
 endif()
 add_library(observer_page STATIC ${page_c})
+if(ORRERY_PAGE)
+    add_dependencies(observer_page page_packages)
+endif()
 target_include_directories(observer_page PUBLIC ${PROJECT_SOURCE_DIR}/observer
                                                 ${PROJECT_SOURCE_DIR}/node)

@@ -48,7 +48,7 @@ may_hold_a_site() { # FOLDER
 # The site itself, beside the page that was built before. 0, or 1 with the reason said.
 build_site() {
     build_for_tab orrery.wasm || return 1
-    (cd "$build/page" && node scripts/site.mjs "$build/tab/observer/tab" "$build/bin/orrery" "$root" data site) >"$build/site.log" 2>&1 || {
+    (cd "$build/page" && node --max-semi-space-size=64 scripts/site.mjs "$build/tab/observer/tab" "$build/bin/orrery" "$root" data site) >"$build/site.log" 2>&1 || {
         explain_failure "$build" "$build/site.log"
         return 1
     }

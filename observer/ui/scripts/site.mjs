@@ -105,8 +105,7 @@ async function workbenchFiles() {
 
 /** The notices of everything from npm that the site contains, and of its fonts. */
 function licenses() {
-    const { packages } = JSON.parse(readFileSync('package-lock.json', 'utf8'));
-    const folders = ['node_modules/svelte', ...Object.keys(packages).filter(path => path && !packages[path].dev)];
+    const folders = [...bundledPackages].sort();
     // The package of protobuf-es has no license file, so its notices come from its sources.
     const protobuf = ['index.js', 'wire/varint.js'].map(file => `node_modules/@bufbuild/protobuf/dist/esm/${file}`);
     const files = folders.flatMap(path => readdirSync(path).filter(file => /^LICENSE/.test(file)).map(file => join(path, file)));
@@ -138,6 +137,15 @@ const begins = {
     transformIndexHtml: { order: 'pre', handler: html => html.replace('/src/main.ts', '/src/tab/start.ts') },
 };
 
+const bundledPackages = new Set();
+const notePackages = {
+    name: 'note-packages',
+    moduleParsed({ id }) {
+        const folder = /node_modules\/(@[^/]+\/)?[^/]+/.exec(id)?.[0];
+        if (folder) bundledPackages.add(folder);
+    },
+};
+
 /** Zopfli writes ordinary gzip files, about 5% smaller than zlib's. It reads only from files. */
 function pack(to, what) {
     writeFileSync(join(folder, to), what);
@@ -148,7 +156,7 @@ const later = await workbenchFiles();
 const links = (files, attributes) => Object.entries(files).map(([id, { to, bytes }]) => `<link id="${id}" ${attributes} href="./${to}${asOf(bytes)}">\n`).join('');
 const wanted = links(first, 'rel="preload" as="fetch" crossorigin') + links(later, 'rel="related"');
 await build({
-    mode: 'tab', logLevel: 'warn', plugins: [begins, beside], worker: { format: 'es' },
+    mode: 'tab', logLevel: 'warn', plugins: [begins, beside, notePackages], worker: { format: 'es', plugins: () => [notePackages] },
     build: { outDir: out, emptyOutDir: true, chunkSizeWarningLimit: 700 },
 });
 writeFileSync(join(out, 'licenses.txt'), licenses());
