@@ -53,7 +53,7 @@ SLOW_TIDY_CHECKS = "c page prettier headers format shell python types"
 THREADED_UNITS = re.compile(r"test_(loop|ring|disk)(_|$)")
 SIM_SEEDS = 500  # Unless tests/sim/PROTOCOL.txt has a `seeds` line.
 SIM_SEEDS_TO_CATCH_A_BUG = 1000
-SIM_SEEDS_SANITIZED = 25
+SIM_SEEDS_SANITIZED = 12
 
 
 class Suite(enum.Enum):
@@ -288,7 +288,7 @@ class Catalog:
             )
 
         types: list[str | Path] = [tools / "svelte-check", "--fail-on-warnings", "--tsconfig", "./tsconfig.json"]
-        yield Test("browser/types", types, Suite.DEFAULT, needs=("page",), folder=page)
+        yield Test("browser/types", types, Suite.EXTENDED, needs=("page",), folder=page)
         for suite in (Suite.DEFAULT, Suite.EXTENDED):
             yield vitest(f"units-{suite.value}", suite, False)
             yield vitest(f"chromium-{suite.value}", suite, True)

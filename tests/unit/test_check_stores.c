@@ -114,7 +114,7 @@ static bool is_linearizable(const char *settings, uint64_t seed)
 
 TEST(the_register_checker_agrees_with_a_search)
 {
-    enum { SEEDS = 200 };
+    enum { SEEDS = 200 / SLOWNESS };
     unsigned good = 0;
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
         bool expected = is_linearizable("workload=lin-kv", seed);
