@@ -4,8 +4,10 @@ import collections
 import concurrent.futures
 import functools
 import hashlib
+import itertools
 import json
 import os
+import pathlib
 import re
 import shutil
 import subprocess
@@ -13,6 +15,7 @@ import subprocess
 from checks import clang_fits, files
 
 OLDER = "tests/tidy/older.txt"
+FILES_PER_BATCH = 8
 # path:line:column: what is wrong. A note that names no rule belongs to the finding before it.
 FINDING = re.compile(r"^([^:\s]+):(\d+):(?:\d+:)? (?!note: .*[^]\n]$)(?:\w+: )?(.+)$", re.M)
 
@@ -94,6 +97,19 @@ def read_by_compiler(root, build):
             yield os.path.relpath(paths[0], root), paths
 
 
+def batches_for_clang_tidy(root, paths):
+    """Groups the files of each top-level folder, because clang-tidy is slow to start.
+
+    A file with a va_list runs alone, because clang-tidy 14 reports it as uninitialized in any file but the first.
+    """
+    alone = [path for path in paths if "va_list" in pathlib.Path(root, path).read_text(encoding="utf-8")]
+    batches = [[path] for path in alone]
+    for _, group in itertools.groupby((path for path in paths if path not in alone), lambda path: path.split("/")[0]):
+        together = list(group)
+        batches += [together[at:at + FILES_PER_BATCH] for at in range(0, len(together), FILES_PER_BATCH)]
+    return batches
+
+
 def check_c(root, build):
     """A source that was clean is looked at again when it, a header or a rule is another."""
     yield from absent("clang-tidy")
@@ -107,20 +123,23 @@ def check_c(root, build):
         with open(memory, encoding="utf-8") as text:
             clean = json.load(text)
 
-    def look(path):
-        state = path in read and "".join(map(digest, rules + read[path]))
-        state = state and hashlib.sha256(state.encode()).hexdigest()
-        if state in clean:
-            return state, []
-        # Alone: clang-tidy 14 takes each va_list of a second file for unset. Whether it compiles is the compiler's to say.
-        found = lint(root, [path], "clang-tidy", "--quiet", "-p", build)
-        return state, [f for f in found if f.split(":")[0] in new and "[clang-diagnostic-error]" not in f]
+    def state_of(path):
+        digests = path in read and "".join(map(digest, rules + read[path]))
+        return digests and hashlib.sha256(digests.encode()).hexdigest()
 
+    def look(batch):
+        # Whether it compiles is the compiler's to say.
+        found = lint(root, batch, "clang-tidy", "--quiet", "-p", build)
+        return [f for f in found if f.split(":")[0] in new and "[clang-diagnostic-error]" not in f]
+
+    states = {path: state_of(path) for path in sorted(new) if path.endswith(".c")}
+    batches = batches_for_clang_tidy(root, [path for path, state in states.items() if state not in clean])
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
-        looked = list(pool.map(look, sorted(path for path in new if path.endswith(".c"))))
+        findings = list(pool.map(look, batches))
+    unclean = {path for batch, found in zip(batches, findings) if found for path in batch}
     with open(memory, "w", encoding="utf-8") as text:
-        json.dump([state for state, found in looked if state and not found], text)
-    yield from sorted({finding for _, found in looked for finding in found})
+        json.dump([state for path, state in states.items() if state and path not in unclean], text)
+    yield from sorted({finding for found in findings for finding in found})
 
 
 def page_folder(build):
