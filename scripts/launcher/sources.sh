@@ -17,7 +17,7 @@ private_apt() { # FOLDER WORDS...
 
 # Unpacks each source package into FOLDER/NAME, unless it is there. fetch_sources FOLDER NAME...
 fetch_sources() {
-    local folder=$1 own=$1/apt name log=$1/fetched.log
+    local folder=$1 own=$1/$2.apt name log=$1/$2.log # Two fetches may run at once.
     local -a missing=()
     shift
     for name in "$@"; do [ -d "$folder/$name" ] || missing+=("$name"); done

@@ -62,11 +62,11 @@ build_for_tests() {
     local status=0 webassembly
     build_with_tests "$(needed_targets release)" || return
     if needed page; then copy_page_tests; fi
-    if needed portable; then build_portable "$(uname -m)" || return; fi
     if needed tarballs; then { (run_package x86-64) && (run_package arm64); } || return; fi
-    # The WebAssembly build has long steps that use one processor, so it runs beside the others.
+    # These builds have downloads and long steps that use one processor, so two run at a time.
     build_webassembly >"$build/webassembly.log" 2>&1 &
     webassembly=$!
+    if needed portable; then build_portable "$(uname -m)" || status=1; fi
     build_sanitized || status=1
     if needed 'site|tab'; then say "Building for WebAssembly."; fi
     wait "$webassembly" || {
