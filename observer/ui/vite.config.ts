@@ -1,12 +1,12 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte';
-import { defineConfig } from 'vitest/config';
+import type { ViteUserConfig } from 'vitest/config';
 
 // ORRERY_SUITE selects the default or the extended tests. Both run if it is not set.
 const all = 'tests/**/*.test.ts';
 const needSite = ['tests/labs-alone.test.ts'];
 const suite = process.env.ORRERY_SUITE;
 
-export default defineConfig({
+export default {
     plugins: [svelte()],
     base: './',
     // Everything comes as files of our own: the policy that the observer sends allows nothing inline.
@@ -21,4 +21,4 @@ export default defineConfig({
         maxWorkers: 1,
         minWorkers: 1,
     },
-});
+} satisfies ViteUserConfig;
