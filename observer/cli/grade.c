@@ -79,23 +79,22 @@ static Orrery__Assignment *all_columns(const struct labs *labs)
     return a;
 }
 
-static Orrery__Assignment *columns_started(const struct labs *labs, const struct opt_words *files)
+static void keep_started_columns(Orrery__Assignment *a, const struct opt_words *files,
+                                 const struct grade_results *results)
 {
-    Orrery__Assignment *a = all_columns(labs);
     bool *started = must_alloc(a->n_items, sizeof *started);
     size_t kept = 0;
     for (size_t i = 0; i < files->n; i++)
         mark_started(a, files->words[i], started);
     for (size_t i = 0; i < a->n_items; i++) {
         const char *id = a->items[i]->programming;
-        if (started[i] || (*id && given.results && grade_results_mention(given.results, id)))
+        if (started[i] || (*id && results && grade_results_mention(results, id)))
             a->items[kept++] = a->items[i];
         else
             orrery__assignment_item__free_unpacked(a->items[i], NULL);
     }
     a->n_items = kept;
     free(started);
-    return a;
 }
 
 /* --- the rows --- */
@@ -245,14 +244,19 @@ int grade_main(const struct cli_command *c, int argc, char **argv)
     if (!labs_open(&labs, why, sizeof why))
         return cli_fail(EXIT_BAD_USAGE, "%s", why);
     Orrery__Assignment *assignment =
-        given.assignment ? homework_read(&labs, given.assignment) : columns_started(&labs, &files);
+        given.assignment ? homework_read(&labs, given.assignment) : all_columns(&labs);
     if (!assignment)
         return EXIT_BAD_USAGE;
+    struct grade_results *results =
+        given.results ? grade_results_read(given.results, assignment) : NULL;
+    if (!given.assignment)
+        keep_started_columns(assignment, &files, results);
     struct grades g = {.assignment = assignment, .rows = must_alloc(files.n, sizeof(void *))};
     grade_all(&g, &labs, &files);
     g.programs_tested = given.results != NULL;
-    if (given.results)
-        grade_results_merge(&g, given.results, files.words);
+    if (results)
+        grade_results_merge(&g, results, files.words);
+    grade_results_free(results);
     note_duplicates(&g);
     int code = g.n ? write_results(&g)
                    : cli_fail(EXIT_BAD_USAGE,

@@ -23,11 +23,17 @@ Orrery__GradeRow *grade_empty_row(const Orrery__Assignment *assignment, const ch
 __attribute__((format(printf, 2, 3))) void grade_note(Orrery__GradeRow *row, const char *format,
                                                       ...);
 
-/* grade_results.c. `folder` has one subfolder of results for each student. */
-bool grade_results_mention(const char *folder, const char *id);
+/* grade_results.c */
+struct grade_results;
+/* Reads every student's results for the programming items of `a`. `folder` has one subfolder for
+ * each student, and the string must outlive the results. */
+struct grade_results *grade_results_read(const char *folder, const Orrery__Assignment *a);
+void grade_results_free(struct grade_results *r); /* Accepts NULL. */
+bool grade_results_mention(const struct grade_results *r, const char *id);
 /* Replaces the self-reported results. Row i belongs to notebooks[i]. A subfolder that belongs to no
  * notebook gets a new row. */
-void grade_results_merge(struct grades *g, const char *folder, const char *const *notebooks);
+void grade_results_merge(struct grades *g, const struct grade_results *r,
+                         const char *const *notebooks);
 
 /* grade_table.c */
 extern const char grade_page_start[]; /* How every page of grades begins. */

@@ -48,16 +48,10 @@ bool results_record(const char *notebook_path, const struct assignment *a,
     return notebook_add(notebook_path, &entry, why, why_size);
 }
 
-enum result_kind results_read_json(struct bytes json, const char *id)
+static enum result_kind result_for(const struct json *stages, bool complete, const char *id)
 {
-    struct arena arena;
-    arena_init(&arena, 1 << 20);
-    const struct json *root = json.len ? json_parse(&arena, json, 3, NULL) : NULL;
-    const struct json *stages = json_get(root, "assignments");
-    bool valid = json_is(stages, JSON_ARRAY),
-         complete = json_is(json_get(root, "complete"), JSON_TRUE);
-    enum result_kind kind = valid ? RESULT_ABSENT : RESULT_INVALID;
-    for (const struct json *stage = valid ? stages->first : NULL; stage; stage = stage->next) {
+    enum result_kind kind = RESULT_ABSENT;
+    for (const struct json *stage = stages->first; stage; stage = stage->next) {
         const struct json *name = json_get(stage, "name");
         bool passed = json_is(json_get(stage, "passed"), JSON_TRUE);
         if (json_is_text(json_get(stage, "id"), id))
@@ -66,6 +60,21 @@ enum result_kind results_read_json(struct bytes json, const char *id)
                  bytes_equal(name->text, bytes_of(id, strcspn(id, "@"))))
             kind = RESULT_OTHER_VERSION;
     }
-    arena_free(&arena);
     return kind;
+}
+
+bool results_read_json(struct bytes json, char *const *ids, size_t n, enum result_kind *best)
+{
+    struct arena arena;
+    arena_init(&arena, 1 << 20);
+    const struct json *root = json.len ? json_parse(&arena, json, 3, NULL) : NULL;
+    const struct json *stages = json_get(root, "assignments");
+    bool valid = json_is(stages, JSON_ARRAY),
+         complete = json_is(json_get(root, "complete"), JSON_TRUE);
+    for (size_t i = 0; valid && i < n; i++) {
+        enum result_kind kind = result_for(stages, complete, ids[i]);
+        best[i] = kind > best[i] ? kind : best[i];
+    }
+    arena_free(&arena);
+    return valid;
 }

@@ -14,7 +14,6 @@ bool results_record(const char *notebook_path, const struct assignment *a,
                     size_t why_size);
 
 enum result_kind { /* From worst to best. */
-                   RESULT_INVALID,
                    RESULT_ABSENT,
                    RESULT_OTHER_VERSION, /* The assignment has the same name but other tests. */
                    RESULT_CHANGED,       /* Flags changed the tests. */
@@ -22,7 +21,8 @@ enum result_kind { /* From worst to best. */
                    RESULT_PASSED,
 };
 
-/* What the untrusted output of `orrery try --json` says about the assignment with this ID. */
-enum result_kind results_read_json(struct bytes json, const char *id);
+/* Reads the untrusted output of `orrery try --json`. If it has a better result than best[i] for the
+ * assignment ids[i], that result replaces best[i]. Returns false if the text is anything else. */
+bool results_read_json(struct bytes json, char *const *ids, size_t n, enum result_kind *best);
 
 #endif

@@ -13,7 +13,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         CHECK(!a->tests[i].program);
         try_options_print(&a->tests[i], &command);
     }
-    (void)results_read_json(bytes_of(data, size), "id-generator");
+    char id[] = "id-generator", *ids[] = {id};
+    enum result_kind best = RESULT_ABSENT;
+    CHECK(results_read_json(bytes_of(data, size), ids, 1, &best) || best == RESULT_ABSENT);
     assignment_free(a);
     buf_free(&errors);
     buf_free(&command);
