@@ -5,6 +5,7 @@
 
 #include <inttypes.h>
 #include <stdlib.h>
+#include <string.h>
 
 enum { FEW_OPERATIONS = 10 };
 
@@ -290,4 +291,20 @@ void common_judge(struct run *r)
         judge_target(r, PROPERTY_BALANCE, check_load_balance);
     if (r->expect_faults && r->strict && r->n_calls > 0)
         judge_faults(r);
+}
+
+void run_read_links(const struct run *r, uint32_t from, uint8_t *states)
+{
+    const struct faults *f = &r->check->faults;
+    memset(states, f->n_holds ? LINK_UNRELIABLE : LINK_PERFECT, r->roster.nodes + 1);
+    for (size_t i = 0; !f->n_holds && from <= f->nodes && i < f->links[from - 1].n; i++) {
+        const Orrery__LinkFault *l = &f->links[from - 1].rules[i];
+        bool bad = l->loss > 0 || l->delay_ns || l->jitter_ns || l->bandwidth;
+        uint8_t state = l->cut ? LINK_CUT : bad ? LINK_UNRELIABLE : LINK_PERFECT;
+        if (l->to == 0)
+            memset(states, state, r->roster.nodes + 1);
+        else if (l->to <= r->roster.nodes)
+            states[l->to] = state;
+    }
+    states[from] = LINK_PERFECT;
 }

@@ -243,6 +243,10 @@ void protocol_take_ignored(struct run *r, const struct entry *e, struct bytes bo
 void common_judge(struct run *r);
 /* Whether the final reads followed a period without faults. If not, `id` becomes inconclusive. */
 bool final_reads_are_fair(struct run *r, enum property_id id);
+enum link_state { LINK_PERFECT, LINK_CUT, LINK_UNRELIABLE };
+/* Fills in states[0] to states[roster.nodes] with the state of the links from one node, by
+ * receiver. A link that only duplicates messages counts as perfect, because it delays nothing. */
+void run_read_links(const struct run *r, uint32_t from, uint8_t *states);
 
 /* The workloads' own properties. */
 void echo_judge(struct run *r);

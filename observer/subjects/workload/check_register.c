@@ -162,16 +162,6 @@ static void check_linearizable(struct run *r)
 
 /* --- availability --- */
 
-static bool link_is_impaired(const struct faults *f, uint32_t from, uint32_t to)
-{
-    const Orrery__LinkFault *rule = NULL;
-    for (size_t i = 0; from <= f->nodes && i < f->links[from - 1].n; i++)
-        if (f->links[from - 1].rules[i].to == 0 || f->links[from - 1].rules[i].to == to)
-            rule = &f->links[from - 1].rules[i];
-    return f->n_holds > 0 || (rule && (rule->cut || rule->loss > 0 || rule->delay_ns ||
-                                       rule->jitter_ns || rule->bandwidth));
-}
-
 static bool node_is_impaired(const struct run *r, uint32_t node)
 {
     const struct faults *f = &r->check->faults;
@@ -187,19 +177,23 @@ static uint64_t *unreachable_until(const struct run *r, uint32_t node, uint32_t 
 
 void register_review_faults(struct run *r)
 {
-    const struct faults *f = &r->check->faults;
     uint32_t nodes = r->roster.nodes;
+    size_t row = (size_t)nodes + 1;
+    uint8_t *links = must_alloc(row * row, 1); /* By sender, then by receiver. */
+    for (uint32_t a = 1; a <= nodes; a++)
+        run_read_links(r, a, &links[a * row]);
     if (!r->unreachable_until)
         r->unreachable_until = must_alloc((size_t)nodes * nodes, sizeof *r->unreachable_until);
     for (uint32_t a = 1; a <= nodes; a++)
         for (uint32_t b = 1; b <= nodes; b++) {
             uint64_t *until = unreachable_until(r, a, b);
             if (node_is_impaired(r, a) || node_is_impaired(r, b) ||
-                (a != b && (link_is_impaired(f, a, b) || link_is_impaired(f, b, a))))
+                links[a * row + b] != LINK_PERFECT || links[b * row + a] != LINK_PERFECT)
                 *until = UINT64_MAX;
             else if (*until == UINT64_MAX)
                 *until = r->check->ordinal;
         }
+    free(links);
 }
 
 void register_complete(struct run *r, struct call *c)

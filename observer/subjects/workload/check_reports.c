@@ -158,25 +158,6 @@ bool reports_complete(struct run *r, enum property_id id)
 
 /* --- periods --- */
 
-enum link_state { LINK_PERFECT, LINK_CUT, LINK_UNRELIABLE };
-
-/* Fills in the state of the links from one node, by receiver. Duplicates do not delay anything. */
-static void read_links(const struct run *r, uint32_t from, uint8_t *states)
-{
-    const struct faults *f = &r->check->faults;
-    memset(states, f->n_holds ? LINK_UNRELIABLE : LINK_PERFECT, r->roster.nodes + 1);
-    for (size_t i = 0; !f->n_holds && from <= f->nodes && i < f->links[from - 1].n; i++) {
-        const Orrery__LinkFault *l = &f->links[from - 1].rules[i];
-        bool bad = l->loss > 0 || l->delay_ns || l->jitter_ns || l->bandwidth;
-        uint8_t state = l->cut ? LINK_CUT : bad ? LINK_UNRELIABLE : LINK_PERFECT;
-        if (l->to == 0)
-            memset(states, state, r->roster.nodes + 1);
-        else if (l->to <= r->roster.nodes)
-            states[l->to] = state;
-    }
-    states[from] = LINK_PERFECT;
-}
-
 static bool is_up(const struct run *r, uint32_t node)
 {
     return r->members[node].down_until != UINT64_MAX;
@@ -194,12 +175,12 @@ static void find_groups(const struct run *r, struct period *p)
     uint8_t *links = must_alloc(n + 1, 1);
     bool *broken = must_alloc(n + 1, sizeof *broken);
     for (uint32_t a = 1; a <= n; a++) {
-        read_links(r, a, links);
+        run_read_links(r, a, links);
         for (uint32_t b = 1; is_up(r, a) && !p->group[a]; b++)
             p->group[a] = is_up(r, b) && links[b] == LINK_PERFECT ? b : 0;
     }
     for (uint32_t a = 1; a <= n; a++) {
-        read_links(r, a, links);
+        run_read_links(r, a, links);
         broken[p->group[a]] |= has_slow_disk(r, a);
         for (uint32_t b = 1; p->group[a] && b <= n; b++)
             if (p->group[b] && links[b] != (p->group[a] == p->group[b] ? LINK_PERFECT : LINK_CUT))
