@@ -103,7 +103,20 @@ async function workbenchFiles() {
     return Object.fromEntries(Object.entries(files).map(([id, bytes]) => [id, { to: `data/${id}.packed`, bytes: gzipSync(bytes) }]));
 }
 
-/** The notices of everything from npm that the site contains, and of its fonts. */
+/** Debian's copyright files for the C code in the WebAssembly modules, and the standard licenses that they refer to. */
+function compiledLicenses() {
+    const unpacked = /^ORRERY_SOURCES:\w+=(.*)/m.exec(readFileSync(join(modules, '../../CMakeCache.txt'), 'utf8'))[1];
+    const libraries = [...readFileSync(join(sources, 'cmake/tab/libraries.cmake'), 'utf8').matchAll(/^from_source\((\S+)/gm)];
+    const clang = parseInt(execFileSync('clang', ['-dumpversion'], { encoding: 'utf8' }), 10);
+    return [
+        ...libraries.map(([, name]) => [name, join(unpacked, name, 'debian/copyright')]),
+        ['wasi-libc', '/usr/share/doc/wasi-libc/copyright'],
+        ['LLVM compiler-rt', `/usr/share/doc/libclang-rt-${clang}-dev-wasm32/copyright`],
+        ...['Apache-2.0', 'CC0-1.0'].map(name => [name, `/usr/share/common-licenses/${name}`]),
+    ].map(([name, path]) => `== ${name} ==\n\n${readFileSync(path, 'utf8')}`);
+}
+
+/** The notices of everything from npm that the site contains, of its fonts and of its C libraries. */
 function licenses() {
     const folders = [...bundledPackages].sort();
     // The package of protobuf-es has no license file, so its notices come from its sources.
@@ -114,7 +127,7 @@ function licenses() {
         'copyright Fabrice Bellard, Charlie Gordon, Ben Noordhuis and Saúl Ibarra Corretgé. Its Unicode tables ' +
         'are copyright Unicode, Inc., under the Unicode License v3 (https://www.unicode.org/license.txt).';
     const sections = [...files, ...protobuf, 'src/style/fonts/OFL.txt'].map(path => `== ${path.replace('node_modules/', '')} ==\n\n${notice(path)}`);
-    return [`== Orrery ==\n\n${readFileSync(join(sources, 'LICENSE'), 'utf8')}`, ...sections, `== QuickJS ==\n\n${quickjs}\n`].join('\n');
+    return [`== Orrery ==\n\n${readFileSync(join(sources, 'LICENSE'), 'utf8')}`, ...sections, `== QuickJS ==\n\n${quickjs}\n`, ...compiledLicenses()].join('\n');
 }
 
 const texts = dataFiles();
