@@ -2,7 +2,7 @@
 <script lang="ts">
     import { quoted } from '../shared/typed';
     import Languages from './Languages.svelte';
-    import { shown } from './layout';
+    import { decoded, shown } from './layout';
     import { tokenOf, type Tokenization } from './tokenization';
     import Tree from './Tree.svelte';
 
@@ -23,7 +23,7 @@
     let field = $state<HTMLInputElement>();
     const tokenized = $derived(row?.text);
     $effect(() => {
-        if (tokenized !== undefined && document.activeElement !== field) typed = new TextDecoder().decode(Uint8Array.from(tokenized, c => c.charCodeAt(0)));
+        if (tokenized !== undefined && document.activeElement !== field) typed = decoded(tokenized);
     });
 
     function cut(): void {

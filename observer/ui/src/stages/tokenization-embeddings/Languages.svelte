@@ -1,12 +1,12 @@
 <!-- One sentence in several languages: how it begins, and a bar as long as it has tokens. -->
 <script lang="ts">
+    import { decoded } from './layout';
     import type { Row } from './tokenization';
 
     let { rows, width, height }: { rows: readonly Row[]; width: number; height: number } = $props();
     const [left, top, high] = [12, 22, 20];
     const each = $derived((height - top - 10) / Math.max(1, rows.length));
     const wide = $derived((width - 2 * left - 70) / Math.max(1, ...rows.map(r => r.top.length)));
-    const decoded = (bytes: string): string => new TextDecoder().decode(Uint8Array.from(bytes, c => c.charCodeAt(0)));
     /* How it begins, as far as there is room: token by token once it is cut. Letters of Chinese and Japanese are twice as wide. */
     function beginning(r: Row): string[] {
         let room = (width - 90) / 6.4;

@@ -4,9 +4,14 @@ import type { Joined, Row, Tokenization } from './tokenization';
 
 export type Spot = Point;
 
+const bytesOf = (piece: string): Uint8Array => Uint8Array.from(piece, c => c.charCodeAt(0));
+
+/** Decodes a string that holds one byte of UTF-8 in each character. */
+export const decoded = (piece: string): string => new TextDecoder().decode(bytesOf(piece));
+
 /** A piece as one reads it: its space is drawn; what is part of a character only is told by its bytes. */
 export function shown(piece: string): string {
-    const bytes = Uint8Array.from(piece, c => c.charCodeAt(0));
+    const bytes = bytesOf(piece);
     try {
         return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes).replace(/ /g, '␣').replace(/\n/g, '↵');
     } catch {

@@ -11,7 +11,7 @@ import {
     type Sketch,
     type Tone,
 } from '../../shared/sketch/sketch';
-import { fitted, flowWords, shown } from '../layout';
+import { decoded, fitted, flowWords, shown } from '../layout';
 import type { Brick, Tokenization } from '../tokenization';
 
 export const spaceLegend = '␣ stands for a space.';
@@ -233,7 +233,7 @@ export function drawLanguages(s: Sketch, state: Tokenization): void {
     const f = s.font;
     const most = Math.max(...state.rows.map((row) => row.top.length));
     const list = inset(s.area, 4 * f, 0, 0);
-    const english = new TextDecoder().decode(Uint8Array.from(state.rows[0]?.text ?? '', (c) => c.charCodeAt(0)));
+    const english = decoded(state.rows[0]?.text ?? '');
     s.text(s.width / 2, s.area.y + 0.7 * f, `“${english}”`, { tone: 'ink', size: s.small ? 0.9 : 1.1 });
     s.note('languages', s.width / 2, s.area.y + 2.5 * f, 'Each block is one of GPT-4’s tokens.', { size: 0.9 });
     state.rows.forEach((row, i) => {
