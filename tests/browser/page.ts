@@ -195,7 +195,12 @@ function drawingFaults(): string[] {
     };
     const markup = [...document.body.children].filter(el => el.tagName !== 'SCRIPT').map(el => el.outerHTML).join('');
     const wider = document.documentElement.scrollWidth - innerWidth;
+    const isCutOff = (link: Element): boolean => {
+        const [box, nav] = [link, link.parentElement!].map(el => el.getBoundingClientRect()) as [DOMRect, DOMRect];
+        return box.width === 0 || box.right > Math.min(nav.right, innerWidth) + 1 || box.bottom > nav.bottom + 1;
+    };
     return [
+        ...[...document.querySelectorAll('.topbar .nav a')].filter(isCutOff).map(link => `The navigation entry "${link.textContent}" is hidden or cut off.`),
         ...(document.body.innerText.trim() === '' ? ['The page has no text.'] : []),
         ...(wider > 0 ? [`The page is ${wider} px wider than the screen.`] : []),
         ...[...markup.matchAll(/\b(undefined|NaN)\b|\[object \w+\]/g)].map(({ index }) => `A value is missing: ${markup.slice(Math.max(0, index - 60), index + 30)}`),
