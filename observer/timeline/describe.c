@@ -92,7 +92,7 @@ static void own_message(const struct telling *w, const ProtobufCBinaryData *body
                         const Orrery__Question *ask, uint32_t size)
 {
     if (ask) {
-        buf_printf(w->into, "%s %" PRIu64 " (", ask->answer ? "answer" : "question", ask->id);
+        buf_printf(w->into, "%s %" PRIu64 " (", ask->answer ? "response" : "request", ask->id);
         if (ask->body.len > 0)
             text_put(bytes_of(ask->body.data, ask->body.len < 80 ? ask->body.len : 80), w->into);
         else

@@ -60,7 +60,7 @@ static uint32_t message_name(struct preparing *p, const Orrery__Start *start, ui
                              uint32_t kind, struct bytes send)
 {
     if (kind == KIND_QUESTION || kind == KIND_ANSWER)
-        return window_name(p, kind == KIND_QUESTION ? "question" : "answer");
+        return window_name(p, kind == KIND_QUESTION ? "request" : "response");
     const struct schema_type *type = NULL;
     struct schema_field f;
     for (size_t i = 0; start && i < start->n_instances && !type; i++)

@@ -147,7 +147,7 @@ static void questions(void **state)
     event.body_case = ORRERY__EVENT__BODY_SEND;
     event.send = &send;
     uint64_t sent = put(1, 2 * ms, &event);
-    says("n1 sent question 3 (PING) to n2");
+    says("n1 sent request 3 (PING) to n2");
     Orrery__Receive receive = ORRERY__RECEIVE__INIT;
     receive.from = receive.boot = 1;
     receive.event = sent;
@@ -155,7 +155,7 @@ static void questions(void **state)
     event.body_case = ORRERY__EVENT__BODY_RECEIVE;
     event.receive = &receive;
     put(2, 3 * ms, &event);
-    says("n2 received question 3 (PING) from n1, 1.00 ms after it was sent");
+    says("n2 received request 3 (PING) from n1, 1.00 ms after it was sent");
     struct entry e;
     assert_true(timeline_get(t, timeline_newest(t), &e));
     assert_int_equal(e.head.kind, KIND_QUESTION);
