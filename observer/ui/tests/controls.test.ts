@@ -4,7 +4,9 @@ import { inUnit, learnLine } from '../src/model/faults';
 import { commandsFor, slidersFor } from '../src/model/commands';
 import { measuredWords } from '../src/model/answer';
 import { linkFigures } from '../src/model/link';
-import { endsOf, fieldsOf, headline } from '../src/model/inspect';
+import { agentNote, endsOf, fieldsOf, headline } from '../src/model/inspect';
+import { afterLife, lostAgent, unborn } from '../src/model/processes';
+import { EventSchema } from '../src/wire/gen/event_pb';
 import { perByte, ruler } from '../src/stages/wal/scale';
 import { ControlSchema, ExerciseSchema, ExerciseStateSchema } from '../src/wire/gen/lab_pb';
 import { happenings } from './recorded';
@@ -104,6 +106,21 @@ describe('the inspector', () => {
         expect(names).toContain('signal');
         expect(names).not.toContain('because');
         expect(new Set(names).size).toBe(names.length);
+    });
+    it('does not call an unreachable node killed', () => {
+        const event = create(EventSchema, { body: { case: 'exit', value: { node: 3, pid: 7, code: 255, unseen: true } } });
+        const exit = { ...first('exit'), event };
+        expect(afterLife({}, exit, () => unborn)[3]?.life).toBe('unreachable');
+        expect(fieldsOf(exit, undefined, nameOf).map(f => f.name)).toEqual(['node', 'pid']);
+        expect(agentNote(exit)).toContain('cannot see how the node ended');
+        expect(agentNote(first('exit'))).toBe('');
+        const why = 'the connection to its agent a (10.0.0.2) was closed';
+        expect(lostAgent({ host: 'a', words: `starting\n${why}\n` })).toBe(why);
+        expect(lostAgent({ host: 'a', words: 'address in use' })).toBe('');
+    });
+    it('names the requests and responses of a client protocol', () => {
+        const send = (answer: boolean) => ({ ...first('send'), event: create(EventSchema, { body: { case: 'send', value: { to: [2], ask: { answer } } } }) });
+        expect([false, true].map(answer => headline(send(answer), nameOf))).toEqual(['Request to n2', 'Response to n2']);
     });
     it('knows the ends of a message', () => {
         const receive = all.find(h => h.event.body.case === 'receive');

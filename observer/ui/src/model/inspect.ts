@@ -21,6 +21,9 @@ function chosenOf(message: Message | undefined): string {
 
 /** Of a message or a trace: "Beat". */
 export function messageName(h: Happening): string {
+    const body = h.event.body;
+    const ask = body.case === 'send' || body.case === 'receive' ? body.value.ask : undefined;
+    if (ask) return ask.answer ? 'Response' : 'Request';
     const last = h.type.split('.').pop() || 'Message';
     if (h.type === 'external.Message') return (h.message as { type?: string } | undefined)?.type?.slice(0, 72) || last;
     return (last === 'Message' && chosenOf(h.message)) || last;
@@ -77,6 +80,14 @@ export function headline(h: Happening, nameOf: Names): string {
     }
 }
 
+/** Explains an exit that the node's agent caused or could not report. Returns '' for any other event. */
+export function agentNote(h: Happening): string {
+    const body = h.event.body;
+    if (body.case !== 'exit') return '';
+    if (body.value.unseen) return 'The agent that runs this node was killed, or its machine or network failed. The observer cannot see how the node ended, and the node’s last events may be missing.';
+    return body.value.agentShutdown ? 'The agent that runs this node was told to shut down, as happens when its container is stopped. It stopped its nodes first.' : '';
+}
+
 function inWords(nameOf: Names): (name: string, value: unknown) => string | undefined {
     return (name, value) => {
         if (name.endsWith('_ns') && typeof value === 'bigint') return duration(Number(value));
@@ -97,6 +108,8 @@ export function fieldsOf(h: Happening, own: DescMessage | undefined, nameOf: Nam
     if (!body.value || !desc) return [];
     // Numbers of machines and states are said in the headline.
     if (body.case === 'move') return fields(desc, body.value, inWords(nameOf)).filter(f => f.name === 'of');
+    // The headline covers the flags, and an unreachable node's exit code is only a placeholder.
+    if (agentNote(h)) return fields(desc, body.value, inWords(nameOf)).filter(f => f.name === 'node' || f.name === 'pid');
     return fields(desc, body.value, inWords(nameOf)).filter(f => !asLinks.has(f.name));
 }
 

@@ -2,7 +2,7 @@
 import type { Happening } from './happening';
 import { doneBy } from './commands';
 
-export type Life = 'starting' | 'running' | 'paused' | 'killed' | 'powerless' | 'stopped';
+export type Life = 'starting' | 'running' | 'paused' | 'killed' | 'powerless' | 'stopped' | 'unreachable';
 
 export interface Process {
     life: Life;
@@ -18,10 +18,14 @@ export const lifeKinds = ['start', 'spawn', 'exit', 'operator', 'halt', 'view'];
 export const unborn: Process = { life: 'starting', boot: 0, since: 0, event: 0, unplugged: false };
 
 export const isAlive = (p: Process | undefined): boolean => p?.life === 'running' || p?.life === 'paused';
-export const isDead = (life: Life | undefined): boolean => life === 'killed' || life === 'powerless' || life === 'stopped';
+export const isDead = (life: Life | undefined): boolean => life === 'killed' || life === 'powerless' || life === 'stopped' || life === 'unreachable';
 
-const words: Record<Life, string> = { starting: 'starting', running: 'running', paused: 'paused', killed: 'killed −9', powerless: 'without power', stopped: 'stopped' };
+const words: Record<Life, string> = { starting: 'starting', running: 'running', paused: 'paused', killed: 'killed −9', powerless: 'without power', stopped: 'stopped', unreachable: 'unreachable' };
 export const lifeWords = (p: Process): string => words[p.life];
+
+/** If a remote node failed because its agent was lost, returns the observer's explanation, which ends the node's output. */
+export const lostAgent = ({ host, words }: { host: string; words: string }): string =>
+    (host && /the connection to its agent .*$/.exec(words.trimEnd())?.[0]) || '';
 
 const commands: Record<string, { of: readonly Life[]; to: Partial<Process> }> = {
     pause: { of: ['running'], to: { life: 'paused' } },
@@ -42,7 +46,7 @@ function told(h: Happening, known: (node: number) => Process | undefined): [numb
             const { node, boot, signal, lostBytes, unseen } = body.value;
             const old = known(node);
             if (old && boot < old.boot) return [];
-            return [[node, { life: lostBytes > 0n || old?.unplugged ? 'powerless' : signal === 9 || unseen ? 'killed' : 'stopped' }]];
+            return [[node, { life: lostBytes > 0n || old?.unplugged ? 'powerless' : unseen ? 'unreachable' : signal === 9 ? 'killed' : 'stopped' }]];
         }
         case 'operator': {
             const { verb, nodes } = doneBy(body.value);

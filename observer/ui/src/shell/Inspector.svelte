@@ -3,7 +3,7 @@
     import { EventSchema } from '../wire/gen/event_pb';
     import type { Session } from '../model/session.svelte';
     import { duration, eventName, instant } from '../model/format';
-    import { endsOf, fieldsOf, headline } from '../model/inspect';
+    import { agentNote, endsOf, fieldsOf, headline } from '../model/inspect';
     import { linkFigures, strokesOf } from '../model/link';
     import { jsonFields } from '../model/program';
     import type { Scene } from '../timeline/scene';
@@ -68,8 +68,10 @@
     <div class="body" role="tabpanel" tabindex="0" aria-labelledby={`tab-${shown}`}>
         {#if shown === 'event' && chosen}
             {@const h = chosen.happening}
+            {@const note = agentNote(h)}
             <h2><span>{headline(h, labelOf)}</span> <span class="mono">{eventName(h.ordinal)}</span></h2>
-            <p class="lead">{h.node > 0 || h.body === 'operator' ? labelOf(h.node) : h.body === 'hole' || h.body === 'offset' ? 'reported by the observer' : session.run?.simulated ? 'reported by the simulator' : 'reported by the operating system'}, at {instant(h.ns)} s</p>
+            <p class="lead">{h.node > 0 || h.body === 'operator' ? labelOf(h.node) : h.body === 'hole' || h.body === 'offset' || note ? 'reported by the observer' : session.run?.simulated ? 'reported by the simulator' : 'reported by the operating system'}, at {instant(h.ns)} s</p>
+            {#if note}<p class="lead">{note}</p>{/if}
             {#each json as { name, text } (name)}
                 <p class="sub"><span>{name.charAt(0).toUpperCase() + name.slice(1)}</span><span>JSON</span></p>
                 {#await import('../stages/external/Tree.svelte') then { default: Tree }}<Tree {text} />{/await}

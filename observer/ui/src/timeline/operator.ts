@@ -45,7 +45,7 @@ export function chargesOf(spans: readonly Span[]): Charge[] {
 }
 
 const words: Record<number, string> = {
-    [lives.paused]: 'paused', [lives.dead]: 'killed', [lives.absent]: 'absent', [lives.starting]: 'starting',
+    [lives.paused]: 'paused', [lives.dead]: 'down', [lives.absent]: 'absent', [lives.starting]: 'starting',
     [lives.trying]: 'in transition', [lives.charge]: 'leading', [lives.running]: '',
 };
 

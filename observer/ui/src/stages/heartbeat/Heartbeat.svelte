@@ -80,7 +80,7 @@
     <table>
         <thead><tr>
             <th scope="col">detector at {nameOf(watcher)}</th>
-            <th scope="col">{#if race}detection time after {nameOf(race.node)} was {race.how === 'powerless' ? 'powered off' : race.how} {#if race.event}<EventLink id={race.event} {onjump} />{/if}{:else}detection time{/if}</th>
+            <th scope="col">{#if race}detection time after {nameOf(race.node)} {race.how === 'unreachable' ? 'became' : 'was'} {race.how === 'powerless' ? 'powered off' : race.how} {#if race.event}<EventLink id={race.event} {onjump} />{/if}{:else}detection time{/if}</th>
             <th scope="col">at the other nodes</th><th scope="col">false positives</th>
         </tr></thead>
         <tbody>

@@ -22,6 +22,7 @@
     }
     function took(st: Store): string {
         if (!st.death) return '';
+        if (st.death.how === 'unreachable') return 'may have lost unsynced data';
         if (st.death.how !== 'powerless') return 'lost nothing from the page cache';
         return `lost ${bytes(st.death.lostBytes)} of unsynced data`;
     }
@@ -42,7 +43,7 @@
                 <span class="truth">{lifeOf(st)}{st.slow ? `, disk ${st.slow}` : ''}{st.flaws.length > 0 ? `, injected bug: ${st.flaws.join(', ')}` : ''}</span>
                 <span class="end">
                     {#if st.death && (isDead(st.life) || st.replay)}
-                        <span class="badtext">{st.death.how === 'powerless' ? 'power failure' : st.death.how === 'killed' ? 'kill −9' : 'stop'}</span> <EventLink id={st.death.event} {onjump} />
+                        <span class="badtext">{st.death.how === 'powerless' ? 'power failure' : st.death.how === 'killed' ? 'kill −9' : st.death.how === 'unreachable' ? 'lost connection' : 'stop'}</span> <EventLink id={st.death.event} {onjump} />
                         <span>{took(st)}</span>
                     {:else if unsynced(st) > 0}<span class="brass">{bytes(unsynced(st))} in the page cache</span>
                     {:else if st.syncNs > 0}<span class="qq">last fsync {duration(st.syncNs)}</span>{/if}

@@ -213,7 +213,7 @@ export function names(ctx: Ctx, d: Drawn, c: Colours): void {
         ctx.font = `500 13px ${c.sans}`;
         const name = fitted(ctx, d.names.get(lane) ?? `n${lane}`, frame.upright ? frame.pitch - 4 : frame.start - 22);
         if (d.flawed.has(lane)) warning(ctx, frame.upright ? { x: at, y: frame.start - 4 } : { x: 8, y: at - up }, c);
-        ctx.fillStyle = word === 'killed' || word === 'absent' ? c.ink3 : c.ink;
+        ctx.fillStyle = word === 'down' || word === 'absent' ? c.ink3 : c.ink;
         if (role) under(ctx, d, c, role, at);
         if (frame.upright) ctx.fillText(name, at, frame.start / 2 - up);
         else {

@@ -108,7 +108,7 @@ export function newestChanges(store: Store): LogRecord[] {
 
 /** The failure from which the database has not recovered yet. A restart can follow it in the same instant. */
 export function deathOf({ life, death }: Store): Death | undefined {
-    const failed = death?.how === 'killed' || death?.how === 'powerless';
+    const failed = death?.how === 'killed' || death?.how === 'powerless' || death?.how === 'unreachable';
     return failed && life !== 'running' && life !== 'paused' && life !== 'stopped' ? death : undefined;
 }
 
