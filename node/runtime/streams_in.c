@@ -170,7 +170,15 @@ static bool say_our_part(struct incoming *c)
     return uv_try_write((uv_stream_t *)&c->tcp, &all, 1) == SEAL_RANDOM;
 }
 
-/* While a large frame comes, it is read to where it is put together. */
+/* How much of the frame at the start of the buffer has yet to arrive, or 0 if that is not known.
+ * next_frame() has already checked the frame's length. */
+static size_t bytes_missing(const struct incoming *c)
+{
+    return c->head.s->sealed ? 0 : LENGTH_SIZE + get_u32(c->in.base) - c->in.len;
+}
+
+/* A large frame is read directly into the connection's buffer. The buffer grows to the full size at
+ * once, because each time it grows, everything in it may have to be copied. */
 static void alloc_in(uv_handle_t *handle, size_t suggested, uv_buf_t *buffer)
 {
     struct incoming *c = handle->data;
@@ -178,7 +186,7 @@ static void alloc_in(uv_handle_t *handle, size_t suggested, uv_buf_t *buffer)
         stream_alloc(handle, suggested, buffer);
         return;
     }
-    buf_reserve(&c->in, LARGE_READ);
+    buf_reserve(&c->in, bytes_missing(c) + LARGE_READ);
     *buffer = uv_buf_init((char *)c->in.base + c->in.len, LARGE_READ);
 }
 
