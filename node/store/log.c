@@ -279,7 +279,9 @@ void log_append_parts(struct log *l, lsn at, uint8_t type, const struct body *bo
     l->last = at;
     job->upto = at;
     job->records++;
-    if (s->end > l->options.segment_bytes / 2 && !l->next_planned) {
+    /* A log that syncs only its full segments has no zeros to write ahead. Creating its next file
+     * early would just add syncs, and appends would wait for them while the disk is busy. */
+    if (!l->beside && s->end > l->options.segment_bytes / 2 && !l->next_planned) {
         l->next_planned = true;
         add_step(job, STEP_NEXT, 0);
     }

@@ -388,6 +388,31 @@ static void what_is_synced_beside_jobs_is_not_claimed_before(void **state)
     }
 }
 
+/* Creating a file takes syncs, and the appends behind it would have to wait for them. */
+static void a_log_that_syncs_beside_jobs_creates_no_file_early(void **state)
+{
+    static const struct log_options lazy = {.segment_bytes = 300, .sync = SYNC_NEVER};
+    static const uint8_t more_than_half[200];
+    (void)state;
+    for (int beside = 0; beside < 2; beside++) {
+        struct disk_memory m;
+        struct found f = {0};
+        char why[512];
+        uint64_t size;
+        disk_memory_init(&m);
+        struct disk disk = disk_memory_disk(&m);
+        struct log *l = open_log(&m, &lazy, &f, why, sizeof why);
+        assert_non_null(l);
+        if (beside)
+            log_sync_beside(l);
+        log_append(l, 1, 0, bytes_of(more_than_half, sizeof more_than_half), NULL);
+        assert_int_equal(run_jobs(l), 0);
+        assert_int_equal(disk.ops->size(disk.ctx, "wal.next", &size), beside ? ERROR_NOT_FOUND : 0);
+        log_close(l);
+        disk_memory_free(&m);
+    }
+}
+
 static void a_trusting_log_takes_what_was_torn(void **state)
 {
     (void)state;
@@ -565,6 +590,7 @@ int main(void)
         cmocka_unit_test(a_missing_segment_is_reported),
         cmocka_unit_test(what_was_torn_is_told),
         cmocka_unit_test(what_is_synced_beside_jobs_is_not_claimed_before),
+        cmocka_unit_test(a_log_that_syncs_beside_jobs_creates_no_file_early),
         cmocka_unit_test(a_trusting_log_takes_what_was_torn),
         cmocka_unit_test(cutting_survives_crashes_too),
         cmocka_unit_test(snapshots_survive_crashes_too),
