@@ -219,18 +219,18 @@ nsec proposals_deadline(const struct raft *r)
 void proposals_due(struct raft *r, struct out *out)
 {
     struct proposals *all = &r->proposals;
-    char text[ERROR_MAX];
     nsec patience = ms(r->settings->patience_ms);
-    (void)snprintf(text, sizeof text,
-                   "-CLUSTERDOWN no leader was found within %u ms: this did not happen, ask "
-                   "again\r\n",
-                   (unsigned)r->settings->patience_ms);
     while (all->first && r->now - all->first->asked_at >= patience && out_has_room(out)) {
         struct proposal *p = all->first;
         if (p->sequence > 0) {
             unknown(r, &all->first, out);
             continue;
         }
+        char text[ERROR_MAX];
+        (void)snprintf(text, sizeof text,
+                       "-CLUSTERDOWN no leader was found within %u ms: this did not happen, ask "
+                       "again\r\n",
+                       (unsigned)r->settings->patience_ms);
         fail_request(p->client, p->request, bytes_of(p->command, p->len), text, out);
         take_out(r, &all->first);
     }

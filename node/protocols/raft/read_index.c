@@ -234,12 +234,13 @@ nsec reads_deadline(const struct raft *r)
 
 void reads_due(struct raft *r, struct out *out)
 {
-    char text[ERROR_MAX];
     nsec patience = ms(r->settings->patience_ms);
-    (void)snprintf(text, sizeof text, "-CLUSTERDOWN no leader answered within %u ms, ask again\r\n",
-                   (unsigned)r->settings->patience_ms);
     while (r->reads.first && r->now - r->reads.first->asked_at >= patience && out_has_room(out)) {
         struct read *one = r->reads.first;
+        char text[ERROR_MAX];
+        (void)snprintf(text, sizeof text,
+                       "-CLUSTERDOWN no leader answered within %u ms, ask again\r\n",
+                       (unsigned)r->settings->patience_ms);
         fail_request(one->client, one->request, bytes_of(one->command, one->len), text, out);
         take_out(r, &r->reads.first);
     }
