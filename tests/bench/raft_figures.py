@@ -114,13 +114,15 @@ def measure_throughput(ours, etcd, redis):
 
 
 def measure_latency(folder, ours, redis):
-    """One client, beside what the disk and the loopback take."""
-    leader = ours.ports[ours.leader()]
+    """One client, compared with what the disk and the loopback take, and with minimal replication."""
+    # A leader replies before its slower follower has synced. That sync ends during the request to Redis
+    # that follows, so it does not slow down the next cluster or the baseline.
+    servers = [str(ours.ports[ours.leader()]), str(redis.ports[0]), "minimal", str(redis.ports[0])]
     rounds = []
     for _ in range(ROUNDS):
-        words = [os.path.join(PROGRAMS, "latency"), folder, "3", str(leader), str(redis.ports[0])]
+        words = [os.path.join(PROGRAMS, "latency"), folder, "3", *servers]
         rounds.append(list(map(float, output_of(begin(words, stdout=subprocess.PIPE)).split())))
-    sync, trip, ours_set, redis_set = (list(column) for column in zip(*rounds))
+    sync, trip, ours_set, redis_set, minimal, _ = (list(column) for column in zip(*rounds))
     least = [s + t for s, t in zip(sync, trip)]
     say("one sync while three write at once", sync, "us")
     say("one round trip", trip, "us")
@@ -128,6 +130,9 @@ def measure_latency(folder, ours, redis):
     say("redis, one set of 1 client", redis_set, "us")
     say("raft, 1 client, beside one sync of three and one round trip", ratios(ours_set, least), "x", "<= 1.3",
         lambda x: x <= 1.3)
+    say("minimal replication, one write", minimal, "us")
+    say("minimal replication, beside one sync of three and one round trip", ratios(minimal, least), "x")
+    say("raft, 1 client, beside minimal replication", ratios(ours_set, minimal), "x")
 
 
 def measure_events(folder):
