@@ -209,7 +209,8 @@ static void status_text(const Orrery__Status *s)
     if (s->held > s->n_oldest && s->n_oldest)
         printf("  and %zu more\n", s->held - s->n_oldest);
     if (s->holes)
-        printf("\n%llu events are missing\n", (unsigned long long)s->holes);
+        printf("\n%llu %s missing\n", (unsigned long long)s->holes,
+               s->holes == 1 ? "event is" : "events are");
     if (*s->trouble)
         printf("\n%s\n", cli_clean(s->trouble));
 }
