@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-enum { ROUNDS = 20, WRITTEN_MAX = 200, PRODUCERS = 4, ARENA = 1 << 20 };
+enum { ROUNDS = 300, WRITTEN_MAX = 200, PRODUCERS = 4, ARENA = 1 << 20 };
 
 /* --- a partition's log --- */
 
