@@ -6,7 +6,9 @@
 source "${ORRERY_ROOT:?}/tests/client/cluster.sh"
 need kcat kcat
 minutes=${ORRERY_SOAK_MINUTES:-0}
-RANDOM=${ORRERY_SOAK_SEED:-1}
+seed=${ORRERY_SOAK_SEED:-${ORRERY_SEED:-1}}
+RANDOM=$seed
+echo "The faults are drawn with seed $seed."
 round_s=20
 [ "$minutes" != 0 ] || round_s=5
 partitions=3

@@ -318,7 +318,8 @@ static void raft_holds(void **state)
     (void)state;
     static struct soak s;
     uint64_t minutes = wish("ORRERY_SOAK_MINUTES", 0);
-    uint64_t seed = wish("ORRERY_SOAK_SEED", 1);
+    uint64_t seed = wish("ORRERY_SOAK_SEED", wish("ORRERY_SEED", 1));
+    print_message("The first round has seed %llu.\n", (unsigned long long)seed);
     uint64_t until = clock_ms() + minutes * 60000;
     uint64_t rounds = 0;
     s.told = mmap(NULL, CLIENTS * sizeof *s.told, PROT_READ | PROT_WRITE,
