@@ -20,7 +20,7 @@ DETAIL_LINES_MAX = 80
 PROCESSORS = len(os.sched_getaffinity(0))
 AT_ONCE = {
     Load.COMPILES: PROCESSORS,
-    Load.COMPUTES: PROCESSORS,
+    Load.COMPUTES: PROCESSORS + 1,  # Some of them wait for a part of their time.
     Load.WAITS: 2 * PROCESSORS,
     Load.HEAVY: 1,
     Load.TIMED_SCENES: 3 * PROCESSORS,
