@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { say, startBrowser, startObserver } from './ui_observer.mjs';
 
 const aimMs = 2000;
+const labs = process.env.ORRERY_BENCH_QUICK ? ['heartbeat', 'attention'] : readdirSync(join(process.env.ORRERY_ROOT, 'labs'));
 
 async function timeToFirstScene(browser, lab) {
     const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
@@ -21,7 +22,7 @@ async function timeToFirstScene(browser, lab) {
 
 const browser = await startBrowser();
 try {
-    for (const lab of readdirSync(join(process.env.ORRERY_ROOT, 'labs')))
+    for (const lab of labs)
         say(`${lab}: from the command to the first scene`, await timeToFirstScene(browser, lab), 'ms', aimMs);
 } finally {
     await browser.close();
