@@ -73,7 +73,6 @@ class Executor:
         self.only_case = only_case
         self.running: set[int] = set()
         self.stopped = False
-        self.beside_timed_scenes = False
 
     def stop(self) -> None:
         self.stopped = True
@@ -85,20 +84,15 @@ class Executor:
         with contextlib.suppress(ProcessLookupError):
             os.killpg(group, number)
 
-    def priority(self, test: Test) -> list[str]:
-        """Tests in real time run beside those that only compute, and must get a processor first."""
-        if test.load != Load.COMPUTES:
-            return ["env"]
-        # A process in the idle class gives way at once, whereas a nice process may finish its time slice.
-        return ["chrt", "--idle", "0"] if self.beside_timed_scenes else ["nice", "-n", "15"]
-
     def spawn(self, test: Test, command: list[str | Path], scratch: Path) -> tuple[int, str, float]:
         """Returns the exit code, the output and the processor time."""
         private = {name: str(scratch) for name in ("TMPDIR", "XDG_STATE_HOME", "XDG_RUNTIME_DIR")}
         environment = {**self.environment, **test.environment, **private, MARK: self.mark + test.name}
+        # Tests in real time run beside those that only compute, and must get a processor first.
+        priority = ["nice", "-n", "15"] if test.load == Load.COMPUTES else ["env"]
         with open(scratch / "output", "w+", errors="replace") as output:
             process = subprocess.Popen(
-                [*self.priority(test), *command],
+                [*priority, *command],
                 cwd=test.folder or scratch,
                 env=environment,
                 stdin=subprocess.DEVNULL,

@@ -157,12 +157,9 @@ def run_all(tests: list[Test], executor: Executor, reporter: Reporter) -> None:
         return [pool.submit(run, test) for test in tests if test.load == load]
 
     # Tests that only compute fill the idle time of the others.
-    futures = start(Load.TIMED_SCENES)
-    executor.beside_timed_scenes = bool(futures)
     computing = start(Load.COMPUTES)
-    wait(futures)
-    executor.beside_timed_scenes = False
-    for load in (Load.WAITS, Load.HEAVY, Load.COMPILES):
+    futures = []
+    for load in (Load.TIMED_SCENES, Load.WAITS, Load.HEAVY, Load.COMPILES):
         futures += start(load)
         wait(futures)
     for future in futures + computing:
