@@ -57,44 +57,62 @@ static void measure_world(const char *name, const char *protocol, uint32_t nodes
     world_free(w);
 }
 
-struct rates {
-    double events, seeds; /* Per second of processor time. */
+/* A campaign includes the faults, the checkers and the hash. */
+struct campaign_cost {
+    const char *protocol;
+    double cpu_s;
+    uint64_t events, seeds;
 };
 
-/* A campaign includes the faults, the checkers and the hash. */
-static struct rates measure_campaign(const char *protocol)
+static void run_next_seed(struct campaign_cost *c)
 {
-    struct trial_wish wish = {.protocol = protocol};
+    struct trial_wish wish = {.protocol = c->protocol};
+    struct trial t;
+    struct outcome o;
     char why[256];
     double began = cpu_s();
-    double took = 0;
-    uint64_t events = 0;
-    uint64_t seeds = 0;
-    while ((took = cpu_s() - began) < 3) {
-        struct trial t;
-        struct outcome o;
-        CHECK(trial_draw(&t, 1000 + seeds++, &wish, why, sizeof why));
-        CHECK(trial_run(&t, NULL, &o, why, sizeof why) == 0);
-        events += o.events;
-        trial_free(&t);
+    CHECK(trial_draw(&t, 1000 + c->seeds++, &wish, why, sizeof why));
+    CHECK(trial_run(&t, NULL, &o, why, sizeof why) == 0);
+    trial_free(&t);
+    c->events += o.events;
+    c->cpu_s += cpu_s() - began;
+}
+
+static double event_rate(const struct campaign_cost *c)
+{
+    return (double)c->events / c->cpu_s;
+}
+
+static double seed_rate(const struct campaign_cost *c)
+{
+    return (double)c->seeds / c->cpu_s;
+}
+
+/* The protocols take turns, so that a change in the machine's speed affects them all alike. */
+static void measure_campaigns(struct campaign_cost *all, size_t n)
+{
+    for (int tenths = 1; tenths <= 30; tenths++)
+        for (size_t i = 0; i < n; i++)
+            while (all[i].cpu_s < tenths / 10.0)
+                run_next_seed(&all[i]);
+    for (size_t i = 0; i < n; i++) {
+        char full[96];
+        (void)snprintf(full, sizeof full, "sim campaign %s events", all[i].protocol);
+        say(full, event_rate(&all[i]), "events/s");
+        (void)snprintf(full, sizeof full, "sim campaign %s seeds", all[i].protocol);
+        say(full, seed_rate(&all[i]) * 60, "seeds/min");
     }
-    char full[96];
-    (void)snprintf(full, sizeof full, "sim campaign %s events", protocol);
-    say(full, (double)events / took, "events/s");
-    (void)snprintf(full, sizeof full, "sim campaign %s seeds", protocol);
-    say(full, (double)seeds / took * 60, "seeds/min");
-    return (struct rates){(double)events / took, (double)seeds / took};
 }
 
 /* The seeds of different protocols differ in length, so events are the measure of equal work. */
-static void compare_with_raft(const char *protocol, struct rates raft)
+static void compare_with_raft(const struct campaign_cost *own, const struct campaign_cost *raft)
 {
-    struct rates own = measure_campaign(protocol);
+    double ratio = event_rate(own) / event_rate(raft);
     (void)printf("{\"name\":\"%s beside raft, events\",\"value\":%.2f,\"unit\":\"x\","
                  "\"aim\":\">= 1\",\"met\":%s}\n",
-                 protocol, own.events / raft.events, own.events >= raft.events ? "true" : "false");
-    (void)printf("{\"name\":\"%s beside raft, seeds\",\"value\":%.2f,\"unit\":\"x\"}\n", protocol,
-                 own.seeds / raft.seeds);
+                 own->protocol, ratio, ratio >= 1 ? "true" : "false");
+    (void)printf("{\"name\":\"%s beside raft, seeds\",\"value\":%.2f,\"unit\":\"x\"}\n",
+                 own->protocol, seed_rate(own) / seed_rate(raft));
 }
 
 int main(void)
@@ -107,10 +125,13 @@ int main(void)
     measure_world("sim heartbeat 50 nodes summary", "heartbeat", 50, NULL, 0,
                   ORRERY__LEVEL__LEVEL_SUMMARY);
     measure_world("sim kv 1 node 8 clients full", "kv", 1, NULL, 0, ORRERY__LEVEL__LEVEL_FULL);
-    (void)measure_campaign("heartbeat");
-    (void)measure_campaign("kv");
-    struct rates raft = measure_campaign("raft");
-    compare_with_raft("twopc", raft);
-    compare_with_raft("kafka", raft);
+    enum { HEARTBEAT, KV, RAFT, TWOPC, KAFKA, CAMPAIGNS };
+    struct campaign_cost costs[CAMPAIGNS] = {
+        [HEARTBEAT].protocol = "heartbeat", [KV].protocol = "kv",       [RAFT].protocol = "raft",
+        [TWOPC].protocol = "twopc",         [KAFKA].protocol = "kafka",
+    };
+    measure_campaigns(costs, CAMPAIGNS);
+    compare_with_raft(&costs[TWOPC], &costs[RAFT]);
+    compare_with_raft(&costs[KAFKA], &costs[RAFT]);
     return 0;
 }
