@@ -32,7 +32,7 @@ KINDS = {
 
 EXTENDED_ADDS = (
     "sanitizers, fuzzers, linters, WebAssembly, containers, packages, the manual,\n"
-    "ten times as many simulation seeds, soak tests, and every lab on real processes and in the browser"
+    "more simulation seeds, soak tests, and every lab on real processes and in the browser"
 )
 
 # Tests that take too long for the default suite, although the rest of their kind runs there.
@@ -44,6 +44,7 @@ SLOW = {
     "sim/test_attention",
     "sim/test_damage",
 }
+SLOW_FIGURES = {"heartbeat"}  # Too slow even for the extended suite.
 
 # These protocols run only around a user's program, so tests/programs simulates them.
 NEED_A_PROGRAM = {"external", "service", "workload"}
@@ -52,14 +53,18 @@ QUICK_TIDY_CHECKS = "walls loop words clocks lengths waits protos docs older sym
 SLOW_TIDY_CHECKS = "c page prettier headers format shell python types"
 THREADED_UNITS = re.compile(r"test_(loop|ring|disk)(_|$)")
 SIM_SEEDS = 500  # Unless tests/sim/PROTOCOL.txt has a `seeds` line.
+SIM_SEEDS_IN_CI = 250
 SIM_SEEDS_TO_CATCH_A_BUG = 1000
-SIM_SEEDS_SANITIZED = 12
+SIM_SEEDS_SANITIZED = 25
+SIM_SEEDS_SANITIZED_IN_CI = 5
+TASK_VARIANTS_IN_CI = 4
 
 
 class Suite(enum.Enum):
     DEFAULT = "default"
     EXTENDED = "extended"
-    ENGINES = "engines"  # Too slow for either suite.
+    EXHAUSTIVE = "exhaustive"  # The seeds, variants and chapters of which CI runs only a sample.
+    ENGINES = "engines"  # Too slow for CI.
     BY_NAME = "by name"  # A part of another test, listed so that it can be rerun alone.
 
 
@@ -196,11 +201,13 @@ class Catalog:
             total = self.seeds(protocol)
             first = max(1, total // 10)
             yield Test(f"sim/{protocol}/first-seeds", [*sim, "--seeds", str(first)], Suite.DEFAULT)
-            if total > first:
-                rest = ["--from", str(first + 1), "--seeds", str(total - first)]
-                yield Test(f"sim/{protocol}/more-seeds", [*sim, *rest], Suite.EXTENDED)
+            in_ci = max(first, min(total, SIM_SEEDS_IN_CI))
+            for part, suite, done, last in (("more", Suite.EXTENDED, first, in_ci), ("last", Suite.EXHAUSTIVE, in_ci, total)):
+                if last > done:
+                    yield Test(f"sim/{protocol}/{part}-seeds", [*sim, "--from", str(done + 1), "--seeds", str(last - done)], suite)
             for words in map(str.split, self.pinned(protocol, "figure")):
-                yield Test(f"sim/figure/{words[0]}", [self.orrery, "figure", *words], Suite.EXTENDED)
+                suite = Suite.EXHAUSTIVE if words[0] in SLOW_FIGURES else Suite.EXTENDED
+                yield Test(f"sim/figure/{words[0]}", [self.orrery, "figure", *words], suite)
             for bug in self.unpinned_bugs(protocol):
                 command = [*sim, "--seeds", str(SIM_SEEDS_TO_CATCH_A_BUG), "--first", "--flaw", bug]
                 yield Test(f"sim/{protocol}/{bug}", command, Suite.DEFAULT, exit_code=1)
@@ -253,7 +260,8 @@ class Catalog:
             task = f"{file.parents[1].name}/{file.stem}"
             check: list[str | Path] = [self.orrery, "tasks", "check", task]
             yield Test(f"labs/{task}/first-variant", [*check, "--variants", "1"], Suite.DEFAULT)
-            yield Test(f"labs/{task}/all-variants", check, Suite.EXTENDED)
+            yield Test(f"labs/{task}/more-variants", [*check, "--variants", str(TASK_VARIANTS_IN_CI)], Suite.EXTENDED)
+            yield Test(f"labs/{task}/all-variants", check, Suite.EXHAUSTIVE)
         for script in self.find("tests/labs/grade.py"):
             yield Test("labs/grading", [sys.executable, "-B", script], Suite.DEFAULT)
         for script in self.find("tests/labs/classes.py"):
@@ -292,6 +300,7 @@ class Catalog:
         for suite in (Suite.DEFAULT, Suite.EXTENDED):
             yield vitest(f"units-{suite.value}", suite, False)
             yield vitest(f"chromium-{suite.value}", suite, True)
+        yield vitest("all-chapters", Suite.EXHAUSTIVE, True, "browser/labs-chapters.test.ts")
         for file in self.find("observer/ui/tests/*.test.ts"):
             yield vitest(f"units/{file.name}", Suite.BY_NAME, False, f"tests/{file.name}")
         for file in self.find("tests/browser/*.test.ts"):
@@ -323,15 +332,15 @@ class Catalog:
             return Test(f"{build}/{name}", command, Suite.EXTENDED, needs=(f"{build}:{target}",))
 
         for protocol in self.protocols:
-            seeds = min(self.seeds(protocol) // 20 + 1, SIM_SEEDS_SANITIZED)
-            sim = ["sim", protocol, "--jobs", "1", "--seeds", str(seeds), "--verbose"]
-            yield Test(
-                f"sanitize/sim/{protocol}",
-                [self.build / "sanitize/bin/orrery", *sim],
-                Suite.EXTENDED,
-                needs=("sanitize:programs",),
-                same_lines_as=[self.orrery, *sim],  # A seed must give the same run under either compiler.
-            )
+            for part, suite, most in (("first", Suite.EXTENDED, SIM_SEEDS_SANITIZED_IN_CI), ("all", Suite.EXHAUSTIVE, SIM_SEEDS_SANITIZED)):
+                sim = ["sim", protocol, "--jobs", "1", "--seeds", str(min(self.seeds(protocol) // 20 + 1, most)), "--verbose"]
+                yield Test(
+                    f"sanitize/sim/{protocol}/{part}-seeds",
+                    [self.build / "sanitize/bin/orrery", *sim],
+                    suite,
+                    needs=("sanitize:programs",),
+                    same_lines_as=[self.orrery, *sim],  # A seed must give the same run under either compiler.
+                )
         for test in (*self.programs("unit"), *self.programs("script"), *self.transcripts()):
             yield rebuilt(test, "sanitize", test.name)
             if THREADED_UNITS.match(test.name.removeprefix("unit/")):

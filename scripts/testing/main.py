@@ -35,7 +35,7 @@ def parser() -> argparse.ArgumentParser:
         description="Runs the default suite, or the tests that you name.",
         epilog=f"kinds:\n{kinds}\n\nThe extended suite adds {EXTENDED_ADDS}.",
     )
-    options.add_argument("names", nargs="*", metavar="NAME", help="extended, all, a kind, or a name from --list")
+    options.add_argument("names", nargs="*", metavar="NAME", help="extended, exhaustive, all, a kind, or a name from --list")
     options.add_argument("--list", action="store_true", help="print the names of the tests instead of running them")
     options.add_argument("--case", metavar="TEXT", help="in a .test.ts file, run only the cases with this title")
     options.add_argument("--seed", type=int, default=DEFAULT_SEED, help="seed for runs that do not set their own")
@@ -44,7 +44,7 @@ def parser() -> argparse.ArgumentParser:
 
 
 def select(tests: list[Test], name: str) -> list[Test]:
-    if name in ("default", "extended"):
+    if name in ("default", "extended", "exhaustive"):
         return [test for test in tests if test.suite.value == name]
     in_a_suite = [test for test in tests if test.suite != Suite.BY_NAME]
     if name == "all":
@@ -58,7 +58,7 @@ def choose(tests: list[Test], names: list[str]) -> list[Test]:
     for name in names or ["default"]:
         found = select(tests, name)
         if not found:
-            similar = difflib.get_close_matches(name, ["extended", *KINDS, *(test.name for test in tests)], 1)
+            similar = difflib.get_close_matches(name, ["extended", "exhaustive", *KINDS, *(test.name for test in tests)], 1)
             hint = f"Did you mean {similar[0]}?" if similar else f"The kinds are: {' '.join(KINDS)}."
             raise ValueError(f"there is no test called '{name}'. {hint} './orrery test all --list' lists every test.")
         chosen |= {test.name for test in found}

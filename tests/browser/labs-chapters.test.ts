@@ -1,4 +1,5 @@
-// Every chapter, walked to its end. Every third one is walked on a phone.
+// Every chapter, walked to its end. Every third one is walked on a phone, and the extended suite
+// walks only those.
 import { afterAll, describe, expect, it } from 'vitest';
 import { expectWholeWalk, labsOf, openRecording } from './labs';
 import { ownObserver } from './observer';
@@ -12,8 +13,10 @@ const chapters = labsOf(own).flatMap((lab) => lab.chapters.map((one) => ({ ...on
 
 describe('the chapter', () => {
     for (const [i, chapter] of chapters.entries()) {
+        const onPhone = i % 3 === 0;
+        if (!onPhone && process.env.ORRERY_SUITE === 'extended') continue;
         it(`${chapter.name} shows everything that its captions name`, async () => {
-            const { page, complaints } = await open(browser, i % 3 === 0 ? hand : desk, 'dark', 'no-preference');
+            const { page, complaints } = await open(browser, onPhone ? hand : desk, 'dark', 'no-preference');
             await openRecording(own, page, chapter);
             expectWholeWalk(chapter, await walk(page));
             await expectDrawn(page, `walk-${chapter.name.replace('/', '-')}-end`);
