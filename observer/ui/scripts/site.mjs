@@ -121,7 +121,7 @@ function licenses() {
     const folders = [...bundledPackages].sort();
     // The package of protobuf-es has no license file, so its notices come from its sources.
     const protobuf = ['index.js', 'wire/varint.js'].map(file => `node_modules/@bufbuild/protobuf/dist/esm/${file}`);
-    const files = folders.flatMap(path => readdirSync(path).filter(file => /^LICENSE/.test(file)).map(file => join(path, file)));
+    const files = folders.flatMap(path => readdirSync(path).filter(file => /^LICENSE/i.test(file)).map(file => join(path, file)));
     const notice = path => (protobuf.includes(path) ? /^(\/\/.*\n)+/.exec(readFileSync(path, 'utf8'))[0] : readFileSync(path, 'utf8'));
     const quickjs = 'The engine in quickjs-wasi is QuickJS-NG. It is licensed under the same MIT terms as quickjs-wasi, and is ' +
         'copyright Fabrice Bellard, Charlie Gordon, Ben Noordhuis and Saúl Ibarra Corretgé. Its Unicode tables ' +
@@ -150,7 +150,7 @@ const begins = {
     transformIndexHtml: { order: 'pre', handler: html => html.replace('/src/main.ts', '/src/tab/start.ts') },
 };
 
-const bundledPackages = new Set();
+const bundledPackages = new Set(['node_modules/quickjs-wasi']); // Its engine is copied instead of imported.
 const notePackages = {
     name: 'note-packages',
     moduleParsed({ id }) {
