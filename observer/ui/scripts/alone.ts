@@ -134,6 +134,10 @@ export async function firstCalls(...given: Parameters<typeof Alone.begin>): Prom
     const alone = await Alone.begin(...given);
     alone.ask({ case: 'labs', value: { $typeName: 'orrery.LabsAsk' } });
     alone.ask({ case: 'notebook', value: { $typeName: 'orrery.NotebookAsk', asFile: false } });
+    // A visitor's URL has no seed, so the observer draws one. That run ends at once, which keeps the build reproducible.
+    alone.ask({ case: 'open', value: create(OpenSchema, { lab: 'heartbeat', simulated: true }) });
+    alone.ask({ case: 'end', value: { $typeName: 'orrery.End' } });
+    alone.news();
     const { failures } = play(alone, 'heartbeat');
     if (failures.length > 0) throw new Error(failures.join());
     for (const { localName, message } of AskSchema.fields) // each there is, with nothing in it

@@ -40,6 +40,17 @@ describe.runIf(site !== '')('in a tab', () => {
         expect(notebook?.case === 'notebook' && notebook.value.entries.map(entry => entry.lab)).toEqual(state?.exercises.map(() => lab));
     });
 
+    it('opens the first lab without a seed, and does not download the rest of the module', async () => {
+        const downloads: string[] = [];
+        const alone = await Alone.begin(given(), name => {
+            downloads.push(name);
+            return read(name);
+        });
+        const answer = answerTo(alone, { case: 'open', value: create(OpenSchema, { lab: 'heartbeat', simulated: true }) });
+        expect(answer?.case).toBe('opened');
+        expect(downloads).not.toContain('data/rest.wasm');
+    });
+
     it('has the chapters of its labs', async () => {
         const { state, failures } = play(await Alone.begin(given(), read), 'heartbeat/phi-accrual', seed);
         expect(failures).toEqual([]);
