@@ -96,7 +96,7 @@ build_program() {
     if [ ! -x "$build/bin/orrery" ]; then
         need_packages "be built" "$packages_to_run"
         first=yes
-        say "Building Orrery in $build. The first build takes a minute or two."
+        say "Building Orrery in $build. The first build takes about two minutes on two cores."
     fi
     if ! configure_and_build "$build" programs -DCMAKE_BUILD_TYPE=Release; then
         # A package may have gone since.
