@@ -324,8 +324,10 @@ describe.runIf(site !== '')('a site of plain files', () => {
             .first()
             .waitFor();
         const [, from = '', to = ''] = /Make (n\d) and (n\d)/.exec(await page.locator('.task').innerText()) ?? [];
+        await pace(page, 0);
         await page.getByLabel('Target node').selectOption({ label: from });
         await page.getByLabel(/Cut the link/).selectOption(to);
+        await pace(page, 1);
         await solved.waitFor();
         await go(page, '#/task/heartbeat/fast-and-accurate?set=interval_ms=40&set=timeout_ms=480');
         await page.getByText(/Detection took/).waitFor();

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Browser, Locator } from 'playwright-core';
 import { startObserver, type Observer } from './observer';
 import { axe, browse, desk, expectDrawn, go, hand, open, visit } from './page';
+import { paused, pausedHeartbeats } from './simulation';
 
 let browser: Browser;
 let live: Observer;
@@ -21,11 +22,13 @@ describe('message by message', () => {
     it('holds, lists, delivers, loses and lets go', async () => {
         const { page, complaints } = await open(browser, desk, 'dark');
         await visit(page, live.address, '#/sandbox/heartbeat/sim');
-        await page.getByRole('article', { name: /n3: phi .*trusted/ }).waitFor();
+        const run = await pausedHeartbeats(live, page);
         const toggle = page.getByRole('button', { name: 'Hold messages' });
         expect(await toggle.getAttribute('title')).toBe('orrery hold');
         await toggle.click();
         const sheet = page.getByRole('region', { name: 'Held messages' });
+        await sheet.waitFor();
+        run.orrery('pace', '1'); // From here on, the held messages stop simulated time.
         const first = sheet.getByRole('listitem').first();
         await first.getByText('Beat').waitFor();
         const line = await lineOf(first);
@@ -77,9 +80,13 @@ describe('message by message', () => {
     it('stands among the controls in the hand, and is not offered where there are no messages', async () => {
         const { page, complaints } = await open(browser, hand, 'light');
         await visit(page, live.address, '#/sandbox/heartbeat/sim');
-        await page.getByRole('button', { name: 'Hold messages' }).click();
+        const toggle = page.getByRole('button', { name: 'Hold messages' });
+        await toggle.waitFor(); // It appears once the nodes have started.
+        const run = await paused(live, page);
+        await toggle.click();
         const sheet = page.getByRole('region', { name: 'Held messages' });
-        await sheet.getByText('Beat').first().waitFor();
+        await sheet.waitFor();
+        await run.runUntil(() => sheet.getByText('Beat').first().waitFor());
         await expectDrawn(page, 'stepping-hand', true);
         expect(await axe(page)).toEqual([]);
         await go(page, '#/sandbox/backpropagation/sim');

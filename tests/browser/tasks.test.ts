@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { ownObserver } from './observer';
 import { axe, browse, desk, expectDrawn, go, hand, open, visit } from './page';
+import { paused, type Simulation } from './simulation';
 
 const [own, browser] = await Promise.all([ownObserver(), browse()]);
 afterAll(() => browser.close());
@@ -11,33 +12,42 @@ const [cause, tune, diagnose] = ['mutual-suspicion', 'fast-and-accurate', 'false
     (name) => `heartbeat/${name}`,
 );
 
+/** Waits until a command from the page has reached the run. */
+const received = (run: Simulation, command: string): Promise<void> =>
+    expect
+        .poll(() => run.orrery('timeline', '--from', '1', '--pattern', 'operator'), { timeout: 120_000 })
+        .toContain(command);
+
 describe('tasks', () => {
     it('are solved in the page, remembered, and graded by replay', async () => {
         const { page, complaints } = await open(browser, desk, 'dark');
         const panel = page.getByRole('complementary', { name: 'Task' });
         const solved = panel.getByRole('heading', { name: 'Solved' });
+        const prepared = panel.getByText(/still receives heartbeats/).first();
         const assignment = `#/exercises?title=Week+1&item=${cause}:2&item=${tune}:3&item=${diagnose}:1`;
         await visit(page, own.address, assignment);
         await page.getByLabel('Your name or student ID').fill('Student 3'); // This name's hidden bug is the wall clock.
         await page.getByRole('link', { name: /Two servers suspect each other/ }).click();
 
-        await panel
-            .getByText(/still receives heartbeats/)
-            .first()
-            .waitFor();
+        await prepared.waitFor();
+        const first = await paused(own, page);
         const [, from = '', to = ''] = /Make (n\d) and (n\d)/.exec(await panel.innerText()) ?? [];
         await page.getByLabel('Target node').selectOption({ label: from });
         await page.getByRole('button', { name: /^Kill/ }).click();
-        await panel.getByText('Choose Reset to try again').waitFor();
+        await received(first, `kill ${from}`);
+        await first.runUntil(() => panel.getByText('Choose Reset to try again').waitFor());
         await panel.getByRole('button', { name: 'Show a hint' }).click();
         await panel.getByText('Hint 1.').waitFor();
         await panel.getByRole('button', { name: 'Reset' }).click();
         await panel.getByText('1 of 3 met').waitFor();
         await panel.getByText('Choose Reset to try again').waitFor({ state: 'detached' });
         await panel.getByText('Hint 1.').waitFor();
+        await prepared.waitFor();
+        const second = await paused(own, page);
         await page.getByLabel('Target node').selectOption({ label: from });
         await page.getByLabel(/Cut the link/).selectOption(to);
-        await solved.waitFor();
+        await received(second, `link ${from} ${to}`);
+        await second.runUntil(() => solved.waitFor());
         await expectDrawn(page, 'task-solved');
         expect(await axe(page)).toEqual([]);
 
@@ -52,6 +62,7 @@ describe('tasks', () => {
         await panel.getByText('Try one of the controls').waitFor();
         await page.getByRole('tab', { name: /^Node/ }).click();
         expect(await page.getByText(/Injected bug/).count()).toBe(0);
+        // This run is not paused, because the task would accept `pace 0` as the use of a control.
         await page.getByRole('slider', { name: /Clock offset/ }).fill('5');
         await panel.getByRole('button', { name: /does not clear a suspicion/ }).click();
         await panel.getByText('That is not the cause').waitFor();
