@@ -109,6 +109,7 @@ static bool node(const struct cluster *c, uint32_t number, struct cluster_node *
                                   .tcp_port = n->tcp_port,
                                   .client_port = n->client_port,
                                   .lost = n->lost,
+                                  .unreachable = n->unreachable,
                                   .words = n->words,
                                   .address = n->address};
     if (n->life)

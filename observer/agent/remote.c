@@ -194,6 +194,7 @@ void remote_heard(struct remote *r, const Orrery__FromAgent *m)
 
 void remote_vanished(struct remote *r, const char *why)
 {
+    r->life->node->unreachable = !r->life->agent_shutdown;
     if (r->phase == REMOTE_BEGINNING)
         life_could_not(r->life, why);
     else

@@ -207,6 +207,7 @@ static void spawn(struct agent_node *n)
     struct config c = {0};
     n->spawn_wanted = false;
     n->lost_connection = 0;
+    n->unreachable = false;
     n->boot++;
     agent_words(n, "");
     struct life *l = some(1, sizeof *l);

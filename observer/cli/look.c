@@ -64,7 +64,8 @@ static void status_place_json(const Orrery__NodeStatus *n)
     printf(",\"host\":");
     text_json_print(n->host);
     if (*n->host)
-        printf(",\"one_clock\":%s", n->one_clock ? "true" : "false");
+        printf(",\"one_clock\":%s,\"unreachable\":%s", n->one_clock ? "true" : "false",
+               n->unreachable ? "true" : "false");
     if (n->clock_known)
         printf(",\"clock_ns\":%lld,\"clock_bound_ns\":%llu", (long long)n->clock_ns,
                (unsigned long long)n->clock_bound_ns);

@@ -118,6 +118,7 @@ struct cluster_node {
     char client_line[128]; /* A command that reaches this port; empty where there is none. */
     uint64_t lost;         /* Events that did not fit its ring. */
     const char *words;     /* Its last lines on stderr, or why it failed; never NULL. */
+    bool unreachable;      /* The connection to its agent was lost. */
     const char *address;   /* Of its ports; NULL where they are none. */
     const char *host;      /* Of an agent elsewhere, whose name that is; NULL: it is here. */
     bool one_clock;        /* That one reads our very clock; else, when it has been measured, */

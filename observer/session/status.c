@@ -44,6 +44,7 @@ static Orrery__NodeStatus *node_status(struct session *s, uint32_t number)
     into->lost = n.lost;
     into->address = must_copy(n.address ? n.address : "");
     into->host = must_copy(n.host ? n.host : "");
+    into->unreachable = n.unreachable;
     into->one_clock = n.one_clock;
     into->clock_known = n.offset_known;
     into->clock_ns = n.offset_ns;

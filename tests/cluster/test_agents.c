@@ -252,10 +252,14 @@ static void a_lost_link_is_told_as_what_it_is(void **state)
     assert_int_equal(LAB_RUN(l, line, "status"), 0);
     assert_non_null(strstr(line, "n2     failed"));
     assert_non_null(strstr(line, "the connection to its agent"));
+    assert_int_equal(LAB_RUN(l, line, "status", "--json"), 0);
+    assert_non_null(strstr(line, "\"unreachable\":true"));
 
     LAB_DO(l, "restart", "n2"); /* Nobody is there to do it, and that is said. */
     y->agents[lost] = start_agent(y, lost, y->key);
     trusts(l, lab_wait(l, exit, "start node=n2", NULL, 0), "n1", 2);
+    assert_int_equal(LAB_RUN(l, line, "status", "--json"), 0);
+    assert_null(strstr(line, "\"unreachable\":true"));
     assert_int_equal(lab_end(l), 0);
 }
 

@@ -5,7 +5,7 @@ import { commandsFor, slidersFor } from '../src/model/commands';
 import { measuredWords } from '../src/model/answer';
 import { linkFigures } from '../src/model/link';
 import { agentNote, endsOf, fieldsOf, headline } from '../src/model/inspect';
-import { afterLife, lostAgent, unborn } from '../src/model/processes';
+import { afterLife, unborn } from '../src/model/processes';
 import { EventSchema } from '../src/wire/gen/event_pb';
 import { perByte, ruler } from '../src/stages/wal/scale';
 import { ControlSchema, ExerciseSchema, ExerciseStateSchema } from '../src/wire/gen/lab_pb';
@@ -114,9 +114,6 @@ describe('the inspector', () => {
         expect(fieldsOf(exit, undefined, nameOf).map(f => f.name)).toEqual(['node', 'pid']);
         expect(agentNote(exit)).toContain('cannot see how the node ended');
         expect(agentNote(first('exit'))).toBe('');
-        const why = 'the connection to its agent a (10.0.0.2) was closed';
-        expect(lostAgent({ host: 'a', words: `starting\n${why}\n` })).toBe(why);
-        expect(lostAgent({ host: 'a', words: 'address in use' })).toBe('');
     });
     it('names the requests and responses of a client protocol', () => {
         const send = (answer: boolean) => ({ ...first('send'), event: create(EventSchema, { body: { case: 'send', value: { to: [2], ask: { answer } } } }) });

@@ -23,10 +23,6 @@ export const isDead = (life: Life | undefined): boolean => life === 'killed' || 
 const words: Record<Life, string> = { starting: 'starting', running: 'running', paused: 'paused', killed: 'killed −9', powerless: 'without power', stopped: 'stopped', unreachable: 'unreachable' };
 export const lifeWords = (p: Process): string => words[p.life];
 
-/** If a remote node failed because its agent was lost, returns the observer's explanation, which ends the node's output. */
-export const lostAgent = ({ host, words }: { host: string; words: string }): string =>
-    (host && /the connection to its agent .*$/.exec(words.trimEnd())?.[0]) || '';
-
 const commands: Record<string, { of: readonly Life[]; to: Partial<Process> }> = {
     pause: { of: ['running'], to: { life: 'paused' } },
     resume: { of: ['paused'], to: { life: 'running' } },

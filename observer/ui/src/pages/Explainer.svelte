@@ -1,7 +1,6 @@
 <script lang="ts">
     import { onMount, untrack, type Snippet } from 'svelte';
     import type { Session } from '../model/session.svelte';
-    import { lostAgent } from '../model/processes';
     import { forkOf, routeText, type Forking, type Route, type Spot } from '../model/route';
     import { AnswerState, BeatPhase, CheckResult } from '../wire/gen/lab_pb';
     import { Fold } from '../model/fold';
@@ -491,7 +490,7 @@
             {#if other}<h2 class="which">Fork <span class="qq">{session.run.name}</span></h2>{/if}
             {#if typing && !session.recorded}<Typing {session} node={session.nameOf(target)} onjump={jump} onclose={() => (typing = false)} />{/if}
             {#if failedNodes.length > 0}
-                <div class="banner bad" role="alert">{#each failedNodes as n (n.node)}{@const lost = lostAgent(n)}{#if lost}<p><b>{n.name} is unreachable,</b> because {lost}. The node will restart when its agent reconnects.</p>{:else}<p><b>{n.name} did not start.</b> {n.words ? 'Its last output was:' : 'It printed nothing. Check its log.'}</p>{#if n.words}<pre class="code">{n.words}</pre>{/if}<p><button class="b" type="button" onclick={() => void session.act(`restart ${n.name}`)}>Restart the node</button></p>{/if}{/each}</div>
+                <div class="banner bad" role="alert">{#each failedNodes as n (n.node)}{#if n.unreachable}<p><b>{n.name} is unreachable,</b> because the connection to its agent {n.host} was lost. The node will restart when its agent reconnects.</p>{:else}<p><b>{n.name} did not start.</b> {n.words ? 'Its last output was:' : 'It printed nothing. Check its log.'}</p>{#if n.words}<pre class="code">{n.words}</pre>{/if}<p><button class="b" type="button" onclick={() => void session.act(`restart ${n.name}`)}>Restart the node</button></p>{/if}{/each}</div>
             {/if}
             {#if looking.reckoning}
                 {#await import('../stages/lamport-clock/Reckoned.svelte') then { default: Reckoned }}<Reckoned {session} at={looking.at} {target} onjump={jump} onpick={pick} onclose={() => (looking.reckoning = false)} />{/await}
