@@ -45,10 +45,32 @@ may_hold_a_site() { # FOLDER
         refuse "$1 contains other files. Choose a folder that is new, is empty, or contains an older site."
 }
 
+print_notice() { # NAME FILE PACKAGE
+    printf '== %s ==\n\n' "$1"
+    if [ -f "$2" ]; then
+        cat "$2"
+    else # Minimal container images leave out /usr/share/doc.
+        echo "The license is in Debian's package $3."
+        say "$2 is missing, so the site only says where to find the license of $1." >&2
+    fi
+    echo
+}
+
+# Debian's copyright files for the C code in the WebAssembly modules, and the standard licenses that they refer to.
+print_notices_of_modules() {
+    local name runtime
+    runtime=libclang-rt-$(clang_version)-dev-wasm32
+    for name in "${sources_of_site[@]}"; do print_notice "$name" "$build/sources/$name/debian/copyright" "$name"; done
+    print_notice wasi-libc /usr/share/doc/wasi-libc/copyright wasi-libc
+    print_notice 'LLVM compiler-rt' "/usr/share/doc/$runtime/copyright" "$runtime"
+    for name in Apache-2.0 CC0-1.0; do print_notice "$name" "/usr/share/common-licenses/$name" base-files; done
+}
+
 # The site itself, beside the page that was built before. 0, or 1 with the reason said.
 build_site() {
     build_for_tab orrery.wasm || return 1
-    (cd "$build/page" && node --max-semi-space-size=64 scripts/site.mjs "$build/tab/observer/tab" "$build/bin/orrery" "$root" data site) >"$build/site.log" 2>&1 || {
+    print_notices_of_modules >"$build/page/notices.txt"
+    (cd "$build/page" && node --max-semi-space-size=64 scripts/site.mjs "$build/tab/observer/tab" "$build/bin/orrery" "$root" data notices.txt site) >"$build/site.log" 2>&1 || {
         explain_failure "$build" "$build/site.log"
         return 1
     }

@@ -1,7 +1,7 @@
 // Makes a folder of plain files in which the page and its observer are, for any web server and under any address:
-// node site.mjs MODULES ORRERY SOURCES DATA OUT. MODULES is the folder with the WebAssembly modules, ORRERY is the
-// native program, SOURCES is the checkout, and DATA holds texts that some labs read.
-// It is run in the folder that the page was built in.
+// node site.mjs MODULES ORRERY SOURCES DATA NOTICES OUT. MODULES is the folder with the WebAssembly modules, ORRERY is the
+// native program, SOURCES is the checkout, DATA holds texts that some labs read, and NOTICES is a file with
+// the licenses of the modules' C libraries. It is run in the folder that the page was built in.
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
@@ -10,8 +10,8 @@ import { join, resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { build, createServer } from 'vite';
 
-const [modules, orrery, sources, data, out] = process.argv.slice(2).map(path => resolve(path));
-if (!out) throw new Error('usage: node site.mjs MODULES ORRERY SOURCES DATA OUT');
+const [modules, orrery, sources, data, notices, out] = process.argv.slice(2).map(path => resolve(path));
+if (!out) throw new Error('usage: node site.mjs MODULES ORRERY SOURCES DATA NOTICES OUT');
 const [module, labs, assignments] = [join(modules, 'orrery.wasm'), join(sources, 'labs'), join(sources, 'assignments')];
 
 process.env.NODE_ENV = 'production'; // or a page that is built beside a server of vite is one for developers
@@ -103,19 +103,6 @@ async function workbenchFiles() {
     return Object.fromEntries(Object.entries(files).map(([id, bytes]) => [id, { to: `data/${id}.packed`, bytes: gzipSync(bytes) }]));
 }
 
-/** Debian's copyright files for the C code in the WebAssembly modules, and the standard licenses that they refer to. */
-function compiledLicenses() {
-    const unpacked = /^ORRERY_SOURCES:\w+=(.*)/m.exec(readFileSync(join(modules, '../../CMakeCache.txt'), 'utf8'))[1];
-    const libraries = [...readFileSync(join(sources, 'cmake/tab/libraries.cmake'), 'utf8').matchAll(/^from_source\((\S+)/gm)];
-    const clang = parseInt(execFileSync('clang', ['-dumpversion'], { encoding: 'utf8' }), 10);
-    return [
-        ...libraries.map(([, name]) => [name, join(unpacked, name, 'debian/copyright')]),
-        ['wasi-libc', '/usr/share/doc/wasi-libc/copyright'],
-        ['LLVM compiler-rt', `/usr/share/doc/libclang-rt-${clang}-dev-wasm32/copyright`],
-        ...['Apache-2.0', 'CC0-1.0'].map(name => [name, `/usr/share/common-licenses/${name}`]),
-    ].map(([name, path]) => `== ${name} ==\n\n${readFileSync(path, 'utf8')}`);
-}
-
 /** The notices of everything from npm that the site contains, of its fonts and of its C libraries. */
 function licenses() {
     const folders = [...bundledPackages].sort();
@@ -127,7 +114,7 @@ function licenses() {
         'copyright Fabrice Bellard, Charlie Gordon, Ben Noordhuis and Saúl Ibarra Corretgé. Its Unicode tables ' +
         'are copyright Unicode, Inc., under the Unicode License v3 (https://www.unicode.org/license.txt).';
     const sections = [...files, ...protobuf, 'src/style/fonts/OFL.txt'].map(path => `== ${path.replace('node_modules/', '')} ==\n\n${notice(path)}`);
-    return [`== Orrery ==\n\n${readFileSync(join(sources, 'LICENSE'), 'utf8')}`, ...sections, `== QuickJS ==\n\n${quickjs}\n`, ...compiledLicenses()].join('\n');
+    return [`== Orrery ==\n\n${readFileSync(join(sources, 'LICENSE'), 'utf8')}`, ...sections, `== QuickJS ==\n\n${quickjs}\n`, readFileSync(notices, 'utf8')].join('\n');
 }
 
 const texts = dataFiles();
