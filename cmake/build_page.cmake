@@ -8,8 +8,7 @@ function(run)
 endfunction()
 
 file(MAKE_DIRECTORY ${DIR})
-foreach(part src scripts index.html vite.config.ts svelte.config.js tsconfig.json package.json
-        package-lock.json .npmrc)
+foreach(part src scripts index.html vite.config.ts svelte.config.js tsconfig.json package.json)
     file(REMOVE_RECURSE ${DIR}/${part})
     file(COPY ${UI}/${part} DESTINATION ${DIR} PATTERN gen EXCLUDE)
 endforeach()
