@@ -1,5 +1,7 @@
 /* Any question of a page, to an observer with a simulated run: answered or refused, within bounds.
  */
+#include "state_folder.h"
+
 #include "base/check.h"
 #include "runs/runs.h"
 
@@ -33,10 +35,9 @@ static const struct connection_ops ops = {take, waiting};
 
 static void begin(void)
 {
-    static char folder[] = "/tmp/orrery-fuzz-XXXXXX", protocol[] = "heartbeat";
+    static char protocol[] = "heartbeat";
     char why[300];
-    CHECK(mkdtemp(folder));
-    setenv("XDG_STATE_HOME", folder, 1);
+    use_private_state_folder();
     unsetenv("XDG_RUNTIME_DIR");
     CHECK(uv_loop_init(&loop) == 0);
     runs = runs_new(&loop);

@@ -1,5 +1,7 @@
 /* Any bytes on a connection to the page's server. '@' stands for the address that it listens at,
  * which a fuzzer would not guess. */
+#include "state_folder.h"
+
 #include "base/check.h"
 #include "web/web.h"
 
@@ -27,10 +29,8 @@ static const struct asset files[] = {
 
 static void begin(void)
 {
-    static char folder[] = "/tmp/orrery-fuzz-XXXXXX";
     char why[300];
-    CHECK(mkdtemp(folder));
-    setenv("XDG_STATE_HOME", folder, 1);
+    use_private_state_folder();
     unsetenv("XDG_RUNTIME_DIR");
     signal(SIGPIPE, SIG_IGN);
     CHECK(uv_loop_init(&loop) == 0);

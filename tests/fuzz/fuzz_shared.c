@@ -1,4 +1,6 @@
 /* Any text as a link; and what is in a sound one, lived: no more than a moment of few nodes. */
+#include "state_folder.h"
+
 #include "base/check.h"
 #include "session/session.h"
 #include "session/shared.h"
@@ -66,9 +68,7 @@ static void open_one(Orrery__SharedRun *m)
 
 static void begin(void)
 {
-    static char folder[] = "/tmp/orrery-fuzz-XXXXXX";
-    CHECK(mkdtemp(folder));
-    setenv("XDG_STATE_HOME", folder, 1);
+    const char *folder = use_private_state_folder();
     setenv("XDG_RUNTIME_DIR", folder, 1);
     CHECK(uv_loop_init(&loop) == 0);
 }

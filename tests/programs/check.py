@@ -2,6 +2,7 @@
 
 PART is "quick", "full" or "go". Prints "ok WHAT" or "not ok WHAT" for each case."""
 
+import os
 import re
 import shutil
 import subprocess
@@ -34,7 +35,8 @@ def build(source):
         subprocess.run(["cc", "-std=c11", "-Wall", "-Wextra", "-Werror", source, "-o", binary], check=True)
     elif source.suffix == ".go":
         files = [shutil.copy(file, binary.parent) for file in (source, STARTERS / "go/orrery.go")]
-        subprocess.run(["go", "build", "-o", binary, *files], check=True)
+        cache = {"GOCACHE": str(scratch / "go-cache")}  # Go would otherwise write to the home folder.
+        subprocess.run(["go", "build", "-o", binary, *files], env=os.environ | cache, check=True)
     else:
         return [sys.executable if source.suffix == ".py" else "node", source]
     return [binary]
