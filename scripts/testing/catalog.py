@@ -63,7 +63,7 @@ TASK_VARIANTS_IN_CI = 4
 class Suite(enum.Enum):
     DEFAULT = "default"
     EXTENDED = "extended"
-    EXHAUSTIVE = "exhaustive"  # The seeds, variants and chapters of which CI runs only a sample.
+    EXHAUSTIVE = "exhaustive"  # The seeds, task variants and chapters that CI leaves out.
     ENGINES = "engines"  # Too slow for CI.
     BY_NAME = "by name"  # A part of another test, listed so that it can be rerun alone.
 
@@ -74,7 +74,7 @@ class Load(enum.Enum):
     COMPILES = enum.auto()
     COMPUTES = enum.auto()  # Its result does not depend on real time.
     WAITS = enum.auto()  # Real processes that mostly wait for each other.
-    HEAVY = enum.auto()  # Real time too, but it fills the processors, so only one runs at a time.
+    HEAVY = enum.auto()  # Real time too, but it compiles or fills the processors, so only one runs at a time.
     TIMED_SCENES = enum.auto()  # A lab on real processes, whose scenes leave little margin.
 
 
@@ -133,7 +133,7 @@ class Catalog:
             *self.scripts("container", Load.WAITS, Suite.EXTENDED, ("containers",)),
             *self.manifests(),
             *self.scripts("engines", Load.HEAVY, Suite.ENGINES, ("containers", "engines")),
-            *self.scripts("manual", Load.WAITS, Suite.EXTENDED),
+            *self.scripts("manual", Load.HEAVY, Suite.EXTENDED),
             *self.scripts("client", Load.WAITS),
             *self.programs("cluster", Load.WAITS),
             *self.own_programs(),
@@ -172,8 +172,8 @@ class Catalog:
     def own_programs(self) -> Iterator[Test]:
         for script in self.find("tests/cluster/try.py"):
             yield Test("cluster/try/commands", [sys.executable, "-B", script, "Commands"], Suite.DEFAULT, Load.WAITS)
-            yield Test("cluster/try/faults", [sys.executable, "-B", script, "Faults"], Suite.EXTENDED, Load.WAITS)
-            yield Test("cluster/try/glomers", [sys.executable, "-B", script, "Glomers"], Suite.EXTENDED, Load.WAITS)
+            yield Test("cluster/try/faults", [sys.executable, "-B", script, "Faults"], Suite.EXTENDED, Load.HEAVY)
+            yield Test("cluster/try/glomers", [sys.executable, "-B", script, "Glomers"], Suite.EXTENDED, Load.HEAVY)
 
     def platforms(self) -> Iterator[Test]:
         for script in self.find("tests/launcher/platforms.sh"):
@@ -215,23 +215,24 @@ class Catalog:
     def own_nodes(self) -> Iterator[Test]:
         for script in self.find("tests/programs/check.py"):
             command: list[str | Path] = [sys.executable, "-B", script, self.orrery]
-            yield Test("sim/programs/quick", [*command, "quick"], Suite.DEFAULT, report=Report.LINES)
-            yield Test("sim/programs/full", [*command, "full"], Suite.EXTENDED, report=Report.LINES)
+            yield Test("sim/programs/quick", [*command, "quick"], Suite.DEFAULT, Load.COMPILES, report=Report.LINES)
+            yield Test("sim/programs/full", [*command, "full"], Suite.EXTENDED, Load.COMPILES, report=Report.LINES)
             yield Test("sim/programs/go", [*command, "go"], Suite.EXTENDED, Load.COMPILES, ("go",), Report.LINES)
         for script in self.find("tests/programs/simulator.py"):
             for part, suite in (("quick", Suite.DEFAULT), ("limits", Suite.EXTENDED)):
                 command = [sys.executable, "-B", script, self.orrery, part]
-                yield Test(f"sim/programs/simulator-{part}", command, suite, report=Report.LINES)
+                yield Test(f"sim/programs/simulator-{part}", command, suite, Load.COMPILES, report=Report.LINES)
 
     def assignments(self) -> Iterator[Test]:
         for script in self.find("tests/assignments/commands.py"):
-            yield Test("assignments/rules", [sys.executable, "-B", script, "Rules"], Suite.DEFAULT)
-            yield Test("assignments/commands", [sys.executable, "-B", script, "Commands"], Suite.EXTENDED, Load.WAITS)
+            yield Test("assignments/rules", [sys.executable, "-B", script, "Rules"], Suite.DEFAULT, Load.COMPILES)
+            yield Test("assignments/commands", [sys.executable, "-B", script, "Commands"], Suite.EXTENDED, Load.HEAVY)
         check: list[str | Path] = [sys.executable, "-B", self.root / "tests/assignments/check.py", self.orrery]
         for file in self.find("assignments/*/assignment.yaml"):
             name = file.parent.name
-            yield Test(f"assignments/{name}/solution", [*check, name, "--seeds=1", "--only=solution"], Suite.DEFAULT, report=Report.LINES)
-            yield Test(f"assignments/{name}/mistakes", [*check, name], Suite.EXTENDED, report=Report.LINES)
+            solution = [*check, name, "--seeds=1", "--only=solution"]
+            yield Test(f"assignments/{name}/solution", solution, Suite.DEFAULT, Load.COMPILES, report=Report.LINES)
+            yield Test(f"assignments/{name}/mistakes", [*check, name], Suite.EXTENDED, Load.COMPILES, report=Report.LINES)
 
     def unpinned_bugs(self, protocol: str) -> list[str]:
         """Returns the injected bugs that sim/test_flaws does not cover, because no `flaw` line names them."""

@@ -17,6 +17,7 @@ from execute import Case, Executor, Result
 
 DEFAULT_SEED = 1
 DETAIL_LINES_MAX = 80
+SUITES = [suite.value for suite in Suite if suite != Suite.BY_NAME]
 PROCESSORS = len(os.sched_getaffinity(0))
 AT_ONCE = {
     Load.COMPILES: PROCESSORS,
@@ -44,7 +45,7 @@ def parser() -> argparse.ArgumentParser:
 
 
 def select(tests: list[Test], name: str) -> list[Test]:
-    if name in ("default", "extended", "exhaustive"):
+    if name in SUITES:
         return [test for test in tests if test.suite.value == name]
     in_a_suite = [test for test in tests if test.suite != Suite.BY_NAME]
     if name == "all":
@@ -58,7 +59,7 @@ def choose(tests: list[Test], names: list[str]) -> list[Test]:
     for name in names or ["default"]:
         found = select(tests, name)
         if not found:
-            similar = difflib.get_close_matches(name, ["extended", "exhaustive", *KINDS, *(test.name for test in tests)], 1)
+            similar = difflib.get_close_matches(name, [*SUITES, *KINDS, *(test.name for test in tests)], 1)
             hint = f"Did you mean {similar[0]}?" if similar else f"The kinds are: {' '.join(KINDS)}."
             raise ValueError(f"there is no test called '{name}'. {hint} './orrery test all --list' lists every test.")
         chosen |= {test.name for test in found}
