@@ -509,7 +509,7 @@ static void pyramid_of_a_recording(void **state)
     (void)state;
     struct copies c = {0};
     struct timeline *live = recording(path, 0, true);
-    play(live, 6, 40000, &c);
+    play(live, 6, 40000 / SLOWNESS, &c);
     struct pyramid *brute = counted(&c);
     uint64_t last_ns = c.all[c.n - 1].head.mono_ns, events = 0;
     for (int round = 0; round < 2; round++) {

@@ -5,7 +5,7 @@
 
 #include <malloc.h>
 
-enum { BEATS = 500000 };
+enum { BEATS = 500000 / SLOWNESS };
 #define MB ((size_t)1 << 20)
 
 static void memory_has_a_bound(void **state)

@@ -430,7 +430,7 @@ static void nonsense_is_bounded(void **state)
     struct random r;
     (void)state;
     random_seed(&r, 6);
-    const struct model_options options = {.nodes = 3, .steps = 2000, .tick_ns = 100000};
+    const struct model_options options = {.nodes = 3, .steps = 2000 / SLOWNESS, .tick_ns = 100000};
     struct model m = model_run(&r, &options);
     struct timeline *t = of_model(&m);
     struct timeline_view *v = timeline_view_new(t);
