@@ -45,7 +45,7 @@ report_kernel() {
     local release major minor
     release=$(uname -r)
     IFS=.- read -r major minor _ <<<"$release"
-    # memfd_create came with 3.17, its seals and the parent-death signal are older; pidfd_open with 5.3.
+    # Older kernels are unsupported because the tests need pidfd_open, which Linux 5.3 added.
     if [ "$(uname -s)" = Linux ] && { [ "$major" -gt 5 ] || { [ "$major" = 5 ] && [ "${minor:-0}" -ge 3 ]; }; }; then
         report ok "kernel" "Linux $release: memfd, pdeathsig, pidfd"
     else
