@@ -5,7 +5,7 @@ list(APPEND link_options -Wl,--wrap=close) # See locks.c.
 
 # The parts of the command line and the web server that export a recording.
 add_library(tab_export OBJECT ../cli/export.c ../cli/export_html.c ../cli/options.c ../web/single.c ../web/unzip.c)
-target_link_libraries(tab_export PUBLIC observer_lab PkgConfig::ZLIB)
+target_link_libraries(tab_export PRIVATE warnings PUBLIC observer_lab PkgConfig::ZLIB)
 
 # The modules that ./orrery site puts into its folder. The workbench's module is the observer plus the code that
 # tests a learner's program. It is a separate download, so that a first visit stays small.
@@ -15,7 +15,7 @@ target_link_libraries(workbench.wasm PRIVATE observer_course)
 add_dependencies(orrery.wasm workbench.wasm)
 foreach(module orrery.wasm workbench.wasm)
     set_target_properties(${module} PROPERTIES LINKER_LANGUAGE C)
-    target_link_libraries(${module} PRIVATE tab_export)
+    target_link_libraries(${module} PRIVATE warnings tab_export)
     # With a limit of 512 MiB an allocation fails, and the page says so, before a phone ends the whole tab.
     target_link_options(${module} PRIVATE -mexec-model=reactor -Wl,--max-memory=536870912 ${link_options})
 endforeach()

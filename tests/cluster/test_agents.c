@@ -99,7 +99,7 @@ static int set_up(void **state)
     *y = (struct yard){0};
     lab_home(&y->lab);
     snprintf(y->where, sizeof y->where, "127.0.0.1:%u", free_port());
-    snprintf(y->key, sizeof y->key, "%s/key", y->lab.home);
+    snprintf(y->key, sizeof y->key, "%.63s/key", y->lab.home);
     write_file(y->key, key_text);
     for (int i = 0; i < AGENTS; i++)
         y->agents[i] = start_agent(y, i, y->key);

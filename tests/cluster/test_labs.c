@@ -80,11 +80,11 @@ static void the_same_seed_is_the_same_run(void **state)
 static void strip(const char *name, const char *folder)
 {
     char path[600], line[4096];
-    snprintf(path, sizeof path, "%s/labs/%s/lab.yaml", ORRERY_SOURCE, name);
+    snprintf(path, sizeof path, "%s/labs/%.63s/lab.yaml", ORRERY_SOURCE, name);
     FILE *in = fopen(path, "r");
-    snprintf(path, sizeof path, "%s/%s", folder, name);
+    snprintf(path, sizeof path, "%s/%.63s", folder, name);
     assert_int_equal(mkdir(path, 0700), 0);
-    snprintf(path, sizeof path, "%s/%s/lab.yaml", folder, name);
+    snprintf(path, sizeof path, "%s/%.63s/lab.yaml", folder, name);
     FILE *out = fopen(path, "w");
     assert_true(in && out);
     size_t below = 0;  /* Lines that are indented more than this are gone; 0: none. */
@@ -174,7 +174,7 @@ static void every_lab_is_short_and_has_no_warnings(void **state)
     char path[600];
     begin(&l);
     for (int i = 0; i < n_labs; i++) {
-        snprintf(path, sizeof path, "%s/labs/%s", ORRERY_SOURCE, all_labs[i]);
+        snprintf(path, sizeof path, "%s/labs/%.63s", ORRERY_SOURCE, all_labs[i]);
         if (LAB_RUN(&l, text, "labs", "check", path) != 0 || strstr(text, "warning"))
             fail_msg("%s", text);
     }

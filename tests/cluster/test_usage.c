@@ -156,7 +156,9 @@ static void everything_has_help(void **state)
 static int connect_to(const struct lab *l)
 {
     struct sockaddr_un address = {.sun_family = AF_UNIX};
-    snprintf(address.sun_path, sizeof address.sun_path, "%s/orrery/run/%s.sock", l->home, l->run);
+    int length = snprintf(address.sun_path, sizeof address.sun_path, "%s/orrery/run/%s.sock",
+                          l->home, l->run);
+    assert_in_range(length, 1, sizeof address.sun_path - 1);
     int fd = socket(AF_UNIX, SOCK_STREAM, 0);
     assert_int_equal(connect(fd, (const struct sockaddr *)&address, sizeof address), 0);
     return fd;

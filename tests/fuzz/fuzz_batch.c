@@ -17,6 +17,7 @@ static void give(struct check *c, Orrery__Event *e, uint64_t ordinal)
     buf_free(&packed);
 }
 
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     static char protocol[] = "backpropagation", type[] = "backpropagation.Batch";

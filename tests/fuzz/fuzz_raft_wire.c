@@ -268,24 +268,24 @@ static void forge(struct world *w, node_id from, node_id to, struct reader *r)
         buf_free(&t.entries[i]);
 }
 
-/* What else goes on; `%u` is the node. */
+/* What else goes on; `?` is the node. */
 static const char *const commands[] = {
     "among n1 n2 n3",
     "run 5ms",
     "run 60ms",
     "run 200ms",
-    "do n%u campaign",
-    "do n%u snapshot",
-    "do n%u transfer n2",
-    "do n%u members n1 n2 n4",
-    "do n%u members n1 n2 n3 learners n5",
-    "client n%u c1 INCR x",
-    "client n%u c1 SET k v PX 30",
-    "client n%u c2 GET k",
-    "client n%u c2 CAS k v w",
-    "kill n%u",
-    "power n%u",
-    "start n%u",
+    "do n? campaign",
+    "do n? snapshot",
+    "do n? transfer n2",
+    "do n? members n1 n2 n4",
+    "do n? members n1 n2 n3 learners n5",
+    "client n? c1 INCR x",
+    "client n? c1 SET k v PX 30",
+    "client n? c2 GET k",
+    "client n? c2 CAS k v w",
+    "kill n?",
+    "power n?",
+    "start n?",
 };
 
 static void happen(struct world *w, struct reader *r)
@@ -297,7 +297,10 @@ static void happen(struct world *w, struct reader *r)
     node_id to = 1 + what / 8 % 3;
     node_id from = 1 + take(r) % NODES;
     if (what % 8 < 4) {
-        (void)snprintf(line, sizeof line, commands[take(r) % COMMANDS], to);
+        (void)snprintf(line, sizeof line, "%s", commands[take(r) % COMMANDS]);
+        char *node = strchr(line, '?');
+        if (node)
+            *node = (char)('0' + to);
         (void)command_do(w, line, why, sizeof why);
     } else if (!w->nodes[to - 1].host || from == to)
         return;
@@ -310,8 +313,8 @@ static void happen(struct world *w, struct reader *r)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     static const char *const begin[] = {
-        "cluster 5 raft founders=3 snapshot_bytes=200 keep_bytes=0 chunk_bytes=50 pages=1 "
-        "election_ms_min=100 election_ms_max=150 patience_ms=300",
+        ("cluster 5 raft founders=3 snapshot_bytes=200 keep_bytes=0 chunk_bytes=50 pages=1 "
+         "election_ms_min=100 election_ms_max=150 patience_ms=300"),
         "autosync", "start n1", "start n2", "start n3"};
     struct buf said = {0};
     struct world world;

@@ -214,7 +214,7 @@ static void a_source_is_learnt(void **state)
     (void)state;
     uint8_t source[100];
     for (size_t i = 0; i < sizeof source; i++)
-        source[i] = i % 3;
+        source[i] = (uint8_t)(i % 3);
     memset(&one, 0, sizeof one);
     transformer_shape(&one.net, 1, 4);
     one.rate = 0.006;

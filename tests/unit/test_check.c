@@ -281,7 +281,7 @@ static void a_power_cut_that_took_nothing_proves_nothing(void **state)
         Orrery__Event e = ORRERY__EVENT__INIT;
         Orrery__Exit x = ORRERY__EXIT__INIT;
         set(&t, 1, "a", "1", true);
-        x.node = x.boot = x.because = 1;
+        x.because = x.node = x.boot = 1;
         x.signal = 9;
         x.spared = (char *)(uintptr_t)(spared ? "it could not" : "");
         e.body_case = ORRERY__EVENT__BODY_EXIT;

@@ -198,12 +198,12 @@ static void banks_side_by_side_are_two(void **state)
         struct tale t = begin_bank();
         spawn(&t, 3, "bank", NULL, NULL);
         spawn(&t, 4, "bank", NULL, NULL);
-        for (uint32_t bank = 1; bank < 4; bank += 2) {
-            struct client a = {&t, bank, 0, 0}, b = {&t, bank + 1, 0, 0};
-            if (bank == wrong)
+        for (uint32_t node = 1; node < 4; node += 2) {
+            struct client a = {&t, node, 0, 0}, b = {&t, node + 1, 0, 0};
+            if (node == wrong)
                 write_skew(&a, &b);
-            writes(&a, "z", bank == 1 ? "one" : "three", 1);
-            reads(&b, "z", bank == 1 ? "one" : "three", 1);
+            writes(&a, "z", node == 1 ? "one" : "three", 1);
+            reads(&b, "z", node == 1 ? "one" : "three", 1);
         }
         end(&t, "strict-serializable", wrong ? VERDICT_REFUTED : VERDICT_PROVEN);
     }

@@ -13,10 +13,10 @@ struct heard {
     char words[4096];
 };
 
-static void note(struct heard *h, const char *format, unsigned to, const char *what)
+static void note(struct heard *h, const char *prefix, unsigned to, const char *what)
 {
     size_t at = strlen(h->words);
-    snprintf(h->words + at, sizeof h->words - at, format, to, what);
+    snprintf(h->words + at, sizeof h->words - at, "%s%u:%s ", prefix, to, what);
 }
 
 static void pass(void *ctx, node_id to, enum transport t, struct bytes frame, uint64_t event)
@@ -25,7 +25,7 @@ static void pass(void *ctx, node_id to, enum transport t, struct bytes frame, ui
     (void)event;
     char text[64];
     snprintf(text, sizeof text, "%.*s", (int)frame.len, (const char *)frame.base);
-    note(ctx, "%u:%s ", to, text);
+    note(ctx, "", to, text);
 }
 
 static void dropped(void *ctx, node_id to, uint64_t event, size_t size, Orrery__DropReason reason)
@@ -34,7 +34,7 @@ static void dropped(void *ctx, node_id to, uint64_t event, size_t size, Orrery__
     (void)size;
     const ProtobufCEnumValue *value =
         protobuf_c_enum_descriptor_get_value(&orrery__drop_reason__descriptor, (int)reason);
-    note(ctx, "drop%u:%s ", to, value->name + strlen("DROP_"));
+    note(ctx, "drop", to, value->name + strlen("DROP_"));
 }
 
 static void held(void *ctx, node_id to, enum transport t, uint64_t event, const char *kind)
@@ -43,12 +43,12 @@ static void held(void *ctx, node_id to, enum transport t, uint64_t event, const 
     (void)kind;
     char text[24];
     snprintf(text, sizeof text, "%llu", (unsigned long long)event);
-    note(ctx, "held%u:%s ", to, text);
+    note(ctx, "held", to, text);
 }
 
 static void lost(void *ctx, node_id to, enum link_reason reason)
 {
-    note(ctx, "lost%u:%s ", to, reason == LINK_SILENT ? "SILENT" : "RESET");
+    note(ctx, "lost", to, reason == LINK_SILENT ? "SILENT" : "RESET");
 }
 
 /* "beat" is a Beat, and all else is a Vote. */

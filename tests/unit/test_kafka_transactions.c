@@ -77,7 +77,7 @@ static void compare(struct partition *p, const struct model *m, struct random *r
 
 static void append(struct partition *p, struct model *m, struct random *r, struct arena *a)
 {
-    struct written w = {p->end, (int64_t)random_below(r, PRODUCERS), (int)random_below(r, 4)};
+    struct written w = {p->end, (int64_t)random_below(r, PRODUCERS), (unsigned)random_below(r, 4)};
     struct record_batch b = {.base_offset = w.offset,
                              .count = 1,
                              .attributes = w.what == PART ? RECORD_BATCH_TRANSACTIONAL : 0,

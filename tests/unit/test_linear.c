@@ -263,8 +263,8 @@ static void small_histories_are_judged_as_defined(void **state)
             .seed = seed,
             .kind = (enum toy_kind)(seed % TOY_KINDS),
             .mutant = (enum toy_mutant)(seed / TOY_KINDS % TOY_MUTANTS),
-            .operations = 4 + seed % 5,
-            .clients = 2 + seed % 3,
+            .operations = 4 + (unsigned)(seed % 5),
+            .clients = 2 + (unsigned)(seed % 3),
             .values = seed % 3 ? 2 : 0,
             .unknown = seed % 2 ? 0.25 : 0,
             .several = 0.3,
@@ -325,7 +325,7 @@ static void wild_histories_are_judged_as_defined(void **state)
                                 .clients = 4,
                                 .values = 2,
                                 .unknown = 0.2};
-        t.keys = t.kind == TOY_KV ? 1 + seed % 3 : 0;
+        t.keys = t.kind == TOY_KV ? 1 + (uint32_t)(seed % 3) : 0;
         t.log = t.kind == TOY_CAS;
         t.expiring = t.kind == TOY_KV && seed % 5 < 2 ? 0.2 : 0;
         t.unknown = t.expiring > 0 && seed % 2 ? 0 : t.unknown;
@@ -343,7 +343,7 @@ static void wild_histories_are_judged_as_defined(void **state)
                      p, expected, (int)text.len, (const char *)text.base);
         if (p == PROGRESS_REFUTED)
             counter_example_is_small(&h, &l, &text);
-        given_up += narrow_search_gives_up(&h, 1 + seed % 3, p == PROGRESS_DONE);
+        given_up += narrow_search_gives_up(&h, 1 + (uint32_t)(seed % 3), p == PROGRESS_DONE);
         linear_free(&l);
         history_free(&h);
         buf_free(&text);

@@ -11,7 +11,7 @@ enum { RUN_RECORDS = 60, SUBSETS_MAX = 6, RANDOM_SUBSETS = 12 };
 static lsn run(struct log *l, lsn *appended)
 {
     while (log_last(l) < RUN_RECORDS) {
-        lsn batch = 1 + log_last(l) * 7 % 5;
+        int batch = 1 + (int)(log_last(l) * 7 % 5);
         append_some(l, batch, 0);
         if (log_last(l) > 40)
             log_truncate_before(l, log_last(l) - 30);

@@ -10,10 +10,10 @@
 typedef void begin(struct arena *a, size_t cap);
 static begin *const kinds[] = {arena_init, arena_init_blocks};
 
-static void bounded_and_aligned(begin *begin)
+static void bounded_and_aligned(begin *init)
 {
     struct arena a;
-    begin(&a, 100);
+    init(&a, 100);
     void *p = arena_alloc(&a, 1);
     void *q = arena_alloc(&a, 17);
     assert_non_null(p);

@@ -37,15 +37,13 @@ static bool ask(uint32_t body, const uint32_t *fields, size_t n, Orrery__Pattern
     return match(&p);
 }
 
-enum {
-    EQ = ORRERY__PATTERN__COMPARE__EQUAL,
-    NE = ORRERY__PATTERN__COMPARE__NOT_EQUAL,
-    LT = ORRERY__PATTERN__COMPARE__LESS,
-    LE = ORRERY__PATTERN__COMPARE__LESS_EQUAL,
-    GT = ORRERY__PATTERN__COMPARE__GREATER,
-    GE = ORRERY__PATTERN__COMPARE__GREATER_EQUAL,
-    HAS = ORRERY__PATTERN__COMPARE__PRESENT,
-};
+#define EQ  ORRERY__PATTERN__COMPARE__EQUAL
+#define NE  ORRERY__PATTERN__COMPARE__NOT_EQUAL
+#define LT  ORRERY__PATTERN__COMPARE__LESS
+#define LE  ORRERY__PATTERN__COMPARE__LESS_EQUAL
+#define GT  ORRERY__PATTERN__COMPARE__GREATER
+#define GE  ORRERY__PATTERN__COMPARE__GREATER_EQUAL
+#define HAS ORRERY__PATTERN__COMPARE__PRESENT
 
 /* Every comparison of the value with one below, equal and above. */
 static void ask_all(uint32_t body, const uint32_t *fields, size_t n, Orrery__Pattern__Type type,

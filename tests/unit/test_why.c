@@ -114,7 +114,7 @@ static void a_new_leader_matters_more_than_a_failed_election(void **state)
 {
     (void)state;
     struct scene *s = begin("raft", 3, NULL);
-    uint32_t old, next;
+    uint32_t old = 0, next = 0;
     char line[60];
     run(s, 3000);
     (void)find(s, 1, "candidate -> leader", &old);
@@ -138,7 +138,7 @@ static void an_election_goes_back_to_the_loss_of_the_leader(void **state)
 {
     (void)state;
     struct scene *s = begin("raft", 5, "pre_vote=false"); /* Nobody stands at once. */
-    uint32_t leader, next;
+    uint32_t leader = 0, next = 0;
     char line[40];
     run(s, 3000);
     uint64_t elected = find(s, 1, "candidate -> leader", &leader);
@@ -183,7 +183,7 @@ static void what_a_follower_deletes_was_once_written(void **state)
 {
     (void)state;
     struct scene *s = begin("raft", 3, NULL);
-    uint32_t leader;
+    uint32_t leader = 0;
     char line[40];
     run(s, 3000);
     find(s, 1, "candidate -> leader", &leader);
