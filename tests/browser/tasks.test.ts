@@ -62,8 +62,12 @@ describe('tasks', () => {
         await panel.getByText('Try one of the controls').waitFor();
         await page.getByRole('tab', { name: /^Node/ }).click();
         expect(await page.getByText(/Injected bug/).count()).toBe(0);
-        // This run is not paused, because the task would accept `pace 0` as the use of a control.
+        const third = await paused(own, page);
+        await third.runFor(0.1);
+        expect(await panel.innerText()).toContain('Try one of the controls'); // Changing the speed is not a test.
         await page.getByRole('slider', { name: /Clock offset/ }).fill('5');
+        await received(third, '--skew 5s');
+        third.orrery('pace', '1');
         await panel.getByRole('button', { name: /does not clear a suspicion/ }).click();
         await panel.getByText('That is not the cause').waitFor();
         await panel.getByRole('button', { name: /measured with the wall clock/ }).click();

@@ -22,7 +22,8 @@ task:
     - wait_ms: 3500
   conditions:
     - text: You test the detector by changing the network delay or a clock
-      until: [{event: operator}]
+      # Patterns have no "or". Both `clock` and `link` sort before `pace`, which must not count as a test.
+      until: [{event: operator line<pace}]
       missing: Try one of the controls.
     - text: A healthy server is suspected
       violated: heartbeat/accuracy
