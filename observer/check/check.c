@@ -278,7 +278,8 @@ static void take_command(struct check *c, const Orrery__Command *m)
         judges_path(c, 0, 0);
         break;
     case ORRERY__COMMAND__VERB_PACE:
-        judges_path(c, 0, 0);
+        if (!c->simulated) /* Only real processes can notice a change of pace. */
+            judges_path(c, 0, 0);
         break;
     case ORRERY__COMMAND__VERB_DISK:
         for (size_t i = 0; i < m->disk->n_nodes; i++) {
@@ -315,6 +316,7 @@ static void take_spawn(struct check *c, const struct entry *e)
         faults_grow(&c->faults, c->n);
         forget_start(s);
         s->first = s->boot == 0;
+        c->simulated = m->pid == 0;
         s->kept = m->kept;
         s->boot = m->boot;
         s->halted = false;

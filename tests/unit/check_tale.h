@@ -22,6 +22,7 @@ enum { INVOKE, COMPLETE, OPINION, GAP, FLUSH, TYPES };
 #define SECOND UINT64_C(1000000000)
 
 struct tale {
+    int32_t pid; /* Of the next process that starts; 0 in a simulation. */
     struct check *check;
     uint64_t now;
     uint64_t ordinal;
@@ -65,6 +66,7 @@ static inline void begin_life(struct tale *t, uint32_t node, Orrery__Start *star
     Orrery__Spawn s = ORRERY__SPAWN__INIT;
     s.node = start->node = node;
     s.boot = start->boot = ++t->boot[node];
+    s.pid = t->pid;
     e.body_case = ORRERY__EVENT__BODY_SPAWN;
     e.spawn = &s;
     tell(t, 0, &e);

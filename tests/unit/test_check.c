@@ -312,6 +312,24 @@ static void suspected_for_nothing(void **state)
     end(&t, "accuracy", VERDICT_REFUTED);
 }
 
+static void a_change_of_pace_excuses_only_real_processes(void **state)
+{
+    (void)state;
+    for (int real = 0; real < 2; real++) {
+        struct tale t = two_nodes(10);
+        Orrery__Pace pace = ORRERY__PACE__INIT;
+        Orrery__Command command = ORRERY__COMMAND__INIT;
+        command.verb_case = ORRERY__COMMAND__VERB_PACE;
+        command.pace = &pace;
+        t.pid = real ? 4242 : 0;
+        spawn(&t, 3, "kv", NULL, NULL);
+        act(&t, &command);
+        opinion(&t, 1, 2, true);
+        opinion(&t, 1, 2, false);
+        end(&t, "accuracy", real ? VERDICT_PROVEN : VERDICT_REFUTED);
+    }
+}
+
 /* A breakpoint pauses as a user does; who ends by itself then was not asked to. */
 static void held_by_a_breakpoint(void **state)
 {
@@ -495,6 +513,7 @@ int main(void)
         cmocka_unit_test(a_power_cut_that_took_nothing_proves_nothing),
         cmocka_unit_test(a_mistake_may_hide_in_a_hole),
         cmocka_unit_test(suspected_for_nothing),
+        cmocka_unit_test(a_change_of_pace_excuses_only_real_processes),
         cmocka_unit_test(held_by_a_breakpoint),
         cmocka_unit_test(suspected_while_the_machine_was_busy),
         cmocka_unit_test(suspected_for_a_reason),
