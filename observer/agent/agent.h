@@ -51,7 +51,7 @@ struct agent_node {
     bool spawn_wanted;
     uint64_t spawn_because;
     uint64_t lost_connection; /* The connection of its agent with which it went down, or 0. */
-    bool unreachable;         /* That connection was lost without notice. */
+    bool unreachable;         /* The connection to its agent was lost unexpectedly. */
     uint64_t lost;            /* Events of ended lives that did not fit. */
     char **settings;          /* Changed while it ran: "KEY=VALUE", by instance. */
     uint32_t *settings_of;

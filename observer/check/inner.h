@@ -86,7 +86,7 @@ struct check {
     bool goes_on; /* There is more, which nobody asked for. */
     bool behind;  /* It began behind a gap: what the user did before is not known. */
     bool history_only;
-    bool simulated;   /* Its nodes have no process ids. */
+    bool simulated;   /* True if the run is simulated, so its nodes have no process IDs. */
     char cut[300];    /* Why all that follows is missing; empty: it is not. */
     char spared[240]; /* Why a power cut took less than it should have; empty: none did. */
     struct clients_check *clients;

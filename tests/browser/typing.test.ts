@@ -43,7 +43,7 @@ describe('a command line in the page', () => {
         expect(await say(page, 'ask n2 INCR x')).toMatch(/\(integer\) 1$/); // it has a store of its own
         expect(await say(page, 'GET')).toContain("(error) ERR wrong number of arguments for 'get' command");
         expect(await say(page, 'kil n3')).toContain("there is no command 'kil'; did you mean kill?");
-        await say(page, 'pace 0'); // The requests above need a running simulation, because a paused node cannot reply.
+        await say(page, 'pace 0'); // Pause only now, because a paused node could not have answered the requests above.
         await field.fill('ki');
         await page.keyboard.press('Tab');
         await page.getByLabel('Completions').getByRole('button', { name: 'n3' }).click();

@@ -22,7 +22,7 @@ enum { INVOKE, COMPLETE, OPINION, GAP, FLUSH, TYPES };
 #define SECOND UINT64_C(1000000000)
 
 struct tale {
-    int32_t pid; /* Of the next process that starts; 0 in a simulation. */
+    int32_t pid; /* The process ID of the next node to start, or 0 in a simulation. */
     struct check *check;
     uint64_t now;
     uint64_t ordinal;
