@@ -102,6 +102,7 @@ export class Session {
     looksOnly = $state(false); // by its address
     private rejoining = false; // what is opened next is the run that is shown
     private generation = 0;
+    private generationAwaitingWhole: number | undefined;
     private between = false; // the run is being begun anew: nobody can be asked of it yet
     /** The run that is shown was begun anew, on a fresh cluster. */
     onAgain: () => void = () => undefined;
@@ -425,8 +426,13 @@ export class Session {
         this.wire.tell({ case: 'end', value: { $typeName: 'orrery.End' } });
     }
 
+    /** One request at a time: a reply can have megabytes, and the observer disconnects a page whose replies pile up. */
     async askWhole(toNs: number, columns: number): Promise<void> {
+        const mine = this.generation;
+        if (this.generationAwaitingWhole === mine) return;
+        this.generationAwaitingWhole = mine;
         const whole = await this.look({ from: 0, to: toNs, columns: columns * 2, messages: 1, counts: true });
+        if (this.generationAwaitingWhole === mine) this.generationAwaitingWhole = undefined;
         if (whole) this.whole = whole;
     }
 
