@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { bin, ownObserver, startObserver } from './observer';
-import { axe, browse, desk, expectDrawn, hand, open, silent, visit } from './page';
-import { pausedHeartbeats, type Simulation } from './simulation';
+import { axe, browse, desk, expectDrawn, go, hand, open, runOf, silent, visit } from './page';
+import { paused, pausedHeartbeats, type Simulation } from './simulation';
 
 const own = await ownObserver();
 const { address } = own;
@@ -72,6 +72,20 @@ describe('the timeline', () => {
         await page.locator('.livest').waitFor();
         await untilNeedle(page, 'after', stopped);
         expect(await axe(page)).toEqual([]);
+        expect(complaints).toEqual([]);
+    });
+
+    it.each(['#/sandbox/raft/sim', '#/lab/raft/sim?instrument'])('clears the selected event when %s is opened', async route => {
+        const { page, complaints } = await open(browser, desk, 'dark');
+        const { run } = await sandbox(page, 1);
+        await page.keyboard.press(' ');
+        await page.getByText(/behind live/).waitFor();
+        await page.keyboard.press('ArrowLeft');
+        await page.getByText('Raw event').waitFor();
+        await go(page, route);
+        await expect.poll(() => runOf(page), { timeout: 60_000 }).not.toBe(run.name);
+        await paused(own, page);
+        expect(await page.getByText('Raw event').count()).toBe(0);
         expect(complaints).toEqual([]);
     });
 
