@@ -49,7 +49,7 @@ explain_failure() {
         refuse "npm could not download the packages that build the page. The first build needs a network connection."
     fi
     # From the first error on, without the commands' own lines.
-    { grep -nE 'error|Error|FAILED|undefined reference' "$2" || tail -n 20 "$2"; } | head -n 40 >&2
+    { grep -m 40 -nE 'error|Error|FAILED|undefined reference' "$2" || tail -n 20 "$2"; } >&2
     say "The build failed. Its full output is in $2"
 }
 

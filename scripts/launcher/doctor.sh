@@ -34,7 +34,7 @@ report_compiler() {
     if ! have cc; then
         report missing "C compiler" "there is no command called cc"
     elif cc -std=c11 -o "$dir/a" "$dir/a.c" 2>/dev/null && "$dir/a" >/dev/null; then
-        report ok "C compiler" "$(cc --version | head -1)"
+        report ok "C compiler" "$(cc --version | sed -n 1p)"
     else
         report missing "C compiler" "$(command -v cc) cannot compile and run a program"
     fi

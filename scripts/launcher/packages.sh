@@ -106,7 +106,7 @@ clang_version() {
     if have clang; then
         clang -dumpversion 2>/dev/null | cut -d. -f1
     elif have apt-cache; then
-        apt-cache depends clang 2>/dev/null | sed -n 's/.*Depends: clang-\([0-9]*\)$/\1/p' | head -1
+        apt-cache depends clang 2>/dev/null | sed -n 's/.*Depends: clang-\([0-9]*\)$/\1/p' | sed -n 1p
     fi
 }
 

@@ -23,7 +23,7 @@ need_packages_of_site() {
 
 # A site is tried in Firefox, too, where the distribution has a package of it: Debian does.
 need_firefox() {
-    if have apt-cache && apt-cache show firefox-esr 2>/dev/null | grep -q '^Package:'; then
+    if have apt-cache && apt-cache show firefox-esr 2>/dev/null | grep '^Package:' >/dev/null; then
         need_packages "be tested in Firefox" 'firefox-esr command:firefox-esr'
     elif ! have firefox-esr; then
         say "The site will not be tested in Firefox, because this system has no firefox-esr package."

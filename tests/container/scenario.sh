@@ -23,7 +23,7 @@ event_says() { # EVENT PATTERN TEXT: sets `event` to the number of the first mat
     local found
     found=$(event_after "$1" "$2") || return
     event=$(jq .ordinal <<<"$found")
-    jq -r .text <<<"$found" | tee -a /dev/stderr | grep -qE "$3"
+    jq -r .text <<<"$found" | tee -a /dev/stderr | grep -E "$3" >/dev/null
 }
 
 all_nodes_run() { # COUNT: the first COUNT nodes run, each in its own container.

@@ -9,7 +9,7 @@ export PATH=$tools/bin:$PATH
 install_tools() {
     local conda
     [ ! -e "$tools/complete" ] || return 0
-    conda=$(type -P micromamba mamba conda | head -n 1)
+    conda=$(type -P micromamba mamba conda | sed -n 1p)
     [ -n "$conda" ] || skip_all "Kubernetes and Compose v2 come from conda-forge, so install micromamba, mamba or conda"
     rm -rf "$tools"
     require "Kubernetes and Compose v2 are installed" "$conda" create -q -y -p "$tools" --override-channels -c conda-forge \

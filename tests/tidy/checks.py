@@ -5,6 +5,7 @@ import os
 import re
 import shutil
 import subprocess
+from collections.abc import Iterator
 
 FILE_LINES_MAX = 700
 FUNCTION_LINES_MAX = 70
@@ -80,6 +81,10 @@ WAITS = [
     (re.compile(r"\btime\.sleep\s*\("), {".py"}),
 ]
 WAIT_EXCUSE = re.compile(r"(/\*|#).*\bpolls\b")
+
+# These scripts inherit pipefail from the script that sources them.
+INHERIT_PIPEFAIL = ("scripts/launcher/", "tests/container/", "tests/engines/")
+STOPS_READING = re.compile(r"(?<!\|)\|\s*(head\b|grep(\s+-\w+)*\s+-\w*[qm])")
 
 CLOCKS = re.compile(r"\b(clock_gettime|gettimeofday|uv_now|uv_hrtime)\s*\(|\btime\s*\((NULL|0)\)")
 
@@ -281,6 +286,16 @@ def check_waits(root):
                                f"deadline says so with 'polls' in a comment: {line.strip()[:60]}")
 
 
+def check_pipes(root: str) -> Iterator[str]:
+    """With pipefail, a reader that exits early can fail its pipeline by chance, because the writer gets SIGPIPE."""
+    for path, lines in files(root, ".sh"):
+        if path.startswith(INHERIT_PIPEFAIL) or any(re.match(r"set .*pipefail", line) for line in lines):
+            for number, line in enumerate(lines, 1):
+                if STOPS_READING.search(line):
+                    yield (f"{path}:{number}: this pipeline can fail with SIGPIPE; read all of the input, "
+                           "for example with 'grep ... >/dev/null' or 'sed -n 1p'")
+
+
 def clang_fits(tool):
     """Versions of clang's tools differ in details; the tree keeps to one."""
     if not shutil.which(tool):
@@ -348,6 +363,7 @@ ON_SOURCES = {
     "clocks": check_clocks,
     "lengths": check_lengths,
     "waits": check_waits,
+    "pipes": check_pipes,
     "format": check_format,
     "protos": check_protos,
     "docs": check_docs,

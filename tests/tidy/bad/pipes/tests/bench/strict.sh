@@ -1,0 +1,2 @@
+set -euo pipefail
+list | head -n 1

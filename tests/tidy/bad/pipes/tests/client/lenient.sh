@@ -1,0 +1,1 @@
+list | head -n 1
