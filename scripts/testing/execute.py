@@ -66,6 +66,17 @@ def cases_from_vitest(report: Path) -> list[Case]:
     return cases
 
 
+def read_process_file(pid: int, name: str) -> str:
+    """Reads `environ` or `cmdline`. Both are empty while a process is inside execve, so this waits for that call."""
+    deadline = time.monotonic() + 5
+    while True:
+        state = Path(f"/proc/{pid}/stat").read_text(errors="replace").rpartition(") ")[2][:1]
+        text = Path(f"/proc/{pid}/{name}").read_text(errors="replace")
+        if text or state not in ("R", "D") or time.monotonic() > deadline:
+            return text
+        time.sleep(0.01)
+
+
 class Executor:
     def __init__(self, environment: dict[str, str], only_case: str | None) -> None:
         self.mark = f"{os.getpid()}:"
@@ -145,11 +156,11 @@ class Executor:
     def marked_processes(self) -> dict[int, str]:
         """Finds the tests' processes by their environment, because an orphan has a new parent."""
         found = {}
-        for folder in Path("/proc").glob("[0-9]*"):
+        for pid in (int(folder.name) for folder in Path("/proc").glob("[0-9]*")):
             with contextlib.suppress(OSError):
-                mark = re.search(rf"(?:^|\0){MARK}={self.mark}([^\0]*)", (folder / "environ").read_text("latin-1"))
+                mark = re.search(rf"(?:^|\0){MARK}={self.mark}([^\0]*)", read_process_file(pid, "environ"))
                 if mark:
-                    found[int(folder.name)] = mark[1]
+                    found[pid] = mark[1]
         return found
 
     def end_leftover_processes(self) -> list[Case]:
@@ -159,7 +170,7 @@ class Executor:
         cases = []
         for pid, name in self.marked_processes().items():
             with contextlib.suppress(OSError):
-                command = Path(f"/proc/{pid}/cmdline").read_text(errors="replace").replace("\0", " ")
+                command = read_process_file(pid, "cmdline").replace("\0", " ")
                 os.kill(pid, signal.SIGKILL)
                 cases.append(Case(name, "failed", [name], f"The test left a process running: {command}"))
         return cases

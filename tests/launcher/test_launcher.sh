@@ -246,9 +246,14 @@ test_runner() {
     expect "a script that stops early: exit 1" 1 '' "${run[@]}" client/test_stops.sh
     echo true >"$dir/tests/client/test_silent.sh"
     expect "a script that reports no case: exit 1" 1 '' "${run[@]}" client/test_silent.sh
-    echo 'tail -f /dev/null & echo "ok started"' >"$dir/tests/client/test_leaves.sh"
+    # A process is hardest to find while it is inside execve. These loops end when their script is deleted.
+    echo 'exec sh "$0"' >"$scratch/restarts.sh"
+    echo "tail -f /dev/null & for _ in {1..10}; do sh '$scratch/restarts.sh' & done; echo 'ok started'" \
+        >"$dir/tests/client/test_leaves.sh"
     expect "a test that leaves a process running: exit 1" 1 '' "${run[@]}" client/test_leaves.sh
     prints 'left a process running: tail' "the process is named"
+    closes_with '1 passed, 11 failed' "processes that are starting another program are found too"
+    rm "$scratch/restarts.sh"
     echo 'broken' >"$dir/tests/unit/test_passes.c"
     expect "a test that does not compile: exit 1" 1 'The build failed' "${run[@]}" unit
 
