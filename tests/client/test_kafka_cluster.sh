@@ -11,6 +11,10 @@ has() { # TOPIC PARTITION WHAT...: what kcat says of it
     k -L -t "$1" | grep -q "partition $2, .*${*:3}"
 }
 
+# A new leader's high watermark may lag, and it cannot advance while fewer than min.insync.replicas are in
+# sync (KIP-966). After a change of leader, the test therefore waits for the last record before it compares.
+is_readable() { k -C -t once -p 0 -e -q | grep -cx "$1" >/dev/null; }
+
 ok "kcat sees three brokers" until_so 30 brokers_seen 3
 one_controls() { [ "$(k -L | grep -c '(controller)')" = 1 ]; }
 ok "one of them controls" until_so 30 one_controls
@@ -19,15 +23,21 @@ ok "a topic has three partitions, each on two brokers" \
 
 # Its leader dies while a producer numbers its batches: nothing is lost, nothing comes twice, and order stays.
 leader=$(k -L -t once | sed -n 's/.*partition 0, leader \([0-9]\).*/\1/p')
-seq 1 5000 | k -P -t once -p 0 -X enable.idempotence=true -X batch.num.messages=20 -X linger.ms=1 &
+{
+    seq 1 4000
+    until_so 60 test -e "$scratch/killed" # Otherwise a fast producer finishes before its leader dies.
+    seq 4001 5000
+} | k -P -t once -p 0 -X enable.idempotence=true -X batch.num.messages=20 -X linger.ms=1 &
 sender=$!
 some_sent() { [ "$(k -C -t once -p 0 -e -q -c 100 | wc -l)" = 100 ]; }
 until_so 30 some_sent
 "$orrery" kill "n$leader" >/dev/null
+touch "$scratch/killed"
 until_so 30 has once 0 "isrs: [123]$"
 "$orrery" restart "n$leader" >/dev/null
 wait "$sender"
 seq 1 5000 >"$scratch/sent"
+until_so 30 is_readable 5000
 k -C -t once -p 0 -e -q >"$scratch/read"
 ok "each record is there once, though its leader died" cmp "$scratch/sent" "$scratch/read"
 ok "the dead one is in sync again" until_so 30 has once 0 "isrs: [123],[123]$"
@@ -35,10 +45,12 @@ ok "the dead one is in sync again" until_so 30 has once 0 "isrs: [123],[123]$"
 # One of two is not enough for acks=all, where two are wanted.
 follower=$(k -L -t once | sed -n 's/.*partition 0, leader \([0-9]\), replicas: \([0-9]\),\([0-9]\).*/\1 \2 \3/p' |
     awk '{print $2 == $1 ? $3 : $2}')
+leader=$(k -L -t once | sed -n 's/.*partition 0, leader \([0-9]\).*/\1/p')
 "$orrery" kill "n$follower" >/dev/null
-until_so 30 has once 0 "isrs: [123]$"
-send() { echo "$1" | k -P -t once -p 0 -X "acks=$2" -X message.timeout.ms=2000; }
-if send x all; then echo "not ok acks=all is refused where one is left"; else echo "ok acks=all is refused where one is left"; fi
+# Ask the leader, which would still append the record if it had not yet learned that it is alone.
+all=${brokers[leader]} until_so 30 has once 0 "isrs: [123]$"
+send() { echo "$1" | k -P -t once -p 0 -X "acks=$2" "${@:3}"; }
+if send x all -X message.timeout.ms=2000; then echo "not ok acks=all is refused where one is left"; else echo "ok acks=all is refused where one is left"; fi
 ok "acks=1 is not" send y 1
 "$orrery" restart "n$follower" >/dev/null
 until_so 30 has once 0 "isrs: [123],[123]$"
@@ -67,5 +79,6 @@ next=${next%%,*}
 led_by() { timeout 20 kcat -b "${brokers[next]}" -L -t once 2>/dev/null | grep -q "partition 0, leader $1,"; }
 until_so 30 led_by "[^$leader]"
 "$orrery" heal >/dev/null
-ok "what it took alone is gone once it is back" until_so 30 has once 0 "isrs: [123],[123]$"
+ok "what it took alone is gone once it is back" until_so 30 has once 0 "leader [^$leader],.* isrs: [123],[123]$"
+until_so 30 is_readable unseen
 ok "and nothing else" [ "$(k -C -t once -p 0 -e -q | tail -n +5001 | paste -sd' ')" = "y z unseen" ]
