@@ -9,8 +9,11 @@ is() { # WHAT EXPECTED GOT
     if [ "$2" = "$3" ]; then echo "ok $1"; else echo "not ok $1: '$3' is not '$2'"; fi
 }
 careful() { k -C -t "$1" -p 0 -e -q -X isolation.level=read_committed | paste -sd' '; }
+# A commit is acknowledged before its markers are written, so its records may not be readable yet.
+is_readable() { [[ $(careful "$1") == *"$2" ]]; }
 
 seq 1 5 | k -P -t kcat -p 0 -X transactional.id=x
+until_so 30 is_readable kcat 5
 is "kcat reads what it committed" "1 2 3 4 5" "$(careful kcat)"
 
 python=/usr/bin/python3
@@ -23,6 +26,7 @@ fi
 page=${ORRERY_BUILD:?}/page
 if [ -d "$page/node_modules/kafkajs" ]; then
     timeout 100 node "$ORRERY_ROOT/tests/client/transactions.mjs" "$page" "${all%%,*}" || echo "not ok kafkajs: it ended with $?"
+    until_so 30 is_readable js again
     is "and readers get what it committed" "committed again" "$(careful js)"
 else
     echo "skip kafkajs: $page/node_modules has none, since this build is without a page"

@@ -23,17 +23,19 @@ def send(to, topic, *values):
     to.flush(PATIENCE)
 
 
-def read(topic, isolation):
-    """All that there is now."""
+def read(topic, isolation, awaited=None):
+    """Reads to the end of the partition, but not before the awaited value has arrived.
+    A commit or abort is acknowledged before its markers are written, so its effect may not be readable yet."""
     reader = Consumer({"bootstrap.servers": BROKERS, "group.id": "none", "isolation.level": isolation,
                        "enable.partition.eof": True, "enable.auto.commit": False})
     reader.assign([TopicPartition(topic, 0, 0)])
     values = []
     while True:
         message = reader.poll(PATIENCE)
-        if message is None or message.error():
+        if message is None or (message.error() and awaited in (None, *values)):
             break
-        values.append(message.value().decode())
+        if not message.error():
+            values.append(message.value().decode())
     reader.close()
     return " ".join(values)
 
@@ -50,7 +52,7 @@ def aborted():
     writer.begin_transaction()
     send(writer, "half", "c1", "c2")
     writer.commit_transaction(PATIENCE)
-    is_so("careful readers see what was committed", "c1 c2", read("half", "read_committed"))
+    is_so("careful readers see what was committed", "c1 c2", read("half", "read_committed", "c2"))
     is_so("hasty ones see all", "a1 a2 c1 c2", read("half", "read_uncommitted"))
 
 
@@ -64,7 +66,7 @@ def undecided():
     is_so("careful readers stop where something is undecided", "before", read("line", "read_committed"))
     is_so("hasty ones do not", "before open behind", read("line", "read_uncommitted"))
     writer.abort_transaction(PATIENCE)
-    is_so("once it is aborted they go on", "before behind", read("line", "read_committed"))
+    is_so("once it is aborted they go on", "before behind", read("line", "read_committed", "behind"))
 
 
 def fenced():
@@ -81,7 +83,7 @@ def fenced():
         said = f"{error.args[0].name()} {error.args[0].fatal()}"
     is_so("who was replaced cannot commit", "_FENCED True", said)
     new.commit_transaction(PATIENCE)
-    is_so("and nothing of it counts", "new", read("fence", "read_committed"))
+    is_so("and nothing of it counts", "new", read("fence", "read_committed", "new"))
 
 
 def work(records, stops_before_the_end=False):
@@ -106,7 +108,7 @@ def worked():
     work(2)
     work(1, stops_before_the_end=True)
     work(2)
-    is_so("each order has one result that counts", "1! 2! 3! 4!", read("results", "read_committed"))
+    is_so("each order has one result that counts", "1! 2! 3! 4!", read("results", "read_committed", "4!"))
     is_so("though one was written twice", "1! 2! 3! 3! 4!", read("results", "read_uncommitted"))
 
 
@@ -138,7 +140,7 @@ def killed():
         subprocess.run([ORRERY, "restart", "n" + node], check=True, stdout=subprocess.DEVNULL)
         writer.commit_transaction(PATIENCE)
     await_all_in_sync()
-    is_so("transactions end though brokers die", "c1 c2 c3", read("kills", "read_committed"))
+    is_so("transactions end though brokers die", "c1 c2 c3", read("kills", "read_committed", "c3"))
 
 
 aborted()
