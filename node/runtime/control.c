@@ -9,28 +9,50 @@
 
 enum { LENGTH_SIZE = 4, READ_SIZE = 16 << 10 };
 
+/* Passes on each complete frame from offset *at, which moves past a frame before the call. Returns
+ * false if a frame is malformed. */
+static bool each_frame(const struct buf *in, size_t *at, control_handler *handle, void *ctx)
+{
+    while (in->len - *at >= LENGTH_SIZE) {
+        size_t len = get_u32(in->base + *at);
+        if (len > CONTROL_FRAME_MAX)
+            return false;
+        if (in->len - *at - LENGTH_SIZE < len)
+            break;
+        Orrery__ToNode *message = orrery__to_node__unpack(NULL, len, in->base + *at + LENGTH_SIZE);
+        *at += LENGTH_SIZE + len;
+        if (!message)
+            return false;
+        handle(ctx, message);
+        orrery__to_node__free_unpacked(message, NULL);
+    }
+    return true;
+}
+
 /* True while the connection is worth keeping. */
 static bool take_frames(struct control *c)
 {
-    size_t at = 0;
-    bool fine = true;
-    while (fine && c->in.len - at >= LENGTH_SIZE) {
-        size_t len = get_u32(c->in.base + at);
-        fine = len <= CONTROL_FRAME_MAX;
-        if (!fine || c->in.len - at - LENGTH_SIZE < len)
-            break;
-        Orrery__ToNode *message = orrery__to_node__unpack(NULL, len, c->in.base + at + LENGTH_SIZE);
-        at += LENGTH_SIZE + len;
-        fine = message;
-        if (message)
-            c->got(c->ctx, message);
-        orrery__to_node__free_unpacked(message, NULL);
-    }
-    if (at == c->in.len)
+    bool fine = each_frame(&c->in, &c->taken, c->got, c->ctx);
+    if (c->taken == c->in.len)
         buf_free(&c->in); /* Messages are rare. */
     else
-        buf_consume(&c->in, at);
+        buf_consume(&c->in, c->taken);
+    c->taken = 0;
     return fine;
+}
+
+void control_peek(const struct control *c, control_handler *handle, void *ctx)
+{
+    struct buf waiting = {0};
+    if (c->in.len > c->taken)
+        buf_append(&waiting, bytes_of(c->in.base + c->taken, c->in.len - c->taken));
+    buf_reserve(&waiting, READ_SIZE);
+    ssize_t n = recv(c->fd, waiting.base + waiting.len, READ_SIZE, MSG_DONTWAIT | MSG_PEEK);
+    if (n > 0)
+        waiting.len += (size_t)n;
+    size_t at = 0;
+    each_frame(&waiting, &at, handle, ctx); /* A malformed frame is reported when it is read. */
+    buf_free(&waiting);
 }
 
 static void hear(struct control *c, int status)

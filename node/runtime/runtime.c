@@ -17,12 +17,34 @@
 
 enum { EXIT_FAILED = 1, EXIT_USAGE = 2, AWAY_NS = 10000000 };
 
+static void apply_pace(void *clock, const Orrery__ToNode *message)
+{
+    if (message->kind_case != ORRERY__TO_NODE__KIND_PACE)
+        return;
+    const Orrery__Pace *pace = message->pace;
+    if (pace->at_ns && pace->has_factor && pace->factor >= 0)
+        clock_pace(clock, pace->at_ns, pace->factor);
+}
+
+/* A node can be paused at any instruction, and the pace may change during the pause. After a long
+ * gap, the pace changes that the node has not read yet must therefore count too. Otherwise its
+ * time, which never goes back, would run ahead and stand still until the other nodes caught up. */
+static nsec cluster_time(const struct node *n, uint64_t mono)
+{
+    nsec now = clock_now(&n->clock, mono);
+    if (now <= n->latest + AWAY_NS)
+        return now;
+    struct clock updated = n->clock;
+    control_peek(&n->control, apply_pace, &updated);
+    return clock_now(&updated, mono);
+}
+
 struct moment node_moment(struct node *n)
 {
     events_stamp(&n->events);
     uint64_t mono = now_elapsed(); /* Protocols measure silence and leases by it. */
     events_stamped(&n->events, mono);
-    nsec now = clock_now(&n->clock, mono);
+    nsec now = cluster_time(n, mono);
     if (now > n->latest)
         n->latest = now;
     return (struct moment){
@@ -133,9 +155,7 @@ static void flush(void *ctx)
     events_settled(&n->events);
 }
 
-/* Whoever was paused may have been told meanwhile that time stands still. As it never goes back, he
- * has to hear that before he looks at the clock: else he waits until the others are where he
- * believes to be. */
+/* After a pause, the commands that arrived meanwhile take effect before any message or timer. */
 static void hear_first(void *ctx)
 {
     struct node *n = ctx;

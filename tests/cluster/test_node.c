@@ -290,9 +290,9 @@ static void a_small_ring_loses_events_and_a_view_follows(void **state)
     life_end(&l);
 }
 
-static void a_breakpoint_stops_before_the_effects(void **state)
+/* The breakpoint triggers on the node's fourth send. */
+static void begin_with_breakpoint(struct life *l, Orrery__Action action)
 {
-    (void)state;
     Orrery__Pattern pattern = ORRERY__PATTERN__INIT;
     pattern.body = ORRERY__EVENT__BODY_SEND;
     uint8_t compiled[64];
@@ -300,29 +300,32 @@ static void a_breakpoint_stops_before_the_effects(void **state)
     b.has_compiled = b.has_then = b.has_skip = b.has_id = 1;
     b.compiled = (ProtobufCBinaryData){orrery__pattern__pack(&pattern, compiled), compiled};
     b.pattern = (char *)(uintptr_t) "send";
-    b.then = ORRERY__ACTION__ACTION_KILL;
+    b.then = action;
     b.skip = 3;
     b.id = 1;
     Orrery__Break *breaks[] = {&b};
     Orrery__NodeConfig config = ORRERY__NODE_CONFIG__INIT;
     config.n_breaks = 1;
     config.breaks = breaks;
-    struct life l;
     struct life_plan plan = alone();
     plan.config = &config;
-    life_begin(&l, &plan);
-    assert_true(life_ready(&l));
-    life_introduce(&l, 1);
+    life_begin(l, &plan);
+    assert_true(life_ready(l));
+    life_introduce(l, 1);
+}
+
+static void a_breakpoint_stops_before_the_effects(void **state)
+{
+    (void)state;
+    struct life l;
+    begin_with_breakpoint(&l, ORRERY__ACTION__ACTION_KILL);
     int status = life_wait(&l);
     assert_true(WIFSIGNALED(status) && WTERMSIG(status) == SIGKILL);
     assert_int_equal(l.events[l.n - 1]->body_case, ORRERY__EVENT__BODY_HALT);
     assert_int_equal(life_count(&l, life_is_body, &a_send), 3);
     life_end(&l);
 
-    b.then = ORRERY__ACTION__ACTION_PAUSE;
-    life_begin(&l, &plan);
-    assert_true(life_ready(&l));
-    life_introduce(&l, 1);
+    begin_with_breakpoint(&l, ORRERY__ACTION__ACTION_PAUSE);
     size_t at = life_find(&l, 0, life_is_body, &a_halt, "the halt");
     int stopped;
     assert_int_equal(waitpid(l.pid, &stopped, WUNTRACED), l.pid);
@@ -395,34 +398,59 @@ static uint64_t after(uint64_t ns)
     return now_elapsed();
 }
 
-/* He goes on with the others, and not when they have come to where his own clock was. */
-static void time_stood_still_for_who_was_paused(void **state)
+/* Stops cluster time for a while during the node's pause, and resumes the node. If its clock ran
+ * ahead, the node would stand still until the other nodes had caught up. */
+static void expect_clock_to_skip_standstill(struct life *l)
 {
-    (void)state;
-    struct life l;
-    struct life_plan plan = alone();
     struct clock clock;
-    int stopped;
-    plan.settings[0] = "interval_ms=150"; /* Between two beats he waits. */
-    life_begin(&l, &plan);
-    assert_true(life_ready(&l));
-    life_introduce(&l, 1);
-    life_find(&l, 0, life_is_body, &a_send, "a beat");
-    kill(l.pid, SIGSTOP);
-    assert_int_equal(waitpid(l.pid, &stopped, WUNTRACED), l.pid);
-    life_read(&l);
-    size_t before = l.n;
-    uint64_t still = after(200000000); /* His next beat is due: he will wake for it. */
-    say_pace_at(&l, 0, still);
+    life_read(l);
+    size_t from = l->n;
+    uint64_t still = after(200000000); /* The next heartbeat is due by then. */
+    say_pace_at(l, 0, still);
     uint64_t goes = after(300000000);
-    say_pace_at(&l, 1, goes);
-    kill(l.pid, SIGCONT);
-    size_t at = life_find(&l, before, life_is_body, &a_send, "a beat, once it goes on");
+    say_pace_at(l, 1, goes);
     clock_init(&clock, life_epoch());
     clock_pace(&clock, still, 0);
     clock_pace(&clock, goes, 1);
-    assert_true(l.events[at]->mono_ns <= clock_now(&clock, now_elapsed()));
-    life_end(&l);
+    kill(l->pid, SIGCONT);
+    /* The first heartbeat may carry a timestamp from before the pause. */
+    for (int heartbeats = 0; heartbeats < 2; heartbeats++) {
+        size_t at = life_find(l, from, life_is_body, &a_send, "a heartbeat");
+        assert_true(l->events[at]->mono_ns <= clock_now(&clock, now_elapsed()));
+        from = at + 1;
+    }
+    life_end(l);
+}
+
+static void a_paused_node_follows_pace_changes(void **state)
+{
+    (void)state;
+    for (int command_first = 0; command_first < 2; command_first++) {
+        struct life l;
+        struct life_plan plan = alone();
+        int stopped;
+        life_begin(&l, &plan);
+        assert_true(life_ready(&l));
+        life_introduce(&l, 1);
+        life_find(&l, 0, life_is_body, &a_send, "a heartbeat");
+        kill(l.pid, SIGSTOP);
+        assert_int_equal(waitpid(l.pid, &stopped, WUNTRACED), l.pid);
+        if (command_first) /* Running this command reads the clock. */
+            say_set(&l, "timeout_ms=2000");
+        expect_clock_to_skip_standstill(&l);
+    }
+}
+
+/* A breakpoint pauses the node in the middle of a turn of its event loop. */
+static void a_node_at_a_breakpoint_follows_pace_changes(void **state)
+{
+    (void)state;
+    struct life l;
+    int stopped;
+    begin_with_breakpoint(&l, ORRERY__ACTION__ACTION_PAUSE);
+    assert_int_equal(waitpid(l.pid, &stopped, WUNTRACED), l.pid);
+    assert_true(WIFSTOPPED(stopped));
+    expect_clock_to_skip_standstill(&l);
 }
 
 static void time_runs_at_its_pace(void **state)
@@ -457,7 +485,8 @@ int main(void)
         cmocka_unit_test(a_small_ring_loses_events_and_a_view_follows),
         cmocka_unit_test(a_breakpoint_stops_before_the_effects),
         cmocka_unit_test(time_stands_still_at_pace_zero),
-        cmocka_unit_test(time_stood_still_for_who_was_paused),
+        cmocka_unit_test(a_paused_node_follows_pace_changes),
+        cmocka_unit_test(a_node_at_a_breakpoint_follows_pace_changes),
         cmocka_unit_test(time_runs_at_its_pace),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
