@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Browser, Page } from 'playwright-core';
 import { bin, ownObserver } from './observer';
-import { axe, browse, desk, expectDrawn, go, hand, open, visit } from './page';
+import { axe, browse, desk, expectDrawn, go, hand, open, openPrivate, visit } from './page';
 import { pausedHeartbeats } from './simulation';
 
 const own = await ownObserver();
@@ -74,6 +74,25 @@ describe('recordings', () => {
         await named.getByRole('button', { name: 'Delete permanently' }).click();
         await named.waitFor({ state: 'detached' });
         expect(existsSync(join(folder, 'two-leaders.orr'))).toBe(false);
+        expect(complaints).toEqual([]);
+    });
+
+    it('do not overwrite the address of a navigation that has begun', async () => {
+        copyFileSync(calm, join(folder, 'left.orr'));
+        const { page, complaints } = await openPrivate(browser, desk, 'dark');
+        // A busy browser may run timers before it delivers hashchange, so this test holds the event back.
+        await page.addInitScript(() => addEventListener('hashchange', event => event.isTrusted && event.stopImmediatePropagation()));
+        await visit(page, address, '#/recording/left.orr');
+        await page.waitForFunction(() => location.hash.includes('?at='));
+        await page.getByRole('button', { name: /^e\d+$/ }).first().waitFor({ state: 'attached' });
+        await page.evaluate(() => (location.hash = '#/recordings'));
+        await page.keyboard.press('ArrowLeft');
+        await page.locator('.insp h2').waitFor();
+        // Timers fire in order, so this one follows the page's delayed update of the address.
+        await page.evaluate(() => new Promise(fired => setTimeout(fired, 250)));
+        expect(await page.evaluate(() => location.hash)).toBe('#/recordings');
+        await page.evaluate(() => dispatchEvent(new HashChangeEvent('hashchange')));
+        await page.getByRole('button', { name: 'Rename left.orr' }).waitFor();
         expect(complaints).toEqual([]);
     });
 

@@ -64,6 +64,14 @@
     // The previous run's page ends only after this one is created, so its selection would vanish while it is being drawn.
     untrack(() => (session.selected = undefined));
 
+    /* The browser delivers hashchange some time after the address changes. A rewrite in between would cancel that navigation. */
+    let ownAddress = location.hash;
+    function rewriteAddress(to: Route): void {
+        if (location.hash !== ownAddress) return;
+        history.replaceState(history.state, '', routeText(to));
+        ownAddress = location.hash;
+    }
+
     async function begin(): Promise<void> {
         opened = true;
         const resumed = inTab && !panel ? await resume(session) : undefined;
@@ -82,7 +90,7 @@
         if (!ok) return;
         const of = session.run?.forked;
         if (route.page === 'link' && !session.said) session.say(`Simulated, seed ${session.run?.seed ?? 0n}. The first ${instant(Number(session.run?.linkedNs ?? 0n))} s replay the shared run exactly. After that, you are in control.`);
-        if (route.page === 'fork') history.replaceState(history.state, '', routeText({ page: 'run', name: session.run?.name ?? '' }));
+        if (route.page === 'fork') rewriteAddress({ page: 'run', name: session.run?.name ?? '' });
         else if (of && !(await join({ run: of.run })) && of.recording) await join({ recording: of.recording });
         await settle();
         if (route.page === 'lab' && route.step) session.labDo({ case: 'go', value: Math.min(route.step, session.lab?.beats.length ?? 1) });
@@ -247,7 +255,7 @@
         if (!spotted || panel || !session.recorded || (route.page !== 'recording' && route.page !== 'run')) return;
         const { page, name } = route;
         const spot = spotHere();
-        const soon = setTimeout(() => history.replaceState(null, '', routeText({ page, name, ...spot })), 250);
+        const soon = setTimeout(() => rewriteAddress({ page, name, ...spot }), 250);
         return () => clearTimeout(soon);
     });
     async function again(): Promise<void> {
@@ -454,7 +462,7 @@
     }
 </script>
 
-<svelte:window onkeydown={key} onclick={pressed} />
+<svelte:window onhashchange={() => (ownAddress = location.hash)} onkeydown={key} onclick={pressed} />
 
 {#if session.failed}
     <main class="alone" id="main"><h1>The run could not be started.</h1><p>{session.failed}</p>
