@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Browser, Page } from 'playwright-core';
 import { startObserver, type Observer } from './observer';
-import { axe, browse, desk, expectDrawn, go, hand, open, seed, silent, visit } from './page';
+import { axe, browse, desk, expectDrawn, go, hand, open, openPrivate, seed, silent, visit } from './page';
 import { killByKeys, paused, pausedHeartbeats } from './simulation';
 
 let browser: Browser;
@@ -58,6 +58,20 @@ describe('fork here', () => {
         expect(complaints).toEqual([]);
     });
 
+    it('forks at the present of a run that was paused before the page noticed', async () => {
+        const { page, complaints } = await openPrivate(browser, desk, 'dark');
+        // Without its periodic status requests, the page does not learn of the pause and its clock runs ahead.
+        await page.addInitScript(() => Object.assign(window, { setInterval: () => 0 }));
+        await visit(page, live.address, '#/sandbox/heartbeat/sim/3');
+        await page.getByRole('article', { name: /n3: phi/ }).waitFor(); // The page has its first status and watches events.
+        const present = (await paused(live, page)).pause();
+        await page.waitForFunction(s => parseFloat(document.querySelector('.time .clock')?.textContent ?? '') > s, present + 0.1);
+        await fork(page, 'kill n3');
+        await page.getByText(/This fork is identical to|has not reached/).waitFor();
+        expect(await page.locator('body').innerText()).toContain(`up to ${present.toFixed(3)} s.`);
+        expect(complaints).toEqual([]);
+    });
+
     it('is passed on as a link, and is there again', async () => {
         const { page, complaints } = await open(browser, desk, 'light');
         await visit(page, live.address, '#/sandbox/heartbeat/sim/3');
@@ -90,6 +104,7 @@ describe('fork here', () => {
         await page.getByRole('link', { name: 'forked.orr' }).click();
         await page.waitForURL(/\?at=/); // The playhead has found its first position.
         await page.keyboard.press('f');
+        await page.getByRole('dialog').waitFor();
         await expectDrawn(page, 'fork-sheet-hand');
         expect(await axe(page)).toEqual([]);
         await page.keyboard.press('Escape');

@@ -322,12 +322,17 @@
     const forkLimit = $derived.by(() => {
         const { status } = session;
         if (status && session.recorded) return Math.max(0, Number(status.nowNs) - 1); // Its last instant is the shutdown, which a fork does not repeat.
-        return status?.still || status?.pace === 0 ? Number(status.nowNs) : Infinity; // The page's clock may have run ahead of a paused run.
+        return status ? Number(status.nowNs) : Infinity;
     });
     const forkFrom = $derived<Omit<Forking, 'act'>>({
         name: session.recorded && route.page === 'recording' ? route.name : (session.run?.name ?? ''),
         ...(instead && chosen ? { event: chosen.ordinal } : { at: Math.min(looking.at, forkLimit) / 1e9 }),
     });
+    /* The page's clock is an estimate that may run ahead of the run, so the limit must come from a fresh status. */
+    async function openForkSheet(): Promise<void> {
+        if (!session.recorded) await session.refresh();
+        forking = true;
+    }
     function fork(to: Forking): void {
         forking = false;
         location.hash = routeText({ page: 'fork', ...to });
@@ -435,7 +440,7 @@
         else if (k === 'Escape' && looking.reckoning) looking.reckoning = false;
         else if (k === 'Escape') jump(0);
         else if (deed === 'inspector') drawer = !drawer;
-        else if (deed === 'fork' && forkable) forking = true;
+        else if (deed === 'fork' && forkable) void openForkSheet();
         else if (deed === 'type' && !session.recorded) typing = true;
         else {
             const line = commandFor(deed, commands)?.line ?? (session.recorded ? undefined : lineFor(deed, steps.live, looking.live, session.run?.simulated));
@@ -510,7 +515,7 @@
         </main>
         <div class="timebox">
             <Timeline {session} {looking} {paper} {lanes} held={heldHere} upright={phone} {parts} curveName={staged.curves?.name ?? ''} curveTurn={staged.turn}
-                curvesAt={times => staged.curvesAt(times)} onselect={jump} oncut={cut} onfork={forkable ? () => (forking = true) : undefined} />
+                curvesAt={times => staged.curvesAt(times)} onselect={jump} oncut={cut} onfork={forkable ? openForkSheet : undefined} />
         </div>
         {#if session.recorded}
             <section class="ctl" aria-label="Cluster controls"><p class="qq">This is a recording of {session.run.name}. You can inspect it, but you cannot change it.{#if session.carried && session.lab}{' '}To start a live run, use <code>orrery run {session.lab.name}</code>.{/if}{session.status?.trouble ? ` ${leftOff(session.status.trouble) ?? session.status.trouble}.` : ''}</p></section>
