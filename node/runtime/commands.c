@@ -64,12 +64,15 @@ void node_members(struct node *n, const Orrery__Members *members)
         host_link(n->host, node_moment(n), members->removed[i], false, LINK_REMOVED);
 }
 
+void node_apply_pace(struct clock *clock, const Orrery__Pace *pace)
+{
+    if (pace->has_factor && pace->factor >= 0)
+        clock_pace(clock, pace->at_ns ? pace->at_ns : now_elapsed(), pace->factor);
+}
+
 static void set_pace(struct node *n, const Orrery__Pace *pace)
 {
-    uint64_t now = now_elapsed();
-    if (!pace->has_factor || !(pace->factor >= 0))
-        return;
-    clock_pace(&n->clock, pace->at_ns ? pace->at_ns : now, pace->factor);
+    node_apply_pace(&n->clock, pace);
     if (n->disk)
         disk_posix_clock(n->disk, &n->clock);
 }

@@ -106,6 +106,7 @@ void node_hold(struct node *n, const Orrery__Hold *hold);
 void node_deliver(struct node *n, const Orrery__Deliver *deliver);
 /* commands.c: what the agent says. */
 void node_command(void *ctx, const Orrery__ToNode *message);
+void node_apply_pace(struct clock *clock, const Orrery__Pace *pace);
 void node_members(struct node *n, const Orrery__Members *members);
 
 #endif

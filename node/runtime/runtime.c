@@ -19,11 +19,8 @@ enum { EXIT_FAILED = 1, EXIT_USAGE = 2, AWAY_NS = 10000000 };
 
 static void apply_pace(void *clock, const Orrery__ToNode *message)
 {
-    if (message->kind_case != ORRERY__TO_NODE__KIND_PACE)
-        return;
-    const Orrery__Pace *pace = message->pace;
-    if (pace->at_ns && pace->has_factor && pace->factor >= 0)
-        clock_pace(clock, pace->at_ns, pace->factor);
+    if (message->kind_case == ORRERY__TO_NODE__KIND_PACE)
+        node_apply_pace(clock, message->pace);
 }
 
 /* A node can be paused at any instruction, and the pace may change during the pause. After a long
