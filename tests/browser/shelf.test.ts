@@ -82,14 +82,14 @@ describe('recordings', () => {
         const { page, complaints } = await openPrivate(browser, desk, 'dark');
         // A busy browser may run timers before it delivers hashchange, so this test holds the event back.
         await page.addInitScript(() => addEventListener('hashchange', event => event.isTrusted && event.stopImmediatePropagation()));
+        await page.clock.install();
         await visit(page, address, '#/recording/left.orr');
         await page.waitForFunction(() => location.hash.includes('?at='));
         await page.getByRole('button', { name: /^e\d+$/ }).first().waitFor({ state: 'attached' });
         await page.evaluate(() => (location.hash = '#/recordings'));
         await page.keyboard.press('ArrowLeft');
         await page.locator('.insp h2').waitFor();
-        // Timers fire in order, so this one follows the page's delayed update of the address.
-        await page.evaluate(() => new Promise(fired => setTimeout(fired, 250)));
+        await page.clock.fastForward(5000); // This fires the page's delayed update of the address.
         expect(await page.evaluate(() => location.hash)).toBe('#/recordings');
         await page.evaluate(() => dispatchEvent(new HashChangeEvent('hashchange')));
         await page.getByRole('button', { name: 'Rename left.orr' }).waitFor();
