@@ -162,6 +162,8 @@ struct fork *fork_new(struct runs *runs, const Orrery__Fork *fork, const char *p
         fork_free(f);
         return NULL;
     }
+    if (f->of && !f->of->replay)
+        past_expect_more(f->past);
     write_line(f, fork, &o);
     options->past = f->past;
     options->until_ns = fork->until_ns;
@@ -169,10 +171,12 @@ struct fork *fork_new(struct runs *runs, const Orrery__Fork *fork, const char *p
     return f;
 }
 
-void fork_let_go(struct fork *f, const struct run *gone)
+void fork_let_go(struct run *forked, const struct run *gone)
 {
+    struct fork *f = forked->fork;
     if (!f->of || f->of != gone)
         return;
+    past_catch_up(f->past, session_timeline(forked->session));
     f->of = NULL;
     past_let_go(f->past);
 }

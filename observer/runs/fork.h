@@ -14,6 +14,6 @@ struct fork *fork_new(struct runs *runs, const Orrery__Fork *fork, const char *p
                       struct session_options *options, char *why, size_t why_size);
 void fork_free(struct fork *f);
 /* That run is going: no fork looks at it any more. */
-void fork_let_go(struct fork *f, const struct run *gone);
+void fork_let_go(struct run *forked, const struct run *gone);
 
 #endif

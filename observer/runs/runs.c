@@ -136,7 +136,7 @@ static void ended(void *ctx)
         run->owner->ended(run->owner->ctx);
     for (struct run *other = runs->first; other; other = other->next)
         if (other->fork)
-            fork_let_go(other->fork, run);
+            fork_let_go(other, run);
     run_free(run);
     connections_tell_runs(runs);
     end_if_empty(runs);

@@ -36,6 +36,8 @@ struct past {
     size_t n_given, next;
     bool extended;
     bool allows_changes;
+    bool live;         /* The other run may get more events. */
+    uint64_t deferred; /* The fork's first event that waits for the other run to catch up, or 0. */
     uint64_t compared; /* Then: the other run's last output that has been compared. */
     uint64_t known_ns; /* Then: how far the other run had come. */
     int parted;
@@ -271,6 +273,11 @@ void past_allow_changes(struct past *p)
     p->allows_changes = true;
 }
 
+void past_expect_more(struct past *p)
+{
+    p->live = true;
+}
+
 bool past_allows_changes(const struct past *p)
 {
     return p->allows_changes;
@@ -409,11 +416,9 @@ static void compare_output(struct past *p, const struct entry *e)
     }
 }
 
-void past_compare(struct past *p, const struct entry *e)
+static void compare(struct past *p, const struct entry *e)
 {
     struct entry other;
-    if (p->parted != PAST_SAME || p->over || is_beyond(p, e))
-        return;
     if (p->shared) {
         compare_hash(p, e);
         return;
@@ -425,6 +430,45 @@ void past_compare(struct past *p, const struct entry *e)
     bool known = p->of && timeline_get(p->of, e->ordinal, &other);
     if (!known || !same(p, &other, e))
         part(p, known ? PAST_PARTED : PAST_ALONE, e->ordinal, e->head.mono_ns);
+}
+
+static bool is_ahead_of_live_run(struct past *p, const struct entry *e)
+{
+    struct entry other;
+    if (!p->live || !p->of)
+        return false;
+    if (!p->allows_changes)
+        return e->ordinal > timeline_newest(p->of);
+    return !next_output(p, &other) && timeline_get(p->of, timeline_newest(p->of), &other) &&
+           other.head.mono_ns <= e->head.mono_ns;
+}
+
+void past_compare(struct past *p, const struct entry *e)
+{
+    if (p->parted != PAST_SAME || p->over || is_beyond(p, e))
+        return;
+    if (!p->deferred && is_ahead_of_live_run(p, e))
+        p->deferred = e->ordinal;
+    if (!p->deferred)
+        compare(p, e);
+    else if (!p->allows_changes && e->head.body == ORRERY__EVENT__BODY_OPERATOR)
+        part(p, PAST_PARTED, e->ordinal, e->head.mono_ns); /* Only the fork got this command. */
+}
+
+void past_catch_up(struct past *p, struct timeline *fork)
+{
+    /* A deferred event may move a known divergence to an earlier point. */
+    while (p->deferred && (p->parted == PAST_SAME || p->deferred < p->parted_ordinal)) {
+        struct entry e;
+        if (!timeline_get(fork, p->deferred, &e) || is_beyond(p, &e)) {
+            p->deferred = 0;
+            return;
+        }
+        if (is_ahead_of_live_run(p, &e))
+            return;
+        p->deferred++;
+        compare(p, &e);
+    }
 }
 
 void past_over(struct past *p, uint64_t newest)

@@ -33,6 +33,9 @@ void past_extend(struct past *p, uint64_t ns);
  * program writes to stdout is compared, and a past that differs is played to its end anyway. */
 void past_allow_changes(struct past *p);
 bool past_allows_changes(const struct past *p);
+/* Call this if the other run is still going. When the fork gets ahead of that run, the comparison
+ * is deferred to past_catch_up() instead of ending as PAST_ALONE. */
+void past_expect_more(struct past *p);
 /* Of a run in a link: takes it, also where that fails. */
 struct past *past_of_shared(Orrery__SharedRun *run, char *why, size_t why_size);
 void past_free(struct past *p);
@@ -63,6 +66,8 @@ void past_next(struct past *p);
 
 /* For each entry of the fork, in its order. */
 void past_compare(struct past *p, const struct entry *e);
+/* Compares the deferred events of the fork, as far as the other run has come by now. */
+void past_catch_up(struct past *p, struct timeline *fork);
 /* The past is over, and the fork's newest entry is this one: nothing that was is missing. */
 void past_over(struct past *p, uint64_t newest);
 /* PAST_SAME so far, or where it ceased to be: the fork's event, and when that was. */

@@ -92,7 +92,10 @@ static void add_held(const struct session *s, Orrery__Status *status)
 static void add_parting(const struct session *s, Orrery__Status *status)
 {
     uint64_t ordinal, ns;
-    int parted = s->options.past ? past_parted(s->options.past, &ordinal, &ns) : PAST_SAME;
+    if (!s->options.past)
+        return;
+    past_catch_up(s->options.past, s->timeline);
+    int parted = past_parted(s->options.past, &ordinal, &ns);
     status->alone = parted == PAST_ALONE;
     if (parted != PAST_PARTED)
         return;

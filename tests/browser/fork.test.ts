@@ -69,6 +69,7 @@ describe('fork here', () => {
         await fork(page, 'kill n3');
         await page.getByText(/This fork is identical to|has not reached/).waitFor();
         expect(await page.locator('body').innerText()).toContain(`up to ${present.toFixed(3)} s.`);
+        await page.getByText(/The runs diverge at e\d+: .*kill n3/).waitFor();
         expect(complaints).toEqual([]);
     });
 
