@@ -73,7 +73,7 @@ static inline void ended(void *ctx)
     ((struct run *)ctx)->ended = true;
 }
 
-static inline void start(uv_loop_t *on, struct run *r, struct session_options *o, const char *name)
+static inline void run(struct run *r, struct session_options *o, const char *name)
 {
     char why[600];
     (void)snprintf(r->path, sizeof r->path, "%s/%s.orr", getenv("XDG_STATE_HOME"), name);
@@ -85,14 +85,9 @@ static inline void start(uv_loop_t *on, struct run *r, struct session_options *o
     o->ticked = ticked;
     o->ended = ended;
     o->ctx = r;
-    r->session = session_new(on, o, why, sizeof why);
+    r->session = session_new(&loop, o, why, sizeof why);
     if (!r->session)
         fail_msg("%s", why);
-}
-
-static inline void run(struct run *r, struct session_options *o, const char *name)
-{
-    start(&loop, r, o, name);
     while (!r->ended)
         uv_run(&loop, UV_RUN_ONCE);
     session_free(r->session);

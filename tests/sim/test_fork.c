@@ -220,55 +220,48 @@ static void test_instead(void **state)
     close_source(&s);
 }
 
-/* Each of these runs has its own event loop, so the test decides which one is ahead. */
-struct live_run {
-    uv_loop_t loop;
-    struct run run;
-};
-
-static uint64_t time_of(struct live_run *live)
+static void expect_up(void *ctx, bool up, const char *sentence)
 {
-    return cluster_now(session_cluster(live->run.session));
+    (void)ctx;
+    if (!up)
+        fail_msg("%s", sentence);
 }
 
-static void advance(struct live_run *live, uint64_t ns)
+/* The session has no event loop, so its time passes only in advance(). */
+static struct session *start_heartbeats(struct past *past)
 {
-    while (!live->run.up || time_of(live) < ns)
-        uv_run(&live->loop, UV_RUN_ONCE);
+    static const struct cluster_instance instance = {.protocol = "heartbeat"};
+    static const struct cluster_group group = {
+        .nodes = 3, .instances = &instance, .n_instances = 1};
+    const struct session_options o = {
+        .groups = &group, .n_groups = 1, .seed = 5, .past = past, .ready = expect_up};
+    char why[300];
+    struct session *s = session_detached(&o, why, sizeof why);
+    if (!s)
+        fail_msg("%s", why);
+    return s;
 }
 
-static void start_live(struct live_run *live, struct session_options options, const char *name)
+static void advance(struct session *s, uint64_t ms)
 {
-    live->run = (struct run){.until_ms = 1000000};
-    assert_int_equal(uv_loop_init(&live->loop), 0);
-    start(&live->loop, &live->run, &options, name);
-    advance(live, 0);
-}
-
-static void end_live(struct live_run *live)
-{
-    session_end(live->run.session);
-    while (!live->run.ended)
-        uv_run(&live->loop, UV_RUN_ONCE);
-    session_free(live->run.session);
-    uv_run(&live->loop, UV_RUN_DEFAULT);
-    assert_int_equal(uv_loop_close(&live->loop), 0);
+    while (cluster_now(session_cluster(s)) < ms * MS)
+        session_advance(s, ms * MS);
 }
 
 /* Returns the number of the command's event. */
-static uint64_t give_command(struct live_run *live, const char *line)
+static uint64_t give_command(struct session *s, const char *line)
 {
     char why[300];
-    uint64_t seq, ordinal = timeline_newest(session_timeline(live->run.session)) + 1;
-    if (session_act(live->run.session, line, NULL, &seq, why, sizeof why) < 0)
+    uint64_t seq, ordinal = timeline_newest(session_timeline(s)) + 1;
+    if (session_act(s, line, NULL, &seq, why, sizeof why) < 0)
         fail_msg("%s: %s", line, why);
     return ordinal;
 }
 
 /* An ordinal of 0 means that the runs have not diverged yet. */
-static void expect_divergence(struct live_run *fork, uint64_t ordinal)
+static void expect_divergence(struct session *fork, uint64_t ordinal)
 {
-    Orrery__Status *status = session_status(fork->run.session);
+    Orrery__Status *status = session_status(fork);
     assert_false(status->alone);
     assert_int_equal(status->parted, ordinal);
     orrery__status__free_unpacked(status, NULL);
@@ -277,37 +270,31 @@ static void expect_divergence(struct live_run *fork, uint64_t ordinal)
 static void test_ahead_of_a_live_run(void **state)
 {
     (void)state;
-    const struct cluster_instance instance = {.protocol = "heartbeat"};
-    const struct cluster_group group = {.nodes = 3, .instances = &instance, .n_instances = 1};
     for (int variant = 0; variant < 8; variant++) {
         const bool runs_ahead = variant & 1, in_fork = variant & 2, in_original = variant & 4;
-        struct live_run original, fork;
         char why[300];
-        start_live(&original, (struct session_options){.groups = &group, .n_groups = 1, .seed = 5},
-                   "first");
-        advance(&original, 500 * MS);
-        const uint64_t present = time_of(&original);
-        struct past *p = past_new(session_view(original.run.session), present, "",
-                                  (struct past_end){present, 0}, why, sizeof why);
+        struct session *original = start_heartbeats(NULL);
+        advance(original, 500);
+        struct past *p = past_new(session_view(original), 500 * MS, "",
+                                  (struct past_end){500 * MS, 0}, why, sizeof why);
         assert_non_null(p);
         past_expect_more(p);
-        start_live(&fork, (struct session_options){.past = p}, "fork");
-        if (runs_ahead)
-            advance(&fork, present + 3000 * MS);
-        expect_divergence(&fork, 0);
+        struct session *fork = start_heartbeats(p);
+        advance(fork, runs_ahead ? 3000 : 500);
+        expect_divergence(fork, 0);
 
-        uint64_t first_command = in_fork ? give_command(&fork, "kill n3") : 0;
-        advance(&fork, time_of(&fork) + 3000 * MS);
-        expect_divergence(&fork, first_command);
+        uint64_t first_command = in_fork ? give_command(fork, "kill n3") : 0;
+        advance(fork, 6000);
+        expect_divergence(fork, first_command);
 
-        advance(&original, present + 1000 * MS);
-        uint64_t other_command = in_original ? give_command(&original, "kill n1") : 0;
+        advance(original, 1500);
+        uint64_t other_command = in_original ? give_command(original, "kill n1") : 0;
         if (other_command && (!first_command || other_command < first_command))
             first_command = other_command;
-        advance(&original, time_of(&fork) + 1000 * MS);
-        expect_divergence(&fork, first_command);
-        end_live(&fork);
-        end_live(&original);
+        advance(original, 7000);
+        expect_divergence(fork, first_command);
+        session_discard(fork);
+        session_discard(original);
         past_free(p);
     }
 }
