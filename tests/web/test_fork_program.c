@@ -1,4 +1,4 @@
-/* Which forks of a simulated test get the user's program when a page asks for them. */
+/* Forks of a simulated test of the user's program, as a page asks for them. */
 #include "unit/unit.h"
 
 #include "lab.h"
@@ -86,10 +86,61 @@ static void a_live_run_passes_its_program_on_but_a_recording_does_not(void **sta
     lab_leave(&t.lab);
 }
 
+static void expect_comparison(const struct test *t, const char *fork, bool diverged)
+{
+    struct page_client c;
+    Orrery__StatusAsk status = ORRERY__STATUS_ASK__INIT;
+    Orrery__Ask ask = ORRERY__ASK__INIT;
+    ask.kind_case = ORRERY__ASK__KIND_STATUS;
+    ask.status = &status;
+    page_enter(&c, &t->observed, fork);
+    Orrery__Tell *tell = page_answer(&c, page_ask(&c, &ask));
+    assert_non_null(tell);
+    assert_int_equal(tell->kind_case, ORRERY__TELL__KIND_STATUS);
+    assert_false(tell->status->alone);
+    assert_int_equal(tell->status->parted != 0, diverged);
+    orrery__tell__free_unpacked(tell, NULL);
+    page_leave(&c);
+}
+
+static void output_is_compared_once_the_original_has_caught_up(void **state)
+{
+    (void)state;
+    static struct test t;
+    char text[8192];
+    start(&t);
+    Orrery__Fork fork = ORRERY__FORK__INIT;
+    snprintf(t.lab.run, sizeof t.lab.run, "%s", t.run);
+    fork.event = lab_wait(&t.lab, 1, "send type=echo_ok", NULL, 0);
+    fork.run = t.run;
+    const uint64_t paused_at = LAB_DO(&t.lab, "pace", "0");
+
+    struct lab forked = t.lab;
+    Orrery__Tell *tell = ask_for_fork(&t, &fork);
+    assert_int_equal(tell->kind_case, ORRERY__TELL__KIND_OPENED);
+    snprintf(forked.run, sizeof forked.run, "%s", tell->opened->run->name);
+    orrery__tell__free_unpacked(tell, NULL);
+    /* The first of these replies may come from output that the original has written too. */
+    const uint64_t reply = lab_wait(&forked, paused_at, "send type=echo_ok", NULL, 0);
+    (void)lab_wait(&forked, reply + 1, "send type=echo_ok", NULL, 0);
+    LAB_DO(&forked, "pace", "0", "--run", forked.run);
+    expect_comparison(&t, forked.run, false);
+
+    const uint64_t restart = LAB_DO(&t.lab, "restart", "n1", "--run", t.run);
+    LAB_DO(&t.lab, "pace", "1", "--run", t.run);
+    (void)lab_wait(&t.lab, restart, "send type=init_ok", NULL, 0);
+    expect_comparison(&t, forked.run, true);
+
+    assert_int_equal(kill(t.lab.pid, SIGINT), 0);
+    (void)lab_run_end(&t.lab, text, sizeof text);
+    lab_leave(&t.lab);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_live_run_passes_its_program_on_but_a_recording_does_not),
+        cmocka_unit_test(output_is_compared_once_the_original_has_caught_up),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
