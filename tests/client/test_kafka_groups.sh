@@ -11,7 +11,7 @@ send() { # FROM TO
 declare -A members
 member() { # NAME STRATEGY GROUP WORD...: what it reads is in NAME.out, what becomes of it in NAME
     timeout 100 kcat -b "$all" -u -G "$3" -X "client.id=$1" -X "partition.assignment.strategy=$2" -X session.timeout.ms=1000 \
-        -X heartbeat.interval.ms=100 -X auto.commit.interval.ms=100 -X auto.offset.reset=earliest "${@:4}" T \
+        -X heartbeat.interval.ms=100 -X auto.offset.reset=earliest "${@:4}" T \
         >"$scratch/$1.out" 2>"$scratch/$1" &
     members[$1]=$!
 }
@@ -60,6 +60,13 @@ turned=$(turns)
 send 301 600
 ok "members read on though their coordinator dies" until_so 30 all_read co 600
 ok "without another rebalance" [ "$(turns)" = "$turned" ]
+# The first member to leave starts a rebalance, which can invalidate the other member's final commit.
+all_committed() { # Reads from the group's committed offsets without joining the group or committing.
+    local unread
+    unread=$(timeout 60 kcat -b "$all" -C -t T -o stored -e -q -X group.id=gentle -X topic.auto.commit.enable=false \
+        -X auto.offset.reset=earliest 2>>"$scratch/kcat") && [ -z "$unread" ]
+}
+ok "the new coordinator accepts their offset commits" until_so 30 all_committed
 leave co1 co2
 "$orrery" restart "n$coordinator" >/dev/null
 again() { timeout 60 kcat -b "$all" -G gentle -X auto.offset.reset=earliest -e -q T 2>>"$scratch/kcat"; }
