@@ -103,6 +103,7 @@ struct incident {
     /* What the cluster was waiting for before this incident began. */
     char blocked_before[INCIDENT_SENTENCE_SIZE];
     bool delays; /* The fault makes links slow or lossy. */
+    bool loses_packets;
     /* True once the headline describes the incident's outcome instead of its cause. */
     bool has_result;
     /* If true, the generic steps about the network are omitted, because the protocol's narrator

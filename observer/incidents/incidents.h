@@ -33,6 +33,9 @@ bool incidents_read(struct tracker *t, uint64_t limit);
 /* Adds the violations that can be found only once the run has ended. */
 void incidents_finish(struct tracker *t);
 
+/* Returns how many steps the incidents have, not counting background incidents. This is a cheap way
+ * to notice a new sentence. */
+size_t incidents_count_steps(const struct tracker *t);
 /* Returns the changes since `*revision`, or NULL if there are none, and updates `*revision`. Pass
  * revision 0 to get everything. Free the result with orrery__incidents__free_unpacked(). */
 Orrery__Incidents *incidents_changes_since(struct tracker *t, uint64_t *revision);

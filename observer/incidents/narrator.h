@@ -102,6 +102,7 @@ struct tracked_node {
     uint64_t client;  /* The connection of the node's latest client request. */
     uint64_t started_ns, recovered_records;
     struct outage down, paused, disk, clock;
+    node_set cut_from, cut_to; /* The peers whose links to or from this node are cut. */
     struct roles roles;
     bool has_view;
     uint8_t handlers[TRACKED_TRACES_MAX];

@@ -56,8 +56,11 @@ static void update_link(struct change *c, uint32_t from, uint32_t to, const Orre
     l->duplicates = f->has_duplicate ? f->duplicate > 0 : l->duplicates;
     l->reorders = f->has_reorder ? f->reorder > 0 : l->reorders;
     l->throttles = f->has_bandwidth ? f->bandwidth > 0 : l->throttles;
-    if ((l->severed || l->loses_all) != l->cut.active)
+    if ((l->severed || l->loses_all) != l->cut.active) {
         update_outage(c, from, to, &l->cut, !l->cut.active);
+        c->t->nodes[from].cut_to ^= node_bit(to);
+        c->t->nodes[to].cut_from ^= node_bit(from);
+    }
     update_link_degradation(c, from, to, is_degrading_fault(f));
 }
 
@@ -101,7 +104,7 @@ static void describe_partition(struct change *c, node_set a, node_set b, bool on
     node_set bridges = t->all & ~t->down & ~(a | b);
     bool splits = b && !one_way && !(t->members ? bridges & t->members : bridges);
     x->verb = VERB(CUT);
-    x->label = splits ? "Partition" : "Link failure";
+    x->label = splits ? "Network partition" : "Link failure";
     x->nodes = b && !one_way && set_size(b) < set_size(a) ? b : a;
     x->steps[0].mark = "cut";
     x->splits = splits;
@@ -182,6 +185,7 @@ static void apply_link_fault(struct change *c, const Orrery__LinkFault *f, const
                : f->loss > 0 ? "Packet loss"
                : slows       ? "Slow link"
                              : "Link fault";
+    x->loses_packets = !f->cut && f->loss > 0;
     describe_link_fault(x->steps, f, actor, path.text);
     outlook_set_headline(&x->outlook, "The network %s %s", path.text,
                          f->cut                  ? "was cut"

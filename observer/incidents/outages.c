@@ -29,13 +29,10 @@ void outage_end(struct tracker *t, struct outage *o, const struct incident *repa
 
 node_set tracker_reachable(const struct tracker *t, uint32_t node)
 {
-    node_set running = tracker_running(t), reachable = 0;
+    node_set running = tracker_running(t);
     if (!set_has(running, node))
         return 0;
-    FOR_NODES (peer, running)
-        if (!t->links[node][peer].cut.active && !t->links[peer][node].cut.active)
-            reachable |= node_bit(peer);
-    return reachable;
+    return running & ~t->nodes[node].cut_from & ~t->nodes[node].cut_to;
 }
 
 /* The state of a search for the outage that best explains why a node received no message between

@@ -256,6 +256,14 @@ static uint32_t choose_displayed_incident(const struct tracker *t)
     return 0;
 }
 
+size_t incidents_count_steps(const struct tracker *t)
+{
+    size_t steps = 0;
+    for (size_t i = 0; i < t->n_incidents; i++)
+        steps += t->incidents[i]->background ? 0 : t->incidents[i]->n_steps;
+    return steps;
+}
+
 Orrery__Incidents *incidents_changes_since(struct tracker *t, uint64_t *revision)
 {
     uint32_t retained[TRACKED_INCIDENTS_MAX];

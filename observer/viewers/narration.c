@@ -3,7 +3,7 @@
 #include "base/now.h"
 #include "viewers/story.h"
 
-enum { EVENTS_PER_PUMP = 50000, UPDATE_EVERY_NS = 30000000 };
+enum { EVENTS_PER_PUMP = 50000, UPDATE_EVERY_NS = 50000000 };
 
 static unsigned incident_flags_for_lab(const Orrery__Lab *lab)
 {
@@ -59,8 +59,13 @@ static bool read_pending_events(struct viewers *all)
 
 void narration_send_updates(struct viewers *all)
 {
-    if (!read_pending_events(all) || now_awake() < all->next_narration_ns)
+    if (!read_pending_events(all))
         return;
+    /* Send a new sentence at once, but limit the rate of other changes, such as countdowns. */
+    size_t steps = incidents_count_steps(all->incidents);
+    if (steps == all->narrated_steps && now_awake() < all->next_narration_ns)
+        return;
+    all->narrated_steps = steps;
     all->next_narration_ns = now_awake() + UPDATE_EVERY_NS;
     if (all->recorded)
         incidents_finish(all->incidents);

@@ -72,7 +72,7 @@ struct viewers { /* The session sets the following fields. */
     /* The run's incident tracker. narration.c manages this field and the next three. */
     struct tracker *incidents;
     bool narrates;
-    uint64_t narrated_newest, next_narration_ns;
+    uint64_t narrated_newest, narrated_steps, next_narration_ns;
     struct act_waiting waiting[ACTS_WAITING_MAX];
     size_t n_waiting;
     uint64_t operated_seq;     /* The sequence number of the latest command on the timeline. */

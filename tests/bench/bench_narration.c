@@ -11,13 +11,14 @@
 #include <time.h>
 #include <uv.h>
 
-enum { NODES = 100, WARM_UP_MS = 3000, MEASURE_MS = 8000, UPDATE_MS = 30 };
+enum { NODES = 100, WARM_UP_MS = 3000, MEASURE_MS = 8000 };
+enum { READ_MS = 8, UPDATE_MS = 50 }; /* The intervals that a session with a viewer uses. */
 
 struct run {
     uv_loop_t loop;
     struct session *session;
     struct tracker *tracker;
-    uint64_t revision;
+    uint64_t revision, updated_ms;
     double narration_seconds;
     bool up, ended;
 };
@@ -46,7 +47,11 @@ static void narrate(struct run *run)
 {
     double before = thread_seconds();
     (void)incidents_read(run->tracker, UINT64_MAX);
-    orrery__incidents__free_unpacked(incidents_changes_since(run->tracker, &run->revision), NULL);
+    if (uv_now(&run->loop) >= run->updated_ms + UPDATE_MS) {
+        run->updated_ms = uv_now(&run->loop);
+        orrery__incidents__free_unpacked(incidents_changes_since(run->tracker, &run->revision),
+                                         NULL);
+    }
     run->narration_seconds += thread_seconds() - before;
 }
 
@@ -57,7 +62,7 @@ static double collect(struct run *run, uint64_t duration_ms)
     uint64_t first = timeline_newest(timeline), start = uv_now(&run->loop), narrated = start;
     while (uv_now(&run->loop) < start + duration_ms) {
         uv_run(&run->loop, UV_RUN_ONCE);
-        if (run->tracker && uv_now(&run->loop) >= narrated + UPDATE_MS) {
+        if (run->tracker && uv_now(&run->loop) >= narrated + READ_MS) {
             narrated = uv_now(&run->loop);
             narrate(run);
         }

@@ -21,6 +21,7 @@ struct belief {
 
 struct story {
     struct belief beliefs[NODE_SET_SIZE][NODE_SET_SIZE]; /* Indexed by [observer][peer]. */
+    node_set ever_suspected[NODE_SET_SIZE]; /* The peers that each node has suspected so far. */
     uint32_t start, false_suspicion;
     uint64_t false_suspicion_ns;
 };
@@ -245,8 +246,10 @@ static void on_event(struct tracker *t, const struct entry *e)
     const Orrery__Move *move = tracker_unpack(t, &orrery__move__descriptor, e->head.payload);
     if (!move || !node_bit(move->of))
         return;
-    struct belief *b = &((struct story *)t->state)->beliefs[e->node][move->of];
+    struct story *story = t->state;
+    struct belief *b = &story->beliefs[e->node][move->of];
     b->state = move->to;
+    story->ever_suspected[e->node] |= move->to >= SUSPECTED ? node_bit(move->of) : 0;
     if (move->to == SUSPECTED)
         on_peer_suspected(t, move->of, b);
     else if (move->to == DEAD)
@@ -294,12 +297,14 @@ static struct census summarize_beliefs(const struct tracker *t, const struct inc
     const struct story *story = t->state;
     struct census c = {.declared_ns = UINT64_MAX};
     node_set running = tracker_running(t);
+    /* Skip the healthy pairs, because this runs for every update and most pairs are healthy. */
     FOR_NODES (node, running)
-        FOR_NODES (peer, t->members) {
+        FOR_NODES (peer, t->members &
+                             (story->ever_suspected[node] | t->nodes[node].cut_from | ~running)) {
             const struct belief *b = &story->beliefs[node][peer];
             if (fault && !fault_affects_heartbeats(t, fault, peer, node))
                 continue;
-            if (set_has(running, peer) && !t->links[peer][node].cut.active) {
+            if (set_has(running, peer) && !set_has(t->nodes[node].cut_from, peer)) {
                 c.mistaken |= b->state >= SUSPECTED ? node_bit(peer) : 0;
             } else if (b->state == TRUSTED) {
                 c.unaware |= node_bit(node);
