@@ -36,6 +36,8 @@ void outlook_append_requests(const struct tracker *t, const struct incident *x, 
                                                  : "change",
                        COUNT(succeeded, "client request has", "client requests have"),
                        failed ? COUNT(failed, "has", "have") : "none has");
+    if (failed && x->kind == KIND(REPAIR))
+        outlook_append(o, "A failed request may have been sent before the repair.");
 }
 
 static void compute_generic_outlook(const struct tracker *t, const struct incident *x,

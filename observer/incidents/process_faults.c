@@ -136,7 +136,7 @@ void handle_breakpoint_halt(struct tracker *t, const struct entry *e)
                                      : strcmp(halt->action, "power") == 0 ? VERB(POWER)
                                                                           : VERB(KILL);
     record_process_action(t, verb, node_bit(e->node),
-                          t->scripted ? "A breakpoint" : "Your breakpoint");
+                          t->scripted ? "A breakpoint" : "At the moment that you chose, Orrery");
 }
 
 static void record_unexpected_exit(struct tracker *t, const Orrery__Exit *exit)

@@ -330,8 +330,10 @@ static const struct {
     {"raft", {"kill leader"}, {"became the leader after", "had a majority", "4 of the 5 nodes"}},
     {"raft", {"kill n1,n2", "kill n3"}, {"blocked", "until 3 of the 5 nodes"}},
     {"raft", {"isolate leader", "heal"}, {"recovered"}},
-    {"heartbeat", {"link n1 all --cut"}, {"Partition", "You isolated n1.", "n1 was suspected"}},
-    {"heartbeat", {"kill n4", "cut n1/n2,n3"}, {"Partition", "n1 is still running"}},
+    {"heartbeat",
+     {"link n1 all --cut"},
+     {"Network partition", "You isolated n1.", "n1 was suspected"}},
+    {"heartbeat", {"kill n4", "cut n1/n2,n3"}, {"Network partition", "n1 is still running"}},
     {"heartbeat", {"kill n1", "link n3 n4 --delay 100ms"}, {"tolerated", "another fault"}},
     {"raft", {"link all all --delay 500ms", "heal"}, {"became the leader after"}},
     {"raft", {"pause leader", "kill leader"}, {", the leader."}},
@@ -556,6 +558,10 @@ static void a_broker_is_marked_offline_before_its_partitions_move(void **state)
               (struct session_options){.seed = seed, .watchable = true});
         run(&s, 6000);
         assert_true(act(&s, seed % 2 ? "kill n1" : "isolate n2"));
+        if (seed % 4 == 1) { /* The failover has to wait until a restart restores the majority. */
+            (void)after(&s, "kill n3", 6000);
+            assert_true(act(&s, "restart n3"));
+        }
         run(&s, 8000);
         const Orrery__Incident *x = focus_of(s.view.incidents);
         for (size_t i = 0; i < x->n_steps && !moved; i++) {

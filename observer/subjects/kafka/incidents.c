@@ -212,7 +212,7 @@ static void record_broker_offline(struct tracker *t, uint32_t broker, struct eve
         x = find_reconnecting_repair(t, broker, t->members, since_ns);
         monitor = 0;
     }
-    if (!x)
+    if (!x || event.ordinal < x->root.ordinal)
         return;
     k->fenced |= node_bit(broker);
     k->fenced_by[broker] = x->id;
@@ -255,12 +255,10 @@ static void on_broker_liveness(struct tracker *t, const void *trace)
     struct kafka_story *k = t->state;
     if (!node_bit(m->broker))
         return;
-    k->offline = m->alive ? (struct event_ref){0} : t->now;
-    k->offline_broker = m->broker;
+    k->offline[m->broker] = m->alive ? (struct event_ref){0} : t->now;
     if (t->now.node != k->monitor || m->alive != set_has(k->fenced, m->broker))
         return;
     if (!m->alive) {
-
         record_broker_offline(t, m->broker, t->now);
         return;
     }
@@ -353,8 +351,9 @@ static void on_partition_leader(struct tracker *t, const void *trace)
         return;
     if (p->replicas && m->leader != p->leader) {
         const struct kafka_story *k = t->state;
-        if (k->offline.node == t->now.node && k->offline.ordinal > tracker_input(t))
-            record_broker_offline(t, k->offline_broker, k->offline);
+        struct event_ref offline = k->offline[p->leader];
+        if (offline.ordinal && offline.ns > session_window_start(t))
+            record_broker_offline(t, p->leader, offline);
         struct incident *x = p->leader ? find_cause_of_offline_broker(t, p->leader) : NULL;
         x = x ? x : find_reconnecting_repair(t, m->leader, t->members, p->shrunk_ns);
         band_end(incident_get(t, p->failover), p->leader, BAND(LEADING), t->now.ns);

@@ -45,8 +45,8 @@ struct kafka_story {
     int64_t group_processed[NARRATED_PARTITIONS];
     uint32_t fenced_by[NODE_SET_SIZE]; /* The incident in which each broker was declared dead. */
     node_set fenced;
-    struct event_ref offline; /* The latest report, by any broker, that a broker is offline. */
-    uint32_t offline_broker;
+    /* For each offline broker, the latest event in which any broker reported it as offline. */
+    struct event_ref offline[NODE_SET_SIZE];
     /* The event number of the latest vote request in a controller election, indexed by
      * [candidate][voter]. */
     uint64_t vote_requests[NODE_SET_SIZE][NODE_SET_SIZE];

@@ -178,6 +178,7 @@ static void add_example_request(struct tracker *t, const struct call *c, node_se
     node_set absent = replica_set(t) & ~tracker_reachable(t, t->now.node) & ~answered;
     struct incident_step *s = step_add_event(x, key, t->now);
     s->minor = x->kind != KIND(FAULT);
+    s->about = absent;
     step_say(s, "n%u completed a %s%s in %s. %s replied, which met %c = %u.", t->now.node, key,
              absent ? PHRASE(" without %s", NAMES(t, absent)) : "",
              DURATION(tracker_since(t, c->asked.ns)), NAMES(t, answered), c->wrote ? 'W' : 'R',
@@ -188,6 +189,11 @@ static void add_example_request(struct tracker *t, const struct call *c, node_se
     draw_request(t, x, c, key);
     if (!x->has_result && cause_of_no_reply(t, t->now.node, absent, t->now.ns) == x)
         incident_result(x, STATE(TOLERATED), "A %s reached its quorum without %s", key,
+                        NAMES(t, absent));
+    else if (x->outlook.state == STATE(TOLERATED) && step_find(x, "read") &&
+             step_find(x, "write") && step_find(x, "read")->about == step_find(x, "write")->about &&
+             absent)
+        incident_result(x, STATE(TOLERATED), "A read and a write reached their quorums without %s",
                         NAMES(t, absent));
     else if (!x->has_result && step_find(x, "read") && step_find(x, "write") &&
              x->kind == KIND(REPAIR))

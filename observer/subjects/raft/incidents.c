@@ -3,8 +3,6 @@
 #include "subjects/raft/incidents.h"
 #include "subjects/raft/raft.h"
 
-#include <string.h>
-
 static node_set voting_members(const struct tracker *t)
 {
     const struct raft_story *r = t->state;
@@ -411,6 +409,10 @@ static void on_stepped_down(struct tracker *t, const void *trace)
                  ? PHRASE("learned of %s from n%u", format_higher_term(t, m).text, m->from)
                  : "was no longer a voter");
     ARROW(t, x, tracker_input(t), .step = "stepped down");
+    const struct incident_step *victory = step_find(x, "elected");
+    if (victory && victory->first.node == node)
+        outlook_set_headline(&x->outlook, "n%u became the leader after %s, but later stepped down",
+                             node, DURATION(victory->first.ns - x->root.ns));
 }
 
 static void on_leader_heard(struct tracker *t, uint32_t node)
@@ -542,7 +544,7 @@ static void describe_status_with_leader(const struct tracker *t, const struct in
         outlook_append(o, "%s cannot exchange messages with it.", NAMES(t, apart));
     else if (x->verb == VERB(CUT) && reached == all)
         outlook_append(o, "Followers contact each other only during an election.");
-    if (strcmp(x->label, "Packet loss") == 0)
+    if (x->loses_packets)
         outlook_append(o, "TCP retransmits the lost packets, which delays the messages.");
     if (deposed)
         outlook_append(o, "%s still %s as a leader, but cannot commit anything.", NAMES(t, deposed),

@@ -421,7 +421,7 @@ static void on_decided(struct tracker *t, const void *trace)
     attribute_abort_to_fault(t, txn, m);
     struct incident *x = txn->in_doubt ? find_resolving_incident(t, txn) : NULL;
     if (x && m->why == TWOPC__REASON__NO_RECORD)
-        ARROW(t, x, tracker_input(t), .step = "decided", .label = "Commit or abort?");
+        ARROW(t, x, tracker_input(t), .step = "decided", .label = "DECISION?");
     if (incident_id(x) != txn->example_in)
         describe_decision(t, x, "decided", m);
     record_outcome(t, txn, m->outcome);
@@ -523,8 +523,7 @@ static void on_decision_request(struct tracker *t, struct transaction *txn)
     step_say(s, "%s %s in doubt, and asked n%u for the decision %s%s.", NAMES(t, s->nodes),
              agree(s->nodes, "was", "were"), txn->coordinator, TIMES(s->count),
              agree(s->nodes, "", " in all"));
-    ARROW(t, x, t->now.ordinal, .step = "in doubt", .label = "Commit or abort?",
-          .count_repeats = true);
+    ARROW(t, x, t->now.ordinal, .step = "in doubt", .label = "DECISION?", .count_repeats = true);
     band_set(x, 0, BAND(MEASURE), txn->first_vote.ns, 0, "in doubt");
     incident_result(x, STATE(DETECTED), "%s %s left in doubt about T%u", NAMES(t, s->nodes),
                     agree(s->nodes, "was", "were"), txn->id);

@@ -29,7 +29,7 @@
     class:round={anchor?.round}
     class:down={isDead(life)}
     data-node-button={name}
-    aria-label={[name, faults, description].filter(Boolean).join(', ')}
+    aria-label={[...new Set([name, ...faults.split(', '), description])].filter(Boolean).join(', ')}
     aria-haspopup={expanded === undefined ? undefined : 'menu'}
     aria-expanded={expanded}
     aria-pressed={pressed}
