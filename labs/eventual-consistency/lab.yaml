@@ -129,7 +129,7 @@ beats:
       - {event: eventual.Confirmed node=n3, as: counted}
     within_ms: 20000
     tell:
-      - {of: shared, at: n1, pause: true, say: "We replay the same likes with a [G-counter], which sums one count per replica."}
+      - {of: shared, at: n1, pause: true, say: "We start over with a [G-counter], which keeps a separate count for each replica."}
       - {of: counted, at: n2, pause: true, say: "**Each replica increments only its own count, so concurrent likes cannot overwrite each other.**"}
     shot: {from: shared, to: counted, pace: 0.095}
 
@@ -137,7 +137,7 @@ beats:
   - title: Merge in any order
     show: [counter, tally]
     hands_on:
-      goal: Send counts between the replicas until one of them shows all seven likes.
+      goal: Get all seven likes to one replica. Each button briefly reconnects one link.
       as: route
       label: Send counts
       choices:
@@ -163,7 +163,7 @@ beats:
     tell:
       - {of: checked, if: "{changes} = 0", say: "Nothing changes, because {receiver} already knew about those likes. Merging never counts a like twice."}
       - {of: checked, if: "{changes} > 0 and {likes} < 7", say: "Now {receiver} shows {likes} likes. The rest have not reached it yet."}
-      - {of: checked, if: "{changes} > 0 and {likes} = 7", say: "Now {receiver} has all seven. A G-counter is a conflict-free replicated data type ([CRDT]), so reordering or repeating merges is harmless."}
+      - {of: checked, if: "{changes} > 0 and {likes} = 7", say: "Now {receiver} has all seven. Reordering or repeating merges is harmless, so this counter is a conflict-free replicated data type ([CRDT])."}
     shot: {from: offered, to: checked}
 
   # The replicas first finish merging the likes, which the summary shows.
@@ -198,14 +198,14 @@ beats:
     within_ms: 20000
     tell:
       - {of: refused, at: n2, pause: true, say: "With [strong consistency], a sale needs a majority of replicas, so B must refuse."}
-      - {of: sold_once, at: n1, pause: true, say: "Replica A checks and sells in one atomic step."}
-      - {of: sold_out, at: links, pause: true, say: "B's customer retries later, but the limit holds."}
+      - {of: sold_once, at: n1, pause: true, say: "Replicas A and C form a majority, so A sells the seat atomically."}
+      - {of: sold_out, at: links, pause: true, say: "Once reconnected, B reports that the seat is taken."}
     shot: {from: refused, to: sold_out, pace: 0.095}
 
 exercises:
   - name: merge-two-counters
     after_beat: 3
-    situation: Replica A shows 4 likes, and replica B shows 3. Replica C stays cut off, but B reconnects and sends its counts to A.
+    situation: Each replica shows the sum of its counts. Replica C stays cut off, but B briefly reconnects and sends its counts to A.
     ask: How many likes should replica A show after merging?
     choices: ["4", "6", "7"]
     show: [counter]
@@ -230,9 +230,9 @@ exercises:
 
   - name: count-the-ticket-sales
     after_beat: 5
-    situation: Now a G-counter tracks ticket sales for a show with one seat left. Replica B is cut off. One customer uses replica A, and another uses B. A replica sells the seat if it shows no sales.
+    situation: Now a G-counter tracks ticket sales for a single seat. Each replica will sell a ticket if its own total is 0. While B is cut off, one customer tries to buy from A and another from B.
     ask: How many sales are recorded once the replicas converge?
-    choices: ["0, because both customers are refused", "1, because a merge takes the maximum", "2, because a merge keeps both sales"]
+    choices: ["0, because both sales fail", "1, because the maximum wins", "2, because both sales are kept"]
     show: [tickets, customers]
     do: [do n1 ask GET tickets, do n2 ask GET tickets]
     until:

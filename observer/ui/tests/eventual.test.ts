@@ -205,7 +205,7 @@ describe('the majority store', () => {
             return pictureNote(apply(pending, makeEvent(4, 2, completion)), 'coordinated', 4)?.text;
         }
         expect(noteAfter(Outcome.OK, false)).toBe('sold the ticket');
-        expect(noteAfter(Outcome.OK, true)).toBe('the check failed');
+        expect(noteAfter(Outcome.OK, true)).toBe('seat already taken');
         expect(noteAfter(Outcome.FAIL, true)).toBe('no majority');
     });
 

@@ -15,6 +15,7 @@
 
     let { layout, side, name, card, reply }: Props = $props();
 
+    const colors: Record<Note['tone'], string> = { good: 'var(--ok)', bad: 'var(--fault)', '': 'var(--ink-2)' };
     const { font, cards } = $derived(layout);
     const [top, left, right] = $derived(cards);
     const size = $derived({ width: font * (font < 14 ? 4.8 : 5.6), height: font * 2.2 });
@@ -36,11 +37,5 @@
 <rect class="client" x={center.x - size.width / 2} y={center.y - size.height / 2} {...size} rx={font * 1.1} />
 <text class="strong" x={center.x} y={center.y + font * 0.35} text-anchor="middle">{name}</text>
 {#if reply}
-    <Message
-        {...link}
-        progress={1}
-        label={reply.text}
-        color={reply.tone === 'bad' ? 'var(--fault)' : 'var(--ok)'}
-        fontSize={font}
-    />
+    <Message {...link} progress={1} label={reply.text} color={colors[reply.tone]} fontSize={font} />
 {/if}

@@ -31,7 +31,7 @@
     import type { Eventual, Flight } from '../eventual';
     import { heartPath } from '../layout';
     import Client from './Client.svelte';
-    import { currentKey, keys, clientReply, valueLabel, type View } from './labels';
+    import { countsPerReplica, currentKey, keys, clientReply, valueLabel, type View } from './labels';
     import { layoutTriangle, linkEndpoints } from './layout';
     import Merge from './Merge.svelte';
     import MergeOrders from './MergeOrders.svelte';
@@ -85,7 +85,8 @@
 
     function messageLabel(flight: Flight): string {
         const entries = flight.entries[key] ?? [];
-        if (view === 'counter' || view === 'tickets') return 'counts';
+        if (view === 'counter' || view === 'tickets')
+            return flight.fullState ? countsPerReplica(s, entries).join(', ') : 'counts';
         if (view === 'set') return flight.fullState ? 'anti-entropy' : entries.length > 0 ? 'add' : 'remove';
         if (!entries[0]) return '';
         if (view === 'title') return entries[0].word;

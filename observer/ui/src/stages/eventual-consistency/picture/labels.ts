@@ -155,7 +155,7 @@ export function replicaNote(s: Eventual, view: View, node: number): Note | undef
         case 'coordinated':
             if (response?.kind === 'refuses') return { text: 'no majority', tone: 'bad' };
             if (response?.kind === 'asks') return { text: 'waits for a majority', tone: '' };
-            if (response?.kind === 'condition failed') return { text: 'the check failed', tone: '' };
+            if (response?.kind === 'condition failed') return { text: 'seat already taken', tone: '' };
             return response?.text === '1' ? { text: 'sold the ticket', tone: 'good' } : undefined;
         case 'majority':
             if (response?.kind === 'refuses') return { text: 'refused its buyer', tone: 'bad' };

@@ -43,7 +43,7 @@ export function linkEndpoints({ cards }: Layout, a: number, b: number, shift = 0
     const endpoint = (own: number, other: number): Point => {
         const { x, y, width, height } = cards[own] ?? cards[0];
         if (own === 0) return { x: other === 1 ? x : x + width, y: y + height * 0.7 };
-        if (other === 0) return { x: x + width * (own === 1 ? 0.6 : 0.4), y };
+        if (other === 0) return { x: x + width / 2, y };
         return { x: own === 1 ? x + width : x, y: y + height / 2 };
     };
     return lineBetweenDiscs(endpoint(a, b), shift * 0.7, endpoint(b, a), shift * 0.7, shift);
