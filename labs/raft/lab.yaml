@@ -156,7 +156,7 @@ beats:
       - {event: raft.Committed node=2}
     within_ms: 20000
     tell:
-      - {of: reset, pause: true, say: "The followers are back. The leader's heartbeats reset their [election timeout]."}
+      - {of: reset, pause: true, say: "All servers are back. Heartbeats reset each follower's [election timeout]."}
       - {of: split, at: partition, say: "Now a network partition cuts three followers off from the leader."}
       - {of: candidacy, pause: true, say: "B times out first, becomes a [candidate] and starts a new [term]."}
       - {of: won, pause: true, say: "B wins a majority, counting its own vote. Servers vote once per term, so no term has two leaders."}
@@ -166,7 +166,7 @@ beats:
   - title: Why timeouts are random
     show: [trials]
     tell:
-      - {of: won, at: narrow-range, say: "If servers time out together, each votes for itself. This [split vote] forces another election."}
+      - {of: won, at: narrow-range, say: "With similar timeouts, several candidates compete. Each [split vote] forces another election."}
       - {at: wide-range, say: "With a wide range of random timeouts, the first election usually succeeds."}
     shot: {from: won, to: won, still: true}
 
@@ -190,8 +190,9 @@ beats:
         as: repaired
     within_ms: 20000
     tell:
-      - {of: stepped_down, pause: true, say: "D rejects A's outdated term, so A steps down."}
-      - {of: repaired, pause: true, say: "B finds where the logs last match and overwrites the uncommitted x=3. **No acknowledged write is lost.**"}
+      - {of: stepped_down, pause: true, say: "Once reconnected, D rejects A's outdated term, and A steps down."}
+      - {of: repaired, pause: true, say: "B's entries overwrite the uncommitted x=3."}
+      - {at: client, pause: true, say: "**Committed writes survive every election**, because voters reject any candidate whose log is behind theirs."}
     shot: {pace: 0.4, explain: overwritten}
 
 exercises:
@@ -216,6 +217,7 @@ exercises:
       - event: history.Complete node=2
         after: start
         as: five_done
+      - {event: raft.Committed index>=$five_at, count: 3, after: start, as: five_known}
     within_ms: 20000
     measure: count event='history.Complete node=1'
     when: [">= 1 and < 2", ">= 100", ">= 2 and < 100", "= 0"]
@@ -227,9 +229,9 @@ exercises:
       - Server A can reach only one follower, and two servers are not a majority of five.
       - ""
     tell:
-      - {of: five_done, at: client, pause: true, say: "B stores x=5 on three servers, so that write commits."}
-      - {at: partition, pause: true, say: "A reaches only E, so x=3 cannot commit. **At most one side of a partition can have a majority.**"}
-    shot: {from: both_sent, pace: 0.09}
+      - {of: five_done, at: client, pause: true, say: "B can reach a majority, so it commits x=5."}
+      - {of: five_known, at: partition, pause: true, say: "Server A reaches only E, so x=3 cannot commit. **At most one side of a partition can have a majority.**"}
+    shot: {from: both_sent, pace: 0.09, explain: five_done}
 
 goals:
   - ask: Make two servers act as leaders at the same time.

@@ -8,6 +8,7 @@ import {
     currentElection,
     isCommitted,
     knowsCommitted,
+    mergeRepeats,
     visibleEntries,
     electionTimerProgress,
     voteArrows,
@@ -81,6 +82,15 @@ describe('a recorded run', () => {
             ),
         );
         expect(new Set(behind)).toEqual(new Set([false]));
+    });
+
+    it('merges repeated writes, except across terms and for the current request', () => {
+        const entries = memberList(state)
+            .flatMap((m) => m.log.cells)
+            .slice(0, 1)
+            .flatMap((entry) => [1, 1, 1, 2].map((term, i) => ({ ...entry, term, index: i + 1 })));
+        expect(mergeRepeats(entries).map((entry) => entry.repeats ?? 1)).toEqual([3, 1]);
+        expect(mergeRepeats(entries, 3).map((entry) => entry.repeats ?? 1)).toEqual([2, 1, 1]);
     });
 
     it('fills the timer of a server as its election timeout expires', () => {

@@ -1,10 +1,9 @@
 <!-- Draws one server's log. Each entry shows its write and the term in which a leader created it. -->
 <script lang="ts">
     import { fitText } from '../../shared/labels';
-    import type { Cell } from '../log';
     import type { Member, Raft } from '../raft';
     import { type Layout, type Place } from './layout';
-    import { knowsCommitted } from './scene';
+    import { knowsCommitted, type DrawnEntry } from './scene';
 
     let {
         state: s,
@@ -16,7 +15,7 @@
     }: {
         state: Raft;
         server: Member;
-        entries: readonly (Cell | undefined)[];
+        entries: readonly (DrawnEntry | undefined)[];
         place: Place;
         layout: Layout;
         name: string;
@@ -39,6 +38,7 @@
             {#if !endsEarlier}<rect {width} {height} rx={layout.small ? 3 : 5} />{/if}
             {#if entry}
                 {@const write = entry.short}
+                {@const detail = entry.repeats ? `${entry.repeats} times` : `term ${entry.term}`}
                 {#if layout.low}
                     {@const size = height > 30 ? 14 : 12}
                     <!-- Allow 10% more width, because this font is narrower than fitText() assumes. -->
@@ -51,14 +51,14 @@
                 {:else if layout.small}
                     <text class="write" x="4" y={height / 2 + 4.5} font-size="13">{write}</text>
                     <text class="term" x={width - 4} y={height / 2 + 4.5} font-size="12" text-anchor="end"
-                        >term {entry.term}</text
+                        >{detail}</text
                     >
                 {:else}
                     <text class="write" x={width / 2} y={height * 0.47} font-size={height * 0.4} text-anchor="middle"
                         >{write}</text
                     >
                     <text class="term" x={width / 2} y={height * 0.84} font-size="15" text-anchor="middle"
-                        >term {entry.term}</text
+                        >{detail}</text
                     >
                 {/if}
             {:else if i === 0 && !layout.small && !layout.low}

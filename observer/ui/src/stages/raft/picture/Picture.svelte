@@ -40,7 +40,7 @@
     import { fitText } from '../../shared/labels';
     import { isCut } from '../../shared/links';
     import Mesh from '../../shared/Mesh.svelte';
-    import { cellAt, type Cell } from '../log';
+    import { cellAt } from '../log';
     import { windowOf } from '../matrix';
     import Traffic from './Traffic.svelte';
     import { rowCount } from '../../shared/oval';
@@ -61,6 +61,8 @@
         arrowsAfterPartitionHeals,
         serversStoring,
         latestRequests,
+        mergeRepeats,
+        type DrawnEntry,
         roleLabels,
         roleName,
         electionTimerProgress,
@@ -127,15 +129,21 @@
         };
     });
 
+    const requestIndex = $derived(
+        requests[0] && s.nodes[requests[0].node]?.log.cells.findLast((c) => c.short === requests[0]?.label)?.index,
+    );
+    const mergedEntries = (m: Member): DrawnEntry[] =>
+        mergeRepeats(visibleEntries(s, m, show.has('no-op')), requestIndex);
+
     // When a log outgrows its slots, every log drops the same number of old entries, so that they stay aligned.
     const scrolledEntries = $derived(
-        cluster ? 0 : Math.max(0, ...members.map((m) => visibleEntries(s, m, show.has('no-op')).length - layout.slots)),
+        cluster ? 0 : Math.max(0, ...members.map((m) => mergedEntries(m).length - layout.slots)),
     );
 
     /** Returns the log entries to draw for a server. The live view shows the same range of indexes for every server, so
      * a lagging server has empty slots. */
-    function entriesToDraw(m: Member): (Cell | undefined)[] {
-        if (!cluster) return visibleEntries(s, m, show.has('no-op')).slice(scrolledEntries);
+    function entriesToDraw(m: Member): (DrawnEntry | undefined)[] {
+        if (!cluster) return mergedEntries(m).slice(scrolledEntries);
         const last = Math.min(windowOf(members, layout.slots).to, Math.max(...members.map(({ log }) => log.last)));
         const first = Math.max(1, last - layout.slots + 1);
         return Array.from({ length: layout.slots }, (_, i) => cellAt(m.log, first + i));
@@ -251,13 +259,11 @@
             </g>
         {/if}
         {#if !cluster}<text class="note" x={width / 2} y={height - (small ? 5 : 14)}>
-                {#if show.has('timers')}Rings are election timers, slowed down. One is set to expire first.
+                {#if show.has('timers')}Rings are election timers. This demo slows and staggers them.
                 {:else if arrows.some((a) => a.kind === 'heartbeat') && isEmpty}The dots are the leader’s heartbeats.
-                {:else if !isEmpty}Green entries are committed. {show.has('no-op')
-                        ? 'Earlier no-ops'
-                        : scrolledEntries > 0
-                          ? 'Old ones and no-ops'
-                          : 'No-op entries'} are hidden.{/if}
+                {:else if scrolledEntries > 0}Green entries are committed. Older entries are hidden.
+                {:else if !isEmpty && show.has('no-op')}Green entries are committed. Earlier no-ops are hidden.
+                {:else if !isEmpty}A write turns green when the server learns it is committed.{/if}
             </text>{:else if width > 900 && nodes.length % 2 === 1}
             <text class="legend" x="24" y="20">A ring is an election timer.</text>
             <text class="legend" x="24" y="38">Dashed entries are not known to be committed.</text>

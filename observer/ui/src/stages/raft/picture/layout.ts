@@ -80,8 +80,9 @@ function wideLayout(nodes: readonly number[], width: number, height: number): La
 function compactLayout(nodes: readonly number[], width: number, height: number): Layout {
     const beside = !isNarrow(width) && width > 1.3 * height;
     const row = beside ? clamp(22, height / 9, 40) : clamp(17, height / 19, 30);
+    const besideWidth = clamp(330, width / 2, 390);
     const table = beside
-        ? { x: width - 330, y: (height - nodes.length * row) / 2, width: 330 }
+        ? { x: width - besideWidth, y: (height - nodes.length * row) / 2, width: besideWidth }
         : { x: Math.max(0, width / 2 - 230), y: height - 19 - nodes.length * row, width: Math.min(460, width) };
     const ring = beside ? { width: table.x, height: height - 22 } : { width, height: table.y };
     const disc = clamp(21, ring.height / 12, 30);

@@ -35,6 +35,23 @@ export function visibleEntries(s: Raft, m: Member, withNoOp = false): Cell[] {
     return m.log.cells.filter((c) => isWrite(c.short) || (c.short === noOp && endsSomeLog(c)));
 }
 
+export interface DrawnEntry extends Cell {
+    repeats?: number; // the number of identical entries that share this slot
+}
+
+/** Merges consecutive identical entries, so that a repeated write does not push other writes out of the picture. The
+ * entry at `separateIndex` is not merged with earlier ones. */
+export function mergeRepeats(entries: readonly Cell[], separateIndex = 0): DrawnEntry[] {
+    const merged: DrawnEntry[] = [];
+    for (const entry of entries) {
+        const previous = merged.at(-1);
+        if (previous?.short === entry.short && previous.term === entry.term && entry.index !== separateIndex)
+            merged[merged.length - 1] = { ...entry, repeats: (previous.repeats ?? 1) + 1 };
+        else merged.push(entry);
+    }
+    return merged;
+}
+
 /** Returns the servers that have the given write on disk. If the write was repeated, only its newest entry counts. */
 export function serversStoring(s: Raft, write: string): number[] {
     const index = Math.max(...memberList(s).map((m) => m.log.cells.findLast((c) => c.short === write)?.index ?? 0));
