@@ -34,8 +34,9 @@ ending:
     - {name: Separate groups, when: Several applications each need to read every record.}
   real_systems: >
     Kafka's servers are called brokers, and one of them coordinates each group.
-    This lab shows the classic protocol, in which the Java client rebalances eagerly by default.
-    Kafka 4.0 adds an optional protocol in which the coordinator, rather than a consumer, computes the assignment.
+    This lab shows the classic protocol, in which one consumer, the group leader, computes the assignment.
+    Kafka 4.0 adds an optional protocol that moves this job to the coordinator.
+    The Java client rebalances eagerly by default.
   show: [partitions, coordinator, commits, hide-left, repeats]
   at: repeated
   next:
@@ -103,7 +104,7 @@ beats:
       label: Group size
       slider: {min: 2, max: 5, step: 1, unit: consumers}
       start: 2
-      button: Join
+      button: Apply
       show_me: 3
       reached: "{owner0} != {owner1} and {owner2} = {size}"
       # The producer pauses between attempts, so the lag does not depend on how long the reader takes.
@@ -126,14 +127,14 @@ beats:
     readings:
       - {as: extra_reads, measure: "count event='consumer.Read node=n4'"}
     tell:
-      - {of: shared, at: assignment, say: "**The group assigns each partition to exactly one consumer.**"}
+      - {of: shared, at: assignment, say: "**Each partition gets exactly one consumer, so its records are processed in order.**"}
       - {of: shared, at: group, if: "{size} = 2", check: "{owner0} = {owner1}", say: "Consumer 1 still has two partitions, so the group can grow."}
       - {of: shared, at: group, if: "{size} = 3", say: "Three partitions can keep at most three consumers busy."}
-      - {of: shared, at: group, if: "{size} = 4", check: "{extra_reads} = 0", say: "No partition is left for consumer 4, so it is idle."}
-      - {of: shared, at: group, if: "{size} = 5", check: "{extra_reads} = 0", say: "No partition is left for consumers 4 and 5, so they are idle."}
+      - {of: shared, at: idle, if: "{size} = 4", check: "{extra_reads} = 0", say: "No partition is left for consumer 4, so it is idle."}
+      - {of: shared, at: idle, if: "{size} = 5", check: "{extra_reads} = 0", say: "No partition is left for consumers 4 and 5, so they are idle."}
     shot: {from: joined, to: shared}
 
-  - title: A group of three
+  - title: The group coordinator
     show: [partitions, coordinator, heartbeats, hide-left]
     do: [set n13 by_itself=true rate=9, set n3 auto_commit_interval_ms=700, "do n2,n3 join"]
     until:
@@ -151,7 +152,7 @@ beats:
         then: [kill n3, "kill n8,n12"]
     within_ms: 20000
     tell:
-      - {of: committed, at: coordinator, pause: true, say: "Each consumer sends [heartbeats] to a Kafka server, the [group coordinator]."}
+      - {of: ahead, at: coordinator, say: "Each consumer sends [heartbeats] to a Kafka server, the [group coordinator]."}
       - {of: ahead, at: commit, show: [commits], pause: true, say: "Each consumer periodically saves its position with the coordinator. This is the [committed offset]."}
     shot: {from: committed, to: ahead, pace: 0.3}
 
@@ -165,7 +166,7 @@ beats:
     tell:
       - {of: piling, at: crashed, say: "Consumer 3 crashes, so its heartbeats stop."}
       - {of: removed, at: removal, pause: true, say: "When the [session timeout] expires, the coordinator removes consumer 3."}
-    shot: {from: crashed, to: removed, pace: 0.9}
+    shot: {from: piling, to: removed, pace: 0.6}
 
   - title: The group rebalances
     show: [partitions, coordinator, commits, hide-left]
@@ -173,8 +174,9 @@ beats:
       - {event: kafka.Group group=analytics state=COMPLETING, after: removed, as: revoked}
     within_ms: 20000
     tell:
-      - {of: revoked, at: assignment, pause: true, say: "A [rebalance] reassigns the partitions. In an [eager] rebalance, every surviving consumer first commits and gives up its partitions."}
-    shot: {from: removed, to: revoked, pace: 0.6}
+      - {of: revoked, at: assignment, pause: true, say: "A [rebalance] reassigns the partitions. In an [eager] rebalance, every surviving consumer first commits its offsets and gives up its partitions."}
+    # A faster replay would start earlier, when consumer 3 was still in the group.
+    shot: {from: revoked, to: revoked, pace: 0.15}
 
   - title: The cost of an eager rebalance
     show: [timeline, first-only]
@@ -190,7 +192,7 @@ beats:
       - {as: eager_revoked, measure: "count event='consumer.GaveBack group=eager'", from: last_read}
       - {as: cooperative_revoked, measure: "count event='consumer.GaveBack group=cooperative'", from: last_read}
     tell:
-      - {of: settled, at: first, pause: true, check: "{eager_revoked} = 2", say: "This timeline shows a similar crash in another group. The rebalance pauses even the healthy consumers."}
+      - {of: settled, at: first, pause: true, check: "{eager_revoked} = 2", say: "Here is a similar crash in another group. The rebalance pauses even the healthy consumers."}
     shot: {from: noticed, to: settled, pace: 0.9, explain: eager_resumes}
 
   - title: The cost of a cooperative rebalance
@@ -239,12 +241,12 @@ exercises:
     tell:
       - {of: all_resumed, at: commit, pause: true, check: "{resumed.offset} = {committed.offset}", say: "Consumer 2 starts at the committed offset."}
       - {of: repeated, at: repeats, pause: true, check: "{repeated.offset} > {resumed.offset}", say: "It repeats the work that consumer 3 had not yet committed. This is [at-least-once] delivery."}
-    shot: {from: resumed, to: repeated, pace: 0.6}
+    shot: {from: resumed, to: repeated, pace: 0.2}
 
   - name: cooperative-crash-pause
     after_beat: 6
     situation: "In a cooperative rebalance, consumers give up only the partitions that must move. Consumer 11 crashes in a cooperative group."
-    ask: How long will its partition pause?
+    ask: How long will partition 2 be paused?
     choices: [Not at all, Much less than in the eager group, About as long as in the eager group]
     show: [timeline, until-crash]
     until:

@@ -1,5 +1,5 @@
 title: Committing before processing
-promise: Inject a bug that commits each offset too early, and watch a crash skip a record.
+promise: See how committing too early can lose a record in a crash.
 revision: 1
 seconds: 25
 

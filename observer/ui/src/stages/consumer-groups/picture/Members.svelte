@@ -123,7 +123,7 @@
         if (owns.length > 0) return '';
         return reader.generation >= 0 && reader.assignment.length === 0 && group?.state === State.STABLE
             ? 'idle'
-            : 'waits';
+            : 'waiting';
     }
 
     const rebalancing = $derived(rewound || group?.state === State.PREPARING || group?.state === State.COMPLETING);
@@ -146,19 +146,21 @@
               : 0;
     const heading = $derived.by(() => {
         if (show.has('heartbeats')) return `session timeout: ${timeoutMs / 1000} s (default: 45 s)`;
-        return rebalancing ? 'rebalancing' : 'assignment computed by a consumer';
+        return rebalancing ? 'rebalancing' : 'partition assignment';
     });
 
     const spots = $derived.by((): MarkerPositions => {
         const [first, final] = [rows[0], rows.at(-1)];
         const flag = final?.pointers.find((pointer) => pointer.shape === 'flag')?.caption;
         const failed = consumers.find((c) => isDead(c.life) || !isActiveMember(c.reader)) ?? consumers.at(-1);
+        const idle = consumers.find((c) => c.owns.length === 0);
         return {
             ...Object.fromEntries(consumers.map((c) => [c.node, { x: column - radius, y: c.y - radius }])),
             coordinator: { x: small ? 144 : 180, y: small ? 18 : 23 },
             removal: { x: width - 26, y: small ? 39 : 52 },
             lag: first && { x: 12, y: first.y + first.height + 14 },
             group: outline && { x: outline.x + outline.width, y: (consumers[0]?.y ?? 0) + memberPitch / 2 },
+            idle: idle && { x: column + radius + 22, y: idle.y },
             second: final && { x: 14, y: final.y + final.height + 32 },
             assignment: rows[1] && { x: (rowEnd + column - radius) / 2 - 4, y: rows[1].y + rows[1].height + 8 },
             commit: flag && { x: flag.x + (flag.x < rowEnd - 70 ? 1 : -1) * (small ? 68 : 82), y: flag.y - 4 },
@@ -173,6 +175,9 @@
         <rect class="box" class:rebalancing {...coordinator} rx="6" />
         <text class="title" x="13" y={small ? 22 : 29}>Group coordinator</text>
         <text class:accent-text={rebalancing} x={width - 14} y={small ? 22 : 28} text-anchor="end">{heading}</text>
+        {#if show.has('heartbeats') && width >= 780}
+            <text class="beat" x="210" y="28">Bars show the time since the last heartbeat.</text>
+        {/if}
         {#each consumers as consumer, i (consumer.client)}
             {@const [x, y] = [13 + i * entryWidth, small ? 44 : 57]}
             {@const silence = clamp(0, sessionTimeoutFraction(consumer), 1)}
@@ -205,7 +210,7 @@
     {#each rows as row, i (i)}<PartitionRow {row} />{/each}
     {#if outline && (show.has('group') || show.has('coordinator'))}
         <rect class="outline" {...outline} rx="10" />
-        <text class="accent-text halo" x={column} y={outline.y - 5} text-anchor="middle"
+        <text class="accent-text halo" x={column} y={outline.y - (small ? 5 : 7)} text-anchor="middle"
             >{names.length > 1 ? names[0] : small ? 'group' : 'consumer group'}</text
         >
     {/if}

@@ -14,7 +14,7 @@
         // rounds.
         ...['first-only', 'until-crash', 'rounds'],
         // These parts draw nothing. Captions use them to point at a place in the picture.
-        ...['lag', 'assignment', 'commit', 'crashed', 'removal', 'first', 'second', 'orphan'],
+        ...['lag', 'assignment', 'idle', 'commit', 'crashed', 'removal', 'first', 'second', 'orphan'],
     ];
 
     export const liveView: LiveView<Ownership> = {

@@ -124,7 +124,9 @@
         {#each rounds as round, i (i)}
             {@const [x1, x2] = [timeToX(round.from), timeToX(round.to) - 2]}
             <path class="round" d="M{x1} {bottom + 1}v4H{x2}v-4" />
-            <text x={(x1 + x2) / 2} y={bottom + fontSize + 6} text-anchor="middle">round {i + 1}</text>
+            <text x={Math.max(x1 + 2 * fontSize, (x1 + x2) / 2)} y={bottom + fontSize + 6} text-anchor="middle"
+                >round {i + 1}</text
+            >
             {#if i === 0}<text class="ok-text" x={x1 - 4} y={bottom + fontSize + 6} text-anchor="end"
                     >consumer joins</text
                 >{/if}
