@@ -33,7 +33,7 @@ ending:
     algorithms allow the same average rate, but they handle bursts differently.
   alternatives:
     - {name: Token bucket, when: Briefly exceeding the limit is harmless.}
-    - {name: Sliding window log, when: The limit must hold in every one-second window.}
+    - {name: Sliding window log, when: "The limit is strict, and requests cannot wait."}
     - {name: Leaky bucket, when: "The server needs an even flow, and requests can wait."}
   real_systems: >
     Amazon API Gateway uses a token bucket and rejects excess requests with HTTP 429 (Too Many Requests). NGINX uses a
@@ -92,7 +92,7 @@ beats:
       - {as: paid, event: limiter.Decision node=n2 key=d, count: 3}
     within_ms: 10000
     tell:
-      - {of: few, at: client, pause: true, say: "A [rate limiter] keeps one client from overloading a server. This one allows 5 requests per second on average."}
+      - {of: few, at: client, pause: true, say: "A [rate limiter] protects a server from overload. This limiter allows 5 requests per second on average."}
       - {of: paid, at: bucket, pause: true, show: [name], say: "Each accepted request uses one token from this [token bucket]."}
     shot: {from: few, to: paid, pace: 0.006}
     why: Why was the last request accepted?
@@ -119,7 +119,7 @@ beats:
       - {as: rejected, measure: "count event='limiter.Decision node=n2 key=c outcome=refused'"}
     tell:
       - {of: decided, at: bucket, if: "{rejected} = 0 and {size} <= 5", say: "The bucket has a token for each of your {size} requests. Try a larger burst."}
-      - {at: bucket, if: "{rejected} = 0 and {size} > 5", say: "All {size} requests pass, because saved tokens let a burst exceed the average limit of 5 per second."}
+      - {at: bucket, if: "{rejected} = 0 and {size} > 5", say: "All {size} requests pass, because each finds a token. The limit of 5 per second is only an average."}
       - {at: rejected, if: "{rejected} = 1", say: "The bucket had tokens for {accepted} requests, so one request is rejected. A web server would reply with HTTP 429."}
       - {at: bucket, if: "{rejected} > 1", say: "The bucket runs out after {accepted} requests and rejects the other {rejected}. Try a smaller burst."}
     shot: {from: sent, to: decided}
@@ -137,21 +137,21 @@ beats:
     within_ms: 10000
     tell:
       - {of: spent, at: bucket, say: "The bucket gains one token every 200 ms, so its [refill rate] is 5 tokens per second."}
-      - {of: drained, at: client, pause: true, show: [capacity], say: "While the client is idle, tokens accumulate up to the bucket's [capacity]."}
+      - {of: drained, at: client, pause: true, show: [capacity], say: "Unused tokens are saved, up to the bucket's [capacity]."}
     shot: {from: spent, to: drained, pace: 0.25, explain: spent}
     why: Why was the bucket empty?
 
   - title: Same traffic, stricter algorithm
     show: [window, axis, counting]
     tell:
-      - {of: full, at: window, pause: true, say: "A [sliding window log] stores the timestamp of each accepted request and allows only 5 in any second."}
-      - {of: again, at: axis, pause: true, check: "{again - full} > 600 ms", say: "It rejects further requests until the window slides past the burst."}
+      - {of: full, at: window, pause: true, say: "A [sliding window log] accepts at most 5 requests in any one-second window and stores their timestamps."}
+      - {of: again, at: axis, pause: true, check: "{again - full} > 600 ms", say: "It rejects further requests until the oldest timestamp leaves the window."}
     shot: {from: full, to: again, pace: 0.4}
 
   - title: Queueing the burst
     show: [leaky, axis]
     tell:
-      - {of: overflow, at: leaky, pause: true, say: "A [leaky bucket] queues a burst, and rejects requests only when its queue is full."}
+      - {of: overflow, at: leaky, pause: true, say: "A [leaky bucket] releases the first request, queues as many as fit, and rejects the rest."}
       - {of: drained, at: axis, pause: true, say: "It releases one request every 200 ms. This smoothing is called [traffic shaping]."}
     shot: {from: overflow, to: drained, pace: 0.6}
     why: Why did the queued requests wait?
@@ -163,7 +163,7 @@ beats:
       - {as: burst_by_window, measure: at-once of=crowd on=n5}
       - {as: by_window, measure: worst-window on=n5, from: crowd, to: later}
     tell:
-      - {of: later, at: bucket, check: "{burst_by_bucket} > {burst_by_window}", say: "To allow a burst above the limit, use a token bucket."}
+      - {of: later, at: bucket, check: "{burst_by_bucket} > {burst_by_window}", say: "To allow larger bursts, use a token bucket."}
       - {at: window, show: [window], check: "{by_window} = 5", say: "For a strict limit without delays, use a sliding window log."}
       - {at: leaky, show: [leaky], say: "For an even flow, use a leaky bucket."}
     shot: {from: later, to: later, still: true}
@@ -197,7 +197,7 @@ exercises:
       - Each request needs a token, and a new token arrives only every 200 ms.
     tell:
       - {of: used, at: bucket, pause: true, say: "The burst uses up the 8 saved tokens."}
-      - {of: again, at: axis, pause: true, check: "{by_bucket} > 8", say: "Each new token then lets one more request through."}
+      - {of: again, at: axis, pause: true, check: "{by_bucket} > 8", say: "Each new token admits another request. The fifth token arrives too late to count."}
       - {at: axis, show: [parameters], pause: true, say: "**The capacity limits the size of a burst, and the refill rate limits the long-term average.**"}
     shot: {from: used, to: again, pace: 0.4}
 

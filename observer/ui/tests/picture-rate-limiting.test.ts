@@ -89,13 +89,19 @@ it('stops at the burst while the question about the log is open', () => {
 it('names the drawback of each limiter in the comparison', () => {
     const svg = draw(['bucket', 'window', 'leaky', 'busiest', 'first-second'], burst + 1.1 * second, 1050, 720);
     expect(svg).toContain('can briefly exceed 5 per second');
-    expect(svg).toContain('stores a timestamp per request');
+    expect(svg).toContain('needs memory for timestamps');
     expect(svg).toContain('delays requests by up to 1 s');
 });
 
 it('keeps the requests of the first second in view while the cluster runs on', () => {
     const show = ['bucket', 'refill', 'axis', 'busiest', 'first-second'];
     expect(draw(show, burst + 1.55 * second, 1050, 720, false, true)).toContain('5 saved tokens');
+});
+
+it('shows the traffic that the compared limiters received', () => {
+    const svg = draw(['bucket', 'window', 'leaky', 'busiest', 'sustained'], burst + 1.1 * second, 1050, 720);
+    expect(svg).toContain('a burst of 8, then steady traffic');
+    expect(svg.match(/<rect class="soft"/g)).toHaveLength(requestsAt('bucket', burst + 1.1 * second).length);
 });
 
 const scenes: [string[], number][] = [

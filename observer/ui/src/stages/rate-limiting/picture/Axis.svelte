@@ -64,7 +64,7 @@
     const rowY = (row: number): number => y - r * (1.3 + 2.2 * row);
     const [benefit, drawback] = $derived.by(() => {
         if (limiter === 'window')
-            return [`accepts at most ${limit} in any one-second window`, 'stores a timestamp per request'];
+            return [`accepts at most ${limit} in any one-second window`, 'needs memory for timestamps'];
         if (limiter === 'leaky') {
             const longest = Number(((lane.rule.burst * period) / limit / 1e9).toFixed(1));
             return ['keeps bursts away from the server', `delays requests by up to ${longest} s`];

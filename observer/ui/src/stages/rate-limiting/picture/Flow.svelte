@@ -44,7 +44,11 @@
     const turn = $derived(decisionProgress(requests, since, at));
     const [index, phase] = $derived([Math.floor(turn), turn % 1]);
     const current = $derived(phase > 0.01 ? requests[index] : undefined);
-    const lined = $derived(burst && !idle ? Math.max(0, burst.to - burst.from - index) : 0);
+    const burstSize = $derived(burst && !idle ? burst.to - burst.from : 0);
+    const lined = $derived(Math.max(0, burstSize - index));
+    // Shrink the waiting requests if the whole burst would not otherwise fit on the wire.
+    const shrink = $derived(Math.min(1, (inlet.x - client.x - client.w - r * 2) / (Math.max(1, burstSize) * r * 2.25)));
+    const rejecting = $derived(current?.fate === 'rej' && phase > reaches);
     const paying = $derived(limiter === 'bucket' && current?.fate === 'acc' && phase > reaches);
     const released = $derived(waiting[0]?.out ? 1 - (waiting[0].out - at) / (interval * 0.25) : 0);
 
@@ -53,7 +57,10 @@
         y: server.y + server.h * (0.22 + 0.28 * Math.min(2, Math.floor(i / 5))),
     });
     const rejectedPosition = (i: number): Point => ({ x: rejects.x - Math.min(i, 13) * r * 1.65, y: rejects.y });
-    const waitingPosition = (place: number): Point => ({ x: inlet.x - place * r * 2.25, y: inlet.y });
+    const waitingPosition = (place: number): Point => ({
+        x: inlet.x - (1.3 + (place - 1.3) * shrink) * r * 2.25,
+        y: inlet.y,
+    });
 
     function destination(v: Verdict): Point {
         if (v.fate === 'rej') return rejectedPosition(refused);
@@ -71,7 +78,7 @@
         if (limiter === 'leaky') return `releases 1 request every ${duration(interval)}`;
         if (limiter === 'window') return 'timestamps of accepted requests';
         if (show.has('refill')) return `refill rate: 1 token every ${duration(interval)}`;
-        return `average limit: ${lane.rule.count} requests per second`;
+        return `${lane.rule.count} requests per second on average`;
     });
     const level = $derived.by(() => {
         if (limiter === 'leaky') return [`${waiting.length - Number(released > 0)} of ${lane.rule.burst}`, 'queued'];
@@ -113,6 +120,8 @@
     <text x={client.x + client.w / 2} y={client.y + client.h + font * 1.2} font-size={font} text-anchor="middle"
         >idle</text
     >
+{:else if limiter === 'leaky' && burstSize > 0}
+    <text x={client.x} y={client.y + client.h + font * 1.2} font-size={font}>burst of {burstSize}</text>
 {/if}
 
 <rect class="node" x={client.x} y={client.y} width={client.w} height={client.h} rx="6" />
@@ -127,14 +136,14 @@
     >imaginary</text
 >
 
-{#each { length: Math.min(8, lined) }, i (i)}
+{#each { length: lined }, i (i)}
     {@const spot = waitingPosition(i + 1.3 - Math.min(1, phase / reaches))}
-    {#if i > 0 || !current}<circle class="request" cx={spot.x} cy={spot.y} {r} />{/if}
+    {#if i > 0 || !current}<circle class="request" cx={spot.x} cy={spot.y} r={r * shrink} />{/if}
 {/each}
 {#if lined > 1 && index === 0 && phase < reaches && limiter !== 'leaky'}
     <text
         class="accepted"
-        x={waitingPosition((Math.min(8, lined) + 1.6) / 2).x}
+        x={waitingPosition((lined + 1.6) / 2).x}
         y={gate.y + r + font * 1.3}
         font-size={font}
         text-anchor="middle">{lined} requests</text
@@ -156,8 +165,9 @@
     </text>
 {/if}
 {#each { length: refused }, i (i)}<path class="cross" d={crossPath(rejectedPosition(i), r * 0.55)} />{/each}
-{#if refused > 0}
-    <text class="rejected" x={rejects.x + r * 1.8} y={rejects.y + font * 0.35} font-size={font}>{refused} rejected</text
+{#if refused > 0 || rejecting}
+    <text class="rejected" x={rejects.x + r * 1.8} y={rejects.y + font * 0.35} font-size={font}
+        >{refused + Number(rejecting)} rejected</text
     >
 {/if}
 
@@ -166,10 +176,10 @@
     {@const spot = interpolateClamped(slot, moving, (phase - reaches) / (leaves - reaches))}
     <circle class="token" cx={spot.x} cy={spot.y} r={phase < leaves ? slot.r : r * 1.45} />
 {/if}
-{#if moving && current?.fate === 'rej' && phase > reaches}
+{#if moving && rejecting}
     <path class="cross" d={crossPath(moving, r * 0.7)} />
 {:else if moving}
-    <circle class="request" cx={moving.x} cy={moving.y} {r} />
+    <circle class="request" cx={moving.x} cy={moving.y} r={lined > 0 ? r * shrink : r} />
 {/if}
 {#if released > 0}
     {@const spot =

@@ -34,6 +34,7 @@
     import LimiterState from './LimiterState.svelte';
     import Recent from './Recent.svelte';
     import { listGateways, latestBurst, buildTrack } from './requests';
+    import Sent from './Sent.svelte';
 
     let {
         state: s,
@@ -101,6 +102,7 @@
     const queues = $derived(only?.limiter === 'leaky');
     const hasAxes = $derived(!hasFlow || (show.has('axis') && (!asking || show.has('counting'))));
     const hasLegend = $derived(height >= 360);
+    const header = $derived(seconds && hasLegend ? font * 2.7 : 0); // Room for the requests that were sent.
     const footer = $derived(font * (hasLegend ? 3.2 : 1.5));
     const flow = $derived(layoutFlow({ ...page, h: hasAxes ? Math.max(190, page.h * 0.56) : page.h }, scale, queues));
     const tallestBurst = $derived(Math.max(...tracks.map((track) => track.lane.rule.burst)));
@@ -109,7 +111,7 @@
             ? flow.gate.y + (queues ? 46 : 60) * unit
             : only
               ? page.y + (only.limiter === 'counter' ? page.h * 0.38 : font * 4)
-              : page.y;
+              : page.y + header;
         const pitch = Math.min(
             260 * unit,
             (page.y + page.h - footer - top) / (show.has('compare') ? 3 : tracks.length),
@@ -198,6 +200,16 @@
         <Gateways state={s} nodes={sharers} {burst} box={page} {scale} shared={show.has('shared')} {roleOf} />
     {:else}
         {#if only && hasFlow}<Flow track={only} {burst} {flow} {scale} {at} {show} />{/if}
+        {#if header && burst && rows[0]}
+            <Sent
+                track={rows[0].track}
+                axis={rows[0].axis}
+                corner={page}
+                burstSize={burst.to - burst.from}
+                {at}
+                {font}
+            />
+        {/if}
         {#each hasAxes ? rows : [] as { track, axis, machine, title } (track.limiter)}
             {#if !hasFlow}
                 <text class="title" x={title.x} y={title.y} font-size={font * (plain ? 1.05 : 1.3)}
