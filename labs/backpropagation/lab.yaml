@@ -87,7 +87,7 @@ beats:
       - {event: backpropagation.Layer layer=1 phase=gradient, as: all}
     within_ms: 20000
     tell:
-      - {of: all, at: signal, say: "These four weights share the last two slopes, whose product is the output neuron's [error signal]."}
+      - {of: all, at: signal, say: "The last two slopes multiply to give the neuron's [error signal], which its four weights share."}
       - {at: weights, show: [weights], say: "Each weight's gradient is its input times that signal."}
       - {at: reused, show: [reused], say: "Going backward, we multiply the signal by the weight and the earlier neuron's activation slope."}
     shot: {from: all, to: all, still: true}
@@ -120,7 +120,7 @@ beats:
     tell:
       - {of: tested, at: candidates, if: "{tested.slope} > 0", say: "The loss rises. The input and the error signal have the same sign, so the gradient is positive."}
       - {of: tested, at: candidates, if: "{tested.slope} <= 0 and {tested.slope} >= -0.2", say: "The loss falls, but only slowly, because this weight's input is small."}
-      - {of: tested, at: candidates, if: "{tested.slope} < -0.2", say: "C has the most negative gradient. Measuring gradients by nudging is the method of [finite differences]."}
+      - {of: tested, at: candidates, if: "{tested.slope} < -0.2", say: "C has the most negative gradient. Nudging, known as [finite differences], is a way to check backpropagation."}
     shot: {from: tested, to: tested, still: true}
 
   - title: Update the weights

@@ -145,7 +145,7 @@ function drawValues(s: Sketch, chain: Chain, row: Box): (i: number) => number {
     return x;
 }
 
-function drawFunction(s: Sketch, link: Link, value: number, box: Box): void {
+export function drawFunction(s: Sketch, link: Link, value: number, box: Box): void {
     s.text(center(box).x, box.y + 0.5 * s.font, link.name, { size: 0.9 });
     const plot = new Plot(s, inset(box, 1.3 * s.font, 0, 0), link.xs, link.ys);
     const reach = (link.xs[1] - link.xs[0]) / 4;

@@ -14,7 +14,7 @@ import {
 import type { Box, Sketch } from '../../shared/sketch/sketch';
 import type { Net } from '../backpropagation';
 import { bend, edgesOf } from '../network';
-import { multiplySlopes, nudgeEffect, chainFromWeightToLoss } from './chain';
+import { drawFunction, multiplySlopes, nudgeEffect, chainFromWeightToLoss } from './chain';
 import { drawPoints, outputLayer, examplePosition } from './diagrams';
 import { drawConclusion, drawFlow, drawPulse, formatSigned, labelEdge, panelBox, type Cue } from './flow';
 
@@ -140,18 +140,24 @@ export function drawChainPanel(s: Sketch, net: Net, front: number): (index: numb
     const width = 4.4 * f;
     const spot = (i: number): Point => ({
         x: panel.x + width / 2 + (i * (panel.width - width)) / 3,
-        y: center(panel).y + 0.2 * f,
+        y: bottom(panel) - 4.2 * f,
     });
     ['weight', 'sum', 'p(green)', 'loss'].forEach((name, i) =>
         s.chip(centeredBox(spot(i), width, 1.7 * f), name, i <= front ? 'blue' : 'faint'),
     );
-    const slopeNames = ['weight’s input', 'activation slope', 'loss slope'];
-    chainFromWeightToLoss(net, 0)?.links.forEach((link, i) => {
+    const slopeNames = ['slope = input', 'activation slope', 'loss slope'];
+    const functionNames = ['weight × input + …', 'sigmoid(sum)', '−ln p'];
+    const plotWidth = 0.7 * (spot(1).x - spot(0).x);
+    const chain = chainFromWeightToLoss(net, 0);
+    chain?.links.forEach((link, i) => {
         const { from, to } = lineBetweenDiscs(spot(i), width / 2, spot(i + 1), width / 2);
         s.arrow(from, to, { tone: i < front ? 'accent' : 'faint', stroke: 2 });
         drawPulse(s, from, to, front - i, 'accent');
         if (i >= front) return;
         const { x, y } = spot(i + 0.5);
+        const box = { x: x - plotWidth / 2, y: panel.y, width: plotWidth, height: y - 4.4 * f - panel.y };
+        if (box.height > 2.5 * f)
+            drawFunction(s, { ...link, name: functionNames[i] ?? '' }, chain.values[i]?.[1] ?? 0, box);
         s.text(x, y - 3.3 * f, slopeNames[i] ?? '', { size: 0.9 });
         s.text(x, y - 1.9 * f, `× ${formatFixed(link.slope)}`, { tone: i ? 'accent' : 'blue', size: 1.3, bold: true });
     });

@@ -16,37 +16,40 @@ import {
 } from './flow';
 import { drawChainPanel } from './passes';
 
-const heading = 'Blue circles hold inputs, and gold circles hold error signals.';
+const heading = 'Blue values flow forward. Gold error signals flow backward.';
 const gradientRule = 'gradient = input × error signal';
 
 const isSame = (a: Connection, b: Connection | undefined): boolean =>
     a.layer === b?.layer && a.from === b.from && a.to === b.to;
 
-function gradientTerms(net: Net, { layer, from, to }: Connection, name: string): Term[] {
+function gradientTerms(net: Net, { layer, from, to }: Connection, name: string, places = 2): Term[] {
     const [input, signal] = [net.values[layer - 1]?.[from] ?? 0, net.blame[layer]?.[to] ?? 0];
     return [
-        ['input', formatFixed(input), 'blue'],
-        ['error signal', formatFixed(signal), 'accent'],
+        ['input', formatFixed(input, places), 'blue'],
+        ['error signal', formatFixed(signal, places), 'accent'],
         [name, formatSigned(input * signal), 'ink'],
     ];
 }
 
-/** Draws the error signal of the output neuron, and then the gradient of its first weight. */
+/** Draws the error signal of the output neuron, and then the gradients of its weights. */
 function drawOutputSignal(s: Sketch, net: Net): void {
     const f = s.font;
     const last = outputLayer(net);
-    drawFlow(s, net, {
+    const layout = drawFlow(s, net, {
         heading,
         tone: 'accent',
-        traveled: (edge) => Number(edge.layer === last && (edge.from === 0 || !s.has('weights'))),
+        traveled: (edge) => Number(edge.layer === last),
         hasSignal: (layer) => layer === last,
-        hasNumber: (layer, neuron) => layer >= last - 1 && neuron === 0,
+        hasNumber: (layer, neuron) => layer >= last - 1 && (neuron === 0 || s.has('weights')),
     });
     const signal = net.blame[last]?.[0];
     if (signal === undefined) return;
     if (s.reveal('weights')) {
         drawProduct(s, gradientTerms(net, { layer: last, from: 0, to: 0 }, 'gradient'));
-        return drawConclusion(s, 'weights', 'The other three weights reuse this error signal.');
+        net.values[last - 1]?.forEach((input, from) =>
+            labelEdge(s, layout, { layer: last, from, to: 0 }, formatSigned(input * signal)),
+        );
+        return drawConclusion(s, 'weights', 'One error signal gives all four gradients.');
     }
     const spot = drawChainPanel(s, net, 3);
     const { x, y } = spot(1);
@@ -78,7 +81,7 @@ function drawHiddenSignal(s: Sketch, net: Net, progress: number): void {
     labelEdge(s, layout, outgoing, weight, 'faint');
     const terms: Term[] = [
         ['error signal', formatFixed(next), 'accent'],
-        ['weight', weight, 'ink'],
+        [asked ? 'next weight' : 'weight', weight, 'ink'],
         ['activation slope', formatFixed(steepness(net.activation, net.values[last - 1]?.[neuron] ?? 0)), 'ink'],
         ['new signal', known ? formatFixed(own) : '?', 'accent'],
     ];
@@ -88,7 +91,12 @@ function drawHiddenSignal(s: Sketch, net: Net, progress: number): void {
     const [input, signal, gradient] = gradientTerms(net, incoming, '').map(([, value]) => value);
     if (net.push && s.has('checked'))
         drawConclusion(s, 'checked', `Nudging w also gives a slope of ${formatSigned(net.push.slope)}.`);
-    else drawConclusion(s, 'result', known ? `gradient of w = ${input} × ${signal} = ${gradient}` : gradientRule);
+    else
+        drawConclusion(
+            s,
+            'result',
+            known ? `gradient of w = ${input} × ${signal} = ${gradient}` : 'gradient of w = its input × new signal',
+        );
 }
 
 export function drawSignal(s: Sketch, net: Net, progress: number): void {
@@ -109,22 +117,24 @@ export function firstNeuronErrorTerms(net: Net, layer: number): { terms: number[
 
 function drawErrorSignalSum(s: Sketch, net: Net, progress: number): void {
     drawFlow(s, net, {
-        heading: 'Each error signal is multiplied by the weight that it crosses.',
+        heading: 'One neuron can affect the loss along several paths.',
         tone: 'accent',
         backward: true,
         traveled: (edge) => (edge.layer === 2 && edge.from === 0 ? progress : 0),
-        hasSignal: (layer, neuron) => layer > 1 || (neuron === 0 && progress === 1),
-        hasNumber: (layer, neuron) => layer === 1 && neuron === 0 && progress === 1,
+        hasSignal: (layer, neuron) => layer > 1 || neuron === 0,
+        hasNumber: (layer, neuron) => layer === 2 || (layer === 1 && neuron === 0 && progress === 1),
     });
     const own = net.blame[1]?.[0];
     if (own === undefined) return;
     const { terms, slope } = firstNeuronErrorTerms(net, 1);
+    const contributions = terms.map((term) => formatSigned(term, 3)).join(', ');
+    s.text(s.width / 2, panelBox(s).y + s.font, `paths: ${contributions}`, { tone: 'accent' });
     drawProduct(s, [
         [`sum of ${terms.length} paths`, formatFixed(terms.reduce((sum, term) => sum + term, 0)), 'accent'],
         ['activation slope', formatFixed(slope), 'ink'],
         ['error signal', formatFixed(own), 'accent'],
     ]);
-    drawConclusion(s, 'paths', 'This neuron affects the loss along several paths.');
+    drawConclusion(s, 'paths', 'Each path carries an error signal times a weight.');
 }
 
 /** Compares the number of passes that each method needs, with one tile for each pass. */
@@ -157,7 +167,7 @@ export function drawBackward(s: Sketch, net: Net, progress: number): void {
         backward: true,
         traveled: (edge) => (stored ? 0 : edge.layer - front),
         hasSignal: (layer) => !stored && layer >= front,
-        hasNumber: (layer) => !stored && layer === Math.max(1, Math.ceil(front)),
+        hasNumber: (layer) => stored || layer === Math.max(1, Math.ceil(front)),
     });
     drawPassCounts(s, edges.length);
     const found = edges.filter((edge) => edge.layer - 1 >= front).length;
@@ -194,6 +204,7 @@ export function drawCandidates(s: Sketch, net: Net): void {
     for (const [name, edge] of all) labelEdge(s, layout, edge, name, name === chosen?.[0] ? 'accent' : 'faint');
     if (!chosen || !net.push)
         return s.text(s.width / 2, center(panelBox(s)).y, gradientRule, { tone: 'ink', size: 1.25 });
-    drawProduct(s, gradientTerms(net, chosen[1], `gradient of ${chosen[0]}`));
+    // With only two decimal places, the rounded factors would not multiply to the rounded gradient.
+    drawProduct(s, gradientTerms(net, chosen[1], `gradient of ${chosen[0]}`, 3));
     drawConclusion(s, 'candidates', `Slope measured by nudging ${chosen[0]}: ${formatSigned(net.push.slope)}`);
 }

@@ -83,10 +83,11 @@ export function drawDescent(s: Sketch, net: Net): void {
     }
     const body = sliceColumns(s.area, s.small ? 0.04 : 0.15, s.small ? 1 : 0.85);
     const at = offsetOf(net.sizes, outputLayer(net));
-    const [before, after] = [net.first?.before[at], net.first?.after[at]];
-    if (before === undefined || after === undefined) return;
+    const [before, after] = [(net.first?.before ?? net.weights)[at], net.first?.after[at]];
+    if (before === undefined) return;
     drawUpdateRule(s, net, sliceRows(body, 0, 0.18));
     const { plot, loss } = drawWeightLoss(s, net, sliceRows(body, 0.22, 1), before);
+    if (after === undefined) return;
     const [from, to] = [plot.at(before, loss(before)), plot.at(after, loss(after))];
     s.circle(from, 0.35 * f, { tone: 'ink', fill: 1 });
     s.arrow(from, to, { tone: 'accent', stroke: 4 });
