@@ -89,7 +89,7 @@
     {/if}
     {#each place ? [] : offered as assignment (assignment.name)}
         <a href={routeText({ page: 'assignment', name: assignment.name })}>
-            <Icon name="code" /><span>Write the code: {assignment.title}<small>{assignment.summary}</small></span>
+            <Icon name="code" /><span>Write the code ({assignment.title})<small>{assignment.summary}</small></span>
         </a>
     {/each}
     {#if next && !place}

@@ -32,7 +32,7 @@
 
 <g class="trials" font-size={Math.max(12, font * 0.85)}>
     <text class="title" x={box.x} y={box.y + font} font-size={font}>{title}</text>
-    <text x={box.x} y={box.y + font * 2.2}>{box.w > font * 19 ? `The bars count ${source}.` : source}</text>
+    <text x={box.x} y={box.y + font * 2.2}>{box.w > font * 19 ? `Results of ${source}` : source}</text>
     <path class="axis" d={`M${box.x} ${baseline}h${box.w}`} />
     {#each counts as count, i (i)}
         {@const [x, height] = [barCenter(i), count * pixelsPerRun]}

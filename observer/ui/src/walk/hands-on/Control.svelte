@@ -116,6 +116,9 @@
         max-width: 420px;
         height: 44px;
     }
+    input[type='range'] {
+        margin-inline: 6px; /* The enlarged thumb extends past the ends of the track. */
+    }
     input[type='text'] {
         flex-basis: 200px;
         padding: 0 10px;
