@@ -130,6 +130,33 @@ static void connecting_to_a_silent_peer_is_retried(void **state)
     loop_close(&w.loop);
 }
 
+/* A restarted Raft follower deposes the leader unless it hears from it within 150 ms. */
+static void a_peer_that_was_down_for_long_is_retried_quickly(void **state)
+{
+    (void)state;
+    struct world w = {.now = NSEC_PER_S};
+    open_streams(&w);
+    union address peer;
+    socklen_t size = sizeof(struct sockaddr_in);
+    int refusing = socket(AF_INET, SOCK_STREAM, 0); /* It is bound, but does not listen. */
+    assert_true(address_parse(&peer, "127.0.0.1", 0));
+    assert_int_equal(bind(refusing, (struct sockaddr *)&peer, size), 0);
+    assert_int_equal(getsockname(refusing, (struct sockaddr *)&peer, &size), 0);
+
+    for (unsigned tries = 1; tries <= 10; tries++) {
+        streams_send(&w.streams, 2, &peer, bytes_str("hello"), 1);
+        streams_flush(&w.streams);
+        streams_due(&w.streams, w.now);
+        while (w.dropped < tries)
+            uv_run(&w.loop.uv, UV_RUN_ONCE);
+        assert_true(streams_deadline(&w.streams) <= w.now + 100 * NSEC_PER_MS);
+        w.now = streams_deadline(&w.streams);
+    }
+    close(refusing);
+    streams_close(&w.streams);
+    loop_close(&w.loop);
+}
+
 /* The peer never reads, so the send queue grows until the stream resets and reconnects. */
 static void a_full_queue_resets_the_stream(void **state)
 {
@@ -241,6 +268,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(connecting_to_a_silent_peer_is_retried),
+        cmocka_unit_test(a_peer_that_was_down_for_long_is_retried_quickly),
         cmocka_unit_test(a_full_queue_resets_the_stream),
         cmocka_unit_test(small_and_large_frames_arrive_in_order),
     };
