@@ -105,9 +105,11 @@ export const isIsolated = (cluster: ClusterState, node: number): boolean =>
  * empty label. */
 export function partitionStatusLabel(cluster: ClusterState, node: number, nameOf: (node: number) => string): string {
     const peers = disconnectedPeers(cluster, node);
-    if (!peers.some((peer) => disconnectedPeers(cluster, peer).length <= peers.length)) return '';
+    // A peer with more cut links carries the label for the link between them.
+    const ownCuts = peers.filter((peer) => disconnectedPeers(cluster, peer).length <= peers.length);
+    if (ownCuts.length === 0) return '';
     if (isIsolated(cluster, node)) return 'isolated';
-    return peers.length > 1 ? 'partitioned' : `cut off from ${peers.map(nameOf).join()}`;
+    return ownCuts.length > 1 ? 'partitioned' : `cut off from ${ownCuts.map(nameOf).join()}`;
 }
 
 /** Says why a process is not running. The label is empty while the process runs or starts. */

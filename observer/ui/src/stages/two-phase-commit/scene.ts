@@ -2,6 +2,7 @@
 import { isDead } from '../../model/processes';
 import { Record_Kind } from '../../wire/gen/twopc_pb';
 import { hasArrived, progress, type Flight } from '../shared/flights';
+import { isCut } from '../shared/links';
 import { findParticipantTxn, totalBalance, type Database, type LogRecord, type ParticipantTxn } from './database';
 import type { MessageDetails } from './messages';
 import { listDatabases, isCoordinator, type TwoPhaseState, type Transaction } from './two-phase-commit';
@@ -167,6 +168,7 @@ export function hadNoEffect(
     part: ParticipantTxn | undefined,
 ): boolean {
     if (isDown(s, flight.to)) return flight.kind !== 'vote' || !hasArrived(flight);
+    if (!hasArrived(flight) && isCut(s.cuts, flight.from, flight.to)) return true;
     const hasRestarted = (s.processes[flight.to]?.since ?? 0) > flight.sent;
     if (flight.kind === 'decision' && hasRestarted) return isInDoubt(part);
     return flight.lost && !hasRestarted;

@@ -267,6 +267,7 @@
             </text>{:else if width > 900 && nodes.length % 2 === 1}
             <text class="legend" x="24" y="20">A ring is an election timer.</text>
             <text class="legend" x="24" y="38">Dashed entries are not known to be committed.</text>
+            <text class="legend" x="24" y="56">No-op and session entries hold no data.</text>
         {/if}
         {#each placeCaptionMarkers(layout, beads, markerCandidates) as { x, y, bead } (bead.n)}<Numeral
                 {x}

@@ -30,7 +30,8 @@
             const end = (!flight.lost && flight.arrived) || flight.sent + latency;
             const routine = flight.kind === 'beat';
             if (!a || !b || flight.held || at < flight.sent || at > end + (routine ? 0 : lingerNs)) return [];
-            const lost = flight.lost || (!flight.arrived && isDead(s.nodes[flight.to]?.life));
+            const blocked = cluster.cuts.has(`${flight.from}>${flight.to}`) || isDead(s.nodes[flight.to]?.life);
+            const lost = flight.lost || (!flight.arrived && blocked);
             const share = progress(lost ? { ...flight, arrived: 0 } : flight, at, latency);
             if (routine && flight.lost && share > 0.4) return [];
             return [{ flight, routine, lost, share, ...lineBetweenDiscs(a, layout.rim + 3, b, layout.rim + 3) }];
