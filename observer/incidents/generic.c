@@ -7,15 +7,15 @@ enum { LINK_PEER = 1, LINK_UP = 2, LINK_REASON = 3, DROP_REASON = 1, DROP_TO = 3
 enum { DURABLE_SYNC_NS = 3, RECOVERED_LAST = 9, RECOVERED_EMPTY = 12 };
 /* The maximum number of example messages that are drawn for one step of an incident. */
 enum { EXAMPLES_MAX = 6 };
+enum { SILENCE_MS = 2000 }; /* How far back to look for the fault that silenced a connection. */
 
 /* Adds the current event to the step `key` and returns that step. Returns NULL instead if the step
  * already covers the event's nodes, because its sentence then needs no update. */
 static struct incident_step *add_event_if_new_node(struct tracker *t, struct incident *x,
                                                    const char *key, node_set about)
 {
-    const struct incident_step *known = x && !x->own_steps ? step_find(x, key) : NULL;
-    if (!x || x->own_steps ||
-        (known && set_has(known->nodes, t->now.node) && !(about & ~known->about)))
+    const struct incident_step *known = step_find(x, key);
+    if (known && set_has(known->nodes, t->now.node) && !(about & ~known->about))
         return NULL;
     struct incident_step *s = step_add_event(x, key, t->now);
     s->about |= about;
@@ -25,17 +25,37 @@ static struct incident_step *add_event_if_new_node(struct tracker *t, struct inc
     return s;
 }
 
+/* Like add_event_if_new_node(), but returns NULL if the narrator writes the steps of `x`. */
+static struct incident_step *add_generic_event(struct tracker *t, struct incident *x,
+                                               const char *key, node_set about)
+{
+    return x && !x->own_steps ? add_event_if_new_node(t, x, key, about) : NULL;
+}
+
+static void describe_new_connection(struct tracker *t, const struct entry *e)
+{
+    uint64_t peer = wire_number(e->head.payload, LINK_PEER);
+    if (!node_bit(peer) || t->nodes[peer].down.repair != t->latest ||
+        t->nodes[e->node].down.repair == t->latest)
+        return;
+    struct incident_step *s =
+        add_generic_event(t, incident_get(t, t->latest), "connected", node_bit(peer));
+    if (s)
+        step_say(s, "%s connected to %s.", NAMES(t, s->nodes), step_format_peers(t, s).text);
+}
+
 static void describe_lost_connection(struct tracker *t, const struct entry *e)
 {
     uint64_t peer = wire_number(e->head.payload, LINK_PEER);
     bool silent = wire_number(e->head.payload, LINK_REASON) == ORRERY__LINK_REASON__LINK_SILENT;
-    if (!node_bit(peer) || wire_number(e->head.payload, LINK_UP))
+    if (!node_bit(peer))
         return;
     const struct outage *down = &t->nodes[peer].down;
-    struct incident *x =
-        silent ? cause_of_no_reply(t, e->node, node_bit(peer), t->links[peer][e->node].heard.ns)
-               : incident_get(t, down->active ? down->fault : 0);
-    if (!x || t->nodes[e->node].started_ns > x->root.ns || x->id != t->latest)
+    struct incident *x = silent ? cause_of_no_reply(t, e->node, node_bit(peer),
+                                                    tracker_ago(t, MILLISECONDS(SILENCE_MS)))
+                                : incident_get(t, down->active ? down->fault : 0);
+    if (!x || t->nodes[e->node].started_ns > x->root.ns || x->id != t->latest ||
+        (x->own_steps && !t->narrator->watches_connections))
         return;
     struct incident_step *s =
         add_event_if_new_node(t, x, silent ? "timed out" : "closed", node_bit(peer));
@@ -60,7 +80,7 @@ static void describe_undelivered_message(struct tracker *t, const struct entry *
         if (!o->active || o->fault != t->latest)
             continue;
         struct incident_step *s =
-            add_event_if_new_node(t, incident_get(t, o->fault), "undelivered", node_bit(to));
+            add_generic_event(t, incident_get(t, o->fault), "undelivered", node_bit(to));
         if (s && o == cut)
             step_say(s, "Messages from %s did not get %s.", NAMES(t, s->nodes),
                      s->nodes & s->about ? "across the cut"
@@ -78,7 +98,7 @@ static void on_drop(struct tracker *t, const struct entry *e)
         !node_bit(to) || !node_bit(e->head.peer) || !t->links[e->head.peer][to].loses)
         return;
     struct incident *x = incident_get(t, t->links[e->head.peer][to].degraded.fault);
-    struct incident_step *s = add_event_if_new_node(t, x, "lost", node_bit(e->head.peer));
+    struct incident_step *s = add_generic_event(t, x, "lost", node_bit(e->head.peer));
     if (s)
         step_say(s, "The network began to lose messages from %s.", NAMES(t, s->about));
 }
@@ -98,12 +118,15 @@ static void describe_first_message_on_link(struct tracker *t, const struct entry
     if (!x || x->id != t->latest || !timeline_get(t->timeline, e->cause, &send))
         return;
     uint64_t took_ns = tracker_since(t, send.head.mono_ns);
+    if (e->cause < x->root.ordinal && send.head.mono_ns > link->cut.from_ns &&
+        step_add_event(x, "queued", t->now)->count == 1)
+        step_append(x->steps, "Messages that had been queued during the cut then arrived late.");
     node_set sender = node_bit(e->head.peer);
     bool timed = link->degraded.fault == x->id ||
                  (link->degraded.repair == x->id && link->cut.repair != x->id);
     if (timed && (step_find(x, "latency") || (link->degraded.active && !link->delay_ns)))
         return;
-    struct incident_step *s = add_event_if_new_node(t, x, timed ? "latency" : "contact", sender);
+    struct incident_step *s = add_generic_event(t, x, timed ? "latency" : "contact", sender);
     if (s && timed)
         step_say(s, "The next message from %s took %s to reach %s.", NAMES(t, sender),
                  DURATION(took_ns), NAMES(t, s->nodes));
@@ -164,7 +187,10 @@ void narrate_generic_event(struct tracker *t, const struct entry *e)
             describe_first_message_on_link(t, e, &t->links[e->head.peer][e->node]);
         break;
     case BODY(LINK):
-        describe_lost_connection(t, e);
+        if (!wire_number(e->head.payload, LINK_UP))
+            describe_lost_connection(t, e);
+        else if (t->narrator->watches_connections)
+            describe_new_connection(t, e);
         break;
     case BODY(DROP):
         on_drop(t, e);

@@ -64,6 +64,9 @@ struct narrator {
      * tracker then ignores the clients' Invoke and Complete events. */
     bool own_requests;
     bool own_arrows; /* The narrator chooses which messages to draw for requests and commands. */
+    /* The protocol reacts to a lost connection, so report that even beside the narrator's own
+     * steps. */
+    bool watches_connections;
     /* Roles are proper names, such as "orders", so they are printed without "a" or "the". */
     bool roles_are_names;
     /* True if the run is a test that injects its own faults, so they are not attributed to the

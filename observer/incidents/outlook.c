@@ -159,10 +159,13 @@ static void add_caveats(const struct tracker *t, const struct incident *x, struc
     for (size_t i = 0; i < t->n_incidents; i++)
         degraded |= t->incidents[i]->outages && t->incidents[i]->delays;
     if (o->state == STATE(BLOCKED) && strcmp(o->waiting, x->blocked_before) == 0)
-        outlook_append(o, "An earlier fault is the reason.");
+        outlook_append(o, "That was already the case because of an earlier fault.");
     if (o->state == STATE(BLOCKED) && *x->blocked_before && x->verb == VERB(KILL) &&
         x->n_steps == 1)
         outlook_append(o, "No node has reacted to this crash so far.");
+    else if (t->narrator->watches_connections && x->outages && x->n_steps == 1 &&
+             (x->splits || x->verb == VERB(PAUSE)))
+        outlook_append(o, "No node has noticed this fault so far.");
     if (o->state == STATE(BLOCKED) && x->kind == KIND(REPAIR) &&
         x->outlook.state == STATE(RECOVERED) && strcmp(o->headline, x->outlook.headline) == 0)
         outlook_set_headline(o, "%s, but some work is still blocked", x->outlook.headline);
@@ -179,7 +182,7 @@ static void suggest_repairs_for_all_faults(const struct tracker *t, struct outlo
         suggest_repair(t, t->incidents[i], o);
 }
 
-/* Returns a request's status. If the cluster is blocked, the status also says why, because the
+/* Returns a request's status. During a fault, it includes the cluster's status, because the
  * request replaces the fault's explanation on screen. */
 static struct outlook request_outlook(const struct tracker *t, const struct incident *x)
 {
@@ -189,7 +192,7 @@ static struct outlook request_outlook(const struct tracker *t, const struct inci
         return o;
     struct outlook cluster = latest->outlook;
     compute_outlook(t, latest, &cluster);
-    if (cluster.state == STATE(BLOCKED) && !*o.waiting)
+    if ((cluster.state == STATE(BLOCKED) || latest->outages) && !*o.waiting)
         outlook_append(&o, "%s", cluster.waiting);
     suggest_repairs_for_all_faults(t, &o);
     return o;

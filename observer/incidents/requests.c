@@ -101,7 +101,7 @@ void request_report_rejection(struct tracker *t, node_set peers, uint64_t waited
     if (s->count > 1)
         return;
     band_set(x, node, BAND(WAITING), tracker_ago(t, waited_ns), t->now.ns, "waiting for a reply");
-    incident_result(x, STATE(DETECTED), "n%u rejected a request after %s", node,
+    incident_result(x, STATE(DETECTED), "n%u rejected a request %s after the fault", node,
                     DURATION(incident_age(t, x)));
 }
 
@@ -236,8 +236,9 @@ void requests_fail_pending(struct tracker *t, uint32_t node)
         struct incident_step *s = step_add_event(x, "abandoned", t->now);
         s->nodes = x->nodes;
         step_say(s, "%s went down before it had finished.", NAMES(t, x->nodes));
-        incident_result(x, STATE(FAILED), "%s went down during %s", NAMES(t, x->nodes),
-                        *x->request.text ? x->request.text : "a request");
+        incident_result(x, STATE(FAILED), "%s had been running for %s when %s went down",
+                        *x->request.text ? x->request.text : "A request",
+                        DURATION(incident_age(t, x)), NAMES(t, x->nodes));
         x->outlook.waiting[0] = 0;
     }
 }

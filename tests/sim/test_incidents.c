@@ -349,6 +349,12 @@ static const struct {
     {"twopc",
      {"break n1 --at 'twopc.Logging record=COMMIT'", "restart n1"},
      {"presumed that", "released their locks"}},
+    {"twopc",
+     {"break n1 --at 'twopc.Logging record=COMMIT'", "isolate n1"},
+     {"until n1 returns and the network heals"}},
+    {"twopc", {"break n1 --at 'twopc.Logging record=COMMIT'"}, {"their connections to n1 close"}},
+    {"twopc", {"kill n2", "kill n3"}, {"n4 is the only participant"}},
+    {"twopc", {"kill n4", "restart n4"}, {"n1 connected to n4"}},
     {"twopc", {"do n3 veto"}, {"n3 voted no, so", "received a no vote from n3"}},
     {"twopc", {"pause n3"}, {"got no reply to an operation on n3"}},
     {"twopc", {"kill n3"}, {"connection to n3, so it aborted"}},
@@ -504,6 +510,31 @@ static void an_election_names_the_winning_term(void **state)
         view_free(&s.view);
     }
     assert_true(earlier);
+}
+
+/* With two followers cut off from each other, only the third one can win. */
+static void candidates_without_a_majority_are_not_left_out(void **state)
+{
+    bool minority = false, healed = false;
+    (void)state;
+    for (uint64_t seed = 1; seed <= 8; seed++) {
+        struct scene s;
+        begin_watchable(&s, "raft", seed);
+        (void)after(&s, "isolate n5", 2000);
+        (void)after(&s, "link n1 n2 --cut", 2000);
+        const Orrery__Incident *x = after(&s, "pause leader", 550);
+        if (step_with(x, "could not reach a majority")) {
+            minority = true;
+            assert_null(step_with(x, "ran out first"));
+        }
+        if (x->state == ORRERY__INCIDENT__STATE__UNFOLDING) {
+            healed = true;
+            assert_non_null(strstr(after(&s, "heal", 4000)->headline, "became the leader"));
+        }
+        end_run(&s);
+        view_free(&s.view);
+    }
+    assert_true(minority && healed);
 }
 
 static void failed_campaigns_are_split_when_a_majority_returns(void **state)
@@ -666,6 +697,7 @@ int main(void)
         cmocka_unit_test(a_partial_repair_says_that_work_is_still_blocked),
         cmocka_unit_test(a_message_that_waited_for_a_repair_counts_as_contact),
         cmocka_unit_test(an_election_names_the_winning_term),
+        cmocka_unit_test(candidates_without_a_majority_are_not_left_out),
         cmocka_unit_test(failed_campaigns_are_split_when_a_majority_returns),
         cmocka_unit_test(a_repair_mentions_an_update_until_it_has_spread),
         cmocka_unit_test(a_consumer_crash_leaves_out_the_producers),

@@ -162,6 +162,9 @@ static void on_timeout(struct tracker *t, const void *trace)
     struct incident *x = find_or_open_timeout_incident(t, tracker_ago(t, m->waited_ns));
     bool repeats = server->campaign == x->id;
     bool stranded = count_reachable_voters(t, node) < majority_size(t);
+    bool first = x->id == r->election;
+    FOR_NODES (other, t->members)
+        first &= r->servers[other].timed_out.ordinal < x->root.ordinal;
     server->campaign = x->id;
     server->timed_out = t->now;
     server->drawn = !step_find(x, "timeout") && !step_find(x, "elected") &&
@@ -174,13 +177,16 @@ static void on_timeout(struct tracker *t, const void *trace)
                      "ran out.",
                      node, r->leader);
         else if (x->id == r->election || !m->leader)
-            step_say(s, "n%u's election timeout ran out%s.", node,
-                     x->id == r->election ? " first" : "");
+            step_say(s, "n%u's election timeout ran out%s.", node, first ? " first" : "");
         else
             step_say(s,
                      "n%u heard nothing from the leader for %s, so its election timeout ran out.",
                      node, DURATION(m->waited_ns));
         draw_timeouts(t, x, node_bit(m->leader) ? m->leader : 0, tracker_ago(t, m->waited_ns));
+    } else if (!repeats && stranded && !step_find(x, "timeout") && !step_find(x, "elected")) {
+        struct incident_step *s = step_add_event(x, "minority", t->now);
+        step_say(s, "%s timed out and campaigned, but could not reach a majority.",
+                 NAMES(t, s->nodes));
     } else if (repeats && (stranded || x->id != r->election)) {
         describe_repeated_timeout(t, x, stranded);
     } else if (repeats && !step_find(x, "elected")) {
@@ -297,7 +303,7 @@ static void describe_victory(struct tracker *t, struct incident *x, const Raft__
     step_append(s, "%sn%u had a majority and became the leader.",
                 others != granted ? "Counting its own vote, " : "", winner);
     if (!r->leader)
-        incident_result(x, STATE(DONE), "n%u became the first leader", winner);
+        incident_result(x, STATE(DONE), "n%u won the first election in %s", winner, took.text);
     else
         incident_result(x, x->kind == KIND(REQUEST) ? STATE(DONE) : STATE(RECOVERED),
                         "n%u became the leader after %s", winner, took.text);
@@ -474,6 +480,10 @@ static void update_after_action(struct tracker *t, struct incident *x)
     else if ((!r->election && r->leader) || has_majority != r->had_majority ||
              (has_majority && election && election->delays && election->repaired_by == x->id))
         r->election = x->id;
+    /* A repair that adds voters to a running election reports how that election ends. */
+    FOR_NODES (node, r->election && x->kind == KIND(REPAIR) ? t->members : 0)
+        if (r->servers[node].stranded_by && count_reachable_voters(t, node) >= majority_size(t))
+            r->election = r->servers[node].rejoins = x->id;
     FOR_NODES (node, t->members) {
         struct raft_server_story *server = &r->servers[node];
         const struct incident *earlier = incident_get(t, server->stranded_by);
@@ -511,8 +521,10 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
         r->request = t->pending_requests == 1 ? x->id : 0;
         r->request_index = 0;
         if (!leader_has_quorum(t) || !set_has(tracker_reachable(t, r->leader), t->now.node))
-            step_append(x->steps, "At that time, n%u could not reach a leader that had a majority.",
-                        t->now.node);
+            step_append(x->steps, "At that time, n%u %s.", t->now.node,
+                        set_has(r->leading, t->now.node)
+                            ? "acted as the leader, but no majority followed it"
+                            : "could not reach a leader that had a majority");
     }
 }
 
@@ -536,7 +548,7 @@ static void describe_status_with_leader(const struct tracker *t, const struct in
     outlook_say(o, behind ? STATE(UNFOLDING) : state_when_working(x),
                 "The leader, n%u, can commit writes because %s.", r->leader,
                 reached == all ? "it reaches every node"
-                               : PHRASE("%u of the %u nodes are still a majority", reached, all));
+                               : PHRASE("%u of the %u nodes are a majority", reached, all));
     if (behind)
         outlook_append(o, "%s %s not caught up yet.", NAMES(t, behind),
                        agree(behind, "has", "have"));

@@ -272,6 +272,9 @@ static struct phrase format_decision_reason(const struct tracker *t, const Twopc
     case TWOPC__REASON__IDLE:
         return phrase_of("heard nothing more from the client");
     case TWOPC__REASON__NO_RECORD:
+        if (t->nodes[t->now.node].input_from)
+            return phrase_of("was asked by n%u, but had no record of a decision",
+                             t->nodes[t->now.node].input_from);
         return phrase_of("had no record of a decision");
     case TWOPC__REASON__IN_LOG:
         return phrase_of("found the decision in its log");
@@ -406,8 +409,8 @@ static void attribute_abort_to_fault(struct tracker *t, struct transaction *txn,
     }
     describe_abort(t, x, txn, m);
     if (!x->has_result || x->outlook.state == STATE(RECOVERED))
-        incident_result(x, STATE(DETECTED), "n%u aborted T%u after %s", t->now.node, txn->id,
-                        DURATION(incident_age(t, x)));
+        incident_result(x, STATE(DETECTED), "n%u aborted a transaction %s after the fault",
+                        t->now.node, DURATION(incident_age(t, x)));
 }
 
 static void on_decided(struct tracker *t, const void *trace)
@@ -421,7 +424,7 @@ static void on_decided(struct tracker *t, const void *trace)
     attribute_abort_to_fault(t, txn, m);
     struct incident *x = txn->in_doubt ? find_resolving_incident(t, txn) : NULL;
     if (x && m->why == TWOPC__REASON__NO_RECORD)
-        ARROW(t, x, tracker_input(t), .step = "decided", .label = "DECISION?");
+        ARROW(t, x, tracker_input(t), .step = "decided");
     if (incident_id(x) != txn->example_in)
         describe_decision(t, x, "decided", m);
     record_outcome(t, txn, m->outcome);
@@ -447,7 +450,9 @@ static struct incident_step *describe_participant_outcome(struct tracker *t, str
         return NULL;
     struct incident_step *s = step_add_event(x, key, t->now);
     s->total = m->transaction;
-    step_say(s, "%s %s T%u%s and released %s locks.", NAMES(t, s->nodes),
+    step_say(s, "%s %s%s T%u%s and released %s locks.", NAMES(t, s->nodes),
+             x->kind == KIND(REPAIR) && m->why == TWOPC__REASON__TOLD ? "received the decision, "
+                                                                      : "",
              committed ? "committed" : "rolled back", m->transaction,
              alone ? " without hearing the decision," : "", agree(s->nodes, "its", "their"));
     if (m->why == TWOPC__REASON__TOLD)
@@ -523,7 +528,7 @@ static void on_decision_request(struct tracker *t, struct transaction *txn)
     step_say(s, "%s %s in doubt, and asked n%u for the decision %s%s.", NAMES(t, s->nodes),
              agree(s->nodes, "was", "were"), txn->coordinator, TIMES(s->count),
              agree(s->nodes, "", " in all"));
-    ARROW(t, x, t->now.ordinal, .step = "in doubt", .label = "DECISION?", .count_repeats = true);
+    ARROW(t, x, t->now.ordinal, .step = "in doubt", .count_repeats = true);
     band_set(x, 0, BAND(MEASURE), txn->first_vote.ns, 0, "in doubt");
     incident_result(x, STATE(DETECTED), "%s %s left in doubt about T%u", NAMES(t, s->nodes),
                     agree(s->nodes, "was", "were"), txn->id);
@@ -638,6 +643,8 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
     node_set present = tracker_reachable(t, coordinator), absent = t->members & ~present, stuck = 0,
              waiting = 0;
     node_set clients = t->all & ~t->members & ~present;
+    node_set participants = present & t->members & ~node_bit(coordinator);
+    node_set cut_off = t->nodes[coordinator].cut_from | t->nodes[coordinator].cut_to;
     for (const struct transaction *txn = story->transactions;
          txn < story->transactions + TRANSACTIONS_MAX; txn++) {
         node_set in_doubt = txn->blocked ? txn->in_doubt & tracker_running(t) : 0;
@@ -647,20 +654,26 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
     if (stuck && strcasecmp(t->nodes[coordinator].settings[KEEPER], "raft") != 0) {
         outlook_say(o, STATE(BLOCKED), "%s must keep %s accounts locked until n%u %s.",
                     NAMES(t, stuck), agree(stuck, "its", "their"), coordinator,
-                    present ? "is reachable again" : "returns");
+                    present           ? "is reachable again"
+                    : stuck & cut_off ? "returns and the network heals"
+                                      : "returns");
         if (step_find(x, "prepare"))
             outlook_set_headline(o, "%s can neither commit nor abort", NAMES(t, stuck));
     } else if (waiting) {
         outlook_say(o, STATE(UNFOLDING), "%s %s still waiting for the decision.", NAMES(t, waiting),
                     agree(waiting, "is", "are"));
-    } else if (!(present & t->members & ~node_bit(coordinator)) && absent) {
+    } else if (!participants && absent) {
         outlook_say(o, STATE(BLOCKED), "No distributed transaction can commit until n%u %s.",
                     coordinator, present ? "can reach its participants" : "returns");
+    } else if (absent && set_size(participants) == 1) {
+        outlook_say(o, STATE(BLOCKED),
+                    "No distributed transaction can commit, because %s is the only participant "
+                    "that n%u can reach.",
+                    NAMES(t, participants), coordinator);
     } else if (absent) {
         outlook_say(o, STATE(BLOCKED),
-                    "Transactions that need %s%s cannot commit until the fault is repaired. The "
-                    "others can still commit.",
-                    agree(absent, "", "any of "), NAMES(t, absent));
+                    "Until n%u can reach %s again, only transactions on %s can commit.",
+                    coordinator, NAMES(t, absent), NAMES(t, participants));
     } else {
         outlook_say(o, x->outages && x->has_result ? o->state : state_when_working(x),
                     "The coordinator can reach every participant, so transactions can commit.");
@@ -696,4 +709,5 @@ const struct narrator twopc_narrator = {
     .outlook = describe_status,
     .own_requests = true,
     .own_arrows = true,
+    .watches_connections = true,
 };

@@ -124,7 +124,7 @@ static const struct term terms[] = {
     {"Reason.ROLLED_BACK", "the client rolled back or disconnected"},
     {"Reason.DEADLOCKED", "it was the victim of a deadlock"},
     {"Reason.IDLE", "the client was idle for too long"},
-    {"Reason.WORK_FAILED", "one of its commands could not be executed"},
+    {"Reason.WORK_FAILED", "a command failed or a participant became unreachable"},
     {"somebody wants it so", "you told it to"},
     {"it knows nothing of it any more", "it has no record of the transaction"},
     {"some of its work is missing here", "it had not executed all of the transaction's commands"},
