@@ -1,53 +1,15 @@
 /* Explains two-phase commit incidents to the user, such as committed and aborted transactions, and
  * participants that are left in doubt. */
+#include "subjects/twopc/incidents.h"
 #include "subjects/twopc/twopc.h"
 
 #include "base/wire.h"
-#include "incidents/narrator.h"
 #include "teller.pb-c.h"
-#include "twopc.pb-c.h"
 
 #include <string.h>
-#include <strings.h>
 
-enum { KEEPER }; /* The position of this setting in the narrator's `settings` array. */
 /* Protobuf field numbers. The transaction ID is the first field of every message. */
 enum { SEND_BODY = 4, FIELD_TRANSACTION = 1, LINK_PEER = 1, LINK_UP = 2 };
-enum { TRANSACTIONS_MAX = 128, CHANGES_MAX = 2 };
-
-struct change {
-    uint32_t node;
-    int64_t by;
-    char account[16];
-};
-
-struct transaction {
-    uint32_t id, coordinator, client;
-    uint32_t request; /* The incident that describes this transaction. */
-    uint32_t blocked; /* The fault that keeps the participants from learning the outcome. */
-    /* The incident that uses this transaction as an example, in the step `example_step`. */
-    uint32_t example_in;
-    const char *example_step;
-    uint64_t operation; /* The event in which the coordinator last sent an operation. */
-    struct event_ref began, prepared, first_vote, decided;
-    uint64_t active_ns; /* When the coordinator last sent a request for this transaction. */
-    node_set participants, voted_yes, in_doubt;
-    node_set disconnected; /* The peers that had no connection when `operation` was sent. */
-    Twopc__Outcome outcome;
-    struct change changes[CHANGES_MAX];
-    uint32_t n_changes;
-};
-
-struct story {
-    struct transaction transactions[TRANSACTIONS_MAX];
-    uint32_t next_slot;
-    /* For each client, the incident of the user command that started its transaction. */
-    uint32_t commands[NODE_SET_SIZE];
-    /* For each participant, the incident of a pending command to vote no. */
-    uint32_t vetoes[NODE_SET_SIZE];
-    uint64_t requests[NODE_SET_SIZE];     /* The event in which each client last sent a message. */
-    node_set disconnected[NODE_SET_SIZE]; /* For each node, the peers whose connection is down. */
-};
 
 static struct transaction *find_transaction(const struct tracker *t, uint32_t id)
 {
@@ -636,55 +598,6 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
     }
 }
 
-static void describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
-{
-    const struct story *story = t->state;
-    uint32_t coordinator = set_next(t->members, 0);
-    node_set present = tracker_reachable(t, coordinator), absent = t->members & ~present, stuck = 0,
-             waiting = 0;
-    node_set clients = t->all & ~t->members & ~present;
-    node_set participants = present & t->members & ~node_bit(coordinator);
-    node_set cut_off = t->nodes[coordinator].cut_from | t->nodes[coordinator].cut_to;
-    for (const struct transaction *txn = story->transactions;
-         txn < story->transactions + TRANSACTIONS_MAX; txn++) {
-        node_set in_doubt = txn->blocked ? txn->in_doubt & tracker_running(t) : 0;
-        waiting |= in_doubt;
-        stuck |= in_doubt ? in_doubt & ~tracker_reachable(t, txn->coordinator) : 0;
-    }
-    if (stuck && strcasecmp(t->nodes[coordinator].settings[KEEPER], "raft") != 0) {
-        outlook_say(o, STATE(BLOCKED), "%s must keep %s accounts locked until n%u %s.",
-                    NAMES(t, stuck), agree(stuck, "its", "their"), coordinator,
-                    present           ? "is reachable again"
-                    : stuck & cut_off ? "returns and the network heals"
-                                      : "returns");
-        if (step_find(x, "prepare"))
-            outlook_set_headline(o, "%s can neither commit nor abort", NAMES(t, stuck));
-    } else if (waiting) {
-        outlook_say(o, STATE(UNFOLDING), "%s %s still waiting for the decision.", NAMES(t, waiting),
-                    agree(waiting, "is", "are"));
-    } else if (!participants && absent) {
-        outlook_say(o, STATE(BLOCKED), "No distributed transaction can commit until n%u %s.",
-                    coordinator, present ? "can reach its participants" : "returns");
-    } else if (absent && set_size(participants) == 1) {
-        outlook_say(o, STATE(BLOCKED),
-                    "No distributed transaction can commit, because %s is the only participant "
-                    "that n%u can reach.",
-                    NAMES(t, participants), coordinator);
-    } else if (absent) {
-        outlook_say(o, STATE(BLOCKED),
-                    "Until n%u can reach %s again, only transactions on %s can commit.",
-                    coordinator, NAMES(t, absent), NAMES(t, participants));
-    } else {
-        outlook_say(o, x->outages && x->has_result ? o->state : state_when_working(x),
-                    "The coordinator can reach every participant, so transactions can commit.");
-        if (clients)
-            outlook_append(o, "It just gets no requests from %s.", NAMES(t, clients));
-        if ((clients & tracker_running(t)) && step_find(x, "clients"))
-            o->state = STATE(BLOCKED);
-        outlook_append_requests(t, x, o);
-    }
-}
-
 static const struct trace_handler traces[] = {
     {&twopc__began__descriptor, on_transaction_started, NULL},
     {&twopc__changed__descriptor, on_balance_changed, NULL},
@@ -706,7 +619,7 @@ const struct narrator twopc_narrator = {
     .settings = {{"keeper", "own-log"}},
     .event = on_event,
     .opened = on_incident_opened,
-    .outlook = describe_status,
+    .outlook = twopc_describe_status,
     .own_requests = true,
     .own_arrows = true,
     .watches_connections = true,
