@@ -49,10 +49,12 @@ terms:
   - {name: coordinator, say: "The node that collects the votes, decides the outcome and announces it."}
   - {name: participant, say: "A database that holds some of the data that the transaction changes.", words: [participants]}
   - {name: prepare phase, say: "The first phase, in which each participant makes its changes durable and votes on whether it can commit."}
+  - {name: commit phase, say: "The second phase, in which the coordinator announces its decision and each participant carries it out."}
   - {name: in doubt, say: "The state of a participant that has voted yes but does not know the outcome yet. It is also called prepared."}
   - {name: abort, say: "To end a transaction by discarding all of its changes.", words: [aborts]}
   - {name: commit point, say: "The moment at which the coordinator's COMMIT record reaches the disk. From then on, the transaction must commit everywhere."}
   - {name: blocking, say: "A protocol is blocking if the failure of one node can force healthy nodes to wait until it recovers."}
+  - {name: saga, say: "A sequence of transactions that commit separately. If one fails, compensating transactions undo the earlier ones."}
 
 ending:
   what: >-
@@ -68,7 +70,7 @@ ending:
   at: acknowledged
   try:
     say: Make Bob's database vote no
-    hint: Amy then sends a payment. Does any money move?
+    hint: Does any money move when Amy tries to pay?
     do: [do n3 veto, do n5 pay Amy Bob=2 Cleo=1]
   next:
     - {say: CAP Theorem, hint: "Should a node wait when it cannot reach the others?", lab: cap}
@@ -96,7 +98,7 @@ beats:
     shot: {from: sent, to: half, pace: 0.08}
 
   - title: Prepare, then commit
-    show: [total, prepared]
+    show: [total, prepared, phase]
     do: do n5 pay Amy Bob=20 Cleo=10
     until:
       - {event: twopc.Changed, count: 3, as: locked}
@@ -112,9 +114,9 @@ beats:
     tell:
       - {of: locked, at: left-status, pause: true, say: "We start over with two-phase commit (2PC). Each database locks its account but does not commit the change yet."}
       - {of: asked, at: coordinator, pause: true, say: "In the [prepare phase], a [coordinator] asks the databases, or [participants], whether they can commit."}
-      - {of: votes, at: messages, pause: true, say: "Each participant logs its change to disk and votes yes, promising to commit if asked."}
-      - {of: logged, pause: true, at: record, show: [commit-point], say: "One “no” vote would [abort] the payment. Every vote is yes, so the coordinator logs COMMIT. This [commit point] makes the decision final."}
-      - {of: done, pause: true, at: total, say: "In the commit phase, the participants apply their changes and unlock the accounts."}
+      - {of: votes, at: messages, pause: true, say: "Each participant logs its change to disk and votes yes, promising to commit if asked. One “no” would [abort] the transaction."}
+      - {of: logged, pause: true, at: record, show: [commit-point], say: "Every vote is yes, so the coordinator logs COMMIT. This is the [commit point]: the decision is final."}
+      - {of: done, pause: true, at: total, say: "In the [commit phase], the coordinator tells everyone to commit and release their locks."}
     shot: {from: locked, to: done, pace: 0.2}
     why: Why did the participants commit?
 
@@ -154,13 +156,13 @@ beats:
       - {as: yes_votes, measure: "count event='twopc.Voted vote=YES'"}
       - {as: commits, measure: "count event='twopc.Finished outcome=COMMITTED'"}
     tell:
-      - {of: settled, at: left-status, if: "{crash} = 1", check: "{commits} = 3", say: "Cleo's database restarts, finds the pending change in its log, and receives COMMIT. This time, no money is lost."}
-      - {of: settled, at: record, if: "{crash} = 2", check: "{commits} = 0", say: "The coordinator crashed before the commit point. It restarts and finds no decision in its log, so every participant aborts."}
-      - {of: settled, at: record, if: "{crash} = 3", check: "{commits} = 3", say: "The coordinator crashed after the commit point. It restarts and finds COMMIT in its log, so every participant commits."}
-    shot: {from: voting, to: settled, pace: 0.15}
+      - {of: settled, at: left-status, if: "{crash} = 1", check: "{commits} = 3", say: "Cleo's database restarted, found the pending change in its log, and received COMMIT. This time, no money was lost."}
+      - {of: settled, at: record, if: "{crash} = 2", check: "{commits} = 0", say: "The coordinator crashed before the commit point. After restarting, it found no decision in its log, so it sent ABORT."}
+      - {of: settled, at: record, if: "{crash} = 3", check: "{commits} = 3", say: "The coordinator crashed after the commit point. After restarting, it found its decision in the log, so it sent COMMIT."}
+    shot: {from: voting, to: settled, pace: 0.1}
 
   - title: The coordinator crashes
-    show: [sealed, prepared]
+    show: [total, sealed, prepared]
     do:
       - set n1-n4 question_ms=400 repeat_ms=600000
       - link all all --delay 60ms
@@ -171,7 +173,7 @@ beats:
     within_ms: 20000
 
   - title: The price of atomicity
-    show: [sealed]
+    show: [total, sealed]
     do: restart n1
     until:
       - {event: twopc.Decided node=1 why=IN_LOG, as: found}
@@ -179,7 +181,7 @@ beats:
     within_ms: 20000
     tell:
       - {of: unlocked, pause: true, at: record, say: "The coordinator restarts, finds COMMIT in its log, and finishes the payment."}
-      - {at: tradeoff, show: [tradeoff], pause: true, say: "2PC loses no money, but it can block. If waiting is unacceptable, commit separately and repair partial payments later."}
+      - {at: tradeoff, show: [tradeoff], pause: true, say: "2PC loses no money, but it can block. If waiting is unacceptable, consider a [saga], which commits separately and undoes partial payments."}
     shot: {from: unlocked, to: unlocked, pace: 0.5}
 
 exercises:
@@ -188,7 +190,7 @@ exercises:
     situation: During another payment, the coordinator crashes. Every participant has voted yes, but none has received a decision.
     ask: What should Bob's database do?
     choices: ["Commit, because it voted yes", Abort after a timeout, Wait indefinitely]
-    show: [sealed, prepared]
+    show: [total, sealed, prepared]
     until:
       - {event: send Question, as: unanswered}
       - {event: send Question, count: 3, as: still_waiting}
@@ -205,7 +207,7 @@ exercises:
       - {choice: A, say: Commit anyway, chapter: commit-anyway}
       - {choice: B, say: Watch both guesses fail, chapter: commit-anyway}
     tell:
-      - {of: unanswered, at: record, pause: true, show: [guesses], say: "**After voting yes, a participant cannot decide alone.** A wrong guess would create or destroy money."}
+      - {of: unanswered, at: record, pause: true, show: [guesses], say: "**After voting yes, a participant cannot decide alone.** It does not know what the coordinator logged, and a wrong guess would create or destroy money."}
       - {of: still_waiting, at: left-status, pause: true, show: [blocked], say: "Prepared participants are [in doubt] and must wait for the coordinator. This makes 2PC a [blocking] protocol."}
     shot: {from: unanswered, to: still_waiting, pace: 1}
 

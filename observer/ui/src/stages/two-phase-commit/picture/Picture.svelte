@@ -8,6 +8,7 @@
         'second', // Shows the second cluster instead of the first.
         'total',
         'prepared', // Uses the label "prepared" instead of "in doubt".
+        'phase', // Names the phase that the transaction is in.
         'commit-point',
         'sealed', // Hides the log of a crashed coordinator.
         'guesses', // Shows how the total balance changes if a participant guesses the outcome.
@@ -63,12 +64,14 @@
     import {
         listClusters,
         clusterContaining,
+        currentTransaction,
         currentTxnNumber,
         focusOnTransaction,
         auditBalances,
         displayedTxn,
         isDown,
         isInDoubt,
+        lastMessage,
         type Cluster as Members,
         type Money,
     } from '../scene';
@@ -104,6 +107,8 @@
     );
     const standalone = $derived(listClusters(s).find((c) => !c.coordinator));
     const guessing = $derived(show.has('guesses') && !show.has('blocked'));
+    // A hands-on scene is about the next payment, so the previous one is hidden.
+    const awaitingPayment = $derived(!!attempt && !s.flights.some((f) => f.sent > attempt.fromNs));
     const panels = $derived.by(() => {
         if (network) {
             const cluster = focusOnTransaction(s, clusterContaining(s, selected));
@@ -122,7 +127,10 @@
                 width: column - 2 * margin,
                 height: height - top - (narrow ? 0 : 16),
             };
-            return { cluster, layout: walkthroughLayout(area, cluster.participants.length) };
+            return {
+                cluster: awaitingPayment ? { ...cluster, focus: 0 } : cluster,
+                layout: walkthroughLayout(area, cluster.participants.length),
+            };
         });
     });
     // Hide the participants' decision requests during a prediction question, because they would reveal the answer.
@@ -133,6 +141,12 @@
     const rightAreaCenter = ({ area, coordinator }: Layout): number =>
         (area.x + area.width + coordinator.x + coordinator.width) / 2;
 
+    function phaseLabel(cluster: Members): string {
+        if (cluster.participants.some((d) => lastMessage(s, cluster, d, at)?.kind === 'decision'))
+            return 'Phase 2: commit';
+        return currentTransaction(s, cluster)?.votingStartedAt ? 'Phase 1: prepare' : '';
+    }
+
     function footerText(cluster: Members): string {
         const first = cluster.participants[0];
         const part = first && displayedTxn(first, currentTxnNumber(s, cluster));
@@ -142,7 +156,7 @@
         const restarted = [cluster.coordinator, ...cluster.participants].find(
             (d) => d && attempt && !isDown(s, d.node) && (s.processes[d.node]?.since ?? 0) > attempt.fromNs,
         );
-        if (restarted) return `Crashed and restarted: ${roleOf(restarted.node)}`;
+        if (restarted) return `After ${roleOf(restarted.node)} crashed and restarted`;
         return cluster.coordinator ? 'Participants' : '';
     }
 
@@ -254,6 +268,15 @@
                 >
             {/if}
             {#if show.has('total')}{@render total(right, top, k, auditBalances(s, cluster))}{/if}
+            {#if show.has('phase')}
+                <text
+                    class="heading"
+                    x={(layout.area.x + layout.coordinator.x) / 2}
+                    y={top + 18 * k}
+                    font-size={(narrow ? 13 : 16) * k}
+                    text-anchor="middle">{phaseLabel(cluster)}</text
+                >
+            {/if}
             {#if show.has('commit-point')}
                 {@const y = bottom(layout.coordinator) - 13 * k}
                 {@const x = layout.coordinator.x}
@@ -264,11 +287,23 @@
             {/if}
             {#if guessing}
                 {@const y = bottom(layout.coordinator) + 8 * k}
-                <Table
-                    table={heuristicDecisionTable(s, cluster)}
-                    box={{ ...layout.area, y, height: first.y - y - 6 * k }}
-                    scale={k}
+                {@const tableWidth = Math.min(layout.area.width, 384 * k)}
+                {@const box = {
+                    x: centerX(layout.area) - tableWidth / 2,
+                    y,
+                    width: tableWidth,
+                    height: first.y - y - 8 * k,
+                }}
+                <!-- The frame keeps the table's columns from being read as part of the cards below them. -->
+                <rect
+                    class="divider"
+                    {...box}
+                    y={y - 3 * k}
+                    height={box.height + 6 * k}
+                    rx={6 * k}
+                    fill="var(--bg-1)"
                 />
+                <Table table={heuristicDecisionTable(s, cluster)} {box} scale={k} />
             {/if}
         {/if}
     {/each}

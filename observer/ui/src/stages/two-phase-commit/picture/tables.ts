@@ -45,11 +45,11 @@ export function tradeoffTable(s: TwoPhaseState, separate: Cluster, atomic: Clust
         rows: [
             { title: ['Money lost', 'in a crash'], cells: lost.map((n) => ({ text: `$${n}`, good: n === 0 })) },
             {
-                title: ['Accounts left', 'locked by', 'a crash'],
+                title: ['Accounts blocked', 'by a coordinator', 'crash'],
                 cells: blocked.map((n) => ({ text: `${n}`, good: n === 0 })),
             },
             {
-                title: ['Phases needed', 'to commit'],
+                title: ['Round trips', 'to commit'],
                 cells: clusters.map((c) => ({ text: c.coordinator ? '2' : '1', good: !c.coordinator })),
             },
         ],
