@@ -31,7 +31,8 @@ ending:
     - {name: Partitioning by key, when: "Related records must stay in order, like the commands for one lamp."}
     - {name: Round-robin, when: "Order does not matter, as when you count page views."}
   real_systems: >
-    Kafka's producers hash keys by default. A real cluster spreads partitions across many brokers.
+    Kafka's producers hash keys by default. Records without keys are spread one batch at a time, which is called sticky partitioning.
+    A real cluster spreads partitions across many brokers.
     Many keys usually share a partition, and one consumer can read several partitions.
     If a hot key's records must stay in order, make their consumer faster.
   show: [topic, group, partitioner, lag, peak, trade-off]
@@ -109,8 +110,8 @@ beats:
       - {as: read_by_one, measure: "count event='consumer.Read node=n7'"}
     tell:
       - {of: first, at: broker, pause: true, say: "A producer sends records to a Kafka [topic] on a server called a [broker]."}
-      - {of: reads, pause: true, say: "This topic has one log, called a [partition]. Each record's position is its [offset]."}
-      - {of: last, at: lag, show: [lag, bracket], pause: true, say: "The consumer cannot keep up. Its backlog is called [consumer lag]."}
+      - {of: reads, show: [lag, bracket], pause: true, say: "This topic has one log, called a [partition]. Each record's position is its [offset]."}
+      - {of: last, at: lag, pause: true, say: "The consumer cannot keep up. Its backlog is called [consumer lag]."}
     shot: {from: first, to: last, pace: 0.6}
 
   - title: Three partitions share the load
@@ -128,7 +129,7 @@ beats:
       - {as: read_by_three, measure: "count event='consumer.Read offset<4'"}
     tell:
       - {of: rotates, at: producer, pause: true, say: "With three partitions, the producer can write to each in turn. This is called [round-robin]."}
-      - {of: all, at: group, show: [group], pause: true, check: "{read_by_three} > {read_by_one}", say: "We assign each partition to one consumer, as a [consumer group] would. Working in parallel, the consumers keep up."}
+      - {of: all, at: group, show: [group], pause: true, check: "{read_by_three} > {read_by_one}", say: "Three consumers keep up by reading one partition each. In a [consumer group], each partition has only one consumer."}
     shot: {from: spread, to: all, pace: 0.6}
 
   - title: When order matters
@@ -145,13 +146,13 @@ beats:
       - {event: kafka.Record no_key=false, count: 6, after: start, as: queued}
     within_ms: 20000
     tell:
-      - {of: queued, at: lamps, pause: true, say: "Now the records are commands that turn three lamps on and then off."}
+      - {of: queued, at: lamps, pause: true, say: "Now the records are commands that turn a house's three lamps on and then off."}
     shot: {from: begins, to: queued, pace: 0.3}
 
   - title: Choose a key
     show: [topic, group, partitioner, lamps, pace]
     hands_on:
-      goal: "The producer's [partitioner] now hashes each record's [key] to pick a partition. Which key spreads the work and leaves every lamp off?"
+      goal: "The producer's [partitioner] now picks a partition by hashing one field, the [key]. Which key spreads the work and leaves the whole house dark?"
       as: key
       label: Key
       choices:
@@ -179,7 +180,7 @@ beats:
       - {of: applied, at: lamps, if: "{gap} < 0", say: "A lamp's two commands have different keys, so “off” can overtake “on”."}
       - {of: applied, at: lamps, if: "{gap} >= 0 and {hall_on.partition} != {hall_off.partition}", say: "The hall lamp is off only by luck, because its two commands went to different partitions."}
       - {of: applied, at: consumer, if: "{read_by_first} = 6", say: "Every lamp is off, but one consumer does all the work."}
-      - {of: applied, at: lamps, if: "{hall_on.partition} = {hall_off.partition} and {read_by_first} = 2", say: "With the lamp as the key, no lamp stays lit."}
+      - {of: applied, at: lamps, if: "{hall_on.partition} = {hall_off.partition} and {read_by_first} = 2", say: "Every lamp is off, and the consumers share the work."}
       - {of: applied, at: producer, check: "{reordered} = 0", say: "**Records with the same key go to the same partition, so they stay in order.**"}
     shot: {from: hashed, to: applied}
 
@@ -193,7 +194,8 @@ beats:
       - {event: producer.Learned partitions=6, after: run}
     within_ms: 20000
     tell:
-      - {of: overloaded, at: lag, pause: true, say: "Now suppose that most of the records have the key “hall”. This [hot key] overloads consumer 1."}
+      - {of: busy, at: producer, pause: true, say: "Now suppose that most records have the key “hall”."}
+      - {of: overloaded, at: lag, pause: true, say: "This [hot key] overloads consumer 1."}
     shot: {from: busy, to: overloaded, pace: 0.9}
 
   - title: Ordering versus load balancing
@@ -240,7 +242,7 @@ exercises:
 
   - name: lag-with-six-partitions
     after_beat: 5
-    situation: We send the same records to a new topic with six partitions and six consumers. The consumers are as fast as before, and the producer still hashes the keys.
+    situation: Next, we will send the same records to a new topic with six partitions and six consumers. The consumers are as fast as before, and the producer still hashes the keys.
     ask: What happens to the busiest consumer's lag?
     choices: [It almost disappears, It drops by about half, It stays about the same]
     show: [topic, group, partitioner, lag, peak, other-topic]
@@ -259,7 +261,8 @@ exercises:
       - More partitions can separate different keys, but not records with the same key.
       - ""
     tell:
-      - {of: piled, at: lag, pause: true, say: "All “hall” records now hash to partition 3, so they still overload a single consumer."}
+      - {of: hot, at: producer, pause: true, say: "The key “hall” now hashes to partition 3."}
+      - {of: piled, at: lag, pause: true, say: "One consumer still gets every “hall” record."}
     shot: {from: hot, to: piled, pace: 0.9}
 
 invariants:

@@ -1,5 +1,5 @@
 title: The lamp that stays on
-promise: Get two records with the same key applied in the wrong order, even though the producer hashes every key.
+promise: Make one record overtake another with the same key, even though the producer hashes every key.
 
 # The consumers come first, so that the picture's consumer 1 is n1.
 groups:

@@ -120,7 +120,7 @@
     function topicTitle(index: number): string {
         if (!show.has('topic')) return '';
         const earlier = compared[index];
-        if (attempt?.value) return 'Each key is shown below its record.';
+        if (attempt?.value && frame.small) return 'Each key is shown below its record.';
         if (tradeOff)
             return earlier ? 'hashing: uneven load, ordered per key' : 'round-robin: even load, order can change';
         const count = partitionLanes(s, earlier ?? burst).length;
@@ -137,7 +137,8 @@
         return `M${consumer.x + consumer.width / 2} ${topic.box.y + topic.box.height}V${layout.lamps.y}m-5 -7l5 7l5 -7`;
     });
 
-    const partitionerName = (node: number): string => s.settings[node]?.partitioner ?? 'murmur2';
+    // A comparison is titled with the new partitioner, but its replay can start just before the setting changes.
+    const partitionerName = (node: number): string => (tradeOff ? last : s).settings[node]?.partitioner ?? 'murmur2';
     // Whether to stop highlighting a producer's route. This happens while the user answers a question, or after a
     // round-robin producer's last record has arrived.
     const isIdle = (node: number): boolean =>
@@ -153,7 +154,7 @@
             return { x: producer.x + producer.width - 14, y: producer.y + (frame.small ? 12 : 0) };
         if (bead.at === 'lamps' && layout.lamps) {
             const wrong = lamps.findIndex((lamp) => lamp.wrong);
-            return { x: bulbPosition(layout.lamps, Math.max(0, wrong), lamps.length).x, y: layout.lamps.y - 3 };
+            return { x: bulbPosition(layout.lamps, Math.max(0, wrong), lamps.length).x, y: layout.lamps.y - 7 };
         }
         if (!main || !own) return { x: 0, y: 0 };
         if (bead.at === 'topic' || bead.at === 'broker')
@@ -175,7 +176,7 @@
             if (bead.at === 'lag')
                 return {
                     x: consumer.x + consumer.width - 6,
-                    y: consumer.y + (consumer.height < 32 ? consumer.height / 2 : -4),
+                    y: consumer.y + (consumer.height < 32 ? consumer.height / 2 : -7),
                 };
             const crowded = consumer.height < 32;
             return crowded
