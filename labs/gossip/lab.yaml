@@ -82,12 +82,12 @@ beats:
       - {event: gossip.Heard number=1, count: 15, after: published, as: converged}
     within_ms: 30000
     tell:
-      - {of: published, pause: true, say: "The source could send its update directly to every node, but a crash midway would leave some uninformed."}
-      - {of: first, pause: true, say: "In this [gossip protocol], the source tells one random peer per [round], so the [fanout] is 1."}
-      - {of: second, at: round, pause: true, say: "Each newly informed node does the same for the next 20 rounds."}
+      - {of: published, pause: true, say: "The source could send its update directly to every node, but it would become a bottleneck."}
+      - {of: first, pause: true, say: "In this [gossip protocol], the source tells one random peer per [round] (a [fanout] of 1)."}
+      - {of: second, pause: true, say: "Each informed node does the same for 20 rounds, because it cannot tell when everyone has the update."}
     shot: {from: published, to: second, pace: 0.09}
 
-  - title: The update spreads
+  - title: Spreading like an epidemic
     show: [update1, chart, counts, alone]
     readings:
       - {as: rounds, measure: count event='send Call node=1 news.number=1', from: published, to: converged}
@@ -95,7 +95,7 @@ beats:
       - {of: spreading, at: chart, say: "**Every receiver becomes a sender, so the number of informed nodes can double each round.**"}
       - {of: converged, at: chart, pause: true, say: "Many messages are now duplicates, but after {rounds} rounds every node has the update. This is [convergence]."}
       - {at: trials, show: [trials], pause: true, say: "Because nodes pick peers at random, the number of rounds varies between runs."}
-      - {at: scale, show: [scale], pause: true, say: "Doubling the number of nodes adds only about two rounds, so convergence typically takes [O(log N)] rounds."}
+      - {at: scale, show: [scale], pause: true, say: "Gossip takes [O(log N)] rounds on average. Doubling the cluster adds about two."}
     shot: {from: second, to: converged, pace: 0.09}
 
   - title: Losing messages
@@ -107,7 +107,7 @@ beats:
   - title: The cost of redundancy
     show: [newest, reach, trials]
     hands_on:
-      goal: Forwarding 20 times per node costs 320 messages. We have turned off packet loss. Find a cheaper setting that reliably reaches every node.
+      goal: Message loss is now off. Sending 20 messages per node costs 320 in total. Find a cheaper setting that reliably reaches every node.
       as: limit
       label: Messages per node
       # These values must match the trials in tests/labs/trials.py.
@@ -167,14 +167,14 @@ beats:
     within_ms: 30000
     tell:
       - {of: stalled, at: stale, pause: true, show: [stale], say: "If each node forwards only once, the update dies out and leaves stale nodes."}
-      - {of: repaired, pause: true, say: "We enable [anti-entropy], in which each node periodically exchanges missing updates with a random peer."}
-      - {of: complete, at: chart, pause: true, say: "If updates stop and the nodes stay connected, they all catch up. This is [eventual consistency]."}
+      - {of: repaired, pause: true, say: "With [anti-entropy], each node periodically compares data with a random peer, and both copy what they lack."}
+      - {of: complete, at: chart, pause: true, say: "Once writes stop, all connected nodes eventually hold the same data. This is [eventual consistency]."}
     shot: {from: stalled, to: complete, pace: 0.2}
 
 exercises:
   - name: reach-despite-loss
     after_beat: 3
-    situation: The source publishes a second update. Nodes still forward it for 20 rounds, but the network now drops 30% of messages.
+    situation: The source publishes a second update. Informed nodes forward it for 20 rounds, but the network now drops 30% of messages.
     ask: How many nodes will probably get the update?
     choices:
       - 12 or fewer

@@ -1,6 +1,6 @@
 // Tests the layout of the gossip picture at every size, and its count of rounds.
 import { describe, expect, it } from 'vitest';
-import { isAntiEntropy, type Packet } from '../src/stages/gossip/packets';
+import { exchangesSince, isAntiEntropy, type Packet } from '../src/stages/gossip/packets';
 import type { Rumor } from '../src/stages/gossip/gossip';
 import { expectedRounds, informedByRound } from '../src/stages/gossip/picture/rounds';
 import { cellCenter, layoutRing, layoutTable, partialArc } from '../src/stages/gossip/layout';
@@ -80,6 +80,11 @@ describe('anti-entropy', () => {
     it('includes the Answer that ends an exchange, but not the Answer to a pull', () => {
         expect(isAntiEntropy([message('Exchange', 2, 1, 10), message('Call', 2, 1, 55), answer], answer)).toBe(true);
         expect(isAntiEntropy([message('Call', 2, 1, 10), answer], answer)).toBe(false);
+    });
+    it('lists each recent comparison once', () => {
+        const request = message('Exchange', 2, 1, 10);
+        const packets = [message('Exchange', 3, 4, 1), request, message('Exchange', 1, 2, 60), answer];
+        expect(exchangesSince(packets, 5)).toEqual([request]);
     });
 });
 

@@ -8,7 +8,7 @@
     import { clamp, isNarrow, textWidth, type Point } from '../../shared/geometry';
     import Trials from '../../shared/Trials.svelte';
     import { trialResults } from '../../shared/trials';
-    import { isAntiEntropy, packetProgress } from '../packets';
+    import { duplicatePackets, exchangesSince, isAntiEntropy, packetProgress } from '../packets';
     import { memberList, type Gossip } from '../gossip';
     import { layoutRing, partialArc } from '../layout';
     import { expectedRounds, informedByRound, roundAt } from './rounds';
@@ -53,7 +53,9 @@
         return a && b ? partialArc(ring, a, b, share) : undefined;
     };
     const direct = $derived(
-        show.has('direct') && round === 0 ? nodes.slice(1).flatMap((node) => arrowBetween(source, node, 1) ?? []) : [],
+        show.has('direct') && round === 0 && (!update || at - update.at < interval / 10)
+            ? nodes.slice(1).flatMap((node) => arrowBetween(source, node, 1) ?? [])
+            : [],
     );
     const stale = $derived(show.has('stale') && informed < nodes.length);
     // An arrow to each node that has the update, from the peer that sent it. The first two updates omit these
@@ -63,6 +65,18 @@
             const way = arrowBetween(delivery.from, Number(node), 1);
             return way && focus >= 2 && nodes.length <= 20 ? [{ ...way, repaired: delivery.repaired }] : [];
         }),
+    );
+    // When the picture counts messages, the duplicates of all rounds stay visible.
+    const duplicates = $derived(
+        update && show.has('reach')
+            ? duplicatePackets(s.packets, update.key).flatMap(({ from, to }) => arrowBetween(from, to, 1) ?? [])
+            : [],
+    );
+    // The recent anti-entropy comparisons, including those that found nothing to repair.
+    const comparisons = $derived(
+        stale
+            ? exchangesSince(s.packets, at - 2 * interval).flatMap(({ from, to }) => arrowBetween(from, to, 1) ?? [])
+            : [],
     );
     // The arrows for the messages of the current gossip round. They stay visible until the next round starts.
     const messages = $derived(
@@ -115,7 +129,7 @@
             return [{ color: updateColor(i), counts, repairedFrom, label: result ? `${text}: ${result}` : text }];
         }),
     );
-    const directLabel = $derived(`direct, one per round: ${nodes.length - 1} rounds (calculated)`);
+    const directLabel = $derived(`direct, one at a time: ${nodes.length - 1} rounds (calculated)`);
     const legend = $derived([
         ...curves.map(({ color, label, repairedFrom }) => ({
             color,
@@ -161,7 +175,7 @@
         if (!show.has('reach'))
             return {
                 results: trialResults('gossip-rounds'),
-                title: 'Rounds until convergence',
+                title: `Rounds to reach all ${nodes.length} nodes`,
                 min: 4,
                 max: 16,
                 own: round,
@@ -265,7 +279,7 @@
             font-size={font * 1.15}
             text-anchor="end"
             >{stale
-                ? `${nodes.length - informed} of ${nodes.length} stale`
+                ? `${informed} informed, ${nodes.length - informed} stale`
                 : update
                   ? `${informed} of ${nodes.length} informed`
                   : `${nodes.length} nodes`}</text
@@ -274,6 +288,8 @@
             {#each direct as way, i (i)}
                 <g class="message direct"><path d={way.path} />{@render head(way, 1)}</g>
             {/each}
+            {#each duplicates as way, i (i)}<path class="redundant" d={way.path} />{/each}
+            {#each comparisons as way, i (i)}<path class="comparison" d={way.path} />{/each}
             {#each deliveries as way, i (i)}
                 <g class="delivery" class:repaired={way.repaired}
                     ><path d={way.path} />{@render head(way, way.repaired ? 1 : 0.7)}</g
@@ -315,17 +331,14 @@
         {#if !asking && !(small && showsTrials)}
             {@const keys = [
                 messages.some((way) => way.lost) && '× lost',
-                messages.some((way) => way.duplicate) && 'gray arrow: duplicate',
-                show.has('reach') && deliveries.length > 0 && messages.length === 0 && 'Duplicates are not drawn.',
-                deliveries.some((way) => way.repaired) && 'blue: repaired by anti-entropy',
+                duplicates.length === 0 && messages.some((way) => way.duplicate) && 'gray arrow: duplicate',
+                duplicates.length > 0 && `gray: ${many(duplicates.length, 'duplicate')}`,
+                comparisons.length > 0 && 'dashed: comparison',
+                deliveries.some((way) => way.repaired) && (small ? 'blue: repaired' : 'blue: repaired by anti-entropy'),
             ].filter(Boolean)}
             {#if small}
-                <!-- When the long anti-entropy entry is in the legend, show it alone, because a phone has no room for
-                     more. -->
                 {@const row = show.has('newest') ? chart.bottom - 6 : chart.head}
-                <text x={width - 6} y={charted ? row : height - 8} text-anchor="end"
-                    >{deliveries.some((way) => way.repaired) ? keys.at(-1) : keys.join('\u2003')}</text
-                >
+                <text x={width - 6} y={charted ? row : height - 8} text-anchor="end">{keys.join('\u2003')}</text>
             {:else}
                 <text
                     class="note"
@@ -448,6 +461,16 @@
     }
     .message {
         stroke-width: 2.8;
+    }
+    .redundant {
+        fill: none;
+        stroke: var(--edge);
+        opacity: 0.45;
+    }
+    .comparison {
+        fill: none;
+        stroke: var(--ink-3);
+        stroke-dasharray: 3 5;
     }
     .message.direct {
         color: var(--ink-2);
