@@ -23,11 +23,11 @@ terms:
   - {name: sliding window, say: "A limit that lets each word attend only to the most recent words. Distant information can then arrive only indirectly, through further layers."}
 
 ending:
-  what: Attention compares each word's query with the keys and returns a weighted average of the values. In the formula, d is the number of entries in a key. Large models run many of these computations, called heads, in parallel.
+  what: Attention compares each word's query with the keys and returns a weighted average of the values. In the formula, d is the number of entries in a key. Multi-head attention runs several of these computations in parallel.
   alternatives:
     - {name: Full attention, when: Distant words matter.}
     - {name: Sliding window attention, when: "The input is long, and nearby words matter most."}
-  real_systems: GPT and Llama models use self-attention with a causal mask. The first version of Mistral 7B used a sliding window.
+  real_systems: GPT and Llama models apply causal self-attention to tokens (words or parts of words). The first version of Mistral 7B used a sliding window.
   show: [formula]
   at: source
   try:
@@ -78,17 +78,17 @@ beats:
       - {event: attention.Look from=8}
     within_ms: 120000
     tell:
-      - {of: source, at: previous, say: "Each word starts as a vector, its [embedding]. The first layer mixes in the preceding word."}
-      - {at: projections, show: [projections], say: "The second layer turns each vector into a [query], a [key] and a [value]."}
-      - {at: asks, show: [asks], say: "The query describes what a word is looking for. The key is a label that queries can match."}
+      - {of: source, at: previous, say: "Each word starts as a vector, its [embedding]. Here, layer 1 adds information about the previous word."}
+      - {at: projections, show: [projections], say: "Every attention layer turns each vector into a [query], [key] and [value]."}
+      - {at: asks, show: [asks], say: "The query says what a word is looking for. The key is a label that queries can match."}
       - {at: carries, show: [carries], say: "The value is the information that a word passes on."}
     shot: {from: source, to: source, still: true}
 
   - title: Compare the query with the keys
     show: [dot-product, score]
     tell:
-      - {of: look, at: dot-product, say: "To score a key, the [dot product] multiplies it by the query, entry by entry, and adds the results."}
-      - {at: mismatch, show: [mismatch], say: "The key of “zora” resembles the query more, so it scores higher."}
+      - {of: look, at: dot-product, say: "Multiply the query by a key, entry by entry, and add. This [dot product] measures their similarity."}
+      - {at: mismatch, show: [mismatch], say: "The key on the right matches poorly, so it scores much lower."}
     shot: {from: source, to: source, still: true}
 
   - title: A weighted average
@@ -123,7 +123,7 @@ beats:
     readings:
       - {as: pies, measure: "count event='attention.Guess word=pie'"}
     tell:
-      - {of: guess, at: last-word-choice, if: "{pies} = 1", say: "The new query matches the key of “pie”, so that word's value dominates the output."}
+      - {of: guess, at: last-word-choice, if: "{pies} = 1", say: "The new query matches the key of “pie”, so the value of “pie” dominates the output."}
       - {of: guess, at: last-word-choice, if: "{pies} = 0 and {guess.after_share} = {guess.share}", say: "This query matches the key of the word that came after “{word}”, so the model predicts that word."}
       - {of: guess, at: last-word-choice, if: "{guess.after_share} > 0 and {guess.after_share} < {guess.share}", say: "The query looks for the word after “{word}”, not for “{word}” itself. This small model also makes mistakes, and here a wrong key scores highest."}
       - {of: guess, at: last-word-choice, if: "{pies} = 0 and {guess.after_share} = 0", say: "This model knows no English and can only copy. No word came after “{word}”, so the prediction is arbitrary."}
@@ -136,7 +136,7 @@ beats:
       - {event: attention.Guess place=20, as: long}
     within_ms: 20000
     tell:
-      - {of: long, at: cost, say: "Each query needs a row of scores. A [causal mask] blocks attention to later words."}
+      - {of: long, at: cost, say: "Every word computes its own row of scores. A [causal mask] blocks attention to later words."}
       - {at: doubled, show: [doubled], say: "The cost is quadratic. Doubling the text almost quadruples the number of scores."}
       - {at: window, show: [window], say: "A [sliding window] would save work by scoring only nearby words, but it would miss “zora”."}
     shot: {from: long, to: long, still: true}

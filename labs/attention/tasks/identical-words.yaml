@@ -1,5 +1,5 @@
 title: Make two words indistinguishable
-promise: Find out how a transformer tells two occurrences of the same word apart.
+promise: Find out how a transformer distinguishes two copies of the same word.
 
 groups:
   - protocol: attention

@@ -99,7 +99,7 @@ export function drawAttention(
 }
 
 export function drawInterpretationNote(s: Sketch): void {
-    s.text(s.width / 2, bottom(s.area) - 0.4 * s.font, 'The sentences are our interpretation of the vectors.', {
+    s.text(s.width / 2, bottom(s.area) - 0.4 * s.font, 'The vectors are only numbers. The wording is ours.', {
         size: 0.9,
     });
 }
@@ -199,12 +199,10 @@ export function drawLastWordChoice(s: Sketch, net: Net): void {
     });
     drawWeightBars(s, row, weights, [best], row.top - s.area.y - 3.6 * f);
     s.text(row.x(0), row.foot + 1.55 * f, 'keys:', { tone: 'green', bold: true, size: 0.9 });
-    drawPreviousWordLabels(s, net, row, best);
+    drawPreviousWordLabels(s, net, row, net.words[best - 1] === net.words[last] ? best : -1);
     const card = (i: number): Box => centeredBox({ x: s.width / 2, y: row.foot + (4.4 + 2.5 * i) * f }, 21 * f, 2 * f);
     s.chip(card(0), `query: What came after “${net.words[last] ?? ''}”?`, 'blue');
     s.chip(card(1), `most likely next word: “${currentPrediction(net)?.word ?? '?'}”`, 'accent', { bold: true });
     s.marker('last-word-choice', card(1).x - 1.3 * f, center(card(1)).y);
-    s.text(s.width / 2, bottom(s.area) - 0.4 * f, 'The wording of the query and keys is our interpretation.', {
-        size: 0.9,
-    });
+    drawInterpretationNote(s);
 }

@@ -12,7 +12,7 @@ import {
     right,
     sliceRows,
 } from '../../shared/sketch/sketch';
-import type { Box, Sketch } from '../../shared/sketch/sketch';
+import type { Box, Sketch, Tone } from '../../shared/sketch/sketch';
 import {
     argmax,
     currentPrediction,
@@ -46,34 +46,27 @@ export function drawFirstLayerVectors(s: Sketch, net: Net): void {
     s.vector(first, before);
     s.marker('vectors', x - 1.4 * f, first.y - 1.2 * f);
     s.text(x + 0.8 * f, first.y - f, `embedding of “${word}”`, { align: 'start', tone: 'ink', bold: true, size: 1.1 });
-    s.text(s.width / 2, bottom(s.area) - 0.5 * f, 'Each cell is a number. Blue is positive, and orange is negative.', {
+    s.text(s.width / 2, bottom(s.area) - 0.5 * f, 'Blue cells are positive numbers. The others are negative.', {
         size: 0.9,
     });
     if (!s.reveal('previous')) return;
-    s.text(s.width / 2, s.area.y + 0.5 * f, 'Each word collects this share from the previous word.', { size: 0.9 });
+    s.text(s.width / 2, s.area.y + 1.2 * f, 'Layer 1 has learned to attend to the previous word.');
     for (let to = 1; to < net.words.length; to++) {
         const [from, end] = [row.x(to - 1) + 4, row.x(to) - 4];
         const tone = to === position ? 'green' : 'faint';
         const top = row.top - 1.6 * f;
         const weight = predictionWeights(net, 0, 0, to)[to - 1] ?? 0;
-        s.text((from + end) / 2, top - 0.5 * f, formatPercent(weight), {
-            tone: to === position ? 'green' : 'soft',
-            size: 0.9,
-        });
         s.path(`M${from} ${row.top}C${from} ${top} ${end} ${top} ${end} ${row.top - 6}`, { tone, stroke: 5 * weight });
         s.arrow({ x: end, y: row.top - 8 }, { x: end, y: row.top }, { tone });
     }
     const layer = centeredBox({ x, y: (bottom(first) + second.y) / 2 }, 5.4 * f, 2 * f);
     s.arrow({ x, y: bottom(first) }, { x, y: second.y - 2 });
-    s.chip(layer, 'first layer', 'green');
-    s.text(right(layer) + 0.6 * f, center(layer).y, `mixes in “after ${previous}”`, {
+    s.chip(layer, 'layer 1', 'green');
+    s.text(right(layer) + 0.6 * f, center(layer).y, `adds “after ${previous}”`, {
         align: 'start',
         tone: 'green',
         bold: true,
         size: 1.1,
-    });
-    s.text(right(layer) + 0.6 * f, center(layer).y + 1.4 * f, 'using a positional encoding', {
-        align: 'start',
     });
     s.marker('previous', layer.x - 1.3 * f, center(layer).y);
     s.vector(second, after);
@@ -84,11 +77,11 @@ export function drawFirstLayerVectors(s: Sketch, net: Net): void {
     });
 }
 
-function drawMatrixIcon(s: Sketch, box: Box): void {
-    s.rect(box, { tone: 'ink', stroke: 1, opaque: true });
+function drawMatrixIcon(s: Sketch, box: Box, tone: Tone = 'ink'): void {
+    s.rect(box, { tone, fill: 0.25, stroke: 1, opaque: true });
     for (const share of [1 / 3, 2 / 3]) {
-        s.rect(sliceRows(box, share, share), { stroke: 0.8 });
-        s.rect(sliceColumns(box, share, share), { stroke: 0.8 });
+        s.rect(sliceRows(box, share, share), { tone, stroke: 0.8 });
+        s.rect(sliceColumns(box, share, share), { tone, stroke: 0.8 });
     }
 }
 
@@ -121,7 +114,7 @@ function drawQueryKeyValue(
         const to = vectorBox(i + 1);
         const { y } = center(to);
         s.arrow({ x, y }, { x: to.x - 1, y });
-        drawMatrixIcon(s, centeredBox({ x: x + 1.4 * f, y }, 1.4 * f, 1.4 * f));
+        drawMatrixIcon(s, centeredBox({ x: x + 1.4 * f, y }, 1.4 * f, 1.4 * f), tone);
         s.text(to.x, to.y - 0.85 * f, label, { align: 'start', tone, bold: true });
         s.vector(to, values ?? []);
         const meaning = meanings[i];
@@ -153,9 +146,7 @@ export function drawProjections(s: Sketch, net: Net): void {
     drawQueryKeyValue(s, attention, last, 'vector of the last word', [`What came after “${word(attention.from)}”?`]);
     s.marker('projections', right(left) - f, left.y + 0.3 * f);
     if (s.has('asks')) drawInterpretationNote(s);
-    const y = bottom(s.area) - 2 * f;
-    drawMatrixIcon(s, centeredBox({ x: s.width / 2 - 7.5 * f, y }, 1.2 * f, 1.2 * f));
-    s.text(s.width / 2 - 6.4 * f, y, 'is a learned matrix of the second layer.', { align: 'start' });
+    s.text(s.width / 2, bottom(s.area) - 2 * f, 'All words share these three learned matrices in layer 2.');
 }
 
 /** Draws numbers as bars above and below an axis. The value `full` gives a bar half as tall as the box. */
@@ -249,6 +240,9 @@ function drawPrediction(s: Sketch, attention: AttentionRow, source: string, pred
     const matrix = centeredBox({ x: center(inputs[0][0]).x, y: sliceRows(body, 0.36, 1).y }, 1.6 * f, 1.6 * f);
     drawMatrixIcon(s, matrix);
     s.text(right(matrix) + 0.5 * f, center(matrix).y, 'learned output matrix', { align: 'start' });
+    ['residual', 'connection'].forEach((line, i) =>
+        s.text(center(inputs[1][0]).x + 0.5 * f, center(matrix).y + 1.2 * f * i, line, { align: 'start' }),
+    );
     s.circle(plus, 1.3 * f, { tone: 'ink' });
     s.text(plus.x, plus.y - 0.1 * f, '+', { tone: 'ink', size: 1.8 });
     const updated = centeredBox({ x: plus.x, y: sliceRows(body, 0.67, 1).y }, 20 * f, 2.2 * f);
@@ -312,8 +306,10 @@ export function drawWeightedSum(s: Sketch, net: Net): void {
     s.text(output.x, table.y - 0.8 * f, 'value', { align: 'start', tone: 'ink', bold: true });
     lines.forEach((line, to) => {
         s.text(x(0.55), center(line).y, '×');
-        s.vector(inset(sliceColumns(line, 0.58, 1), 0.17 * line.height, 0), valueVector(attention, to));
+        const opacity = 0.2 + 0.8 * (attention.weights[to] ?? 0);
+        s.vector(inset(sliceColumns(line, 0.58, 1), 0.17 * line.height, 0), valueVector(attention, to), opacity);
     });
+    s.text(s.width / 2, bottom(s.area) - 0.4 * f, 'Values with small weights are faded.', { size: 0.9 });
     s.vector(output, headOutput(attention));
     s.note(
         'values',

@@ -79,7 +79,7 @@ export function drawScoreCountMatrix(s: Sketch, net: Net): void {
     drawRemark(
         0.05,
         windowed
-            ? ['Calculated, not run:', 'this model has no window.']
+            ? ['This is hypothetical.', 'Our model has no window.']
             : ['Stronger color means', 'more weight in layer 2.'],
         'soft',
     );
