@@ -31,7 +31,7 @@ ending:
     aborted output, so the repeated work counts only once.
   alternatives:
     - {name: At-most-once, when: "You can tolerate lost records, but not duplicates."}
-    - {name: At-least-once, when: Duplicates are harmless.}
+    - {name: At-least-once, when: "Duplicates are harmless, or the receiver detects them with an idempotency key."}
     - {name: Exactly-once, when: "Each record must count once, and the output stays in Kafka."}
   real_systems: >
     Kafka's Java producer is idempotent by default, but you must set the Java consumer's isolation level to
@@ -123,7 +123,7 @@ beats:
       - {event: producer.Confirmed node=n2, as: duplicated}
     within_ms: 20000
     tell:
-      - {of: lost, at: ack, pause: true, say: "A Kafka broker stores a producer's order for cake, but the acknowledgment is lost."}
+      - {of: lost, at: ack, pause: true, say: "A producer sends Kafka a cake order, but the broker's acknowledgment is lost."}
       - {of: duplicated, at: log, pause: true, say: "The producer retries, so the order is stored twice. This is [at-least-once] delivery."}
     shot: {from: sent, to: duplicated, pace: 0.6}
 
@@ -163,7 +163,7 @@ beats:
     shot: {from: saved, to: crashed, pace: 0.09}
 
   - title: The same crash in a transaction
-    show: [transactional-worker, orders]
+    show: [transactional-worker, name, orders]
     do: ["break n5 --at 'worker.Wrote offsets=1' --then kill", do n5 work 1]
     until:
       - {event: worker.Took node=n5 offsets=1, as: took_cake}
@@ -186,16 +186,16 @@ beats:
       - {as: seen_uncommitted, measure: "count event='consumer.Read node=n7 key=0/1'"}
       - {as: seen_committed, measure: "count event='consumer.Read node=n8 key=0/1'"}
     tell:
-      - {of: pending, at: transaction, pause: true, say: "A [transaction] saves the bill and the offset atomically. Both writes stay pending until a [coordinator] commits them."}
-      - {of: aborted, at: coordinator, pause: true, show: [name], check: "{offsets_saved} = 0", say: "The worker crashes and restarts with the same [transactional ID], so the coordinator [aborts] the transaction."}
+      - {of: pending, at: transaction, pause: true, say: "A [transaction] keeps the bill pending until the bill and the offset commit atomically."}
+      - {of: aborted, at: coordinator, pause: true, check: "{offsets_saved} = 0", say: "The worker crashes and restarts. The [coordinator] recognizes its [transactional ID] and [aborts] the unfinished transaction."}
       - {of: committed, at: log, pause: true, say: "The second attempt commits. **The order is processed twice but takes effect [exactly once].**"}
-      - {of: finished, at: committed, pause: true, show: [readers, delay], check: "{seen_committed} = 1 and {seen_uncommitted} = 2", say: "A [read_committed] consumer skips the aborted bill, but waiting for commits adds latency."}
+      - {of: finished, at: committed, pause: true, show: [readers, delay], check: "{seen_committed} = 1 and {seen_uncommitted} = 2", say: "A [read_committed] consumer skips the aborted bill but has to wait for the commit."}
     shot: {from: pending, to: finished, pace: 0.15, explain: crashed_again}
 
-  - title: Crash both workers
+  - title: Choose when to crash
     show: [crashes]
     hands_on:
-      goal: Both workers get a new order. Which crash makes only the transactional worker repeat its work?
+      goal: Two workers get the same order. Which crash makes only the transactional worker repeat its work?
       as: moment
       label: Crash after
       # A breakpoint kills the worker before the matching event takes effect.
@@ -230,7 +230,7 @@ beats:
     tell:
       - {of: billed, at: worker, if: "{plain_runs} = 2 and {plain_bills} = 1", check: "{committed_bills} = 1", say: "Neither worker had written a bill, so both start over and bill the order once."}
       - {of: billed, at: worker, if: "{plain_bills} = 2", check: "{committed_bills} = 1", say: "Both workers start over, but only the worker without a transaction bills twice."}
-      - {of: billed, at: transaction, if: "{plain_runs} = 1 and {transactional_runs} = 2", check: "{committed_bills} = 1", say: "The saved offset was still pending, so it is aborted together with the bill. The customer is still billed once."}
+      - {of: billed, at: transaction, if: "{plain_runs} = 1 and {transactional_runs} = 2", check: "{committed_bills} = 1", say: "The pending offset is aborted along with the bill, so the transactional worker starts over. Only one bill commits."}
       - {of: billed, at: transaction, if: "{transactional_runs} = 1", check: "{committed_bills} = 1", say: "Both offsets were already committed, so neither worker repeats the order."}
     shot: {from: ordered, pace: 0.4}
 
@@ -269,7 +269,7 @@ exercises:
 
   - name: emails-after-abort
     after_beat: 4
-    situation: Suppose that the code inside the transaction also sends the customer an email.
+    situation: Suppose that the transaction also emails the customer just before writing the bill.
     ask: How many emails does the customer get for the cake order?
     choices: [None, One, Two]
     show: [transactional-worker, name, emails]

@@ -95,6 +95,15 @@ it('draws only the steps and bills of the current attempt', () => {
     expect(draw((t.now + 1) * ms)).not.toMatch(/data-done="true"|>crash<|cake bill/);
 });
 
+it('crosses out a saved offset once its transaction is aborted', () => {
+    const t = openTransaction();
+    t.kill(3);
+    const draw = () => t.draw(Picture, ['crashes'], sizes[2], [], { value: 'save', fromNs: 0 });
+    expect(draw()).not.toContain('undone');
+    t.emit(1, MarkerSchema, { topic: 'bills', offset: 1n, producer: 7n });
+    expect(draw().match(/undone/g)).toHaveLength(1);
+});
+
 describe('a fault that takes several commands', () => {
     it('is offered only if the cluster has the necessary nodes', () => {
         expect(availableScenarios(pipeline.initial)).toEqual([]);

@@ -27,7 +27,7 @@
     const left = $derived(small ? 58 : 110);
     const pitch = $derived((width - left - (small ? 8 : 50)) / 4);
     const line = $derived((height / 2 - 18) / 4);
-    const cell = $derived(line - (small ? 12 : 18));
+    const cell = $derived(line - (small ? 14 : 21));
 
     function newBills(node: number): RowRecord[] {
         const topic = s.members[node]?.results ?? '';
@@ -60,7 +60,7 @@
                 maxPitch: pitch,
                 offsets: false,
             });
-            return { ...worker, top, runs, billed, row };
+            return { ...worker, top, runs, billed, row, aborted: bills[0]?.state === 'aborted' };
         }),
     );
     const spots = $derived({
@@ -71,7 +71,7 @@
 
 <Canvas {frame} {spots} {beads} {onbead}>
     <path class="rule" d="M0 {height / 2}H{width}" />
-    {#each workers as { title, plan, top, runs, billed, row } (title)}
+    {#each workers as { title, plan, top, runs, billed, row, aborted } (title)}
         <text class="title" x="4" y={top + line / 2 + 5}>{title}</text>
         {#if billed > 0}
             <text class={billed > 1 ? 'fault-text' : 'ok-text'} x={row.right} y={top + line / 2 + 5} text-anchor="end"
@@ -81,9 +81,10 @@
         {#each runs as run, i (i)}
             {@const y = top + (i + 1) * line}
             {@const done = plan.filter((step) => run.includes(step))}
-            <text x="4" y={y + cell / 2 + 4}>{i === 0 ? 'first run' : 'restarted'}</text>
+            <text x="4" y={y + cell / 2 + 4}>run {i + 1}</text>
             {#each i === 0 ? plan : done as step, k (step)}
-                <g class="step" class:done={done.includes(step)} data-done={done.includes(step)}>
+                {@const undone = aborted && i === 0 && step !== 'read' && done.includes(step)}
+                <g class="step" class:undone class:done={done.includes(step)} data-done={done.includes(step)}>
                     <rect x={left + k * pitch + 3} {y} width={pitch - 6} height={cell} rx={cell / 2} />
                     <text x={left + (k + 0.5) * pitch} y={y + cell / 2 + 4} text-anchor="middle">{LABELS[step]}</text>
                 </g>
@@ -119,6 +120,13 @@
     }
     .step.done text {
         fill: var(--ink);
+    }
+    .undone rect {
+        fill: none;
+        stroke: var(--fault);
+    }
+    .undone text {
+        text-decoration: line-through;
     }
     .crash {
         stroke: var(--fault);

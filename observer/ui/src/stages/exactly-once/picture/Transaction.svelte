@@ -89,8 +89,10 @@
     const logs = $derived.by(() => {
         const named = log.map((record) => (record.kind ? record : { ...record, value: `${record.value ?? ''} bill` }));
         const offsets = recordsStartingAtValue(s.offsetLog, offsetLabel((order?.offset ?? 0) + 1));
+        const title =
+            topicRecords(s, results).length > log.length ? 'bills log (earlier bills not shown)' : 'bills log';
         return [
-            { title: 'bills log', row: layoutLog(named, height * 0.38) },
+            { title, row: layoutLog(named, height * 0.38) },
             ...(bottom === 'offsets' ? [{ title: 'offsets log', row: layoutLog(offsets, height * 0.7) }] : []),
         ];
     });
@@ -196,7 +198,8 @@
             <PartitionRow row={orders} />
         {:else if bottom === 'readers'}
             {#if show.has('delay') && s.delay}
-                <text x={width / 2} y={lower - 7} text-anchor="middle">This demo delays each message by {s.delay}.</text
+                <text x={width / 2} y={lower - font * 0.7} text-anchor="middle"
+                    >This demo delays each message by {s.delay}.</text
                 >
             {/if}
             {#each consumers as { level, delays, box } (level)}
@@ -205,7 +208,7 @@
                 <rect class="box" {...box} rx="6" />
                 <text class="title" x={box.x + 9} y={box.y + line}>read_{level}</text>
                 <text x={box.x + 9} y={box.y + line * 1.85}
-                    >It {level === 'committed' ? 'waits for commits' : 'does not wait'}.</text
+                    >This consumer {level === 'committed' ? 'waits' : 'does not wait'}.</text
                 >
                 {#each delays.keys() as i (i)}
                     {@const aborted = level === 'uncommitted' && bills[i]?.state === 'aborted'}
