@@ -28,7 +28,7 @@
     import { idleCompressingScale, linearScale } from './diagram/scale';
     import { medianMessageDelay, type Arrow, type Lane } from './diagram/sequence';
     import Playback from './Playback.svelte';
-    import type { Viewer } from './viewer.svelte';
+    import { replayEndNs, type Viewer } from './viewer.svelte';
 
     interface Props {
         session: Session;
@@ -198,7 +198,7 @@
      * compressed idle periods quickly. */
     function advanceReplay(elapsedMs: number): void {
         const ns = scale.timeAt(scale.place(looking.at) + (frame.length * Math.min(elapsedMs, 250)) / replayMs);
-        if (ns < (opened?.steps.at(-1)?.atNs ?? 0)) looking.goTo(ns);
+        if (opened && ns < replayEndNs(opened)) looking.goTo(ns);
         else viewer.open(opened);
     }
 

@@ -221,6 +221,7 @@
                 {controls}
                 {target}
                 {numerals}
+                action={incident?.kind === Kind.FAULT || incident?.kind === Kind.REPAIR ? incident : undefined}
                 onheight={(pixels) => (pictureHeight = pixels)}
                 onpick={pick}
                 {onjump}

@@ -2,11 +2,17 @@
 // has advanced.
 import type { Session } from '../model/session.svelte';
 import type { Looking } from '../timeline/view.svelte';
-import { Incident_Kind as Kind, type Incident } from '../wire/gen/incident_pb';
+import { Incident_Kind as Kind, IncidentBand_Style as Style, type Incident } from '../wire/gen/incident_pb';
 
 const viewerNs = 9e9; // The length of the visible timeline in wall-clock time.
 const phoneViewerNs = 6e9;
 const simultaneousNs = 3e6;
+
+/** Returns where a replay ends. The last step may summarize many events, so this is the measured result if that is later. */
+export function replayEndNs({ steps, bands, atNs }: Incident): number {
+    const measured = bands.find(({ style, fromNs }) => style === Style.MEASURE && fromNs === atNs);
+    return Math.max(steps.at(-1)?.atNs ?? atNs, measured?.toNs ?? 0);
+}
 
 export class Viewer {
     diagram = $state(false);
@@ -84,7 +90,7 @@ export class Viewer {
         this.chosenStep = Math.max(1, Math.min(incident.steps.length, step));
         this.diagram = true;
         this.replaying = false;
-        this.looking.goTo(incident.steps[this.chosenStep - 1]?.atNs ?? incident.atNs);
+        this.looking.goTo(incident.steps.slice(0, -1)[this.chosenStep - 1]?.atNs ?? replayEndNs(incident));
     }
 
     moveBy(steps: number): void {

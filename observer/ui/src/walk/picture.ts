@@ -28,6 +28,12 @@ export interface End<S> {
     at: number; // Cluster time, in nanoseconds.
 }
 
+/** The fault or repair that the live view explains beside the picture. */
+export interface ExplainedAction {
+    nodes: readonly number[];
+    atNs: number;
+}
+
 export interface PictureProps<S> {
     state: S; // The stage's state at the playhead.
     end?: () => End<S> | undefined; // Returns the state at the end of the replay, or undefined when live.
@@ -51,6 +57,7 @@ export interface PictureProps<S> {
     onbead: (n: number) => void;
     // The state of all processes and network links. It is set only in the live view.
     cluster?: ClusterState | undefined;
+    action?: ExplainedAction | undefined;
     selected?: number; // The node that the user has selected in the live view.
 }
 

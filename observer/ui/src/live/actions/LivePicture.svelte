@@ -6,6 +6,7 @@
     import { typed } from '../../model/typed.svelte';
     import { partitionStatusLabel, clusterNodes, processLabel } from '../../stages/shared/cluster';
     import type { Staged } from '../../stages/staged.svelte';
+    import type { ExplainedAction } from '../../walk/picture';
     import type { Control } from '../../wire/gen/lab_pb';
     import { linkActions, nodeActions, restartAction, buildActionScope } from './actions';
     import { measureAnchors, noAnchors, type Anchor } from './anchors';
@@ -21,6 +22,7 @@
         controls: readonly Control[];
         readOnly?: boolean;
         onheight?: (pixels: number) => void; // Called with the height that the picture needs to be drawn at full size.
+        action?: ExplainedAction | undefined;
         target: number; // the selected node
         // The step numbers of the selected incident. Each is drawn on the node where the step happened.
         numerals?: readonly { node: number; n: number; now: boolean }[];
@@ -38,6 +40,7 @@
         controls,
         readOnly = false,
         target,
+        action,
         numerals = [],
         onpick,
         onjump,
@@ -146,6 +149,7 @@
                         {show}
                         {cluster}
                         selected={target}
+                        {action}
                         beads={[]}
                         ruler={undefined}
                         asking={false}

@@ -24,7 +24,15 @@
     import { memberList, type Gossip } from '../gossip';
     import { latestNews, membershipLabels, type Knowledge } from './news';
 
-    let { state: s, at, width, height, cluster = clusterReducer.initial, nameOf }: PictureProps<Gossip> = $props();
+    let {
+        state: s,
+        at,
+        width,
+        height,
+        cluster = clusterReducer.initial,
+        nameOf,
+        action,
+    }: PictureProps<Gossip> = $props();
     const meshMax = 8; // Links are drawn only up to this number of nodes, because more would hide the arrows.
     const top = 24;
     const narrow = $derived(isNarrow(width));
@@ -44,7 +52,7 @@
     const lineBetween = (a: number, b: number): { from: Point; to: Point } =>
         lineBetweenDiscs(places.get(a) ?? center, r + 3, places.get(b) ?? center, r + 5);
 
-    const news = $derived(latestNews(s, cluster, nameOf));
+    const news = $derived(latestNews(s, cluster, nameOf, action));
     const knowledge = $derived(
         new Map(
             members

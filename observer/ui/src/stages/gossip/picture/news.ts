@@ -2,6 +2,7 @@
 // in a member's status.
 import { many } from '../../../model/format';
 import { isAlive } from '../../../model/processes';
+import type { ExplainedAction } from '../../../walk/picture';
 import { Rank } from '../../../wire/gen/gossip_pb';
 import { partitionStatusLabel, processLabel, type ClusterState } from '../../shared/cluster';
 import { statusLabels } from '../membership-table';
@@ -103,7 +104,13 @@ function newsAboutMember(members: readonly Member[], subject: Member, nameOf: Na
     };
 }
 
-export function latestNews(s: Gossip, cluster: ClusterState, nameOf: NameOf): News | undefined {
+/** Ignores news from before `action`, and prefers news about the nodes that it affected. */
+export function latestNews(
+    s: Gossip,
+    cluster: ClusterState,
+    nameOf: NameOf,
+    action?: ExplainedAction,
+): News | undefined {
     const members = memberList(s).filter((member) => member.membership);
     // During a partition, consider only news about faulty or disconnected nodes, because an isolated node keeps falsely
     // suspecting healthy peers.
@@ -111,9 +118,14 @@ export function latestNews(s: Gossip, cluster: ClusterState, nameOf: NameOf): Ne
         (member) => processLabel(member) || partitionStatusLabel(cluster, member.node, nameOf),
     );
     const partitioned = members.some((member) => partitionStatusLabel(cluster, member.node, nameOf));
-    const statuses = (partitioned ? faulty : members).flatMap(
-        (member) => newsAboutMember(members, member, nameOf) ?? [],
-    );
+    const newsAbout = (subjects: Member[]): News[] =>
+        subjects.flatMap((member) => newsAboutMember(members, member, nameOf) ?? []);
+    const newest = (all: News[]): News | undefined =>
+        all
+            .filter(({ at }) => at >= (action?.atNs ?? 0))
+            .sort((a, b) => a.at - b.at)
+            .at(-1);
+    const affected = members.filter(({ node }) => action?.nodes.includes(node));
     const updates = s.rumors.slice(-1).map((update) => newsAboutUpdate(update, nameOf));
-    return [...statuses, ...updates].sort((a, b) => a.at - b.at).at(-1);
+    return newest(newsAbout(affected)) ?? newest([...newsAbout(partitioned ? faulty : members), ...updates]);
 }

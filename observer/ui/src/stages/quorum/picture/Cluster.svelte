@@ -74,7 +74,10 @@
                 : current.finishedAt
                   ? 'acknowledged'
                   : waitingLabel(current),
-            ...(hasSucceeded(current) ? [] : [`${replyCountLabel(current)} acks`]),
+            // A write has no version until it has read the current one, and only then can replicas acknowledge it.
+            ...(hasSucceeded(current)
+                ? []
+                : [`${replyCountLabel(current)} ${current.writes > 0 ? 'acks' : 'replies'}`]),
         ];
     });
     const readLines = $derived.by((): string[] => {
