@@ -118,6 +118,7 @@ struct incident {
     struct phrase order;   /* The verb of a `do` command. */
     struct phrase request; /* The request as text, such as "SET x 7". */
     bool reads;            /* The request changes nothing. */
+    bool outlives_node;    /* Other nodes will finish the request if its node goes down. */
     struct request_counts requests_before;
 
     /* The incident's steps. The array has one extra slot, which absorbs writes to steps beyond the

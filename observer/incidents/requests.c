@@ -231,7 +231,7 @@ void requests_fail_pending(struct tracker *t, uint32_t node)
     for (size_t i = 0; i < t->n_incidents; i++) {
         struct incident *x = t->incidents[i];
         if (x->kind != KIND(REQUEST) || x->nodes != node_bit(node) ||
-            x->outlook.state != STATE(UNFOLDING))
+            x->outlook.state != STATE(UNFOLDING) || x->outlives_node)
             continue;
         struct incident_step *s = step_add_event(x, "abandoned", t->now);
         s->nodes = x->nodes;

@@ -58,6 +58,12 @@ static void describe_indirect_probe_start(struct tracker *t, const Gossip__PingR
     if (!set_has(story->probing, node) || p->number != m->number) {
         struct incident *cause = cause_of_no_reply(t, node, node_bit(m->about), ping.ns);
         story->probing &= ~node_bit(node);
+        if (cause && step_find(cause, "relayed") && !step_find(cause, "suspected") &&
+            !set_has(step_find(cause, "relayed")->nodes, node)) {
+            struct incident_step *s = step_add_event(cause, "other probes", t->now);
+            s->minor = true;
+            step_say(s, "%s also missed a reply and tried an indirect probe.", NAMES(t, s->nodes));
+        }
         if (!cause || step_find(cause, "probe") || step_find(cause, "suspected") ||
             fault_affects_observer(cause, node, m->about))
             return;
@@ -265,8 +271,9 @@ static void on_member_dead(struct tracker *t, struct incident *x, const Gossip__
         incident_result(x, STATE(DETECTED), "Every running node knew of n%u's crash after %s",
                         m->about, took.text);
     else
-        incident_result(x, STATE(DETECTED), "The other nodes considered %s dead after %s",
-                        NAMES(t, x->nodes), took.text);
+        incident_result(x, STATE(DETECTED), "The other %snodes considered %s dead after %s",
+                        others & ~tracker_running(t) ? "running " : "", NAMES(t, x->nodes),
+                        took.text);
     band_set(x, 0, BAND(MEASURE), x->root.ns, t->now.ns,
              PHRASE("%s after %s",
                     unaware || (x->nodes & ~t->down) ? "considered dead" : "everyone knew",
@@ -327,6 +334,20 @@ static void describe_suspicion_spread(struct tracker *t, struct incident *x, uin
               .label = PHRASE("n%u is suspected", member));
 }
 
+/* A node that was cut off suspected healthy peers, and it spreads that belief after the repair. */
+static void describe_outdated_report(struct tracker *t, struct incident *repair,
+                                     const Gossip__Belief *m)
+{
+    if (!repair || !set_has(tracker_running(t), m->about) || step_find(repair, "outdated"))
+        return;
+    step_say(
+        step_add_event(repair, "outdated", t->now),
+        "n%u had lost contact with n%u during the partition, so it wrongly told n%u that n%u %s.",
+        m->from, m->about, t->now.node, m->about,
+        m->rank == GOSSIP__RANK__DEAD ? "was dead" : "might have failed");
+    ARROW(t, repair, tracker_input(t), .step = "outdated");
+}
+
 static void on_member_state(struct tracker *t, const void *trace)
 {
     const Gossip__Belief *m = trace;
@@ -350,6 +371,9 @@ static void on_member_state(struct tracker *t, const void *trace)
     if (m->rank > GOSSIP__RANK__DEAD)
         b->incident = 0;
     struct incident *x = incident_get(t, b->incident);
+    if (x && hearsay && x->splits && set_has(x->nodes, m->from) &&
+        !(x->nodes & (node_bit(node) | node_bit(m->about))))
+        describe_outdated_report(t, incident_get(t, x->repaired_by), m);
     if (!x || fault_affects_observer(x, node, m->about) || step_find(x, "known") ||
         (x->splits && !set_has(x->nodes, m->about)))
         return;
@@ -380,14 +404,16 @@ static void on_self_announcement(struct tracker *t, const void *trace)
         return;
     struct incident_step *s = step_add_event(x, "refuted", t->now);
     const char *claim = m->against->rank == GOSSIP__RANK__DEAD ? "considered dead" : "suspected";
+    s->about |= node_bit(m->told_by);
+    if (s->count <= DRAWN_MAX / 2)
+        ARROW(t, x, tracker_input(t), .step = "refuted", .label = PHRASE("n%u is %s", node, claim));
     if (s->count > 1) {
-        step_say(s, "%s refuted the claims that %s had failed.", NAMES(t, s->nodes),
-                 agree(s->nodes, "it", "they"));
+        step_say(s, "%s refuted the claims that %s had failed, which came from %s.",
+                 NAMES(t, s->nodes), agree(s->nodes, "it", "they"), NAMES(t, s->about));
         return;
     }
     step_say(s, "n%u learned from n%u that it was %s, and refuted this with incarnation number %u.",
              node, m->told_by, claim, m->incarnation);
-    ARROW(t, x, tracker_input(t), .step = "refuted", .label = PHRASE("n%u is %s", node, claim));
 }
 
 /* If a rumor has not spread beyond `origin`, the node that published it, sets the status of the
@@ -453,6 +479,7 @@ static void on_rumor_received(struct tracker *t, const void *trace)
     struct incident_step *s = step_add_event(x, key, t->now);
     node_set informed = x->steps[0].about |= x->nodes | node_bit(t->now.node);
     node_set missing = t->members & ~informed;
+    x->outlives_node = true;
     s->total = m->hops > s->total ? m->hops : s->total;
     if (m->hops <= 1)
         step_say(s, "%s received it directly from %s.", NAMES(t, s->nodes), NAMES(t, x->nodes));
@@ -463,7 +490,7 @@ static void on_rumor_received(struct tracker *t, const void *trace)
     band_set(x, t->now.node, BAND(INFORMED), t->now.ns, 0, "");
     incident_result(x, STATE(DONE), "The update %s reached %u of %u nodes in %s", x->request.text,
                     set_size(informed), set_size(informed | missing), DURATION(incident_age(t, x)));
-    outlook_say(&x->outlook, STATE(DONE), "%s",
+    outlook_say(&x->outlook, missing & ~t->down ? STATE(UNFOLDING) : STATE(DONE), "%s",
                 missing ? PHRASE("It has yet to reach %s.", NAMES(t, missing)) : "");
 }
 
@@ -546,7 +573,7 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
     if (x->kind == KIND(FAULT) && (x->splits || x->verb == VERB(KILL) || x->verb == VERB(PAUSE)) &&
         !nodes_unaware_of_death(t, x->nodes) &&
         observers_with_belief(t, ~x->nodes, x->nodes, GOSSIP__RANK__DEAD, GOSSIP__RANK__DEAD))
-        step_append(x->steps, "The other nodes already considered %s dead.", NAMES(t, x->nodes));
+        step_append(x->steps, "The running nodes already considered %s dead.", NAMES(t, x->nodes));
 }
 
 static void on_node_spawned(struct tracker *t, struct incident *x, uint32_t node)

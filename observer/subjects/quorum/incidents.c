@@ -108,8 +108,27 @@ static void draw_request(struct tracker *t, struct incident *x, const struct cal
             ARROW(t, x, s.event.ordinal, .step = step, .label = message_label(s.message));
 }
 
+/* Reports a write that was sent during a pause or a partition and arrived after the repair. */
+static void describe_queued_write(struct tracker *t, const struct entry *receive)
+{
+    const struct tracked_node *n = &t->nodes[t->now.node];
+    struct incident *x = incident_get(t, t->latest);
+    if (!x ||
+        (n->paused.repair != x->id && t->links[n->input_from][t->now.node].cut.repair != x->id) ||
+        receive->cause > x->root.ordinal)
+        return;
+    struct incident_step *s = step_add_event(x, "queued writes", t->now);
+    step_say(s, "%s received %s that had been queued during the fault.", NAMES(t, s->nodes),
+             COUNT(s->count, "write", "writes"));
+    ARROW(t, x, t->now.ordinal, .step = "queued writes", .count_repeats = true);
+    incident_result(x, STATE(RECOVERED), "The queued writes reached %s after %s",
+                    NAMES(t, s->nodes), DURATION(incident_age(t, x)));
+}
+
 static void on_event(struct tracker *t, const struct entry *e)
 {
+    if (e->head.body == BODY(RECEIVE) && e->head.kind == QUORUM__MESSAGE__KIND_STORE)
+        describe_queued_write(t, e);
     if (e->head.body != BODY(SEND) || t->now.ns > ((struct story *)t->state)->drawn_until_ns)
         return;
     const Quorum__Message *m = tracker_unpack_message(t, &quorum__message__descriptor, e);
@@ -269,13 +288,18 @@ static void on_request_failed(struct tracker *t, const void *trace)
             ? phrase_of("needed %s but had only its own", COUNT(m->needed, "reply", "replies"))
             : phrase_of("needed %s but heard from only %s", COUNT(m->needed, "reply", "replies"),
                         NAMES(t, answered));
+    const char *unsent =
+        c && !c->wrote && m->verb != QUORUM__VERB__READ
+            ? " A write must first read the current version, so no replica was sent the new value."
+            : "";
     request_count_outcome(t, x, false);
     if (c && latest_action_if_before(t, c->asked.ns))
         ((struct story *)t->state)->timed_out |= node_bit(node);
     if (x) {
         step_say(step_add_event(x, "reply", t->now), "n%u %s, so the %s failed.%s", node,
                  shortfall.text, what,
-                 c->wrote ? " It is not rolled back, so a later read may still return it." : "");
+                 c->wrote ? " It is not rolled back, so a later read may still return it."
+                          : unsent);
         incident_result(x, STATE(FAILED), "%s failed after %s", x->request.text,
                         DURATION(incident_age(t, x)));
         request_draw_reply(t, x, "error");
@@ -283,11 +307,11 @@ static void on_request_failed(struct tracker *t, const void *trace)
     x = c ? cause_of_no_reply(t, node, replica_set(t) & ~answered, c->asked.ns) : NULL;
     if (x && step_find(x, "failed")) {
         struct incident_step *s = step_add_event(x, "more failed", t->now);
-        step_say(s, "After that, %s failed on %s.",
+        step_say(s, "The fault made %s fail on %s.",
                  COUNT(s->count, "more request", "more requests"), NAMES(t, s->nodes));
     } else if (x) {
-        step_say(step_add_event(x, "failed", t->now), "n%u %s, so a %s failed after %s.", node,
-                 shortfall.text, what, DURATION(tracker_since(t, c->asked.ns)));
+        step_say(step_add_event(x, "failed", t->now), "n%u %s, so a %s failed after %s.%s", node,
+                 shortfall.text, what, DURATION(tracker_since(t, c->asked.ns)), unsent);
         draw_request(t, x, c, "failed");
         band_set(x, node, BAND(WAITING), c->asked.ns, t->now.ns, "waiting for a quorum");
         incident_result(x, STATE(DETECTED), "A %s on n%u failed for lack of a quorum", what, node);
@@ -341,11 +365,12 @@ static void on_hint_delivered(struct tracker *t, const void *trace)
     bool first = !step_find(x, "handoff") || !set_has(step_find(x, "handoff")->nodes, t->now.node);
     struct incident_step *s = step_add_event(x, "handoff", t->now);
     s->about |= node_bit(m->owner);
-    step_say(s, "%s delivered %s that %s had missed, and got %s. This is hinted handoff.",
-             NAMES(t, s->nodes), COUNT(s->count, "stored write", "stored writes"),
-             NAMES(t, s->about), s->count == 1 ? "an acknowledgment" : "acknowledgments");
-    incident_result(x, STATE(RECOVERED), "The handoff to %s was acknowledged after %s",
-                    NAMES(t, s->about), DURATION(incident_age(t, x)));
+    step_say(s, "%s sent %s %s that had gone unacknowledged. This is hinted handoff.",
+             NAMES(t, s->nodes), NAMES(t, s->about),
+             COUNT(s->count, "stored write", "stored writes"));
+    if (!step_find(x, "queued writes"))
+        incident_result(x, STATE(RECOVERED), "The handoff to %s was acknowledged after %s",
+                        NAMES(t, s->about), DURATION(incident_age(t, x)));
     if (!first)
         return;
     struct past_send send = past_sends_begin(t, x->root.ns, &quorum__message__descriptor);
