@@ -39,12 +39,12 @@ ending:
   what: >-
     If R + W > N, every read quorum overlaps every write quorum, so a read cannot miss a completed write.
   alternatives:
-    - {name: Majority quorums, when: "Reads must see completed writes, even after a crash."}
+    - {name: Majority quorums, when: "Reads must see completed writes, and one crash must not block requests."}
     - {name: Small quorums, when: "Latency matters most, and you can accept stale reads or lost writes."}
-    - {name: "W = N, R = 1", when: "Reads are frequent, and writes can wait until a crashed replica returns."}
-    - {name: "Consensus, such as Raft", when: "The replicas have to behave like a single server, as with locks."}
+    - {name: "Write all, read one", when: "Reads are frequent, and writes can wait until a crashed replica returns."}
+    - {name: "Consensus, such as Raft", when: "Clients must agree on one outcome, such as who holds a lock."}
   real_systems: >-
-    Cassandra lets a client choose how many replicas each request waits for. The options include ONE, QUORUM and ALL.
+    In Cassandra, each request has a consistency level, such as ONE, QUORUM or ALL, that sets how many replicas must reply.
   show: [reader, quorums, sizes, overlap, rule]
   at: fresh
   next:
@@ -102,7 +102,7 @@ beats:
       - {of: written, at: write, pause: true, say: "We start over. This time, the writer waits for a [write quorum] of two replicas."}
       - {of: fresh, at: read, pause: true, say: "The reader waits for a [read quorum] of two replicas and keeps the newer version."}
       - {at: overlap, pause: true, show: [overlap], say: "Two out of three is a [majority]. **Any two majorities overlap, so at least one reply has the new version.**"}
-      - {of: crashed, at: replicas, say: "Now replica B crashes."}
+      - {of: crashed, say: "Now replica B crashes."}
       - {of: survived, at: reader, pause: true, say: "The other two still form a majority, so reads continue."}
     shot: {from: sent, to: survived, pace: 0.05}
 
@@ -143,7 +143,7 @@ beats:
       - {as: version, measure: field of=answered name=writes}
     tell:
       - {of: answered, at: reader, if: "{replies} < 3", check: "{version} = 1", say: "The read is stale, because no reply came from the write quorum."}
-      - {of: answered, at: reader, if: "{replies} = 3", check: "{version} = 1", say: "Three replicas are a majority, but all three lack the write, so the read is stale."}
+      - {of: answered, at: reader, if: "{replies} = 3", check: "{version} = 1", say: "The read quorum is a majority, but the write quorum is not. Here, they do not overlap."}
       - {of: answered, at: reader, if: "{replies} = 4", check: "{version} = 2", say: "Only three replicas lack the write, so a fourth must have it."}
       - {of: answered, at: reader, if: "{replies} = 5", check: "{version} = 2", say: "Five replies prevent the stale read, but fewer are enough."}
       - {of: answered, at: sizes, if: "{version} = 2", show: [rule], say: "**Two quorums always overlap if their sizes add up to more than the number of replicas.**"}
@@ -220,9 +220,9 @@ exercises:
       - ""
       - When the replies differ, the reader keeps the newer version.
     tell:
-      - {of: newer, at: reader, pause: true, say: "A timeout does not undo the write, so the reader finds version 2 on replica A."}
-      - {of: older, at: read, pause: true, say: "The next read misses replica A, so it returns the older version."}
-      - {at: single-copy, pause: true, show: [single-copy], say: "Behaving like a single server is called [linearizability], and quorums alone do not guarantee it."}
+      - {of: newer, at: reader, pause: true, say: "A timeout does not undo the write, so replica A replies with version 2."}
+      - {of: older, at: read, pause: true, say: "On the next read, B and C reply first, so the reader gets version 1."}
+      - {at: single-copy, pause: true, show: [single-copy], say: "A single server would never go backward. Quorums alone do not guarantee single-server behavior, called [linearizability]."}
     shot: {from: first_asked, to: older, pace: 0.04}
 
 goals:

@@ -81,7 +81,7 @@
         ];
     });
     const readLines = $derived.by((): string[] => {
-        if (cluster && read && (read.failed || !read.finishedAt))
+        if (read && (!read.finishedAt || (cluster && read.failed)))
             return [read.failed ? 'read failed' : waitingLabel(read), `${replyCountLabel(read)} replies`];
         if (!hasSucceeded(read)) return [];
         return [read.writes ? versionLabel(read.writes) : 'no value', isStale(s, read) ? 'stale read' : 'returned'];
@@ -185,7 +185,7 @@
     {@const rows = quorumRows(request)}
     {@const frames = quorumFrames(layout, rows, side)}
     {@const frame = side === 'write' ? frames[0] : frames.at(-1)}
-    {#each frames as elapsedFraction, i (i)}<rect class={`frame ${side}`} {...elapsedFraction} rx="10" />{/each}
+    {#each frames as box, i (i)}<rect class={`frame ${side}`} {...box} rx="10" />{/each}
     {#if frame}
         {@const above = side === 'write' || (!cluster && !rows.includes(replicas.length - 1))}
         <!-- In the live view, put the quorum's label outside all replicas, because there is no room between the
@@ -197,7 +197,7 @@
             y={above ? outer.y - font * 0.5 : outer.y + outer.height + font * 1.2}
             text-anchor="middle"
         >
-            {side} quorum{cluster
+            {side} quorum{cluster || (frames.length > 1 && !show.has('sizes'))
                 ? `: ${[...request.counted, ...request.substitutes]
                       .sort((a, b) => a - b)
                       .map(nameOf)

@@ -30,10 +30,10 @@
     const chosen = $derived(show.has('write-all') ? 2 : 0);
     const column = $derived(width / 3);
     const top = $derived(font * 5.8);
-    const pitch = $derived(Math.min(font * 6.8, (height - top - font * 0.8) / 4));
+    const pitch = $derived(Math.min(font * 6.8, (height - top - font * 1.8) / 4));
     const longest = $derived(Math.max(1, ...Object.values(s.writeLatency).map(({ sum, writes }) => sum / writes)));
 
-    const columnTitle = (w: number): string => (w === n ? 'Wait for all' : 2 * w > n ? 'Majorities' : 'Small quorums');
+    const columnTitle = (w: number): string => (w === n ? 'Write all' : 2 * w > n ? 'Majorities' : 'Small quorums');
     const latencyCell = (ns: number): Cell => ({ text: `${Math.round(ns / 1e6)} ms`, tone: 'strong', bar: ns });
 
     function writeLatency({ w }: Batch): Cell {
@@ -51,17 +51,18 @@
             ? { text: 'still available', tone: 'good', caveat: w === 1 ? 'but can lose writes' : '' }
             : { text: 'writes blocked', tone: 'bad' };
 
-    const rows = $derived([
+    const rows = [
         { name: 'Mean write latency', side: 'write', cellOf: writeLatency },
         { name: 'Mean read latency', side: 'read', cellOf: (b: Batch) => latencyCell(b.reading / b.stale.length) },
         { name: 'Stale reads', side: '', cellOf: staleReadsCell },
-        ...(show.has('write-all') ? [{ name: 'If one crashed*', side: '', cellOf: crashAvailabilityCell }] : []),
-    ]);
+        { name: 'After one crash*', side: '', cellOf: crashAvailabilityCell },
+    ];
 </script>
 
 <g font-size={font}>
-    <text x={left} y={font * 1.2}
-        >Measured on {n} slowed replicas{show.has('write-all') ? ' (*calculated from W)' : ''}</text
+    <text x={left} y={font * 1.2}>Measured on {n} replicas with artificial delays</text>
+    <text x={left} y={top + rows.length * pitch + font * 1.3} font-size={Math.max(12, font * 0.9)}
+        >*Predicted, not measured</text
     >
     {#each batches as batch, i (i)}
         {@const x = left + i * column + font * 0.6}
