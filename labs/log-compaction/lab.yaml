@@ -76,7 +76,7 @@ groups:
 
 beats:
   - title: The log keeps growing
-    show: [lanes]
+    show: [lanes, table, counts]
     do: [do n2 send cola 2.50 tea 2.10 soup 5.00 cola 2.70 cola 2.90 tea 2.20 cola 3.10 tea 2.40 cake 3.90, do n5 send cola 2.50 tea 2.10 soup 5.00 cola 2.70 cola 2.90 tea 2.20 cola 3.10 tea 2.40 cake 3.90]
     until:
       - {event: kafka.Record topic=prices offset=0, as: first}
@@ -91,7 +91,7 @@ beats:
     tell:
       - {of: update, pause: true, say: "A cafe appends each price change to a Kafka log, using the item's name as the record's [key]."}
       - {of: written, at: offsets, pause: true, say: "Each record gets a permanent number, called its [offset]."}
-      - {of: through, at: table, show: [table, counts], pause: true, say: "A consumer reads all nine records to get four current prices."}
+      - {of: through, at: table, pause: true, say: "A consumer reads all nine records to build a table of current prices."}
     shot: {from: first, to: through, pace: 0.5}
 
   - title: Can we skip the old records?
@@ -115,7 +115,7 @@ beats:
     tell:
       - {of: first_read, if: "{first_read.offset} < {soup.offset}", say: "The consumer gets all four prices, but it does not need this outdated record."}
       - {of: first_read, if: "{first_read.offset} = {soup.offset}", check: "{soup_prices} = 1", say: "The consumer needs this old record, because the soup price never changed."}
-      - {of: reread, at: mistakes, if: "{soup_prices} = 0", say: "The consumer misses a price whenever it skips that key's latest record."}
+      - {of: reread, at: mistakes, if: "{soup_prices} = 0", say: "The consumer misses an item's price if it skips that item's latest record."}
     shot: {from: rewound, to: reread}
 
   - title: How the log is stored
@@ -142,7 +142,7 @@ beats:
     shot: {from: expired, to: both, pace: 0.6}
 
   - title: Deleting a key
-    show: [tombstone, table]
+    show: [tombstone, segments, table]
     # In this step, each record closes a segment, so one new record is enough to start the cleaner.
     do: [set n4 paused=true, set n1 segment_bytes=100 delete_retention_ms=50]
     until:
@@ -162,8 +162,8 @@ beats:
     tell:
       - {of: deletes, at: tombstone, pause: true, say: "To delete soup, the cafe appends a [tombstone], a record with a null value."}
       - {of: dropped, at: table, show: [offline], pause: true, say: "Consumer 1 reads the tombstone and drops soup, but consumer 2 is offline."}
-      - {of: price_removed, pause: true, say: "Compaction later removes the old soup price."}
-      - {of: tombstone_removed, at: tombstone, pause: true, say: "Tombstones expire after one day by default, or after 50 ms here."}
+      - {of: price_removed, pause: true, say: "Once a milk record starts a new segment, the cleaner removes the soup price."}
+      - {of: tombstone_removed, at: tombstone, pause: true, say: "To save space, tombstones expire after a day (shortened to 50 ms here)."}
     shot: {from: deletes, to: tombstone_removed, pace: 0.5}
 
 exercises:
@@ -190,16 +190,16 @@ exercises:
       - ""
       - The soup record is old, but it is still the latest for its key.
     tell:
-      - {of: marks, at: cleaner, pause: true, say: "The [log cleaner] scans the older segments for each key's latest record."}
-      - {of: cleaned, at: segments, pause: true, say: "The cleaner copies only those records into a new segment. **[Log compaction] keeps each key's latest value, however old it is.**"}
+      - {of: marks, at: cleaner, pause: true, say: "The [log cleaner] finds each key's latest record, ignoring the active segment."}
+      - {of: cleaned, at: segments, pause: true, say: "The cleaner rewrites the older segments, keeping only those records. **[Log compaction] keeps each key's latest value, however old it is.**"}
     shot: {from: scans, to: cleaned, pace: 0.09}
 
   - name: missed-tombstone
     after_beat: 5
-    situation: Consumer 2 comes back online with its old table and continues from where it stopped.
+    situation: Consumer 2 comes back online with its table intact and continues from where it stopped.
     ask: What will its table show for soup?
     choices: [The old price, No entry, An error]
-    show: [tombstone, offline, table, mistakes, hops]
+    show: [tombstone, segments, offline, table, mistakes, hops]
     hide: [hops]
     do: set n4 paused=false
     until:
@@ -215,7 +215,7 @@ exercises:
       - The tombstone was already gone, so nothing told consumer 2 about the deletion.
       - Gaps are normal in a compacted log, so skipping offset 9 causes no error.
     tell:
-      - {of: stale, at: mistakes, pause: true, say: "The tombstone expired before consumer 2 could read it, so that consumer must rebuild its table from scratch."}
+      - {of: stale, at: mistakes, pause: true, say: "Consumer 2 never sees the tombstone, so it silently keeps the old price."}
     shot: {from: resumes, to: stale, pace: 0.09}
 
 invariants:

@@ -13,7 +13,8 @@ export interface LogInput {
     spans?: readonly Span[];
     hops?: { label: string; from?: number; offsets: readonly number[] }; // The records that a consumer has read.
     slots?: number; // The number of records that the row is sized for.
-    header?: number; // The space above the records, for brackets.
+    header?: number; // The space above the segments, for brackets.
+    breaks?: readonly number[]; // The offsets that have a space before them. By default, each segment has one.
     lanes: number;
     footer: number; // The height in pixels to reserve below the log for the arrows that mark consumer positions.
 }
@@ -38,6 +39,7 @@ export interface TableLayout {
 
 const USUAL_SLOTS = 9;
 const TITLE = 22;
+const SEGMENT_HEAD = 32;
 const TABLE_HEAD = 26;
 
 /** Returns the newest records that fit in the row. Fully collapsed records take no space. */
@@ -56,7 +58,7 @@ export function layoutLogsAndTable(
     const { small, width, height } = frame;
     const margin = small ? 4 : 16;
     const headerHeight = (log: LogInput) =>
-        (log.title ? TITLE : 0) + (log.header ?? (log.lanes > 0 || log.segments.length > 0 ? 32 : 4));
+        (log.title ? TITLE : 0) + (log.header ?? 0) + (log.lanes > 0 || log.segments.length > 0 ? SEGMENT_HEAD : 4);
     const fixed = logs.reduce(
         (sum, log) => sum + headerHeight(log) + 24 + log.footer,
         16 + (tableRows > 0 ? TABLE_HEAD : 0),
@@ -67,7 +69,7 @@ export function layoutLogsAndTable(
 
     const placed = logs.map((input): LogLayout => {
         const top = y;
-        const boxTop = y + (input.title ? TITLE : 0);
+        const boxTop = y + (input.title ? TITLE : 0) + (input.header ?? 0);
         y += headerHeight(input);
         const laneHeight = unit * 0.85;
         const lanes = Array.from({ length: input.lanes }, (_, i) => y + laneHeight * (i + 0.5) - 3);
@@ -85,10 +87,16 @@ export function layoutLogsAndTable(
             older: records.length < input.records.length,
             minPitch: 1,
             maxPitch: (room - 20) / (input.slots ?? USUAL_SLOTS),
-            segments: input.segments.map((segment) => segment.from),
+            segments: input.breaks ?? input.segments.map((segment) => segment.from),
             pointers: input.pointers,
             spans: input.spans,
         });
+        // Move the brackets clear of the segments' frames.
+        for (const span of input.segments.length > 0 ? row.spans : []) {
+            const shift = span.side === 'below' ? 7 : -SEGMENT_HEAD;
+            span.y += shift;
+            span.caption.y += shift;
+        }
         y += row.height + 24;
         const segments = input.segments.flatMap((segment) => {
             const slots = row.slots.filter((slot) => slot.offset >= segment.from && slot.offset < segment.to);

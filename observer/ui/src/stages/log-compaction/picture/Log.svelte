@@ -23,7 +23,8 @@
 
     function segmentLabel({ kind, width, from, to }: Segment & { width: number }): string[] {
         const stored = layout.input.records.filter(
-            ({ offset, state, collapse }) => offset >= from && offset < to && state !== 'removed' && collapse !== 1,
+            ({ offset, state, collapse }) =>
+                offset >= from && offset < to && state !== 'removed' && state !== 'deleted' && collapse !== 1,
         );
         if (kind === 'clean' && !namesDirty && width > 220)
             return [`compacted segment (${many(stored.length, 'record')})`];

@@ -95,7 +95,7 @@
                 {
                     from,
                     to: from + history.length,
-                    label: 'recent changes that compaction lost',
+                    label: 'history that compaction removed',
                     side: 'below',
                     tone: 'accent',
                 },
@@ -180,18 +180,20 @@
             title,
             records,
             segments: show.has('segments') ? logSegments(p) : [],
+            // Space both topics alike, so that their offsets still line up after the cleaner merges segments.
+            breaks: show.has('gaps') && show.has('segments') ? other?.cleaner.segments : undefined,
             pointers: consumerPointers(p),
             spans: buildSpans(p, records),
             hops: newestConsumerReadPath(p),
             ...(show.has('tombstone') ? { header: 52, slots: 7 } : {}),
             lanes: show.has('lanes') && !compares ? keys.length : 0,
-            footer: show.has('original') || (compares && p === main) ? 10 : 32,
+            footer: show.has('original') || (compares && p === main) ? 10 : show.has('tombstone') ? 48 : 32,
         };
     }
 
     const logs = $derived.by((): LogInput[] => {
-        if (!main) return [];
         const plain = { segments: [], pointers: [], lanes: 0, footer: 10 };
+        if (!main) return [{ ...plain, title: 'The log starts out empty.', records: [] }];
         if (compares && other) return [buildLog(main, 'Compaction'), buildLog(other, 'Retention')];
         if (show.has('original')) {
             const records = allWrittenRecords(main).map(plainRecord).map(styleRecord);
@@ -209,7 +211,9 @@
             const title = crashed ? 'The log after the crash' : 'The log';
             return [buildLog(main, title), { ...plain, title: "The cleaner's new file", records }];
         }
-        const shrunk = show.has('tombstone') && Number(s.settings[main.leader]?.segment_bytes) <= ONE_RECORD_BYTES;
+        const shrunk =
+            show.has('tombstone') &&
+            [s, last].some(({ settings }) => Number(settings[main.leader]?.segment_bytes) <= ONE_RECORD_BYTES);
         return [buildLog(main, shrunk ? 'In this scene, each new record starts a new segment.' : '')];
     });
 
@@ -239,8 +243,8 @@
         }
         if (!show.has('table')) return [];
         return [
-            ...buildTableRows(main, 'from compaction'),
-            ...(compares && other ? buildTableRows(other, 'from retention') : []),
+            ...buildTableRows(main, 'with compaction'),
+            ...(compares && other ? buildTableRows(other, 'with retention') : []),
         ];
     });
     // Reserve a row for each table that a consumer will rebuild, so that the layout does not shift.
@@ -273,10 +277,11 @@
             const { x, y } = pointer.caption;
             return { x: x + (x > frame.width / 2 ? -52 : 52), y: y - 2 };
         }
-        if (bead.at === 'offsets') return { x: row.left - 22, y: row.y + row.height + 32 };
+        if (bead.at === 'offsets')
+            return { x: recordCenter(row, logEndOffset(main) - 1).x, y: row.y + row.height + 32 };
         const span = layout.logs.flatMap((one) => one.row.spans)[0];
         if (span && bead.at === 'history')
-            return { x: span.caption.x - (frame.small ? 118 : 134), y: span.caption.y - 4 };
+            return { x: span.caption.x + (frame.small ? 106 : 122), y: span.caption.y - 4 };
         if (span && bead.at === 'tombstone') return { x: span.caption.x, y: span.caption.y - 25 };
         if (bead.at === 'cleaner' && show.has('gaps'))
             return { x: recordCenter(row, cleanerOffset(main) ?? 0).x - 60, y: row.y + row.height + 39 };
@@ -301,7 +306,7 @@
         const slot = row.slots.find((one) => one.offset === offset);
         const lane = lanes[keys.indexOf(slot?.record?.key ?? '')];
         const x = slot ? slot.x + slot.width : recordCenter(row, offset).x;
-        if (lane === undefined && show.has('tombstone')) return { x: recordCenter(row, offset).x, y: row.y - 14 };
+        if (lane === undefined && show.has('tombstone')) return { x: (slot?.x ?? row.left) + 12, y: row.y - 14 };
         if (lane === undefined) return { x: row.left + (bead.at === 'cleaner' ? 74 : 100), y: log.top + 9 };
         // Put the caption's number beside the record if there is room, or else in an adjacent lane.
         const next = row.slots.find((one) => one.offset > offset && one.width > 0);
