@@ -28,7 +28,7 @@ ending:
     - {name: AP, when: "An error is worse than stale data, and you can resolve conflicting writes."}
     - {name: CP, when: "Stale data is worse than an error, as with locks and bookings."}
   real_systems: >-
-    Google Spanner and etcd favor consistency. Cassandra favors availability by default.
+    Google Spanner and etcd favor consistency. By default, Cassandra favors availability and lets replicas catch up later, which is called eventual consistency.
   show: [ap, cp, guarantees]
   at: both_read
   next:
@@ -86,7 +86,7 @@ beats:
     within_ms: 20000
     tell:
       - {of: stored, at: replica-b, pause: true, say: "Alice and Bob store their meeting place, “park”, on three servers called [replicas]."}
-      - {of: split, at: partition, pause: true, say: "A [network partition] separates Bob and replica 3 from the others."}
+      - {of: split, at: partition, pause: true, say: "A [network partition] isolates replica 3."}
       - {of: wrote_zoo, at: alice, pause: true, say: "Alice changes the place to “zoo”, but the update cannot reach replica 3."}
       - {at: footer, pause: true, show: [two-cases], say: "Replica 3's value is now stale, but it would be correct if Alice had changed nothing."}
       - {at: partition, pause: true, show: [hidden], say: "**Replica 3 cannot tell these two cases apart,** because it hears nothing either way."}
@@ -105,16 +105,16 @@ beats:
     tell:
       - {of: arrived, at: bob, pause: true, say: "Bob asks for the meeting place. Replica 3 can either answer or refuse."}
       - {of: stale, at: bob, pause: true, say: "An [available] system never refuses, so Bob gets a [stale read]."}
-      - {of: refused, at: bob-2, pause: true, say: "A [consistent] system never returns stale data, so Bob gets an error."}
+      - {of: refused, at: bob-2, pause: true, say: "A [consistent] system never returns stale data, so Bob waits and then gets an error."}
     shot: {from: reads, to: both_read, pace: 0.09}
 
   - title: The CAP theorem
     show: [ap, cp, theorem]
     tell:
       - {of: both_read, at: theorem, say: "**The [CAP theorem] says that no system can guarantee both consistency and availability during a partition.**"}
-      - {at: designs, show: [designs], say: "Real networks fail, so you need [partition tolerance]. A system can be [AP], [CP] or neither."}
+      - {at: designs, show: [designs], say: "Real networks fail, so you need [partition tolerance]. You can keep availability ([AP]) or consistency ([CP])."}
       - {at: title, show: [outcomes], say: "Choose AP when stale data is acceptable, as in a news feed."}
-      - {at: title-2, show: [choose-cp], say: "Choose CP when an error is safer, as in a booking system."}
+      - {at: title-2, show: [choose-cp], say: "Choose CP when stale data causes harm, as in a booking system."}
     shot: {from: both_read, to: both_read, still: true}
 
   - title: Another partition
@@ -133,9 +133,9 @@ beats:
   - title: Split the network yourself
     show: [ap, cp, recent]
     hands_on:
-      goal: Alice will write “beach”, and then Bob will read. Find the partition in which Bob's read is stale in the AP system but correct in the CP system.
+      goal: Alice will try to write “beach”, and then Bob will read. Make his read stale in the AP system but correct in the CP system.
       as: isolated
-      label: Cut off
+      label: Isolate
       choices:
         - {label: Replica 1, value: 1, do: [set n4 patience-ms=250, "cut n1,n4/n2,n3,n5,n6"]}
         - label: Replica 2
@@ -177,7 +177,7 @@ beats:
       - {as: failed_reads, measure: "count event='caller.Told node=n8 outcome=REFUSED'"}
       - {as: failed_writes, measure: "count event='caller.Told node=n7 outcome=REFUSED'"}
     tell:
-      - {of: compared, pause: true, at: title-2, if: "{isolated} = 1", check: "{failed_writes} = 1 and {failed_reads} = 0", say: "The CP system never acknowledged Alice's write, so “zoo” is still correct there. This time, Alice gets the error."}
+      - {of: compared, pause: true, at: title-2, if: "{isolated} = 1", check: "{failed_writes} = 1 and {failed_reads} = 0", say: "Alice cannot reach a quorum, so the CP system never acknowledges her write. There, “zoo” is still correct."}
       - {of: compared, pause: true, at: replica-b, if: "{isolated} = 2", check: "{stale_reads} = 0 and {failed_reads} = 0", say: "Both systems return “beach”, because replicas 1 and 3 are still connected. Only a client of replica 2 would notice this partition."}
       - {of: compared, pause: true, at: title-2, if: "{isolated} = 3", check: "{stale_reads} = 1 and {failed_reads} = 1", say: "The AP read is stale, but the CP read fails, because Bob's replica cannot reach a quorum."}
       - {of: compared, pause: true, at: title-2, if: "{isolated} = 4", check: "{failed_writes} = 1 and {failed_reads} = 1", say: "No replica can reach a quorum, so the CP system returns errors to both clients. The AP system still answers."}
@@ -186,8 +186,8 @@ beats:
 exercises:
   - name: isolated-but-current
     after_beat: 4
-    situation: The partition heals, and all CP replicas receive “zoo”. Then replica 3 is isolated again, and nobody writes.
-    ask: What does Bob get when he reads?
+    situation: The partition healed, and replica 3 caught up. Now it is isolated again, but nobody writes.
+    ask: What does Bob get from the CP system?
     choices: ["The value “zoo”", "The value “zoo” with a warning", "An error"]
     show: [cp, named, recent]
     do: do n8 ask n6 GET x
@@ -208,7 +208,7 @@ exercises:
     offers: [{choice: A, say: Let replica 3 answer, chapter: answer-anyway}]
     tell:
       - {of: unsure, at: bob, pause: true, say: "Replica 3 refuses, because it cannot rule out a newer write."}
-      - {of: served, at: alice, pause: true, show: [quorums], say: "In this design, each request needs a majority of the replicas, called a [quorum]. Only Alice can reach a majority."}
+      - {of: served, at: alice, pause: true, show: [quorums], say: "In the Raft protocol, each request needs a majority of the replicas, called a [quorum]. Only Alice can reach two of the three."}
     shot: {from: reads_again, to: served, pace: 0.2}
 
 goals:

@@ -48,7 +48,7 @@ export function describeAppendEntries(
     const write = m.entries.map(decodeWrite).findLast((s) => s !== undefined);
     if (write) return { details: describeReplication(write.value), to };
     return {
-        details: { kind: 'query', label: 'quorum?' },
+        details: { kind: 'query', label: 'latest?' },
         to: check ? to.filter((node) => !check.contacted.includes(node)) : [],
     };
 }

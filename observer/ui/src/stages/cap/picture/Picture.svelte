@@ -137,7 +137,7 @@
     );
 
     function markerPosition(bead: Bead): Point {
-        if (show.has('outcomes')) return { x: width / 2 + (bead.at === 'title' ? -28 : 28), y: height * 0.3 };
+        if (show.has('outcomes')) return { x: width / 2 + (bead.at === 'title' ? -90 : 90), y: height * 0.3 };
         if (show.has('theorem')) return { x: width / 2, y: height * 0.55 };
         const [place, second] = bead.at.split('-2');
         const own = panels.findIndex((p) => p.store.members.includes(bead.node));
@@ -200,7 +200,7 @@
         {@const request = latestStoreRequest(state, store)}
         <!-- Hide a finished request's messages until the first caption appears, because they belong to the previous
              scene. -->
-        {@const isLeftover = show.has('named') && beads.length === 0 && (request?.finishedAt ?? 0) > 0}
+        {@const isLeftover = showsAny('named', 'unnamed') && beads.length === 0 && (request?.finishedAt ?? 0) > 0}
         {#if show.has('quorums')}<Quorums {state} {store} {layout} {since} />{/if}
         <Cluster
             {state}

@@ -12,7 +12,7 @@
 
     const k = $derived(Math.max(0.93, Math.min(width / 390, height / 400, 1.8)));
     const corners = [
-        { letter: 'C', x: 120, y: -85, top: -184, lines: ['Consistency', '(linearizability)', 'Acts like one copy.'] },
+        { letter: 'C', x: 120, y: -85, top: -184, lines: ['Consistency', 'Replicas act as one', '(linearizability).'] },
         {
             letter: 'A',
             x: -120,
@@ -25,7 +25,7 @@
             x: 0,
             y: 115,
             top: 146,
-            lines: ['Partition tolerance', 'Guarantees hold even if messages are lost.'],
+            lines: ['Partition tolerance', 'The system copes with lost messages.'],
         },
     ];
     const sides = [
@@ -59,7 +59,7 @@
         <text class="bad" y="-46">no partition</text>
     {:else}
         <text class="bad" y="-44" font-size="17">During a partition,</text>
-        <text class="bad" y="-22" font-size="17">not both A and C</text>
+        <text class="bad" y="-22" font-size="17">give up A or C.</text>
     {/if}
     {#each corners as { letter, x, y, top, lines } (letter)}
         <circle cx={x} cy={y} r="27" />
