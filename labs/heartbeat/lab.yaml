@@ -76,7 +76,7 @@ beats:
       - {event: send Beat node=n2, count: 3, as: later}
     within_ms: 15000
     tell:
-      - {of: begun, at: monitor, say: "Servers can crash without warning, so a monitor, or [failure detector], watches them."}
+      - {of: begun, at: monitor, say: "Servers can crash without warning. A monitor that watches for crashes is a [failure detector]."}
       - {of: arrived, at: wire, say: "Every 100 ms, each server sends a short message called a [heartbeat]."}
     shot: {from: begun, to: later, pace: 0.06}
 
@@ -91,13 +91,13 @@ beats:
       - {event: heartbeat.Opinion node=n1 peer=2 detector=fixed suspected=true, as: verdict}
     within_ms: 15000
     tell:
-      - {of: reset, at: silence, say: "The monitor waits one second for each server's next heartbeat. This is the [timeout]."}
+      - {of: reset, at: silence, say: "Each heartbeat restarts a one-second [timeout] for the server that sent it."}
       - {of: killed, at: n2, say: "Suppose that only server A, the [primary], accepts writes. We kill it."}
       - of: verdict
         at: belief
         pause: true
         say: The timeout expires, so the monitor suspects that server A has crashed.
-      - {at: failover, show: [failover], pause: true, say: "A database would now perform a [failover], making server B the primary."}
+      - {at: failover, show: [failover], pause: true, say: "Writes would fail until a [failover] made server B the primary."}
     shot: {from: reset, to: verdict, pace: 0.3}
     why: Why does the monitor suspect server A?
 
@@ -110,14 +110,14 @@ beats:
       - {event: heartbeat.Gap node=n1 peer=3, count: 7, after: awake, as: rivals}
     within_ms: 15000
     tell:
-      - {of: rivals, at: n3, pause: true, say: "Server B would not know that it was replaced, so there would be two primaries."}
-      - {at: overlap, show: [split-brain], pause: true, say: "This is called [split brain]. It can corrupt data, because the primaries' writes may conflict."}
+      - {of: rivals, at: n3, pause: true, say: "Server B would not know that it had been replaced, so there would be two primaries."}
+      - {at: overlap, show: [split-brain], pause: true, say: "This is called [split brain]. Unless B is blocked, conflicting writes can corrupt the data."}
     shot: {from: rivals, to: rivals, still: true}
 
   - title: Choosing the timeout
     show: [n3, n4, own-monitor, silence, belief, detection]
     hands_on:
-      goal: Server C will crash while B pauses briefly. Make a second monitor detect the crash within 950 ms without suspecting B.
+      goal: Server C will crash while B pauses briefly. Choose a timeout that detects the crash within 950 ms without suspecting B.
       as: timeout
       label: Timeout
       slider: {min: 200, max: 1200, step: 100, unit: ms}
@@ -146,8 +146,8 @@ beats:
       - {as: false_positives, measure: count event='heartbeat.Opinion node=n5 peer=3 detector=fixed suspected=true'}
     tell:
       - {of: detected, at: crash, say: "The [detection time] for C's crash is {detected - crash}."}
-      - {of: tested, at: n3, if: "{false_positives} > 0", say: "But B's silence also outlasts the timeout, causing a false positive."}
-      - {of: tested, at: n3, if: "{false_positives} = 0 and {timeout} < 950", say: "Server B resumes before its timeout expires."}
+      - {of: tested, at: n3, if: "{false_positives} > 0", say: "But B is silent for longer than the timeout, causing a false positive."}
+      - {of: tested, at: n3, if: "{false_positives} = 0 and {timeout} < 950", say: "Server B resumes before the timeout expires."}
       - {of: tested, at: n3, if: "{false_positives} = 0 and {timeout} > 950", say: "Server B is not suspected, but a failover would start too late."}
     shot: {from: crash, to: tested, explain: detected}
 
@@ -202,7 +202,7 @@ exercises:
 
   - name: how-many-monitors-suspect
     after_beat: 6
-    situation: The second monitor now has a 250 ms timeout. Server B sends a heartbeat every 100 ms, but both monitors are about to miss two in a row.
+    situation: Two monitors have timeouts of 1 s and 250 ms. Server B sends them a heartbeat every 100 ms, but the network is about to drop two in a row on each link.
     ask: How many monitors will suspect server B?
     choices:
       - Neither monitor
@@ -236,8 +236,8 @@ exercises:
       - The next heartbeat arrives well within one second.
       - ""
     tell:
-      - {of: gap, at: detection, if: "{gap.missed} = 2", pause: true, say: "Two lost heartbeats leave a 300 ms gap, which exceeds the 250 ms timeout."}
-      - {of: gap, at: detection, if: "{gap.missed} != 2", pause: true, say: "In this run, the network dropped {gap.missed} heartbeats, and the gap exceeded the 250 ms timeout."}
+      - {of: enough, at: detection, if: "{gap.missed} = 2", pause: true, say: "Two lost heartbeats leave a 300 ms gap, which exceeds the 250 ms timeout."}
+      - {of: enough, at: detection, if: "{gap.missed} != 2", pause: true, say: "In this run, the network dropped {gap.missed} heartbeats, and the gap exceeded the 250 ms timeout."}
       - {of: enough, at: second-monitor, show: [n4, detection, rule], pause: true, say: "**A shorter timeout detects crashes sooner, but it causes more false positives.**"}
     shot: {from: lossy, to: enough, pace: 0.5}
 

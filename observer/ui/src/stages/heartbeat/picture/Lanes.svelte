@@ -69,7 +69,7 @@
         const { timeout, phi } = rulesOf(s, watcher);
         if (show.has('both-detectors'))
             return kind === 0 ? `Fixed timeout of ${formatDuration(timeout)}` : `Phi accrual with threshold ${phi}`;
-        if (show.has('own-monitor')) return `Second monitor, ${formatDuration(timeout)} timeout`;
+        if (show.has('own-monitor')) return `Your monitor, ${formatDuration(timeout)} timeout`;
         if (show.has('choice'))
             return timeout < rulesOf(s, monitor).timeout
                 ? 'Short timeout: faster recovery'
@@ -113,8 +113,15 @@
         const wasMistaken = show.has('own-monitor') && suspicions.some((one) => one.over);
         const overdue = !!belief?.heardAt && (dead || at - belief.heardAt > 1.8 * interval);
         const timed = show.has('silence') && (gap ? !isRule : !counts) && !asking && row.kind === 0;
+        const silences = show.has('silence') ? silentPeriods(belief, upTo, interval).filter(inView) : [];
+        // Keep a finished pause and its timeout on screen, so that the reader can compare their lengths.
+        const pause =
+            show.has('own-monitor') && !dead ? silences.slice(0, -1).find((one) => one.from >= period.from) : undefined;
         const timerFrom =
-            gap?.from ?? suspicions.at(-1)?.lastBeat ?? (show.has('timers') || overdue ? belief?.heardAt : undefined);
+            gap?.from ??
+            suspicions.at(-1)?.lastBeat ??
+            pause?.from ??
+            (show.has('timers') || overdue ? belief?.heardAt : undefined);
         const killedAt = show.has('detection') && dead && !isRule ? truth?.since : undefined;
         const mistakes = suspicions.length;
 
@@ -130,6 +137,7 @@
                 text: open ? `detected after ${delay}` : `${delay} since the crash`,
             };
         } else if (gap?.length && !isRule) measure = { ...gap, text: `${formatDuration(gap.length)} gap` };
+        else if (pause) measure = { ...pause, text: `silent for ${formatDuration(pause.to - pause.from)}` };
         else if (ruler?.fromNode === row.peer || (ruler?.fromNode === 0 && s.race?.node === row.peer))
             measure = { from: ruler.fromNs, to: Math.min(at, ruler.toNs), text: at >= ruler.toNs ? ruler.say : '' };
 
@@ -150,7 +158,8 @@
                 (beat) => beat.at > period.from && beat.at < period.to && (!earlier || beat.at <= upTo),
             ),
             lost: gap ? lostHeartbeatTimes(s, row).filter((ns) => ns > gap.from && ns <= at) : [],
-            silences: show.has('silence') ? silentPeriods(belief, upTo, interval).filter(inView) : [],
+            silences,
+            pause,
             timer:
                 timed && timerFrom && timerFrom >= period.from && timerFrom + timeout <= period.to
                     ? { from: x(timerFrom), to: x(timerFrom + timeout), text: `timeout ${formatDuration(timeout)}` }
@@ -311,7 +320,9 @@
             {#each lane.suspicions as suspicion (suspicion.from)}
                 {@const [from, to] = [lane.x(suspicion.from), lane.x(suspicion.to)]}
                 {@const text =
-                    suspicion.over && to - from > textWidth('false positive') ? 'false positive' : 'suspected'}
+                    suspicion.over && to - from > textWidth('false positive') + (small ? 0 : 8)
+                        ? 'false positive'
+                        : 'suspected'}
                 {@const more = zooms ? 6 : 0}
                 <rect
                     class="suspicion"
@@ -320,7 +331,7 @@
                     width={Math.max(small ? 4 : 7, to - from)}
                     height={2 * half + more}
                 />
-                {#if to - from > textWidth(text) && !lane.counts}<text
+                {#if to - from > textWidth(text) + (small ? 0 : 8) && !lane.counts}<text
                         class="inverse"
                         x={(from + to) / 2}
                         y={lane.y + font * 0.35}
@@ -330,13 +341,13 @@
             {#if lane.timer}
                 {@const { from, to, text } = lane.timer}
                 {@const isCrowded = lane.lost.length > 0 || to - from <= textWidth(text) + 4}
-                {@const isOutside = isCrowded && show.has('second-monitor') && !isRule}
+                {@const isOutside = !!lane.pause || (isCrowded && show.has('second-monitor') && !isRule)}
                 {@const label = [text, 'timeout'].find((one) => to - from > textWidth(one) + 4)}
                 {@const free = lane.lost.length > 0 ? lane.x(lane.lost.at(-1) ?? 0) + font : from}
                 <rect class="timer" x={from} y={top} width={to - from} height={2 * half} />
                 {#if isOutside}
-                    <text class="measured" x={from} y={yAboveLane(lane) - font * 1.3}>{text}</text>
-                    <path class="measure" d={`M${from} ${yAboveLane(lane) - font * 0.75}v-4H${to}v4`} />
+                    <text class="measured" x={from} y={yAboveLane(lane) - font * 1.65}>{text}</text>
+                    <path class="measure" d={`M${from} ${yAboveLane(lane) - font * 1.05}v-4H${to}v4`} />
                 {:else if label}
                     <text class="timer-label" x={(free + to) / 2} y={lane.y + font * 0.35} text-anchor="middle"
                         >{label}</text
