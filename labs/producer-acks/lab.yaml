@@ -13,6 +13,7 @@ chapters: [isr-shrinks, old-leader, page-cache, trusting-the-leader]
 
 terms:
   - {name: partition, say: "An ordered log of records. A record's position in the log is its offset."}
+  - {name: broker, say: "A Kafka server, which stores records and serves them to clients.", words: [brokers]}
   - {name: replica, say: "One broker's copy of a partition. The number of replicas is the topic's replication factor.", words: [replicas]}
   - {name: leader, say: "The replica that accepts all writes to a partition."}
   - {name: follower, say: "A replica that copies the leader's log by sending Fetch requests. Each request also tells the leader how much the follower already has.", words: [followers]}
@@ -73,12 +74,12 @@ beats:
       - {event: kafka.Appended follower=true, count: 2, as: copied}
     within_ms: 20000
     tell:
-      - {of: ready, at: replicas, say: "A Kafka [partition] is a log of records. Three brokers keep [replicas] in case one crashes."}
+      - {of: ready, at: replicas, say: "A Kafka [partition] is a log of records. Three [brokers] keep [replicas] in case one crashes."}
       - {of: copied, at: produce, pause: true, say: "The producer writes to the [leader], and the [followers] pull a copy of its log."}
       - {of: copied, at: isr, show: [isr], pause: true, say: "The [in-sync replicas] (ISR) are the leader and the followers that keep up with it."}
     shot: {from: ready, to: copied, pace: 0.09}
 
-  - title: Not waiting at all
+  - title: Fire and forget
     show: [replicas, isr, acks, buffer]
     do: hold n6 n1
     until:
@@ -91,7 +92,7 @@ beats:
     within_ms: 20000
     tell:
       - {of: sent_b, at: producer, say: "The [acks] setting determines when a write is complete. With acks=0, the producer expects no response."}
-      - {of: dropped, at: produce, pause: true, say: "The network drops record B, and the producer never resends it."}
+      - {of: dropped, at: produce, pause: true, say: "Record B is lost in transit, and the producer never resends it."}
     shot: {from: sent_b, to: dropped, pace: 0.09}
 
   - title: Waiting for the leader
@@ -106,7 +107,7 @@ beats:
       - {event: kafka.Watermark node=n1 offset=2}
     within_ms: 20000
     tell:
-      - {of: sent_c, at: producer, say: "With acks=1, the producer keeps a copy of record C for retries."}
+      - {of: sent_c, at: producer, say: "We switch to acks=1, so the producer will keep record C for retries."}
       - {of: acked_c, at: ack, pause: true, say: "The leader sends an [acknowledgment] without waiting for the followers, and the producer discards its copy."}
     shot: {from: sent_c, to: acked_c, pace: 0.02}
 
@@ -162,8 +163,8 @@ beats:
       - {as: resent, measure: "count event='kafka.Record node=n$next'"}
     tell:
       - {of: outcome, at: produce, if: "{resent} > 0", say: "The record survives. The old leader never acknowledged it, so the producer resent its copy."}
-      - {of: outcome, if: "{lost} > 0", say: "The new leader lacks the record, and the producer has discarded its copy."}
-      - {of: outcome, at: lost, if: "{lost} > 0", say: "When the old leader returns, it must truncate its log to match."}
+      - {of: outcome, if: "{lost} > 0", say: "The record is lost, because neither the new leader nor the producer has it."}
+      - {of: outcome, at: lost, if: "{lost} > 0", say: "When the old leader returns, it will truncate its log to match."}
       - {of: outcome, if: "{lost} = 0 and {resent} = 0", say: "The record survives, because the new leader had already fetched it."}
     shot: {from: sent_d, to: outcome, pace: 0.8}
 
@@ -189,8 +190,8 @@ beats:
       - {event: wake} # The question's picture must come after the crash.
     within_ms: 20000
     tell:
-      - {of: copied_f, at: isr, say: "With acks=all, the leader waits until every in-sync follower has fetched record F."}
-      - {of: acked_f, at: ack, pause: true, say: "Only then does it send the acknowledgment."}
+      - {of: copied_f, at: isr, say: "With acks=all, the leader waits for all in-sync followers to fetch record F."}
+      - {of: acked_f, at: ack, pause: true, say: "Their next Fetch requests confirm receipt, so the leader acknowledges F."}
     shot: {from: sent_f, to: acked_f, pace: 0.14}
 
   - title: Durability or latency?
@@ -198,7 +199,7 @@ beats:
     tell:
       - {of: acked_h, at: risk, say: "**A record is at risk if the producer discards its copy before the followers have theirs.**", check: "{lost_later} = 0"}
       - {at: latency, show: [latency], say: "Using acks=all improves [durability] but adds [latency]. Choose acks=1 if you need speed and can tolerate losses.", check: "{acked_c - sent_c} < {acked_f - sent_f}"}
-    shot: {to: acked_h, still: true}
+    shot: {to: acked_h, still: true, stand_ms: 7000}
 
 exercises:
   - name: crash-before-ack
@@ -225,7 +226,7 @@ exercises:
       - The producer reports an error only if its retries keep failing.
     offers: [{choice: B, say: Lose them with an injected bug, chapter: trusting-the-leader}]
     tell:
-      - {of: reelected, at: producer, show: [controller], pause: true, say: "An in-sync follower takes over. The old leader never acknowledged G and H."}
+      - {of: reelected, at: producer, show: [controller], pause: true, say: "The old leader never acknowledged G and H. An in-sync follower takes over."}
       - {of: acked_h, at: produce, pause: true, say: "The producer resends both, and the new leader acknowledges them."}
     # The replay must begin after the crash. Before it, the `crash` part would draw an earlier crash.
     shot: {from: reelected, to: acked_h, pace: 0.9}

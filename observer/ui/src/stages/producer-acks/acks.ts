@@ -64,6 +64,7 @@ export function describeDelays(s: Acks): string {
     const producer = Number(Object.entries(s.members).find(([, node]) => node.role === 'producer')?.[0] ?? 0);
     const [replication = 0, produce = 0] = [2, producer].map((from) => linkFault(s.network, 'delayNs', from, 1));
     if (replication + produce === 0) return '';
+    if (replication === produce) return `We delay every link by ${roundDuration(produce)}.`;
     return `We delay broker links by ${roundDuration(replication)} and producer links by ${roundDuration(produce)}.`;
 }
 

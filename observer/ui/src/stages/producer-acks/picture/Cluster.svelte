@@ -46,6 +46,8 @@
         return p?.leader === node ? 'leader' : 'follower';
     }
 
+    // All rows have the same number of slots, so that equal offsets line up.
+    const logEnd = $derived(Math.max(0, ...nodes.map((node) => p?.replicas[node]?.end ?? 0)));
     const brokers = $derived(
         layout.brokers.map((box, i) => {
             const node = nodes[i] ?? 0;
@@ -63,7 +65,7 @@
                 width: box.width - layout.labelWidth - 8,
                 height,
                 start: 0,
-                end: noted ? 3 : 5,
+                end: Math.max(noted ? 3 : 5, logEnd),
                 maxPitch: 96,
                 pointers,
                 offsets,
@@ -75,11 +77,16 @@
     const outlines = $derived(show.has('isr') ? isrOutlines(layout.brokers, inSync, small ? 5 : 8) : []);
 
     const newest = $derived(latestBurst(s));
-    const record = $derived(newest.findLast((c) => c.sentAt > 0));
+    const record = $derived(newest.toSorted((a, b) => a.sentAt - b.sentAt).findLast((c) => c.sentAt > 0));
     const write = $derived(record && reconstructWriteTiming(last, record));
-    const cargo = $derived(newest.map((c) => c.value.slice(0, 3)).join(' '));
+    const cargo = $derived(
+        newest
+            .filter((c) => c.sentAt === record?.sentAt)
+            .map((c) => c.value.slice(0, 3))
+            .join(' '),
+    );
     const acks = $derived(!record ? s.settings.acks : record.acks < 0 ? 'all' : record.acks);
-    const status = $derived(record && producerStatus(s, record));
+    const status = $derived(record && producerStatus(s, newest.findLast((c) => c.sentAt > 0) ?? record));
     const leader = $derived(brokerBox(p?.leader));
     // A write's arrows are hidden once the leader that handled it has crashed or been replaced.
     const wired = $derived(!isDown(p?.leader) && (write?.leader ?? (record?.ackedAt ? 0 : p?.leader)) === p?.leader);
@@ -258,8 +265,9 @@
             />
         {/each}
         {#if fetches.length > 0}
-            {@const x = leader.x + leader.width + (small ? 23 : 36)}
-            {@const y = (layout.brokers[1]?.y ?? leader.y) + leader.height / 2}
+            {@const x = leader.x + leader.width + (small ? 23 : 46)}
+            {@const tops = [leader.y, ...fetches.map((copy) => brokerBox(copy.node)?.y ?? leader.y)]}
+            {@const y = (Math.min(...tops) + Math.max(...tops) + leader.height) / 2}
             <text class="fetch" {x} {y} text-anchor="middle" transform="rotate(90 {x} {y})">Fetch responses</text>
         {/if}
     {/if}

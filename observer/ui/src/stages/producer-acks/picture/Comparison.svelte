@@ -36,7 +36,10 @@
             const lost = lostRecords(s)
                 .filter((c) => c.acks === setting.acks)
                 .map((c) => c.value);
-            const fault = lost.length === 0 && setting.acks === 1 ? 'thanks to lucky timing' : setting.fault;
+            let { fault } = setting;
+            // Each attempt in the hands-on scene sends one record with acks=1 and crashes the leader.
+            if (setting.acks === 1 && lost.length !== 1)
+                fault = lost.length > 1 ? 'in crashes' : 'thanks to lucky timing';
             return [
                 {
                     ...setting,
@@ -112,10 +115,10 @@
         {/each}
         {#if latency}
             <text x="6" y={height - 8 - font} font-size={font - 1}>{describeDelays(s)}</text>
-            <text x="6" y={height - 6} font-size={font - 1}>These delays exaggerate the waits and their ratio.</text>
+            <text x="6" y={height - 6} font-size={font - 1}>In a data center, both waits are much shorter.</text>
         {:else}
             <text x={left - 8} y={height - 6} text-anchor="end">time</text>
-            <text x={left} y={height - 17} font-size={font - 1}>We omit the wait for a follower’s next fetch.</text>
+            <text x={left} y={height - 17} font-size={font - 1}>We assume that followers fetch immediately.</text>
             <Wire
                 points={[
                     { x: left, y: height - 10 },
