@@ -255,6 +255,8 @@
         {#if box}
             {@const y = box.y + box.height / 2}
             {@const twoLines = note !== '' && box.height > font * 2.7}
+            {@const versionRoom = (box.width - font * 5.8) / (versionLabel(version).length * 0.55)}
+            {@const versionSize = Math.min(font * 2, box.height * 0.7, versionRoom)}
             <g
                 class="replica"
                 class:dead
@@ -273,8 +275,8 @@
                 <text
                     class="strong"
                     x={box.x + box.width - font * 0.6}
-                    y={y + Math.min(font * 2, box.height * 0.7) * 0.35}
-                    font-size={Math.max(12, Math.min(font * 2, box.height * 0.7))}
+                    y={y + versionSize * 0.35}
+                    font-size={Math.max(12, versionSize)}
                     text-anchor="end"
                 >
                     {version > 0 && !dead ? versionLabel(version) : ''}
