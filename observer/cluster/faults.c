@@ -205,6 +205,16 @@ void faults_link(struct faults *f, const Orrery__LinkFault *link, faults_tell *e
         link_say(f, link->to, link->from, &what, each, ctx);
 }
 
+Orrery__LinkFault faults_between(const struct faults *f, uint32_t from, uint32_t to)
+{
+    Orrery__LinkFault sum = ORRERY__LINK_FAULT__INIT;
+    const struct fault_links *links = from >= 1 && from <= f->nodes ? &f->links[from - 1] : NULL;
+    for (size_t i = 0; links && i < links->n; i++)
+        if (links->rules[i].to == to || links->rules[i].to == 0)
+            overlay(&sum, &links->rules[i]);
+    return sum;
+}
+
 Orrery__LinkFault *faults_port(struct faults *f, uint32_t node)
 {
     Orrery__LinkFault *port = &f->ports[node - 1];

@@ -45,6 +45,9 @@ void faults_cut(struct faults *f, const Orrery__Cut *cut, faults_tell *each, voi
 void faults_heal(struct faults *f, const Orrery__Heal *heal, faults_tell *each, void *ctx);
 void faults_link(struct faults *f, const Orrery__LinkFault *link, faults_tell *each, void *ctx);
 
+/* Returns the faults of one direction of a link, including those that were set for all links. */
+Orrery__LinkFault faults_between(const struct faults *f, uint32_t from, uint32_t to);
+
 /* What a node is to do to the answers of its clients; NULL: nothing. */
 Orrery__LinkFault *faults_port(struct faults *f, uint32_t node);
 

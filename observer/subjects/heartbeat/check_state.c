@@ -158,15 +158,10 @@ bool heartbeat_watches(struct heartbeat_check *h, uint32_t node, uint32_t peer)
 /* A steady delay does not change the gaps between heartbeats, so it excuses no suspicion. */
 static void read_path(struct pair *p, const struct faults *f, uint32_t from, uint32_t to)
 {
-    static const Orrery__LinkFault no_fault = ORRERY__LINK_FAULT__INIT;
-    const Orrery__LinkFault *l = &no_fault;
-    const struct fault_links *links = from <= f->nodes ? &f->links[from - 1] : NULL;
-    for (size_t i = 0; links && i < links->n; i++)
-        if (links->rules[i].to == to || links->rules[i].to == 0)
-            l = &links->rules[i]; /* A rule for one comes behind that for all. */
-    p->dirty = l->cut || l->loss > 0 || l->bandwidth;
-    p->delay_ns = l->delay_ns;
-    p->spread_ns = l->jitter_ns * JITTER_DEVIATIONS * 2 + (l->reorder > 0 ? l->delay_ns : 0);
+    const Orrery__LinkFault l = faults_between(f, from, to);
+    p->dirty = l.cut || l.loss > 0 || l.bandwidth;
+    p->delay_ns = l.delay_ns;
+    p->spread_ns = l.jitter_ns * JITTER_DEVIATIONS * 2 + (l.reorder > 0 ? l.delay_ns : 0);
     for (size_t i = 0; i < f->n_holds; i++)
         if ((!f->holds[i].from || f->holds[i].from == from) &&
             (!f->holds[i].to || f->holds[i].to == to))

@@ -22,6 +22,8 @@ struct group_partition { /* One consumer group's progress in one partition. */
     uint64_t assign_event;
     int64_t committed;
     uint64_t commit_event;
+    /* The latest reader began at `resumed_at`, and an earlier one had reached `repeated_until`. */
+    int64_t resumed_at, repeated_until;
     int64_t done;     /* Every record below this offset was processed or deliberately skipped. */
     int64_t newest;   /* The offset that was processed last. */
     uint32_t repeats; /* How many times in a row the offset `newest` was processed. */
@@ -192,7 +194,10 @@ void kafka_check_offset_commit(struct kafka_check *c, const struct entry *e,
         on_offset_reset(c, s, m, checkable);
     } else if (checkable) {
         struct finding *f = kafka_count_check(c, "bookmarks");
-        if (m->offset < s->committed)
+        /* A reader's last commit can take effect after its successor has fetched the offset. As in
+         * Kafka, the successor then commits lower offsets until it has caught up. */
+        bool catches_up = m->offset >= s->resumed_at && s->committed <= s->repeated_until;
+        if (m->offset < s->committed && !catches_up)
             finding_refute(f, (uint64_t[]){s->commit_event, e->ordinal}, 2,
                            "the committed offset of group %s in %s/%d went back from %" PRId64
                            " to %" PRId64,
@@ -244,6 +249,8 @@ void kafka_check_resume_offset(struct kafka_check *c, const struct entry *e,
     int64_t offset = 0;
     if (!s)
         return;
+    s->resumed_at = m->offset;
+    s->repeated_until = m->offset >= s->committed ? s->done : 0;
     if (!m->bookmark) {
         s->committed = m->offset < s->committed ? m->offset : s->committed;
     } else if (!s->group->external && !s->partition->power_loss && !s->partition->compacted &&

@@ -375,17 +375,14 @@ void run_read_links(const struct run *r, uint32_t from, uint8_t *states)
     const struct faults *f = &r->check->faults;
     memset(states, f->n_holds ? LINK_UNRELIABLE : LINK_PERFECT, r->roster.nodes + 1);
     for (size_t i = 0; !f->n_holds && from <= f->nodes && i < f->links[from - 1].n; i++) {
-        const Orrery__LinkFault *l = &f->links[from - 1].rules[i];
-        /* A rule for one receiver inherits its unset fields from the rule for all receivers. */
-        const Orrery__LinkFault *all = &f->links[from - 1].rules[0];
-        bool bad = (l->has_loss ? l : all)->loss > 0 || (l->has_delay_ns ? l : all)->delay_ns ||
-                   (l->has_jitter_ns ? l : all)->jitter_ns ||
-                   (l->has_bandwidth ? l : all)->bandwidth;
-        uint8_t state = l->cut ? LINK_CUT : bad ? LINK_UNRELIABLE : LINK_PERFECT;
-        if (l->to == 0)
+        uint32_t to = f->links[from - 1].rules[i].to;
+        const Orrery__LinkFault l = faults_between(f, from, to);
+        bool bad = l.loss > 0 || l.delay_ns || l.jitter_ns || l.bandwidth;
+        uint8_t state = l.cut ? LINK_CUT : bad ? LINK_UNRELIABLE : LINK_PERFECT;
+        if (to == 0)
             memset(states, state, r->roster.nodes + 1);
-        else if (l->to <= r->roster.nodes)
-            states[l->to] = state;
+        else if (to <= r->roster.nodes)
+            states[to] = state;
     }
     states[from] = LINK_PERFECT;
 }
