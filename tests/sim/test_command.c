@@ -127,6 +127,12 @@ static void protocols_survive_aimed_faults(void **state)
         "sim twopc --aimed --seed 700677",
         /* A sole participant crashes after it has committed a read-only transaction. */
         "sim twopc --aimed --seed 701125",
+        /* A link that was cut and restored still reorders messages, like all other links. */
+        "sim heartbeat --aimed --seed 801673",
+        /* Anti-entropy exchanges come more often than probes, and must not replace them all. */
+        "sim gossip --aimed --seed 800912",
+        /* A killed consumer's commit takes effect after the consumer has restarted. */
+        "sim kafka --aimed --seed 800477",
     };
     (void)state;
     for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++)

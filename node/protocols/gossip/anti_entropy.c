@@ -116,6 +116,8 @@ static void schedule_next_exchange(struct gossip *node, struct out *out)
         every == NSEC_NEVER ? NSEC_NEVER : node->now + every / 2 + out_random(out, every);
 }
 
+enum { PROBES_SKIPPED_MAX = 2 };
+
 /* Skips one failure detector probe, because the exchange with this peer takes its place. Unlike a
  * probe, an unanswered exchange does not make the peer a suspect. No probe is skipped before this
  * node has joined, or with synchronous rounds. */
@@ -124,6 +126,10 @@ static void skip_next_probe(struct gossip *node, node_id peer)
     struct member *member = member_find(node, peer);
     if (!member || !node->joined || node->settings.synchronous_rounds)
         return;
+    /* Without a limit, frequent exchanges would postpone probing forever. */
+    if (node->edition >= 2 && node->probes_skipped >= PROBES_SKIPPED_MAX)
+        return;
+    node->probes_skipped++;
     member_defer_probe(node, member);
     node->next_probe += (node->health + 1) * node->settings.ping_ns;
 }

@@ -226,6 +226,7 @@ static void gossip_init(void *core, const struct core_config *config)
     struct gossip *node = core;
     node->memory = config->memory;
     node->self = config->self;
+    node->edition = config->edition;
     node->initial_members = config->members;
     node->n_initial_members = config->n_members;
     gossip_settings_read(&node->settings, config->settings);

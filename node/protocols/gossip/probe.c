@@ -197,6 +197,7 @@ void probe_tick(struct gossip *node, struct out *out)
             suspect_unresponsive_target(node, out);
     }
     if (node->now >= node->next_probe) {
+        node->probes_skipped = 0;
         node->next_probe = gossip_next_tick(node->next_probe,
                                             (node->health + 1) * node->settings.ping_ns, node->now);
         if (node->probe.stage == PROBE_NONE)

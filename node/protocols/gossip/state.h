@@ -166,6 +166,9 @@ struct gossip {
 
     nsec next_round;
     nsec next_probe;
+    uint32_t probes_skipped; /* How many probes in a row were replaced by anti-entropy exchanges. */
+    /* The version of the protocol's rules that this run follows. See EDITION in core.h. */
+    uint32_t edition;
     nsec next_exchange;
     nsec next_dead_probe;
     uint32_t last_ping_number;
