@@ -74,7 +74,7 @@ static void on_controller_elected(struct tracker *t, const void *trace)
     struct kafka_story *k = t->state;
     uint32_t node = t->now.node, former = k->controller;
     struct incident *x = incident_get(t, k->election);
-    bool waited = x && x->kind == KIND(REPAIR);
+    bool waited = x && x->kind == KIND(REPAIR) && !step_find(x, "deposed");
     (void)trace;
     if (!x)
         x = cause_of_silence(t, former, node, t->links[former][node].heard.ns);
@@ -124,11 +124,29 @@ static void on_election_timeout(struct tracker *t, const void *trace)
     band_set(x, node, BAND(WAITING), since_ns, t->now.ns, PHRASE("waiting for n%u", m->leader));
 }
 
+/* A broker that was cut off has raised its term by campaigning, so its return forces an election.
+ */
+static void describe_deposed_controller(struct tracker *t, uint32_t returned)
+{
+    struct kafka_story *k = t->state;
+    struct incident *x = find_reconnecting_repair(t, returned, node_bit(t->now.node),
+                                                  tracker_ago(t, MILLISECONDS(AFTERMATH_MS)));
+    if (!x || k->election || t->now.node != k->controller)
+        return;
+    k->election = x->id;
+    step_say(step_replace(x, "deposed", t->now),
+             "n%u learned of a higher Raft term from n%u, so it stepped down as the controller.",
+             t->now.node, returned);
+    ARROW(t, x, tracker_input(t), .step = "deposed");
+}
+
 static void on_controller_stepped_down(struct tracker *t, const void *trace)
 {
     const Raft__SteppedDown *m = trace;
     uint32_t node = t->now.node;
     struct incident *x = fault_if_majority_lost(t);
+    if (m->why == RAFT__RESIGNATION__HIGHER_TERM)
+        describe_deposed_controller(t, m->from);
     if (!x || m->why != RAFT__RESIGNATION__NO_QUORUM ||
         cause_of_no_reply(t, node, t->members, t->now.ns) != x)
         return;
@@ -166,6 +184,8 @@ static void on_event(struct tracker *t, const struct entry *e)
 {
     struct kafka_story *k = t->state;
     kafka_narrate_client_event(t, e);
+    if (e->head.body == BODY(RECEIVE) && e->head.kind == KIND_QUESTION)
+        k->requests[t->nodes[e->node].input_from][e->node] = e->ordinal;
     if (e->head.body == BODY(SEND) && e->head.instance != 1 &&
         e->head.kind == RAFT__MESSAGE__KIND_REQUEST_VOTE)
         on_vote_request(t, e);
@@ -298,12 +318,16 @@ static void update_isr(struct tracker *t, struct partition_story *p, node_set in
                  leaves ? agree(s->about, "was removed from", "were removed from")
                         : "caught up and rejoined",
                  format_partitions(s->total).text);
-        if (!leaves)
-            ARROW(t, x, t->links[broker][t->now.node].heard.ordinal, .step = "in sync",
-                  .count_repeats = true);
-        if (!leaves)
-            incident_result(x, STATE(RECOVERED), "%s %s back in sync after %s", NAMES(t, s->about),
-                            agree(s->about, "was", "were"), DURATION(incident_age(t, x)));
+        if (leaves)
+            continue;
+        s->nodes |= node_bit(broker);
+        const struct kafka_story *k = t->state;
+        if (k->requests[broker][p->leader] > x->root.ordinal)
+            ARROW(t, x, k->requests[broker][p->leader], .step = "in sync", .count_repeats = true);
+        band_set(x, 0, BAND(MEASURE), x->root.ns, t->now.ns,
+                 PHRASE("in sync after %s", DURATION(incident_age(t, x))));
+        incident_result(x, STATE(RECOVERED), "%s %s back in sync after %s", NAMES(t, s->about),
+                        agree(s->about, "was", "were"), DURATION(incident_age(t, x)));
     }
 }
 
@@ -335,7 +359,8 @@ static void describe_new_leader(struct tracker *t, struct incident *x, const Kaf
         step_append(s, "n%u gave it up by restarting.", former);
     incident_result(x, STATE(RECOVERED), "%s took over %s after %s", NAMES(t, s->about),
                     partitions.text, DURATION(incident_age(t, x)));
-    band_set(x, m->leader, BAND(LEADING), t->now.ns, 0, PHRASE("leads partition %d", m->partition));
+    band_set(x, m->leader, BAND(LEADING), t->now.ns, 0,
+             PHRASE("took over partition %d", m->partition));
     band_set(x, 0, BAND(MEASURE), x->root.ns, t->now.ns,
              PHRASE("new leader after %s", DURATION(incident_age(t, x))));
 }
@@ -496,6 +521,8 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
     if (o->state == STATE(BLOCKED) && !x->has_result && x->kind == KIND(FAULT) &&
         k->election == x->id && !*x->blocked_before && !can_elect_controller(t))
         outlook_set_headline(o, "The brokers lost their majority");
+    if (k->without_majority && x->kind == KIND(FAULT) && (k->fenced & ~x->nodes))
+        outlook_append(o, "%s had already been marked offline.", NAMES(t, k->fenced & ~x->nodes));
     kafka_append_client_status(t, x, o);
 }
 

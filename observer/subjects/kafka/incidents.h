@@ -45,6 +45,8 @@ struct kafka_story {
     int64_t group_processed[NARRATED_PARTITIONS];
     uint32_t fenced_by[NODE_SET_SIZE]; /* The incident in which each broker was declared dead. */
     node_set fenced;
+    /* The event in which a broker last received a Kafka request, by [sender][receiver]. */
+    uint64_t requests[NODE_SET_SIZE][NODE_SET_SIZE];
     /* For each offline broker, the latest event in which any broker reported it as offline. */
     struct event_ref offline[NODE_SET_SIZE];
     /* The event number of the latest vote request in a controller election, indexed by

@@ -137,7 +137,7 @@ void kafka_narrate_acknowledged(struct tracker *t, const void *trace)
     struct incident_step *s = step_add_event(x, key, t->now);
     s->minor = !fault;
     step_say(s, "n%u %s to partition %u, and n%u acknowledged it.", t->now.node,
-             fault ? "retried a write" : "sent a new write", m->partition, b->broker);
+             fault ? "retried a failed write" : "sent a new write", m->partition, b->broker);
     ARROW(t, x, b->sent.ordinal, .step = key);
     ARROW(t, x, tracker_input(t), .step = key, .emphasis = EMPHASIS(POSITIVE));
     if (!x->has_result && x->kind == KIND(REPAIR) && (fault || x->nodes == node_bit(t->now.node)))
@@ -311,7 +311,7 @@ void kafka_narrate_consumer_read(struct tracker *t, const void *trace)
              m->offset);
     ARROW(t, x, link->heard.ordinal, .step = "read");
     if (!x->has_result)
-        incident_result(x, STATE(RECOVERED), "n%u resumed reading after %s", node,
+        incident_result(x, STATE(RECOVERED), "n%u read its next record %s after the repair", node,
                         DURATION(incident_age(t, x)));
 }
 
@@ -388,13 +388,17 @@ void kafka_append_client_status(const struct tracker *t, const struct incident *
             o,
             "The partitions of %s go unread until the session times out and the group rebalances.",
             NAMES(t, members));
-    else if (readers && (x->nodes & readers))
+    else if (readers && ((x->nodes & readers) || !hindered))
         outlook_append(o,
-                       "%s %s not reading. Without a consumer group, no broker notices that, and "
-                       "no other consumer takes over.",
+                       "%s %s not reading. Without a consumer group, no other consumer takes over.",
                        NAMES(t, readers), agree(readers, "is", "are"));
     else if (hindered && brokers_work)
         outlook_append(o, "However, %s cannot reach every leader.", NAMES(t, hindered));
+    node_set cut = 0;
+    FOR_NODES (node, t->all)
+        cut |= t->nodes[node].cut_from | t->nodes[node].cut_to;
+    if (x->verb == VERB(CUT) && x->outages && (cut & x->nodes) && !(cut & t->members))
+        outlook_append(o, "No node notices the cut, because clients talk only to brokers.");
     if (brokers_work && x->outages && ((x->nodes & (members | readers)) || hindered))
         o->state = members ? STATE(UNFOLDING) : STATE(BLOCKED);
 }
