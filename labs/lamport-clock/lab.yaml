@@ -22,12 +22,13 @@ terms:
   - {name: timestamp, say: "The value of a clock at an event. Each message carries the timestamp of the event that sent it.", words: [timestamps]}
   - {name: Lamport clock, say: "A logical clock that increases at every event and jumps past the timestamp of every message that arrives."}
   - {name: happens-before, say: "Event A happens before event B if a chain of events and messages leads from A to B, so that A could have caused B.", words: [happens before]}
+  - {name: total order, say: "An order in which, for any two events, one comes first. Sorting by timestamp and then by service ID gives one."}
   - {name: concurrent, say: "Two events are concurrent if neither happens before the other. They need not occur at the same time."}
   - {name: vector clock, say: "A list with one counter for each node. Each entry counts the events at that node that lead up to the current event."}
 
 ending:
   what: >-
-    The Lamport clock is a logical clock that gives every cause a smaller timestamp than its effects.
+    A Lamport clock is a logical clock that gives every cause a smaller timestamp than its effects.
     The timestamps do not reveal which events are concurrent.
   alternatives:
     - {name: Wall clock, when: You need the time of day and can tolerate skew.}
@@ -57,17 +58,17 @@ beats:
       - {event: lamport.Happened node=n1 word=shipped, as: done}
     within_ms: 10000
     tell:
-      - {of: ordered, say: "Three services handle a purchase. The item is ordered, paid for, and then shipped."}
-      - {of: shipped, show: [clocks, skew], at: skew, say: "Each service logs the time from its own wall clock, but Billing's clock is two seconds fast. This difference is called [clock skew]."}
+      - {of: ordered, say: "Three services exchange messages as an item is ordered, paid for, and shipped."}
+      - {of: shipped, show: [clocks, skew], at: skew, say: "Each service uses its own wall clock, but Billing's is two seconds fast. This is called [clock skew]."}
       - {of: done, at: wall-log, show: [wall-log], say: "Sorted by time, the combined log says that the item shipped before it was paid for."}
     shot: {to: done, still: true}
 
-  - title: Count events instead
+  - title: A logical clock
     show: [timestamps, rules]
     tell:
       - {of: ordered, pause: true, say: "A [Lamport clock] counts events instead of seconds. Each service increments its own counter at every event."}
       - {of: ordered, pause: true, show: [carried], say: "The new count is the event's [timestamp]. Each message carries the timestamp of its send event."}
-      - {of: order_received, show: [sums], say: "The receiver compares that timestamp with its own counter, keeps the larger number, and adds one."}
+      - {of: order_received, show: [sums], say: "When the message arrives, the receiver takes the larger of its counter and that timestamp, then adds one."}
     shot: {to: done, pace: 0.15, explain: done}
     why: Why is the store's counter {done.number}?
 
@@ -93,7 +94,7 @@ beats:
   - title: Link the two events
     show: [timestamps, last-backup]
     hands_on:
-      goal: This time, Shipping sends a report before the audit. Add one message so that the backup [happens before] the audit.
+      goal: Shipping now sends Billing a report. Add one earlier message so that the backup [happens before] the audit.
       as: route
       label: Message
       choices:
@@ -124,7 +125,7 @@ beats:
         say: Your message completes a chain through Shipping, so the audit must get the larger timestamp.
       - of: new_audit
         if: "{new_audit.vector.0} < {new_backup.vector.0} and {new_audit.number} > {new_backup.number}"
-        say: The audit has the larger timestamp, but no chain leads to it from the backup. The events are still concurrent.
+        say: The audit has the larger timestamp, but no chain links the two events, so they are still concurrent.
       - of: new_audit
         if: "{new_audit.vector.0} < {new_backup.vector.0} and {new_audit.number} <= {new_backup.number}"
         say: No message carries news of the backup away from the store, so the events are still concurrent.
@@ -153,8 +154,9 @@ exercises:
       - ""
       - The receiver takes the maximum, not the sum.
     tell:
-      - {of: invoice_received, pause: true, say: "The store's counter is larger than the invoice's timestamp, so the store keeps {invoice_received.own} and adds one."}
-    shot: {from: invoice, pace: 0.09}
+      - {of: invoice_received, say: "The invoice's timestamp is only {invoice.number}, so the store keeps its {invoice_received.own} and adds one."}
+      - {at: total-order, show: [total-order], check: "{invoice.number} = {payment_received.number}", say: "Two events now have timestamp {invoice.number}. Breaking ties by service ID gives a [total order]."}
+    shot: {to: invoice_received, still: true}
 
   - name: smaller-timestamp
     after_beat: 5
@@ -174,7 +176,7 @@ exercises:
       - ""
       - Running earlier is not enough. No message told Billing about the backup.
     tell:
-      - {of: audit, show: [concurrent], say: "No chain leads from either event to the other, so the two events are [concurrent]."}
+      - {of: audit, show: [concurrent], say: "No chain links these events, so they are [concurrent], even though one ran earlier."}
       - {at: pairs, show: [chain, pairs], check: "{audit.number} < {backup.number}", say: "**A smaller timestamp does not prove that one event happens before another.**"}
       - {at: sizes, show: [sizes], say: "A [vector clock] can detect concurrency, but its timestamps need one number per service."}
     shot: {still: true}

@@ -4,7 +4,6 @@ revision: 2
 seconds: 54
 
 terms:
-  - {name: total order, say: "An order in which, for any two events, one comes first. Sorting by timestamp and then by service ID gives one."}
   - {name: mutual exclusion, say: "The guarantee that at most one process holds a lock at any time."}
   - {name: FIFO channel, say: "A connection that delivers messages in the order in which they were sent, as TCP does.", words: [FIFO channels]}
 

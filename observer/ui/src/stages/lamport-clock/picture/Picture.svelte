@@ -89,7 +89,11 @@
     const rows = $derived(buildRows({ state: s, marks: marks.filter((m) => m.ns <= at), show, focus, nameOf, asking }));
     // Omit an empty panel during a prediction question on a phone, to leave more room for the lanes.
     const hasPanel = $derived(rows.length > 0 || (!cluster && (!asking || !isNarrow(width))));
-    const diagram = $derived(layoutDiagram(s.nodes, drawn, width, height, show.has('queues') ? 0.25 : 1, hasPanel));
+    // Until the first attempt, the hands-on scene leaves room for the two events of the user's message.
+    const hasGap = $derived(show.has('last-backup') && marks[1]?.word === 'report');
+    const diagram = $derived(
+        layoutDiagram(s.nodes, drawn, width, height, show.has('queues') ? 0.25 : 1, hasPanel, hasGap ? 2 : 0),
+    );
     const { small, font, radius, left, axis, panel } = $derived(diagram);
     const half = $derived.by(() => {
         if (show.has('vectors')) return { x: radius * 0.8, y: small ? 21 : 38 };
@@ -173,6 +177,16 @@
     <text class="halo" x={width - panel.x - 16} y={axis + font * 0.3} font-size={small ? 12 : 17} text-anchor="end">
         real time
     </text>
+    {#if hasGap}
+        {@const [before, after] = [...diagram.spots.values()]}
+        {#if before && after}
+            {@const [x, y] = [before.x + 2 * radius, before.y - radius]}
+            <rect class="gap" {x} {y} width={after.x - 2 * radius - x} height={after.y + radius - y} rx="6" />
+            <text class="relation" x={(before.x + after.x) / 2} y={y - font * 0.7} font-size={font} text-anchor="middle"
+                >your message</text
+            >
+        {/if}
+    {/if}
     <Events state={s} marks={drawn} {at} {diagram} {show} {half} chain={highlighted} />
     {#if highlighted[0] && highlighted[1] && show.has('chain')}
         {@const [a, b] = [diagram.spots.get(highlighted[0].id), diagram.spots.get(highlighted[1].id)]}
@@ -238,6 +252,11 @@
     .picture .relation {
         fill: var(--brass);
         font-weight: 500;
+    }
+    .gap {
+        fill: none;
+        stroke: var(--brass-g);
+        stroke-dasharray: 6 6;
     }
     .unrelated {
         fill: none;

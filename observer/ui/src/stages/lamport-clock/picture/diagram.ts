@@ -41,6 +41,7 @@ export function layoutDiagram(
     height: number,
     gap: number,
     hasPanel: boolean,
+    emptyColumns = 0, // The number of columns to leave empty after the first event.
 ): Diagram {
     const small = isNarrow(width) || height < 480;
     const panelHeight = small ? clamp(96, height * 0.31, 130) : clamp(170, height * 0.3, 240);
@@ -49,6 +50,7 @@ export function layoutDiagram(
     const lanes = new Map(nodes.map((node, i) => [node, lerp(top, bottom, i / Math.max(1, nodes.length - 1))]));
     const left = small ? 68 : 150;
     const columns = assignColumns(events, gap);
+    for (const [id, column] of columns) if (column > 0) columns.set(id, column + emptyColumns);
     const last = Math.max(5, ...columns.values());
     const eventPosition = (m: ClockEvent): Point => {
         const column = columns.get(m.id) ?? 0;

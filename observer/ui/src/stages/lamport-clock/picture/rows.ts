@@ -88,7 +88,7 @@ function causalAndConcurrentPairsRow({ marks }: Scene): CardRow {
 /** Compares the first two local events by their timestamps and by the messages between them. */
 function relationRow({ marks }: Scene): CardRow {
     const [a, b] = localEvents(marks);
-    const row = { title: 'How the two events are related', cards: [], columns: 2 };
+    const row = { title: 'A new backup and audit (the counters are not reset)', cards: [], columns: 2 };
     if (!a || !b) return row;
     const sign = a.timestamp < b.timestamp ? '<' : a.timestamp > b.timestamp ? '>' : '=';
     const linked = causalRelation(marks, a.id, b.id) === 'before';
