@@ -31,7 +31,7 @@ terms:
 
 ending:
   what: >-
-    The database appends each change to a log and calls fsync before it replies. It saves the dirty pages later. After a
+    The database appends each change to a sequential log and calls fsync before it replies. It saves the dirty pages later. After a
     crash, it replays the log from the last checkpoint.
   alternatives:
     - {name: fsync before replying, when: You cannot afford to lose an acknowledged write.}
@@ -93,16 +93,16 @@ beats:
       - {event: history.Complete ops.f=set, as: first_ok}
     within_ms: 30000
     tell:
-      - {of: cached, at: log, pause: true, say: "Real pages are large and slow to save, so the database appends a small record to a [write-ahead log] instead."}
+      - {of: cached, at: log, pause: true, say: "Saving whole pages is slow, so the database appends a record of each change to a [write-ahead log] (WAL)."}
       - {at: cache, pause: true, say: "The record first reaches the operating system's [page cache], which is in memory."}
-      - {of: first_ok, at: fsync, pause: true, show: [fsync], say: "Calling [fsync] forces the record to disk. **Only then does the client receive OK.**"}
+      - {of: first_ok, at: fsync, pause: true, show: [fsync], say: "Calling [fsync] forces the record to disk, which commits the write. **Only then does the client receive OK.**"}
     shot: {from: cached, to: first_ok, pace: 0.15}
 
   # Every attempt starts with x = 1 in the data file and nothing to redo.
   - title: Cut the power
     show: [log, lost]
     hands_on:
-      goal: We start over with the same write. Find the earliest power failure that the write survives.
+      goal: We repeat the write. How early can you cut the power without losing x = 2?
       as: moment
       label: Cut the power
       choices:
@@ -154,7 +154,7 @@ beats:
       - {of: restarted, at: redo, if: "{moment} = 2", check: "{kept} = 1", show: [redo], say: "The page was never saved, but recovery replays the record from the log. This step is called [redo]."}
       - {of: restarted, at: redo, if: "{moment} = 3", check: "{kept} = 1", show: [redo], say: "Recovery replays the record from the log, so the write survives. However, it was already safe before the OK."}
       - {of: restarted, at: flush, if: "{moment} = 4", check: "{kept} = 1", show: [checkpoint], say: "The write survives in the data file, but it was safe long before the page was saved."}
-    shot: {from: appended, to: restarted}
+    shot: {from: appended, to: restarted, pace: 0.2}
 
   # This step also prepares the question, so that its picture is complete long before the question opens.
   # The breakpoint holds the database between the write and the fsync until the question is answered.
@@ -172,7 +172,7 @@ beats:
       - {event: halt}
     within_ms: 30000
     tell:
-      - {of: second_ok, at: fsync, pause: true, show: [order], say: "**A log record always reaches the disk ahead of its page,** which gives the log its name."}
+      - {of: second_ok, at: fsync, pause: true, show: [order], say: "The write-ahead rule says that **a log record must reach the disk before its page.**"}
       - {of: flushed, at: flush, pause: true, show: [checkpoint], say: "Later, a [checkpoint] saves the dirty pages, so their log records are no longer needed."}
     shot: {from: second_ok, to: flushed, pace: 0.15}
 
@@ -211,8 +211,8 @@ beats:
     readings:
       - {as: erased, measure: lost on=n1}
     tell:
-      - {of: all_kept, at: left, pause: true, say: "With fsync, all three acknowledged writes survive a power failure."}
-      - {of: all_lost, at: right, pause: true, check: "{erased} = 3", say: "Without fsync, replies are faster, but records still in the page cache are lost. A real database can even end up corrupted."}
+      - {of: all_kept, at: left, pause: true, say: "With fsync, each write waits for the disk and survives a power failure."}
+      - {of: all_lost, at: right, pause: true, check: "{erased} = 3", say: "Without fsync, replies are faster, but a power failure can lose acknowledged writes and even corrupt the database."}
     shot: {from: all_kept, to: all_lost, pace: 0.4}
 
 exercises:
@@ -242,7 +242,7 @@ exercises:
       - The record for x = 4 never reached the disk.
     tell:
       - {of: unplugged, at: unsynced, pause: true, say: "The power failure erases x = 4, but that write was never acknowledged."}
-      - {of: recovered, at: redo, pause: true, show: [load, redo], say: "Recovery loads the saved pages, and [redo] restores x = 3."}
+      - {of: recovered, at: redo, pause: true, show: [load, redo], say: "Recovery loads the saved pages, and [redo] replays x = 3 from the log."}
     shot: {from: unplugged, to: recovered, pace: 0.09}
 
 goals:

@@ -1,4 +1,5 @@
 // The walkthrough picture of the write-ahead log: its layout at every size, and what it selects from a recorded run.
+import { create } from '@bufbuild/protobuf';
 import { describe, expect, it } from 'vitest';
 import {
     drawingArea,
@@ -12,6 +13,7 @@ import {
     slots,
 } from '../src/stages/wal/picture/layout';
 import { apply, wal, type Store } from '../src/stages/wal/wal';
+import { EventSchema } from '../src/wire/gen/event_pb';
 import { happenings } from './recorded';
 
 const sizes = [
@@ -77,4 +79,17 @@ describe('a recorded run', () => {
     it('counts the records that share an fsync', () => {
         expect(stores.some((store) => (store.syncs.at(-1)?.records ?? 0) > 1)).toBe(true);
     });
+});
+
+it.each([
+    ['power', 'powerless'],
+    ['kill', 'killed'],
+])('reports a %s breakpoint as %s when no bytes are lost', (action, how) => {
+    const start = happenings('wal-walk.tells.gz').find((h) => h.body === 'start');
+    if (!start) throw new Error('The recording has no start event.');
+    const { node, boot } = start;
+    const halt = create(EventSchema, { body: { case: 'halt', value: { action } } });
+    const exit = create(EventSchema, { body: { case: 'exit', value: { node, boot, signal: 9 } } });
+    const halted = apply(apply(wal.initial, start), { ...start, body: 'halt', event: halt });
+    expect(apply(halted, { ...start, body: 'exit', event: exit }).stores[node]?.death?.how).toBe(how);
 });

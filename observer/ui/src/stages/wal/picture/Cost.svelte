@@ -23,7 +23,7 @@
     <text class="strong" x={left} y={box.y + font * 1.9} font-size={font * 1.3}
         >{synced ? 'With' : 'Without'} fsync</text
     >
-    <text x={left} y={box.y + font * 3.3}>{synced ? 'fsync slowed for this demo' : 'Same disk'}</text>
+    <text x={left} y={box.y + font * 3.3}>{synced ? 'fsync slowed for this demo' : 'No waiting for the disk'}</text>
     {#if synced}<text x={left} y={box.y + font * 4.5}>(about 1 ms on an SSD)</text>{/if}
     {#each { length: count - writes.length }, i (i)}
         {@const row = writes.length + i}

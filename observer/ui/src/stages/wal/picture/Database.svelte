@@ -38,7 +38,11 @@
     // checkpoint.
     const first = $derived(show.has('recovery') ? 1 : 0);
     const marker = $derived(
-        first > 0 ? 0 : show.has('checkpoint') && (records.at(-1)?.lsn ?? 0) < store.replayFrom ? slots - 1 : -1,
+        first > 0
+            ? 0
+            : show.has('checkpoint') && (records.at(-1)?.lsn ?? 0) < store.replayFrom
+              ? Math.min(records.length, slots - 1)
+              : -1,
     );
     const pages = $derived(hasPages ? visiblePages(store) : []);
     const redone = $derived(show.has('redo') ? records.findIndex((r) => r.replayed) : -1);
@@ -70,7 +74,7 @@
         if (asking) return 'record';
         const state = { lost: 'lost', discarded: 'obsolete', safe: 'durable', dirty: 'unsynced' }[tone];
         if (slotBox(layout, layout.log, disk, 0).width > font * 7.2) return `${state} record`;
-        return hasPages && (tone === 'safe' || tone === 'dirty') ? 'record' : state;
+        return hasPages && tone !== 'lost' ? 'record' : state;
     }
 
     function recordTone(record: LogRecord): 'lost' | 'discarded' | 'safe' | 'dirty' {
@@ -89,7 +93,7 @@
     </g>
 {/snippet}
 
-<g font-size={font}>
+<g font-size={font} class:failed={down}>
     <text x={client.x} y={client.y + client.height / 2 + font * 0.35}>Client</text>
     {#each requests as record, i (record.lsn)}
         {@const x = client.x + font * 3.3 + i * (requestWidth + font * 0.5)}
@@ -123,7 +127,7 @@
     <rect class="band" x={disk.x} y={disk.y} width={disk.width} height={disk.height} rx="8" />
     <text class="heading" x={disk.x + font * 0.6} y={disk.y + font * 1.4}>Disk</text>
     {#if !hasLog}<text x={disk.x + disk.width - font * 0.6} y={disk.y + font * 1.4} text-anchor="end"
-            >{comparing ? 'This demo’s data file is append-only.' : 'This demo’s unsynced log is not shown.'}</text
+            >{comparing ? 'This demo’s data file is append-only.' : 'Shown as if the database had no log'}</text
         >{/if}
     {#if hasPages && hasLog}
         {#each [memory, disk] as band (band.y)}
@@ -174,7 +178,7 @@
                 >
             </g>
         {:else if ordering || show.has('checkpoint')}
-            {@render arrow(layout.pages, ordering ? 'second: pages' : 'checkpoint', true)}
+            {@render arrow(layout.pages, ordering ? 'pages later' : 'checkpoint', true)}
         {/if}
     {/if}
 
@@ -187,7 +191,7 @@
         {#if comparing}
             {@render arrow(layout.log, 'sequential write', true)}
         {:else if !show.has('load') && redone < 0}
-            {@render arrow(layout.log, ordering ? 'first: log records' : 'fsync', ordering || show.has('fsync'))}
+            {@render arrow(layout.log, ordering ? 'log records first' : 'fsync', ordering || show.has('fsync'))}
         {/if}
         {#each { length: slots }, i (i)}
             {#if i !== marker}<rect class="slot" {...slotBox(layout, layout.log, disk, i)} rx="5" />{/if}
