@@ -53,6 +53,7 @@ function changesFromEvent(
         case 'start':
             return [[h.node, { life: 'running', boot: h.boot, unplugged: false }]];
         case 'halt':
+            if (body.value.action === 'power') return [[h.node, { unplugged: true }]];
             return body.value.action === 'pause' && findProcess(h.node)?.life === 'running'
                 ? [[h.node, { life: 'paused' }]]
                 : [];

@@ -268,11 +268,6 @@ function onAnswered(st: Store): Store {
     return { ...st, acked: upto, records: mark(st.records, r => (r.lsn <= upto && !r.acked ? { ...r, acked: true } : r)) };
 }
 
-/* If no bytes were unsynced, only the breakpoint's action distinguishes its power failure from a kill. */
-function onHalt(st: Store, h: Happening): Store {
-    return h.event.body.case === 'halt' && h.event.body.value.action === 'power' ? { ...st, unplugged: true } : st;
-}
-
 function onExit(st: Store, h: Happening): Store {
     if (h.event.body.case !== 'exit') return st;
     const { lostBytes, taken } = h.event.body.value;
@@ -461,7 +456,6 @@ function onStore(st: Store, h: Happening): Store {
         case 'recovered': return onRecovered(st, h);
         case 'request': return onRequest(st, h);
         case 'order': return onOrder(st, h);
-        case 'halt': return onHalt(st, h);
         case 'torn': return onTorn(st, h);
         case 'reply': return onReply(st, h);
         case 'view': return onView(st, h);
