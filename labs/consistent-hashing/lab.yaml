@@ -89,7 +89,7 @@ beats:
     show: [hashring]
     tell:
       - {of: on_ring, at: hashring, say: "To move fewer keys, we hash both keys and server names to positions on a [hash ring]."}
-      - {at: successor, show: [owners, successor], say: "Each key belongs to its [successor], the next server clockwise. The colored ranges are rarely this similar in size."}
+      - {at: successor, show: [owners, successor], say: "Each key belongs to its [successor], the next server clockwise, so each server owns one range of hashes."}
     shot: {from: on_ring, to: on_ring, still: true}
 
   - title: Adding a server to the ring
@@ -111,10 +111,10 @@ beats:
   - title: Virtual nodes
     show: [hashring, owners, bars, trials]
     hands_on:
-      goal: We now store 400 keys and give each server several positions, called [virtual nodes]. Pick the smallest number that leaves no server with over 120 keys.
+      goal: A server can take several positions, called [virtual nodes]. We now have 400 keys. Find the fewest virtual nodes that keep every server within the 120-key limit.
       as: points
       label: Virtual nodes
-      # These values must match the trials in tests/labs/trials.py.
+      # These values must match the trials in tests/labs/trials.py, and the limit must match the picture's.
       choices:
         - {label: "3", value: 3}
         - {label: "10", value: 10}
@@ -138,9 +138,9 @@ beats:
     readings:
       - {as: fullest, measure: fullest nodes=n1-n5}
     tell:
-      - {of: balanced, at: bars, if: "{fullest} > 120", say: "The fullest server holds {fullest} keys, although a fair share is 100."}
+      - {of: balanced, at: bars, if: "{fullest} > 120", say: "With so few positions, balance depends on luck. One server holds {fullest} keys."}
       - {of: balanced, at: bars, if: "{fullest} <= 120 and {points} <= 30", say: "Large and small ranges average out, so the fullest server holds {fullest} keys."}
-      - {of: balanced, at: bars, if: "{fullest} <= 120 and {points} > 30", say: "The fullest server holds {fullest} keys, but this ring can manage with fewer virtual nodes."}
+      - {of: balanced, at: bars, if: "{fullest} <= 120 and {points} > 30", say: "Every server is within the limit, but virtual nodes use memory. Try fewer."}
     shot: {from: balanced, to: balanced, still: true}
 
   - title: The benefit and the cost
@@ -157,7 +157,7 @@ beats:
       - {as: heirs, measure: heirs of=n5, from: even}
     tell:
       - {of: departed, at: bars, check: "{heirs} = 3", say: "With 100 virtual nodes each, the remaining servers all share the load when E leaves."}
-      - {at: lookup, show: [lookup, division], say: "However, each lookup must search the sorted positions, whereas hash mod N needs one division."}
+      - {at: lookup, show: [lookup, division], say: "However, each lookup needs a binary search, whereas hash mod N needs only one division."}
     shot: {from: departed, to: departed, still: true}
 
 exercises:

@@ -13,12 +13,17 @@
         font: number;
         showsBefore: boolean;
         showsShares: boolean;
+        limit: number | undefined; // A key count to mark with a line.
     }
-    let { cluster, keys, box, font, showsBefore, showsShares }: Props = $props();
+    let { cluster, keys, box, font, showsBefore, showsShares, limit }: Props = $props();
 
     const slices = $derived(ownedRanges(cluster.positions.now, ringMembers(cluster)));
     const servers = $derived(
-        cluster.members.filter((node) => ringMembers(cluster).includes(node) || keys.some((key) => key.owner === node)),
+        cluster.members.filter(
+            (node) =>
+                ringMembers(cluster).includes(node) ||
+                keys.some((key) => key.owner === node || (showsBefore && key.from === node)),
+        ),
     );
     const step = $derived(Math.min(font * 2.6, (box.h - font * 1.3) / Math.max(1, servers.length)));
     const top = $derived(box.y + (box.h - step * servers.length + font * 1.3) / 2);
@@ -36,8 +41,17 @@
     <text class="strong" x={box.x} y={y + h / 2 + font * 0.35} font-size={font}>{serverLetter(cluster, node)}</text>
     <rect style:fill={serverColor(cluster, node)} x={left} {y} width={barLength(now)} height={h} rx="2" />
     {#if showsBefore}<rect class="before" x={left} y={y - 1} width={barLength(before)} height={h + 2} rx="2" />{/if}
-    <text class="strong" x={left + barLength(Math.max(now, before)) + 6} y={y + h / 2 + font * 0.35} font-size={font}
+    <text
+        class="strong"
+        x={left + barLength(Math.max(now, before, limit ?? 0)) + 6}
+        y={y + h / 2 + font * 0.35}
+        font-size={font}
         >{#if showsShares}{Math.round(100 * share)}%{:else if showsBefore && before !== now}{now}
             <tspan class="soft">(was {before})</tspan>{:else}{now}{/if}</text
     >
 {/each}
+{#if limit !== undefined}
+    {@const [x, bottom] = [left + barLength(limit), top + step * (servers.length - 0.2)]}
+    <path class="pointer" d="M{x} {top - 4}V{bottom}" />
+    <text class="note" {x} y={bottom + font} font-size={font} text-anchor="middle">limit: {limit}</text>
+{/if}

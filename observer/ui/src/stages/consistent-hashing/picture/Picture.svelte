@@ -52,6 +52,7 @@
         onbead,
     }: PictureProps<Hashing> = $props();
 
+    const keyLimit = 120; // The most keys that a server may hold in the hands-on scene.
     const { font, page: sheet } = $derived(pictureScale(width, height));
     // Reserve space for the legend before it appears, so that the ring does not jump when keys start to move.
     const page = $derived({ ...sheet, h: sheet.h - (show.has('moves') || show.has('bars') ? font * 1.2 : 0) });
@@ -166,10 +167,10 @@
         const row = { totals: 0, lookup: 0, average: 1.6 * font + 2 * pitch, division: 6.8 * pitch }[bead.at];
         if (list && row !== undefined)
             return { x: isWide ? list.x - 20 : list.x + list.w - 12, y: list.y + row - font * 0.35 };
-        if (side && show.has('trials')) return { x: side.x + side.w - 12, y: side.y + font };
+        if (side && show.has('trials')) return { x: side.x + Math.min(side.w - 12, font * 12), y: side.y + font };
         if (side && (bead.at === 'bars' || bead.at === 'requests')) {
             return isWide
-                ? { x: side.x + Math.min(side.w - 14, font * 8.2), y: side.y + side.h / 2 - font * 6 }
+                ? { x: side.x + Math.min(side.w - 14, font * 8.2), y: side.y + side.h / 2 - font * 7 }
                 : { x: side.x + side.w - 12, y: side.y };
         }
         const panel = panels.find(({ cluster }) => partName(cluster) === bead.at) ?? panels.at(-1);
@@ -215,7 +216,7 @@
                 {/each}
                 {#each [['unchanged', 2], ['16 of 20 change (80%)', 12]] as const as [label, column] (label)}
                     <text
-                        class={column < 4 ? 'note' : 'soft'}
+                        class={column < 4 ? 'soft' : 'note'}
                         x={head.x + font * 3.4 + column * step}
                         y={head.y + font * (3.4 + 3 * line)}
                         font-size={font - 1}
@@ -224,7 +225,7 @@
                 {/each}
                 {#each { length: 20 }, hash (hash)}
                     {@const x = head.x + font * 3.4 + (hash + 0.5) * step}
-                    {#if hash % 4 === hash % 5}<rect
+                    {#if hash % 4 !== hash % 5}<rect
                             class="match"
                             x={x - step / 2 + 1}
                             y={head.y + font * 2.2}
@@ -234,7 +235,7 @@
                         />{/if}
                     {#each [hash, hash % 4, hash % 5] as value, row (row)}
                         <text
-                            class={row === 0 ? 'soft' : 'strong'}
+                            class:strong={row > 0}
                             {x}
                             y={head.y + font * (3.2 + row * line)}
                             font-size={font - 1}
@@ -285,7 +286,7 @@
                     title="Keys on the fullest server"
                     results={trialResults(`hashing-fullest-${cluster.ring?.now?.points ?? 1}`)}
                     own={Math.max(...cluster.members.map((node) => keys.filter((key) => key.owner === node).length))}
-                    min={120}
+                    min={keyLimit}
                     max={300}
                     step={20}
                     box={areas[2]}
@@ -299,6 +300,7 @@
                     box={side}
                     {font}
                     showsShares={show.has('shares')}
+                    limit={show.has('trials') ? keyLimit : undefined}
                     showsBefore={show.has('before') &&
                         !show.has('shares') &&
                         cluster.ring?.number === later.ring?.number}

@@ -182,8 +182,8 @@
     <text x={center.x} y={center.y - font * 0.3} font-size={font} text-anchor="middle">Each dot is a key.</text>
     <text x={center.x} y={center.y + font * 1.1} font-size={font} text-anchor="middle">Each letter is a server.</text>
 {:else if slices.length > 40 && !marksMoves}
-    {#if sample}<circle class="example" cx={sample.x} cy={sample.y} r={r * 1.7} />{/if}
-    {#each radius > font * 7 ? [`${slices.length} positions`, '(one stripe each)'] : [] as line, row (row)}
+    {#if sample}<circle class="example" cx={sample.x} cy={sample.y} r={Math.max(r * 1.7, font * 0.6)} />{/if}
+    {#each radius > font * 7 ? [`${slices.length} positions`, `on ${servers.length} servers`] : [] as line, row (row)}
         <text x={center.x} y={center.y + font * (row * 1.4 - 0.3)} font-size={font} text-anchor="middle">{line}</text>
     {/each}
 {:else if slices.length > 8 && !marksMoves && radius > font * 6}

@@ -15,7 +15,7 @@
     const inset = $derived(pitch < font * 2.6 ? font * 10 : 0);
 </script>
 
-<text class="strong" x={box.x} y={box.y} font-size={font}>keys moved</text>
+<text class="strong" x={box.x} y={box.y} font-size={font}>number of keys moved</text>
 {#each rows as { label, keys, kind }, i (label)}
     {@const y = box.y + font * 1.6 + i * pitch}
     {@const top = inset > 0 ? y - font * 0.9 : y + font * 0.5}
