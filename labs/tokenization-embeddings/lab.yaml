@@ -5,7 +5,7 @@ group: ai
 revision: 4
 promise: How a language model splits text into tokens, and why related tokens end up with similar vectors.
 question: How does text become numbers?
-seconds: 98
+seconds: 99
 seed: 5
 strip: hide
 chapters: [typos-and-languages, word2vec]
@@ -22,7 +22,7 @@ terms:
   - {name: cosine similarity, say: "The cosine of the angle between two vectors. It is 1 if they point the same way, 0 if they are perpendicular, and −1 if they point in opposite directions."}
 
 ending:
-  what: BPE gives frequent strings their own tokens and builds rare words from subwords. Each token ID selects an embedding. Training gives similar embeddings to tokens that have similar neighbors.
+  what: BPE gives frequent strings their own tokens and builds rare words from subwords. Each token ID selects an embedding. Training gives similar embeddings to tokens that appear in similar contexts.
   alternatives:
     - {name: Subwords (BPE), when: "The text can contain any word, and sequences must stay short."}
     - {name: Characters or bytes, when: "Spelling matters, and you can afford long sequences."}
@@ -99,7 +99,7 @@ beats:
     tell:
       - {of: encoded, at: own-word, pause: true, if: "{encoded.count} = 1 and {word} >= 10", say: "This text is common enough to have its own [token ID]. The model never sees its letters."}
       - {of: encoded, at: own-word, pause: true, if: "{encoded.count} = 1 and {word} < 10", say: "This text has its own [token ID], but it is shorter than ten letters."}
-      - {of: encoded, at: own-word, pause: true, if: "{encoded.count} > 1", say: "No merge joins these {encoded.count} tokens, so each gets its own [token ID]. Try a single word that people write often."}
+      - {of: encoded, at: own-word, pause: true, if: "{encoded.count} > 1", say: "No merge joins these {encoded.count} tokens, so each gets its own [token ID]. Try a more common word."}
     shot: {from: opened, to: encoded}
 
   - title: From IDs to vectors
@@ -146,14 +146,14 @@ exercises:
     measure: field of=whole name=beside
     when: ["= 6", "= 7", "= 8"]
     prove: [whole]
-    found: The word “children” is first
+    found: Frequent words merge first
     wrong:
       - The word “ox” needs only two merges, but it is rare.
       - The word “gold” is shorter than “children”, but it is less frequent.
       - ""
     tell:
       - {of: last, at: word-merges, say: "**A frequent word contains frequent pairs, so it becomes one token early.** Rarer words stay split into [subwords]."}
-      - {at: subwords, show: [encodings, subwords], say: "GPT-4 uses far more merges, which shortens sequences but enlarges the vocabulary."}
+      - {at: subwords, show: [encodings, subwords], say: "Now “gooseberries” is not lost. GPT-4 uses more merges, which shortens sequences but enlarges the vocabulary."}
     shot: {from: last, to: last, still: true}
 
   - name: north-and-south

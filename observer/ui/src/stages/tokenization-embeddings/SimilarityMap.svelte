@@ -31,7 +31,7 @@
 </script>
 
 <text class="qq" y="12" font-size="12">Closer means more similar. The ring marks a cosine of 0.5.</text>
-<text class="qq" y={height - 4} font-size="12">The mean of all embeddings is subtracted before comparing.</text>
+<text class="qq" y={height - 4} font-size="12">This lab subtracts the average embedding from each vector.</text>
 <circle class="ring" cx={width / 2} cy={height / 2} r={positionOnSimilarityMap(0, 0.5, width, height).x - width / 2} />
 {#each dots as d, i (i)}<circle class="dot" cx={d.x} cy={d.y} r="1.6" />{/each}
 {#each named as n (n.word)}

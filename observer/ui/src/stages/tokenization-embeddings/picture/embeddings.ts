@@ -17,7 +17,8 @@ import {
 import type { SimilarTokens, Encoding, Tokenization } from '../tokenization';
 import { drawIds, drawTokens } from './tokens';
 
-const rareTokensNote = 'Unlike GPT-4, our small model has no rows for rare tokens.';
+const rareTokensNote = 'Our small model skips tokens that are rare in the book.';
+const colorLegend = 'Each cell is a number: blue is positive, orange is negative.';
 const heading = { tone: 'ink', bold: true, size: 1.1 } as const;
 
 interface Dial {
@@ -28,7 +29,7 @@ interface Dial {
 export function drawSimilarityDial(s: Sketch, box: Box, word: string): Dial {
     const f = s.font;
     const r = Math.min(box.width / 2 - 2.6 * f, box.height - 5.2 * f);
-    s.text(center(box).x, bottom(box) - 0.4 * f, 'The mean of all embeddings is subtracted before comparing.', {
+    s.text(center(box).x, bottom(box) - 0.4 * f, 'This lab subtracts the average embedding from each vector.', {
         size: 0.9,
     });
     const origin = { x: center(box).x, y: box.y + 2.2 * f + r };
@@ -80,9 +81,9 @@ function drawTable(s: Sketch, phrase: Encoding, vectors: SimilarTokens['rows']):
     drawIds(s, chips, phrase.ids, s.area.y + 4.8 * f);
     const table = inset(s.area, 10 * f, 0, 3 * f);
     s.text(s.width / 2, bottom(s.area) - 1.9 * f, rareTokensNote);
-    const title = `our embeddings for GPT-4’s tokens (${own?.values.length ?? 0} numbers each)`;
+    const title = `our model’s embedding matrix (${own?.values.length ?? 0} dimensions)`;
     s.text(right(table), table.y - 1.2 * f, title, { align: 'end', tone: 'ink' });
-    s.text(s.width / 2, bottom(s.area) - 0.5 * f, 'Blue numbers are positive, and orange ones are negative.');
+    s.text(s.width / 2, bottom(s.area) - 0.5 * f, colorLegend);
     [...vectors]
         .sort((a, b) => a.number - b.number)
         .forEach((vector, i) => {
@@ -116,14 +117,16 @@ export function drawEmbeddings(s: Sketch, { near, encodings: [phrase] }: Tokeniz
     const [first, second] = vectors;
     if (!phrase || !first || !second) return;
     if (!s.reveal('dial')) return drawTable(s, phrase, vectors);
-    drawRow(s, sliceRows(s.area, 0.03, 0.11), first, 'blue');
-    drawRow(s, sliceRows(s.area, 0.15, 0.23), second, 'green');
+    drawRow(s, sliceRows(s.area, 0.01, 0.09), first, 'blue');
+    drawRow(s, sliceRows(s.area, 0.12, 0.2), second, 'green');
+    s.text(s.width / 2, sliceRows(s.area, 0.24, 1).y, colorLegend, { size: 0.9 });
     s.note('dial', s.width / 2, sliceRows(s.area, 0.33, 1).y, 'Cosine similarity before training', heading);
     drawSimilarityDial(s, sliceRows(s.area, 0.38, 1), first.word).arrow(second.word, second.alike, 'green');
 }
 
 /** Lists the typical neighbors of each word, and highlights those that are on several lists. */
-function drawNeighbors(s: Sketch, state: Tokenization, box: Box, words: readonly string[]): void {
+function drawNeighbors(s: Sketch, state: Tokenization, words: readonly string[]): void {
+    const box = sliceColumns(s.area, s.small ? 0 : 0.12, 1);
     const f = s.font;
     const chipWidth = (word: string): number => s.textWidth(word) + 0.6 * f;
     // Drop the neighbors that do not fit first, so that every highlighted neighbor has a visible match.
@@ -135,7 +138,10 @@ function drawNeighbors(s: Sketch, state: Tokenization, box: Box, words: readonly
         });
     });
     const isShared = (word: string): boolean => lists.filter((list) => list.includes(word)).length > 1;
-    s.text(box.x, box.y + 0.5 * f, 'Typical neighbors in the book', { align: 'start', tone: 'ink' });
+    s.text(box.x, box.y + 0.5 * f, 'Typical neighbors in the book (shared ones are highlighted)', {
+        align: 'start',
+        tone: 'ink',
+    });
     words.forEach((word, i) => {
         const y = box.y + (2.3 + 1.9 * i) * f;
         s.text(box.x, y, word, { align: 'start', tone: tones[i] ?? 'soft', bold: true });
@@ -146,6 +152,9 @@ function drawNeighbors(s: Sketch, state: Tokenization, box: Box, words: readonly
             x += width + 0.3 * f;
         }
     });
+    if (!lists.flat().some((neighbor) => neighbor.startsWith('-'))) return;
+    const legendY = box.y + (2.1 + 1.9 * words.length) * f;
+    s.text(box.x + 4 * f, legendY, 'A hyphen marks a token that continues a word.', { align: 'start', size: 0.9 });
 }
 
 /** Draws word2vec's task: an embedding predicts the token's neighbors, and the errors update the embedding. */
@@ -196,7 +205,7 @@ export function drawTraining(s: Sketch, state: Tokenization): void {
     // would reveal the answer to the next question.
     if (!near || !first || !second || !state.encodings[0]?.text.includes(first.word)) return;
     if (!s.reveal('similarity')) return drawTrainingTask(s, state, first);
-    drawNeighbors(s, state, sliceColumns(s.area, s.small ? 0 : 0.2, 1), [first.word, second.word]);
+    drawNeighbors(s, state, [first.word, second.word]);
     s.note('similarity', s.width / 2, sliceRows(s.area, 0.33, 1).y, 'Cosine similarity after training', heading);
     const dial = drawSimilarityDial(s, sliceRows(s.area, 0.38, 1), first.word);
     const start = near.untrained[1]?.alike;
@@ -217,7 +226,7 @@ export function drawAntonymSimilarity(s: Sketch, state: Tokenization): void {
     const opposite = dial.arrow(second.word, second.alike, 'green');
     s.marker('result', opposite.x + f, opposite.y - 1.6 * f);
     const words = (s.has('spelling') ? [first, second, third] : [first, second]).map(({ word }) => word);
-    drawNeighbors(s, state, sliceColumns(s.area, s.small ? 0 : 0.2, 1), words);
+    drawNeighbors(s, state, words);
     if (!s.reveal('spelling')) return;
     const rhyme = dial.arrow(third.word, third.alike, 'orange');
     s.marker('spelling', third.alike < 0 ? rhyme.x - 7.4 * f : rhyme.x + 7.4 * f, rhyme.y);
@@ -247,6 +256,6 @@ export function drawPipeline(s: Sketch, state: Tokenization): void {
     const { x } = center(chip);
     s.arrow({ x, y: y(0.55) + f }, { x, y: y(0.8) - f - 4 }, { tone: 'accent' });
     s.vector({ ...body, y: y(0.8) - f, height: 2 * f }, vector.values);
-    s.text(center(body).x, y(0.8) + 2.2 * f, `This ID selects a row of ${vector.values.length} numbers.`);
+    s.text(center(body).x, y(0.8) + 2.2 * f, `These ${vector.values.length} numbers represent “${vector.word}”.`);
     s.text(s.width / 2, bottom(s.area) - 0.5 * f, rareTokensNote, { size: 0.9 });
 }

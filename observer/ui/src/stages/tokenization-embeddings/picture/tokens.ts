@@ -16,6 +16,8 @@ import { decodeBytes, fitFontSize, wrapWords, displayToken } from '../layout';
 import type { Encoding, MergeNode, Tokenization } from '../tokenization';
 
 const spaceLegend = '␣ stands for a space.';
+const idStyle = { tone: 'accent', mono: true, size: 1.35, bold: true } as const;
+const idsPerLine = 7;
 
 /** Draws tokens side by side, each as wide as the bytes it covers, so that different splits of a text line up. */
 export function drawTokens(
@@ -45,7 +47,7 @@ export function drawIds(s: Sketch, chips: readonly Box[], ids: readonly number[]
     chips.forEach((chip, i) => {
         const { x } = center(chip);
         s.arrow({ x, y: bottom(chip) + 2 }, { x, y: y - 0.9 * s.font }, { tone: 'accent' });
-        s.text(x, y, String(ids[i] ?? ''), { tone: 'accent', mono: true, size: 1.35, bold: true });
+        s.text(x, y, String(ids[i] ?? ''), idStyle);
     });
 }
 
@@ -222,11 +224,16 @@ export function drawWordMerges(s: Sketch, state: Tokenization): void {
 }
 
 /** Draws a text's bytes with its merges below them, and returns the boxes of its current tokens. */
-function drawTree(s: Sketch, row: Encoding, tree: Box): Box[] {
+function drawTree(
+    s: Sketch,
+    row: Encoding,
+    tree: Box,
+    title = `GPT-4’s tokenizer merges pairs. ${spaceLegend}`,
+): Box[] {
     const f = s.font;
     const step = tree.height / (Math.max(5, ...row.merges.map((node) => node.level)) + 1);
     const done = row.ids.length > 0;
-    s.note('merge-tree', s.width / 2, s.area.y + 0.8 * f, `GPT-4’s merges, from the top down. ${spaceLegend}`, {
+    s.note('merge-tree', s.width / 2, s.area.y + 0.8 * f, title, {
         size: 0.95,
     });
     const drawSubtree = (node: MergeNode, final: boolean): Box => {
@@ -251,18 +258,27 @@ function drawTree(s: Sketch, row: Encoding, tree: Box): Box[] {
     return row.roots.map((node) => drawSubtree(node, done));
 }
 
-/** Draws how the user's text is merged into tokens. The token IDs are listed separately, because an ID may not fit
- * in its token's box. */
+/** Draws how the user's text is merged into tokens. Each token points to its ID, unless a token is too narrow, in
+ * which case the IDs are listed separately. */
 export function drawOwnWord(s: Sketch, { encodings: [row] }: Tokenization): void {
     if (!row) return;
     const f = s.font;
     const tree = inset(s.area, 2.2 * f, 0, 5.6 * f);
-    drawTree(s, row, tree);
+    const chips = drawTree(s, row, tree, 'GPT-4’s tokenizer applies its learned merges in order.');
     const count = row.ids.length;
     if (count === 0) return;
-    const result = `The model receives ${count === 1 ? 'one token ID' : `${count} token IDs`}:`;
-    s.note('own-word', s.width / 2, bottom(tree) + 0.8 * f, result, { tone: 'ink', bold: true, size: 1.1 });
-    const idsPerLine = 7;
+    const result = `The model receives ${count === 1 ? 'one token ID' : `${count} token IDs`}.`;
+    const idsFit = chips.every(({ width }, i) => width >= s.textWidth(String(row.ids[i]), idStyle) + 4);
+    s.note('own-word', s.width / 2, bottom(tree) + (idsFit ? 3.2 : 0.8) * f, result, {
+        tone: 'ink',
+        bold: true,
+        size: 1.1,
+    });
+    if (row.text.startsWith(' ') && count <= idsPerLine)
+        s.text(s.width / 2, bottom(s.area) - 0.6 * f, 'We put a space (␣) before your word, as in a sentence.', {
+            size: 0.9,
+        });
+    if (idsFit) return drawIds(s, chips, row.ids, bottom(tree) + 1.3 * f);
     for (let line = 0; line * idsPerLine < count; line++) {
         const ids = row.ids.slice(line * idsPerLine, (line + 1) * idsPerLine).join(' ');
         s.text(s.width / 2, bottom(tree) + (2.6 + 1.2 * line) * f, ids, {
