@@ -49,6 +49,8 @@ struct commits_check {
     struct open_transaction *open;
     uint32_t n, cap;
     uint32_t next_check_at; /* The history length that triggers the next check. */
+    bool has_versions,
+        has_writes; /* Whether any reply so far had a version, or confirmed a write. */
     bool refuted;
     char why[160]; /* The reason why the history cannot be checked, or "" if it can. */
 };
@@ -240,7 +242,11 @@ static struct action fill_action_result(struct commits_check *cs, const History_
                                         struct action a)
 {
     struct words *words = &cs->history.datatype.words;
-    cs->history.numbered |= op->version > 0;
+    /* A key can start with a value, which is version 0. Only a write shows that a store has no
+     * version numbers. */
+    cs->has_versions |= op->version > 0;
+    cs->has_writes |= a.kind == ACTION_WRITE && !op->failed && !op_is(op, "del");
+    cs->history.numbered = cs->has_versions || !cs->has_writes;
     a.number = (int64_t)op->version;
     if (a.kind == ACTION_WRITE) {
         a.by = (int64_t)cs->check->ordinal; /* Remember which event reported the written version. */

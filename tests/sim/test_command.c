@@ -127,6 +127,8 @@ static void protocols_survive_aimed_faults(void **state)
         "sim twopc --aimed --seed 700677",
         /* A sole participant crashes after it has committed a read-only transaction. */
         "sim twopc --aimed --seed 701125",
+        /* The history is checked before any write, so every read sees an initial balance. */
+        "sim twopc --aimed --seed 802140",
         /* A link that was cut and restored still reorders messages, like all other links. */
         "sim heartbeat --aimed --seed 801673",
         /* Anti-entropy exchanges come more often than probes, and must not replace them all. */
