@@ -37,12 +37,11 @@ ending:
     The cost is that it rejects some calls that would have succeeded.
   alternatives:
     - {name: Circuit breaker, when: A failing dependency needs time to recover.}
-    - {name: Bulkhead (a thread limit), when: Other requests must keep working from the start of an outage.}
+    - {name: Bulkhead, when: Other requests must keep working from the start of an outage.}
     - {name: Retry with backoff, when: "Failures are brief, and the call is safe to repeat."}
   real_systems: >
-    Production services often combine all three, using a library such as Resilience4j or Polly. The threshold and the
-    cooldown are settings, and many breakers reopen after one failed trial. While a breaker is open, callers can return
-    a fallback, such as cached data.
+    Production services often combine all three, using a library such as Resilience4j or Polly. Many breakers reopen after
+    a single failed trial. While a breaker is open, callers can return a fallback, such as cached data.
   show: [protected, rule]
   at: fast
   next:
@@ -100,15 +99,16 @@ beats:
     why: Why did the page view fail?
 
   - title: Adding a circuit breaker
-    show: [protected, results]
+    show: [protected, results, states]
     until:
       - {as: passing, event: breaker.Counted node=n8 outcome=ANSWERED calls=10}
       - {as: passed, event: breaker.Seated node=n9, count: 2}
     within_ms: 10000
     tell:
-      - {of: passing, at: breaker, say: "A [circuit breaker] protects the threads by rejecting calls to a failing database."}
-      - {of: passed, at: states, show: [states], pause: true, say: "While [closed], it lets calls through. This breaker [opens] and rejects them when five of the last ten calls fail."}
+      - {of: passing, at: breaker, say: "A [circuit breaker] tracks database calls. While [closed], it lets them through."}
+      - {of: passed, at: states, pause: true, say: "If five of the last ten calls fail, the breaker [opens] (trips) and rejects new ones."}
     shot: {from: passing, to: passed, pace: 0.05}
+    why: Why did the call go through?
 
   - title: Failing fast
     show: [plain, protected, held]
@@ -123,12 +123,12 @@ beats:
       - {as: lost_with, measure: "count event='breaker.TurnedAway node=n6 kind=LOOK'", from: opened, to: failing}
     tell:
       - {of: fast, at: breaker, pause: true, say: "**The open breaker rejects new purchases immediately.** They [fail fast] instead of holding threads."}
-      - {of: failing, at: protected, show: [views, since-open], pause: true, check: "{lost_with} < {lost_without}", say: "With the breaker, page views succeed despite the hung database."}
+      - {of: failing, at: protected, show: [views, since-open], pause: true, check: "{lost_with} < {lost_without}", say: "With the breaker, page views succeed despite the hung database. To protect them before the breaker opens, add a bulkhead, which reserves threads for them."}
     shot: {from: fast, to: failing, pace: 0.5}
 
   - title: Testing for recovery
     watch: The breaker has to find out when the database recovers.
-    show: [protected, results, states, trials]
+    show: [protected, states, trials]
     do: set n8 wait-duration-in-open-state-ms=1000 # This shortens the reader's wait.
     until:
       - {event: breaker.Turned node=n8 state=HALF_OPEN}
@@ -142,7 +142,7 @@ beats:
       - {as: closed, event: breaker.Turned node=n8 state=CLOSED}
     within_ms: 20000
     tell:
-      - {of: testing, at: half-open, pause: true, say: "After a cooldown, the breaker becomes [half-open] and allows three trial calls."}
+      - {of: testing, at: half-open, show: [results], pause: true, say: "After a cooldown, the breaker becomes [half-open] and allows three trial calls."}
       - {of: reopened, at: reopen, pause: true, say: "The trials time out, so the breaker reopens."}
       - {of: needless, at: database, show: [cost], pause: true, say: "The database recovers, but purchases fail until the cooldown ends."}
       - {of: closed, at: results, pause: true, say: "The next trials succeed, so the breaker closes."}
@@ -150,9 +150,9 @@ beats:
     why: Why did the breaker close?
 
   - title: Choose the timeout
-    show: [protected, views, results]
+    show: [protected, views, results, stopwatch]
     hands_on:
-      goal: Healthy database calls take about 30 ms. Make the breaker open within 750 ms of the next hang, but not before it.
+      goal: Healthy calls take about 30 ms. Keep them working, but make the breaker open within 750 ms when the database hangs.
       as: limit
       label: Timeout
       choices:
@@ -185,7 +185,7 @@ beats:
     within_ms: 15000
     tell:
       - {of: tripped, at: database, pause: true, if: "{limit} = 15", say: "Even healthy calls exceed this timeout, so the breaker opens and cuts off a working database."}
-      - {of: tripped, at: results, pause: true, if: "{tripped - outage} < 750 ms", say: "Healthy calls succeed and hung calls fail quickly, so the breaker opens after {tripped - outage}."}
+      - {of: tripped, at: results, pause: true, if: "{tripped - outage} < 750 ms", say: "Hung calls time out quickly, so the breaker opens after {tripped - outage}. Unlike a timeout alone, it also gives the database time to recover."}
       - {of: tripped, at: results, pause: true, if: "{tripped - outage} >= 750 ms", say: "Five calls must time out, so the breaker opens only after {tripped - outage}. Meanwhile, purchases tie up the threads."}
     shot: {from: begun, to: tripped}
     why: Why did the breaker open?
@@ -193,7 +193,7 @@ beats:
 exercises:
   - name: hang-opens-when
     after_beat: 2
-    show: [protected, results, states]
+    show: [protected, results, states, stopwatch]
     situation: The database is about to hang again. Purchases keep arriving, and the timeout is still one second. A call that times out counts as a failure.
     ask: When will the breaker open?
     choices: [As soon as the pools are full, After about one second, After about five seconds]
@@ -213,7 +213,7 @@ exercises:
       - The calls wait at the same time, so their timeouts overlap.
     tell:
       - {of: crowded, at: frontend, pause: true, say: "The pools fill up, but no database call has failed yet."}
-      - {of: opened, at: results, pause: true, say: "Five concurrent calls time out, reaching the 50% [failure threshold]."}
+      - {of: opened, at: results, pause: true, say: "The calls wait concurrently. Once five have timed out, the breaker reaches its [failure threshold]."}
     shot: {from: crowded, to: opened, pace: 0.5}
 
 goals:

@@ -16,6 +16,7 @@
             'bulkhead',
             'rule',
             'timeout',
+            'stopwatch',
             'since-open',
             'limit',
             'held',
@@ -81,7 +82,7 @@
                     chainHeight(poolHeight, scale) +
                     (show.has('views') || show.has('calls') || show.has('held') ? strip : 0),
             ]),
-            ['results', show.has('results') ? strip + 6 * unit : 0],
+            ['results', show.has('results') || show.has('trials') ? strip + 6 * unit : 0],
             ['demand', show.has('demand') ? font * 3 : 0],
             ['states', show.has('trials') || show.has('rule') ? font * 10.5 : show.has('states') ? font * 3.1 : 0],
             ['cost', show.has('trials') ? font * 1.2 : 0],
@@ -195,6 +196,7 @@
             {scale}
             {at}
             nameOf={cluster && nameOf}
+            hasStopwatch={show.has('stopwatch')}
             bulkhead={show.has('limit') || (show.has('bulkhead') && chain === 1) ? 5 : 0}
         />
         {#if own}<SlidingWindow circuit={own} box={strip} {font} />
@@ -239,7 +241,7 @@
             {/each}
         {/if}
     {/each}
-    {#if circuit && results}<SlidingWindow {circuit} box={results} {font} />{/if}
+    {#if circuit && results && show.has('results')}<SlidingWindow {circuit} box={results} {font} />{/if}
     {#if circuit && states}
         <States
             box={states}

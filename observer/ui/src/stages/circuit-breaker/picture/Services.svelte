@@ -22,10 +22,11 @@
         layout: ChainLayout;
         scale: Scale;
         at: number;
+        hasStopwatch: boolean; // Whether to show how long the database has been hung.
         bulkhead?: number; // The number of frontend threads that purchases may use.
         nameOf?: ((node: number) => string) | undefined; // adds node names, for the live view
     }
-    let { state: s, chain, layout, scale, at, bulkhead = 0, nameOf }: Props = $props();
+    let { state: s, chain, layout, scale, at, hasStopwatch, bulkhead = 0, nameOf }: Props = $props();
 
     const { box, y, pools, breaker, database } = $derived(layout);
     const { unit, font } = $derived(scale);
@@ -184,6 +185,11 @@
         >{serviceTitle(services[3], 'database')}</text
     >
     <text class={fault ? 'bad' : 'soft'} y={y + font * 0.8} font-size={font - 1}>{fault || 'healthy'}</text>
+    {#if hasStopwatch && fault === 'hung'}
+        <text class="bad" y={database.y + database.h + font * 1.3} font-size={font}
+            >for {(Math.max(0, at - s.outageAt) / 1e9).toFixed(1)} s</text
+        >
+    {/if}
 </g>
 
 {#each calls as call (`${call.f.send} ${call.f.to}`)}{@render request(call.f.buy, call, r * 0.8)}{/each}
