@@ -89,7 +89,7 @@ beats:
     show: [hashring]
     tell:
       - {of: on_ring, at: hashring, say: "To move fewer keys, we hash both keys and server names to positions on a [hash ring]."}
-      - {at: successor, show: [owners, successor], say: "Each key belongs to its [successor], the next server clockwise, so each server owns one range of hashes."}
+      - {at: successor, show: [owners, successor], say: "Each key belongs to its [successor], the next server clockwise, so each server owns one range of hashes. These ranges happen to be unusually even."}
     shot: {from: on_ring, to: on_ring, still: true}
 
   - title: Adding a server to the ring

@@ -129,7 +129,7 @@ beats:
       - {as: read_by_three, measure: "count event='consumer.Read offset<4'"}
     tell:
       - {of: rotates, at: producer, pause: true, say: "With three partitions, the producer can write to each in turn. This is called [round-robin]."}
-      - {of: all, at: group, show: [group], pause: true, check: "{read_by_three} > {read_by_one}", say: "Three consumers keep up by reading one partition each. In a [consumer group], each partition has only one consumer."}
+      - {of: all, at: group, show: [group], pause: true, check: "{read_by_three} > {read_by_one}", say: "We give each partition its own consumer, and they keep up. A [consumer group] makes this assignment automatically."}
     shot: {from: spread, to: all, pace: 0.6}
 
   - title: When order matters

@@ -102,7 +102,7 @@ beats:
   - title: Cut the power
     show: [log, lost]
     hands_on:
-      goal: We repeat the write. How early can you cut the power without losing x = 2?
+      goal: We repeat the write. How early can you cut the power without losing that write?
       as: moment
       label: Cut the power
       choices:

@@ -129,7 +129,7 @@
             return [{ color: updateColor(i), counts, repairedFrom, label: result ? `${text}: ${result}` : text }];
         }),
     );
-    const directLabel = $derived(`direct, one at a time: ${nodes.length - 1} rounds (calculated)`);
+    const directLabel = $derived(`direct: ${nodes.length - 1} rounds (calculated)`);
     const legend = $derived([
         ...curves.map(({ color, label, repairedFrom }) => ({
             color,
@@ -254,7 +254,7 @@
     {#if show.has('scale')}
         {@const [first, second, third] = table.columns}
         <text class="strong" x={font} y={table.top + table.pitch * 0.35} font-size={font * 1.15}
-            >Expected rounds at a fanout of 1</text
+            >Rounds by formula (fanout of 1)</text
         >
         <text x={first} y={table.top + table.pitch * 1.15} text-anchor="end">nodes</text>
         <text x={second} y={table.top + table.pitch * 1.15} text-anchor="end">direct sending</text>
