@@ -131,7 +131,8 @@ static void describe_first_message_on_link(struct tracker *t, const struct entry
         step_say(s, "The next message from %s took %s to reach %s.", NAMES(t, sender),
                  DURATION(took_ns), NAMES(t, s->nodes));
     else if (s && (s->nodes & s->about))
-        step_say(s, "Messages got through to %s again.", NAMES(t, s->nodes));
+        step_say(s, "Messages got through %s %s again.", s->nodes == s->about ? "between" : "to",
+                 NAMES(t, s->nodes));
     else if (s)
         step_say(s, "%s heard from %s%s.", NAMES(t, s->nodes), NAMES(t, s->about),
                  x->verb == VERB(ADD) ? "" : " again");

@@ -142,6 +142,22 @@ static void a_closed_connection_is_not_called_a_timeout(void **state)
     assert_true(lost && absent);
 }
 
+static void a_client_is_drawn_with_its_unanswered_request(void **state)
+{
+    struct scene s;
+    (void)state;
+    begin_watchable(&s, "twopc", 1);
+    const Orrery__Incident *x = after(&s, "pause n1", 6000);
+    const Orrery__IncidentStep *gave_up = step_with(x, "gave up");
+    bool drawn = false;
+    for (size_t i = 0; gave_up && i < x->n_messages; i++)
+        drawn |= x->messages[i]->from == gave_up->nodes[0] &&
+                 x->messages[i]->sent_ns < gave_up->at_ns - 1e9;
+    assert_true(drawn);
+    end_run(&s);
+    view_free(&s.view);
+}
+
 static void a_partial_repair_says_that_work_is_still_blocked(void **state)
 {
     struct scene s;
@@ -356,6 +372,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_main_faults_are_explained),
         cmocka_unit_test(a_closed_connection_is_not_called_a_timeout),
+        cmocka_unit_test(a_client_is_drawn_with_its_unanswered_request),
         cmocka_unit_test(a_partial_repair_says_that_work_is_still_blocked),
         cmocka_unit_test(a_message_that_waited_for_a_repair_counts_as_contact),
         cmocka_unit_test(an_election_names_the_winning_term),

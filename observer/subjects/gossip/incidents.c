@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-enum { MEMBERSHIP }; /* Positions in the narrator's `settings` array. */
+enum { MEMBERSHIP, EXCHANGE_MS }; /* Positions in the narrator's `settings` array. */
 enum { UPDATES_MAX = 16, DRAWN_MAX = 16 };
 
 struct belief {
@@ -257,7 +257,8 @@ static void on_member_dead(struct tracker *t, struct incident *x, const Gossip__
                  agree(s->about, "was", "were"), agree(s->about, "was", "were"));
     }
     band_end(x, node, BAND(WAITING), t->now.ns);
-    band_set(x, node, BAND(INFORMED), t->now.ns, 0, "");
+    band_set(x, node, BAND(INFORMED), t->now.ns, 0,
+             hearsay ? "" : PHRASE("considers n%u dead", m->about));
     node_set others = t->members & ~x->nodes, unaware = nodes_unaware_of_death(t, x->nodes);
     if (!set_has(x->nodes, m->about) || !others || step_find(x, "known") ||
         (unaware & ~isolated_members(t)))
@@ -454,7 +455,7 @@ static void on_rumor_published(struct tracker *t, const void *trace)
     step_say(x->steps, "%s published the update %s.", NAMES(t, x->nodes), x->request.text);
     incident_result(x, STATE(DONE), "%s published the update %s", NAMES(t, x->nodes),
                     x->request.text);
-    band_set(x, t->now.node, BAND(INFORMED), t->now.ns, 0, "");
+    band_set(x, t->now.node, BAND(INFORMED), t->now.ns, 0, "has the update");
     struct update *slot = &story->updates[story->n_updates++ % UPDATES_MAX];
     struct incident *untracked = incident_get(t, slot->incident);
     if (untracked) { /* Close the incident of the old rumor whose slot is being reused. */
@@ -492,6 +493,9 @@ static void on_rumor_received(struct tracker *t, const void *trace)
                     set_size(informed), set_size(informed | missing), DURATION(incident_age(t, x)));
     outlook_say(&x->outlook, missing & ~t->down ? STATE(UNFOLDING) : STATE(DONE), "%s",
                 missing ? PHRASE("It has yet to reach %s.", NAMES(t, missing)) : "");
+    if (missing && tracker_numeric_setting(t, t->now.node, EXCHANGE_MS))
+        outlook_append(&x->outlook, "Gossip can miss a node, which must then wait for a periodic "
+                                    "state sync with an informed peer.");
 }
 
 /* Adds a sentence to the status if a rumor that was published before the repair `x` has not reached
@@ -596,7 +600,7 @@ static const struct trace_handler traces[] = {
 const struct narrator gossip_narrator = {
     .state_size = sizeof(struct story),
     .traces = traces,
-    .settings = {{"membership", "true"}},
+    .settings = {{"membership", "true"}, {"exchange_ms", "30000"}},
     .event = on_event,
     .opened = on_incident_opened,
     .spawned = on_node_spawned,

@@ -3,6 +3,8 @@
 #include "subjects/raft/incidents.h"
 #include "subjects/raft/raft.h"
 
+#include <string.h>
+
 static node_set voting_members(const struct tracker *t)
 {
     const struct raft_story *r = t->state;
@@ -148,9 +150,10 @@ static void describe_repeated_timeout(struct tracker *t, struct incident *x, boo
     struct incident_step *s = has_recovered_node(t, step_find(x, key), stranded)
                                   ? step_replace(x, "stranded later", t->now)
                                   : step_add_event(x, key, t->now);
-    s->minor = step_find(x, "stranded later") != NULL;
-    step_say(s, "%s%s could not collect a majority, and timed out %s.", s->minor ? "Later, " : "",
-             NAMES(t, s->nodes), COUNT(s->count, "more time", "more times"));
+    s->minor = true;
+    step_say(s, "%s%s could not collect a majority, and timed out in %s.",
+             step_find(x, "stranded later") ? "Later, " : "", NAMES(t, s->nodes),
+             COUNT(s->count, "election", "elections"));
 }
 
 static void on_timeout(struct tracker *t, const void *trace)
@@ -171,7 +174,7 @@ static void on_timeout(struct tracker *t, const void *trace)
                     !(stranded && x->id == r->election && r->had_majority);
     if (server->drawn) {
         struct incident_step *s = step_add_event(x, "timeout", t->now);
-        if (x->id != r->election && r->leader && m->leader != r->leader)
+        if (x->id != r->election && set_has(r->leading, r->leader) && m->leader != r->leader)
             step_say(s,
                      "n%u had not heard from the current leader, n%u, when its election timeout "
                      "ran out.",
@@ -185,6 +188,7 @@ static void on_timeout(struct tracker *t, const void *trace)
         draw_timeouts(t, x, node_bit(m->leader) ? m->leader : 0, tracker_ago(t, m->waited_ns));
     } else if (!repeats && stranded && !step_find(x, "timeout") && !step_find(x, "elected")) {
         struct incident_step *s = step_add_event(x, "minority", t->now);
+        s->minor = true;
         step_say(s, "%s timed out and campaigned, but could not reach a majority.",
                  NAMES(t, s->nodes));
     } else if (repeats && (stranded || x->id != r->election)) {
@@ -250,7 +254,7 @@ static void describe_competing_candidates(struct tracker *t, struct incident *x,
     uint32_t winner = t->now.node;
     bool won_at_once = first && first->first.ordinal == r->servers[winner].timed_out.ordinal;
     for (size_t i = 0; !won_at_once && i < x->n_arrows; i++)
-        if (x->arrows[i].step) {
+        if (x->arrows[i].step && strcmp(x->arrows[i].step, "stepped down") != 0) {
             x->arrows[i].step = "timeout";
             x->arrows[i].emphasis = EMPHASIS(FAINT);
         }
@@ -482,7 +486,9 @@ static void update_after_action(struct tracker *t, struct incident *x)
         r->election = x->id;
     /* A repair that adds voters to a running election reports how that election ends. */
     FOR_NODES (node, r->election && x->kind == KIND(REPAIR) ? t->members : 0)
-        if (r->servers[node].stranded_by && count_reachable_voters(t, node) >= majority_size(t))
+        if ((r->servers[node].stranded_by ||
+             (x->verb == VERB(RESUME) && set_has(x->nodes, node))) &&
+            count_reachable_voters(t, node) >= majority_size(t))
             r->election = r->servers[node].rejoins = x->id;
     FOR_NODES (node, t->members) {
         struct raft_server_story *server = &r->servers[node];
@@ -522,8 +528,9 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
         r->request_index = 0;
         if (!leader_has_quorum(t) || !set_has(tracker_reachable(t, r->leader), t->now.node))
             step_append(x->steps, "At that time, n%u %s.", t->now.node,
-                        set_has(r->leading, t->now.node)
-                            ? "acted as the leader, but no majority followed it"
+                        set_has(r->leading, t->now.node) &&
+                                count_reachable_voters(t, t->now.node) < majority_size(t)
+                            ? "acted as the leader, but could not reach a majority"
                             : "could not reach a leader that had a majority");
     }
 }
@@ -554,8 +561,10 @@ static void describe_status_with_leader(const struct tracker *t, const struct in
                        agree(behind, "has", "have"));
     if (apart)
         outlook_append(o, "%s cannot exchange messages with it.", NAMES(t, apart));
-    else if (x->verb == VERB(CUT) && reached == all)
-        outlook_append(o, "Followers contact each other only during an election.");
+    else if (x->verb == VERB(CUT) && !x->splits && !deposed && x->n_steps == 1 &&
+             r->victory < x->root.ordinal)
+        outlook_append(o, "No node notices this cut, because followers contact each other only "
+                          "during an election.");
     if (x->loses_packets)
         outlook_append(o, "TCP retransmits the lost packets, which delays the messages.");
     if (deposed)

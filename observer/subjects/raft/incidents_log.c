@@ -97,7 +97,8 @@ static void update_catch_up_progress(struct tracker *t, const struct entry *e, s
         const Raft__Message *m = tracker_unpack_message(t, &raft__message__descriptor, e);
         if (!m || m->kind_case != RAFT__MESSAGE__KIND_APPENDED || m->appended->term != r->term)
             return;
-        bool done = !m->appended->refused && m->appended->match >= r->commit;
+        bool done = !m->appended->refused && m->appended->match >= r->commit &&
+                    set_has(r->leading, r->leader);
         if (done || x->n_arrows < CATCH_UP_ARROWS_MAX) {
             ARROW(t, x, t->links[r->leader][e->node].heard.ordinal, .step = "caught up");
             ARROW(t, x, e->ordinal, .step = "caught up",

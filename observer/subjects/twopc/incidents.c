@@ -235,7 +235,7 @@ static struct phrase format_decision_reason(const struct tracker *t, const Twopc
         return phrase_of("heard nothing more from the client");
     case TWOPC__REASON__NO_RECORD:
         if (t->nodes[t->now.node].input_from)
-            return phrase_of("was asked by n%u, but had no record of a decision",
+            return phrase_of("got a decision request from n%u, but had no record of a decision",
                              t->nodes[t->now.node].input_from);
         return phrase_of("had no record of a decision");
     case TWOPC__REASON__IN_LOG:
@@ -306,8 +306,9 @@ static void record_outcome(struct tracker *t, struct transaction *txn, Twopc__Ou
     if (!step_find(latest, "prepare"))
         draw_commit(t, latest, txn);
     if (!latest->has_result && latest->kind == KIND(REPAIR))
-        incident_result(latest, STATE(RECOVERED), "A transaction committed %s after the repair",
-                        DURATION(incident_age(t, latest)));
+        incident_result(latest, STATE(RECOVERED),
+                        "A transaction on %s committed %s after the repair",
+                        NAMES(t, txn->participants), DURATION(incident_age(t, latest)));
 }
 
 /* Returns the incident that should describe how a blocked transaction ends. This is the repair if
@@ -512,8 +513,10 @@ static void on_event(struct tracker *t, const struct entry *e)
     struct story *story = t->state;
     uint32_t kind = e->head.kind;
     if (!set_has(t->members, e->node)) {
-        if (e->head.body == BODY(SEND))
-            story->requests[e->node] = e->ordinal;
+        if (e->head.body == BODY(SEND)) {
+            story->requests[e->node][1] = story->requests[e->node][0];
+            story->requests[e->node][0] = t->now;
+        }
         return;
     }
     if (e->head.body == BODY(START))
@@ -574,8 +577,13 @@ static void on_client_txn_ended(struct tracker *t, const void *trace)
     struct incident *x =
         cause_of_no_reply(t, node, node_bit(coordinator), tracker_ago(t, m->took_ns));
     struct incident_step *s = x ? step_add_event(x, "clients", t->now) : NULL;
-    if (s && s->count == 1)
-        ARROW(t, x, story->requests[node], .step = "clients");
+    if (s && s->count == 1) {
+        /* Skip the ROLLBACK that a client sends as it gives up. */
+        const struct event_ref *sent = story->requests[node];
+        struct event_ref unanswered = sent[sent[0].ordinal > tracker_input(t)];
+        ARROW(t, x, unanswered.ordinal, .step = "clients");
+        band_set(x, node, BAND(WAITING), unanswered.ns, t->now.ns, "waiting for a reply");
+    }
     if (s)
         step_say(s, "The %s %s got no answer from n%u and gave up on %s.",
                  agree(s->nodes, "client", "clients"), NAMES(t, s->nodes), coordinator,

@@ -38,7 +38,8 @@ struct story {
     uint32_t commands[NODE_SET_SIZE];
     /* For each participant, the incident of a pending command to vote no. */
     uint32_t vetoes[NODE_SET_SIZE];
-    uint64_t requests[NODE_SET_SIZE];     /* The event in which each client last sent a message. */
+    /* The last two messages that each client sent, newest first. */
+    struct event_ref requests[NODE_SET_SIZE][2];
     node_set disconnected[NODE_SET_SIZE]; /* For each node, the peers whose connection is down. */
 };
 

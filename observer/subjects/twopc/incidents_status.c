@@ -45,7 +45,10 @@ void twopc_describe_status(const struct tracker *t, const struct incident *x, st
         outlook_say(o, x->outages && x->has_result ? o->state : state_when_working(x),
                     "The coordinator can reach every participant, so transactions can commit.");
         if (clients)
-            outlook_append(o, "It just gets no requests from %s.", NAMES(t, clients));
+            outlook_append(o, "It just gets no requests from %s%s.", NAMES(t, clients),
+                           x->has_result || (clients & t->down)
+                               ? ""
+                               : ", which looks the same as an idle client");
         if ((clients & tracker_running(t)) && step_find(x, "clients"))
             o->state = STATE(BLOCKED);
         outlook_append_requests(t, x, o);

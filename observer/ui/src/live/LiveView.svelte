@@ -221,7 +221,11 @@
                 {controls}
                 {target}
                 {numerals}
-                action={incident?.kind === Kind.FAULT || incident?.kind === Kind.REPAIR ? incident : undefined}
+                action={incident?.kind === Kind.REQUEST
+                    ? { nodes: [], atNs: incident.atNs }
+                    : incident?.kind === Kind.PROTOCOL
+                      ? undefined
+                      : incident}
                 onheight={(pixels) => (pictureHeight = pixels)}
                 onpick={pick}
                 {onjump}

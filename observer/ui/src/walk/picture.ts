@@ -28,9 +28,9 @@ export interface End<S> {
     at: number; // Cluster time, in nanoseconds.
 }
 
-/** The fault or repair that the live view explains beside the picture. */
+/** The fault, repair or request that the live view explains beside the picture. */
 export interface ExplainedAction {
-    nodes: readonly number[];
+    nodes: readonly number[]; // The nodes that were broken or repaired.
     atNs: number;
 }
 

@@ -55,7 +55,7 @@ function drawAxisBreak({ frame, paths, labels }: Sheet, fold: Scale['folds'][num
     const rows = frame.upright
         ? [0.5, 0.3, 0.7].map((share) => share * frame.width)
         : [timeAxisY(frame), frame.first - 27];
-    const text = `${duration(fold.ns)} skipped`;
+    const text = `${duration(fold.ns)} compressed`;
     labels.add(
         { key: `fold ${index}`, text, color: 'ink-3', form: 'small' },
         rows.map((row) => frame.point(fold.px, row)),

@@ -170,6 +170,7 @@ export function hadNoEffect(
     if (isDown(s, flight.to)) return flight.kind !== 'vote' || !hasArrived(flight);
     if (!hasArrived(flight) && isCut(s.cuts, flight.from, flight.to)) return true;
     const hasRestarted = (s.processes[flight.to]?.since ?? 0) > flight.sent;
+    if (hasRestarted && isDown(s, flight.from) && !hasArrived(flight)) return true;
     if (flight.kind === 'decision' && hasRestarted) return isInDoubt(part);
     return flight.lost && !hasRestarted;
 }

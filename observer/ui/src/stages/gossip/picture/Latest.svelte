@@ -68,6 +68,7 @@
             .flatMap(([node, { learned }]) => (learned ? [{ node, ...learned }] : []))
             .sort((a, b) => a.at - b.at),
     );
+    const believers = $derived([...knowledge.values()].filter(({ learned, agrees }) => learned ?? agrees).length);
     const audience = $derived([...knowledge.keys()].filter((node) => node !== news?.about).length);
 
     const messages = $derived(
@@ -91,8 +92,10 @@
 {#if members.length <= meshMax}<g opacity="0.7"><Mesh {places} radius={r} {cluster} faint /></g>{/if}
 {#if news?.text}
     <text x={center.x} y="16" font-size={narrow ? 13 : 15} text-anchor="middle">
-        <tspan fill={news.color} font-weight="500">{fitText(width - 230, 13, news.text)}</tspan>: this news has reached {informed.length}
-        of {audience} nodes
+        <tspan fill={news.color} font-weight="500">{fitText(width - 230, 13, news.text)}</tspan>{news.about
+            ? ', according to'
+            : ' has reached'}
+        {believers} of {audience} nodes
     </text>
     {#each informed.filter(({ from }) => places.has(from)) as { node, from } (node)}
         {@const line = lineBetween(from, node)}

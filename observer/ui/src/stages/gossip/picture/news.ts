@@ -12,6 +12,7 @@ type NameOf = (node: number) => string;
 
 export interface Knowledge {
     wordings: string[]; // alternative labels, longest first
+    agrees?: boolean; // True if the node already held this view, so that it was no news there.
     // When and from which peer the node heard the news. `from` is 0 at the source.
     learned?: { at: number; from: number };
 }
@@ -85,7 +86,7 @@ function newsAboutMember(members: readonly Member[], subject: Member, nameOf: Na
         if (member === subject) return { wordings: membershipLabels(member) };
         const record = member.records[subject.node];
         if (!record || record.rank !== first?.rank || !records.includes(record))
-            return { wordings: memberStatusLabels(record, name) };
+            return { wordings: memberStatusLabels(record, name), agrees: !!record && record.rank === first?.rank };
         return {
             learned: record,
             wordings: record.from ? heardFromLabels(nameOf(record.from)) : memberStatusLabels(record, name),
@@ -104,7 +105,7 @@ function newsAboutMember(members: readonly Member[], subject: Member, nameOf: Na
     };
 }
 
-/** Ignores news from before `action`, and prefers news about the nodes that it affected. */
+/** Ignores news from before `action`, and prefers news about the nodes that it affected, and then updates. */
 export function latestNews(
     s: Gossip,
     cluster: ClusterState,
@@ -127,5 +128,9 @@ export function latestNews(
             .at(-1);
     const affected = members.filter(({ node }) => action?.nodes.includes(node));
     const updates = s.rumors.slice(-1).map((update) => newsAboutUpdate(update, nameOf));
-    return newest(newsAbout(affected)) ?? newest([...newsAbout(partitioned ? faulty : members), ...updates]);
+    return (
+        newest(newsAbout(affected)) ??
+        (action && newest(updates)) ??
+        newest([...newsAbout(partitioned ? faulty : members), ...updates])
+    );
 }
