@@ -108,6 +108,12 @@ static void put_steps(struct builder *b)
         m->event = (double)s->first.ordinal;
         m->at_ns = extend_time_span(b, s->first.ns);
         m->nodes = list_nodes(b, s->nodes, &m->n_nodes);
+        /* Viewers put the step's number on the first lane, so list the event's own node first. */
+        for (size_t k = 1; k < m->n_nodes; k++)
+            if (m->nodes[k] == s->first.node) {
+                m->nodes[k] = m->nodes[0];
+                m->nodes[0] = s->first.node;
+            }
         m->offset = copy_string(b, format_step_offset(b->x, s).text);
         m->mark = copy_string(b, s->mark ? s->mark : "");
         b->message.steps[b->message.n_steps++] = m;

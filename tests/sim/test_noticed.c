@@ -21,7 +21,7 @@ static const struct {
     {"kafka", "kill controller", "as the controller", "controller", 3000},
     {"kafka", "pause n1", "marked that broker offline", "consumer", 6000},
     {"twopc", "kill coordinator", "connections to n1 close", "coordinator", 2000},
-    {"twopc", "pause participant", "n1 aborted T", "participant", 15000},
+    {"twopc", "pause participant", "so it aborted T", "participant", 15000},
     {"hashing", "pause n2", "did not respond", "server", 3000},
     {"breaker", "pause databases", "circuit breaker opened after", "database", 4000},
     {"gossip", "kill 2", "suspected n2", "member", 6000},

@@ -359,8 +359,12 @@ static void describe_new_leader(struct tracker *t, struct incident *x, const Kaf
         step_append(s, "n%u gave it up by restarting.", former);
     incident_result(x, STATE(RECOVERED), "%s took over %s after %s", NAMES(t, s->about),
                     partitions.text, DURATION(incident_age(t, x)));
+    const struct kafka_story *k = t->state;
+    uint64_t led = UINT64_C(1) << m->partition;
+    for (int i = 0; i < NARRATED_PARTITIONS; i++)
+        led |= (uint64_t)(k->partitions[i].leader == m->leader) << i;
     band_set(x, m->leader, BAND(LEADING), t->now.ns, 0,
-             PHRASE("took over partition %d", m->partition));
+             PHRASE("leads %s", format_partitions(led).text));
     band_set(x, 0, BAND(MEASURE), x->root.ns, t->now.ns,
              PHRASE("new leader after %s", DURATION(incident_age(t, x))));
 }

@@ -323,13 +323,13 @@ static void describe_hint_or_repair(struct tracker *t, struct incident *x, const
     if (!x)
         return;
     struct incident_step *s = step_add_event(x, m->owner ? "hint" : "read repair", t->now);
-    s->about |= node_bit(m->owner);
+    s->about |= node_bit(m->owner ? m->owner : m->coordinator);
     if (m->owner)
-        step_say(s, "%s stored %s for %s, to be delivered later.", NAMES(t, s->nodes),
-                 s->count == 1 ? "a hint" : "hints", NAMES(t, s->about));
+        step_say(s, "%s stored %s for %s. A hint is a copy of a write, to be delivered later.",
+                 NAMES(t, s->nodes), s->count == 1 ? "a hint" : "hints", NAMES(t, s->about));
     else
-        step_say(s, "A read found an old version on %s, and read repair replaced it.",
-                 NAMES(t, s->nodes));
+        step_say(s, "A read by %s found an old version on %s, and read repair replaced it.",
+                 NAMES(t, s->about), NAMES(t, s->nodes));
 }
 
 static void on_stored(struct tracker *t, const void *trace)
@@ -345,9 +345,9 @@ static void on_stored(struct tracker *t, const void *trace)
                                             tracker_ago(t, MILLISECONDS(DRAWN_FOR_MS)));
     describe_hint_or_repair(t, incident_get(t, c->incident), m);
     describe_hint_or_repair(t, x, m);
-    if (!m->owner)
-        ARROW(t, x, tracker_input(t), .step = "read repair", .label = "read repair",
-              .count_repeats = true);
+    const struct incident_step *repair = x && !m->owner ? step_find(x, "read repair") : NULL;
+    if (repair && repair->count == 1)
+        draw_request(t, x, c, "read repair");
 }
 
 static bool wants_stored_events(const struct tracker *t)
@@ -378,9 +378,11 @@ static void on_hint_delivered(struct tracker *t, const void *trace)
         const Quorum__Message *sent = send.message;
         if (send.event.node == t->now.node && set_has(send.to, m->owner) &&
             sent->kind_case == QUORUM__MESSAGE__KIND_STORE &&
-            sent->store->purpose == QUORUM__PURPOSE__HINT)
+            sent->store->purpose == QUORUM__PURPOSE__HINT) {
+            s->first = send.event.ordinal < s->first.ordinal ? send.event : s->first;
             ARROW(t, x, send.event.ordinal, .step = "handoff", .label = "hint",
                   .count_repeats = true);
+        }
     }
     ARROW(t, x, tracker_input(t), .step = "handoff");
 }

@@ -67,4 +67,12 @@ describe('the controller', () => {
         t.emit(2, 30, 'raft.NodeView', { term: 2n, leader: 0 });
         expect(t.state.controller.node).toBe(0);
     });
+
+    it('ignores the high watermark of a leader that has been replaced', () => {
+        const t = new KafkaEvents();
+        const partition = { topic: 'lamps', partition: 0, end: 30n, inSync: [] };
+        t.emit(3, 10, 'kafka.NodeView', { partitions: [{ ...partition, leader: 3, epoch: 1, watermark: 27n }] });
+        t.emit(2, 20, 'kafka.NodeView', { partitions: [{ ...partition, leader: 2, epoch: 0, watermark: 14n }] });
+        expect(t.state.partitions[0]?.watermark).toBe(27);
+    });
 });

@@ -438,7 +438,10 @@ function onSnapshot(s: Topics, h: Happening, v: NodeView): Topics {
             ...(isCurrentMetadata(p, h, reported)
                 ? { leader: reported.leader, epoch: reported.epoch, inSync: reported.inSync }
                 : {}),
-            ...(reported.leader === h.node ? { watermark: Number(reported.watermark) } : {}),
+            // A broker that was cut off may still report itself as the leader of an earlier epoch.
+            ...(reported.leader === h.node && reported.epoch >= p.epoch
+                ? { watermark: Number(reported.watermark) }
+                : {}),
         }));
     }
     return next;

@@ -59,6 +59,9 @@
         spare.filter((node) => node !== coordinators.write && node !== coordinators.read).slice(0, font < 14 ? 2 : 4),
     );
     const replyCountLabel = (r: Request): string => `${countReplies(s, r)} of ${r.needed}`;
+    // A write has no version until it has read the current one, and only then can replicas acknowledge it.
+    const writeProgressLabel = (r: Request): string =>
+        r.writes > 0 ? `${replyCountLabel(r)} acks` : r.failed ? 'never sent' : 'not sent yet';
     const waitingLabel = (r: Request): string =>
         (s.processes[r.coordinator]?.since ?? 0) > r.startedAt ? 'interrupted' : 'waiting';
     const quorumRows = (r: Request): number[] => r.counted.map((node) => replicas.indexOf(node));
@@ -74,10 +77,7 @@
                 : current.finishedAt
                   ? 'acknowledged'
                   : waitingLabel(current),
-            // A write has no version until it has read the current one, and only then can replicas acknowledge it.
-            ...(hasSucceeded(current)
-                ? []
-                : [`${replyCountLabel(current)} ${current.writes > 0 ? 'acks' : 'replies'}`]),
+            ...(hasSucceeded(current) ? [] : [writeProgressLabel(current)]),
         ];
     });
     const readLines = $derived.by((): string[] => {
