@@ -135,6 +135,8 @@ static void protocols_survive_aimed_faults(void **state)
         "sim gossip --aimed --seed 800912",
         /* A killed consumer's commit takes effect after the consumer has restarted. */
         "sim kafka --aimed --seed 800477",
+        /* A leader aborts a hanging transaction while the next one is being aborted too. */
+        "sim kafka --aimed --seed 804207",
     };
     (void)state;
     for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++)

@@ -33,7 +33,11 @@ void kafka_check_producer_epoch(struct kafka_check *c, const struct entry *e,
     const struct txn_marker *newest = last_marker_before(s, m->producer, m->offset);
     if (m->sequence < 0 || !newest)
         return;
-    if (newest->epoch <= m->epoch)
+    /* A power failure can leave a hanging transaction, which the leader aborts just before the
+     * first batch of the producer's next epoch. That marker does not end the new transaction. */
+    bool aborts_hanging =
+        s->power_loss && !newest->committed && m->sequence == 0 && newest->offset == m->offset - 1;
+    if (newest->epoch <= m->epoch && !aborts_hanging)
         kafka_check_inside_transaction(c, e, s, m, newest);
     struct finding *f = kafka_count_check(c, "fenced");
     if (newest->epoch > m->epoch)
