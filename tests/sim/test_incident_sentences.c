@@ -63,6 +63,7 @@ static const struct {
     {"kafka",
      {"kill n1", "kill n2"},
      {"The brokers lost their majority", "n1 had already been marked offline"}},
+    {"kafka", {"pause n6"}, {"n6 is not reading", "no broker expects heartbeats, and no other"}},
     {"kafka", {"link n4 n5 --cut"}, {"clients talk only to brokers"}},
     {"kafka", {"isolate n1", "heal"}, {"learned of a higher Raft term from n1"}},
     {"kafka",

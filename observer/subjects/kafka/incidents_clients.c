@@ -390,8 +390,8 @@ void kafka_append_client_status(const struct tracker *t, const struct incident *
             NAMES(t, members));
     else if (readers && ((x->nodes & readers) || !hindered))
         outlook_append(o,
-                       "%s %s not reading. Without a consumer group, no broker wafor heartbeats, "
-                       "and no other consumer takes over.",
+                       "%s %s not reading. Without a consumer group, no broker expects "
+                       "heartbeats, and no other consumer takes over.",
                        NAMES(t, readers), agree(readers, "is", "are"));
     else if (hindered && brokers_work)
         outlook_append(o, "However, %s cannot reach every leader.", NAMES(t, hindered));
