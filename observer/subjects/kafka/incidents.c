@@ -27,6 +27,14 @@ static struct partition_story *find_tracked_partition(struct tracker *t, const c
     return followed ? &k->partitions[partition] : NULL;
 }
 
+static uint64_t partitions_led_by(const struct kafka_story *k, node_set brokers)
+{
+    uint64_t mask = 0;
+    for (int i = 0; i < NARRATED_PARTITIONS; i++)
+        mask |= (uint64_t)set_has(brokers, k->partitions[i].leader) << i;
+    return mask;
+}
+
 /* Formats a bit mask as "partition 0", "partitions 0 and 2" or "five partitions". */
 static struct phrase format_partitions(uint64_t mask)
 {
@@ -359,10 +367,7 @@ static void describe_new_leader(struct tracker *t, struct incident *x, const Kaf
         step_append(s, "n%u gave it up by restarting.", former);
     incident_result(x, STATE(RECOVERED), "%s took over %s after %s", NAMES(t, s->about),
                     partitions.text, DURATION(incident_age(t, x)));
-    const struct kafka_story *k = t->state;
-    uint64_t led = UINT64_C(1) << m->partition;
-    for (int i = 0; i < NARRATED_PARTITIONS; i++)
-        led |= (uint64_t)(k->partitions[i].leader == m->leader) << i;
+    uint64_t led = partitions_led_by(t->state, node_bit(m->leader)) | UINT64_C(1) << m->partition;
     band_set(x, m->leader, BAND(LEADING), t->now.ns, 0,
              PHRASE("leads %s", format_partitions(led).text));
     band_set(x, 0, BAND(MEASURE), x->root.ns, t->now.ns,
@@ -423,11 +428,9 @@ static void on_truncated(struct tracker *t, const void *trace)
 static void on_incident_opened(struct tracker *t, struct incident *x)
 {
     struct kafka_story *k = t->state;
-    uint64_t led = 0;
     if (x->kind == KIND(REQUEST))
         return;
-    for (int i = 0; i < NARRATED_PARTITIONS; i++)
-        led |= (uint64_t)set_has(x->nodes, k->partitions[i].leader) << i;
+    uint64_t led = partitions_led_by(k, x->nodes);
     if (led && x->kind == KIND(FAULT) && (x->splits || (x->nodes & ~tracker_running(t))))
         step_append(x->steps, "%s led %s.",
                     x->verb == VERB(DISK) ? NAMES(t, x->nodes)
