@@ -338,6 +338,11 @@ void filter_fault(struct filter *f, nsec now, const Orrery__LinkFault *fault)
         fault_from(f, now, fault->to, fault->from, fault);
 }
 
+bool filter_is_cut(const struct filter *f, node_id to)
+{
+    return to < f->n_links ? f->links[to].faults.cut : f->faults_of_all.cut && !spared(f, to);
+}
+
 /* What no link holds any more leaves as if it were sent now. */
 static void let_go(struct filter *f, nsec now)
 {

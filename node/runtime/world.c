@@ -33,14 +33,22 @@ static void report_drop(struct node *n, node_id from, node_id to, uint64_t event
 }
 
 /* The host is told of links between its steps, never within. */
-static void tell_links(struct node *n)
+/* Reports changed connections to the host, and returns true if it reported any. The kernel knows
+ * nothing of an injected cut, so news from beyond one waits until it heals. The exception is news
+ * of the peer `heard`, whose message has just arrived because the cut goes only one way. */
+static bool tell_links(struct node *n, node_id heard)
 {
+    uint32_t kept = 0;
     for (uint32_t i = 0; i < n->n_changes; i++) { /* Telling may break others. */
         struct link_change c = n->changes[i];
-        if (running(n) && !n->routed)
+        if (c.peer != heard && c.reason != LINK_SILENT && filter_is_cut(&n->filter, c.peer))
+            n->changes[kept++] = c;
+        else if (running(n) && !n->routed)
             host_link(n->host, node_moment(n), c.peer, c.up, c.reason);
     }
-    n->n_changes = 0;
+    bool reported = kept < n->n_changes;
+    n->n_changes = kept;
+    return reported;
 }
 
 /* Filter: from the host to the sockets. */
@@ -134,9 +142,8 @@ static nsec streams_now(void *ctx)
 
 static void stream_received(void *ctx, node_id from, struct bytes frame)
 {
-    (void)from;
     struct node *n = ctx;
-    tell_links(n); /* That it is up comes before what it brings. */
+    tell_links(n, from); /* That it is up comes before what it brings. */
     if (running(n))
         host_packet(n->host, node_moment(n), n->routed ? TRANSPORT_DATAGRAM : TRANSPORT_STREAM,
                     frame);
@@ -448,10 +455,8 @@ bool node_flush_parts(struct node *n)
     streams_flush(&n->streams);
     if (n->serves)
         clients_flush(&n->clients);
-    if (n->n_changes == 0)
-        return logs_waiting(&n->logs) || n->udp.n_waiting > 0 || n->streams.dirty;
-    tell_links(n);
-    return true;
+    return tell_links(n, NODE_NONE) || logs_waiting(&n->logs) || n->udp.n_waiting > 0 ||
+           n->streams.dirty;
 }
 
 nsec node_deadline(const struct node *n)

@@ -232,6 +232,25 @@ static void a_cut_stream_becomes_silent_and_heals(void **state)
     end_both(lives);
 }
 
+static void a_crash_beyond_a_cut_is_not_seen_until_the_cut_heals(void **state)
+{
+    (void)state;
+    struct life lives[NODES];
+    begin_both(lives, "transport=tcp");
+    find_receive(&lives[0], 0, 2, "a heartbeat from node 2");
+    say_cut(&lives[0], 1, 2, true);
+    size_t cut = find_link(&lives[0], 0, 2, ORRERY__LINK_REASON__LINK_SILENT, "a timeout");
+    life_end(&lives[1]);
+    life_read(&lives[0]);
+    size_t later = lives[0].n;
+    for (int i = 0; i < 3; i++) /* The node polls its sockets between heartbeats. */
+        later = find_body(&lives[0], later, ORRERY__EVENT__BODY_SEND, "a heartbeat") + 1;
+    say_cut(&lives[0], 1, 2, false);
+    assert_true(find_link(&lives[0], cut, 2, ORRERY__LINK_REASON__LINK_CLOSED, "the close") >=
+                later);
+    life_end(&lives[0]);
+}
+
 static void loss_delay_and_duplication_do_as_they_say(void **state)
 {
     (void)state;
@@ -447,6 +466,7 @@ int main(void)
         cmocka_unit_test(links_go_down_for_a_reason_and_up_again),
         cmocka_unit_test(a_cut_drops_datagrams_one_way),
         cmocka_unit_test(a_cut_stream_becomes_silent_and_heals),
+        cmocka_unit_test(a_crash_beyond_a_cut_is_not_seen_until_the_cut_heals),
         cmocka_unit_test(loss_delay_and_duplication_do_as_they_say),
         cmocka_unit_test(held_messages_wait_for_a_hand),
         cmocka_unit_test(strangers_are_turned_away),
