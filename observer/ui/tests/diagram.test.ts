@@ -1,7 +1,7 @@
 // The layout of the live timeline and of sequence diagrams, on random sequences and at several sizes.
 import { create } from '@bufbuild/protobuf';
 import { describe, expect, it } from 'vitest';
-import { chooseLanes, markCutMessagesLost } from '../src/live/contents';
+import { chooseLanes, markCutMessagesLost, markStalledMessages } from '../src/live/contents';
 import { arrowSegment } from '../src/live/diagram/arrows';
 import { layoutLaneFrame } from '../src/live/diagram/frame';
 import { overlap } from '../src/live/diagram/labels';
@@ -9,7 +9,7 @@ import { layoutSequenceDiagram } from '../src/live/diagram/layout';
 import { idleCompressingScale, linearScale, minFlightPx } from '../src/live/diagram/scale';
 import type { Arrow, Sequence } from '../src/live/diagram/sequence';
 import { markTerms } from '../src/live/terms';
-import { IncidentSchema } from '../src/wire/gen/incident_pb';
+import { IncidentBand_Style as Style, IncidentSchema } from '../src/wire/gen/incident_pb';
 import { TermSchema } from '../src/wire/gen/lab_pb';
 
 const ms = 1e6;
@@ -169,4 +169,18 @@ it('crosses out only the messages that are stuck on a cut link', () => {
         'lost',
         'pending',
     ]);
+});
+
+it.each([
+    [Style.PAUSED, 'pending'],
+    [Style.DOWN, 'lost'],
+])('stops a message where it was when its sender stopped (band %i)', (style, fate) => {
+    const band = { node: 1, style, fromNs: 55 * ms, toNs: 0, label: '', faint: false };
+    const unaffected = [arrow(1, 2, 50, 20), arrow(1, 2, 10, 20, { fate: 'pending' })];
+    const [stalled, ...rest] = markStalledMessages([arrow(1, 2, 50, 20, { fate: 'pending' }), ...unaffected], [band]);
+    expect(rest).toEqual(unaffected);
+    expect(stalled!.fate).toBe(fate);
+    const sequence = sequenceOf([]);
+    const { tip } = arrowSegment({ sequence, frame: wide, scale: linearScale(sequence, wide.length) }, stalled!);
+    expect(tip.y).toBeCloseTo(wide.across(1) + wide.pitch / 4);
 });

@@ -74,7 +74,7 @@ describe('the picture', () => {
     it('is split and healed by taps', async () => {
         const { page, complaints } = await open(browser, hand, 'light');
         const run = await sandbox(page, 'heartbeat/sim/5');
-        await button(page, 'Partition').tap();
+        await button(page, 'Split network').tap();
         expect(await button(page, 'Split').isDisabled()).toBe(true);
         for (const node of ['n2', 'n5']) await nodeButton(page, node).tap();
         await page.getByText('$ orrery cut n2,n5/n1,n3,n4').waitFor();
@@ -113,7 +113,7 @@ describe('the picture', () => {
         await visitLive(spectator, own.lookingAddress, `#/run/${run.name}`);
         await nodeButton(spectator, 'n1').click();
         expect(
-            await spectator.locator('[role="menu"], [data-link-target]').or(button(spectator, 'Partition')).count(),
+            await spectator.locator('[role="menu"], [data-link-target]').or(button(spectator, 'Split network')).count(),
         ).toBe(0);
     });
 

@@ -16,6 +16,7 @@
         incidentBands,
         chooseLanes,
         markCutMessagesLost,
+        markStalledMessages,
         maxArrows,
         separateIncidentMessages,
         collectTraffic,
@@ -108,7 +109,9 @@
     const rolesDiffer = $derived(new Set(session.status?.nodes.flatMap(({ roles }) => roles.slice(0, 1))).size > 1);
     const lanes = $derived(nodes.map(buildLane));
     const cuts = $derived(cluster.cuts);
-    const drawn = $derived(markCutMessagesLost(arrows, cuts));
+    const drawn = $derived(
+        markCutMessagesLost(session.run?.simulated ? arrows : markStalledMessages(arrows, bands), cuts),
+    );
     const sequence = $derived({ fromNs, toNs, lanes, arrows: drawn, bands, steps: incident?.steps ?? [] });
     const scale = $derived((opened ? idleCompressingScale : linearScale)(sequence, frame.length));
     const playheadNs = $derived(looking.at > toNs ? Infinity : looking.at);

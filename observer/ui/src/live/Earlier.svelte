@@ -1,4 +1,5 @@
-<!-- Lists all incidents except the selected one, newest first. -->
+<!-- Lists all incidents except the selected one, newest first. Client requests come last, so that they do not push
+     the faults out of view. -->
 <script lang="ts">
     import { grouped, many, unbroken } from '../model/format';
     import {
@@ -11,11 +12,15 @@
     let { all, open, onopen }: { all: Incidents; open: Incident | undefined; onopen: (incident: Incident) => void } =
         $props();
 
-    // Only this many client requests are listed at first, so that they do not push the faults out of view.
-    const recentRequests = 2;
+    const recentRequests = 2; // The number of client requests that are listed at first.
     let expanded = $state(false);
     const others = $derived(all.incidents.filter(({ id }) => id !== open?.id).sort((a, b) => b.atNs - a.atNs));
-    const older = $derived(expanded ? [] : others.filter(({ kind }) => kind === Kind.REQUEST).slice(recentRequests));
+    const requests = $derived(others.filter(({ kind }) => kind === Kind.REQUEST));
+    const older = $derived(expanded ? [] : requests.slice(recentRequests));
+    const listed = $derived([
+        ...others.filter(({ kind }) => kind !== Kind.REQUEST),
+        ...requests.slice(0, requests.length - older.length),
+    ]);
     const title = $derived(open && others.some(({ atNs }) => atNs > open.atNs) ? 'Also in this run' : 'Earlier');
     // Prefix each incident with its cause, because different faults often have the same outcome, such as a new leader.
     const causePrefix = ({ kind, label }: Incident): string =>
@@ -26,7 +31,7 @@
     <section class="earlier" aria-label="Other incidents">
         <h2>{title}</h2>
         <ul>
-            {#each others.filter((incident) => !older.includes(incident)) as incident (incident.id)}
+            {#each listed as incident (incident.id)}
                 <li>
                     <button type="button" onclick={() => onopen(incident)}>
                         <span class="qq">{(incident.atNs / 1e9).toFixed(1)} s</span>

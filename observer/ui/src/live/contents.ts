@@ -97,6 +97,23 @@ export const markCutMessagesLost = (arrows: readonly Arrow[], cuts: ReadonlySet<
         arrow.fate === 'pending' && cuts.has(`${arrow.from}>${arrow.to}`) ? { ...arrow, fate: 'lost' } : arrow,
     );
 
+/** Marks the messages whose sender stopped while they were traveling. A real process applies the network's
+ * delay itself, so these messages are lost if it crashes, and they wait while it is paused. */
+export const markStalledMessages = (arrows: readonly Arrow[], bands: readonly Band[]): Arrow[] =>
+    arrows.map((arrow) => {
+        if (arrow.fate !== 'pending') return arrow;
+        const stop = bands.find(
+            ({ node, style, fromNs }) =>
+                node === arrow.from &&
+                (style === Style.DOWN || style === Style.PAUSED) &&
+                fromNs >= arrow.sentNs &&
+                fromNs < arrow.endNs,
+        );
+        return stop
+            ? { ...arrow, stalledNs: stop.fromNs, fate: stop.style === Style.DOWN ? 'lost' : 'pending' }
+            : arrow;
+    });
+
 const spanLooks = new Map<number, Pick<Band, 'style' | 'label'>>([
     [lives.dead, { style: Style.DOWN, label: '' }],
     [lives.paused, { style: Style.PAUSED, label: 'paused' }],

@@ -30,8 +30,7 @@
     <div class="instruction" class:optional={!side && !notice}>
         {#if side}
             <span role="status"
-                >{#if split}<code>{typed.prompted(split.line)}</code>{:else}Select the nodes on one side of the
-                    partition.{/if}</span
+                >{#if split}<code>{typed.prompted(split.line)}</code>{:else}Select the nodes on one side.{/if}</span
             >
         {:else if notice}{@render notice()}{:else}{hint}{/if}
     </div>
@@ -44,7 +43,7 @@
     {/if}
     {#if side ?? canPartition(scope)}
         <button class="b" type="button" onclick={() => (side = side ? undefined : [])}
-            >{side ? 'Cancel' : 'Partition'}</button
+            >{side ? 'Cancel' : 'Split network'}</button
         >
     {/if}
     {#if !side}{@render buttons?.()}{/if}

@@ -25,7 +25,7 @@ export function arrowSegment(
 ): Segment {
     const [from, to] = [frame.across(arrow.from), frame.across(arrow.to)];
     const flight = arrow.endNs - arrow.sentNs;
-    const moving = arrow.endNs > sequence.toNs;
+    const moving = (arrow.stalledNs ?? arrow.endNs) > sequence.toNs;
     const arrived = arrow.fate === 'delivered' && !moving;
     const limit = arrived ? 1 : 1 - Math.min(13, frame.pitch * 0.4) / Math.abs(to - from);
     const at = (ns: number, share: number): Point =>
@@ -34,7 +34,11 @@ export function arrowSegment(
     return {
         arrow,
         tail: arrow.sentNs < sequence.fromNs ? pointAtTime(sequence.fromNs) : at(arrow.sentNs, 0),
-        tip: moving ? pointAtTime(sequence.toNs) : at(arrow.endNs, 1),
+        tip: moving
+            ? pointAtTime(sequence.toNs)
+            : arrow.stalledNs
+              ? pointAtTime(Math.max(arrow.stalledNs, sequence.fromNs))
+              : at(arrow.endNs, 1),
         moving,
     };
 }

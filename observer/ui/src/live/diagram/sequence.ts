@@ -15,6 +15,7 @@ export interface Arrow {
     to: number;
     sentNs: number;
     endNs: number; // when the message arrived, or when it was expected to arrive
+    stalledNs?: number; // when the message stopped on its way
     fate: 'delivered' | 'lost' | 'pending';
     label: string;
     kind: Kind;
