@@ -42,8 +42,12 @@
         >
     {/if}
     {#if side ?? canPartition(scope)}
-        <button class="b" type="button" onclick={() => (side = side ? undefined : [])}
-            >{side ? 'Cancel' : 'Split network'}</button
+        <button
+            class="b"
+            type="button"
+            aria-label={side ? undefined : 'Split network'}
+            onclick={() => (side = side ? undefined : [])}
+            >{#if side}Cancel{:else}<span>Split <span class="optional">network</span></span>{/if}</button
         >
     {/if}
     {#if !side}{@render buttons?.()}{/if}
