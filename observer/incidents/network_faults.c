@@ -125,9 +125,14 @@ static void describe_partition(struct change *c, node_set a, node_set b, bool on
         outlook_set_headline(&x->outlook, "%s %s cut off from %s", NAMES(t, a),
                              agree(a, "was", "were"), others.text);
     }
-    if (!(a & ~t->down) || (b && !(b & ~t->down)))
-        step_append(x->steps, "%s %s already down.", NAMES(t, (a | b) & t->down),
-                    agree((a | b) & t->down, "was", "were"));
+    node_set stopped = a & tracker_running(t) ? b : a;
+    if (stopped && !(stopped & tracker_running(t)))
+        step_append(x->steps, "%s %s already %s, so the other nodes heard nothing from %s anyway.",
+                    NAMES(t, stopped), agree(stopped, "was", "were"),
+                    !(stopped & t->paused) ? "down"
+                    : stopped & t->down    ? "down or paused"
+                                           : "paused",
+                    agree(stopped, "it", "them"));
     FOR_NODES (node, splits && x->outages ? x->nodes : 0)
         if (x->n_bands < INCIDENT_BANDS_MAX / 2)
             band_set(x, node, BAND(CUT_OFF), t->now.ns, 0, "");

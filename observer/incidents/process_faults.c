@@ -93,6 +93,17 @@ static node_set eligible_nodes(const struct tracker *t, Orrery__Command__VerbCas
     return verb == VERB(RESUME) ? t->paused : verb == VERB(PAUSE) ? tracker_running(t) : ~t->down;
 }
 
+/* Explains why no other node reacts to an action on an isolated node. */
+static void note_isolation(const struct tracker *t, struct incident *x)
+{
+    const struct tracked_node *n = &t->nodes[set_next(x->nodes, 0)];
+    node_set others = t->all & ~t->down & ~x->nodes;
+    if (set_size(x->nodes) == 1 && x->kind != KIND(CHANGE) && others &&
+        !(others & ~(n->cut_to & n->cut_from)))
+        step_append(x->steps, "%s was %s isolated, so no other node could see the change.",
+                    NAMES(t, x->nodes), x->kind == KIND(REPAIR) ? "still" : "already");
+}
+
 static void record_process_action(struct tracker *t, Orrery__Command__VerbCase verb, node_set named,
                                   const char *actor)
 {
@@ -119,6 +130,7 @@ static void record_process_action(struct tracker *t, Orrery__Command__VerbCase v
     FOR_NODES (node, nodes)
         apply_process_action(t, x, node);
     action_set_latest_and_notify(t, x);
+    note_isolation(t, x);
 }
 
 void handle_process_command(struct tracker *t, const Orrery__Command *c, node_set nodes,

@@ -10,6 +10,8 @@ static const struct {
     {"heartbeat",
      {"pause n3", "kill n2"},
      {"n2 was suspected after", "n1 and n4 heard nothing from n2 for a whole timeout of 1 s"}},
+    {"heartbeat", {"isolate n2", "kill n2"}, {"already isolated, so no other node could see"}},
+    {"heartbeat", {"pause n2", "isolate n2"}, {"n2 was already paused"}},
     {"heartbeat", {"clock n1 --skew 5s"}, {"tolerated", "no node has reacted"}},
     {"raft", {"kill leader"}, {"became the leader after", "had a majority", "4 of the 5 nodes"}},
     {"raft", {"kill n1,n2", "kill n3"}, {"blocked", "until 3 of the 5 nodes"}},
