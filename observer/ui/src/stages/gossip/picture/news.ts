@@ -38,6 +38,16 @@ export function membershipLabels(member: Member): string[] {
     return [member.membership ? `knows ${many(countWithStatus(Rank.ALIVE), 'peer')}` : ''];
 }
 
+/** Names the peers that a node considers dead, or else those that it suspects. */
+function suspectLabels(member: Member, nameOf: NameOf): string[] {
+    const namesWithStatus = (rank: Rank): string =>
+        Object.entries(member.records)
+            .flatMap(([node, record]) => (record.rank === rank ? nameOf(Number(node)) : []))
+            .join(', ');
+    const [dead, suspected] = [namesWithStatus(Rank.DEAD), namesWithStatus(Rank.SUSPECTED)];
+    return dead ? [`considers ${dead} dead`] : suspected ? [`suspects ${suspected}`] : [];
+}
+
 function newsAboutUpdate(update: Rumor, nameOf: NameOf): News {
     function describeKnowledge(member: Member): Knowledge {
         const learned = update.deliveries[member.node];
@@ -83,7 +93,7 @@ function newsAboutMember(members: readonly Member[], subject: Member, nameOf: Na
     if (!first && !faultAt) return undefined;
 
     function describeKnowledge(member: Member): Knowledge {
-        if (member === subject) return { wordings: membershipLabels(member) };
+        if (member === subject) return { wordings: [...suspectLabels(member, nameOf), ...membershipLabels(member)] };
         const record = member.records[subject.node];
         if (!record || record.rank !== first?.rank || !records.includes(record))
             return { wordings: memberStatusLabels(record, name), agrees: !!record && record.rank === first?.rank };

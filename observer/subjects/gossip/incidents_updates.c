@@ -1,0 +1,135 @@
+/* Explains how a published update spreads, and why some nodes do not have it. */
+#include "subjects/gossip/incidents.h"
+
+/* Returns the running nodes that a message from `sources` can reach over any number of hops. */
+static node_set reachable_by_gossip(const struct tracker *t, node_set sources)
+{
+    node_set reached = sources & tracker_running(t), before = 0;
+    while (reached != before) {
+        before = reached;
+        FOR_NODES (node, before)
+            reached |= tracker_running(t) & ~t->nodes[node].cut_to;
+    }
+    return reached;
+}
+
+static void append_missing(const struct tracker *t, struct outlook *o, node_set nodes,
+                           const char *reason)
+{
+    if (nodes)
+        outlook_append(o, "It has yet to reach %s, which %s %s.", NAMES(t, nodes),
+                       agree(nodes, "is", "are"), reason);
+}
+
+static void describe_missing_nodes(const struct tracker *t, struct outlook *o, node_set informed)
+{
+    node_set missing = t->members & ~informed,
+             connected = missing & reachable_by_gossip(t, informed);
+    outlook_say(o, missing & ~t->down ? STATE(UNFOLDING) : STATE(DONE), "%s", "");
+    append_missing(t, o, missing & t->down, "down");
+    append_missing(t, o, missing & t->paused, "paused");
+    append_missing(t, o, missing & tracker_running(t) & ~connected,
+                   "cut off from the nodes that have it");
+    if (!connected)
+        return;
+    outlook_append(o, "It has yet to reach %s.", NAMES(t, connected));
+    if (tracker_numeric_setting(t, set_next(connected, 0), EXCHANGE_MS))
+        outlook_append(o,
+                       "If gossip misses a node, a periodic state sync delivers the update later.");
+}
+
+/* Sets the status of the update that `origin` published. */
+static void describe_update(const struct tracker *t, struct incident *x, uint32_t origin)
+{
+    if (!x || set_size(t->members) < 2 || x->outlook.state == STATE(FAILED))
+        return;
+    x->changed = true;
+    if (x->steps[0].about)
+        describe_missing_nodes(t, &x->outlook, x->steps[0].about);
+    else if (!set_has(t->members & ~t->down, origin))
+        outlook_say(&x->outlook, STATE(FAILED), "It had reached no other node when n%u stopped.",
+                    origin);
+    else if (tracker_reachable(t, origin) == node_bit(origin))
+        outlook_say(
+            &x->outlook, STATE(BLOCKED),
+            "It has reached no other node, because n%u cannot exchange messages with any of them.",
+            origin);
+    else
+        outlook_say(&x->outlook, STATE(UNFOLDING), "It has not reached any other node yet.");
+}
+
+void gossip_refresh_updates(const struct tracker *t)
+{
+    const struct story *story = t->state;
+    for (const struct update *u = story->updates; u < story->updates + UPDATES_MAX; u++)
+        describe_update(t, incident_get(t, u->incident), u->origin);
+}
+
+void gossip_on_rumor_published(struct tracker *t, const void *trace)
+{
+    const Gossip__Told *m = trace;
+    struct story *story = t->state;
+    struct incident *x = current_request_incident(t);
+    if (!x)
+        return;
+    x->label = "Update";
+    x->request = phrase_of("\"%s\"", DATA(m->text));
+    step_say(x->steps, "%s published the update %s.", NAMES(t, x->nodes), x->request.text);
+    incident_result(x, STATE(DONE), "%s published the update %s", NAMES(t, x->nodes),
+                    x->request.text);
+    band_set(x, t->now.node, BAND(INFORMED), t->now.ns, 0, "has the update");
+    struct update *slot = &story->updates[story->n_updates++ % UPDATES_MAX];
+    struct incident *untracked = incident_get(t, slot->incident);
+    if (untracked) { /* Close the incident of the old rumor whose slot is being reused. */
+        outlook_say(&untracked->outlook, STATE(DONE), "%s", "");
+        untracked->changed = true;
+    }
+    *slot = (struct update){x->id, t->now.node, m->generation, m->number};
+    describe_update(t, x, t->now.node);
+}
+
+void gossip_on_rumor_received(struct tracker *t, const void *trace)
+{
+    const Gossip__Heard *m = trace;
+    const struct story *story = t->state;
+    struct incident *x = NULL;
+    for (const struct update *u = story->updates; u < story->updates + UPDATES_MAX; u++)
+        if (u->origin == m->origin && u->generation == m->generation && u->number == m->number)
+            x = incident_get(t, u->incident);
+    if (!x || set_has(x->steps[0].about | x->nodes, t->now.node))
+        return;
+    const char *key = m->hops <= 1 ? "direct" : "indirect";
+    struct incident_step *s = step_add_event(x, key, t->now);
+    node_set informed = x->steps[0].about |= x->nodes | node_bit(t->now.node);
+    node_set missing = t->members & ~informed;
+    x->outlives_node = true;
+    s->total = m->hops > s->total ? m->hops : s->total;
+    if (m->hops <= 1)
+        step_say(s, "%s received it directly from %s.", NAMES(t, s->nodes), NAMES(t, x->nodes));
+    else
+        step_say(s, "%s received it from other nodes, in at most %s.", NAMES(t, s->nodes),
+                 COUNT(s->total, "hop", "hops"));
+    ARROW(t, x, tracker_input(t), .step = key, .label = x->request.text);
+    band_set(x, t->now.node, BAND(INFORMED), t->now.ns, 0, "");
+    incident_result(x, STATE(DONE), "The update %s reached %u of %u nodes in %s", x->request.text,
+                    set_size(informed), set_size(informed | missing), DURATION(incident_age(t, x)));
+    describe_missing_nodes(t, &x->outlook, informed);
+}
+
+void gossip_append_pending_update(const struct tracker *t, const struct incident *x,
+                                  struct outlook *o)
+{
+    const struct story *story = t->state;
+    for (const struct update *u = story->updates; u < story->updates + UPDATES_MAX; u++) {
+        const struct incident *update = u->incident < x->id ? incident_get(t, u->incident) : NULL;
+        if (!update || update->outlook.state == STATE(FAILED))
+            continue;
+        node_set missing = tracker_reachable(t, u->origin) & t->members &
+                           ~(update->nodes | update->steps[0].about);
+        if (missing) {
+            outlook_append(o, "The update %s has yet to spread to %s.", update->request.text,
+                           NAMES(t, missing));
+            return;
+        }
+    }
+}
