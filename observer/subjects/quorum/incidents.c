@@ -7,7 +7,7 @@
 #include "quorum.pb-c.h"
 
 /* Positions in the narrator's `settings` array. */
-enum { SETTING_N, SETTING_R, SETTING_W, SETTING_SLOPPY };
+enum { SETTING_N, SETTING_R, SETTING_W, SETTING_SLOPPY, SETTING_READ_FIRST };
 enum { CALLS_MAX = 32, KEYS_MAX = 64, DRAWN_FOR_MS = 3000 };
 
 struct call {
@@ -15,7 +15,11 @@ struct call {
     uint32_t incident, needed;
     struct event_ref asked;
     uint64_t acknowledged; /* The key's newest acknowledged version when the request began. */
-    bool deletes, wrote;
+    bool reads, deletes, wrote;
+    bool queued; /* The user sent the request while its coordinator was paused. */
+    /* The fault or repair that shows this request as an example, and the step that describes it. */
+    uint32_t example_in;
+    const char *example_step;
 };
 
 struct key {
@@ -27,7 +31,8 @@ struct story {
     struct call calls[NODE_SET_SIZE][CALLS_MAX];
     struct key keys[KEYS_MAX];
     node_set replicas;
-    node_set coordinators; /* The nodes that have received requests. */
+    uint32_t reader, writer; /* The coordinators of the latest background read and write. */
+    node_set queued;         /* The resumed nodes that have yet to read a request from the user. */
     /* The coordinators whose latest request failed. Only requests made since the latest fault or
      * repair count. */
     node_set timed_out;
@@ -87,25 +92,24 @@ static bool is_read_message(const Quorum__Message *m)
            m->kind_case == QUORUM__MESSAGE__KIND_FOUND;
 }
 
-static const char *message_label(const Quorum__Message *m)
+static void draw_message(struct tracker *t, struct incident *x, const struct call *c,
+                         const Quorum__Message *m, uint64_t send, const char *step)
 {
-    if (m->kind_case != QUORUM__MESSAGE__KIND_STORE)
-        return NULL;
-    return m->store->owner                                ? "hint"
-           : m->store->purpose == QUORUM__PURPOSE__REPAIR ? "read repair"
-                                                          : NULL;
+    const char *label = NULL;
+    if (!c->reads && is_read_message(m))
+        label = m->kind_case == QUORUM__MESSAGE__KIND_FETCH ? "Read version" : "Version";
+    ARROW(t, x, send, .step = step, .label = label);
 }
 
-/* Adds arrows for a request's messages to the incident `x`. For a write, the initial read of the
- * current version is left out. */
-static void draw_request(struct tracker *t, struct incident *x, const struct call *c,
-                         const char *step)
+/* Draws a request's messages in the fault or repair `x`, including those that are sent later. */
+static void draw_request(struct tracker *t, struct incident *x, struct call *c, const char *step)
 {
     struct past_send s = past_sends_begin(t, c->asked.ns, &quorum__message__descriptor);
     while (past_sends_next(t, &s))
-        if (find_message_request(t, s.message, s.event.node, s.to) == c &&
-            !(c->wrote && is_read_message(s.message)))
-            ARROW(t, x, s.event.ordinal, .step = step, .label = message_label(s.message));
+        if (find_message_request(t, s.message, s.event.node, s.to) == c)
+            draw_message(t, x, c, s.message, s.event.ordinal, step);
+    c->example_in = x->id;
+    c->example_step = step;
 }
 
 /* Reports a write that was sent during a pause or a partition and arrived after the repair. */
@@ -117,6 +121,10 @@ static void describe_queued_write(struct tracker *t, const struct entry *receive
         (n->paused.repair != x->id && t->links[n->input_from][t->now.node].cut.repair != x->id) ||
         receive->cause > x->root.ordinal)
         return;
+    const Quorum__Message *m = tracker_unpack_message(t, &quorum__message__descriptor, receive);
+    if (!m || m->kind_case != QUORUM__MESSAGE__KIND_STORE ||
+        m->store->purpose != QUORUM__PURPOSE__WRITE)
+        return;
     struct incident_step *s = step_add_event(x, "queued writes", t->now);
     step_say(s, "%s received %s that had been queued during the fault.", NAMES(t, s->nodes),
              COUNT(s->count, "write", "writes"));
@@ -125,20 +133,58 @@ static void describe_queued_write(struct tracker *t, const struct entry *receive
                     NAMES(t, s->nodes), DURATION(incident_age(t, x)));
 }
 
+/* Records whether the latest fault has been in the way of any message. */
+static void note_affected_message(struct tracker *t, const struct entry *send)
+{
+    struct incident *x = incident_get(t, t->latest);
+    if (x && x->outages && !step_find(x, "affected") &&
+        cause_of_no_reply(t, send->node, send_recipients(send), t->now.ns) == x)
+        (void)step_add_event(x, "affected", t->now);
+}
+
 static void on_event(struct tracker *t, const struct entry *e)
 {
     if (e->head.body == BODY(RECEIVE) && e->head.kind == QUORUM__MESSAGE__KIND_STORE)
         describe_queued_write(t, e);
+    if (e->head.body == BODY(SEND))
+        note_affected_message(t, e);
     if (e->head.body != BODY(SEND) || t->now.ns > ((struct story *)t->state)->drawn_until_ns)
         return;
     const Quorum__Message *m = tracker_unpack_message(t, &quorum__message__descriptor, e);
     const struct call *c = m ? find_message_request(t, m, e->node, send_recipients(e)) : NULL;
-    struct incident *x = c ? incident_get(t, c->incident) : NULL;
-    bool prepares = x && !x->reads && is_read_message(m);
-    if (x)
-        ARROW(t, x, e->ordinal, .label = message_label(m),
-              .emphasis = prepares ? EMPHASIS(FAINT) : EMPHASIS(NORMAL),
-              .step = !x->reads && m->kind_case != QUORUM__MESSAGE__KIND_DONE ? "sent" : "reply");
+    if (!c)
+        return;
+    struct incident *x = incident_get(t, c->incident);
+    if (x && !c->reads && m->kind_case == QUORUM__MESSAGE__KIND_FETCH)
+        step_say(step_add_event(x, "version", t->now),
+                 "n%u first asked the replicas for the key's current version.", e->node);
+    draw_message(t, x, c, m, e->ordinal,
+                 c->reads || m->kind_case == QUORUM__MESSAGE__KIND_DONE ? "reply"
+                 : is_read_message(m)                                   ? "version"
+                                                                        : "sent");
+    draw_message(t, incident_get(t, c->example_in), c, m, e->ordinal, c->example_step);
+}
+
+/* A sandbox sends its background requests only to running nodes, so their coordinator changes when
+ * a node stops or returns. */
+static void track_background_coordinator(struct tracker *t, const struct incident *request,
+                                         bool reads)
+{
+    struct story *story = t->state;
+    uint32_t *coordinator = reads ? &story->reader : &story->writer, before = *coordinator;
+    struct incident *x = incident_get(t, t->latest);
+    *coordinator = t->now.node;
+    if (!x || !request->asks || t->scripted || !before || before == t->now.node ||
+        !(x->nodes & (node_bit(before) | node_bit(t->now.node))))
+        return;
+    struct incident_step *s = step_add_event(x, "moved", t->now);
+    if (s->count == 1)
+        step_say(
+            s,
+            "Any node can coordinate a request, so Orrery moved its background %s from n%u to n%u.",
+            reads ? "reads" : "writes", before, t->now.node);
+    else if (s->count == 2)
+        step_append(s, "The %s moved to n%u.", reads ? "reads" : "writes", t->now.node);
 }
 
 static void on_request_started(struct tracker *t, const void *trace)
@@ -146,15 +192,14 @@ static void on_request_started(struct tracker *t, const void *trace)
     const Quorum__Asked *m = trace;
     struct story *story = t->state;
     struct incident *x = request_open_incident(t, "Request");
-    story->coordinators |= node_bit(t->now.node);
-    story->calls[t->now.node][m->call % CALLS_MAX] =
-        (struct call){m->call,
-                      incident_id(x),
-                      m->needed,
-                      t->now,
-                      find_or_reset_key_slot(t, m->key)->acknowledged,
-                      m->verb == QUORUM__VERB__DELETE,
-                      false};
+    struct call *c = &story->calls[t->now.node][m->call % CALLS_MAX];
+    *c = (struct call){.number = m->call,
+                       .incident = incident_id(x),
+                       .needed = m->needed,
+                       .asked = t->now,
+                       .acknowledged = find_or_reset_key_slot(t, m->key)->acknowledged,
+                       .reads = m->verb == QUORUM__VERB__READ,
+                       .deletes = m->verb == QUORUM__VERB__DELETE};
     if (!x)
         return;
     story->drawn_until_ns = t->now.ns + MILLISECONDS(DRAWN_FOR_MS);
@@ -164,8 +209,17 @@ static void on_request_started(struct tracker *t, const void *trace)
             ? PHRASE("SET %s %s", DATA(m->key), DATA(m->value))
             : PHRASE("%s %s", m->verb == QUORUM__VERB__READ ? "GET" : "DEL", DATA(m->key)),
         m->verb == QUORUM__VERB__READ);
-    outlook_append(&x->outlook, "n%u is waiting for %u of the %u replicas.", t->now.node, m->needed,
-                   m->n);
+    outlook_append(&x->outlook, "n%u is waiting until %u of the %u replicas %s replied.",
+                   t->now.node, m->needed, m->n, m->needed == 1 ? "has" : "have");
+    if (x->background) {
+        track_background_coordinator(t, x, c->reads);
+    } else if (set_has(story->queued, t->now.node)) {
+        story->queued &= ~node_bit(t->now.node);
+        c->queued = true;
+        step_append(x->steps,
+                    "The request waited until n%u was resumed, and the times here start then.",
+                    t->now.node);
+    }
 }
 
 static void on_write_sent(struct tracker *t, const void *trace)
@@ -178,21 +232,44 @@ static void on_write_sent(struct tracker *t, const void *trace)
     if (c)
         c->wrote = true;
     if (x)
-        step_say(step_add_event(x, "sent", t->now), "n%u %ssent the write to the replicas, %s.",
-                 t->now.node,
-                 tracker_input(t) > c->asked.ordinal ? "read the current version first, and then "
-                                                     : "",
-                 NAMES(t, story->replicas));
+        step_say(step_add_event(x, "sent", t->now), "n%u sent the write to the replicas (%s).",
+                 t->now.node, NAMES(t, story->replicas));
+}
+
+/* Adds the outcome of a request to the latest repair if the request was waiting at that time. Only
+ * one request is shown, and the user's takes precedence. `peers` are the nodes that decided the
+ * outcome. */
+static bool describe_waiting_request(struct tracker *t, struct call *c, node_set peers,
+                                     const char *outcome)
+{
+    struct incident *x = incident_get(t, t->latest);
+    const struct incident *request = incident_get(t, c->incident);
+    if (!x || !request || (c->asked.ordinal > x->root.ordinal && !c->queued) ||
+        find_reconnecting_repair(t, t->now.node, peers, x->root.ns) != x ||
+        (request->background && (!*x->blocked_before || step_find(x, "waiting"))))
+        return false;
+    step_say(step_replace(x, "waiting", t->now),
+             "%s request %s, which had been waiting on n%u, %s.",
+             request->background ? "The background" : "The", request->request.text, t->now.node,
+             outcome);
+    draw_request(t, x, c, "waiting");
+    return true;
 }
 
 /* Adds a successful request to the incident of the latest fault or repair, to show that the system
  * still works. Only the first read and the first write are added. */
-static void add_example_request(struct tracker *t, const struct call *c, node_set answered)
+static void add_example_request(struct tracker *t, struct call *c, node_set answered)
 {
     struct incident *x = incident_get(t, t->latest);
     const char *key = c->wrote ? "write" : "read";
     ((struct story *)t->state)->timed_out &= ~node_bit(t->now.node);
+    if (describe_waiting_request(t, c, answered,
+                                 PHRASE("succeeded with replies from %s", NAMES(t, answered))))
+        return;
     if (!x || c->asked.ordinal < x->root.ordinal || step_find(x, key))
+        return;
+    /* One example is enough for a repair that has other effects to show. */
+    if (x->kind == KIND(REPAIR) && x->has_result && (step_find(x, "read") || step_find(x, "write")))
         return;
     node_set absent = replica_set(t) & ~tracker_reachable(t, t->now.node) & ~answered;
     struct incident_step *s = step_add_event(x, key, t->now);
@@ -222,7 +299,7 @@ static void add_example_request(struct tracker *t, const struct call *c, node_se
 static void on_write_acknowledged(struct tracker *t, const void *trace)
 {
     const Quorum__Confirmed *m = trace;
-    const struct call *c = find_request(t, t->now.node, m->call);
+    struct call *c = find_request(t, t->now.node, m->call);
     struct incident *x = c ? incident_get(t, c->incident) : NULL;
     struct key *k = find_or_reset_key_slot(t, m->key);
     node_set stored = set_of(m->nodes, m->n_nodes) | set_of(m->substitutes, m->n_substitutes);
@@ -245,7 +322,7 @@ static void on_write_acknowledged(struct tracker *t, const void *trace)
 static void on_read_answered(struct tracker *t, const void *trace)
 {
     const Quorum__Answered *m = trace;
-    const struct call *c = find_request(t, t->now.node, m->call);
+    struct call *c = find_request(t, t->now.node, m->call);
     struct incident *x = c ? incident_get(t, c->incident) : NULL;
     node_set answered = set_of(m->nodes, m->n_nodes) | set_of(m->substitutes, m->n_substitutes);
     if (m->for_write)
@@ -273,21 +350,46 @@ static void on_read_answered(struct tracker *t, const void *trace)
     request_draw_reply(t, x, value.text);
 }
 
+/* Adds a failed request to the fault that caused it, or to a repair that was not enough. */
+static void add_failed_request(struct tracker *t, struct incident *x, struct call *c,
+                               const char *shortfall, const char *note)
+{
+    uint32_t node = t->now.node;
+    const char *what = c->reads ? "read" : "write";
+    if (step_find(x, "failed")) {
+        struct incident_step *s = step_add_event(x, "more failed", t->now);
+        s->minor = true;
+        step_say(s, "After that, %s failed on %s.",
+                 COUNT(s->count, "more request", "more requests"), NAMES(t, s->nodes));
+        return;
+    }
+    step_say(step_add_event(x, "failed", t->now), "n%u %s, so a %s%s failed after %s.%s", node,
+             shortfall, what,
+             c->asked.ordinal < x->root.ordinal ? " that was already in progress" : "",
+             DURATION(tracker_since(t, c->asked.ns)), note);
+    draw_request(t, x, c, "failed");
+    band_set(x, node, BAND(WAITING), c->asked.ns, t->now.ns, "waiting for a quorum");
+    if (x->kind != KIND(REPAIR))
+        incident_result(x, STATE(DETECTED), "A %s on n%u failed for lack of a quorum", what, node);
+}
+
 static void on_request_failed(struct tracker *t, const void *trace)
 {
     const Quorum__Failed *m = trace;
     uint32_t node = t->now.node;
-    const struct call *c = find_request(t, node, m->call);
+    struct call *c = find_request(t, node, m->call);
     struct incident *x = c ? incident_get(t, c->incident) : NULL;
     node_set answered = set_of(m->nodes, m->n_nodes);
     const char *what = m->verb == QUORUM__VERB__READ ? "read" : "write";
+    struct phrase needed = c && c->wrote
+                               ? phrase_count(m->needed, "acknowledgment", "acknowledgments")
+                               : phrase_count(m->needed, "reply", "replies");
     struct phrase shortfall =
         set_size(answered) >= m->needed ? phrase_of("could not finish in time")
-        : !answered ? phrase_of("needed %s but got none", COUNT(m->needed, "reply", "replies"))
+        : !answered                     ? phrase_of("needed %s but got none", needed.text)
         : answered == node_bit(node)
-            ? phrase_of("needed %s but had only its own", COUNT(m->needed, "reply", "replies"))
-            : phrase_of("needed %s but heard from only %s", COUNT(m->needed, "reply", "replies"),
-                        NAMES(t, answered));
+            ? phrase_of("needed %s but had only its own", needed.text)
+            : phrase_of("needed %s but heard from only %s", needed.text, NAMES(t, answered));
     const char *unsent =
         c && !c->wrote && m->verb != QUORUM__VERB__READ
             ? " A write must first read the current version, so no replica was sent the new value."
@@ -304,29 +406,34 @@ static void on_request_failed(struct tracker *t, const void *trace)
                         DURATION(incident_age(t, x)));
         request_draw_reply(t, x, "error");
     }
-    x = c ? cause_of_no_reply(t, node, replica_set(t) & ~answered, c->asked.ns) : NULL;
-    if (x && step_find(x, "failed")) {
-        struct incident_step *s = step_add_event(x, "more failed", t->now);
-        step_say(s, "The fault made %s fail on %s.",
-                 COUNT(s->count, "more request", "more requests"), NAMES(t, s->nodes));
-    } else if (x) {
-        step_say(step_add_event(x, "failed", t->now), "n%u %s, so a %s failed after %s.%s", node,
-                 shortfall.text, what, DURATION(tracker_since(t, c->asked.ns)), unsent);
-        draw_request(t, x, c, "failed");
-        band_set(x, node, BAND(WAITING), c->asked.ns, t->now.ns, "waiting for a quorum");
-        incident_result(x, STATE(DETECTED), "A %s on n%u failed for lack of a quorum", what, node);
-    }
+    if (!c)
+        return;
+    x = cause_of_no_reply(t, node, replica_set(t) & ~answered, c->asked.ns);
+    if (x)
+        add_failed_request(t, x, c, shortfall.text, unsent);
+    x = incident_get(t, c->incident);
+    if (x && !x->background && describe_waiting_request(t, c, replica_set(t), "timed out anyway"))
+        return;
+    x = latest_action_if_before(t, c->asked.ns);
+    if (x && x->kind == KIND(REPAIR) && !step_find(x, "failed"))
+        add_failed_request(t, x, c, shortfall.text, unsent);
 }
 
 static void describe_hint_or_repair(struct tracker *t, struct incident *x, const Quorum__Stored *m)
 {
-    if (!x)
+    const char *key = m->owner ? "hint" : "read repair";
+    /* The sentence names one coordinator, so it covers only that coordinator's requests. */
+    if (!x || (step_find(x, key) && step_find(x, key)->total != m->coordinator))
         return;
-    struct incident_step *s = step_add_event(x, m->owner ? "hint" : "read repair", t->now);
+    struct incident_step *s = step_add_event(x, key, t->now);
+    s->total = m->coordinator;
     s->about |= node_bit(m->owner ? m->owner : m->coordinator);
     if (m->owner)
-        step_say(s, "%s stored %s for %s. A hint is a copy of a write, to be delivered later.",
-                 NAMES(t, s->nodes), s->count == 1 ? "a hint" : "hints", NAMES(t, s->about));
+        step_say(s,
+                 "%s %s not acknowledging n%u's writes in time, so %s stored %s. A hint is a copy "
+                 "of a write, to be delivered later.",
+                 NAMES(t, s->about), agree(s->about, "was", "were"), m->coordinator,
+                 NAMES(t, s->nodes), s->count == 1 ? "a hint" : "hints");
     else
         step_say(s, "A read by %s found an old version on %s, and read repair replaced it.",
                  NAMES(t, s->about), NAMES(t, s->nodes));
@@ -335,7 +442,7 @@ static void describe_hint_or_repair(struct tracker *t, struct incident *x, const
 static void on_stored(struct tracker *t, const void *trace)
 {
     const Quorum__Stored *m = trace;
-    const struct call *c = find_request(t, m->coordinator, m->call);
+    struct call *c = find_request(t, m->coordinator, m->call);
     if (!c || m->purpose == QUORUM__PURPOSE__HINT ||
         (!m->owner && m->purpose != QUORUM__PURPOSE__REPAIR))
         return;
@@ -362,12 +469,13 @@ static void on_hint_delivered(struct tracker *t, const void *trace)
         find_reconnecting_repair(t, t->now.node, node_bit(m->owner), tracker_ago(t, m->kept_ns));
     if (!x)
         return;
-    bool first = !step_find(x, "handoff") || !set_has(step_find(x, "handoff")->nodes, t->now.node);
+    const struct incident_step *known = step_find(x, "handoff");
+    bool first = !known || !set_has(known->nodes, t->now.node) || !set_has(known->about, m->owner);
     struct incident_step *s = step_add_event(x, "handoff", t->now);
     s->about |= node_bit(m->owner);
-    step_say(s, "%s sent %s %s that had gone unacknowledged. This is hinted handoff.",
-             NAMES(t, s->nodes), NAMES(t, s->about),
-             COUNT(s->count, "stored write", "stored writes"));
+    step_say(s, "%s delivered the %s that %s had kept for %s. This is hinted handoff.",
+             NAMES(t, s->nodes), s->count == 1 ? "hint" : "hints", agree(s->nodes, "it", "they"),
+             NAMES(t, s->about));
     if (!step_find(x, "queued writes"))
         incident_result(x, STATE(RECOVERED), "The handoff to %s was acknowledged after %s",
                         NAMES(t, s->about), DURATION(incident_age(t, x)));
@@ -380,8 +488,7 @@ static void on_hint_delivered(struct tracker *t, const void *trace)
             sent->kind_case == QUORUM__MESSAGE__KIND_STORE &&
             sent->store->purpose == QUORUM__PURPOSE__HINT) {
             s->first = send.event.ordinal < s->first.ordinal ? send.event : s->first;
-            ARROW(t, x, send.event.ordinal, .step = "handoff", .label = "hint",
-                  .count_repeats = true);
+            ARROW(t, x, send.event.ordinal, .step = "handoff", .count_repeats = true);
         }
     }
     ARROW(t, x, tracker_input(t), .step = "handoff");
@@ -393,33 +500,78 @@ static void append_missing_quorum_status(const struct tracker *t, struct outlook
     bool everywhere = nodes == (tracker_running(t) & t->members);
     if (nodes)
         outlook_append(o, "%s%s will fail until %" PRIu64 " of the %u replicas %s reachable.",
-                       requests, everywhere ? "" : PHRASE(" sent to %s", NAMES(t, nodes)), needed,
-                       set_size(replica_set(t)), needed == 1 ? "is" : "are");
+                       requests, everywhere ? "" : PHRASE(" coordinated by %s", NAMES(t, nodes)),
+                       needed, set_size(replica_set(t)), needed == 1 ? "is" : "are");
+}
+
+static void append_missing_replicas(const struct tracker *t, struct outlook *o, node_set nodes,
+                                    const char *state)
+{
+    nodes &= replica_set(t);
+    if (nodes)
+        outlook_append(o, "%s %s %s.", NAMES(t, nodes), agree(nodes, "is", "are"), state);
+}
+
+/* Explains why an account shows no node reacting to its fault or repair. */
+static void append_lack_of_reaction(const struct tracker *t, const struct incident *x,
+                                    struct outlook *o)
+{
+    static const char *const reactions[] = {"closed",  "timed out", "hint",
+                                            "exit",    "contact",   "queued writes",
+                                            "handoff", "waiting",   "read repair"};
+    for (size_t i = 0; i < sizeof reactions / sizeof *reactions; i++)
+        if (step_find(x, reactions[i]))
+            return;
+    if (x->id != t->latest || x->kind == KIND(CHANGE) || (x->outages && step_find(x, "failed")))
+        return;
+    if (x->verb == VERB(DISK) || x->verb == VERB(CLOCK) || (!x->outages && step_find(x, "latency")))
+        return;
+    if (x->verb == VERB(RESTART) || x->verb == VERB(RESUME))
+        outlook_append(o, "No peer has received a new message from %s yet.", NAMES(t, x->nodes));
+    else if (!x->outages)
+        outlook_append(
+            o,
+            "No node has noticed this repair, because no message has crossed a repaired link yet.");
+    else if (step_find(x, "affected"))
+        outlook_append(o, "No node has reacted so far, because a coordinator reacts only when a "
+                          "request times out or a write goes unacknowledged.");
+    else
+        outlook_append(o, "No node has noticed this fault, because it has not held up any new "
+                          "message. These nodes send no heartbeats.");
 }
 
 static void describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
     const struct story *story = t->state;
     node_set running = tracker_running(t) & t->members, all = replica_set(t), no_reads = 0,
-             no_writes = 0;
+             no_writes = 0, isolated = 0;
     uint32_t any = set_next(running, 0), fewest = set_size(all);
     uint64_t r = tracker_numeric_setting(t, any, SETTING_R),
              w = tracker_numeric_setting(t, any, SETTING_W);
     bool sloppy = tracker_numeric_setting(t, any, SETTING_SLOPPY) != 0;
+    /* A write that first reads the current version needs a read quorum as well. */
+    uint64_t for_write = r > w && tracker_numeric_setting(t, any, SETTING_READ_FIRST) ? r : w;
     FOR_NODES (node, running) {
         uint32_t reached = set_size(tracker_reachable(t, node) & (sloppy ? t->members : all));
         fewest = reached < fewest ? reached : fewest;
+        node_set severed = t->nodes[node].cut_from & t->nodes[node].cut_to;
+        isolated |= (t->members & ~severed) == node_bit(node) ? node_bit(node) : 0;
         no_reads |= reached < r ? node_bit(node) : 0;
-        no_writes |= reached < w ? node_bit(node) : 0;
+        no_writes |= reached < for_write ? node_bit(node) : 0;
     }
     node_set failing = no_reads | no_writes;
     if (failing) {
-        bool blocked = failing == running || (failing & story->coordinators);
+        node_set in_use = node_bit(story->reader) | node_bit(story->writer) | story->timed_out;
+        bool blocked = failing == running || (failing & in_use);
         outlook_say(o, blocked ? STATE(BLOCKED) : state_when_working(x), "%s", "");
-        append_missing_quorum_status(t, o, r == w ? "Reads and writes" : "Reads", no_reads, r);
-        append_missing_quorum_status(t, o, "Writes", r == w ? 0 : no_writes, w);
+        append_missing_quorum_status(t, o, r == for_write ? "Reads and writes" : "Reads", no_reads,
+                                     r);
+        append_missing_quorum_status(t, o, "Writes", r == for_write ? 0 : no_writes, for_write);
         if (failing != running)
-            outlook_append(o, "The other nodes still have a quorum.");
+            outlook_append(o, "The other running nodes can still reach a quorum.");
+        append_missing_replicas(t, o, t->down, "down");
+        append_missing_replicas(t, o, t->paused, "paused");
+        append_missing_replicas(t, o, isolated, "isolated");
     } else if (story->timed_out) {
         outlook_say(o, STATE(BLOCKED),
                     "Enough replicas are reachable, but the latest %s on %s timed out.",
@@ -434,6 +586,10 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
                         : PHRASE("at least %u of the %u replicas", fewest, set_size(all)),
                     w, r);
     }
+    append_lack_of_reaction(t, x, o);
+    if (t->asked_by_user & t->paused)
+        outlook_append(o, "Your request is waiting for %s to resume.",
+                       NAMES(t, t->asked_by_user & t->paused));
     uint32_t next = set_next(all & running, 0);
     if (!failing && x->verb == VERB(KILL) && next)
         outlook_suggest(o, PHRASE("Kill n%u as well", next), PHRASE("kill n%u", next));
@@ -443,6 +599,8 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
 {
     if (x->kind != KIND(REQUEST))
         ((struct story *)t->state)->timed_out = 0;
+    if (x->verb == VERB(RESUME))
+        ((struct story *)t->state)->queued = t->asked_by_user & x->nodes;
     if (x->verb == VERB(SET))
         ((struct story *)t->state)->replicas = 0;
     if (x->kind == KIND(FAULT) && x->steps[0].mark && set_size(x->nodes) == 1 &&
@@ -451,7 +609,6 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
                     COUNT(set_size(replica_set(t)), "replica", "replicas"));
     /* Skip the generic report of lost messages, because each request's arrows show them. */
     x->own_losses = true;
-    x->own_steps = x->kind == KIND(REPAIR) && x->verb != VERB(RESTART);
 }
 
 static const struct trace_handler traces[] = {
@@ -468,7 +625,7 @@ static const struct trace_handler traces[] = {
 const struct narrator quorum_narrator = {
     .state_size = sizeof(struct story),
     .traces = traces,
-    .settings = {{"n", "3"}, {"r", "2"}, {"w", "2"}, {"sloppy", "false"}},
+    .settings = {{"n", "3"}, {"r", "2"}, {"w", "2"}, {"sloppy", "false"}, {"read_first", "true"}},
     .event = on_event,
     .opened = on_incident_opened,
     .outlook = describe_status,

@@ -59,5 +59,5 @@ export function grouped(n: number): string {
     return n.toLocaleString('en');
 }
 
-/** Keeps each number on the same line as its unit. */
-export const unbroken = (text: string): string => text.replace(/(\d) (?=(?:ms|µs|s|KB|MB)\b)/g, '$1\u00a0');
+/** Keeps each number on the same line as its unit, and a quorum size such as "W = 2" on one line. */
+export const unbroken = (text: string): string => text.replace(/(\d) (?=(?:ms|µs|s|KB|MB)\b)/g, '$1\u00a0').replace(/\b([NRW]) = (?=\d)/g, '$1\u00a0=\u00a0');

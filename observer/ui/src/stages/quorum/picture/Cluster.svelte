@@ -58,6 +58,11 @@
     const bystanders = $derived(
         spare.filter((node) => node !== coordinators.write && node !== coordinators.read).slice(0, font < 14 ? 2 : 4),
     );
+    /** Explains why a coordinator appears in a second place in the picture. */
+    function secondRoleLabel(node: number, side: 'write' | 'read'): string {
+        if (replicas.includes(node)) return 'also a replica';
+        return coordinators.write === coordinators.read ? `also ${side === 'write' ? 'reads' : 'writes'}` : '';
+    }
     const replyCountLabel = (r: Request): string => `${countReplies(s, r)} of ${r.needed}`;
     // A write has no version until it has read the current one, and only then can replicas acknowledge it.
     const writeProgressLabel = (r: Request): string =>
@@ -170,6 +175,17 @@
             r={radius}
         />
         <text class="strong" x={center.x} y={center.y + font * 0.35} text-anchor="middle">{name}</text>{/if}
+    {#if node}
+        {@const stacked = processLabel(s.processes[node]) || hintLabel(s, node, nameOf)}
+        <text
+            class="halo"
+            x={tight ? center.x + (left ? -radius : radius) : center.x}
+            y={center.y - radius - (stacked ? 31 : 16)}
+            font-size="13"
+            text-anchor={tight ? (left ? 'start' : 'end') : 'middle'}
+            >{secondRoleLabel(node, left ? 'write' : 'read')}</text
+        >
+    {/if}
     {#each lines as line, i (i)}
         <text
             class={`halo ${tone}`}
