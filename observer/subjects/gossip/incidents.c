@@ -33,11 +33,13 @@ static struct incident *find_blocking_fault(const struct tracker *t, uint32_t ob
     struct incident *latest = incident_get(t, t->latest);
     const struct outage *cut = &t->links[member][observer].cut;
     struct incident *x = cut->active ? incident_get(t, cut->fault) : NULL;
-    /* An isolated node's probes fail whatever happens to their targets. */
-    if (x && x->splits && x->nodes == node_bit(observer))
+    const struct outage *stop = n->down.active ? &n->down : &n->paused;
+    /* A crash or pause during a partition is described from the member's side, if it has peers
+     * there. */
+    if (x && x->splits && x->id < stop->fault && x->nodes != node_bit(member))
         return x;
-    if (n->down.active || n->paused.active)
-        return incident_get(t, n->down.active ? n->down.fault : n->paused.fault);
+    if (stop->active)
+        return incident_get(t, stop->fault);
     if (x && x->splits)
         return x;
     /* A partition also explains the silence on a link that had been cut before it. */

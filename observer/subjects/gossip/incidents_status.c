@@ -174,6 +174,12 @@ void gossip_describe_status(const struct tracker *t, const struct incident *x, s
         outlook_say(o, state_when_working(x),
                     "Gossip continues, and no running node is suspected now.");
     append_isolation(t, o, alone & ~(o->state == STATE(BLOCKED) ? x->nodes : lost));
+    node_set stopped = x->kind == KIND(REPAIR) ? t->members & ~running : 0;
+    if (stopped)
+        outlook_append(o, "%s %s still %s.", NAMES(t, stopped), agree(stopped, "is", "are"),
+                       !(stopped & t->down)  ? "paused"
+                       : stopped & t->paused ? "not running"
+                                             : "down");
     if (detects && x->id == t->latest)
         append_reaction(t, x, o);
     if (x->kind == KIND(REPAIR))

@@ -321,7 +321,7 @@
     {#if cluster}
         {#each bystanders as node, i (node)}
             {@const inward = Math.floor(i / 2) * 96}
-            {@render member(node, { x: i % 2 ? layout.reader.x - inward : layout.writer.x + inward, y: 42 }, 19, '')}
+            {@render member(node, { x: i % 2 ? layout.reader.x - inward : layout.writer.x + inward, y: 45 }, 19, '')}
         {/each}
         <text {...layout.sizes} text-anchor="middle"
             >{key ? `Key ${fitText(70, font, key)}: ` : ''}N = {s.settings.n},
