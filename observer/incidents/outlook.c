@@ -163,9 +163,6 @@ static void add_caveats(const struct tracker *t, const struct incident *x, struc
     if (o->state == STATE(BLOCKED) && *x->blocked_before && x->verb == VERB(KILL) &&
         x->n_steps == 1)
         outlook_append(o, "No node has reacted to this crash so far.");
-    else if (t->narrator->watches_connections && x->outages && x->n_steps == 1 &&
-             (x->splits || x->verb == VERB(PAUSE)))
-        outlook_append(o, "No node has noticed this fault so far.");
     if (o->state == STATE(BLOCKED) && x->kind == KIND(REPAIR) &&
         x->outlook.state == STATE(RECOVERED) && strcmp(o->headline, x->outlook.headline) == 0)
         outlook_set_headline(o, "%s, but some work is still blocked", x->outlook.headline);

@@ -41,7 +41,7 @@ static const struct {
      {"break n1 --at 'twopc.Logging record=COMMIT'", "isolate n1"},
      {"until n1 returns and the network heals"}},
     {"twopc", {"break n1 --at 'twopc.Logging record=COMMIT'"}, {"their connections to n1 close"}},
-    {"twopc", {"kill n2", "kill n3"}, {"n4 is the only participant"}},
+    {"twopc", {"kill n2", "kill n3"}, {"can commit, because n2 and n3 are down"}},
     {"twopc", {"kill n4", "restart n4"}, {"n1 connected to n4"}},
     {"twopc", {"do n3 veto"}, {"n3 voted no, so", "received a no vote from n3"}},
     {"twopc", {"pause n3"}, {"got no reply to an operation on n3"}},

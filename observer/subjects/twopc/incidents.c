@@ -4,12 +4,14 @@
 #include "subjects/twopc/twopc.h"
 
 #include "base/wire.h"
+#include "history.pb-c.h"
 #include "teller.pb-c.h"
+#include "timeline/sentence.h"
 
 #include <string.h>
 
 /* Protobuf field numbers. The transaction ID is the first field of every message. */
-enum { SEND_BODY = 4, FIELD_TRANSACTION = 1, LINK_PEER = 1, LINK_UP = 2 };
+enum { SEND_BODY = 4, RECEIVE_BODY = 6, FIELD_TRANSACTION = 1 };
 
 static struct transaction *find_transaction(const struct tracker *t, uint32_t id)
 {
@@ -53,6 +55,7 @@ static void describe_votes(struct tracker *t, struct incident *x, const struct t
 {
     struct incident_step *s = step_replace(x, "votes", txn->first_vote);
     s->nodes = txn->voted_yes;
+    s->last_ns = txn->last_vote_ns;
     step_say(s, "%s voted yes, which is a promise not to abort on %s own.", NAMES(t, s->nodes),
              agree(s->nodes, "its", "their"));
 }
@@ -61,10 +64,7 @@ static void draw_vote(struct tracker *t, struct incident *x, uint64_t event, con
 {
     bool no = m->vote == TWOPC__CHOICE__NO;
     ARROW(t, x, event, .step = no ? "veto" : "votes",
-          .emphasis = no ? EMPHASIS(NEGATIVE) : EMPHASIS(POSITIVE),
-          .label = no                              ? "no"
-                   : m->vote == TWOPC__CHOICE__YES ? "yes"
-                                                   : "read-only");
+          .emphasis = no ? EMPHASIS(NEGATIVE) : EMPHASIS(POSITIVE));
 }
 
 /* Makes `txn` the example that the incident describes in detail, unless it already has one. Returns
@@ -92,13 +92,20 @@ static bool select_as_example(struct tracker *t, struct incident *x, const struc
     return true;
 }
 
-static void on_client_txn_started(struct tracker *t, const void *trace)
+static void explain_skipped_ids(struct tracker *t, uint32_t id)
 {
-    struct incident *x = current_request_incident(t);
-    (void)trace;
-    ((struct story *)t->state)->commands[t->now.node] = x && x->verb ? x->id : 0;
-    if (x && x->verb)
-        incident_result(x, STATE(UNFOLDING), "n%u is waiting for the coordinator", t->now.node);
+    struct story *story = t->state;
+    if (t->now.node != coordinator_of(t))
+        return;
+    struct incident *x = id > story->newest_id + 1 && t->nodes[t->now.node].down.repair
+                             ? find_reconnecting_repair(t, t->now.node, t->all, 0)
+                             : NULL;
+    if (x)
+        step_say(
+            step_add_event(x, "skipped", t->now),
+            "n%u began T%u. To avoid reusing an ID, it skipped those that it had reserved earlier.",
+            t->now.node, id);
+    story->newest_id = id;
 }
 
 static void on_transaction_started(struct tracker *t, const void *trace)
@@ -111,8 +118,11 @@ static void on_transaction_started(struct tracker *t, const void *trace)
     for (int i = 0; txn->in_doubt && i < TRANSACTIONS_MAX; i++)
         txn = &story->transactions[story->next_slot++ % TRANSACTIONS_MAX];
     client = set_has(t->members, client) ? 0 : client;
-    struct incident *x = incident_get(t, story->commands[client]);
-    x = x ? x : request_open_incident(t, "Transaction");
+    struct incident *x = incident_get(t, story->clients[client].command);
+    /* A BEGIN from before the command belongs to a payment that the client has abandoned. */
+    if (!x || story->clients[client].delivered < x->root.ordinal)
+        x = request_open_incident(t, "Transaction");
+    explain_skipped_ids(t, m->transaction);
     *txn = (struct transaction){.id = m->transaction,
                                 .coordinator = node,
                                 .client = client,
@@ -121,9 +131,25 @@ static void on_transaction_started(struct tracker *t, const void *trace)
                                 .active_ns = t->now.ns};
     if (!x)
         return;
+    if (!x->background && !x->verb && !client && *story->read_text.text) {
+        story->read = x->id;
+        story->reader = m->client;
+        request_describe_start(t, x, story->read_text.text, true);
+        step_append(x->steps, "It ran as transaction T%u.", txn->id);
+        /* A read that waited out a pause must not replace the account of the resume on screen. */
+        struct incident *resume = twopc_just_resumed(t);
+        x->background = resume != NULL;
+        if (resume)
+            step_say(step_replace(resume, "read", t->now),
+                     "n%u received your queued request %s, and ran it as T%u.", node,
+                     x->request.text, txn->id);
+        return;
+    }
     x->label = "Transaction";
     x->request = phrase_of("T%u", txn->id);
-    step_say(step_add_event(x, "began", t->now), "n%u began T%u for %s.", node, txn->id,
+    struct incident_step *s = step_add_event(x, "began", t->now);
+    s->minor = x->verb != 0;
+    step_say(s, "n%u began T%u for %s.", node, txn->id,
              client          ? NAMES(t, node_bit(client))
              : x->background ? "a client"
                              : "your request");
@@ -145,12 +171,14 @@ static void on_balance_changed(struct tracker *t, const void *trace)
 static void on_lock_wait(struct tracker *t, const void *trace)
 {
     const Twopc__Waits *m = trace;
-    const struct transaction *txn = find_transaction(t, m->transaction);
+    struct transaction *txn = find_transaction(t, m->transaction);
+    if (txn && m->n_holders)
+        txn->lock_holder = m->holders[0];
     struct incident *x = txn && m->n_holders ? incident_get(t, txn->request) : NULL;
     if (x)
         step_say(step_replace(x, "waits", t->now),
-                 "On n%u, it had to wait for T%u to release the lock on account %s.", t->now.node,
-                 m->holders[0], DATA(m->key));
+                 "On n%u, T%u had to wait for T%u to release the lock on account %s.", t->now.node,
+                 txn->id, m->holders[0], DATA(m->key));
 }
 
 static void on_prepare_started(struct tracker *t, const void *trace)
@@ -172,94 +200,58 @@ static void on_prepare_started(struct tracker *t, const void *trace)
         ARROW(t, x, tracker_input(t), .step = "prepare", .label = "COMMIT");
 }
 
+static void describe_no_vote(struct tracker *t, struct incident *x)
+{
+    struct buf text = {0};
+    struct entry e;
+    if (!x || step_find(x, "veto") || !timeline_get(t->timeline, t->now.ordinal, &e))
+        return;
+    timeline_sentence(t->timeline, &e, &text);
+    step_say(step_add_event(x, "veto", t->now), "%.*s.", (int)text.len, (const char *)text.base);
+    buf_free(&text);
+}
+
+static void on_voted_no(struct tracker *t, struct transaction *txn)
+{
+    struct story *story = t->state;
+    struct incident *x = incident_get(t, story->vetoes[t->now.node]);
+    story->vetoes[t->now.node] = 0;
+    describe_no_vote(t, incident_get(t, txn->request));
+    if (!x)
+        return;
+    txn->veto = x->id;
+    describe_no_vote(t, x);
+    incident_result(x, STATE(DONE), "n%u voted no, so T%u could not commit", t->now.node, txn->id);
+    outlook_say(&x->outlook, STATE(DONE), "The command applied to this one vote.");
+}
+
+static bool is_example(const struct incident *x, const struct transaction *txn)
+{
+    const struct incident_step *s = x ? step_find(x, "prepare") : NULL;
+    return s && s->total == txn->id;
+}
+
 static void on_voted(struct tracker *t, const void *trace)
 {
     const Twopc__Voted *m = trace;
     struct transaction *txn = find_transaction(t, m->transaction);
+    if (txn && m->vote == TWOPC__CHOICE__NO)
+        on_voted_no(t, txn);
     if (!txn || m->vote != TWOPC__CHOICE__YES)
         return;
     if (!txn->voted_yes)
         txn->first_vote = t->now;
     txn->voted_yes |= node_bit(t->now.node);
     txn->in_doubt |= node_bit(t->now.node);
-    struct incident *both[] = {incident_get(t, txn->request), incident_get(t, txn->blocked)};
-    for (size_t i = 0; i < 2; i++)
-        if (both[i] && (i == 0 || select_as_example(t, both[i], txn))) {
-            describe_votes(t, both[i], txn);
-            draw_in_doubt_band(both[i], txn, t->now.node, t->now.ns);
-        }
-}
-
-/* Returns a phrase that says whether the client sent ROLLBACK or disconnected. The event has the
- * same reason code in both cases, so this checks whether the coordinator is handling a message. */
-static struct phrase rollback_reason(const struct tracker *t, uint32_t client)
-{
-    if (!client)
-        return phrase_of("saw that the client had abandoned the transaction");
-    if (t->nodes[t->now.node].input_from)
-        return phrase_of("received ROLLBACK from the client n%u", client);
-    return phrase_of("lost its connection to the client n%u", client);
-}
-
-static bool aborted_by_disconnect(const struct tracker *t, const Twopc__Decided *m)
-{
-    const struct story *story = t->state;
-    return m->why == TWOPC__REASON__WORK_FAILED && !t->nodes[t->now.node].input_from &&
-           (story->disconnected[t->now.node] & set_of(m->nodes, m->n_nodes));
-}
-
-static struct phrase format_decision_reason(const struct tracker *t, const Twopc__Decided *m)
-{
-    struct phrase nodes = phrase_names(t->timeline, set_of(m->nodes, m->n_nodes));
-    switch (m->why) {
-    case TWOPC__REASON__ALL_YES:
-        return phrase_of("had every vote");
-    case TWOPC__REASON__VOTED_NO:
-        return phrase_of("received a no vote from %s", nodes.text);
-    case TWOPC__REASON__NO_VOTE:
-        return phrase_of("did not get a vote from %s in time", nodes.text);
-    case TWOPC__REASON__WORK_FAILED:
-        if (aborted_by_disconnect(t, m))
-            return set_has(find_transaction(t, m->transaction)->disconnected, m->nodes[0])
-                       ? phrase_of("had no connection to %s", nodes.text)
-                       : phrase_of("lost its connection to %s", nodes.text);
-        if (m->n_nodes && !t->nodes[t->now.node].input_from)
-            return phrase_of("got no reply to an operation on %s", nodes.text);
-        return phrase_of("could not complete an operation%s%s", m->n_nodes ? " on " : "",
-                         m->n_nodes ? nodes.text : "");
-    case TWOPC__REASON__ROLLED_BACK:
-        return rollback_reason(t, find_transaction(t, m->transaction)->client);
-    case TWOPC__REASON__DEADLOCKED:
-        return phrase_of("found a deadlock");
-    case TWOPC__REASON__IDLE:
-        return phrase_of("heard nothing more from the client");
-    case TWOPC__REASON__NO_RECORD:
-        if (t->nodes[t->now.node].input_from)
-            return phrase_of("got a decision request from n%u, but had no record of a decision",
-                             t->nodes[t->now.node].input_from);
-        return phrase_of("had no record of a decision");
-    case TWOPC__REASON__IN_LOG:
-        return phrase_of("found the decision in its log");
-    case TWOPC__REASON__KEPT:
-        return phrase_of("read the decision from the Raft group");
-    default:
-        return phrase_of("reached a decision");
+    txn->last_vote_ns = t->now.ns;
+    const uint32_t ids[] = {txn->request, txn->blocked, txn->example_in};
+    for (size_t i = 0; i < sizeof ids / sizeof *ids; i++) {
+        struct incident *x = incident_get(t, ids[i]);
+        if (!is_example(x, txn))
+            continue;
+        describe_votes(t, x, txn);
+        draw_in_doubt_band(x, txn, t->now.node, t->now.ns);
     }
-}
-
-static void describe_decision(struct tracker *t, struct incident *x, const char *key,
-                              const Twopc__Decided *m)
-{
-    const char *outcome = m->outcome == TWOPC__OUTCOME__COMMITTED ? "committed" : "aborted";
-    if (!x || step_find(x, key))
-        return;
-    step_say(step_add_event(x, key, t->now), "n%u %s, so it %s.", t->now.node,
-             format_decision_reason(t, m).text,
-             m->why == TWOPC__REASON__NO_RECORD
-                 ? PHRASE("presumed that T%u had %s", m->transaction, outcome)
-             : m->why == TWOPC__REASON__IN_LOG
-                 ? PHRASE("announced that T%u had %s", m->transaction, outcome)
-                 : PHRASE("%s T%u", outcome, m->transaction));
 }
 
 /* Draws a committed transaction's Prepare and Vote messages now, and its Commit messages later. */
@@ -288,24 +280,24 @@ static void record_outcome(struct tracker *t, struct transaction *txn, Twopc__Ou
     if (x && committed && *format_transfer(txn).text)
         incident_result(x, STATE(DONE), "T%u moved %s in %s", txn->id, format_transfer(txn).text,
                         DURATION(incident_age(t, x)));
-    else if (x)
+    else if (x && !step_find(x, "reply"))
         incident_result(x, committed ? STATE(DONE) : STATE(FAILED), "T%u %s after %s", txn->id,
                         committed ? "committed" : "aborted", DURATION(incident_age(t, x)));
     if (!committed || !latest ||
         (txn->began.ordinal < latest->root.ordinal &&
          (latest->kind != KIND(REPAIR) || txn->blocked)) ||
-        step_find(latest, "works") || !txn->participants ||
-        (latest->kind == KIND(REPAIR) &&
-         !(latest->nodes &
-           (txn->participants | node_bit(txn->coordinator) | node_bit(txn->client)))))
+        step_find(latest, "works") || set_size(txn->participants) < 2)
+        return;
+    bool restored = twopc_latest_repair(t, txn->participants | node_bit(txn->client)) != NULL;
+    if (latest->kind == KIND(REPAIR) && !restored && twopc_scope(t, latest).unmasked)
         return;
     struct incident_step *s = step_add_event(latest, "works", t->now);
-    s->minor = true;
+    s->minor = !restored;
     step_say(s, "n%u committed T%u, which involved %s.", t->now.node, txn->id,
              NAMES(t, txn->participants));
     if (!step_find(latest, "prepare"))
         draw_commit(t, latest, txn);
-    if (!latest->has_result && latest->kind == KIND(REPAIR))
+    if (!latest->has_result && restored)
         incident_result(latest, STATE(RECOVERED),
                         "A transaction on %s committed %s after the repair",
                         NAMES(t, txn->participants), DURATION(incident_age(t, latest)));
@@ -314,12 +306,14 @@ static void record_outcome(struct tracker *t, struct transaction *txn, Twopc__Ou
 /* Returns the incident that should describe how a blocked transaction ends. This is the repair if
  * there was one, and otherwise the fault that blocked the transaction. */
 static struct incident *find_resolving_incident(const struct tracker *t,
-                                                const struct transaction *txn)
+                                                const struct transaction *txn, node_set waiting)
 {
     struct incident *fault = incident_get(t, txn->blocked);
     struct incident *repair =
-        fault ? find_reconnecting_repair(t, txn->coordinator, txn->in_doubt, fault->root.ns) : NULL;
+        fault ? find_reconnecting_repair(t, txn->coordinator, waiting, fault->root.ns) : NULL;
     const struct incident_step *featured = fault ? step_find(fault, "prepare") : NULL;
+    if (!repair && fault && !(twopc_scope(t, fault).affected & waiting))
+        return NULL;
     return repair ? repair : featured && featured->total != txn->id ? NULL : fault;
 }
 
@@ -327,30 +321,16 @@ static void describe_abort(struct tracker *t, struct incident *x, struct transac
                            const Twopc__Decided *m)
 {
     (void)select_as_example(t, x, txn);
-    describe_decision(t, x, "aborted", m);
+    twopc_describe_decision(t, x, "aborted", txn, m);
     txn->example_in = x->id;
     txn->example_step = "aborted";
-    if (aborted_by_disconnect(t, m))
+    if (twopc_aborted_by_disconnect(t, m))
         return; /* The coordinator did not wait for a reply. */
     if (m->why == TWOPC__REASON__WORK_FAILED)
         ARROW(t, x, txn->operation, .step = "aborted");
     if (m->why == TWOPC__REASON__WORK_FAILED || m->why == TWOPC__REASON__NO_VOTE)
         band_set(x, t->now.node, BAND(WAITING), txn->active_ns, t->now.ns,
                  PHRASE("waiting for %s", NAMES(t, set_of(m->nodes, m->n_nodes))));
-}
-
-static void attribute_abort_to_veto(struct tracker *t, struct transaction *txn,
-                                    const Twopc__Decided *m)
-{
-    struct story *story = t->state;
-    uint32_t voter = set_next(set_of(m->nodes, m->n_nodes), 0);
-    struct incident *x = incident_get(t, story->vetoes[voter]);
-    if (!x || m->why != TWOPC__REASON__VOTED_NO)
-        return;
-    story->vetoes[voter] = 0;
-    describe_abort(t, x, txn, m);
-    incident_result(x, STATE(DONE), "n%u voted no, so T%u aborted", voter, txn->id);
-    outlook_say(&x->outlook, STATE(DONE), "The command applied to this one vote.");
 }
 
 static void attribute_abort_to_fault(struct tracker *t, struct transaction *txn,
@@ -360,7 +340,13 @@ static void attribute_abort_to_fault(struct tracker *t, struct transaction *txn,
     if (!client_left && m->why != TWOPC__REASON__NO_VOTE && m->why != TWOPC__REASON__WORK_FAILED)
         return;
     node_set silent = client_left ? node_bit(txn->client) : set_of(m->nodes, m->n_nodes);
-    struct incident *x = cause_of_no_reply(t, txn->coordinator, silent, txn->active_ns);
+    struct incident *x = twopc_aborted_by_disconnect(t, m) || m->why == TWOPC__REASON__ROLLED_BACK
+                             ? twopc_cause_of_disconnect(t, silent)
+                             : cause_of_no_reply(t, txn->coordinator, silent, txn->active_ns);
+    /* A fault can still cost a transaction after its repair. */
+    struct incident *repair = twopc_latest_repair(t, silent);
+    if (repair && !repair->own_steps && !(x && x->outages))
+        twopc_describe_decision(t, repair, "late abort", txn, m);
     if (!x || set_has(silent, t->nodes[t->now.node].input_from))
         return; /* Do not blame a fault if none was found or if the node did reply. */
     if (step_find(x, "aborted")) {
@@ -371,7 +357,7 @@ static void attribute_abort_to_fault(struct tracker *t, struct transaction *txn,
         return;
     }
     describe_abort(t, x, txn, m);
-    if (!x->has_result || x->outlook.state == STATE(RECOVERED))
+    if (!x->has_result || x->delays || x->outlook.state == STATE(RECOVERED))
         incident_result(x, STATE(DETECTED), "n%u aborted a transaction %s after the fault",
                         t->now.node, DURATION(incident_age(t, x)));
 }
@@ -382,14 +368,24 @@ static void on_decided(struct tracker *t, const void *trace)
     struct transaction *txn = find_transaction(t, m->transaction);
     if (!txn)
         return;
-    describe_decision(t, incident_get(t, txn->request), "decided", m);
-    attribute_abort_to_veto(t, txn, m);
+    twopc_describe_decision(t, incident_get(t, txn->request), "decided", txn, m);
+    struct incident *veto = incident_get(t, txn->veto);
+    if (veto)
+        describe_abort(t, veto, txn, m);
+    txn->veto = 0;
+    txn->notified = 0;
     attribute_abort_to_fault(t, txn, m);
-    struct incident *x = txn->in_doubt ? find_resolving_incident(t, txn) : NULL;
-    if (x && m->why == TWOPC__REASON__NO_RECORD)
-        ARROW(t, x, tracker_input(t), .step = "decided");
+    node_set asker = m->why == TWOPC__REASON__NO_RECORD ? node_bit(txn->inquirer) : 0;
+    struct incident *x =
+        txn->in_doubt ? find_resolving_incident(t, txn, asker ? asker : txn->in_doubt) : NULL;
+    if (m->why == TWOPC__REASON__IN_LOG)
+        x = incident_get(t, t->nodes[t->now.node].down.repair);
+    if (x && x->outages && txn->decided.ordinal)
+        x = NULL; /* A repeated answer to another participant is not an effect of this fault. */
+    if (asker)
+        ARROW(t, x, txn->inquiry, .step = "decided", .count_repeats = true);
     if (incident_id(x) != txn->example_in)
-        describe_decision(t, x, "decided", m);
+        twopc_describe_decision(t, x, "decided", txn, m);
     record_outcome(t, txn, m->outcome);
 }
 
@@ -434,26 +430,33 @@ static void on_participant_finished(struct tracker *t, const void *trace)
         return;
     struct incident *request = incident_get(t, txn->request),
                     *fault = incident_get(t, txn->blocked);
-    struct incident *x = m->in_doubt ? find_resolving_incident(t, txn) : NULL;
+    struct incident *x = m->in_doubt ? find_resolving_incident(t, txn, node_bit(node)) : NULL;
     txn->in_doubt &= ~node_bit(node);
     band_end(request, node, BAND(WAITING), t->now.ns);
-    band_end(fault, node, BAND(WAITING), t->now.ns);
+    if (fault && m->in_doubt) /* Several faults may have blocked the transaction in turn. */
+        band_end_everywhere(t, node, BAND(WAITING));
+    if (!txn->in_doubt)
+        band_end(fault, 0, BAND(MEASURE), t->now.ns);
     band_end(incident_get(t, txn->example_in), node, BAND(WAITING), t->now.ns);
     if (request && m->why != TWOPC__REASON__VOTED_NO)
         (void)describe_participant_outcome(t, request, m);
     if (!m->in_doubt && m->outcome == TWOPC__OUTCOME__ABORTED && m->why != TWOPC__REASON__TOLD &&
         m->why != TWOPC__REASON__VOTED_NO)
-        x = cause_of_silence(t, txn->coordinator, node, t->links[txn->coordinator][node].heard.ns);
+        x = twopc_cause_of_disconnect(t, node_bit(txn->coordinator));
     struct incident_step *s = x ? describe_participant_outcome(t, x, m) : NULL;
     if (s && !m->in_doubt)
         step_append(s, "That was safe, because %s had not voted.", agree(s->nodes, "it", "they"));
     if (s && m->in_doubt && x != fault)
         band_set(x, node, BAND(WAITING), x->root.ns, t->now.ns, "in doubt");
-    if (!s || !m->in_doubt || txn->in_doubt)
+    /* One transaction that gets through a faulty link is not a recovery. */
+    if (!s || !m->in_doubt || (txn->in_doubt & tracker_reachable(t, txn->coordinator)) ||
+        (x->outages && m->why == TWOPC__REASON__TOLD))
         return;
-    band_end(fault, 0, BAND(MEASURE), t->now.ns);
-    incident_result(x, STATE(RECOVERED), "%s finished T%u after %s in doubt", NAMES(t, s->nodes),
-                    txn->id, DURATION(tracker_since(t, txn->first_vote.ns)));
+    /* The event's duration covers only this participant, and only since its latest start. */
+    bool partial = s->count > 1 || t->nodes[node].started_ns > txn->first_vote.ns;
+    incident_result(x, STATE(RECOVERED), "%s %s T%u after %s in doubt", NAMES(t, s->nodes),
+                    m->outcome == TWOPC__OUTCOME__COMMITTED ? "committed" : "rolled back", txn->id,
+                    DURATION(partial ? tracker_since(t, txn->first_vote.ns) : m->doubt_ns));
 }
 
 static void on_recovered(struct tracker *t, const void *trace)
@@ -478,9 +481,21 @@ static void on_recovered(struct tracker *t, const void *trace)
                  m->in_doubt[0]);
 }
 
+/* Records that `fault` blocks the transaction, unless an earlier fault still does. */
+static void set_blocking_fault(struct tracker *t, struct transaction *txn,
+                               const struct incident *fault)
+{
+    struct incident *earlier = incident_get(t, txn->blocked);
+    if (!fault || (earlier && (fault->delays || (earlier->outages && !earlier->delays))))
+        return;
+    band_end(earlier, 0, BAND(MEASURE), t->now.ns);
+    txn->blocked = fault->id;
+}
+
 static void on_decision_request(struct tracker *t, struct transaction *txn)
 {
     uint32_t node = t->now.node;
+    set_blocking_fault(t, txn, cause_of_no_reply(t, node, node_bit(txn->coordinator), t->now.ns));
     if (!txn->blocked)
         txn->blocked =
             incident_id(cause_of_no_reply(t, node, node_bit(txn->coordinator), txn->first_vote.ns));
@@ -491,10 +506,15 @@ static void on_decision_request(struct tracker *t, struct transaction *txn)
     step_say(s, "%s %s in doubt, and asked n%u for the decision %s%s.", NAMES(t, s->nodes),
              agree(s->nodes, "was", "were"), txn->coordinator, TIMES(s->count),
              agree(s->nodes, "", " in all"));
+    if (txn->decided.ordinal && txn->decided.ordinal < s->first.ordinal &&
+        txn->example_in != x->id && !step_find(x, "decided"))
+        step_append(s, "n%u had already decided to %s.", txn->coordinator,
+                    txn->outcome == TWOPC__OUTCOME__COMMITTED ? "commit" : "abort");
     ARROW(t, x, t->now.ordinal, .step = "in doubt", .count_repeats = true);
     band_set(x, 0, BAND(MEASURE), txn->first_vote.ns, 0, "in doubt");
-    incident_result(x, STATE(DETECTED), "%s %s left in doubt about T%u", NAMES(t, s->nodes),
-                    agree(s->nodes, "was", "were"), txn->id);
+    if (!x->delays || !step_find(x, "aborted"))
+        incident_result(x, STATE(DETECTED), "%s %s left in doubt about T%u", NAMES(t, s->nodes),
+                        agree(s->nodes, "was", "were"), txn->id);
 }
 
 static void on_veto_command(struct tracker *t)
@@ -508,50 +528,76 @@ static void on_veto_command(struct tracker *t)
                 "Nothing changes until a transaction needs the vote of n%u.", t->now.node);
 }
 
+static void on_receive(struct tracker *t, const struct entry *e)
+{
+    uint32_t sender = t->nodes[e->node].input_from;
+    ((struct story *)t->state)->clients[sender].delivered = e->cause;
+    twopc_describe_backlog(t, e);
+    if (e->head.instance != 1 || e->head.kind != TWOPC__MESSAGE__KIND_QUESTION)
+        return;
+    struct bytes message = wire_bytes(wire_bytes(e->head.payload, RECEIVE_BODY), e->head.kind);
+    struct transaction *txn =
+        find_transaction(t, (uint32_t)wire_number(message, FIELD_TRANSACTION));
+    if (txn) {
+        txn->inquiry = e->ordinal;
+        txn->inquirer = sender;
+    }
+}
+
 static void on_event(struct tracker *t, const struct entry *e)
 {
     struct story *story = t->state;
     uint32_t kind = e->head.kind;
+    if (e->head.body == BODY(RECEIVE))
+        on_receive(t, e);
+    if (e->head.body == BODY(LINK))
+        twopc_on_connection_changed(t, e);
     if (!set_has(t->members, e->node)) {
-        if (e->head.body == BODY(SEND)) {
-            story->requests[e->node][1] = story->requests[e->node][0];
-            story->requests[e->node][0] = t->now;
-        }
+        twopc_on_client_event(t, e);
         return;
     }
-    if (e->head.body == BODY(START))
-        story->disconnected[e->node] = t->all & ~tracker_reachable(t, e->node);
-    else if (e->head.body == BODY(LINK) && wire_number(e->head.payload, LINK_UP))
-        story->disconnected[e->node] &= ~node_bit(wire_number(e->head.payload, LINK_PEER));
-    else if (e->head.body == BODY(LINK))
-        story->disconnected[e->node] |= node_bit(wire_number(e->head.payload, LINK_PEER));
+    if (e->head.body == BODY(START)) {
+        story->disconnected[e->node] = t->all & t->down;
+        story->vetoes[e->node] = 0;
+    }
     if (e->head.body == BODY(ORDER))
         on_veto_command(t);
-    if (e->head.body != BODY(SEND) || e->head.instance != 1 ||
-        kind >= TWOPC__MESSAGE__KIND_WAITING || kind == TWOPC__MESSAGE__KIND_DONE)
+    if (e->head.body != BODY(SEND) || e->head.instance != 1 || kind >= TWOPC__MESSAGE__KIND_WAITING)
         return;
     struct bytes message = wire_bytes(wire_bytes(e->head.payload, SEND_BODY), kind);
     struct transaction *txn =
         find_transaction(t, (uint32_t)wire_number(message, FIELD_TRANSACTION));
     if (!txn)
         return;
+    if (kind == TWOPC__MESSAGE__KIND_DONE) {
+        txn->lock_holder = 0;
+        ARROW(t, incident_get(t, txn->request), e->ordinal, .emphasis = EMPHASIS(FAINT),
+              .count_repeats = true);
+        return;
+    }
     struct incident *x = incident_get(t, txn->request), *fault = incident_get(t, txn->blocked);
+    struct incident *example = incident_get(t, txn->example_in);
     if (kind == TWOPC__MESSAGE__KIND_WORK || kind == TWOPC__MESSAGE__KIND_PREPARE)
         txn->active_ns = t->now.ns;
     if (kind == TWOPC__MESSAGE__KIND_WORK) {
         txn->operation = e->ordinal;
         txn->disconnected = story->disconnected[e->node];
     }
-    if (kind == TWOPC__MESSAGE__KIND_COMMIT || kind == TWOPC__MESSAGE__KIND_ABORT)
-        ARROW(t, incident_get(t, txn->example_in), e->ordinal, .step = txn->example_step,
-              .count_repeats = true);
+    if (kind == TWOPC__MESSAGE__KIND_COMMIT || kind == TWOPC__MESSAGE__KIND_ABORT) {
+        if (!(txn->notified & send_recipients(e)))
+            ARROW(t, example, e->ordinal, .step = txn->example_step,
+                  .count_repeats = kind == TWOPC__MESSAGE__KIND_ABORT);
+        twopc_describe_retransmission(t, txn, e);
+    }
     if (kind == TWOPC__MESSAGE__KIND_QUESTION) {
         on_decision_request(t, txn);
-    } else if (kind == TWOPC__MESSAGE__KIND_VOTE && (x || fault)) {
+    } else if (kind == TWOPC__MESSAGE__KIND_VOTE && (x || fault || example)) {
         const Twopc__Vote *vote = tracker_unpack(t, &twopc__vote__descriptor, message);
         if (vote)
             draw_vote(t, x, e->ordinal, vote);
-        if (vote && fault && select_as_example(t, fault, txn))
+        if (vote && is_example(example, txn))
+            draw_vote(t, example, e->ordinal, vote);
+        if (vote && is_example(fault, txn))
             draw_vote(t, fault, e->ordinal, vote);
     } else {
         bool routine = kind == TWOPC__MESSAGE__KIND_WORK || kind == TWOPC__MESSAGE__KIND_ACK;
@@ -563,45 +609,27 @@ static void on_event(struct tracker *t, const struct entry *e)
     }
 }
 
-static void on_client_txn_ended(struct tracker *t, const void *trace)
-{
-    const Teller__Ends *m = trace;
-    struct story *story = t->state;
-    uint32_t node = t->now.node, coordinator = set_next(t->members, 0);
-    struct incident *command = incident_get(t, story->commands[node]);
-    story->commands[node] = 0;
-    if (m->outcome == TELLER__OUTCOME__COMMITTED || t->nodes[node].input_from)
-        return;
-    if (command && command->outlook.state == STATE(UNFOLDING))
-        incident_result(command, STATE(FAILED), "n%u got no answer from the coordinator", node);
-    struct incident *x =
-        cause_of_no_reply(t, node, node_bit(coordinator), tracker_ago(t, m->took_ns));
-    struct incident_step *s = x ? step_add_event(x, "clients", t->now) : NULL;
-    if (s && s->count == 1) {
-        /* Skip the ROLLBACK that a client sends as it gives up. */
-        const struct event_ref *sent = story->requests[node];
-        struct event_ref unanswered = sent[sent[0].ordinal > tracker_input(t)];
-        ARROW(t, x, unanswered.ordinal, .step = "clients");
-        band_set(x, node, BAND(WAITING), unanswered.ns, t->now.ns, "waiting for a reply");
-    }
-    if (s)
-        step_say(s, "The %s %s got no answer from n%u and gave up on %s.",
-                 agree(s->nodes, "client", "clients"), NAMES(t, s->nodes), coordinator,
-                 COUNT(s->count, "transaction", "transactions"));
-}
-
 static void on_incident_opened(struct tracker *t, struct incident *x)
 {
     struct story *story = t->state;
+    if (x->id != t->latest)
+        return;
+    /* The saved headline may be in the present tense, so it could outlast what it describes. */
+    struct incident *previous = incident_get(t, story->previous_action);
+    if (previous)
+        outlook_set_headline(&previous->last_outlook, "%s", previous->outlook.headline);
+    story->previous_action = x->id;
+    x->blocked_before[0] = 0; /* The status names every fault that is in the way. */
+    node_set restored = x->kind == KIND(REPAIR) ? twopc_scope(t, x).unmasked : 0;
     for (struct transaction *txn = story->transactions;
          txn < story->transactions + TRANSACTIONS_MAX; txn++) {
-        x->own_steps |= x->kind == KIND(REPAIR) && txn->blocked && txn->in_doubt;
-        bool stopped = set_has(x->nodes & ~tracker_running(t), txn->coordinator);
-        if (x->kind != KIND(FAULT) || !stopped || !txn->in_doubt || txn->blocked ||
-            txn->decided.ordinal)
+        x->own_steps |= txn->blocked && (txn->in_doubt & restored);
+        bool stopped = t->nodes[txn->coordinator].down.fault == x->id ||
+                       t->nodes[txn->coordinator].paused.fault == x->id;
+        if (!stopped || !txn->in_doubt || txn->decided.ordinal)
             continue;
-        txn->blocked = x->id;
-        if (select_as_example(t, x, txn))
+        set_blocking_fault(t, txn, x);
+        if (txn->blocked == x->id && select_as_example(t, x, txn))
             step_append(x->steps, "It had not announced a decision.");
     }
 }
@@ -616,15 +644,17 @@ static const struct trace_handler traces[] = {
     {&twopc__ended__descriptor, on_transaction_ended, NULL},
     {&twopc__finished__descriptor, on_participant_finished, NULL},
     {&twopc__recovered__descriptor, on_recovered, NULL},
-    {&teller__begins__descriptor, on_client_txn_started, NULL},
-    {&teller__ends__descriptor, on_client_txn_ended, NULL},
+    {&teller__begins__descriptor, twopc_on_client_started, NULL},
+    {&teller__ends__descriptor, twopc_on_client_ended, NULL},
+    {&history__invoke__descriptor, twopc_on_request_invoked, twopc_user_has_connected},
+    {&history__complete__descriptor, twopc_on_request_completed, twopc_awaits_read},
     {0},
 };
 
 const struct narrator twopc_narrator = {
     .state_size = sizeof(struct story),
     .traces = traces,
-    .settings = {{"keeper", "own-log"}},
+    .settings = {{"keeper", "own-log"}, {"vote_timeout_ms", "1000"}},
     .event = on_event,
     .opened = on_incident_opened,
     .outlook = twopc_describe_status,

@@ -6,6 +6,9 @@ import { evaluateCrash, crashCandidates, oldestOpenTransaction } from '../src/st
 import {
     listClusters,
     lastMessage,
+    liveMessage,
+    hadNoEffect,
+    obstacle,
     auditBalances,
     displayedTxn,
     lastRecordLabel,
@@ -46,6 +49,18 @@ describe('a participant', () => {
             (at) => lastMessage(stateAt(at), firstCluster(stateAt(at)), database(stateAt(at), 3), at)?.label,
         );
         expect(labels).toEqual(['PREPARE', 'COMMIT']);
+    });
+    it('shows a delivered message only briefly in the live view', () => {
+        const s = stateAt(first.endedAt);
+        expect(liveMessage(s, database(s, 3), first.endedAt)?.label).toBe('COMMIT');
+        expect(liveMessage(s, database(s, 3), first.endedAt + 1e9)).toBeUndefined();
+    });
+    it('receives messages while only the opposite direction is cut', () => {
+        const s = stateAt(first.endedAt - 1);
+        const commit = s.flights.findLast((f) => f.to === 3) ?? expect.fail('no message');
+        const states = ['1>3', '3>1'].map((cut) => ({ ...s, cuts: new Set([cut]) }));
+        expect(states.map((cut) => hadNoEffect(cut, commit, first))).toEqual([true, false]);
+        expect(states.map((cut) => obstacle(cut, commit))).toEqual(['cut', undefined]);
     });
     it('applies committed changes and discards aborted ones', () => {
         expect(firstCluster(end).participants.map((d) => d.accounts)).toEqual([

@@ -3,7 +3,7 @@
     import { processLabel, type ClusterState } from '../shared/cluster';
     import { fitText } from '../shared/labels';
     import Link from '../shared/Link.svelte';
-    import { hasArrived, progress, type Trip } from '../shared/flights';
+    import { progress, type Trip } from '../shared/flights';
     import { textWidth } from '../shared/geometry';
     import { isCut } from '../shared/links';
     import Message from '../shared/Message.svelte';
@@ -16,6 +16,8 @@
         isDown,
         hadNoEffect,
         lastMessage,
+        liveMessage,
+        obstacle,
         transactionName,
         displayedTxn,
         lastRecordLabel,
@@ -68,11 +70,11 @@
     const labelThatFits = (box: Box, size: number, long: string, short: string): string =>
         textWidth(long, size * k) < box.width - 6 ? long : short;
 
-    /** Returns the message to draw on a participant's link. In the live view, a delivered message is hidden once its
-     * link is cut, so that it does not appear to cross the partition. */
-    function messageOnLink(d: Database): ReturnType<typeof lastMessage> {
-        const flight = lastMessage(s, cluster, d, at);
-        return network && flight && hasArrived(flight) && isCut(s.cuts, flight.from, flight.to) ? undefined : flight;
+    /** Returns how far along its link a message may be drawn. Link.svelte marks a cut 38% of the way down. */
+    function reach(flight: Trip, down: boolean, lost: boolean): number {
+        const fault = network && obstacle(s, flight);
+        if (fault === 'cut') return down ? 0.38 : 0.62;
+        return fault === 'paused' ? 0.75 : lost ? 0.86 : 1;
     }
 
     function cardTitle(d: Database, box: Box): string {
@@ -199,7 +201,7 @@
         {@const size = (layout.wide ? 22 : nameOf ? 16 : 24) * k}
         {@const x = centerX(box)}
         {@const { top, foot } = linkEndpoints(layout, i)}
-        {@const flight = quiet ? undefined : messageOnLink(d)}
+        {@const flight = quiet ? undefined : network ? liveMessage(s, d, at) : lastMessage(s, cluster, d, at)}
         {#if network && cluster.coordinator}<Link
                 a={cluster.coordinator.node}
                 b={d.node}
@@ -279,8 +281,14 @@
                 />{/if}
         {:else if flight}
             {@const down = flight.to === d.node}
-            {@const lost = !d.standalone && hadNoEffect(s, flight, part)}
-            {@const share = Math.min(lost ? 0.86 : 1, progress({ ...flight, lost: false }, at, known ?? s.flights))}
+            {@const fault = obstacle(s, flight)}
+            {@const lost = network
+                ? flight.lost || fault === 'cut' || fault === 'down'
+                : !d.standalone && hadNoEffect(s, flight, part)}
+            {@const share = Math.min(
+                reach(flight, down, lost),
+                progress({ ...flight, lost: false }, at, known ?? s.flights),
+            )}
             {@const repeats =
                 network && flight.kind === 'inquiry' && part && part.inquiries > 1 ? ` ×${part.inquiries}` : ''}
             {@const label =
@@ -291,10 +299,10 @@
                 to={down ? foot : top}
                 progress={share}
                 {lost}
-                label={down && share < 0.5 ? '' : label}
+                label={down && share < 0.5 && !(network && lost) ? '' : label}
                 color={flight.aborts ? 'var(--fault)' : `var(--k-${colors[flight.kind]})`}
                 fontSize={12 * k}
-                labelAt={down ? 0.55 : 0.42}
+                labelAt={network && fault === 'cut' ? (down ? 0.7 : 0.3) : down ? 0.55 : 0.42}
             />
         {/if}
     {/each}

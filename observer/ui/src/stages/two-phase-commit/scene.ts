@@ -1,7 +1,7 @@
 // Selects the transaction, statuses and messages that the picture shows for a cluster.
 import { isDead } from '../../model/processes';
 import { Record_Kind } from '../../wire/gen/twopc_pb';
-import { hasArrived, progress, type Flight } from '../shared/flights';
+import { hasArrived, progress, type Flight, type Trip } from '../shared/flights';
 import { isCut } from '../shared/links';
 import { findParticipantTxn, totalBalance, type Database, type LogRecord, type ParticipantTxn } from './database';
 import type { MessageDetails } from './messages';
@@ -58,7 +58,10 @@ export function focusOnTransaction(s: TwoPhaseState, cluster: Cluster): Cluster 
     const writes = participants
         .flatMap((d) => d.transactions)
         .filter((p) => p.changes.length > 0 && p.transaction < firstLocalNumber);
-    const blocked = participants.filter((d) => !isDown(s, d.node)).flatMap((d) => d.transactions.filter(isInDoubt));
+    // The coordinator moves on without a participant that it cannot reach, and so does the picture.
+    const isReachable = ({ node }: Database): boolean =>
+        !isDown(s, node) && !isPaused(s, node) && !isCut(s.cuts, node, cluster.coordinator?.node ?? 0);
+    const blocked = participants.filter(isReachable).flatMap((d) => d.transactions.filter(isInDoubt));
     const work = s.flights.findLast((f) => f.writes && f.from === cluster.coordinator?.node);
     const aborted = s.transactions.findLast((t) => t.outcome === 'aborted' && t.cluster === cluster.coordinator?.node);
     const focus =
@@ -89,11 +92,13 @@ export function isDown(s: TwoPhaseState, node: number): boolean {
     return isDead(process?.life) || (process?.life === 'starting' && process.boot > 1);
 }
 
+const isPaused = (s: TwoPhaseState, node: number): boolean => s.processes[node]?.life === 'paused';
+
 export type Status = '' | 'locked' | 'in doubt' | 'committed' | 'aborted' | 'crashed' | 'paused';
 
 export function participantStatus(s: TwoPhaseState, d: Database, part: ParticipantTxn | undefined): Status {
     if (isDown(s, d.node)) return 'crashed';
-    if (s.processes[d.node]?.life === 'paused') return 'paused';
+    if (isPaused(s, d.node)) return 'paused';
     if (!part) return '';
     if (part.endedAt > 0) return part.outcome === 'committed' ? 'committed' : 'aborted';
     return isInDoubt(part) ? 'in doubt' : 'locked';
@@ -161,6 +166,37 @@ export function lastMessage(
     );
 }
 
+const isBlocked = (s: TwoPhaseState, { from, to }: Trip): boolean => s.cuts.has(`${from}>${to}`);
+
+const lingerNs = 300e6; // How long the live view shows a message after its arrival.
+const overdueNs = 3e9; // How long the live view shows a message that does not arrive.
+
+/** Returns the message that the live view draws on a participant's link. Old messages disappear, so that they are not
+ * mistaken for traffic during a later fault. */
+export function liveMessage(s: TwoPhaseState, d: Database, at: number): Flight<MessageDetails> | undefined {
+    const recent = s.flights.filter((f) => {
+        if ((f.from !== d.node && f.to !== d.node) || f.kind === 'ack' || f.sent > at) return false;
+        if (isDown(s, f.from)) return false;
+        if (hasArrived(f)) return at < f.ended + lingerNs && !isBlocked(s, f) && !isDown(s, f.to);
+        return at < f.sent + overdueNs;
+    });
+    const newest = recent.findLast((f) => progress(f, at, s.flights) > 0.1);
+    // An undelivered message is obsolete once a later one has arrived over the same link.
+    const overtaken =
+        newest &&
+        !hasArrived(newest) &&
+        s.flights.some((f) => f.from === newest.from && f.to === newest.to && f.send > newest.send && hasArrived(f));
+    return overtaken ? undefined : newest;
+}
+
+/** Returns the fault that keeps a message from arriving, if there is one. */
+export function obstacle(s: TwoPhaseState, flight: Trip): 'cut' | 'down' | 'paused' | undefined {
+    if (hasArrived(flight)) return undefined;
+    if (isBlocked(s, flight)) return 'cut';
+    if (isDown(s, flight.to)) return 'down';
+    return isPaused(s, flight.to) || isPaused(s, flight.from) ? 'paused' : undefined;
+}
+
 /** Whether a message had no effect, because it was dropped or because its recipient crashed before acting on it. */
 export function hadNoEffect(
     s: TwoPhaseState,
@@ -168,7 +204,7 @@ export function hadNoEffect(
     part: ParticipantTxn | undefined,
 ): boolean {
     if (isDown(s, flight.to)) return flight.kind !== 'vote' || !hasArrived(flight);
-    if (!hasArrived(flight) && isCut(s.cuts, flight.from, flight.to)) return true;
+    if (!hasArrived(flight) && isBlocked(s, flight)) return true;
     const hasRestarted = (s.processes[flight.to]?.since ?? 0) > flight.sent;
     if (hasRestarted && isDown(s, flight.from) && !hasArrived(flight)) return true;
     if (flight.kind === 'decision' && hasRestarted) return isInDoubt(part);

@@ -26,7 +26,7 @@ import type { Happening } from '../../model/happening';
 import type { Reducer } from '../../model/fold';
 import { updateProcesses, processKinds, newProcess, type Process } from '../../model/processes';
 import { updateFlights, flightKinds, hasArrived, type Flight } from '../shared/flights';
-import { afterCommand, isCut, type Cuts } from '../shared/links';
+import { afterCommand, type Cuts } from '../shared/links';
 import {
     newDatabase,
     onChanged,
@@ -63,7 +63,7 @@ export interface Transaction {
     forced: number; // The number of forced log writes.
 }
 
-type ClientStatus = ClientOutcome | 'waiting' | 'unanswered';
+type ClientStatus = ClientOutcome | 'waiting' | 'disconnected' | 'idle';
 
 export interface TwoPhaseState {
     processes: Readonly<Record<number, Process>>;
@@ -264,14 +264,12 @@ function applyDatabaseEvent(d: Database, h: Happening): Database {
     }
 }
 
-/* Returns the status of a client's transaction. An abort is reported as 'unanswered' if the client cannot reach the
- * coordinator. */
-function clientStatus(s: TwoPhaseState, h: Happening): ClientStatus {
-    const outcome = (h.message as Partial<Ends> | undefined)?.outcome ?? 'waiting';
-    const reachable = listDatabases(s).some(
-        (d) => d.node === d.members[0] && s.processes[d.node]?.life === 'running' && !isCut(s.cuts, d.node, h.node),
-    );
-    return outcome === ClientOutcome.ABORTED && !reachable ? 'unanswered' : outcome;
+/* Returns the status of a client's transaction. An abort without an error reply means that the connection failed. */
+function clientStatus(h: Happening): ClientStatus {
+    if (h.type !== 'teller.Ends') return 'waiting';
+    const { outcome, answers } = h.message as Ends;
+    const rejected = answers.at(-1)?.[0] === '-'.charCodeAt(0);
+    return outcome === ClientOutcome.ABORTED && !rejected ? 'disconnected' : outcome;
 }
 
 function onTrace(s: TwoPhaseState, h: Happening): TwoPhaseState {
@@ -279,7 +277,7 @@ function onTrace(s: TwoPhaseState, h: Happening): TwoPhaseState {
     if (h.type === 'teller.Begins' || h.type === 'teller.Ends')
         return {
             ...s,
-            requests: { ...s.requests, [h.node]: clientStatus(s, h) },
+            requests: { ...s.requests, [h.node]: clientStatus(h) },
         };
     if (!d) return s;
     const next = applyDatabaseEvent(d, h);
@@ -294,7 +292,9 @@ export function apply(before: TwoPhaseState, h: Happening): TwoPhaseState {
             return onStart(s, h, body.value);
         case 'exit': {
             const d = s.databases[body.value.node];
-            return d ? discardVotes(setDatabase(s, onExit(d)), d.node) : s;
+            return d
+                ? discardVotes(setDatabase(s, onExit(d)), d.node)
+                : { ...s, requests: { ...s.requests, [body.value.node]: 'idle' } };
         }
         case 'operator':
             return { ...s, cuts: afterCommand(s.cuts, body.value.command, Object.keys(s.processes).map(Number)) };

@@ -19,7 +19,7 @@
     const outcomes = {
         idle: 'idle',
         waiting: 'waiting',
-        unanswered: 'got no answer',
+        disconnected: 'gave up',
         [Outcome.COMMITTED]: 'committed',
         [Outcome.ABORTED]: 'aborted',
         [Outcome.UNKNOWN]: 'outcome unknown',

@@ -1,0 +1,102 @@
+/* Says what the coordinator decided about a transaction, and why. */
+#include "subjects/twopc/incidents.h"
+
+struct incident *twopc_just_resumed(const struct tracker *t)
+{
+    const struct outage *pause = &t->nodes[t->now.node].paused;
+    return tracker_since(t, pause->to_ns) < MILLISECONDS(20) ? incident_get(t, pause->repair)
+                                                             : NULL;
+}
+
+/* Returns a phrase that says whether the client sent ROLLBACK or disconnected. The event has the
+ * same reason code in both cases, so this checks whether the coordinator is handling a message. */
+static struct phrase rollback_reason(const struct tracker *t, uint32_t client)
+{
+    const struct story *story = t->state;
+    if (client && t->nodes[t->now.node].input_from == client)
+        return phrase_of("received ROLLBACK from the client n%u", client);
+    if (set_has(story->disconnected[t->now.node], client))
+        return phrase_of("lost its connection to the client n%u", client);
+    return phrase_of("saw that the client had abandoned the transaction");
+}
+
+bool twopc_aborted_by_disconnect(const struct tracker *t, const Twopc__Decided *m)
+{
+    const struct story *story = t->state;
+    return m->why == TWOPC__REASON__WORK_FAILED &&
+           (story->disconnected[t->now.node] & set_of(m->nodes, m->n_nodes) &
+            ~node_bit(t->nodes[t->now.node].input_from));
+}
+
+static struct phrase format_decision_reason(const struct tracker *t, const struct transaction *txn,
+                                            const Twopc__Decided *m)
+{
+    const struct story *story = t->state;
+    struct phrase nodes = phrase_names(t->timeline, set_of(m->nodes, m->n_nodes));
+    struct phrase waited = phrase_duration(tracker_since(t, txn->active_ns));
+    bool unanswered = m->why == TWOPC__REASON__WORK_FAILED && m->n_nodes &&
+                      !twopc_aborted_by_disconnect(t, m) &&
+                      m->nodes[0] != t->nodes[t->now.node].input_from;
+    if (twopc_just_resumed(t) &&
+        (unanswered || m->why == TWOPC__REASON__NO_VOTE || m->why == TWOPC__REASON__IDLE))
+        return phrase_of("found that a timeout had expired during its pause");
+    switch (m->why) {
+    case TWOPC__REASON__ALL_YES:
+        return phrase_of("had every vote");
+    case TWOPC__REASON__VOTED_NO:
+        return phrase_of("received a no vote from %s", nodes.text);
+    case TWOPC__REASON__NO_VOTE:
+        return phrase_of("did not get a vote from %s within %s", nodes.text, waited.text);
+    case TWOPC__REASON__WORK_FAILED:
+        if (twopc_aborted_by_disconnect(t, m))
+            return set_has(txn->disconnected | story->refused[t->now.node], m->nodes[0])
+                       ? phrase_of("had no connection to %s", nodes.text)
+                       : phrase_of("lost its connection to %s", nodes.text);
+        if (unanswered)
+            return phrase_of("got no reply to an operation on %s within %s", nodes.text,
+                             waited.text);
+        return phrase_of("could not complete an operation%s%s", m->n_nodes ? " on " : "",
+                         m->n_nodes ? nodes.text : "");
+    case TWOPC__REASON__ROLLED_BACK:
+        return rollback_reason(t, txn->client);
+    case TWOPC__REASON__DEADLOCKED:
+        return phrase_of("found a deadlock");
+    case TWOPC__REASON__IDLE:
+        return phrase_of("heard nothing from the client%s for %s",
+                         txn->client ? PHRASE(" n%u", txn->client) : "", waited.text);
+    case TWOPC__REASON__NO_RECORD:
+        if (txn->inquirer)
+            return phrase_of("got a decision request from n%u, but %s", txn->inquirer,
+                             txn->outcome == TWOPC__OUTCOME__OPEN
+                                 ? "had no record of a decision"
+                                 : "no longer tracked the transaction");
+        return phrase_of("had no record of a decision");
+    case TWOPC__REASON__IN_LOG:
+        return phrase_of("found the decision in its log");
+    case TWOPC__REASON__KEPT:
+        return phrase_of("read the decision from the Raft group");
+    default:
+        return phrase_of("reached a decision");
+    }
+}
+
+void twopc_describe_decision(struct tracker *t, struct incident *x, const char *key,
+                             const struct transaction *txn, const Twopc__Decided *m)
+{
+    const char *outcome = m->outcome == TWOPC__OUTCOME__COMMITTED ? "committed" : "aborted";
+    if (!x || step_find(x, key))
+        return;
+    struct incident_step *s = step_add_event(x, key, t->now);
+    step_say(s, "n%u %s, so it %s.", t->now.node, format_decision_reason(t, txn, m).text,
+             m->why == TWOPC__REASON__NO_RECORD
+                 ? PHRASE("presumed that T%u had %s", m->transaction, outcome)
+             : m->why == TWOPC__REASON__IN_LOG
+                 ? PHRASE("announced that T%u had %s", m->transaction, outcome)
+                 : PHRASE("%s T%u", outcome, m->transaction));
+    node_set late = txn->voted_yes & set_of(m->nodes, m->n_nodes);
+    if (late && m->why == TWOPC__REASON__NO_VOTE)
+        step_append(s, "%s had voted, but %s had not been delivered.", NAMES(t, late),
+                    agree(late, "its vote", "their votes"));
+    if (txn->lock_holder && x->id != txn->request)
+        step_append(s, "T%u had been waiting for a lock that T%u held.", txn->id, txn->lock_holder);
+}
