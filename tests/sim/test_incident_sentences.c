@@ -70,7 +70,7 @@ static const struct {
     {"kafka", {"isolate n1", "heal"}, {"learned of a higher Raft term from n1"}},
     {"kafka",
      {"kill n3", "kill n1", "restart n3"},
-     {"heartbeats from n1 before the repair", "moved to n2"}},
+     {"had received no heartbeat from n1", "moved to n2"}},
     {"kafka", {"link n4 all --delay 900ms"}, {"n4 is still retrying"}},
     {"kafka", {"pause n6", "resume n6"}, {"n6 continued reading partition 0"}},
     {"kv", {"power n1", "restart n1"}, {"The log was complete"}},

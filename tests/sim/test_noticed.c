@@ -19,7 +19,7 @@ static const struct {
     {"raft", "kill leader", "became the leader after", "leader", 2000},
     {"raft", "cut leader followers", "stepped down as the leader", "follower", 2500},
     {"kafka", "kill controller", "as the controller", "controller", 3000},
-    {"kafka", "pause n1", "marked that broker offline", "consumer", 6000},
+    {"kafka", "pause n1", "so it marked n1 offline", "consumer", 6000},
     {"twopc", "kill coordinator", "connections to n1 close", "coordinator", 2000},
     {"twopc", "pause participant", "so it aborted T", "participant", 15000},
     {"hashing", "pause n2", "did not respond", "server", 3000},

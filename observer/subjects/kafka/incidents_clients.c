@@ -6,8 +6,10 @@
 #include "consumer.pb-c.h"
 #include "kafka.pb-c.h"
 #include "producer.pb-c.h"
+#include "timeline/sentence.h"
 #include "worker.pb-c.h"
 
+#include <ctype.h>
 #include <string.h>
 
 static struct kafka_client_story *current_client(const struct tracker *t)
@@ -30,13 +32,90 @@ static struct batch_story *find_batch(const struct tracker *t, const uint32_t *n
     return NULL;
 }
 
+static void cache_leaders(struct tracker *t, const uint32_t *leaders, size_t n)
+{
+    for (size_t i = 0; i < n && i < NARRATED_PARTITIONS; i++)
+        current_client(t)->leaders[i] = leaders[i];
+}
+
+void kafka_track_producer_metadata(struct tracker *t, const void *trace)
+{
+    const Producer__Learned *m = trace;
+    current_client(t)->produces = true;
+    current_client(t)->uses = UINT32_MAX;
+    cache_leaders(t, m->leaders, m->n_leaders);
+}
+
+void kafka_track_consumer_metadata(struct tracker *t, const void *trace)
+{
+    const Consumer__Learned *m = trace;
+    cache_leaders(t, m->leaders, m->n_leaders);
+}
+
+static void on_command(struct tracker *t)
+{
+    struct kafka_client_story *c = current_client(t);
+    struct incident *x = current_request_incident(t);
+    c->command = incident_id(x);
+    if (!x || x->has_result ||
+        (strncmp(x->order.text, "send", 4) != 0 && strcmp(x->order.text, "delete") != 0) ||
+        !c->produces)
+        return;
+    size_t slot = c->n_queued++ % NARRATED_COMMANDS;
+    c->queued[slot].incident = x->id;
+    c->queued[slot].number = 0;
+    x->label = "Produce";
+    step_say(step_add_event(x, "buffered", t->now),
+             "n%u queued the request, because it sends records at a limited rate.", t->now.node);
+    incident_result(x, STATE(UNFOLDING), "n%u has not sent the record yet", t->now.node);
+}
+
+/* A producer takes the user's records in order, before any that it generates. */
+void kafka_narrate_queued(struct tracker *t, const void *trace)
+{
+    const Producer__Chose *m = trace;
+    struct kafka_client_story *c = current_client(t);
+    for (size_t i = 0; i < NARRATED_COMMANDS; i++) {
+        size_t slot = (c->n_queued + i) % NARRATED_COMMANDS;
+        struct incident *x =
+            c->queued[slot].number ? NULL : incident_get(t, c->queued[slot].incident);
+        if (!x || x->outlook.state != STATE(UNFOLDING))
+            continue;
+        c->queued[slot].number = m->number;
+        step_say(step_replace(x, "buffered", t->now), "n%u queued the record for partition %u%s.",
+                 t->now.node, m->partition,
+                 c->retrying & partition_bit(m->partition) ? " behind a write that it was retrying"
+                                                           : "");
+        return;
+    }
+}
+
+/* Returns the incident of the user's latest record in a batch that is leaving the queue, or NULL.
+ * The incidents of the user's earlier records in the batch end here. */
+static struct incident *dequeue_user_records(struct tracker *t, const uint32_t *numbers, size_t n)
+{
+    struct kafka_client_story *c = current_client(t);
+    struct incident *x = NULL;
+    for (size_t i = 0; c->n_queued && i < n; i++)
+        for (size_t slot = 0; slot < NARRATED_COMMANDS; slot++) {
+            if (!c->queued[slot].incident || c->queued[slot].number != numbers[i])
+                continue;
+            if (x)
+                incident_result(x, STATE(ENDED), "n%u batched the record with a later one",
+                                t->now.node);
+            x = incident_get(t, c->queued[slot].incident);
+            c->queued[slot].incident = 0;
+        }
+    return x;
+}
+
 static struct batch_story *start_tracking_batch(struct tracker *t, const Producer__Sent *m)
 {
     struct kafka_story *k = t->state;
     uint32_t node = t->now.node;
-    struct incident *x = incident_get(t, current_client(t)->command);
-    current_client(t)->command = 0;
-    x = x && !x->has_result ? x : request_open_incident(t, "Produce");
+    struct incident *x = dequeue_user_records(t, m->numbers, m->n_numbers);
+    kafka_withdraw_step(x, "buffered");
+    x = x ? x : request_open_incident(t, "Produce");
     struct batch_story *b = &k->batches[k->n_batches++ % NARRATED_BATCHES];
     *b = (struct batch_story){.incident = incident_id(x),
                               .producer = node,
@@ -46,7 +125,6 @@ static struct batch_story *start_tracking_batch(struct tracker *t, const Produce
                               .offset = -1};
     if (!x)
         return b;
-    x->label = "Produce";
     step_say(step_add_event(x, "sent", t->now), "n%u sent %s for partition %u to n%u.", node,
              COUNT(m->n_numbers, "record", "records"), m->partition, m->broker);
     incident_result(x, m->acks ? STATE(UNFOLDING) : STATE(DONE), "n%u %s", node,
@@ -62,6 +140,13 @@ void kafka_narrate_sent(struct tracker *t, const void *trace)
     if (!b && (m->attempt > 1 || !m->n_numbers))
         return;
     b = b ? b : start_tracking_batch(t, m);
+    struct incident *x = incident_get(t, b->incident);
+    if (x && b->broker && b->broker != m->broker && step_find(x, "failed")) {
+        struct incident_step *s = step_add_event(x, "failed", t->now);
+        step_say(s, "The request failed %s, and n%u then sent it to n%u.", TIMES(s->total),
+                 t->now.node, m->broker);
+        kafka_withdraw_step(x, "replicated");
+    }
     b->broker = m->broker;
     b->sent = t->now;
     current_client(t)->sending = b;
@@ -73,7 +158,7 @@ void kafka_narrate_client_event(struct tracker *t, const struct entry *e)
 {
     struct kafka_client_story *c = current_client(t);
     if (e->head.body == BODY(ORDER))
-        c->command = incident_id(current_request_incident(t));
+        on_command(t);
     if (e->head.body != BODY(SEND) || !c->sending)
         return;
     c->sending->sent = t->now;
@@ -94,17 +179,45 @@ void kafka_narrate_appended(struct tracker *t, const void *trace)
         struct incident *x = incident_get(t, b->incident);
         if (!x || x->outlook.state != STATE(UNFOLDING) || strcmp(m->topic, k->topic.text) != 0)
             continue;
+        const char *key = m->follower ? "replicated" : "appended";
+        const struct incident_step *known = step_find(x, key);
+        /* After a failover, describe what the new leader and its followers did. */
+        bool outdated =
+            known && (m->follower ? !*known->sentence : known->first.node != t->now.node);
         struct incident_step *s =
-            step_add_event(x, m->follower ? "replicated" : "appended", t->now);
+            outdated ? step_replace(x, key, t->now) : step_add_event(x, key, t->now);
         b->offset = m->offset;
         if (m->follower) {
             step_say(s, "%s fetched the batch from the leader.", NAMES(t, s->nodes));
             ARROW(t, x, tracker_input(t), .step = "replicated");
         } else if (s->count == 1) {
-            step_say(s, "n%u, the leader, appended the batch at offset %" PRId64 ".", t->now.node,
-                     m->offset);
+            step_say(s, "n%u, the %sleader, appended the batch at offset %" PRId64 ".", t->now.node,
+                     set_has(k->fenced, t->now.node) ? "former " : "", m->offset);
         }
     }
+}
+
+/* Returns the incident in which a write that `fault` had stalled became possible again. */
+static struct incident *cause_of_successful_retry(const struct tracker *t,
+                                                  const struct batch_story *b,
+                                                  struct incident *fault)
+{
+    const struct kafka_story *k = t->state;
+    uint32_t failover = partition_bit(b->partition) ? k->partitions[b->partition].failover : 0;
+    uint32_t repair =
+        incident_id(find_reconnecting_repair(t, b->producer, node_bit(b->broker), fault->root.ns));
+    uint32_t id = repair > failover ? repair : failover;
+    return id >= fault->id ? incident_get(t, id) : kafka_incident_for_effect(t, fault);
+}
+
+/* An ordinary write shows that the cluster works, but it would distract from a broker's return. */
+static bool is_new_write_relevant(const struct tracker *t, const struct incident *x)
+{
+    const struct kafka_story *k = t->state;
+    if (step_find(x, "written") || step_find(x, "failed") ||
+        (x->kind == KIND(REPAIR) && x->id == k->broker_action))
+        return false;
+    return !x->nodes || (x->nodes & (t->members | node_bit(t->now.node)));
 }
 
 void kafka_narrate_acknowledged(struct tracker *t, const void *trace)
@@ -123,26 +236,38 @@ void kafka_narrate_acknowledged(struct tracker *t, const void *trace)
                         COUNT(m->n_numbers, "record", "records"), m->partition,
                         DURATION(incident_age(t, x)));
     }
-    x = !b               ? NULL
-        : !fault         ? latest_action_if_before(t, b->sent.ns)
-        : fault->outages ? fault
-                         : incident_get(t, fault->repaired_by);
-    if (!x || step_find(x, "retried") || (!fault && step_find(x, "written")))
+    if (!b)
         return;
-    /* Leave this write out of the incident if the latest fault or repair affected only other
-     * clients. */
-    if (!fault && x->nodes && !(x->nodes & (t->members | node_bit(t->now.node))))
+    x = fault ? cause_of_successful_retry(t, b, fault) : latest_action_if_before(t, b->sent.ns);
+    if (!x || step_find(x, "retried") || (!fault && !is_new_write_relevant(t, x)))
         return;
+    kafka_withdraw_step(x, "written");
     const char *key = fault ? "retried" : "written";
     struct incident_step *s = step_add_event(x, key, t->now);
     s->minor = !fault;
-    step_say(s, "n%u %s to partition %u, and n%u acknowledged it.", t->now.node,
-             fault ? "retried a failed write" : "sent a new write", m->partition, b->broker);
+    step_say(s, "n%u got an acknowledgment from n%u for a %s write to partition %u.", t->now.node,
+             b->broker, fault ? "retried" : "new", m->partition);
+    kafka_rank_steps(x);
     ARROW(t, x, b->sent.ordinal, .step = key);
     ARROW(t, x, tracker_input(t), .step = key, .emphasis = EMPHASIS(POSITIVE));
     if (!x->has_result && x->kind == KIND(REPAIR) && (fault || x->nodes == node_bit(t->now.node)))
         incident_result(x, STATE(RECOVERED), "n%u was writing again after %s", t->now.node,
                         DURATION(incident_age(t, x)));
+}
+
+static void describe_failed_write(struct tracker *t, struct incident_step *s,
+                                  const struct batch_story *b, const char *error)
+{
+    struct entry input;
+    if (error)
+        step_say(s, "The producer n%u got the error %s from n%u for a write to partition %u.",
+                 b->producer, error, b->broker, b->partition);
+    else if (timeline_get(t->timeline, tracker_input(t), &input) && input.head.body == BODY(LINK))
+        step_say(s, "n%u's write to partition %u failed, because it had no connection to n%u.",
+                 b->producer, b->partition, b->broker);
+    else
+        step_say(s, "n%u's write to partition %u on n%u timed out after %s.", b->producer,
+                 b->partition, b->broker, DURATION(tracker_since(t, b->sent.ns)));
 }
 
 void kafka_narrate_failed(struct tracker *t, const void *trace)
@@ -153,11 +278,13 @@ void kafka_narrate_failed(struct tracker *t, const void *trace)
     if (!b)
         return;
     current_client(t)->retrying |= partition_bit(m->partition);
-    bool rejected = t->nodes[t->now.node].input_from == b->broker;
+    bool rejected = isupper((unsigned char)*m->why); /* Kafka's error names are in capitals. */
     struct incident *x = incident_get(t, b->incident);
     struct incident_step *s = x ? step_add_event(x, "failed", t->now) : NULL;
-    if (s)
-        step_say(s, "The request failed %s.", TIMES(s->count));
+    if (s && ++s->total == 1)
+        describe_failed_write(t, s, b, rejected ? m->why : NULL);
+    else if (s)
+        step_say(s, "The request failed %s.", TIMES(s->total));
     x = rejected ? NULL : cause_of_no_reply(t, t->now.node, node_bit(b->broker), b->sent.ns);
     bool indirect = !x;
     /* If no fault separates the producer from the leader, look for one between the leader and its
@@ -173,13 +300,12 @@ void kafka_narrate_failed(struct tracker *t, const void *trace)
     b->stalled = current_client(t)->stalled = x->id;
     if (step_find(x, "failed"))
         return;
-    step_say(step_add_event(x, "failed", t->now),
-             "The producer n%u got %s from n%u for a write to partition %u.", t->now.node,
-             rejected ? PHRASE("the error %s", m->why) : "no acknowledgment", b->broker,
-             m->partition);
+    kafka_withdraw_step(x, "written");
+    s = step_add_event(x, "failed", t->now);
+    describe_failed_write(t, s, b, rejected ? m->why : NULL);
     if (indirect && !strstr(m->why, "NOT_LEADER"))
-        step_append(step_find_for_update(x, "failed"),
-                    "With acks=all, a leader needs its in-sync followers.");
+        step_append(s, "With acks=all, n%u needed its followers.", b->broker);
+    kafka_rank_steps(x);
     ARROW(t, x, b->sent.ordinal, .step = "failed");
 }
 
@@ -187,7 +313,8 @@ void kafka_narrate_gave_up(struct tracker *t, const void *trace)
 {
     const Producer__GaveUp *m = trace;
     const struct batch_story *b = find_batch(t, m->numbers, m->n_numbers);
-    struct incident *both[] = {b ? incident_get(t, b->incident) : NULL,
+    struct incident *both[] = {b ? incident_get(t, b->incident)
+                                 : dequeue_user_records(t, m->numbers, m->n_numbers),
                                b ? incident_get(t, b->stalled) : NULL};
     /* A batch can also expire while it waits behind the batches that the fault has stalled. */
     struct incident *fault = incident_get(t, current_client(t)->stalled);
@@ -200,9 +327,11 @@ void kafka_narrate_gave_up(struct tracker *t, const void *trace)
     for (size_t i = 0; i < 2; i++) {
         struct incident_step *s = both[i] ? step_add_event(both[i], "gave up", t->now) : NULL;
         if (s)
-            step_say(s, "%s gave up on %s, which may or may not be in the log.", NAMES(t, s->nodes),
+            step_say(s, "%s gave up on %s that had not been acknowledged.", NAMES(t, s->nodes),
                      COUNT(s->total += m->n_numbers, "record", "records"));
     }
+    if (both[1])
+        kafka_rank_steps(both[1]);
     if (both[0])
         incident_result(both[0], STATE(FAILED), "n%u gave up on a write after %s", t->now.node,
                         DURATION(incident_age(t, both[0])));
@@ -309,7 +438,12 @@ void kafka_narrate_consumer_read(struct tracker *t, const void *trace)
     s->minor = true;
     step_say(s, "n%u continued reading partition %u at offset %" PRId64 ".", node, m->partition,
              m->offset);
-    ARROW(t, x, link->heard.ordinal, .step = "read");
+    struct entry response;
+    struct display_style style = {0};
+    if (timeline_get(t->timeline, link->heard.ordinal, &response))
+        timeline_message_style(t->timeline, &response, &style);
+    if (style.category == CATEGORY_DATA)
+        ARROW(t, x, link->heard.ordinal, .step = "read");
     if (!x->has_result)
         incident_result(x, STATE(RECOVERED), "n%u read its next record %s after the repair", node,
                         DURATION(incident_age(t, x)));
@@ -331,6 +465,7 @@ static void describe_resume_offset(struct tracker *t, uint32_t partition, int64_
     struct incident *x =
         incident_get(t, c->uses_group ? k->rebalance : t->nodes[t->now.node].down.repair);
     c->consumes = true;
+    c->uses |= partition_bit(partition);
     if (!x || partition >= NARRATED_PARTITIONS || offset < 0 || current_request_incident(t) ||
         x->id < t->latest)
         return;
@@ -355,6 +490,12 @@ static void describe_resume_offset(struct tracker *t, uint32_t partition, int64_
                         DURATION(incident_age(t, x)));
 }
 
+void kafka_track_revoked_partition(struct tracker *t, const void *trace)
+{
+    const Consumer__GaveBack *m = trace;
+    current_client(t)->uses &= ~partition_bit(m->partition);
+}
+
 void kafka_narrate_consumer_began(struct tracker *t, const void *trace)
 {
     const Consumer__Began *m = trace;
@@ -365,41 +506,4 @@ void kafka_narrate_worker_began(struct tracker *t, const void *trace)
 {
     const Worker__Began *m = trace;
     describe_resume_offset(t, m->partition, m->offset, m->bookmark);
-}
-
-void kafka_append_client_status(const struct tracker *t, const struct incident *x,
-                                struct outlook *o)
-{
-    const struct kafka_story *k = t->state;
-    node_set members = 0, readers = 0, hindered = 0, leaders = 0;
-    for (int i = 0; i < NARRATED_PARTITIONS; i++)
-        leaders |= node_bit(k->partitions[i].leader) & tracker_running(t);
-    FOR_NODES (node, t->all & ~t->members) {
-        const struct kafka_client_story *c = &k->clients[node];
-        node_set present = tracker_reachable(t, node);
-        bool lost = !(present & t->members);
-        members |= lost && c->in_group ? node_bit(node) : 0;
-        readers |= lost && c->consumes && !c->uses_group ? node_bit(node) : 0;
-        hindered |= present && (leaders & ~present) ? node_bit(node) : 0;
-    }
-    bool brokers_work = o->state != STATE(UNFOLDING) && o->state != STATE(BLOCKED);
-    if (members)
-        outlook_append(
-            o,
-            "The partitions of %s go unread until the session times out and the group rebalances.",
-            NAMES(t, members));
-    else if (readers && ((x->nodes & readers) || !hindered))
-        outlook_append(o,
-                       "%s %s not reading. Without a consumer group, no broker expects "
-                       "heartbeats, and no other consumer takes over.",
-                       NAMES(t, readers), agree(readers, "is", "are"));
-    else if (hindered && brokers_work)
-        outlook_append(o, "However, %s cannot reach every leader.", NAMES(t, hindered));
-    node_set cut = 0;
-    FOR_NODES (node, t->all)
-        cut |= t->nodes[node].cut_from | t->nodes[node].cut_to;
-    if (x->verb == VERB(CUT) && x->outages && (cut & x->nodes) && !(cut & t->members))
-        outlook_append(o, "No node notices the cut, because clients talk only to brokers.");
-    if (brokers_work && x->outages && ((x->nodes & (members | readers)) || hindered))
-        o->state = members ? STATE(UNFOLDING) : STATE(BLOCKED);
 }

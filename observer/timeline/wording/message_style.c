@@ -155,8 +155,14 @@ static void resolve_client_message_style(struct timeline *t, uint64_t shown, con
     struct bytes body = wire_bytes(question, QUESTION_BODY);
     *style = is_reply ? (struct display_style){"Response", CATEGORY_REQUEST, SHOWN_REPLY}
                       : (struct display_style){"Request", CATEGORY_REQUEST, 0};
-    if (resolve_redis_style(body, style, phrase))
+    if (resolve_redis_style(body, style, phrase)) {
+        /* A Kafka broker uses Redis commands only for the metadata log that Raft stores. */
+        const struct wording *wording = is_reply ? NULL : wording_find(entry_protocol(t, e));
+        if (wording && wording->apis)
+            (void)snprintf(style->label, sizeof style->label, "Metadata log %s",
+                           strcmp(style->label, "MGET") == 0 ? "read" : "write");
         return;
+    }
     if (is_reply && body.len > 0)
         body = find_request(t, shown, *e, wire_number(question, QUESTION_ID));
     const struct api_wording *api = find_kafka_api_wording(entry_protocol(t, e), body);

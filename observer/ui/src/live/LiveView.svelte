@@ -66,7 +66,12 @@
     const suggests = $derived(session.canAct && !task);
     const actions = $derived(suggests && !session.lab ? session.actions : []);
     const untouched = $derived(!session.incidents?.incidents.some(({ kind }) => kind === Kind.FAULT));
-    const firstSteps = $derived(actions.filter(({ place }) => untouched && place === Place.FIRST_STEP));
+    const ready = $derived.by(() => {
+        const isReady = staged.liveView?.isReady;
+        const stageState = isReady && staged.at(0, true);
+        return !isReady || (stageState !== undefined && isReady(stageState));
+    });
+    const firstSteps = $derived(actions.filter(({ place }) => untouched && ready && place === Place.FIRST_STEP));
     const numerals = $derived(
         (incident?.steps ?? [])
             .slice(0, viewer.step)

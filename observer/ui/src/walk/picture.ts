@@ -68,6 +68,8 @@ export interface LiveView<S> {
     parts: (state: S, width: number) => readonly string[] | undefined;
     /** Returns a few words about a node, for the compact view and for screen readers. */
     describe?: (state: S, node: number) => string;
+    /** Returns false while the cluster is still forming. The sandbox suggests its first fault only afterward. */
+    isReady?: (state: S) => boolean;
     minHeight: (state: S, width: number) => number; // The picture is scaled down if its box is shorter than this.
     /** Returns extra toolbar buttons to show while the user works on a task. */
     taskButtons?: (state: S, selected: number) => readonly { label: string; line: string }[];

@@ -89,6 +89,7 @@ export interface Partition {
     leader: number; // The broker that leads the partition, or 0 if there is no leader.
     elected: number; // The event that reported the current leader.
     epoch: number;
+    assigned?: readonly number[]; // The brokers that are known to have a replica, even an empty one.
     inSync: readonly number[];
     watermark: number; // The high watermark. Consumers can read only the offsets below it.
     replicas: Readonly<Record<number, Replica>>; // Keyed by broker.
@@ -127,6 +128,7 @@ export interface ProducedRecord {
     attempts: number;
     earlierSends?: readonly number[]; // The times of the attempts before `sentAt`.
     sentAt: number;
+    broker?: number; // The recipient of the latest attempt.
     ackedAt: number; // When the record was acknowledged, or 0 if it has not been.
     failedAt: number;
     offset: number; // The offset in the acknowledgment, or -1.
@@ -347,6 +349,7 @@ function onLeaderChange(s: Topics, h: Happening, m: Led): Topics {
                   leader: m.leader,
                   epoch: m.epoch,
                   inSync: m.inSync,
+                  assigned: [...new Set([...(p.assigned ?? []), ...m.inSync, h.node])],
                   elected: m.epoch > p.epoch || m.leader === h.node ? h.ordinal : p.elected,
               },
     );
@@ -648,6 +651,7 @@ const handlers: Record<string, (s: Topics, h: Happening, m: never) => Topics> = 
         updateProduced(s, h.node, m.numbers, (c) => ({
             acks: m.acks,
             attempts: m.attempt,
+            broker: m.broker,
             sentAt: h.ns,
             earlierSends: c.sentAt > 0 ? appendBounded(c.earlierSends ?? [], c.sentAt, attemptsMax) : [],
         })),

@@ -18,7 +18,8 @@
                 ? []
                 : undefined,
         describe: describeRole,
-        minHeight: (s) => 64 + 42 * Math.max(3, s.partitions.length),
+        isReady: (s) => s.partitions.some(({ leader }) => leader > 0),
+        minHeight: (s) => 69 + 44 * Math.max(3, s.partitions.length),
         labelsProcesses: true,
     };
 </script>
@@ -27,13 +28,13 @@
     import { isDead } from '../../../model/processes';
     import Disc from '../../../walk/Disc.svelte';
     import type { PictureProps } from '../../../walk/picture';
-    import { processLabel } from '../../shared/cluster';
+    import { linkState, processLabel } from '../../shared/cluster';
     import { lineBetweenDiscs } from '../../shared/geometry';
     import { fitText } from '../../shared/labels';
     import Message from '../../shared/Message.svelte';
     import Replica from './Replica.svelte';
 
-    let { state: s, at, width, height, nameOf }: PictureProps<Topics> = $props();
+    let { state: s, at, width, height, nameOf, cluster }: PictureProps<Topics> = $props();
     const header = 52;
     const radius = 31;
     const recentNs = 1e9; // How long a client's arrow stays visible.
@@ -42,18 +43,20 @@
     const brokers = $derived(nodesWithRole(s, 'broker'));
     const column = $derived((width - margin - (narrow ? 0 : margin)) / Math.max(1, brokers.length));
     const gap = $derived(narrow ? 4 : 12);
-    const pitch = $derived(Math.min(110, (height - header - 14) / Math.max(1, s.partitions.length)));
+    const pitch = $derived(Math.min(110, (height - header - 17) / Math.max(1, s.partitions.length)));
     const severalTopics = $derived(new Set(s.partitions.map(({ topic }) => topic)).size > 1);
-    const rowY = (row: number): number => header + (row + 0.5) * pitch;
+    // The clients' arrows run along a channel above each row, so that they can pass the other brokers' replicas.
+    const channel = $derived(narrow ? 2 : Math.min(22, pitch * 0.26));
+    const rowTop = (row: number): number => header + row * pitch + channel;
+    const rowY = (row: number): number => rowTop(row) + (pitch - channel) / 2;
 
     /** Describes what a client is doing. It reports the client's unacknowledged records if there are any, or else the
      * last record that the client sent or read. */
-    function clientActivity(node: number): { text: string; partition?: number; ns: number } {
+    function clientActivity(node: number): { text: string; partition?: number; broker?: number; ns: number } {
         const own = s.produced.filter((record) => record.node === node && record.ns >= (s.members[node]?.since ?? 0));
         const waiting = own.filter((record) => !record.ackedAt && !record.failedAt && record.acks !== 0);
         const sent = waiting[0] ?? own.at(-1);
-        if (sent && waiting.length > 0)
-            return { partition: sent.partition, ns: at, text: `${waiting.length} unacknowledged` };
+        if (sent && waiting.length > 0) return { ...sent, ns: at, text: `${waiting.length} unacknowledged` };
         if (sent) return { ...sent, text: sent.failedAt ? 'gave up' : sent.acks === 0 ? 'sent' : 'acknowledged' };
         const read = s.consumed.findLast((reading) => reading.node === node);
         return read
@@ -73,19 +76,28 @@
         {@const fault = processLabel(member)}
         {@const activity = clientActivity(node)}
         {@const row = s.partitions.findIndex((p) => p.topic === member?.topic && p.index === activity.partition)}
-        {#if row >= 0 && !fault && at - activity.ns < recentNs}
-            {@const { from, to } = lineBetweenDiscs(
-                center,
-                radius + 3,
-                { x: producing ? margin - 32 : width - margin - 6, y: rowY(row) },
-                0,
-            )}
-            <Message
-                from={producing ? from : to}
-                to={producing ? to : from}
-                progress={1}
-                color="var(--k-{producing ? 'request' : 'data'})"
-            />
+        {@const broker = (producing ? activity.broker : s.partitions[row]?.leader) ?? 0}
+        {@const cut = cluster !== undefined && linkState(cluster, node, broker).cut}
+        {@const lost = cut || isDead(s.members[broker]?.life)}
+        {@const shown = !lost || (producing && activity.ns === at)}
+        {#if row >= 0 && brokers.includes(broker) && shown && !fault && at - activity.ns < recentNs}
+            {@const color = `var(--k-${producing ? 'request' : 'data'})`}
+            {@const entry = { x: producing ? margin - 32 : width - margin, y: rowTop(row) - channel * 0.65 }}
+            {@const client = lineBetweenDiscs(center, radius + 3, entry, 0).from}
+            {@const x = margin + brokers.indexOf(broker) * column + (column - gap) * (producing ? 0.2 : 0.8)}
+            {@const replica = { x, y: rowTop(row) }}
+            {#if cut}
+                <Message from={client} to={entry} progress={0.6} lost {color} />
+            {:else}
+                <path class="route" stroke={color} d="M{client.x} {client.y}L{entry.x} {entry.y}H{x}V{replica.y}" />
+                <Message
+                    from={producing ? { x, y: entry.y } : entry}
+                    to={producing ? replica : client}
+                    progress={1}
+                    {lost}
+                    {color}
+                />
+            {/if}
         {/if}
         <Disc {...center} r={radius} {node} name={nameOf(node)} life={member?.life} under={fault ? '' : member?.role} />
         <text class="halo" class:fault x={center.x} y={center.y + (above ? -radius - 16 : radius + 24)} font-size="13"
@@ -115,12 +127,12 @@
                 (node === s.controller.node ? fitText(w, 13, 'broker, controller', 'controller') : 'broker')}</text
         >
         {#each s.partitions as partition, row (row)}
-            {#if partition.replicas[node] ?? partition.inSync.includes(node)}
+            {#if partition.replicas[node] ?? partition.assigned?.includes(node)}
                 <Replica
                     {partition}
                     {node}
                     stopped={fault !== ''}
-                    box={{ x: x + gap / 2, y: header + row * pitch, w: w - gap, h: pitch - gap / 2 }}
+                    box={{ x: x + gap / 2, y: rowTop(row), w: w - gap, h: pitch - channel }}
                 />
             {/if}
         {/each}
@@ -150,6 +162,10 @@
         fill: var(--bg-2);
         stroke: var(--edge);
         stroke-width: 1.5;
+    }
+    .route {
+        fill: none;
+        stroke-width: 2.2;
     }
     .stopped {
         stroke-dasharray: 4 3;

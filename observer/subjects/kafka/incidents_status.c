@@ -1,0 +1,321 @@
+/* Says whether a Kafka cluster works, what it is waiting for, and why a fault may go unnoticed. */
+#include "subjects/kafka/incidents.h"
+
+#include <string.h>
+
+/* Some partitions that share a problem, and the brokers that cause it. */
+struct problem {
+    uint64_t partitions;
+    node_set brokers;
+};
+
+struct health {
+    struct problem hopeless;   /* No in-sync replica is available. */
+    struct problem leaderless; /* The leader is about to be replaced. */
+    struct problem stuck; /* The leader keeps its session but cannot shrink the in-sync replicas. */
+    struct problem stalled; /* The leader cannot reach an in-sync replica. */
+    struct problem thin;    /* There are fewer in-sync replicas than min.insync.replicas. */
+    struct problem lagging; /* A replica is out of sync, but it can reach the leader. */
+    struct problem absent;  /* A replica is out of sync and cannot reach the leader. */
+    node_set silent;        /* The brokers whose sessions have expired or will expire. */
+};
+
+static void add_problem(struct problem *p, int partition, node_set brokers)
+{
+    p->partitions |= (uint64_t)(brokers != 0) << partition;
+    p->brokers |= brokers;
+}
+
+static node_set find_silent_brokers(const struct tracker *t)
+{
+    const struct kafka_story *k = t->state;
+    if (kafka_reaches_majority(t, k->monitor))
+        return t->members & (~tracker_running(t) | t->nodes[k->monitor].cut_from);
+    node_set silent = 0;
+    FOR_NODES (broker, t->members)
+        silent |= kafka_reaches_majority(t, broker) ? 0 : node_bit(broker);
+    return silent;
+}
+
+static struct health assess_partitions(const struct tracker *t)
+{
+    const struct kafka_story *k = t->state;
+    struct health h = {.silent = find_silent_brokers(t)};
+    for (int i = 0; i < NARRATED_PARTITIONS; i++) {
+        const struct partition_story *p = &k->partitions[i];
+        node_set present = tracker_reachable(t, p->leader), leader = node_bit(p->leader);
+        node_set missing = p->in_sync & (~present | k->unregistered);
+        if (!p->replicas)
+            continue;
+        if (missing && !(p->in_sync & ~h.silent))
+            add_problem(&h.hopeless, i, p->in_sync);
+        else if (!leader)
+            add_problem(&h.leaderless, i, p->replicas);
+        else if (missing && (leader & (h.silent | k->unregistered)))
+            add_problem(&h.leaderless, i, leader);
+        else if (missing && !kafka_reaches_majority(t, p->leader))
+            add_problem(&h.stuck, i, leader);
+        else
+            add_problem(&h.stalled, i, missing);
+        if (set_size(p->in_sync) < tracker_numeric_setting(t, p->leader, MIN_IN_SYNC))
+            add_problem(&h.thin, i, leader);
+        add_problem(&h.lagging, i, p->replicas & ~p->in_sync & present);
+        add_problem(&h.absent, i, p->replicas & ~p->in_sync & ~present);
+    }
+    return h;
+}
+
+static void describe_lost_majority(const struct tracker *t, const struct incident *x,
+                                   const struct health *h, struct outlook *o)
+{
+    const struct kafka_story *k = t->state;
+    uint64_t blocked = h->hopeless.partitions | h->leaderless.partitions | h->thin.partitions;
+    outlook_say(o, STATE(BLOCKED),
+                "Until %s can reach each other, no leader or in-sync replica can be replaced.",
+                COUNT(set_size(t->members) / 2 + 1, "broker", "brokers"));
+    if (blocked)
+        outlook_append(o, "Writes to %s with acks=all cannot be acknowledged.",
+                       PARTITIONS(blocked));
+    if (kafka_partitions_led_by(k, t->members) & ~blocked)
+        outlook_append(o, "Writes to %s are still accepted.",
+                       PARTITIONS(kafka_partitions_led_by(k, t->members) & ~blocked));
+    if (x->id != k->majority_lost_by)
+        return;
+    outlook_set_headline(o, "The brokers lost their majority");
+    if (k->fenced & ~x->nodes)
+        outlook_append(o, "%s had already been marked offline.", NAMES(t, k->fenced & ~x->nodes));
+}
+
+static bool has_slow_broker_link(const struct tracker *t)
+{
+    FOR_NODES (from, t->members)
+        FOR_NODES (to, t->members & tracker_reachable(t, from))
+            if (t->links[from][to].degraded.active && t->links[from][to].degraded.delay_ns)
+                return true;
+    return false;
+}
+
+static void describe_pending_failover(const struct tracker *t, const struct health *h,
+                                      struct outlook *o)
+{
+    const struct kafka_story *k = t->state;
+    node_set awaited = h->leaderless.brokers | h->stalled.brokers;
+    node_set silent = awaited & h->silent & ~k->fenced, starting = awaited & k->unregistered;
+    outlook_say(o, STATE(UNFOLDING), "%s", "");
+    if (h->leaderless.partitions)
+        outlook_append(o, "Writes to %s must wait for a new leader.",
+                       PARTITIONS(h->leaderless.partitions));
+    if (h->stalled.partitions)
+        outlook_append(
+            o, "Writes to %s with acks=all must wait until %s leaves the in-sync replicas.",
+            PARTITIONS(h->stalled.partitions),
+            agree(h->stalled.brokers, NAMES(t, h->stalled.brokers), "each unreachable follower"));
+    if (starting && !silent)
+        outlook_append(o, "%s %s not registered with the cluster yet.", NAMES(t, starting),
+                       agree(starting, "has", "have"));
+    else if (k->election || k->controller_resigned)
+        outlook_append(o, "The brokers must first elect a controller%s.",
+                       has_slow_broker_link(t) ? ", which is difficult while votes are late or lost"
+                                               : "");
+    else if (silent & kafka_awaiting_fencing(t))
+        outlook_append(o, "The brokers have not yet agreed to mark %s offline.", NAMES(t, silent));
+    else if (silent)
+        outlook_append(
+            o, "The brokers still have to mark %s offline, which requires %s without a heartbeat.",
+            NAMES(t, silent), DURATION(kafka_session_timeout(t)));
+    else if (h->stalled.brokers & ~k->fenced)
+        outlook_append(o,
+                       "Heartbeats can still reach n%u, so this happens only after the follower "
+                       "has lagged for at least %s.",
+                       k->monitor,
+                       DURATION(MILLISECONDS(
+                           tracker_numeric_setting(t, set_next(t->members, 0), MAX_LAG_MS))));
+}
+
+static void describe_working_brokers(const struct tracker *t, const struct incident *x,
+                                     const struct health *h, struct outlook *o)
+{
+    const struct kafka_story *k = t->state;
+    node_set retrying = 0, offline = k->fenced & t->members & ~tracker_reachable(t, k->monitor);
+    node_set lagging = h->lagging.brokers & ~offline,
+             absent = h->absent.brokers & ~offline & tracker_running(t);
+    FOR_NODES (node, t->all & ~t->members)
+        if (k->clients[node].retrying & kafka_partitions_led_by(k, tracker_reachable(t, node)))
+            retrying |= node_bit(node);
+    if (retrying)
+        outlook_say(o, STATE(UNFOLDING),
+                    "Every partition has a leader, but %s %s still retrying failed writes.",
+                    NAMES(t, retrying), agree(retrying, "is", "are"));
+    else if (!*k->topic.text)
+        outlook_say(o, state_when_working(x), "There is no topic yet.");
+    else
+        outlook_say(o, lagging ? STATE(UNFOLDING) : state_when_working(x),
+                    "Every partition has a leader and accepts writes.");
+    if (lagging)
+        outlook_append(o, "%s %s not fully in sync yet.", NAMES(t, lagging),
+                       agree(lagging, "is", "are"));
+    else if (absent)
+        outlook_append(o, "%s cannot catch up while %s cut off from a leader.", NAMES(t, absent),
+                       agree(absent, "it is", "they are"));
+    if (o->state == STATE(RECOVERED) && !x->has_result && (x->nodes & offline))
+        o->state = STATE(DONE); /* The repair has not brought its broker back. */
+    if (offline & tracker_running(t))
+        outlook_append(o, "%s will stay offline until %s can exchange heartbeats with n%u.",
+                       NAMES(t, offline), agree(offline, "it", "they"), k->monitor);
+    else if (offline)
+        outlook_append(o, "%s %s still offline.", NAMES(t, offline), agree(offline, "is", "are"));
+    if (k->election || k->controller_resigned) {
+        o->state = STATE(UNFOLDING);
+        outlook_append(o, "The brokers still have to elect a controller.");
+    }
+}
+
+/* Describes the running clients that cannot use a partition although it has a working leader. */
+static void describe_hindered_clients(const struct tracker *t, struct outlook *o)
+{
+    const struct kafka_story *k = t->state;
+    node_set cut_off = 0, outdated = 0, unreachable = 0;
+    FOR_NODES (node, tracker_running(t) & ~t->members) {
+        node_set present = tracker_reachable(t, node) & t->members;
+        for (int i = 0; present && i < NARRATED_PARTITIONS; i++) {
+            uint32_t leader = k->partitions[i].leader, cached = k->clients[node].leaders[i];
+            if (!(k->clients[node].uses >> i & 1))
+                continue;
+            if (leader && !set_has(present, leader)) {
+                cut_off |= node_bit(node);
+                unreachable |= node_bit(leader);
+            } else if (leader && cached && cached != leader) {
+                outdated |= node_bit(node);
+            }
+        }
+    }
+    if (outdated) {
+        o->state = STATE(UNFOLDING);
+        outlook_append(o, "%s %s not learned of the new leader yet.", NAMES(t, outdated),
+                       agree(outdated, "has", "have"));
+    }
+    if (cut_off && o->state != STATE(UNFOLDING))
+        o->state = STATE(BLOCKED);
+    if (set_size(unreachable) == 1)
+        outlook_append(o, "%s %s waiting to reach %s, the leader of %s.", NAMES(t, cut_off),
+                       agree(cut_off, "is", "are"), NAMES(t, unreachable),
+                       PARTITIONS(kafka_partitions_led_by(k, unreachable)));
+    else if (cut_off)
+        outlook_append(o, "%s cannot reach some of the leaders.", NAMES(t, cut_off));
+}
+
+/* Describes the clients that are stopped or cannot reach any broker. */
+static void describe_lost_clients(const struct tracker *t, const struct incident *x,
+                                  struct outlook *o)
+{
+    const struct kafka_story *k = t->state;
+    node_set members = 0, readers = 0, writers = 0, own = x->outages ? x->nodes : 0;
+    FOR_NODES (node, t->all & ~t->members) {
+        const struct kafka_client_story *c = &k->clients[node];
+        node_set lost = tracker_reachable(t, node) & t->members ? 0 : node_bit(node);
+        members |= c->in_group ? lost : 0;
+        readers |= c->consumes && !c->uses_group ? lost : 0;
+        writers |= c->produces ? lost : 0;
+    }
+    if (members)
+        outlook_append(
+            o,
+            "The partitions of %s go unread until the session times out and the group rebalances.",
+            NAMES(t, members));
+    if (writers)
+        outlook_append(o, "%s cannot write.", NAMES(t, writers));
+    if (readers)
+        outlook_append(o, "%s %s not reading.", NAMES(t, readers), agree(readers, "is", "are"));
+    if (own & readers)
+        outlook_append(o, "Without a consumer group, no broker expects heartbeats, and no other "
+                          "consumer takes over.");
+    else if (own & writers)
+        outlook_append(o, "Brokers do not expect heartbeats from producers.");
+    if (o->state != STATE(UNFOLDING) && o->state != STATE(BLOCKED) &&
+        (own & (members | readers | (writers & tracker_running(t)))))
+        o->state = members ? STATE(UNFOLDING) : STATE(BLOCKED);
+}
+
+static bool fetches_or_writes(const struct tracker *t, uint32_t node, uint32_t broker)
+{
+    const struct kafka_story *k = t->state;
+    uint64_t used = set_has(t->members, node) ? UINT64_MAX : k->clients[node].uses;
+    return used & kafka_partitions_led_by(k, node_bit(broker));
+}
+
+static bool has_reaction(const struct incident *x)
+{
+    for (size_t i = 1; i < x->n_steps; i++) {
+        const char *key = x->steps[i].key;
+        bool about_network = strcmp(key, "latency") == 0 || strcmp(key, "lost") == 0;
+        if (strcmp(key, "written") != 0 && (x->kind == KIND(REPAIR) || !about_network))
+            return true;
+    }
+    return false;
+}
+
+static void describe_missing_reaction(const struct tracker *t, const struct incident *x,
+                                      struct outlook *o)
+{
+    const struct kafka_story *k = t->state;
+    const char *action = x->kind == KIND(REPAIR) ? "repair" : "fault";
+    node_set stopped = 0, ends = 0;
+    bool carries_records = false;
+    FOR_NODES (node, t->all)
+        FOR_NODES (peer, kafka_changed_links(t, x, node)) {
+            node_set pair = node_bit(node) | node_bit(peer);
+            stopped |= pair & ~tracker_running(t);
+            ends |= pair & stopped ? 0 : pair;
+            carries_records |= fetches_or_writes(t, node, peer) || fetches_or_writes(t, peer, node);
+        }
+    if (set_size(ends) == 2 && (ends & t->members) && !carries_records && !x->has_result)
+        outlook_append(
+            o, "%s exchange no records, because neither uses a partition that the other leads.",
+            NAMES(t, ends));
+    if (has_reaction(x))
+        return;
+    if (ends && !(ends & t->members))
+        outlook_append(o, "No node noticed this %s, because clients talk only to brokers.", action);
+    else if (stopped && !ends)
+        outlook_append(o, "No node noticed this %s, because %s %s not running.", action,
+                       NAMES(t, stopped), agree(stopped, "is", "are"));
+    else if (x->delays)
+        outlook_append(o, "This fault has not caused a failed write or a failover so far.");
+    else if (x->kind == KIND(REPAIR) && k->awaits_contact == x->id)
+        outlook_append(o, "No %s.",
+                       ends ? "message has crossed a repaired link yet"
+                            : PHRASE("node has heard from %s yet", NAMES(t, x->nodes)));
+    else if (x->verb != VERB(KILL) || !*x->blocked_before) /* The tracker covers that case. */
+        outlook_append(o, "No broker has reacted to this %s so far.", action);
+}
+
+void kafka_describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
+{
+    const struct kafka_story *k = t->state;
+    struct health h = assess_partitions(t);
+    if (k->without_majority) {
+        describe_lost_majority(t, x, &h, o);
+    } else if (h.hopeless.partitions) {
+        outlook_say(o, STATE(BLOCKED),
+                    "No in-sync replica of %s is available, so clients must wait for %s to return.",
+                    PARTITIONS(h.hopeless.partitions), NAMES(t, h.hopeless.brokers));
+    } else if (h.stuck.partitions) {
+        outlook_say(o, STATE(BLOCKED),
+                    "%s can send heartbeats but cannot work with a majority of the brokers, so "
+                    "writes to %s with acks=all must wait for a repair.",
+                    NAMES(t, h.stuck.brokers), PARTITIONS(h.stuck.partitions));
+    } else if (h.leaderless.partitions || h.stalled.partitions) {
+        describe_pending_failover(t, &h, o);
+    } else if (h.thin.partitions) {
+        outlook_say(o, STATE(BLOCKED),
+                    "Writes to %s with acks=all are rejected until more replicas are in sync.",
+                    PARTITIONS(h.thin.partitions));
+    } else {
+        describe_working_brokers(t, x, &h, o);
+        describe_hindered_clients(t, o);
+    }
+    describe_lost_clients(t, x, o);
+    if (x->id == t->latest && x->kind != KIND(CHANGE) && x->verb != VERB(DISK) &&
+        x->verb != VERB(CLOCK))
+        describe_missing_reaction(t, x, o);
+}

@@ -1,0 +1,122 @@
+/* Checks Kafka's incidents over several seeds, because they depend on which broker is the
+ * controller and which one monitors the heartbeats. */
+#include "sim/narrated_sandbox.h"
+
+#include "base/random.h"
+#include "incidents/narrator.h"
+#include "lab.h"
+
+enum { SEEDS = 6, ACTIONS_MAX = 3 };
+
+static const struct story {
+    struct {
+        const char *command;
+        uint64_t wait_ms;
+    } actions[ACTIONS_MAX];
+    const char *expected, *forbidden;
+} stories[] = {
+    /* Detection names the timeout, and a proposal is not presented as a decision. */
+    {{{"pause n1", 100}}, "must wait for a new leader", "accepts writes"},
+    {{{"kill n1", 6000}}, "from n1 within the 800 ms session timeout, so it marked", "proposed"},
+    {{{"kill n1,n2", 6000}}, "Until two brokers can reach each other", "so it marked"},
+    {{{"kill n2", 6000}, {"pause n3", 6000}, {"restart n2", 9000}},
+     "so it marked n3 offline",
+     "must wait"},
+    {{{"link n1 n2 --cut", 20000}}, "Every partition has a leader", "No broker has reacted"},
+    /* A repair lets a stalled failover finish. */
+    {{{"link n1 n2 --delay 540ms", 3000}, {"kill n3", 4000}, {"heal", 9000}},
+     "n3 is still offline",
+     "must first elect"},
+    {{{"kill n3", 6000}, {"kill n1", 6000}, {"restart n3", 9000}}, "moved to n2", "proposed"},
+    /* A restarted leader cannot serve requests until it has registered. */
+    {{{"kill n1", 50}, {"restart n1", 50}}, "n1 has not registered", "Every partition has"},
+    /* Only the brokers that lead a partition are said to do so. */
+    {{{"cut n1,n4/n2,n3,n5,n6,n7", 6000}}, "n1 led partition 0", "n4 led"},
+    /* A consumer depends only on the leaders of its own partitions. */
+    {{{"link n6 n1 --cut", 500}}, "n6 is waiting to reach n1", "exchange no records"},
+    {{{"link n6 n2 --cut", 500}}, "n2 and n6 exchange no records", "is waiting"},
+    /* A repair says which node noticed it, or why none did. */
+    {{{"pause n4", 2000}, {"resume n4", 2000}}, "heard from n4 again", "No node"},
+    {{{"kill n3", 6000}, {"isolate n3", 500}, {"heal", 500}}, "because n3 is not running", "again"},
+    /* The user's record is not confused with the producer's other batches. */
+    {{{"link n4 n2 --cut", 4000}, {"do n4 send hall 1", 3000}}, "partition 1", "wrote"},
+};
+
+static bool mentions(const Orrery__Incident *x, const char *text)
+{
+    bool found = strstr(x->headline, text) || strstr(x->waiting, text);
+    for (size_t i = 0; i < x->n_steps; i++)
+        found |= strstr(x->steps[i]->sentence, text) != NULL;
+    return found;
+}
+
+static void check_story(const struct story *story, uint64_t seed)
+{
+    struct scene s;
+    print_message("%s, seed %" PRIu64 "\n", story->actions[0].command, seed);
+    begin(&s, (struct cluster_instance){.protocol = "kafka"}, 0,
+          (struct session_options){.seed = seed, .watchable = true});
+    run(&s, 6000);
+    for (size_t i = 0; i < ACTIONS_MAX && story->actions[i].command; i++) {
+        assert_true(act(&s, story->actions[i].command));
+        run(&s, story->actions[i].wait_ms);
+    }
+    const Orrery__Incident *x = focus_of(s.view.incidents);
+    assert_displayed(&s.view, story->expected);
+    assert_false(mentions(x, story->forbidden));
+    for (size_t i = 0; i < x->n_messages; i++)
+        assert_string_not_equal(x->messages[i]->label, "SET");
+    end_run(&s);
+    view_free(&s.view);
+}
+
+static void the_accounts_hold_for_any_controller(void **state)
+{
+    (void)state;
+    for (size_t i = 0; i < sizeof stories / sizeof *stories; i++)
+        for (uint64_t seed = 1; seed <= SEEDS; seed++)
+            check_story(&stories[i], seed);
+}
+
+static void no_wait_is_reported_after_everything_is_repaired(void **state)
+{
+    static const char *const verbs[] = {"kill",    "restart", "pause", "resume",
+                                        "isolate", "heal",    "cut n1"};
+    (void)state;
+    for (uint64_t seed = 1; seed <= 12; seed++) {
+        struct scene s;
+        struct random r;
+        print_message("random faults, seed %" PRIu64 "\n", seed);
+        random_seed(&r, seed);
+        begin(&s, (struct cluster_instance){.protocol = "kafka"}, 0,
+              (struct session_options){.seed = seed, .watchable = true});
+        run(&s, 4000);
+        for (int i = 0; i < 6; i++) {
+            const char *verb = verbs[random_below(&r, sizeof verbs / sizeof *verbs)];
+            (void)act(&s, PHRASE("%s n%u", verb, 1 + (uint32_t)random_below(&r, 4)));
+            run(&s, 100 + random_below(&r, 2500));
+        }
+        (void)act(&s, "heal");
+        (void)act(&s, "resume all");
+        node_set down = s.tracker->down;
+        FOR_NODES (node, down | node_bit(6))
+            assert_true(act(&s, PHRASE("restart n%u", node)));
+        run(&s, 15000);
+        assert_string_equal(focus_of(s.view.incidents)->waiting,
+                            "Every partition has a leader and accepts writes.");
+        end_run(&s);
+        view_free(&s.view);
+    }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_accounts_hold_for_any_controller),
+        cmocka_unit_test(no_wait_is_reported_after_everything_is_repaired)};
+    struct lab lab = {0};
+    lab_home(&lab);
+    int failed = cmocka_run_group_tests(tests, NULL, NULL);
+    lab_leave(&lab);
+    return failed;
+}
