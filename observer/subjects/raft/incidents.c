@@ -5,38 +5,6 @@
 
 #include <string.h>
 
-static node_set voting_members(const struct tracker *t)
-{
-    const struct raft_story *r = t->state;
-    return r->voters ? r->voters : t->members;
-}
-
-static uint32_t majority_size(const struct tracker *t)
-{
-    return set_size(voting_members(t)) / 2 + 1;
-}
-
-static uint32_t count_reachable_voters(const struct tracker *t, uint32_t node)
-{
-    return set_size(tracker_reachable(t, node) & voting_members(t));
-}
-
-static uint32_t max_reachable_voters(const struct tracker *t)
-{
-    uint32_t largest = 0;
-    FOR_NODES (node, voting_members(t))
-        largest =
-            count_reachable_voters(t, node) > largest ? count_reachable_voters(t, node) : largest;
-    return largest;
-}
-
-static bool leader_has_quorum(const struct tracker *t)
-{
-    const struct raft_story *r = t->state;
-    return set_has(r->leading, r->leader) &&
-           count_reachable_voters(t, r->leader) >= majority_size(t);
-}
-
 static struct incident *newer_incident(struct incident *a, struct incident *b)
 {
     return incident_id(b) > incident_id(a) ? b : a;
@@ -57,6 +25,14 @@ static void draw_vote_message(struct tracker *t, struct incident *x, uint64_t ev
                                              : EMPHASIS(NEGATIVE));
 }
 
+/* Returns whether a vote answers a campaign before the one for `term`. */
+static bool is_outdated_vote(const Raft__Vote *vote, uint64_t term)
+{
+    if (vote->refusal == RAFT__REFUSAL__STALE_TERM)
+        return vote->term <= term;
+    return !vote->pre && vote->refusal != RAFT__REFUSAL__LEADER_KNOWN && vote->term < term;
+}
+
 static void draw_campaign(struct tracker *t, struct incident *x, uint32_t candidate,
                           const char *step, bool faint)
 {
@@ -65,8 +41,9 @@ static void draw_campaign(struct tracker *t, struct incident *x, uint32_t candid
         past_sends_begin(t, r->servers[candidate].timed_out.ns, &raft__message__descriptor);
     while (past_sends_next(t, &s)) {
         const Raft__Message *m = s.message;
-        if (m->kind_case == RAFT__MESSAGE__KIND_VOTE ? set_has(s.to, candidate)
-                                                     : s.event.node == candidate)
+        if (m->kind_case == RAFT__MESSAGE__KIND_VOTE
+                ? set_has(s.to, candidate) && !is_outdated_vote(m->vote, r->servers[candidate].term)
+                : s.event.node == candidate)
             draw_vote_message(t, x, s.event.ordinal, m, step, faint);
     }
 }
@@ -97,7 +74,9 @@ static void draw_timeouts(struct tracker *t, struct incident *x, uint32_t leader
     const struct raft_story *r = t->state;
     FOR_NODES (node, x->id == r->election && leader ? tracker_reachable(t, t->now.node)
                                                     : node_bit(t->now.node)) {
-        struct event_ref heard = t->links[leader][node].heard;
+        struct event_ref heard = r->servers[node].heartbeat_from == leader
+                                     ? r->servers[node].heartbeat
+                                     : (struct event_ref){0};
         uint64_t timeout_ns = r->servers[node].timeout_ns;
         bool own = node == t->now.node;
         if (!own && (node == leader || heard.ns + timeout_ns < t->now.ns))
@@ -119,6 +98,8 @@ static struct incident *find_or_open_timeout_incident(struct tracker *t, uint64_
     x = x ? x : incident_get(t, r->election);
     x = x ? x : incident_get(t, r->servers[node].rejoins);
     x = x ? x : cause_of_silence(t, r->leader, node, since_ns);
+    /* A connection also stalls if only the direction toward the leader is cut. */
+    x = x ? x : cause_of_no_reply(t, node, node_bit(r->leader), since_ns);
     x = x ? x : incident_get(t, r->servers[node].campaign);
     if (x)
         return x;
@@ -151,9 +132,44 @@ static void describe_repeated_timeout(struct tracker *t, struct incident *x, boo
                                   ? step_replace(x, "stranded later", t->now)
                                   : step_add_event(x, key, t->now);
     s->minor = true;
-    step_say(s, "%s%s could not collect a majority, and timed out in %s.",
+    step_say(s, "%s%s could not collect a majority, and %s.",
              step_find(x, "stranded later") ? "Later, " : "", NAMES(t, s->nodes),
-             COUNT(s->count, "election", "elections"));
+             s->count > set_size(s->nodes) ? "kept starting new elections" : "tried again");
+}
+
+static void describe_first_timeout(struct tracker *t, struct incident *x,
+                                   const Raft__ElectionTimeout *m)
+{
+    const struct raft_story *r = t->state;
+    uint32_t node = t->now.node;
+    uint64_t since_ns = tracker_ago(t, m->waited_ns);
+    struct incident_step *s = step_add_event(x, "timeout", t->now);
+    bool first = x->id == r->election;
+    FOR_NODES (other, t->members)
+        first &= r->servers[other].timed_out.ordinal < x->root.ordinal;
+    if (t->nodes[node].paused.to_ns > since_ns + m->timeout_ns)
+        step_say(s, "n%u found that its election timeout had run out during the pause.", node);
+    else if (m->leader)
+        step_say(s, "n%u got no heartbeat from n%u for %s, so its election timeout ran out%s.",
+                 node, m->leader, DURATION(m->waited_ns), first ? " first" : "");
+    else if (r->servers[node].campaign)
+        step_say(s, "n%u was still without a leader, and its election timeout ran out again.",
+                 node);
+    else if (r->leader)
+        step_say(s, "n%u knew of no leader when its election timeout ran out.", node);
+    else
+        step_say(s, "n%u's election timeout ran out%s.", node, first ? " first" : "");
+    draw_timeouts(t, x, node_bit(m->leader) ? m->leader : 0, since_ns);
+}
+
+/* Ends the incident of an election that the user started, once its candidate has given up on it. */
+static void fail_requested_campaign(struct tracker *t, struct incident *x)
+{
+    if (!x || x->verb != VERB(DO) || x->outlook.state != STATE(UNFOLDING))
+        return;
+    step_say(step_replace(x, "gave up", t->now),
+             "n%u timed out before it had collected a majority.", t->now.node);
+    incident_result(x, STATE(FAILED), "n%u did not win the election", t->now.node);
 }
 
 static void on_timeout(struct tracker *t, const void *trace)
@@ -165,27 +181,12 @@ static void on_timeout(struct tracker *t, const void *trace)
     struct incident *x = find_or_open_timeout_incident(t, tracker_ago(t, m->waited_ns));
     bool repeats = server->campaign == x->id;
     bool stranded = count_reachable_voters(t, node) < majority_size(t);
-    bool first = x->id == r->election;
-    FOR_NODES (other, t->members)
-        first &= r->servers[other].timed_out.ordinal < x->root.ordinal;
-    server->campaign = x->id;
-    server->timed_out = t->now;
+    if (!repeats)
+        fail_requested_campaign(t, incident_get(t, server->campaign));
     server->drawn = !step_find(x, "timeout") && !step_find(x, "elected") &&
                     !(stranded && x->id == r->election && r->had_majority);
     if (server->drawn) {
-        struct incident_step *s = step_add_event(x, "timeout", t->now);
-        if (x->id != r->election && set_has(r->leading, r->leader) && m->leader != r->leader)
-            step_say(s,
-                     "n%u had not heard from the current leader, n%u, when its election timeout "
-                     "ran out.",
-                     node, r->leader);
-        else if (x->id == r->election || !m->leader)
-            step_say(s, "n%u's election timeout ran out%s.", node, first ? " first" : "");
-        else
-            step_say(s,
-                     "n%u heard nothing from the leader for %s, so its election timeout ran out.",
-                     node, DURATION(m->waited_ns));
-        draw_timeouts(t, x, node_bit(m->leader) ? m->leader : 0, tracker_ago(t, m->waited_ns));
+        describe_first_timeout(t, x, m);
     } else if (!repeats && stranded && !step_find(x, "timeout") && !step_find(x, "elected")) {
         struct incident_step *s = step_add_event(x, "minority", t->now);
         s->minor = true;
@@ -195,10 +196,20 @@ static void on_timeout(struct tracker *t, const void *trace)
         describe_repeated_timeout(t, x, stranded);
     } else if (repeats && !step_find(x, "elected")) {
         struct incident_step *s = step_add_event(x, "retry", t->now);
-        step_say(s, "No candidate collected a majority in time, so %s tried again%s.",
-                 NAMES(t, s->nodes),
-                 s->count > set_size(s->nodes) ? PHRASE(", %s in all", TIMES(s->count)) : "");
+        step_say(s, "No candidate collected a majority in time, so %s %s.", NAMES(t, s->nodes),
+                 s->count > set_size(s->nodes) ? "kept trying" : "tried again");
+        /* A vote for a rival is worth a sentence only if the election failed. */
+        s = step_find_for_update(x, "split");
+        if (s)
+            step_say(s, "%s refused to vote for %s, because %s had already voted in that term.",
+                     NAMES(t, s->nodes), NAMES(t, s->about), agree(s->nodes, "it", "they"));
+    } else if (!step_find(x, "elected") && (x->id != r->election || !r->had_majority)) {
+        struct incident_step *s = step_add_event(x, "others", t->now);
+        s->minor = true;
+        step_say(s, "%s timed out and campaigned too.", NAMES(t, s->nodes));
     }
+    server->campaign = x->id;
+    server->timed_out = t->now;
 }
 
 static void on_candidacy(struct tracker *t, const void *trace)
@@ -228,23 +239,34 @@ static void on_candidacy(struct tracker *t, const void *trace)
                     s->total ? "Once that had succeeded, it" : "It", m->term);
     s = x && !m->pre && !m->transfer ? step_find_for_update(x, "stranded") : NULL;
     if (s && s->nodes == node_bit(t->now.node) && s->last_ns == t->now.ns)
-        step_append(s, "By then, it had reached term %" PRIu64 ".", m->term);
+        step_append(s, "Its term rose to %" PRIu64 ".", m->term);
 }
 
 static void describe_denied_vote(struct tracker *t, const void *trace)
 {
     const Raft__Ballot *m = trace;
-    const struct raft_story *r = t->state;
-    bool behind = m->refusal == RAFT__REFUSAL__LOG_BEHIND;
-    if (!node_bit(m->candidate) || (!behind && m->refusal != RAFT__REFUSAL__LEADER_KNOWN))
+    struct raft_story *r = t->state;
+    const struct raft_server_story *candidate =
+        &r->servers[node_bit(m->candidate) ? m->candidate : 0];
+    struct incident *x = incident_get(t, candidate->campaign);
+    bool behind = m->refusal == RAFT__REFUSAL__LOG_BEHIND,
+         loyal = m->refusal == RAFT__REFUSAL__LEADER_KNOWN;
+    r->servers[t->now.node].ballot_term = m->term;
+    if (!x || !candidate->drawn || m->term < candidate->term || m->granted ||
+        m->refusal == RAFT__REFUSAL__STALE_TERM)
         return;
-    struct incident *x = incident_get(t, r->servers[m->candidate].campaign);
-    if (!x || !r->servers[m->candidate].drawn)
-        return;
-    struct incident_step *s = step_add_event(x, behind ? "behind" : "loyal", t->now);
+    struct incident_step *s = step_add_event(x,
+                                             behind  ? "behind"
+                                             : loyal ? "loyal"
+                                                     : "split",
+                                             t->now);
     s->minor = true;
-    step_say(s, "%s refused to vote for n%u, because %s.", NAMES(t, s->nodes), m->candidate,
-             behind ? "its log was out of date" : "the leader had been active recently");
+    s->about = node_bit(m->candidate);
+    if (behind || loyal)
+        step_say(s, "%s refused to vote for n%u, because %s.", NAMES(t, s->nodes), m->candidate,
+                 behind ? PHRASE("n%u's log was out of date", m->candidate)
+                        : PHRASE("%s believed that there was still a leader",
+                                 agree(s->nodes, "it", "they")));
 }
 
 static void describe_competing_candidates(struct tracker *t, struct incident *x, uint64_t term)
@@ -297,6 +319,13 @@ static void describe_victory(struct tracker *t, struct incident *x, const Raft__
     uint32_t winner = t->now.node;
     node_set granted = set_of(m->granted, m->n_granted), others = granted & ~node_bit(winner);
     struct phrase took = phrase_duration(incident_age(t, x));
+    /* Keep the nodes that caught up with the previous leader apart from the new leader's followers.
+     */
+    struct incident_step *earlier = step_find_for_update(x, "caught up");
+    if (earlier) {
+        earlier->key = "caught up earlier";
+        earlier->minor = true;
+    }
     describe_competing_candidates(t, x, m->term);
     struct incident_step *s = step_add_event(x, "elected", t->now);
     if (others && r->servers[winner].timed_out.ordinal < x->root.ordinal)
@@ -310,9 +339,11 @@ static void describe_victory(struct tracker *t, struct incident *x, const Raft__
         incident_result(x, STATE(DONE), "n%u won the first election in %s", winner, took.text);
     else
         incident_result(x, x->kind == KIND(REQUEST) ? STATE(DONE) : STATE(RECOVERED),
-                        "n%u became the leader after %s", winner, took.text);
+                        "n%u %s after %s", winner,
+                        winner == r->leader ? "was reelected" : "became the leader", took.text);
     band_set(x, winner, BAND(LEADING), t->now.ns, 0, PHRASE("leader of term %" PRIu64, m->term));
-    band_set(x, 0, BAND(MEASURE), x->root.ns, t->now.ns, PHRASE("new leader after %s", took.text));
+    band_set(x, 0, BAND(MEASURE), x->root.ns, t->now.ns,
+             PHRASE("%s after %s", winner == r->leader ? "reelected" : "new leader", took.text));
     r->unaware = tracker_reachable(t, winner) & ~node_bit(winner);
 }
 
@@ -343,8 +374,18 @@ static void on_elected(struct tracker *t, const void *trace)
                                : PHRASE("There were %s. Most recently,",
                                         COUNT(s->count, "", "more elections")),
                  winner, m->term);
+        incident_result(x, x->outlook.state, "A leader was elected %s, most recently n%u",
+                        TIMES(s->count + 1), winner);
     } else if (x) {
         describe_victory(t, x, m);
+    }
+    /* The latest action is the one on the screen, so it must account for the new leader too. */
+    struct incident *latest = incident_get(t, t->latest);
+    if (x && latest && latest->id > x->id) {
+        step_say(step_replace(latest, "meanwhile", t->now),
+                 "Meanwhile, n%u won the election for term %" PRIu64 " with the votes of %s.",
+                 winner, m->term, NAMES(t, set_of(m->granted, m->n_granted)));
+        draw_campaign(t, latest, winner, "meanwhile", true);
     }
     r->leader = winner;
     r->term = m->term;
@@ -353,31 +394,59 @@ static void on_elected(struct tracker *t, const void *trace)
     r->absent = t->members & ~tracker_reachable(t, winner);
 }
 
-/* Returns the phrase "a higher term" for a leader that stepped down. The phrase includes the term's
- * number if the message that carried it is known. */
-static struct phrase format_higher_term(struct tracker *t, const Raft__SteppedDown *m)
+/* Returns the term of the message that made a leader step down, or 0 if it is unknown. */
+static uint64_t received_term(struct tracker *t, const Raft__SteppedDown *m)
 {
     struct entry input;
     const Raft__Message *received = NULL;
-    uint64_t term = 0;
     if (m->from && t->nodes[t->now.node].input_from == m->from &&
         timeline_get(t->timeline, tracker_input(t), &input))
         received = tracker_unpack_message(t, &raft__message__descriptor, &input);
     switch (received ? received->kind_case : RAFT__MESSAGE__KIND__NOT_SET) {
     case RAFT__MESSAGE__KIND_REQUEST_VOTE:
-        term = received->request_vote->term;
-        break;
+        return received->request_vote->term;
+    case RAFT__MESSAGE__KIND_VOTE:
+        return received->vote->term;
     case RAFT__MESSAGE__KIND_APPEND_ENTRIES:
-        term = received->append_entries->term;
-        break;
+        return received->append_entries->term;
     case RAFT__MESSAGE__KIND_APPENDED:
-        term = received->appended->term;
-        break;
+        return received->appended->term;
     default:
-        break;
+        return 0;
     }
-    return term > m->term ? phrase_of("a higher term, %" PRIu64 ",", term)
-                          : phrase_of("a higher term");
+}
+
+/* Draws the first message that the leader sent to each unreachable follower after the fault. */
+static void draw_unanswered_heartbeats(struct tracker *t, struct incident *x)
+{
+    node_set silent = voting_members(t) & ~tracker_reachable(t, t->now.node);
+    struct past_send s = past_sends_begin(t, x->root.ns, &raft__message__descriptor);
+    while (silent && past_sends_next(t, &s))
+        if (s.event.node == t->now.node && (s.to & silent)) {
+            ARROW(t, x, s.event.ordinal, .step = "stepped down", .only = silent);
+            silent &= ~s.to;
+        }
+}
+
+static void describe_step_down(struct tracker *t, struct incident *x, const Raft__SteppedDown *m)
+{
+    const struct raft_story *r = t->state;
+    struct incident_step *s = step_add_event(x, "stepped down", t->now);
+    bool lonely = m->why == RAFT__RESIGNATION__NO_QUORUM;
+    uint64_t term = received_term(t, m);
+    step_say(s, "n%u %s, so it stepped down as the leader.", t->now.node,
+             lonely ? "had not heard from a majority for a whole election timeout"
+             : m->why != RAFT__RESIGNATION__HIGHER_TERM ? "was no longer a voter"
+             : term > m->term
+                 ? PHRASE("learned of a higher term, %" PRIu64 ", from n%u", term, m->from)
+                 : PHRASE("learned of a higher term from n%u", m->from));
+    if (term > r->term && node_bit(m->from) && r->servers[m->from].term >= term &&
+        !step_find(x, "timeout"))
+        step_append(s, "n%u had raised its term with every election that it started.", m->from);
+    if (lonely)
+        draw_unanswered_heartbeats(t, x);
+    else
+        ARROW(t, x, tracker_input(t), .step = "stepped down");
 }
 
 static void on_stepped_down(struct tracker *t, const void *trace)
@@ -410,17 +479,19 @@ static void on_stepped_down(struct tracker *t, const void *trace)
     band_end_everywhere(t, node, BAND(LEADING));
     if (node == r->leader && !r->election)
         r->election = incident_id(x);
-    if (!x || step_find(x, "stepped down"))
+    if (!x)
         return;
-    step_say(step_add_event(x, "stepped down", t->now), "n%u %s, so it stepped down as the leader.",
-             node,
-             lonely ? "no longer heard from a majority"
-             : m->why == RAFT__RESIGNATION__HIGHER_TERM
-                 ? PHRASE("learned of %s from n%u", format_higher_term(t, m).text, m->from)
-                 : "was no longer a voter");
-    ARROW(t, x, tracker_input(t), .step = "stepped down");
+    if (!step_find(x, "stepped down"))
+        describe_step_down(t, x, m);
+    struct incident *latest = incident_get(t, t->latest);
+    if (node == r->leader && latest && latest->id > x->id)
+        step_say(step_replace(latest, "deposed meanwhile", t->now),
+                 "n%u stepped down as the leader, because it %s.", node,
+                 lonely                                     ? "no longer heard from a majority"
+                 : m->why == RAFT__RESIGNATION__HIGHER_TERM ? "learned of a higher term"
+                                                            : "was no longer a voter");
     const struct incident_step *victory = step_find(x, "elected");
-    if (victory && victory->first.node == node)
+    if (victory && victory->first.node == node && !step_find(x, "reelected"))
         outlook_set_headline(&x->outlook, "n%u became the leader after %s, but later stepped down",
                              node, DURATION(victory->first.ns - x->root.ns));
 }
@@ -456,9 +527,13 @@ static void on_event(struct tracker *t, const struct entry *e)
     struct raft_story *r = t->state;
     uint32_t kind = e->head.kind;
     raft_narrate_log(t, e);
-    if (e->head.body == BODY(RECEIVE) && kind == RAFT__MESSAGE__KIND_APPEND_ENTRIES &&
-        e->head.peer == r->leader && (r->servers[e->node].campaign || set_has(r->unaware, e->node)))
-        on_leader_heard(t, e->node);
+    if (e->head.body == BODY(RECEIVE) && kind == RAFT__MESSAGE__KIND_APPEND_ENTRIES) {
+        struct raft_server_story *server = &r->servers[e->node];
+        server->heartbeat = t->now;
+        server->heartbeat_from = e->head.peer;
+        if (e->head.peer == r->leader && (server->campaign || set_has(r->unaware, e->node)))
+            on_leader_heard(t, e->node);
+    }
     if (e->head.body != BODY(SEND) ||
         (kind != RAFT__MESSAGE__KIND_REQUEST_VOTE && kind != RAFT__MESSAGE__KIND_VOTE))
         return;
@@ -466,7 +541,8 @@ static void on_event(struct tracker *t, const struct entry *e)
         &r->servers[kind == RAFT__MESSAGE__KIND_VOTE ? set_next(send_recipients(e), 0) : e->node];
     const Raft__Message *m =
         candidate->drawn ? tracker_unpack_message(t, &raft__message__descriptor, e) : NULL;
-    if (m)
+    if (m &&
+        (kind != RAFT__MESSAGE__KIND_VOTE || r->servers[e->node].ballot_term >= candidate->term))
         draw_vote_message(t, incident_get(t, candidate->campaign), e->ordinal, m, "timeout", false);
 }
 
@@ -496,10 +572,11 @@ static void update_after_action(struct tracker *t, struct incident *x)
         if (!set_has(tracker_running(t), node) ||
             count_reachable_voters(t, node) >= majority_size(t))
             server->stranded_by = 0;
-        else if (!earlier || earlier->repaired_by)
+        else if (!earlier || earlier->repaired_by || (!has_majority && !r->had_majority))
             server->stranded_by = x->id;
         server->drawn &= !r->election || r->election == server->campaign;
-        if (set_has(r->absent & present, node) && node != r->leader) {
+        if (set_has(r->absent & present, node) && node != r->leader &&
+            (set_has(r->leading, r->leader) || set_has(x->nodes, node))) {
             server->rejoins = x->id;
             server->appended = 0;
             server->drawn = false;
@@ -522,16 +599,7 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
         r->has_faults = true;
         update_after_action(t, x);
     } else if (t->now.node) {
-        /* Track a request's messages only if no other request is pending, because messages carry no
-         * request ID. */
-        r->request = t->pending_requests == 1 ? x->id : 0;
-        r->request_index = 0;
-        if (!leader_has_quorum(t) || !set_has(tracker_reachable(t, r->leader), t->now.node))
-            step_append(x->steps, "At that time, n%u %s.", t->now.node,
-                        set_has(r->leading, t->now.node) &&
-                                count_reachable_voters(t, t->now.node) < majority_size(t)
-                            ? "acted as the leader, but could not reach a majority"
-                            : "could not reach a leader that had a majority");
+        raft_narrate_request(t, x);
     }
 }
 
@@ -540,69 +608,6 @@ static void on_node_spawned(struct tracker *t, struct incident *x, uint32_t node
     struct raft_server_story *server = &((struct raft_story *)t->state)->servers[node];
     update_after_action(t, x);
     *server = (struct raft_server_story){.rejoins = x->id, .stranded_by = server->stranded_by};
-}
-
-static void describe_status_with_leader(const struct tracker *t, const struct incident *x,
-                                        struct outlook *o)
-{
-    const struct raft_story *r = t->state;
-    node_set present = tracker_reachable(t, r->leader), behind = 0;
-    node_set deposed = r->leading & tracker_running(t) & ~node_bit(r->leader);
-    node_set apart = t->members & tracker_running(t) & ~present & ~deposed;
-    uint32_t reached = count_reachable_voters(t, r->leader), all = set_size(voting_members(t));
-    FOR_NODES (node, present & voting_members(t))
-        behind |= r->servers[node].rejoins == x->id ? node_bit(node) : 0;
-    outlook_say(o, behind ? STATE(UNFOLDING) : state_when_working(x),
-                "The leader, n%u, can commit writes because %s.", r->leader,
-                reached == all ? "it reaches every node"
-                               : PHRASE("%u of the %u nodes are a majority", reached, all));
-    if (behind)
-        outlook_append(o, "%s %s not caught up yet.", NAMES(t, behind),
-                       agree(behind, "has", "have"));
-    if (apart)
-        outlook_append(o, "%s cannot exchange messages with it.", NAMES(t, apart));
-    else if (x->verb == VERB(CUT) && !x->splits && !deposed && x->n_steps == 1 &&
-             r->victory < x->root.ordinal)
-        outlook_append(o, "No node notices this cut, because followers contact each other only "
-                          "during an election.");
-    if (x->loses_packets)
-        outlook_append(o, "TCP retransmits the lost packets, which delays the messages.");
-    if (deposed)
-        outlook_append(o, "%s still %s as a leader, but cannot commit anything.", NAMES(t, deposed),
-                       agree(deposed, "acts", "act"));
-    if (!x->has_result && x->kind == KIND(FAULT) && r->victory < x->root.ordinal)
-        outlook_set_headline(o, "%sn%u remained the leader",
-                             x->verb == VERB(LINK) ? "" : PHRASE("%s, but ", x->outlook.headline),
-                             r->leader);
-    if (x->verb == VERB(KILL))
-        outlook_suggest(o, PHRASE("Kill n%u as well", r->leader), PHRASE("kill n%u", r->leader));
-}
-
-static void describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
-{
-    uint32_t group = max_reachable_voters(t);
-    if (leader_has_quorum(t)) {
-        describe_status_with_leader(t, x, o);
-    } else if (group >= majority_size(t)) {
-        outlook_say(
-            o, STATE(UNFOLDING), "Writes must wait until %s.",
-            step_find(x, "timeout")
-                ? PHRASE("a candidate collects %s", COUNT(majority_size(t), "vote", "votes"))
-                : "a node's election timeout runs out and it wins an election");
-        if (x->delays)
-            outlook_append(o,
-                           "That cannot happen if the votes take longer than an election timeout.");
-    } else {
-        outlook_say(o, STATE(BLOCKED),
-                    "No write can commit until %u of the %u nodes are connected. The largest group "
-                    "has only %u.",
-                    majority_size(t), set_size(voting_members(t)), group);
-        if (!x->has_result)
-            outlook_set_headline(o, "%s, %s", x->outlook.headline,
-                                 x->id == ((const struct raft_story *)t->state)->election
-                                     ? "which left no majority"
-                                     : "and there was still no majority");
-    }
 }
 
 static bool wants_commit_events(const struct tracker *t)
@@ -628,9 +633,10 @@ static const struct trace_handler traces[] = {
 const struct narrator raft_narrator = {
     .state_size = sizeof(struct raft_story),
     .traces = traces,
+    .settings = {[RAFT_REQUEST_TIMEOUT_MS] = {"patience_ms", "5000"}},
     .event = on_event,
     .opened = on_incident_opened,
     .spawned = on_node_spawned,
-    .outlook = describe_status,
+    .outlook = raft_describe_status,
     .own_arrows = true,
 };

@@ -12,7 +12,9 @@ const struct preset raft_preset = {
     .traffic = {"do {node} ask SET x v{n}", "do {node} ask GET x"},
     .traffic_interval_ms = 200,
     .actions = {{ACTION_FIRST_STEP, "Kill the leader", "", "kill leader"},
-                {ACTION_TOOLBAR, "Write", "", "ask {node} SET x {n}"},
-                {ACTION_TOOLBAR, "Read", "", "ask {node} GET x"},
+                {ACTION_TOOLBAR, "Write", "leader", "ask {node} SET x {n}"},
+                {ACTION_TOOLBAR, "Read", "leader", "ask {node} GET x"},
+                {ACTION_NODE_MENU, "Send a write here", "", "ask {node} SET x {n}"},
+                {ACTION_NODE_MENU, "Send a read here", "", "ask {node} GET x"},
                 {ACTION_NODE_MENU, "Start an election", "follower", "do {node} campaign"}},
 };

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { distance } from '../src/stages/shared/geometry';
 import { noOp } from '../src/stages/raft/entry';
 import type { Flight } from '../src/stages/raft/flights';
-import { walkthroughLayout, slots } from '../src/stages/raft/picture/layout';
+import { pointBeforeCut, walkthroughLayout, slots } from '../src/stages/raft/picture/layout';
 import {
     currentElection,
     isCommitted,
@@ -140,4 +140,17 @@ describe('a replicated write', () => {
         ]);
         expect(recordReplicationSend(sent, [flight(2, 2, 1)], 2).map((r) => r.ack?.send)).toEqual([2, undefined]);
     });
+});
+
+it('stops the messages from both ends of a cut link before they meet', () => {
+    for (const length of [60, 200, 500]) {
+        const [a, b] = [
+            { x: 0, y: 0 },
+            { x: length, y: 0 },
+        ];
+        const [left, right] = [pointBeforeCut(a, b, true).x, pointBeforeCut(b, a, false).x];
+        expect(left).toBeGreaterThan(0);
+        expect(right - left).toBeGreaterThan(20);
+        expect(right).toBeLessThan(length);
+    }
 });

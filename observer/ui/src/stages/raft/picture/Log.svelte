@@ -48,6 +48,9 @@
                     <text class="term" x={width / 2} y={height * 0.85} font-size="12" text-anchor="middle"
                         >{fitText(width * 1.1, 12, `term ${entry.term}`, `${entry.term}`)}</text
                     >
+                    <text class="index" x={width / 2} y={height + 11} font-size="12" text-anchor="middle"
+                        >{fitText(width * 1.1, 12, `entry ${entry.index}`, `#${entry.index}`)}</text
+                    >
                 {:else if layout.small}
                     <text class="write" x="4" y={height / 2 + 4.5} font-size="13">{write}</text>
                     <text class="term" x={width - 4} y={height / 2 + 4.5} font-size="12" text-anchor="end"
@@ -68,7 +71,7 @@
     {/each}
     {#if endsEarlier}
         <text class="halo" x={(layout.slots * step - 4) / 2} y={height / 2 + 4} font-size="12" text-anchor="middle"
-            >log ends at index {server.log.last}</text
+            >log ends at entry {server.log.last}</text
         >
     {/if}
 </g>
@@ -104,5 +107,8 @@
     }
     .low .committed text {
         fill: var(--ink);
+    }
+    .low .entry text.index {
+        fill: var(--ink-3);
     }
 </style>

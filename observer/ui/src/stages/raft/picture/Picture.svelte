@@ -25,7 +25,7 @@
             return server ? `${roleLabels(s, server, Infinity, nodeName).at(-1)}, term ${server.term}` : '';
         },
         aboveDetails: true,
-        minHeight: (s) => 58 * rowCount(memberList(s).length) + 10,
+        minHeight: (s) => 62 * rowCount(memberList(s).length) + 10,
         labelsProcesses: true,
     };
 </script>
@@ -267,7 +267,9 @@
             </text>{:else if width > 900 && nodes.length % 2 === 1}
             <text class="legend" x="24" y="20">A ring is an election timer.</text>
             <text class="legend" x="24" y="38">Dashed entries are not known to be committed.</text>
-            <text class="legend" x="24" y="56">No-op and session entries hold no data.</text>
+            <text class="legend" x="24" y="56"
+                >A no-op starts a term. A session entry lets a node retry writes safely.</text
+            >
         {/if}
         {#each placeCaptionMarkers(layout, beads, markerCandidates) as { x, y, bead } (bead.n)}<Numeral
                 {x}

@@ -4,10 +4,11 @@
     import { isDead } from '../../../model/processes';
     import { travelTime, type ClusterState } from '../../shared/cluster';
     import { distance, lineBetweenDiscs, pointBetween, textWidth } from '../../shared/geometry';
+    import { isCut } from '../../shared/links';
     import Message from '../../shared/Message.svelte';
     import { progress, type Flight } from '../flights';
     import type { Raft } from '../raft';
-    import type { Layout } from './layout';
+    import { pointBeforeCut, type Layout } from './layout';
 
     let {
         state: s,
@@ -30,21 +31,23 @@
             const end = (!flight.lost && flight.arrived) || flight.sent + latency;
             const routine = flight.kind === 'beat';
             if (!a || !b || flight.held || at < flight.sent || at > end + (routine ? 0 : lingerNs)) return [];
-            const blocked = cluster.cuts.has(`${flight.from}>${flight.to}`) || isDead(s.nodes[flight.to]?.life);
-            const lost = flight.lost || (!flight.arrived && blocked);
+            const line = lineBetweenDiscs(a, layout.rim + 3, b, layout.rim + 3);
+            const cut = (flight.lost || !flight.arrived) && isCut(cluster.cuts, flight.from, flight.to);
+            const lost = flight.lost || cut || (!flight.arrived && isDead(s.nodes[flight.to]?.life));
             const share = progress(lost ? { ...flight, arrived: 0 } : flight, at, latency);
             if (routine && flight.lost && share > 0.4) return [];
-            return [{ flight, routine, lost, share, ...lineBetweenDiscs(a, layout.rim + 3, b, layout.rim + 3) }];
+            const to = cut ? pointBeforeCut(line.from, line.to, flight.from < flight.to) : line.to;
+            return [{ flight, routine, cut, lost, share, from: line.from, to }];
         }),
     );
     // Keep only the newest message between each pair of servers. A request stays visible until its reply has traveled a
-    // fifth of the way back.
+    // fifth of the way back. A cut link has room for one message on each side of the cut.
     const arrows = $derived(
         new Map(
             visible
                 .filter(({ routine }) => !routine)
                 .sort((a, b) => Number(a.share > 0.2) - Number(b.share > 0.2))
-                .map((one) => [[one.flight.from, one.flight.to].sort().join(), one]),
+                .map((one) => [[one.flight.from, one.flight.to].sort((a, b) => (one.cut ? 0 : a - b)).join(), one]),
         ),
     );
 </script>

@@ -1,6 +1,6 @@
 // Positions the servers, their logs and the clients. A wide picture puts each log beside its server. A compact picture
 // has no room for that, so it lists the logs in a table.
-import { clamp, isNarrow, pointBetween, type Point } from '../../shared/geometry';
+import { clamp, distance, isNarrow, pointBetween, type Point } from '../../shared/geometry';
 import { layoutOval, rowCount } from '../../shared/oval';
 
 export interface Label extends Point {
@@ -119,7 +119,7 @@ export function liveViewLayout(nodes: readonly number[], width: number, height: 
     const places = new Map<number, Place>();
     for (const [node, { x, y, side }] of layoutOval(nodes, center, radiusX, Math.min(190, center.y - rim - 11))) {
         const edge = x + side * gap;
-        const log = { x: side > 0 ? edge : edge - count * step + 4, y: y + 9 - cell.height / 2 };
+        const log = { x: side > 0 ? edge : edge - count * step + 4, y: y + 5 - cell.height / 2 };
         const role: Label = { x: edge, y: log.y - cell.height / 5, anchor: side > 0 ? 'start' : 'end' };
         places.set(node, { x, y, log, role, status: role });
     }
@@ -138,6 +138,12 @@ export function shortenedLine(from: Point, to: Point, startGap: number, endGap =
     const angle = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
     const [a, b] = [pointBetween(from, to, startGap / length), pointBetween(to, from, endGap / length)];
     return { a, b, angle, upright: Math.abs(angle) > 90 ? angle + 180 : angle, length: length - startGap - endGap };
+}
+
+/** Returns where a message stops on a cut link, just short of the mark that Link.svelte draws. That mark is nearer to
+ * the lower-numbered node. */
+export function pointBeforeCut(from: Point, to: Point, fromLowerNode: boolean): Point {
+    return pointBetween(from, to, Math.max(0.05, (fromLowerNode ? 0.38 : 0.62) - 12 / (distance(from, to) || 1)));
 }
 
 /** Returns the position of a client's card. It goes in the top corner that is nearest to the server `node`. */

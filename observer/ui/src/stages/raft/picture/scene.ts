@@ -67,10 +67,11 @@ export function latestRequests(s: Raft): ClientRequest[] {
     return recent.filter((a) => a === recent.findLast((other) => other.node === a.node));
 }
 
-/** Returns the candidates' campaigns in the newest term. The list becomes empty shortly after a candidate wins. */
-export function currentElection(s: Raft, at: number): Campaign[] {
+/** Returns the candidates' campaigns in a term, which is the newest by default. The list becomes empty shortly after a
+ * candidate wins. */
+export function currentElection(s: Raft, at: number, inTerm?: number): Campaign[] {
     const real = s.campaigns.filter((c) => !c.pre);
-    const term = Math.max(0, ...real.map((c) => c.term));
+    const term = inTerm ?? Math.max(0, ...real.map((c) => c.term));
     const won = s.won.find((w) => w.term === term);
     if (won && at - won.at > votesLingerNs) return [];
     return real.filter((c) => c.term === term && isAlive(s.nodes[c.candidate]));
@@ -93,7 +94,7 @@ export function roleLabels(s: Raft, m: Member, at: number, nameOf: (node: number
     if (m.role !== leader && m.members && ![...m.members.voters, ...m.members.outgoing].includes(m.node))
         return [m.members.learners.includes(m.node) ? 'learner' : 'not a member'];
     if (m.role === leader && s.won.some((won) => won.term > m.term)) return ['leader of an old term', 'old leader'];
-    const election = currentElection(s, at).filter((c) => c.term === m.term);
+    const election = currentElection(s, at, m.term);
     const own =
         m.role === follower || m.role === preCandidate ? undefined : election.find((c) => c.candidate === m.node);
     if (own) return [`${role}, with ${countVotes(own)} of ${own.voters.length} votes`, role];

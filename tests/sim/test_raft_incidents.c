@@ -1,0 +1,72 @@
+/* Checks that Raft's incidents say which nodes reacted to a fault or repair, or why none did. */
+#include "sim/narrated_sandbox.h"
+
+#include "lab.h"
+
+enum { SEED = 1, COMMANDS_MAX = 3 }; /* With this seed, n1 wins the first election. */
+
+/* The text must appear in the displayed incident, `last_ms` after the last command. */
+static const struct {
+    const char *commands[COMMANDS_MAX];
+    uint64_t between_ms, last_ms;
+    const char *text;
+} cases[] = {
+    {{"kill n1"}, 0, 100, "No node has reacted to the fault yet"},
+    {{"kill n1"}, 0, 1000, "got no heartbeat from n1"},
+    {{"kill n2"}, 0, 1000, "No election is needed"},
+    {{"pause n2"}, 0, 1000, "does not need replies from n2"},
+    {{"isolate n1"}, 0, 100, "n1 still acts as the leader"},
+    {{"isolate n2"}, 0, 100, "yet, because n2 has not timed out"},
+    {{"cut n2 n1 --one-way"}, 0, 1000, "n2 got no heartbeat from n1"},
+    {{"cut n1,n2/n3,n4,n5"}, 0, 1000, "had already voted"},
+    {{"link n3 n4 --delay 500ms"}, 0, 1000, "noticed the fault, because followers"},
+    {{"link n3 n4 --cut", "heal"}, 1000, 1000, "noticed the repair, because followers"},
+    {{"kill n2", "link n1 n2 --cut"}, 1000, 1000, "because n2 is not running"},
+    {{"kill n2", "isolate n2", "restart n2"}, 1000, 1000, "but it could not reach the leader"},
+    {{"isolate n2", "heal"}, 2000, 2000, "n2 had raised its term"},
+    {{"kill n1", "restart n1"}, 100, 2000, "won the election for term"},
+    {{"link n1 n2 --delay 500ms", "heal"}, 500, 2000, "n1 stepped down as the leader"},
+    {{"kill n1,n2,n3", "kill n4"}, 2000, 2000, "n5 could not collect a majority"},
+    {{"pause n1", "resume n1"}, 100, 1000, "heard from the leader after"},
+    {{"isolate n4", "do n4 campaign"}, 1000, 1000, "n4 did not win"},
+    {{"ask n1 SET x 1"}, 0, 1000, "had to commit a session entry"},
+    {{"isolate n2", "ask n2 SET x 1", "ask n1 SET x 2"}, 1000, 1000, "n1 appended the write"},
+};
+
+static bool mentions(const Orrery__Incident *x, const char *text)
+{
+    for (size_t i = 0; i < x->n_steps; i++)
+        if (strstr(x->steps[i]->sentence, text))
+            return true;
+    return strstr(x->headline, text) || strstr(x->waiting, text);
+}
+
+static void reactions_and_their_absence_are_explained(void **state)
+{
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct scene s;
+        begin(&s, (struct cluster_instance){.protocol = "raft"}, 0,
+              (struct session_options){.seed = SEED, .watchable = true});
+        for (size_t k = 0; k < COMMANDS_MAX && cases[i].commands[k]; k++) {
+            run(&s, k ? cases[i].between_ms : 2000);
+            assert_true(act(&s, cases[i].commands[k]));
+        }
+        run(&s, cases[i].last_ms);
+        const Orrery__Incident *x = focus_of(s.view.incidents);
+        if (!mentions(x, cases[i].text))
+            fail_msg("seed %d: '%s' does not say '%s'", SEED, x->headline, cases[i].text);
+        end_run(&s);
+        view_free(&s.view);
+    }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {cmocka_unit_test(reactions_and_their_absence_are_explained)};
+    struct lab lab = {0};
+    lab_home(&lab);
+    int failed = cmocka_run_group_tests(tests, NULL, NULL);
+    lab_leave(&lab);
+    return failed;
+}
