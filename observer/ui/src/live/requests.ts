@@ -13,6 +13,9 @@ export function chooseRecipient(nodes: readonly NodeStatus[], role: string, sele
     return candidates.find(({ node }) => node === selected) ?? candidates[0];
 }
 
+/** Returns the number that will replace `{n}` in the next command. */
+export const nextValue = (): string => String(clicks + 1);
+
 export async function performAction(session: Session, action: SandboxAction, selected: number): Promise<void> {
     const node = session.nameOf(chooseRecipient(session.status?.nodes ?? [], action.role, selected)?.node ?? selected);
     if (action.commands.some((command) => command.includes('{n}'))) clicks++;

@@ -4,7 +4,7 @@
     import type { Session } from '../../model/session.svelte';
     import type { Control } from '../../wire/gen/lab_pb';
     import { SandboxAction_Place as Place } from '../../wire/gen/session_pb';
-    import { performAction } from '../requests';
+    import { nextValue, performAction } from '../requests';
     import { linkActions, nodeActions, buildActionScope, type Action } from './actions';
     import Menu, { type MenuItem } from './Menu.svelte';
 
@@ -40,7 +40,10 @@
             .filter(({ place, role }) => place === Place.NODE_MENU && (!role || status.roles.includes(role)))
             .map((action) => ({
                 label: action.label,
-                line: action.commands.join('; ').replaceAll('{node}', session.nameOf(node)),
+                line: action.commands
+                    .join('; ')
+                    .replaceAll('{node}', session.nameOf(node))
+                    .replaceAll('{n}', nextValue()),
                 choose: () => {
                     void performAction(session, action, node);
                     onclose();
