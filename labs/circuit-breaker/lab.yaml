@@ -152,7 +152,7 @@ beats:
   - title: Choose the timeout
     show: [protected, views, results, stopwatch]
     hands_on:
-      goal: Healthy calls take about 30 ms. Keep them working, but make the breaker open within 750 ms when the database hangs.
+      goal: Healthy calls take about 30 ms. Keep them working, but make the breaker open within 600 ms when the database hangs.
       as: limit
       label: Timeout
       choices:
@@ -163,11 +163,11 @@ beats:
             - {as: tripped, event: breaker.Turned node=n8 state=OPEN}
             - {event: breaker.Stopped node=n8, then: pause n9}
             - {event: operator line='pause n9'}
-        - {label: 150 ms, value: "150"}
-        - {label: 700 ms, value: "700"}
-        - {label: 900 ms, value: "900"}
-      show_me: "150"
-      reached: "{tripped - outage} < 750 ms"
+        - {label: 100 ms, value: "100"}
+        - {label: 250 ms, value: "250"}
+        - {label: 450 ms, value: "450"}
+      show_me: "100"
+      reached: "{tripped - outage} < 600 ms"
       prepare:
         do: set n8 wait-duration-in-open-state-ms=2000
         until: [{event: breaker.Counted node=n8 outcome=ANSWERED calls=10}]
@@ -179,14 +179,14 @@ beats:
           - {event: breaker.Ended edge=6 kind=LOOK, count: 10}
     do: set n8 attempt-timeout-ms=$limit
     until:
-      - {as: begun, event: breaker.Counted node=n8 outcome=ANSWERED, count: 3, then: pause n9}
+      - {as: begun, event: breaker.Counted node=n8 outcome=ANSWERED, then: pause n9}
       - {as: outage, event: operator line='pause n9'}
       - {as: tripped, event: breaker.Turned node=n8 state=OPEN}
     within_ms: 15000
     tell:
       - {of: tripped, at: database, pause: true, if: "{limit} = 15", say: "Even healthy calls exceed this timeout, so the breaker opens and cuts off a working database."}
-      - {of: tripped, at: results, pause: true, if: "{tripped - outage} < 750 ms", say: "Hung calls time out quickly, so the breaker opens after {tripped - outage}. Unlike a timeout alone, it also gives the database time to recover."}
-      - {of: tripped, at: results, pause: true, if: "{tripped - outage} >= 750 ms", say: "Five calls must time out, so the breaker opens only after {tripped - outage}. Meanwhile, purchases tie up the threads."}
+      - {of: tripped, at: results, pause: true, if: "{tripped - outage} < 600 ms", say: "Hung calls time out quickly, so the breaker opens after {tripped - outage}. Unlike a timeout alone, it also gives the database time to recover."}
+      - {of: tripped, at: results, pause: true, if: "{tripped - outage} >= 600 ms", say: "Five calls must time out, so the breaker opens only after {tripped - outage}. Meanwhile, purchases tie up the threads."}
     shot: {from: begun, to: tripped}
     why: Why did the breaker open?
 

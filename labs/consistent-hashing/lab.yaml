@@ -114,7 +114,7 @@ beats:
       goal: A server can take several positions, called [virtual nodes]. We now have 400 keys. Find the fewest virtual nodes that keep every server within the 120-key limit.
       as: points
       label: Virtual nodes
-      # These values must match the trials in tests/labs/trials.py, and the limit must match the picture's.
+      # These values must match the trials in tests/labs/trials.py. The picture reads the limit from `reached`.
       choices:
         - {label: "3", value: 3}
         - {label: "10", value: 10}

@@ -108,7 +108,17 @@ beats:
       show_me: 3
       reached: "{owner0} != {owner1} and {owner2} = {size}"
       # The producer pauses between attempts, so the lag does not depend on how long the reader takes.
-      prepare: {do: set n13 by_itself=false rate=50}
+      # The group also runs faster in this step, so that an attempt takes less than a second.
+      prepare:
+        do:
+          - set n13 by_itself=false rate=100
+          - set n1-n5 heartbeat_interval_ms=100 record_ms_min=50 record_ms_max=50
+          - link n1 n9 --delay 12ms
+          - link n2 n9 --delay 12ms
+          - link n3 n9 --delay 12ms
+          - link n4 n9 --delay 12ms
+          - link n5 n9 --delay 12ms
+          - link n13 n9 --delay 12ms
       restore:
         do: do n2-n5 leave
         until:
@@ -136,7 +146,17 @@ beats:
 
   - title: The group coordinator
     show: [partitions, coordinator, heartbeats, hide-left]
-    do: [set n13 by_itself=true rate=9, set n3 auto_commit_interval_ms=700, "do n2,n3 join"]
+    do:
+      - link n1 n9 --delay 40ms
+      - link n2 n9 --delay 40ms
+      - link n3 n9 --delay 40ms
+      - link n4 n9 --delay 40ms
+      - link n5 n9 --delay 40ms
+      - link n13 n9 --delay 40ms
+      - set n1-n5 heartbeat_interval_ms=300 record_ms_min=160 record_ms_max=160
+      - set n13 by_itself=true rate=9
+      - set n3 auto_commit_interval_ms=700
+      - do n2,n3 join
     until:
       - {event: kafka.Plan client=n2 partitions=1}
       # Consumer 3 has scheduled its first commit by now. It makes no second one, however late the kill arrives.

@@ -207,7 +207,7 @@ beats:
       show_me: save
       reached: "{plain_runs} = 1 and {transactional_runs} = 2"
       wait_ms: 100 # The replay then runs to the end of the attempt, whichever worker finishes last.
-      prepare: {do: [link n1 n3 --delay 20ms, set n5 commit_after_ms=10]}
+      prepare: {do: [link all all --delay 10ms, set n5 commit_after_ms=10]}
       restore: {wait_ms: 200}
     do: [do n3 send - pie, "do n4,n5 work 1"]
     until:
@@ -232,7 +232,7 @@ beats:
       - {of: billed, at: worker, if: "{plain_bills} = 2", check: "{committed_bills} = 1", say: "Both workers start over, but only the worker without a transaction bills twice."}
       - {of: billed, at: transaction, if: "{plain_runs} = 1 and {transactional_runs} = 2", check: "{committed_bills} = 1", say: "The pending offset is aborted along with the bill, so the transactional worker starts over. Only one bill commits."}
       - {of: billed, at: transaction, if: "{transactional_runs} = 1", check: "{committed_bills} = 1", say: "Both offsets were already committed, so neither worker repeats the order."}
-    shot: {from: ordered, pace: 0.4}
+    shot: {from: ordered, pace: 0.23}
 
 exercises:
   - name: bills-after-restart

@@ -119,10 +119,10 @@ beats:
         - {label: "12", value: 12}
       show_me: 12
       reached: "{missed} = 0 and {limit} >= 8"
-      # No event says that an update has stopped spreading, so an attempt lasts for 60 short rounds.
-      wait_ms: 1200
+      # No event says that an update has stopped spreading, so an attempt lasts for 40 short rounds.
+      wait_ms: 600
       prepare:
-        do: [link all all --loss 0 --delay 10ms, set all interval-ms=20]
+        do: [link all all --loss 0 --delay 7ms, set all interval-ms=15]
         until:
           - {event: send Call news.number=2, count: 320, after: risky}
     do: set all calls=$limit

@@ -117,39 +117,39 @@ beats:
   - title: Choosing the timeout
     show: [n3, n4, own-monitor, silence, belief, detection]
     hands_on:
-      goal: Server C will crash while B pauses briefly. Choose a timeout that detects the crash within 950 ms without suspecting B.
+      goal: Server C will crash while B pauses briefly. Choose a timeout that detects the crash within 675 ms without suspecting B.
       as: timeout
       label: Timeout
-      slider: {min: 200, max: 1200, step: 100, unit: ms}
-      start: 1000
+      slider: {min: 150, max: 700, step: 50, unit: ms}
+      start: 700
       button: Test
-      show_me: 900
-      reached: "{false_positives} = 0 and {timeout} < 950"
+      show_me: 650
+      reached: "{false_positives} = 0 and {timeout} < 675"
+      wait_ms: 100 # The replay then runs to the end of the attempt, whether C is suspected before or after B resumes.
       restore:
         do: restart n4
         until:
           - {event: heartbeat.Gap node=n5 peer=4, count: 4}
     do: set n5 timeout-ms=$timeout
     until:
-      - {event: setting node=n5}
-      - event: heartbeat.Gap node=n5 peer=4
-        then: [kill n4, pause n3]
+      - {event: setting node=n5, as: chosen}
+      - {event: heartbeat.Gap node=n5 peer=4, then: kill n4}
       - {event: exit node=4, as: crash}
+      - {event: send Beat node=n3 to=5, after: chosen, then: pause n3}
+      - {event: operator line='pause n3'}
       # The first monitor's heartbeats time the pause.
-      - event: send Beat node=n1 to=5
-        count: 4
-        then: resume n3
+      - {event: send Beat node=n1 to=5, count: 3, then: resume n3}
+      - {event: heartbeat.Gap node=n5 peer=3, count: 2, as: tested}
       - {event: heartbeat.Opinion node=n5 peer=4 detector=fixed suspected=true, after: crash, as: detected}
-      - {event: heartbeat.Gap node=n5 peer=3, count: 3, as: tested}
     within_ms: 15000
     readings:
       - {as: false_positives, measure: count event='heartbeat.Opinion node=n5 peer=3 detector=fixed suspected=true'}
     tell:
       - {of: detected, at: crash, say: "The [detection time] for C's crash is {detected - crash}."}
       - {of: tested, at: n3, if: "{false_positives} > 0", say: "But B is silent for longer than the timeout, causing a false positive."}
-      - {of: tested, at: n3, if: "{false_positives} = 0 and {timeout} < 950", say: "Server B resumes before the timeout expires."}
-      - {of: tested, at: n3, if: "{false_positives} = 0 and {timeout} > 950", say: "Server B is not suspected, but a failover would start too late."}
-    shot: {from: crash, to: tested, explain: detected}
+      - {of: tested, at: n3, if: "{false_positives} = 0 and {timeout} < 675", say: "Server B resumes before the timeout expires."}
+      - {of: tested, at: n3, if: "{false_positives} = 0 and {timeout} > 675", say: "Server B is not suspected, but a failover would start too late."}
+    shot: {from: crash, explain: detected}
 
   - title: The price of a short timeout
     show: [n3, second-monitor, silence, belief, losses]

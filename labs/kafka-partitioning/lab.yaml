@@ -163,7 +163,7 @@ beats:
       show_me: lamp
       reached: "{hall_on.partition} = {hall_off.partition} and {read_by_first} = 2"
       prepare:
-        do: [set n2 partitioner=murmur2 rate=50, "set n3,n5 record_ms_min=80 record_ms_max=80", set n4 record_ms_min=300 record_ms_max=300]
+        do: [set n2 partitioner=murmur2 rate=50, "set n3,n5 record_ms_min=50 record_ms_max=50", set n4 record_ms_min=200 record_ms_max=200]
         until:
           - {event: setting, count: 4}
     until:

@@ -121,7 +121,7 @@ beats:
       choices:
         - label: Before the ack
           value: received
-          do: [hold n$leader n$next, hold n$leader n3, break n$leader --at kafka.Record]
+          do: [set n6 request_timeout_ms=100 retry_backoff_ms=20, hold n$leader n$next, hold n$leader n3, break n$leader --at kafka.Record]
           until:
             - {event: producer.Sent node=n6, as: sent_d}
             - {event: exit node=n$leader, as: crashed}
@@ -145,14 +145,16 @@ beats:
             - {event: kafka.Led node=n$next leader=$next, catch: "epoch = epoch", as: outcome}
       show_me: acknowledged
       reached: "{lost} = 1"
-      # Faster links shorten the elections. The leader epoch gives each attempt's record its own name.
+      # Faster links and a shorter session timeout speed up the failover. Broker 5 takes over the metadata log, so that
+      # the crash does not also cause a Raft election. The leader epoch gives each attempt's record its own name.
       prepare:
-        do: [link n1 n2 --delay 30ms, link n2 n3 --delay 30ms, link n1 n3 --delay 30ms]
+        do: [link all all --delay 10ms, set n1-n5 session_ms=400, do n1-n4 transfer n5 --instance 2]
         until:
           - {event: kafka.Led node=n2, after: run, catch: ["leader = leader", "next = node", "epoch = epoch"]}
+        wait_ms: 200
       # Brokers 1 and 2 swap roles after each attempt.
       restore:
-        do: [hold n$leader n$next --off, hold n$leader n3 --off, restart n$leader]
+        do: [set n6 request_timeout_ms=1000 retry_backoff_ms=100, hold n$leader n$next --off, hold n$leader n3 --off, restart n$leader]
         until:
           - {event: start, catch: "next = node"}
           - {event: kafka.InSync in_sync=1 in_sync=2 in_sync=3, catch: "leader = node"}
@@ -166,11 +168,11 @@ beats:
       - {of: outcome, if: "{lost} > 0", say: "The record is lost, because neither the new leader nor the producer has it."}
       - {of: outcome, at: lost, if: "{lost} > 0", say: "When the old leader returns, it will truncate its log to match."}
       - {of: outcome, if: "{lost} = 0 and {resent} = 0", say: "The record survives, because the new leader had already fetched it."}
-    shot: {from: sent_d, to: outcome, pace: 0.8}
+    shot: {from: sent_d, to: outcome, pace: 0.3}
 
   - title: Waiting for the ISR
     show: [replicas, isr, acks, buffer]
-    do: [link n1 n2 --delay 150ms, link n2 n3 --delay 150ms, link n1 n3 --delay 150ms, set n6 acks=all]
+    do: [set n1-n5 session_ms=800, link all all --delay 30ms, link n1 n2 --delay 150ms, link n2 n3 --delay 150ms, link n1 n3 --delay 150ms, set n6 acks=all]
     until:
       - event: setting node=n6
         then: do n6 send - F

@@ -113,7 +113,7 @@ beats:
         - {label: "3", value: n3-n5}
         - {label: "4", value: n2-n5}
       show_me: n3-n5
-      wait_ms: 700
+      wait_ms: 500
       reached: "{commits} = 0 and {crashes} = 3"
       prepare:
         until:

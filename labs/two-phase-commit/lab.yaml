@@ -138,7 +138,7 @@ beats:
         - {label: "Coordinator, after logging", value: 3, do: "break n1 --at 'twopc.Decided outcome=COMMITTED' --then kill"}
       show_me: 2
       reached: "{yes_votes} = 3 and {commits} = 0"
-      prepare: {do: [link all all --delay 20ms, set n1-n4 question_ms=150 repeat_ms=150]}
+      prepare: {do: [link all all --delay 20ms, link n1 n5 --delay 2ms, set n1-n4 question_ms=150 repeat_ms=150]}
       # Resetting the balances keeps Amy from running out of money.
       restore:
         do: do n1 ask MSET Amy 70 Bob 120 Cleo 110
@@ -159,7 +159,7 @@ beats:
       - {of: settled, at: left-status, if: "{crash} = 1", check: "{commits} = 3", say: "Cleo's database restarted, found the pending change in its log, and received COMMIT. This time, no money was lost."}
       - {of: settled, at: record, if: "{crash} = 2", check: "{commits} = 0", say: "The coordinator crashed before the commit point. After restarting, it found no decision in its log, so it sent ABORT."}
       - {of: settled, at: record, if: "{crash} = 3", check: "{commits} = 3", say: "The coordinator crashed after the commit point. After restarting, it found its decision in the log, so it sent COMMIT."}
-    shot: {from: voting, to: settled, pace: 0.1}
+    shot: {from: voting, to: settled, pace: 0.06}
 
   - title: The coordinator crashes
     show: [total, sealed, prepared]

@@ -113,14 +113,14 @@ beats:
           until:
             - {event: append log=wal type=1, as: appended}
             - {event: history.Complete ops.f=set, then: power n1}
-            - {event: exit, then: restart n1}
+            - {event: exit, then: [disk n1 --slow 80ms, restart n1]}
             - {event: kv.RecoveryDone, as: restarted, then: do n1 ask GET x}
             - {event: history.Complete ops.f=get}
         - label: After the page is saved
           value: 4
           until:
             - {event: append log=wal type=1, as: appended}
-            - {event: history.Complete ops.f=set, then: do n1 checkpoint}
+            - {event: history.Complete ops.f=set, then: [disk n1 --slow 80ms, do n1 checkpoint]}
             - {event: kv.Checkpoint done=true}
             - {event: durable log=wal, then: power n1}
             - {event: exit, then: restart n1}
@@ -143,7 +143,7 @@ beats:
     do: [disk n1 --slow 200ms, do n1 ask SET x 2]
     until:
       - {event: append log=wal type=1, as: appended}
-      - {event: exit, then: restart n1}
+      - {event: exit, then: [disk n1 --slow 80ms, restart n1]}
       - {event: kv.RecoveryDone, as: restarted, then: do n1 ask GET x}
       - {event: history.Complete ops.f=get}
     within_ms: 30000
@@ -280,7 +280,7 @@ flaws:
       - event: history.Complete node=n1 ops.f=set
         then: power n1
       - event: exit node=1
-        then: [disk n1 --repair, restart n1]
+        then: [disk n1 --slow 80ms, restart n1]
       - event: kv.RecoveryDone node=n1
         then: do n1 ask GET x
       - event: history.Complete node=n1 ops.f=get

@@ -117,7 +117,7 @@ export function visiblePeriod(s: Heartbeats, show: ReadonlySet<string>, end: num
             Math.max(
                 ...visiblePeers(s, show).map((peer) => (isDead(s.truth[peer]?.life) ? (s.truth[peer]?.since ?? 0) : 0)),
             ) || end;
-        return { from: crash - 3 * interval, to: crash + 15 * interval };
+        return { from: crash - 3 * interval, to: crash + 10 * interval };
     }
     if (show.has('two-primaries')) return periodNearEnd(3.6 * timeout, 0.05 * timeout);
     if (show.has('timers')) return periodNearEnd(2.5 * timeout, 1.05 * timeout);
