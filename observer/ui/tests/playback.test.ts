@@ -70,6 +70,45 @@ describe('a scene that runs on the cluster', () => {
     });
 });
 
+describe('an attempt in a hands-on step', () => {
+    /** Returns the frames from the action at 1 s until the result rests. The cluster needs `clusterMs`. */
+    function frames(clusterMs: number, act: (walker: Walker) => void): { at: number; sentences: number }[] {
+        const toNs = second + clusterMs * 1e6;
+        const result = { fromNs: second, toNs, told: told.map((caption) => ({ ...caption, atNs: toNs })) };
+        let now = second;
+        const session = {
+            lab: create(LabSchema, { beats: [{ say: 'x', handsOn: {}, shot: { pace: 0.1 } }] }),
+            labDo: () => undefined,
+            get labState() {
+                const running = { handsOn: { runningSinceNs: second } };
+                const beats = [now <= toNs ? running : { handsOn: { attempts: 1 }, shown: result }];
+                return create(LabStateSchema, { beat: 1, beats });
+            },
+        };
+        const walker = new Walker(session as unknown as Session);
+        const seen = [];
+        for (act(walker); walker.phase !== 'held' && now < 60 * second; now += frameMs * 1e6) {
+            walker.tick(now, frameMs);
+            seen.push({ at: walker.at, sentences: walker.textCount });
+        }
+        expect(seen.at(-1)).toEqual({ at: toNs, sentences: told.length });
+        return seen;
+    }
+
+    it.each([2, 190, 220, 500, 800, 3000])('moves forward to its result if the cluster needs %i ms', (clusterMs) => {
+        const seen = frames(clusterMs, (walker) => walker.attempt('1'));
+        const times = seen.map(({ at }) => at);
+        expect(seen.length * frameMs).toBeLessThan(Math.max(1000, clusterMs + 200));
+        expect(times[300 / frameMs]).toBeGreaterThan(second);
+        expect(new Set(times).size).toBeGreaterThan(20);
+        expect(times).toEqual([...times].sort((a, b) => a - b));
+        expect(seen.find(({ sentences }) => sentences > 0)?.at).toBeCloseTo(times.at(-1) ?? 0, -7);
+    });
+    it("keeps the step's own pace with Show me", () => {
+        expect(frames(500, (walker) => walker.showMe()).length * frameMs).toBeGreaterThan(5000);
+    });
+});
+
 describe('a caption', () => {
     it('is on the screen throughout the action that leads to its event', () => {
         const walker = openStep();

@@ -24,12 +24,13 @@
     import Captions from './Captions.svelte';
     import Why from './Why.svelte';
     import OwnClient from './OwnClient.svelte';
-    import type { Walker } from './walker.svelte';
+    import { attemptDelayNs, type Walker } from './walker.svelte';
 
     interface Drawing {
         show: ReadonlySet<string>;
         asking: boolean;
         attempt: PictureProps<unknown>['attempt'];
+        goal: string | undefined;
         live: boolean;
         read: number;
         endNs: number | undefined;
@@ -78,9 +79,11 @@
     const all = $derived(phase === 'held' || phase === 'end');
     const measured = $derived(playing && walker.showsResult);
     const handsOn = $derived(phase === 'end' || phase === 'lost' ? undefined : scene?.handsOn);
-    const attempt = $derived(
-        handsOn && { value: shown ? handsOn.value : '', fromNs: shown?.beganNs ?? handsOn.openedNs },
-    );
+    const attempt = $derived.by(() => {
+        if (!handsOn) return undefined;
+        if (walker.followsAttempt) return { value: handsOn.runningValue, fromNs: handsOn.runningSinceNs };
+        return { value: shown ? handsOn.value : '', fromNs: shown?.beganNs ?? handsOn.openedNs };
+    });
     const whyControlIsClosed = $derived.by(() => {
         if (session.recorded) return 'This is a recording. Run the lab to try other values.';
         if (session.looksOnly) return 'Only the presenter can use this control.';
@@ -210,7 +213,9 @@
         if (walker.isRunningUnseen && lastDrawing && scene?.key !== '1') return lastDrawing;
         const shot = hasReplay ? walker.shot : undefined;
         const read = shot?.captionProgressAt(walker.ms) ?? 0;
-        return (lastDrawing = { show, asking, attempt, live: phase === 'live', read, endNs: summaryNs || shot?.to });
+        const endNs = walker.followsAttempt ? at + attemptDelayNs : summaryNs || shot?.to;
+        const goal = beat?.handsOn?.reached;
+        return (lastDrawing = { show, asking, attempt, goal, live: phase === 'live', read, endNs });
     });
     // These change less often than `drawing`, so the picture does not lay itself out again in every frame.
     const { show: drawnParts, asking: drawnAsking, live: drawnLive, attempt: drawnAttempt, endNs } = $derived(drawing);
@@ -247,6 +252,7 @@
         if (asking) return { icon: 'pause', text: 'before it happens' };
         if (phase === 'end') return { icon: 'pause', text: 'summary' };
         if (phase === 'lost') return { icon: 'pause', text: 'stopped' };
+        if (walker.followsAttempt) return { icon: 'live', text: 'running' };
         if (phase === 'choosing' || (handsOn && phase === 'held' && !whyControlIsClosed))
             return { icon: 'pause', text: session.recorded ? 'recorded' : 'your turn' };
         if (walker.isPaused) return { icon: 'pause', text: 'paused' };
@@ -326,6 +332,8 @@
                 data-phase={phase}
                 data-scene={scene.key}
                 data-ms={Math.round(walker.sceneMs)}
+                data-attempts={handsOn?.attempts}
+                data-cluster-ms={handsOn && shown && (handsOn.endedNs - shown.beganNs) / 1e6}
                 bind:this={captionBox}
             >
                 {#if phase === 'end'}
@@ -533,6 +541,7 @@
                         asking={drawnAsking}
                         live={drawnLive}
                         attempt={drawnAttempt}
+                        goal={drawing.goal}
                         {term}
                         nameOf={(n) => labelOf(lab, n) || session.nameOf(n)}
                         roleOf={(n) => roleOf(lab, n) || session.nameOf(n)}

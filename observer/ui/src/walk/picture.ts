@@ -51,6 +51,7 @@ export interface PictureProps<S> {
     live?: boolean; // True while the scene runs live, before its replay.
     // Set in a hands-on step. `value` is '' before the first attempt, and earlier attempts ended before `fromNs`.
     attempt?: { value: string; fromNs: number } | undefined;
+    goal?: string | undefined; // The comparison that a hands-on attempt must satisfy, such as "{fullest} <= 120".
     term: string; // The selected glossary term, which the picture highlights, or '' if there is none.
     nameOf: (node: number) => string; // Returns a name that fits in a disc: "A", or "n2" for a node without a role.
     roleOf: (node: number) => string; // Returns the name that captions use, such as "server A" or "n2".

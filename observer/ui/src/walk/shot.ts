@@ -36,14 +36,14 @@ export class Shot {
     readonly holdMs: number; // How long the final frame stays, so that the reader can finish the last caption.
 
     /** `limitNs` is the start of the next scene. The replay never runs past it. `attempt` is set in a hands-on step,
-     * with a pace of 0 if the step sets none. */
+     * with a pace of 0 if the step sets none. Its `gapMs` is the minimum time between sentences. */
     constructor(
         readonly shown: Shown,
         limitNs = Infinity,
-        attempt?: { pace: number },
+        attempt?: { pace: number; gapMs?: number },
     ) {
         if (attempt) {
-            this.scheduleAttempt(attempt.pace);
+            this.scheduleAttempt(attempt.pace, attempt.gapMs ?? attemptGapMs);
             this.lengthMs = this.lastPoint.ms;
             this.holdMs = shown.told.reduce((ms, { parts }) => ms + partsReadingMs(parts), lookMs);
             return;
@@ -75,13 +75,13 @@ export class Shot {
     }
 
     /* The reader is waiting for an attempt's result, so its replay leaves no time for reading until the end. */
-    private scheduleAttempt(pace: number): void {
+    private scheduleAttempt(pace: number, gapMs: number): void {
         const { told, still, fromNs, toNs } = this.shown;
         const nsPerMs = pace * 1e6 || Math.max(1, toNs - fromNs) / attemptMs;
         const advanceTo = (target: number): void => {
             const { ms, ns } = this.lastPoint;
             const distance = still ? 0 : Math.max(0, target - ns);
-            const earliest = (this.captionTimes.at(-1) ?? -attemptGapMs) + attemptGapMs;
+            const earliest = (this.captionTimes.at(-1) ?? -gapMs) + gapMs;
             this.points.push({ ms: Math.max(earliest, ms + distance / nsPerMs), ns: ns + distance });
         };
         this.points.push({ ms: 0, ns: still ? toNs : fromNs });

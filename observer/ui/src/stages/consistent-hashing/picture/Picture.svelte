@@ -50,9 +50,11 @@
         selected = 0,
         nameOf,
         onbead,
+        goal,
     }: PictureProps<Hashing> = $props();
 
-    const keyLimit = 120; // The most keys that a server may hold in the hands-on scene.
+    // The most keys that a server may hold in the hands-on scene.
+    const keyLimit = $derived(Number(/\{fullest\} <= (\d+)/.exec(goal ?? '')?.[1]) || undefined);
     const { font, page: sheet } = $derived(pictureScale(width, height));
     // Reserve space for the legend before it appears, so that the ring does not jump when keys start to move.
     const page = $derived({ ...sheet, h: sheet.h - (show.has('moves') || show.has('bars') ? font * 1.2 : 0) });
@@ -286,7 +288,7 @@
                     title="Keys on the fullest server"
                     results={trialResults(`hashing-fullest-${cluster.ring?.now?.points ?? 1}`)}
                     own={Math.max(...cluster.members.map((node) => keys.filter((key) => key.owner === node).length))}
-                    min={keyLimit}
+                    min={keyLimit ?? 0}
                     max={300}
                     step={20}
                     box={areas[2]}
