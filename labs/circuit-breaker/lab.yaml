@@ -152,7 +152,7 @@ beats:
   - title: Choose the timeout
     show: [protected, views, results, stopwatch]
     hands_on:
-      goal: Healthy calls take about 30 ms. Keep them working, but make the breaker open within 600 ms when the database hangs.
+      goal: Healthy calls take about 30 ms. Keep them working, but make the breaker open within 550 ms when the database hangs.
       as: limit
       label: Timeout
       choices:
@@ -165,9 +165,9 @@ beats:
             - {event: operator line='pause n9'}
         - {label: 100 ms, value: "100"}
         - {label: 250 ms, value: "250"}
-        - {label: 450 ms, value: "450"}
+        - {label: 500 ms, value: "500"}
       show_me: "100"
-      reached: "{tripped - outage} < 600 ms"
+      reached: "{tripped - outage} < 550 ms"
       prepare:
         do: set n8 wait-duration-in-open-state-ms=2000
         until: [{event: breaker.Counted node=n8 outcome=ANSWERED calls=10}]
@@ -185,8 +185,8 @@ beats:
     within_ms: 15000
     tell:
       - {of: tripped, at: database, pause: true, if: "{limit} = 15", say: "Even healthy calls exceed this timeout, so the breaker opens and cuts off a working database."}
-      - {of: tripped, at: results, pause: true, if: "{tripped - outage} < 600 ms", say: "Hung calls time out quickly, so the breaker opens after {tripped - outage}. Unlike a timeout alone, it also gives the database time to recover."}
-      - {of: tripped, at: results, pause: true, if: "{tripped - outage} >= 600 ms", say: "Five calls must time out, so the breaker opens only after {tripped - outage}. Meanwhile, purchases tie up the threads."}
+      - {of: tripped, at: results, pause: true, if: "{tripped - outage} < 550 ms", say: "Hung calls time out quickly, so the breaker opens after {tripped - outage}. Unlike a timeout alone, it also gives the database time to recover."}
+      - {of: tripped, at: results, pause: true, if: "{tripped - outage} >= 550 ms", say: "Five calls must time out, so the breaker opens only after {tripped - outage}. Meanwhile, purchases tie up the threads."}
     shot: {from: begun, to: tripped}
     why: Why did the breaker open?
 

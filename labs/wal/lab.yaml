@@ -154,7 +154,7 @@ beats:
       - {of: restarted, at: redo, if: "{moment} = 2", check: "{kept} = 1", show: [redo], say: "The page was never saved, but recovery replays the record from the log. This step is called [redo]."}
       - {of: restarted, at: redo, if: "{moment} = 3", check: "{kept} = 1", show: [redo], say: "Recovery replays the record from the log, so the write survives. However, it was already safe before the OK."}
       - {of: restarted, at: flush, if: "{moment} = 4", check: "{kept} = 1", show: [checkpoint], say: "The write survives in the data file, but it was safe long before the page was saved."}
-    shot: {from: appended, to: restarted, pace: 0.2}
+    shot: {from: appended, to: restarted, pace: 0.13}
 
   # This step also prepares the question, so that its picture is complete long before the question opens.
   # The breakpoint holds the database between the write and the fsync until the question is answered.
