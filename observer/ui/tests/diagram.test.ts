@@ -182,5 +182,5 @@ it.each([
     expect(stalled!.fate).toBe(fate);
     const sequence = sequenceOf([]);
     const { tip } = arrowSegment({ sequence, frame: wide, scale: linearScale(sequence, wide.length) }, stalled!);
-    expect(tip.y).toBeCloseTo(wide.across(1) + wide.pitch / 4);
+    expect(tip.y).toBeCloseTo(0.75 * wide.across(1) + 0.25 * wide.across(2));
 });
