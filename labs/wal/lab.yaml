@@ -280,7 +280,7 @@ flaws:
       - event: history.Complete node=n1 ops.f=set
         then: power n1
       - event: exit node=1
-        then: [disk n1 --slow 80ms, restart n1]
+        then: [disk n1 --repair, restart n1]
       - event: kv.RecoveryDone node=n1
         then: do n1 ask GET x
       - event: history.Complete node=n1 ops.f=get
