@@ -41,7 +41,8 @@ static void describe_new_connection(struct tracker *t, const struct entry *e)
     struct incident_step *s =
         add_generic_event(t, incident_get(t, t->latest), "connected", node_bit(peer));
     if (s)
-        step_say(s, "%s connected to %s.", NAMES(t, s->nodes), step_format_peers(t, s).text);
+        step_say(s, "%s %s connected to %s again.", NAMES(t, s->nodes),
+                 agree(s->nodes, "was", "were"), step_format_peers(t, s).text);
 }
 
 static void describe_lost_connection(struct tracker *t, const struct entry *e)

@@ -4,8 +4,10 @@
 
 #include "cluster/cluster.h"
 #include "history.pb-c.h"
+#include "registry/wording.h"
 
 #include <ctype.h>
+#include <stdio.h>
 #include <string.h>
 
 /* Protobuf field numbers. */
@@ -243,15 +245,18 @@ void requests_fail_pending(struct tracker *t, uint32_t node)
     }
 }
 
-void requests_on_command_rejected(struct tracker *t, struct bytes body)
+void requests_on_command_rejected(struct tracker *t, const struct entry *e)
 {
     struct incident *x = current_request_incident(t);
-    struct bytes why = wire_bytes(body, REFUSED_WHY);
+    struct bytes why = wire_bytes(trace_body(e->head.payload), REFUSED_WHY);
     if (!x || !why.len)
         return;
     struct incident_step *s = step_add_event(x, "refused", t->now);
-    step_say(s, "%s rejected the command: %.*s.", NAMES(t, s->nodes), (int)why.len,
-             (const char *)why.base);
+    const Orrery__Instance *instance = timeline_instance(t->timeline, e);
+    char stored[INCIDENT_SENTENCE_SIZE];
+    (void)snprintf(stored, sizeof stored, "%.*s", (int)why.len, (const char *)why.base);
+    step_say(s, "%s rejected the command: %s.", NAMES(t, s->nodes),
+             wording_display_term(instance ? instance->protocol : NULL, stored));
     incident_result(x, STATE(FAILED), "%s rejected \"%s\"", NAMES(t, s->nodes), x->request.text);
 }
 

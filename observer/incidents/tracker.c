@@ -153,7 +153,7 @@ static void dispatch_trace_event(struct tracker *t, const struct entry *e)
     } else if (handler == TRACE_COMPLETE) {
         requests_on_complete(t, trace_body(e->head.payload));
     } else if (handler == TRACE_REFUSED) {
-        requests_on_command_rejected(t, trace_body(e->head.payload));
+        requests_on_command_rejected(t, e);
     } else if (handler >= TRACE_NARRATED && !t->mixed) {
         const struct trace_handler *h = &t->narrator->traces[handler - TRACE_NARRATED];
         if (h->wanted && !h->wanted(t))

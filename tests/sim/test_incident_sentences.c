@@ -42,7 +42,7 @@ static const struct {
      {"until n1 returns and the network heals"}},
     {"twopc", {"break n1 --at 'twopc.Logging record=COMMIT'"}, {"their connections to n1 close"}},
     {"twopc", {"kill n2", "kill n3"}, {"can commit, because n2 and n3 are down"}},
-    {"twopc", {"kill n4", "restart n4"}, {"n1 connected to n4"}},
+    {"twopc", {"kill n4", "restart n4"}, {"n1 was connected to n4 again"}},
     {"twopc", {"do n3 veto"}, {"n3 voted no, so", "received a no vote from n3"}},
     {"twopc", {"pause n3"}, {"got no reply to an operation on n3"}},
     {"twopc", {"kill n3"}, {"connection to n3, so it aborted"}},
