@@ -435,7 +435,9 @@ static void describe_hint_or_repair(struct tracker *t, struct incident *x, const
                  NAMES(t, s->about), agree(s->about, "was", "were"), m->coordinator,
                  NAMES(t, s->nodes), s->count == 1 ? "a hint" : "hints");
     else
-        step_say(s, "A read by %s found an old version on %s, and read repair replaced it.",
+        step_say(s,
+                 "A read by %s found an old version on %s, so the newer version was sent there. "
+                 "This is read repair.",
                  NAMES(t, s->about), NAMES(t, s->nodes));
 }
 
@@ -477,7 +479,7 @@ static void on_hint_delivered(struct tracker *t, const void *trace)
              NAMES(t, s->nodes), s->count == 1 ? "hint" : "hints", agree(s->nodes, "it", "they"),
              NAMES(t, s->about));
     if (!step_find(x, "queued writes"))
-        incident_result(x, STATE(RECOVERED), "The handoff to %s was acknowledged after %s",
+        incident_result(x, STATE(RECOVERED), "%s acknowledged a missed write after %s",
                         NAMES(t, s->about), DURATION(incident_age(t, x)));
     if (!first)
         return;
@@ -572,6 +574,10 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
         append_missing_replicas(t, o, t->down, "down");
         append_missing_replicas(t, o, t->paused, "paused");
         append_missing_replicas(t, o, isolated, "isolated");
+        uint32_t example = set_next(failing & ~isolated, 0);
+        node_set beyond = all & running & ~isolated & ~tracker_reachable(t, example);
+        if (example && beyond)
+            outlook_append(o, "n%u is cut off from %s.", example, NAMES(t, beyond));
     } else if (story->timed_out) {
         outlook_say(o, STATE(BLOCKED),
                     "Enough replicas are reachable, but the latest %s on %s timed out.",

@@ -1,5 +1,6 @@
 // Tests the quorum reducer on a recorded run. Ten writes with W = 1 are each read 0 or 100 ms later. A write and a read
 // with W = R = 2 follow.
+import { create } from '@bufbuild/protobuf';
 import { describe, expect, it } from 'vitest';
 import { layoutChart, placeDots } from '../src/stages/quorum/staleness-chart';
 import { apply, isTrialKey, quorum, replicaNodes, quorumSizeLabel, type Quorum } from '../src/stages/quorum/quorum';
@@ -12,6 +13,7 @@ import {
     quorumOverlap,
     latestWrite,
 } from '../src/stages/quorum/scene';
+import { MessageSchema, type Message } from '../src/wire/gen/quorum_pb';
 import { happenings } from './recorded';
 
 const all = happenings('quorum.tells.gz');
@@ -32,6 +34,18 @@ describe('a write and a read with W = R = 2', () => {
         const pending = { ...write!, finishedAt: 0, exchanges: [hint, { ...hint, node: 1, owner: 0 }] };
         expect(countReplies(end, pending)).toBe(1);
         expect(countReplies({ ...end, settings: { ...end.settings, sloppy: true } }, pending)).toBe(2);
+    });
+    it('do not count a late reply to the version read as an acknowledgment', () => {
+        const sent = stateAt(write!.startedAt + 10e6);
+        const reply = all.find(
+            (h) => h.body === 'receive' && (h.message as Message | undefined)?.kind.case === 'found',
+        )!;
+        const replies = (['found', 'done'] as const).map((kind) => {
+            const message = create(MessageSchema, { kind: { case: kind, value: { call: BigInt(write!.call) } } });
+            const s = apply(sent, { ...reply, event: reply.event, node: write!.coordinator, message });
+            return countReplies(s, latestWrite(s)!);
+        });
+        expect(replies).toEqual([0, 1]);
     });
     it('give a stale read only if the write was acknowledged before the read began', () => {
         const missed = { ...read!, writes: 0 };

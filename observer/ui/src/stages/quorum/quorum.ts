@@ -392,8 +392,19 @@ function onTrialFinished(s: Quorum, h: Happening, m: Raced): Quorum {
 
 /* --- Messages --- */
 
+/* A write may first fetch the current version. That round is ignored, because a late reply to it would otherwise
+ * count as an acknowledgment of the write. */
+function isVersionRead(s: Quorum, from: number, to: number, { kind }: Message): boolean {
+    if (kind.case !== 'fetch' && kind.case !== 'found') return false;
+    const coordinator = kind.case === 'fetch' ? from : to;
+    return (
+        s.requests.findLast((r) => r.coordinator === coordinator && r.call === Number(kind.value.call))?.write === true
+    );
+}
+
 function onSend(s: Quorum, h: Happening, to: readonly number[], m: Message): Quorum {
     const { kind } = m;
+    if (isVersionRead(s, h.node, to[0] ?? 0, m)) return s;
     if (kind.case === 'fetch' || (kind.case === 'store' && kind.value.purpose === Purpose.WRITE)) {
         const { call, owner } = kind.value;
         const exchanges = to.map((node): ReplicaExchange => ({
@@ -406,11 +417,7 @@ function onSend(s: Quorum, h: Happening, to: readonly number[], m: Message): Quo
             writes: 0,
             event: h.ordinal,
         }));
-        /* A write may first fetch the current version. Ignore those fetches, so that only its store messages are
-         * drawn. */
-        return updateRequest(s, h.node, Number(call), (r) =>
-            r.write && kind.case === 'fetch' ? {} : { exchanges: [...r.exchanges, ...exchanges] },
-        );
+        return updateRequest(s, h.node, Number(call), (r) => ({ exchanges: [...r.exchanges, ...exchanges] }));
     }
     if (kind.case === 'found')
         return updateExchange(s, to[0] ?? 0, Number(kind.value.call), h.node, kind.value.owner, () => ({
@@ -422,6 +429,7 @@ function onSend(s: Quorum, h: Happening, to: readonly number[], m: Message): Quo
 
 function onReceive(s: Quorum, h: Happening, from: number, m: Message): Quorum {
     const { kind } = m;
+    if (isVersionRead(s, from, h.node, m)) return s;
     switch (kind.case) {
         case 'store':
         case 'fetch': {

@@ -66,7 +66,11 @@
     const replyCountLabel = (r: Request): string => `${countReplies(s, r)} of ${r.needed}`;
     // A write has no version until it has read the current one, and only then can replicas acknowledge it.
     const writeProgressLabel = (r: Request): string =>
-        r.writes > 0 ? `${replyCountLabel(r)} acks` : r.failed ? 'never sent' : 'not sent yet';
+        r.writes > 0
+            ? `${replyCountLabel(r)} acks`
+            : r.failed || waitingLabel(r) !== 'waiting'
+              ? 'never sent'
+              : 'for the version';
     const waitingLabel = (r: Request): string =>
         (s.processes[r.coordinator]?.since ?? 0) > r.startedAt ? 'interrupted' : 'waiting';
     const quorumRows = (r: Request): number[] => r.counted.map((node) => replicas.indexOf(node));
@@ -127,6 +131,7 @@
         const known = full?.exchanges.find((l) => l.node === leg.node) ?? leg;
         const elapsedFraction = (from: number, to: number): number => clamp(0, (at - from) / Math.max(1, to - from), 1);
         if (!request.write && isLate(request, leg.node)) return { share: 0.53, text: 'late', tone: 'late' };
+        if (cluster && linkState(cluster, request.coordinator, leg.node).cut) return undefined;
         if (!leg.arrived) {
             if (at > leg.sent + 2 * s.latency || isDead(s.processes[leg.node]?.life ?? 'running')) return undefined;
             const text = request.write ? versionLabel(request.writes) : 'read';
@@ -213,7 +218,7 @@
             y={above ? outer.y - font * 0.5 : outer.y + outer.height + font * 1.2}
             text-anchor="middle"
         >
-            {side} quorum{cluster || (frames.length > 1 && !show.has('sizes'))
+            {cluster ? 'latest ' : ''}{side} quorum{cluster || (frames.length > 1 && !show.has('sizes'))
                 ? `: ${[...request.counted, ...request.substitutes]
                       .sort((a, b) => a - b)
                       .map(nameOf)
