@@ -229,14 +229,17 @@ static void describe_expired_session(struct tracker *t, struct incident *x, stru
     s->about |= node_bit(broker);
     s->nodes |= node_bit(monitor);
     s->total = monitor;
-    step_say(
-        s, "n%u, %s, %s no heartbeat from %s within the %s session timeout, so it %s %s offline.",
-        monitor,
-        monitor == k->controller && !k->controller_resigned ? "the controller"
-                                                            : "which was monitoring the brokers",
-        x->kind == KIND(FAULT) ? "got" : "had received", NAMES(t, s->about),
-        DURATION(kafka_session_timeout(t)), b->fencing.pending ? "proposed marking" : "marked",
-        agree(s->about, NAMES(t, s->about), "them"));
+    step_say(s,
+             "n%u, %s, %s no heartbeat from %s within the %s session timeout, so it %s %s offline.",
+             monitor,
+             monitor == k->controller && !k->controller_resigned
+                 ? "the controller"
+                 : "the broker in charge of tracking heartbeats",
+             x->kind == KIND(FAULT) ? "got" : "had received", NAMES(t, s->about),
+             DURATION(kafka_session_timeout(t)), b->fencing.pending ? "proposed marking" : "marked",
+             agree(s->about, NAMES(t, s->about), "them"));
+    if (x->kind == KIND(REPAIR) && b->fencing.sent.ordinal < x->root.ordinal)
+        step_append(s, "The timeout had expired before this repair.");
     if (x->kind != KIND(FAULT) || set_size(s->about) > 1 || !b->last_heartbeat.ordinal)
         return;
     ARROW(t, x, b->last_heartbeat.ordinal, .step = s->key, .label = "last heartbeat");

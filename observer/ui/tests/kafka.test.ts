@@ -66,6 +66,9 @@ describe('the controller', () => {
         expect(t.state.controller.node).toBe(2);
         t.emit(2, 30, 'raft.NodeView', { term: 2n, leader: 0 });
         expect(t.state.controller.node).toBe(0);
+        t.emit(3, 40, 'raft.Elected', { term: 3n });
+        t.emit(3, 50, 'raft.SteppedDown', { term: 3n });
+        expect(t.state.controller.node).toBe(0);
     });
 
     it('ignores the high watermark of a leader that has been replaced', () => {

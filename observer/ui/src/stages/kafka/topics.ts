@@ -607,11 +607,14 @@ const isClusterConsumer = (s: Topics, { client }: { client: string }): boolean =
 const setController = (s: Topics, node: number, term: bigint): Topics =>
     Number(term) >= s.controller.term ? { ...s, controller: { node, term: Number(term) } } : s;
 
+const removeController = (s: Topics, node: number): Topics =>
+    s.controller.node === node ? { ...s, controller: { ...s.controller, node: 0 } } : s;
+
 /* Updates the controller from a broker's Raft snapshot. The snapshot is used only to learn whether that broker itself
  * is the leader. */
 function onRaftSnapshot(s: Topics, h: Happening, { leader, term }: RaftView): Topics {
     if (leader === h.node) return setController(s, leader, term);
-    return s.controller.node === h.node ? { ...s, controller: { ...s.controller, node: 0 } } : s;
+    return removeController(s, h.node);
 }
 
 const handlers: Record<string, (s: Topics, h: Happening, m: never) => Topics> = {
@@ -660,6 +663,7 @@ const handlers: Record<string, (s: Topics, h: Happening, m: never) => Topics> = 
     'producer.GaveUp': (s, h, m: GaveUp) => updateProduced(s, h.node, m.numbers, () => ({ failedAt: h.ns })),
     'consumer.Read': onRead,
     'raft.Elected': (s, h, m: Elected) => setController(s, h.node, m.term),
+    'raft.SteppedDown': (s, h) => removeController(s, h.node),
     'raft.NodeView': onRaftSnapshot,
 };
 
@@ -667,7 +671,7 @@ export function apply(state: Topics, h: Happening): Topics {
     const body = h.event.body;
     const updated =
         body.case === 'start'
-            ? onStart(state, h, body.value)
+            ? onStart(removeController(state, h.node), h, body.value)
             : body.case === 'operator'
               ? updatePausedConsumers(state, body.value)
               : body.case === 'exit'
