@@ -90,11 +90,13 @@
         opened ? medianMessageDelay(messages.own) / 4 || (opened.toNs - opened.fromNs) / 40 || 1e6 : 0,
     );
     const fromNs = $derived(opened ? opened.fromNs - padding : looking.at - viewer.spanNs);
+    const ongoing = $derived(
+        !session.recorded && (opened?.state === State.UNFOLDING || opened?.state === State.BLOCKED),
+    );
     const toNs = $derived.by(() => {
         if (!opened) return looking.at;
         const last = Math.max(opened.toNs, ...messages.own.map((arrow) => arrow.endNs));
-        const ongoing = opened.state === State.UNFOLDING || opened.state === State.BLOCKED;
-        return ongoing && !session.recorded ? Math.max(opened.toNs, looking.now) : last + 2 * padding;
+        return ongoing ? Math.max(opened.toNs, looking.now) : last + 2 * padding;
     });
 
     const wanted = $derived.by(() => {
@@ -174,7 +176,9 @@
     }
 
     const openedFrom = $derived(opened?.fromNs);
-    const openedTo = $derived(opened?.toNs);
+    // The diagram of an ongoing incident extends to the present, so reload it regularly to see the nodes' states change.
+    const reloadNs = $derived(0.5e9 * viewer.pace);
+    const openedTo = $derived(opened && Math.max(opened.toNs, ongoing ? Math.floor(toNs / reloadNs) * reloadNs : 0));
     $effect(() => {
         const [from, to] = [openedFrom, openedTo];
         if (from === undefined || to === undefined) return;

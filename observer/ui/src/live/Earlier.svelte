@@ -31,7 +31,8 @@
     <section class="earlier" aria-label="Other incidents">
         <h2>{title}</h2>
         <ul>
-            {#each listed as incident (incident.id)}
+            {#each listed as incident, i (incident.id)}
+                {#if i > 0 && incident === requests[0]}<li class="qq">Client requests</li>{/if}
                 <li>
                     <button type="button" onclick={() => onopen(incident)}>
                         <span class="qq">{(incident.atNs / 1e9).toFixed(1)} s</span>

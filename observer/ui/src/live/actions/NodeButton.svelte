@@ -33,7 +33,7 @@
     aria-haspopup={expanded === undefined ? undefined : 'menu'}
     aria-expanded={expanded}
     aria-pressed={pressed}
-    style:left={anchor && `${anchor.x + anchor.width / 2}px`}
+    style:--center-x={anchor && `${anchor.x + anchor.width / 2}px`}
     style:top={anchor && `${anchor.y + anchor.height / 2}px`}
     style:width={anchor && `${anchor.width + 12}px`}
     style:height={anchor && `${anchor.height + 12}px`}
@@ -59,6 +59,7 @@
     }
     .node-cover {
         position: absolute;
+        left: var(--center-x);
         min-width: 24px;
         min-height: 24px;
         padding: 0;
@@ -120,7 +121,7 @@
         border-radius: 9px;
         background: var(--fault-bg);
         font: 500 12px/14px var(--cond);
-        translate: -50%;
+        translate: clamp(-1 * var(--center-x), -50%, 100vw - var(--center-x) - 100%); /* Stay on the screen. */
     }
     .step-number {
         flex: none;
