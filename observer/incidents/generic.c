@@ -67,7 +67,9 @@ static void describe_lost_connection(struct tracker *t, const struct entry *e)
                  NAMES(t, s->about));
     else if (s)
         step_say(s, "%s gave up on %s that had gone silent.", NAMES(t, s->nodes),
-                 s->count == 1 ? PHRASE("a connection to %s", NAMES(t, s->about)) : "connections");
+                 s->count == 1         ? PHRASE("a connection to %s", NAMES(t, s->about))
+                 : s->nodes & s->about ? "connections"
+                                       : PHRASE("connections to %s", step_format_peers(t, s).text));
 }
 
 static void describe_undelivered_message(struct tracker *t, const struct entry *e)

@@ -188,10 +188,7 @@ static void describe_reply(struct tracker *t, struct incident *x, const History_
         answer = phrase_of("OK");
         step_say(s, "%s %s.", node, x->reads ? "returned the values" : "acknowledged the write");
         incident_result(x, STATE(DONE), "%s was %s in %s", request,
-                        x->reads                    ? "answered"
-                        : step_find(x, "committed") ? "committed"
-                                                    : "acknowledged",
-                        took.text);
+                        x->reads ? "answered" : "acknowledged", took.text);
     }
     request_draw_reply(t, x, answer.text);
 }

@@ -360,7 +360,8 @@ static void on_member_alive(struct tracker *t, uint32_t member, const struct bel
         step_say(s, "By this time, %s had been marked as alive again.", NAMES(t, s->about));
     if (s->count <= (followed ? DRAWN_MAX : PAIRS_MAX))
         ARROW(t, x, tracker_input(t), .step = s->key, .label = PHRASE("n%u is alive", member));
-    if (x->outages)
+    /* A node that returns later must not change a recovery time that has been reported. */
+    if (x->outages || (x->id != t->latest && x->outlook.state == STATE(RECOVERED)))
         return;
     node_set revived = step_add_event(x, "revived", t->now)->about |= node_bit(member);
     if (revived & gossip_wrongly_suspected(t))

@@ -103,7 +103,7 @@ static void describe_catch_up(struct tracker *t, struct incident *x,
             step_say(s, "%s caught up with the new leader's log.", NAMES(t, s->nodes));
         return;
     }
-    step_say(s, "%s heard from n%u, the leader of term %" PRIu64 ", and %s.", NAMES(t, s->nodes),
+    step_say(s, "%s followed n%u, the leader of term %" PRIu64 ", and %s.", NAMES(t, s->nodes),
              r->leader, r->term,
              step_find(x, "snapshot") ? "caught up with its log"
              : s->total == 0          ? "already had every committed entry"
@@ -215,7 +215,7 @@ static void on_leader_append(struct tracker *t, const struct entry *e, struct in
         return;
     if (entry->opener && set_has(request->nodes, e->node))
         step_say(step_replace(request, "session", t->now),
-                 "n%u first had to commit a session entry, %s.", e->node, session_purpose);
+                 "n%u first appended a session entry, %s.", e->node, session_purpose);
     if (!entry->command.len || entry->opener)
         return;
     r->request_index = m->lsn;

@@ -174,7 +174,8 @@ static void on_lock_wait(struct tracker *t, const void *trace)
     struct transaction *txn = find_transaction(t, m->transaction);
     if (txn && m->n_holders)
         txn->lock_holder = m->holders[0];
-    struct incident *x = txn && m->n_holders ? incident_get(t, txn->request) : NULL;
+    struct incident *x =
+        txn && m->n_holders && !txn->decided.ordinal ? incident_get(t, txn->request) : NULL;
     if (x)
         step_say(step_replace(x, "waits", t->now),
                  "On n%u, T%u had to wait for T%u to release the lock on account %s.", t->now.node,
@@ -249,7 +250,14 @@ static void on_voted(struct tracker *t, const void *trace)
         struct incident *x = incident_get(t, ids[i]);
         if (!is_example(x, txn))
             continue;
-        describe_votes(t, x, txn);
+        if (txn->decided.ordinal) {
+            struct incident_step *s = step_add_event(x, "late vote", t->now);
+            s->minor = true;
+            step_say(s, "%s voted yes for T%u, but only after the decision.", NAMES(t, s->nodes),
+                     txn->id);
+        } else {
+            describe_votes(t, x, txn);
+        }
         draw_in_doubt_band(x, txn, t->now.node, t->now.ns);
     }
 }

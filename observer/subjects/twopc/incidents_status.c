@@ -141,9 +141,12 @@ static void describe_doubt(const struct tracker *t, const struct incident *x, st
         outlook_append(o, "%s %smust keep %s accounts locked until n%u %s.", NAMES(t, stuck),
                        brief ? "" : agree(stuck, "is in doubt and ", "are in doubt and "),
                        agree(stuck, "its", "their"), coordinator,
-                       running           ? "is reachable again"
-                       : stuck & cut_off ? "returns and the network heals"
-                                         : "returns");
+                       running               ? "is reachable again"
+                       : !(stuck & ~cut_off) ? "returns and the network heals"
+                                             : "returns");
+        if ((stuck & cut_off) && (stuck & ~cut_off))
+            outlook_append(o, "%s must also wait for the network to heal.",
+                           NAMES(t, stuck & cut_off));
         if (stuck & own)
             outlook_set_headline(o, "%s can neither commit nor abort", NAMES(t, stuck & own));
     } else if (waiting && !x->delays) {
@@ -196,7 +199,7 @@ static const char *why_unnoticed(const struct tracker *t, const struct incident 
     if (x->loses_packets && x->delays)
         return "TCP resends lost packets and the loss has not caused a timeout yet";
     return x->delays ? "the delay has not caused a timeout yet"
-                     : "it has not caused a timeout yet. This protocol has no heartbeats";
+                     : "it has not caused a timeout. This protocol has no heartbeats";
 }
 
 /* Drops the last sentences if many faults have left no room for the tracker's own notes. */
@@ -224,8 +227,8 @@ void twopc_describe_status(const struct tracker *t, const struct incident *x, st
                        x->verb == VERB(RESTART) || x->verb == VERB(RESUME) ? "other " : "", action,
                        why);
     if (o->state != STATE(BLOCKED) && (committed || aborted))
-        outlook_append(o, "Since the %s, %s committed and %s aborted.", action,
-                       COUNT(committed, "transaction has", "transactions have"),
-                       aborted ? COUNT(aborted, "has", "have") : "none has");
+        outlook_append(o, "Since the %s, the coordinator has committed %s and aborted %s.", action,
+                       COUNT(committed, "transaction", "transactions"),
+                       aborted ? COUNT(aborted, "transaction", "transactions") : "none");
     shorten(o);
 }
