@@ -291,8 +291,12 @@
             )}
             {@const repeats =
                 network && flight.kind === 'inquiry' && part && part.inquiries > 1 ? ` ×${part.inquiries}` : ''}
+            {@const otherTxn =
+                network && flight.kind === 'decision' && flight.transaction !== number
+                    ? ` ${transactionName(flight.transaction)}`
+                    : ''}
             {@const label =
-                flight.amount === undefined ? flight.label + repeats : formatSigned(flight.amount, currency)}
+                flight.amount === undefined ? flight.label + otherTxn + repeats : formatSigned(flight.amount, currency)}
             <!-- Keep the label away from the coordinator, where the links are too close together. -->
             <Message
                 from={down ? top : foot}
