@@ -48,7 +48,8 @@ static void describe_new_connection(struct tracker *t, const struct entry *e)
 static void describe_lost_connection(struct tracker *t, const struct entry *e)
 {
     uint64_t peer = wire_number(e->head.payload, LINK_PEER);
-    bool silent = wire_number(e->head.payload, LINK_REASON) == ORRERY__LINK_REASON__LINK_SILENT;
+    uint64_t reason = wire_number(e->head.payload, LINK_REASON);
+    bool silent = reason == ORRERY__LINK_REASON__LINK_SILENT;
     if (!node_bit(peer))
         return;
     const struct outage *down = &t->nodes[peer].down;
@@ -60,7 +61,12 @@ static void describe_lost_connection(struct tracker *t, const struct entry *e)
         return;
     struct incident_step *s =
         add_event_if_new_node(t, x, silent ? "timed out" : "closed", node_bit(peer));
-    if (s && !silent)
+    if (s) /* A refused connection was never open, so no node saw it close. */
+        s->total += reason == ORRERY__LINK_REASON__LINK_REFUSED;
+    if (s && s->total)
+        step_say(s, "%s got a connection error, because %s %s down.", NAMES(t, s->nodes),
+                 NAMES(t, s->about), agree(s->about, "was", "were"));
+    else if (s && !silent)
         step_say(s, "%s saw %s to %s close.", NAMES(t, s->nodes),
                  s->count == 1 ? "its connection"
                                : agree(s->nodes, "its connections", "their connections"),

@@ -59,7 +59,7 @@ static const struct {
     {"gossip", {"pause n2"}, {"heard through gossip that n2 was suspected"}},
     {"quorum", {"kill n2", "kill n3"}, {"blocked", "heard from only n1"}},
     {"quorum", {"kill n2", "restart n2"}, {"hinted handoff", "n2 acknowledged a missed write"}},
-    {"quorum", {"pause n3", "resume n3"}, {"The queued writes reached n3"}},
+    {"quorum", {"pause n3", "resume n3"}, {"The first queued write reached n3"}},
     {"quorum", {"kill n1,n2", "ask n4 SET x 1"}, {"no replica was sent the new value"}},
     {"quorum", {"isolate n1"}, {"tolerated", "coordinated by n1 will fail"}},
     {"quorum", {"link n1 all --delay 2s", "kill n2"}, {"blocked", "on n4 and n5 timed out"}},

@@ -304,7 +304,7 @@ void kafka_narrate_failed(struct tracker *t, const void *trace)
     s = step_add_event(x, "failed", t->now);
     describe_failed_write(t, s, b, rejected ? m->why : NULL);
     if (indirect && !strstr(m->why, "NOT_LEADER"))
-        step_append(s, "With acks=all, n%u needed its followers.", b->broker);
+        step_append(s, "With acks=all, n%u could not acknowledge it alone.", b->broker);
     kafka_rank_steps(x);
     ARROW(t, x, b->sent.ordinal, .step = "failed");
 }

@@ -129,8 +129,9 @@ static void describe_queued_write(struct tracker *t, const struct entry *receive
     step_say(s, "%s received %s that had been queued during the fault.", NAMES(t, s->nodes),
              COUNT(s->count, "write", "writes"));
     ARROW(t, x, t->now.ordinal, .step = "queued writes", .count_repeats = true);
-    incident_result(x, STATE(RECOVERED), "The queued writes reached %s after %s",
-                    NAMES(t, s->nodes), DURATION(incident_age(t, x)));
+    incident_result(x, STATE(RECOVERED), "The first queued write reached n%u after %s",
+                    s->first.node,
+                    DURATION(s->first.ns > x->root.ns ? s->first.ns - x->root.ns : 0));
 }
 
 /* Records whether the latest fault has been in the way of any message. */
@@ -429,11 +430,12 @@ static void describe_hint_or_repair(struct tracker *t, struct incident *x, const
     s->total = m->coordinator;
     s->about |= node_bit(m->owner ? m->owner : m->coordinator);
     if (m->owner)
-        step_say(s,
-                 "%s %s not acknowledging n%u's writes in time, so %s stored %s. A hint is a copy "
-                 "of a write, to be delivered later.",
-                 NAMES(t, s->about), agree(s->about, "was", "were"), m->coordinator,
-                 NAMES(t, s->nodes), s->count == 1 ? "a hint" : "hints");
+        step_say(
+            s,
+            "n%u could not get a timely acknowledgment from %s, so %s stored %s. A hint is a copy "
+            "of a write, to be delivered later.",
+            m->coordinator, NAMES(t, s->about), NAMES(t, s->nodes),
+            s->count == 1 ? "a hint" : "hints");
     else
         step_say(s,
                  "A read by %s found an old version on %s, so the newer version was sent there. "
@@ -475,9 +477,8 @@ static void on_hint_delivered(struct tracker *t, const void *trace)
     bool first = !known || !set_has(known->nodes, t->now.node) || !set_has(known->about, m->owner);
     struct incident_step *s = step_add_event(x, "handoff", t->now);
     s->about |= node_bit(m->owner);
-    step_say(s, "%s delivered the %s that %s had kept for %s. This is hinted handoff.",
-             NAMES(t, s->nodes), s->count == 1 ? "hint" : "hints", agree(s->nodes, "it", "they"),
-             NAMES(t, s->about));
+    step_say(s, "%s delivered the data that %s had kept for %s. This is hinted handoff.",
+             NAMES(t, s->nodes), agree(s->nodes, "it", "they"), NAMES(t, s->about));
     if (!step_find(x, "queued writes"))
         incident_result(x, STATE(RECOVERED), "%s acknowledged a missed write after %s",
                         NAMES(t, s->about), DURATION(incident_age(t, x)));

@@ -152,9 +152,6 @@ static void describe_first_timeout(struct tracker *t, struct incident *x,
     else if (m->leader)
         step_say(s, "n%u got no heartbeat from n%u for %s, so its election timeout ran out%s.",
                  node, m->leader, DURATION(m->waited_ns), first ? " first" : "");
-    else if (r->servers[node].campaign)
-        step_say(s, "n%u was still without a leader, and its election timeout ran out again.",
-                 node);
     else if (r->leader)
         step_say(s, "n%u knew of no leader when its election timeout ran out.", node);
     else

@@ -366,8 +366,9 @@ static void attribute_abort_to_fault(struct tracker *t, struct transaction *txn,
     }
     describe_abort(t, x, txn, m);
     if (!x->has_result || x->delays || x->outlook.state == STATE(RECOVERED))
-        incident_result(x, STATE(DETECTED), "n%u aborted a transaction %s after the fault",
-                        t->now.node, DURATION(incident_age(t, x)));
+        incident_result(x, STATE(DETECTED),
+                        "A transaction that needed %s aborted %s after the fault", NAMES(t, silent),
+                        DURATION(incident_age(t, x)));
 }
 
 static void on_decided(struct tracker *t, const void *trace)

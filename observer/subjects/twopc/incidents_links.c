@@ -36,16 +36,6 @@ static void describe_revealed_crash(struct tracker *t, node_set crashed)
              NAMES(t, s->about), agree(s->about, "was", "were"));
 }
 
-/* Corrects the tracker's sentence about a closed connection, since this one was never open. */
-static void describe_refusal(struct tracker *t, struct incident *x)
-{
-    struct incident_step *s =
-        x && x->kind == KIND(FAULT) ? step_find_for_update(x, "closed") : NULL;
-    if (s && s->last_ns == t->now.ns)
-        step_say(s, "%s got a connection error, because %s %s down.", NAMES(t, s->nodes),
-                 NAMES(t, s->about), agree(s->about, "was", "were"));
-}
-
 void twopc_on_connection_changed(struct tracker *t, const struct entry *e)
 {
     node_set *disconnected = &((struct story *)t->state)->disconnected[e->node];
@@ -59,8 +49,6 @@ void twopc_on_connection_changed(struct tracker *t, const struct entry *e)
         describe_revealed_crash(t, peer);
     struct incident *latest = incident_get(t, t->latest);
     *refused = reason == ORRERY__LINK_REASON__LINK_REFUSED ? *refused | peer : *refused & ~peer;
-    if (*refused & peer)
-        describe_refusal(t, latest);
     if (latest && !latest->own_steps && step_find(latest, "connected"))
         step_find_for_update(latest, "connected")->minor = false; /* It says who noticed. */
     /* The tracker describes the connections to a restarted node, unless `own_steps` is set. */
