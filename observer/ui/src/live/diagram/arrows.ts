@@ -27,7 +27,9 @@ export function arrowSegment(
     const flight = arrow.endNs - arrow.sentNs;
     const moving = (arrow.stalledNs ?? arrow.endNs) > sequence.toNs;
     const arrived = arrow.fate === 'delivered' && !moving;
-    const limit = arrived ? 1 : 1 - Math.min(13, frame.pitch * 0.4) / Math.abs(to - from);
+    // A stalled message stays near its sender, so that its mark does not land on the lane of an unrelated node.
+    const reachPx = arrow.stalledNs ? frame.pitch * 0.6 : Math.abs(to - from) - Math.min(13, frame.pitch * 0.4);
+    const limit = arrived ? 1 : reachPx / Math.abs(to - from);
     const at = (ns: number, share: number): Point =>
         frame.point(scale.place(ns), from + (to - from) * Math.min(limit, share));
     const pointAtTime = (ns: number): Point => at(ns, (ns - arrow.sentNs) / flight);
