@@ -31,7 +31,8 @@ static const struct {
     struct timed_command commands[COMMANDS_MAX];
 } cases[] = {
     {"quorum", "background writes from n4 to n3", {{"kill n4", 3000}}},
-    {"quorum", "got a connection error, because", {{"kill n2,n4", 2000}}},
+    {"quorum", "got a connection error, because", {{"pause n4", 1}, {"kill n2", 2000}}},
+    {"quorum", "n4 is isolated.", {{"isolate n4", 500}, {"kill n2", 2000}}},
     {"quorum", "No node has noticed this fault", {{"link n1 n2 --cut", 3000}}},
     {"quorum", "No node has noticed this repair", {{"link n1 n2 --cut", 500}, {"heal", 3000}}},
     {"quorum", "n2 is down. n1 is isolated.", {{"isolate n1", 500}, {"kill n2", 3000}}},

@@ -507,10 +507,9 @@ static void append_missing_quorum_status(const struct tracker *t, struct outlook
                        needed, set_size(replica_set(t)), needed == 1 ? "is" : "are");
 }
 
-static void append_missing_replicas(const struct tracker *t, struct outlook *o, node_set nodes,
-                                    const char *state)
+static void append_node_state(const struct tracker *t, struct outlook *o, node_set nodes,
+                              const char *state)
 {
-    nodes &= replica_set(t);
     if (nodes)
         outlook_append(o, "%s %s %s.", NAMES(t, nodes), agree(nodes, "is", "are"), state);
 }
@@ -572,9 +571,9 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
         append_missing_quorum_status(t, o, "Writes", r == for_write ? 0 : no_writes, for_write);
         if (failing != running)
             outlook_append(o, "The other running nodes can still reach a quorum.");
-        append_missing_replicas(t, o, t->down, "down");
-        append_missing_replicas(t, o, t->paused, "paused");
-        append_missing_replicas(t, o, isolated, "isolated");
+        append_node_state(t, o, t->down & all, "down");
+        append_node_state(t, o, t->paused & all, "paused");
+        append_node_state(t, o, isolated, "isolated");
         uint32_t example = set_next(failing & ~isolated, 0);
         node_set beyond = all & running & ~isolated & ~tracker_reachable(t, example);
         if (example && beyond)
