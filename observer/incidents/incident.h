@@ -16,9 +16,8 @@
 #define FORMAT(at)     __attribute__((format(printf, (at), (at) + 1)))
 
 enum {
-    /* The maximum number of steps that an incident stores. Only the six most important ones are
-     * sent to viewers. */
-    INCIDENT_STEPS_MAX = 14,
+    INCIDENT_STEPS_MAX = 14,  /* The maximum number of steps that an incident stores. */
+    INCIDENT_STEPS_SHOWN = 6, /* Only this many of the most important steps are sent to viewers. */
     INCIDENT_BANDS_MAX = 32,
     INCIDENT_ARROWS_MAX = 64,
     INCIDENT_ACTIONS_MAX = 2,

@@ -11,8 +11,6 @@
 /* The functions below are defined in incident.c. */
 void incident_free(struct incident *x);
 void label_copy(char into[INCIDENT_LABEL_SIZE], const char *text);
-/* Sets the step's sentence to the timeline's standard description of the event. */
-void step_describe_event(struct tracker *t, struct incident_step *s, const struct entry *e);
 
 /* The functions below are defined in arrows.c. */
 /* Records that a message was received or dropped. Returns the incident ID of the request that the

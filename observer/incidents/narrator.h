@@ -157,6 +157,17 @@ struct tracker {
     struct buf event, summary;
 };
 
+/* Returns whether the incident `x` began or ended the outage. */
+static inline bool outage_changed_by(const struct outage *o, const struct incident *x)
+{
+    return o->fault == x->id || o->repair == x->id;
+}
+
+static inline bool link_changed_by(const struct tracked_link *l, const struct incident *x)
+{
+    return outage_changed_by(&l->cut, x) || outage_changed_by(&l->degraded, x);
+}
+
 static inline node_set tracker_running(const struct tracker *t)
 {
     return t->all & ~t->down & ~t->paused;
@@ -189,6 +200,8 @@ const void *tracker_unpack(struct tracker *t, const ProtobufCMessageDescriptor *
 const void *tracker_unpack_message(struct tracker *t, const ProtobufCMessageDescriptor *type,
                                    const struct entry *send_or_receive);
 node_set send_recipients(const struct entry *send);
+/* Uses the timeline's sentence for `e` as the text of the step. */
+void step_describe_event(struct tracker *t, struct incident_step *s, const struct entry *e);
 
 /* An iterator over the messages that the members have sent recently. It reads the timeline again,
  * so use it once per incident and not once per event. */

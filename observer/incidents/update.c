@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-enum { STEPS_SHOWN = 6, FIELD_INCIDENTS = 1 };
+enum { FIELD_INCIDENTS = 1 };
 
 /* The state for building one Incident message, whose parts are allocated in the tracker's arena. */
 struct builder {
@@ -60,8 +60,8 @@ static bool precedes(struct event_ref a, struct event_ref b)
     return a.ns != b.ns ? a.ns < b.ns : a.ordinal < b.ordinal;
 }
 
-/* Selects at most STEPS_SHOWN steps. Minor steps are dropped first, and then steps from the middle,
- * so that the outcome always remains. */
+/* Selects at most INCIDENT_STEPS_SHOWN steps. Minor steps are dropped first, and then steps from
+ * the middle, so that the outcome always remains. */
 static void choose_steps(struct builder *b)
 {
     for (const struct incident_step *s = b->x->steps; s < b->x->steps + b->x->n_steps; s++) {
@@ -72,8 +72,9 @@ static void choose_steps(struct builder *b)
             b->steps[at] = b->steps[at - 1];
         b->steps[at] = s;
     }
-    for (; b->n_steps > STEPS_SHOWN; b->n_steps--) {
-        size_t omitted = STEPS_SHOWN / 2 + (b->steps[STEPS_SHOWN / 2] == b->x->steps);
+    for (; b->n_steps > INCIDENT_STEPS_SHOWN; b->n_steps--) {
+        size_t omitted =
+            INCIDENT_STEPS_SHOWN / 2 + (b->steps[INCIDENT_STEPS_SHOWN / 2] == b->x->steps);
         for (size_t i = 0; i < b->n_steps; i++)
             omitted = b->steps[i]->minor ? i : omitted;
         for (size_t i = omitted; i + 1 < b->n_steps; i++)

@@ -115,4 +115,12 @@ static inline void assert_displayed(const struct view *v, const char *text)
     canvas_free(&c);
 }
 
+static inline bool mentions(const Orrery__Incident *x, const char *text)
+{
+    for (size_t i = 0; i < x->n_steps; i++)
+        if (strstr(x->steps[i]->sentence, text))
+            return true;
+    return strstr(x->headline, text) || strstr(x->waiting, text);
+}
+
 #endif

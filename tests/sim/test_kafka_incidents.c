@@ -42,14 +42,6 @@ static const struct story {
     {{{"link n4 n2 --cut", 4000}, {"do n4 send hall 1", 3000}}, "partition 1", "wrote"},
 };
 
-static bool mentions(const Orrery__Incident *x, const char *text)
-{
-    bool found = strstr(x->headline, text) || strstr(x->waiting, text);
-    for (size_t i = 0; i < x->n_steps; i++)
-        found |= strstr(x->steps[i]->sentence, text) != NULL;
-    return found;
-}
-
 static void check_story(const struct story *story, uint64_t seed)
 {
     struct scene s;

@@ -33,14 +33,6 @@ static const struct {
     {{"isolate n2", "ask n2 SET x 1", "ask n1 SET x 2"}, 1000, 1000, "n1 appended the write"},
 };
 
-static bool mentions(const Orrery__Incident *x, const char *text)
-{
-    for (size_t i = 0; i < x->n_steps; i++)
-        if (strstr(x->steps[i]->sentence, text))
-            return true;
-    return strstr(x->headline, text) || strstr(x->waiting, text);
-}
-
 static void reactions_and_their_absence_are_explained(void **state)
 {
     (void)state;

@@ -31,14 +31,6 @@ static const struct {
     {{"ask n1 GET a"}, "GET a returned"},
 };
 
-static bool mentions(const Orrery__Incident *x, const char *text)
-{
-    for (size_t i = 0; i < x->n_steps; i++)
-        if (strstr(x->steps[i]->sentence, text))
-            return true;
-    return strstr(x->headline, text) || strstr(x->waiting, text);
-}
-
 static void check_case(size_t index, uint64_t seed)
 {
     struct scene s;

@@ -43,12 +43,9 @@ struct phrase kafka_format_partitions(uint64_t mask)
 node_set kafka_changed_links(const struct tracker *t, const struct incident *x, uint32_t node)
 {
     node_set peers = 0;
-    FOR_NODES (peer, t->all) {
-        const struct tracked_link *l = &t->links[node][peer];
-        if (l->cut.fault == x->id || l->cut.repair == x->id || l->degraded.fault == x->id ||
-            l->degraded.repair == x->id)
+    FOR_NODES (peer, t->all)
+        if (link_changed_by(&t->links[node][peer], x))
             peers |= node_bit(peer);
-    }
     return peers;
 }
 
@@ -66,13 +63,13 @@ void kafka_withdraw_step(struct incident *x, const char *key)
 
 void kafka_rank_steps(struct incident *x)
 {
-    enum { STEPS_SHOWN = 6 };
     static const char *const expendable[] = {"gave up", "registered", "stepped down",
                                              "failed",  "retried",    "controller"};
     size_t major = 0;
     for (size_t i = 0; i < x->n_steps; i++)
         major += *x->steps[i].sentence && !x->steps[i].minor;
-    for (size_t i = 0; major > STEPS_SHOWN && i < sizeof expendable / sizeof *expendable; i++) {
+    for (size_t i = 0; major > INCIDENT_STEPS_SHOWN && i < sizeof expendable / sizeof *expendable;
+         i++) {
         struct incident_step *s = step_find_for_update(x, expendable[i]);
         if (s && !s->minor) {
             s->minor = true;

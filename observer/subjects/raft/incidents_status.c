@@ -16,12 +16,9 @@ static node_set changed_link_ends(const struct tracker *t, const struct incident
 {
     node_set ends = 0;
     FOR_NODES (from, nodes)
-        FOR_NODES (to, nodes) {
-            const struct tracked_link *l = &t->links[from][to];
-            if (l->cut.fault == x->id || l->cut.repair == x->id || l->degraded.fault == x->id ||
-                l->degraded.repair == x->id)
+        FOR_NODES (to, nodes)
+            if (link_changed_by(&t->links[from][to], x))
                 ends |= node_bit(from) | node_bit(to);
-        }
     return ends;
 }
 

@@ -6,7 +6,6 @@
 #include "base/wire.h"
 #include "history.pb-c.h"
 #include "teller.pb-c.h"
-#include "timeline/sentence.h"
 
 #include <string.h>
 
@@ -203,13 +202,10 @@ static void on_prepare_started(struct tracker *t, const void *trace)
 
 static void describe_no_vote(struct tracker *t, struct incident *x)
 {
-    struct buf text = {0};
     struct entry e;
     if (!x || step_find(x, "veto") || !timeline_get(t->timeline, t->now.ordinal, &e))
         return;
-    timeline_sentence(t->timeline, &e, &text);
-    step_say(step_add_event(x, "veto", t->now), "%.*s.", (int)text.len, (const char *)text.base);
-    buf_free(&text);
+    step_describe_event(t, step_add_event(x, "veto", t->now), &e);
 }
 
 static void on_voted_no(struct tracker *t, struct transaction *txn)

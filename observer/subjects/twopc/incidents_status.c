@@ -13,11 +13,6 @@ static bool uses_raft(const struct tracker *t)
     return strcasecmp(t->nodes[coordinator_of(t)].settings[KEEPER], "raft") == 0;
 }
 
-static bool belongs_to(const struct outage *o, const struct incident *x)
-{
-    return o->fault == x->id || o->repair == x->id;
-}
-
 struct scope twopc_scope(const struct tracker *t, const struct incident *x)
 {
     uint32_t coordinator = coordinator_of(t);
@@ -28,11 +23,11 @@ struct scope twopc_scope(const struct tracker *t, const struct incident *x)
                                   *in = &t->links[peer][coordinator];
         const struct outage *all[] = {&a->down,   &a->paused, &b->down,
                                       &b->paused, &out->cut,  &in->cut};
-        bool affected = belongs_to(&out->degraded, x) || belongs_to(&in->degraded, x),
+        bool affected = outage_changed_by(&out->degraded, x) || outage_changed_by(&in->degraded, x),
              masked = false;
         for (size_t i = 0; i < sizeof all / sizeof *all; i++) {
-            affected |= belongs_to(all[i], x);
-            masked |= all[i]->active && !belongs_to(all[i], x);
+            affected |= outage_changed_by(all[i], x);
+            masked |= all[i]->active && !outage_changed_by(all[i], x);
         }
         scope.affected |= affected ? node_bit(peer) : 0;
         scope.unmasked |= affected && !masked ? node_bit(peer) : 0;
@@ -174,8 +169,7 @@ static bool changed_a_link(const struct tracker *t, const struct incident *x)
 {
     FOR_NODES (from, t->all)
         FOR_NODES (to, t->all)
-            if (belongs_to(&t->links[from][to].cut, x) ||
-                belongs_to(&t->links[from][to].degraded, x))
+            if (link_changed_by(&t->links[from][to], x))
                 return true;
     return false;
 }

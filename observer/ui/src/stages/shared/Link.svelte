@@ -3,6 +3,7 @@
     import { roundDuration } from './labels';
     import { linkState, type ClusterState } from './cluster';
     import { pointBetween, type Point } from './geometry';
+    import { faultMarkShare } from './links';
 
     interface Props {
         a: number;
@@ -15,8 +16,7 @@
 
     let { a, b, from, to, cluster, faint = false }: Props = $props();
     const link = $derived(cluster && linkState(cluster, a, b));
-    // Put the fault symbol off center, because several links may cross in the middle.
-    const mark = $derived(pointBetween(from, to, 0.38));
+    const mark = $derived(pointBetween(from, to, faultMarkShare));
     const label = $derived(
         [link?.delayNs && `+${roundDuration(link.delayNs)}`, link?.loss && `${Math.round(link.loss * 100)}% loss`]
             .filter(Boolean)

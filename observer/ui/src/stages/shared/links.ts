@@ -4,6 +4,9 @@ import { LinkFaultSchema, type Command } from '../../wire/gen/command_pb';
 
 export type Cuts = ReadonlySet<string>;
 
+/** How far along a link its fault symbol is drawn. It is off center, because several links may cross in the middle. */
+export const faultMarkShare = 0.38;
+
 const ends = (node: number | undefined, nodes: readonly number[]): readonly number[] => (node ? [node] : nodes);
 
 function changed(cuts: Cuts, a: readonly number[], b: readonly number[], oneWay: boolean, cut: boolean): Cuts {

@@ -5,7 +5,7 @@
     import Link from '../shared/Link.svelte';
     import { progress, type Trip } from '../shared/flights';
     import { textWidth } from '../shared/geometry';
-    import { isCut } from '../shared/links';
+    import { faultMarkShare, isCut } from '../shared/links';
     import Message from '../shared/Message.svelte';
     import Card from './Card.svelte';
     import { findParticipantTxn, type Database, type ParticipantTxn } from './database';
@@ -70,10 +70,10 @@
     const labelThatFits = (box: Box, size: number, long: string, short: string): string =>
         textWidth(long, size * k) < box.width - 6 ? long : short;
 
-    /** Returns how far along its link a message may be drawn. Link.svelte marks a cut 38% of the way down. */
+    /** Returns how far along its link a message may be drawn. */
     function reach(flight: Trip, down: boolean, lost: boolean): number {
         const fault = network && obstacle(s, flight);
-        if (fault === 'cut') return down ? 0.38 : 0.62;
+        if (fault === 'cut') return down ? faultMarkShare : 1 - faultMarkShare;
         return fault === 'paused' ? 0.75 : lost ? 0.86 : 1;
     }
 

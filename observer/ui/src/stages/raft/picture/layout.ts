@@ -1,6 +1,7 @@
 // Positions the servers, their logs and the clients. A wide picture puts each log beside its server. A compact picture
 // has no room for that, so it lists the logs in a table.
 import { clamp, distance, isNarrow, pointBetween, type Point } from '../../shared/geometry';
+import { faultMarkShare } from '../../shared/links';
 import { layoutOval, rowCount } from '../../shared/oval';
 
 export interface Label extends Point {
@@ -143,7 +144,8 @@ export function shortenedLine(from: Point, to: Point, startGap: number, endGap =
 /** Returns where a message stops on a cut link, just short of the mark that Link.svelte draws. That mark is nearer to
  * the lower-numbered node. */
 export function pointBeforeCut(from: Point, to: Point, fromLowerNode: boolean): Point {
-    return pointBetween(from, to, Math.max(0.05, (fromLowerNode ? 0.38 : 0.62) - 12 / (distance(from, to) || 1)));
+    const mark = fromLowerNode ? faultMarkShare : 1 - faultMarkShare;
+    return pointBetween(from, to, Math.max(0.05, mark - 12 / (distance(from, to) || 1)));
 }
 
 /** Returns the position of a client's card. It goes in the top corner that is nearest to the server `node`. */
