@@ -9,9 +9,9 @@ struct bytes schema_${NAME}(void); /* The FileDescriptorSet of ${NAME}.proto and
 ")
 file(WRITE ${OUT}/schema_${NAME}.c
 "#include \"schema_${NAME}.h\"
-static const uint8_t set[] = {${bytes}};
+static const uint8_t set_${NAME}[] = {${bytes}};
 struct bytes schema_${NAME}(void)
 {
-    return bytes_of(set, sizeof set);
+    return bytes_of(set_${NAME}, sizeof set_${NAME});
 }
 ")

@@ -8,6 +8,7 @@ if(CMAKE_BUILD_TYPE STREQUAL Release AND NOT ORRERY_TAB AND NOT ORRERY_SANITIZE)
     endfunction()
 
     optimize(-O0 "proto|observer_page") # Tables, and functions that only call protobuf-c.
-    optimize(-O1 "observer_(cli|course|figure|lab|runs|storage|terminal)")
+    optimize(-O1 "observer_(cli|course|figure|incidents|lab|runs|storage|terminal)")
     optimize(-O2 "observer_(agent|cluster|session|subjects)")
+    set(light_optimization -O1) # For single files of a target that is optimized more.
 endif()

@@ -47,6 +47,8 @@ observer_module(lab observer_runs PkgConfig::YAML)
 observer_module(course observer_lab)
 observer_module(figure observer_session)
 observer_module(subjects observer_figure observer_sim observer_check)
+file(GLOB text_writers subjects/*/figure*.c subjects/*/wording*.c subjects/*/incidents*.c)
+set_source_files_properties(${text_writers} PROPERTIES COMPILE_OPTIONS "${light_optimization}")
 
 # Each folder subjects/NAME defines subject_NAME, so a new subject needs no change here.
 file(GLOB sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}/subjects subjects/*/*.c)
@@ -69,12 +71,12 @@ ${listed}    0,
 ")
 # The registry declares this table, and each executable supplies it by linking all_subjects. The modules
 # that look up a subject therefore do not depend on the subjects, which are built on top of them.
-# The table is a weak symbol, so that a test can supply subjects of its own.
-add_library(subject_table OBJECT ${CMAKE_CURRENT_BINARY_DIR}/subjects.c)
+# The table is a weak symbol, so that a test can supply subjects of its own. It is an archive, so that
+# a test that looks up no subject links none of them.
+add_library(subject_table STATIC ${CMAKE_CURRENT_BINARY_DIR}/subjects.c)
 target_link_libraries(subject_table PRIVATE warnings observer_registry)
 add_library(all_subjects INTERFACE)
-target_sources(all_subjects INTERFACE $<TARGET_OBJECTS:subject_table>)
-target_link_libraries(all_subjects INTERFACE observer_subjects node_protocols)
+target_link_libraries(all_subjects INTERFACE subject_table observer_subjects node_protocols)
 
 if(ORRERY_TAB)
     observer_module(tab observer_lab)
