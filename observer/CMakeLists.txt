@@ -18,12 +18,16 @@ function(observer_module name)
     add_library(observer_${name} STATIC ${sources})
     set_target_properties(observer_${name} PROPERTIES LINKER_LANGUAGE C)
     target_include_directories(observer_${name} PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-    target_compile_definitions(observer_${name} PRIVATE ORRERY_VERSION="${PROJECT_VERSION}")
     target_link_libraries(observer_${name} PRIVATE warnings PUBLIC ${ARGN})
     if(ORRERY_TAB AND name MATCHES "^(sim|timeline)$")
         target_compile_options(observer_${name} PRIVATE -Os)
     endif()
 endfunction()
+
+# Only these files are recompiled when the version changes.
+set_property(SOURCE agent/pool.c agent/uplink.c cli/manual.c cli/table.c runs/connection.c session/relive.c
+    session/session.c session/share.c session/shared.c storage/judgement.c viewers/carried.c
+    APPEND PROPERTY COMPILE_DEFINITIONS ORRERY_VERSION="${PROJECT_VERSION}")
 
 observer_module(registry)
 observer_module(timeline observer_registry node_base proto PkgConfig::ZSTD PkgConfig::UV)
