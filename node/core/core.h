@@ -373,8 +373,9 @@ ProtobufCMessage *out_unpack(struct out *o, const ProtobufCMessageDescriptor *d,
 /* The version of the protocols' rules. A recording or share link replays under its own edition, so
  * a fix that changes events must check `core_config.edition`.
  * Edition 1: one node of a new Raft cluster starts an election at once.
- * Edition 2: bug fixes in gossip, kafka, producer, teller, eventual, and quorum. */
-enum { EDITION = 2 };
+ * Edition 2: bug fixes in gossip, kafka, producer, teller, eventual, and quorum.
+ * Edition 3: a lossy link also loses TCP's retransmissions. */
+enum { EDITION = 3 };
 
 /* What a protocol reads and never writes: a text, a table. */
 struct core_file {

@@ -56,12 +56,38 @@ static struct link_verdict decide_stream(struct link_faults *l, size_t size, nse
     if (l->cut)
         return (struct link_verdict){.copies = 0};
     nsec at = delayed(l, through(l, size, now), random);
-    if (tossed(random, l->loss))
+    if (l->loses_once && tossed(random, l->loss))
         at += LINK_RETRANSMIT;
     l->last_at = later(at, l->last_at);
     struct link_verdict v = {.copies = 1};
     v.at[0] = l->last_at;
     return v;
+}
+
+bool link_blocks_streams(const struct link_faults *l)
+{
+    return l->cut || (l->loss >= 1 && !l->loses_once);
+}
+
+bool link_stalls_stream(struct link_faults *l, nsec now, struct random *random)
+{
+    if (l->loses_once || now < l->passes_until)
+        return false;
+    if (now < l->resend_at)
+        return true;
+    if (!tossed(random, l->loss)) {
+        l->resend_after = 0;
+        l->passes_until = now + 1;
+        return false;
+    }
+    l->resend_after = l->resend_after ? 2 * l->resend_after : LINK_RETRANSMIT; /* RFC 6298, 5.5 */
+    l->resend_at = now + l->resend_after;
+    return true;
+}
+
+void link_reset_backoff(struct link_faults *l)
+{
+    l->resend_at = l->resend_after = l->passes_until = 0;
 }
 
 struct link_verdict link_decide(struct link_faults *l, enum transport t, size_t size, nsec now,
@@ -102,6 +128,7 @@ void link_apply(struct link_faults *l, const Orrery__LinkFault *f)
     if (f->has_bandwidth)
         l->bandwidth = f->bandwidth;
     l->busy_until = l->last_at = 0;
+    link_reset_backoff(l);
 }
 
 nsec link_sooner(struct link_faults *l, size_t size, nsec now, nsec at)

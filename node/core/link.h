@@ -17,6 +17,10 @@ struct link_faults {
     nsec busy_until;    /* Where the last byte of the previous message ends. */
     nsec last_at;       /* Streams stay in order: never before this one. */
     nsec held_until;    /* By then all that was sent has left. */
+    nsec resend_at;     /* A stream that lost a segment sends nothing before this time. */
+    nsec resend_after;  /* The retransmission timeout, which doubles with each loss in a row. */
+    nsec passes_until;  /* Messages of the same instant share the segment that got through. */
+    bool loses_once;    /* Before edition 3, the first retransmission always got through. */
 };
 
 enum { LINK_COPIES_MAX = 2 };
@@ -30,10 +34,16 @@ struct link_verdict {
     nsec at[LINK_COPIES_MAX]; /* When each copy leaves; `now` when nothing holds it. */
 };
 
-/* On a stream nothing is lost, doubled or overtaken (TCP would mend it): loss becomes a delay of
- * one retransmission time-out, 200 ms; a cut holds back silently: no drop and no copies, the caller
- * queues. A datagram that would wait longer than LINK_BACKLOG_MAX for the bandwidth is dropped
- * (DROP_QUEUE). */
+/* Returns whether no TCP segment can get through, because of a cut or total loss. */
+bool link_blocks_streams(const struct link_faults *l);
+/* Tries to transmit everything that waits on a stream. If this returns true, the segment was lost,
+ * and the caller keeps the messages and tries again at `resend_at`. */
+bool link_stalls_stream(struct link_faults *l, nsec now, struct random *random);
+void link_reset_backoff(struct link_faults *l); /* For a new connection. */
+
+/* On a stream nothing is lost, doubled or overtaken: ask link_stalls_stream() first. A cut holds
+ * back silently: no drop and no copies, the caller queues. A datagram that would wait longer than
+ * LINK_BACKLOG_MAX for the bandwidth is dropped (DROP_QUEUE). */
 struct link_verdict link_decide(struct link_faults *l, enum transport t, size_t size, nsec now,
                                 struct random *random);
 

@@ -22,7 +22,7 @@ struct parcel {
 
 struct filter_link {
     struct link_faults faults;
-    struct parcels cut; /* Frames of the stream that came while it was cut. */
+    struct parcels cut; /* Frames of the stream that came while it was cut or stalled. */
     uint32_t delayed;   /* Frames of the stream in the heap. */
     nsec latest;        /* When the last of them leaves. */
     bool holding;
@@ -182,7 +182,7 @@ static void no_room(struct filter *f, struct filter_link *l, node_id to, enum tr
         else
             at = &(*at)->next;
     }
-    f->io->lost(f->ctx, to, l->faults.cut ? LINK_SILENT : LINK_RESET);
+    f->io->lost(f->ctx, to, link_blocks_streams(&l->faults) ? LINK_SILENT : LINK_RESET);
 }
 
 static void delay(struct filter *f, struct filter_link *l, nsec at, struct parcel *p)
@@ -201,7 +201,8 @@ static void decide(struct filter *f, struct filter_link *l, nsec now, nsec laten
                    enum transport t, struct bytes frame, uint64_t event)
 {
     bool stream = t == TRANSPORT_STREAM;
-    if (stream && (l->faults.cut || l->cut.first)) {
+    if (stream && (l->cut.first || link_blocks_streams(&l->faults) ||
+                   link_stalls_stream(&l->faults, now, &f->random))) {
         struct parcel *p = parcel_new(f, now, to, t, frame, event);
         if (!p) {
             no_room(f, l, to, t, frame.len, event);
@@ -312,7 +313,7 @@ static void fault_one(struct filter *f, nsec now, node_id to, const Orrery__Link
     link_apply(&l->faults, fault);
     if (l->faults.held_until > now)
         heap_rekey(&f->delayed, leaves, &(struct changed){l, to, now});
-    if (!l->faults.cut)
+    if (!link_blocks_streams(&l->faults))
         heal(f, l, now);
 }
 
@@ -340,7 +341,8 @@ void filter_fault(struct filter *f, nsec now, const Orrery__LinkFault *fault)
 
 bool filter_is_cut(const struct filter *f, node_id to)
 {
-    return to < f->n_links ? f->links[to].faults.cut : f->faults_of_all.cut && !spared(f, to);
+    return to < f->n_links ? link_blocks_streams(&f->links[to].faults)
+                           : link_blocks_streams(&f->faults_of_all) && !spared(f, to);
 }
 
 /* What no link holds any more leaves as if it were sent now. */
@@ -476,6 +478,11 @@ bool filter_deliver(struct filter *f, nsec now, const Orrery__Deliver *deliver)
     return any;
 }
 
+static nsec next_retransmission(const struct filter_link *l)
+{
+    return l->cut.first && !link_blocks_streams(&l->faults) ? l->faults.resend_at : NSEC_NEVER;
+}
+
 nsec filter_deadline(const struct filter *f)
 {
     const struct heap_item *item = heap_peek(&f->delayed);
@@ -484,6 +491,8 @@ nsec filter_deadline(const struct filter *f)
         const struct parcel *oldest = f->links[i].cut.first;
         if (oldest && oldest->since + FILTER_SILENT < least)
             least = oldest->since + FILTER_SILENT;
+        if (next_retransmission(&f->links[i]) < least)
+            least = next_retransmission(&f->links[i]);
     }
     return least;
 }
@@ -492,7 +501,9 @@ static void give_up(struct filter *f, struct filter_link *l, node_id to)
 {
     struct parcel *p;
     while ((p = parcels_pop(&l->cut)))
-        drop_parcel(f, p, ORRERY__DROP_REASON__DROP_CUT);
+        drop_parcel(f, p,
+                    l->faults.cut ? ORRERY__DROP_REASON__DROP_CUT : ORRERY__DROP_REASON__DROP_LOSS);
+    link_reset_backoff(&l->faults);
     f->io->lost(f->ctx, to, LINK_SILENT);
 }
 
@@ -511,5 +522,8 @@ void filter_due(struct filter *f, nsec now)
         const struct parcel *oldest = f->links[i].cut.first;
         if (oldest && oldest->since + FILTER_SILENT <= now)
             give_up(f, &f->links[i], i);
+        else if (next_retransmission(&f->links[i]) <= now &&
+                 !link_stalls_stream(&f->links[i].faults, now, &f->random))
+            heal(f, &f->links[i], now);
     }
 }

@@ -65,9 +65,10 @@ bool trial_draw(struct trial *t, uint64_t seed, const struct trial_wish *wish, c
     struct random r = random_split(seed, 0);
     world_defaults(&t->world);
     t->world.seed = seed;
-    /* A published twopc hash includes the teller's duplicate outcome, which edition 2 omits. */
-    if (strcmp(t->protocol, "twopc") == 0 && !wish->aimed)
-        t->world.edition = 1;
+    /* The hashes of plain seeds are published. Edition 2 would change those of twopc, and edition 3
+     * those with packet loss. */
+    if (!wish->aimed)
+        t->world.edition = strcmp(t->protocol, "twopc") == 0 ? 1 : 2;
     t->nodes = 2 + (uint32_t)random_below(&r, 5);
     t->restart_all = random_chance(&r, 0.5);
     trial_suit(t, &r);

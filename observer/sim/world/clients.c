@@ -479,6 +479,13 @@ void clients_release(struct sim_node *n, struct happening *answer)
 {
     struct world *w = n->world;
     nsec at = w->now;
+    for (link_reset_backoff(&n->port); link_stalls_stream(&n->port, at, &n->faults);) {
+        at = n->port.resend_at;
+        if (at >= w->now + STREAM_TIMEOUT) { /* The client's own timeout ends its wait. */
+            happening_free(w, answer);
+            return;
+        }
+    }
     if (!link_clean(&n->port))
         at = link_decide(&n->port, TRANSPORT_STREAM, answer->len, at, &n->faults).at[0];
     happening_at(w, at + w->options.latency, answer);
@@ -537,6 +544,7 @@ void clients_fault(struct sim_node *n, const Orrery__LinkFault *f)
     struct world *w = n->world;
     Orrery__LinkFault others = *f;
     others.has_cut = 0;
+    n->port.loses_once = world_edition(w) < 3;
     link_apply(&n->port, &others);
     if (f->has_cut)
         n->port_cut = f->cut;

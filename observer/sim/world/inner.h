@@ -380,4 +380,12 @@ void clients_fault(struct sim_node *n, const Orrery__LinkFault *f); /* Of its po
 void clients_release(struct sim_node *n, struct happening *answer); /* That was held back. */
 void clients_lose(struct world *w, const struct happening *answer); /* So its connection ends. */
 
+/* A connection that makes no progress for this long breaks, as on a real node. */
+#define STREAM_TIMEOUT (3 * NSEC_PER_S)
+
+static inline uint32_t world_edition(const struct world *w)
+{
+    return w->options.older ? 0 : w->options.edition ? w->options.edition : EDITION;
+}
+
 #endif

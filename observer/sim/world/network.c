@@ -11,8 +11,8 @@
 #include <string.h>
 
 static const nsec connect_retry = 200 * NSEC_PER_MS; /* Of the kernel, while a cut is in force. */
-static const nsec patience = 3 * NSEC_PER_S;         /* With a cut; as a real node has it. */
-static const nsec pause_min = 20 * NSEC_PER_MS;      /* Between tries to connect, likewise. */
+static const nsec patience = STREAM_TIMEOUT;
+static const nsec pause_min = 20 * NSEC_PER_MS; /* Between tries to connect. */
 static const nsec pause_max = NSEC_PER_S;
 
 enum { CLIENT_PORT = 9092 }; /* Of each node; the host is called as it is. */
@@ -37,6 +37,7 @@ struct path *network_path(struct sim_node *from, node_id to)
         from->world->any_path = true;
         (*p)->generation = 1;
         (*p)->pause = pause_min;
+        (*p)->faults.loses_once = world_edition(w) < 3;
     }
     return *p;
 }
@@ -69,7 +70,7 @@ static nsec latency(struct sim_node *n)
 static bool path_cut(const struct sim_node *from, node_id to)
 {
     const struct path *p = path_peek(from, to);
-    return p && p->faults.cut;
+    return p && link_blocks_streams(&p->faults);
 }
 
 /* Segments and their acknowledgements need both directions. */
@@ -142,11 +143,23 @@ static void path_break(struct sim_node *n, struct path *p)
 {
     p->state = PATH_DOWN;
     p->generation++;
+    link_reset_backoff(&p->faults);
     for (struct happening *h; (h = happenings_pop(&p->pending));) {
         if (n->host)
             report_drop(n, h, ORRERY__DROP_REASON__DROP_NO_LINK);
         happening_free(n->world, h);
     }
+}
+
+static void path_timer(struct sim_node *n, node_id peer, nsec at,
+                       void (*run)(struct world *, struct happening *))
+{
+    struct happening *h = happening_new(n->world, run, 0);
+    h->node = n->id;
+    h->boot = n->boot;
+    h->link.peer = peer;
+    h->link.generation = network_path(n, peer)->generation;
+    happening_at(n->world, at, h);
 }
 
 static void connect_run(struct world *w, struct happening *h);
@@ -155,12 +168,7 @@ static void connect_at(struct sim_node *n, struct path *p, node_id peer, nsec at
 {
     p->state = PATH_CONNECTING;
     p->since = at;
-    struct happening *h = happening_new(n->world, connect_run, 0);
-    h->node = n->id;
-    h->boot = n->boot;
-    h->link.peer = peer;
-    h->link.generation = p->generation;
-    happening_at(n->world, at, h);
+    path_timer(n, peer, at, connect_run);
 }
 
 /* The stream that we opened is gone. Whoever lost something by it tries again until it is up, so
@@ -293,6 +301,20 @@ static void silent_run(struct world *w, struct happening *h)
     tell_link(n, peer->id, false, LINK_SILENT, p, w->now);
 }
 
+static void path_flush(struct sim_node *n, struct path *p, struct sim_node *peer);
+
+static void retransmit_run(struct world *w, struct happening *h)
+{
+    struct sim_node *n = world_find(w, h->node);
+    struct path *p = network_path(n, h->link.peer);
+    if (p->generation != h->link.generation || w->now != p->faults.resend_at)
+        return;
+    if (w->now >= p->since + patience)
+        silent_run(w, h);
+    else
+        path_flush(n, p, world_find(w, h->link.peer));
+}
+
 /* Sends what waits, as far as it can. */
 static void path_flush(struct sim_node *n, struct path *p, struct sim_node *peer)
 {
@@ -300,12 +322,14 @@ static void path_flush(struct sim_node *n, struct path *p, struct sim_node *peer
     if (p->state != PATH_UP || !p->pending.n)
         return;
     if (cut_off(n, peer)) {
-        struct happening *h = happening_new(w, silent_run, 0);
-        h->node = n->id;
-        h->boot = n->boot;
-        h->link.peer = peer->id;
-        h->link.generation = p->generation;
-        happening_at(w, w->now + patience, h);
+        path_timer(n, peer->id, w->now + patience, silent_run);
+        return;
+    }
+    bool first_attempt = p->faults.resend_after == 0;
+    if (link_stalls_stream(&p->faults, w->now, &n->faults)) {
+        if (first_attempt)
+            p->since = w->now;
+        path_timer(n, peer->id, p->faults.resend_at, retransmit_run);
         return;
     }
     if (!peer->host || peer->boot != p->peer_boot) { /* Nobody there knows of this connection. */
@@ -445,7 +469,7 @@ void network_fault(struct sim_node *from, node_id to, const Orrery__LinkFault *f
         return;
     struct path *p = network_path(from, to);
     struct sim_node *peer = world_find(from->world, to);
-    bool was_cut = cut_off(from, peer);
+    bool was_cut = cut_off(from, peer), was_stalled = p->faults.resend_after > 0;
     link_apply(&p->faults, f);
     if (p->faults.held_until > from->world->now)
         heap_rekey(&from->world->heap, arrives, &(struct changed){from, to, p});
@@ -457,6 +481,8 @@ void network_fault(struct sim_node *from, node_id to, const Orrery__LinkFault *f
         if (back)
             path_flush(peer, back, from);
     }
+    if (was_stalled)
+        path_flush(from, p, peer);
 }
 
 /* The kernel closes the sockets of a process that ended, and the other ends hear of it. */

@@ -84,9 +84,7 @@ static void boot_run(struct world *w, struct happening *h)
         return;
     struct random seed = concern_random(w, CONCERN_LIFE, (uint64_t)n->id << 24 | n->boot);
     struct host_config config = {
-        .edition = w->options.older     ? 0
-                   : w->options.edition ? w->options.edition
-                                        : EDITION,
+        .edition = world_edition(w),
         .self = n->id,
         .name = n->name,
         .group = w->groups.all[n->group].name,

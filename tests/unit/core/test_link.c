@@ -93,6 +93,7 @@ static void streams_stay_in_order(void **state)
     struct link_faults l = {.delay = 10 * NSEC_PER_MS,
                             .jitter = 10 * NSEC_PER_MS,
                             .loss = 0.05,
+                            .loses_once = true,
                             .duplicate = 0.5,
                             .reorder = 0.5};
     struct random r = random_of(7);

@@ -401,6 +401,49 @@ static void a_stream_without_room_is_lost(void **state)
     expect(f->ctx, "");
 }
 
+static void lose(struct filter *f, nsec now, double share)
+{
+    Orrery__LinkFault lossy = fault(1, 2);
+    lossy.has_loss = 1;
+    lossy.loss = share;
+    filter_fault(f, now, &lossy);
+}
+
+static void total_loss_delivers_nothing_until_it_is_repaired(void **state)
+{
+    struct filter *f = *state;
+    lose(f, 0, 1);
+    send_text(f, 0, 2, TRANSPORT_STREAM, "a", 1);
+    assert_int_equal(filter_deadline(f), FILTER_SILENT);
+    filter_due(f, FILTER_SILENT);
+    expect(f->ctx, "drop2:LOSS lost2:SILENT ");
+    send_text(f, FILTER_SILENT, 2, TRANSPORT_STREAM, "b", 2);
+    lose(f, FILTER_SILENT + MS, 0);
+    expect(f->ctx, "2:b ");
+}
+
+static void a_retransmission_can_be_lost_too(void **state)
+{
+    static const nsec waited[] = {0, 200 * MS, 600 * MS, 1400 * MS, FILTER_SILENT};
+    struct filter *f = *state;
+    unsigned with_losses[5] = {0};
+    lose(f, 0, 0.5);
+    for (nsec sent = 0; sent < 1600 * (2 * FILTER_SILENT); sent += 2 * FILTER_SILENT) {
+        send_text(f, sent, 2, TRANSPORT_STREAM, "a", 1);
+        send_text(f, sent, 2, TRANSPORT_STREAM, "b", 2);
+        size_t losses = 0;
+        while (filter_deadline(f) != NSEC_NEVER && losses < 4) {
+            losses++;
+            assert_int_equal(filter_deadline(f), sent + waited[losses]);
+            filter_due(f, filter_deadline(f));
+        }
+        expect(f->ctx, losses < 4 ? "2:a 2:b " : "drop2:LOSS drop2:LOSS lost2:SILENT ");
+        with_losses[losses]++;
+    }
+    for (size_t i = 0; i < 4; i++)
+        assert_in_range(with_losses[i], 600U >> i, 1000U >> i);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -412,6 +455,9 @@ int main(void)
         cmocka_unit_test_setup_teardown(what_waits_leaves_when_the_link_heals, begin, end),
         cmocka_unit_test_setup_teardown(what_waits_leaves_at_the_new_rate, begin, end),
         cmocka_unit_test_setup_teardown(a_cut_stream_heals_in_time_or_goes_silent, begin, end),
+        cmocka_unit_test_setup_teardown(total_loss_delivers_nothing_until_it_is_repaired, begin,
+                                        end),
+        cmocka_unit_test_setup_teardown(a_retransmission_can_be_lost_too, begin, end),
         cmocka_unit_test_setup_teardown(held_messages_leave_by_hand, begin, end),
         cmocka_unit_test_setup_teardown(some_kinds_are_held, begin, end),
         cmocka_unit_test_setup_teardown(a_held_stream_keeps_its_order, begin, end),
