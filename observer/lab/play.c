@@ -182,7 +182,7 @@ struct lab_play *lab_play_new(const struct lab_play_options *options, struct ses
     }
     into->groups = p->groups.all;
     into->n_groups = p->groups.n;
-    into->edition = o->lab->task ? TASK_EDITION : 0;
+    into->edition = task_edition(o->learner.resumed);
     into->seed = o->seed ? o->seed : o->lab->seed;
     into->level = ORRERY__LEVEL__LEVEL_FULL;
     into->pace = o->pace > 0 ? o->pace : 1;

@@ -28,6 +28,7 @@ def solved_line(student, task, attempt):
     packed = field(1, student) + b"".join(field(2, setting) for setting in attempt["settings"])
     packed += b"".join(field(3, field(1, given["at_ns"]) + field(2, given["line"])) for given in attempt["commands"])
     packed += field(4, attempt["end_ns"]) + field(5, attempt["cause"]) + field(6, 1) + field(10, attempt.get("revision", 0))
+    packed += field(11, attempt.get("edition", 0))
     return line(field(1, task) + field(12, packed))  # NotebookEntry and TaskAttempt in proto/lab.proto
 
 

@@ -218,7 +218,7 @@ static void print_line(void *ctx, const char *line)
 
 static void print_attempt_json(const Orrery__TaskAttempt *attempt)
 {
-    printf(",\"revision\":%u", attempt->revision);
+    printf(",\"revision\":%u,\"edition\":%u", attempt->revision, task_edition(attempt));
     printf(",\"end_ns\":%llu,\"cause\":", (unsigned long long)attempt->end_ns);
     text_json_print(attempt->cause);
     printf(",\"settings\":[");

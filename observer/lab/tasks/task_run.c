@@ -46,6 +46,7 @@ struct task_run *task_run_new(const Orrery__Lab *lab, struct session *session,
     r->attempt = must_alloc(1, sizeof *r->attempt);
     orrery__task_attempt__init(r->attempt);
     r->attempt->revision = lab->task->revision;
+    r->attempt->edition = timeline_info(r->readings.timeline)->cluster->edition;
     record_settings(r);
     task_steps_begin(&r->steps, lab->task->prepare, lab->task->n_prepare);
     return r;

@@ -61,7 +61,7 @@ static void begin_run(struct task_trial *t)
                                             .load = &t->groups.load,
                                             .level = ORRERY__LEVEL__LEVEL_FULL,
                                             .seed = t->options.lab->seed + --t->runs_left,
-                                            .edition = TASK_EDITION,
+                                            .edition = task_edition(t->options.replay),
                                             .recording = t->options.recording,
                                             .ready = start_task_when_ready,
                                             .ticked = on_tick,

@@ -5,9 +5,12 @@
 
 #include "lab/tasks/task_run.h"
 
-/* The version of the protocols' behavior that all tasks use. It must not change, because saved
- * attempts do not record which version they ran with. */
-enum { TASK_EDITION = 1 };
+/* Returns the edition under which to replay or continue an attempt. For a new attempt (NULL), it
+ * returns 0, which selects the current edition. */
+static inline uint32_t task_edition(const Orrery__TaskAttempt *attempt)
+{
+    return !attempt ? 0 : attempt->edition ? attempt->edition : 1;
+}
 
 struct task_trial;
 
