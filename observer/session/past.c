@@ -44,6 +44,7 @@ struct past {
     uint64_t compared; /* Then: the other run's last output that has been compared. */
     uint64_t known_ns; /* Then: how far the other run had come. */
     int parted;
+    bool met_end; /* The first difference is that the other run was told to end. */
     uint64_t parted_ordinal, parted_ns;
     Orrery__SharedRun *shared; /* NULL: there is another run to look at. */
     uint64_t hash;             /* Of the events so far, */
@@ -291,11 +292,6 @@ void past_expect_more(struct past *p)
     p->live = true;
 }
 
-bool past_allows_changes(const struct past *p)
-{
-    return p->allows_changes;
-}
-
 void past_free(struct past *p)
 {
     if (!p)
@@ -432,6 +428,17 @@ static void compare_output(struct past *p, const struct entry *e)
     }
 }
 
+/* The end of a run is the only operator event without a command. */
+static bool is_end(const struct entry *e)
+{
+    if (e->head.body != ORRERY__EVENT__BODY_OPERATOR)
+        return false;
+    Orrery__Operator *m = orrery__operator__unpack(NULL, e->head.payload.len, e->head.payload.base);
+    bool ends = m && !m->command;
+    orrery__operator__free_unpacked(m, NULL);
+    return ends;
+}
+
 static void compare(struct past *p, const struct entry *e)
 {
     struct entry other;
@@ -444,8 +451,11 @@ static void compare(struct past *p, const struct entry *e)
         return;
     }
     bool known = p->of && timeline_get(p->of, e->ordinal, &other);
-    if (!known || !same(p, &other, e))
-        part(p, known ? PAST_PARTED : PAST_ALONE, e->ordinal, e->head.mono_ns);
+    if (known && same(p, &other, e))
+        return;
+    p->met_end = known && other.head.mono_ns == e->head.mono_ns &&
+                 e->head.mono_ns == p->forked.at_ns && is_end(&other);
+    part(p, known ? PAST_PARTED : PAST_ALONE, e->ordinal, e->head.mono_ns);
 }
 
 static bool is_ahead_of_live_run(struct past *p, const struct entry *e)
@@ -510,4 +520,9 @@ int past_parted(const struct past *p, uint64_t *ordinal, uint64_t *ns)
     *ordinal = p->parted_ordinal;
     *ns = p->parted_ns;
     return p->parted;
+}
+
+bool past_is_acceptable(const struct past *p)
+{
+    return p->parted == PAST_SAME || p->allows_changes || p->met_end;
 }

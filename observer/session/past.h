@@ -32,7 +32,6 @@ void past_extend(struct past *p, uint64_t ns);
 /* Before it is lived: it has a user's program, which may have been edited since. Only what the
  * program writes to stdout is compared, and a past that differs is played to its end anyway. */
 void past_allow_changes(struct past *p);
-bool past_allows_changes(const struct past *p);
 /* Call this if the other run is still going. When the fork gets ahead of that run, the comparison
  * is deferred to past_catch_up() instead of ending as PAST_ALONE. */
 void past_expect_more(struct past *p);
@@ -78,5 +77,7 @@ int past_parted(const struct past *p, uint64_t *ordinal, uint64_t *ns);
 /* How many figures had other last digits: the past is of an older version, see
  * base/message_compare.h. */
 uint64_t past_figures(const struct past *p);
+/* Returns false if the repeated past differs from the original in a way that must end the fork. */
+bool past_is_acceptable(const struct past *p);
 
 #endif

@@ -31,7 +31,7 @@ static void relived(struct session *s)
     s->reliving = false;
     past_over(s->options.past, timeline_newest(s->timeline));
     int parted = past_parted(s->options.past, &ordinal, &ns);
-    if (parted == PAST_SAME || past_allows_changes(s->options.past))
+    if (past_is_acceptable(s->options.past))
         return;
     const char *run = past_forked(s->options.past)->run;
     const Orrery__SharedRun *shared = past_shared(s->options.past);
@@ -85,20 +85,12 @@ bool session_act_again(struct session *s)
     return true;
 }
 
-/* What has parted stays so, and is not lived to its end. */
-static bool is_lost(const struct session *s)
-{
-    uint64_t ordinal, ns;
-    return !past_allows_changes(s->options.past) &&
-           past_parted(s->options.past, &ordinal, &ns) != PAST_SAME;
-}
-
 void relive(struct session *s)
 {
     uint64_t until = now_awake() + RUSH_MS * UINT64_C(1000000);
     bool there = false;
     while (!s->ending && !there && now_awake() < until)
-        there = relive_step(s) || is_lost(s);
+        there = relive_step(s) || !past_is_acceptable(s->options.past);
     if (there)
         relived(s);
 }

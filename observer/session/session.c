@@ -118,8 +118,11 @@ static void look_whether_up(struct session *s)
             return;
         bool never = !s->options.simulated && !n.udp_port && n.state != NODE_REMOVED;
         missing += never;
-        running += n.state != NODE_FAILED;
-        if ((never && missing == 1) || (n.state == NODE_FAILED && !failed.node))
+        /* A node that failed later in a fork's past did start. */
+        bool started =
+            n.state != NODE_FAILED || (s->options.past && timeline_start(s->timeline, i));
+        running += started;
+        if ((never && missing == 1) || (!started && !failed.node))
             failed = n;
     }
     tell_start(s, nodes, running, missing, &failed);
