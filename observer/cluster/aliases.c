@@ -1,5 +1,6 @@
 #include "cluster/aliases.h"
 
+#include "base/comma_list.h"
 #include "base/must.h"
 #include "registry/subject.h"
 #include "timeline/schema/text.h"
@@ -42,12 +43,17 @@ const char *setting_standard(const char *protocol, const char *key)
     return NULL;
 }
 
+static char key_letter(char typed)
+{
+    return (char)(typed == '-' ? '_' : tolower((unsigned char)typed));
+}
+
 /* Returns whether a "KEY=VALUE" setting has this key. Case is ignored, and a dash matches an
  * underscore. */
 static bool has_key(const char *setting, const char *key)
 {
     for (; *key; key++, setting++)
-        if ((*setting == '-' ? '_' : tolower((unsigned char)*setting)) != *key)
+        if (key_letter(*setting) != *key)
             return false;
     return *setting == '=';
 }
@@ -89,4 +95,18 @@ bool setting_exists(const char *protocol, const ProtobufCMessageDescriptor *sett
         (void)snprintf(why, why_size, "%.*s", (int)text.len, (const char *)text.base);
     buf_free(&text);
     return exists;
+}
+
+enum setting_effect setting_effect(const char *protocol, const char *setting)
+{
+    const struct subject *subject = subject_find(protocol);
+    char key[64] = "";
+    for (size_t i = 0; i + 1 < sizeof key && setting[i] && setting[i] != '='; i++)
+        key[i] = key_letter(setting[i]);
+    if (subject && subject->read_at_start && comma_list_matches(subject->read_at_start, key))
+        return SETTING_NEEDS_RESTART;
+    if (subject && subject->read_at_first_start &&
+        comma_list_matches(subject->read_at_first_start, key))
+        return SETTING_NEEDS_EMPTY_DISK;
+    return SETTING_APPLIES_NOW;
 }

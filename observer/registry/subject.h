@@ -161,6 +161,9 @@ struct subject {
     /* Alternative names for the protocol's settings. The array ends with an entry whose names are
      * NULL. */
     const struct setting_alias *aliases;
+    /* The settings that a node reads only when it starts, and those that it reads only when it
+     * starts with an empty disk. Each is a comma-separated list of keys, or NULL. */
+    const char *read_at_start, *read_at_first_start;
     const char *first_step; /* One thing for a newcomer to try in a sandbox. */
 };
 

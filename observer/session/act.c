@@ -137,6 +137,47 @@ static bool compile(struct session *s, Orrery__Break *b, const struct why *why)
     return true;
 }
 
+/* Returns the protocol that the command changes on its i-th node, or "". */
+static const char *protocol_set(struct session *s, const Orrery__Set *set, size_t i)
+{
+    const Orrery__Start *start = timeline_start(s->timeline, set->nodes[i] ? set->nodes[i] : 1);
+    uint32_t instance = set->instance ? set->instance : 1;
+    return start && instance <= start->n_instances ? start->instances[instance - 1]->protocol : "";
+}
+
+/* `all` includes a sandbox's clients, whose settings differ from those of its servers. */
+static void name_refusing_node(struct session *s, const Orrery__Set *set, size_t refusing,
+                               const struct why *why)
+{
+    const char *protocol = protocol_set(s, set, refusing);
+    for (size_t i = 0; *protocol && i < set->n_nodes; i++) {
+        const char *other = protocol_set(s, set, i);
+        if (!*other || strcmp(other, protocol) == 0)
+            continue;
+        char *reason = must_copy(why->text);
+        snprintf(why->text, why->size,
+                 "n%u runs %s and n%u runs %s, so name only the nodes that have this setting. On "
+                 "n%u, %s",
+                 set->nodes[i], other, set->nodes[refusing], protocol, set->nodes[refusing],
+                 reason);
+        free(reason);
+        return;
+    }
+}
+
+/* The note is not part of the recorded line, which tasks parse again. */
+static void note_deferred_settings(struct session *s, const Orrery__Set *set, const struct why *why)
+{
+    for (size_t i = 0; set->n_nodes > 0 && i < set->n_settings; i++) {
+        enum setting_effect effect = setting_effect(protocol_set(s, set, 0), set->settings[i]);
+        size_t used = strlen(why->text);
+        if (effect != SETTING_APPLIES_NOW)
+            snprintf(why->text + used, why->size - used, " (%s takes effect only %s)",
+                     set->settings[i],
+                     effect == SETTING_NEEDS_RESTART ? "after a restart" : "in a new cluster");
+    }
+}
+
 /* A node only warns of settings that it cannot use, so that is found out before it is told. */
 static bool settings_known(struct session *s, const Orrery__Set *set, const struct why *why)
 {
@@ -144,8 +185,10 @@ static bool settings_known(struct session *s, const Orrery__Set *set, const stru
     for (size_t i = 0; i < set->n_nodes; i++) {
         const Orrery__Start *start = timeline_start(s->timeline, set->nodes[i]);
         if (start && !settings_accepted(start, instance, set->settings, set->n_settings, why->text,
-                                        why->size))
+                                        why->size)) {
+            name_refusing_node(s, set, i, why);
             return false;
+        }
     }
     return true;
 }
@@ -153,11 +196,9 @@ static bool settings_known(struct session *s, const Orrery__Set *set, const stru
 /* Replaces aliases by the names that nodes know. The first node's protocol decides. */
 static void use_original_keys(struct session *s, Orrery__Set *set)
 {
-    const Orrery__Start *start = timeline_start(s->timeline, set->nodes[0] ? set->nodes[0] : 1);
-    uint32_t instance = set->instance ? set->instance : 1;
-    for (size_t i = 0; start && instance <= start->n_instances && i < set->n_settings; i++) {
+    for (size_t i = 0; i < set->n_settings; i++) {
         char *typed = set->settings[i];
-        set->settings[i] = setting_original(start->instances[instance - 1]->protocol, typed);
+        set->settings[i] = setting_original(protocol_set(s, set, 0), typed);
         free(typed);
     }
 }
@@ -325,6 +366,8 @@ static int act(struct session *s, const char *line, const Orrery__Command *given
     }
     if (error == 0)
         snprintf(why, why_size, "%s", (const char *)printed.base);
+    if (error == 0 && command->verb_case == ORRERY__COMMAND__VERB_SET)
+        note_deferred_settings(s, command->set, &sentence);
     buf_free(&printed);
     orrery__command__free_unpacked(command, NULL);
     return error;

@@ -82,7 +82,7 @@ static void run_due_setup(struct session *s, uint64_t after_ms, uint64_t now_ms)
         if (preset->setup[i].at_ms > after_ms && preset->setup[i].at_ms <= now_ms)
             run_preset_command(s, preset->setup[i].command, (struct preset_values){0});
     double pace = s->cluster->ops->pace(s->cluster);
-    bool user_chose_pace = pace < 1 || pace > 1;
+    bool user_chose_pace = s->options.keeps_pace || pace < 1 || pace > 1;
     if (preset->formed_ms > after_ms && preset->formed_ms <= now_ms && preset->pace < 1 &&
         !user_chose_pace) {
         char line[32];

@@ -22,6 +22,7 @@ struct session_options {
     uint64_t seed; /* 0: drawn. */
     Orrery__Level level;
     double pace;
+    bool keeps_pace; /* The user chose `pace`, so a preset does not slow the run down. */
     bool simulated;
     bool rushed;       /* Simulated time passes as fast as it can, and not by the clock. */
     uint64_t until_ns; /* Simulated time stands still there; 0: never. */

@@ -14,6 +14,7 @@
 #include "session/sandbox.h"
 #include "timeline/schema/text.h"
 
+#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -26,7 +27,7 @@ static struct {
     const char *level, *record, *disk;
     double pace, length_ns;
     struct agents_given agents;
-} given = {.pace = 1, .port = PAGE_NO_PORT};
+} given = {.pace = NAN, .port = PAGE_NO_PORT};
 
 const struct opt sandbox_opts[] = {
     {"--nodes", OPT_WHOLE, &given.nodes, "N", "Number of nodes (default: depends on the protocol)"},
@@ -50,7 +51,8 @@ const struct opt sandbox_opts[] = {
     {"--no-record", OPT_FLAG, &given.no_record, NULL, "Do not record the run"},
     {"--disk", OPT_TEXT, &given.disk, "FOLDER",
      "Store the nodes' disks in this folder and keep them after the run"},
-    {"--for", OPT_TIME, &given.length_ns, "DURATION", "End the run after this much time"},
+    {"--for", OPT_TIME, &given.length_ns, "DURATION",
+     "End the run after this much wall-clock time, whatever its pace"},
     {"--headless", OPT_FLAG, &given.headless, NULL, "Do not show the timeline in this terminal"},
     {"--no-timeline", OPT_FLAG, &given.no_timeline, NULL, "Same as --headless"},
     {"--ascii", OPT_FLAG, &given.ascii, NULL, "Draw with ASCII characters only"},
@@ -419,7 +421,8 @@ int sandbox_main(const struct cli_command *c, int argc, char **argv)
     b->drawn = screen_possible() && !given.headless && !given.no_timeline && !given.json;
     command_line(argc, argv, &b->line);
     options.seed = given.seed;
-    options.pace = given.pace;
+    options.keeps_pace = !isnan(given.pace);
+    options.pace = options.keeps_pace ? given.pace : 1;
     options.simulated = given.sim;
     options.no_recording = given.no_record;
     options.recording = given.record;

@@ -52,4 +52,5 @@ const struct subject subject_consumer = {
     .reasons = reasons,
     .role = "consumer",
     .aliases = aliases,
+    .read_at_start = "topic,client_id,group_id,by_itself",
 };

@@ -30,4 +30,5 @@ const struct subject subject_gossip = {
     .aliases = aliases,
     .first_step =
         "Try 'do n1 tell hello' to spread an update, then 'kill n2' to see a failure detected.",
+    .read_at_start = "seeds",
 };

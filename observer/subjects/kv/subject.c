@@ -20,4 +20,6 @@ const struct subject subject_kv = {
     .draw = kv_generate_trial,
     .role = "server",
     .first_step = "Try 'power n1' to cut the power, then 'restart n1' to recover from the log.",
+    .read_at_start = "sync,segment_bytes",
+    .read_at_first_start = "pages",
 };

@@ -57,4 +57,5 @@ const struct subject subject_producer = {
     .reasons = reasons,
     .role = "producer",
     .aliases = aliases,
+    .read_at_start = "topic,client_id,transactional_id,transaction_timeout_ms",
 };

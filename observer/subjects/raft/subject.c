@@ -28,4 +28,6 @@ const struct subject subject_raft = {
     .voters = raft_parse_voters,
     .aliases = aliases,
     .first_step = "Try 'kill leader' and watch the other nodes elect a new leader.",
+    .read_at_start = "segment_bytes",
+    .read_at_first_start = "founders,pages",
 };

@@ -53,4 +53,5 @@ const struct subject subject_twopc = {
     .aliases = aliases,
     .first_step =
         "Try 'kill coordinator' and watch transactions stop. 'restart coordinator' brings it back.",
+    .read_at_first_start = "accounts",
 };

@@ -48,4 +48,5 @@ const struct subject subject_worker = {
     .reasons = reasons,
     .role = "worker",
     .aliases = aliases,
+    .read_at_start = "topic,client_id,first_partition,transactional_id,transaction_timeout_ms",
 };
