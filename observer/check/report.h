@@ -14,6 +14,8 @@ enum { REPORT_FUNCTIONS_MAX = 8, REPORT_PROPERTIES_MAX = 16, REPORT_FIGURES_MAX 
 struct report_property {
     const char *name; /* For example, "delivery". */
     enum verdict verdict;
+    /* The static format string of a failure's summary, which identifies the kind of failure. */
+    const char *pattern;
     /* True for a problem that is reported but does not fail the run. The verdict is then
      * VERDICT_NOTHING. */
     bool warning;

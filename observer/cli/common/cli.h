@@ -84,6 +84,8 @@ int grade_main(const struct cli_command *c, int argc, char **argv);
 int sandbox_main(const struct cli_command *c, int argc, char **argv);
 int try_main(const struct cli_command *c, int argc, char **argv);
 void try_print_workloads(void); /* For its help. */
+extern const struct opt debug_opts[];
+int debug_main(const struct cli_command *c, int argc, char **argv);
 int maelstrom_main(const struct cli_command *c, int argc, char **argv);
 int status_main(const struct cli_command *c, int argc, char **argv);
 int show_main(const struct cli_command *c, int argc, char **argv);
