@@ -9,6 +9,8 @@
 
 #include "check/check.h"
 
+struct Orrery__Incident; /* Defined in incident.pb-c.h. */
+
 enum { REPORT_FUNCTIONS_MAX = 8, REPORT_PROPERTIES_MAX = 16, REPORT_FIGURES_MAX = 8 };
 
 struct report_property {
@@ -26,6 +28,12 @@ struct report_property {
     uint32_t n_events;
     /* The ordinals of the events that serve as evidence, in ascending order. */
     uint64_t events[FINDING_EVENTS_MAX];
+    /* Step-by-step accounts of a failure (see check/account.h), once check_explain() has run. The
+     * first one matches the explanation, and the others are further examples. */
+    struct Orrery__Incident *const *accounts;
+    uint32_t n_accounts;
+    /* The event on a program's node at which to start debugging a failure, or 0. */
+    uint64_t culprit;
 };
 
 struct report_counts {

@@ -63,6 +63,7 @@ struct try_options {
     uint64_t seeds; /* The number of seeds to run, or 0 if --seeds was not given. */
     uint32_t jobs;  /* The number of workers. 0 means one per processor. */
     bool no_shrink;
+    bool sandbox; /* The run has no end and no planned faults, and the user sends the requests. */
 };
 
 /* A workload or a Gossip Glomers challenge, which `orrery try` takes as its first argument. */

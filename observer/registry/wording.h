@@ -19,7 +19,11 @@
 #ifndef ORRERY_REGISTRY_WORDING_H
 #define ORRERY_REGISTRY_WORDING_H
 
+#include <stdbool.h>
 #include <stddef.h>
+
+struct buf;
+struct template_input; /* Defined in timeline/wording/template.h. */
 
 /* The category that determines how a message is drawn. The values match the protobuf enum
  * NameStyle.Category. */
@@ -94,6 +98,9 @@ struct wording {
     const struct state_wording *states;
     const struct term *terms;
     const struct api_wording *apis;
+    /* Writes the sentence for an event that no template can describe, such as one that holds JSON.
+     * It returns false to leave the event to `events`. May be NULL. */
+    bool (*describe)(const struct template_input *in, struct buf *into);
     const char *extends; /* A protocol whose tables are searched after these, or NULL. */
 };
 

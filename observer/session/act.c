@@ -395,3 +395,8 @@ int act_by_itself(struct session *s, const char *line, const char *note, char *w
     uint64_t seq;
     return act(s, line, NULL, note, &seq, why, why_size);
 }
+
+int session_act_automatically(struct session *s, const char *line, char *why, size_t why_size)
+{
+    return act_by_itself(s, line, "", why, why_size);
+}

@@ -90,6 +90,8 @@ void session_lab_changed(struct session *s); /* Who has the run open is told at 
  * `command` may be NULL: then `line` is parsed; it may also say "deliver e1323". */
 int session_act(struct session *s, const char *line, const Orrery__Command *command, uint64_t *seq,
                 char *why, size_t why_size);
+/* Like session_act(), for a command that Orrery gives by itself, such as a test's fault. */
+int session_act_automatically(struct session *s, const char *line, char *why, size_t why_size);
 /* As a text: shared.h. False and a sentence. */
 bool session_make_share_link(struct session *s, const Orrery__ShareAsk *ask, struct buf *text,
                              char *why, size_t why_size);

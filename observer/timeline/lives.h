@@ -5,7 +5,7 @@
 #include "event.pb-c.h"
 #include "timeline/schema/schema.h"
 
-enum { LIVES_NODES_MAX = 1 << 16, LIVES_NAME_MAX = 24 };
+enum { LIVES_NODES_MAX = 1 << 16, LIVES_NAME_MAX = 32 };
 
 struct life {
     uint32_t boot;
@@ -16,6 +16,7 @@ struct life {
 
 struct lane {
     char name[LIVES_NAME_MAX];
+    bool named_by_program; /* The name is the one that a user's program knows the node by. */
     struct life *newest;
 };
 
