@@ -1,6 +1,7 @@
 /* Opens an incident for each command that does something to the cluster. */
 #include "incidents/internal.h"
 
+#include "cluster/aliases.h"
 #include "cluster/command.h"
 
 #include <math.h>
@@ -16,8 +17,7 @@ struct incident *action_open_incident(struct tracker *t, Orrery__Incident__Kind 
     struct incident *previous = incident_get(t, t->latest);
     struct outlook before = previous ? outlook_save(t, previous) : (struct outlook){0};
     struct incident *x = incident_open(t, kind, label);
-    if (before.state == STATE(BLOCKED))
-        memcpy(x->blocked_before, before.waiting, sizeof x->blocked_before);
+    x->blocked_before = before.state == STATE(BLOCKED);
     x->nodes = step_add_event(x, "root", t->now)->nodes = nodes;
     return x;
 }
@@ -25,6 +25,9 @@ struct incident *action_open_incident(struct tracker *t, Orrery__Incident__Kind 
 void action_set_latest_and_notify(struct tracker *t, struct incident *x)
 {
     t->latest = x->id;
+    t->latest_ns = t->now.ns;
+    t->ever_degraded |= x->verb == VERB(LINK) || x->verb == VERB(HOLD) || x->verb == VERB(DISK) ||
+                        x->verb == VERB(CUT);
     if (t->narrator->opened)
         t->narrator->opened(t, x);
     t->sends_to_examine = x->outages && !x->own_losses ? SENDS_EXAMINED : 0;
@@ -39,7 +42,7 @@ void action_report_no_effect(struct incident *x, const char *reason)
 static void handle_disk_command(struct tracker *t, const Orrery__DiskFault *disk, node_set nodes,
                                 const char *actor)
 {
-    bool fails = disk->full || disk->eio || disk->sync_fails, repairs = !fails && !disk->slow_ns;
+    bool fails = disk_fails(disk), repairs = !fails && !disk->slow_ns;
     struct incident *x = action_open_incident(t, repairs ? KIND(REPAIR) : KIND(FAULT),
                                               repairs ? "Disk repair" : "Disk fault", nodes);
     struct phrase disks = phrase_of("%s of %s", agree(nodes, "disk", "disks"), NAMES(t, nodes));
@@ -62,7 +65,7 @@ static void handle_disk_command(struct tracker *t, const Orrery__DiskFault *disk
         const Orrery__DiskFault *now = &t->faults.disks[node - 1];
         if (!repairs)
             outage_begin(t, &t->nodes[node].disk, x);
-        else if (!now->full && !now->eio && !now->sync_fails && !now->slow_ns)
+        else if (!disk_fails(now) && !now->slow_ns)
             outage_end(t, &t->nodes[node].disk, x);
     }
     action_set_latest_and_notify(t, x);
@@ -110,14 +113,49 @@ static struct phrase join_words(const char *first, char *const *words, size_t n)
     return phrase_untrusted(bytes_str(p.text), 72);
 }
 
+/* Returns the settings under the names that the user knows. */
+static struct phrase format_settings(const char *protocol, const Orrery__Set *set)
+{
+    struct phrase p = {""};
+    for (size_t i = 0; i < set->n_settings; i++) {
+        const char *given = set->settings[i];
+        int length = (int)strcspn(given, "=");
+        const char *standard = setting_standard(protocol, PHRASE("%.*s", length, given));
+        p = phrase_of("%s%s%s%s", p.text,
+                      i == 0                    ? ""
+                      : i + 1 < set->n_settings ? ", "
+                                                : " and ",
+                      standard ? standard : "", standard ? given + length : given);
+    }
+    return phrase_untrusted(bytes_str(p.text), 88);
+}
+
 static void handle_set_command(struct tracker *t, const Orrery__Set *set, node_set nodes,
                                const char *actor)
 {
-    struct incident *x = action_open_incident(t, KIND(CHANGE), "Setting", nodes);
-    struct phrase settings = join_words("", set->settings, set->n_settings);
+    bool is_setup = t->automatic && !t->scripted;
+    struct incident *x = is_setup ? NULL : action_open_incident(t, KIND(CHANGE), "Setting", nodes);
+    FOR_NODES (node, nodes)
+        t->settings[node].command = incident_id(x);
+    if (!x)
+        return;
+    const char *protocol = t->settings[set_next(nodes, 0)].protocol;
+    protocol = protocol ? protocol : "";
+    struct phrase settings = format_settings(protocol, set);
+    enum setting_effect effect = SETTING_APPLIES_NOW;
+    for (size_t i = 0; i < set->n_settings && effect == SETTING_APPLIES_NOW; i++)
+        effect = setting_effect(protocol, set->settings[i]);
     x->verb = VERB(SET);
     step_say(x->steps, "%s set %s on %s.", actor, settings.text, NAMES(t, nodes));
-    outlook_set_headline(&x->outlook, "%s switched to %s", NAMES(t, nodes), settings.text);
+    if (effect != SETTING_APPLIES_NOW)
+        step_append(x->steps, "%s takes effect only when a node %s.",
+                    set->n_settings == 1 ? "This setting" : "Part of this change",
+                    effect == SETTING_NEEDS_RESTART ? "restarts" : "starts with an empty disk");
+    outlook_set_headline(&x->outlook, "%s %s %s", NAMES(t, nodes),
+                         effect == SETTING_APPLIES_NOW     ? "switched to"
+                         : effect == SETTING_NEEDS_RESTART ? "must restart to use"
+                                                           : "would need an empty disk to use",
+                         settings.text);
     action_set_latest_and_notify(t, x);
 }
 
@@ -127,7 +165,8 @@ static void handle_add_command(struct tracker *t, const Orrery__Add *add, const 
     struct phrase added = phrase_count(add->has_count ? add->count : 1, "node", "nodes");
     x->verb = VERB(ADD);
     step_say(x->steps, "%s added %s.", actor, added.text);
-    outlook_set_headline(&x->outlook, "The cluster grew by %s", added.text);
+    outlook_set_headline(&x->outlook, "%s %s started", clause_capitalized(added.text).text,
+                         add->has_count && add->count != 1 ? "were" : "was");
     t->adding = x->id;
     action_set_latest_and_notify(t, x);
 }
@@ -138,7 +177,8 @@ static void handle_do_command(struct tracker *t, const Orrery__Operator *o, node
     const Orrery__Do *order = o->command->do_;
     struct incident *x = incident_open(t, KIND(REQUEST), "Command");
     x->verb = VERB(DO);
-    x->background = o->automatic;
+    x->background = o->automatic && !t->scripted;
+    x->by_user = !o->automatic && !t->actor_unknown;
     x->order = phrase_of("%s", order->verb ? order->verb : "");
     x->asks = strcmp(x->order.text, "ask") == 0;
     x->request = join_words(x->order.text, order->words, order->n_words);
@@ -187,8 +227,7 @@ static void dispatch_command(struct tracker *t, const Orrery__Operator *o, node_
         handle_clock_command(t, c->clock, nodes, actor);
         break;
     case VERB(SET):
-        if (!o->automatic)
-            handle_set_command(t, c->set, nodes, actor);
+        handle_set_command(t, c->set, nodes, actor);
         break;
     case VERB(ADD):
         handle_add_command(t, c->add, actor);
@@ -196,12 +235,24 @@ static void dispatch_command(struct tracker *t, const Orrery__Operator *o, node_
     case VERB(DO):
         handle_do_command(t, o, nodes, actor);
         break;
+    case VERB(BREAK):
+        t->automatic_breakpoint = o->automatic || t->actor_unknown;
+        break;
     case VERB(ASK):
         t->asked_by_user = o->automatic ? t->asked_by_user & ~nodes : t->asked_by_user | nodes;
         break;
     default:
         handle_process_command(t, c, nodes, actor);
     }
+}
+
+static const char *actor_name(const struct tracker *t, bool automatic)
+{
+    if (!automatic && !t->actor_unknown)
+        return "You";
+    if (t->narrator->injects_faults)
+        return "The test";
+    return t->scripted && !t->actor_unknown ? "The lab" : "Orrery";
 }
 
 void commands_handle_event(struct tracker *t, const struct entry *e)
@@ -214,9 +265,10 @@ void commands_handle_event(struct tracker *t, const struct entry *e)
     size_t n = 0;
     const uint32_t *listed = command_nodes(o->command, &n);
     node_set nodes = listed && n && listed[0] ? set_of(listed, n) & t->all : t->all;
-    /* In a scripted run, attribute every command to Orrery, because the events do not distinguish
-     * the script's commands from the user's. */
-    const char *actor = o->automatic || t->scripted ? "Orrery" : "You";
+    const char *actor = actor_name(t, o->automatic);
+    t->automatic = o->automatic;
+    if (o->command->verb_case == VERB(SET) || o->command->verb_case == VERB(DO))
+        nodes &= exposed_nodes(t);
     if (!t->oversized && nodes)
         dispatch_command(t, o, nodes, actor);
     else if (t->oversized && !o->automatic)

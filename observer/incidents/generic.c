@@ -40,9 +40,11 @@ static void describe_new_connection(struct tracker *t, const struct entry *e)
         return;
     struct incident_step *s =
         add_generic_event(t, incident_get(t, t->latest), "connected", node_bit(peer));
-    if (s)
-        step_say(s, "%s %s connected to %s again.", NAMES(t, s->nodes),
-                 agree(s->nodes, "was", "were"), step_format_peers(t, s).text);
+    if (!s)
+        return;
+    s->reaction = true;
+    step_say(s, "%s %s connected to %s again.", NAMES(t, s->nodes), agree(s->nodes, "was", "were"),
+             step_format_peers(t, s).text);
 }
 
 static void describe_lost_connection(struct tracker *t, const struct entry *e)
@@ -61,17 +63,20 @@ static void describe_lost_connection(struct tracker *t, const struct entry *e)
         return;
     struct incident_step *s =
         add_event_if_new_node(t, x, silent ? "timed out" : "closed", node_bit(peer));
-    if (s) /* A refused connection was never open, so no node saw it close. */
-        s->total += reason == ORRERY__LINK_REASON__LINK_REFUSED;
-    if (s && s->total)
+    if (!s)
+        return;
+    s->reaction = true;
+    /* A refused connection was never open, so no node saw it close. */
+    s->total += reason == ORRERY__LINK_REASON__LINK_REFUSED;
+    if (s->total)
         step_say(s, "%s got a connection error, because %s %s down.", NAMES(t, s->nodes),
                  NAMES(t, s->about), agree(s->about, "was", "were"));
-    else if (s && !silent)
+    else if (!silent)
         step_say(s, "%s saw %s to %s close.", NAMES(t, s->nodes),
                  s->count == 1 ? "its connection"
                                : agree(s->nodes, "its connections", "their connections"),
                  NAMES(t, s->about));
-    else if (s)
+    else
         step_say(s, "%s gave up on %s that had gone silent.", NAMES(t, s->nodes),
                  s->count == 1         ? PHRASE("a connection to %s", NAMES(t, s->about))
                  : s->nodes & s->about ? "connections"
@@ -136,13 +141,16 @@ static void describe_first_message_on_link(struct tracker *t, const struct entry
     if (timed && (step_find(x, "latency") || (link->degraded.active && !link->delay_ns)))
         return;
     struct incident_step *s = add_generic_event(t, x, timed ? "latency" : "contact", sender);
-    if (s && timed)
+    if (!s)
+        return;
+    s->reaction = !timed;
+    if (timed)
         step_say(s, "The next message from %s took %s to reach %s.", NAMES(t, sender),
                  DURATION(took_ns), NAMES(t, s->nodes));
-    else if (s && (s->nodes & s->about))
-        step_say(s, "Messages got through %s %s again.", s->nodes == s->about ? "between" : "to",
-                 NAMES(t, s->nodes));
-    else if (s)
+    else if (s->nodes & s->about)
+        step_say(s, "Messages got through %s %s%s.", s->nodes == s->about ? "between" : "to",
+                 NAMES(t, s->nodes), x->verb == VERB(ADD) ? "" : " again");
+    else
         step_say(s, "%s heard from %s%s.", NAMES(t, s->nodes), NAMES(t, s->about),
                  x->verb == VERB(ADD) ? "" : " again");
 }

@@ -13,7 +13,7 @@ enum { UNEXPLAINED_MAX = 24 };
 
 /* Replaces unprintable or invalid UTF-8 with '?'. Sentences quote untrusted text, and truncation
  * can split a character. */
-static void make_printable(char *text)
+void make_printable(char *text)
 {
     for (size_t at = 0, length = strlen(text); at < length;) {
         uint32_t point;
@@ -32,9 +32,12 @@ static void make_printable(char *text)
 __attribute__((format(printf, 3, 0))) static void write_at(char *sentence, size_t at,
                                                            const char *format, va_list args)
 {
+    size_t end = at;
     if (at > 0 && at + 1 < INCIDENT_SENTENCE_SIZE)
         sentence[at++] = ' ';
-    (void)vsnprintf(sentence + at, INCIDENT_SENTENCE_SIZE - at, format, args);
+    int length = vsnprintf(sentence + at, INCIDENT_SENTENCE_SIZE - at, format, args);
+    if (end > 0 && at + (size_t)length >= INCIDENT_SENTENCE_SIZE)
+        sentence[end] = 0; /* Omit a further sentence that does not fit. */
     make_printable(sentence + at);
 }
 
@@ -64,7 +67,7 @@ static void discard_incident(struct tracker *t, size_t index)
 {
     struct incident *x = t->incidents[index];
     if (x->kind != KIND(REQUEST)) {
-        t->discarded++;
+        t->discarded += !x->hidden;
     } else {
         t->unlisted.succeeded += x->outlook.state == STATE(DONE);
         t->unlisted.failed += x->outlook.state == STATE(FAILED);
@@ -104,6 +107,7 @@ struct incident *incident_open(struct tracker *t, Orrery__Incident__Kind kind, c
     x->id = ++t->last_id;
     x->kind = kind;
     x->label = label;
+    x->background = x->hidden = t->automatic && t->in_lab_sandbox;
     x->root = t->now;
     x->nodes = node_bit(t->now.node);
     x->requests_before = t->requests;
@@ -168,14 +172,21 @@ const struct incident_step *step_find(const struct incident *x, const char *key)
     return i < x->n_steps ? &x->steps[i] : NULL;
 }
 
-struct incident_step *step_replace(struct incident *x, const char *key, struct event_ref event)
+static struct incident_step *reset_step(struct incident *x, const char *key, struct event_ref event,
+                                        size_t limit)
 {
     size_t i = step_index(x, key);
-    x->n_steps += i == x->n_steps && i < INCIDENT_STEPS_MAX;
+    if (i == x->n_steps)
+        i = i < limit ? x->n_steps++ : INCIDENT_STEPS_MAX;
     x->steps[i] = (struct incident_step){
         .key = key, .first = event, .last_ns = event.ns, .count = 1, .nodes = node_bit(event.node)};
     x->changed = true;
     return &x->steps[i];
+}
+
+struct incident_step *step_replace(struct incident *x, const char *key, struct event_ref event)
+{
+    return reset_step(x, key, event, INCIDENT_STEPS_MAX - INCIDENT_HARMS_MAX);
 }
 
 struct incident_step *step_add_event(struct incident *x, const char *key, struct event_ref event)
@@ -203,6 +214,57 @@ struct incident_step *step_move_to_event(struct incident *x, const char *key,
     return s;
 }
 
+struct incident_step *step_add_reaction(struct incident *x, const char *key, struct event_ref event)
+{
+    struct incident_step *s = step_add_event(x, key, event);
+    s->reaction = true;
+    return s;
+}
+
+bool incident_has_reaction(const struct incident *x)
+{
+    for (size_t i = 0; i < x->n_steps; i++)
+        if (x->steps[i].reaction)
+            return true;
+    return false;
+}
+
+struct incident_step *step_assert(struct incident_step *s, Orrery__IncidentStep__Fact fact,
+                                  node_set subjects)
+{
+    s->fact = fact;
+    s->subjects |= subjects;
+    return s;
+}
+
+struct incident_step *step_add_harm(const struct tracker *t, struct incident *x, const char *key,
+                                    Orrery__IncidentStep__Fact fact, node_set subjects)
+{
+    struct incident_step *s =
+        step_find(x, key) ? step_add_event(x, key, t->now)
+                          : reset_step(x, key, t->now, t->hides_bug ? 0 : INCIDENT_STEPS_MAX);
+    s->harm = !t->hides_bug;
+    return step_assert(s, fact, subjects);
+}
+
+void incident_harm_headline(struct incident *x, const struct incident_step *s, const char *format,
+                            ...)
+{
+    if (!s->harm || s->fact < x->harm)
+        return;
+    x->harm = s->fact;
+    WRITE_AT(x->harm_headline, 0, format);
+}
+
+void step_remove(struct incident *x, const char *key)
+{
+    size_t i = step_index(x, key);
+    if (i == x->n_steps)
+        return;
+    memmove(x->steps + i, x->steps + i + 1, (--x->n_steps - i) * sizeof *x->steps);
+    x->changed = true;
+}
+
 struct incident_step *step_find_for_update(struct incident *x, const char *key)
 {
     size_t i = step_index(x, key);
@@ -215,7 +277,11 @@ struct phrase step_format_peers(const struct tracker *t, const struct incident_s
     bool every_pair =
         set_size(s->about) == 1 || set_size(s->nodes) == 1 ||
         (!(s->nodes & s->about) && s->count == set_size(s->nodes) * set_size(s->about));
-    return every_pair ? phrase_names(t->timeline, s->about) : phrase_of("some peers");
+    return phrase_of("%s%s",
+                     every_pair                ? ""
+                     : set_size(s->about) == 2 ? "one or both of "
+                                               : "some of ",
+                     NAMES(t, s->about));
 }
 
 void step_say(struct incident_step *s, const char *format, ...)

@@ -13,15 +13,20 @@
 #define STATE(name)    ORRERY__INCIDENT__STATE__##name
 #define BAND(name)     ORRERY__INCIDENT_BAND__STYLE__##name
 #define EMPHASIS(name) ORRERY__INCIDENT_MESSAGE__EMPHASIS__##name
+#define FACT(name)     ORRERY__INCIDENT_STEP__FACT__##name
+#define OUTCOME(name)  ORRERY__INCIDENT_REQUEST__OUTCOME__##name
+#define EFFECT(name)   ORRERY__INCIDENT_REQUEST__EFFECT__##name
 #define FORMAT(at)     __attribute__((format(printf, (at), (at) + 1)))
 
 enum {
-    INCIDENT_STEPS_MAX = 14,  /* The maximum number of steps that an incident stores. */
+    INCIDENT_STEPS_MAX = 17,  /* The maximum number of steps that an incident stores. */
+    INCIDENT_HARMS_MAX = 3,   /* This many of those slots are reserved for harmful effects. */
     INCIDENT_STEPS_SHOWN = 6, /* Only this many of the most important steps are sent to viewers. */
     INCIDENT_BANDS_MAX = 32,
     INCIDENT_ARROWS_MAX = 64,
     INCIDENT_ACTIONS_MAX = 2,
-    INCIDENT_SENTENCE_SIZE = 400,
+    INCIDENT_CLAIMS_MAX = 12,
+    INCIDENT_SENTENCE_SIZE = 480,
     INCIDENT_LABEL_SIZE = 56,
     INCIDENT_CLIENT_LANE = 65536,
 };
@@ -46,7 +51,14 @@ struct incident_step {
      * and the count that the sentence mentions. */
     node_set about;
     uint64_t total;
-    bool minor;       /* If there are too many steps to show, minor steps are omitted first. */
+    bool minor;    /* If there are too many steps to show, minor steps are omitted first. */
+    bool major;    /* Major steps are omitted last. */
+    bool harm;     /* Set by step_add_harm(). */
+    bool reaction; /* The step shows that a node has reacted to the incident. */
+    /* What the sentence asserts, as data. See step_assert(). */
+    Orrery__IncidentStep__Fact fact;
+    node_set subjects;
+    uint64_t index, term;
     bool provisional; /* The step is hidden once the incident has a result. */
     const char *mark;
     /* The step's text. If it is empty, the step is not displayed. */
@@ -72,6 +84,15 @@ struct incident_arrow {
     char label[INCIDENT_LABEL_SIZE], name[INCIDENT_LABEL_SIZE];
 };
 
+struct stored_claim {
+    node_set nodes;
+    uint64_t partitions, evidence;
+    unsigned operations;
+    Orrery__IncidentClaim__Verdict verdict;
+    bool tolerable;
+    struct clause reason;
+};
+
 /* An incident's current status, with the actions that the user could take next. */
 struct outlook {
     Orrery__Incident__State state;
@@ -81,6 +102,10 @@ struct outlook {
         struct phrase label, command;
     } actions[INCIDENT_ACTIONS_MAX];
     size_t n_actions;
+    /* Room for INCIDENT_CLAIMS_MAX claims, which are valid until the next status is computed. */
+    struct stored_claim *claims;
+    size_t n_claims;
+    bool doubted; /* The status already says why the protocol's rules are not enough. */
 };
 
 struct request_counts {
@@ -99,17 +124,21 @@ struct incident {
      * that arrives later overrides it. */
     struct outlook last_outlook;
     bool has_last_outlook;
-    /* What the cluster was waiting for before this incident began. */
-    char blocked_before[INCIDENT_SENTENCE_SIZE];
-    bool delays; /* The fault makes links slow or lossy. */
+    /* The worst harm so far. Its headline takes precedence over every other one. */
+    Orrery__IncidentStep__Fact harm;
+    char harm_headline[INCIDENT_SENTENCE_SIZE];
+    bool blocked_before; /* Some work was already blocked when this incident began. */
+    bool delays;         /* The fault makes links slow or lossy. */
     bool loses_packets;
     /* True once the headline describes the incident's outcome instead of its cause. */
     bool has_result;
     /* If true, the generic steps about the network are omitted, because the protocol's narrator
      * writes its own. */
     bool own_steps;
-    bool own_losses;      /* If true, the generic step about undelivered messages is omitted. */
-    bool background;      /* Viewers never select this incident automatically. */
+    bool own_losses; /* If true, the generic step about undelivered messages is omitted. */
+    bool background; /* Viewers never select this incident automatically. */
+    bool hidden;     /* The incident is not sent to viewers. */
+    bool by_user;
     uint32_t outages;     /* The number of outages caused by this incident that are still active. */
     uint32_t repaired_by; /* The ID of the repair that ended this incident's last outage. */
     bool splits; /* The fault is a partition that separates `nodes` from all other members. */
@@ -119,6 +148,10 @@ struct incident {
     bool reads;            /* The request changes nothing. */
     bool outlives_node;    /* Other nodes will finish the request if its node goes down. */
     struct request_counts requests_before;
+    unsigned operations; /* The request's operation, such as OP(WRITE). */
+    Orrery__IncidentRequest__Outcome outcome;
+    Orrery__IncidentRequest__Effect effect;
+    struct clause reason; /* Why the request did not succeed. */
 
     /* The incident's steps. The array has one extra slot, which absorbs writes to steps beyond the
      * limit. */
@@ -152,12 +185,28 @@ struct incident_step *step_replace(struct incident *x, const char *key, struct e
  * step's count still includes the earlier events. */
 struct incident_step *step_move_to_event(struct incident *x, const char *key,
                                          struct event_ref event);
+/* Like step_add_event(), for an event that shows a node reacting to the incident. */
+struct incident_step *step_add_reaction(struct incident *x, const char *key,
+                                        struct event_ref event);
+bool incident_has_reaction(const struct incident *x);
+/* Adds the current event to a step about a lost write, a stale read or a running node that was
+ * declared dead. Such a step is always shown, unless the user is looking for a hidden bug. */
+struct incident_step *step_add_harm(const struct tracker *t, struct incident *x, const char *key,
+                                    Orrery__IncidentStep__Fact fact, node_set subjects);
+/* Sets the headline for the result of step_add_harm(), unless something worse has happened. */
+void incident_harm_headline(struct incident *x, const struct incident_step *s, const char *format,
+                            ...) FORMAT(3);
+/* Records what the step asserts, adds to the nodes that this is about, and returns `s`. */
+struct incident_step *step_assert(struct incident_step *s, Orrery__IncidentStep__Fact fact,
+                                  node_set subjects);
+/* Removes the step if it exists. This invalidates pointers to the incident's other steps. */
+void step_remove(struct incident *x, const char *key);
 /* Returns the step and marks the incident as changed. Returns NULL if no step has this key. */
 struct incident_step *step_find_for_update(struct incident *x, const char *key);
 /* Returns the step with this key, or NULL. */
 const struct incident_step *step_find(const struct incident *x, const char *key);
 /* Returns the names of the peers in `s->about`. If the step's nodes did not all report the same
- * peers, a list would be misleading, so this returns "some peers" instead. */
+ * peers, this returns words such as "one or both of n1 and n2". */
 struct phrase step_format_peers(const struct tracker *t, const struct incident_step *s);
 void step_say(struct incident_step *s, const char *format, ...) FORMAT(2);
 void step_append(struct incident_step *s, const char *format, ...) FORMAT(2);

@@ -16,15 +16,19 @@ enum {
     INCIDENTS_CHECKED = 1, /* Check the invariants, and report each violation as an incident. */
     /* The run is live, so stop checking invariants if it becomes very long or busy. */
     INCIDENTS_LIVE = 2,
-    /* Commands may come from a lab's script, so do not attribute them to the user. */
+    /* The automatic commands come from a walkthrough or a task, and are part of the account. */
     INCIDENTS_SCRIPTED = 4,
     /* The run is a student's task, so never reveal a hidden bug or suggest a solution. */
     INCIDENTS_TASK = 8,
     INCIDENTS_HIDDEN_BUG =
         16, /* The user is looking for a bug, so never say that the system works. */
+    /* The automatic commands only set up a lab's sandbox, so their incidents are not listed. */
+    INCIDENTS_LAB_SANDBOX = 32,
 };
 
 struct tracker *incidents_new(struct timeline *timeline, unsigned flags);
+/* Makes every sentence call the node by its role in a lab, such as "the coordinator". */
+void incidents_name_node(struct tracker *t, uint32_t node, const char *name);
 void incidents_free(struct tracker *t); /* Does nothing if `t` is NULL. */
 
 /* Reads up to `limit` more events, and returns true if none are left. It must not be called from a
@@ -40,6 +44,8 @@ size_t incidents_count_steps(const struct tracker *t);
  * revision 0 to get everything. Free the result with orrery__incidents__free_unpacked(). */
 Orrery__Incidents *incidents_changes_since(struct tracker *t, uint64_t *revision);
 
+/* Like incidents_of(), for a new tracker, which it frees. */
+Orrery__Incidents *incidents_read_recording(struct tracker *t, uint64_t until);
 /* Returns a recording's incidents up to the event `until`, or all of them if `until` is 0. */
 Orrery__Incidents *incidents_of(struct timeline *timeline, unsigned flags, uint64_t until);
 

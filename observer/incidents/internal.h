@@ -8,9 +8,32 @@
 
 #define FATE(name) ORRERY__INCIDENT_MESSAGE__FATE__##name
 
+/* Returns the nodes that faults can affect. A test's own clients and services are exempt. */
+static inline node_set exposed_nodes(const struct tracker *t)
+{
+    return t->narrator->injects_faults ? t->members : t->all;
+}
+
+static inline bool disk_fails(const Orrery__DiskFault *disk)
+{
+    return disk->full || disk->eio || disk->sync_fails;
+}
+
 /* The functions below are defined in incident.c. */
 void incident_free(struct incident *x);
+void make_printable(char *text);
 void label_copy(char into[INCIDENT_LABEL_SIZE], const char *text);
+
+/* The function below is defined in claims.c. */
+void evidence_record(struct tracker *t, unsigned operations, uint32_t node, uint64_t started_ns,
+                     bool succeeded);
+
+/* The functions below are defined in settings.c. */
+void settings_on_start(struct tracker *t, const Orrery__Instance *instance);
+void settings_on_change(struct tracker *t, const struct entry *e);
+/* Returns how the settings might make requests fail, or an empty phrase. */
+struct phrase settings_find_doubt(const struct tracker *t);
+void settings_forget(struct tracker *t);
 
 /* The functions below are defined in arrows.c. */
 /* Records that a message was received or dropped. Returns the incident ID of the request that the
@@ -30,6 +53,9 @@ struct incident *action_open_incident(struct tracker *t, Orrery__Incident__Kind 
                                       const char *label, node_set nodes);
 void action_set_latest_and_notify(struct tracker *t, struct incident *x);
 void action_report_no_effect(struct incident *x, const char *reason);
+
+/* The function below is defined in models.c. */
+void model_narrate_trace(struct tracker *t, const struct entry *e);
 
 /* The functions below are defined in process_faults.c. */
 void handle_process_command(struct tracker *t, const Orrery__Command *c, node_set nodes,
@@ -58,6 +84,7 @@ struct outlook outlook_now(const struct tracker *t, const struct incident *x);
 /* The functions below are defined in requests.c. */
 void requests_on_invoke(struct tracker *t, const struct entry *e);
 void requests_on_complete(struct tracker *t, struct bytes body);
+void requests_on_reply(struct tracker *t, const struct entry *e);
 void requests_fail_pending(struct tracker *t, uint32_t node);
 void requests_add_caused_event(struct tracker *t, const struct entry *e);
 void requests_receive_command(struct tracker *t);

@@ -12,7 +12,7 @@
 
 #include "base/arena.h"
 #include "cluster/faults.h"
-#include "incidents/incident.h"
+#include "incidents/claims.h"
 #include "timeline/roles.h"
 
 #include <inttypes.h>
@@ -27,6 +27,8 @@ enum {
     TRACKED_TRACES_MAX = 128,
     TRACKED_INCIDENTS_MAX = 200,
     TRACKED_REQUESTS_MAX = 24,
+    TRACKED_SETTINGS_MAX = 96,
+    REQUEST_SLOTS = 1024,
     AWAITED_SLOTS = 4096,
 };
 
@@ -35,6 +37,11 @@ struct trace_handler {
     void (*handle)(struct tracker *t, const void *trace);
     /* An optional filter. If it returns false, the trace is not unpacked or handled. */
     bool (*wanted)(const struct tracker *t);
+};
+
+struct model_result {
+    const char *verb; /* The command, or "set" for a change of settings. */
+    const char *type; /* The full name of the event's type. */
 };
 
 struct narrator_setting {
@@ -49,6 +56,12 @@ struct narrator {
      * NULL. */
     const struct trace_handler *traces;
     struct narrator_setting settings[NARRATOR_SETTINGS_MAX];
+    /* The settings that `outlook` takes into account, or that cannot make a request fail. After a
+     * change to any other setting, a claim needs evidence. The list ends with NULL. */
+    const char *const *modeled_settings;
+    /* Called before a request that got an error reply is described. It may call request_explain().
+     */
+    void (*request_failed)(struct tracker *t, struct incident *x);
     /* Called for each of a node's events, except traces, views and timers. It runs very often, so
      * it must be fast. */
     void (*event)(struct tracker *t, const struct entry *e);
@@ -60,7 +73,7 @@ struct narrator {
      * repair or change, and for every fault that is still in effect. Calls happen at arbitrary
      * times, so it must change nothing but `o`. */
     void (*outlook)(const struct tracker *t, const struct incident *x, struct outlook *o);
-    /* True if the narrator calls request_open_incident() and request_count_outcome() itself. The
+    /* True if the narrator calls request_open_incident() and request_record() itself. The
      * tracker then ignores the clients' Invoke and Complete events. */
     bool own_requests;
     bool own_arrows; /* The narrator chooses which messages to draw for requests and commands. */
@@ -69,9 +82,12 @@ struct narrator {
     bool watches_connections;
     /* Roles are proper names, such as "orders", so they are printed without "a" or "the". */
     bool roles_are_names;
-    /* True if the run is a test that injects its own faults, so they are not attributed to the
-     * user. */
+    /* True if the run is a test that injects its own faults, which affect only the members. */
     bool injects_faults;
+    /* What sentences call the only node of an AI module, such as "the model". */
+    const char *model;
+    /* The events that show the results of a model's commands. The list ends with an empty entry. */
+    const struct model_result *results;
 };
 
 /* The latest period during which one kind of fault affected a node, link, disk or clock. */
@@ -101,8 +117,9 @@ struct tracked_node {
     /* The incident IDs of the commands that the node has not received yet. */
     uint32_t commands[TRACKED_COMMANDS_MAX];
     uint32_t n_commands;
-    uint32_t pending; /* The number of client requests that the node has not answered. */
-    uint64_t client;  /* The connection of the node's latest client request. */
+    uint32_t last_command; /* The incident of the latest command that the node has received. */
+    uint32_t pending;      /* The number of client requests that the node has not answered. */
+    uint64_t client;       /* The connection of the node's latest client request. */
     uint64_t started_ns, recovered_records;
     struct outage down, paused, disk, clock;
     node_set cut_from, cut_to; /* The peers whose links to or from this node are cut. */
@@ -115,7 +132,28 @@ struct tracked_node {
 
 struct tracked_request {
     uint32_t incident, node;
-    uint64_t client, number;
+    uint32_t sender; /* The client's node, or 0 for an external client. */
+    uint64_t client, number, started_ns;
+    bool pending, reads;
+    bool
+        infallible; /* The data cannot make this request fail, so a failure means unavailability. */
+};
+
+/* How the latest requests of one operation have ended on one node. */
+struct evidence {
+    uint64_t success, failure;       /* The events in which they ended. */
+    uint64_t success_ns, failure_ns; /* When they began. */
+    uint64_t successes;              /* The number of successes since the failure. */
+};
+
+struct node_settings {
+    const char *protocol;
+    ProtobufCMessage *current, *initial;
+    const char *unusual; /* A changed setting that is not in narrator.modeled_settings, or NULL. */
+    bool helper_changed; /* A setting of one of the node's helper protocols has been changed. */
+    uint32_t command;    /* The incident of the latest `set` command. */
+    uint32_t
+        set_by[TRACKED_SETTINGS_MAX]; /* For each field number, the incident that changed it. */
 };
 
 struct tracker {
@@ -138,6 +176,11 @@ struct tracker {
 
     /* The remaining members are internal to the tracker. Narrators must not use them. */
     const struct narrator *narrator;
+    bool in_lab_sandbox, has_role_names;
+    bool actor_unknown; /* The events do not tell a script's commands from the user's. */
+    bool automatic;     /* The current event is a command that the user did not give. */
+    bool automatic_breakpoint;
+    char role_names[NODE_SET_SIZE][INCIDENT_LABEL_SIZE];
     bool mixed, oversized, scripted, hides_bug, shutting_down, finished;
     struct faults faults;
     struct incident *incidents[TRACKED_INCIDENTS_MAX]; /* Ordered by id. */
@@ -147,8 +190,12 @@ struct tracker {
     /* A filter for skipping unrelated receive events quickly. The slot `ordinal % AWAITED_SLOTS` is
      * set if an incident is tracking the message sent at that ordinal. */
     bool awaited[AWAITED_SLOTS];
-    struct tracked_request open_requests[TRACKED_REQUESTS_MAX];
-    size_t n_open_requests;
+    struct tracked_request open_requests[REQUEST_SLOTS];
+    struct evidence evidence[NODE_SET_SIZE][OPERATION_COUNT];
+    struct node_settings settings[NODE_SET_SIZE];
+    struct stored_claim *claims;
+    uint64_t latest_ns; /* When the latest fault, repair or change took effect. */
+    bool ever_degraded, ever_succeeded, custom_timing;
     uint64_t listing_debt_ns;
     struct request_counts unlisted;
     node_set asked_by_user;
@@ -191,6 +238,9 @@ static inline uint64_t tracker_input(const struct tracker *t)
     return t->nodes[t->now.node].input;
 }
 
+/* Returns the value of a node's integer, boolean or enum setting, or 0 if it has no such setting.
+ * `key` is the field's name in the protocol's schema. */
+uint64_t tracker_setting(const struct tracker *t, uint32_t node, const char *key);
 /* Returns a node's integer or boolean setting. `index` refers to narrator.settings. */
 uint64_t tracker_numeric_setting(const struct tracker *t, uint32_t node, size_t index);
 /* The two functions below unpack a protobuf message, or return NULL if it is malformed. The result
@@ -230,6 +280,9 @@ struct incident *cause_of_silence(const struct tracker *t, uint32_t from, uint32
 /* Returns the latest fault that explains why `asker` has had no reply from `peers`. */
 struct incident *cause_of_no_reply(const struct tracker *t, uint32_t asker, node_set peers,
                                    uint64_t since_ns);
+/* Returns the `set` command that last changed `key` on the node, or any setting if `key` is NULL.
+ */
+struct incident *cause_of_setting(const struct tracker *t, uint32_t node, const char *key);
 /* Returns the latest repair since `since_ns` that reconnected `node` with one of `peers`. */
 struct incident *find_reconnecting_repair(const struct tracker *t, uint32_t node, node_set peers,
                                           uint64_t since_ns);
@@ -240,6 +293,17 @@ struct incident *request_open_incident(struct tracker *t, const char *label);
  * request_draw_reply() draws the reply. */
 void request_describe_start(struct tracker *t, struct incident *x, const char *text, bool reads);
 void request_draw_reply(struct tracker *t, struct incident *x, const char *answer);
+/* Counts a finished request, and keeps it as evidence for claims about `operations` through `node`.
+ * Pass no operations if the outcome says nothing about availability. `x` may be NULL. */
+void request_record(struct tracker *t, struct incident *x, unsigned operations, uint32_t node,
+                    uint64_t started_ns, Orrery__IncidentRequest__Outcome outcome);
+/* Stores why a request did not succeed, as a clause that can follow "because". `x` may be NULL. */
+void request_explain(struct incident *x, const char *reason);
+/* Describes the current node's error reply. `x` and `reason` may be NULL. */
+void request_fail(struct tracker *t, struct incident *x, Orrery__IncidentRequest__Outcome outcome,
+                  const char *reason);
+/* Records whether an unacknowledged write took effect, and returns the step that should say why. */
+struct incident_step *request_resolve(struct tracker *t, struct incident *x, bool took_effect);
 /* Counts a request as succeeded or failed. `x` is its incident, or NULL if request_open_incident()
  * did not create one. */
 void request_count_outcome(struct tracker *t, const struct incident *x, bool succeeded);
@@ -254,6 +318,10 @@ struct incident *current_request_incident(const struct tracker *t);
 
 /* Appends how many client requests have succeeded and failed since the incident began, if any. */
 void outlook_append_requests(const struct tracker *t, const struct incident *x, struct outlook *o);
+/* Says why no node has reacted to `x`, if it is the latest action and none of its steps is a
+ * reaction. `because` may be NULL. */
+void outlook_explain_silence(const struct tracker *t, const struct incident *x, struct outlook *o,
+                             const char *because);
 /* Returns the state to display if the system works after `x`, such as tolerated or recovered. */
 Orrery__Incident__State state_when_working(const struct incident *x);
 

@@ -66,12 +66,14 @@ static void update_link(struct change *c, uint32_t from, uint32_t to, const Orre
 
 static node_set endpoint_nodes(const struct tracker *t, uint32_t node)
 {
-    return node ? node_bit(node) & t->all : t->all;
+    return node ? node_bit(node) & t->all : exposed_nodes(t);
 }
 
 static void on_link_fault(void *ctx, uint32_t sender, const Orrery__LinkFault *f)
 {
     struct change *c = ctx;
+    if (!set_has(exposed_nodes(c->t), sender) && c->t->narrator->injects_faults)
+        return;
     if (f->to == ORRERY__LINK_END__CLIENTS)
         update_link(c, sender, 0, f);
     FOR_NODES (to, endpoint_nodes(c->t, f->to) & ~node_bit(sender))
@@ -113,7 +115,7 @@ static void describe_partition(struct change *c, node_set a, node_set b, bool on
                  NAMES(t, a), others.text);
         outlook_set_headline(&x->outlook, "Messages from %s to %s were blocked", NAMES(t, a),
                              others.text);
-    } else if (splits && (a | b) == t->all && set_size(x->nodes) == 1) {
+    } else if (splits && (a | b) == exposed_nodes(t) && set_size(x->nodes) == 1) {
         step_say(x->steps, "%s isolated %s.", actor, format_names_with_role(t, x->nodes).text);
         outlook_set_headline(&x->outlook, "%s was isolated", NAMES(t, x->nodes));
     } else if (set_size(a) == 1 && set_size(b) <= 1) {
@@ -142,8 +144,8 @@ static void apply_partition(struct change *c, const Orrery__Cut *m, const char *
 {
     if (m->n_a < NODE_SET_SIZE && m->n_b < NODE_SET_SIZE)
         faults_cut(&c->t->faults, m, on_link_fault, c);
-    describe_partition(c, set_of(m->a, m->n_a) & c->t->all, set_of(m->b, m->n_b) & c->t->all,
-                       m->one_way, actor);
+    describe_partition(c, set_of(m->a, m->n_a) & exposed_nodes(c->t),
+                       set_of(m->b, m->n_b) & exposed_nodes(c->t), m->one_way, actor);
 }
 
 static void describe_link_fault(struct incident_step *s, const Orrery__LinkFault *f,

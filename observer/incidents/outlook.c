@@ -25,15 +25,27 @@ Orrery__Incident__State state_when_working(const struct incident *x)
     return recovered ? STATE(RECOVERED) : STATE(TOLERATED);
 }
 
+static const char *action_noun(const struct incident *x)
+{
+    return x->kind == KIND(FAULT) ? "fault" : x->kind == KIND(REPAIR) ? "repair" : "change";
+}
+
+void outlook_explain_silence(const struct tracker *t, const struct incident *x, struct outlook *o,
+                             const char *because)
+{
+    if (x->id != t->latest || x->kind == KIND(CHANGE) || incident_has_reaction(x))
+        return;
+    outlook_append(o, "No %snode has reacted to this %s%s%s.",
+                   x->verb == VERB(RESTART) || x->verb == VERB(RESUME) ? "other " : "",
+                   action_noun(x), because ? ", because " : " yet", because ? because : "");
+}
+
 void outlook_append_requests(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
     uint64_t succeeded = t->requests.succeeded - x->requests_before.succeeded;
     uint64_t failed = t->requests.failed - x->requests_before.failed;
     if (succeeded || failed)
-        outlook_append(o, "Since this %s, %s succeeded and %s failed.",
-                       x->kind == KIND(FAULT)    ? "fault"
-                       : x->kind == KIND(REPAIR) ? "repair"
-                                                 : "change",
+        outlook_append(o, "Since this %s, %s succeeded and %s failed.", action_noun(x),
                        COUNT(succeeded, "client request has", "client requests have"),
                        failed ? COUNT(failed, "has", "have") : "none has");
     if (failed && x->kind == KIND(REPAIR))
@@ -106,7 +118,8 @@ static void suggest_repair(const struct tracker *t, const struct incident *x, st
 
 static bool is_unresolved(const struct outlook *o)
 {
-    return o->state == STATE(UNFOLDING) || o->state == STATE(BLOCKED);
+    return o->state == STATE(UNFOLDING) || o->state == STATE(BLOCKED) ||
+           o->state == STATE(UNTESTED) || o->state == STATE(DEGRADED);
 }
 
 static struct outlook past_outlook(const struct incident *x)
@@ -122,7 +135,12 @@ static struct outlook past_outlook(const struct incident *x)
 
 static void compute_outlook(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
-    if (!((t->members ? t->members : t->all) & tracker_running(t)))
+    o->claims = t->claims;
+    o->n_claims = 0;
+    o->waiting[0] = 0;
+    if (t->narrator->model)
+        o->state = STATE(DONE);
+    else if (!((t->members ? t->members : t->all) & tracker_running(t)))
         outlook_say(o, STATE(BLOCKED), "No %s is running, so nothing can happen until one returns.",
                     tracker_running(t) ? "server" : "node");
     else if (t->narrator->outlook && !t->hides_bug)
@@ -144,8 +162,9 @@ static void compute_earlier_fault_outlook(const struct tracker *t, const struct 
         o->state = x->outlook.state;
         compute_outlook(t, x, o);
     }
-    if (own->state == STATE(BLOCKED) && o->state == STATE(TOLERATED))
-        o->state = STATE(RECOVERED);
+    /* The headline still describes the blockage, which a later action has ended. */
+    if (own->state == STATE(BLOCKED) && outlook_works(o))
+        o->state = STATE(ENDED);
     if (!is_unresolved(o))
         outlook_say(o, o->state, "This fault is still in effect.");
     memcpy(o->headline, own->headline, sizeof o->headline);
@@ -158,15 +177,12 @@ static void add_caveats(const struct tracker *t, const struct incident *x, struc
     bool degraded = false;
     for (size_t i = 0; i < t->n_incidents; i++)
         degraded |= t->incidents[i]->outages && t->incidents[i]->delays;
-    if (o->state == STATE(BLOCKED) && strcmp(o->waiting, x->blocked_before) == 0)
-        outlook_append(o, "That was already the case because of an earlier fault.");
-    if (o->state == STATE(BLOCKED) && *x->blocked_before && x->verb == VERB(KILL) &&
-        x->n_steps == 1)
-        outlook_append(o, "No node has reacted to this crash so far.");
+    if (o->state == STATE(BLOCKED) && x->blocked_before && x->kind == KIND(FAULT))
+        outlook_append(o, "An earlier fault was already blocking some work.");
     if (o->state == STATE(BLOCKED) && x->kind == KIND(REPAIR) &&
-        x->outlook.state == STATE(RECOVERED) && strcmp(o->headline, x->outlook.headline) == 0)
+        x->outlook.state == STATE(RECOVERED))
         outlook_set_headline(o, "%s, but some work is still blocked", x->outlook.headline);
-    if (degraded && !t->scripted && o->state != STATE(UNFOLDING) &&
+    if (degraded && !o->n_claims && !t->scripted && o->state != STATE(UNFOLDING) &&
         (x->delays || o->state != STATE(BLOCKED)))
         outlook_append(o, "Late or lost messages can still cause timeouts.");
     if (t->events_missing_ns > x->root.ns)

@@ -2,6 +2,7 @@
 
 #include "timeline/schema/text.h"
 
+#include <ctype.h>
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -46,6 +47,24 @@ struct phrase phrase_of(const char *format, ...)
     (void)vsnprintf(p.text, sizeof p.text, format, args);
     va_end(args);
     return p;
+}
+
+struct clause clause_of(const char *format, ...)
+{
+    struct clause c;
+    va_list args;
+    va_start(args, format);
+    (void)vsnprintf(c.text, sizeof c.text, format, args);
+    va_end(args);
+    return c;
+}
+
+struct clause clause_capitalized(const char *text)
+{
+    struct clause c = clause_of("%s", text);
+    if (strcspn(text, "0123456789_=") >= strcspn(text, " "))
+        c.text[0] = (char)toupper((unsigned char)*text);
+    return c;
 }
 
 struct phrase phrase_names(struct timeline *timeline, node_set set)

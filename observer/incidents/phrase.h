@@ -43,9 +43,20 @@ struct phrase phrase_duration(uint64_t ns);
 struct phrase phrase_count(uint64_t n, const char *singular, const char *plural);
 struct phrase phrase_untrusted(struct bytes text, size_t limit);
 
+/* A longer phrase, with room for several lists of nodes. */
+struct clause {
+    char text[3 * PHRASE_SIZE];
+};
+
+struct clause clause_of(const char *format, ...) __attribute__((format(printf, 1, 2)));
+/* Capitalizes the first word, unless it is a name such as "n1" or "timeout_ms". */
+struct clause clause_capitalized(const char *text);
+
+#define CLAUSE(...) (clause_of(__VA_ARGS__).text)
 #define PHRASE(...) (phrase_of(__VA_ARGS__).text)
 /* Formats a set of nodes, as in "n1, n3 and n4". */
 #define NAMES(t, set) (phrase_names((t)->timeline, (set)).text)
+#define NAME(t, node) NAMES((t), node_bit(node))
 #define DURATION(ns)  (phrase_duration(ns).text) /* For example, "347 ms" or "3.2 s". */
 /* Formats a count with its noun, as in "one entry". */
 #define COUNT(n, one, many) (phrase_count((n), (one), (many)).text)

@@ -24,9 +24,11 @@ struct phrase format_names_with_role(const struct tracker *t, node_set nodes)
     FOR_NODES (node, t->all)
         if (strcmp(roles_name(&t->nodes[node].roles), role) == 0)
             alike |= node_bit(node);
-    if (set_size(nodes) != 1 || !*role || alike == t->all)
+    if (set_size(nodes) != 1 || !*role || alike == exposed_nodes(t))
         return phrase_names(t->timeline, nodes);
     const struct roles *roles = &t->nodes[set_next(nodes, 0)].roles;
+    if (*t->role_names[set_next(nodes, 0)] && !*roles->elected)
+        return phrase_names(t->timeline, nodes);
     if (t->narrator->roles_are_names)
         return phrase_of("%s (%s)", NAMES(t, nodes), role);
     /* Find the other nodes with this role, to choose between "the" and "a". A paused leader does
@@ -59,7 +61,7 @@ static void mark_node_down(struct tracker *t, struct incident *x, uint32_t node)
 
 static void watch_outgoing_links(struct tracker *t, const struct incident *x, uint32_t node)
 {
-    FOR_NODES (peer, t->all & ~node_bit(node))
+    FOR_NODES (peer, exposed_nodes(t) & ~node_bit(node))
         t->links[node][peer].watched_by = x->id;
 }
 
@@ -97,7 +99,7 @@ static node_set eligible_nodes(const struct tracker *t, Orrery__Command__VerbCas
 static void note_isolation(const struct tracker *t, struct incident *x)
 {
     const struct tracked_node *n = &t->nodes[set_next(x->nodes, 0)];
-    node_set others = t->all & ~t->down & ~x->nodes;
+    node_set others = exposed_nodes(t) & ~t->down & ~x->nodes;
     if (set_size(x->nodes) == 1 && x->kind != KIND(CHANGE) && others &&
         !(others & ~(n->cut_to & n->cut_from)))
         step_append(x->steps, "%s was %s isolated, so no other node could see the change.",
@@ -148,17 +150,18 @@ void handle_breakpoint_halt(struct tracker *t, const struct entry *e)
                                      : strcmp(halt->action, "power") == 0 ? VERB(POWER)
                                                                           : VERB(KILL);
     record_process_action(t, verb, node_bit(e->node),
-                          t->scripted ? "A breakpoint" : "At the moment that you chose, Orrery");
+                          t->automatic_breakpoint ? "A breakpoint"
+                                                  : "At the moment that you chose, Orrery");
 }
 
 static void record_unexpected_exit(struct tracker *t, const Orrery__Exit *exit)
 {
     const Orrery__DiskFault *disk = &t->faults.disks[exit->node - 1];
-    bool disk_failed = (disk->full || disk->eio || disk->sync_fails) && !exit->signal && exit->code;
+    bool disk_failed = disk_fails(disk) && !exit->signal && exit->code;
     struct incident *x = disk_failed ? incident_get(t, t->nodes[exit->node].disk.fault) : NULL;
     node_set node = node_bit(exit->node);
     if (x) {
-        struct incident_step *s = step_add_event(x, "exit", t->now);
+        struct incident_step *s = step_add_reaction(x, "exit", t->now);
         s->nodes |= node;
         step_say(s, "%s could not write to the disk and shut down.", NAMES(t, s->nodes));
         outlook_set_headline(&x->outlook, "%s shut down after a disk error", NAMES(t, s->nodes));

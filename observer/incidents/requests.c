@@ -11,7 +11,9 @@
 #include <string.h>
 
 /* Protobuf field numbers. */
-enum { HISTORY_CLIENT = 1, HISTORY_REQUEST = 2, HISTORY_OUTCOME = 3, REFUSED_WHY = 1 };
+enum { HISTORY_CLIENT = 1, HISTORY_REQUEST = 2, HISTORY_OUTCOME = 3, INVOKE_OPS = 3, OP_NAME = 1 };
+enum { REFUSED_WHY = 1, REPLY_BODY = 4, SEND_ASK = 5, QUESTION_BODY = 5 };
+enum { PROBED_SLOTS = 4 };
 enum { LISTED_EVERY_MS = 200, LISTED_BURST = 10, COMMAND_STEPS_MAX = 4 };
 
 /* Limits the rate of request incidents with a leaky bucket. Skipped requests fill the bucket too,
@@ -58,12 +60,13 @@ void request_describe_start(struct tracker *t, struct incident *x, const char *t
     const char *node = timeline_lane(t->timeline, t->now.node);
     uint32_t client = t->nodes[t->now.node].input_from;
     x->reads = reads;
+    x->operations = reads ? OP(READ) : OP(WRITE);
     x->label = reads ? "Read" : "Write";
     x->request = phrase_of("%c%s", toupper((unsigned char)*text), *text ? text + 1 : "");
     incident_result(x, STATE(UNFOLDING), "%s has not answered %s yet", node, text);
     step_say(x->n_steps ? x->steps : step_add_event(x, "root", t->now), "%s sent %s to %s.",
              client && !set_has(t->members, client)      ? timeline_lane(t->timeline, client)
-             : x->background || (t->scripted && x->verb) ? "A client"
+             : x->background || (x->verb && !x->by_user) ? "A client"
                                                          : "You",
              text, node);
     if (client && !set_has(t->members, client))
@@ -89,6 +92,66 @@ void request_count_outcome(struct tracker *t, const struct incident *x, bool suc
     t->unlisted.failed += !x && !succeeded;
 }
 
+void request_record(struct tracker *t, struct incident *x, unsigned operations, uint32_t node,
+                    uint64_t started_ns, Orrery__IncidentRequest__Outcome outcome)
+{
+    bool succeeded = outcome == OUTCOME(SUCCEEDED);
+    request_count_outcome(t, x, succeeded);
+    evidence_record(t, operations, node, started_ns, succeeded);
+    if (!x)
+        return;
+    x->operations = x->operations ? x->operations : operations;
+    x->outcome = outcome;
+    x->changed = true;
+}
+
+void request_explain(struct incident *x, const char *reason)
+{
+    if (x && reason)
+        x->reason = clause_of("%s", reason);
+}
+
+static void set_failure_headline(struct tracker *t, struct incident *x)
+{
+    const char *request = *x->request.text ? x->request.text : "The request";
+    if (x->outcome != OUTCOME(FAILED) && x->effect)
+        incident_result(x, STATE(FAILED), "%s %s", request,
+                        x->effect == EFFECT(APPLIED) ? "took effect, but the client was not told"
+                                                     : "never took effect");
+    else
+        incident_result(x, STATE(FAILED), "%s %s after %s", request,
+                        x->outcome == OUTCOME(FAILED) ? "failed" : "had no known outcome",
+                        DURATION(incident_age(t, x)));
+}
+
+void request_fail(struct tracker *t, struct incident *x, Orrery__IncidentRequest__Outcome outcome,
+                  const char *reason)
+{
+    if (!x)
+        return;
+    if (!step_find(x, "reply"))
+        request_draw_reply(t, x, "error");
+    request_explain(x, reason);
+    x->outcome = x->reads ? OUTCOME(FAILED) : outcome;
+    struct incident_step *s = step_add_event(x, "reply", t->now);
+    s->major = true;
+    step_say(s, "%s answered with an error%s%s.", NAMES(t, s->nodes),
+             *x->reason.text ? ", because " : "", x->reason.text);
+    if (x->outcome == OUTCOME(UNKNOWN))
+        step_append(s, "The client cannot tell whether the write took effect.");
+    set_failure_headline(t, x);
+}
+
+struct incident_step *request_resolve(struct tracker *t, struct incident *x, bool took_effect)
+{
+    struct incident_step *s = step_replace(x, "resolved", t->now);
+    s->major = true;
+    x->effect = took_effect ? EFFECT(APPLIED) : EFFECT(NOT_APPLIED);
+    if (x->outcome == OUTCOME(UNKNOWN))
+        set_failure_headline(t, x);
+    return s;
+}
+
 void request_report_rejection(struct tracker *t, node_set peers, uint64_t waited_ns,
                               const char *because)
 {
@@ -97,13 +160,13 @@ void request_report_rejection(struct tracker *t, node_set peers, uint64_t waited
         cause_of_no_reply(t, node, peers & ~node_bit(node), tracker_ago(t, waited_ns));
     if (!x)
         return;
-    struct incident_step *s = step_add_event(x, "rejected", t->now);
+    struct incident_step *s = step_add_reaction(x, "rejected", t->now);
     step_say(s, "%s rejected %s, because %s.", NAMES(t, s->nodes),
              COUNT(s->count, "request", "requests"), because);
     if (s->count > 1)
         return;
     band_set(x, node, BAND(WAITING), tracker_ago(t, waited_ns), t->now.ns, "waiting for a reply");
-    incident_result(x, STATE(DETECTED), "n%u rejected a request %s after the fault", node,
+    incident_result(x, STATE(DETECTED), "%s rejected a request %s after the fault", NAME(t, node),
                     DURATION(incident_age(t, x)));
 }
 
@@ -131,21 +194,66 @@ static struct phrase format_request(const History__Invoke *m)
     return op->value.len ? phrase_of("%s %s", p.text, DATA(op->value)) : p;
 }
 
-static bool is_read_only(const History__Invoke *m)
+static void classify_request(struct tracked_request *r, struct bytes invoke)
 {
-    for (size_t i = 0; i < m->n_ops; i++) {
-        const char *f = m->ops[i]->f;
-        if (strcmp(f, "get") != 0 && strcmp(f, "exists") != 0 && strcmp(f, "length") != 0)
-            return false;
+    struct wire w = wire_of(invoke);
+    struct wire_field field;
+    r->reads = r->infallible = true;
+    while (wire_step(&w, &field) > 0) {
+        if (field.number != INVOKE_OPS)
+            continue;
+        struct bytes name = wire_bytes(field.bytes, OP_NAME);
+        bool reads = bytes_equal(name, bytes_str("get")) ||
+                     bytes_equal(name, bytes_str("exists")) ||
+                     bytes_equal(name, bytes_str("length"));
+        r->reads &= reads;
+        r->infallible &= reads || bytes_equal(name, bytes_str("set"));
     }
-    return true;
 }
 
-static void remove_open_request(struct tracker *t, size_t index)
+/* Returns the slot of the current node's request that `body` identifies. If there is none, this
+ * returns NULL, or with `create` the least valuable slot. */
+static struct tracked_request *find_request(struct tracker *t, struct bytes body, bool create)
 {
-    t->n_open_requests--;
-    memmove(t->open_requests + index, t->open_requests + index + 1,
-            (t->n_open_requests - index) * sizeof *t->open_requests);
+    uint64_t client = wire_number(body, HISTORY_CLIENT),
+             number = wire_number(body, HISTORY_REQUEST);
+    struct tracked_request *spare = NULL;
+    for (uint64_t i = 0; i < PROBED_SLOTS; i++) {
+        struct tracked_request *r =
+            &t->open_requests[(client * 37 + number * 5 + t->now.node * UINT64_C(211) + i) %
+                              REQUEST_SLOTS];
+        if (r->node == t->now.node && r->client == client && r->number == number)
+            return r;
+        if (!spare || (spare->pending && (!r->pending || r->incident < spare->incident)))
+            spare = r;
+    }
+    if (!create)
+        return NULL;
+    *spare = (struct tracked_request){.node = t->now.node, .client = client, .number = number};
+    return spare;
+}
+
+/* Counts a request once, although both its reply and its Complete event end it. */
+static struct incident *close_request(struct tracker *t, struct tracked_request *r,
+                                      Orrery__IncidentRequest__Outcome outcome)
+{
+    struct incident *x = incident_get(t, r->incident);
+    if (!r->pending)
+        return x;
+    r->pending = false;
+    if (t->nodes[r->node].pending) {
+        t->nodes[r->node].pending--;
+        t->pending_requests--;
+    }
+    bool is_evidence = r->started_ns && (r->infallible || outcome == OUTCOME(SUCCEEDED));
+    request_record(t, x,
+                   !is_evidence ? 0
+                   : r->reads   ? OP(READ)
+                                : OP(WRITE),
+                   r->node, r->started_ns, outcome);
+    if (x && outcome != OUTCOME(SUCCEEDED) && t->now.node && t->narrator->request_failed)
+        t->narrator->request_failed(t, x);
+    return x;
 }
 
 void requests_on_invoke(struct tracker *t, const struct entry *e)
@@ -153,15 +261,17 @@ void requests_on_invoke(struct tracker *t, const struct entry *e)
     t->nodes[t->now.node].pending++;
     t->pending_requests++;
     struct incident *x = request_open_incident(t, "Request");
-    const History__Invoke *m =
-        x ? tracker_unpack(t, &history__invoke__descriptor, trace_body(e->head.payload)) : NULL;
+    struct bytes body = trace_body(e->head.payload);
+    struct tracked_request *r = find_request(t, body, true);
+    r->incident = incident_id(x);
+    r->sender = t->nodes[e->node].input_from;
+    r->started_ns = t->now.ns;
+    r->pending = true;
+    classify_request(r, body);
+    const History__Invoke *m = x ? tracker_unpack(t, &history__invoke__descriptor, body) : NULL;
     if (!m)
         return;
-    request_describe_start(t, x, format_request(m).text, is_read_only(m));
-    if (t->n_open_requests == TRACKED_REQUESTS_MAX)
-        remove_open_request(t, 0);
-    t->open_requests[t->n_open_requests++] =
-        (struct tracked_request){x->id, t->now.node, m->client, m->request};
+    request_describe_start(t, x, format_request(m).text, r->reads);
     if (t->narrator->opened)
         t->narrator->opened(t, x);
 }
@@ -171,14 +281,10 @@ static void describe_reply(struct tracker *t, struct incident *x, const History_
     struct incident_step *s = step_add_event(x, "reply", t->now);
     const History__Op *op = m->n_ops == 1 ? m->ops[0] : NULL;
     const char *node = timeline_lane(t->timeline, t->now.node), *request = x->request.text;
-    struct phrase took = phrase_duration(incident_age(t, x)), answer = {"error"};
-    if (m->outcome == HISTORY__OUTCOME__INFO && !x->reads) {
-        step_say(s, "%s gave up. The write may or may not take effect.", node);
-        incident_result(x, STATE(FAILED), "%s had no known outcome after %s", request, took.text);
-    } else if (m->outcome != HISTORY__OUTCOME__OK || (op && op->failed)) {
-        step_say(s, "%s answered with an error.", node);
-        incident_result(x, STATE(FAILED), "%s failed after %s", request, took.text);
-    } else if (x->reads && op) {
+    struct phrase took = phrase_duration(incident_age(t, x)), answer;
+    x->effect = EFFECT(UNDETERMINED);
+    x->outcome = OUTCOME(SUCCEEDED);
+    if (x->reads && op) {
         answer = op->absent                                   ? phrase_of("no value")
                  : strcmp(op->f, "get") == 0 || op->value.len ? phrase_of("%s", DATA(op->value))
                                                               : phrase_of("%" PRId64, op->number);
@@ -195,38 +301,64 @@ static void describe_reply(struct tracker *t, struct incident *x, const History_
 
 void requests_on_complete(struct tracker *t, struct bytes body)
 {
-    struct incident *x = NULL;
-    if (t->nodes[t->now.node].pending) {
-        t->nodes[t->now.node].pending--;
-        t->pending_requests--;
-    }
-    for (size_t i = 0; i < t->n_open_requests; i++) {
-        const struct tracked_request *r = &t->open_requests[i];
-        if (r->node == t->now.node && r->client == wire_number(body, HISTORY_CLIENT) &&
-            r->number == wire_number(body, HISTORY_REQUEST)) {
-            x = incident_get(t, r->incident);
-            remove_open_request(t, i);
-            break;
-        }
-    }
-    request_count_outcome(t, x, wire_number(body, HISTORY_OUTCOME) == HISTORY__OUTCOME__OK);
+    uint64_t reported = wire_number(body, HISTORY_OUTCOME);
+    Orrery__IncidentRequest__Outcome outcome = reported == HISTORY__OUTCOME__OK ? OUTCOME(SUCCEEDED)
+                                               : reported == HISTORY__OUTCOME__FAIL
+                                                   ? OUTCOME(FAILED)
+                                                   : OUTCOME(UNKNOWN);
+    struct tracked_request untracked = {.node = t->now.node, .pending = true};
+    struct tracked_request *r = find_request(t, body, false);
+    struct incident *x = close_request(t, r ? r : &untracked, outcome);
     const History__Complete *m = x ? tracker_unpack(t, &history__complete__descriptor, body) : NULL;
-    if (m)
+    if (m && outcome == OUTCOME(SUCCEEDED))
         describe_reply(t, x, m);
+    else
+        request_fail(t, x, outcome, NULL);
+}
+
+/* A message to a client's node does not name the connection, so it is matched by its recipient. */
+static struct tracked_request *find_request_of_node(struct tracker *t, node_set client,
+                                                    uint64_t number)
+{
+    for (struct tracked_request *r = t->open_requests; r < t->open_requests + REQUEST_SLOTS; r++)
+        if (r->node == t->now.node && r->number == number && set_has(client, r->sender))
+            return r;
+    return NULL;
+}
+
+/* An error reply ends a request. Its outcome is unknown unless a Complete event reports it. */
+void requests_on_reply(struct tracker *t, const struct entry *e)
+{
+    if (t->narrator->own_requests)
+        return;
+    bool to_node = e->head.body == BODY(SEND);
+    struct bytes reply = to_node ? wire_bytes(e->head.payload, SEND_ASK) : e->head.payload;
+    struct bytes text = wire_bytes(reply, to_node ? QUESTION_BODY : REPLY_BODY);
+    if (text.len < sizeof "-\r\n" || text.base[0] != '-')
+        return;
+    struct tracked_request *r =
+        to_node ? find_request_of_node(t, send_recipients(e), wire_number(reply, HISTORY_REQUEST))
+                : find_request(t, reply, false);
+    struct incident *x = r ? close_request(t, r, OUTCOME(UNKNOWN)) : NULL;
+    if (!x || x->outcome == OUTCOME(SUCCEEDED))
+        return;
+    struct phrase error = phrase_untrusted(bytes_of(text.base + 1, text.len - 3), 90);
+    request_fail(t, x, x->outcome,
+                 *x->reason.text ? NULL : CLAUSE("the request ended with \"%s\"", error.text));
 }
 
 void requests_fail_pending(struct tracker *t, uint32_t node)
 {
+    for (struct tracked_request *r = t->open_requests; r < t->open_requests + REQUEST_SLOTS; r++)
+        if (r->node == node) {
+            (void)close_request(t, r, OUTCOME(UNKNOWN));
+            *r = (struct tracked_request){0};
+        }
     t->requests.failed += t->nodes[node].pending;
     t->unlisted.failed += t->nodes[node].pending;
     t->pending_requests -= t->nodes[node].pending;
     t->nodes[node].pending = 0;
-    for (size_t i = t->n_open_requests; i-- > 0;)
-        if (t->open_requests[i].node == node) {
-            t->unlisted.failed -=
-                t->unlisted.failed && incident_get(t, t->open_requests[i].incident);
-            remove_open_request(t, i);
-        }
+    const struct incident *fault = incident_get(t, t->nodes[node].down.fault);
     for (size_t i = 0; i < t->n_incidents; i++) {
         struct incident *x = t->incidents[i];
         if (x->kind != KIND(REQUEST) || x->nodes != node_bit(node) ||
@@ -234,10 +366,19 @@ void requests_fail_pending(struct tracker *t, uint32_t node)
             continue;
         struct incident_step *s = step_add_event(x, "abandoned", t->now);
         s->nodes = x->nodes;
-        step_say(s, "%s went down before it had finished.", NAMES(t, x->nodes));
-        incident_result(x, STATE(FAILED), "%s had been running for %s when %s went down",
-                        *x->request.text ? x->request.text : "A request",
-                        DURATION(incident_age(t, x)), NAMES(t, x->nodes));
+        x->reason =
+            clause_of("%s %s", NAME(t, node),
+                      !fault || fault->verb != VERB(DISK) ? "went down"
+                      : t->faults.disks[node - 1].full    ? "ran out of disk space and shut down"
+                                                          : "hit a disk error and shut down");
+        x->outcome = !x->operations ? OUTCOME(PENDING)
+                     : x->reads     ? OUTCOME(FAILED)
+                                    : OUTCOME(UNKNOWN);
+        step_say(s, "%s before it had finished.", x->reason.text);
+        if (x->outcome == OUTCOME(UNKNOWN))
+            step_append(s, "The client cannot tell whether the request took effect.");
+        incident_result(x, STATE(FAILED), "%s got no answer, because %s",
+                        *x->request.text ? x->request.text : "A request", x->reason.text);
         x->outlook.waiting[0] = 0;
     }
 }
@@ -262,7 +403,7 @@ void requests_receive_command(struct tracker *t)
     struct tracked_node *n = &t->nodes[t->now.node];
     if (n->n_commands == 0)
         return;
-    n->serving = n->commands[0];
+    n->serving = n->last_command = n->commands[0];
     memmove(n->commands, n->commands + 1, --n->n_commands * sizeof *n->commands);
     struct incident *x = current_request_incident(t);
     if (!x || x->has_result)
@@ -283,15 +424,14 @@ void requests_add_caused_event(struct tracker *t, const struct entry *e)
     if (x && e->head.body == BODY(SEND) && !t->narrator->own_arrows &&
         x->n_arrows < INCIDENT_ARROWS_MAX / 2)
         ARROW(t, x, e->ordinal, .step = NULL);
-    if (!x || e->head.body != BODY(TRACE) || x->has_result)
+    if (!x || e->head.body != BODY(TRACE) || x->has_result || t->narrator->results)
         return;
     for (size_t i = 0; i < COMMAND_STEPS_MAX; i++) {
         const struct incident_step *known = step_find(x, keys[i]);
-        if (known && known->total == e->head.kind)
-            return; /* One event of each type is enough. */
-        if (known)
+        /* Show the latest event of each type. The last slot always gets the command's result. */
+        if (known && known->total != e->head.kind && i + 1 < COMMAND_STEPS_MAX)
             continue;
-        struct incident_step *s = step_add_event(x, keys[i], t->now);
+        struct incident_step *s = step_replace(x, keys[i], t->now);
         s->total = e->head.kind;
         s->minor = s->provisional = true;
         step_describe_event(t, s, e);

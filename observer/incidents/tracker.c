@@ -11,6 +11,9 @@
 /* Field numbers in event.proto. */
 enum { SEND_BODY = 4, RECEIVE_BODY = 6, SPAWN_NODE = 1, REQUEST_CLIENT = 1, MOVE_OF = 2 };
 enum { ARENA_SIZE = 4 << 20 };
+enum {
+    EDITION_WITH_ACTORS = 3
+}; /* Since this edition, scripts mark their commands as automatic. */
 /* The values of tracked_node.handlers. TRACE_NARRATED + i selects the narrator's handler i. */
 enum { TRACE_IGNORED, TRACE_INVOKE, TRACE_COMPLETE, TRACE_REFUSED, TRACE_NARRATED };
 
@@ -21,15 +24,25 @@ struct tracker *incidents_new(struct timeline *timeline, unsigned flags)
     struct tracker *t = must_alloc(1, sizeof *t);
     t->timeline = timeline;
     t->narrator = &no_narrator;
+    t->claims = must_alloc(INCIDENT_CLAIMS_MAX, sizeof *t->claims);
     t->next_event = t->revision = 1;
     arena_init(&t->arena, ARENA_SIZE);
     const Orrery__SimulatedCluster *simulation = timeline_info(timeline)->cluster;
-    t->scripted = (flags & INCIDENTS_SCRIPTED) || (simulation && simulation->world);
+    t->actor_unknown = simulation && simulation->world;
+    t->scripted = (flags & INCIDENTS_SCRIPTED) || t->actor_unknown;
+    t->in_lab_sandbox = flags & INCIDENTS_LAB_SANDBOX;
     t->in_task = flags & INCIDENTS_TASK;
     t->hides_bug = flags & INCIDENTS_HIDDEN_BUG;
     if ((flags & INCIDENTS_CHECKED) && !t->in_task)
         t->violations = violations_new(flags & INCIDENTS_LIVE);
     return t;
+}
+
+void incidents_name_node(struct tracker *t, uint32_t node, const char *name)
+{
+    if (node_bit(node))
+        label_copy(t->role_names[node], name);
+    t->has_role_names = true;
 }
 
 void incidents_free(struct tracker *t)
@@ -43,6 +56,8 @@ void incidents_free(struct tracker *t)
     arena_free(&t->arena);
     buf_free(&t->event);
     buf_free(&t->summary);
+    settings_forget(t);
+    free(t->claims);
     free(t->state);
     free(t);
 }
@@ -119,6 +134,8 @@ static void choose_narrator(struct tracker *t, const Orrery__Start *start)
     t->narrator = t->mixed ? &no_narrator : subject->narrator;
     t->members = t->mixed ? 0 : t->members | node_bit(t->now.node);
     t->scripted |= t->narrator->injects_faults;
+    if (t->narrator->model && !t->has_role_names)
+        incidents_name_node(t, t->now.node, t->narrator->model);
     if (!t->state)
         t->state = must_alloc(1, t->narrator->state_size + 1);
     FOR_NODES (node, t->narrator == before ? 0 : t->all)
@@ -137,7 +154,9 @@ static void register_incarnation(struct tracker *t, const struct entry *e)
     if (!start || !start->n_instances)
         return;
     choose_narrator(t, start);
+    t->actor_unknown |= t->scripted && start->edition < EDITION_WITH_ACTORS;
     assign_trace_handlers(t, e->node);
+    settings_on_start(t, start->instances[0]);
     for (size_t k = 0; k < NARRATOR_SETTINGS_MAX && t->narrator->settings[k].key; k++)
         (void)snprintf(n->settings[k], sizeof n->settings[k], "%s", t->narrator->settings[k].usual);
     store_settings(t, start->instances[0]->settings, start->instances[0]->n_settings);
@@ -154,6 +173,8 @@ static void dispatch_trace_event(struct tracker *t, const struct entry *e)
         requests_on_complete(t, trace_body(e->head.payload));
     } else if (handler == TRACE_REFUSED) {
         requests_on_command_rejected(t, e);
+    } else if (t->narrator->results) {
+        model_narrate_trace(t, e);
     } else if (handler >= TRACE_NARRATED && !t->mixed) {
         const struct trace_handler *h = &t->narrator->traces[handler - TRACE_NARRATED];
         if (h->wanted && !h->wanted(t))
@@ -170,11 +191,7 @@ static void track_node_input(struct tracker *t, const struct entry *e)
     n->input = e->ordinal;
     n->input_from =
         e->head.body == BODY(RECEIVE) && e->head.peer < NODE_SET_SIZE ? e->head.peer : 0;
-    /* In a single-node run, attribute timer events to a command that arrived just before them. */
-    const struct incident *command =
-        e->head.body == BODY(WAKE) && !t->members ? current_request_incident(t) : NULL;
-    if (!command || set_size(t->all) > 1 || incident_age(t, command) > MILLISECONDS(100))
-        n->serving = 0;
+    n->serving = 0;
     if (e->head.body == BODY(RECEIVE)) {
         n->serving = arrows_record_receive_or_drop(t, e);
         if (n->input_from)
@@ -186,9 +203,10 @@ static void track_node_input(struct tracker *t, const struct entry *e)
         n->client = wire_number(e->head.payload, REQUEST_CLIENT);
     } else if (e->head.body == BODY(ORDER)) {
         requests_receive_command(t);
-    } else if (e->head.body == BODY(SETTING) && e->head.instance == 1) {
+    } else if (e->head.body == BODY(SETTING)) {
+        settings_on_change(t, e);
         const Orrery__Setting *m = tracker_unpack(t, &orrery__setting__descriptor, e->head.payload);
-        if (m)
+        if (m && e->head.instance == 1)
             store_settings(t, m->settings, m->n_settings);
     }
 }
@@ -203,6 +221,8 @@ static void dispatch_node_event(struct tracker *t, const struct entry *e)
         track_node_input(t, e);
     else if (body == BODY(TRACE))
         dispatch_trace_event(t, e);
+    else if (body == BODY(REPLY) || (body == BODY(SEND) && e->head.kind == KIND_ANSWER))
+        requests_on_reply(t, e);
     else if (body == BODY(DROP))
         (void)arrows_record_receive_or_drop(t, e);
     else if (body == BODY(HALT))
@@ -218,7 +238,7 @@ static void dispatch_node_event(struct tracker *t, const struct entry *e)
         requests_add_caused_event(t, e);
     if (body == BODY(TRACE) || body == BODY(VIEW) || body == BODY(WAKE))
         return;
-    if (t->latest)
+    if (t->latest && set_has(exposed_nodes(t), e->node))
         narrate_generic_event(t, e);
     if (t->narrator->event)
         t->narrator->event(t, e);
@@ -228,6 +248,7 @@ static void dispatch_observer_event(struct tracker *t, const struct entry *e)
 {
     if (e->head.body == BODY(OPERATOR)) {
         commands_handle_event(t, e);
+        t->automatic = false;
     } else if (e->head.body == BODY(EXIT) && !t->oversized) {
         handle_process_exit(t, e);
     } else if (e->head.body == BODY(HOLE)) {
@@ -294,7 +315,11 @@ void incidents_finish(struct tracker *t)
 
 Orrery__Incidents *incidents_of(struct timeline *timeline, unsigned flags, uint64_t until)
 {
-    struct tracker *t = incidents_new(timeline, flags);
+    return incidents_read_recording(incidents_new(timeline, flags), until);
+}
+
+Orrery__Incidents *incidents_read_recording(struct tracker *t, uint64_t until)
+{
     uint64_t revision = 0;
     if (incidents_read(t, until ? until : UINT64_MAX))
         incidents_finish(t);

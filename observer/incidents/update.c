@@ -3,7 +3,11 @@
 
 #include "base/check.h"
 
+#include <ctype.h>
+#include <stdlib.h>
 #include <string.h>
+
+#define SEVERITY(name) ORRERY__INCIDENT_STEP__SEVERITY__##name
 
 enum { FIELD_INCIDENTS = 1 };
 
@@ -37,12 +41,51 @@ static char *copy_string(struct builder *b, const char *text)
     return memcpy(allocate(b, strlen(text)), text, strlen(text) + 1);
 }
 
+/* Returns the role name of the node that is mentioned at `at`, and sets `*end`, or returns NULL. */
+static const char *find_role_name(const struct builder *b, const char *text, const char *at,
+                                  char **end)
+{
+    if (*at != 'n' || !isdigit((unsigned char)at[1]) ||
+        (at > text && at[-1] != ' ' && at[-1] != '('))
+        return NULL;
+    unsigned long node = strtoul(at + 1, end, 10);
+    if (!node_bit(node) || isalpha((unsigned char)**end) || !*b->t->role_names[node])
+        return NULL;
+    /* A request's key or value may look like a node's name. */
+    bool is_data = b->x->operations && strstr(b->x->request.text, PHRASE(" n%lu", node));
+    return is_data ? NULL : b->t->role_names[node];
+}
+
+/* Copies text for display. Outside quotations, nodes get the names of their roles in the lab. */
+static char *copy_sentence(struct builder *b, const char *text)
+{
+    if (!b->t->has_role_names)
+        return copy_string(b, text);
+    struct buf named = {0};
+    bool quoted = false;
+    for (const char *at = text; *at;) {
+        char *end = NULL;
+        quoted ^= *at == '"';
+        const char *role = quoted ? NULL : find_role_name(b, text, at, &end);
+        bool begins = at == text || (at - text >= 2 && at[-2] == '.');
+        if (role)
+            buf_printf(&named, "%s", begins ? clause_capitalized(role).text : role);
+        else
+            buf_append(&named, bytes_of(at, 1));
+        at = role ? end : at + 1;
+    }
+    buf_append(&named, bytes_of("", 1));
+    char *copy = copy_string(b, (const char *)named.base);
+    buf_free(&named);
+    return copy;
+}
+
 static uint32_t *list_nodes(struct builder *b, node_set set, size_t *n)
 {
     uint32_t *list = allocate(b, set_size(set) * sizeof *list);
     FOR_NODES (node, set)
         list[(*n)++] = node;
-    b->lanes |= set;
+
     return list;
 }
 
@@ -60,8 +103,13 @@ static bool precedes(struct event_ref a, struct event_ref b)
     return a.ns != b.ns ? a.ns < b.ns : a.ordinal < b.ordinal;
 }
 
-/* Selects at most INCIDENT_STEPS_SHOWN steps. Minor steps are dropped first, and then steps from
- * the middle, so that the outcome always remains. */
+static int importance(const struct incident *x, const struct incident_step *s)
+{
+    return s->harm || (s == x->steps && !s->minor) ? 3 : s->major ? 2 : !s->minor;
+}
+
+/* Selects at most INCIDENT_STEPS_SHOWN steps by importance. Minor steps are dropped from the end,
+ * and other steps from the middle, so that the outcome remains. */
 static void choose_steps(struct builder *b)
 {
     for (const struct incident_step *s = b->x->steps; s < b->x->steps + b->x->n_steps; s++) {
@@ -73,10 +121,13 @@ static void choose_steps(struct builder *b)
         b->steps[at] = s;
     }
     for (; b->n_steps > INCIDENT_STEPS_SHOWN; b->n_steps--) {
-        size_t omitted =
-            INCIDENT_STEPS_SHOWN / 2 + (b->steps[INCIDENT_STEPS_SHOWN / 2] == b->x->steps);
-        for (size_t i = 0; i < b->n_steps; i++)
-            omitted = b->steps[i]->minor ? i : omitted;
+        size_t omitted = 0;
+        for (size_t i = 1; i < b->n_steps; i++) {
+            int rank = importance(b->x, b->steps[i]), lowest = importance(b->x, b->steps[omitted]);
+            if (rank < lowest ||
+                (rank == lowest && (rank == 0 || omitted < INCIDENT_STEPS_SHOWN / 2)))
+                omitted = i;
+        }
         for (size_t i = omitted; i + 1 < b->n_steps; i++)
             b->steps[i] = b->steps[i + 1];
     }
@@ -105,10 +156,20 @@ static void put_steps(struct builder *b)
     for (size_t i = 0; i < b->n_steps; i++) {
         const struct incident_step *s = b->steps[i];
         Orrery__IncidentStep *m = new_submessage(b, &orrery__incident_step__descriptor);
-        m->sentence = copy_string(b, s->sentence);
+        m->sentence = copy_sentence(b, s->sentence);
         m->event = (double)s->first.ordinal;
         m->at_ns = extend_time_span(b, s->first.ns);
         m->nodes = list_nodes(b, s->nodes, &m->n_nodes);
+        b->lanes |= s->nodes;
+        m->severity = s->harm    ? SEVERITY(HARM)
+                      : s->major ? SEVERITY(MAJOR)
+                      : s->minor ? SEVERITY(MINOR)
+                                 : SEVERITY(NORMAL);
+        m->fact = s->fact;
+        m->subjects = list_nodes(b, s->subjects, &m->n_subjects);
+        m->index = (double)s->index;
+        m->term = (double)s->term;
+        m->reaction = s->reaction;
         /* Viewers put the step's number on the first lane, so list the event's own node first. */
         for (size_t k = 1; k < m->n_nodes; k++)
             if (m->nodes[k] == s->first.node) {
@@ -163,7 +224,7 @@ static void put_bands(struct builder *b)
         m->node = band->node;
         m->from_ns = inherited ? (double)band->from_ns : extend_time_span(b, band->from_ns);
         m->to_ns = widens ? extend_time_span(b, band->to_ns) : (double)band->to_ns;
-        m->label = copy_string(b, band->label);
+        m->label = copy_sentence(b, band->label);
         m->style = band->style;
         m->faint = band->faint;
         b->lanes |= node_bit(band->node);
@@ -184,24 +245,73 @@ static void put_lane(struct builder *b, uint32_t node, const char *role)
     b->message.lanes[b->message.n_lanes++] = m;
 }
 
-static void put_outlook(struct builder *b)
+static void put_claim(struct builder *b, const struct stored_claim *c, unsigned operation)
+{
+    Orrery__IncidentClaim *m = new_submessage(b, &orrery__incident_claim__descriptor);
+    m->operation = (Orrery__IncidentClaim__Operation)operation;
+    m->verdict = c->verdict;
+    m->nodes = list_nodes(b, c->nodes, &m->n_nodes);
+    m->partitions = allocate(b, set_size(c->partitions) * sizeof *m->partitions);
+    for (uint64_t rest = c->partitions; rest; rest &= rest - 1)
+        m->partitions[m->n_partitions++] = (uint32_t)__builtin_ctzll(rest);
+    m->reason = copy_string(b, c->reason.text);
+    m->evidence = (double)c->evidence;
+    b->message.claims[b->message.n_claims++] = m;
+}
+
+static void put_request(struct builder *b)
+{
+    const struct incident *x = b->x;
+    if (!x->operations && !x->outcome)
+        return;
+    Orrery__IncidentRequest *m = new_submessage(b, &orrery__incident_request__descriptor);
+    m->operation =
+        (Orrery__IncidentClaim__Operation)(x->operations ? __builtin_ctz(x->operations) : 0);
+    m->text = copy_string(b, x->request.text);
+    m->outcome = x->outcome;
+    m->reason = copy_string(b, x->outcome == OUTCOME(SUCCEEDED) ? "" : x->reason.text);
+    m->effect = x->effect;
+    make_printable(m->text);
+    make_printable(m->reason);
+    b->message.request = m;
+}
+
+static const char *state_label(const struct incident *x, Orrery__Incident__State state)
 {
     static const char *const labels[] = {"still unfolding", "detected", "blocked", "recovered",
-                                         "tolerated",       "done",     "failed",  "ended"};
+                                         "tolerated",       "done",     "failed",  "ended",
+                                         "untested",        "degraded"};
+    if (state == STATE(HARMED))
+        return x->harm == FACT(LOST)    ? "data lost"
+               : x->harm == FACT(STALE) ? "inconsistent"
+                                        : "false alarm";
+    return state == STATE(FAILED) && x->outcome == OUTCOME(UNKNOWN) ? "not acknowledged"
+                                                                    : labels[state];
+}
+
+static void put_outlook(struct builder *b)
+{
     struct outlook o = outlook_now(b->t, b->x);
     o.n_actions = b->t->in_task ? 0 : o.n_actions;
     /* While the user is looking for a hidden bug, report "done" instead of "tolerated" or
      * "recovered". The bug may have done damage that the incident does not show. */
     if (b->t->hides_bug && (o.state == STATE(TOLERATED) || o.state == STATE(RECOVERED)))
         o.state = STATE(DONE);
+    if (b->x->harm && (outlook_works(&o) || o.state == STATE(ENDED) || o.state == STATE(UNTESTED)))
+        o.state = STATE(HARMED);
+    b->message.claims = allocate(b, o.n_claims * OPERATION_COUNT * sizeof(void *));
+    for (size_t i = 0; i < o.n_claims && b->x->id == b->t->latest; i++)
+        for (unsigned op = 0; op < OPERATION_COUNT; op++)
+            if (o.claims[i].operations >> op & 1)
+                put_claim(b, &o.claims[i], op);
     b->message.state = o.state;
-    b->message.state_label = copy_string(b, labels[o.state]);
-    b->message.headline = copy_string(b, o.headline);
-    b->message.waiting = copy_string(b, o.waiting);
+    b->message.state_label = copy_string(b, state_label(b->x, o.state));
+    b->message.headline = copy_sentence(b, b->x->harm ? b->x->harm_headline : o.headline);
+    b->message.waiting = copy_sentence(b, o.waiting);
     b->message.actions = allocate(b, o.n_actions * sizeof(void *));
     for (size_t i = 0; i < o.n_actions; i++) {
         Orrery__IncidentAction *m = new_submessage(b, &orrery__incident_action__descriptor);
-        m->label = copy_string(b, o.actions[i].label.text);
+        m->label = copy_sentence(b, o.actions[i].label.text);
         m->command = copy_string(b, o.actions[i].command.text);
         b->message.actions[b->message.n_actions++] = m;
     }
@@ -222,7 +332,7 @@ static bool repack_and_detect_change(struct buf *stored, const ProtobufCMessage 
 
 static void pack_incident(struct tracker *t, struct incident *x)
 {
-    struct builder b = {.t = t, .x = x, .message = ORRERY__INCIDENT__INIT};
+    struct builder b = {.t = t, .x = x, .lanes = x->nodes, .message = ORRERY__INCIDENT__INIT};
     b.message.id = x->id;
     b.message.event = (double)x->root.ordinal;
     b.message.at_ns = b.message.from_ns = b.message.to_ns = (double)x->root.ns;
@@ -230,6 +340,7 @@ static void pack_incident(struct tracker *t, struct incident *x)
     b.message.label = copy_string(&b, x->label);
     b.message.nodes = list_nodes(&b, x->nodes, &b.message.n_nodes);
     put_outlook(&b);
+    put_request(&b);
     choose_steps(&b);
     put_steps(&b);
     put_messages(&b);
@@ -251,12 +362,15 @@ static void pack_incident(struct tracker *t, struct incident *x)
 static uint32_t choose_displayed_incident(const struct tracker *t)
 {
     const struct incident *latest = incident_get(t, t->latest);
-    Orrery__Incident__State state = latest ? outlook_now(t, latest).state : STATE(DONE);
+    Orrery__Incident__State state =
+        latest && !latest->hidden ? outlook_now(t, latest).state : STATE(DONE);
     bool unresolved = state == STATE(UNFOLDING) || state == STATE(BLOCKED);
     for (size_t i = t->n_incidents; i-- > 0;) {
         const struct incident *x = t->incidents[i];
-        bool yields = (x->kind == KIND(REQUEST) && unresolved && t->scripted && !t->in_task) ||
-                      (x->kind == KIND(PROTOCOL) && latest && (unresolved || latest->outages));
+        bool yields =
+            (x->kind == KIND(REQUEST) && unresolved && t->scripted && !t->in_task && !x->by_user) ||
+            (x->kind == KIND(PROTOCOL) && latest && !latest->hidden &&
+             (unresolved || latest->outages));
         if (!x->background && !yields)
             return x->id;
     }
@@ -278,6 +392,8 @@ Orrery__Incidents *incidents_changes_since(struct tracker *t, uint64_t *revision
     struct buf packed = {0};
     for (size_t i = 0; i < t->n_incidents; i++) {
         struct incident *x = t->incidents[i];
+        if (x->hidden)
+            continue;
         if (x->changed)
             pack_incident(t, x);
         if (x->revision > *revision)

@@ -7,24 +7,39 @@ enum { EVENTS_PER_PUMP = 50000, UPDATE_EVERY_NS = 50000000 };
 
 static unsigned incident_flags_for_lab(const Orrery__Lab *lab)
 {
-    unsigned flags = INCIDENTS_CHECKED | (lab ? INCIDENTS_SCRIPTED : 0);
+    unsigned flags = INCIDENTS_CHECKED | (!lab                        ? 0
+                                          : lab->task || lab->n_beats ? INCIDENTS_SCRIPTED
+                                                                      : INCIDENTS_LAB_SANDBOX);
     if (lab && lab->task && lab->task->n_causes)
         flags |= INCIDENTS_HIDDEN_BUG;
     return lab && lab->task ? flags | INCIDENTS_TASK : flags;
 }
 
-static unsigned incident_flags_for_recording(struct timeline *t)
+static struct tracker *new_lab_tracker(struct timeline *t, const Orrery__Lab *lab, unsigned flags)
+{
+    struct tracker *tracker = incidents_new(t, incident_flags_for_lab(lab) | flags);
+    /* A task's instructions and commands refer to nodes by number. */
+    for (uint32_t i = 0, first = 1; lab && !lab->task && i < lab->n_groups; i++) {
+        const Orrery__LabGroup *group = lab->groups[i];
+        for (uint32_t k = 0; k < group->n_roles; k++)
+            incidents_name_node(tracker, first + k, group->roles[k]->name);
+        first += group->count ? group->count : 1;
+    }
+    return tracker;
+}
+
+static struct tracker *new_recording_tracker(struct timeline *t)
 {
     struct story story = {0};
     story_read(&story, t);
-    unsigned flags = incident_flags_for_lab(story.lab);
+    struct tracker *tracker = new_lab_tracker(t, story.lab, 0);
     story_free(&story);
-    return flags;
+    return tracker;
 }
 
 Orrery__Incidents *narration_find_recorded_incidents(struct timeline *t, uint64_t until)
 {
-    return incidents_of(t, incident_flags_for_recording(t), until);
+    return incidents_read_recording(new_recording_tracker(t), until);
 }
 
 static void send_update(struct viewer *v)
@@ -47,9 +62,9 @@ static bool read_pending_events(struct viewers *all)
     if (!all->narrates || !all->up)
         return false;
     if (!all->incidents)
-        all->incidents = incidents_new(
-            all->timeline, all->recorded ? incident_flags_for_recording(all->timeline)
-                                         : incident_flags_for_lab(all->lab.lab) | INCIDENTS_LIVE);
+        all->incidents = all->recorded
+                             ? new_recording_tracker(all->timeline)
+                             : new_lab_tracker(all->timeline, all->lab.lab, INCIDENTS_LIVE);
     /* Read the new events plus EVENTS_PER_PUMP more, so that any backlog shrinks. */
     uint64_t newest = timeline_newest(all->timeline);
     uint64_t arrived = all->narrated_newest ? newest - all->narrated_newest : 0;

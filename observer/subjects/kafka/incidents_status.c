@@ -285,7 +285,7 @@ static void describe_missing_reaction(const struct tracker *t, const struct inci
         outlook_append(o, "No %s.",
                        ends ? "message has crossed a repaired link yet"
                             : PHRASE("node has heard from %s yet", NAMES(t, x->nodes)));
-    else if (x->verb != VERB(KILL) || !*x->blocked_before) /* The tracker covers that case. */
+    else if (x->verb != VERB(KILL) || !x->blocked_before) /* The tracker covers that case. */
         outlook_append(o, "No broker has reacted to this %s so far.", action);
 }
 

@@ -247,7 +247,7 @@ static bool describe_waiting_request(struct tracker *t, struct call *c, node_set
     const struct incident *request = incident_get(t, c->incident);
     if (!x || !request || (c->asked.ordinal > x->root.ordinal && !c->queued) ||
         find_reconnecting_repair(t, t->now.node, peers, x->root.ns) != x ||
-        (request->background && (!*x->blocked_before || step_find(x, "waiting"))))
+        (request->background && (!x->blocked_before || step_find(x, "waiting"))))
         return false;
     step_say(step_replace(x, "waiting", t->now),
              "%s request %s, which had been waiting on n%u, %s.",

@@ -624,7 +624,7 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
     if (previous)
         outlook_set_headline(&previous->last_outlook, "%s", previous->outlook.headline);
     story->previous_action = x->id;
-    x->blocked_before[0] = 0; /* The status names every fault that is in the way. */
+    x->blocked_before = false; /* The status names every fault that is in the way. */
     node_set restored = x->kind == KIND(REPAIR) ? twopc_scope(t, x).unmasked : 0;
     for (struct transaction *txn = story->transactions;
          txn < story->transactions + TRANSACTIONS_MAX; txn++) {

@@ -30,6 +30,9 @@
         [State.UNFOLDING]: 'brass',
         [State.BLOCKED]: 'fault',
         [State.FAILED]: 'fault',
+        [State.UNTESTED]: 'brass',
+        [State.DEGRADED]: 'fault',
+        [State.HARMED]: 'fault',
         [State.ENDED]: 'ink-2',
     };
 </script>

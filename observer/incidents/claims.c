@@ -1,0 +1,228 @@
+/* Compares a narrator's claims with the observed requests, and turns them into a state and
+ * sentences. */
+#include "incidents/internal.h"
+
+/* Elections and reconnections can make a request fail for this long after an action. */
+enum { SETTLING_MS = 3000 };
+/* On an unreliable network, one success after a failure may be luck. */
+enum { SUCCESSES_AFTER_FAILURE = 3 };
+
+void evidence_record(struct tracker *t, unsigned operations, uint32_t node, uint64_t started_ns,
+                     bool succeeded)
+{
+    for (unsigned op = 0; op < OPERATION_COUNT && node_bit(node); op++) {
+        struct evidence *e = &t->evidence[node][op];
+        if (!(operations >> op & 1))
+            continue;
+        t->ever_succeeded |= succeeded;
+        if (!succeeded) {
+            e->failure = t->now.ordinal;
+            e->failure_ns = started_ns > e->failure_ns ? started_ns : e->failure_ns;
+            e->successes = 0;
+        } else if (started_ns >= e->success_ns) {
+            /* Cite the first of several successes, so that viewers need no update for each one. */
+            if (e->successes++ == 0 || e->success_ns <= t->latest_ns)
+                e->success = t->now.ordinal;
+            e->success_ns = started_ns;
+        }
+    }
+}
+
+/* A message or a sync that was delayed before a repair still takes its full time. */
+static bool causes_delay(const struct tracker *t, const struct outage *o)
+{
+    return o->active ? o->delay_ns > 0
+                     : o->delay_ns != UINT64_MAX && o->delay_ns >= MILLISECONDS(1000) &&
+                           tracker_since(t, o->to_ns) < o->delay_ns;
+}
+
+static struct phrase find_degradation(const struct tracker *t)
+{
+    node_set disks = 0;
+    FOR_NODES (from, t->ever_degraded ? tracker_running(t) : 0) {
+        const struct outage *disk = &t->nodes[from].disk;
+        disks |= disk->active || causes_delay(t, disk) ? node_bit(from) : 0;
+        if (t->links[from][0].cut.active || causes_delay(t, &t->links[from][0].degraded))
+            return phrase_of("the link between %s and its clients is faulty", NAME(t, from));
+        FOR_NODES (to, tracker_reachable(t, from)) {
+            const struct tracked_link *l = &t->links[from][to];
+            if (causes_delay(t, &l->degraded))
+                return phrase_of("%s", l->holds   ? "some messages are being held back"
+                                       : l->loses ? "the network is losing packets"
+                                       : l->degraded.active
+                                           ? "some messages are delayed"
+                                           : "delayed messages may still be on their way");
+        }
+    }
+    if (!disks)
+        return (struct phrase){""};
+    bool slow = true, repaired = true;
+    FOR_NODES (node, disks) {
+        slow &= !disk_fails(&t->faults.disks[node - 1]);
+        repaired &= !t->nodes[node].disk.active;
+    }
+    if (repaired)
+        return phrase_of("a slow sync may still be in progress");
+    return phrase_of("the %s of %s %s %s", agree(disks, "disk", "disks"), NAMES(t, disks),
+                     agree(disks, "is", "are"), slow ? "slow" : "faulty");
+}
+
+/* Returns why the protocol's rules cannot show that a request will succeed, or an empty phrase. */
+static struct phrase find_doubt(const struct tracker *t)
+{
+    struct phrase doubt = find_degradation(t);
+    return *doubt.text ? doubt : settings_find_doubt(t);
+}
+
+static Orrery__IncidentClaim__Verdict weigh_evidence(const struct evidence *e, uint64_t since_ns,
+                                                     bool doubtful)
+{
+    if (!doubtful)
+        return !e->successes && e->failure_ns > since_ns + MILLISECONDS(SETTLING_MS)
+                   ? VERDICT(FAILING)
+                   : VERDICT(WORKS);
+    if (e->failure && e->failure_ns >= since_ns && e->successes < SUCCESSES_AFTER_FAILURE)
+        return VERDICT(FAILING);
+    return e->successes && e->success_ns >= since_ns ? VERDICT(WORKS) : VERDICT(UNTESTED);
+}
+
+/* Returns words such as "reads and writes through n1". */
+static struct clause format_subject(const struct tracker *t, const struct claim *c)
+{
+    static const char *const nouns[OPERATION_COUNT] = {"request", "read", "write", "transaction",
+                                                       "lock request"};
+    struct phrase what = {""};
+    for (unsigned op = 0; op < OPERATION_COUNT; op++)
+        if (c->operations >> op & 1)
+            what = phrase_of("%s%s%ss", what.text, *what.text ? " and " : "", nouns[op]);
+    if (c->noun)
+        what = phrase_of("%ss", c->noun);
+    if (c->scope)
+        return clause_of("%s%s%s", what.text, *c->scope ? " " : "", c->scope);
+    if (!(t->members & tracker_running(t) & ~c->nodes))
+        return clause_of("%s", what.text);
+    return clause_of("%s through %s", what.text, NAMES(t, c->nodes));
+}
+
+static void store_claim(struct outlook *o, const struct claim *c, uint64_t evidence)
+{
+    if (o->n_claims == INCIDENT_CLAIMS_MAX)
+        return;
+    struct stored_claim *stored = &o->claims[o->n_claims++];
+    *stored = (struct stored_claim){.operations = c->operations,
+                                    .verdict = c->verdict,
+                                    .nodes = c->nodes,
+                                    .partitions = c->partitions,
+                                    .tolerable = c->tolerable,
+                                    .evidence = evidence,
+                                    .reason = clause_of("%s", c->reason)};
+    make_printable(stored->reason.text);
+}
+
+static void state_rule(const struct tracker *t, struct outlook *o, const struct claim *c)
+{
+    struct clause subject = clause_capitalized(format_subject(t, c).text);
+    store_claim(o, c, 0);
+    if (c->verdict == VERDICT(WAITING))
+        outlook_append(o, "%s must wait until %s.", subject.text, c->reason);
+    else
+        outlook_append(o, "%s %s %s, because %s.", subject.text,
+                       c->verdict == VERDICT(WORKS) ? "can" : "cannot",
+                       c->verb ? c->verb : "succeed", c->reason);
+}
+
+/* Returns the part of the claim for which the requests of one operation lead to `verdict`. */
+static struct claim select_part(const struct tracker *t, const struct claim *c, unsigned op,
+                                Orrery__IncidentClaim__Verdict verdict, bool doubtful)
+{
+    struct claim part = *c;
+    part.operations &= 1u << op;
+    part.verdict = verdict;
+    part.nodes = 0;
+    FOR_NODES (node, part.operations ? c->nodes : 0)
+        if (weigh_evidence(&t->evidence[node][op], c->since_ns, doubtful) == verdict)
+            part.nodes |= node_bit(node);
+    part.scope = part.nodes == c->nodes ? c->scope : NULL;
+    return part;
+}
+
+/* Reports the parts of the claim that have this verdict, and returns whether there were any. */
+static bool state_evidence(const struct tracker *t, struct outlook *o, const struct claim *c,
+                           Orrery__IncidentClaim__Verdict verdict, bool doubtful)
+{
+    struct clause list = {""};
+    bool works = verdict == VERDICT(WORKS), untested = verdict == VERDICT(UNTESTED);
+    for (unsigned op = 0; op < OPERATION_COUNT; op++) {
+        struct claim part = select_part(t, c, op, verdict, doubtful);
+        const struct evidence *e = &t->evidence[set_next(part.nodes, 0)][op];
+        if (!part.nodes)
+            continue;
+        store_claim(o, &part,
+                    untested || (works && !doubtful) ? 0
+                    : works                          ? e->success
+                                                     : e->failure);
+        list = clause_of("%s%s%s", list.text, *list.text ? " and " : "",
+                         format_subject(t, &part).text);
+    }
+    if (*list.text && works && doubtful)
+        outlook_append(o, "The latest %s succeeded.", list.text);
+    else if (*list.text && verdict == VERDICT(FAILING))
+        outlook_append(o, "Some recent %s have failed.", list.text);
+    return *list.text;
+}
+
+static void test_claim(const struct tracker *t, struct outlook *o, struct claim c)
+{
+    struct phrase doubt = find_doubt(t);
+    bool doubtful = *doubt.text, failing = false;
+    c.since_ns = c.since_ns > t->latest_ns ? c.since_ns : t->latest_ns;
+    for (unsigned op = 0; op < OPERATION_COUNT && !doubtful; op++)
+        failing |= select_part(t, &c, op, VERDICT(FAILING), false).nodes != 0;
+    if (!doubtful && !failing) {
+        state_rule(t, o, &c);
+        return;
+    }
+    if (!o->doubted)
+        outlook_append(o, "%s%s%s.", clause_capitalized(c.reason).text, doubtful ? ", but " : "",
+                       doubt.text);
+    o->doubted = true;
+    c.reason = doubtful ? doubt.text : c.reason;
+    bool tested = state_evidence(t, o, &c, VERDICT(FAILING), doubtful);
+    tested |= state_evidence(t, o, &c, VERDICT(WORKS), doubtful);
+    if (state_evidence(t, o, &c, VERDICT(UNTESTED), doubtful) && !tested)
+        outlook_append(o, "%s are untested under these conditions.",
+                       clause_capitalized(format_subject(t, &c).text).text);
+}
+
+static Orrery__Incident__State derive_state(const struct incident *x, const struct outlook *o)
+{
+    unsigned operations[VERDICT(FAILING) + 1] = {0};
+    for (const struct stored_claim *c = o->claims; c < o->claims + o->n_claims; c++)
+        if (!c->tolerable || c->verdict == VERDICT(WORKS))
+            operations[c->verdict] |= c->operations;
+    /* A successful read does not show that a write would succeed, but the reverse is enough. */
+    unsigned shown = operations[VERDICT(WORKS)] | (operations[VERDICT(WORKS)] ? OP(READ) : 0);
+    return operations[VERDICT(BLOCKED)]             ? STATE(BLOCKED)
+           : operations[VERDICT(WAITING)]           ? STATE(UNFOLDING)
+           : operations[VERDICT(FAILING)]           ? STATE(DEGRADED)
+           : operations[VERDICT(UNTESTED)] & ~shown ? STATE(UNTESTED)
+                                                    : state_when_working(x);
+}
+
+void outlook_claim(const struct tracker *t, const struct incident *x, struct outlook *o,
+                   struct claim claim)
+{
+    if (!claim.nodes)
+        return;
+    if (claim.verdict == VERDICT(WORKS))
+        test_claim(t, o, claim);
+    else
+        state_rule(t, o, &claim);
+    o->state = derive_state(x, o);
+}
+
+bool outlook_works(const struct outlook *o)
+{
+    return o->state == STATE(TOLERATED) || o->state == STATE(RECOVERED) ||
+           o->state == STATE(DONE) || o->state == STATE(DETECTED);
+}

@@ -1,0 +1,162 @@
+/* Tracks each node's settings. It starts from the protocol's own defaults, and parses a change with
+ * the same code as the node. */
+#include "incidents/internal.h"
+
+#include "cluster/aliases.h"
+#include "core/listing.h"
+#include "core/settings.h"
+#include "registry/preset.h"
+#include "registry/subject.h"
+#include "sim/world/modules.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* Returns 0 for a string, because its text lives in the arena and does not outlast the event. */
+static uint64_t field_bits(const ProtobufCMessage *m, const ProtobufCFieldDescriptor *field)
+{
+    if (!field || field->label == PROTOBUF_C_LABEL_REPEATED || field->type > PROTOBUF_C_TYPE_ENUM)
+        return 0;
+    uint64_t wide = 0;
+    uint32_t narrow = 0;
+    const char *value = (const char *)m + field->offset;
+    if ((field->type >= PROTOBUF_C_TYPE_INT64 && field->type <= PROTOBUF_C_TYPE_SFIXED64) ||
+        field->type == PROTOBUF_C_TYPE_UINT64 || field->type == PROTOBUF_C_TYPE_FIXED64 ||
+        field->type == PROTOBUF_C_TYPE_DOUBLE)
+        memcpy(&wide, value, sizeof wide);
+    else
+        memcpy(&narrow, value, sizeof narrow);
+    return wide | narrow;
+}
+
+static const ProtobufCFieldDescriptor *find_field(const struct node_settings *s, const char *key)
+{
+    return s->current ? protobuf_c_message_descriptor_get_field_by_name(s->current->descriptor, key)
+                      : NULL;
+}
+
+uint64_t tracker_setting(const struct tracker *t, uint32_t node, const char *key)
+{
+    const struct node_settings *s = &t->settings[node_bit(node) ? node : 0];
+    return field_bits(s->current, find_field(s, key));
+}
+
+struct incident *cause_of_setting(const struct tracker *t, uint32_t node, const char *key)
+{
+    const struct node_settings *s = &t->settings[node_bit(node) ? node : 0];
+    const ProtobufCFieldDescriptor *field = key ? find_field(s, key) : NULL;
+    if (!key)
+        return incident_get(t, s->command);
+    return field && field->id < TRACKED_SETTINGS_MAX ? incident_get(t, s->set_by[field->id]) : NULL;
+}
+
+static void apply(struct tracker *t, ProtobufCMessage *m, Orrery__KeyValue *const *list, size_t n)
+{
+    char why[80];
+    for (size_t i = 0; i < n; i++)
+        (void)settings_set(m, bytes_str(list[i]->key), bytes_str(list[i]->value), &t->arena, why,
+                           sizeof why);
+}
+
+static bool is_modeled(const struct tracker *t, const char *key)
+{
+    for (const char *const *name = t->narrator->modeled_settings; name && *name; name++)
+        if (strcmp(*name, key) == 0)
+            return true;
+    return false;
+}
+
+/* Returns the name of a setting that differs from `usual` with an unknown effect, or NULL. */
+static const char *find_unusual(const struct tracker *t, const struct node_settings *s,
+                                const ProtobufCMessage *usual)
+{
+    const ProtobufCMessageDescriptor *type = usual->descriptor;
+    for (const ProtobufCFieldDescriptor *f = type->fields; f < type->fields + type->n_fields; f++)
+        if (field_bits(s->current, f) != field_bits(usual, f) && !is_modeled(t, f->name)) {
+            const char *standard = setting_standard(s->protocol, f->name);
+            return standard ? standard : f->name;
+        }
+    return NULL;
+}
+
+/* Returns whether the node started with a duration that is neither the default nor the preset's. */
+static bool has_custom_timing(const Orrery__Instance *instance)
+{
+    const struct subject *subject = subject_find(instance->protocol);
+    for (size_t i = 0; subject && subject->preset && i < instance->n_settings; i++) {
+        const Orrery__KeyValue *given = instance->settings[i];
+        bool custom = strstr(given->key, "_ms") || strstr(given->key, "-ms");
+        for (size_t k = 0; k < PRESET_LIST_MAX && subject->preset->settings[k]; k++)
+            custom &= strcmp(subject->preset->settings[k],
+                             PHRASE("%s=%s", given->key, given->value)) != 0;
+        if (custom)
+            return true;
+    }
+    return false;
+}
+
+void settings_on_start(struct tracker *t, const Orrery__Instance *instance)
+{
+    struct node_settings *s = &t->settings[t->now.node];
+    const struct core_ops *ops = sim_find(instance->protocol);
+    if (!ops || !ops->settings || !ops->defaults ||
+        (s->initial && s->initial->descriptor != ops->settings))
+        return;
+    free(s->current);
+    s->protocol = ops->name;
+    s->current = listing_usual(ops);
+    apply(t, s->current, instance->settings, instance->n_settings);
+    if (!s->initial) {
+        s->initial = memcpy(listing_usual(ops), s->current, ops->settings->sizeof_message);
+        t->custom_timing |= has_custom_timing(instance);
+    }
+    s->unusual = find_unusual(t, s, s->initial);
+}
+
+void settings_on_change(struct tracker *t, const struct entry *e)
+{
+    struct node_settings *s = &t->settings[t->now.node];
+    const Orrery__Setting *m = tracker_unpack(t, &orrery__setting__descriptor, e->head.payload);
+    s->helper_changed |= e->head.instance != 1 && s->command;
+    if (!m || !s->current || e->head.instance != 1)
+        return;
+    const ProtobufCMessageDescriptor *type = s->current->descriptor;
+    ProtobufCMessage *before = arena_alloc(&t->arena, type->sizeof_message);
+    if (!before)
+        return;
+    memcpy(before, s->current, type->sizeof_message);
+    for (size_t i = 0; i < m->n_settings; i++)
+        if (setting_effect(s->protocol, m->settings[i]->key) == SETTING_APPLIES_NOW)
+            apply(t, s->current, m->settings + i, 1);
+    if (!s->command) /* The change is part of the run's setup. */
+        apply(t, s->initial, m->settings, m->n_settings);
+    for (const ProtobufCFieldDescriptor *f = type->fields; f < type->fields + type->n_fields; f++) {
+        if (f->id >= TRACKED_SETTINGS_MAX || field_bits(before, f) == field_bits(s->current, f))
+            continue;
+        s->set_by[f->id] = s->command;
+        if (t->in_lab_sandbox && strstr(f->name, "_ms")) {
+            t->custom_timing = true;
+            t->ever_succeeded = false;
+        }
+    }
+    s->unusual = find_unusual(t, s, s->initial);
+}
+
+struct phrase settings_find_doubt(const struct tracker *t)
+{
+    FOR_NODES (node, tracker_running(t)) {
+        const struct node_settings *s = &t->settings[node];
+        if (s->unusual || s->helper_changed)
+            return phrase_of("%s has been changed", s->unusual ? s->unusual : "a setting");
+    }
+    return phrase_of(
+        "%s", t->custom_timing && !t->ever_succeeded ? "this run has its own timing settings" : "");
+}
+
+void settings_forget(struct tracker *t)
+{
+    for (size_t node = 0; node < NODE_SET_SIZE; node++) {
+        free(t->settings[node].current);
+        free(t->settings[node].initial);
+    }
+}
