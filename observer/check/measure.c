@@ -4,6 +4,7 @@
 #include "check/checker.h"
 #include "check/measure_inner.h"
 #include "cluster/units.h"
+#include "timeline/schema/text.h"
 
 #include <inttypes.h>
 #include <math.h>
@@ -223,16 +224,34 @@ static const struct schema_type *body_type(struct timeline *t, uint32_t body)
     return NULL;
 }
 
+static const struct schema_type *typed_body(struct timeline *t, const struct entry *e,
+                                            struct bytes *body)
+{
+    bool traced = e->node != 0 && e->head.body == ORRERY__EVENT__BODY_TRACE;
+    const struct schema_type *type = traced ? timeline_trace_type(t, e) : NULL;
+    *body = type ? trace_body(e->head.payload) : e->head.payload;
+    return type ? type : body_type(t, e->head.body);
+}
+
 bool measure_number(struct timeline *t, const struct entry *e, const char *path, double *value)
 {
-    const struct schema_type *type = NULL;
-    struct bytes body = e->head.payload;
-    if (e->node != 0 && e->head.body == ORRERY__EVENT__BODY_TRACE &&
-        (type = timeline_trace_type(t, e)))
-        body = trace_body(body);
-    else
-        type = body_type(t, e->head.body);
+    struct bytes body;
+    const struct schema_type *type = typed_body(t, e, &body);
     return type && schema_number(type, body, path, value);
+}
+
+bool measure_text(struct timeline *t, const struct entry *e, const char *path, struct buf *into)
+{
+    struct bytes body, text;
+    const struct schema_type *type = typed_body(t, e, &body);
+    if (!type || !schema_string(type, body, path, &text))
+        return false;
+    if (text_printable(text))
+        buf_append(into, text);
+    else
+        text_put(text, into);
+    buf_append(into, bytes_of("", 1));
+    return true;
 }
 
 /* --- the table --- */

@@ -48,5 +48,7 @@ void measure_words(const struct subject *of, struct buf *into);
 
 /* A number that the event's body tells, by its field's path; false when it has none. */
 bool measure_number(struct timeline *t, const struct entry *e, const char *path, double *value);
+/* Appends a text field and a terminator. Characters that cannot be printed are escaped. */
+bool measure_text(struct timeline *t, const struct entry *e, const char *path, struct buf *into);
 
 #endif

@@ -181,6 +181,22 @@ static void rush(struct session *s)
     }
 }
 
+void session_fast_forward(struct session *s, bool on)
+{
+    s->fast_forward = on;
+}
+
+static void skip_ahead(struct session *s)
+{
+    uint64_t until = now_awake() + RUSH_MS * UINT64_C(1000000);
+    while (s->fast_forward && !s->ending && now_awake() < until) {
+        uint64_t before = s->simulated_ns;
+        (void)keep_up(s, STEP_NS);
+        if (s->simulated_ns == before) /* Held messages have stopped the clock. */
+            return;
+    }
+}
+
 static void tick(void *ctx)
 {
     struct session *s = ctx;
@@ -197,6 +213,8 @@ static void tick(void *ctx)
         double pace = s->cluster->ops->pace(s->cluster);
         uint64_t left = keep_up(s, (uint64_t)((double)passed * pace));
         now -= left ? (uint64_t)((double)left / pace) : 0;
+        if (pace > 0)
+            skip_ahead(s);
     }
     s->last_tick_ns = now;
     if (!s->options.simulated || relives)

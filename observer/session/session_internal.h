@@ -55,6 +55,7 @@ struct session {
     uint64_t last_news_ns; /* When viewers were last given what is new. */
     uint64_t simulated_ns;
     bool reliving; /* A fork that has not come to its instant. */
+    bool fast_forward;
     bool told_ready;
     bool ending;
     bool cluster_done;

@@ -38,6 +38,9 @@ const char *schema_label(const struct schema_type *t, struct bytes body,
 /* A number by path, "peer", "kind.beat.number", or "sizes.0" of a list; false when it is not there.
  */
 bool schema_number(const struct schema_type *t, struct bytes body, const char *path, double *value);
+/* The same for a string or bytes field. The text points into `body`. */
+bool schema_string(const struct schema_type *t, struct bytes body, const char *path,
+                   struct bytes *text);
 
 /* The value of an enum in words: LOG_BEHIND is "log behind"; empty where the field is no enum, or
  * is not there. */

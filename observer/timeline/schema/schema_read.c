@@ -248,7 +248,9 @@ static size_t path_index(const char *path, uint32_t *index)
     return whole ? len + 1 : 0;
 }
 
-bool schema_number(const struct schema_type *t, struct bytes body, const char *path, double *value)
+/* Reads a text if `text` is not NULL, and a number otherwise. */
+static bool read_path(const struct schema_type *t, struct bytes body, const char *path,
+                      double *value, struct bytes *text)
 {
     for (int depth = 0; depth < SCHEMA_DEPTH_MAX; depth++) {
         size_t len = strcspn(path, ".");
@@ -262,6 +264,10 @@ bool schema_number(const struct schema_type *t, struct bytes body, const char *p
         bool there = listed ? wire_element(t, body, field, index, &f)
                             : wire_last(body, field->number, type, &f);
         len += listed;
+        if (path[len] == 0 && text) {
+            *text = there ? f.bytes : bytes_str("");
+            return type == WIRE_BYTES && !field->message && (there || !field->repeated);
+        }
         if (path[len] == 0) {
             if (type == WIRE_BYTES || (!there && !field->implicit))
                 return false;
@@ -290,4 +296,16 @@ void schema_words(const struct schema_type *t, struct bytes body, const char *na
     snprintf(into, size, "%s", word ? word : "");
     for (char *c = into; *c; c++)
         *c = *c == '_' ? ' ' : (char)tolower((unsigned char)*c);
+}
+
+bool schema_number(const struct schema_type *t, struct bytes body, const char *path, double *value)
+{
+    return read_path(t, body, path, value, NULL);
+}
+
+bool schema_string(const struct schema_type *t, struct bytes body, const char *path,
+                   struct bytes *text)
+{
+    double unused;
+    return read_path(t, body, path, &unused, text);
 }
