@@ -64,6 +64,6 @@ file(GLOB web_sources CONFIGURE_DEPENDS observer/web/*.c)
 portable_program(orrery-node orrery-node "proto;node" node/main.c)
 portable_program(orrery observer_web "proto;node;observer" observer/main.c ${web_sources}
                  $<TARGET_OBJECTS:subject_table>)
-target_link_libraries(portable-orrery PRIVATE observer_page ${websockets}/lib/libwebsockets.a)
+target_link_libraries(portable-orrery PRIVATE commit observer_page ${websockets}/lib/libwebsockets.a)
 add_dependencies(portable-orrery static_websockets)
 add_custom_target(portable DEPENDS portable-orrery portable-orrery-node)

@@ -24,10 +24,15 @@ function(observer_module name)
     endif()
 endfunction()
 
-# Only these files are recompiled when the version changes.
-set_property(SOURCE agent/pool.c agent/uplink.c cli/manual.c cli/table.c runs/connection.c session/relive.c
-    session/session.c session/share.c session/shared.c storage/judgement.c viewers/carried.c
-    APPEND PROPERTY COMPILE_DEFINITIONS ORRERY_VERSION="${PROJECT_VERSION}")
+# A new version or commit recompiles only one small file.
+set_source_files_properties(registry/version.c PROPERTIES COMPILE_DEFINITIONS ORRERY_VERSION="${PROJECT_VERSION}")
+set(commit_source ${CMAKE_CURRENT_BINARY_DIR}/commit.c)
+add_custom_command(
+    OUTPUT ${commit_source}
+    COMMAND ${CMAKE_COMMAND} -DSOURCE=${PROJECT_SOURCE_DIR} -DOUTPUT=${commit_source} -P ${PROJECT_SOURCE_DIR}/cmake/commit.cmake
+    DEPFILE ${commit_source}.d
+    VERBATIM)
+add_library(commit OBJECT ${commit_source})
 
 observer_module(registry)
 observer_module(timeline observer_registry node_base proto PkgConfig::ZSTD PkgConfig::UV)
@@ -96,5 +101,5 @@ observer_module(cli observer_course observer_terminal observer_figure observer_w
 add_executable(orrery-observer main.c)
 set_target_properties(orrery-observer PROPERTIES OUTPUT_NAME orrery
     RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
-target_link_libraries(orrery-observer PRIVATE warnings observer_cli all_subjects)
+target_link_libraries(orrery-observer PRIVATE warnings commit observer_cli all_subjects)
 install(TARGETS orrery-observer RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})

@@ -7,6 +7,7 @@
 #include "base/errors.h"
 #include "cluster/cluster.h"
 #include "cluster/units.h"
+#include "registry/version.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -130,9 +131,9 @@ static void is_present(struct caller *c, const Orrery__Present *who)
 {
     struct pool *p = c->pool;
     char why[200];
-    if (strcmp(who->version, ORRERY_VERSION) != 0) {
-        snprintf(why, sizeof why, "the agent is orrery %.40s, but the observer is " ORRERY_VERSION,
-                 who->version);
+    if (strcmp(who->version, version_number) != 0) {
+        snprintf(why, sizeof why, "the agent is orrery %.40s, but the observer is %.40s",
+                 who->version, version_number);
         welcome(c, why);
         return;
     }

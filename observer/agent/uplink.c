@@ -4,6 +4,7 @@
 #include "agent/clocks.h"
 #include "base/check.h"
 #include "cluster/units.h"
+#include "registry/version.h"
 
 #include <netdb.h>
 #include <stdio.h>
@@ -79,8 +80,7 @@ static void on_up(void *ctx)
     if (s->options.advertise)
         present.advertised = (char *)(uintptr_t)s->options.advertise;
     machine_name(machine);
-    static char version[] = ORRERY_VERSION;
-    present.version = version;
+    present.version = version_number;
     present.disk = (ProtobufCBinaryData){DISK_ID, s->disk};
     present.host = host;
     present.address = address;

@@ -4,6 +4,7 @@
 #include "cluster/aliases.h"
 #include "cluster/command.h"
 #include "cluster/verbs.h"
+#include "registry/version.h"
 
 #include <ctype.h>
 #include <stdio.h>
@@ -104,11 +105,11 @@ void manual_print(void)
     size_t n;
     const struct cli_command *commands = cli_commands(&n);
     const char *group = "";
-    printf(".TH ORRERY 1 \"\" \"Orrery " ORRERY_VERSION "\" \"User Commands\"\n"
+    printf(".TH ORRERY 1 \"\" \"Orrery %s\" \"User Commands\"\n"
            ".SH NAME\norrery \\- %s\n"
            ".SH SYNOPSIS\n\\fBorrery\\fR [FLAGS]\n.br\n\\fBorrery\\fR COMMAND [FLAGS]\n"
            ".SH DESCRIPTION\nWithout a command, Orrery opens the labs in your browser.\n",
-           help_about);
+           version_number, help_about);
     put_flags(open_opts);
     for (size_t i = 0; i < n; i++) {
         if (strcmp(group, commands[i].group) != 0) {

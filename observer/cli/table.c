@@ -3,6 +3,7 @@
 
 #include "cluster/command.h"
 #include "cluster/units.h"
+#include "registry/version.h"
 #include "sim/world/modules.h"
 #include "timeline/schema/text.h"
 
@@ -445,7 +446,8 @@ int cli_main(int argc, char **argv)
         help_all();
         code = EXIT_DONE;
     } else if (strcmp(argv[1], "--version") == 0) {
-        printf("orrery %s\n", ORRERY_VERSION);
+        printf(*version_commit() ? "orrery %s (%s)\n" : "orrery %s%s\n", version_number,
+               version_commit());
         code = EXIT_DONE;
     } else if (strncmp(argv[1], "--", 2) == 0) {
         argv[0] = orrery;

@@ -4,6 +4,7 @@
 
 #include "base/check.h"
 #include "base/must.h"
+#include "registry/version.h"
 #include "storage/recordings.h"
 #include "viewers/opened.h"
 
@@ -192,7 +193,7 @@ void connection_answer_handshake(struct connection *c, uint64_t ask, const char 
     hailed.joined = run ? run->up : external_find(c->runs, name) != NULL;
     hailed.looks_only = c->looks_only;
     hailed.simulates_only = c->runs->simulates_only;
-    hailed.version = (char *)(uintptr_t)ORRERY_VERSION;
+    hailed.version = version_number;
     Orrery__Tell t = ORRERY__TELL__INIT;
     t.kind_case = ORRERY__TELL__KIND_HAILED;
     t.hailed = &hailed;

@@ -3,6 +3,7 @@
 #include "session/session_internal.h"
 
 #include "base/now.h"
+#include "registry/version.h"
 
 #include <stdio.h>
 
@@ -39,7 +40,7 @@ static void relived(struct session *s)
         snprintf(sentence, sizeof sentence,
                  "this run differs from the one in the link: Orrery %.20s created the link, and "
                  "this version, %s, behaves differently at %.3f s",
-                 shared->version, ORRERY_VERSION, (double)ns / 1e9);
+                 shared->version, version_number, (double)ns / 1e9);
     else if (parted == PAST_ALONE)
         snprintf(sentence, sizeof sentence,
                  "the events of %s cannot be read from e%llu onward, because the run has ended or "

@@ -7,6 +7,7 @@
 #include "cluster/groups.h"
 #include "io/timer.h"
 #include "registry/preset.h"
+#include "registry/version.h"
 #include "sim/world/modules.h"
 #include "sim/world/run_setup.h"
 #include "sim/world/settings.h"
@@ -309,7 +310,8 @@ static bool make_timeline(struct session *s, char *why, size_t why_size)
     options.info.nodes = groups_nodes(s->options.groups, s->options.n_groups);
     options.info.seed = s->seed;
     options.info.simulated = s->options.simulated;
-    options.info.version = (char *)(uintptr_t)ORRERY_VERSION;
+    options.info.version = version_number;
+    options.info.commit = version_commit();
     options.info.began_wall_ns = now_wall();
     options.info.epoch_ns = now_elapsed();
     options.info.line = (char *)(uintptr_t)(s->options.line ? s->options.line : "");

@@ -6,6 +6,7 @@
 #include "base/must.h"
 #include "base/wire.h"
 #include "cluster/command.h"
+#include "registry/version.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -159,7 +160,7 @@ static bool build_link(struct link_builder *m, const struct share_source *source
     orrery__shared_run__init(&m->run);
     m->deeds = must_alloc(most, sizeof *m->deeds);
     m->list = must_alloc(most, sizeof(Orrery__SharedDeed *));
-    m->run.version = (char *)(uintptr_t)ORRERY_VERSION;
+    m->run.version = version_number;
     m->run.cluster = info->cluster;
     m->run.seed = info->seed;
     m->run.deeds = m->list;

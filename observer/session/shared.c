@@ -3,6 +3,7 @@
 #include "base/crc32c.h"
 #include "base/must.h"
 #include "cluster/command.h"
+#include "registry/version.h"
 #include "timeline/schema/clean.h"
 
 #include <sodium.h>
@@ -132,7 +133,7 @@ static bool validate_run(const Orrery__SharedRun *m, char *why, size_t why_size)
         snprintf(why, why_size,
                  "this link was created by a newer version of Orrery (%.20s); this is version %s, "
                  "so upgrade to open it",
-                 m->version, ORRERY_VERSION);
+                 m->version, version_number);
         return false;
     }
     if (!m->cluster) {
@@ -307,7 +308,7 @@ static Orrery__SharedRun *decode_or_explain(const char *text, char *why, size_t 
         snprintf(why, why_size,
                  "this link was created by a newer version of Orrery; this is version %s, so "
                  "upgrade to open it",
-                 ORRERY_VERSION);
+                 version_number);
         return NULL;
     }
     Orrery__SharedRun *m = decode_link(text, n);

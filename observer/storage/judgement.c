@@ -2,6 +2,7 @@
 
 #include "base/must.h"
 #include "check/report.h"
+#include "registry/version.h"
 #include "storage/paths.h"
 #include "timeline/schema/clean.h"
 
@@ -80,7 +81,7 @@ static void program(char into[PROGRAM_ROOM])
     struct stat st;
     into[0] = '\0';
     if (stat("/proc/self/exe", &st) == 0)
-        snprintf(into, PROGRAM_ROOM, "%s %lld %lld.%09ld", ORRERY_VERSION, (long long)st.st_size,
+        snprintf(into, PROGRAM_ROOM, "%s %lld %lld.%09ld", version_number, (long long)st.st_size,
                  (long long)st.st_mtim.tv_sec, st.st_mtim.tv_nsec);
 }
 

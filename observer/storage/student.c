@@ -3,6 +3,7 @@
 #include "base/must.h"
 #include "base/now.h"
 #include "cluster/units.h"
+#include "registry/version.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -113,6 +114,8 @@ bool student_record(const char *path, const Orrery__NotebookEntry *entry, char *
     Orrery__NotebookEntry owned = *entry;
     owned.owner =
         entry->attempt ? entry->attempt->student : (char *)(uintptr_t)student_of(notebook);
+    owned.version = version_number;
+    owned.commit = version_commit();
     bool added = notebook_add(path, &owned, why, why_size);
     orrery__notebook__free_unpacked(notebook, NULL);
     return added;

@@ -16,7 +16,7 @@ target_link_libraries(workbench.wasm PRIVATE observer_course)
 add_dependencies(orrery.wasm workbench.wasm)
 foreach(module orrery.wasm workbench.wasm)
     set_target_properties(${module} PROPERTIES LINKER_LANGUAGE C)
-    target_link_libraries(${module} PRIVATE warnings tab_export all_subjects)
+    target_link_libraries(${module} PRIVATE warnings commit tab_export all_subjects)
     # At 512 MiB an allocation fails and the page reports it, before a phone would kill the tab.
     target_link_options(${module} PRIVATE -mexec-model=reactor -Wl,--max-memory=536870912 ${link_options})
 endforeach()

@@ -1,6 +1,7 @@
 #include "viewers/carried.h"
 
 #include "base/must.h"
+#include "registry/version.h"
 #include "storage/judgement.h"
 #include "timeline/sentence.h"
 #include "viewers/batch.h"
@@ -186,7 +187,7 @@ bool carried_make(struct timeline_view *view, Orrery__Status *status, uint64_t u
     orrery__carried__init(m);
     put_entries(&c);
     opened_make(&opened, c.timeline, true);
-    m->version = (char *)(uintptr_t)ORRERY_VERSION;
+    m->version = version_number;
     m->opened = &opened.message;
     m->status = status;
     size_t story = opened.message.n_story;
