@@ -3,7 +3,7 @@
 name: consistent-hashing
 title: Consistent Hashing
 group: system-design
-revision: 3
+revision: 4
 promise: How to add or remove a server while most keys stay where they are.
 question: How much data must move when you add a server?
 seconds: 106
@@ -111,7 +111,7 @@ beats:
   - title: Virtual nodes
     show: [hashring, owners, bars, trials]
     hands_on:
-      goal: A server can take several positions, called [virtual nodes]. We now have 400 keys. Find the fewest virtual nodes that keep every server within the 120-key limit.
+      goal: A server can take several positions, called [virtual nodes]. We now have 400 keys. Find the fewest virtual nodes that meet the 120-key limit in at least 80 of 100 runs.
       as: points
       label: Virtual nodes
       # These values must match the trials in tests/labs/trials.py. The picture reads the limit from `reached`.
@@ -121,8 +121,8 @@ beats:
         - {label: "30", value: 30}
         - {label: "100", value: 100}
         - {label: "300", value: 300}
-      show_me: 30
-      reached: "{fullest} <= 120 and {points} <= 30"
+      show_me: 100
+      reached: "{fullest} <= 120 and {points} = 100"
       prepare:
         do: [link all all --delay 0, set n1-n5 part-keys=0 part-ms=0, do n1 fill photo 400]
         until:
@@ -139,8 +139,9 @@ beats:
       - {as: fullest, measure: fullest nodes=n1-n5}
     tell:
       - {of: balanced, at: bars, if: "{fullest} > 120", say: "With so few positions, balance depends on luck. One server holds {fullest} keys."}
-      - {of: balanced, at: bars, if: "{fullest} <= 120 and {points} <= 30", say: "Large and small ranges average out, so the fullest server holds {fullest} keys."}
-      - {of: balanced, at: bars, if: "{fullest} <= 120 and {points} > 30", say: "Every server is within the limit, but virtual nodes use memory. Try fewer."}
+      - {of: balanced, at: bars, if: "{fullest} <= 120 and {points} < 100", say: "This ring is within the limit by luck. Many of the other runs exceed it."}
+      - {of: balanced, at: bars, if: "{fullest} <= 120 and {points} = 100", say: "Large and small ranges average out, so most runs meet the limit. Here, the fullest server holds {fullest} keys."}
+      - {of: balanced, at: bars, if: "{fullest} <= 120 and {points} > 100", say: "The extra virtual nodes use more memory but barely improve the balance. Try fewer."}
     shot: {from: balanced, to: balanced, still: true}
 
   - title: The benefit and the cost

@@ -1,7 +1,7 @@
 # Three replicas count likes twice: under the key `plain` by last write wins, and under `likes` with a counter CRDT.
 # Anti-entropy is off except where a scene needs it, so that the reader can follow each message.
 name: eventual-consistency
-revision: 4
+revision: 5
 title: Eventual Consistency
 group: distributed-systems
 promise: How replicas that accept writes independently come to agree, and which writes survive.
@@ -134,7 +134,7 @@ beats:
     shot: {from: shared, to: counted, pace: 0.095}
 
   # Attempts build on each other. Each one opens a single link for one round of anti-entropy.
-  - title: Merge in any order
+  - title: Merge the counts
     show: [counter, tally]
     hands_on:
       goal: Get all seven likes to one replica. Each button briefly reconnects one link.
@@ -163,16 +163,27 @@ beats:
     tell:
       - {of: checked, if: "{changes} = 0", say: "Nothing changes, because {receiver} already knew about those likes. Merging never counts a like twice."}
       - {of: checked, if: "{changes} > 0 and {likes} < 7", say: "Now {receiver} shows {likes} likes. The rest have not reached it yet."}
-      - {of: checked, if: "{changes} > 0 and {likes} = 7", say: "Now {receiver} has all seven. Reordering or repeating merges is harmless, so this counter is a conflict-free replicated data type ([CRDT])."}
+      - {of: checked, if: "{changes} > 0 and {likes} = 7", say: "Now {receiver} has all seven likes, and none was counted twice."}
     shot: {from: offered, to: checked}
 
-  # The replicas first finish merging the likes, which the summary shows.
-  - title: Only one seat
-    show: [tickets, customers]
+  - title: Merge in any order
+    show: [counter, tally]
     do: [heal, link all all --delay 20ms --jitter 1ms, set n1-n3 board-ms=60]
     until:
-      - {event: eventual.Merged now.key=likes now.number=7, count: 3, after: counted, then: set n1-n3 board-ms=0}
-      - {event: operator line='set n1-n3 board-ms=0', after: start, as: all_seven, then: do n4 campaign}
+      - {event: eventual.Merged now.key=likes now.number=7, count: 3, after: counted}
+      - {event: receive Board, count: 12, then: set n1-n3 board-ms=0}
+      - {event: operator line='set n1-n3 board-ms=0', after: start, as: all_seven}
+    within_ms: 20000
+    readings:
+      - {as: merges, measure: "count event='receive Board'"}
+    tell:
+      - {of: all_seven, at: status, say: "After {merges} more merges in arbitrary order, every replica shows seven. This is a conflict-free replicated data type ([CRDT])."}
+    shot: {from: all_seven, to: all_seven, still: true}
+
+  - title: Only one seat
+    show: [tickets, customers]
+    do: do n4 campaign
+    until:
       - event: raft.Committed index>=1
         count: 3
         then: "cut n2,n5/n1,n3,n4,n6"
@@ -229,7 +240,7 @@ exercises:
     shot: {from: sent, to: merged, pace: 0.09}
 
   - name: count-the-ticket-sales
-    after_beat: 5
+    after_beat: 6
     situation: Now a G-counter tracks ticket sales for a single seat. Each replica will sell a ticket if its own total is 0. While B is cut off, one customer tries to buy from A and another from B.
     ask: How many sales are recorded once the replicas converge?
     choices: ["0, because both sales fail", "1, because the maximum wins", "2, because both sales are kept"]

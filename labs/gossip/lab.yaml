@@ -1,7 +1,7 @@
 name: gossip
 title: Gossip Protocols
 group: distributed-systems
-revision: 3
+revision: 4
 promise: See how an update reaches a whole cluster when each node talks only to a few random peers.
 question: How does an update reach every node without a coordinator?
 seconds: 104
@@ -82,7 +82,7 @@ beats:
       - {event: gossip.Heard number=1, count: 15, after: published, as: converged}
     within_ms: 30000
     tell:
-      - {of: published, pause: true, say: "The source could send its update directly to every node, but it would become a bottleneck."}
+      - {of: published, pause: true, say: "The source could update every node itself, but that is slow in a large cluster and fails if the source crashes."}
       - {of: first, pause: true, say: "In this [gossip protocol], the source tells one random peer per [round] (a [fanout] of 1)."}
       - {of: second, pause: true, say: "Each informed node does the same for 20 rounds, because it cannot tell when everyone has the update."}
     shot: {from: published, to: second, pace: 0.09}
@@ -107,7 +107,7 @@ beats:
   - title: The cost of redundancy
     show: [newest, reach, trials]
     hands_on:
-      goal: Message loss is now off. Sending 20 messages per node costs 320 in total. Find a cheaper setting that reliably reaches every node.
+      goal: Message loss is now off. Sending 20 messages per node costs 320 in total. Find the cheapest setting that reaches every node in all 100 runs.
       as: limit
       label: Messages per node
       # These values must match the trials in tests/labs/trials.py.
@@ -117,8 +117,8 @@ beats:
         - {label: "4", value: 4}
         - {label: "8", value: 8}
         - {label: "12", value: 12}
-      show_me: 12
-      reached: "{missed} = 0 and {limit} >= 8"
+      show_me: 8
+      reached: "{limit} = 8"
       # No event says that an update has stopped spreading, so an attempt lasts for 40 short rounds.
       wait_ms: 600
       prepare:
@@ -136,9 +136,11 @@ beats:
       - {as: missed, measure: unheard}
       - {as: sent, measure: count event='send Call'}
     tell:
-      - {of: tried, at: round, if: "{missed} > 0", say: "The update dies out after {sent} messages and misses {missed} of the 16 nodes."}
+      - {of: tried, at: round, if: "{missed} > 0 and {limit} < 8", say: "The update dies out after {sent} messages and misses {missed} of the 16 nodes."}
       - {of: tried, at: round, if: "{missed} = 0 and {limit} < 8", say: "The update reaches every node and costs {sent} messages, but many other runs miss a node."}
-      - {of: tried, at: round, if: "{missed} = 0 and {limit} >= 8", say: "The update reaches every node but costs {sent} messages. Direct sending needs only 15."}
+      - {of: tried, at: round, if: "{missed} = 0 and {limit} = 8", say: "The update reaches every node but costs {sent} messages. Direct sending needs only 15, so gossip trades traffic for speed and fault tolerance."}
+      - {of: tried, at: round, if: "{missed} = 0 and {limit} > 8", say: "The update reaches every node, but it costs {sent} messages. A cheaper setting also succeeds in all 100 runs."}
+      - {of: tried, at: round, if: "{missed} > 0 and {limit} >= 8", say: "This setting almost always works, but this unlucky run misses {missed} of the 16 nodes."}
 
   - title: Filling the gaps
     show: [newest, chart]
@@ -166,8 +168,8 @@ beats:
         then: set all membership=true
     within_ms: 30000
     tell:
-      - {of: stalled, at: stale, pause: true, show: [stale], say: "If each node forwards only once, the update dies out and leaves stale nodes."}
-      - {of: repaired, pause: true, say: "With [anti-entropy], each node periodically compares data with a random peer, and both copy what they lack."}
+      - {of: stalled, at: stale, pause: true, show: [stale], say: "If each node forwards only once, the update dies out, typically after reaching about five nodes."}
+      - {of: repaired, pause: true, say: "Now we enable [anti-entropy]. Each node periodically compares data with a random peer, and both copy what they lack."}
       - {of: complete, at: chart, pause: true, say: "Once writes stop, all connected nodes eventually hold the same data. This is [eventual consistency]."}
     shot: {from: stalled, to: complete, pace: 0.2}
 

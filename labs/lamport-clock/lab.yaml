@@ -36,7 +36,7 @@ ending:
     - {name: Vector clock, when: You need to detect concurrent events and can afford larger messages.}
     - {name: Hybrid logical clock, when: You need timestamps that put causes first and also stay close to real time.}
   real_systems: HashiCorp Serf orders its events with Lamport clocks. CockroachDB uses hybrid logical clocks.
-  show: [timestamps, chain, concurrent, rules]
+  show: [timestamps, chain, concurrent, no-cards]
   at: audit
   next:
     - {say: Eventual Consistency, hint: "What happens when two writes are concurrent?", lab: eventual-consistency}
@@ -119,6 +119,7 @@ beats:
       - {event: lamport.Happened word=audit, as: new_audit}
     within_ms: 10000
     tell:
+      - {of: new_backup, say: "The store runs another backup, which gets timestamp {new_backup.number}."}
       - of: new_audit
         if: "{new_audit.vector.0} >= {new_backup.vector.0}"
         check: "{new_audit.number} > {new_backup.number}"

@@ -1,6 +1,6 @@
 name: raft
 title: Raft Consensus
-revision: 3
+revision: 4
 group: distributed-systems
 promise: How five servers keep one log through crashes and partitions without losing a committed write.
 question: How can five servers agree on one log when any of them can crash?
@@ -42,7 +42,7 @@ terms:
 ending:
   what: >-
     Raft elects a leader to put all writes in order. Elections and commits both need a majority, also called a quorum,
-    so five servers can tolerate two crashes.
+    so five servers can tolerate two crashes. Committed writes survive, because voters reject a candidate whose log is behind theirs.
   alternatives:
     - {name: "Consensus (Raft, Paxos)", when: You need automatic failover and cannot afford to lose an acknowledged write.}
     - {name: Asynchronous replication, when: You need fast writes and can afford to lose the latest ones in a crash.}
@@ -164,11 +164,21 @@ beats:
     why: Why did B become the leader?
 
   - title: Why timeouts are random
-    show: [trials]
+    show: [votes, partition]
+    # C and D cannot hear each other until both are candidates. Afterward, B wins the next term.
+    until:
+      - {event: raft.Committed node=3 term=2, after: won}
+      - {event: raft.Committed node=4 term=2, after: won, then: [hold n3, hold n4, do n3 campaign, do n4 campaign]}
+      - {event: raft.Candidacy, count: 2, after: start, as: rivals, then: [hold n3 --off, hold n4 --off]}
+      - {event: receive Vote, count: 4}
+      - {event: raft.Tally, count: 4, after: rivals, as: divided, then: do n2 campaign}
+      - {event: raft.Elected node=2}
+      - {event: raft.Committed node=2}
+    within_ms: 20000
     tell:
-      - {of: won, at: narrow-range, say: "With similar timeouts, several candidates compete. Each [split vote] forces another election."}
-      - {at: wide-range, say: "With a wide range of random timeouts, the first election usually succeeds."}
-    shot: {from: won, to: won, still: true}
+      - {of: divided, pause: true, say: "Now we make C and D candidates at once. Neither gets three votes, so this [split vote] forces another election."}
+      - {at: wide-range, show: [trials], pause: true, say: "With a wide range of random timeouts, the first election usually succeeds."}
+    shot: {from: rivals, to: divided, pace: 0.15}
 
   - title: Two leaders
     show: [client, partition]
@@ -192,13 +202,13 @@ beats:
     tell:
       - {of: stepped_down, pause: true, say: "Once reconnected, D rejects A's outdated term, and A steps down."}
       - {of: repaired, pause: true, say: "B's entries overwrite the uncommitted x=3."}
-      - {at: client, pause: true, say: "**Committed writes survive every election**, because voters reject any candidate whose log is behind theirs."}
+      - {at: client, pause: true, say: "**The committed write survives.** Only the write that was never acknowledged is lost."}
     shot: {pace: 0.4, explain: overwritten}
 
 exercises:
   - name: two-leaders
     after_beat: 5
-    situation: Server A has not heard about the election, so A and B both act as leaders. One client sends x=3 to server A, and another sends x=5 to server B.
+    situation: B has been reelected. Server A has heard nothing, so both act as leaders. One client sends x=3 to server A, and another sends x=5 to server B.
     ask: Which writes are committed?
     choices:
       - Both writes

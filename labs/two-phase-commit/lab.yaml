@@ -112,11 +112,10 @@ beats:
       - {event: teller.Ends node=5, after: logged}
     within_ms: 20000
     tell:
-      - {of: locked, at: left-status, pause: true, say: "We start over with two-phase commit (2PC). Each database locks its account but does not commit the change yet."}
-      - {of: asked, at: coordinator, pause: true, say: "In the [prepare phase], a [coordinator] asks the databases, or [participants], whether they can commit."}
-      - {of: votes, at: messages, pause: true, say: "Each participant logs its change to disk and votes yes, promising to commit if asked. One “no” would [abort] the transaction."}
-      - {of: logged, pause: true, at: record, show: [commit-point], say: "Every vote is yes, so the coordinator logs COMMIT. This is the [commit point]: the decision is final."}
-      - {of: done, pause: true, at: total, say: "In the [commit phase], the coordinator tells everyone to commit and release their locks."}
+      - {of: asked, at: coordinator, pause: true, say: "We start over with two-phase commit (2PC). In the [prepare phase], a [coordinator] asks each database whether it can commit."}
+      - {of: votes, at: messages, pause: true, say: "Each [participant] keeps its account locked, logs its change and votes yes. One “no” would [abort] the transaction."}
+      - {of: logged, pause: true, at: record, show: [commit-point], say: "The coordinator logs COMMIT. After this [commit point], the decision is final."}
+      - {of: done, pause: true, at: total, say: "In the [commit phase], the participants commit and release their locks."}
     shot: {from: locked, to: done, pace: 0.2}
     why: Why did the participants commit?
 
@@ -157,7 +156,7 @@ beats:
       - {as: commits, measure: "count event='twopc.Finished outcome=COMMITTED'"}
     tell:
       - {of: settled, at: left-status, if: "{crash} = 1", check: "{commits} = 3", say: "Cleo's database restarted, found the pending change in its log, and received COMMIT. This time, no money was lost."}
-      - {of: settled, at: record, if: "{crash} = 2", check: "{commits} = 0", say: "The coordinator crashed before the commit point. After restarting, it found no decision in its log, so it sent ABORT."}
+      - {of: settled, at: record, if: "{crash} = 2", check: "{commits} = 0", say: "The coordinator crashed before the commit point. When the participants asked for the decision, it had no record, so it answered ABORT."}
       - {of: settled, at: record, if: "{crash} = 3", check: "{commits} = 3", say: "The coordinator crashed after the commit point. After restarting, it found its decision in the log, so it sent COMMIT."}
     shot: {from: voting, to: settled, pace: 0.06}
 
@@ -181,7 +180,7 @@ beats:
     within_ms: 20000
     tell:
       - {of: unlocked, pause: true, at: record, say: "The coordinator restarts, finds COMMIT in its log, and finishes the payment."}
-      - {at: tradeoff, show: [tradeoff], pause: true, say: "2PC loses no money, but it can block. If waiting is unacceptable, consider a [saga], which commits separately and undoes partial payments."}
+      - {at: tradeoff, show: [tradeoff], pause: true, say: "2PC loses no money, but it can block. If waiting is unacceptable, consider a [saga], which would refund the missing $10 afterward."}
     shot: {from: unlocked, to: unlocked, pace: 0.5}
 
 exercises:

@@ -1,5 +1,6 @@
 title: Which server may lead?
 promise: See how elections keep a committed write safe when the leader crashes.
+revision: 3
 seconds: 63
 
 terms:

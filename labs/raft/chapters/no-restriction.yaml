@@ -1,5 +1,6 @@
 title: If voters ignore the logs
 promise: Remove the election restriction, and watch an acknowledged write disappear.
+revision: 3
 seconds: 30
 
 groups:
