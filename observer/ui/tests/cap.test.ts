@@ -57,6 +57,13 @@ describe('an AP store', () => {
         const count = countResponses(end, firstStore(end), 7);
         expect(count).toMatchObject({ answered: count.total, stale: 1 });
     });
+    it('is not available if a replica rejected a request, or if only one side has answered', () => {
+        const s = stateAt(staleRead!.finishedAt);
+        const available = (change: Partial<typeof s>) => checkGuarantees({ ...s, ...change }, firstStore(s)).available;
+        expect(available({ requests: [...s.requests, { ...staleRead!, startedAt: 0, refused: true }] })).toBe(false);
+        expect(available({ rejectedAt: { 1: staleRead!.finishedAt } })).toBe(false);
+        expect(available({ requests: s.requests.map((t) => ({ ...t, replica: 1 })) })).toBeUndefined();
+    });
     it('does not count a read as stale if the two writes were concurrent', () => {
         const first = end.requests.find((t) => t.isWrite && t.value === '1');
         const before = { ns: { value: (first?.finishedAt ?? 0) - 1 } };

@@ -4,10 +4,11 @@ import { describe, expect, it } from 'vitest';
 import { nodeName } from '../src/model/format';
 import { isOf } from '../src/model/happening';
 import { findStage } from '../src/stages/all';
+import type { Eventual } from '../src/stages/eventual-consistency/eventual';
 import type { Quorum } from '../src/stages/quorum/quorum';
 import { clusterReducer } from '../src/stages/shared/cluster';
 import { distance } from '../src/stages/shared/geometry';
-import { layoutOval } from '../src/stages/shared/oval';
+import { crowdLimit, crowdMinHeight, crowdRadius, layoutCrowd, layoutOval } from '../src/stages/shared/oval';
 import { happenings } from './recorded';
 
 const samples = 20;
@@ -76,6 +77,18 @@ describe('a live picture', () => {
         expect(all.at(-1)).toMatch(/data-anchor="\d+"/);
     });
 
+    it('leaves a killed replica out when it says whether the replicas have converged', async () => {
+        const killedWhileBehind = (s: Eventual): Eventual => ({
+            ...s,
+            focusedKey: '',
+            states: { 2: s.states[2] ?? {}, 3: s.states[2] ?? {} },
+            processes: { ...s.processes, 1: { ...s.processes[1]!, life: 'killed' } },
+        });
+        expect((await drawings('eventual', 'eventual', 1040, killedWhileBehind)).at(-1)).toContain(
+            'The running replicas have converged',
+        );
+    });
+
     it('says that a write or a read failed, even before it had a version', async () => {
         const failing = (s: Quorum): Quorum => ({
             ...s,
@@ -86,6 +99,13 @@ describe('a live picture', () => {
 });
 
 describe('an oval', () => {
+    it.each([390, 780, 1400])('keeps the nodes of a large cluster apart at %i px', (width) => {
+        const nodes = Array.from({ length: crowdLimit(width) }, (_, i) => i + 1);
+        const places = [...layoutCrowd(nodes, width, crowdMinHeight).values()];
+        for (const [i, a] of places.entries())
+            for (const b of places.slice(i + 1)) expect(distance(a, b)).toBeGreaterThan(2 * crowdRadius - 1);
+    });
+
     it('keeps any number of nodes apart and inside its box', () => {
         for (let count = 1; count <= 16; count++) {
             const nodes = Array.from({ length: count }, (_, i) => i + 1);

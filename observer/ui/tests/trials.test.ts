@@ -6,6 +6,7 @@ import Trials from '../src/stages/shared/Trials.svelte';
 function labels(results: number[], own?: number): string[] {
     const props = {
         title: '',
+        unit: 'keys',
         results,
         own,
         min: 120,
@@ -20,9 +21,9 @@ function labels(results: number[], own?: number): string[] {
 it('counts every run once, including those beyond the last bar', () => {
     const [source, ...bars] = labels([101, 120, 121, 160, 161, 900]);
     expect(source).toContain('6 runs simulated');
-    expect(bars).toEqual(['2', '120', '1', '140', '3', '160+']);
+    expect(bars).toEqual(['runs', 'keys', '2', '120', '1', '140', '3', '160+']);
 });
 
 it('marks the current run without counting it', () => {
-    expect(labels([120], 150).slice(1)).toEqual(['1', '120', '140', '160', 'this run: 150']);
+    expect(labels([120], 150).slice(1)).toEqual(['runs', 'keys', '1', '120', '140', '160', 'this run: 150']);
 });

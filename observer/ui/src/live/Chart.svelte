@@ -3,6 +3,7 @@
     import { onMount } from 'svelte';
     import { download } from '../model/copy';
     import { duration, many } from '../model/format';
+    import { roleLabel } from '../model/choices';
     import type { Session } from '../model/session.svelte';
     import { isIsolated, processLabel, type ClusterState } from '../stages/shared/cluster';
     import { clientsLane } from '../timeline/clients';
@@ -159,7 +160,7 @@
         return {
             node,
             name: node === clientsLane ? 'clients' : session.labelOf(node),
-            role: fault || (role ?? ''),
+            role: fault || roleLabel(role ?? ''),
             faulty: fault !== '',
         };
     }

@@ -18,9 +18,12 @@ const labels = new Map(
         sgd: 'SGD',
         crc32: 'CRC32',
         'by-chain': 'At the database',
-        'in-edge': 'In the edge service',
+        'in-edge': 'In the frontend',
         'in-orders': 'In the orders service',
-        'in-stock': 'In the stock service',
+        'in-stock': 'In the inventory service',
+        'role=load': 'clients',
+        'role=edge': 'frontend',
+        'role=stock': 'inventory',
         'way=ring': 'Hash ring',
         'way=remainder': 'Hash mod N',
         'way=jump': 'Jump hash',
@@ -70,6 +73,9 @@ const labels = new Map(
         'kafka.Confirmed': 'Acknowledging a record',
     }),
 );
+
+/** Returns the name that the pictures use for a node's role. */
+export const roleLabel = (role: string): string => labels.get(`role=${role}`) ?? role;
 
 /** Returns the display label for a menu choice. Omit `setting` if the choice is a command argument, such as a key, so
  * that it is not capitalized. */

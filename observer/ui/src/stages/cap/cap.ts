@@ -73,6 +73,7 @@ export interface Cap {
     // The acknowledged writes to each key of each store, indexed by historyKey().
     acknowledged: Readonly<Record<string, readonly AcknowledgedWrite[]>>;
     requests: readonly ClientRequest[];
+    rejectedAt: Readonly<Record<number, number>>; // When each replica last rejected a request.
     periods: readonly NetworkPeriod[]; // Oldest first.
     flights: readonly Flight<MessageDetails>[];
     values: readonly string[]; // The most recently written values, oldest first.
@@ -93,6 +94,7 @@ const initial: Cap = {
     quorumChecks: {},
     acknowledged: {},
     requests: [],
+    rejectedAt: {},
     periods: [{ at: 0, partitioned: false, held: {} }],
     flights: [],
     values: [],
@@ -131,9 +133,12 @@ function onStart(before: Cap, h: Happening, start: BodyOf<'start'>): Cap {
             ? { ...before, logs: { ...before.logs, [h.node]: { log: instance.logs.indexOf('log'), saves: [] } } }
             : before;
     const members = instance?.members.length ? instance.members : start.members;
-    if (!instance || s.stores.some((o) => o.members.includes(h.node))) return s;
+    if (!instance) return s;
     const mode =
-        modes[instance.settings.find((kv) => kv.key === 'way' || kv.key === 'mode')?.value ?? 'sure'] ?? Way.SURE;
+        modes[instance.settings.findLast((kv) => kv.key === 'way' || kv.key === 'mode')?.value ?? 'sure'] ?? Way.SURE;
+    // A replica may restart in another mode.
+    const known = storeContaining(s, h.node);
+    if (known) return { ...s, stores: s.stores.map((store) => (store === known ? { ...store, mode } : store)) };
     return {
         ...s,
         stores: [...s.stores, { members, mode, primary: 0 }].sort((a, b) => (a.members[0] ?? 0) - (b.members[0] ?? 0)),
@@ -275,6 +280,8 @@ function onTrace(s: Cap, h: Happening): Cap {
     switch (message?.$typeName) {
         case 'cap.Kept':
             return setReplicaValue(s, h.node, message as Kept);
+        case 'cap.Refused':
+            return { ...s, rejectedAt: { ...s.rejectedAt, [h.node]: h.ns } };
         case 'cap.NodeView':
             return onView(s, h, message as NodeView);
         case 'caller.Asks':
@@ -406,6 +413,7 @@ export const cap: Reducer<Cap> = {
         'recovered',
         'truncate',
         'cap.Kept',
+        'cap.Refused',
         'caller.Asks',
         'caller.Told',
     ],

@@ -1,6 +1,7 @@
 // Uses the responses that clients received to determine which guarantees a cluster has kept and how long its reads
 // take.
 import type { Way } from '../../wire/gen/cap_pb';
+import { isCut } from '../shared/links';
 import type { Cap, Store, ClientRequest } from './cap';
 
 /** A verdict is undefined until there are enough responses to decide it. */
@@ -9,19 +10,26 @@ export interface Verdicts {
     consistent: boolean | undefined;
 }
 
-/** Returns whether the store has been available and consistent for the requests sent since the network last changed. */
-export function checkGuarantees(s: Cap, store: Store): Verdicts {
-    const since = s.periods.at(-1)?.at ?? 0;
-    const done = s.requests.filter(
-        (t) => t.startedAt >= since && t.finishedAt > 0 && store.members.includes(t.replica),
+/** Returns whether the store has been available and consistent since the network last changed, or since `fromNs` if
+ * that is later. */
+export function checkGuarantees(s: Cap, store: Store, fromNs = 0): Verdicts {
+    const since = Math.max(s.periods.at(-1)?.at ?? 0, fromNs);
+    // A failure counts even if its request began earlier.
+    const recent = s.requests.filter((t) => t.finishedAt > since && store.members.includes(t.replica));
+    const served = recent.filter((t) => t.startedAt >= since && !t.refused);
+    // Answers from one side of a partition say nothing about the other side.
+    const everySideAnswered = store.members.every((node) =>
+        served.some((t) => store.members.every((peer) => isCut(s.cuts, node, peer) === isCut(s.cuts, t.replica, peer))),
     );
-    const reads = done.filter((t) => !t.isWrite);
-    // Call the store available only after it has answered both clients, because they may be on opposite sides of a
-    // partition.
-    const fromBoth = new Set(done.map((t) => t.client)).size >= Math.min(2, Object.keys(s.clientNames).length);
+    const everyClientAnswered =
+        new Set(served.map((t) => t.client)).size >= Math.min(2, Object.keys(s.clientNames).length);
+    // A replica also rejects requests from the toolbar and from real clients, which are not in `requests`.
+    const rejected = recent.some((t) => t.refused) || store.members.some((node) => (s.rejectedAt[node] ?? 0) > since);
     return {
-        available: done.some((t) => t.refused) ? false : (done.length > 0 && fromBoth) || undefined,
-        consistent: reads.length > 0 ? !reads.some((t) => t.stale) : undefined,
+        available: rejected ? false : (everySideAnswered && everyClientAnswered) || undefined,
+        consistent: recent.some((t) => t.stale)
+            ? false
+            : recent.some((t) => !t.isWrite && t.startedAt >= since) || undefined,
     };
 }
 

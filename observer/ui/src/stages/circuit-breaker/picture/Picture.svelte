@@ -34,7 +34,7 @@
         },
         describe: (_, node) => (node === 1 ? 'clients' : (serviceNames[positionInChain(node)] ?? '')),
         aboveDetails: true,
-        minHeight: (s) => (chainServices(s, 1).length > 0 ? 280 : 180),
+        minHeight: (s) => (chainServices(s, 1).length > 0 ? 330 : 180),
         labelsProcesses: true,
     };
 </script>
@@ -62,12 +62,17 @@
     const circuit = $derived(chainServices(s, 1)[2]?.circuit);
     const hasLegend = $derived(!show.has('states') && !show.has('rule') && (chains.length === 1 || height > 460));
 
-    const hasTitles = $derived(!cluster && (chains.length > 1 || show.has('limit')));
+    const hasTitles = $derived(chains.length > 1 || show.has('limit'));
 
     const poolHeight = $derived.by(() => {
         const crowded =
             chains.length > 1 || show.has('trials') || show.has('rule') || (show.has('views') && show.has('results'));
-        if (cluster) return clamp(54, (page.h - (hasLegend ? font * 2 : 0)) / chains.length - font * 6.6, 120);
+        if (cluster)
+            return clamp(
+                54,
+                (page.h - (hasLegend ? font * 2 : 0)) / chains.length - font * (hasTitles ? 8.1 : 6.6),
+                120,
+            );
         return (crowded ? (page.h / unit > 380 && !hasLegend ? 80 : 62) : show.has('states') ? 96 : 140) * unit;
     });
 
@@ -131,7 +136,8 @@
         if (show.has('bulkhead')) return chain === 0 ? 'Without a bulkhead' : 'With a bulkhead: at most 5 purchases';
         if (show.has('calls'))
             return chain === 0 ? 'Immediate retries, no breaker' : 'Backoff, retry budget and breaker';
-        return chain === 0 ? 'Without a circuit breaker' : 'With a circuit breaker';
+        const isProtected = cluster ? chainServices(s, chain).some((service) => service.circuit) : chain > 0;
+        return isProtected ? 'With a circuit breaker' : 'Without a circuit breaker';
     }
 
     /** Returns whether each of the latest page views succeeded. With the 'since-open' part, it omits views from before
@@ -199,12 +205,19 @@
             hasStopwatch={show.has('stopwatch')}
             bulkhead={show.has('limit') || (show.has('bulkhead') && chain === 1) ? 5 : 0}
         />
-        {#if own}<SlidingWindow circuit={own} box={strip} {font} />
+        <!-- Both chains show their page views, so that they can be compared. A breaker's window goes beside them. -->
+        {@const halved = cluster && !isNarrow(width)}
+        {#if own && halved}<SlidingWindow
+                circuit={own}
+                box={{ ...strip, x: strip.x + strip.w * 0.55, w: strip.w * 0.45 }}
+                {font}
+            />{/if}
+        {#if own && !halved && chains.length === 1}<SlidingWindow circuit={own} box={strip} {font} />
         {:else if show.has('views')}
             {@const views = recentPageViews(chain)}
             {@const failed = views.filter((ok) => !ok).length}
             <Results
-                box={strip}
+                box={halved ? { ...strip, w: strip.w / 2 } : strip}
                 {font}
                 label={views.length < viewsMax ? 'latest page views' : `last ${viewsMax} page views`}
                 verdict="{failed} failed"

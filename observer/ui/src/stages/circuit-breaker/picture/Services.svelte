@@ -1,6 +1,8 @@
 <!-- Draws a chain of three services with their thread pools, an optional circuit breaker, and the database. -->
 <script lang="ts">
+    import { isDead } from '../../../model/processes';
     import { State } from '../../../wire/gen/breaker_pb';
+    import { processLabel } from '../../shared/cluster';
     import { lerp, type Point } from '../../shared/geometry';
     import { fitText } from '../../shared/labels';
     import { crossPath, sectorPath, type Scale } from '../../shared/scale';
@@ -93,10 +95,12 @@
     {@const busy = Object.keys(service?.activeCalls ?? {}).length}
     {@const size = service?.poolSize ?? 0}
     {@const full = size > 0 && busy >= size}
+    {@const stopped = processLabel(service) !== ''}
     <rect
         class="node"
         data-anchor={service?.node}
         class:full
+        class:stopped
         x={pool.x}
         y={pool.y}
         width={pool.w + (i === 2 && circuit ? breaker.w : 0)}
@@ -107,7 +111,7 @@
         >{serviceTitle(service, serviceNames[i] ?? '')}</text
     >
     <text
-        class:bad={full}
+        class:bad={full || stopped}
         x={pool.x + pool.w / 2}
         y={pool.y + pool.h + font * 1.15}
         font-size={font - 1}
@@ -119,7 +123,11 @@
               ? `${busy} of ${size} threads`
               : `${busy}/${size} busy`}
     </text>
-    {#each layoutThreads(pool, size) as thread, k (k)}
+    {#if isDead(service?.life)}<path
+            class="cross"
+            d={crossPath({ x: pool.x + pool.w / 2, y }, Math.min(pool.w, pool.h) / 4)}
+        />{/if}
+    {#each isDead(service?.life) ? [] : layoutThreads(pool, size) as thread, k (k)}
         {@const call = callOnThread(service, k, i === 0 && bulkhead > 0)}
         {#if !call}<circle class="empty" cx={thread.x} cy={thread.y} r={thread.r} />
         {:else if call.retryAt > at}<circle class="backoff" cx={thread.x} cy={thread.y} r={thread.r - 1} />
@@ -138,7 +146,7 @@
     {/if}
 {/each}
 
-{#if circuit}
+{#if circuit && !isDead(services[2]?.life)}
     {@const [from, to] = [breaker.x + breaker.w * 0.16, breaker.x + breaker.w * 0.8]}
     <g class={isOpen ? 'tripped' : isHalfOpen ? 'half' : 'closed'}>
         <path class="wire" d="M{breaker.x} {y}H{from}M{to} {y}H{breaker.x + breaker.w}" />

@@ -286,6 +286,7 @@
             {#if areas[2]}
                 <Trials
                     title="Keys on the fullest server"
+                    unit="keys"
                     results={trialResults(`hashing-fullest-${cluster.ring?.now?.points ?? 1}`)}
                     own={Math.max(...cluster.members.map((node) => keys.filter((key) => key.owner === node).length))}
                     min={keyLimit ?? 0}

@@ -4,15 +4,15 @@
     import Disc from '../../../walk/Disc.svelte';
     import { processLabel, travelTime, type ClusterState } from '../../shared/cluster';
     import { clamp, lineBetweenDiscs, isNarrow } from '../../shared/geometry';
-    import { fitText } from '../../shared/labels';
+
     import Mesh from '../../shared/Mesh.svelte';
     import Message from '../../shared/Message.svelte';
     import { layoutOval, rowCount } from '../../shared/oval';
     import SideLabel from '../../shared/SideLabel.svelte';
-    import { updatesInFlight, hasConverged, dataType, flightProgress } from '../state-grid';
+    import { updatesInFlight, dataType, flightProgress } from '../state-grid';
     import type { Eventual } from '../eventual';
     import { responseNote } from '../response-notes';
-    import { currentKey, stateLabel, valueLabel } from './labels';
+    import { convergenceNote, currentKey, stateLabel, valueLabel } from './labels';
 
     interface Props {
         state: Eventual;
@@ -27,15 +27,14 @@
     const top = 30;
     const narrow = $derived(isNarrow(width));
     const key = $derived(currentKey(s));
+    const status = $derived(convergenceNote(s, key));
     const r = $derived(clamp(16, (height - top) / rowCount(s.members.length) / 3, narrow ? 22 : 38));
     const center = $derived({ x: width / 2, y: (height + top) / 2 });
     const places = $derived(layoutOval(s.members, center, Math.min(200, width * 0.17), (height - top) / 2 - r - 12));
 </script>
 
-<text class:good={key && hasConverged(s, key)} x={center.x} y="18" font-size={narrow ? 13 : 16} text-anchor="middle">
-    {key
-        ? `The replicas of the key “${fitText(90, 16, key)}” ${hasConverged(s, key) ? 'have converged' : 'differ'}.`
-        : 'Nothing has been written yet.'}
+<text class={status.tone} x={center.x} y="18" font-size={narrow ? 13 : 16} text-anchor="middle">
+    {key ? status.text : 'Nothing has been written yet.'}
 </text>
 <Mesh {places} radius={r} {cluster} />
 {#each updatesInFlight(s, key, at) as flight, i (i)}

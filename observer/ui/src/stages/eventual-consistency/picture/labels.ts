@@ -1,9 +1,10 @@
 // Formats the values, timestamps and notes that the picture shows for one key.
 import { many } from '../../../model/format';
 import { Kind } from '../../../wire/gen/eventual_pb';
+import { processLabel } from '../../shared/cluster';
 import { roundDuration } from '../../shared/labels';
 import { isCut } from '../../shared/links';
-import { readValue } from '../state-grid';
+import { haveSameState, readValue } from '../state-grid';
 import type { Entry } from '../key-state';
 import type { Eventual } from '../eventual';
 
@@ -46,6 +47,18 @@ export const currentKey = (s: Eventual): string =>
 export function valueLabel(s: Eventual, key: string, node: number): string {
     const value = s.states[node]?.[key]?.value;
     return value ? `${key} = ${value}` : 'no value';
+}
+
+/** Compares the running replicas, because the picture shows no value for a replica that is killed or paused. */
+export function convergenceNote(s: Eventual, key: string): Note {
+    const running = s.members.filter((node) => !processLabel(s.processes[node]));
+    const [first = 0] = running;
+    if (!running.some((node) => s.states[node]?.[key]) || running.length < 2) return { text: '', tone: '' };
+    const subject = running.length < s.members.length ? 'The running replicas' : 'The replicas';
+    if (running.every((node) => haveSameState(s, key, node, first)))
+        return { text: `${subject} have converged.`, tone: 'good' };
+    const lookAlike = running.every((node) => readValue(s, key, node) === readValue(s, key, first));
+    return { text: `${subject} ${lookAlike ? 'have seen different writes' : 'differ'}.`, tone: '' };
 }
 
 /** Formats the state behind a replica's value: a register's timestamp, or a counter's per-replica counts. */

@@ -19,7 +19,7 @@
     import { fitText } from '../../shared/labels';
     import Mesh from '../../shared/Mesh.svelte';
     import Message from '../../shared/Message.svelte';
-    import { layoutOval, rowCount } from '../../shared/oval';
+    import { crowdRadius, layoutCrowd, layoutOval, rowCount } from '../../shared/oval';
     import SideLabel from '../../shared/SideLabel.svelte';
     import { memberList, type Gossip } from '../gossip';
     import { latestNews, membershipLabels, type Knowledge } from './news';
@@ -37,17 +37,17 @@
     const top = 24;
     const narrow = $derived(isNarrow(width));
     const members = $derived(memberList(s));
+    // A large cluster has no room for labels, so a colored ring marks the nodes that have the news.
+    const crowded = $derived(members.length > (narrow ? 10 : 16));
+    const nodes = $derived(members.map(({ node }) => node));
     const pitch = $derived((height - top) / rowCount(members.length));
     const font = $derived(narrow || pitch < 48 ? 13 : 17);
-    const r = $derived(clamp(14, pitch * 0.34, narrow ? 20 : 32));
+    const r = $derived(crowded ? crowdRadius : clamp(14, pitch * 0.34, narrow ? 20 : 32));
     const center = $derived({ x: width / 2, y: (height + top) / 2 });
     const places = $derived(
-        layoutOval(
-            members.map(({ node }) => node),
-            center,
-            Math.min(270, width * (narrow ? 0.21 : 0.25)),
-            (height - top) / 2 - r - 10,
-        ),
+        crowded
+            ? layoutCrowd(nodes, width, height)
+            : layoutOval(nodes, center, Math.min(270, width * (narrow ? 0.21 : 0.25)), (height - top) / 2 - r - 10),
     );
     const lineBetween = (a: number, b: number): { from: Point; to: Point } =>
         lineBetweenDiscs(places.get(a) ?? center, r + 3, places.get(b) ?? center, r + 5);
@@ -121,16 +121,17 @@
 {/each}
 {#each places as [node, place] (node)}
     {@const fault = processLabel(s.nodes[node])}
-    {@const { wordings = [], learned } = knowledge.get(node) ?? {}}
+    {@const { wordings = [], learned, agrees } = knowledge.get(node) ?? {}}
     {@const delay =
         learned && news && learned.at > news.origin ? `+${((learned.at - news.origin) / 1e9).toFixed(2)}${sp}s` : ''}
+    {#if crowded && (learned ?? agrees)}<circle cx={place.x} cy={place.y} r={r + 4} fill={news?.color} />{/if}
     <Disc x={place.x} y={place.y} {r} {node} name={nameOf(node)} life={s.nodes[node]?.life} />
-    <SideLabel
-        {place}
-        gap={r + (narrow ? 6 : 13)}
-        {width}
-        {font}
-        lines={fault ? [[fault]] : [wordings, [delay]]}
-        tone={fault ? 'fault' : learned?.from === 0 ? 'strong' : ''}
-    />
+    {#if !crowded}<SideLabel
+            {place}
+            gap={r + (narrow ? 6 : 13)}
+            {width}
+            {font}
+            lines={fault ? [[fault]] : [wordings, [delay]]}
+            tone={fault ? 'fault' : learned?.from === 0 ? 'strong' : ''}
+        />{/if}
 {/each}

@@ -1,8 +1,9 @@
 <!-- The gossip lab's picture. It shows either how an update spreads or the membership records of a SWIM cluster. -->
 <script module lang="ts">
     import type { LiveView } from '../../../walk/picture';
-    import { isNarrow } from '../../shared/geometry';
-    import { rowCount } from '../../shared/oval';
+
+    import { clamp } from '../../shared/geometry';
+    import { crowdLimit, crowdMinHeight, rowCount } from '../../shared/oval';
     import { memberList, type Gossip } from '../gossip';
     import { membershipLabels } from './news';
 
@@ -22,14 +23,14 @@
     ];
 
     export const liveView: LiveView<Gossip> = {
-        parts: (s, width) => (memberList(s).length <= (isNarrow(width) ? 10 : 16) ? ['latest'] : undefined),
+        parts: (s, width) => (memberList(s).length <= crowdLimit(width) ? ['latest'] : undefined),
         describe(s, node) {
             const member = s.nodes[node];
             if (!member) return '';
             const informed = (s.rumors.at(-1)?.deliveries[node]?.at ?? -1) >= member.startedAt;
-            return [informed && 'has the update', membershipLabels(member)[0]].filter(Boolean).join(', ');
+            return [membershipLabels(member)[0], informed && 'has the update'].filter(Boolean).join(', ');
         },
-        minHeight: (s) => Math.max(180, 40 + 32 * rowCount(memberList(s).length)),
+        minHeight: (s) => clamp(180, 40 + 32 * rowCount(memberList(s).length), crowdMinHeight),
         labelsProcesses: true,
     };
 </script>

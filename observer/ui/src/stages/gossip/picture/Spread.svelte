@@ -116,13 +116,15 @@
             if (!one) return [];
             const counts = informedByRound(one, nodes.length, at, interval);
             const reached = counts.at(-1) ?? 0;
-            const result = reached === nodes.length ? `${counts.length - 1} rounds` : '';
+
             const repairs = Object.values(one.deliveries).filter((delivery) => delivery.repaired);
+            // Anti-entropy starts only after the update has stalled, so the rounds would not measure its speed.
+            const result = reached === nodes.length && repairs.length === 0 ? `${counts.length - 1} rounds` : '';
             const repairedFrom = Math.min(...repairs.map((delivery) => roundAt(one, delivery.at, interval))) - 1;
             const text =
                 one.text +
                 (repairs.length > 0
-                    ? ' + anti-entropy'
+                    ? ', anti-entropy added later'
                     : i === focus || small || show.has('scale')
                       ? ''
                       : ' (earlier run)');
@@ -176,6 +178,7 @@
             return {
                 results: trialResults('gossip-rounds'),
                 title: `Rounds to reach all ${nodes.length} nodes`,
+                unit: 'rounds',
                 min: 4,
                 max: 16,
                 own: round,
@@ -184,6 +187,7 @@
         return {
             results: trialResults(`gossip-receivers-${limit}`).map((receivers) => receivers + 1), // Add the source.
             title: `Nodes reached with ${many(Number(limit), 'message')} per node`,
+            unit: 'nodes reached',
             min: 1,
             max: nodes.length,
             own: update && informed,

@@ -37,6 +37,7 @@
         beads,
         ruler,
         asking,
+        attempt,
         nameOf,
         roleOf,
         onbead,
@@ -69,6 +70,7 @@
         const { timeout, phi } = rulesOf(s, watcher);
         if (show.has('both-detectors'))
             return kind === 0 ? `Fixed timeout of ${formatDuration(timeout)}` : `Phi accrual with threshold ${phi}`;
+        if (attempt?.value === '') return 'Your monitor';
         if (show.has('own-monitor')) return `Your monitor, ${formatDuration(timeout)} timeout`;
         if (show.has('choice'))
             return timeout < rulesOf(s, monitor).timeout

@@ -3,6 +3,7 @@
 <script module lang="ts">
     import type { LiveView } from '../../../walk/picture';
     import { nodeName } from '../../../model/format';
+    import { crowdLimit, crowdMinHeight } from '../../shared/oval';
     import { smallCluster, type Heartbeats } from '../heartbeat';
     import { suspicionLabels } from './suspicions';
 
@@ -27,14 +28,18 @@
         'false-positives',
         'rule', // Compares a crash with packet loss in one panel.
         ...['gaps', 'curve', 'score', 'threshold'], // Gaps.svelte draws these parts.
+        'crowd', // Draws the suspicions in a large cluster.
         'cluster',
         'last-heard', // Adds each server's failure detector to the 'cluster' picture.
     ];
 
     export const liveView: LiveView<Heartbeats> = {
-        parts: (s) => (s.nodes.length <= smallCluster ? ['cluster', 'last-heard'] : undefined),
+        parts(s, width) {
+            if (s.nodes.length <= smallCluster) return ['cluster', 'last-heard'];
+            return s.nodes.length <= crowdLimit(width) ? ['crowd'] : undefined;
+        },
         describe: (s, node) => suspicionLabels(s, node, nodeName)[0] ?? '',
-        minHeight: () => 190,
+        minHeight: (s) => (s.nodes.length <= smallCluster ? 190 : crowdMinHeight),
         labelsProcesses: true,
     };
 </script>
@@ -42,11 +47,15 @@
 <script lang="ts">
     import type { PictureProps } from '../../../walk/picture';
     import Cluster from './Cluster.svelte';
+    import Crowd from './Crowd.svelte';
     import Gaps from './Gaps.svelte';
     import Lanes from './Lanes.svelte';
 
     const props: PictureProps<Heartbeats> = $props();
-    const View = $derived(props.show.has('gaps') ? Gaps : props.show.has('cluster') ? Cluster : Lanes);
+    const View = $derived(
+        Object.entries({ gaps: Gaps, cluster: Cluster, crowd: Crowd }).find(([part]) => props.show.has(part))?.[1] ??
+            Lanes,
+    );
 </script>
 
 <svg class="picture heartbeat" width={props.width} height={props.height} aria-hidden="true"><View {...props} /></svg>

@@ -20,6 +20,7 @@
             'compare-notes',
             'queues',
         ], // The rows of cards below the diagram.
+        'no-cards', // Gives the whole height to the diagram.
     ] as const;
 
     const showsQueues = (s: LamportClock, width: number): boolean =>
@@ -88,7 +89,7 @@
     const focus = $derived(marks.find((m) => m.id === beads.at(-1)?.event));
     const rows = $derived(buildRows({ state: s, marks: marks.filter((m) => m.ns <= at), show, focus, nameOf, asking }));
     // Omit an empty panel during a prediction question on a phone, to leave more room for the lanes.
-    const hasPanel = $derived(rows.length > 0 || (!cluster && (!asking || !isNarrow(width))));
+    const hasPanel = $derived(rows.length > 0 || (!cluster && !show.has('no-cards') && (!asking || !isNarrow(width))));
     // Until the first attempt, the hands-on scene leaves room for the two events of the user's message.
     const hasGap = $derived(show.has('last-backup') && marks[1]?.word === 'report');
     const diagram = $derived(

@@ -88,7 +88,10 @@ function causalAndConcurrentPairsRow({ marks }: Scene): CardRow {
 /** Compares the first two local events by their timestamps and by the messages between them. */
 function relationRow({ marks }: Scene): CardRow {
     const [a, b] = localEvents(marks);
-    const row = { title: 'A new backup and audit (the counters are not reset)', cards: [], columns: 2 };
+    const title = marks.some((m) => m.word === 'yours')
+        ? 'A later backup and audit, with your message'
+        : 'A new backup and audit, without your message';
+    const row = { title, cards: [], columns: 2 };
     if (!a || !b) return row;
     const sign = a.timestamp < b.timestamp ? '<' : a.timestamp > b.timestamp ? '>' : '=';
     const linked = causalRelation(marks, a.id, b.id) === 'before';

@@ -280,7 +280,7 @@
             {@const versionSize = Math.min(font * 2, box.height * 0.7, versionRoom)}
             <g
                 class="replica"
-                class:dead
+                class:dead={processLabel(s.processes[node]) !== ''}
                 class:newest={version > 0 && version >= (write?.writes ?? 0)}
                 class:shared={shared.includes(node)}
             >

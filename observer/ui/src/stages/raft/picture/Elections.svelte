@@ -13,8 +13,8 @@
     const { font, page } = $derived(pictureScale(width, height));
     const chartBox = (row: number): Box => ({
         ...page,
-        y: page.y + font + (row * page.h) / 2,
-        h: page.h / 2 - font / 2,
+        y: page.y + font * 2 + row * (page.h / 2 - font),
+        h: page.h / 2 - font * 1.3,
     });
     const markers = $derived(
         placeMarkers(width, height, beads, (bead) => ({
@@ -25,10 +25,14 @@
 </script>
 
 <svg class="picture" {width} {height}>
+    <text x={page.x} y={page.y + font} font-size={Math.max(12, font * 0.85)}
+        >Messages take 100 ms, and all three servers must agree.</text
+    >
     {#each longestTimeoutsMs as longest, row (longest)}
         <!-- The old leader's term is 1, and each election adds one. -->
         <Trials
-            title={`Elections needed with timeouts of 1.5 to ${longest / 1000} s`}
+            unit="elections needed"
+            title={`Timeouts of 1.5 to ${longest / 1000} s`}
             results={trialResults(`raft-term-${longest}`).map((term) => term - 1)}
             min={1}
             max={10}

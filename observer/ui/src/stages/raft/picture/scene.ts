@@ -55,7 +55,9 @@ export function mergeRepeats(entries: readonly Cell[], separateIndex = 0): Drawn
 /** Returns the servers that have the given write on disk. If the write was repeated, only its newest entry counts. */
 export function serversStoring(s: Raft, write: string): number[] {
     const index = Math.max(...memberList(s).map((m) => m.log.cells.findLast((c) => c.short === write)?.index ?? 0));
-    const stores = (m: Member): boolean => cellAt(m.log, index)?.short === write && index <= m.log.durable;
+    // An entry turns green as soon as a server knows that it is committed, which can be just before its own sync ends.
+    const stores = (m: Member): boolean =>
+        cellAt(m.log, index)?.short === write && index <= Math.max(m.log.durable, m.log.commit);
     return memberList(s)
         .filter(stores)
         .map((m) => m.node);

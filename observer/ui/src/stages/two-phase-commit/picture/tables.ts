@@ -41,15 +41,15 @@ export function tradeoffTable(s: TwoPhaseState, separate: Cluster, atomic: Clust
         (c) => c.participants.filter((d) => displayedTxn(d, currentTxnNumber(s, c))?.preparedAt).length,
     );
     return {
-        columns: ['Separate commits', '2PC'],
+        columns: ['No coordination', '2PC'],
         rows: [
             { title: ['Money lost', 'in a crash'], cells: lost.map((n) => ({ text: `$${n}`, good: n === 0 })) },
             {
-                title: ['Accounts blocked', 'by a coordinator', 'crash'],
+                title: ['Accounts left', 'in doubt'],
                 cells: blocked.map((n) => ({ text: `${n}`, good: n === 0 })),
             },
             {
-                title: ['Round trips', 'to commit'],
+                title: ['Round trips', 'to commit', '(by design)'],
                 cells: clusters.map((c) => ({ text: c.coordinator ? '2' : '1', good: !c.coordinator })),
             },
         ],
