@@ -40,7 +40,6 @@ ending:
     leaky bucket with an optional queue.
   show: [bucket, window, leaky, busiest, sustained]
   at: later
-  try: {say: Try a larger bucket, hint: Raise the capacity to 20 tokens and send 20 requests at once., do: [set n2 burst=20, do n1 burst 20]}
   next:
     - {say: Circuit Breaker, hint: A rate limiter protects a server from its clients. What protects a client from a failing server?, lab: circuit-breaker}
     - {say: Heartbeats and Failure Detection, hint: "A server stops responding. Has it crashed, or is it only slow?", lab: heartbeat}
@@ -201,18 +200,6 @@ exercises:
       - {at: axis, show: [parameters], pause: true, say: "**The capacity limits the size of a burst, and the refill rate limits the long-term average.**"}
     shot: {from: used, to: again, pace: 0.4}
 
-goals:
-  - ask: Make the token bucket accept more than ten requests at once.
-    hint: Increase the bucket's capacity, and then send a burst.
-    until:
-      - event: limiter.Decision node=n2 outcome=admitted level_milli>10000
-        as: goal_deep
-  - ask: Make the token bucket delay a request instead of rejecting it.
-    hint: Give it a queue, and then send a burst.
-    until:
-      - event: limiter.Decision node=n2 outcome=delayed
-        as: goal_delayed
-
 invariants:
   - text: The token bucket never accepts more than its capacity and refill rate allow
     checker: limiter
@@ -268,3 +255,86 @@ controls:
   - {kind: setting, title: Gateways, setting: sharers, min: 1, max: 3, step: 1}
   - {kind: setting, group: shared, title: Counter sharing, setting: share, choices: [alone, exact, local]}
   - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}
+
+sandbox:
+  intro: >
+    This limiter allows 5 requests per second on average. Send it the same 20 requests with different settings, and
+    watch what reaches the server.
+  hint: The limiter forgets all earlier requests before each burst.
+  groups:
+    - name: traffic
+      protocol: limiter
+      count: 1
+      roles: [{name: the client}]
+      settings: [role=traffic, shape=silent, load=10, gap_ms=5]
+    - name: gateway
+      protocol: limiter
+      count: 1
+      roles: [{name: the limiter}]
+      settings: [role=gateway, limit=5, burst=8]
+  show: [sandbox]
+  controls:
+    - {kind: command, title: Send one request, line: do n1 burst 1}
+  invariants:
+    - {text: No request is rejected while its client is within the limit, checker: limiter, invariant: no-needless-refusal}
+  dials:
+    - as: algorithm
+      label: Algorithm
+      choices:
+        - {label: Token bucket, value: token-bucket}
+        - {label: Leaky bucket, value: leaky-bucket}
+        - {label: Sliding window log, value: sliding-log}
+    - as: capacity
+      label: Capacity
+      start: 8
+      slider: {min: 1, max: 20, step: 1}
+      if: "{algorithm} < 3"
+      do: set n2 algorithm=$algorithm burst=$capacity
+  actions:
+    - name: burst
+      label: Send a burst
+      setup: # A restart empties the limiter's state.
+        - {do: restart n2, until: [{event: start node=n2}], within_ms: 3000}
+        - {wait_ms: 200}
+      steps:
+        - do: do n1 burst 10
+          until:
+            - {as: burst, event: limiter.Decision, count: 10, then: set n1 shape=steady}
+            - {as: last, event: limiter.Decision, count: 10, then: set n1 shape=silent}
+          within_ms: 3000
+        - if: "{algorithm} = 2"
+          until: [{as: drained, event: limiter.Release waiting=0, after: last}]
+      restore: {do: set n1 shape=silent}
+      readings:
+        - {as: rejected, measure: "count event='limiter.Decision outcome=refused'"}
+        - {as: passed, measure: "count event='limiter.Decision outcome=admitted'", to: burst}
+        - {as: queued, measure: "count event='limiter.Decision outcome=delayed'", to: burst}
+        - {as: turned_away, measure: "count event='limiter.Decision outcome=refused'", to: burst}
+        - {as: peak, measure: worst-window on=n2}
+        - {as: wait, measure: longest-wait on=n2}
+      found:
+        - {if: "{algorithm} = 2", say: "The flow was even, but requests waited up to {wait}"}
+        - The server got {peak} requests in one second
+      tell:
+        - {of: burst, at: burst, if: "{algorithm} = 1 and {turned_away} = 0", say: "The [burst] used 10 of the {capacity} tokens."}
+        - {at: burst, if: "{algorithm} = 1 and {turned_away} > 0", say: "The [burst] found only {passed|token|tokens} for its 10 requests."}
+        - {at: burst, if: "{algorithm} = 2", say: "The [leaky bucket] passed {passed|request|requests} of the [burst] and queued {queued}."}
+        - {at: burst, if: "{algorithm} = 3", say: "The [sliding window log] accepted {passed} of the 10 requests in the [burst]."}
+        - {of: last, at: rejected, if: "{algorithm} = 1 and {rejected} > 0", say: "Requests arrived faster than the [refill rate], so the limiter rejected {rejected} in all."}
+        - {at: bucket, if: "{algorithm} = 1 and {rejected} = 0", say: "Every later request also found a token, so none was rejected."}
+        - {at: rejected, if: "{algorithm} = 2 and {rejected} > 0", say: "The limiter rejected {rejected|request|requests} that found the queue full."}
+        - {at: bucket, if: "{algorithm} = 2 and {rejected} = 0", say: "The queue had room for every later request, so none was rejected."}
+        - {at: rejected, if: "{algorithm} = 3", say: "The limiter rejected {rejected|request|requests} while the log held 5 timestamps from the past second."}
+        - {at: busiest, if: "{algorithm} = 1", say: "A larger [capacity] rejects fewer requests, but the server must absorb a higher peak."}
+        - {at: busiest, if: "{algorithm} = 3", check: "{peak} <= 5", say: "The server never got more than 5 requests in any second, and no request waited."}
+        - {of: drained, at: busiest, if: "{algorithm} = 2", say: "The queue released one request every 200 ms, so a longer queue means a longer wait."}
+  results:
+    - {title: Rejected, say: "{rejected}", better: lower}
+    - {title: Busiest second, say: "{peak}", better: lower}
+    - {title: Longest wait, value: "{wait}", say: [{if: "{wait} = 0", say: 0 s}, "{wait}"], better: lower}
+  experiments:
+    - {goal: "Send a burst, and watch the tokens run out.", reached: "{algorithm} = 1 and {rejected} > 0"}
+    - {goal: Reject fewer than 5 requests., reached: "{rejected} < 5", show_me: capacity=12}
+    - goal: Reject nothing, but let at most 5 requests per second reach the server. What does that cost?
+      reached: "{rejected} = 0 and {peak} <= 5"
+      show_me: algorithm=leaky-bucket capacity=16

@@ -52,6 +52,23 @@ static int act(void *ctx, const char *line, char *why, size_t why_size)
     return do_line(ctx, line, why, why_size);
 }
 
+static int act_automatically(void *ctx, const char *line, char *why, size_t why_size)
+{
+    struct lab_play *p = ctx;
+    return p->again ? do_line(p, line, why, why_size)
+                    : session_act_automatically(p->session, line, why, why_size);
+}
+
+static uint64_t count_commands(void *ctx)
+{
+    return session_commands(((struct lab_play *)ctx)->session);
+}
+
+static void fast_forward(void *ctx, bool on)
+{
+    session_fast_forward(((struct lab_play *)ctx)->session, on);
+}
+
 static uint64_t now(void *ctx)
 {
     return cluster_now(session_cluster(((struct lab_play *)ctx)->session));
@@ -147,6 +164,9 @@ static void make_engine(struct lab_play *p)
         .recording = session_recording(p->session),
         .reached = !p->options.simulated,
         .act = act,
+        .act_automatically = act_automatically,
+        .commands = count_commands,
+        .fast_forward = fast_forward,
         .now = now,
         .hold = hold,
         .changed = on_changed,

@@ -6,9 +6,9 @@
 #include "lab/catalog/chapter.h"
 #include "lab/catalog/labs.h"
 #include "lab/engine/engine.h"
-#include "lab/file/control.h"
 #include "lab/file/groups.h"
 #include "lab/file/message.h"
+#include "lab/file/sandbox_plan.h"
 #include "lab/text/caption.h"
 
 #include <stdio.h>
@@ -94,19 +94,24 @@ static void print_title(struct lab_printer *t, uint32_t i)
     buf_free(&text);
 }
 
-static void print_walkthrough_step(struct lab_printer *t, uint32_t i, const Orrery__BeatState *s)
+static void print_sentences(struct lab_printer *t, const Orrery__Shown *shown)
 {
     struct buf text = {0};
-    if (!s->shown || !s->shown->n_told)
-        return;
-    print_title(t, i);
-    for (size_t k = 0; k < s->shown->n_told; k++) {
-        const Orrery__Told *told = s->shown->told[k];
+    for (size_t k = 0; shown && k < shown->n_told; k++) {
+        const Orrery__Told *told = shown->told[k];
         buf_printf(&text, "%s%zu  ", t->one_line ? "" : "    ", k + 1);
         caption_text(told->parts, told->n_parts, &text);
         put_line(t, &text);
     }
     buf_free(&text);
+}
+
+static void print_walkthrough_step(struct lab_printer *t, uint32_t i, const Orrery__BeatState *s)
+{
+    if (!s->shown || !s->shown->n_told)
+        return;
+    print_title(t, i);
+    print_sentences(t, s->shown);
 }
 
 static void print_goal(struct lab_printer *t, const Orrery__HandsOnState *s)
@@ -301,6 +306,11 @@ static void print_summary(struct lab_printer *t)
                    t->lab->chapters[i]);
         put_line(t, &text);
     }
+    if (t->lab->sandbox) {
+        buf_printf(&text, "Try it yourself: orrery run %s --chapter " SANDBOX_CHAPTER,
+                   labs_run_argument(t->lab->name));
+        put_line(t, &text);
+    }
     buf_free(&text);
 }
 
@@ -353,8 +363,70 @@ void lab_printer_repeat_task(struct lab_printer *t, const Orrery__LabState *s)
     print_task(t, s->task);
 }
 
+static void print_sandbox_attempt(struct lab_printer *t, const Orrery__SandboxAttempt *attempt)
+{
+    struct buf text = {0};
+    buf_printf(&text, "> Attempt %u (%s)%s.", attempt->number, attempt->label,
+               attempt->disturbed ? ", with your own changes" : "");
+    if (*attempt->failed)
+        buf_printf(&text, " No result. %s", attempt->failed);
+    for (size_t i = 0; i < attempt->n_cells; i++)
+        buf_printf(&text, " %s: %s.", t->lab->sandbox->results[i]->title,
+                   *attempt->cells[i]->text ? attempt->cells[i]->text : "not measured");
+    put_line(t, &text);
+    if (*attempt->headline) {
+        buf_printf(&text, "= %s", attempt->headline);
+        put_line(t, &text);
+    }
+    print_sentences(t, attempt->shown);
+    buf_free(&text);
+}
+
+static void print_sandbox_prompt(struct lab_printer *t, const Orrery__SandboxState *s)
+{
+    const Orrery__Sandbox *sandbox = t->lab->sandbox;
+    struct buf text = {0};
+    size_t next = 0;
+    while (next < s->n_met && s->met[next])
+        next++;
+    if (next < s->n_met)
+        buf_printf(&text, "? Experiment %zu of %zu: %s", next + 1, s->n_met,
+                   sandbox->experiments[next]->goal);
+    else
+        buf_printf(&text, "%sEvery experiment is complete.", t->one_line ? "? " : "");
+    if (t->one_line) {
+        buf_printf(&text, "   Press : and type %s'try ", next < s->n_met ? "'show me' or " : "");
+        for (size_t i = 0; i < sandbox->n_actions; i++)
+            buf_printf(&text, "%s%s", i ? "|" : "", sandbox->actions[i]->name);
+        for (size_t i = 0; i < s->n_dials; i++)
+            buf_printf(&text, " %s=%s", sandbox->dials[i]->as,
+                       sandbox->dials[i]->text ? "\"TEXT\"" : s->dials[i]);
+        buf_printf(&text, "'");
+    }
+    put_line(t, &text);
+    buf_free(&text);
+}
+
+static void print_sandbox(struct lab_printer *t, const Orrery__SandboxState *s)
+{
+    const Orrery__SandboxAttempt *last = s->n_attempts ? s->attempts[s->n_attempts - 1] : NULL;
+    if (!t->accepts_attempts) {
+        t->accepts_attempts = true;
+        print_labeled(t, "", t->lab->sandbox->intro);
+        print_sandbox_prompt(t, s);
+    }
+    if (!last || last->number == t->attempts)
+        return;
+    t->attempts = last->number;
+    drop_queue(t);
+    print_sandbox_attempt(t, last);
+    print_sandbox_prompt(t, s);
+}
+
 void lab_printer_update(struct lab_printer *t, const Orrery__LabState *s)
 {
+    if (s->sandbox)
+        print_sandbox(t, s->sandbox);
     if (s->task && s->task->phase != ORRERY__TASK_PHASE__TASK_PREPARING)
         print_task(t, s->task);
     for (uint32_t i = 0; i < s->n_beats; i++) {

@@ -7,8 +7,8 @@
 #include "lab/catalog/chapter.h"
 #include "lab/catalog/labs.h"
 #include "lab/catalog/lint.h"
-#include "lab/file/control.h"
 #include "lab/file/groups.h"
+#include "lab/file/sandbox_plan.h"
 #include "sim/commands/protocol_reference.h"
 #include "sim/world/modules.h"
 #include "timeline/schema/text.h"
@@ -29,19 +29,44 @@ static void put_json(const char *key, const char *text, bool first)
     text_json_print(text);
 }
 
-/* Lists the values of the hands-on step, each of which 'orrery run --try' accepts. */
-static void print_hands_on_json(const Orrery__Lab *lab)
+/* Lists the values of a control, each of which 'orrery run --try' accepts. */
+static void print_control_json(const Orrery__HandsOn *control)
 {
-    const Orrery__HandsOn *control = control_of_lab(lab);
     struct control_value value;
-    if (!control)
-        return;
-    printf(",\"hands_on\":{\"text\":%s,\"values\":[", control->text ? "true" : "false");
+    printf("{\"text\":%s,\"values\":[", control->text ? "true" : "false");
     for (size_t i = 0; control_value_at(control, i, &value); i++) {
         fputs(i ? "," : "", stdout);
         text_json_print(value.text);
     }
     fputs("]}", stdout);
+}
+
+static void print_hands_on_json(const Orrery__Lab *lab)
+{
+    if (!control_of_lab(lab))
+        return;
+    fputs(",\"hands_on\":", stdout);
+    print_control_json(control_of_lab(lab));
+}
+
+static void print_sandbox_json(const Orrery__Sandbox *sandbox)
+{
+    if (!sandbox)
+        return;
+    printf(",\"sandbox\":{\"experiments\":%zu,\"actions\":[", sandbox->n_experiments);
+    for (size_t i = 0; i < sandbox->n_actions; i++) {
+        fputs(i ? "," : "", stdout);
+        text_json_print(sandbox->actions[i]->name);
+    }
+    fputs("],\"dials\":{", stdout);
+    for (size_t i = 0; i < sandbox->n_dials; i++) {
+        const Orrery__HandsOn control = sandbox_dial_control(sandbox->dials[i]);
+        fputs(i ? "," : "", stdout);
+        text_json_print(control.as);
+        putchar(':');
+        print_control_json(&control);
+    }
+    fputs("}}", stdout);
 }
 
 static void print_chapter_json(void *ctx, const Orrery__Lab *chapter)
@@ -68,6 +93,8 @@ static void print_lab(const char *path, const Orrery__Lab *lab)
     printf("%-*s %s\n", NAME_COLUMN, lab->name, cli_clean(lab->title));
     printf("%*s %s\n", NAME_COLUMN, "", cli_clean(lab->promise));
     chapters_each(path, lab, print_chapter, NULL);
+    if (lab->sandbox)
+        printf("%*s   " SANDBOX_CHAPTER ": Run your own experiments\n", NAME_COLUMN, "");
 }
 
 static void print_json(const char *path, const Orrery__Lab *lab, bool first)
@@ -78,6 +105,7 @@ static void print_json(const char *path, const Orrery__Lab *lab, bool first)
     put_json("group", lab->group, false);
     put_json("promise", lab->promise, false);
     print_hands_on_json(lab);
+    print_sandbox_json(lab->sandbox);
     printf(",\"seconds\":%u,\"nodes\":%u,\"beats\":%zu,\"exercises\":%zu,\"goals\":%zu,\"flaws\":[",
            lab->seconds, lab_nodes(lab), lab->n_beats, lab->n_exercises, lab->n_goals);
     for (size_t i = 0; i < lab->n_flaws; i++)
@@ -143,12 +171,17 @@ static int check(const char *path, const char *chapter)
         fprintf(stderr, "%.*s", (int)file.faults.len, (const char *)file.faults.base);
     else if (file.lab->task)
         printf("%s is valid; 'orrery tasks check %s' plays it\n", file.shown, file.lab->name);
+    else if (sandbox_of_lab(file.lab))
+        printf("%s has a valid sandbox with %zu experiments\n", file.shown,
+               file.lab->sandbox->n_experiments);
     else
         printf("%s is valid: %zu steps, %zu questions, %zu injected bugs\n", file.shown,
                file.lab->n_beats, file.lab->n_exercises, file.lab->n_flaws);
     int code = faults ? EXIT_RUN_FAILED : EXIT_DONE;
     for (size_t i = 0; !faults && i < file.lab->n_chapters; i++)
         code = check(path, file.lab->chapters[i]) == EXIT_DONE ? code : EXIT_RUN_FAILED;
+    if (!faults && !file.is_chapter && file.lab->sandbox)
+        code = check(path, SANDBOX_CHAPTER) == EXIT_DONE ? code : EXIT_RUN_FAILED;
     lab_file_free(&file);
     return code;
 }

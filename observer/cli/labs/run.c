@@ -14,8 +14,8 @@
 #include "cluster/units.h"
 #include "io/ending.h"
 #include "lab/catalog/labs.h"
-#include "lab/file/control.h"
 #include "lab/file/groups.h"
+#include "lab/file/sandbox_plan.h"
 #include "lab/play.h"
 #include "storage/notebook.h"
 #include "web/assets.h"
@@ -42,7 +42,7 @@ const struct opt run_opts[] = {
     {"--terminal", OPT_FLAG, &given.terminal, NULL,
      "Run the lab in this terminal instead of the browser"},
     {"--chapter", OPT_TEXT, &given.chapter, "NAME",
-     "Run only this chapter; use 'core' for the main part of the lab"},
+     "Run only this chapter; 'core' is the main part, and 'sandbox' is the sandbox"},
     LECTURE_OPTS(given.watch, given.url),
     {"--no-open", OPT_FLAG, &given.no_open, NULL, "Print the page's URL without opening a browser"},
     {"--port", OPT_WHOLE, &given.port, "NUMBER",
@@ -58,7 +58,7 @@ const struct opt run_opts[] = {
     {"--flaw", OPT_LIST, &given.flaws, "BUG", "Inject a known bug (repeatable)"},
     {"--set", OPT_LIST, &given.settings, "KEY=VALUE", "Change a protocol setting (repeatable)"},
     {"--try", OPT_LIST, &given.attempts, "VALUE",
-     "With --headless, try this value in the hands-on step (repeatable)"},
+     "With --headless, try this value in the hands-on step or sandbox (repeatable)"},
     {"--ascii", OPT_FLAG, &given.ascii, NULL, "Draw with ASCII characters only"},
     AGENTS_OPTS(given.agents),
     {"--json", OPT_FLAG, &given.json, NULL,
@@ -476,14 +476,22 @@ static bool read_part(const char *word, struct lab_file *file)
 static bool attempts_are_valid(const Orrery__Lab *lab, char *why, size_t why_size)
 {
     const Orrery__HandsOn *control = control_of_lab(lab);
+    const Orrery__Sandbox *sandbox = sandbox_of_lab(lab);
     struct control_value value;
-    if (given.attempts.n && (!given.headless || !control)) {
-        snprintf(why, why_size, "--try needs --headless and a lab with a hands-on step");
+    struct sandbox_choice choice = {0};
+    if (given.attempts.n && (!given.headless || !(control || sandbox))) {
+        snprintf(why, why_size,
+                 "--try needs --headless and a lab with a hands-on step, or a sandbox");
         return false;
     }
-    for (size_t i = 0; i < given.attempts.n; i++)
-        if (!control_parse(control, given.attempts.items[i], &value, why, why_size))
+    for (size_t i = 0; i < given.attempts.n; i++) {
+        const char *text = given.attempts.items[i];
+        bool valid = sandbox ? sandbox_is_command(sandbox, text) ||
+                                   sandbox_parse_attempt(sandbox, text, &choice, why, why_size)
+                             : control_parse(control, text, &value, why, why_size);
+        if (!valid)
             return false;
+    }
     return true;
 }
 

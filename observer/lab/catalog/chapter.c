@@ -109,6 +109,8 @@ void chapter_inherit(struct lab_file *file, const Orrery__Lab *core, const char 
     file->is_chapter = true;
     if (*chapter->name)
         lab_fault(file, chapter->name, "a chapter or task is named by its file: remove name");
+    if (chapter->sandbox && (!core->sandbox || strcmp(name, SANDBOX_CHAPTER) != 0))
+        lab_fault(file, chapter->sandbox, "only lab.yaml can have a sandbox: move it there");
     if (chapter->n_chapters)
         lab_fault(file, chapter->chapters[0], "a chapter cannot have chapters of its own");
     snprintf(full, sizeof full, "%.39s/%.39s", core->name, name);
@@ -120,9 +122,9 @@ void chapter_inherit(struct lab_file *file, const Orrery__Lab *core, const char 
     chapter->revision = chapter->revision ? chapter->revision : core->revision;
     if (same_cluster)
         inherit_cluster(chapter, core);
-    if (chapter->n_invariants == 0)
+    if (chapter->n_invariants == 0 && !chapter->sandbox)
         inherit_invariants(chapter, core);
-    if (chapter->n_controls == 0 && !chapter->task)
+    if (chapter->n_controls == 0 && !chapter->task && !chapter->sandbox)
         inherit_controls(chapter, core, same_cluster);
     inherit_terms(chapter, core);
     chapter_check_offers(file, core);
@@ -143,12 +145,42 @@ static void format_unknown_chapter(const Orrery__Lab *core, const char *chapter,
 {
     struct buf list = {0};
     buf_printf(&list, "%s",
-               core->n_chapters ? "its chapters are " : "its lab.yaml lists no chapters");
+               core->n_chapters || core->sandbox ? "its chapters are "
+                                                 : "its lab.yaml lists no chapters");
     for (size_t i = 0; i < core->n_chapters; i++)
         buf_printf(&list, "%s%s", i ? ", " : "", core->chapters[i]);
+    if (core->sandbox)
+        buf_printf(&list, "%s" SANDBOX_CHAPTER, core->n_chapters ? ", " : "");
     snprintf(why, why_size, "%.40s has no chapter '%.60s': %.*s", core->name, chapter,
              (int)list.len, (const char *)list.base);
     buf_free(&list);
+}
+
+/* Replaces a lab by its sandbox. The values are moved instead of copied, because errors find their
+ * line numbers by address. */
+static void extract_sandbox(struct lab_file *file)
+{
+    Orrery__Sandbox *sandbox = file->lab->sandbox;
+    Orrery__Lab *lab = must_alloc(1, sizeof *lab);
+    orrery__lab__init(lab);
+    lab->sandbox = sandbox;
+    lab->title = must_copy("Sandbox");
+    lab->promise = must_copy(*sandbox->intro ? sandbox->intro : lab->title);
+    lab->seed = sandbox->seed;
+    inherit_text(&lab->strip, sandbox->strip);
+#define MOVE(field)     (lab->field = sandbox->field, sandbox->field = 0)
+#define MOVE_LIST(list) (MOVE(list), MOVE(n_##list))
+    MOVE(load);
+    MOVE_LIST(groups);
+    MOVE_LIST(terms);
+    MOVE_LIST(invariants);
+    MOVE_LIST(breaks);
+    MOVE_LIST(controls);
+#undef MOVE_LIST
+#undef MOVE
+    file->lab->sandbox = NULL;
+    orrery__lab__free_unpacked(file->lab, NULL);
+    file->lab = lab;
 }
 
 bool chapter_read(const char *core_path, const Orrery__Lab *core, const char *chapter,
@@ -156,13 +188,17 @@ bool chapter_read(const char *core_path, const Orrery__Lab *core, const char *ch
 {
     char path[LAB_PATH_MAX];
     *into = (struct lab_file){0};
-    if (!lab_name_ok(chapter) || find_chapter_index(core, chapter) == core->n_chapters) {
+    bool sandbox = core->sandbox && strcmp(chapter, SANDBOX_CHAPTER) == 0;
+    if (!sandbox &&
+        (!lab_name_ok(chapter) || find_chapter_index(core, chapter) == core->n_chapters)) {
         format_unknown_chapter(core, chapter, why, why_size);
         return false;
     }
     lab_part_path(core_path, "chapters", chapter, path);
-    if (!lab_read_file(into, path, why, why_size))
+    if (!lab_read_file(into, sandbox ? core_path : path, why, why_size))
         return false;
+    if (sandbox && into->lab->sandbox)
+        extract_sandbox(into);
     chapter_inherit(into, core, chapter);
     return true;
 }
@@ -193,6 +229,8 @@ void chapters_lint(const char *core_path, struct lab_file *core)
                       name);
         else if (find_chapter_index(core->lab, name) != i)
             lab_fault(core, name, "the chapter %s is listed twice", name);
+        else if (core->lab->sandbox && strcmp(name, SANDBOX_CHAPTER) == 0)
+            lab_fault(core, name, "the sandbox section is already a chapter: remove this entry");
         else if (task_exists(core_path, name))
             lab_fault(core, name, "a task is also called %s: rename the chapter or the task", name);
         else if (!file_is_there(path))

@@ -6,6 +6,9 @@
 
 #include "lab/catalog/labs.h"
 
+/* The chapter that is made from the `sandbox` section of lab.yaml. */
+#define SANDBOX_CHAPTER "sandbox"
+
 /* Splits a name of the form "LAB" or "LAB/CHAPTER". Copies LAB into `core`, and returns CHAPTER, or
  * NULL if there is none. */
 const char *chapter_split(const char *name, char core[LAB_NAME_MAX]);

@@ -99,7 +99,7 @@ static void lint_flaws(struct lint *l)
 
 static void lint_invariants(struct lint *l)
 {
-    if (l->lab->n_invariants == 0)
+    if (l->lab->n_invariants == 0 && !l->sandbox)
         lab_fault(l->file, l->lab,
                   "invariants is missing: list the properties that must always hold in this lab");
     for (size_t i = 0; i < l->lab->n_invariants; i++) {
@@ -193,7 +193,7 @@ static void lint_head(struct lint *l)
     lint_require(l, lab, lab->title, "title");
     lint_require(l, lab, lab->promise, "promise");
     lint_require(l, lab, lab->group, "group");
-    lint_strip(l, lab->strip);
+    lint_strip(l, l->sandbox ? l->sandbox->strip : lab->strip);
     if (*lab->name && !l->file->is_chapter && !lab_name_ok(lab->name))
         lab_fault(l->file, lab->name,
                   "'%.60s' is not a valid lab name: use lowercase letters, digits and hyphens, at "
@@ -215,6 +215,7 @@ void lab_lint(struct lab_file *f)
     CHECK(l);
     l->file = f;
     l->lab = f->lab;
+    l->sandbox = f->is_chapter ? f->lab->sandbox : NULL;
     lint_head(l);
     l->nodes = lab_nodes(f->lab);
     lint_groups(f, &l->words);
@@ -222,6 +223,8 @@ void lab_lint(struct lab_file *f)
     lint_terms(l);
     if (f->lab->task)
         lint_task(l);
+    else if (l->sandbox)
+        lint_sandbox(l);
     else
         lint_walk(l);
     lint_ending(l, f->lab->ending);
@@ -230,7 +233,7 @@ void lab_lint(struct lab_file *f)
     lint_flaws(l);
     for (size_t i = 0; i < l->lab->n_controls; i++)
         lint_control(l, l->lab->controls[i]);
-    if (f->n_faults == 0 && !f->lab->task)
+    if (f->n_faults == 0 && !f->lab->task && !l->sandbox)
         lint_warn(l);
     vocabulary_free(&l->words);
     free(l);

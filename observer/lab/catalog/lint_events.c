@@ -54,10 +54,10 @@ static const struct schema_type *find_pattern_type(const struct lint *l, const c
     return find_field(event, kind, strlen(kind), &f) ? f.message : NULL;
 }
 
-static bool has_numeric_field(const struct schema_type *t, const char *path)
+static bool has_field(const struct schema_type *t, const char *path)
 {
     /* Protobuf's numbers for these field types, from descriptor.proto. */
-    enum { STRING = 9, GROUP = 10, MESSAGE = 11, BYTES = 12 };
+    enum { GROUP = 10, MESSAGE = 11 };
     struct schema_field f;
     size_t len = strcspn(path, ".");
     if (!find_field(t, path, len, &f))
@@ -68,8 +68,8 @@ static bool has_numeric_field(const struct schema_type *t, const char *path)
         return false;
     path += digits ? digits + 1 : 0;
     if (f.type == MESSAGE)
-        return *path == '.' && has_numeric_field(f.message, path + 1);
-    return !*path && f.type != STRING && f.type != GROUP && f.type != BYTES;
+        return *path == '.' && has_field(f.message, path + 1);
+    return !*path && f.type != GROUP;
 }
 
 bool lint_field_ok(const struct lint *l, const char *name, const char *field, char *why,
@@ -80,10 +80,9 @@ bool lint_field_ok(const struct lint *l, const char *name, const char *field, ch
     for (size_t i = 0; i < l->n_known; i++)
         if (strcmp(l->known[i], name) == 0 && l->events[i])
             type = find_pattern_type(l, l->events[i]);
-    if (!*field || !type || has_numeric_field(type, field))
+    if (!*field || !type || has_field(type, field))
         return true;
-    int n = snprintf(why, why_size,
-                     "{%s.%s}: %s has no numeric field of that name; its numeric fields are", name,
+    int n = snprintf(why, why_size, "{%s.%s}: %s has no field of that name; its fields are", name,
                      field, schema_name(type));
     for (uint32_t i = 0; schema_field(type, i, &f) && (size_t)n < why_size; i++)
         n += snprintf(why + n, why_size - (size_t)n, "%s %s", i ? "," : "", f.name);
@@ -226,6 +225,15 @@ static bool is_allowed_in_lab(const Orrery__Command *c)
     return c->verb_case != ORRERY__COMMAND__VERB_ADD && c->verb_case != ORRERY__COMMAND__VERB_PACE;
 }
 
+/* The leader is known only at run time, so n1 stands in for it. */
+static bool find_sample_leader(void *ctx, const char *role, struct node_list *into, char *why,
+                               size_t why_size)
+{
+    (void)ctx;
+    (void)snprintf(why, why_size, "a lab cannot use the role '%.40s'", role);
+    return strcmp(role, "leader") == 0 && node_list_parse("n1", into);
+}
+
 void lint_line(struct lint *l, const void *at, const char *line)
 {
     struct buf filled = {0}, memory = {0};
@@ -234,7 +242,10 @@ void lint_line(struct lint *l, const void *at, const char *line)
     if (!lint_substitute_names(l, line, &filled))
         return;
     int n = words_split((const char *)filled.base, &memory, words, WORDS_A_LINE_MAX);
-    Orrery__Command *c = n > 0 ? command_parse(words, (size_t)n, why, sizeof why) : NULL;
+    const struct role_finder leader = {find_sample_leader, NULL};
+    const struct role_finder *roles = strstr(line, " leader") ? &leader : NULL;
+    Orrery__Command *c =
+        n > 0 ? command_parse_roles(words, (size_t)n, roles, why, sizeof why) : NULL;
     if (n <= 0)
         lab_fault(l->file, at, "'%.60s' is not a valid command line", line);
     else if (!c)

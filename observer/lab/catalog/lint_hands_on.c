@@ -1,11 +1,11 @@
 /* Lints the control, the goal and the routines of a hands-on step. */
 #include "lab/catalog/lint_internal.h"
 
-#include "lab/file/control.h"
+#include "lab/file/sandbox_plan.h"
 
 #include <string.h>
 
-static void lint_wait(struct lint *l, const uint32_t *wait_ms)
+void lint_wait(struct lint *l, const uint32_t *wait_ms)
 {
     enum { WAIT_MS_MAX = 20000 };
     if (*wait_ms > WAIT_MS_MAX)
@@ -21,7 +21,7 @@ static void lint_routine(struct lint *l, const Orrery__Routine *routine)
     lint_wait(l, &routine->wait_ms);
 }
 
-static void lint_value(struct lint *l, const Orrery__HandsOn *control, const char *text)
+void lint_value(struct lint *l, const Orrery__HandsOn *control, const char *text)
 {
     struct control_value value;
     char why[300];
@@ -29,12 +29,12 @@ static void lint_value(struct lint *l, const Orrery__HandsOn *control, const cha
         lab_fault(l->file, text, "%s", why);
 }
 
-static void lint_choices(struct lint *l, const Orrery__HandsOn *control)
+static void lint_choices(struct lint *l, const Orrery__HandsOn *control, const void *at)
 {
     struct control_value value, first;
     char why[300];
     if (control->n_choices < 2 || control->n_choices > CONTROL_CHOICES_MAX)
-        lab_fault(l->file, control, "choices must have 2 to %d entries", CONTROL_CHOICES_MAX);
+        lab_fault(l->file, at, "choices must have 2 to %d entries", CONTROL_CHOICES_MAX);
     for (size_t i = 0; control_value_at(control, i, &value); i++) {
         const Orrery__HandsOnChoice *choice = control->choices[i];
         if (!choice->node == !*choice->value)
@@ -50,12 +50,12 @@ static void lint_choices(struct lint *l, const Orrery__HandsOn *control)
     }
 }
 
-static void lint_control(struct lint *l, const Orrery__HandsOn *control)
+void lint_input(struct lint *l, const Orrery__HandsOn *control, const void *at, const char *what)
 {
     const Orrery__Slider *slider = control->slider;
     const Orrery__TextBox *box = control->text;
     if ((slider != NULL) + (box != NULL) + (control->n_choices > 0) != 1) {
-        lab_fault(l->file, control, "hands_on needs exactly one of slider, choices and text");
+        lab_fault(l->file, at, "%s needs exactly one of slider, choices and text", what);
     } else if (slider) {
         double steps = slider->step > 0 ? (slider->max - slider->min) / slider->step : 0;
         if (steps < 0.999 || steps > CONTROL_POSITIONS_MAX - 0.999)
@@ -68,7 +68,7 @@ static void lint_control(struct lint *l, const Orrery__HandsOn *control)
         for (size_t i = 0; i < box->n_examples; i++)
             lint_value(l, control, box->examples[i]);
     } else {
-        lint_choices(l, control);
+        lint_choices(l, control, at);
     }
 }
 
@@ -84,7 +84,7 @@ void lint_before_attempt(struct lint *l, const Orrery__Beat *beat)
     lint_require(l, control, control->show_me, "show_me");
     lint_require(l, control, control->reached, "reached");
     lint_wait(l, &control->wait_ms);
-    lint_control(l, control);
+    lint_input(l, control, control, "hands_on");
     lint_routine(l, control->prepare);
     lint_caption(l, control->goal);
     lint_value(l, control, control->start);
@@ -110,23 +110,40 @@ void lint_after_attempt(struct lint *l, const Orrery__HandsOn *control)
     lint_routine(l, control->restore);
 }
 
-static bool is_not_reader_text(void *ctx, const char *name)
+/* Finds the hands-on control or the dial whose value has this name. */
+static bool find_control(const struct lint *l, struct bytes name, Orrery__HandsOn *into)
 {
-    const struct lint *l = ctx;
-    return !l->control || !l->control->text || strcmp(name, l->control->as) != 0;
+    for (size_t i = 0; l->sandbox && i < l->sandbox->n_dials; i++) {
+        *into = sandbox_dial_control(l->sandbox->dials[i]);
+        if (bytes_equal(name, bytes_str(into->as)))
+            return true;
+    }
+    if (l->control)
+        *into = *l->control;
+    return l->control && bytes_equal(name, bytes_str(into->as));
+}
+
+static bool forbid_text_name(void *ctx, const char *name)
+{
+    struct lint *l = ctx;
+    Orrery__HandsOn control;
+    if (!find_control(l, bytes_str(name), &control) || !control.text)
+        return true;
+    lab_fault(l->file, l->at, "$%s is the reader's text, which only commands can use", name);
+    return false;
 }
 
 void lint_forbid_reader_text(struct lint *l, const char *text)
 {
-    if (!dollars_each(text, is_not_reader_text, l))
-        lab_fault(l->file, text, "$%s is the reader's text, which only commands can use",
-                  l->control->as);
+    l->at = text;
+    (void)dollars_each(text, forbid_text_name, l);
 }
 
 void lint_sample_value(const struct lint *l, struct bytes name, struct buf *into)
 {
     struct control_value value;
-    bool chosen = l->control && !l->control->text && bytes_equal(name, bytes_str(l->control->as)) &&
-                  control_value_at(l->control, 0, &value);
+    Orrery__HandsOn control;
+    bool chosen =
+        find_control(l, name, &control) && !control.text && control_value_at(&control, 0, &value);
     buf_append(into, bytes_str(chosen ? value.text : "1"));
 }

@@ -24,6 +24,7 @@ struct lint {
     /* The value that is being linted. Callbacks report their errors at its position in the file. */
     const void *at;
     const Orrery__HandsOn *control; /* Set from the hands-on step onward. */
+    const Orrery__Sandbox *sandbox; /* Set if the lab is a sandbox. */
 };
 
 /* The functions below are defined in lint.c. */
@@ -44,13 +45,14 @@ void lint_lines(struct lint *l, char *const *lines, size_t n);
 void lint_expected_events(struct lint *l, const void *of, Orrery__Clue *const *clues, size_t n);
 void lint_require(struct lint *l, const void *of, const char *text, const char *what);
 
-/* Checks that the event called `name` has the numeric field `field`. If not, returns false and sets
+/* Checks that the event called `name` has the field `field`. If not, returns false and sets
  * `why`. */
 bool lint_field_ok(const struct lint *l, const char *name, const char *field, char *why,
                    size_t why_size);
 
 /* The functions below are defined in lint_texts.c. */
 void lint_caption(struct lint *l, const char *text);
+void lint_event_name(struct lint *l, const char *name);
 void lint_comparison(struct lint *l, const char *text);
 void lint_sentences(struct lint *l, Orrery__Sentence *const *tell, size_t n);
 void lint_strip(struct lint *l, const char *strip);
@@ -65,6 +67,10 @@ void lint_walk(struct lint *l);
 void lint_beat(struct lint *l, const Orrery__Beat *beat);
 
 /* The functions below are defined in lint_hands_on.c. */
+void lint_wait(struct lint *l, const uint32_t *wait_ms);
+/* Reports errors in the control as a whole at the position of `at`, whose name is `what`. */
+void lint_input(struct lint *l, const Orrery__HandsOn *control, const void *at, const char *what);
+void lint_value(struct lint *l, const Orrery__HandsOn *control, const char *text);
 void lint_before_attempt(struct lint *l, const Orrery__Beat *beat);
 void lint_after_attempt(struct lint *l, const Orrery__HandsOn *control);
 void lint_forbid_reader_text(struct lint *l, const char *text);
@@ -73,6 +79,9 @@ void lint_sample_value(const struct lint *l, struct bytes name, struct buf *into
 
 /* The functions below are defined in lint_task.c. */
 void lint_task(struct lint *l);
+
+/* The function below is defined in lint_sandbox.c. */
+void lint_sandbox(struct lint *l);
 
 /* lint_warn.c adds warnings to a lab that has no errors. */
 void lint_warn(struct lint *l);

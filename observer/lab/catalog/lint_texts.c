@@ -51,7 +51,7 @@ void lint_caption(struct lint *l, const char *text)
 }
 
 /* Checks an optional reference to an earlier event. */
-static void lint_event_name(struct lint *l, const char *name)
+void lint_event_name(struct lint *l, const char *name)
 {
     if (*name && !lint_is_defined(l, name, KNOWN_EVENT))
         lab_fault(l->file, name, "no earlier event is named '%.40s'", name);

@@ -79,6 +79,7 @@ struct lab_engine *lab_engine_new(const struct lab_engine_options *options)
     e->flaw = next_flaw(e, 0);
     if (options->headless && e->flaw < e->lab->n_flaws)
         engine_begin(e, WALK_FLAW);
+    sandbox_begin(e);
     return e;
 }
 
@@ -95,6 +96,7 @@ void lab_engine_free(struct lab_engine *e)
     }
     for (size_t i = 0; i <= e->lab->n_beats; i++)
         orrery__beat_state__free_unpacked(e->beats[i], NULL);
+    sandbox_free(e->sandbox);
     readings_free(&e->readings);
     free(e->goals);
     free(e->goal_met);
@@ -120,7 +122,10 @@ void lab_engine_entry(struct lab_engine *e, const struct entry *entry)
     struct timeline *t = e->options.timeline;
     e->told++;
     check_entry(e->check, entry);
-    e->dirty |= expected_events_match(engine_clues(e), &e->bindings, t, entry);
+    if (e->sandbox)
+        sandbox_entry(e, entry);
+    /* A sandbox's state does not say which event it is waiting for. */
+    e->dirty |= expected_events_match(engine_clues(e), &e->bindings, t, entry) && !e->sandbox;
     for (size_t i = 0; e->goals_open && i < e->lab->n_goals; i++)
         if (!e->goal_met[i] && expected_events_match(&e->goals[i], &e->bindings, t, entry) &&
             expected_events_done(&e->goals[i]))
@@ -195,7 +200,7 @@ uint64_t lab_engine_stand(const struct lab_engine *e)
 {
     const uint64_t parts[] = {
         (uint64_t)e->step, e->beat, e->exercise, e->flaw,   e->tries,
-        e->began_ns,       e->acts, e->rush_to,  e->review,
+        e->began_ns,       e->acts, e->rush_to,  e->review, e->sandbox_turns,
     };
     const bool flags[] = {
         e->beats[e->beat]->done != 0, e->acted, e->held, e->left, e->joined, e->paused, e->led};

@@ -28,6 +28,7 @@ enum walk_step {
     WALK_ANSWERED,
     WALK_SETTLE,
     WALK_FLAW,
+    WALK_SANDBOX,
     WALK_STUCK, /* Something went wrong, and the viewer decides how to go on. */
     WALK_OVER
 };
@@ -99,6 +100,8 @@ struct lab_engine {
     Orrery__BeatState **beats;
     struct exercise_run *exercises;
     struct hands_on_run hands_on;
+    struct sandbox_run *sandbox; /* NULL unless the lab is a sandbox. */
+    uint64_t sandbox_turns;      /* Counts the sandbox's requests, routines and phases. */
     struct readings readings;
     struct check *check; /* Live. */
     struct check_run *checks;
@@ -144,6 +147,14 @@ bool hands_on_step(struct lab_engine *e, const char *name); /* Returns whether t
 /* Queues an attempt with this value, or with the value of Show me if `text` is NULL. */
 bool hands_on_request(struct lab_engine *e, const char *text, char *why, size_t why_size);
 void hands_on_fail_attempt(struct lab_engine *e, const char *reason);
+
+/* lab/sandbox */
+void sandbox_begin(struct lab_engine *e); /* Does nothing unless the lab is a sandbox. */
+void sandbox_free(struct sandbox_run *s);
+void sandbox_entry(struct lab_engine *e, const struct entry *entry);
+bool sandbox_step(struct lab_engine *e); /* Returns whether to call it again. */
+bool sandbox_request(struct lab_engine *e, const Orrery__LabDo *what, char *why, size_t why_size);
+Orrery__SandboxState *sandbox_copy_state(const struct sandbox_run *s);
 
 /* engine_judge.c */
 void judge_live(struct lab_engine *e); /* What is refuted so far. */

@@ -120,7 +120,8 @@ static void put_lists(struct lab_engine *e, Orrery__LabState *s)
         s->checks[i] = invariant_state(e, i);
     for (size_t i = 0; i < lab->n_goals; i++)
         s->checks[lab->n_invariants + i] = goal_state(e, i);
-    s->n_beats = lab->n_beats + (e->beat == lab->n_beats); /* What is offered, once it was taken. */
+    /* What is offered, once it was taken. */
+    s->n_beats = lab->n_beats + (e->beat == lab->n_beats && !e->sandbox);
     s->beats = must_alloc(s->n_beats, sizeof(Orrery__BeatState *));
     for (size_t i = 0; i < s->n_beats; i++)
         s->beats[i] = message_copy(&e->beats[i]->base);
@@ -139,6 +140,7 @@ void state_build(struct lab_engine *e)
     s->beat = e->lab->n_beats ? (uint32_t)beat + 1 : 0;
     s->phase = phase_of(e);
     s->headless = e->options.headless;
+    s->sandbox = sandbox_copy_state(e->sandbox);
     s->yours = e->left;
     const struct binding *summary =
         e->lab->ending ? bindings_find(&e->bindings, e->lab->ending->at) : NULL;

@@ -373,7 +373,8 @@ static bool settle_step(struct lab_engine *e)
     else if (e->acts == 0)
         engine_over(e, LAB_FAILED, "the lab ran no command on the cluster, so nothing was tested");
     else if (judge_proven(e))
-        engine_over(e, LAB_PROVEN, "every step, answer and invariant passed");
+        engine_over(e, LAB_PROVEN, "every %s and invariant passed",
+                    e->sandbox ? "experiment" : "step, answer");
     else if (late(e, SETTLE_MS))
         engine_over(e, LAB_FAILED, "the check of an invariant was inconclusive: %s",
                     worst.sentence);
@@ -435,6 +436,8 @@ bool engine_step(struct lab_engine *e)
         return settle_step(e);
     case WALK_FLAW:
         return flaw_step(e);
+    case WALK_SANDBOX:
+        return sandbox_step(e);
     case WALK_STUCK:
         return stuck_step(e);
     case WALK_OVER:

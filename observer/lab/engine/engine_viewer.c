@@ -100,6 +100,8 @@ static bool answer(struct lab_engine *e, const Orrery__Answer *a, char *why, siz
 
 bool lab_engine_do(struct lab_engine *e, const Orrery__LabDo *what, char *why, size_t why_size)
 {
+    if (e->sandbox)
+        return sandbox_request(e, what, why, why_size);
     switch (what->verb_case) {
     case ORRERY__LAB_DO__VERB_GO:
         return go(e, what->go, why, why_size);

@@ -1,6 +1,7 @@
 #include "lab/file/read.h"
 
 #include "base/check.h"
+#include "base/must.h"
 #include "cluster/units.h"
 #include "lab/file/saved_text.h"
 #include "storage/files.h"
@@ -331,6 +332,26 @@ static void list_add(size_t *n, void ***list, void *element)
     (*list)[(*n)++] = element;
 }
 
+static Orrery__Phrase *read_plain_phrase(struct reading *r, const char *name)
+{
+    char *text = take_text(r, name);
+    Orrery__Phrase *phrase = text ? must_alloc(1, sizeof *phrase) : NULL;
+    if (phrase) {
+        orrery__phrase__init(phrase);
+        phrase->say = text;
+    }
+    next(r);
+    return phrase;
+}
+
+static bool is_single_element(const struct reading *r, const ProtobufCFieldDescriptor *field)
+{
+    if (field->descriptor == &orrery__sandbox_routine__descriptor)
+        return is(r, YAML_MAPPING_START_EVENT);
+    return is(r, YAML_SCALAR_EVENT) && (field->type == PROTOBUF_C_TYPE_STRING ||
+                                        field->descriptor == &orrery__phrase__descriptor);
+}
+
 static void read_element(struct reading *r, const ProtobufCFieldDescriptor *field, size_t *n,
                          void ***list)
 {
@@ -338,6 +359,8 @@ static void read_element(struct reading *r, const ProtobufCFieldDescriptor *fiel
     if (*n == LAB_LIST_MAX) {
         fault(r, "%s has too many elements: the limit is %d", field->name, LAB_LIST_MAX);
         skip(r);
+    } else if (field->descriptor == &orrery__phrase__descriptor && is(r, YAML_SCALAR_EVENT)) {
+        element = read_plain_phrase(r, field->name);
     } else if (field->type == PROTOBUF_C_TYPE_MESSAGE) {
         element = read_message(r, field->descriptor, field->name);
     } else if (!is(r, YAML_SCALAR_EVENT)) {
@@ -356,7 +379,7 @@ static void read_list(struct reading *r, const ProtobufCFieldDescriptor *field,
     size_t *n = (size_t *)(void *)((char *)into + field->quantifier_offset);
     void ***list = (void ***)(void *)((char *)into + field->offset);
     if (!is(r, YAML_SEQUENCE_START_EVENT)) {
-        if (field->type == PROTOBUF_C_TYPE_STRING && is(r, YAML_SCALAR_EVENT)) {
+        if (is_single_element(r, field)) {
             read_element(r, field, n, list);
             return;
         }

@@ -47,7 +47,7 @@ void bindings_event(struct bindings *b, const char *name, const struct entry *e)
     if (!at)
         return;
     at->is_event = true;
-    at->text = NULL;
+    at->text = at->label = NULL;
     at->ordinal = e->ordinal;
     at->mono_ns = e->head.mono_ns;
     at->node = e->node;
@@ -65,7 +65,7 @@ void bindings_value(struct bindings *b, const char *name, double value, enum num
     at->node = e->node;
     at->value = value;
     at->unit = unit;
-    at->text = NULL;
+    at->text = at->label = NULL;
 }
 
 void bindings_text(struct bindings *b, const char *name, const char *text, bool quoted)
@@ -75,6 +75,13 @@ void bindings_text(struct bindings *b, const char *name, const char *text, bool 
         return;
     at->text = text;
     at->quoted = quoted;
+}
+
+void bindings_label(struct bindings *b, const char *name, const char *label)
+{
+    struct binding *at = place(b, name);
+    if (at)
+        at->label = label;
 }
 
 bool catch_read(const char *text, char name[BINDING_NAME_MAX], char field[64])

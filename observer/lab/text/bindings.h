@@ -18,6 +18,7 @@ struct binding {
     double value;
     enum number_unit unit; /* Of the value. */
     const char *text;      /* Stands for the value in commands and captions, unless it is NULL. */
+    const char *label;     /* Takes precedence over `text` in captions, unless it is NULL. */
     bool quoted;           /* In a command, the text is one word, whatever it contains. */
 };
 
@@ -34,6 +35,7 @@ void bindings_value(struct bindings *b, const char *name, double value, enum num
                     const struct entry *e);
 /* Gives the value `name` a text, which is borrowed. */
 void bindings_text(struct bindings *b, const char *name, const char *text, bool quoted);
+void bindings_label(struct bindings *b, const char *name, const char *label);
 
 /* "x = peer": splits it; false when it is no such text. */
 bool catch_read(const char *text, char name[BINDING_NAME_MAX], char field[64]);

@@ -45,6 +45,7 @@ struct expression {
     char other[BINDING_NAME_MAX];
     char field[FIELD_MAX];
     enum number_as as;
+    struct bytes singular, plural; /* The words that follow the number, if any. */
 };
 
 static bool strip_suffix(const char *text, size_t *len, const char *end)
@@ -58,6 +59,13 @@ static bool strip_suffix(const char *text, size_t *len, const char *end)
 static bool read_expression(const char *text, size_t len, struct expression *x)
 {
     *x = (struct expression){0};
+    const char *end = text + len, *bar = memchr(text, '|', len);
+    const char *second = bar ? memchr(bar + 1, '|', (size_t)(end - bar - 1)) : NULL;
+    if (second) {
+        x->singular = bytes_of(bar + 1, (size_t)(second - bar - 1));
+        x->plural = bytes_of(second + 1, (size_t)(end - second - 1));
+        len = (size_t)(bar - text);
+    }
     if (strip_suffix(text, &len, " as percent"))
         x->as = NUMBER_AS_PERCENT;
     else if (strip_suffix(text, &len, " as fraction"))
@@ -118,11 +126,30 @@ static bool evaluate_expression(const struct caption *c, const struct expression
     return !*x->field || evaluate_field(c, x->field, v);
 }
 
+/* Returns a copy of the text field that the expression names, or NULL. */
+static char *evaluate_text(const struct caption *c, const struct expression *x)
+{
+    const struct binding *b = bindings_find(c->bindings, x->name);
+    struct buf text = {0};
+    struct entry e;
+    if (*x->field && b && b->is_event && timeline_get(c->timeline, b->ordinal, &e))
+        (void)measure_text(c->timeline, &e, x->field, &text);
+    return (char *)text.base;
+}
+
 bool caption_number(const struct caption *c, const char *text, size_t len, double *number)
 {
     struct expression x;
     struct value v;
-    if (!read_expression(text, len, &x) || !evaluate_expression(c, &x, &v))
+    if (!read_expression(text, len, &x))
+        return false;
+    char *quoted = evaluate_text(c, &x);
+    if (quoted) {
+        *number = (double)strlen(quoted);
+        free(quoted);
+        return true;
+    }
+    if (!evaluate_expression(c, &x, &v))
         return false;
     *number = v.number / (v.unit == NUMBER_NS ? 1e6 : v.unit == NUMBER_MILLI ? 1e3 : 1);
     return true;
@@ -150,13 +177,26 @@ static bool write_expression(struct caption_writer *w, const struct expression *
 {
     char text[NUMBER_TEXT_MAX];
     struct value v;
+    char *quoted = evaluate_text(w->from, x);
+    if (quoted) {
+        add_part(w, quoted, strlen(quoted));
+        free(quoted);
+        return true;
+    }
     if (!evaluate_expression(w->from, x, &v))
         return false;
     if (v.source->is_event && !*x->field && !*x->other)
         snprintf(text, sizeof text, "e%" PRIu64, v.source->ordinal);
     else
         number_format(v.number, v.unit, x->as, text);
-    if (!v.source->is_event && v.unit == NUMBER_NODE)
+    if (x->plural.len) {
+        struct bytes noun = strcmp(text, "1") == 0 ? x->singular : x->plural;
+        add_value(w, text, v.source);
+        add_part(w, " ", 1);
+        add_part(w, (const char *)noun.base, noun.len);
+    } else if (v.source->label && !x->as)
+        add_value(w, v.source->label, v.source);
+    else if (!v.source->is_event && v.unit == NUMBER_NODE)
         write_node(w, v.number, text);
     else
         add_value(w, v.source->text && !x->as ? v.source->text : text, v.source);

@@ -2,12 +2,14 @@
  *
  * {killed} links to an event, and {suspected - killed} is the time between two events.
  *
- * {done.replayed} is an event's numeric field, and {done.sizes.0} is a list element. Fields that
+ * {done.replayed} is an event's field, and {done.sizes.0} is a list element. Fields that
  * end in _ns appear as durations, and those that end in _milli are divided by 1,000.
  *
  * {victim} is a captured value or a reading. A node appears under its role.
  *
  * {x as percent}, {x as fraction} and {x as count} give "98.5%", "one 900th" and "153,375".
+ *
+ * {lost|write|writes} gives "1 write" or "3 writes".
  *
  * **...** marks the key sentence, and [timeout] marks one of the lab's terms. */
 #ifndef ORRERY_LAB_CAPTION_H

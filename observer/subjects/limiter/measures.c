@@ -168,6 +168,25 @@ static void worst_window(struct taking *t)
     free(p.all);
 }
 
+static void longest_wait(struct taking *t)
+{
+    uint64_t longest = 0, ordinal = 0;
+    struct entry e;
+    for (uint64_t at = taking_first(t); taking_step(t, &at, &e);) {
+        if (e.node != taking_node(t->args[0]) || !taking_trace_is(t, &e, "limiter.Release"))
+            continue;
+        struct bytes body = trace_body(e.head.payload);
+        Limiter__Release *release = limiter__release__unpack(NULL, body.len, body.base);
+        if (release && release->waited_ns > longest) {
+            longest = release->waited_ns;
+            ordinal = e.ordinal;
+        }
+        limiter__release__free_unpacked(release, NULL);
+    }
+    taking_shows(t, ordinal);
+    taking_is(t, (double)longest / 1e6, "the longest wait was %.0f ms", (double)longest / 1e6);
+}
+
 /* --- who first lets one pass again, of those that refused --- */
 
 enum { NODES_MAX = 256 };
@@ -230,6 +249,12 @@ const struct measure limiter_measures[] = {
      worst_window,
      OF_THE_SPAN,
      "the largest number of requests that these gateways admitted within one window"},
+    {"longest-wait",
+     "ms",
+     {{"on", 'n', true, NULL}},
+     longest_wait,
+     OF_THE_SPAN,
+     "the longest time that a released request spent in a gateway's queue"},
     {"first-admitted",
      "",
      {{"after", 'e', true, NULL}},

@@ -334,7 +334,7 @@ static void what_is_told(void **state)
         {"        say: n3 is gone.\n", "", "27:9: say is missing"},
         {"after {silence}", "after {silnce}", "30:14: {silnce} is not defined yet"},
         {"after {silence}", "after {killed.signl}",
-         "30:14: {killed.signl}: orrery.Exit has no numeric field of that name; its numeric fields "
+         "30:14: {killed.signl}: orrery.Exit has no field of that name; its fields "
          "are node, boot, pid"},
         {"after {silence}", "after {killed.signal}", NULL},
         {"after {silence}", "after {killed.words.0}", "30:14: {killed.words.0}: orrery.Exit has"},

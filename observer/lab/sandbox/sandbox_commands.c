@@ -1,0 +1,132 @@
+/* Issues a sandbox's commands, and watches for those of the learner. */
+#include "lab/sandbox/sandbox_internal.h"
+
+#include "cluster/command.h"
+
+#include <stdio.h>
+#include <string.h>
+
+static bool issue(struct lab_engine *e, const char *line, bool automatic, char *why,
+                  size_t why_size)
+{
+    const struct lab_engine_options *o = &e->options;
+    uint64_t position = o->commands(o->ctx) + 1;
+    uint64_t *slot = &e->sandbox->issued[position % ISSUED_MAX];
+    *slot = position; /* The command's event may arrive before the call returns. */
+    int error = (automatic ? o->act_automatically : o->act)(o->ctx, line, why, why_size);
+    if (o->commands(o->ctx) < position)
+        *slot = 0;
+    e->acts++;
+    return error == 0;
+}
+
+/* Returns NULL for a command that names a role, which only the session can resolve. */
+static Orrery__Command *parse_line(const char *line)
+{
+    enum { LINE_WORDS_MAX = 64 };
+    const char *words[LINE_WORDS_MAX];
+    struct buf memory = {0};
+    char why[200];
+    int n = words_split(line, &memory, words, LINE_WORDS_MAX);
+    Orrery__Command *command = n > 0 ? command_parse(words, (size_t)n, why, sizeof why) : NULL;
+    buf_free(&memory);
+    return command;
+}
+
+static bool issue_around_faults(struct lab_engine *e, const char *line, char *why, size_t why_size)
+{
+    const struct sandbox_run *s = e->sandbox;
+    bool automatic = s->state->phase != PHASE(RUNNING), done = true;
+    Orrery__Command *command = s->state->faulty ? parse_line(line) : NULL;
+    struct buf spared = {0};
+    if (!command)
+        return issue(e, line, automatic, why, why_size);
+    if (own_faults_spare(&s->faults, e->lab, command)) {
+        command_print(command, &spared);
+        buf_append(&spared, bytes_of("", 1));
+        done = issue(e, (const char *)spared.base, automatic, why, why_size);
+    }
+    bool overwrites_links = command->verb_case == ORRERY__COMMAND__VERB_HEAL ||
+                            command->verb_case == ORRERY__COMMAND__VERB_LINK;
+    for (size_t i = 0; done && overwrites_links && i < s->faults.n_network_lines; i++)
+        (void)issue(e, s->faults.network_lines[i], true, why, why_size);
+    buf_free(&spared);
+    orrery__command__free_unpacked(command, NULL);
+    return done;
+}
+
+void sandbox_run_commands(struct lab_engine *e, char *const *lines, size_t n)
+{
+    struct sandbox_run *s = e->sandbox;
+    /* The learner may have done a command's work already, and a stalled attempt leaves less to
+     * restore. */
+    bool tolerant = s->state->phase == PHASE(RESTORING) ||
+                    (s->state->phase != PHASE(RUNNING) && s->state->command_ns > 0);
+    struct buf line = {0};
+    char why[300], clean[300];
+    for (size_t i = 0; i < n && !*s->failure; i++) {
+        if ((bindings_fill(&e->bindings, lines[i], &line, why, sizeof why) &&
+             issue_around_faults(e, (const char *)line.base, why, sizeof why)) ||
+            tolerant)
+            continue;
+        text_clean(clean, sizeof clean, bytes_str(why));
+        (void)snprintf(s->failure, sizeof s->failure, "A command was refused: %s.", clean);
+    }
+    buf_free(&line);
+}
+
+static void note_own_command(struct lab_engine *e, const Orrery__Command *command, uint64_t ns)
+{
+    Orrery__SandboxState *state = e->sandbox->state;
+    own_faults_record(&e->sandbox->faults, e->lab, command);
+    state->faulty = own_faults_any(&e->sandbox->faults);
+    state->command_ns = (double)ns;
+    if (state->current)
+        state->current->disturbed = true;
+    if (state->holds)
+        state->since_ns = (double)ns;
+    state->holds = false;
+    e->sandbox->changed = e->dirty = true;
+}
+
+static void note_refusal(struct lab_engine *e, const struct entry *entry)
+{
+    const struct schema_type *type = timeline_trace_type(e->options.timeline, entry);
+    const char *kind = type ? strrchr(schema_name(type), '.') : NULL;
+    struct buf why = {0};
+    char clean[300];
+    if (kind && strcmp(kind, ".OrderRefused") == 0 &&
+        measure_text(e->options.timeline, entry, "why", &why)) {
+        text_clean(clean, sizeof clean, bytes_str((const char *)why.base));
+        (void)snprintf(e->sandbox->failure, sizeof e->sandbox->failure,
+                       "The request was refused: %s.", clean);
+    }
+    buf_free(&why);
+}
+
+static bool delays_every_link(const Orrery__Command *c)
+{
+    return c->verb_case == ORRERY__COMMAND__VERB_LINK && c->link->has_delay_ns && !c->link->from &&
+           !c->link->to;
+}
+
+void sandbox_entry(struct lab_engine *e, const struct entry *entry)
+{
+    struct sandbox_run *s = e->sandbox;
+    if (entry->node && entry->head.body == ORRERY__EVENT__BODY_TRACE &&
+        s->state->phase == PHASE(RUNNING) && (double)entry->head.mono_ns > s->state->since_ns - 1)
+        note_refusal(e, entry);
+    if (entry->node || entry->head.body != ORRERY__EVENT__BODY_OPERATOR)
+        return;
+    Orrery__Operator *o =
+        orrery__operator__unpack(NULL, entry->head.payload.len, entry->head.payload.base);
+    if (o && o->command) {
+        uint64_t position = ++s->commands_seen;
+        if (s->issued[position % ISSUED_MAX] != position && !o->automatic &&
+            o->command->verb_case != ORRERY__COMMAND__VERB_PACE)
+            note_own_command(e, o->command, entry->head.mono_ns);
+        else if (delays_every_link(o->command) && !s->faults.n_network_lines)
+            s->faults.usual_delay_ns = o->command->link->delay_ns;
+    }
+    orrery__operator__free_unpacked(o, NULL);
+}

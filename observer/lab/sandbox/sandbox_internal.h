@@ -1,0 +1,47 @@
+/* Declarations that the files of the sandbox engine share. */
+#ifndef ORRERY_LAB_SANDBOX_INTERNAL_H
+#define ORRERY_LAB_SANDBOX_INTERNAL_H
+
+#include "lab/engine/engine_internal.h"
+#include "lab/file/sandbox_plan.h"
+#include "lab/sandbox/own_faults.h"
+
+#define PHASE(name) ORRERY__SANDBOX_STATE__PHASE__##name
+
+enum { ISSUED_MAX = 512 };
+
+struct sandbox_run {
+    const Orrery__Sandbox *file;
+    Orrery__SandboxState *state;
+    struct sandbox_choice chosen;  /* What the learner has selected. */
+    struct sandbox_choice applied; /* What the cluster and the bindings have. */
+    Orrery__AttemptPlan plan;      /* The action of the latest attempt. */
+    size_t routine;                /* The index of the running routine within its phase. */
+    bool started, dials_moved, needs_restore;
+    bool changed;      /* The choice differs from that of the previous attempt. */
+    size_t n_bindings; /* How many names outlive an attempt. */
+    uint32_t attempts; /* How many have started. */
+    uint64_t first;    /* The ordinal of the attempt's first event. */
+    size_t scripted;   /* How many experiments or --try values have been started. */
+    char failure[400]; /* Why the running routine has failed, or empty. */
+
+    /* An action's commands look like the learner's in the timeline, so they are recognized by
+     * their position among all commands. Each position is stored at its remainder. */
+    uint64_t issued[ISSUED_MAX];
+    uint64_t commands_seen;
+    struct own_faults faults;
+};
+
+/* The function below is defined in sandbox_commands.c. It sets `failure` if a command is refused.
+ */
+void sandbox_run_commands(struct lab_engine *e, char *const *lines, size_t n);
+
+/* The functions below are defined in sandbox_results.c. */
+void sandbox_bind_dials(const Orrery__Sandbox *file, const struct sandbox_choice *choice,
+                        struct bindings *into);
+void sandbox_publish_dials(struct lab_engine *e);
+void sandbox_open_attempt(struct lab_engine *e);
+/* Measures the attempt, adds its row and checks the experiments. */
+void sandbox_close_attempt(struct lab_engine *e);
+
+#endif

@@ -1,0 +1,183 @@
+/* Turns a sandbox's dials and measurements into captions and rows of results. */
+#include "lab/sandbox/sandbox_internal.h"
+
+#include "base/must.h"
+#include "lab/engine/shot.h"
+#include "lab/file/message.h"
+#include "lab/text/comparison.h"
+
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { ROWS_MAX = 5 };
+
+void sandbox_bind_dials(const Orrery__Sandbox *file, const struct sandbox_choice *choice,
+                        struct bindings *into)
+{
+    const struct entry no_event = {0};
+    for (size_t i = 0; i < file->n_dials; i++) {
+        const Orrery__Dial *dial = file->dials[i];
+        const struct control_value *value = &choice->dials[i];
+        enum number_unit unit = dial->slider ? number_unit_named(dial->slider->unit) : NUMBER_PLAIN;
+        bindings_value(into, dial->as, value->number,
+                       value->choice && value->choice->node ? NUMBER_NODE : unit, &no_event);
+        if (!value->is_number)
+            bindings_text(into, dial->as, value->text, dial->text != NULL);
+        if (value->choice && *value->choice->label)
+            bindings_label(into, dial->as, value->choice->label);
+    }
+}
+
+void sandbox_publish_dials(struct lab_engine *e)
+{
+    struct sandbox_run *s = e->sandbox;
+    struct bindings *chosen = must_alloc(1, sizeof *chosen);
+    const struct caption c = {chosen, e->options.timeline, e->lab};
+    sandbox_bind_dials(s->file, &s->chosen, chosen);
+    for (size_t i = 0; i < s->file->n_dials; i++) {
+        message_set_text(&s->state->dials[i], s->chosen.dials[i].text);
+        s->state->enabled[i] = comparison_holds(&c, s->file->dials[i]->if_);
+    }
+    free(chosen);
+    e->dirty = true;
+}
+
+/* Leaves `field` unchanged and returns false if there is no text or it cannot be filled in. */
+static bool fill(const struct caption *c, const char *text, char **field)
+{
+    char *filled = text ? caption_plain(c, text) : NULL;
+    if (!filled)
+        return false;
+    message_set_text(field, filled);
+    free(filled);
+    return true;
+}
+
+static const char *choose_phrase(const struct caption *c, Orrery__Phrase *const *phrases, size_t n)
+{
+    for (size_t i = 0; i < n; i++)
+        if (comparison_holds(c, phrases[i]->if_))
+            return phrases[i]->say;
+    return NULL;
+}
+
+void sandbox_open_attempt(struct lab_engine *e)
+{
+    struct sandbox_run *s = e->sandbox;
+    const struct caption c = caption_context(e);
+    Orrery__SandboxAttempt *attempt = s->state->current = must_alloc(1, sizeof *attempt);
+    struct buf label = {0};
+    orrery__sandbox_attempt__init(attempt);
+    attempt->number = s->attempts;
+    attempt->action = must_copy(s->plan.name);
+    attempt->disturbed = s->state->faulty;
+    attempt->from_ns = (double)engine_now(e);
+    attempt->dials = must_alloc(s->file->n_dials, sizeof *attempt->dials);
+    if (s->file->n_actions > 1 || s->file->n_dials == 0)
+        buf_printf(&label, "{action}");
+    for (size_t i = 0; i < s->file->n_dials; i++) {
+        attempt->dials[attempt->n_dials++] = must_copy(s->applied.dials[i].text);
+        if (s->state->enabled[i])
+            buf_printf(&label, "%s{%s}", label.len ? ", " : "", s->file->dials[i]->as);
+    }
+    buf_append(&label, bytes_of("", 1));
+    (void)fill(&c, (const char *)label.base, &attempt->label);
+    buf_free(&label);
+}
+
+static Orrery__ResultCell *measure_cell(const struct caption *c, const Orrery__ResultColumn *column)
+{
+    Orrery__ResultCell *cell = must_alloc(1, sizeof *cell);
+    const char *say = choose_phrase(c, column->say, column->n_say);
+    orrery__result_cell__init(cell);
+    if (!say || !fill(c, say, &cell->text))
+        return cell;
+    const char *brace = strchr(*column->value ? column->value : say, '{');
+    cell->comparable = brace &&
+                       caption_number(c, brace + 1, strcspn(brace + 1, "}"), &cell->value) &&
+                       isfinite(cell->value);
+    return cell;
+}
+
+static void measure(struct lab_engine *e, Orrery__SandboxAttempt *attempt)
+{
+    const struct sandbox_run *s = e->sandbox;
+    const struct caption c = caption_context(e);
+    readings_record(&e->readings, s->plan.readings, s->plan.n_readings, s->first,
+                    timeline_newest(e->options.timeline));
+    attempt->cells = must_alloc(s->file->n_results, sizeof(Orrery__ResultCell *));
+    for (size_t i = 0; i < s->file->n_results; i++)
+        attempt->cells[attempt->n_cells++] = measure_cell(&c, s->file->results[i]);
+    const struct binding *hold = bindings_find(&e->bindings, s->plan.hold);
+    if (hold)
+        attempt->to_ns = fmax(attempt->from_ns, (double)hold->mono_ns);
+}
+
+static void explain(struct lab_engine *e, Orrery__SandboxAttempt *attempt)
+{
+    const Orrery__AttemptPlan *plan = &e->sandbox->plan;
+    const struct caption c = caption_context(e);
+    const struct shot_scene scene = {.tell = plan->tell,
+                                     .n_tell = plan->n_tell,
+                                     .began_ns = (uint64_t)attempt->from_ns,
+                                     .first = e->sandbox->first};
+    const char *found = choose_phrase(&c, plan->found, plan->n_found);
+    const char *missing = fill(&c, found, &attempt->headline) ? NULL : found;
+    if (plan->n_tell)
+        attempt->shown = shot_make(&c, &scene, &missing);
+    if (e->options.headless && plan->n_found && !found)
+        engine_over(e, LAB_FAILED, "%s: no headline applies", attempt->label);
+    if (e->options.headless && attempt->shown && !attempt->shown->n_told)
+        engine_over(e, LAB_FAILED, "%s: no sentence applies", attempt->label);
+    engine_said(e, attempt->label, missing);
+    check_claims(e, attempt->label, plan->tell, plan->n_tell);
+}
+
+static void check_experiments(struct lab_engine *e)
+{
+    const struct sandbox_run *s = e->sandbox;
+    const struct caption c = caption_context(e);
+    for (size_t i = 0; i < s->file->n_experiments; i++) {
+        const char *reached = s->file->experiments[i]->reached;
+        if (comparison_holds(&c, reached))
+            s->state->met[i] = true;
+        else if (i + 1 == s->scripted && !e->options.n_attempts)
+            engine_over(e, LAB_FAILED,
+                        "experiment %zu: show_me did not reach the goal, because %.200s is false",
+                        i + 1, reached);
+    }
+}
+
+static void append_row(Orrery__SandboxState *state)
+{
+    if (!state->attempts)
+        state->attempts = must_alloc(ROWS_MAX, sizeof(Orrery__SandboxAttempt *));
+    if (state->n_attempts == ROWS_MAX) {
+        orrery__sandbox_attempt__free_unpacked(state->attempts[0], NULL);
+        state->n_attempts--;
+        for (size_t i = 0; i < state->n_attempts; i++)
+            state->attempts[i] = state->attempts[i + 1];
+    }
+    state->attempts[state->n_attempts++] = state->current;
+    state->current = NULL;
+}
+
+void sandbox_close_attempt(struct lab_engine *e)
+{
+    struct sandbox_run *s = e->sandbox;
+    Orrery__SandboxAttempt *attempt = s->state->current;
+    const struct caption c = caption_context(e);
+    attempt->to_ns = (double)engine_now(e);
+    attempt->failed = must_copy(s->failure);
+    if (!*s->failure)
+        measure(e, attempt);
+    (void)fill(&c, choose_phrase(&c, s->plan.row, s->plan.n_row), &attempt->label);
+    if (!*s->failure && !attempt->disturbed) {
+        explain(e, attempt);
+        check_experiments(e);
+    } else if (e->options.headless && !e->options.n_attempts) {
+        engine_over(e, LAB_FAILED, "experiment %zu has no result. %s", s->scripted, s->failure);
+    }
+    append_row(s->state);
+}

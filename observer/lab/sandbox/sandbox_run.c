@@ -1,0 +1,317 @@
+/* Runs a lab's sandbox. An attempt restores what the previous one did, applies the dials, runs the
+ * action's setup and then runs its steps. Every wait has a time limit, so no fault can make the
+ * sandbox hang. A request that arrives during an attempt waits, and a newer request replaces it. */
+#include "lab/sandbox/sandbox_internal.h"
+
+#include "base/must.h"
+#include "cluster/units.h"
+#include "lab/file/message.h"
+#include "lab/text/comparison.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { ROUTINE_WITHIN_MS = 5000 };
+
+void sandbox_begin(struct lab_engine *e)
+{
+    const Orrery__Sandbox *file = sandbox_of_lab(e->lab);
+    if (!file)
+        return;
+    struct sandbox_run *s = e->sandbox = must_alloc(1, sizeof *s);
+    Orrery__SandboxState *state = s->state = must_alloc(1, sizeof *state);
+    s->file = file;
+    s->chosen = sandbox_initial_choice(file);
+    s->changed = true;
+    orrery__sandbox_state__init(state);
+    state->n_dials = state->n_enabled = file->n_dials;
+    state->dials = must_alloc(file->n_dials, sizeof *state->dials);
+    state->enabled = must_alloc(file->n_dials, sizeof *state->enabled);
+    state->n_met = file->n_experiments;
+    state->met = must_alloc(file->n_experiments, sizeof *state->met);
+    sandbox_publish_dials(e);
+    engine_begin(e, WALK_SANDBOX);
+}
+
+void sandbox_free(struct sandbox_run *s)
+{
+    if (!s)
+        return;
+    own_faults_free(&s->faults);
+    orrery__sandbox_state__free_unpacked(s->state, NULL);
+    free(s);
+}
+
+Orrery__SandboxState *sandbox_copy_state(const struct sandbox_run *s)
+{
+    return s ? message_copy(&s->state->base) : NULL;
+}
+
+/* --- requests --- */
+
+static bool request_attempt(struct lab_engine *e, const char *line, char *why, size_t why_size)
+{
+    struct sandbox_run *s = e->sandbox;
+    if (!sandbox_parse_attempt(s->file, line, &s->chosen, why, why_size))
+        return false;
+    s->state->queued = true;
+    sandbox_publish_dials(e);
+    return true;
+}
+
+static bool request_experiment(struct lab_engine *e, size_t i, char *why, size_t why_size)
+{
+    struct sandbox_run *s = e->sandbox;
+    if (i >= s->file->n_experiments) {
+        (void)snprintf(why, why_size, "there are no more experiments");
+        return false;
+    }
+    s->chosen = sandbox_initial_choice(s->file);
+    return request_attempt(e, s->file->experiments[i]->show_me, why, why_size);
+}
+
+bool sandbox_request(struct lab_engine *e, const Orrery__LabDo *what, char *why, size_t why_size)
+{
+    struct sandbox_run *s = e->sandbox;
+    size_t unmet = 0;
+    e->sandbox_turns++;
+    switch (what->verb_case) {
+    case ORRERY__LAB_DO__VERB_DIAL:
+        if (!sandbox_parse_dial(s->file, what->dial, &s->chosen, why, why_size))
+            return false;
+        /* During an attempt, the value waits for the next one, so that the outcome stays in view.
+         */
+        s->dials_moved = !s->state->current;
+        sandbox_publish_dials(e);
+        return true;
+    case ORRERY__LAB_DO__VERB_ATTEMPT:
+        return request_attempt(e, what->attempt, why, why_size);
+    case ORRERY__LAB_DO__VERB_EXPERIMENT:
+        return request_experiment(e, what->experiment, why, why_size);
+    case ORRERY__LAB_DO__VERB_SHOW_ME:
+        while (unmet < s->state->n_met && s->state->met[unmet])
+            unmet++;
+        return request_experiment(e, unmet, why, why_size);
+    default:
+        (void)snprintf(why, why_size, "a sandbox has no steps or questions");
+        return false;
+    }
+}
+
+/* A headless run plays the values of --try, or else every experiment. */
+static void request_scripted(struct lab_engine *e)
+{
+    struct sandbox_run *s = e->sandbox;
+    const struct lab_engine_options *o = &e->options;
+    char why[300];
+    bool done = true;
+    if (s->commands_seen < o->commands(o->ctx))
+        return; /* A fault counts only once its event has arrived. */
+    size_t i = s->scripted++;
+    if (o->n_attempts && i == o->n_attempts)
+        engine_over(e, LAB_PROVEN, "every attempt ended, and every caption was filled in");
+    else if (!o->n_attempts && i == s->file->n_experiments)
+        engine_begin(e, WALK_SETTLE);
+    else if (!o->n_attempts)
+        done = request_experiment(e, i, why, sizeof why);
+    else if (sandbox_is_command(s->file, o->attempts[i]))
+        done = o->act(o->ctx, o->attempts[i], why, sizeof why) == 0;
+    else
+        done = request_attempt(e, o->attempts[i], why, sizeof why);
+    if (!done)
+        engine_over(e, LAB_FAILED, "%s", why);
+}
+
+/* --- routines --- */
+
+static void report_timeout(struct lab_engine *e, uint32_t within_ms)
+{
+    struct sandbox_run *s = e->sandbox;
+    bool running = s->state->phase == PHASE(RUNNING);
+    uint32_t seen;
+    const Orrery__Clue *pending = expected_events_pending(&e->clues, &seen);
+    if (e->options.headless)
+        (void)snprintf(s->failure, sizeof s->failure, "Timed out waiting for '%.200s'. %.150s",
+                       pending ? pending->event : "", e->clues.why);
+    else if (running && *s->plan.stalled && !s->state->current->disturbed)
+        text_clean(s->failure, sizeof s->failure, bytes_str(s->plan.stalled));
+    else
+        (void)snprintf(s->failure, sizeof s->failure, "%s after a wait of %g s.",
+                       running ? "The attempt had not finished" : "The cluster was not ready",
+                       within_ms / 1000.0);
+}
+
+/* Returns true once the routine has finished or failed. */
+static bool run_routine(struct lab_engine *e, const Orrery__SandboxRoutine *routine)
+{
+    struct expected_events *clues = &e->clues;
+    const struct caption c = caption_context(e);
+    if (!clues->on) {
+        if (!comparison_holds(&c, routine->if_))
+            return true;
+        e->began_ns = engine_now(e);
+        expected_events_init(clues, routine->until, routine->n_until, e->began_ns);
+        sandbox_run_commands(e, routine->do_, routine->n_do_);
+    }
+    for (size_t i = 0; i < clues->n; i++)
+        if (clues->came[i] && !clues->acted[i]) {
+            clues->acted[i] = true;
+            sandbox_run_commands(e, clues->all[i]->then, clues->all[i]->n_then);
+        }
+    if (*e->sandbox->failure)
+        return true;
+    if (expected_events_done(clues))
+        return engine_now(e) >= e->began_ns + routine->wait_ms * LAB_MS;
+    uint32_t within_ms = routine->within_ms ? routine->within_ms : ROUTINE_WITHIN_MS;
+    if (!*clues->why && engine_now(e) < e->began_ns + within_ms * LAB_MS)
+        return false;
+    if (!routine->optional && e->sandbox->state->phase != PHASE(RESTORING))
+        report_timeout(e, within_ms);
+    return true;
+}
+
+static bool run_routines(struct lab_engine *e, Orrery__SandboxRoutine *const *routines, size_t n)
+{
+    struct sandbox_run *s = e->sandbox;
+    for (; s->routine < n && !*s->failure; s->routine++) {
+        if (!run_routine(e, routines[s->routine]))
+            return false;
+        expected_events_free(&e->clues);
+        e->sandbox_turns++;
+    }
+    return true;
+}
+
+/* --- phases --- */
+
+static void enter(struct lab_engine *e, Orrery__SandboxState__Phase phase)
+{
+    struct sandbox_run *s = e->sandbox;
+    s->state->phase = phase;
+    s->state->since_ns = (double)engine_now(e);
+    s->state->holds = false;
+    s->routine = 0;
+    *s->failure = 0;
+    expected_events_free(&e->clues);
+    e->sandbox_turns++;
+    e->dirty = true;
+    e->options.fast_forward(e->options.ctx, phase != PHASE(READY) && phase != PHASE(RUNNING));
+}
+
+/* Forgets the names of the previous attempt, so that a caption cannot quote a stale value. */
+static void apply_dials(struct lab_engine *e)
+{
+    struct sandbox_run *s = e->sandbox;
+    const struct entry no_event = {0};
+    s->changed |= s->applied.action != s->chosen.action;
+    for (size_t i = 0; i < s->file->n_dials; i++)
+        s->changed |= strcmp(s->applied.dials[i].text, s->chosen.dials[i].text) != 0;
+    s->applied = s->chosen;
+    s->plan = sandbox_action(s->file, s->applied.action);
+    s->dials_moved = false;
+    e->bindings.n = s->n_bindings;
+    e->readings.n = 0;
+    sandbox_bind_dials(s->file, &s->applied, &e->bindings);
+    bindings_value(&e->bindings, "attempt", s->attempts, NUMBER_PLAIN, &no_event);
+    bindings_value(&e->bindings, "changed", s->changed, NUMBER_PLAIN, &no_event);
+    bindings_value(&e->bindings, "action", (double)s->applied.action + 1, NUMBER_PLAIN, &no_event);
+    bindings_label(&e->bindings, "action", s->plan.label);
+    for (size_t i = 0; i < s->file->n_dials; i++) {
+        const Orrery__HandsOnChoice *choice = s->applied.dials[i].choice;
+        if (choice)
+            sandbox_run_commands(e, choice->do_, choice->n_do_);
+        sandbox_run_commands(e, s->file->dials[i]->do_, s->file->dials[i]->n_do_);
+    }
+}
+
+static void become_ready(struct lab_engine *e)
+{
+    struct sandbox_run *s = e->sandbox;
+    message_set_text(&s->state->trouble, s->failure);
+    if (*s->failure && e->options.headless)
+        engine_over(e, LAB_FAILED, "the sandbox could not be prepared. %s", s->failure);
+    enter(e, PHASE(READY));
+}
+
+static bool prepare(struct lab_engine *e)
+{
+    struct sandbox_run *s = e->sandbox;
+    if (!s->started) {
+        s->started = true;
+        enter(e, PHASE(PREPARING));
+        apply_dials(e);
+    }
+    if (!run_routines(e, s->file->prepare, s->file->n_prepare))
+        return false;
+    s->n_bindings = e->bindings.n;
+    become_ready(e);
+    return true;
+}
+
+static bool restore(struct lab_engine *e)
+{
+    struct sandbox_run *s = e->sandbox;
+    if (s->needs_restore && !run_routines(e, s->plan.restore, s->plan.n_restore))
+        return false;
+    s->needs_restore = false;
+    s->attempts += s->state->queued != 0;
+    enter(e, PHASE(SETTING_UP));
+    apply_dials(e);
+    if (s->state->queued)
+        sandbox_open_attempt(e);
+    else
+        become_ready(e);
+    s->state->queued = false;
+    return true;
+}
+
+static void finish_attempt(struct lab_engine *e)
+{
+    struct sandbox_run *s = e->sandbox;
+    s->changed = *s->failure || s->state->current->disturbed;
+    s->needs_restore = true;
+    sandbox_close_attempt(e);
+    message_set_text(&s->state->trouble, "");
+    enter(e, PHASE(READY));
+    s->state->holds = true;
+}
+
+static bool set_up(struct lab_engine *e)
+{
+    struct sandbox_run *s = e->sandbox;
+    if (!run_routines(e, s->plan.setup, s->plan.n_setup))
+        return false;
+    if (*s->failure) {
+        finish_attempt(e);
+        return false;
+    }
+    enter(e, PHASE(RUNNING));
+    s->state->current->from_ns = s->state->since_ns;
+    s->first = timeline_newest(e->options.timeline) + 1;
+    return true;
+}
+
+bool sandbox_step(struct lab_engine *e)
+{
+    struct sandbox_run *s = e->sandbox;
+    switch (s->state->phase) {
+    case PHASE(PREPARING):
+        return prepare(e);
+    case PHASE(RESTORING):
+        return restore(e);
+    case PHASE(SETTING_UP):
+        return set_up(e);
+    case PHASE(RUNNING):
+        if (run_routines(e, s->plan.steps, s->plan.n_steps))
+            finish_attempt(e);
+        return false; /* The result is published before another attempt starts. */
+    default:
+        if (e->options.headless)
+            request_scripted(e);
+        if (!s->state->queued && !s->dials_moved)
+            return false;
+        enter(e, PHASE(RESTORING));
+        return true;
+    }
+}
