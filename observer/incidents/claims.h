@@ -41,6 +41,10 @@ void outlook_claim(const struct tracker *t, const struct incident *x, struct out
                                  .nodes = (through),                                               \
                                  .reason = __VA_ARGS__})
 
+/* Keeps a request that has just ended as evidence, without counting it as request_record() does. */
+void evidence_record(struct tracker *t, unsigned operations, uint32_t node, uint64_t started_ns,
+                     bool succeeded);
+
 /* Returns whether the status says that the system works. */
 bool outlook_works(const struct outlook *o);
 

@@ -24,10 +24,6 @@ void incident_free(struct incident *x);
 void make_printable(char *text);
 void label_copy(char into[INCIDENT_LABEL_SIZE], const char *text);
 
-/* The function below is defined in claims.c. */
-void evidence_record(struct tracker *t, unsigned operations, uint32_t node, uint64_t started_ns,
-                     bool succeeded);
-
 /* The functions below are defined in settings.c. */
 void settings_on_start(struct tracker *t, const Orrery__Instance *instance);
 void settings_on_change(struct tracker *t, const struct entry *e);

@@ -7,7 +7,7 @@
 static bool is_result(const struct tracker *t, const char *verb, const char *type)
 {
     for (const struct model_result *r = t->narrator->results; r->verb; r++)
-        if (strcmp(r->verb, verb) == 0 && strcmp(r->type, type) == 0)
+        if ((*r->verb == '*' || strcmp(r->verb, verb) == 0) && strcmp(r->type, type) == 0)
             return true;
     return false;
 }

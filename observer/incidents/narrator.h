@@ -40,7 +40,7 @@ struct trace_handler {
 };
 
 struct model_result {
-    const char *verb; /* The command, or "set" for a change of settings. */
+    const char *verb; /* The command, "set" for a change of settings, or "*" for both. */
     const char *type; /* The full name of the event's type. */
 };
 

@@ -141,8 +141,8 @@ static void compute_outlook(const struct tracker *t, const struct incident *x, s
     if (t->narrator->model)
         o->state = STATE(DONE);
     else if (!((t->members ? t->members : t->all) & tracker_running(t)))
-        outlook_say(o, STATE(BLOCKED), "No %s is running, so nothing can happen until one returns.",
-                    tracker_running(t) ? "server" : "node");
+        CLAIM(t, x, o, OP(REQUEST), VERDICT(BLOCKED), t->members ? t->members : t->all,
+              tracker_running(t) ? "no server is running" : "no node is running");
     else if (t->narrator->outlook && !t->hides_bug)
         /* Let the protocol's narrator describe the status. Narrators assume a correct protocol, so
          * they are not used while the user is looking for a hidden bug. */
@@ -162,12 +162,13 @@ static void compute_earlier_fault_outlook(const struct tracker *t, const struct 
         o->state = x->outlook.state;
         compute_outlook(t, x, o);
     }
-    /* The headline still describes the blockage, which a later action has ended. */
-    if (own->state == STATE(BLOCKED) && outlook_works(o))
-        o->state = STATE(ENDED);
     if (!is_unresolved(o))
         outlook_say(o, o->state, "This fault is still in effect.");
     memcpy(o->headline, own->headline, sizeof o->headline);
+    if (own->state == STATE(BLOCKED) && outlook_works(o)) {
+        o->state = STATE(RECOVERED);
+        outlook_set_headline(o, "%s, but the system recovered later", own->headline);
+    }
 }
 
 /* Appends notes about earlier faults, degraded links and lost events, which the protocol's own

@@ -385,7 +385,8 @@ void requests_fail_pending(struct tracker *t, uint32_t node)
 
 void requests_on_command_rejected(struct tracker *t, const struct entry *e)
 {
-    struct incident *x = current_request_incident(t);
+    const struct tracked_node *n = &t->nodes[e->node];
+    struct incident *x = incident_get(t, n->serving ? n->serving : n->last_command);
     struct bytes why = wire_bytes(trace_body(e->head.payload), REFUSED_WHY);
     if (!x || !why.len)
         return;
@@ -403,9 +404,10 @@ void requests_receive_command(struct tracker *t)
     struct tracked_node *n = &t->nodes[t->now.node];
     if (n->n_commands == 0)
         return;
-    n->serving = n->last_command = n->commands[0];
+    n->serving = n->commands[0];
     memmove(n->commands, n->commands + 1, --n->n_commands * sizeof *n->commands);
     struct incident *x = current_request_incident(t);
+    n->last_command = x && !x->asks ? x->id : n->last_command;
     if (!x || x->has_result)
         return;
     x->outlook.state = STATE(DONE);

@@ -11,16 +11,16 @@ static const struct {
     uint64_t between_ms, last_ms;
     const char *text;
 } cases[] = {
-    {{"kill n1"}, 0, 100, "No node has reacted to the fault yet"},
+    {{"kill n1"}, 0, 100, "No node has reacted to this fault, because Raft relies on timeouts"},
     {{"kill n1"}, 0, 1000, "got no heartbeat from n1"},
     {{"kill n2"}, 0, 1000, "No election is needed"},
     {{"pause n2"}, 0, 1000, "does not need replies from n2"},
     {{"isolate n1"}, 0, 100, "n1 still acts as the leader"},
-    {{"isolate n2"}, 0, 100, "yet, because n2 has not timed out"},
+    {{"isolate n2"}, 0, 100, "because n2 has not timed out yet"},
     {{"cut n2 n1 --one-way"}, 0, 1000, "n2 got no heartbeat from n1"},
     {{"cut n1,n2/n3,n4,n5"}, 0, 1000, "had already voted"},
-    {{"link n3 n4 --delay 500ms"}, 0, 1000, "noticed the fault, because followers"},
-    {{"link n3 n4 --cut", "heal"}, 1000, 1000, "noticed the repair, because followers"},
+    {{"link n3 n4 --delay 500ms"}, 0, 1000, "reacted to this fault, because followers"},
+    {{"link n3 n4 --cut", "heal"}, 1000, 1000, "reacted to this repair, because followers"},
     {{"kill n2", "link n1 n2 --cut"}, 1000, 1000, "because n2 is not running"},
     {{"kill n2", "isolate n2", "restart n2"}, 1000, 1000, "but it could not reach the leader"},
     {{"isolate n2", "heal"}, 2000, 2000, "n2 had raised its term"},

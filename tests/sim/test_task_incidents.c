@@ -17,7 +17,8 @@ static char path[200];
 
 static void check_text(const Orrery__Task *task, const char *text)
 {
-    static const char *const reassurances[] = {"can commit", "succeeded and", "still work",
+    static const char *const reassurances[] = {"can commit",           "can succeed",
+                                               "succeeded and",        "still work",
                                                "No node is suspected", "Gossip continues"};
     for (size_t i = 0; i < sizeof reassurances / sizeof *reassurances; i++)
         if (strstr(text, reassurances[i]))
@@ -35,6 +36,7 @@ static void check_incident(const Orrery__Task *task, const Orrery__Incident *x)
     assert_int_not_equal(x->state, ORRERY__INCIDENT__STATE__TOLERATED);
     assert_int_not_equal(x->state, ORRERY__INCIDENT__STATE__RECOVERED);
     assert_int_equal(x->n_actions, 0);
+    assert_int_not_equal(x->state, ORRERY__INCIDENT__STATE__HARMED);
     check_text(task, x->headline);
     check_text(task, x->waiting);
     for (size_t i = 0; i < x->n_steps; i++)

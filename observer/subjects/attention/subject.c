@@ -1,6 +1,7 @@
 #include "subjects/attention/attention.h"
 
 #include "figure/inner.h"
+#include "incidents/narrator.h"
 
 static const struct figure figures[] = {
     {"attention", "accuracy and induction score during training, with one and two layers",
@@ -12,12 +13,21 @@ static const struct setting_alias aliases[] = {
     {0},
 };
 
+static const struct model_result results[] = {
+    {"read", "attention.Guess"}, {"look", "attention.Look"},     {"guess", "attention.Guess"},
+    {"learn", "attention.Step"}, {"write", "attention.Written"}, {"test", "attention.Test"},
+    {"set", "attention.Step"},   {"set", "attention.Guess"},     {0},
+};
+
+static const struct narrator narrator = {.model = "the model", .results = results};
+
 const struct subject subject_attention = {
     .name = "attention",
     .title = "Attention",
     .wording = &attention_wording,
     .preset = &attention_preset,
     .checker = &attention_checker,
+    .narrator = &narrator,
     .figures = NATIVE_ONLY(figures),
     .reasons = attention_reasons,
     .aliases = aliases,

@@ -6,12 +6,18 @@
 #include "incidents/narrator.h"
 #include "kv.pb-c.h"
 
+#include <string.h>
+
 enum { FIELD_LOG = 1, FIELD_LSN = 2 }; /* Field numbers in both orrery.Append and orrery.Durable. */
-enum { LOG_WAL = 1 };
+enum { FIELD_TYPE = 3, LOG_WAL = 1, RECORD_CHANGE = 1, WRITES_MAX = 32 };
 
 struct log_story {
-    /* The log sequence numbers of the last appended and the last synced record. */
-    uint64_t appended, durable;
+    /* The log sequence numbers (LSNs) of the latest records in each state. With sync=never, a
+     * record is reported as durable although it has not been synced. */
+    uint64_t appended, durable, acknowledged;
+    uint64_t checkpointed;       /* The data pages may contain the records up to this LSN. */
+    uint64_t appended_in;        /* The input event that caused the latest record. */
+    uint32_t writes[WRITES_MAX]; /* The incidents of the latest records, by LSN. */
 };
 
 static struct log_story *node_log_state(const struct tracker *t, uint32_t node)
@@ -19,68 +25,181 @@ static struct log_story *node_log_state(const struct tracker *t, uint32_t node)
     return (struct log_story *)t->state + node;
 }
 
+static bool never_syncs(const struct tracker *t, uint32_t node)
+{
+    return tracker_setting(t, node, "sync") == KV__SYNC__NEVER;
+}
+
+static void on_append(struct tracker *t, struct log_story *log, struct bytes append)
+{
+    bool changes = wire_number(append, FIELD_TYPE) == RECORD_CHANGE;
+    struct incident *x = changes ? current_request_incident(t) : NULL;
+    log->appended = wire_number(append, FIELD_LSN);
+    log->appended_in = tracker_input(t);
+    log->checkpointed = changes ? log->checkpointed : log->appended;
+    if (!x || step_find(x, "appended"))
+        return;
+    struct incident_step *s = step_add_event(x, "appended", t->now);
+    s->index = log->appended;
+    log->writes[s->index % WRITES_MAX] = x->id;
+    step_say(s, "n%u appended record %" PRIu64 " to its write-ahead log.", t->now.node, s->index);
+    if (never_syncs(t, t->now.node) && !t->in_task)
+        step_append(s, "With sync=never, it does not wait for the record to reach the disk.");
+}
+
+static void on_durable(struct tracker *t, struct log_story *log, uint64_t lsn)
+{
+    for (uint64_t at = lsn; at > log->durable && lsn - at < WRITES_MAX; at--) {
+        struct incident *x = incident_get(t, log->writes[at % WRITES_MAX]);
+        const struct incident_step *record = x ? step_find(x, "appended") : NULL;
+        if (!record || record->index != at || never_syncs(t, t->now.node))
+            continue;
+        struct incident_step *s = step_add_event(x, "synced", t->now);
+        s->index = at;
+        step_say(step_assert(s, FACT(SYNCED), s->nodes), "The disk finished syncing the record.");
+    }
+    log->durable = lsn;
+}
+
 static void on_event(struct tracker *t, const struct entry *e)
 {
-    bool appends = e->head.body == BODY(APPEND);
-    if ((!appends && e->head.body != BODY(DURABLE)) ||
-        wire_number(e->head.payload, FIELD_LOG) != LOG_WAL)
-        return;
     struct log_story *log = node_log_state(t, e->node);
-    uint64_t lsn = *(appends ? &log->appended : &log->durable) =
-        wire_number(e->head.payload, FIELD_LSN);
-    struct incident *x = current_request_incident(t);
-    if (x && appends && !step_find(x, "appended")) {
-        struct incident_step *s = step_add_event(x, "appended", t->now);
-        s->total = lsn;
-        step_say(s, "n%u appended record %" PRIu64 " to its write-ahead log.", e->node, lsn);
-    } else if (x && !appends && step_find(x, "appended") &&
-               lsn >= step_find(x, "appended")->total) {
-        step_say(step_add_event(x, "synced", t->now), "The disk finished syncing the record.");
+    bool appends = e->head.body == BODY(APPEND);
+    if (e->head.body == BODY(REPLY)) {
+        uint64_t lsn = log->appended_in == tracker_input(t) ? log->appended : log->durable;
+        log->acknowledged = lsn > log->acknowledged ? lsn : log->acknowledged;
+    } else if (!appends && e->head.body != BODY(DURABLE)) {
+        return;
+    } else if (wire_number(e->head.payload, FIELD_LOG) != LOG_WAL) {
+        log->checkpointed = appends ? log->appended : log->checkpointed;
+    } else if (appends) {
+        on_append(t, log, e->head.payload);
+    } else {
+        on_durable(t, log, wire_number(e->head.payload, FIELD_LSN));
     }
+}
+
+/* Tells each recent write whether its record survived. No page contains a record above `kept`. */
+static void settle_writes(struct tracker *t, const struct log_story *log, uint64_t last,
+                          uint64_t kept)
+{
+    for (size_t i = 0; i < WRITES_MAX && !t->in_task; i++) {
+        struct incident *x = incident_get(t, log->writes[i]);
+        const struct incident_step *record = x && !x->reads ? step_find(x, "appended") : NULL;
+        struct incident_step *s = NULL;
+        if (record && x->outcome == OUTCOME(UNKNOWN) &&
+            (record->index <= last || record->index > kept))
+            s = request_resolve(t, x, record->index <= last);
+        else if (record && x->outcome == OUTCOME(SUCCEEDED) && record->index > kept)
+            s = step_add_harm(t, x, "lost", FACT(LOST), node_bit(t->now.node));
+        if (!s)
+            continue;
+        s->index = record->index;
+        step_say(s, "After its restart, n%u %s the record in its log.", t->now.node,
+                 s->index <= last ? "found" : "did not find");
+        incident_harm_headline(x, s, "%s was acknowledged and then lost", x->request.text);
+    }
+}
+
+static void describe_loss(struct tracker *t, struct incident *x, uint64_t writes, bool exact)
+{
+    if (!x)
+        return;
+    struct incident_step *s = step_add_harm(t, x, "lost", FACT(LOST), node_bit(t->now.node));
+    s->total += writes;
+    struct phrase lost = phrase_of("%s%s", exact ? "" : "at least ",
+                                   COUNT(s->total, "acknowledged write", "acknowledged writes"));
+    step_say(s, "After recovery, %s %s missing %s.", NAMES(t, s->nodes),
+             agree(s->nodes, "was", "were"), lost.text);
+    incident_harm_headline(x, s, "%s lost %s", NAMES(t, s->nodes), lost.text);
 }
 
 static void on_recovered(struct tracker *t, const void *trace)
 {
     const Kv__RecoveryDone *m = trace;
     uint32_t node = t->now.node;
-    struct log_story *log = node_log_state(t, node);
-    struct incident *x = incident_get(t, t->nodes[node].down.repair);
-    uint64_t lost = log->appended > m->last_lsn ? log->appended - m->last_lsn : 0;
-    bool had_records = log->appended > 0;
-    log->appended = log->durable = m->last_lsn;
-    if (!x || step_find(x, "replayed"))
+    const struct log_story log = *node_log_state(t, node);
+    const struct outage *down = &t->nodes[node].down;
+    struct incident *x = incident_get(t, down->repair);
+    uint64_t lost = log.appended > m->last_lsn ? log.appended - m->last_lsn : 0;
+    uint64_t kept = log.checkpointed > m->last_lsn ? log.checkpointed : m->last_lsn;
+    *node_log_state(t, node) = (struct log_story){
+        .appended = m->last_lsn, .durable = m->last_lsn, .checkpointed = m->last_lsn};
+    settle_writes(t, &log, m->last_lsn, kept);
+    if (x && !step_find(x, "replayed")) {
+        struct incident_step *s = step_add_event(x, "replayed", t->now);
+        step_say(s, "n%u %sreplayed %s from its write-ahead log.", node,
+                 m->pages ? PHRASE("loaded %s and ", COUNT(m->pages, "page", "pages")) : "",
+                 COUNT(m->replayed, "record", "records"));
+        if (lost)
+            step_append(s, "The last %s not survive.",
+                        lost == 1 ? "record did" : COUNT(lost, "", "records did"));
+        else if (log.appended && log.durable >= log.appended && !m->malformed && !t->in_task)
+            step_append(s, "The log was complete.");
+        incident_result(x, STATE(RECOVERED), "n%u recovered %s in %s", node,
+                        COUNT(m->keys, "key", "keys"), DURATION(incident_age(t, x)));
+    }
+    if (log.acknowledged <= kept)
         return;
-    struct incident_step *s = step_add_event(x, "replayed", t->now);
-    step_say(s, "n%u %sreplayed %s from its write-ahead log.", node,
-             m->pages ? PHRASE("loaded %s and ", COUNT(m->pages, "page", "pages")) : "",
-             COUNT(m->replayed, "record", "records"));
-    if (lost)
-        step_append(s, "The last %s not survive.",
-                    lost == 1 ? "record did" : COUNT(lost, "", "records did"));
-    else if (had_records)
-        step_append(s, "The log was complete.");
-    incident_result(x, STATE(RECOVERED), "n%u recovered %s in %s", node,
-                    COUNT(m->keys, "key", "keys"), DURATION(incident_age(t, x)));
+    describe_loss(t, x, log.acknowledged - kept, kept == m->last_lsn);
+    if (down->fault != down->repair)
+        describe_loss(t, incident_get(t, down->fault), log.acknowledged - kept,
+                      kept == m->last_lsn);
+}
+
+static void on_checkpoint(struct tracker *t, const void *trace)
+{
+    const Kv__Checkpoint *m = trace;
+    struct incident *x = incident_get(t, t->nodes[t->now.node].last_command);
+    if (!x || strcmp(x->order.text, "checkpoint") != 0 || step_find(x, "finished") || !m->done)
+        return;
+    step_say(step_add_event(x, "finished", t->now),
+             "n%u wrote %s, so recovery can skip the records before %" PRIu64 ".", t->now.node,
+             COUNT(m->dirty, "dirty page", "dirty pages"), m->replay_from);
+    incident_result(x, STATE(DONE), "n%u finished a checkpoint in %s", t->now.node,
+                    DURATION(incident_age(t, x)));
 }
 
 static void on_incident_opened(struct tracker *t, struct incident *x)
 {
-    const struct log_story *log = node_log_state(t, set_next(x->nodes, 0));
+    uint32_t node = set_next(x->nodes, 0);
+    const struct log_story *log = node_log_state(t, node);
     x->own_steps = x->verb == VERB(RESTART);
     if (x->kind != KIND(FAULT) || set_size(x->nodes) != 1 || !(x->nodes & t->down) ||
-        x->verb == VERB(DISK) || !log->appended)
+        t->nodes[node].down.fault != x->id || x->verb == VERB(DISK) || !log->appended_in)
         return;
-    if (log->appended > log->durable)
+    if (never_syncs(t, node)) {
+        if (!t->in_task)
+            step_append(x->steps, "With sync=never, its recent records were only in the page "
+                                  "cache, which survives a crash but not a power failure.");
+    } else if (log->appended > log->durable) {
         step_append(x->steps, "Its log had %s not been synced.",
                     COUNT(log->appended - log->durable, "record that had", "records that had"));
-    else
-        step_append(x->steps, "Every record in its log had been synced.");
+    } else {
+        x->steps->index = log->appended;
+        step_append(step_assert(x->steps, FACT(SYNCED), x->nodes),
+                    "Every record in its log had been synced.");
+    }
+}
+
+static void describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
+{
+    node_set running = t->members & tracker_running(t), stopped = t->members & ~running;
+    CLAIM(t, x, o, OP(READ) | OP(WRITE), VERDICT(WORKS), running,
+          PHRASE("%s %s running", NAMES(t, running), agree(running, "is", "are")),
+          .scope = stopped ? PHRASE("on %s", NAMES(t, running)) : NULL);
+    CLAIM(t, x, o, OP(READ) | OP(WRITE), VERDICT(BLOCKED), stopped,
+          "each node has its own store, which no other node can serve");
+    outlook_append_requests(t, x, o);
 }
 
 const struct narrator kv_narrator = {
     .state_size = NODE_SET_SIZE * sizeof(struct log_story),
-    .traces =
-        (const struct trace_handler[]){{&kv__recovery_done__descriptor, on_recovered, NULL}, {0}},
+    .traces = (const struct trace_handler[]){{&kv__recovery_done__descriptor, on_recovered, NULL},
+                                             {&kv__checkpoint__descriptor, on_checkpoint, NULL},
+                                             {0}},
+    .modeled_settings = (const char *const[]){"sync", "checkpoint_bytes", "segment_bytes", NULL},
     .event = on_event,
     .opened = on_incident_opened,
+    .outlook = describe_status,
 };

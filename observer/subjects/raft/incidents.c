@@ -54,20 +54,6 @@ static void record_election_timeout(struct tracker *t, const void *trace)
         ((const Raft__Timer *)trace)->timeout_ns;
 }
 
-static void on_membership(struct tracker *t, const void *trace)
-{
-    const Raft__Membership *m = trace;
-    struct raft_story *r = t->state;
-    if (!m->members || (r->leader && t->now.node != r->leader))
-        return;
-    node_set before = voting_members(t);
-    r->voters = set_of(m->members->voters, m->members->n_voters);
-    struct incident *x = incident_get(t, t->latest);
-    if (x && r->voters != before && (x->verb == VERB(ADD) || x->verb == VERB(REMOVE)))
-        step_say(step_replace(x, "voters", t->now), "n%u changed the voting members to %s.",
-                 t->now.node, NAMES(t, r->voters));
-}
-
 /* Draws each follower's election timeout, starting at its last message from the leader. */
 static void draw_timeouts(struct tracker *t, struct incident *x, uint32_t leader, uint64_t since_ns)
 {
@@ -101,6 +87,10 @@ static struct incident *find_or_open_timeout_incident(struct tracker *t, uint64_
     /* A connection also stalls if only the direction toward the leader is cut. */
     x = x ? x : cause_of_no_reply(t, node, node_bit(r->leader), since_ns);
     x = x ? x : incident_get(t, r->servers[node].campaign);
+    x = x ? x
+          : newer_incident(cause_of_setting(t, r->leader, "heartbeat_ms"),
+                           newer_incident(cause_of_setting(t, node, "election_ms_min"),
+                                          cause_of_setting(t, node, "election_ms_max")));
     if (x)
         return x;
     x = incident_open(t, KIND(PROTOCOL), r->leader ? "Election" : "Start");
@@ -143,7 +133,7 @@ static void describe_first_timeout(struct tracker *t, struct incident *x,
     const struct raft_story *r = t->state;
     uint32_t node = t->now.node;
     uint64_t since_ns = tracker_ago(t, m->waited_ns);
-    struct incident_step *s = step_add_event(x, "timeout", t->now);
+    struct incident_step *s = step_add_reaction(x, "timeout", t->now);
     bool first = x->id == r->election;
     FOR_NODES (other, t->members)
         first &= r->servers[other].timed_out.ordinal < x->root.ordinal;
@@ -169,12 +159,27 @@ static void fail_requested_campaign(struct tracker *t, struct incident *x)
     incident_result(x, STATE(FAILED), "n%u did not win the election", t->now.node);
 }
 
+static void describe_outsider(struct tracker *t, struct incident *x)
+{
+    struct incident_step *s = x ? step_add_reaction(x, "outsider", t->now) : NULL;
+    if (s)
+        step_say(s,
+                 "%s timed out and campaigned, because the leader sends heartbeats only to the "
+                 "members of its group.",
+                 NAMES(t, s->nodes));
+}
+
 static void on_timeout(struct tracker *t, const void *trace)
 {
     const Raft__ElectionTimeout *m = trace;
     struct raft_story *r = t->state;
     uint32_t node = t->now.node;
     struct raft_server_story *server = &r->servers[node];
+    if (!set_has(voting_members(t) | r->outgoing, node) && leader_has_quorum(t)) {
+        describe_outsider(t,
+                          incident_get(t, server->rejoins ? server->rejoins : r->reconfiguration));
+        return;
+    }
     struct incident *x = find_or_open_timeout_incident(t, tracker_ago(t, m->waited_ns));
     bool repeats = server->campaign == x->id;
     bool stranded = count_reachable_voters(t, node) < majority_size(t);
@@ -185,7 +190,7 @@ static void on_timeout(struct tracker *t, const void *trace)
     if (server->drawn) {
         describe_first_timeout(t, x, m);
     } else if (!repeats && stranded && !step_find(x, "timeout") && !step_find(x, "elected")) {
-        struct incident_step *s = step_add_event(x, "minority", t->now);
+        struct incident_step *s = step_add_reaction(x, "minority", t->now);
         s->minor = true;
         step_say(s, "%s timed out and campaigned, but could not reach a majority.",
                  NAMES(t, s->nodes));
@@ -222,7 +227,7 @@ static void on_candidacy(struct tracker *t, const void *trace)
                                              .timed_out = t->now,
                                              .campaign = x->id,
                                              .drawn = true};
-        step_say(step_add_event(x, "timeout", t->now),
+        step_say(step_add_reaction(x, "timeout", t->now),
                  "n%u campaigned without waiting for a timeout.", t->now.node);
         incident_result(x, STATE(UNFOLDING), "n%u started an election", t->now.node);
     }
@@ -279,6 +284,9 @@ static void describe_competing_candidates(struct tracker *t, struct incident *x,
         }
     if (!won_at_once && r->servers[winner].timed_out.ordinal > x->root.ordinal) {
         bool retried = step_find(x, "retry") != NULL;
+        struct incident_step *others = step_find_for_update(x, "others");
+        if (others && others->first.ordinal == r->servers[winner].timed_out.ordinal)
+            others->sentence[0] = 0;
         step_say(step_replace(x, "retry", r->servers[winner].timed_out),
                  "%sn%u timed out%s and asked for votes in term %" PRIu64 ".",
                  retried ? "No candidate collected a majority in time. Then " : "", winner,
@@ -301,6 +309,9 @@ static void describe_competing_candidates(struct tracker *t, struct incident *x,
         const struct raft_server_story *rival = &r->servers[node];
         if (rival->term != term || rival->drawn || rival->timed_out.ordinal < x->root.ordinal)
             continue;
+        const struct incident_step *others = step_find(x, "others");
+        if (others && set_has(others->nodes, node))
+            step_remove(x, "others"); /* It would describe the same campaign again. */
         struct incident_step *s = step_add_event(x, "rival", rival->timed_out);
         s->minor = true;
         step_say(s, "%s also campaigned in term %" PRIu64 ", but n%u collected the votes first.",
@@ -324,7 +335,7 @@ static void describe_victory(struct tracker *t, struct incident *x, const Raft__
         earlier->minor = true;
     }
     describe_competing_candidates(t, x, m->term);
-    struct incident_step *s = step_add_event(x, "elected", t->now);
+    struct incident_step *s = step_add_reaction(x, "elected", t->now);
     if (others && r->servers[winner].timed_out.ordinal < x->root.ordinal)
         step_say(s, "%s voted for n%u, whose campaign for term %" PRIu64 " had begun earlier.",
                  NAMES(t, others), winner, m->term);
@@ -342,6 +353,10 @@ static void describe_victory(struct tracker *t, struct incident *x, const Raft__
     band_set(x, 0, BAND(MEASURE), x->root.ns, t->now.ns,
              PHRASE("%s after %s", winner == r->leader ? "reelected" : "new leader", took.text));
     r->unaware = tracker_reachable(t, winner) & ~node_bit(winner);
+    node_set outsiders = t->members & ~configured_nodes(t);
+    if (outsiders && !r->leader)
+        step_append(s, "The Raft group has only %s, so %s took no part.",
+                    COUNT(set_size(r->voters), "voter", "voters"), NAMES(t, outsiders));
 }
 
 static void on_elected(struct tracker *t, const void *trace)
@@ -359,6 +374,7 @@ static void on_elected(struct tracker *t, const void *trace)
         return;
     r->unaware = 0;
     r->victory = t->now.ordinal;
+    r->victory_ns = t->now.ns;
     /* Attribute the victory to a later fault if that fault separated the voters from the old
      * leader. */
     if (x && x->outages && !r->election)
@@ -428,7 +444,7 @@ static void draw_unanswered_heartbeats(struct tracker *t, struct incident *x)
 static void describe_step_down(struct tracker *t, struct incident *x, const Raft__SteppedDown *m)
 {
     const struct raft_story *r = t->state;
-    struct incident_step *s = step_add_event(x, "stepped down", t->now);
+    struct incident_step *s = step_add_reaction(x, "stepped down", t->now);
     bool lonely = m->why == RAFT__RESIGNATION__NO_QUORUM;
     uint64_t term = received_term(t, m);
     step_say(s, "n%u %s, so it stepped down as the leader.", t->now.node,
@@ -523,7 +539,12 @@ static void on_event(struct tracker *t, const struct entry *e)
 {
     struct raft_story *r = t->state;
     uint32_t kind = e->head.kind;
-    raft_narrate_log(t, e);
+    if (r->tolerated || r->servers[e->node].rejoins)
+        raft_narrate_log(t, e);
+    if (r->n_requests)
+        raft_follow_requests(t, e);
+    if (t->nodes[e->node].serving || !r->voters)
+        raft_follow_commands(t, e);
     if (e->head.body == BODY(RECEIVE) && kind == RAFT__MESSAGE__KIND_APPEND_ENTRIES) {
         struct raft_server_story *server = &r->servers[e->node];
         server->heartbeat = t->now;
@@ -582,7 +603,8 @@ static void update_after_action(struct tracker *t, struct incident *x)
         }
     }
     r->tolerated = leader_has_quorum(t) && (t->members & ~present & ~r->absent) ? x->id : 0;
-    x->own_steps = r->election == x->id || (r->absent & present) || x->verb == VERB(RESTART);
+    x->own_steps = r->election == x->id || (r->absent & present) || x->verb == VERB(RESTART) ||
+                   x->verb == VERB(ADD);
     r->absent = t->members & ~present;
     r->had_majority = has_majority;
     r->tolerated_index = 0;
@@ -610,7 +632,7 @@ static void on_node_spawned(struct tracker *t, struct incident *x, uint32_t node
 static bool wants_commit_events(const struct tracker *t)
 {
     const struct raft_story *r = t->state;
-    return t->now.node == r->leader;
+    return t->now.node == r->leader || set_has(r->leading, t->now.node);
 }
 
 static const struct trace_handler traces[] = {
@@ -620,7 +642,7 @@ static const struct trace_handler traces[] = {
     {&raft__ballot__descriptor, describe_denied_vote, NULL},
     {&raft__elected__descriptor, on_elected, NULL},
     {&raft__stepped_down__descriptor, on_stepped_down, NULL},
-    {&raft__membership__descriptor, on_membership, NULL},
+    {&raft__membership__descriptor, raft_narrate_membership, NULL},
     {&raft__committed__descriptor, raft_narrate_commit, wants_commit_events},
     {&raft__compacted__descriptor, raft_narrate_snapshot, NULL},
     {&raft__recovered__descriptor, raft_narrate_recovery, NULL},
@@ -630,7 +652,9 @@ static const struct trace_handler traces[] = {
 const struct narrator raft_narrator = {
     .state_size = sizeof(struct raft_story),
     .traces = traces,
-    .settings = {[RAFT_REQUEST_TIMEOUT_MS] = {"patience_ms", "5000"}},
+    .modeled_settings =
+        (const char *const[]){"pre_vote", "reads", "snapshot_bytes", "keep_bytes", NULL},
+    .request_failed = raft_explain_failure,
     .event = on_event,
     .opened = on_incident_opened,
     .spawned = on_node_spawned,

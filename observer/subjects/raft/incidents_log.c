@@ -1,47 +1,7 @@
-/* Explains to the user how Raft commits a request, and how a returning node catches up with the
- * leader's log. */
+/* Explains how the leader commits without an absent node, and how that node catches up later. */
 #include "subjects/raft/incidents.h"
 
-/* The ID of the log that holds Raft entries. A separate log holds the term and vote. */
-enum { LOG_ENTRIES = 1 };
 enum { CATCH_UP_ARROWS_MAX = 12 };
-
-static const char session_purpose[] = "which keeps a retried write from being applied twice";
-
-/* Messages carry no request ID, so they can be attributed to a request only while no other request
- * is pending on the same side of the network. */
-static bool is_only_request(const struct tracker *t, const struct incident *x)
-{
-    const struct raft_story *r = t->state;
-    node_set side = x->nodes | tracker_reachable(t, set_next(x->nodes, 0));
-    uint32_t pending = 0;
-    side |= set_has(side, r->leader) ? tracker_reachable(t, r->leader) : 0;
-    FOR_NODES (node, t->pending_requests > 1 ? side : 0)
-        pending += t->nodes[node].pending;
-    return pending <= 1;
-}
-
-void raft_narrate_request(struct tracker *t, struct incident *x)
-{
-    struct raft_story *r = t->state;
-    uint32_t node = t->now.node;
-    r->request = is_only_request(t, x) ? x->id : 0;
-    r->request_index = 0;
-    if (!leader_has_quorum(t) || !set_has(tracker_reachable(t, r->leader), node))
-        step_append(
-            x->steps, "At that time, %s. A request waits for up to %s.",
-            set_has(r->leading, node) && node != r->leader
-                ? PHRASE("n%u did not know that a new leader had replaced it", node)
-            : set_has(r->leading, node)
-                ? PHRASE("n%u acted as the leader, but could not reach a majority", node)
-                : PHRASE("n%u could not reach a leader%s", node,
-                         r->leading & tracker_reachable(t, node) ? " that had a majority" : ""),
-            DURATION(MILLISECONDS(tracker_numeric_setting(t, node, RAFT_REQUEST_TIMEOUT_MS))));
-    else if (!r->request)
-        step_append(x->steps, "Another request was in progress, so the messages are not shown.");
-    else if (node == r->leader)
-        step_append(x->steps, "n%u was the leader.", node);
-}
 
 void raft_narrate_recovery(struct tracker *t, const void *trace)
 {
@@ -76,14 +36,16 @@ void raft_narrate_commit(struct tracker *t, const void *trace)
 {
     const Raft__Committed *m = trace;
     struct raft_story *r = t->state;
-    struct incident *request = incident_get(t, r->request), *fault = incident_get(t, r->tolerated);
+    struct incident *fault = incident_get(t, r->tolerated);
+    raft_settle_writes(t, m);
+    if (t->now.node != r->leader)
+        return;
     r->commit = m->index;
-    if (request && r->request_index && m->index >= r->request_index &&
-        !step_find(request, "committed"))
-        step_say(step_replace(request, "committed", t->now),
-                 "Once a majority had stored the entry, n%u committed it.", t->now.node);
     if (fault && r->tolerated_index && m->index >= r->tolerated_index) {
-        step_say(step_replace(fault, "committed", t->now),
+        struct incident_step *s = step_replace(fault, "committed", t->now);
+        s->index = r->tolerated_index;
+        s->term = m->term;
+        step_say(step_assert(s, FACT(COMMITTED), s->nodes),
                  "n%u committed entry %" PRIu64 " without %s.", t->now.node, r->tolerated_index,
                  NAMES(t, r->absent));
         r->tolerated = 0;
@@ -94,7 +56,7 @@ static void describe_catch_up(struct tracker *t, struct incident *x,
                               struct raft_server_story *server)
 {
     const struct raft_story *r = t->state;
-    struct incident_step *s = step_add_event(x, "caught up", t->now);
+    struct incident_step *s = step_add_reaction(x, "caught up", t->now);
     server->rejoins = 0;
     s->total += server->appended;
     s->minor = step_find(x, "elected") != NULL;
@@ -111,7 +73,8 @@ static void describe_catch_up(struct tracker *t, struct incident *x,
                                       : PHRASE("copied %s from it",
                                                COUNT(s->total, "missing entry", "missing entries")));
 
-    incident_result(x, STATE(RECOVERED), "%s %s after %s", NAMES(t, s->nodes),
+    incident_result(x, x->kind == KIND(CHANGE) ? STATE(DONE) : STATE(RECOVERED), "%s %s after %s",
+                    NAMES(t, s->nodes),
                     s->total               ? "caught up"
                     : s->nodes & ~x->nodes ? "heard from the leader"
                                            : "rejoined",
@@ -132,16 +95,20 @@ static void update_catch_up_progress(struct tracker *t, const struct entry *e, s
         }
     } else if (e->head.body == BODY(APPEND)) {
         const Orrery__Append *m = tracker_unpack(t, &orrery__append__descriptor, e->head.payload);
-        if (m && m->log == LOG_ENTRIES && server->appended++ == 0)
+        if (m && m->log == RAFT_LOG_ENTRIES && server->appended++ == 0)
             ARROW(t, x, tracker_input(t), .step = "caught up");
     } else if (e->head.body == BODY(TRUNCATE)) {
         const Orrery__Truncate *m =
             tracker_unpack(t, &orrery__truncate__descriptor, e->head.payload);
-        if (m && m->log == LOG_ENTRIES && m->suffix)
-            step_say(step_replace(x, "overwritten", t->now),
-                     "n%u discarded its entries from index %" PRIu64
-                     " on, because they did not match the leader's log.",
-                     e->node, m->lsn);
+        if (!m || m->log != RAFT_LOG_ENTRIES || !m->suffix)
+            return;
+        struct incident_step *s = step_replace(x, "overwritten", t->now);
+        s->major = true;
+        s->index = m->lsn;
+        step_say(step_assert(s, FACT(DISCARDED), s->nodes),
+                 "n%u discarded its entries from index %" PRIu64
+                 " on, because they did not match the leader's log.",
+                 e->node, m->lsn);
     } else if (e->head.body == BODY(SEND) && e->head.kind == RAFT__MESSAGE__KIND_APPENDED) {
         const Raft__Message *m = tracker_unpack_message(t, &raft__message__descriptor, e);
         if (!m || m->kind_case != RAFT__MESSAGE__KIND_APPENDED || m->appended->term != r->term ||
@@ -159,90 +126,15 @@ static void update_catch_up_progress(struct tracker *t, const struct entry *e, s
     }
 }
 
-static void update_replication_progress(struct tracker *t, const struct entry *e,
-                                        struct incident *x)
-{
-    const struct raft_story *r = t->state;
-    const Raft__Message *m = tracker_unpack_message(t, &raft__message__descriptor, e);
-    bool caused = current_request_incident(t) == x;
-    if (!m || x->n_arrows > INCIDENT_ARROWS_MAX / 2)
-        return;
-    bool forwards = m->kind_case == RAFT__MESSAGE__KIND_FORWARD;
-    if (set_has(x->nodes, e->node) &&
-        (forwards || (x->reads && m->kind_case == RAFT__MESSAGE__KIND_READ_INDEX))) {
-        bool opens = forwards && m->forward->n_commands == 0;
-        const char *key = opens ? "session" : "forwarded";
-        struct incident_step *s = step_replace(x, key, t->now);
-        if (opens)
-            step_say(s, "n%u first asked %s to log a session entry, %s.", e->node,
-                     NAMES(t, send_recipients(e)), session_purpose);
-        else
-            step_say(s, "As a follower, n%u %s %s.", e->node,
-                     forwards ? "forwarded the write to" : "requested the commit index from",
-                     NAMES(t, send_recipients(e)));
-        ARROW(t, x, e->ordinal, .step = key, .label = opens ? "open session" : NULL,
-              .count_repeats = !forwards);
-    } else if (m->kind_case == RAFT__MESSAGE__KIND_APPEND_ENTRIES && x->reads &&
-               e->node == r->leader) {
-        const struct incident_step *round = step_find(x, "confirm");
-        if (!round && (caused || set_has(x->nodes, e->node) || r->read_arrived == x->id))
-            step_say(step_add_event(x, "confirm", t->now),
-                     "n%u sent heartbeats to confirm that it was still the leader.", e->node);
-        round = step_find(x, "confirm");
-        if (round && tracker_input(t) < round->first.ordinal)
-            ARROW(t, x, e->ordinal, .step = "confirm");
-    } else if (m->kind_case == RAFT__MESSAGE__KIND_APPEND_ENTRIES) {
-        if (r->request_index && m->append_entries->n_entries)
-            ARROW(t, x, e->ordinal, .step = "appended");
-    } else if (m->kind_case == RAFT__MESSAGE__KIND_APPENDED && caused && !m->appended->refused) {
-        ARROW(t, x, e->ordinal, .step = "committed", .label = "ok", .emphasis = EMPHASIS(POSITIVE));
-    } else if (m->kind_case == RAFT__MESSAGE__KIND_READ_INDEX_ANSWER && x->reads) {
-        ARROW(t, x, e->ordinal, .step = "reply", .count_repeats = true);
-    }
-}
-
-static void on_leader_append(struct tracker *t, const struct entry *e, struct incident *request)
-{
-    struct raft_story *r = t->state;
-    const Orrery__Append *m = tracker_unpack(t, &orrery__append__descriptor, e->head.payload);
-    if (!m || m->log != LOG_ENTRIES)
-        return;
-    if (!r->tolerated_index && e->node == r->leader)
-        r->tolerated_index = m->lsn;
-    const Raft__Entry *entry =
-        tracker_unpack(t, &raft__entry__descriptor, bytes_of(m->body.data, m->body.len));
-    if (!request || request->reads || !entry || !(tracker_reachable(t, e->node) & request->nodes))
-        return;
-    if (entry->opener && set_has(request->nodes, e->node))
-        step_say(step_replace(request, "session", t->now),
-                 "n%u first appended a session entry, %s.", e->node, session_purpose);
-    if (!entry->command.len || entry->opener)
-        return;
-    r->request_index = m->lsn;
-    step_say(step_replace(request, "appended", t->now),
-             "n%u appended the write to its log as entry %" PRIu64 ".", e->node, m->lsn);
-}
-
 void raft_narrate_log(struct tracker *t, const struct entry *e)
 {
     struct raft_story *r = t->state;
-    if (!r->request && !r->tolerated && !r->servers[e->node].rejoins)
-        return;
     struct incident *repair = incident_get(t, r->servers[e->node].rejoins);
-    struct incident *request = incident_get(t, r->request);
-    if (request && (request->outlook.state != STATE(UNFOLDING) || !is_only_request(t, request)))
-        request = NULL;
-    r->request = incident_id(request);
-    /* Ignore nodes that are too far away to be working on this request. */
-    if (request &&
-        !(tracker_reachable(t, e->node) & tracker_reachable(t, set_next(request->nodes, 0))))
-        request = NULL;
     if (repair)
         update_catch_up_progress(t, e, repair);
-    if (e->head.body == BODY(APPEND) && set_has(r->leading, e->node))
-        on_leader_append(t, e, request);
-    else if (request && e->head.body == BODY(SEND))
-        update_replication_progress(t, e, request);
-    else if (request && e->node == r->leader && current_request_incident(t) == request)
-        r->read_arrived = request->id;
+    if (r->tolerated && !r->tolerated_index && e->head.body == BODY(APPEND) &&
+        e->node == r->leader) {
+        const Orrery__Append *m = tracker_unpack(t, &orrery__append__descriptor, e->head.payload);
+        r->tolerated_index = m && m->log == RAFT_LOG_ENTRIES ? m->lsn : 0;
+    }
 }

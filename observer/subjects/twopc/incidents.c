@@ -145,6 +145,7 @@ static void on_transaction_started(struct tracker *t, const void *trace)
         return;
     }
     x->label = "Transaction";
+    x->operations = OP(TRANSACTION);
     x->request = phrase_of("T%u", txn->id);
     struct incident_step *s = step_add_event(x, "began", t->now);
     s->minor = x->verb != 0;
@@ -280,11 +281,17 @@ static void record_outcome(struct tracker *t, struct transaction *txn, Twopc__Ou
         return;
     txn->outcome = outcome;
     txn->decided = t->now;
-    request_count_outcome(t, x, committed);
-    if (x && committed && *format_transfer(txn).text)
+    bool untold = x && x->outcome == OUTCOME(UNKNOWN), answered = x && x->reads && x->outcome;
+    Orrery__IncidentRequest__Outcome result = committed ? OUTCOME(SUCCEEDED) : OUTCOME(FAILED);
+    request_record(t, x, 0, 0, 0, answered ? x->outcome : result);
+    if (x && !x->reads)
+        x->effect = committed ? EFFECT(APPLIED) : EFFECT(NOT_APPLIED);
+    if (untold)
+        twopc_report_unknown_outcome(x);
+    else if (x && committed && *format_transfer(txn).text)
         incident_result(x, STATE(DONE), "T%u moved %s in %s", txn->id, format_transfer(txn).text,
                         DURATION(incident_age(t, x)));
-    else if (x && !step_find(x, "reply"))
+    else if (x && !answered)
         incident_result(x, committed ? STATE(DONE) : STATE(FAILED), "T%u %s after %s", txn->id,
                         committed ? "committed" : "aborted", DURATION(incident_age(t, x)));
     if (!committed || !latest ||
@@ -297,8 +304,9 @@ static void record_outcome(struct tracker *t, struct transaction *txn, Twopc__Ou
         return;
     struct incident_step *s = step_add_event(latest, "works", t->now);
     s->minor = !restored;
-    step_say(s, "n%u committed T%u, which involved %s.", t->now.node, txn->id,
-             NAMES(t, txn->participants));
+    s->index = txn->id;
+    step_say(step_assert(s, FACT(COMMITTED), s->nodes), "n%u committed T%u, which involved %s.",
+             t->now.node, txn->id, NAMES(t, txn->participants));
     if (!step_find(latest, "prepare"))
         draw_commit(t, latest, txn);
     if (!latest->has_result && restored)
@@ -347,6 +355,8 @@ static void attribute_abort_to_fault(struct tracker *t, struct transaction *txn,
     struct incident *x = twopc_aborted_by_disconnect(t, m) || m->why == TWOPC__REASON__ROLLED_BACK
                              ? twopc_cause_of_disconnect(t, silent)
                              : cause_of_no_reply(t, txn->coordinator, silent, txn->active_ns);
+    if (!x && m->why != TWOPC__REASON__ROLLED_BACK)
+        x = cause_of_setting(t, txn->coordinator, client_left ? "idle_ms" : "vote_timeout_ms");
     /* A fault can still cost a transaction after its repair. */
     struct incident *repair = twopc_latest_repair(t, silent);
     if (repair && !repair->own_steps && !(x && x->outages))
@@ -356,15 +366,15 @@ static void attribute_abort_to_fault(struct tracker *t, struct transaction *txn,
     if (step_find(x, "aborted")) {
         struct incident_step *s = step_add_event(x, "more aborts", t->now);
         s->minor = true;
-        step_say(s, "n%u aborted %s because of this fault.", t->now.node,
+        step_say(s, "n%u aborted %s for similar reasons.", t->now.node,
                  COUNT(s->count, "more transaction", "more transactions"));
         return;
     }
     describe_abort(t, x, txn, m);
     if (!x->has_result || x->delays || x->outlook.state == STATE(RECOVERED))
-        incident_result(x, STATE(DETECTED),
-                        "A transaction that needed %s aborted %s after the fault", NAMES(t, silent),
-                        DURATION(incident_age(t, x)));
+        incident_result(x, STATE(DETECTED), "A transaction that needed %s aborted %s after the %s",
+                        NAMES(t, silent), DURATION(incident_age(t, x)),
+                        x->kind == KIND(CHANGE) ? "change" : "fault");
 }
 
 static void on_decided(struct tracker *t, const void *trace)
@@ -379,6 +389,7 @@ static void on_decided(struct tracker *t, const void *trace)
         describe_abort(t, veto, txn, m);
     txn->veto = 0;
     txn->notified = 0;
+    twopc_record_evidence(t, txn, m);
     attribute_abort_to_fault(t, txn, m);
     node_set asker = m->why == TWOPC__REASON__NO_RECORD ? node_bit(txn->inquirer) : 0;
     struct incident *x =
@@ -413,7 +424,10 @@ static struct incident_step *describe_participant_outcome(struct tracker *t, str
     if (known && known->total != m->transaction)
         return NULL;
     struct incident_step *s = step_add_event(x, key, t->now);
-    s->total = m->transaction;
+    s->total = s->index = m->transaction;
+    s->reaction = true;
+    if (committed)
+        (void)step_assert(s, FACT(COMMITTED), s->nodes);
     step_say(s, "%s %s%s T%u%s and released %s locks.", NAMES(t, s->nodes),
              x->kind == KIND(REPAIR) && m->why == TWOPC__REASON__TOLD ? "received the decision, "
                                                                       : "",
@@ -507,7 +521,7 @@ static void on_decision_request(struct tracker *t, struct transaction *txn)
     struct incident *x = incident_get(t, txn->blocked);
     if (!x || !x->outages || !select_as_example(t, x, txn))
         return;
-    struct incident_step *s = step_add_event(x, "in doubt", t->now);
+    struct incident_step *s = step_add_reaction(x, "in doubt", t->now);
     step_say(s, "%s %s in doubt, and asked n%u for the decision %s%s.", NAMES(t, s->nodes),
              agree(s->nodes, "was", "were"), txn->coordinator, TIMES(s->count),
              agree(s->nodes, "", " in all"));
@@ -595,7 +609,9 @@ static void on_event(struct tracker *t, const struct entry *e)
         twopc_describe_retransmission(t, txn, e);
     }
     if (kind == TWOPC__MESSAGE__KIND_QUESTION) {
-        on_decision_request(t, txn);
+        /* A request that waited for a slow disk may leave after the doubt has ended. */
+        if (set_has(txn->in_doubt, e->node))
+            on_decision_request(t, txn);
     } else if (kind == TWOPC__MESSAGE__KIND_VOTE && (x || fault || example)) {
         const Twopc__Vote *vote = tracker_unpack(t, &twopc__vote__descriptor, message);
         if (vote)
@@ -659,7 +675,7 @@ static const struct trace_handler traces[] = {
 const struct narrator twopc_narrator = {
     .state_size = sizeof(struct story),
     .traces = traces,
-    .settings = {{"keeper", "own-log"}, {"vote_timeout_ms", "1000"}},
+    .modeled_settings = (const char *const[]){"way", "read_only", "one_phase", "every_ms", NULL},
     .event = on_event,
     .opened = on_incident_opened,
     .outlook = twopc_describe_status,

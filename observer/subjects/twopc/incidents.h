@@ -5,7 +5,6 @@
 #include "incidents/narrator.h"
 #include "twopc.pb-c.h"
 
-enum { KEEPER, VOTE_TIMEOUT }; /* Positions in the narrator's `settings` array. */
 enum { TRANSACTIONS_MAX = 128, CHANGES_MAX = 2 };
 
 struct change {
@@ -89,6 +88,10 @@ void twopc_on_request_completed(struct tracker *t, const void *trace);
 /* Returns the incident that resumed the current node a moment ago, or NULL. */
 struct incident *twopc_just_resumed(const struct tracker *t);
 bool twopc_aborted_by_disconnect(const struct tracker *t, const Twopc__Decided *m);
+void twopc_record_evidence(struct tracker *t, const struct transaction *txn,
+                           const Twopc__Decided *m);
+/* Records that the client of `x` got no answer, whether or not the transaction has been decided. */
+void twopc_report_unknown_outcome(struct incident *x);
 /* Adds the step `key` to `x`, unless `x` is NULL or already has that step. */
 void twopc_describe_decision(struct tracker *t, struct incident *x, const char *key,
                              const struct transaction *txn, const Twopc__Decided *m);

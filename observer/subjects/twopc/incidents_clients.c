@@ -29,8 +29,10 @@ void twopc_on_client_started(struct tracker *t, const void *trace)
     struct incident *x = current_request_incident(t);
     (void)trace;
     ((struct story *)t->state)->clients[t->now.node].command = x && x->verb ? x->id : 0;
-    if (x && x->verb)
-        incident_result(x, STATE(UNFOLDING), "n%u is waiting for the coordinator", t->now.node);
+    if (!x || !x->verb)
+        return;
+    x->operations = OP(TRANSACTION);
+    incident_result(x, STATE(UNFOLDING), "n%u is waiting for the coordinator", t->now.node);
 }
 
 static void draw_wait(struct tracker *t, struct incident *x, struct event_ref request)
@@ -46,7 +48,7 @@ static void describe_giving_up(struct tracker *t, struct incident *x, struct eve
 {
     if (!x)
         return;
-    struct incident_step *s = step_add_event(x, "clients", t->now);
+    struct incident_step *s = step_add_reaction(x, "clients", t->now);
     s->total += disconnected;
     if (s->count == 1)
         draw_wait(t, x, request);
@@ -57,8 +59,7 @@ static void describe_giving_up(struct tracker *t, struct incident *x, struct eve
         why = phrase_of("that timed out or lost the connection");
     else if (x->verb == VERB(PAUSE) && (x->nodes & s->nodes))
         why = phrase_of("because a timeout expired during the pause");
-    step_say(s, "The %s %s gave up on %s %s.", agree(s->nodes, "client", "clients"),
-             NAMES(t, s->nodes),
+    step_say(s, "%s gave up on %s %s.", NAMES(t, s->nodes),
              x->kind == KIND(REQUEST) ? "its transaction"
                                       : COUNT(s->count, "transaction", "transactions"),
              why.text);
@@ -76,14 +77,23 @@ void twopc_on_client_ended(struct tracker *t, const void *trace)
     if (!disconnected && m->outcome != TELLER__OUTCOME__UNKNOWN) {
         ARROW(t, payment, tracker_input(t), .step = "decided");
         if (payment && payment->outlook.state == STATE(UNFOLDING) &&
-            m->outcome == TELLER__OUTCOME__ABORTED)
+            m->outcome == TELLER__OUTCOME__ABORTED) {
+            payment->outcome = OUTCOME(FAILED);
+            request_explain(payment, "the coordinator answered with an error");
             incident_result(payment, STATE(FAILED), "n%u received an error and gave up", node);
+        }
         return;
     }
     /* Skip the ROLLBACK that a client sends as it gives up. */
     struct event_ref request = client->sent[client->sent[0].ordinal > tracker_input(t)];
     if (payment && payment->outlook.state == STATE(UNFOLDING))
         incident_result(payment, STATE(FAILED), "n%u gave up after %s", node, DURATION(m->took_ns));
+    request_explain(payment, disconnected ? "the connection to the coordinator failed"
+                                          : "the coordinator did not answer in time");
+    if (payment && m->outcome == TELLER__OUTCOME__UNKNOWN)
+        twopc_report_unknown_outcome(payment);
+    else if (payment)
+        payment->outcome = OUTCOME(FAILED);
     describe_giving_up(t, payment, request, disconnected);
     describe_giving_up(t,
                        disconnected ? twopc_cause_of_disconnect(t, coordinator)
@@ -128,12 +138,13 @@ void twopc_on_request_completed(struct tracker *t, const void *trace)
     if (!x || m->n_ops != 1)
         return;
     if (m->outcome != HISTORY__OUTCOME__OK || m->ops[0]->failed) {
-        request_draw_reply(t, x, "error");
+        request_fail(t, x, OUTCOME(FAILED), NULL);
         return;
     }
     struct phrase value = phrase_of("%s", m->ops[0]->absent ? "no value" : DATA(m->ops[0]->value));
     step_say(step_add_event(x, "reply", t->now), "n%u returned %s.", t->now.node, value.text);
     incident_result(x, STATE(DONE), "%s returned %s in %s", x->request.text, value.text,
                     DURATION(incident_age(t, x)));
+    x->outcome = OUTCOME(SUCCEEDED);
     request_draw_reply(t, x, value.text);
 }

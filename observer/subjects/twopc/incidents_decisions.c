@@ -14,9 +14,9 @@ static struct phrase rollback_reason(const struct tracker *t, uint32_t client)
 {
     const struct story *story = t->state;
     if (client && t->nodes[t->now.node].input_from == client)
-        return phrase_of("received ROLLBACK from the client n%u", client);
+        return phrase_of("received ROLLBACK from its client, n%u", client);
     if (set_has(story->disconnected[t->now.node], client))
-        return phrase_of("lost its connection to the client n%u", client);
+        return phrase_of("lost its connection to its client, n%u", client);
     return phrase_of("saw that the client had abandoned the transaction");
 }
 
@@ -62,8 +62,8 @@ static struct phrase format_decision_reason(const struct tracker *t, const struc
     case TWOPC__REASON__DEADLOCKED:
         return phrase_of("found a deadlock");
     case TWOPC__REASON__IDLE:
-        return phrase_of("heard nothing from the client%s for %s",
-                         txn->client ? PHRASE(" n%u", txn->client) : "", waited.text);
+        return phrase_of("heard nothing from its client%s for %s",
+                         txn->client ? PHRASE(", n%u,", txn->client) : "", waited.text);
     case TWOPC__REASON__NO_RECORD:
         if (txn->inquirer)
             return phrase_of("got a decision request from n%u, but %s", txn->inquirer,
@@ -86,7 +86,12 @@ void twopc_describe_decision(struct tracker *t, struct incident *x, const char *
     const char *outcome = m->outcome == TWOPC__OUTCOME__COMMITTED ? "committed" : "aborted";
     if (!x || step_find(x, key))
         return;
-    struct incident_step *s = step_add_event(x, key, t->now);
+    struct incident_step *s = step_add_reaction(x, key, t->now);
+    s->index = m->transaction;
+    if (m->outcome == TWOPC__OUTCOME__COMMITTED)
+        (void)step_assert(s, FACT(COMMITTED), s->nodes);
+    else if (x->id == txn->request && !x->outcome)
+        request_explain(x, CLAUSE("n%u %s", t->now.node, format_decision_reason(t, txn, m).text));
     step_say(s, "n%u %s, so it %s.", t->now.node, format_decision_reason(t, txn, m).text,
              m->why == TWOPC__REASON__NO_RECORD
                  ? PHRASE("presumed that T%u had %s", m->transaction, outcome)
@@ -99,4 +104,27 @@ void twopc_describe_decision(struct tracker *t, struct incident *x, const char *
                     agree(late, "its vote", "their votes"));
     if (txn->lock_holder && x->id != txn->request)
         step_append(s, "T%u had been waiting for a lock that T%u held.", txn->id, txn->lock_holder);
+}
+
+void twopc_record_evidence(struct tracker *t, const struct transaction *txn,
+                           const Twopc__Decided *m)
+{
+    node_set silent = set_of(m->nodes, m->n_nodes) & ~node_bit(t->nodes[t->now.node].input_from);
+    bool committed = m->outcome == TWOPC__OUTCOME__COMMITTED;
+    /* A no vote, a deadlock or a rollback does not show that a participant is unavailable. */
+    node_set tested = committed && set_size(txn->voted_yes) >= 2 ? txn->voted_yes
+                      : m->why == TWOPC__REASON__NO_VOTE || m->why == TWOPC__REASON__WORK_FAILED
+                          ? silent
+                      : m->why == TWOPC__REASON__IDLE && txn->client ? t->members
+                                                                     : 0;
+    FOR_NODES (node, txn->decided.ordinal ? 0 : tested)
+        evidence_record(t, OP(TRANSACTION), node, txn->began.ns, committed);
+}
+
+void twopc_report_unknown_outcome(struct incident *x)
+{
+    x->outcome = OUTCOME(UNKNOWN);
+    if (x->effect)
+        incident_result(x, STATE(FAILED), "%s %s, but the client was not told", x->request.text,
+                        x->effect == EFFECT(APPLIED) ? "committed" : "aborted");
 }

@@ -29,7 +29,7 @@ static void describe_revealed_crash(struct tracker *t, node_set crashed)
     if (!x || x->kind != KIND(REPAIR) ||
         !(twopc_scope(t, x).affected & (crashed | node_bit(t->now.node))))
         return;
-    struct incident_step *s = step_add_event(x, "closed", t->now);
+    struct incident_step *s = step_add_reaction(x, "closed", t->now);
     s->about |= crashed;
     s->minor = true;
     step_say(s, "%s got a connection error, because %s %s still down.", NAMES(t, s->nodes),
@@ -54,7 +54,7 @@ void twopc_on_connection_changed(struct tracker *t, const struct entry *e)
     /* The tracker describes the connections to a restarted node, unless `own_steps` is set. */
     if (!x || e->node != coordinator_of(t) || (x->verb == VERB(RESTART) && !x->own_steps))
         return;
-    struct incident_step *s = step_add_event(x, "connected", t->now);
+    struct incident_step *s = step_add_reaction(x, "connected", t->now);
     s->about |= peer;
     s->minor = true;
     step_say(s, "n%u was connected to %s again.", e->node, NAMES(t, s->about));
@@ -90,7 +90,7 @@ void twopc_describe_retransmission(struct tracker *t, struct transaction *txn,
     const struct incident_step *known = step_find(x, "resent");
     if (known && known->total != txn->id)
         return;
-    struct incident_step *s = step_add_event(x, "resent", t->now);
+    struct incident_step *s = step_add_reaction(x, "resent", t->now);
     s->total = txn->id;
     s->about |= to;
     s->minor = x->own_steps;

@@ -2,15 +2,9 @@
  * repair has gone unnoticed. */
 #include "subjects/twopc/incidents.h"
 
-#include <stdio.h>
-#include <string.h>
-#include <strings.h>
-
-enum { NOTE_SIZE = 52 };
-
 static bool uses_raft(const struct tracker *t)
 {
-    return strcasecmp(t->nodes[coordinator_of(t)].settings[KEEPER], "raft") == 0;
+    return tracker_setting(t, coordinator_of(t), "keeper") == TWOPC__KEEPER__RAFT;
 }
 
 struct scope twopc_scope(const struct tracker *t, const struct incident *x)
@@ -35,24 +29,8 @@ struct scope twopc_scope(const struct tracker *t, const struct incident *x)
     return scope;
 }
 
-/* Returns the participants whose links are so slow that no vote can arrive before the timeout. */
-static node_set too_slow_to_vote(const struct tracker *t)
-{
-    uint32_t coordinator = coordinator_of(t);
-    uint64_t timeout_ns = MILLISECONDS(tracker_numeric_setting(t, coordinator, VOTE_TIMEOUT));
-    node_set slow = 0;
-    FOR_NODES (node, t->members & tracker_reachable(t, coordinator)) {
-        const struct tracked_link *out = &t->links[coordinator][node],
-                                  *in = &t->links[node][coordinator];
-        if (out->delay_ns + in->delay_ns >= timeout_ns && !out->jitter_ns && !in->jitter_ns)
-            slow |= node_bit(node);
-    }
-    return slow;
-}
-
-/* Appends a sentence that begins with `effect` and lists the faults that affect `nodes`. */
-static void append_with_causes(const struct tracker *t, struct outlook *o, const char *effect,
-                               node_set nodes)
+/* Lists the faults that keep `nodes` from working with the coordinator. */
+static struct clause list_faults(const struct tracker *t, node_set nodes)
 {
     uint32_t coordinator = coordinator_of(t);
     node_set from = t->nodes[coordinator].cut_from, to = t->nodes[coordinator].cut_to;
@@ -64,52 +42,48 @@ static void append_with_causes(const struct tracker *t, struct outlook *o, const
         {nodes & t->paused, {"paused"}},
         {nodes & from & to, phrase_of("cut off from n%u", coordinator)},
         {nodes & (from ^ to), phrase_of("cut off from n%u in one direction", coordinator)},
-        {nodes & too_slow_to_vote(t),
-         phrase_of("behind a link whose round trip exceeds the vote timeout of %s",
-                   DURATION(MILLISECONDS(tracker_numeric_setting(t, coordinator, VOTE_TIMEOUT))))},
     };
-    char list[INCIDENT_SENTENCE_SIZE] = "";
+    struct clause list = {""};
     size_t n = sizeof causes / sizeof *causes;
     while (n > 0 && !causes[n - 1].nodes)
         n--;
     for (size_t i = 0; i < n; i++)
         if (causes[i].nodes)
-            (void)snprintf(list + strlen(list), sizeof list - strlen(list), "%s%s %s %s",
-                           !*list      ? ""
-                           : i + 1 < n ? ", "
-                                       : ", and ",
-                           NAMES(t, causes[i].nodes), agree(causes[i].nodes, "is", "are"),
-                           causes[i].state.text);
-    outlook_append(o, "%s, because %s.", effect, list);
+            list = clause_of("%s%s%s %s %s", list.text,
+                             !*list.text ? ""
+                             : i + 1 < n ? ", "
+                                         : ", and ",
+                             NAMES(t, causes[i].nodes), agree(causes[i].nodes, "is", "are"),
+                             causes[i].state.text);
+    return list;
 }
 
+/* A claim's nodes are the participants that a transaction involves. */
 static void describe_availability(const struct tracker *t, const struct incident *x,
                                   struct outlook *o)
 {
     uint32_t coordinator = coordinator_of(t);
-    node_set usable = tracker_reachable(t, coordinator) & ~too_slow_to_vote(t);
-    node_set participants = usable & t->members & ~node_bit(coordinator);
-    node_set clients = t->all & ~t->members & ~usable;
-    if (t->members & ~usable) {
-        outlook_say(o, STATE(BLOCKED), "%s", "");
-        append_with_causes(
-            t, o,
-            set_size(participants) < 2
-                ? "No distributed transaction can commit"
-                : PHRASE("Only %s can commit distributed transactions", NAMES(t, participants)),
-            t->members);
-    } else {
-        outlook_say(o, x->outages && x->has_result ? o->state : state_when_working(x),
-                    "The coordinator can reach every participant, so transactions can commit.");
-    }
-    if (!clients || set_size(participants) < 2)
+    node_set usable = tracker_reachable(t, coordinator);
+    node_set all = t->members & ~node_bit(coordinator), clients = t->all & ~t->members & ~usable;
+    bool can_decide = !uses_raft(t) || 2 * set_size(usable & t->members) > set_size(t->members);
+    node_set working =
+        can_decide && (set_size(all & usable) >= 2 || !(all & ~usable)) ? all & usable : 0;
+    CLAIM(t, x, o, OP(TRANSACTION), VERDICT(BLOCKED), all & ~working,
+          list_faults(t, t->members).text, .verb = "commit",
+          .noun = working ? NULL : "distributed transaction",
+          .scope = working ? PHRASE("that involve %s", NAMES(t, all & ~working)) : "");
+    CLAIM(t, x, o, OP(TRANSACTION), VERDICT(WORKS), working,
+          working == all ? "the coordinator can reach every participant"
+                         : "the coordinator can reach the other participants",
+          .verb = "commit", .scope = working == all ? "" : PHRASE("between %s", NAMES(t, working)));
+    if (!clients || !working)
         return;
-    append_with_causes(t, o,
-                       clients == (t->all & ~t->members)
-                           ? "No client node can make a payment"
-                           : agree(clients, "One client cannot make payments",
-                                   "Some clients cannot make payments"),
-                       clients);
+    outlook_append(o, "%s, because %s.",
+                   clients == (t->all & ~t->members)
+                       ? "No client node can make a payment"
+                       : agree(clients, "One client cannot make payments",
+                               "Some clients cannot make payments"),
+                   list_faults(t, clients).text);
     if (x->kind == KIND(REPAIR)
             ? (twopc_scope(t, x).affected & clients) && !twopc_scope(t, x).unmasked
             : (clients & tracker_running(t)) && step_find(x, "clients"))
@@ -130,12 +104,9 @@ static void describe_doubt(const struct tracker *t, const struct incident *x, st
     node_set stuck = uses_raft(t) ? 0 : running ? waiting & cut_off : waiting;
     waiting &= ~t->paused;
     if (stuck) {
-        bool brief = !running && (stuck & own); /* The steps already explain the cause. */
-        if (brief)
-            outlook_say(o, STATE(BLOCKED), "Payments fail, and");
-        outlook_append(o, "%s %smust keep %s accounts locked until n%u %s.", NAMES(t, stuck),
-                       brief ? "" : agree(stuck, "is in doubt and ", "are in doubt and "),
-                       agree(stuck, "its", "their"), coordinator,
+        outlook_append(o, "%s %s in doubt and must keep %s accounts locked until n%u %s.",
+                       NAMES(t, stuck), agree(stuck, "is", "are"), agree(stuck, "its", "their"),
+                       coordinator,
                        running               ? "is reachable again"
                        : !(stuck & ~cut_off) ? "returns and the network heals"
                                              : "returns");
@@ -147,17 +118,13 @@ static void describe_doubt(const struct tracker *t, const struct incident *x, st
     } else if (waiting && !x->delays) {
         outlook_append(o, "%s %s still waiting for the decision.", NAMES(t, waiting),
                        agree(waiting, "is", "are"));
-        o->state = o->state == STATE(BLOCKED) ? o->state : STATE(UNFOLDING);
+        o->state = outlook_works(o) ? STATE(UNFOLDING) : o->state;
     }
 }
 
-static bool was_noticed(const struct tracker *t, const struct incident *x, node_set affected)
+static bool has_carried_message(const struct tracker *t, const struct incident *x,
+                                node_set affected)
 {
-    static const char *const reactions[] = {"closed", "timed out", "aborted", "in doubt",
-                                            "alone",  "clients",   "resent",  "connected"};
-    for (size_t i = 0; i < sizeof reactions / sizeof *reactions; i++)
-        if (step_find(x, reactions[i]))
-            return true;
     FOR_NODES (peer, x->kind == KIND(REPAIR) ? affected : 0)
         if (t->links[peer][coordinator_of(t)].heard.ordinal > x->root.ordinal ||
             t->links[coordinator_of(t)][peer].heard.ordinal > x->root.ordinal)
@@ -179,7 +146,8 @@ static const char *why_unnoticed(const struct tracker *t, const struct incident 
 {
     struct scope scope = twopc_scope(t, x);
     if (uses_raft(t) || x->kind == KIND(CHANGE) || (x->kind == KIND(FAULT) && !x->outages) ||
-        was_noticed(t, x, scope.affected))
+        has_carried_message(t, x, scope.affected) ||
+        (x->delays && t->requests.failed > x->requests_before.failed))
         return NULL;
     if (!scope.affected)
         return changed_a_link(t, x) ? "participants and clients talk only to the coordinator"
@@ -196,17 +164,13 @@ static const char *why_unnoticed(const struct tracker *t, const struct incident 
                      : "it has not caused a timeout. This protocol has no heartbeats";
 }
 
-/* Drops the last sentences if many faults have left no room for the tracker's own notes. */
-static void shorten(struct outlook *o)
-{
-    o->waiting[INCIDENT_SENTENCE_SIZE - NOTE_SIZE] = 0;
-    char *period = strrchr(o->waiting, '.');
-    if (period)
-        period[1] = 0;
-}
-
 void twopc_describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
+    if (tracker_setting(t, coordinator_of(t), "standalone")) {
+        outlook_say(o, STATE(DONE),
+                    "There is no coordinator, so each database commits on its own.");
+        return;
+    }
     describe_availability(t, x, o);
     describe_doubt(t, x, o);
     if (x->id != t->latest)
@@ -217,12 +181,9 @@ void twopc_describe_status(const struct tracker *t, const struct incident *x, st
     uint64_t committed = t->requests.succeeded - x->requests_before.succeeded;
     uint64_t aborted = t->requests.failed - x->requests_before.failed;
     if (why)
-        outlook_append(o, "No %snode has noticed the latest %s, because %s.",
-                       x->verb == VERB(RESTART) || x->verb == VERB(RESUME) ? "other " : "", action,
-                       why);
+        outlook_explain_silence(t, x, o, why);
     if (o->state != STATE(BLOCKED) && (committed || aborted))
         outlook_append(o, "Since the %s, the coordinator has committed %s and aborted %s.", action,
                        COUNT(committed, "transaction", "transactions"),
                        aborted ? COUNT(aborted, "transaction", "transactions") : "none");
-    shorten(o);
 }

@@ -2,7 +2,7 @@
 name: tide
 title: Tide
 group: system-design
-promise: What rises does not fall.
+promise: A node's height never falls.
 seconds: 10
 
 groups:
@@ -11,13 +11,13 @@ groups:
     count: 3
 
 beats:
-  - title: It rises
-    say: It stands at 3, at {three}.
+  - title: The height rises
+    say: A node reached a height of 3 at {three}.
     until:
       - {event: tide.Risen height=3, as: three}
     within_ms: 30000
-  - title: It stops for one
-    say: Of n2 nobody hears, from {gone} on.
+  - title: One node pauses
+    say: The lab paused n2 at {gone}.
     do: pause n2
     until:
       - {event: operator, as: gone}
@@ -25,7 +25,7 @@ beats:
 
 flaws:
   - flaw: ebb
-    title: It falls at times
+    title: The height sometimes falls
     refutes: tide/rising
 
 invariants:

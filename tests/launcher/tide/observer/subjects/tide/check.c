@@ -1,3 +1,5 @@
+#include "subjects/tide/tide.h"
+
 #include "check/checker.h"
 
 #include "base/must.h"
@@ -49,14 +51,11 @@ static void on_entry(void *state, const struct entry *e, int trace)
 
 static const struct invariant invariants[] = {
     {.name = "rising", .holds = "no height ever fell"},
-    {.name = "heard", .holds = "who asked was answered"},
+    {.name = "heard", .holds = "the checker saw the clients' reads"},
     {0},
 };
-static const struct checker checker = {.invariants = invariants,
-                                       .traces = traces,
-                                       .begin = create_checker,
-                                       .entry = on_entry,
-                                       .free = free};
-
-static const char *const clients[] = {"swimmer", NULL};
-const struct subject subject_tide = {.name = "tide", .clients = clients, .checker = &checker};
+const struct checker tide_checker = {.invariants = invariants,
+                                     .traces = traces,
+                                     .begin = create_checker,
+                                     .entry = on_entry,
+                                     .free = free};

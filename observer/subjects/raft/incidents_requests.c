@@ -1,0 +1,322 @@
+/* Follows client requests through Raft. A write is identified first by its session and sequence
+ * number, and then by the index and term of each log entry that carries it. */
+#include "subjects/raft/incidents.h"
+
+#include "base/crc32c.h"
+#include "base/wire.h"
+
+/* Field numbers in event.proto and machine.proto. */
+enum { REQUEST_BODY = 4, COMMAND_CALLS = 4, CALL_FRAME = 1 };
+
+#define FOR_REQUESTS(q, r)                                                                         \
+    for (struct raft_request_story *q = (r)->requests; (q) < (r)->requests + (r)->n_requests; (q)++)
+
+static const char session_purpose[] = "which keeps a retried write from being applied twice";
+
+static uint32_t checksum_of(struct bytes frame)
+{
+    return frame.len ? crc32c(0, frame.base, frame.len) : 0;
+}
+
+/* Returns the checksum of the request that the current node is handling, in the Redis protocol. */
+static uint32_t checksum_of_input(struct tracker *t)
+{
+    struct entry e;
+    if (!timeline_get(t->timeline, tracker_input(t), &e))
+        return 0;
+    if (e.head.body == BODY(REQUEST))
+        return checksum_of(wire_bytes(e.head.payload, REQUEST_BODY));
+    const Orrery__Order *m = e.head.body == BODY(ORDER)
+                                 ? tracker_unpack(t, &orrery__order__descriptor, e.head.payload)
+                                 : NULL;
+    if (!m)
+        return 0;
+    struct buf frame = {0};
+    buf_printf(&frame, "*%zu\r\n", m->n_words);
+    for (size_t i = 0; i < m->n_words; i++)
+        buf_printf(&frame, "$%zu\r\n%s\r\n", bytes_str(m->words[i]).len, m->words[i]);
+    uint32_t checksum = checksum_of(buf_bytes(&frame));
+    buf_free(&frame);
+    return checksum;
+}
+
+/* Returns why the node cannot serve a request, in the past tense, or an empty phrase. */
+static struct phrase find_obstacle(const struct tracker *t, uint32_t node)
+{
+    const struct raft_story *r = t->state;
+    if (!set_has(configured_nodes(t), node))
+        return phrase_of("n%u was not a member of the Raft group", node);
+    if (leader_has_quorum(t) && set_has(tracker_reachable(t, r->leader), node))
+        return (struct phrase){""};
+    if (set_has(r->leading, node))
+        return phrase_of("n%u %s", node,
+                         node == r->leader ? "acted as the leader, but could not reach a majority"
+                                           : "did not know that a new leader had replaced it");
+    return phrase_of("n%u could not reach a leader%s", node,
+                     r->leading & tracker_reachable(t, node) ? " that had a majority" : "");
+}
+
+static struct phrase request_timeout(const struct tracker *t)
+{
+    return phrase_duration(MILLISECONDS(tracker_setting(t, t->now.node, "patience_ms")));
+}
+
+/* Afterward, every remaining request has an incident. */
+static void forget_settled_requests(struct tracker *t, bool make_room)
+{
+    struct raft_story *r = t->state;
+    size_t kept = 0;
+    FOR_REQUESTS (q, r) {
+        const struct incident *x = incident_get(t, q->incident);
+        if (!x || (x->outcome && (x->outcome != OUTCOME(UNKNOWN) || x->effect || !q->sent)))
+            continue;
+        if (make_room && x->background)
+            make_room = false;
+        else
+            r->requests[kept++] = *q;
+    }
+    r->n_requests = kept;
+}
+
+void raft_narrate_request(struct tracker *t, struct incident *x)
+{
+    struct raft_story *r = t->state;
+    struct phrase obstacle = find_obstacle(t, t->now.node);
+    forget_settled_requests(t, r->n_requests == RAFT_REQUESTS_MAX);
+    r->n_requests -= r->n_requests == RAFT_REQUESTS_MAX;
+    r->requests[r->n_requests++] = (struct raft_request_story){
+        .incident = x->id, .node = t->now.node, .checksum = x->reads ? 0 : checksum_of_input(t)};
+    if (*obstacle.text)
+        step_append(x->steps, "At that time, %s.", obstacle.text);
+    else if (t->now.node == r->leader)
+        step_append(x->steps, "n%u was the leader.", r->leader);
+    if (*obstacle.text && !x->verb)
+        step_append(x->steps, "A request waits for up to %s.", request_timeout(t).text);
+}
+
+/* Returns whether no log entry or message remains through which the write could commit. */
+static bool is_gone(const struct tracker *t, const struct raft_request_story *q)
+{
+    return q->sent && !q->n_entries && !q->in_transit && !t->in_task;
+}
+
+void raft_explain_failure(struct tracker *t, struct incident *x)
+{
+    struct raft_story *r = t->state;
+    /* The request's event follows the start of its timeout by a moment. */
+    if (incident_age(t, x) + MILLISECONDS(5) <
+        MILLISECONDS(tracker_setting(t, t->now.node, "patience_ms")))
+        return;
+    request_explain(x, CLAUSE("%s within %s",
+                              x->reads ? "no leader confirmed the read"
+                              : x->outcome == OUTCOME(UNKNOWN)
+                                  ? "it did not see the write commit"
+                                  : "it found no leader that could commit",
+                              request_timeout(t).text));
+    FOR_REQUESTS (q, r)
+        if (q->incident == x->id && !x->effect && is_gone(t, q))
+            x->effect = EFFECT(NOT_APPLIED);
+}
+
+/* Returns the write with this session and sequence number. A node numbers its writes in order, so
+ * a new number belongs to its oldest unsent write of that command. */
+static struct raft_request_story *find_write(struct tracker *t, uint64_t session, uint64_t sequence,
+                                             ProtobufCBinaryData command)
+{
+    struct raft_story *r = t->state;
+    FOR_REQUESTS (q, r)
+        if (session && q->session == session && q->sequence == sequence)
+            return q;
+    FOR_NODES (node, session ? t->members & ~node_bit(t->now.node) : 0)
+        if (r->servers[node].session == session)
+            return NULL;
+    struct bytes call = wire_bytes(bytes_of(command.data, command.len), COMMAND_CALLS);
+    uint32_t checksum = checksum_of(wire_bytes(call, CALL_FRAME));
+    FOR_REQUESTS (q, r)
+        if (q->node == t->now.node && !q->sent && checksum && q->checksum == checksum) {
+            q->sent = true;
+            q->session = session;
+            q->sequence = sequence;
+            return q;
+        }
+    return NULL;
+}
+
+static void describe_new_session(struct tracker *t, const char *action)
+{
+    struct raft_story *r = t->state;
+    FOR_REQUESTS (q, r) {
+        struct incident *x = incident_get(t, q->incident);
+        if (q->node != t->now.node || q->sent || x->reads || step_find(x, "session"))
+            continue;
+        struct incident_step *s = step_add_event(x, "session", t->now);
+        s->minor = true;
+        step_say(s, "n%u first %s a session entry, %s.", q->node, action, session_purpose);
+        ARROW(t, x, t->now.ordinal, .step = "session", .label = "open session");
+    }
+}
+
+static void on_forward(struct tracker *t, const Raft__Forward *m, node_set leader)
+{
+    struct raft_server_story *server = &((struct raft_story *)t->state)->servers[t->now.node];
+    server->session = m->session;
+    server->opener = m->opener;
+    if (m->opener)
+        describe_new_session(t, PHRASE("asked %s to log", NAMES(t, leader)));
+    for (size_t i = 0; i < m->n_commands; i++) {
+        struct raft_request_story *q = find_write(t, m->session, m->first + i, m->commands[i]);
+        struct incident *x = q ? incident_get(t, q->incident) : NULL;
+        if (!x)
+            continue;
+        q->in_transit++;
+        struct incident_step *s = step_add_event(x, "forwarded", t->now);
+        s->about |= leader;
+        step_say(s, "As a follower, n%u forwarded the write to %s%s.", q->node, NAMES(t, s->about),
+                 s->count > set_size(s->about) ? ", and resent it" : "");
+        ARROW(t, x, t->now.ordinal, .step = "forwarded", .count_repeats = true);
+    }
+}
+
+static void on_append(struct tracker *t, uint64_t index, const Raft__Entry *entry)
+{
+    struct raft_story *r = t->state;
+    uint32_t node = t->now.node;
+    FOR_REQUESTS (q, r)
+        for (struct raft_entry_story *e = q->entries; e < q->entries + q->n_entries; e++)
+            if (e->index == index)
+                e->holders = entry && entry->term == e->term ? e->holders | node_bit(node)
+                                                             : e->holders & ~node_bit(node);
+    if (!entry || !set_has(r->leading, node))
+        return;
+    if (entry->opener && entry->opener != r->servers[t->nodes[node].input_from].opener)
+        describe_new_session(t, "appended");
+    struct raft_request_story *q = find_write(t, entry->session, entry->sequence, entry->command);
+    struct incident *x = q ? incident_get(t, q->incident) : NULL;
+    if (!x || x->effect)
+        return;
+    q->in_transit -= q->in_transit && node != q->node;
+    if (q->n_entries && q->entries[q->n_entries - 1].term == entry->term)
+        return; /* This duplicate cannot commit without the entry before it. */
+    if (q->n_entries == RAFT_ENTRIES_MAX) {
+        q->in_transit++; /* The write may commit through an entry that is not tracked. */
+        return;
+    }
+    q->entries[q->n_entries++] = (struct raft_entry_story){node_bit(node), index, entry->term};
+    bool retried = step_find(x, "appended") != NULL;
+    step_say(step_replace(x, retried ? "retried" : "appended", t->now),
+             "n%u appended the %swrite to its log as entry %" PRIu64 " in term %" PRIu64 ".", node,
+             retried ? "retried " : "", index, entry->term);
+}
+
+static void describe_fate(struct tracker *t, const struct raft_request_story *q,
+                          struct raft_entry_story entry, bool committed)
+{
+    struct incident *x = incident_get(t, q->incident);
+    /* A write without a session is neither retried nor answered once its entry is replaced. */
+    if (!committed && !q->session)
+        x->outcome = OUTCOME(UNKNOWN);
+    struct incident_step *s = committed || (x->outcome && is_gone(t, q))
+                                  ? request_resolve(t, x, committed)
+                                  : step_replace(x, "replaced", t->now);
+    s->index = entry.index;
+    s->term = entry.term;
+    if (committed)
+        step_say(step_assert(s, FACT(COMMITTED), s->nodes),
+                 "Once a majority had stored entry %" PRIu64 ", n%u committed it.", entry.index,
+                 t->now.node);
+    else
+        step_say(step_assert(s, FACT(DISCARDED), entry.holders),
+                 "n%u, the leader of a later term, committed a different entry instead, so entry "
+                 "%" PRIu64 " of term %" PRIu64 " can never commit.",
+                 t->now.node, entry.index, entry.term);
+}
+
+/* Terms never decrease along a log, so a commit in a later term also rules out any entry of an
+ * earlier term at a higher index. */
+void raft_settle_writes(struct tracker *t, const Raft__Committed *m)
+{
+    struct raft_story *r = t->state;
+    forget_settled_requests(t, false);
+    FOR_REQUESTS (q, r)
+        while (q->n_entries) {
+            struct raft_entry_story entry = q->entries[0];
+            bool committed = m->index >= entry.index && set_has(entry.holders, t->now.node);
+            if (!committed && m->term <= entry.term)
+                break;
+            q->n_entries = committed ? 0 : q->n_entries - 1;
+            for (size_t i = 0; i < q->n_entries; i++)
+                q->entries[i] = q->entries[i + 1];
+            if (committed || !t->in_task)
+                describe_fate(t, q, entry, committed);
+        }
+}
+
+/* One ReadIndex request and one round of heartbeats serve all the reads that are waiting. */
+static void draw_read(struct tracker *t, struct incident *x, const struct raft_request_story *q,
+                      const Raft__Message *m, node_set to)
+{
+    uint32_t node = t->now.node;
+    if (m->kind_case == RAFT__MESSAGE__KIND_READ_INDEX && node == q->node &&
+        m->read_index->number) {
+        struct incident_step *s = step_add_event(x, "forwarded", t->now);
+        s->about |= to;
+        step_say(s, "As a follower, n%u requested the commit index from %s.", node,
+                 NAMES(t, s->about));
+        ARROW(t, x, t->now.ordinal, .step = "forwarded", .count_repeats = true);
+    } else if (m->kind_case == RAFT__MESSAGE__KIND_READ_INDEX_ANSWER && set_has(to, q->node)) {
+        ARROW(t, x, t->now.ordinal, .step = "reply", .count_repeats = true);
+    } else if (m->kind_case == RAFT__MESSAGE__KIND_APPEND_ENTRIES &&
+               (node == q->node || node == q->reached) &&
+               tracker_setting(t, node, "reads") == RAFT__READS__READ_INDEX) {
+        const struct incident_step *round = step_find(x, "confirm");
+        if (!round)
+            step_say(step_add_event(x, "confirm", t->now),
+                     "n%u sent heartbeats to confirm that it was still the leader.", node);
+        if (!round || tracker_input(t) < round->first.ordinal)
+            ARROW(t, x, t->now.ordinal, .step = "confirm");
+    }
+}
+
+static void draw_message(struct tracker *t, const struct raft_request_story *q,
+                         const Raft__Message *m, node_set to)
+{
+    struct incident *x = incident_get(t, q->incident);
+    if (x->n_arrows > INCIDENT_ARROWS_MAX / 2)
+        return;
+    if (x->reads)
+        draw_read(t, x, q, m, to);
+    if (m->kind_case == RAFT__MESSAGE__KIND_APPENDED && !m->appended->refused &&
+        t->nodes[t->now.node].serving == x->id)
+        ARROW(t, x, t->now.ordinal, .step = "resolved", .label = "ok",
+              .emphasis = EMPHASIS(POSITIVE));
+    if (m->kind_case != RAFT__MESSAGE__KIND_APPEND_ENTRIES)
+        return;
+    for (const struct raft_entry_story *e = q->entries; e < q->entries + q->n_entries; e++)
+        if (set_has(e->holders, t->now.node) && e->index > m->append_entries->prev_index &&
+            e->index - m->append_entries->prev_index <= m->append_entries->n_entries)
+            ARROW(t, x, t->now.ordinal, .step = step_find(x, "retried") ? "retried" : "appended",
+                  .count_repeats = true);
+}
+
+void raft_follow_requests(struct tracker *t, const struct entry *e)
+{
+    struct raft_story *r = t->state;
+    forget_settled_requests(t, false);
+    if (e->head.body == BODY(APPEND)) {
+        const Orrery__Append *m = tracker_unpack(t, &orrery__append__descriptor, e->head.payload);
+        if (m && m->log == RAFT_LOG_ENTRIES)
+            on_append(
+                t, m->lsn,
+                tracker_unpack(t, &raft__entry__descriptor, bytes_of(m->body.data, m->body.len)));
+    } else if (e->head.body == BODY(RECEIVE) && e->head.kind == RAFT__MESSAGE__KIND_READ_INDEX) {
+        FOR_REQUESTS (q, r)
+            q->reached = q->incident == t->nodes[e->node].serving ? e->node : q->reached;
+    } else if (e->head.body == BODY(SEND) && t->pending_requests) {
+        const Raft__Message *m = tracker_unpack_message(t, &raft__message__descriptor, e);
+        if (m && m->kind_case == RAFT__MESSAGE__KIND_FORWARD)
+            on_forward(t, m->forward, send_recipients(e));
+        else if (m)
+            FOR_REQUESTS (q, r)
+                draw_message(t, q, m, send_recipients(e));
+    }
+}

@@ -1,0 +1,146 @@
+/* Checks that requests end with the right outcome, and that commands are linked to their results.
+ */
+#include "sim/narrated_sandbox.h"
+
+#include "incidents/incident.h"
+#include "lab.h"
+
+enum { COMMANDS_MAX = 5, SEEDS = 6 };
+
+struct timed_command {
+    const char *line;
+    uint64_t then_ms;
+};
+
+static void play(struct scene *s, const char *protocol, uint64_t seed,
+                 const struct timed_command *commands)
+{
+    print_message("%s, %s, seed %" PRIu64 "\n", protocol, commands->line, seed);
+    begin(s, (struct cluster_instance){.protocol = protocol}, 0,
+          (struct session_options){.seed = seed, .watchable = true});
+    simulate(s, 2000);
+    for (size_t i = 0; i < COMMANDS_MAX && commands[i].line; i++) {
+        assert_true(act(s, commands[i].line));
+        simulate(s, commands[i].then_ms);
+    }
+    update(s);
+}
+
+static const Orrery__Incident *find_request(const struct scene *s, const char *text)
+{
+    for (size_t i = s->view.incidents->n_incidents; i-- > 0;) {
+        const Orrery__Incident *x = s->view.incidents->incidents[i];
+        if (x->request && strcmp(x->request->text, text) == 0)
+            return x;
+    }
+    fail_msg("no incident describes %s", text);
+    abort();
+}
+
+static bool asserts(const Orrery__Incident *x, Orrery__IncidentStep__Fact fact)
+{
+    for (size_t i = 0; i < x->n_steps; i++)
+        if (x->steps[i]->fact == fact)
+            return true;
+    return false;
+}
+
+static void an_unacknowledged_write_agrees_with_a_later_read(void **state)
+{
+    static const struct timed_command cases[][COMMANDS_MAX] = {
+        {{"ask leader SET k 1", 500}, {"isolate leader", 10}, {"ask leader SET k 2", 6000}},
+        {{"isolate leader", 10}, {"do leader ask SET k 2", 2000}},
+        {{"ask leader SET k 1", 500}, {"ask leader SET k 2", 30}, {"kill leader", 2000}},
+        {{"ask leader SET k 1", 500},
+         {"kill followers", 10},
+         {"ask leader SET k 2", 6000},
+         {"restart all", 3000}},
+    };
+    size_t applied = 0, runs = SEEDS * sizeof cases / sizeof *cases;
+    (void)state;
+    for (size_t i = 0; i < runs; i++) {
+        struct scene s;
+        play(&s, "raft", 1 + i % SEEDS, cases[i / SEEDS]);
+        assert_true(act(&s, "ask leader GET k"));
+        simulate(&s, 500);
+        end_run(&s);
+        const Orrery__Incident *write = find_request(&s, "SET k 2"),
+                               *read = find_request(&s, "GET k");
+        bool visible = mentions(read, "returned 2");
+        assert_int_equal(read->request->outcome, OUTCOME(SUCCEEDED));
+        assert_int_equal(write->request->outcome, OUTCOME(UNKNOWN));
+        assert_int_equal(write->request->effect, visible ? EFFECT(APPLIED) : EFFECT(NOT_APPLIED));
+        assert_int_equal(asserts(write, FACT(COMMITTED)), visible);
+        applied += visible;
+        view_free(&s.view);
+    }
+    assert_in_range(applied, 1, runs - 1);
+}
+
+static void a_write_that_was_never_synced_is_reported_as_lost(void **state)
+{
+    static const struct timed_command commands[COMMANDS_MAX] = {{"set n1 sync=never", 100},
+                                                                {"restart n1", 500},
+                                                                {"ask n1 SET k 2", 100},
+                                                                {"power n1", 100},
+                                                                {"restart n1", 500}};
+    size_t losses = 0;
+    (void)state;
+    for (uint64_t seed = 1; seed <= SEEDS; seed++) {
+        struct scene s;
+        play(&s, "kv", seed, commands);
+        bool harmed = focus_of(s.view.incidents)->state == STATE(HARMED);
+        assert_true(act(&s, "ask n1 GET k"));
+        simulate(&s, 100);
+        end_run(&s);
+        bool lost = mentions(find_request(&s, "GET k"), "no value");
+        assert_false(asserts(find_request(&s, "SET k 2"), FACT(SYNCED)));
+        assert_int_equal(asserts(find_request(&s, "SET k 2"), FACT(LOST)), lost);
+        assert_int_equal(harmed, lost);
+        losses += lost;
+        view_free(&s.view);
+    }
+    assert_true(losses > 0);
+}
+
+static void changes_and_commands_show_their_results(void **state)
+{
+    static const struct {
+        const char *protocol, *text;
+        struct timed_command commands[COMMANDS_MAX];
+    } cases[] = {
+        {"raft", "not a member", {{"add", 2000}}},
+        {"raft", "had six voters", {{"add", 100}, {"do n2 members n1 n2 n3 n4 n5 n6", 3000}}},
+        {"raft", "at most 16 voters", {{"add 12", 100}}},
+        {"raft", "are untested", {{"disk all --full", 500}}},
+        {"twopc", "did not get a vote", {{"set n1 vote_timeout_ms=100", 6000}}},
+        {"kv", "must restart", {{"set n1 sync=never", 100}}},
+        {"kv", "finished a checkpoint", {{"do n1 checkpoint", 500}}},
+        {"tokenization", "encoded \"strawberry\" as", {{"do n1 encode strawberry", 3000}}},
+        {"backpropagation",
+         "The network switched to learning_rate=3",
+         {{"set n1 learning_rate=3", 100}}},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct scene s;
+        play(&s, cases[i].protocol, 1, cases[i].commands);
+        assert_displayed(&s.view, cases[i].text);
+        end_run(&s);
+        view_free(&s.view);
+    }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(an_unacknowledged_write_agrees_with_a_later_read),
+        cmocka_unit_test(a_write_that_was_never_synced_is_reported_as_lost),
+        cmocka_unit_test(changes_and_commands_show_their_results),
+    };
+    struct lab lab = {0};
+    lab_home(&lab);
+    int failed = cmocka_run_group_tests(tests, NULL, NULL);
+    lab_leave(&lab);
+    return failed;
+}
