@@ -101,7 +101,8 @@ static struct clause format_subject(const struct tracker *t, const struct claim 
         return clause_of("%s%s%s", what.text, *c->scope ? " " : "", c->scope);
     if (!(t->members & tracker_running(t) & ~c->nodes))
         return clause_of("%s", what.text);
-    return clause_of("%s through %s", what.text, NAMES(t, c->nodes));
+    return clause_of("%s %s %s", what.text, c->operations == OP(TRANSACTION) ? "on" : "through",
+                     NAMES(t, c->nodes));
 }
 
 static void store_claim(struct outlook *o, const struct claim *c, uint64_t evidence)

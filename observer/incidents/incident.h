@@ -152,6 +152,7 @@ struct incident {
     Orrery__IncidentRequest__Outcome outcome;
     Orrery__IncidentRequest__Effect effect;
     struct clause reason; /* Why the request did not succeed. */
+    bool quotes_error;    /* The reason is the text of the node's error reply. */
 
     /* The incident's steps. The array has one extra slot, which absorbs writes to steps beyond the
      * limit. */

@@ -73,6 +73,8 @@ struct phrase phrase_names(struct timeline *timeline, node_set set)
     struct phrase p = {"no node"};
     FOR_NODES (node, set) {
         const char *name = timeline_lane(timeline, node);
+        if (size > NAMES_MAX && size + 1 == timeline_lanes(timeline))
+            return phrase_of("%s and all %s", name, COUNT(size - 1, "", "other nodes"));
         if (size > NAMES_MAX && named == 2)
             return phrase_of("%s and %s", p.text, COUNT(size - named, "other", "other nodes"));
         named++;

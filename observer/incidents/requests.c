@@ -107,8 +107,10 @@ void request_record(struct tracker *t, struct incident *x, unsigned operations, 
 
 void request_explain(struct incident *x, const char *reason)
 {
-    if (x && reason)
-        x->reason = clause_of("%s", reason);
+    if (!x || !reason)
+        return;
+    x->reason = clause_of("%s", reason);
+    x->quotes_error = false;
 }
 
 static void set_failure_headline(struct tracker *t, struct incident *x)
@@ -135,8 +137,11 @@ void request_fail(struct tracker *t, struct incident *x, Orrery__IncidentRequest
     x->outcome = x->reads ? OUTCOME(FAILED) : outcome;
     struct incident_step *s = step_add_event(x, "reply", t->now);
     s->major = true;
-    step_say(s, "%s answered with an error%s%s.", NAMES(t, s->nodes),
-             *x->reason.text ? ", because " : "", x->reason.text);
+    if (x->quotes_error)
+        step_say(s, "%s answered with the error \"%s\".", NAMES(t, s->nodes), x->reason.text);
+    else
+        step_say(s, "%s answered with an error%s%s.", NAMES(t, s->nodes),
+                 *x->reason.text ? ", because " : "", x->reason.text);
     if (x->outcome == OUTCOME(UNKNOWN))
         step_append(s, "The client cannot tell whether the write took effect.");
     set_failure_headline(t, x);
@@ -282,7 +287,7 @@ static void describe_reply(struct tracker *t, struct incident *x, const History_
     const History__Op *op = m->n_ops == 1 ? m->ops[0] : NULL;
     const char *node = timeline_lane(t->timeline, t->now.node), *request = x->request.text;
     struct phrase took = phrase_duration(incident_age(t, x)), answer;
-    x->effect = EFFECT(UNDETERMINED);
+
     x->outcome = OUTCOME(SUCCEEDED);
     if (x->reads && op) {
         answer = op->absent                                   ? phrase_of("no value")
@@ -342,9 +347,11 @@ void requests_on_reply(struct tracker *t, const struct entry *e)
     struct incident *x = r ? close_request(t, r, OUTCOME(UNKNOWN)) : NULL;
     if (!x || x->outcome == OUTCOME(SUCCEEDED))
         return;
-    struct phrase error = phrase_untrusted(bytes_of(text.base + 1, text.len - 3), 90);
-    request_fail(t, x, x->outcome,
-                 *x->reason.text ? NULL : CLAUSE("the request ended with \"%s\"", error.text));
+    if (!*x->reason.text) {
+        request_explain(x, phrase_untrusted(bytes_of(text.base + 1, text.len - 3), 90).text);
+        x->quotes_error = true;
+    }
+    request_fail(t, x, x->outcome, NULL);
 }
 
 void requests_fail_pending(struct tracker *t, uint32_t node)

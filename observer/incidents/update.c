@@ -270,7 +270,7 @@ static void put_request(struct builder *b)
     m->text = copy_string(b, x->request.text);
     m->outcome = x->outcome;
     m->reason = copy_string(b, x->outcome == OUTCOME(SUCCEEDED) ? "" : x->reason.text);
-    m->effect = x->effect;
+    m->effect = x->outcome == OUTCOME(UNKNOWN) ? x->effect : EFFECT(UNDETERMINED);
     make_printable(m->text);
     make_printable(m->reason);
     b->message.request = m;

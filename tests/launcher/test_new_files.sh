@@ -60,6 +60,12 @@ expect_result "the checker sees the client nodes' events" 0 'tide heard: passed'
 expect_result "the checker catches the injected bug" 1 'tide.rising' "$orrery" sim tide --seeds 5 --flaw ebb
 asked() { run_until_event 'swimmer.Heard height>0' true --record "$scratch/asked.orr" && "$orrery" replay "$scratch/asked.orr" --all; }
 expect_result "the client nodes also run as real processes" 0 'swimmer.Heard height=[1-9]' asked
+narrated() {
+    "$orrery" sandbox tide --sim --headless --for 300ms --record "$scratch/calm.orr" &&
+        "$orrery" fork "$scratch/calm.orr" --headless --at 250ms --for 1s --command 'restart n2' --record "$scratch/restart.orr" &&
+        "$orrery" incidents "$scratch/restart.orr"
+}
+expect_result "the new narrator describes a restart" 0 'n2 began to rise from zero' narrated
 expect_result "the new lab is listed" 0 'tide' "$orrery" labs
 expect_result "the new lab passes with real processes" 0 'No height ever falls' "$orrery" run tide --headless
 

@@ -111,6 +111,9 @@ static void changes_and_commands_show_their_results(void **state)
     } cases[] = {
         {"raft", "not a member", {{"add", 2000}}},
         {"raft", "had six voters", {{"add", 100}, {"do n2 members n1 n2 n3 n4 n5 n6", 3000}}},
+        {"raft",
+         "election interrupted",
+         {{"add", 2000}, {"do n2 members n1 n2 n3 n4 n5 n6", 3000}}},
         {"raft", "at most 16 voters", {{"add 12", 100}}},
         {"raft", "are untested", {{"disk all --full", 500}}},
         {"twopc", "did not get a vote", {{"set n1 vote_timeout_ms=100", 6000}}},

@@ -36,6 +36,8 @@ NODE_IN_OBSERVER = {"sim": {"base", "core", "store"}, "agent": {"base", "seal"},
 # asked a node.
 OBSERVER_DOORS = {("observer/viewers/filter.c", "core/pattern.h"), ("observer/timeline/why/why_reasons.c", "core/pattern.h"),
                   ("observer/viewers/source_index.c", "core/pattern.h"), ("observer/viewers/redis_answer.c", "codec/resp.h"),
+                  # Incidents read the defaults and parse the settings with the same code as a node.
+                  ("observer/incidents/settings.c", "core/listing.h"), ("observer/incidents/settings.c", "core/settings.h"),
                   # In a tab one file exports, as the command does, and has the page from elsewhere.
                   ("observer/tab/worker_jobs.c", "cli/common/cli.h"), ("observer/tab/worker_jobs.c", "web/blank.h"),
                   ("observer/tab/worker_jobs.c", "web/unzip.h"),

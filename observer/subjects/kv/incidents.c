@@ -154,7 +154,7 @@ static void on_checkpoint(struct tracker *t, const void *trace)
     if (!x || strcmp(x->order.text, "checkpoint") != 0 || step_find(x, "finished") || !m->done)
         return;
     step_say(step_add_event(x, "finished", t->now),
-             "n%u wrote %s, so recovery can skip the records before %" PRIu64 ".", t->now.node,
+             "n%u had %s to write. Recovery can now start at record %" PRIu64 ".", t->now.node,
              COUNT(m->dirty, "dirty page", "dirty pages"), m->replay_from);
     incident_result(x, STATE(DONE), "n%u finished a checkpoint in %s", t->now.node,
                     DURATION(incident_age(t, x)));

@@ -375,6 +375,7 @@ static void on_elected(struct tracker *t, const void *trace)
     r->unaware = 0;
     r->victory = t->now.ordinal;
     r->victory_ns = t->now.ns;
+    raft_abandon_membership_change(t);
     /* Attribute the victory to a later fault if that fault separated the voters from the old
      * leader. */
     if (x && x->outages && !r->election)

@@ -115,6 +115,7 @@ void raft_follow_requests(struct tracker *t, const struct entry *e);
 void raft_explain_failure(struct tracker *t, struct incident *x);
 void raft_settle_writes(struct tracker *t, const Raft__Committed *m);
 void raft_follow_commands(struct tracker *t, const struct entry *e);
+void raft_abandon_membership_change(struct tracker *t);
 void raft_narrate_membership(struct tracker *t, const void *trace);
 void raft_describe_outsiders(const struct tracker *t, const struct incident *x, struct outlook *o);
 void raft_narrate_log(struct tracker *t, const struct entry *e);

@@ -1,6 +1,8 @@
 /* Explains how the leader commits without an absent node, and how that node catches up later. */
 #include "subjects/raft/incidents.h"
 
+#include <string.h>
+
 enum { CATCH_UP_ARROWS_MAX = 12 };
 
 void raft_narrate_recovery(struct tracker *t, const void *trace)
@@ -30,6 +32,13 @@ void raft_narrate_snapshot(struct tracker *t, const void *trace)
     if (s)
         step_say(s, "The leader had already compacted its log, so %s installed a snapshot.",
                  NAMES(t, s->nodes));
+    x = m->from ? NULL : incident_get(t, t->nodes[t->now.node].last_command);
+    if (x && strcmp(x->order.text, "snapshot") == 0 && !x->has_result) {
+        step_say(step_add_event(x, "snapshot", t->now),
+                 "n%u saved a snapshot that covers its log up to entry %" PRIu64 ".", t->now.node,
+                 m->index);
+        incident_result(x, STATE(DONE), "n%u took a snapshot", t->now.node);
+    }
 }
 
 void raft_narrate_commit(struct tracker *t, const void *trace)

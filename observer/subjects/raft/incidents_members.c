@@ -29,8 +29,11 @@ void raft_follow_commands(struct tracker *t, const struct entry *e)
     if (!x || x->verb != VERB(DO) || x->asks)
         return;
     t->nodes[e->node].last_command = x->id;
-    if (strcmp(x->order.text, "members") == 0)
+    if (strcmp(x->order.text, "members") == 0) {
         r->reconfiguration = x->id;
+        x->outlives_node = true;
+    }
+
     if (e->head.body == BODY(SEND) && (e->head.kind == RAFT__MESSAGE__KIND_LEADER_ORDER ||
                                        e->head.kind == RAFT__MESSAGE__KIND_TIMEOUT_NOW))
         ARROW(t, x, e->ordinal, .step = "root");
@@ -55,7 +58,10 @@ static void describe_change(struct tracker *t, struct incident *x, bool committe
                  "n%u committed the new configuration, in which %s %s.", leader,
                  NAMES(t, r->voters), agree(r->voters, "votes", "vote"));
     }
-    if (committed && !r->outgoing)
+    /* A new voter starts as a learner, which is the goal only if the command says so. */
+    if (step_find(x, "voters") ||
+        (committed && !r->outgoing &&
+         (!step_find(x, "learners") || strstr(x->request.text, " learners"))))
         incident_result(x, STATE(DONE), "The Raft group had %s%s after %s",
                         COUNT(set_size(r->voters), "voter", "voters"),
                         r->learners
@@ -63,7 +69,22 @@ static void describe_change(struct tracker *t, struct incident *x, bool committe
                             : "",
                         DURATION(incident_age(t, x)));
     else
-        incident_result(x, STATE(UNFOLDING), "The membership change has not committed yet");
+        incident_result(x, STATE(UNFOLDING), "The membership change is not complete yet");
+}
+
+/* Until joint consensus begins, the requested membership exists only in the leader's memory. */
+void raft_abandon_membership_change(struct tracker *t)
+{
+    struct incident *x = incident_get(t, ((struct raft_story *)t->state)->reconfiguration);
+    if (!x || x->outlook.state != STATE(UNFOLDING) || !step_find(x, "learners") ||
+        step_find(x, "joint"))
+        return;
+    step_say(
+        step_add_event(x, "interrupted", t->now),
+        "n%u won a new election before joint consensus had begun, so no learner became a voter.",
+        t->now.node);
+    incident_result(x, STATE(FAILED), "An election interrupted the membership change");
+    outlook_say(&x->outlook, STATE(FAILED), "Send the command again to finish the change.");
 }
 
 void raft_narrate_membership(struct tracker *t, const void *trace)
@@ -78,7 +99,7 @@ void raft_narrate_membership(struct tracker *t, const void *trace)
     r->learners = set_of(m->members->learners, m->members->n_learners);
     struct incident *x = incident_get(t, r->reconfiguration);
     if (x && set_has(r->leading, t->now.node) && !step_find(x, "voters") &&
-        !step_find(x, "refused"))
+        x->outlook.state != STATE(FAILED))
         describe_change(t, x, m->committed, r->learners & ~learners);
 }
 

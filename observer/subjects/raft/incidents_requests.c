@@ -108,10 +108,10 @@ void raft_explain_failure(struct tracker *t, struct incident *x)
         MILLISECONDS(tracker_setting(t, t->now.node, "patience_ms")))
         return;
     request_explain(x, CLAUSE("%s within %s",
-                              x->reads ? "no leader confirmed the read"
-                              : x->outcome == OUTCOME(UNKNOWN)
-                                  ? "it did not see the write commit"
-                                  : "it found no leader that could commit",
+                              x->reads                         ? "no leader confirmed the read"
+                              : x->outcome == OUTCOME(UNKNOWN) ? "it did not see the write commit"
+                              : step_find(x, "session") ? "it did not see its session entry commit"
+                                                        : "it found no leader",
                               request_timeout(t).text));
     FOR_REQUESTS (q, r)
         if (q->incident == x->id && !x->effect && is_gone(t, q))

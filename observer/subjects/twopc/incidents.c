@@ -235,7 +235,7 @@ static void on_voted(struct tracker *t, const void *trace)
     struct transaction *txn = find_transaction(t, m->transaction);
     if (txn && m->vote == TWOPC__CHOICE__NO)
         on_voted_no(t, txn);
-    if (!txn || m->vote != TWOPC__CHOICE__YES)
+    if (!txn || m->vote != TWOPC__CHOICE__YES || set_has(txn->finished, t->now.node))
         return;
     if (!txn->voted_yes)
         txn->first_vote = t->now;
@@ -451,6 +451,7 @@ static void on_participant_finished(struct tracker *t, const void *trace)
                     *fault = incident_get(t, txn->blocked);
     struct incident *x = m->in_doubt ? find_resolving_incident(t, txn, node_bit(node)) : NULL;
     txn->in_doubt &= ~node_bit(node);
+    txn->finished |= node_bit(node);
     band_end(request, node, BAND(WAITING), t->now.ns);
     if (fault && m->in_doubt) /* Several faults may have blocked the transaction in turn. */
         band_end_everywhere(t, node, BAND(WAITING));

@@ -30,6 +30,8 @@ struct transaction {
     uint64_t last_vote_ns;
     uint64_t active_ns; /* When the coordinator last sent a request for this transaction. */
     node_set participants, voted_yes, in_doubt;
+    node_set finished;     /* A vote that waits for a slow disk may be reported after its node has
+                              finished. */
     node_set disconnected; /* The peers that had no connection when `operation` was sent. */
     node_set notified;     /* The participants to which the decision has been sent. */
     Twopc__Outcome outcome;
