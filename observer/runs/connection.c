@@ -5,6 +5,7 @@
 #include "base/check.h"
 #include "base/must.h"
 #include "registry/version.h"
+#include "storage/background_runs.h"
 #include "storage/recordings.h"
 #include "viewers/opened.h"
 
@@ -36,6 +37,8 @@ static void attach_to_run(struct connection *c)
 {
     c->viewer = viewer_new(session_viewers(c->run->session), &viewing, c);
     c->asked = false;
+    if (!c->run->replay)
+        run_set_background(&c->runs->paths, session_name(c->run->session), false);
     viewer_open(c->viewer, c->open_ask);
 }
 

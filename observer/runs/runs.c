@@ -9,6 +9,7 @@
 #include "cluster/units.h"
 #include "io/timer.h"
 #include "sim/commands/catalogue.h"
+#include "storage/background_runs.h"
 #include "storage/recordings.h"
 
 #include <stdio.h>
@@ -382,8 +383,14 @@ static void tick(void *ctx)
 
 void run_left(struct run *run)
 {
-    if ((run->play || run->replay) && !run->keep && !run->ending && !run_has_viewers(run))
+    if (run->ending || run_has_viewers(run))
+        return;
+    const char *chapter = strchr(run->open->lab, '/');
+    bool in_sandbox = chapter && strcmp(chapter, "/sandbox") == 0;
+    if (((run->play && !in_sandbox) || run->replay) && !run->keep)
         end_run(run);
+    else if (!run->replay)
+        run_set_background(&run->runs->paths, session_name(run->session), true);
 }
 
 struct runs *runs_new(struct uv_loop_s *loop)

@@ -1,4 +1,5 @@
 /* Implements storage/paths.h for a browser tab, where runs have no sockets. */
+#include "storage/background_runs.h"
 #include "storage/paths.h"
 
 #include <errno.h>
@@ -50,4 +51,12 @@ size_t runs_named(const struct paths *p, char names[RUNS_LISTED_MAX][RUN_NAME_MA
 size_t runs_list(const struct paths *p, char names[RUNS_LISTED_MAX][RUN_NAME_MAX])
 {
     return runs_named(p, names);
+}
+
+/* No terminal can send commands to a tab's runs. */
+void run_set_background(const struct paths *p, const char *name, bool background)
+{
+    (void)p;
+    (void)name;
+    (void)background;
 }

@@ -2,6 +2,7 @@
 
 #include "cluster/frame.h"
 #include "session/by_role.h"
+#include "storage/background_runs.h"
 
 #include <errno.h>
 #include <poll.h>
@@ -15,9 +16,14 @@ enum { TELL_MAX = 64 << 20, READ_SIZE = 1 << 16 };
 static bool choose(const struct paths *p, char name[RUN_NAME_MAX], char *why, size_t why_size)
 {
     static char names[RUNS_LISTED_MAX][RUN_NAME_MAX];
-    size_t n = runs_list(p, names);
-    if (n == 1) {
-        memcpy(name, names[0], RUN_NAME_MAX);
+    size_t n = runs_list(p, names), in_front = 0, chosen = 0;
+    for (size_t i = 0; i < n; i++)
+        if (!run_is_in_background(p, names[i])) {
+            in_front++;
+            chosen = i;
+        }
+    if (n == 1 || in_front == 1) {
+        memcpy(name, names[chosen], RUN_NAME_MAX);
         return true;
     }
     if (n == 0) {
