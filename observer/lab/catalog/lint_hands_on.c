@@ -96,6 +96,7 @@ void lint_before_attempt(struct lint *l, const Orrery__Beat *beat)
     if (!binding_name_ok(control->as))
         lab_fault(l->file, control, "as must name the chosen value with letters, digits and _");
     lint_define(l, control->as, KNOWN_VALUE, NULL);
+    lint_define(l, "attempt", KNOWN_VALUE, NULL);
     l->control = control;
     for (size_t i = 0; i < control->n_choices; i++) {
         const Orrery__HandsOnChoice *choice = control->choices[i];

@@ -114,6 +114,9 @@ static void bind_value(struct lab_engine *e)
     const struct entry no_event = {0};
     e->bindings.n = e->hands_on.n_bindings;
     e->readings.n = e->hands_on.n_readings;
+    if (!bindings_find(&e->bindings, "attempt")) /* The lab may use the name for something else. */
+        bindings_value(&e->bindings, "attempt", current_state(e)->attempts + 1, NUMBER_PLAIN,
+                       &no_event);
     bindings_value(&e->bindings, control->as, value->number,
                    value->choice && value->choice->node ? NUMBER_NODE : NUMBER_PLAIN, &no_event);
     if (!value->is_number)
