@@ -65,7 +65,7 @@
         if (route.page === 'fork') return [home, { text: `Fork of ${route.name}` }];
         if (route.page === 'link') return [home, ...parentCrumb(), { text: session.lab?.title || 'Shared run' }];
         if (route.page === 'sandbox') return [{ text: 'Sandbox', href: routeText({ page: 'choose' }) }, { text: session.title || route.name }];
-        return [home, { text: session.lab?.title || session.title || route.name }];
+        return [home, ...(session.sandbox ? parentCrumb() : []), { text: session.lab?.title || session.title || route.name }];
     });
     $effect(() => {
         document.title = `${crumbs[crumbs.length - 1]?.text ?? ''} · Orrery`;

@@ -5,7 +5,7 @@
     import { unbroken } from '../model/format';
     import Sentence from '../walk/Sentence.svelte';
     import { Incident_State as State, type Incident } from '../wire/gen/incident_pb';
-    import type { Term } from '../wire/gen/lab_pb';
+    import type { Term, Told } from '../wire/gen/lab_pb';
     import { markTerms } from './terms';
 
     interface Props {
@@ -13,17 +13,20 @@
         current: number;
         terms: readonly Term[];
         onstep: (step: number) => void;
+        told?: readonly Told[] | undefined; // The steps as a lab wrote them, with their terms already marked.
+        kicker?: Snippet | undefined; // Replaces the line above the headline.
         children: Snippet;
     }
-    let { incident, current, terms, onstep, children }: Props = $props();
+    let { incident, current, terms, onstep, told, kicker, children }: Props = $props();
 
     let term = $state('');
     let expanded = $state(false); // A narrow screen shows only the current step, unless the list is expanded.
     const parts = $derived(
-        markTerms(
-            incident.steps.map((step) => step.sentence),
-            terms,
-        ),
+        told?.map((sentence) => sentence.parts) ??
+            markTerms(
+                incident.steps.map((step) => step.sentence),
+                terms,
+            ),
     );
     const definition = $derived(terms.find(({ name }) => name === term));
     const tones: Partial<Record<State, string>> = {
@@ -39,8 +42,10 @@
 
 <article class="account" class:expanded aria-label="Incident">
     <p class="kicker">
-        {incident.label} at {(incident.atNs / 1e9).toFixed(1)} s ·
-        <b style:color="var(--{tones[incident.state] ?? 'ok'})">{incident.stateLabel}</b>
+        {#if kicker}{@render kicker()}{:else}
+            {incident.label} at {(incident.atNs / 1e9).toFixed(1)} s ·
+            <b style:color="var(--{tones[incident.state] ?? 'ok'})">{incident.stateLabel}</b>
+        {/if}
     </p>
     <h2>{unbroken(incident.headline)}</h2>
     {#if incident.steps.length > 1}

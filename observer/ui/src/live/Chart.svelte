@@ -78,6 +78,8 @@
     const distracting = $derived(recounting && brightCount > maxBrightArrows / 2);
     const arrows = $derived.by((): Arrow[] => {
         const { own, others } = messages;
+        if (viewer.showsAttempt)
+            return others.filter(({ sentNs }) => sentNs >= (opened?.fromNs ?? 0)).sort((a, b) => a.sentNs - b.sentNs);
         if (opened && !showsAll) return own;
         const rest =
             opened || busy || distracting ? others.map((arrow): Arrow => ({ ...arrow, tone: 'faint' })) : others;
@@ -130,6 +132,8 @@
             nodes.length < wanted.length ? `Only ${nodes.length} of ${wanted.length} lanes fit here.` : '',
             holesIn(pieces).length > 0 ? 'Some events were not recorded.' : '',
         ].join(' ');
+        if (viewer.showsAttempt)
+            return `${limits} ${crowded ? 'This attempt has too many messages to draw.' : 'This attempt only.'}`;
         if (opened && showsAll) return `${limits} Faint lines are other messages.`;
         const repeats = own.some((arrow) => arrow.repeats > 0) ? ', not counting repeats' : '';
         if (opened)
@@ -156,7 +160,8 @@
         const listed = opened?.lanes.filter((lane) => lane.node !== clientsLane) ?? [];
         const informative = rolesDiffer || new Set(listed.map((lane) => lane.role)).size > 1;
         const fixed = informative ? listed.find((lane) => lane.node === node)?.role : '';
-        const role = session.testsProgram ? '' : current || fixed;
+        const role =
+            session.testsProgram || (session.sandbox && session.labelOf(node).length > 3) ? '' : current || fixed;
         return {
             node,
             name: node === clientsLane ? 'clients' : session.labelOf(node),
@@ -241,7 +246,7 @@
 <section class="chart" aria-label={opened ? 'Sequence diagram' : 'Timeline'} data-simplified={crowded || busy}>
     <Playback {session} {looking} {viewer} onsave={downloadDiagram}>
         {note}
-        {#if opened && messages.others.length > 0}
+        {#if opened && !viewer.showsAttempt && messages.others.length > 0}
             <button class="inline" type="button" onclick={() => (showsAll = !showsAll)}
                 >{showsAll ? 'Hide them' : 'Show all'}</button
             >

@@ -3,7 +3,7 @@
 <script lang="ts">
     import { onMount, untrack, type Snippet } from 'svelte';
     import type { Deed } from '../model/keys';
-    import { sandboxes } from '../model/sandbox';
+    import { isToolbarControl, sandboxes } from '../model/sandbox';
     import type { Session } from '../model/session.svelte';
     import { typed } from '../model/typed.svelte';
     import Icon from '../shell/Icon.svelte';
@@ -19,7 +19,12 @@
     import Chart from './Chart.svelte';
     import Earlier from './Earlier.svelte';
     import { performAction } from './requests';
-    import { Viewer } from './viewer.svelte';
+    import { Attempts } from './sandbox/attempts.svelte';
+    import Dials from './sandbox/Dials.svelte';
+    import Experiments from './sandbox/Experiments.svelte';
+    import Progress from './sandbox/Progress.svelte';
+    import Results from './sandbox/Results.svelte';
+    import { replayEndNs, Viewer } from './viewer.svelte';
 
     interface Props {
         session: Session;
@@ -32,6 +37,7 @@
         phone: boolean;
         showsSettings: boolean;
         onjump: (event: number) => void;
+        onreset: () => void;
         pinned: Snippet; // Content to show above the explanation, such as a task's goal.
         checks: Snippet;
         settings: Snippet;
@@ -48,6 +54,7 @@
         phone,
         showsSettings,
         onjump,
+        onreset,
         pinned,
         checks,
         settings,
@@ -58,6 +65,14 @@
     const viewer = untrack(() => new Viewer(session, looking, () => phone));
     const pick = (node: number): void => void (target = node);
     const incident = $derived(viewer.incident);
+    const attempts = untrack(() => session.sandbox && new Attempts(session.sandbox, session, looking, viewer));
+    const hasChart = $derived(!session.module && !(attempts && session.lab?.strip === 'hide'));
+    // The outcome of an attempt stays in the picture, but the learner has not asked to see the past.
+    const holdsOutcome = $derived(
+        attempts?.shown !== undefined && incident !== undefined && looking.at >= replayEndNs(incident),
+    );
+    const rewound = $derived(!looking.live && !holdsOutcome);
+    const toolbarControls = $derived(attempts && session.canAct ? controls.filter(isToolbarControl) : []);
     const stepEvent = $derived(viewer.diagram && !looking.live ? incident?.steps[viewer.step - 1]?.event : 0);
     const isCommand = $derived(
         stepEvent === incident?.event && (incident?.kind === Kind.FAULT || incident?.kind === Kind.REPAIR),
@@ -73,13 +88,35 @@
     });
     const firstSteps = $derived(actions.filter(({ place }) => untouched && ready && place === Place.FIRST_STEP));
     const numerals = $derived(
-        (incident?.steps ?? [])
+        (viewer.showsAttempt ? [] : (incident?.steps ?? []))
             .slice(0, viewer.step)
             .flatMap((step, i) => step.nodes.map((node) => ({ node, n: i + 1, now: i + 1 === viewer.step }))),
     );
     const terms = $derived.by(() => {
         const name = sandboxes[session.run?.protocol.split('+')[0] ?? '']?.lab;
         return [session.labs.find((lab) => lab.name === name), session.lab].flatMap((lab) => lab?.terms ?? []);
+    });
+
+    // While an account does not fit, a sandbox first folds its introduction, and then hides its oldest results.
+    const rowsByCrowding = [5, 5, 4, 3, 2, 1];
+    let reading = $state<HTMLElement>();
+    let crowding = $state(0);
+    let viewHeight = $state(0);
+    const incidentId = $derived(incident?.id);
+    const hasContent = $derived(incident !== undefined || attempts?.busy === true);
+    $effect(() => {
+        void [incidentId, viewHeight];
+        if (incidentId !== undefined || !hasContent) crowding = 0;
+    });
+    $effect(() => {
+        void [incident, viewHeight, attempts?.state];
+        if (
+            attempts &&
+            crowding < rowsByCrowding.length - 1 &&
+            reading &&
+            reading.scrollHeight > reading.clientHeight + 1
+        )
+            crowding++;
     });
 
     /** Handles a keyboard shortcut. Returns false if the shortcut does not apply to this view. */
@@ -120,9 +157,12 @@
 
     onMount(() => {
         session.followIncidents();
-        let request = requestAnimationFrame(function tick() {
+        let before = performance.now();
+        let request = requestAnimationFrame(function tick(ms: number) {
             request = requestAnimationFrame(tick);
             viewer.tick();
+            if (!hasChart) viewer.advanceEvenly(ms - before);
+            before = ms;
         });
         return () => cancelAnimationFrame(request);
     });
@@ -134,6 +174,11 @@
     {/each}
 {/snippet}
 
+{#snippet attemptKicker()}
+    Attempt {attempts?.shown?.number} ·
+    <button class="inline" type="button" onclick={() => viewer.replay()}>{viewer.replaying ? 'Stop' : 'Replay'}</button>
+{/snippet}
+
 {#snippet replayNotice()}
     <span>
         <b class="brass"
@@ -141,7 +186,9 @@
                 ? `Replay, step ${viewer.step} of ${incident?.steps.length}.`
                 : `This is the cluster at ${(looking.at / 1e9).toFixed(1)} s.`}</b
         >
-        {#if !session.recorded && !session.ended}The cluster is {viewer.frozen ? 'frozen' : 'still running'}.{/if}
+        {#if !session.recorded && !session.ended && !session.module}The cluster is {viewer.frozen
+                ? 'frozen'
+                : 'still running'}.{/if}
     </span>
 {/snippet}
 
@@ -149,7 +196,9 @@
     class="liveview"
     class:tasked={task}
     class:sequenced={viewer.diagram}
-    class:rewound={viewer.diagram && !looking.live}
+    class:sandboxed={attempts}
+    class:rewound={viewer.diagram && rewound && !attempts}
+    bind:clientHeight={viewHeight}
     id="main"
     data-drawn={staged.drawn}
 >
@@ -159,14 +208,22 @@
             {@render settings()}
         {:else}
             {@render pinned()}
+            {#if attempts}<Experiments
+                    {attempts}
+                    canAct={session.canAct}
+                    folded={crowding > 0 || (phone && attempts.results.rows.length > 0)}
+                />{/if}
             <div class="recap">
-                <div class="reading">
+                <div class="reading" bind:this={reading}>
+                    {#if attempts && !session.recorded}<Progress {attempts} nowNs={looking.now} />{/if}
                     {#if incident}
                         {#key incident.id}
                             <Account
                                 {incident}
                                 current={viewer.step}
                                 {terms}
+                                told={attempts?.told}
+                                kicker={viewer.showsAttempt ? attemptKicker : undefined}
                                 onstep={(step) => viewer.open(incident, step)}
                             >
                                 {@render firstStep()}
@@ -187,13 +244,13 @@
                                         ><Icon name="resume" fill /> Replay this</button
                                     >
                                 {/if}
-                                {#if stepEvent && !isCommand && !task && !session.carried && !session.testsProgram}<SourceButton
+                                {#if stepEvent && !holdsOutcome && !isCommand && !task && !session.carried && !session.testsProgram}<SourceButton
                                         {session}
                                         event={stepEvent}
                                     />{/if}
                             </Account>
                         {/key}
-                    {:else if !task}
+                    {:else if !task && !attempts}
                         <div class="account">
                             <h2>
                                 {session.incidents || session.unexplained
@@ -207,8 +264,15 @@
                         </div>
                     {/if}
                     {@render checks()}
+                    {#if attempts?.state?.commandNs && session.incidents && !viewer.showsAttempt && !session.module}
+                        <details class="history">
+                            <summary>Other incidents</summary>
+                            <Earlier all={session.incidents} open={incident} onopen={(other) => viewer.open(other)} />
+                        </details>
+                    {/if}
                 </div>
-                {#if session.incidents}<Earlier
+                {#if attempts}<Results {attempts} maxRows={rowsByCrowding[crowding] ?? 1} />
+                {:else if session.incidents}<Earlier
                         all={session.incidents}
                         open={incident}
                         onopen={(other) => viewer.open(other)}
@@ -226,6 +290,7 @@
                 {controls}
                 {target}
                 {numerals}
+                scene={attempts?.scene}
                 action={incident?.kind === Kind.REQUEST
                     ? { nodes: [], atNs: incident.atNs }
                     : incident?.kind === Kind.PROTOCOL
@@ -234,13 +299,27 @@
                 onheight={(pixels) => (pictureHeight = pixels)}
                 onpick={pick}
                 {onjump}
-                notice={looking.live ? undefined : replayNotice}
+                notice={rewound ? replayNotice : undefined}
             >
                 {#snippet buttons()}
                     {#each actions.filter(({ place }) => place === Place.TOOLBAR) as action, i (i)}
                         <button class="b" type="button" onclick={() => request(action)}>{action.label}</button>
                     {/each}
-                    {#if session.module && !looking.live}<button class="b pri" type="button" onclick={goLive}
+                    {#each toolbarControls as { title, line }, i (i)}
+                        <button class="b" type="button" title={typed.line(line)} onclick={() => void session.act(line)}
+                            >{title}</button
+                        >
+                    {/each}
+                    {#if attempts && !session.recorded && !session.looksOnly}
+                        <button class="b" type="button" title="Start again, and keep your results" onclick={onreset}
+                            >Reset</button
+                        >
+                    {/if}
+                    {#if !hasChart && viewer.frozen && session.canSetPace}
+                        <button class="b pri" type="button" onclick={() => viewer.setPace(viewer.pace)}>Unfreeze</button
+                        >
+                    {/if}
+                    {#if !hasChart && rewound}<button class="b pri" type="button" onclick={goLive}
                             >{session.recorded ? 'Go to the end' : 'Back to live'}</button
                         >{/if}
                     {#if !session.recorded}<button
@@ -254,7 +333,8 @@
             <div class="overlay">{@render overlay()}</div>
         </section>
         {#if task && session.canAct}{@render settings()}{/if}
-        {#if !session.module}
+        {#if attempts}<Dials {attempts} canAct={session.canAct} nameOf={(node) => session.labelOf(node)} />{/if}
+        {#if hasChart}
             <Chart
                 {session}
                 {looking}

@@ -6,10 +6,12 @@ import { Incident_Kind as Kind, IncidentBand_Style as Style, type Incident } fro
 
 const viewerNs = 9e9; // The length of the visible timeline in wall-clock time.
 const phoneViewerNs = 6e9;
+const evenReplayMs = 6000;
 const simultaneousNs = 3e6;
 
 /** Returns where a replay ends. The last step may summarize many events, so this is the measured result if that is later. */
-export function replayEndNs({ steps, bands, atNs }: Incident): number {
+export function replayEndNs({ id, steps, bands, atNs, toNs }: Incident): number {
+    if (id < 0) return toNs; // A sandbox's attempt.
     const measured = bands.find(({ style, fromNs }) => style === Style.MEASURE && fromNs === atNs);
     return Math.max(steps.at(-1)?.atNs ?? atNs, measured?.toNs ?? 0);
 }
@@ -18,6 +20,8 @@ export class Viewer {
     diagram = $state(false);
     replaying = $state(false);
     pace = $state(1); // The cluster's speed as a multiple of real time. It keeps its value while the cluster is paused.
+    /** Lets a sandbox replace the incident that is shown by default. */
+    chooseLiveIncident = (focused: Incident | undefined): Incident | undefined => focused;
     private chosen = $state.raw<Incident>();
     // The step that the user selected. The playhead alone cannot identify it, because several steps may have the same
     // time.
@@ -38,7 +42,7 @@ export class Viewer {
         const { incidents = [], focus } = this.session.incidents ?? {};
         const { chosen, looking } = this;
         if (chosen) return incidents.find(({ id }) => id === chosen.id) ?? chosen;
-        if (looking.live) return incidents.find(({ id }) => id === focus);
+        if (looking.live) return this.chooseLiveIncident(incidents.find(({ id }) => id === focus));
         const past = incidents.filter(({ atNs }) => atNs <= looking.at);
         return past.filter(({ kind }) => kind !== Kind.REQUEST).at(-1) ?? past.at(-1);
     });
@@ -56,8 +60,23 @@ export class Viewer {
     get pictureNs(): number {
         const { at, now } = this.looking;
         const steps = this.incident?.steps ?? [];
-        if (steps[this.step - 1]?.atNs !== at) return at;
+        if (this.showsAttempt || steps[this.step - 1]?.atNs !== at) return at;
         return Math.max(at, Math.min(at + simultaneousNs, now, (steps[this.step]?.atNs ?? Infinity) - 1));
+    }
+
+    /** True if the incident stands for a sandbox's attempt. Such incidents have negative IDs. */
+    get showsAttempt(): boolean {
+        return (this.incident?.id ?? 0) < 0;
+    }
+
+    /** Advances a replay at a constant speed. This is used when there is no sequence diagram to set the pace. */
+    advanceEvenly(elapsedMs: number): void {
+        const { incident, looking } = this;
+        if (!incident || !this.replaying) return;
+        const end = replayEndNs(incident);
+        const ns = looking.at + ((end - incident.fromNs) * Math.min(elapsedMs, 250)) / evenReplayMs;
+        if (ns < end) looking.goTo(ns);
+        else this.open(incident);
     }
 
     get spanNs(): number {

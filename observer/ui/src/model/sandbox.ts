@@ -109,3 +109,6 @@ export function sandboxControls(
     const fitting = [...own, ...borrowed].filter((c) => c.group === '' || nodes.some((n) => n.group === c.group));
     return [...fitting, ...usual];
 }
+
+/** A lab's sandbox shows its plain commands above the picture, and its other controls under Settings. */
+export const isToolbarControl = ({ kind, line }: Control): boolean => kind === 'command' && !/VALUE|NODE/.test(line);

@@ -6,7 +6,7 @@ import {
 } from '../wire/gen/session_pb';
 import { LinkEnd } from '../wire/gen/command_pb';
 import type { Incidents } from '../wire/gen/incident_pb';
-import type { Lab, LabMoment, LabProgress, LabState, NotebookEntry, TaskSummary } from '../wire/gen/lab_pb';
+import type { Lab, LabMoment, LabProgress, LabState, NotebookEntry, Sandbox, TaskSummary } from '../wire/gen/lab_pb';
 import type { RunInfo } from '../wire/gen/recording_pb';
 import type { MergedNotebook } from '../tab/notebook';
 import { Schemas } from '../wire/schemas';
@@ -19,6 +19,7 @@ import { learnLine } from './faults';
 import { Lives, type Happening } from './happening';
 import { judge, protocols } from './library';
 import { laneLabel } from './program';
+import { roleOf } from './roles';
 import type { ViewPosition } from './share';
 import type { Glance } from './travel';
 import { typed } from './typed.svelte';
@@ -177,7 +178,7 @@ export class Session {
     private told(answer: Answer, id: number): void {
         if (answer.case === 'hailed') this.hailed(answer.value);
         else if (answer.case === 'runs') this.runs = answer.value.runs;
-        else if (answer.case === 'lab') this.labState = answer.value;
+        else if (answer.case === 'lab') this.takeLabState(answer.value);
         else if (answer.case === 'opened') this.reopened(answer.value);
         else if (answer.case === 'status') this.took(answer.value);
         else if (answer.case === 'entries' && id === this.watching) this.entries(answer.value, this.onHappening);
@@ -185,6 +186,17 @@ export class Session {
         else if (answer.case === 'refused' && id > 0 && id === this.incidentsRequest) this.unexplained = answer.value.sentence;
         else if (answer.case === 'ended' && answer.value.run === this.run?.name) this.ended = answer.value.sentence || `The run ${answer.value.run} has ended.`;
         else if (answer.case === 'refused' && !this.ended && !this.between) this.say(answer.value.sentence, true); // else it was on its way when the run ended
+    }
+
+    private takeLabState(state: LabState): void {
+        this.labState = state;
+        const ns = state.sandbox?.sinceNs ?? 0; // A simulated sandbox skips ahead through its setup.
+        if (ns > this.clock.now(performance.now())) this.clock.set(ns, performance.now());
+    }
+
+    /** The lab's sandbox, if that is what this run is. */
+    get sandbox(): Sandbox | undefined {
+        return this.lab?.beats.length === 0 ? this.lab.sandbox : undefined;
     }
 
     /** Subscribes to the open run's incidents. Only the live view needs them. */
@@ -617,6 +629,7 @@ export class Session {
 
     /** What a lane is called in text and pictures. Commands take nameOf(). */
     labelOf(node: number): string {
+        if (this.sandbox) return roleOf(this.lab, node).replace(/^the /, '') || this.nameOf(node);
         return this.labels.get(node) ?? this.nameOf(node);
     }
 

@@ -1,7 +1,7 @@
 <script lang="ts">
     import { onMount, untrack, type Snippet } from 'svelte';
     import type { Session } from '../model/session.svelte';
-    import { forkOf, routeText, type Forking, type Route, type Spot } from '../model/route';
+    import { forkOf, parseRoute, routeText, type Forking, type Route, type Spot } from '../model/route';
     import { AnswerState, BeatPhase, CheckResult } from '../wire/gen/lab_pb';
     import { Incident_Kind, type Incident } from '../wire/gen/incident_pb';
     import type { RunInfo } from '../wire/gen/recording_pb';
@@ -13,7 +13,9 @@
     import { heldKey, holding, lineFor, type Holding } from '../model/held';
     import { cutLines, type Pair } from '../model/cutting';
     import { commandFor, commandsFor, paceControl } from '../model/commands';
-    import { sandboxControls } from '../model/sandbox';
+    import { isToolbarControl, sandboxControls } from '../model/sandbox';
+    import { noResults, saveResults } from '../model/sandbox-results';
+    import { addressValue, isSandboxRoute, runInAddress, withAddressValue } from '../model/run-address';
     import { duration, eventName, instant } from '../model/format';
     import { headline } from '../model/inspect';
     import { leftOff } from '../model/library';
@@ -73,11 +75,30 @@
 
     /* The browser delivers hashchange some time after the address changes. A rewrite in between would cancel that navigation. */
     let ownAddress = location.hash;
-    function rewriteAddress(to: Route): void {
+    function rewriteAddress(to: Route | string, how: 'replaceState' | 'pushState' = 'replaceState'): void {
         if (location.hash !== ownAddress) return;
-        history.replaceState(history.state, '', routeText(to));
+        history[how](history.state, '', typeof to === 'string' ? to : routeText(to));
         ownAddress = location.hash;
     }
+
+    /* A sandbox's address names its run and its view, so that Reload, Back and Forward return to them. */
+    const addressed = untrack(() => !panel && isSandboxRoute(route));
+    const viewInAddress = (): RunView => (['story', 'details', 'settings'] as const).find(one => one === addressValue(location.hash, 'view')) ?? firstView;
+    if (addressed) view = viewInAddress();
+    function nameRunInAddress(name: string): void {
+        if (addressed) rewriteAddress(withAddressValue(location.hash, 'run', name));
+        else if (route.page === 'run' && session.sandbox && !session.recorded) rewriteAddress({ page: 'run', name });
+    }
+    function followAddress(): void {
+        ownAddress = location.hash;
+        if (!addressed || !session.run || routeText(parseRoute(ownAddress)) !== ownRoute) return;
+        view = viewInAddress();
+        nameRunInAddress(session.run.name);
+    }
+    const ownRoute = untrack(() => routeText(route));
+    $effect(() => {
+        if (addressed && view !== viewInAddress()) rewriteAddress(withAddressValue(location.hash, 'view', view === firstView ? '' : view), 'pushState');
+    });
 
     async function begin(): Promise<void> {
         opened = true;
@@ -85,8 +106,14 @@
         if (resumed) return settle(resumed.walking);
         if (route.page === 'fork') await join(route.name.endsWith('.orr') ? { recording: route.name } : { run: route.name });
         if (route.page === 'link') session.said = undefined; // of the run before
+        const left = addressed && !session.ended ? addressValue(location.hash, 'run') : '';
+        const rejoined = left && runInAddress(location.hash, session.runs);
+        if (left && !rejoined) session.say(`The run ${left} has ended, so this is a new one.`);
+        if (addressed && route.page === 'lab' && !left && !session.ended) saveResults(route.name, noResults);
         const ok = await session.open(
-            route.page === 'fork' ? { fork: forkOf(route) }
+            rejoined ? { run: rejoined }
+            : route.page === 'run' && session.sandbox ? { lab: session.lab?.name ?? '', simulated: session.run?.simulated ?? false }
+            : route.page === 'fork' ? { fork: forkOf(route) }
             : route.page === 'lab' ? { lab: route.name, simulated: route.simulated, nodes: route.nodes, seed: BigInt(route.seed ?? 0) }
             : route.page === 'task' ? buildOpenRequest(route)
             : route.page === 'sandbox' ? { sandbox: route.name, simulated: route.simulated, nodes: route.nodes, seed: BigInt(route.seed ?? 0), settings: route.settings ?? [], flaws: route.flaws ?? [], watchable: !route.fast }
@@ -121,11 +148,12 @@
         paper.forget(session.recorded);
         walker.reset();
         viewIsChosen = true;
-        walking = walks ?? ((route.page === 'lab' && !route.instrument) || (route.page === 'run' && route.walk === true && walkable) || (route.page === 'link' && walkable && !route.instrument) || (session.recorded && walkable && !('at' in route) && !('event' in route)));
+        walking = !session.sandbox && (walks ?? ((route.page === 'lab' && !route.instrument) || (route.page === 'run' && route.walk === true && walkable) || (route.page === 'link' && walkable && !route.instrument) || (session.recorded && walkable && !('at' in route) && !('event' in route))));
         viewChosen = true;
         const opensWalking = walking;
         const { run } = session;
-        if (other || (session.lab && !session.lab.task)) view = 'details';
+        if (other || (session.lab && !session.lab.task && !session.sandbox)) view = 'details';
+        nameRunInAddress(run.name);
         tab = 'event';
         const from = await staged.begin(stageName);
         const held = (steps = new Fold(holding, from));
@@ -149,7 +177,7 @@
         if (h.event.body.case !== 'operator') return;
         const { line } = h.event.body.value;
         // A command from a terminal must not go unnoticed, but a script that gives many must not keep moving the picture.
-        const unseen = !walking && !looking.live && h.ns > looking.at && /^(orrery )?(kill|pause|stop|power|cut) /.test(line);
+        const unseen = !walking && !session.sandbox && !looking.live && h.ns > looking.at && /^(orrery )?(kill|pause|stop|power|cut) /.test(line);
         if (unseen) session.say(`“${line}” was just run, but you are looking at the past. Choose Live to see its effect.`);
     }
 
@@ -251,7 +279,7 @@
     /* A recording opens at its first fault, and moves to a failed check once the checkers have found one. */
     let introduced: Incident_Kind | undefined;
     $effect(() => {
-        if (!liveView || !session.recorded || 'at' in route || introduced === Incident_Kind.VIOLATION) return;
+        if (!liveView || !session.recorded || session.sandbox || 'at' in route || introduced === Incident_Kind.VIOLATION) return;
         const all = session.incidents?.incidents ?? [];
         const first = all.find(i => i.kind === Incident_Kind.VIOLATION) ?? all.find(i => i.kind === Incident_Kind.FAULT);
         if (!first || first.kind === introduced) return;
@@ -340,12 +368,12 @@
     const its = $derived(session.recorded ? stateAt(session.story, looking.at) : session.labState);
     const leads = $derived(session.selected && inspected === session ? ledTo(sceneHere(), session.selected.happening.ordinal) : []);
     const open = $derived(its?.exercises.findIndex(e => e.state === AnswerState.ANSWER_OPEN) ?? -1);
-    const controls = $derived(session.lab?.task ? [...session.lab.controls, paceControl] : session.lab?.controls ?? sandboxControls(session.run?.protocol ?? '', session.protocols, session.labs, nodes).filter(c => c.kind !== 'pace' || !session.testsProgram || session.run?.simulated));
+    const controls = $derived(session.lab && (session.lab.task || session.sandbox) ? [...session.lab.controls.filter(c => c.kind !== 'pace'), paceControl] : session.lab?.controls ?? sandboxControls(session.run?.protocol ?? '', session.protocols, session.labs, nodes).filter(c => c.kind !== 'pace' || !session.testsProgram || session.run?.simulated));
     const commands = $derived(session.recorded ? [] : commandsFor(controls, session.nameOf(target), nodes.find(n => n.node === target)?.state ?? ''));
     const probe = $derived(session.recorded || session.lab?.task?.kind === 'tune' ? undefined : (line: string): void => void session.act(line));
     const isolated = $derived(nodes.map(n => n.node).filter(node => isIsolated(staged.clusterAt(looking.at, looking.live && !looking.recorded), node)));
     const settings = $derived({ ...session.usual, traffic: session.status?.traffic ? 'on' : 'off', ...session.settings });
-    const walkable = $derived(session.recorded ? hasWalkthrough(session.story[session.story.length - 1]?.state) : session.lab !== undefined && !session.lab.task);
+    const walkable = $derived(session.recorded ? hasWalkthrough(session.story[session.story.length - 1]?.state) : session.lab !== undefined && !session.lab.task && !session.sandbox);
     const failedNodes = $derived(nodes.filter(n => n.state === 'failed'));
 
     function sceneHere(): Scene {
@@ -507,7 +535,7 @@
     }
 </script>
 
-<svelte:window onhashchange={() => (ownAddress = location.hash)} onkeydown={key} onclick={pressed} />
+<svelte:window onhashchange={followAddress} onkeydown={key} onclick={pressed} />
 
 {#snippet judged()}
     {#if session.recorded}<Judged judgement={session.judgement} trouble={session.unjudged} onjump={session.testsProgram || liveView ? showEvidence : jump} />{/if}
@@ -524,7 +552,7 @@
 {/snippet}
 
 {#snippet sliders()}
-    {@const own = controls.filter(c => c.kind !== 'pace' || session.module)}
+    {@const own = controls.filter(c => (session.sandbox ? !isToolbarControl(c) : c.kind !== 'pace' || session.module))}
     <Controls {nodes} controls={own} {target} labels={session.labels} pace={session.status?.pace ?? 1} {settings} wraps onact={line => void session.act(line)} ontarget={node => (target = node)} />
 {/snippet}
 
@@ -540,7 +568,7 @@
 {/snippet}
 
 {#snippet details(run: RunInfo)}
-    <div class="app" class:nolab={!session.lab && !session.recorded && !panel} class:phone class:forked={other}>
+    <div class="app" class:nolab={(!session.lab || session.sandbox) && !session.recorded && !panel} class:phone class:forked={other}>
         {#if run.forked && parts}
             {@const of = run.forked}
             <p class="parting" role="status"><Icon name="fork" /> <span>This fork is identical to <b>{of.run}</b> up to {instant(parts.at)} s.
@@ -552,14 +580,14 @@
         {#if other}<Beside session={other} {looking} upright={phone} stage={stageName} parts={parts ?? { at: 0, event: 0 }} {target} onselect={selectOther} onpick={pick} />{/if}
         {#if panel || session.lab?.task}
             {@render pinned()}
-        {:else if session.lab}
+        {:else if session.lab && !session.sandbox}
             <Rail lab={session.lab} assignment={session.assignmentOf(session.lab.name)} state={its} recorded={session.recorded} playing={looking.playing} ongo={goBeat} onwalk={walkable ? backToWalk : undefined} {onguide} onpause={session.recorded ? playStory : pauseWalk}
                 onagain={() => void again()} onlock={lock} onnumber={lockNumber} onjump={jump} judged={session.recorded ? judged : undefined} />
         {:else if session.recorded}
             <aside class="rail" aria-label="Recording"><div class="head long"><h1>{run.name}</h1><p class="obj">{run.line || run.protocol}</p></div>{@render judged()}</aside>
         {/if}
         <main class="stage panel" id="main" aria-label="Stage" data-drawn={staged.drawn}>
-            {#if !session.lab}<h1 class="sr">{run.name}: {run.protocol}</h1>{/if}
+            {#if !session.lab || session.sandbox}<h1 class="sr">{run.name}: {run.protocol}</h1>{/if}
             {#if other}<h2 class="which">Fork <span class="qq">{run.name}</span></h2>{/if}
             {@render overlay()}
             {#if looking.reckoning}
@@ -612,7 +640,7 @@
         {#if view === 'details'}{@render details(session.run)}
         {:else if settled === session.run}
             {#await import('../live/LiveView.svelte') then { default: LiveView }}
-                <LiveView bind:this={liveView} bind:target bind:typing {session} {looking} {staged} {paper} {controls} {phone} showsSettings={view === 'settings'} onjump={jump} {pinned} {overlay} checks={judged} settings={sliders} />
+                <LiveView bind:this={liveView} bind:target bind:typing {session} {looking} {staged} {paper} {controls} {phone} showsSettings={view === 'settings'} onjump={jump} onreset={() => void again()} {pinned} {overlay} checks={judged} settings={sliders} />
             {/await}
         {/if}
     </div>

@@ -56,7 +56,7 @@ export class Staged {
         this.cluster = new Travel(clusterReducer, glance => this.fetch(clusterReducer.kinds, glance), () => this.turn++, from);
         this.cluster.readsWhole = session.recorded && (session.status?.newest ?? 0n) <= wholeRecordingMax;
         for (const h of earlier ?? []) this.cluster.add(h);
-        this.liveView = picture?.liveView && { ...picture.liveView, picture: picture.default };
+        this.liveView = picture?.liveView && (session.sandbox || !picture.liveView.sandboxOnly) ? { ...picture.liveView, picture: picture.default } : undefined;
         this.view = view.default;
         // A lab that was written for an earlier picture gets the explore view's drawing instead of a wrong one.
         this.picture = hasStage(stage) && partsNamed(session.lab).every(part => picture?.parts.includes(part)) ? picture?.default : undefined;

@@ -1,7 +1,7 @@
 <!-- Offers next steps at the end of a lab, such as opening a chapter, injecting a fault, or starting another lab. -->
 <script lang="ts">
     import type { Lab } from '../wire/gen/lab_pb';
-    import { chaptersOf, parentLabName } from '../model/chapters';
+    import { chaptersOf, parentLabName, sandboxName } from '../model/chapters';
     import { routeText } from '../model/route';
     import type { Session } from '../model/session.svelte';
     import { tasksOf } from '../model/tasks';
@@ -53,10 +53,19 @@
     </nav>
 {/if}
 <div class="acts">
+    {#if core?.sandbox}
+        <a class="first" href={hrefOf(sandboxName(lab.name))}>
+            <Icon name="nodes" /><span>Open the sandbox<small>Change the settings and measure the results</small></span>
+        </a>
+    {/if}
     {#if ending?.try}
         {@const action = ending.try}
         {#if live}
-            <button class="first" type="button" onclick={() => (action.beat ? onplay() : ontry(action.do))}>
+            <button
+                class:first={!core?.sandbox}
+                type="button"
+                onclick={() => (action.beat ? onplay() : ontry(action.do))}
+            >
                 <Icon name="resume" /><span>{action.say}<small>{action.hint}</small></span>
             </button>
         {:else}

@@ -34,6 +34,22 @@ export interface ExplainedAction {
     atNs: number;
 }
 
+/** A finished attempt in a sandbox. */
+export interface EarlierAttempt {
+    number: number;
+    label: string;
+    action: string;
+    dials: Record<string, string>;
+    fromNs: number;
+    toNs: number;
+}
+
+export interface SandboxScene {
+    dials: Record<string, string>; // The values of the attempt that is shown, or else the chosen values.
+    running: boolean;
+    earlier: EarlierAttempt[]; // The attempts on this cluster before the one that is shown, oldest first.
+}
+
 export interface PictureProps<S> {
     state: S; // The stage's state at the playhead.
     end?: () => End<S> | undefined; // Returns the state at the end of the replay, or undefined when live.
@@ -51,6 +67,7 @@ export interface PictureProps<S> {
     live?: boolean; // True while the scene runs live, before its replay.
     // Set in a hands-on step. `value` is '' before the first attempt, and earlier attempts ended before `fromNs`.
     attempt?: { value: string; fromNs: number } | undefined;
+    sandbox?: SandboxScene | undefined; // In a sandbox, `attempt` is also set, and its value is the action's name.
     goal?: string | undefined; // The comparison that a hands-on attempt must satisfy, such as "{fullest} <= 120".
     term: string; // The selected glossary term, which the picture highlights, or '' if there is none.
     nameOf: (node: number) => string; // Returns a name that fits in a disc: "A", or "n2" for a node without a role.
@@ -71,10 +88,12 @@ export interface LiveView<S> {
     describe?: (state: S, node: number) => string;
     /** Returns false while the cluster is still forming. The sandbox suggests its first fault only afterward. */
     isReady?: (state: S) => boolean;
-    minHeight: (state: S, width: number) => number; // The picture is scaled down if its box is shorter than this.
+    /** The picture is scaled down if its box is shorter than this. `parts` is set only in a lab's sandbox. */
+    minHeight: (state: S, width: number, parts?: readonly string[]) => number;
     /** Returns extra toolbar buttons to show while the user works on a task. */
     taskButtons?: (state: S, selected: number) => readonly { label: string; line: string }[];
     // True if labs and forks should show the picture above the stage's details panel, which has no diagram of its own.
     aboveDetails?: boolean;
+    sandboxOnly?: boolean; // True if tasks and custom clusters should show the stage's view instead of the picture.
     labelsProcesses?: boolean; // True if the picture draws its own "killed" and "paused" labels.
 }

@@ -2,12 +2,14 @@
 <script lang="ts">
     import { untrack, type Snippet } from 'svelte';
     import { isDead } from '../../model/processes';
+    import { labelOf, roleOf } from '../../model/roles';
     import type { Session } from '../../model/session.svelte';
     import { typed } from '../../model/typed.svelte';
     import { partitionStatusLabel, clusterNodes, processLabel } from '../../stages/shared/cluster';
     import type { Staged } from '../../stages/staged.svelte';
     import type { ExplainedAction } from '../../walk/picture';
     import type { Control } from '../../wire/gen/lab_pb';
+    import type { Scene } from '../sandbox/attempts.svelte';
     import { linkActions, nodeActions, restartAction, buildActionScope } from './actions';
     import { measureAnchors, noAnchors, type Anchor } from './anchors';
     import NodeButton from './NodeButton.svelte';
@@ -23,6 +25,7 @@
         readOnly?: boolean;
         onheight?: (pixels: number) => void; // Called with the height that the picture needs to be drawn at full size.
         action?: ExplainedAction | undefined;
+        scene?: Scene | undefined; // What a lab's sandbox adds to the picture.
         target: number; // the selected node
         // The step numbers of the selected incident. Each is drawn on the node where the step happened.
         numerals?: readonly { node: number; n: number; now: boolean }[];
@@ -41,6 +44,7 @@
         readOnly = false,
         target,
         action,
+        scene,
         numerals = [],
         onpick,
         onjump,
@@ -63,11 +67,13 @@
     const stageState = $derived(staged.at(at, live && !session.recorded));
     const cluster = $derived(staged.clusterAt(at, live && !session.recorded));
     const scope = $derived({ ...buildActionScope(session, controls), ...(readOnly && { access: 'none' as const }) });
-    const minHeight = $derived(liveView?.minHeight(stageState, width) ?? 1);
+    const minHeight = $derived(liveView?.minHeight(stageState, width, scene?.parts) ?? 1);
     const scale = $derived(Math.min(1, height / minHeight));
     // The names of the picture's visible parts. They are joined into one string, so that `show` is recomputed only when
     // the names change.
-    const parts = $derived(stageState === undefined ? undefined : liveView?.parts(stageState, width)?.join(' '));
+    const parts = $derived(
+        stageState === undefined ? undefined : scene?.parts.join(' ') || liveView?.parts(stageState, width)?.join(' '),
+    );
     const show = $derived(parts === undefined ? undefined : new Set(parts.split(' ')));
     const compact = $derived(liveView !== undefined && !show);
     const undrawn = $derived(
@@ -82,6 +88,7 @@
         nodeActions(scope, node).length > 0 || scope.nodes.some((peer) => linkActions(scope, node, peer).length > 0);
 
     const hint = $derived.by(() => {
+        if (session.sandbox?.hint) return session.sandbox.hint;
         if (session.module || scope.access === 'none') return '';
         if (!scope.nodes.some(hasMenu)) return 'Click a node to select it.';
         const all = scope.access === 'all' && scope.nodes.length > 1;
@@ -89,7 +96,7 @@
     });
 
     $effect(() => {
-        void [stageState, cluster, width, height, target];
+        void [stageState, cluster, width, height, target, scene];
         const measured = frame && show ? measureAnchors(frame) : noAnchors;
         if (JSON.stringify(measured) !== JSON.stringify(untrack(() => anchors))) anchors = measured;
     });
@@ -150,13 +157,15 @@
                         {cluster}
                         selected={target}
                         {action}
-                        beads={[]}
+                        beads={scene?.beads ?? []}
+                        attempt={scene?.attempt}
+                        sandbox={scene?.sandbox}
                         ruler={undefined}
                         asking={false}
                         term=""
-                        {nameOf}
-                        roleOf={nameOf}
-                        onbead={() => undefined}
+                        nameOf={(node) => (scene && labelOf(session.lab, node)) || nameOf(node)}
+                        roleOf={(node) => (scene && roleOf(session.lab, node)) || nameOf(node)}
+                        onbead={(n) => scene?.onbead(n)}
                     />
                 </g>
                 {#each side ? [] : links as { a, b, from, to }, i (i)}

@@ -46,6 +46,7 @@ const verdictsMax = 240;
 const askedMax = 64;
 const burstsMax = 8;
 const keysMax = 8;
+const algorithmSettings = ['token-bucket', 'leaky-bucket', 'fixed-window', 'sliding-log', 'sliding-counter'];
 const text = new TextDecoder('utf-8', { fatal: false });
 const fates: Record<number, Fate> = { [Outcome.ADMITTED]: 'acc', [Outcome.DELAYED]: 'shp', [Outcome.REFUSED]: 'rej' };
 
@@ -174,6 +175,7 @@ function onSetting(s: RateLimit, node: number, settings: readonly { key: string;
     const g = s.gateways[node];
     if (!g?.rule) return s;
     const rule = { ...g.rule };
+    const named = algorithmSettings.indexOf(settings.find(({ key }) => key === 'algorithm')?.value ?? '');
     for (const { key, value } of settings) {
         if (key === 'limit') rule.count = Number(value);
         else if (key === 'window_ms') rule.period = Number(value) * 1e6;
@@ -181,7 +183,7 @@ function onSetting(s: RateLimit, node: number, settings: readonly { key: string;
         else if (key === 'queue') rule.queue = Number(value);
         else if (key === 'meter') rule.meter = value === 'true';
     }
-    return sameRule(rule, g.rule) ? s : put(s, { ...g, rule });
+    return sameRule(rule, g.rule) && named < 0 ? s : put(s, { ...g, rule, algorithm: named < 0 ? g.algorithm : named });
 }
 
 function onVolley(s: RateLimit, h: Happening, v: Volley): RateLimit {

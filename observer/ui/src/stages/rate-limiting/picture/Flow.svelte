@@ -1,6 +1,6 @@
 <!-- Animates requests as they travel from the client through one rate limiter to the server. -->
 <script lang="ts">
-    import { duration } from '../../../model/format';
+    import { duration, many } from '../../../model/format';
     import type { Point } from '../../shared/geometry';
     import { crossPath, type Scale } from '../../shared/scale';
     import { algorithms, type Verdict } from '../limits';
@@ -52,11 +52,16 @@
     const paying = $derived(limiter === 'bucket' && current?.fate === 'acc' && phase > reaches);
     const released = $derived(waiting[0]?.out ? 1 - (waiting[0].out - at) / (interval * 0.25) : 0);
 
+    const serverRows = $derived(accepted > 15 ? 4 : 3);
     const acceptedPosition = (i: number): Point => ({
         x: server.x + server.w / 2 + ((i % 5) - 2) * server.w * 0.18,
-        y: server.y + server.h * (0.22 + 0.28 * Math.min(2, Math.floor(i / 5))),
+        y: server.y + server.h * (0.08 + (0.84 * (Math.min(serverRows - 1, Math.floor(i / 5)) + 0.5)) / serverRows),
     });
-    const rejectedPosition = (i: number): Point => ({ x: rejects.x - Math.min(i, 13) * r * 1.65, y: rejects.y });
+    // A leaky bucket's rejected requests have room for only one cross, beside its inlet.
+    const rejectedPosition = (i: number): Point => ({
+        x: rejects.x - Math.min(i, limiter === 'leaky' ? 0 : 14) * r * 1.65,
+        y: rejects.y,
+    });
     const waitingPosition = (place: number): Point => ({
         x: inlet.x - (1.3 + (place - 1.3) * shrink) * r * 2.25,
         y: inlet.y,
@@ -111,9 +116,9 @@
     <text class="strong" {x} {y} font-size={font * 1.4}>{level[0]}</text>
     <text {x} y={y + font * 1.25} font-size={font}>{level[1]}</text>
 {/if}
-{#if show.has('capacity')}
+{#if show.has('capacity') && limiter === 'bucket'}
     <text class="note" x={machine.x - 6 * unit} y={machine.y + font} font-size={font} text-anchor="end"
-        >capacity: {lane.rule.burst} tokens</text
+        >capacity: {many(lane.rule.burst, 'token')}</text
     >
 {/if}
 {#if idle}
@@ -149,7 +154,7 @@
         text-anchor="middle">{lined} requests</text
     >
 {/if}
-{#each { length: Math.min(15, accepted) }, i (i)}
+{#each { length: Math.min(20, accepted) }, i (i)}
     <circle class="request" cx={acceptedPosition(i).x} cy={acceptedPosition(i).y} r={Math.min(r, server.w * 0.08)} />
 {/each}
 {#if accepted > 0}

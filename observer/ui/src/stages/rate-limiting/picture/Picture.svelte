@@ -7,15 +7,15 @@
     export const parts = [
         ...limiters,
         ...['name', 'refill', 'capacity', 'axis', 'busiest', 'first-second', 'gateways', 'shared'],
-        ...['parameters', 'counting', 'compare', 'recent', 'sustained'],
-        ...['client', 'server', 'rejected', 'formula'], // Places that a caption can point at.
+        ...['parameters', 'counting', 'compare', 'recent', 'sustained', 'sandbox'],
+        ...['client', 'server', 'rejected', 'formula', 'burst'], // Places that a caption can point at.
     ];
 
     export const liveView: LiveView<RateLimit> = {
         parts: (s) => (listGateways(s).length <= 8 ? ['recent'] : undefined),
         describe: (s, node) =>
             s.gateways[node]?.traffic ? 'client' : (algorithms[s.gateways[node]?.algorithm ?? -1] ?? ''),
-        minHeight: (s) => 26 + 32 * listGateways(s).length,
+        minHeight: (s, _, shown) => (shown?.includes('sandbox') ? 390 : 26 + 32 * listGateways(s).length),
         labelsProcesses: true,
     };
 </script>
@@ -34,6 +34,7 @@
     import LimiterState from './LimiterState.svelte';
     import Recent from './Recent.svelte';
     import { listGateways, latestBurst, buildTrack } from './requests';
+    import Sandbox from './Sandbox.svelte';
     import Sent from './Sent.svelte';
 
     let {
@@ -191,11 +192,12 @@
             return { x: axis.x(since) - axis.r - gap, y: bead.n % 2 ? axis.y - gap : axis.top + gap };
         return { x: axis.x(bead.ns) + axis.r + gap, y: axis.top + (axis.y - axis.top) * 0.35 };
     }
-    const markers = $derived(placeMarkers(width, height, beads, markerPosition));
+    const markers = $derived(placeMarkers(width, height, show.has('sandbox') ? [] : beads, markerPosition));
 </script>
 
 <svg class="picture limiting" data-term={term} {width} {height} aria-hidden="true">
-    {#if show.has('recent')}<Recent state={s} {at} {width} {height} nameOf={roleOf} />
+    {#if show.has('sandbox')}<Sandbox state={s} {at} {width} {height} {attempt} {beads} {onbead} />
+    {:else if show.has('recent')}<Recent state={s} {at} {width} {height} nameOf={roleOf} />
     {:else if show.has('gateways')}
         <Gateways state={s} nodes={sharers} {burst} box={page} {scale} shared={show.has('shared')} {roleOf} />
     {:else}

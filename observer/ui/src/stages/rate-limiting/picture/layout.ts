@@ -10,10 +10,11 @@ export const interpolateClamped = (from: Point, to: Point, share: number): Point
 export function layoutSlots(limiter: Limiter, box: Box, count: number): (Point & { r: number })[] {
     const [middle, bottom] = [box.x + box.w / 2, box.y + box.h];
     if (limiter !== 'bucket') {
-        const pitch = (box.h - 6) / count;
+        const columns = limiter === 'leaky' ? Math.ceil(count / 8) : 1;
+        const pitch = (box.h - 6) / Math.ceil(count / columns);
         return Array.from({ length: count }, (_, i) => ({
-            x: middle,
-            y: bottom - 3 - (i + 0.5) * pitch,
+            x: middle + ((i % columns) - (columns - 1) / 2) * box.w * 0.17,
+            y: bottom - 3 - (Math.floor(i / columns) + 0.5) * pitch,
             r: pitch / 2,
         }));
     }

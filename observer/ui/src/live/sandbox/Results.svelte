@@ -1,0 +1,150 @@
+<!-- The table of a sandbox's latest attempts. An arrow marks each result that is better or worse than the one above. -->
+<script lang="ts">
+    import { unbroken } from '../../model/format';
+    import { changeOf, isSameAttempt } from '../../model/sandbox-results';
+    import type { Attempts } from './attempts.svelte';
+
+    let { attempts, maxRows }: { attempts: Attempts; maxRows: number } = $props();
+
+    const columns = $derived(attempts.file.results);
+    const rows = $derived(attempts.results.rows);
+    const largest = $derived(columns.map((_, k) => Math.max(...rows.map(({ cells }) => cells[k]?.value ?? 0))));
+</script>
+
+<section class="attempt-results" aria-label="Your results">
+    <table>
+        <thead>
+            <tr>
+                <th scope="col">Your results</th>
+                {#each columns as { title }, k (k)}<th scope="col">{title}</th>{/each}
+            </tr>
+        </thead>
+        <tbody>
+            {#each rows as row, i (i)}
+                {@const attempt = attempts.state?.attempts.find((other) => isSameAttempt(row, other))}
+                <tr class:selected={isSameAttempt(row, attempts.shown)} hidden={i < rows.length - maxRows}>
+                    <th scope="row" title={row.label}>
+                        {#if attempts.accountOf(attempt) && !attempts.busy}
+                            <button type="button" onclick={() => attempts.open(attempt)}
+                                ><span class="label">{unbroken(row.label)}</span></button
+                            >
+                        {:else}<span class="label">{unbroken(row.label)}</span>{/if}
+                        {#if row.disturbed}<small>with your changes</small>{/if}
+                    </th>
+                    {#each row.cells as { text, value, comparable }, k (k)}
+                        {@const change = changeOf(rows, i, k, columns[k]?.better ?? '')}
+                        <td class={change?.verdict} title={change && `This is ${change.verdict} than before.`}>
+                            {unbroken(text) || '–'}{#if change}<span class="change" aria-hidden="true"
+                                    >{change.rose ? '▲' : '▼'}</span
+                                >
+                                <small class:sr={i < rows.length - 1}>{change.verdict}</small>{/if}
+                            <i style:width="{comparable && value > 0 ? (80 * value) / (largest[k] ?? value) : 0}%"></i>
+                        </td>
+                    {:else}
+                        <td class="qq" colspan={columns.length} title={row.failed}>No result</td>
+                    {/each}
+                </tr>
+            {:else}
+                <tr><td class="qq" colspan={columns.length + 1}>Each attempt adds a row.</td></tr>
+            {/each}
+        </tbody>
+    </table>
+</section>
+
+<style>
+    .attempt-results {
+        flex: none;
+        padding: 4px 24px 12px;
+    }
+    table {
+        width: 100%;
+        border-collapse: collapse;
+        font-size: 14px;
+        line-height: 1.15;
+    }
+    th,
+    td {
+        position: relative;
+        padding: 6px 0 10px 8px;
+        font-weight: 400;
+        text-align: left;
+        vertical-align: top;
+    }
+    thead th {
+        min-width: 64px;
+        padding-bottom: 6px;
+        color: var(--ink-3);
+        font-size: 12.5px;
+        vertical-align: bottom;
+    }
+    thead th:first-child {
+        width: 38%;
+        color: var(--ink);
+        font-size: 15px;
+        font-weight: 500;
+    }
+    tbody tr {
+        border-top: 1px solid var(--line);
+    }
+    tbody th {
+        padding-bottom: 4px;
+    }
+    .selected {
+        background: color-mix(in srgb, var(--ink) 6%, transparent);
+    }
+    .label {
+        display: -webkit-box;
+        overflow: hidden;
+        overflow-wrap: anywhere;
+        -webkit-box-orient: vertical;
+        -webkit-line-clamp: 2;
+        line-clamp: 2;
+    }
+    button {
+        display: flex;
+        width: 100%;
+        min-height: 24px;
+        margin-bottom: -2px;
+        padding: 0;
+        border: 0;
+        background: none;
+        font: inherit;
+        text-align: left;
+        cursor: pointer;
+    }
+    button:hover {
+        text-decoration: underline;
+    }
+    small {
+        display: block;
+        color: var(--tone, var(--ink-2));
+        font-size: 12px;
+    }
+    .better {
+        --tone: var(--ok);
+    }
+    .worse {
+        --tone: var(--fault);
+    }
+    .change {
+        margin-left: 4px;
+        color: var(--tone);
+        font-size: 12px;
+    }
+    i {
+        position: absolute;
+        bottom: 5px;
+        left: 8px;
+        height: 3px;
+        background: var(--edge);
+    }
+    .selected i {
+        background: var(--brass-g);
+    }
+    @media (max-width: 899px) {
+        .attempt-results {
+            order: 1;
+            padding-inline: 16px;
+        }
+    }
+</style>

@@ -1,0 +1,176 @@
+// Decides which attempt a sandbox shows, and sends the learner's choices to the observer.
+import { create } from '@bufbuild/protobuf';
+import { untrack } from 'svelte';
+import { loadResults, mergeResults, noResults, saveResults, type Results } from '../../model/sandbox-results';
+import type { Session } from '../../model/session.svelte';
+import type { Looking } from '../../timeline/view.svelte';
+import type { Bead, PictureProps } from '../../walk/picture';
+import {
+    Incident_Kind as Kind,
+    Incident_State as State,
+    IncidentSchema,
+    type Incident,
+} from '../../wire/gen/incident_pb';
+import { SandboxState_Phase as Phase, type Sandbox, type SandboxAttempt } from '../../wire/gen/lab_pb';
+import { LabDoSchema, type LabDo } from '../../wire/gen/session_pb';
+import { replayEndNs, type Viewer } from '../viewer.svelte';
+
+export type Scene = Pick<PictureProps<unknown>, 'attempt' | 'sandbox' | 'beads' | 'onbead'> & { parts: string[] };
+
+/** Presents an attempt as an incident, so that it gets the same account, replay and sequence diagram. */
+function asIncident({ number, headline, shown, fromNs, toNs }: SandboxAttempt): Incident {
+    let reached = fromNs;
+    const steps = (shown?.told ?? []).map(({ parts, event, atNs, node }) => ({
+        sentence: parts.map(({ text }) => text).join(''),
+        event: Number(event),
+        atNs: (reached = Math.min(toNs, Math.max(reached, atNs))),
+        nodes: node ? [node] : [],
+    }));
+    return create(IncidentSchema, {
+        id: -number,
+        kind: Kind.REQUEST,
+        state: State.DONE,
+        headline,
+        atNs: fromNs,
+        fromNs,
+        toNs,
+        steps,
+    });
+}
+
+export class Attempts {
+    pending = $state(false); // The observer has not yet reported the attempt that was requested.
+    refusal = $state('');
+    private readonly earlier: Results;
+
+    /** Call this while a component is being initialized, because it creates effects. */
+    constructor(
+        readonly file: Sandbox,
+        private readonly session: Session,
+        private readonly looking: Looking,
+        private readonly viewer: Viewer,
+    ) {
+        const name = session.lab?.name ?? '';
+        this.earlier = session.recorded ? noResults : loadResults(name);
+        viewer.chooseLiveIncident = (focused) => this.liveIncident(focused);
+        $effect(() => {
+            if (!session.recorded && this.state) saveResults(name, this.results);
+        });
+        $effect(() => {
+            void this.state;
+            this.pending = false;
+        });
+        $effect(() => {
+            void this.outcomeKey;
+            untrack(() => this.open(this.held));
+        });
+    }
+
+    readonly state = $derived.by(
+        () => (this.session.recorded ? this.session.story.at(-1)?.state : this.session.labState)?.sandbox,
+    );
+    readonly results = $derived.by(() => mergeResults(this.earlier, this.state));
+    readonly busy = $derived.by(() => this.pending || this.state?.queued === true || this.state?.current !== undefined);
+    readonly running = $derived.by(() => (this.state?.phase === Phase.RUNNING ? this.state.current : undefined));
+    /** The last attempt, until the learner does something else. */
+    readonly held = $derived.by(() => (this.state?.holds ? this.state.attempts.at(-1) : undefined));
+
+    // An incident can still grow after the attempt that caused it has ended.
+    private readonly outcomeKey = $derived.by(() => {
+        const account = this.accountOf(this.held);
+        return `${this.held?.number} ${account?.id} ${account?.steps.length}`;
+    });
+
+    /** The attempt in the picture. */
+    readonly shown = $derived.by((): SandboxAttempt | undefined => {
+        if (this.looking.live) return this.running ?? this.held;
+        const ns = this.viewer.diagram ? (this.viewer.incident?.atNs ?? 0) : this.looking.at;
+        return this.state?.attempts.findLast(({ fromNs, toNs }) => fromNs <= ns && ns <= toNs);
+    });
+
+    /** The sentences of the open account, if the lab wrote them. */
+    readonly told = $derived.by(() => (this.viewer.showsAttempt ? (this.shown?.shown?.told ?? []) : undefined));
+
+    readonly scene = $derived.by((): Scene => {
+        const { shown, state, viewer, file } = this;
+        const named = (values: readonly string[] = []): Record<string, string> =>
+            Object.fromEntries(file.dials.map((dial, i) => [dial.as, values[i] ?? '']));
+        const reached = this.told?.slice(0, viewer.step) ?? [];
+        return {
+            parts: file.show.length > 0 ? [...file.show, ...reached.flatMap(({ show }) => show)] : [],
+            beads: reached.map(({ event, atNs, node, at }, i): Bead => ({
+                n: i + 1,
+                event: Number(event),
+                ns: atNs,
+                node,
+                at,
+                now: i + 1 === viewer.step,
+            })),
+            onbead: (n) => viewer.open(viewer.incident, n),
+            attempt: { value: shown?.action ?? '', fromNs: shown?.fromNs ?? state?.sinceNs ?? 0 },
+            sandbox: {
+                dials: named((shown ?? state)?.dials),
+                running: shown !== undefined && shown === this.running,
+                earlier: (state?.attempts ?? [])
+                    .filter(({ number, failed }) => !failed && number < (shown?.number ?? Infinity))
+                    .slice(-4)
+                    .map((attempt) => ({ ...attempt, dials: named(attempt.dials) })),
+            },
+        };
+    });
+
+    private causedBetween(fromNs: number, toNs: number): Incident | undefined {
+        const all = this.session.incidents?.incidents.filter(({ atNs }) => fromNs <= atNs && atNs <= toNs);
+        return all?.find(({ kind }) => kind === Kind.FAULT) ?? all?.[0];
+    }
+
+    /** Returns the explanation of an attempt that ran undisturbed to its end. */
+    accountOf(attempt: SandboxAttempt | undefined): Incident | undefined {
+        if (!attempt || attempt.failed || attempt.disturbed) return undefined;
+        const caused = attempt.shown ? undefined : this.causedBetween(attempt.fromNs, attempt.toNs);
+        return caused ?? asIncident({ ...attempt, headline: attempt.headline || attempt.label });
+    }
+
+    /** Hides the incidents of the sandbox's own setup. */
+    private liveIncident(focused: Incident | undefined): Incident | undefined {
+        const { commandNs = 0, sinceNs = 0, faulty = false, current } = this.state ?? {};
+        if (commandNs > 0 && !current && commandNs >= sinceNs && (focused?.atNs ?? 0) >= commandNs) return focused;
+        const disturbed = faulty || (current ?? this.held)?.disturbed === true;
+        return disturbed || (commandNs > 0 && commandNs >= sinceNs)
+            ? this.causedBetween(commandNs, commandNs)
+            : undefined;
+    }
+
+    open(attempt: SandboxAttempt | undefined): void {
+        const account = this.accountOf(attempt);
+        if (!attempt || !account) return this.viewer.close();
+        this.looking.tick(performance.now(), 0);
+        this.viewer.open(account);
+        this.looking.goTo(Math.max(attempt.toNs, replayEndNs(account)));
+    }
+
+    private async send(verb: LabDo['verb']): Promise<boolean> {
+        this.refusal = '';
+        try {
+            await this.session.ask({ case: 'lab', value: create(LabDoSchema, { verb }) });
+            return true;
+        } catch (error) {
+            const reason = error instanceof Error ? error.message : String(error);
+            this.refusal = `${reason.charAt(0).toUpperCase()}${reason.slice(1)}.`;
+            return false;
+        }
+    }
+
+    setDial(name: string, value: string): Promise<boolean> {
+        this.viewer.close();
+        return this.send({ case: 'dial', value: `${name}=${value}` });
+    }
+
+    async start(verb: Extract<LabDo['verb'], { case: 'attempt' | 'experiment' }>): Promise<void> {
+        if (this.busy) return;
+        this.pending = true;
+        this.viewer.close();
+        if (this.viewer.frozen) this.viewer.setPace(this.viewer.pace);
+        if (!(await this.send(verb))) this.pending = false;
+    }
+}

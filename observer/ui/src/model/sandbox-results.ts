@@ -1,0 +1,57 @@
+// Keeps the rows of a sandbox's results table in this browser tab, so that they outlive a reset of the cluster.
+import type { ResultCell, SandboxAttempt, SandboxState } from '../wire/gen/lab_pb';
+import { readStoredList, sessionStore } from './web-storage';
+
+type Cell = Pick<ResultCell, 'text' | 'value' | 'comparable'>;
+export type Row = Pick<SandboxAttempt, 'number' | 'fromNs' | 'label' | 'failed' | 'disturbed'> & { cells: Cell[] };
+
+export interface Results {
+    rows: Row[];
+    met: boolean[]; // For each experiment.
+}
+
+const maxRows = 5;
+export const noResults: Results = { rows: [], met: [] };
+const storageKey = (lab: string): string => `orrery-results ${lab}`;
+
+export const loadResults = (lab: string): Results =>
+    readStoredList<Results>(sessionStore, storageKey(lab))[0] ?? noResults;
+
+export const saveResults = (lab: string, results: Results): void =>
+    sessionStore.setItem(storageKey(lab), JSON.stringify([results]));
+
+export const isSameAttempt = (a: Row, b: Row | undefined): boolean => a.number === b?.number && a.fromNs === b.fromNs;
+
+/** Appends the attempts of the current cluster to the results of earlier clusters. */
+export function mergeResults(earlier: Results, state: SandboxState | undefined): Results {
+    if (!state) return earlier;
+    const own = state.attempts.map(({ number, fromNs, label, failed, disturbed, cells }) => ({
+        number,
+        fromNs,
+        label,
+        failed,
+        disturbed,
+        cells,
+    }));
+    return {
+        rows: [...earlier.rows.filter((row) => !own.some((other) => isSameAttempt(row, other))), ...own].slice(
+            -maxRows,
+        ),
+        met: state.met.map((met, i) => met || earlier.met[i] === true),
+    };
+}
+
+export interface Change {
+    rose: boolean;
+    verdict: 'better' | 'worse';
+}
+
+/** Compares a cell with the nearest undisturbed result above it. `better` is "lower", "higher" or empty. */
+export function changeOf(rows: readonly Row[], row: number, column: number, better: string): Change | undefined {
+    const cell = rows[row]?.cells[column];
+    const before = rows.slice(0, row).findLast(({ failed, disturbed }) => !failed && !disturbed)?.cells[column];
+    if (!better || !cell?.comparable || !before?.comparable) return undefined;
+    if (cell.text === before.text || cell.value === before.value) return undefined;
+    const rose = cell.value > before.value;
+    return { rose, verdict: rose === (better === 'higher') ? 'better' : 'worse' };
+}
