@@ -40,7 +40,8 @@ static int do_line(struct lab_play *p, const char *line, char *why, size_t why_s
 {
     uint64_t seq;
     if (!p->again)
-        return session_act(p->session, line, NULL, &seq, why, why_size);
+        return p->options.lab->n_beats ? session_act_automatically(p->session, line, why, why_size)
+                                       : session_act(p->session, line, NULL, &seq, why, why_size);
     if (session_act_again(p->session))
         return 0;
     snprintf(why, why_size, "the command was refused");

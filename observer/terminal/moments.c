@@ -204,7 +204,11 @@ static void operator_row(struct model *m, const struct entry *e)
         return;
     struct row *r = model_add(m, ROW_OPERATOR, e);
     r->lane = 0;
-    r->style = o->automatic ? STYLE_INK : STYLE_FAULT;
+    Orrery__Command__VerbCase verb =
+        o->command ? o->command->verb_case : ORRERY__COMMAND__VERB__NOT_SET;
+    bool harmless = verb == ORRERY__COMMAND__VERB_DO || verb == ORRERY__COMMAND__VERB_SET ||
+                    verb == ORRERY__COMMAND__VERB_PACE;
+    r->style = o->automatic && harmless ? STYLE_INK : STYLE_FAULT;
     r->glyph = GLYPH_NOTE;
     row_text(r, "%s%s", o->line && *o->line ? o->line : "a command",
              o->automatic ? " (automatic)" : "");

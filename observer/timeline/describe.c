@@ -608,7 +608,7 @@ static void tell_short(const struct telling *w)
         break;
     case ORRERY__EVENT__BODY_OPERATOR:
         buf_append(w->into,
-                   bytes_str(w->display && v->operator_->automatic ? "sandbox: " : "you: "));
+                   bytes_str(w->display && v->operator_->automatic ? "Orrery: " : "you: "));
         text_put(bytes_str(v->operator_->line), w->into);
         break;
     default:

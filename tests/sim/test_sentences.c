@@ -161,7 +161,7 @@ static const struct {
      {"AppendEntries is Heartbeat, routine\n", "AppendEntries is AppendEntries\n",
       "Appended is AppendEntries reply, routine\n", "Appended is AppendEntries reply\n",
       " voted for itself in term 1\n", "n2 began a client's operation: set k a\\nb\n",
-      "The sandbox sent n1 a request: SET x 7\n"}},
+      "Orrery sent n1 a request: SET x 7\n"}},
     {"kafka",
      9000,
      {{3000, "kill n2"}, {5500, "restart n2"}},

@@ -1,6 +1,7 @@
 #include "lab/tasks/task_run.h"
 
 #include "base/must.h"
+#include "base/wire.h"
 #include "lab/catalog/task_file.h"
 #include "lab/file/message.h"
 #include "lab/text/caption.h"
@@ -78,13 +79,15 @@ static void finish_attempt(struct task_run *r, bool passed, const char *message)
 
 /* --- events --- */
 
+enum { OPERATOR_AUTOMATIC = 5 }; /* A field number in event.proto. */
+
 /* Records a learner's command. The task's own commands are skipped, because a replay issues them
  * again. */
 static void record_learner_command(struct task_run *r, const struct entry *e)
 {
     Orrery__TaskAttempt *attempt = r->attempt;
     if (e->node != 0 || e->head.body != ORRERY__EVENT__BODY_OPERATOR ||
-        task_steps_issued_command(&r->steps, e->head.seq) || task_is(r->lab, "tune"))
+        wire_number(e->head.payload, OPERATOR_AUTOMATIC) || task_is(r->lab, "tune"))
         return;
     if (attempt->n_commands == TASK_COMMANDS_MAX) {
         finish_attempt(r, false, "This attempt has reached the limit of 1,000 commands.");

@@ -1,6 +1,5 @@
 #include "lab/tasks/task_steps.h"
 
-#include "base/must.h"
 #include "session/session.h"
 
 #include <stdio.h>
@@ -21,15 +20,6 @@ void task_steps_begin(struct task_steps *s, Orrery__TaskStep *const *all, size_t
 void task_steps_end(struct task_steps *s)
 {
     expected_events_free(&s->clues);
-    free(s->own);
-}
-
-bool task_steps_issued_command(const struct task_steps *s, uint64_t seq)
-{
-    for (size_t i = 0; i < s->n_own; i++)
-        if (s->own[i] == seq)
-            return true;
-    return false;
 }
 
 void task_steps_entry(struct task_steps *s, const struct entry *e)
@@ -45,13 +35,12 @@ static bool run_commands(struct task_steps *s, char *const *lines, size_t n)
     bool done = true;
     for (size_t i = 0; i < n && done; i++) {
         done = bindings_fill(s->readings->bindings, lines[i], &line, why, sizeof why) &&
-               session_act(s->session, (const char *)line.base, NULL, &seq, why, sizeof why) == 0;
-        if (!done) {
+               (s->as_learner
+                    ? session_act(s->session, (const char *)line.base, NULL, &seq, why, sizeof why)
+                    : session_act_automatically(s->session, (const char *)line.base, why,
+                                                sizeof why)) == 0;
+        if (!done)
             (void)snprintf(s->why, sizeof s->why, "'%.100s' was refused: %s", lines[i], why);
-        } else if (!s->as_learner) {
-            s->own = must_grow(s->own, s->n_own, s->n_own + 1, sizeof *s->own);
-            s->own[s->n_own++] = seq;
-        }
     }
     buf_free(&line);
     return done;

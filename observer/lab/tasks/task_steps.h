@@ -20,16 +20,12 @@ struct task_steps {
     bool begun; /* The commands of step `at` have run. */
     uint64_t began_ns, first_ordinal;
     bool as_learner; /* Record the steps' commands as if the learner had typed them. */
-    /* The sequence numbers of the commands that came from the task rather than from the learner. */
-    uint64_t *own;
-    size_t n_own;
     struct expected_events clues;
     char why[600]; /* The error message for STEPS_LATE or STEPS_BROKEN. */
 };
 
 void task_steps_begin(struct task_steps *s, Orrery__TaskStep *const *all, size_t n);
 void task_steps_end(struct task_steps *s);
-bool task_steps_issued_command(const struct task_steps *s, uint64_t seq);
 void task_steps_entry(struct task_steps *s, const struct entry *e);
 /* Advances the steps and returns their status. Call this only on whole milliseconds of cluster
  * time, so that the timing of commands does not depend on the pace. */

@@ -135,7 +135,7 @@ void command_sentence(struct timeline *t, const struct entry *e, struct buf *int
     const struct template_input in = {.type = schema_find(timeline_schema(t), "orrery.Command"),
                                       .body = wire_bytes(e->head.payload, OPERATOR_COMMAND),
                                       .timeline = t};
-    buf_printf(into, "%s ", o->automatic ? "The sandbox" : "You");
+    buf_printf(into, "%s ", o->automatic ? "Orrery" : "You");
     if (!o->command || !put_verb_phrase(&in, o->command, into)) {
         buf_printf(into, "gave the command: ");
         text_put(bytes_str(o->line), into);

@@ -208,7 +208,9 @@ void timeline_style(struct timeline *t, const struct entry *e, struct display_st
         title = row ? row->title : template_short_name(in.type);
         style->flags = row ? row->flags : 0;
     }
-    if (body == ORRERY__EVENT__BODY_OPERATOR && wire_number(e->head.payload, OPERATOR_AUTOMATIC))
+    /* A sandbox's traffic is routine, but the commands of a lab or a test are not. */
+    if (body == ORRERY__EVENT__BODY_OPERATOR && wire_number(e->head.payload, OPERATOR_AUTOMATIC) &&
+        timeline_info(t)->watchable_pace > 0)
         style->flags = SHOWN_ROUTINE;
     (void)snprintf(style->label, sizeof style->label, "%s", title ? title : "Event");
 }

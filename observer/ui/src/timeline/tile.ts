@@ -154,7 +154,7 @@ export function marksOf(w: Window, lanes: readonly number[]): Mark[] {
     return w.markNs.map((ns, i) => {
         const name = w.names[w.markName[i] ?? 0] ?? '';
         const lane = w.markLane[i] ?? 0;
-        const text = (w.markText[i] ?? '').replace(/^you: /, '');
+        const text = (w.markText[i] ?? '').replace(/^(you|Orrery): /, '');
         const shape = name === 'move' && charged.has(`${lane} ${ns}`) ? 'diamond' : shapeOf(name, w.styles[w.markName[i] ?? 0]?.negative);
         return {
             ns, lane, name, text, shape,
