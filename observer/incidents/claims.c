@@ -174,7 +174,7 @@ static bool state_evidence(const struct tracker *t, struct outlook *o, const str
 
 static void test_claim(const struct tracker *t, struct outlook *o, struct claim c)
 {
-    struct phrase doubt = find_doubt(t);
+    struct phrase doubt = c.doubt && *c.doubt ? phrase_of("%s", c.doubt) : find_doubt(t);
     bool doubtful = *doubt.text, failing = false;
     c.since_ns = c.since_ns > t->latest_ns ? c.since_ns : t->latest_ns;
     for (unsigned op = 0; op < OPERATION_COUNT && !doubtful; op++)

@@ -26,8 +26,9 @@ struct claim {
     const char *verb;  /* Replaces "succeed". */
     const char *scope; /* Replaces "through n1" with words such as "to partition 0", or with "". */
     uint64_t partitions; /* The partitions that `scope` names, with one bit for each. */
-    bool tolerable;      /* The system as a whole works even if these requests do not. */
-    uint64_t since_ns;   /* Requests that began earlier are not evidence. */
+    const char *doubt; /* A clause that says why WORKS needs evidence even on a healthy network. */
+    bool tolerable;    /* The system as a whole works even if these requests do not. */
+    uint64_t since_ns; /* Requests that began earlier are not evidence. */
 };
 
 /* Appends the claim's sentence to the status of `x`, and derives the state from all claims so far.
