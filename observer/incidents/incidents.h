@@ -36,6 +36,8 @@ void incidents_free(struct tracker *t); /* Does nothing if `t` is NULL. */
 bool incidents_read(struct tracker *t, uint64_t limit);
 /* Adds the violations that can be found only once the run has ended. */
 void incidents_finish(struct tracker *t);
+/* Returns why a live run is no longer being checked, or NULL. */
+const char *incidents_unchecked_notice(const struct tracker *t);
 
 /* Returns how many steps the incidents have, not counting background incidents. This is a cheap way
  * to notice a new sentence. */

@@ -200,6 +200,7 @@ struct tracker {
     struct request_counts unlisted;
     node_set asked_by_user;
     struct violations *violations;
+    const char *unchecked_notice;
     struct arena arena;
     struct buf event, summary;
 };

@@ -9,6 +9,7 @@
 
 /* Checking of a live run stops at these limits, because checkers need a lot of time and memory. */
 enum { LIVE_EVENTS_MAX = 500000, LIVE_EVENTS_PER_SECOND_MAX = 30000, FINDINGS_MAX = 256 };
+#define CHECK_ADVICE ", but a recording can be checked in full"
 enum { INPUT_SEARCH_MAX = 8 };
 
 struct violations {
@@ -48,11 +49,19 @@ void violations_check(struct tracker *t, const struct entry *e)
         v->second = second;
         v->events_in_second = 0;
     }
-    if (v->bounded &&
-        (e->ordinal > LIVE_EVENTS_MAX || ++v->events_in_second > LIVE_EVENTS_PER_SECOND_MAX))
+    if (v->bounded && e->ordinal > LIVE_EVENTS_MAX)
+        t->unchecked_notice = "live checking stopped after 500,000 events" CHECK_ADVICE;
+    else if (v->bounded && ++v->events_in_second > LIVE_EVENTS_PER_SECOND_MAX)
+        t->unchecked_notice = "live checking stopped at 30,000 events per second" CHECK_ADVICE;
+    if (t->unchecked_notice)
         violations_stop(t);
     else
         check_entry(v->check, e);
+}
+
+const char *incidents_unchecked_notice(const struct tracker *t)
+{
+    return t->unchecked_notice;
 }
 
 /* Adds an arrow for the message that the event sent or received, or for the message that its node

@@ -35,6 +35,9 @@ struct preset {
     /* The cluster runs at full speed until this time, and at `pace` afterward. */
     uint32_t formed_ms;
     const char *settings[PRESET_LIST_MAX];
+    /* The settings of a simulated sandbox that is not watchable. Its clients write constantly and
+     * its disks are in memory, so its logs must be compacted early. */
+    const char *busy_settings[PRESET_LIST_MAX];
     struct preset_step setup[PRESET_LIST_MAX];
     /* `traffic on` alternates between these two commands. The first goes to the second-to-last
      * server, and the second goes to the last server. */

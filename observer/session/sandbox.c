@@ -15,11 +15,13 @@ void sandbox_plan(struct sandbox_plan *plan, const struct cluster_instance *want
     const struct subject *subject = subject_find(wanted->protocol);
     options->watchable = options->watchable && subject && subject->preset;
     const struct preset *preset = options->watchable ? subject->preset : &no_preset;
+    bool busy = options->simulated && !options->watchable && subject && subject->preset;
+    const char *const *settings = busy ? subject->preset->busy_settings : preset->settings;
 
     size_t n = 0;
     plan->settings = must_alloc(PRESET_LIST_MAX + wanted->n_settings, sizeof *plan->settings);
-    for (; n < PRESET_LIST_MAX && preset->settings[n]; n++)
-        plan->settings[n] = preset->settings[n];
+    for (; n < PRESET_LIST_MAX && settings[n]; n++)
+        plan->settings[n] = settings[n];
     for (size_t i = 0; i < wanted->n_settings; i++)
         plan->settings[n++] = wanted->settings[i];
     plan->instance = *wanted;

@@ -1,3 +1,4 @@
+#include "session/limits.h"
 #include "session/past.h"
 #include "session/session_internal.h"
 
@@ -20,6 +21,11 @@
 
 enum { TICK_MS = 8, NAMES_TRIED = 200 };
 static const uint64_t news_apart_ns = 2000000;
+#ifdef __wasm__
+static const uint64_t automatic_recording_bytes = 0; /* The timeline's own limit is lower. */
+#else
+static const uint64_t automatic_recording_bytes = UINT64_C(1) << 30;
+#endif
 
 /* What the cluster tells. */
 
@@ -223,6 +229,7 @@ static void tick(void *ctx)
     if (s->cluster_done)
         return; /* It ended in there, and what follows has been closed. */
     clients_tick(s);
+    limits_tick(s);
     viewers_pump(&s->viewers);
 }
 
@@ -304,6 +311,8 @@ static bool make_timeline(struct session *s, char *why, size_t why_size)
     struct timeline_options options = {.recording =
                                            s->files.recording[0] ? s->files.recording : NULL,
                                        .unwatched = !s->viewers.loop};
+    if (!s->options.recording)
+        options.recording_bytes = automatic_recording_bytes;
     orrery__run_info__init(&options.info);
     options.info.name = s->name;
     options.info.protocol = s->protocol;

@@ -35,9 +35,16 @@ struct automatic {
     uint64_t done_ms;   /* Every command that was due by this cluster time has been given. */
 };
 
+struct limits {
+    bool paused;            /* The size of the simulated disks has stopped the run. */
+    uint64_t paused_at_mib; /* Their size at the latest such pause, or 0. */
+    char notice[1000];
+};
+
 struct session {
     struct session_options options;
     struct automatic automatic;
+    struct limits limits;
     struct paths paths;
     char name[RUN_NAME_MAX];
     struct run_files files;

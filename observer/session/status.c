@@ -1,3 +1,4 @@
+#include "session/limits.h"
 #include "session/past.h"
 #include "session/session_internal.h"
 
@@ -120,7 +121,7 @@ Orrery__Status *session_status(struct session *s)
     status->newest = timeline_newest(s->timeline);
     status->recorded_bytes = timeline_recorded(s->timeline);
     status->recording = must_copy(s->files.recording);
-    const char *trouble = timeline_trouble(s->timeline);
+    const char *trouble = limits_notice(s);
     status->trouble = must_copy(trouble ? trouble : "");
     status->cut_short_at = timeline_cut_short_at(s->timeline);
     status->holes = timeline_holes(s->timeline);

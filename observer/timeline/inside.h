@@ -33,6 +33,7 @@ struct timeline {
     struct reading *reading;   /* Of the recording being written, or of the one that was opened. */
     Orrery__RunInfo *info;
 
+    uint64_t causes_kept; /* This many events can be causes even if they have left `recent`. */
     uint64_t you_seq;
     uint64_t malformed;
     uint64_t holes;

@@ -172,6 +172,19 @@ static void forget(struct stream *s, uint64_t upto)
         s->known_from = upto;
 }
 
+void streams_forget_ended(struct streams *s, uint64_t oldest)
+{
+    for (uint32_t i = 0; oldest > 1 && i < s->n; i++) {
+        struct stream *stream = s->all[i];
+        if (!stream->ended || stream->newest >= oldest || stream->slots <= STREAM_KEEP)
+            continue;
+        forget(stream, stream->left + 1);
+        free(stream->ordinals);
+        stream->ordinals = NULL;
+        stream->slots = 0;
+    }
+}
+
 static void ordinals_grow(struct stream *s)
 {
     size_t slots = s->slots ? s->slots * 2 : ORDINALS_FIRST;

@@ -65,6 +65,8 @@ void streams_free(struct streams *s);
 struct stream *streams_find(struct streams *s, uint32_t node, uint32_t boot); /* Or NULL. */
 /* NULL when there are STREAMS_MAX already. *fresh: it was made now. */
 struct stream *streams_get(struct streams *s, uint32_t node, uint32_t boot, bool *fresh);
+/* Frees the ordinals of processes that ended before the event `oldest`. */
+void streams_forget_ended(struct streams *s, uint64_t oldest);
 
 void stream_queue(struct stream *s, const struct event_head *head, struct bytes event,
                   uint64_t hole);

@@ -18,6 +18,10 @@ static const size_t window_bytes_usual = (size_t)256 << 20;
 static const size_t queued_bytes_max = (size_t)512 << 20;
 static const uint64_t recording_bytes_usual = UINT64_C(4) << 30;
 #endif
+/* A run that is recorded can read older events from its file. */
+static const size_t recorded_window_bytes = (size_t)64 << 20;
+/* Such a run still links a receive to a send that was this many events earlier. */
+enum { CAUSES_KEPT = 3000000 };
 
 static void leave(void *ctx, struct stream *stream, const struct event_head *head,
                   struct bytes event, struct stream *cause);
@@ -49,7 +53,10 @@ static Orrery__RunInfo *info_copy(const Orrery__RunInfo *info)
 
 struct timeline *timeline_new(const struct timeline_options *options, char *why, size_t why_size)
 {
-    struct timeline *t = timeline_bare(options->window_bytes);
+    bool shortened =
+        !options->window_bytes && options->recording && recorded_window_bytes < window_bytes_usual;
+    struct timeline *t = timeline_bare(shortened ? recorded_window_bytes : options->window_bytes);
+    t->causes_kept = shortened ? CAUSES_KEPT : 0;
     Orrery__RunInfo info = options->info;
     info.base = (ProtobufCMessage){.descriptor = &orrery__run_info__descriptor};
     t->info = info_copy(&info);
@@ -211,8 +218,16 @@ void timeline_settle(struct timeline *t)
 
 /* --- out of the merge --- */
 
+static uint64_t oldest_cause(const struct timeline *t)
+{
+    uint64_t kept_from = t->recent.newest > t->causes_kept ? t->recent.newest - t->causes_kept : 0;
+    return kept_from < t->recent.oldest ? kept_from : t->recent.oldest;
+}
+
 static void note_start(struct timeline *t, struct entry *e)
 {
+    if (e->boot > 1)
+        streams_forget_ended(&t->order.streams, oldest_cause(t));
     const struct life *life = lives_find(&t->lives, e->node, e->boot);
     if (life)
         e->cause = life->spawned;
@@ -272,7 +287,7 @@ static void leave(void *ctx, struct stream *stream, const struct event_head *hea
     size_t payload_at = (size_t)(head->payload.base - event.base);
     e.event = recent_add(&t->recent, &e);
     e.head.payload.base = e.event.base + payload_at;
-    stream_note(stream, head->seq, e.ordinal, t->recent.oldest);
+    stream_note(stream, head->seq, e.ordinal, oldest_cause(t));
     if (!t->uncounted)
         count(t, &e);
     landmarks_note(&t->landmarks, t, &e);

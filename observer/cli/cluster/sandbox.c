@@ -11,6 +11,7 @@
 #include "cluster/units.h"
 #include "io/ending.h"
 #include "registry/subject.h"
+#include "session/limits.h"
 #include "session/sandbox.h"
 #include "timeline/schema/text.h"
 
@@ -71,7 +72,8 @@ struct sandbox {
     struct screen screen;
     int follow;
     struct ending ending;
-    uv_timer_t length;
+    uv_timer_t length, notices;
+    char notice[1000]; /* The latest one that was printed. */
     uint64_t began_ns;
     bool ended;
     bool up;
@@ -109,7 +111,7 @@ static void fill_status(void *ctx, struct terminal_status *into)
     into->now_ns = cluster_now(c);
     into->recording = session_recording(b->session)[0] ? session_recording(b->session) : NULL;
     into->recorded_bytes = timeline_recorded(t);
-    into->trouble = timeline_trouble(t);
+    into->trouble = limits_notice(b->session);
     into->simulated = timeline_info(t)->simulated;
 }
 
@@ -230,6 +232,7 @@ static void ended(void *ctx)
     screen_close(&b->screen);
     shutdown_signals_close(&b->ending);
     uv_close((uv_handle_t *)&b->length, NULL);
+    uv_close((uv_handle_t *)&b->notices, NULL);
     if (b->pool)
         pool_close(b->pool, NULL, NULL);
 }
@@ -246,8 +249,21 @@ static void length_over(uv_timer_t *timer)
     session_end(b->session);
 }
 
+static void print_new_notice(uv_timer_t *timer)
+{
+    struct sandbox *b = timer->data;
+    const char *notice = b->up && !b->drawn ? limits_notice(b->session) : NULL;
+    if (!notice || strcmp(notice, b->notice) == 0)
+        return;
+    snprintf(b->notice, sizeof b->notice, "%s", notice);
+    cli_fail(0, "%s", notice);
+}
+
 static void listen_for_the_end(struct sandbox *b)
 {
+    CHECK(uv_timer_init(&b->loop, &b->notices) == 0);
+    b->notices.data = b;
+    CHECK(uv_timer_start(&b->notices, print_new_notice, 500, 500) == 0);
     shutdown_signals_open(&b->ending, &b->loop, interrupted, b);
     CHECK(uv_timer_init(&b->loop, &b->length) == 0);
     b->length.data = b;
@@ -337,7 +353,7 @@ static int run(struct sandbox *b, struct session_options *options)
         printf("%s ended. ", session_name(b->session));
         cli_say_recorded(session_recording(b->session));
     }
-    if (session_trouble(b->session)[0])
+    if (!strstr(b->notice, session_trouble(b->session)))
         cli_fail(0, "%s", session_trouble(b->session));
     if (!b->up && session_recording(b->session)[0] && !given.record)
         unlink(session_recording(b->session));

@@ -4,6 +4,7 @@
 #include "base/check.h"
 #include "base/errors.h"
 #include "sim/world/modules.h"
+#include "sim/world/usage.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -158,4 +159,26 @@ void cluster_sim_run(struct cluster *c, uint64_t until)
 {
     CHECK(c->ops == &ops);
     world_run(world_of(c), until);
+}
+
+struct usage {
+    const struct disk *disk;
+    uint64_t bytes;
+};
+
+static void add_file(void *ctx, const char *name)
+{
+    struct usage *u = ctx;
+    u->bytes += u->disk->ops->zeros_from(u->disk->ctx, name);
+}
+
+uint64_t cluster_sim_stored_bytes(const struct cluster *c)
+{
+    const struct world *w = world_of(c);
+    struct usage u = {0};
+    for (uint32_t i = 0; i < w->n_nodes; i++) {
+        u.disk = &w->nodes[i]->disk.disk;
+        (void)u.disk->ops->list(u.disk->ctx, add_file, &u);
+    }
+    return u.bytes;
 }

@@ -8,6 +8,7 @@ const struct preset eventual_preset = {
     .pace = 0.25,
     .formed_ms = 100,
     .settings = {"anti_entropy_ms=1000"},
+    .busy_settings = {"snapshot_bytes=1048576"},
     .traffic = {"do {node} ask INCR likes", "do {node} ask INCR likes"},
     .traffic_interval_ms = 1250,
     .starts_with_traffic = true,

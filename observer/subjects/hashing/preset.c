@@ -9,6 +9,7 @@ const struct preset hashing_preset = {
     .formed_ms = 1500,
     .settings = {"retry_ms=500"},
     .setup = {{800, "do n1 fill photo 24"}},
+    .busy_settings = {"snapshot_bytes=1048576"},
     .traffic = {"do {node} ask SET photo:{n} v{n}", "do {node} ask GET photo:{n}"},
     .traffic_interval_ms = 750,
     .actions = {{ACTION_FIRST_STEP, "Take n3 off the ring", "", "do n3 leave"},

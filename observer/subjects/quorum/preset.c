@@ -7,6 +7,7 @@ const struct preset quorum_preset = {
     .latency_ms = 100,
     .pace = 0.25,
     .formed_ms = 100,
+    .busy_settings = {"snapshot_bytes=1048576"},
     .traffic = {"do {node} ask SET x {n}", "do {node} ask GET x"},
     .traffic_interval_ms = 750,
     .starts_with_traffic = true,

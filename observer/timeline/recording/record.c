@@ -31,6 +31,7 @@ enum {
 };
 
 static const size_t waiting_max = (size_t)256 << 20;
+static const size_t patient_waiting_max = (size_t)16 << 20; /* For a caller that may wait. */
 
 struct job {
     struct job *next;
@@ -85,6 +86,14 @@ static void stop(struct recorder *r, const char *reason)
                        "recording stopped after e%llu: %s; the events up to that point are in %s",
                        (unsigned long long)reading_newest(r->reading), reason, r->path);
     r->stopped = true;
+}
+
+static void stop_at_size_limit(struct recorder *r)
+{
+    char reason[80];
+    (void)snprintf(reason, sizeof reason, "it has reached its size limit of %g MiB",
+                   (double)r->bytes_max / (1 << 20));
+    stop(r, reason);
 }
 
 /* --- the thread: compresses and writes --- */
@@ -161,7 +170,7 @@ static void do_job(struct recorder *r, struct job *job)
     int status = stopped ? 0 : put_chunk(r, job, room);
     lock(r);
     if (status == AT_CAP && job->chunk.type != ORR_PYRAMID)
-        stop(r, "it has reached its size limit");
+        stop_at_size_limit(r);
     else if (status < 0)
         stop(r, strerror(-status));
     r->waiting -= job->raw.len;
@@ -212,7 +221,7 @@ static struct job *job_new(struct recorder *r, enum orr_type type)
 static void hand_over(struct recorder *r, struct job *job)
 {
     lock(r);
-    while (r->may_wait && !r->stopped && r->waiting > waiting_max)
+    while (r->may_wait && !r->stopped && r->waiting > patient_waiting_max)
         CHECK(pthread_cond_wait(&r->room, &r->mutex) == 0);
     if (r->waiting > waiting_max)
         stop(r, "the disk could not keep up");

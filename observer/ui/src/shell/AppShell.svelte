@@ -87,6 +87,9 @@
 {#if session.unkept}
     <p class="banner" role="status">{session.unkept}</p>
 {/if}
+{#if session.status?.trouble && !session.recorded}
+    <p class="banner" role="status">Note: {session.status.trouble}.</p>
+{/if}
 {#if session.ended}
     <p class="banner" role="status">{session.ended} You can still look at it here. To start a new run, go to the <a class="lnk" href={routeText({ page: 'catalogue' })}>catalog</a>.</p>
 {/if}
