@@ -19,8 +19,8 @@ def wait_for_events(count):
     """Returns early if the run has paused itself at the limit of its disks."""
     while True:
         status = json.loads(subprocess.check_output([ORRERY, "status", "--json"]))
-        if status["events"] >= count or status["pace"] == 0:
-            return status["events"]
+        if status["newest"] >= count or status["pace"] == 0:
+            return status["newest"]
         time.sleep(0.2)  # polls
 
 
