@@ -38,13 +38,17 @@ static const Orrery__Instance *instance_of(const Orrery__Start *s, uint32_t numb
     return NULL;
 }
 
-/* The detector whose opinion moves a peer's state, by the settings of the node's start. */
-static const char *deciding(const Orrery__Instance *instance)
+void belief_settings(struct lane *lane, Orrery__KeyValue *const *settings, size_t n)
 {
-    for (size_t i = 0; instance && i < instance->n_settings; i++)
-        if (strcmp(instance->settings[i]->key, "detector") == 0)
-            return instance->settings[i]->value;
-    return "";
+    for (size_t i = 0; i < n; i++)
+        if (strcmp(settings[i]->key, "detector") == 0)
+            snprintf(lane->detector, sizeof lane->detector, "%s", settings[i]->value);
+}
+
+/* Only the configured detector changes a peer's state. The default is the first one. */
+static bool is_deciding(const struct lane *lane, const struct opinion *o)
+{
+    return *lane->detector ? strncasecmp(lane->detector, o->name, strlen(o->name)) == 0 : o->detector == 0;
 }
 
 /* The i-th newest opinion of this step: only those can be the reason. NULL past the last. */
@@ -56,13 +60,12 @@ static const struct opinion *opinion_at(const struct lane *lane, uint32_t i, uin
     return o->at_ns == at_ns ? o : NULL;
 }
 
-static const struct opinion *opinion_of(const struct lane *lane, uint32_t peer, uint64_t at_ns,
-                                        const char *detector)
+static const struct opinion *opinion_of(const struct lane *lane, uint32_t peer, uint64_t at_ns)
 {
     const struct opinion *found = NULL, *o;
     for (uint32_t i = 0; (o = opinion_at(lane, i, at_ns)) != NULL; i++)
         if (o->peer == peer && o->suspected &&
-            (!found || strncasecmp(detector, o->name, strlen(o->name)) == 0))
+            (is_deciding(lane, o) || (!found && !o->limit_ns)))
             found = o;
     return found;
 }
@@ -147,11 +150,10 @@ static const char *plural(const struct row *r, const char *one, const char *many
     return r->n_heads ? many : one;
 }
 
-static void suspicion_row(struct model *m, const struct entry *e, uint32_t peer,
-                          const char *detector)
+static void suspicion_row(struct model *m, const struct entry *e, uint32_t peer)
 {
     const struct lane *lane = &m->lanes.lanes[e->node];
-    const struct opinion *o = opinion_of(lane, peer, e->head.mono_ns, detector);
+    const struct opinion *o = opinion_of(lane, peer, e->head.mono_ns);
     const char *name = lanes_name(&m->lanes, peer);
     char since[64], why[96] = "", last[48] = "", names[128];
     take_back(m, lane, peer, e->head.mono_ns);
@@ -244,7 +246,7 @@ void belief_move(struct model *m, const struct entry *e)
     bool peers = move->of && move->of < m->lanes.n && meaning_is_about_peer(was) &&
                  meaning_is_about_peer(is);
     if (peers && is == ORRERY__MEANS__MEANS_SUSPECTED)
-        suspicion_row(m, e, move->of, deciding(i));
+        suspicion_row(m, e, move->of);
     else if (peers && is == ORRERY__MEANS__MEANS_GONE)
         death_row(m, e, move->of);
     else if (peers && is == ORRERY__MEANS__MEANS_ALIVE)

@@ -6,6 +6,7 @@
 #include "terminal/model.h"
 
 void belief_move(struct model *m, const struct entry *e);
+void belief_settings(struct lane *lane, Orrery__KeyValue *const *settings, size_t n);
 void belief_trace(struct model *m, const struct entry *e);
 
 /* moments.c: a row of one lane, shared with others of the same `detail` (0: never) close by. */

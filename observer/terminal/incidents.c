@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-enum { LINE_SIZE = 600 };
+enum { LINE_SIZE = 600, LINES_MAX = 100, STATUS_LINES_RESERVED = 2 };
 
 /* Removes an incident from an update and returns it, or returns NULL. */
 static Orrery__Incident *remove_incident(Orrery__Incidents *from, uint32_t id)
@@ -65,38 +65,54 @@ static void put_heading(struct area *a, const Orrery__Incident *x, int lines_max
     put_wrapped_text(a, text, lines_max, style);
 }
 
-static void put_incident_details(struct area *a, const Orrery__Incident *x, size_t first_step)
+/* Each level of `brevity` saves space. The first levels cut the steps to one line each, oldest
+ * first, and the levels after those leave steps out. */
+static void put_steps(struct area *a, const Orrery__Incident *x, size_t brevity)
 {
-    put_heading(a, x, 2, STYLE_INK | STYLE_BOLD);
-    for (size_t i = first_step; i < x->n_steps; i++) {
+    put_heading(a, x, brevity < x->n_steps ? 2 : 1, STYLE_INK | STYLE_BOLD);
+    for (size_t i = brevity > x->n_steps ? brevity - x->n_steps : 0; i < x->n_steps; i++) {
         char text[LINE_SIZE];
         const Orrery__IncidentStep *s = x->steps[i];
         (void)snprintf(text, sizeof text, "%zu. %s %s", i + 1, s->sentence, s->offset);
-        put_wrapped_text(a, text, a->lines, STYLE_INK);
+        put_wrapped_text(a, text, i < brevity ? 1 : a->lines, STYLE_INK);
     }
-    put_wrapped_text(a, x->waiting, a->lines, STYLE_BRASS);
 }
 
-static bool incident_fits(const struct area *a, const Orrery__Incident *x, size_t first_step)
+static int count_lines(const Orrery__Incident *x, int width, size_t brevity, int status_lines)
 {
-    struct area trial = {NULL, a->width, 0, a->lines + 1};
-    put_incident_details(&trial, x, first_step);
-    return trial.lines > 0;
+    struct area trial = {NULL, width, 0, LINES_MAX};
+    put_steps(&trial, x, brevity);
+    put_wrapped_text(&trial, x->waiting, status_lines, STYLE_BRASS);
+    return trial.y;
+}
+
+static const Orrery__Incident *find_focus(const Orrery__Incidents *all)
+{
+    for (size_t i = 0; all && i < all->n_incidents; i++)
+        if (all->incidents[i]->id == all->focus)
+            return all->incidents[i];
+    return NULL;
+}
+
+int pane_incident_height(const struct view *v, int width)
+{
+    const Orrery__Incident *focus = find_focus(v->incidents);
+    return focus ? count_lines(focus, width - 2, 0, LINES_MAX) : 0;
 }
 
 bool pane_draw_incidents(const struct view *v, struct canvas *c, int y, int lines)
 {
     const Orrery__Incidents *all = v->incidents;
-    const Orrery__Incident *focus = NULL;
+    const Orrery__Incident *focus = find_focus(all);
     struct area a = {c, c->width - 2, y, lines};
-    for (size_t i = 0; all && i < all->n_incidents; i++)
-        focus = all->incidents[i]->id == all->focus ? all->incidents[i] : focus;
     if (!focus)
         return false;
-    size_t first_step = 0; /* Skip the oldest steps until the rest fit in the pane. */
-    while (first_step < focus->n_steps && !incident_fits(&a, focus, first_step))
-        first_step++;
-    put_incident_details(&a, focus, first_step);
+    size_t brevity = 0;
+    while (brevity < 2 * focus->n_steps &&
+           count_lines(focus, a.width, brevity, STATUS_LINES_RESERVED) > lines)
+        brevity++;
+    put_steps(&a, focus, brevity);
+    put_wrapped_text(&a, focus->waiting, a.lines, STYLE_BRASS);
     for (size_t i = all->n_incidents; i-- > 0;)
         if (all->incidents[i] != focus &&
             all->incidents[i]->kind != ORRERY__INCIDENT__KIND__REQUEST)

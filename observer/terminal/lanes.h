@@ -67,6 +67,7 @@ struct lane {
     uint64_t ill_entry;
     const struct schema_type *messages[LANE_TYPES_MAX]; /* By instance - 1; may be NULL. */
     struct habit habits[LANE_HABITS_MAX];
+    char detector[16]; /* The `detector` setting, or "" if it has its default value. */
     struct opinion opinions[LANE_OPINIONS_MAX];
     uint32_t n_opinions; /* Ever; the newest ones are kept. */
     struct heard *heard; /* By peer's lane; may be NULL. */

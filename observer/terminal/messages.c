@@ -90,7 +90,10 @@ void model_send(struct model *m, const struct entry *e)
     char name[sizeof m->pending[0].name];
     name_message(m, e, send, &style, name, sizeof name);
     const char *kind = style.label;
-    bool news = model_news(m, e->node, hash_text(kind), e->head.mono_ns);
+    /* In a small cluster, votes are shown even if other messages have used up this second's rows. */
+    bool news = style.category == CATEGORY_VOTE && m->lanes.n <= CROWD
+        ? lane_is_news(&m->lanes.lanes[e->node], hash_text(kind), e->head.mono_ns)
+        : model_news(m, e->node, hash_text(kind), e->head.mono_ns);
     enum terminal_level level = model_level(m, e);
     struct pending *p = pending_slot(m, e->node, e->boot, e->head.seq);
     *p = (struct pending){
@@ -192,6 +195,12 @@ void model_receive(struct model *m, const struct entry *e)
         fold_received(model_fold(m, &here), here.node, latency);
 }
 
+static bool ends_with_loss(const struct model *m)
+{
+    const struct row *last = m->n ? &m->rows[m->n - 1] : NULL;
+    return last && last->kind == ROW_ARRIVAL && last->heads[0].outcome == HEAD_LOST;
+}
+
 void model_drop(struct model *m, const struct entry *e)
 {
     Orrery__Drop *drop = orrery__drop__unpack(NULL, e->head.payload.len, e->head.payload.base);
@@ -208,14 +217,15 @@ void model_drop(struct model *m, const struct entry *e)
     struct head lost = {to, HEAD_LOST, (uint8_t)reason, here.ordinal, UINT64_MAX, 0};
     struct head *h = head_of(p ? model_by_id(m, p->row) : NULL, to);
     if (h && h->outcome == HEAD_FLYING &&
-        here.head.mono_ns < p->mono_ns + m->base_latency_ns + near_ns) {
+        (level == TERMINAL_ROUNDS || here.head.mono_ns < p->mono_ns + m->base_latency_ns + near_ns)) {
         *h = lost;
         return;
     }
     if (h && h->outcome == HEAD_FLYING)
         h->outcome = HEAD_LATE;
-    bool news = model_news(m, from, hash(to, (uint64_t)reason, 11), here.head.mono_ns);
-    if (h || level >= TERMINAL_MESSAGES || news)
+    /* A connection that times out drops its whole queue, so one row stands for all links. */
+    bool news = !ends_with_loss(m) && model_news(m, 0, hash(0, (uint64_t)reason, 11), here.head.mono_ns);
+    if (level >= TERMINAL_MESSAGES || news)
         arrival_row(m, &here, p, from, to, lost);
     else
         fold_lost(model_fold(m, &here), to, reason);

@@ -273,6 +273,9 @@ void moment_learn(struct model *m, struct lane *lane, uint32_t boot, const Orrer
     lane->types_boot = boot;
     lane_set_name(lane, s->name);
     name_for_program(lane, s);
+    lane->detector[0] = 0;
+    if (s->n_instances)
+        belief_settings(lane, s->instances[0]->settings, s->instances[0]->n_settings);
     memset(lane->messages, 0, sizeof lane->messages);
     const struct schema *schema = m->source.ops->schema(m->source.ctx);
     for (size_t i = 0; schema && i < s->n_instances && i < LANE_TYPES_MAX; i++) {
@@ -503,6 +506,15 @@ static void other_row(struct model *m, const struct entry *e)
         described(m, &here, r);
 }
 
+static void setting_row(struct model *m, const struct entry *e)
+{
+    Orrery__Setting *s = orrery__setting__unpack(NULL, e->head.payload.len, e->head.payload.base);
+    if (s && e->node < m->lanes.n)
+        belief_settings(&m->lanes.lanes[e->node], s->settings, s->n_settings);
+    orrery__setting__free_unpacked(s, NULL);
+    other_row(m, e);
+}
+
 void moment_described(struct model *m, const struct entry *e, struct row *r)
 {
     described(m, e, r);
@@ -532,6 +544,9 @@ void model_moment(struct model *m, const struct entry *e)
     case ORRERY__EVENT__BODY_HALT:
         other_row(m, e);
         follow_processes(m, e, m->next_id);
+        break;
+    case ORRERY__EVENT__BODY_SETTING:
+        setting_row(m, e);
         break;
     case ORRERY__EVENT__BODY_MOVE:
         belief_move(m, e);

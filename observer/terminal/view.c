@@ -517,6 +517,15 @@ static void render_rows(struct view *v, struct canvas *c, int y, int lines)
     }
 }
 
+/* The pane grows to fit the current incident, but it leaves some lines for the diagram. */
+static int pane_height(const struct view *v, const struct canvas *c)
+{
+    int least = c->height < 20 ? 2 : c->height < 30 ? 4 : c->height < 45 ? 7 : 10;
+    int most = (c->height - 4) * 2 / 3;
+    int wanted = v->live ? pane_incident_height(v, c->width) : 0;
+    return wanted < least ? least : wanted < most ? wanted : most;
+}
+
 void view_render(struct view *v, struct canvas *c)
 {
     v->dirty = false;
@@ -528,7 +537,7 @@ void view_render(struct view *v, struct canvas *c)
         pane_help(v, c);
         return;
     }
-    int pane = c->height < 20 ? 2 : c->height < 30 ? 4 : c->height < 45 ? 7 : 10;
+    int pane = pane_height(v, c);
     int lines = c->height - 2 - 1 - pane - 1;
     pane_status(v, c, 0);
     int roles = layout_has_roles(&v->model);

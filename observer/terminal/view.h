@@ -71,6 +71,8 @@ void pane_help(const struct view *v, struct canvas *c);
 
 /* incidents.c */
 void view_merge_incidents(struct view *v, Orrery__Incidents *update); /* As terminal_incidents(). */
+/* Returns the number of lines that the current incident needs in a window of this width. */
+int pane_incident_height(const struct view *v, int width);
 /* Returns false, and draws nothing, if no incident has the focus. */
 bool pane_draw_incidents(const struct view *v, struct canvas *c, int y, int lines);
 

@@ -54,7 +54,10 @@ const Orrery__Instance *timeline_instance(struct timeline *t, const struct entry
 
 static void log_name(const struct telling *w, uint32_t log)
 {
-    if (w->instance && log < w->instance->n_logs)
+    bool named = w->instance && log < w->instance->n_logs;
+    if (named && w->display && strcmp(w->instance->logs[log], "log") == 0)
+        buf_append(w->into, bytes_str("its log"));
+    else if (named)
         buf_printf(w->into, "log %s", w->instance->logs[log]);
     else if (w->instance && *w->instance->numbered && log >= w->instance->numbered_from)
         buf_printf(w->into, "log %s%" PRIu32, w->instance->numbered,
