@@ -277,7 +277,8 @@ void durable_check_end(struct durable_check *h)
     struct finding *durability = check_find(h->check, "history", "durability");
     durability->judged += h->crashes;
     finding_proven(reads,
-                   "every read returned the result of the writes before it (reads checked: %" PRIu64 ")",
+                   "every read returned the result of the writes before it (reads checked: %" PRIu64
+                   ")",
                    reads->judged);
     finding_proven(durability,
                    "every acknowledged write survived, and no value appeared that was never "

@@ -302,6 +302,8 @@ void lifetimes_check_end(struct lifetimes_check *l)
     if (l->first.failed)
         finding_refute(f, l->first.events, l->first.n_events, "%s", l->first.sentence);
     finding_proven(
-        f, "every read found a key before its expiry time and not after it (reads checked: %" PRIu64 ")",
+        f,
+        "every read found a key before its expiry time and not after it (reads checked: %" PRIu64
+        ")",
         l->judged);
 }

@@ -48,7 +48,8 @@ void belief_settings(struct lane *lane, Orrery__KeyValue *const *settings, size_
 /* Only the configured detector changes a peer's state. The default is the first one. */
 static bool is_deciding(const struct lane *lane, const struct opinion *o)
 {
-    return *lane->detector ? strncasecmp(lane->detector, o->name, strlen(o->name)) == 0 : o->detector == 0;
+    return *lane->detector ? strncasecmp(lane->detector, o->name, strlen(o->name)) == 0
+                           : o->detector == 0;
 }
 
 /* The i-th newest opinion of this step: only those can be the reason. NULL past the last. */
@@ -64,8 +65,7 @@ static const struct opinion *opinion_of(const struct lane *lane, uint32_t peer, 
 {
     const struct opinion *found = NULL, *o;
     for (uint32_t i = 0; (o = opinion_at(lane, i, at_ns)) != NULL; i++)
-        if (o->peer == peer && o->suspected &&
-            (is_deciding(lane, o) || (!found && !o->limit_ns)))
+        if (o->peer == peer && o->suspected && (is_deciding(lane, o) || (!found && !o->limit_ns)))
             found = o;
     return found;
 }

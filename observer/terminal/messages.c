@@ -90,10 +90,11 @@ void model_send(struct model *m, const struct entry *e)
     char name[sizeof m->pending[0].name];
     name_message(m, e, send, &style, name, sizeof name);
     const char *kind = style.label;
-    /* In a small cluster, votes are shown even if other messages have used up this second's rows. */
+    /* In a small cluster, votes are shown even if other messages have used up this second's rows.
+     */
     bool news = style.category == CATEGORY_VOTE && m->lanes.n <= CROWD
-        ? lane_is_news(&m->lanes.lanes[e->node], hash_text(kind), e->head.mono_ns)
-        : model_news(m, e->node, hash_text(kind), e->head.mono_ns);
+                    ? lane_is_news(&m->lanes.lanes[e->node], hash_text(kind), e->head.mono_ns)
+                    : model_news(m, e->node, hash_text(kind), e->head.mono_ns);
     enum terminal_level level = model_level(m, e);
     struct pending *p = pending_slot(m, e->node, e->boot, e->head.seq);
     *p = (struct pending){
@@ -217,14 +218,16 @@ void model_drop(struct model *m, const struct entry *e)
     struct head lost = {to, HEAD_LOST, (uint8_t)reason, here.ordinal, UINT64_MAX, 0};
     struct head *h = head_of(p ? model_by_id(m, p->row) : NULL, to);
     if (h && h->outcome == HEAD_FLYING &&
-        (level == TERMINAL_ROUNDS || here.head.mono_ns < p->mono_ns + m->base_latency_ns + near_ns)) {
+        (level == TERMINAL_ROUNDS ||
+         here.head.mono_ns < p->mono_ns + m->base_latency_ns + near_ns)) {
         *h = lost;
         return;
     }
     if (h && h->outcome == HEAD_FLYING)
         h->outcome = HEAD_LATE;
     /* A connection that times out drops its whole queue, so one row stands for all links. */
-    bool news = !ends_with_loss(m) && model_news(m, 0, hash(0, (uint64_t)reason, 11), here.head.mono_ns);
+    bool news =
+        !ends_with_loss(m) && model_news(m, 0, hash(0, (uint64_t)reason, 11), here.head.mono_ns);
     if (level >= TERMINAL_MESSAGES || news)
         arrival_row(m, &here, p, from, to, lost);
     else

@@ -5,24 +5,55 @@
 #include "breaker.pb-c.h"
 #include "incidents/narrator.h"
 
-enum { RECENT_MS = 3000, DEPTH_MAX = 4 };
+enum { RECENT_MS = 3000, DEPTH_MAX = 4, COMMANDS_MAX = 8 };
 
 struct service {
     uint32_t callee;
     /* The numbers of calls, failed calls and slow calls in the circuit breaker's sliding window. */
     uint32_t calls, failures, slow_calls;
-    uint32_t tripped; /* The incident in which the service's breaker opened. */
+    uint32_t tripped;     /* The incident in which the service's breaker opened. */
+    uint32_t hindered_by; /* The changed setting that explains its latest slow or failed call. */
     Breaker__State state;
 };
 
 struct story {
     struct service services[NODE_SET_SIZE];
-    /* For each kind of request (purchase or page view), the edge services whose latest request of
-     * that kind failed. */
-    node_set failing[2];
-    uint32_t command;
-    uint64_t command_number;
+    node_set edges;
+    /* The first request of each of the user's recent commands. */
+    struct {
+        uint32_t incident, boot;
+        uint64_t number;
+    } commands[COMMANDS_MAX];
+    size_t n_commands;
 };
+
+/* Returns the latest action if it came before `ns` and changed a setting that can make the calls of
+ * `node` fail. */
+static struct incident *find_downstream_change(const struct tracker *t, uint32_t node, uint64_t ns)
+{
+    static const char *const keys[] = {"database_errors",
+                                       "database_ms",
+                                       "timeout_ms",
+                                       "attempt_timeout_ms",
+                                       "seats",
+                                       "max_concurrent_calls",
+                                       "buys",
+                                       "looks",
+                                       "look_ms",
+                                       "slow_call_duration_threshold_ms"};
+    const struct story *story = t->state;
+    struct incident *latest = NULL;
+    node_set chain = node_bit(set_next(t->members, 0));
+    for (; node && !set_has(chain, node); node = story->services[node].callee)
+        chain |= node_bit(node);
+    FOR_NODES (service, chain)
+        for (size_t i = 0; cause_of_setting(t, service, NULL) && i < sizeof keys / sizeof *keys;
+             i++) {
+            struct incident *x = cause_of_setting(t, service, keys[i]);
+            latest = incident_id(x) > incident_id(latest) ? x : latest;
+        }
+    return latest && latest->id == t->latest && latest->root.ns <= ns ? latest : NULL;
+}
 
 /* Returns the first fault along the chain of services that `node` calls, or NULL. */
 static struct incident *find_downstream_fault(const struct tracker *t, uint32_t node,
@@ -41,8 +72,11 @@ static void on_event(struct tracker *t, const struct entry *e)
     struct service *s = &((struct story *)t->state)->services[e->node];
     if (e->head.body == BODY(START))
         s->state = BREAKER__STATE__CLOSED;
-    if (e->head.body == BODY(SEND) && e->head.kind == BREAKER__MESSAGE__KIND_CALL)
-        s->callee = set_next(send_recipients(e), 0);
+    if (e->head.body != BODY(SEND) || e->head.kind != BREAKER__MESSAGE__KIND_CALL)
+        return;
+    s->callee = set_next(send_recipients(e), 0);
+    if (e->node == set_next(t->members, 0))
+        ((struct story *)t->state)->edges |= send_recipients(e);
 }
 
 static void on_call_finished(struct tracker *t, const void *trace)
@@ -53,6 +87,8 @@ static void on_call_finished(struct tracker *t, const void *trace)
         return;
     struct incident *x =
         cause_of_no_reply(t, t->now.node, node_bit(callee), tracker_ago(t, m->held_ns));
+    if (!x && callee && !((struct story *)t->state)->services[callee].callee)
+        x = find_downstream_change(t, t->now.node, tracker_ago(t, m->held_ns));
     if (!x || (step_find(x, "failed") && set_has(step_find(x, "failed")->nodes, t->now.node)))
         return;
     struct incident_step *s = step_add_event(x, "failed", t->now);
@@ -66,9 +102,13 @@ static void on_call_finished(struct tracker *t, const void *trace)
 static void on_call_rejected(struct tracker *t, const void *trace)
 {
     const Breaker__TurnedAway *m = trace;
-    struct incident *x = m->outcome == BREAKER__OUTCOME__NO_SEAT
-                             ? find_downstream_fault(t, t->now.node, t->now.ns)
-                             : NULL;
+    if (m->outcome != BREAKER__OUTCOME__NO_SEAT)
+        return;
+    struct incident *x = find_downstream_fault(t, t->now.node, t->now.ns);
+    x = x ? x
+          : find_downstream_change(
+                t, t->now.node,
+                tracker_ago(t, MILLISECONDS(tracker_setting(t, t->now.node, "timeout_ms"))));
     if (!x)
         return;
     struct incident_step *s = step_add_event(x, "pool full", t->now);
@@ -89,6 +129,9 @@ static void on_window_counts(struct tracker *t, const void *trace)
     s->calls = m->calls;
     s->failures = m->failures;
     s->slow_calls = m->slow_calls;
+    if (m->slow || m->outcome != BREAKER__OUTCOME__ANSWERED)
+        s->hindered_by =
+            incident_id(find_downstream_change(t, t->now.node, tracker_ago(t, m->took_ns)));
 }
 
 static void describe_breaker_opened(struct tracker *t, struct service *service)
@@ -96,6 +139,7 @@ static void describe_breaker_opened(struct tracker *t, struct service *service)
     uint32_t node = t->now.node;
     struct incident *x = find_downstream_fault(t, node, t->now.ns);
     x = x ? x : find_downstream_fault(t, node, tracker_ago(t, MILLISECONDS(RECENT_MS)));
+    x = x ? x : incident_get(t, service->hindered_by);
     x = x ? x : incident_open(t, KIND(PROTOCOL), "Open breaker");
     bool slow = service->slow_calls > service->failures;
     service->tripped = x->id;
@@ -118,6 +162,9 @@ static void on_breaker_transition(struct tracker *t, const void *trace)
     struct service *service = &((struct story *)t->state)->services[node];
     struct incident *fault = incident_get(t, service->tripped);
     struct incident *x = fault && fault->repaired_by ? incident_get(t, fault->repaired_by) : fault;
+    struct incident *change =
+        fault && fault->kind != KIND(FAULT) ? find_downstream_change(t, node, t->now.ns) : NULL;
+    x = incident_id(change) > incident_id(x) ? change : x;
     Breaker__State before = service->state;
     service->state = m->state;
     if (m->why == BREAKER__WHY__ORDERED) {
@@ -147,8 +194,10 @@ static void on_request_started(struct tracker *t, const void *trace)
     struct incident *x = current_request_incident(t);
     if (!x || x->has_result)
         return;
-    story->command = x->id;
-    story->command_number = ((const Breaker__Asked *)trace)->number;
+    size_t slot = story->n_commands++ % COMMANDS_MAX;
+    story->commands[slot].incident = x->id;
+    story->commands[slot].boot = t->nodes[t->now.node].boot;
+    story->commands[slot].number = ((const Breaker__Asked *)trace)->number;
     incident_result(x, STATE(UNFOLDING), "n%u is waiting for a response", t->now.node);
 }
 
@@ -161,11 +210,18 @@ static void on_request_finished(struct tracker *t, const void *trace)
     struct story *story = t->state;
     bool views = m->kind == BREAKER__KIND__LOOK,
          succeeded = m->outcome == BREAKER__OUTCOME__ANSWERED;
-    struct incident *x =
-        m->number == story->command_number ? incident_get(t, story->command) : NULL;
-    story->failing[views] = succeeded ? story->failing[views] & ~node_bit(m->edge)
-                                      : story->failing[views] | node_bit(m->edge);
-    request_count_outcome(t, x, succeeded);
+    struct incident *x = NULL;
+    for (size_t i = 0; i < COMMANDS_MAX; i++)
+        if (story->commands[i].number == m->number &&
+            story->commands[i].boot == t->nodes[t->now.node].boot)
+            x = incident_get(t, story->commands[i].incident);
+    /* Every chain gets the request, and a failure in either one sets the headline. */
+    bool failed_before = x && x->outlook.state == STATE(FAILED);
+    request_record(t, failed_before ? NULL : x, views ? OP(READ) : OP(WRITE), m->edge,
+                   tracker_ago(t, m->took_ns),
+                   succeeded                                        ? OUTCOME(SUCCEEDED)
+                   : m->outcome == BREAKER__OUTCOME__LATE && !views ? OUTCOME(UNKNOWN)
+                                                                    : OUTCOME(FAILED));
     if (!x || (unsigned)m->outcome > BREAKER__OUTCOME__STOPPED || step_find(x, "second chain"))
         return;
     struct phrase result =
@@ -174,30 +230,50 @@ static void on_request_finished(struct tracker *t, const void *trace)
     step_say(
         step_add_event(x, step_find(x, "first chain") ? "second chain" : "first chain", t->now),
         "%s.", result.text);
+    if (failed_before)
+        return;
+    request_explain(x, succeeded ? NULL : PHRASE("a call %s", outcomes[m->outcome]));
     incident_result(x, succeeded ? STATE(DONE) : STATE(FAILED), "%s", result.text);
 }
 
 static void describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
     const struct story *story = t->state;
-    node_set purchases = story->failing[BREAKER__KIND__BUY],
-             views = story->failing[BREAKER__KIND__LOOK], open = 0;
-    bool broken = !set_has(tracker_running(t), set_next(t->members, 0));
-    FOR_NODES (node, t->members) {
-        const struct service *s = &story->services[node];
-        open |= s->state == BREAKER__STATE__OPEN ? node_bit(node) & tracker_running(t) : 0;
-        broken |= s->callee && !set_has(tracker_reachable(t, node), s->callee);
-    }
-    if (purchases | views)
-        outlook_say(o, x->outages ? STATE(BLOCKED) : STATE(UNFOLDING), "%s, and %s.",
-                    purchases ? PHRASE("Purchases through %s are failing", NAMES(t, purchases))
-                              : "Purchases succeed",
-                    views ? PHRASE("the latest page view through %s failed", NAMES(t, views))
-                          : "the latest page views succeeded");
-    else
-        outlook_say(o, broken ? STATE(UNFOLDING) : state_when_working(x), "%s",
-                    broken ? "A chain of calls is broken, but no request has failed yet."
-                           : "No requests are failing.");
+    node_set edges = story->edges & tracker_reachable(t, set_next(t->members, 0));
+    node_set broken = 0, unreachable = 0, open = 0;
+    bool errors = false;
+    FOR_NODES (edge, edges)
+        for (uint32_t node = edge, depth = 0; node && depth < DEPTH_MAX; depth++) {
+            const struct service *s = &story->services[node];
+            open |= s->state == BREAKER__STATE__OPEN || s->state == BREAKER__STATE__FORCED_OPEN
+                        ? node_bit(node)
+                        : 0;
+            errors |= !s->callee && tracker_setting(t, node, "database_errors");
+            if (s->callee && !set_has(tracker_reachable(t, node), s->callee)) {
+                broken |= node_bit(edge);
+                unreachable |= node_bit(s->callee);
+                break;
+            }
+            node = s->callee;
+        }
+    outlook_say(o, state_when_working(x), "%s",
+                story->edges ? "" : "No request has been sent yet.");
+    CLAIM(t, x, o, OP(READ) | OP(WRITE), VERDICT(BLOCKED), story->edges & ~edges,
+          set_has(tracker_running(t), set_next(t->members, 0))
+              ? "the clients cannot reach the first service"
+              : "the clients are not running",
+          .noun = "request");
+    CLAIM(t, x, o, OP(WRITE), VERDICT(BLOCKED), broken,
+          CLAUSE("%s %s unreachable", NAMES(t, unreachable), agree(unreachable, "is", "are")),
+          .noun = "purchase");
+    CLAIM(t, x, o, OP(WRITE), VERDICT(WORKS), edges & ~broken,
+          "every service that a purchase needs is reachable", .noun = "purchase",
+          .doubt = errors            ? "a database is set to return errors"
+                   : open && !broken ? "a circuit breaker is open"
+                                     : NULL);
+    CLAIM(t, x, o, OP(READ), VERDICT(WORKS), edges, "a page view needs only the first service",
+          .noun = "page view",
+          .doubt = broken ? "waiting purchases can fill its thread pool" : NULL);
     if (open)
         outlook_append(o, "The open breaker on %s rejects calls at once, which keeps threads free.",
                        NAMES(t, open));

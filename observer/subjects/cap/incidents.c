@@ -5,30 +5,83 @@
 #include "base/crc32c.h"
 #include "caller.pb-c.h"
 #include "cap.pb-c.h"
-#include "incidents/narrator.h"
+#include "incidents/harms.h"
 
-#include <strings.h>
+#include <string.h>
 
-enum { WAY, PRIMARY }; /* Positions in the narrator's `settings` array. */
-enum { KEYS_MAX = 16 };
+enum { KEYS_MAX = 64, WRITES_MAX = 24, CALLS_MAX = 16 };
 
 struct version {
-    uint64_t number, made_ns;
+    uint64_t number;
     uint32_t writer;
+};
+
+struct write {
+    struct version version;
+    uint64_t made_ns;
+    uint32_t incident, acknowledged_by;
+    node_set holders;
+    bool superseded; /* A later write knew of this one, or its loss has been reported. */
+    bool in_doubt;   /* The client got an error. */
+    struct phrase value;
 };
 
 struct key {
     uint32_t hash;
     struct version newest, held[NODE_SET_SIZE];
+    struct write writes[WRITES_MAX], acknowledged;
 };
+
+struct call {
+    uint64_t number;
+    uint32_t incident, key, value;
+    bool unwritten, in_doubt;
+    struct version version; /* What a write has stored, or what a read found on its arrival. */
+    /* For a read, the origin of an acknowledged write that the replica lacked. */
+    struct event_ref missed;
+};
+
+struct story {
+    struct key keys[KEYS_MAX];
+    struct call calls[NODE_SET_SIZE][CALLS_MAX];
+};
+
+static uint32_t hash_of(ProtobufCBinaryData data)
+{
+    return data.len ? crc32c(0, data.data, data.len) : 0;
+}
 
 static struct key *find_or_reset_key_slot(const struct tracker *t, ProtobufCBinaryData name)
 {
-    uint32_t hash = name.len ? crc32c(0, name.data, name.len) : 0;
-    struct key *k = (struct key *)t->state + hash % KEYS_MAX;
+    uint32_t hash = hash_of(name);
+    struct key *k = &((struct story *)t->state)->keys[hash % KEYS_MAX];
     if (k->hash != hash)
         *k = (struct key){.hash = hash};
     return k;
+}
+
+static struct call *calls_of(const struct tracker *t, uint32_t node)
+{
+    return ((struct story *)t->state)->calls[node];
+}
+
+static uint64_t mode_of(const struct tracker *t, uint32_t node)
+{
+    return tracker_setting(t, node, "way");
+}
+
+static struct call *find_call(const struct tracker *t, uint64_t number)
+{
+    struct call *c = &calls_of(t, t->now.node)[number % CALLS_MAX];
+    return c->number == number ? c : NULL;
+}
+
+static struct write *find_write(struct key *k, struct version v)
+{
+    for (struct write *w = k->writes; v.number && w < k->writes + WRITES_MAX; w++)
+        if (w->version.number == v.number && w->version.writer == v.writer)
+            return w;
+    return NULL;
 }
 
 static bool is_older(struct version a, struct version b)
@@ -36,38 +89,101 @@ static bool is_older(struct version a, struct version b)
     return a.number != b.number ? a.number < b.number : a.writer < b.writer;
 }
 
-static bool uses_mode(const struct tracker *t, const char *mode)
-{
-    return strcasecmp(t->nodes[set_next(t->members, 0)].settings[WAY], mode) == 0;
-}
-
-static uint32_t primary_node(const struct tracker *t)
+static uint32_t primary_of(const struct tracker *t, uint32_t replica)
 {
     uint32_t node = set_next(t->members, 0);
-    for (uint64_t place = tracker_numeric_setting(t, node, PRIMARY);
+    for (uint64_t place = tracker_setting(t, replica, "primary");
          place > 1 && set_next(t->members, node); place--)
         node = set_next(t->members, node);
     return node;
 }
 
-static void on_value_stored(struct tracker *t, const void *trace)
+static void on_node_spawned(struct tracker *t, struct incident *x, uint32_t node)
 {
-    const Cap__Kept *m = trace;
+    (void)x;
+    memset(calls_of(t, node), 0, CALLS_MAX * sizeof(struct call));
+}
+
+static void on_request_started(struct tracker *t, const void *trace)
+{
+    const Cap__Asked *m = trace;
+
     struct key *k = find_or_reset_key_slot(t, m->key);
-    struct version v = k->held[t->now.node] = (struct version){m->number, t->now.ns, m->saver};
-    struct incident *x = current_request_incident(t);
-    if (is_older(k->newest, v))
-        k->newest = v;
-    if (x && !x->reads) {
-        struct incident_step *s = step_add_event(x, "stored", t->now);
-        step_say(s, "%s stored the value.", NAMES(t, s->nodes));
-    }
-    x = m->from && !is_older(v, k->newest)
-            ? find_reconnecting_repair(t, t->now.node, node_bit(m->saver), k->newest.made_ns + 1)
-            : NULL;
-    if (!x)
+    struct call *c = &calls_of(t, t->now.node)[m->call % CALLS_MAX];
+    *c = (struct call){.number = m->call,
+                       .incident = incident_id(current_request_incident(t)),
+                       .key = k->hash,
+                       .value = hash_of(m->value),
+                       .unwritten = m->saves};
+    if (m->saves || mode_of(t, t->now.node) == CAP__WAY__SURE)
         return;
-    struct incident_step *s = step_add_event(x, "caught up", t->now);
+    c->version = k->held[t->now.node];
+    const struct write *held = find_write(k, c->version), *latest = &k->acknowledged;
+    if (!held ||
+        (held->made_ns < latest->made_ns && strcmp(held->value.text, latest->value.text) != 0))
+        c->missed = (struct event_ref){.ns = latest->made_ns, .node = latest->acknowledged_by};
+}
+
+/* Returns the oldest write that no replica holds anymore. */
+static struct write *find_spare_write(const struct tracker *t, struct key *k)
+{
+    struct write *spare = NULL;
+    for (struct write *w = k->writes; w < k->writes + WRITES_MAX; w++) {
+        bool keep = spare && spare->made_ns <= w->made_ns;
+        FOR_NODES (node, keep ? 0 : w->holders & t->members)
+            keep |= !is_older(w->version, k->held[node]);
+        spare = keep ? spare : w;
+    }
+    return spare ? spare : k->writes;
+}
+
+/* Starts to track a new version, and links it to the request that supplied its value. */
+static void track_write(struct tracker *t, struct key *k, const Cap__Kept *m)
+{
+    uint32_t node = t->now.node, sender = t->nodes[node].input_from, value = hash_of(m->value);
+    bool forwarded = mode_of(t, node) == CAP__WAY__PRIMARY && set_has(t->members, sender);
+    struct call *calls = calls_of(t, forwarded ? sender : node), *call = NULL;
+    struct write *slot = find_spare_write(t, k);
+
+    *slot = (struct write){.version = {m->number, m->saver},
+                           .made_ns = t->now.ns,
+                           .value = phrase_of("%s", DATA(m->value))};
+    uint32_t served = incident_id(current_request_incident(t));
+    for (struct call *c = calls; c < calls + CALLS_MAX; c++)
+        if (c->unwritten && c->key == k->hash && c->value == value &&
+            (!call || c->incident == served))
+            call = c;
+    if (!call)
+        return;
+    call->unwritten = false;
+    call->version = slot->version;
+    slot->incident = call->incident;
+    slot->in_doubt = call->in_doubt;
+}
+
+static void resolve_unknown_outcome(struct tracker *t, const struct key *k, const struct write *w)
+{
+    struct incident *x = w->in_doubt ? incident_get(t, w->incident) : NULL;
+    bool by_primary = mode_of(t, t->now.node) == CAP__WAY__PRIMARY;
+    if (x && !x->effect && !is_older(w->version, k->newest) &&
+        (by_primary ? set_size(w->holders) > 1 : 2 * set_size(w->holders) > set_size(t->members)))
+        step_say(request_resolve(t, x, true), "The write took effect, because %s.",
+                 by_primary ? "the primary had stored and replicated it"
+                            : "a majority had stored it");
+}
+
+static void describe_stored_write(struct tracker *t, const struct key *k, struct write *w)
+{
+    struct incident *x = incident_get(t, w->incident);
+    struct incident_step *s = x ? step_add_event(x, "stored", t->now) : NULL;
+    w->holders |= node_bit(t->now.node);
+    if (s)
+        step_say(s, "%s stored the value.", NAMES(t, s->nodes));
+    resolve_unknown_outcome(t, k, w);
+    x = find_reconnecting_repair(t, t->now.node, node_bit(w->version.writer), w->made_ns + 1);
+    if (!x || is_older(w->version, k->newest))
+        return;
+    s = step_add_reaction(x, "caught up", t->now);
     step_say(s, "%s received the newest value, which %s had missed.", NAMES(t, s->nodes),
              agree(s->nodes, "it", "they"));
     ARROW(t, x, tracker_input(t), .step = "caught up", .count_repeats = true);
@@ -75,29 +191,74 @@ static void on_value_stored(struct tracker *t, const void *trace)
                     DURATION(incident_age(t, x)));
 }
 
-static void describe_stale_read(struct tracker *t, const void *trace)
+static void on_value_stored(struct tracker *t, const void *trace)
+{
+    const Cap__Kept *m = trace;
+    uint32_t node = t->now.node;
+    struct key *k = find_or_reset_key_slot(t, m->key);
+    struct write *old = m->from ? find_write(k, k->held[node]) : NULL;
+    struct version v = k->held[node] = (struct version){m->number, m->saver};
+    if (is_older(k->newest, v))
+        k->newest = v;
+    if (old && !old->superseded && old->acknowledged_by && m->from != node &&
+        mode_of(t, old->acknowledged_by) == CAP__WAY__ALWAYS &&
+        strcmp(old->value.text, DATA(m->value)) != 0)
+        report_overwrite(t, (struct overwrite){DATA(m->key), old->value.text, old->incident,
+                                               old->acknowledged_by, old->made_ns, m->saver});
+    if (old)
+        old->superseded = true;
+    if (m->from == node)
+        track_write(t, k, m);
+    struct write *w = m->from ? find_write(k, v) : NULL;
+    if (w)
+        describe_stored_write(t, k, w);
+}
+
+static void on_request_answered(struct tracker *t, const void *trace)
 {
     const Cap__Answered *m = trace;
-    const struct key *k = find_or_reset_key_slot(t, m->key);
-    if (m->saves || uses_mode(t, "sure") || !is_older(k->held[t->now.node], k->newest))
+    const struct call *c = find_call(t, m->call);
+    if (!c)
         return;
-    struct incident *x = cause_of_silence(t, k->newest.writer, t->now.node, k->newest.made_ns);
-    if (!x || step_find(x, "stale"))
+    struct key *k = find_or_reset_key_slot(t, m->key);
+    struct write *w = find_write(k, c->version);
+    if (m->saves && w) {
+        w->acknowledged_by = t->now.node;
+        if (w->made_ns >= k->acknowledged.made_ns)
+            k->acknowledged = *w;
+    }
+    /* A read that had to wait in a queue may have returned a newer value than it first found. */
+    if (!c->missed.node || !(m->absent || (w && strcmp(w->value.text, DATA(m->value)) == 0)))
         return;
-    step_say(step_add_event(x, "stale", t->now),
-             "n%u answered a read of key %s with %s, because n%u's newer write had not reached it.",
-             t->now.node, DATA(m->key),
-             m->absent ? "no value" : PHRASE("the old value %s", DATA(m->value)), k->newest.writer);
-    incident_result(x, STATE(DETECTED), "n%u returned a stale value after %s", t->now.node,
-                    DURATION(incident_age(t, x)));
+    uint32_t source =
+        mode_of(t, t->now.node) == CAP__WAY__PRIMARY ? primary_of(t, t->now.node) : c->missed.node;
+    report_stale_read(t, incident_get(t, c->incident),
+                      cause_of_silence(t, source, t->now.node, c->missed.ns), DATA(m->key),
+                      m->absent ? "no value" : DATA(m->value), c->missed.node);
 }
 
 static void on_request_rejected(struct tracker *t, const void *trace)
 {
     const Cap__Refused *m = trace;
-    request_report_rejection(t, m->answered ? t->members : node_bit(primary_node(t)), m->took_ns,
-                             m->answered ? PHRASE("fewer than %u replicas responded", m->needed)
-                                         : "the primary did not respond");
+    struct call *c = find_call(t, m->call);
+    struct phrase reason =
+        phrase_of("%s within %s",
+                  m->answered ? PHRASE("fewer than %u replicas responded", m->needed)
+                              : "the primary did not respond",
+                  DURATION(MILLISECONDS(tracker_setting(t, t->now.node, "timeout_ms"))));
+    request_report_rejection(t, m->answered ? t->members : node_bit(primary_of(t, t->now.node)),
+                             m->took_ns, reason.text);
+    if (!c)
+        return;
+    request_explain(incident_get(t, c->incident), reason.text);
+    c->in_doubt = m->perhaps;
+    c->unwritten &= c->in_doubt;
+    struct key *k = find_or_reset_key_slot(t, m->key);
+    struct write *w = m->perhaps ? find_write(k, c->version) : NULL;
+    if (w) {
+        w->in_doubt = true;
+        resolve_unknown_outcome(t, k, w);
+    }
 }
 
 static void describe_client_timeout(struct tracker *t, const void *trace)
@@ -115,42 +276,49 @@ static void describe_client_timeout(struct tracker *t, const void *trace)
 
 static void describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
-    node_set running = tracker_running(t) & t->members, minority = 0, apart = 0;
-    node_set orphans = running & ~tracker_reachable(t, primary_node(t));
+    node_set running = tracker_running(t) & t->members, consistent = 0, backups = 0, blocked = 0,
+             apart = 0;
+    const unsigned both = OP(READ) | OP(WRITE);
     FOR_NODES (node, running) {
         node_set present = tracker_reachable(t, node) & t->members;
-        minority |= 2 * set_size(present) <= set_size(t->members) ? node_bit(node) : 0;
+        if (mode_of(t, node) == CAP__WAY__SURE) {
+            consistent |= node_bit(node);
+            blocked |= 2 * set_size(present) <= set_size(t->members) ? node_bit(node) : 0;
+        } else if (mode_of(t, node) == CAP__WAY__PRIMARY) {
+            backups |= node_bit(node);
+            blocked |= set_has(present, primary_of(t, node)) ? 0 : node_bit(node);
+        }
         apart |= running & ~present;
     }
-    if (uses_mode(t, "sure") && minority)
-        outlook_say(o, STATE(BLOCKED),
-                    "%s cannot reach a majority, and must reject requests to stay consistent.%s",
-                    NAMES(t, minority),
-                    minority == running ? "" : " The other replicas can still answer.");
-    else if (uses_mode(t, "sure"))
-        outlook_say(
-            o, state_when_working(x),
-            "Every running replica can reach a majority, which is enough to answer requests.");
-    else if (uses_mode(t, "primary") && orphans)
-        outlook_say(o, STATE(BLOCKED),
-                    "%s cannot reach the primary, n%u. Writes fail there, and reads may be stale.",
-                    NAMES(t, orphans), primary_node(t));
-    else
-        outlook_say(o, state_when_working(x), "Every running replica answers requests%s.",
-                    apart ? ", but reads may be stale until the network is healed" : "");
+    uint32_t primary = primary_of(t, set_next(backups, 0));
+    CLAIM(t, x, o, both, VERDICT(BLOCKED), consistent & blocked,
+          "a replica that cannot reach a majority must reject requests to stay consistent");
+    CLAIM(t, x, o, both, VERDICT(WORKS), consistent & ~blocked,
+          "a majority of the replicas is reachable");
+    CLAIM(t, x, o, OP(WRITE), VERDICT(BLOCKED), backups & blocked,
+          PHRASE("the primary, n%u, is unreachable", primary));
+    CLAIM(t, x, o, OP(WRITE), VERDICT(WORKS), backups & ~blocked,
+          PHRASE("the primary, n%u, is reachable", primary));
+    CLAIM(t, x, o, OP(READ), VERDICT(WORKS), backups, "each replica answers reads on its own");
+    CLAIM(t, x, o, both, VERDICT(WORKS), running & ~consistent & ~backups,
+          "each replica answers on its own");
+    if (apart & ~consistent)
+        outlook_append(o, "A replica that is cut off may serve stale reads.");
 }
 
 static const struct trace_handler traces[] = {
     {&cap__kept__descriptor, on_value_stored, NULL},
-    {&cap__answered__descriptor, describe_stale_read, NULL},
+    {&cap__asked__descriptor, on_request_started, NULL},
+    {&cap__answered__descriptor, on_request_answered, NULL},
     {&cap__refused__descriptor, on_request_rejected, NULL},
     {&caller__told__descriptor, describe_client_timeout, NULL},
     {0},
 };
 
 const struct narrator cap_narrator = {
-    .state_size = KEYS_MAX * sizeof(struct key),
+    .state_size = sizeof(struct story),
     .traces = traces,
-    .settings = {{"way", "sure"}, {"primary", "3"}},
+    .modeled_settings = (const char *const[]){"way", "primary", "every_ms", "saves", NULL},
+    .spawned = on_node_spawned,
     .outlook = describe_status,
 };

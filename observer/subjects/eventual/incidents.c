@@ -4,9 +4,11 @@
 
 #include "base/crc32c.h"
 #include "eventual.pb-c.h"
-#include "incidents/narrator.h"
+#include "incidents/harms.h"
 
-enum { KEYS_MAX = 64 };
+#include <string.h>
+
+enum { KEYS_MAX = 64, WRITES_MAX = 48 };
 
 struct key {
     uint32_t hash;
@@ -14,7 +16,21 @@ struct key {
     uint64_t digests[NODE_SET_SIZE];
 };
 
+/* A client's update, which is identified by its dot. */
+struct write {
+    uint32_t node, incarnation;
+    uint64_t count;
+    uint32_t key, incident;
+    uint64_t made_ns;
+    uint64_t timestamp; /* Nonzero if conflicts are resolved by last-write-wins. */
+    node_set informed;
+    bool acknowledged;
+    bool superseded; /* A later write knew of this one, or its loss has been reported. */
+};
+
 struct story {
+    struct write writes[WRITES_MAX];
+    size_t n_writes;
     struct key keys[KEYS_MAX];
     size_t n_keys;
     bool incomplete; /* True if there were too many keys to track them all. */
@@ -22,10 +38,43 @@ struct story {
     uint32_t repair;
 };
 
+static uint32_t hash_key(const Eventual__Holds *holds)
+{
+    return holds->key.len ? crc32c(0, holds->key.data, holds->key.len) : 0;
+}
+
+static struct write *find_write(const struct tracker *t, uint32_t node, uint32_t incarnation,
+                                uint64_t count)
+{
+    struct story *story = t->state;
+    for (struct write *w = story->writes; node && w < story->writes + story->n_writes; w++)
+        if (w->count == count && w->node == node && w->incarnation == incarnation)
+            return w;
+    return NULL;
+}
+
+/* Reuses the slot of a write that can no longer be missed or lost. If the table is full, the oldest
+ * write gives way, but a write that may still be overwritten does so last. */
+static struct write *find_spare_write(const struct tracker *t)
+{
+    struct story *story = t->state;
+    struct write *spare = NULL, *oldest = story->writes;
+    for (struct write *w = story->writes; w < story->writes + story->n_writes; w++) {
+        bool safe = w->superseded || !w->timestamp;
+        if (safe && !(t->members & ~w->informed))
+            return w;
+        spare = safe && (!spare || w->made_ns < spare->made_ns) ? w : spare;
+        oldest = w->made_ns < oldest->made_ns ? w : oldest;
+    }
+    return story->n_writes < WRITES_MAX ? &story->writes[story->n_writes++]
+           : spare                      ? spare
+                                        : oldest;
+}
+
 static void record_key_digest(struct tracker *t, const Eventual__Holds *holds)
 {
     struct story *story = t->state;
-    uint32_t hash = holds->key.len ? crc32c(0, holds->key.data, holds->key.len) : 0;
+    uint32_t hash = hash_key(holds);
     size_t i = 0;
     while (i < story->n_keys && story->keys[i].hash != hash)
         i++;
@@ -64,8 +113,24 @@ static void on_replica_started(struct tracker *t, const void *trace)
 static void on_local_write(struct tracker *t, const void *trace)
 {
     const Eventual__Changed *m = trace;
-    if (m->now)
-        record_key_digest(t, m->now);
+    if (!m->now || !m->dot)
+        return;
+    record_key_digest(t, m->now);
+    for (size_t i = 0; i < m->n_taken; i++) {
+        struct write *old = find_write(t, m->taken[i]->node, m->taken[i]->life, m->taken[i]->count);
+        if (old)
+            old->superseded = true;
+    }
+    bool timed = m->n_added && (m->added[0]->kind == EVENTUAL__KIND__LATEST ||
+                                m->added[0]->kind == EVENTUAL__KIND__MAP);
+    *find_spare_write(t) = (struct write){.node = t->now.node,
+                                          .incarnation = m->dot->life,
+                                          .count = m->dot->count,
+                                          .key = hash_key(m->now),
+                                          .incident = incident_id(current_request_incident(t)),
+                                          .made_ns = t->now.ns,
+                                          .timestamp = timed ? m->added[0]->time : 0,
+                                          .informed = node_bit(t->now.node)};
     node_set absent = t->latest ? t->members & ~tracker_reachable(t, t->now.node) : 0;
     struct incident *x = cause_of_no_reply(t, t->now.node, absent, t->now.ns);
     if (!x)
@@ -81,21 +146,106 @@ static void on_local_write(struct tracker *t, const void *trace)
                         : PHRASE("%s kept accepting writes", NAMES(t, s->nodes)));
 }
 
+static void on_write_acknowledged(struct tracker *t, const void *trace)
+{
+    const Eventual__Dot *dot = ((const Eventual__Confirmed *)trace)->dot;
+    struct write *w = dot ? find_write(t, dot->node, dot->life, dot->count) : NULL;
+    if (w)
+        w->acknowledged = true;
+}
+
+static void describe_arrival(struct tracker *t, struct write *w)
+{
+    if (!w || set_has(w->informed, t->now.node))
+        return;
+    struct incident *x = incident_get(t, w->incident);
+    struct incident_step *s =
+        x && !(w->superseded && w->timestamp) ? step_add_event(x, "merged", t->now) : NULL;
+    w->informed |= node_bit(t->now.node);
+    if (s)
+        step_say(s, "The update reached %s.", NAMES(t, s->nodes));
+}
+
+/* An update can also arrive as a part of a later one, or lose against the replica's own value. */
+static void on_dots_seen(struct tracker *t, const void *trace)
+{
+    const Eventual__Seen *seen = ((const Eventual__Heard *)trace)->seen;
+    struct story *story = t->state;
+    for (size_t i = 0; seen && i < seen->n_beyond; i++)
+        describe_arrival(
+            t, find_write(t, seen->beyond[i]->node, seen->beyond[i]->life, seen->beyond[i]->count));
+    for (size_t i = 0; seen && i < seen->n_upto; i++)
+        for (struct write *w = story->writes; w < story->writes + story->n_writes; w++)
+            if (w->node == seen->upto[i]->node && w->incarnation == seen->upto[i]->life &&
+                w->count <= seen->upto[i]->count)
+                describe_arrival(t, w);
+}
+
+static void find_overwritten_write(struct tracker *t, const Eventual__Merged *m,
+                                   const Eventual__Place *winner)
+{
+    for (size_t i = 0; i < m->n_taken; i++) {
+        const Eventual__Place *old = m->taken[i];
+        struct write *w = find_write(t, old->node, old->life, old->count);
+        if (!w || !w->timestamp || w->superseded || !w->acknowledged || old->kind != winner->kind ||
+            strcmp(DATA(old->field), DATA(winner->field)) != 0)
+            continue;
+        w->superseded = true;
+        if (strcmp(DATA(old->value), DATA(winner->value)) != 0)
+            report_overwrite(t, (struct overwrite){DATA(m->now->key),
+                                                   old->deleted ? "(deleted)" : DATA(old->value),
+                                                   w->incident, w->node, w->made_ns, winner->node});
+    }
+}
+
+static bool replicas_differ(const struct story *story, uint32_t key, uint32_t a, uint32_t b)
+{
+    for (const struct key *k = story->keys; k < story->keys + story->n_keys; k++)
+        if (k->hash == key)
+            return k->digests[a] != k->digests[b];
+    return false;
+}
+
+/* Only counters and registers are checked, because a read of a set or a map may not concern the
+ * element that is missing. */
+static void on_read(struct tracker *t, const void *trace)
+{
+    const Eventual__Holds *now = ((const Eventual__Told *)trace)->now;
+    const struct story *story = t->state;
+    if (!now || (now->kind != EVENTUAL__KIND__COUNTER && now->kind != EVENTUAL__KIND__LATEST))
+        return;
+    uint32_t node = t->now.node, key = hash_key(now);
+    for (const struct write *w = story->writes; w < story->writes + story->n_writes; w++) {
+        if (w->key != key || !w->acknowledged || set_has(w->informed, node) ||
+            (w->timestamp && now->n_places && now->places[0]->time >= w->timestamp) ||
+            !replicas_differ(story, key, node, w->node))
+            continue;
+        report_stale_read(t, current_request_incident(t),
+                          cause_of_silence(t, w->node, node, w->made_ns), DATA(now->key),
+                          now->absent                           ? "no value"
+                          : now->kind == EVENTUAL__KIND__LATEST ? DATA(now->value)
+                                                                : PHRASE("%" PRId64, now->number),
+                          w->node);
+        return;
+    }
+}
+
 static void on_update_merged(struct tracker *t, const void *trace)
 {
     const Eventual__Merged *m = trace;
     struct story *story = t->state;
-    struct incident *x = current_request_incident(t);
     if (!m->now)
         return;
     record_key_digest(t, m->now);
-    struct incident_step *s = x ? step_add_event(x, "merged", t->now) : NULL;
-    if (s)
-        step_say(s, "%s merged the update.", NAMES(t, s->nodes));
-    x = incident_get(t, story->repair);
+    for (size_t i = 0; i < m->n_added; i++) {
+        describe_arrival(t,
+                         find_write(t, m->added[i]->node, m->added[i]->life, m->added[i]->count));
+        find_overwritten_write(t, m, m->added[i]);
+    }
+    struct incident *x = incident_get(t, story->repair);
     if (!x)
         return;
-    s = step_add_event(x, "merged", t->now);
+    struct incident_step *s = step_add_reaction(x, "merged", t->now);
     step_say(s, "%s merged the updates that %s had missed.", NAMES(t, s->nodes),
              agree(s->nodes, "it", "they"));
     ARROW(t, x, tracker_input(t), .step = "merged", .count_repeats = true);
@@ -106,7 +256,8 @@ static void on_update_merged(struct tracker *t, const void *trace)
              m->now->kind == EVENTUAL__KIND__COUNTER && !m->now->absent
                  ? PHRASE(", and key %s was %" PRId64, DATA(m->now->key), m->now->number)
                  : "");
-    incident_result(x, STATE(RECOVERED), "The replicas converged after %s",
+    incident_result(x, STATE(RECOVERED), "The %sreplicas converged after %s",
+                    t->members & ~tracker_running(t) ? "running " : "",
                     DURATION(incident_age(t, x)));
     band_set(x, 0, BAND(MEASURE), x->root.ns, t->now.ns,
              PHRASE("converged in %s", DURATION(incident_age(t, x))));
@@ -118,7 +269,9 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
     struct story *story = t->state;
     if (x->kind == KIND(REQUEST))
         return;
-    story->repair = !x->outages && count_divergent_keys(t) ? x->id : 0;
+    story->repair =
+        !x->outages && (x->verb != VERB(SET) || story->repair) && count_divergent_keys(t) ? x->id
+                                                                                          : 0;
     x->own_steps = story->repair != 0;
 }
 
@@ -132,25 +285,32 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
 {
     const struct story *story = t->state;
     uint32_t differing = count_divergent_keys(t);
-    outlook_say(o, differing && story->repair == x->id ? STATE(UNFOLDING) : state_when_working(x),
-                "Every running replica accepts reads and writes.");
+    CLAIM(t, x, o, OP(READ) | OP(WRITE), VERDICT(WORKS), tracker_running(t) & t->members,
+          "each replica answers on its own");
+    if (differing && story->repair == x->id && outlook_works(o))
+        o->state = STATE(UNFOLDING);
     if (!story->incomplete && differing)
-        outlook_append(o, "They will disagree about %s until the missing updates arrive.",
+        outlook_append(o, "%s to %s have not reached every running replica yet.",
+                       step_find(x, "converged") ? "Newer updates" : "Updates",
                        COUNT(differing, "key", "keys"));
     else if (!story->incomplete)
-        outlook_append(o, "They all hold the same data.");
+        outlook_append(o, "All running replicas hold the same data.");
 }
 
 static const struct trace_handler traces[] = {
     {&eventual__began__descriptor, on_replica_started, NULL},
     {&eventual__changed__descriptor, on_local_write, NULL},
     {&eventual__merged__descriptor, on_update_merged, NULL},
+    {&eventual__confirmed__descriptor, on_write_acknowledged, NULL},
+    {&eventual__heard__descriptor, on_dots_seen, NULL},
+    {&eventual__told__descriptor, on_read, NULL},
     {0},
 };
 
 const struct narrator eventual_narrator = {
     .state_size = sizeof(struct story),
     .traces = traces,
+    .modeled_settings = (const char *const[]){"changes", "board_ms", "exchange", "clock", NULL},
     .opened = on_incident_opened,
     .spawned = on_node_spawned,
     .outlook = describe_status,

@@ -119,7 +119,7 @@ static void on_helper_asked(struct tracker *t, const Gossip__PingRequest *m, nod
         *p = (struct probe){.target = m->about, .number = m->number, .asked = t->now};
         story->probing &= ~node_bit(node);
         if (x)
-            (void)step_add_event(x, "timeout", t->now);
+            (void)step_add_reaction(x, "timeout", t->now);
         bool open = x && !step_find(x, "followed") && !is_cut_off(x, node);
         if (open && !step_find(x, "probe")) {
             p->incident = x->id;
@@ -199,11 +199,8 @@ static void remove_examples(struct incident *x)
 {
     static const char *const keys[] = {"probe",   "outcome", "other probes",
                                        "latency", "lost",    "undelivered"};
-    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
-        struct incident_step *s = step_find_for_update(x, keys[i]);
-        if (s)
-            *s = x->steps[--x->n_steps];
-    }
+    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
+        step_remove(x, keys[i]);
     x->n_arrows = 0;
     x->own_steps = true;
 }
@@ -222,11 +219,13 @@ static void describe_first_suspicion(struct tracker *t, struct incident *x,
         describe_probe(t, x);
     else
         ARROW(t, x, story->pings[node][m->about].ordinal, .step = "outcome");
-    step_say(step_add_event(x, "outcome", t->now), "%s, so n%u suspected n%u.",
-             indirect ? "The indirect probes brought no reply in time"
-                      : PHRASE("A probe that had begun %s earlier went unanswered",
-                               DURATION(m->waited_ns)),
-             node, m->about);
+    step_say(
+        step_assert(step_add_reaction(x, "outcome", t->now), FACT(SUSPECTED), node_bit(m->about)),
+        "%s, so n%u suspected n%u.",
+        indirect
+            ? "The indirect probes brought no reply in time"
+            : PHRASE("A probe that had begun %s earlier went unanswered", DURATION(m->waited_ns)),
+        node, m->about);
     incident_result(x, STATE(DETECTED), "n%u suspected n%u %s", node, m->about,
                     x->kind == KIND(PROTOCOL) ? "although it was running"
                                               : PHRASE("after %s", DURATION(incident_age(t, x))));
@@ -241,6 +240,8 @@ static void on_probe_failed(struct tracker *t, const void *trace)
     if (!node_bit(m->about) || story->beliefs[node][m->about].rank != GOSSIP__RANK__ALIVE)
         return;
     struct incident *x = cause_of_failed_ping(t, m->about);
+    struct incident *change = cause_of_setting(t, node, NULL);
+    x = x || incident_id(change) != t->latest ? x : change;
     x = x ? x : incident_open(t, KIND(PROTOCOL), "False suspicion");
     story->beliefs[node][m->about].incident = x->id;
     (void)step_add_event(x, "suspicions", t->now);
@@ -271,6 +272,39 @@ static void conclude_detection(struct tracker *t, struct incident *x, node_set l
              PHRASE("considered dead after %s", took.text));
 }
 
+static bool is_false_death(const struct tracker *t, const Gossip__Belief *m)
+{
+    return m->rank == GOSSIP__RANK__DEAD && m->why != GOSSIP__REASON__HEARSAY &&
+           set_has(tracker_running(t), m->about) && !t->hides_bug;
+}
+
+/* Adds a running member that the current node has declared dead to the step `key`. */
+static struct incident_step *add_false_death(struct tracker *t, struct incident *x, const char *key,
+                                             uint32_t member)
+{
+    struct incident_step *s = step_add_harm(t, x, key, FACT(DECLARED_DEAD), node_bit(member));
+    node_set all = 0;
+    s->about |= node_bit(member);
+    for (size_t i = 0; i < x->n_steps; i++)
+        all |= x->steps[i].harm ? x->steps[i].subjects : 0;
+    if (x->splits && (all & x->nodes))
+        all &= x->nodes;
+    incident_harm_headline(x, s, "%s %s declared dead, although %s running", NAMES(t, all),
+                           agree(all, "was", "were"), agree(all, "it was", "they were"));
+    return s;
+}
+
+/* Summarizes the false deaths that do not belong to the suspicion that the steps follow. */
+static void describe_other_false_death(struct tracker *t, struct incident *x, uint32_t member)
+{
+    struct incident_step *s =
+        add_false_death(t, x, is_cut_off(x, t->now.node) ? "others not dead" : "not dead", member);
+    step_say(s, "%s wrongly declared %s dead.", NAMES(t, s->nodes),
+             set_size(s->nodes) == 1 || set_size(s->about) == 1
+                 ? NAMES(t, s->about)
+                 : COUNT(set_size(s->about), "", "running nodes"));
+}
+
 static void on_member_dead(struct tracker *t, struct incident *x, const Gossip__Belief *m,
                            const struct belief *b)
 {
@@ -278,8 +312,11 @@ static void on_member_dead(struct tracker *t, struct incident *x, const Gossip__
     node_set lost = gossip_lost_members(t, x);
     bool followed = follow_member(t, x, m->about, m->incarnation);
     bool hearsay = m->why == GOSSIP__REASON__HEARSAY;
+    bool wrong = is_false_death(t, m);
     if (followed && !hearsay) {
-        struct incident_step *s = step_add_event(x, "dead", t->now);
+        struct incident_step *s = wrong ? add_false_death(t, x, "dead", m->about)
+                                        : step_assert(step_add_event(x, "dead", t->now),
+                                                      FACT(DECLARED_DEAD), node_bit(m->about));
         if (step_find(x, "refuted") && step_find(x, "refuted")->first.ordinal < s->first.ordinal)
             step_say(s, "%s did not get the refutation in time and declared n%u dead.",
                      NAMES(t, s->nodes), m->about);
@@ -302,6 +339,8 @@ static void on_member_dead(struct tracker *t, struct incident *x, const Gossip__
         if (s->count <= DRAWN_MAX)
             ARROW(t, x, tracker_input(t), .step = "spread",
                   .label = PHRASE("n%u is dead", m->about));
+    } else if (wrong) {
+        describe_other_false_death(t, x, m->about);
     } else if (set_has(lost, m->about) && !hearsay && !step_mentions(x, "also dead", m->about)) {
         struct incident_step *s = step_add_event(x, "also dead", t->now);
         s->about |= node_bit(m->about);
@@ -472,8 +511,12 @@ static void on_member_state(struct tracker *t, const void *trace)
         !(x->nodes & (node_bit(node) | node_bit(m->about))))
         describe_outdated_report(t, incident_get(t, x->repaired_by), m);
     if (!x || is_cut_off(x, node) || step_find(x, "known") ||
-        (x->splits && !set_has(x->nodes, m->about)))
+        (x->splits && !set_has(x->nodes, m->about))) {
+        if (is_false_death(t, m))
+            describe_other_false_death(
+                t, x ? x : incident_open(t, KIND(PROTOCOL), "False suspicion"), m->about);
         return;
+    }
     if (m->rank == GOSSIP__RANK__SUSPECTED)
         on_member_suspected(t, x, m);
     else if (m->rank == GOSSIP__RANK__DEAD)
@@ -525,7 +568,7 @@ static void on_self_announcement(struct tracker *t, const void *trace)
 static void on_incident_opened(struct tracker *t, struct incident *x)
 {
     gossip_refresh_updates(t);
-    if (!tracker_numeric_setting(t, set_next(t->members, 0), MEMBERSHIP))
+    if (!tracker_setting(t, set_next(t->members, 0), "membership"))
         return;
     x->own_steps = x->kind == KIND(REPAIR) && x->verb != VERB(RESTART)
                        ? gossip_wrongly_suspected(t) != 0
@@ -566,7 +609,6 @@ static const struct trace_handler traces[] = {
 const struct narrator gossip_narrator = {
     .state_size = sizeof(struct story),
     .traces = traces,
-    .settings = {{"membership", "true"}, {"exchange_ms", "30000"}},
     .event = on_event,
     .opened = on_incident_opened,
     .spawned = on_node_spawned,

@@ -5,7 +5,6 @@
 #include "gossip.pb-c.h"
 #include "incidents/narrator.h"
 
-enum { MEMBERSHIP, EXCHANGE_MS }; /* Positions in the narrator's `settings` array. */
 enum { UPDATES_MAX = 16, DRAWN_MAX = 16 };
 
 struct belief {

@@ -125,11 +125,11 @@ static void append_reaction(const struct tracker *t, const struct incident *x, s
                        NAMES(t, node_bit(inside->first.node)),
                        DURATION(inside->first.ns - x->root.ns));
     else if (all && !gossip_lost_members(t, x))
-        outlook_append(o, "This fault has caused %s so far.",
+        outlook_append(o, "This %s has caused %s so far.",
+                       x->kind == KIND(CHANGE) ? "change" : "fault",
                        COUNT(all->count, "false suspicion", "false suspicions"));
-    else if (x->outages && !gossip_lost_members(t, x) && !step_find(x, "timeout"))
-        outlook_append(
-            o, "No node has noticed this fault, because it has not made any probe time out.");
+    else if (x->outages && !gossip_lost_members(t, x))
+        outlook_explain_silence(t, x, o, "it has not made any probe time out");
     else if (x->kind == KIND(REPAIR) && !x->has_result && !step_find(x, "followed") &&
              !step_find(x, "restart known"))
         outlook_append(o, "This repair has not cleared any suspicion so far.");
@@ -151,7 +151,7 @@ void gossip_describe_status(const struct tracker *t, const struct incident *x, s
 {
     node_set running = tracker_running(t), alone = gossip_isolated_members(t),
              lost = gossip_lost_members(t, x);
-    bool detects = tracker_numeric_setting(t, set_next(running, 0), MEMBERSHIP) != 0;
+    bool detects = tracker_setting(t, set_next(running, 0), "membership") != 0;
     uint32_t listed = 0;
     if (!detects)
         outlook_say(

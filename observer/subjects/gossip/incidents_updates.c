@@ -33,7 +33,7 @@ static void describe_missing_nodes(const struct tracker *t, struct outlook *o, n
     if (!connected)
         return;
     outlook_append(o, "It has yet to reach %s.", NAMES(t, connected));
-    if (tracker_numeric_setting(t, set_next(connected, 0), EXCHANGE_MS))
+    if (tracker_setting(t, set_next(connected, 0), "exchange_ms"))
         outlook_append(o,
                        "If gossip misses a node, a periodic state sync delivers the update later.");
 }

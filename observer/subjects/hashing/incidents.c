@@ -7,7 +7,15 @@
 
 #include <string.h>
 
+enum { CALLS_MAX = 16 };
+
+struct call {
+    uint64_t number;
+    uint32_t incident;
+};
+
 struct story {
+    struct call calls[NODE_SET_SIZE][CALLS_MAX];
     uint32_t version, copies;
     node_set ring;
     uint32_t keys[NODE_SET_SIZE];
@@ -35,6 +43,7 @@ static void on_ring_adopted(struct tracker *t, const void *trace)
              left = story->ring & ~ring;
     uint32_t *command_id = &story->wishes[set_next(joined | left, 0)];
     struct incident *x = incident_get(t, *command_id);
+    bool had_replicas = story->copies > 1 || story->migration;
     *command_id = 0;
     story->keys_before = count_keys(t, story->ring);
     story->version = m->number;
@@ -51,6 +60,15 @@ static void on_ring_adopted(struct tracker *t, const void *trace)
              : joined ? PHRASE(", which includes %s", NAMES(t, joined))
                       : "");
     incident_result(x, STATE(UNFOLDING), "Keys are moving to their new owners");
+    uint64_t lost = had_replicas ? 0 : count_keys(t, left & ~t->all);
+    if (!lost)
+        return;
+    struct incident_step *s = step_add_harm(t, x, "lost keys", FACT(LOST), left & ~t->all);
+    s->total += lost;
+    step_say(s, "No other node had the %s on %s. The leave command migrates a node's keys first.",
+             COUNT(s->total, "key", "keys"), NAMES(t, s->subjects));
+    incident_harm_headline(x, s, "Removing %s lost %s", NAMES(t, s->subjects),
+                           COUNT(s->total, "key", "keys"));
 }
 
 static void on_keys_stored(struct tracker *t, const void *trace)
@@ -96,6 +114,9 @@ static void on_key_lookup(struct tracker *t, const void *trace)
 {
     const Hashing__Asked *m = trace;
     struct incident *x = current_request_incident(t);
+    if (x && x->operations)
+        ((struct story *)t->state)->calls[t->now.node][m->call % CALLS_MAX] =
+            (struct call){m->call, x->id};
     if (x && x->has_result && m->n_owners && !step_find(x, "owner"))
         step_say(step_add_event(x, "owner", t->now), "The hash of key %s belongs to %s.",
                  DATA(m->key), NAMES(t, set_of(m->owners, m->n_owners)));
@@ -109,6 +130,13 @@ static bool request_has_incident(const struct tracker *t)
 static void on_request_rejected(struct tracker *t, const void *trace)
 {
     const Hashing__Refused *m = trace;
+    const struct call *c = &((struct story *)t->state)->calls[t->now.node][m->call % CALLS_MAX];
+    if (!m->silent)
+        return;
+    if (c->number == m->call)
+        request_fail(t, incident_get(t, c->incident),
+                     m->perhaps ? OUTCOME(UNKNOWN) : OUTCOME(FAILED),
+                     PHRASE("n%u did not respond in time", m->silent));
     request_report_rejection(t, node_bit(m->silent), m->took_ns,
                              "a node that stores the key did not respond");
 }
@@ -128,6 +156,7 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
 
 static void on_node_spawned(struct tracker *t, struct incident *x, uint32_t node)
 {
+    memset(((struct story *)t->state)->calls[node], 0, sizeof(struct call[CALLS_MAX]));
     if (x->verb == VERB(ADD))
         ((struct story *)t->state)->wishes[node] = x->id;
 }
@@ -135,24 +164,33 @@ static void on_node_spawned(struct tracker *t, struct incident *x, uint32_t node
 static void describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
     const struct story *story = t->state;
-    node_set stopped = story->ring & t->all & ~tracker_running(t), apart = 0;
-    FOR_NODES (node, tracker_running(t))
-        apart |= story->ring & t->all & ~tracker_reachable(t, node);
+    node_set running = tracker_running(t) & t->members, stopped = story->ring & t->all & ~running,
+             hindered = 0, alike = 0, beyond = 0;
+    unsigned operations = story->copies > 1 ? OP(WRITE) : OP(READ) | OP(WRITE);
+    FOR_NODES (node, running) {
+        node_set missing = story->ring & running & ~tracker_reachable(t, node);
+        beyond = beyond ? beyond : missing;
+        hindered |= missing ? node_bit(node) : 0;
+        alike |= missing && missing == beyond ? node_bit(node) : 0;
+    }
+    CLAIM(t, x, o, operations, VERDICT(BLOCKED), stopped ? running : 0,
+          "a node stays on the ring when it stops",
+          .scope = CLAUSE("of the keys on %s", NAMES(t, stopped)), .partitions = (uint64_t)stopped);
+    CLAIM(t, x, o, operations, VERDICT(BLOCKED), alike, "a request cannot cross the partition",
+          .scope = CLAUSE("through %s of the keys owned by %s", NAMES(t, alike), NAMES(t, beyond)),
+          .partitions = (uint64_t)beyond);
     if (stopped)
-        outlook_say(
-            o, STATE(BLOCKED),
-            "%s %s on the ring with %s, so %s those keys fail. Other keys are not affected.",
-            NAMES(t, stopped), agree(stopped, "stays", "stay"),
-            COUNT(count_keys(t, stopped), "key", "keys"),
-            story->copies > 1 ? "writes to" : "requests for");
-    else if (apart)
-        outlook_say(o, STATE(BLOCKED),
-                    "A request fails if the key's owner is on the other side of the cut. Other "
-                    "requests succeed.");
-    else if (story->migration)
-        outlook_say(o, STATE(UNFOLDING), "The nodes keep answering requests while the keys move.");
-    else
-        outlook_say(o, state_when_working(x), "Every node on the ring is reachable.");
+        outlook_append(o, "%s %s %s.", NAMES(t, stopped), agree(stopped, "stores", "store"),
+                       COUNT(count_keys(t, stopped), "key", "keys"));
+    if (hindered & ~alike)
+        outlook_append(o, "%s cannot reach every owner either.", NAMES(t, hindered & ~alike));
+    if (stopped || hindered)
+        return;
+    CLAIM(t, x, o, OP(READ) | OP(WRITE), VERDICT(WORKS), running,
+          "every node on the ring is reachable",
+          .doubt = story->migration ? "some keys are still moving" : NULL);
+    if (story->migration)
+        o->state = STATE(UNFOLDING);
 }
 
 static const struct trace_handler traces[] = {
@@ -168,6 +206,8 @@ static const struct trace_handler traces[] = {
 const struct narrator hashing_narrator = {
     .state_size = sizeof(struct story),
     .traces = traces,
+    .modeled_settings =
+        (const char *const[]){"way", "points", "copies", "load", "weight", "part_keys", NULL},
     .opened = on_incident_opened,
     .spawned = on_node_spawned,
     .outlook = describe_status,

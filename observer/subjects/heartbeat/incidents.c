@@ -5,11 +5,8 @@
 #include "heartbeat.pb-c.h"
 #include "incidents/narrator.h"
 
-#include <strings.h>
-
-enum { DEAD_AFTER_MS, DETECTOR, TRANSPORT }; /* Positions in the narrator's `settings` array. */
-enum { UNKNOWN, TRUSTED, SUSPECTED, DEAD };  /* The states of the "peer" state machine. */
-enum { DRAWN_MAX = 12, REPEAT_WINDOW_MS = 10000 };
+enum { UNKNOWN, TRUSTED, SUSPECTED, DEAD }; /* The states of the "peer" state machine. */
+enum { DRAWN_MAX = 12, REPEAT_WINDOW_MS = 10000, COUNTDOWN_MS = 60000 };
 
 /* What one node believes about one peer. */
 struct belief {
@@ -33,14 +30,12 @@ static void on_detector_output(struct tracker *t, const void *trace)
 {
     const Heartbeat__Opinion *m = trace;
     struct story *story = t->state;
-    const ProtobufCEnumValue *detector =
-        protobuf_c_enum_descriptor_get_value(&heartbeat__detector__descriptor, (int)m->detector);
-    if (!m->suspected || !node_bit(m->peer) || !detector)
+    if (!m->suspected || !node_bit(m->peer))
         return;
     struct belief *b = &story->beliefs[t->now.node][m->peer];
     if (m->detector == HEARTBEAT__DETECTOR__LINK) {
         b->connection_closed = true;
-    } else if (strncasecmp(t->nodes[t->now.node].settings[DETECTOR], detector->name, 3) == 0) {
+    } else if (tracker_setting(t, t->now.node, "detector") == (uint64_t)m->detector) {
         b->connection_closed = false;
         b->timeout_ns = m->limit_ns;
     }
@@ -55,6 +50,21 @@ static struct incident *get_false_suspicion_incident(struct tracker *t)
     story->false_suspicion = x->id;
     story->false_suspicion_ns = t->now.ns;
     return x;
+}
+
+/* Returns the latest change to the peer's heartbeats or to the current node's detector, or NULL. */
+static struct incident *find_detector_change(const struct tracker *t, uint32_t peer)
+{
+    static const char *const keys[] = {"timeout_ms", "detector",         "phi",
+                                       "margin_ms",  "min_deviation_ms", "interval_ms",
+                                       "watch",      "neighbours",       "transport"};
+    struct incident *latest = NULL;
+    FOR_NODES (node, node_bit(t->now.node) | node_bit(peer))
+        for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
+            struct incident *x = cause_of_setting(t, node, keys[i]);
+            latest = incident_id(x) > incident_id(latest) ? x : latest;
+        }
+    return latest;
 }
 
 static void show_last_heartbeat(struct tracker *t, struct incident *x, uint32_t peer)
@@ -98,7 +108,9 @@ static void describe_first_suspicion(struct tracker *t, struct incident *x, uint
     bool reverse =
         x->kind == KIND(FAULT) && set_has(x->nodes, t->now.node) && !set_has(x->nodes, peer);
     bool heard = t->links[peer][t->now.node].heard.ns == since_ns;
-    struct incident_step *s = step_add_event(x, reverse ? "suspected others" : "suspected", t->now);
+    struct incident_step *s =
+        step_assert(step_add_reaction(x, reverse ? "suspected others" : "suspected", t->now),
+                    FACT(SUSPECTED), node_bit(peer));
     s->about |= node_bit(peer);
     write_suspicion_sentence(t, s, b);
     if (!reverse && heard && (s->count == set_size(s->nodes) || x->splits))
@@ -131,7 +143,8 @@ static void describe_first_suspicion(struct tracker *t, struct incident *x, uint
 static void describe_premature_suspicion(struct tracker *t, struct incident *x, uint32_t peer,
                                          bool woke)
 {
-    struct incident_step *s = step_add_event(x, woke ? "woke" : "early", t->now);
+    struct incident_step *s = step_assert(step_add_reaction(x, woke ? "woke" : "early", t->now),
+                                          FACT(SUSPECTED), node_bit(peer));
     s->about |= node_bit(peer);
     step_say(s, "%s suspected %s%s.", NAMES(t, s->nodes), step_format_peers(t, s).text,
              woke ? ", because the timeout had run out during the pause"
@@ -153,6 +166,7 @@ static void on_peer_suspected(struct tracker *t, uint32_t peer, struct belief *b
         x = incident_get(t, t->nodes[peer].down.fault);
     if (early && n->clock.fault && n->clock.from_ns >= since_ns)
         x = incident_get(t, n->clock.fault);
+    x = x ? x : find_detector_change(t, peer);
     bool woke = x && x->id == n->paused.fault && incident_get(t, n->paused.repair);
     x = woke ? incident_get(t, n->paused.repair) : x ? x : get_false_suspicion_incident(t);
     if (heard_ns < n->started_ns && step_find(x, "suspected")) {
@@ -162,7 +176,7 @@ static void on_peer_suspected(struct tracker *t, uint32_t peer, struct belief *b
         step_say(s, "%s started later, never heard from %s, and became suspicious too.",
                  NAMES(t, s->nodes), step_format_peers(t, s).text);
     } else if (b->incident == x->id || (!woke && step_find(x, "trusted"))) {
-        struct incident_step *s = step_add_event(x, "again", t->now);
+        struct incident_step *s = step_add_reaction(x, "again", t->now);
         step_say(s, "After that, %s suspected a peer %s.", NAMES(t, s->nodes),
                  COUNT(s->count, "more time", "more times"));
     } else if (woke || early) {
@@ -180,11 +194,20 @@ static void on_peer_dead(struct tracker *t, uint32_t peer, const struct belief *
     if (!x)
         return;
     bool reverse = set_has(x->nodes, t->now.node) && !set_has(x->nodes, peer);
-    struct incident_step *s = step_add_event(x, reverse ? "others dead" : "dead", t->now);
+    bool wrong = set_has(tracker_running(t), peer) && !t->hides_bug;
+    struct incident_step *s =
+        wrong ? step_add_harm(t, x, reverse ? "others not dead" : "not dead", FACT(DECLARED_DEAD),
+                              node_bit(peer))
+              : step_assert(step_add_event(x, "dead", t->now), FACT(DECLARED_DEAD), node_bit(peer));
     s->about |= node_bit(peer);
-    step_say(s, "After another %s of silence, %s declared %s dead.",
-             DURATION(MILLISECONDS(tracker_numeric_setting(t, t->now.node, DEAD_AFTER_MS))),
-             NAMES(t, s->nodes), step_format_peers(t, s).text);
+    struct phrase although =
+        phrase_of(", although %s running", agree(s->about, "it was", "they were"));
+    step_say(s, "After another %s of silence, %s declared %s dead%s.",
+             DURATION(tracker_since(t, b->suspected_ns)), NAMES(t, s->nodes),
+             step_format_peers(t, s).text, wrong ? although.text : "");
+    if (!reverse || !step_find(x, "not dead"))
+        incident_harm_headline(x, s, "%s %s declared dead%s", NAMES(t, s->about),
+                               agree(s->about, "was", "were"), although.text);
 }
 
 static void on_peer_trusted(struct tracker *t, uint32_t peer, const struct belief *b)
@@ -268,6 +291,8 @@ struct census {
     /* An unreachable peer is in `suspects` if a node suspects it, and in `dead` if a node has
      * declared it dead. */
     node_set suspects, dead;
+    node_set convinced;   /* The nodes that have declared a stopped peer dead. */
+    uint32_t deaths;      /* The number of those declarations. */
     node_set mistaken;    /* Peers that are suspected although their heartbeats can arrive. */
     uint64_t declared_ns; /* When the next suspect will be declared dead. */
     uint32_t declarer, declared;
@@ -311,7 +336,7 @@ static struct census summarize_beliefs(const struct tracker *t, const struct inc
                 c.silent |= node_bit(peer);
             } else if (b->state == SUSPECTED) {
                 uint64_t due =
-                    b->suspected_ns + MILLISECONDS(tracker_numeric_setting(t, node, DEAD_AFTER_MS));
+                    b->suspected_ns + MILLISECONDS(tracker_setting(t, node, "dead_after_ms"));
                 c.suspects |= node_bit(peer);
                 if (due >= c.declared_ns)
                     continue;
@@ -320,6 +345,8 @@ static struct census summarize_beliefs(const struct tracker *t, const struct inc
                 c.declared = peer;
             } else if (b->state == DEAD) {
                 c.dead |= node_bit(peer);
+                c.deaths += !set_has(running, peer);
+                c.convinced |= set_has(running, peer) ? 0 : node_bit(node);
             }
         }
     return c;
@@ -341,6 +368,9 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
         outlook_say(o, STATE(UNFOLDING),
                     "%s %s running, but will be suspected until a heartbeat arrives.",
                     NAMES(t, c.mistaken), agree(c.mistaken, "is", "are"));
+    else if (c.suspects && left_ns > MILLISECONDS(COUNTDOWN_MS))
+        outlook_say(o, settled, "%s will be suspected until a heartbeat arrives.",
+                    NAMES(t, c.suspects));
     else if (c.suspects)
         outlook_say(o, x->has_result && x->outages ? STATE(UNFOLDING) : settled,
                     "%s dead in %s unless a heartbeat arrives.",
@@ -354,23 +384,31 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
                     "timeout cannot tell a broken link from a crash.",
                     NAMES(t, cut_off), agree(cut_off, "is", "are"), agree(cut_off, "it", "them"));
     else if (c.dead & ~running)
-        outlook_say(o, settled, "%s %s on, and will treat %s as dead until a heartbeat arrives.",
-                    NAMES(t, running), agree(running, "carries", "carry"),
-                    NAMES(t, all.dead & ~running));
+        outlook_say(o, settled, "%s will treat %s%s as dead until a heartbeat arrives.",
+                    NAMES(t, c.convinced),
+                    c.deaths == set_size(c.convinced) * set_size(c.dead & ~running)
+                        ? ""
+                        : "one or more of ",
+                    NAMES(t, c.dead & ~running));
     else if (!all_peers_correctly_trusted(&all))
         outlook_say(o, settled,
                     "No suspicion is due to this fault, but another fault is still in effect.");
     else
-        outlook_say(o, settled, "No node is suspected %s.",
-                    x->has_result || !x->outages ? "now" : "so far");
-    if (x->kind == KIND(FAULT) && !x->has_result && o->state == STATE(TOLERATED))
-        outlook_set_headline(o, "%s, but no node has reacted", x->outlook.headline);
+        outlook_say(o, settled, "No node is suspected now.");
+    node_set unnoticed = t->members & ~running & ~(all.silent | all.suspects | all.dead);
+    if (unnoticed && tracker_setting(t, set_next(running, 0), "watch") == HEARTBEAT__WATCH__RING)
+        outlook_append(
+            o,
+            "No running node suspects %s, because only a node's successors on the ring monitor it.",
+            NAMES(t, unnoticed));
+    else if (x->kind == KIND(FAULT) && o->state == STATE(TOLERATED))
+        outlook_explain_silence(t, x, o, NULL);
 }
 
 static void on_incident_opened(struct tracker *t, struct incident *x)
 {
     bool over_udp =
-        strncasecmp(t->nodes[set_next(t->members, 0)].settings[TRANSPORT], "udp", 3) == 0;
+        tracker_setting(t, set_next(t->members, 0), "transport") == HEARTBEAT__TRANSPORT__UDP;
     x->own_steps = x->kind == KIND(REPAIR)
                        ? summarize_beliefs(t, NULL).mistaken != 0
                        : x->verb != VERB(LINK) && x->verb != VERB(RESTART) && x->verb != VERB(ADD);
@@ -398,7 +436,6 @@ const struct narrator heartbeat_narrator = {
     .traces =
         (const struct trace_handler[]){{&heartbeat__opinion__descriptor, on_detector_output, NULL},
                                        {0}},
-    .settings = {{"dead_after_ms", "10000"}, {"detector", "fixed"}, {"transport", "udp"}},
     .event = on_event,
     .opened = on_incident_opened,
     .spawned = on_node_spawned,

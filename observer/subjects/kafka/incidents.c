@@ -11,8 +11,8 @@
 
 #include <string.h>
 
-static struct partition_story *find_tracked_partition(struct tracker *t, const char *topic,
-                                                      int32_t partition)
+struct partition_story *kafka_find_partition(struct tracker *t, const char *topic,
+                                             int32_t partition)
 {
     struct kafka_story *k = t->state;
     if (!*k->topic.text && strncmp(topic, "__", 2) != 0)
@@ -61,23 +61,6 @@ void kafka_withdraw_step(struct incident *x, const char *key)
     x->n_arrows = kept;
 }
 
-void kafka_rank_steps(struct incident *x)
-{
-    static const char *const expendable[] = {"gave up", "registered", "stepped down",
-                                             "failed",  "retried",    "controller"};
-    size_t major = 0;
-    for (size_t i = 0; i < x->n_steps; i++)
-        major += *x->steps[i].sentence && !x->steps[i].minor;
-    for (size_t i = 0; major > INCIDENT_STEPS_SHOWN && i < sizeof expendable / sizeof *expendable;
-         i++) {
-        struct incident_step *s = step_find_for_update(x, expendable[i]);
-        if (s && !s->minor) {
-            s->minor = true;
-            major--;
-        }
-    }
-}
-
 /* Describes the first message that a repair has made possible. */
 static void describe_first_contact(struct tracker *t, const struct entry *e)
 {
@@ -89,7 +72,7 @@ static void describe_first_contact(struct tracker *t, const struct entry *e)
         !(returned ? e->cause > x->root.ordinal : t->links[from][e->node].cut.repair == repair))
         return;
     k->awaits_contact = 0;
-    struct incident_step *s = step_add_event(x, "contact", t->now);
+    struct incident_step *s = step_add_reaction(x, "contact", t->now);
     s->minor = true;
     step_say(s, "n%u heard from n%u again.", e->node, from);
     ARROW(t, x, e->ordinal, .step = "contact");
@@ -129,19 +112,20 @@ static void describe_isr_removal(struct tracker *t, uint32_t broker, int32_t par
     x = x ? x : kafka_incident_for_effect(t, cause_of_lost_contact(t, broker));
     if (!x)
         return;
-    struct incident_step *s = step_add_event(x, lagged ? "lagged" : "out of sync", t->now);
+    struct incident_step *s = step_add_reaction(x, lagged ? "lagged" : "out of sync", t->now);
     s->about |= node_bit(broker);
     s->total |= UINT64_C(1) << partition;
     s->minor = !lagged;
     /* Several brokers may have left different partitions, so list the partitions only for one. */
-    step_say(
-        s, "%s %s removed from the in-sync replicas%s%s.", NAMES(t, s->about),
-        agree(s->about, "was", "were"), agree(s->about, PHRASE(" of %s", PARTITIONS(s->total)), ""),
-        lagged ? PHRASE(", because %s saw %s lag for more than %s",
-                        agree(s->nodes, NAMES(t, s->nodes), "the leaders"),
-                        agree(s->about, "it", "them"),
-                        DURATION(MILLISECONDS(tracker_numeric_setting(t, t->now.node, MAX_LAG_MS))))
-               : "");
+    step_say(s, "%s %s removed from the in-sync replicas%s%s.", NAMES(t, s->about),
+             agree(s->about, "was", "were"),
+             agree(s->about, PHRASE(" of %s", PARTITIONS(s->total)), ""),
+             lagged ? PHRASE(", because %s saw %s lag for more than %s",
+                             agree(s->nodes, NAMES(t, s->nodes), "the leaders"),
+                             agree(s->about, "it", "them"),
+                             DURATION(MILLISECONDS(
+                                 tracker_setting(t, t->now.node, "replica_lag_time_max_ms"))))
+                    : "");
     if (!lagged)
         return;
     k->brokers[broker].absent_ns = x->root.ns;
@@ -157,15 +141,15 @@ static void describe_isr_return(struct tracker *t, uint32_t broker, int32_t part
     uint64_t fetch = k->requests[broker][k->partitions[partition].leader];
     if (!x)
         return;
-    struct incident_step *s = step_add_event(x, "in sync", t->now);
+    struct incident_step *s = step_add_reaction(x, "in sync", t->now);
     s->about |= node_bit(broker);
     s->nodes |= node_bit(broker);
     s->total |= UINT64_C(1) << partition;
+    s->major = true;
     step_say(s, "%s caught up and rejoined the in-sync replicas%s.", NAMES(t, s->about),
              agree(s->about, PHRASE(" of %s", PARTITIONS(s->total)), ""));
     if (fetch > x->root.ordinal)
         ARROW(t, x, fetch, .step = "in sync", .count_repeats = true);
-    kafka_rank_steps(x);
     node_set behind = 0;
     for (int i = 0; i < NARRATED_PARTITIONS; i++)
         behind |= k->partitions[i].replicas & ~k->partitions[i].in_sync;
@@ -187,18 +171,19 @@ static void update_isr(struct tracker *t, struct partition_story *p, node_set in
     p->replicas |= in_sync;
     FOR_NODES (broker, left)
         describe_isr_removal(t, broker, partition, lagged);
-    FOR_NODES (broker, joined)
+    /* The winner of an unclean election is in sync by definition, without having caught up. */
+    FOR_NODES (broker, joined & ~node_bit(p->leader))
         describe_isr_return(t, broker, partition);
 }
 
 static void describe_new_leader(struct tracker *t, struct incident *x, const Kafka__Led *m,
                                 uint32_t former)
 {
-    struct incident_step *s = step_add_event(x,
-                                             !m->leader ? "leaderless"
-                                             : m->clean ? "leader"
-                                                        : "unclean",
-                                             t->now);
+    struct incident_step *s = step_add_reaction(x,
+                                                !m->leader ? "leaderless"
+                                                : m->clean ? "leader"
+                                                           : "unclean",
+                                                t->now);
     /* If this partition's leader has changed again, replace the earlier step. */
     if (s->total >> m->partition & 1)
         s = step_replace(x, s->key, t->now);
@@ -207,6 +192,7 @@ static void describe_new_leader(struct tracker *t, struct incident *x, const Kaf
      * another broker. */
     s->nodes |= node_bit(m->leader);
     s->total |= UINT64_C(1) << m->partition;
+    s->major = true;
     struct phrase partitions = kafka_format_partitions(s->total);
     if (!m->leader) {
         step_say(s, "No in-sync replica was left to lead %s.", partitions.text);
@@ -219,7 +205,6 @@ static void describe_new_leader(struct tracker *t, struct incident *x, const Kaf
         step_append(s, "n%u gave it up by restarting.", former);
     incident_result(x, STATE(RECOVERED), "%s took over %s after %s", NAMES(t, s->about),
                     partitions.text, DURATION(incident_age(t, x)));
-    kafka_rank_steps(x);
     uint64_t led = kafka_partitions_led_by(t->state, node_bit(m->leader)) | UINT64_C(1)
                                                                                 << m->partition;
     band_set(x, m->leader, BAND(LEADING), t->now.ns, 0, PHRASE("leads %s", PARTITIONS(led)));
@@ -227,17 +212,15 @@ static void describe_new_leader(struct tracker *t, struct incident *x, const Kaf
              PHRASE("new leader after %s", DURATION(incident_age(t, x))));
 }
 
-static void on_partition_leader(struct tracker *t, const void *trace)
+static void update_leader(struct tracker *t, struct partition_story *p, const Kafka__Led *m)
 {
-    const Kafka__Led *m = trace;
-    struct partition_story *p = find_tracked_partition(t, m->topic, m->partition);
     struct entry input;
-    if (p && m->epoch == p->epoch && t->now.node == m->leader &&
+    if (m->epoch == p->epoch && t->now.node == m->leader &&
         timeline_get(t->timeline, tracker_input(t), &input) &&
         input.head.kind == KAFKA__MESSAGE__KIND_PLACED)
         ARROW(t, incident_get(t, p->failover), tracker_input(t), .step = "leader",
               .count_repeats = true);
-    if (!p || (p->replicas && m->epoch <= p->epoch) || m->leader >= NODE_SET_SIZE)
+    if ((p->replicas && m->epoch <= p->epoch) || m->leader >= NODE_SET_SIZE)
         return;
     if (p->replicas && m->leader != p->leader) {
         kafka_infer_fencing(t, p->leader);
@@ -253,30 +236,24 @@ static void on_partition_leader(struct tracker *t, const void *trace)
     update_isr(t, p, set_of(m->in_sync, m->n_in_sync), m->partition, false);
 }
 
+static void on_partition_leader(struct tracker *t, const void *trace)
+{
+    const Kafka__Led *m = trace;
+    struct partition_story *p = kafka_find_partition(t, m->topic, m->partition);
+    if (!p)
+        return;
+    update_leader(t, p, m);
+    if (t->now.node == m->leader && m->epoch == p->epoch && !t->events_missing_ns)
+        kafka_check_leader_log(t, p, p->ends[m->leader] > m->start ? p->ends[m->leader] : m->start);
+}
+
 static void on_isr_changed(struct tracker *t, const void *trace)
 {
     const Kafka__InSync *m = trace;
-    struct partition_story *p = find_tracked_partition(t, m->topic, m->partition);
+    struct partition_story *p = kafka_find_partition(t, m->topic, m->partition);
     if (p && t->now.node == p->leader)
         update_isr(t, p, set_of(m->in_sync, m->n_in_sync), m->partition,
                    strcmp(m->why, ISR_REASON_LAGGING) == 0);
-}
-
-static void on_truncated(struct tracker *t, const void *trace)
-{
-    const Kafka__Cut *m = trace;
-    const struct partition_story *p = find_tracked_partition(t, m->topic, m->partition);
-    struct incident *failover = p ? incident_get(t, p->failover) : NULL;
-    struct incident *x =
-        failover ? find_reconnecting_repair(t, t->now.node, node_bit(p->leader), failover->root.ns)
-                 : NULL;
-    if (!failover || !m->count)
-        return;
-    struct incident_step *s = step_add_event(x ? x : failover, "truncated", t->now);
-    s->total += m->count;
-    s->minor = true;
-    step_say(s, "%s truncated %s that the new leader did not have.", NAMES(t, s->nodes),
-             COUNT(s->total, "record", "records"));
 }
 
 /* Draws the last request that a stopped or disconnected client got through to the affected brokers.
@@ -347,7 +324,9 @@ static const struct trace_handler traces[] = {
     {&kafka__broker__descriptor, kafka_narrate_liveness, NULL},
     {&kafka__led__descriptor, on_partition_leader, NULL},
     {&kafka__in_sync__descriptor, on_isr_changed, NULL},
-    {&kafka__cut__descriptor, on_truncated, NULL},
+    {&kafka__cut__descriptor, kafka_narrate_truncation, NULL},
+    {&kafka__confirmed__descriptor, kafka_track_acknowledgment, NULL},
+    {&kafka__topic__descriptor, kafka_track_topic, NULL},
     {&kafka__appended__descriptor, kafka_narrate_appended, NULL},
     {&kafka__member__descriptor, kafka_narrate_membership_change, NULL},
     {&kafka__plan__descriptor, kafka_narrate_assignment, NULL},
@@ -369,9 +348,12 @@ static const struct trace_handler traces[] = {
 const struct narrator kafka_narrator = {
     .state_size = sizeof(struct kafka_story),
     .traces = traces,
-    .settings = {{"session_ms", "2000"},
-                 {"min_insync_replicas", "1"},
-                 {"replica_lag_time_max_ms", "10000"}},
+    .modeled_settings =
+        (const char *const[]){"min_insync_replicas", "unclean_leader_election_enable",
+                              "num_partitions", "default_replication_factor", "rate", "partitioner",
+                              "draw", "loudest", "record_ms_min", "record_ms_max",
+                              "max_poll_interval_ms", "partition_assignment_strategy", "paused",
+                              "auto_commit_interval_ms", "cleanup_policy", NULL},
     .event = on_event,
     .opened = on_incident_opened,
     .spawned = on_node_spawned,

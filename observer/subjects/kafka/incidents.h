@@ -1,17 +1,30 @@
 /* The state that Kafka's narrator keeps. incidents.c describes partitions, incidents_brokers.c
  * describes elections and broker sessions, incidents_clients.c describes producers and consumers,
- * and incidents_status.c says what the cluster is waiting for. */
+ * incidents_losses.c finds lost records, and incidents_status.c says what the cluster is waiting
+ * for. */
 #ifndef ORRERY_SUBJECTS_KAFKA_INCIDENTS_H
 #define ORRERY_SUBJECTS_KAFKA_INCIDENTS_H
 
 #include "incidents/narrator.h"
 
 enum { NARRATED_PARTITIONS = 32, NARRATED_BATCHES = 64, NARRATED_COMMANDS = 8 };
-enum { SESSION_MS, MIN_IN_SYNC, MAX_LAG_MS }; /* Positions in the narrator's `settings` array. */
+enum { NARRATED_RANGES = 16 };
 /* For this long after a fault is repaired, the brokers may still react to it. */
 enum { AFTERMATH_MS = 5000 };
 
+/* Consecutive offsets that one broker has acknowledged. */
+struct acknowledged_range {
+    int64_t from, to;
+    uint32_t broker;
+    bool lost;
+};
+
 struct partition_story {
+    struct acknowledged_range ranges[NARRATED_RANGES];
+    size_t n_ranges;
+    int64_t ends[NODE_SET_SIZE]; /* Each broker's log end offset. */
+    uint32_t acting_leader;      /* The latest leader that knows of its election. */
+    int64_t takeover;            /* Where that leader's log ended at the time. */
     uint32_t leader;
     int32_t epoch;
     node_set in_sync, replicas;
@@ -41,6 +54,9 @@ struct batch_story {
     uint32_t stalled;
     uint32_t producer, boot, number, partition, broker;
     int64_t offset;
+    uint32_t checksum, appended_by;
+    int32_t epoch; /* The leader epoch in which the batch was appended. */
+    bool consumed;
     struct event_ref sent; /* The latest attempt to send the batch. */
 };
 
@@ -60,6 +76,8 @@ struct kafka_client_story {
     uint64_t joined_ns;
     uint32_t retrying; /* A bit for each partition on which the producer's latest attempt failed. */
     uint32_t stalled;  /* The ID of the fault that explains the producer's latest failure. */
+    bool skips_followers; /* The producer's latest batch did not use acks=all. */
+    bool overran; /* The consumer last left its group because it exceeded its poll interval. */
     bool produces, consumes, uses_group, in_group;
 };
 
@@ -91,10 +109,17 @@ struct kafka_story {
     uint64_t monitor_epoch;
     /* The incidents of the current controller election and group rebalance. */
     uint32_t election, rebalance;
+    uint32_t overruns; /* The incident about consumers that exceed their poll interval. */
     bool rebalancing, without_majority, controller_resigned;
     struct batch_story batches[NARRATED_BATCHES];
     size_t n_batches;
 };
+
+/* Recordings are untrusted, so check that adding a count to an offset cannot overflow. */
+static inline bool is_offset(int64_t offset)
+{
+    return offset >= 0 && offset < INT64_MAX / 2;
+}
 
 /* Formats a bit mask as "partition 0", "partitions 0 and 2" or "five partitions". */
 struct phrase kafka_format_partitions(uint64_t mask);
@@ -104,8 +129,16 @@ uint64_t kafka_partitions_led_by(const struct kafka_story *k, node_set brokers);
 node_set kafka_changed_links(const struct tracker *t, const struct incident *x, uint32_t node);
 /* Hides a step and its messages. `x` may be NULL. */
 void kafka_withdraw_step(struct incident *x, const char *key);
-/* If `x` has more steps than can be shown, marks the least important ones as minor. */
-void kafka_rank_steps(struct incident *x);
+/* Returns NULL for a partition that is not narrated. */
+struct partition_story *kafka_find_partition(struct tracker *t, const char *topic,
+                                             int32_t partition);
+
+/* Reports the acknowledged records from `offset` on as lost, because the current node leads the
+ * partition and its log ends there. */
+void kafka_check_leader_log(struct tracker *t, struct partition_story *p, int64_t offset);
+void kafka_track_acknowledgment(struct tracker *t, const void *trace);
+void kafka_track_topic(struct tracker *t, const void *trace);
+void kafka_narrate_truncation(struct tracker *t, const void *trace);
 
 uint64_t kafka_session_timeout(const struct tracker *t);
 bool kafka_reaches_majority(const struct tracker *t, uint32_t broker);

@@ -4,11 +4,10 @@
 #include "subjects/kafka/incidents.h"
 
 #include "base/wire.h"
+#include "codec/resp.h"
 #include "kafka.pb-c.h"
 #include "kafka_metadata.pb-c.h"
 #include "raft.pb-c.h"
-
-#include <string.h>
 
 /* Field numbers in event.proto. */
 enum { SEND_ASK = 5, QUESTION_BODY = 5 };
@@ -17,7 +16,7 @@ uint64_t kafka_session_timeout(const struct tracker *t)
 {
     const struct kafka_story *k = t->state;
     return MILLISECONDS(
-        tracker_numeric_setting(t, k->monitor ? k->monitor : set_next(t->members, 0), SESSION_MS));
+        tracker_setting(t, k->monitor ? k->monitor : set_next(t->members, 0), "session_ms"));
 }
 
 bool kafka_reaches_majority(const struct tracker *t, uint32_t broker)
@@ -103,14 +102,16 @@ void kafka_narrate_elected(struct tracker *t, const void *trace)
     const struct incident_step *cause = step_find(x, "election");
     struct incident_step *s;
     if (cause && !cause->about) {
-        s = step_add_event(x, "election", t->now);
+        s = step_add_reaction(x, "election", t->now);
         s->about = node_bit(node);
         s->minor = false;
+        s->major = true;
         step_append(s, "The brokers then %s n%u.", node == former ? "reelected" : "elected", node);
     } else {
         bool waited = x->id == k->majority_restored_by && !cause && !step_find(x, "controller");
         kafka_withdraw_step(x, "controller");
         s = step_replace(x, "controller", t->now);
+        s->reaction = true;
         step_say(s, "%s brokers elected n%u as the controller.",
                  waited ? "With a majority restored, the" : "The", node);
     }
@@ -133,7 +134,7 @@ void kafka_narrate_election_timeout(struct tracker *t, const void *trace)
     struct incident *x = cause_of_silence(t, m->leader, node, since_ns);
     if (!x || !x->outages || step_find(x, "election"))
         return;
-    struct incident_step *s = step_add_event(x, "election", t->now);
+    struct incident_step *s = step_add_reaction(x, "election", t->now);
     s->minor = kafka_reaches_majority(t, m->leader) && !k->controller_resigned;
     step_say(
         s, "n%u got no Raft heartbeat from the controller, n%u, for %s, so it started an election.",
@@ -155,7 +156,7 @@ static void describe_deposed_controller(struct tracker *t, uint32_t rival)
     k->election = x->id;
     if (step_find(x, "election"))
         return;
-    step_say(step_add_event(x, "election", t->now),
+    step_say(step_add_reaction(x, "election", t->now),
              "n%u learned of a higher Raft term from n%u, so it stepped down as the controller.",
              t->now.node, rival);
     ARROW(t, x, tracker_input(t), .step = "election");
@@ -180,7 +181,7 @@ void kafka_narrate_stepped_down(struct tracker *t, const void *trace)
     k->election = x->id;
     if (step_find(x, "stepped down"))
         return;
-    struct incident_step *s = step_add_event(x, "stepped down", t->now);
+    struct incident_step *s = step_add_reaction(x, "stepped down", t->now);
     s->minor = !k->without_majority;
     step_say(s, "n%u had not heard from a majority in time, so it stepped down as the controller.",
              node);
@@ -229,6 +230,7 @@ static void describe_expired_session(struct tracker *t, struct incident *x, stru
     s->about |= node_bit(broker);
     s->nodes |= node_bit(monitor);
     s->total = monitor;
+    s->major = true;
     step_say(s,
              "n%u, %s, %s no heartbeat from %s within the %s session timeout, so it %s %s offline.",
              monitor,
@@ -270,7 +272,7 @@ static void on_fencing_proposed(struct tracker *t, const KafkaMetadata__Leaves *
         b->last_heartbeat = (struct event_ref){0};
     if (x && x->outages && !step_find(x, "suspected") &&
         (k->without_majority || kafka_reaches_majority(t, monitor)))
-        describe_expired_session(t, x, step_add_event(x, "suspected", t->now), m->node);
+        describe_expired_session(t, x, step_add_reaction(x, "suspected", t->now), m->node);
 }
 
 static void describe_fenced_broker(struct tracker *t, uint32_t broker)
@@ -290,11 +292,12 @@ static void describe_fenced_broker(struct tracker *t, uint32_t broker)
     bool again = known && (known->total != b->fencing.sent.node || set_has(known->about, broker));
     /* The step lasts from the monitor's decision until that decision has been committed. */
     if (!known && b->fencing.sent.ordinal > x->root.ordinal)
-        (void)step_add_event(x, "fenced", b->fencing.sent);
+        (void)step_add_reaction(x, "fenced", b->fencing.sent);
     kafka_withdraw_step(again ? x : NULL, "fenced again");
-    describe_expired_session(
-        t, x, again ? step_replace(x, "fenced again", t->now) : step_add_event(x, "fenced", t->now),
-        broker);
+    describe_expired_session(t, x,
+                             again ? step_replace(x, "fenced again", t->now)
+                                   : step_add_reaction(x, "fenced", t->now),
+                             broker);
     if (again || !step_find(x, "leader"))
         incident_result(x, STATE(RECOVERED), "n%u was marked offline after %s", broker,
                         DURATION(incident_age(t, x)));
@@ -320,10 +323,9 @@ static void describe_registered_broker(struct tracker *t, uint32_t broker)
     k->unregistered &= ~node_bit(broker);
     if (!x)
         return;
-    struct incident_step *s = step_add_event(x, "registered", t->now);
+    struct incident_step *s = step_add_reaction(x, "registered", t->now);
     s->about |= node_bit(broker);
     step_say(s, "%s registered with the cluster again.", NAMES(t, s->about));
-    kafka_rank_steps(x);
 }
 
 /* Every broker reports each change, and some do so much later. Only the first report after a
@@ -346,15 +348,9 @@ void kafka_narrate_liveness(struct tracker *t, const void *trace)
  * the metadata log. The result is empty for any other request. */
 static struct bytes proposed_record(struct bytes request)
 {
-    static const char head[] = "*5\r\n$3\r\nSET\r\n", tail[] = "\r\n$2\r\nNX\r\n$3\r\nGET\r\n";
-    size_t at = sizeof head - 1;
-    if (request.len < sizeof head + sizeof tail || memcmp(request.base, head, at) != 0)
-        return bytes_of(NULL, 0);
-    size_t end = request.len - (sizeof tail - 1);
-    /* Skip the key's length, the key and the record's length. */
-    for (int lines = 0; lines < 3 && at < end; at++)
-        lines += request.base[at] == '\n';
-    return bytes_of(request.base + at, end - at);
+    struct bytes words[5];
+    bool proposes = resp_parse(request, words, 5) == 5 && bytes_equal(words[0], bytes_str("SET"));
+    return proposes ? words[2] : bytes_of(NULL, 0);
 }
 
 static void on_request_sent(struct tracker *t, const struct entry *e)

@@ -125,6 +125,9 @@ static struct batch_story *start_tracking_batch(struct tracker *t, const Produce
                               .offset = -1};
     if (!x)
         return b;
+    x->operations = OP(WRITE);
+    x->outcome = m->acks ? OUTCOME(PENDING) : OUTCOME(UNKNOWN);
+    request_explain(x, m->acks ? NULL : "the producer uses acks=0");
     step_say(step_add_event(x, "sent", t->now), "n%u sent %s for partition %u to n%u.", node,
              COUNT(m->n_numbers, "record", "records"), m->partition, m->broker);
     incident_result(x, m->acks ? STATE(UNFOLDING) : STATE(DONE), "n%u %s", node,
@@ -137,12 +140,13 @@ void kafka_narrate_sent(struct tracker *t, const void *trace)
 {
     const Producer__Sent *m = trace;
     struct batch_story *b = find_batch(t, m->numbers, m->n_numbers);
+    current_client(t)->skips_followers = m->acks != -1;
     if (!b && (m->attempt > 1 || !m->n_numbers))
         return;
     b = b ? b : start_tracking_batch(t, m);
     struct incident *x = incident_get(t, b->incident);
     if (x && b->broker && b->broker != m->broker && step_find(x, "failed")) {
-        struct incident_step *s = step_add_event(x, "failed", t->now);
+        struct incident_step *s = step_add_reaction(x, "failed", t->now);
         step_say(s, "The request failed %s, and n%u then sent it to n%u.", TIMES(s->total),
                  t->now.node, m->broker);
         kafka_withdraw_step(x, "replicated");
@@ -172,12 +176,19 @@ void kafka_narrate_appended(struct tracker *t, const void *trace)
     const Kafka__Appended *m = trace;
     struct kafka_story *k = t->state;
     uint32_t served = incident_id(current_request_incident(t));
+    struct partition_story *p = kafka_find_partition(t, m->topic, m->partition);
+    if (!p || !is_offset(m->offset))
+        return;
+    p->ends[t->now.node] = m->offset + m->count;
+    if (!m->follower && m->leader_epoch >= p->epoch)
+        kafka_check_leader_log(t, p, m->offset);
     for (struct batch_story *b = k->batches; b < k->batches + NARRATED_BATCHES; b++) {
         if (!b->incident || b->partition != (uint32_t)m->partition ||
-            (m->follower ? b->offset != m->offset : b->incident != served))
+            (m->follower ? b->offset != m->offset || b->checksum != m->checksum
+                         : b->incident != served))
             continue;
         struct incident *x = incident_get(t, b->incident);
-        if (!x || x->outlook.state != STATE(UNFOLDING) || strcmp(m->topic, k->topic.text) != 0)
+        if (!x || (m->follower && x->outlook.state != STATE(UNFOLDING)))
             continue;
         const char *key = m->follower ? "replicated" : "appended";
         const struct incident_step *known = step_find(x, key);
@@ -185,8 +196,11 @@ void kafka_narrate_appended(struct tracker *t, const void *trace)
         bool outdated =
             known && (m->follower ? !*known->sentence : known->first.node != t->now.node);
         struct incident_step *s =
-            outdated ? step_replace(x, key, t->now) : step_add_event(x, key, t->now);
+            outdated ? step_replace(x, key, t->now) : step_add_reaction(x, key, t->now);
         b->offset = m->offset;
+        b->checksum = m->checksum;
+        b->epoch = m->leader_epoch;
+        b->appended_by = m->follower ? b->appended_by : t->now.node;
         if (m->follower) {
             step_say(s, "%s fetched the batch from the leader.", NAMES(t, s->nodes));
             ARROW(t, x, tracker_input(t), .step = "replicated");
@@ -226,7 +240,8 @@ void kafka_narrate_acknowledged(struct tracker *t, const void *trace)
     const struct batch_story *b = find_batch(t, m->numbers, m->n_numbers);
     struct incident *x = b ? incident_get(t, b->incident) : NULL,
                     *fault = b ? incident_get(t, b->stalled) : NULL;
-    request_count_outcome(t, x, true);
+    request_record(t, x, OP(WRITE), t->nodes[t->now.node].input_from,
+                   b ? b->sent.ns : tracker_ago(t, m->took_ns), OUTCOME(SUCCEEDED));
     current_client(t)->retrying &= ~partition_bit(m->partition);
     if (x) {
         step_say(step_add_event(x, "acknowledged", t->now),
@@ -245,9 +260,9 @@ void kafka_narrate_acknowledged(struct tracker *t, const void *trace)
     const char *key = fault ? "retried" : "written";
     struct incident_step *s = step_add_event(x, key, t->now);
     s->minor = !fault;
+    s->reaction = fault != NULL;
     step_say(s, "n%u got an acknowledgment from n%u for a %s write to partition %u.", t->now.node,
              b->broker, fault ? "retried" : "new", m->partition);
-    kafka_rank_steps(x);
     ARROW(t, x, b->sent.ordinal, .step = key);
     ARROW(t, x, tracker_input(t), .step = key, .emphasis = EMPHASIS(POSITIVE));
     if (!x->has_result && x->kind == KIND(REPAIR) && (fault || x->nodes == node_bit(t->now.node)))
@@ -278,9 +293,10 @@ void kafka_narrate_failed(struct tracker *t, const void *trace)
     if (!b)
         return;
     current_client(t)->retrying |= partition_bit(m->partition);
+    evidence_record(t, OP(WRITE), b->broker, b->sent.ns, false);
     bool rejected = isupper((unsigned char)*m->why); /* Kafka's error names are in capitals. */
     struct incident *x = incident_get(t, b->incident);
-    struct incident_step *s = x ? step_add_event(x, "failed", t->now) : NULL;
+    struct incident_step *s = x ? step_add_reaction(x, "failed", t->now) : NULL;
     if (s && ++s->total == 1)
         describe_failed_write(t, s, b, rejected ? m->why : NULL);
     else if (s)
@@ -289,24 +305,40 @@ void kafka_narrate_failed(struct tracker *t, const void *trace)
     bool indirect = !x;
     /* If no fault separates the producer from the leader, look for one between the leader and its
      * followers. */
-    if (!x && m->partition < NARRATED_PARTITIONS) {
+    if (!x && m->partition < NARRATED_PARTITIONS &&
+        (rejected || !current_client(t)->skips_followers)) {
         const struct partition_story *p = &k->partitions[m->partition];
         x = cause_of_no_reply(t, b->broker,
                               strstr(m->why, "NOT_ENOUGH_REPLICAS") ? p->replicas : p->in_sync,
                               b->sent.ns);
     }
+    bool too_few = strstr(m->why, "NOT_ENOUGH_REPLICAS") != NULL;
+    struct incident *change = too_few ? cause_of_setting(t, b->broker, "min_insync_replicas")
+                              : x || rejected
+                                  ? NULL
+                                  : cause_of_setting(t, t->now.node, "request_timeout_ms");
+    x = incident_id(change) > incident_id(x) ? change : x;
     if (!x)
         return;
     b->stalled = current_client(t)->stalled = x->id;
     if (step_find(x, "failed"))
         return;
     kafka_withdraw_step(x, "written");
-    s = step_add_event(x, "failed", t->now);
+    s = step_add_reaction(x, "failed", t->now);
     describe_failed_write(t, s, b, rejected ? m->why : NULL);
-    if (indirect && !strstr(m->why, "NOT_LEADER"))
+    if (indirect && x != change && !current_client(t)->skips_followers &&
+        !strstr(m->why, "NOT_LEADER"))
         step_append(s, "With acks=all, n%u could not acknowledge it alone.", b->broker);
-    kafka_rank_steps(x);
     ARROW(t, x, b->sent.ordinal, .step = "failed");
+}
+
+static void resolve_unknown_outcome(struct tracker *t, const struct batch_story *b)
+{
+    struct incident *x = b && b->consumed ? incident_get(t, b->incident) : NULL;
+    if (x && x->outcome == OUTCOME(UNKNOWN) && x->outlook.state == STATE(FAILED) && !x->effect)
+        step_say(request_resolve(t, x, true),
+                 "The write took effect anyway, and a consumer read it at offset %" PRId64 ".",
+                 b->offset);
 }
 
 void kafka_narrate_gave_up(struct tracker *t, const void *trace)
@@ -320,21 +352,32 @@ void kafka_narrate_gave_up(struct tracker *t, const void *trace)
     struct incident *fault = incident_get(t, current_client(t)->stalled);
     if (!both[1] && fault && fault->outages)
         both[1] = fault;
-    if (b) {
-        request_count_outcome(t, both[0], false);
+    const struct kafka_story *k = t->state;
+    /* A batch that is not tracked has never been sent, unless a later batch has taken its slot. */
+    request_record(
+        t, both[0], OP(WRITE),
+        b ? b->broker : k->partitions[m->partition % NARRATED_PARTITIONS].leader,
+        tracker_ago(t, MILLISECONDS(tracker_setting(t, t->now.node, "delivery_timeout_ms"))),
+        b ? OUTCOME(UNKNOWN) : OUTCOME(FAILED));
+    request_explain(both[0], isupper((unsigned char)*m->why)
+                                 ? PHRASE("the last error was %s", m->why)
+                                 : "no acknowledgment arrived within the delivery timeout");
+    if (b)
         current_client(t)->retrying &= ~partition_bit(b->partition);
-    }
     for (size_t i = 0; i < 2; i++) {
-        struct incident_step *s = both[i] ? step_add_event(both[i], "gave up", t->now) : NULL;
+        struct incident_step *s = both[i] ? step_add_reaction(both[i], "gave up", t->now) : NULL;
         if (s)
             step_say(s, "%s gave up on %s that had not been acknowledged.", NAMES(t, s->nodes),
                      COUNT(s->total += m->n_numbers, "record", "records"));
     }
-    if (both[1])
-        kafka_rank_steps(both[1]);
-    if (both[0])
-        incident_result(both[0], STATE(FAILED), "n%u gave up on a write after %s", t->now.node,
-                        DURATION(incident_age(t, both[0])));
+    if (!both[0])
+        return;
+    step_append(step_add_event(both[0], "gave up", t->now), "%s",
+                b ? "The producer cannot tell whether the write took effect."
+                  : "The batch had never been sent.");
+    incident_result(both[0], STATE(FAILED), "n%u gave up on a write after %s", t->now.node,
+                    DURATION(incident_age(t, both[0])));
+    resolve_unknown_outcome(t, b);
 }
 
 /* Returns the node of a built-in client, whose client ID is its node's name. Returns 0 for other
@@ -343,6 +386,36 @@ static uint32_t parse_client_node_id(const char *client_id)
 {
     uint32_t node = 0;
     return node_parse(client_id, &node) && node_bit(node) ? node : 0;
+}
+
+/* A consumer that is too slow leaves and rejoins endlessly, so one incident covers all of that.
+ * Returns false if the member had another reason to leave. */
+static bool describe_poll_overrun(struct tracker *t, uint32_t member)
+{
+    struct kafka_story *k = t->state;
+    uint64_t limit_ms = tracker_setting(t, member, "max_poll_interval_ms");
+    if (t->in_task || k->clients[member].command ||
+        tracker_setting(t, member, "record_ms_max") <= limit_ms || !limit_ms)
+        return false;
+    struct incident *x = incident_get(t, k->overruns),
+                    *changes[] = {cause_of_setting(t, member, "max_poll_interval_ms"),
+                                  cause_of_setting(t, member, "record_ms_max")};
+    for (size_t i = 0; i < 2; i++)
+        x = incident_id(changes[i]) > incident_id(x) ? changes[i] : x;
+    x = x ? x : incident_open(t, KIND(PROTOCOL), "Rebalance");
+    k->overruns = k->rebalance = x->id;
+    k->rebalancing = true;
+    k->clients[member].in_group = false;
+    struct incident_step *s = step_add_reaction(x, "overran", t->now);
+    s->about |= node_bit(member);
+    s->major = true;
+    step_say(s,
+             "%s left the group %s, because processing a record took longer than "
+             "max_poll_interval_ms (%s).",
+             NAMES(t, s->about), TIMES(s->count), DURATION(MILLISECONDS(limit_ms)));
+    incident_result(x, STATE(DETECTED), "%s exceeded the poll interval %s", NAMES(t, s->about),
+                    TIMES(s->count));
+    return true;
 }
 
 void kafka_narrate_membership_change(struct tracker *t, const void *trace)
@@ -358,11 +431,18 @@ void kafka_narrate_membership_change(struct tracker *t, const void *trace)
     if (joined && member && c->in_group && c->joined_ns > t->nodes[member].started_ns &&
         k->rebalancing)
         return;
+    bool returns = joined && c->overran;
+    c->overran = m->what == KAFKA__MEMBER__WHAT__LEFT && describe_poll_overrun(t, member);
+    if (c->overran)
+        return;
+    struct incident *change = cause_of_setting(t, member, NULL);
     struct incident *x =
         expired ? cause_of_no_reply(t, t->now.node, node_bit(member), tracker_ago(t, m->silent_ns))
-                : incident_get(t, c->command);
+                : incident_get(t, returns && !c->command ? k->overruns : c->command);
     if (!x && joined)
         x = find_reconnecting_repair(t, member, node_bit(t->now.node), c->joined_ns);
+    if (!x && change && incident_age(t, change) < MILLISECONDS(AFTERMATH_MS))
+        x = change;
     if (!x && k->rebalancing)
         x = incident_get(t, k->rebalance);
     if (!x) {
@@ -376,7 +456,7 @@ void kafka_narrate_membership_change(struct tracker *t, const void *trace)
     k->rebalance = x->id;
     k->rebalancing = true;
     const char *key = expired ? "expired" : joined ? "joined" : "left";
-    struct incident_step *s = step_add_event(x, key, t->now);
+    struct incident_step *s = step_add_reaction(x, key, t->now);
     s->about |= node_bit(member);
     struct phrase who =
         member ? phrase_names(t->timeline, s->about) : phrase_untrusted(bytes_str(m->client), 32);
@@ -387,7 +467,7 @@ void kafka_narrate_membership_change(struct tracker *t, const void *trace)
     else
         step_say(s, "%s %s the consumer group.", who.text, key);
     ARROW(t, x, t->links[member][t->now.node].heard.ordinal, .step = key);
-    if (x->kind == KIND(PROTOCOL))
+    if (x->kind == KIND(PROTOCOL) && x->id != k->overruns)
         incident_result(x, STATE(DONE), "%s %s the consumer group", who.text,
                         joined ? "joined" : "left");
 }
@@ -402,14 +482,14 @@ void kafka_narrate_assignment(struct tracker *t, const void *trace)
     if (!x || (!k->rebalancing && !continues))
         return;
     struct incident_step *s =
-        continues ? step_add_event(x, "assigned", t->now) : step_replace(x, "assigned", t->now);
+        continues ? step_add_reaction(x, "assigned", t->now) : step_replace(x, "assigned", t->now);
     k->rebalancing = false;
     k->clients[parse_client_node_id(m->client)].in_group = true;
     s->total = (uint64_t)m->generation;
     s->about |= m->n_partitions ? node_bit(parse_client_node_id(m->client)) : 0;
     step_say(s, "The group rebalanced%s.",
              s->about ? PHRASE(", and partitions were assigned to %s", NAMES(t, s->about)) : "");
-    if (x->kind != KIND(PROTOCOL))
+    if (x->kind != KIND(PROTOCOL) && x->id != k->overruns)
         incident_result(x, x->kind == KIND(REQUEST) ? STATE(DONE) : STATE(RECOVERED),
                         "The group rebalanced after %s", DURATION(incident_age(t, x)));
 }
@@ -424,17 +504,23 @@ static int64_t *processed_offset_slot(const struct tracker *t, uint32_t partitio
 void kafka_narrate_consumer_read(struct tracker *t, const void *trace)
 {
     const Consumer__Read *m = trace;
-    const struct kafka_story *k = t->state;
+    struct kafka_story *k = t->state;
     uint32_t node = t->now.node;
     if (m->partition >= NARRATED_PARTITIONS || m->offset < 0 || m->offset == INT64_MAX)
         return;
     *processed_offset_slot(t, m->partition) = m->offset + 1;
+    for (struct batch_story *b = k->batches; b < k->batches + NARRATED_BATCHES; b++)
+        if (b->offset == m->offset && b->partition == m->partition &&
+            b->epoch == k->partitions[m->partition].epoch) {
+            b->consumed = true;
+            resolve_unknown_outcome(t, b);
+        }
     const struct tracked_link *link = &t->links[k->partitions[m->partition].leader][node];
     bool repaired = t->nodes[node].paused.repair == t->latest || link->cut.repair == t->latest;
     struct incident *x = repaired ? incident_get(t, t->latest) : NULL;
     if (!x || step_find(x, "read"))
         return;
-    struct incident_step *s = step_add_event(x, "read", t->now);
+    struct incident_step *s = step_add_reaction(x, "read", t->now);
     s->minor = true;
     step_say(s, "n%u continued reading partition %u at offset %" PRId64 ".", node, m->partition,
              m->offset);
@@ -476,6 +562,7 @@ static void describe_resume_offset(struct tracker *t, uint32_t partition, int64_
         return;
     struct incident_step *s = step_replace(x, "resumed", t->now);
     s->total = reached != offset;
+    s->major = s->reaction = true;
     step_say(s, "n%u resumed partition %u at %s %" PRId64 "%s.", t->now.node, partition,
              committed ? "the committed offset," : "offset", offset,
              offset < reached ? PHRASE(", so it processes %s again",

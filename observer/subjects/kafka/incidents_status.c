@@ -1,8 +1,6 @@
 /* Says whether a Kafka cluster works, what it is waiting for, and why a fault may go unnoticed. */
 #include "subjects/kafka/incidents.h"
 
-#include <string.h>
-
 /* Some partitions that share a problem, and the brokers that cause it. */
 struct problem {
     uint64_t partitions;
@@ -10,14 +8,17 @@ struct problem {
 };
 
 struct health {
-    struct problem hopeless;   /* No in-sync replica is available. */
+    struct problem hopeless;   /* No replica that may become the leader is available. */
     struct problem leaderless; /* The leader is about to be replaced. */
     struct problem stuck; /* The leader keeps its session but cannot shrink the in-sync replicas. */
     struct problem stalled; /* The leader cannot reach an in-sync replica. */
+    struct problem exposed; /* The leader acknowledges writes that it cannot replicate. */
     struct problem thin;    /* There are fewer in-sync replicas than min.insync.replicas. */
     struct problem lagging; /* A replica is out of sync, but it can reach the leader. */
     struct problem absent;  /* A replica is out of sync and cannot reach the leader. */
     node_set silent;        /* The brokers whose sessions have expired or will expire. */
+    node_set hasty;         /* The producers that do not use acks=all. */
+    bool leader_suffices;   /* No producer uses acks=all. */
 };
 
 static void add_problem(struct problem *p, int partition, node_set brokers)
@@ -37,18 +38,38 @@ static node_set find_silent_brokers(const struct tracker *t)
     return silent;
 }
 
+/* Returns the producers that do not use acks=all. */
+static node_set find_hasty_producers(const struct tracker *t, bool *all)
+{
+    const struct kafka_story *k = t->state;
+    node_set hasty = 0, producers = 0;
+    FOR_NODES (node, tracker_running(t) & ~t->members) {
+        producers |= k->clients[node].produces ? node_bit(node) : 0;
+        hasty |= k->clients[node].skips_followers ? node_bit(node) : 0;
+    }
+    *all = hasty && hasty == producers;
+    return hasty;
+}
+
 static struct health assess_partitions(const struct tracker *t)
 {
     const struct kafka_story *k = t->state;
     struct health h = {.silent = find_silent_brokers(t)};
+    h.hasty = find_hasty_producers(t, &h.leader_suffices);
+    bool unclean = tracker_setting(t, k->monitor, "unclean_leader_election_enable");
     for (int i = 0; i < NARRATED_PARTITIONS; i++) {
         const struct partition_story *p = &k->partitions[i];
         node_set present = tracker_reachable(t, p->leader), leader = node_bit(p->leader);
         node_set missing = p->in_sync & (~present | k->unregistered);
         if (!p->replicas)
             continue;
-        if (missing && !(p->in_sync & ~h.silent))
-            add_problem(&h.hopeless, i, p->in_sync);
+        node_set eligible = unclean ? p->replicas : p->in_sync;
+        if (h.leader_suffices && (present & h.hasty) && !(leader & k->unregistered)) {
+            add_problem(&h.exposed, i, missing ? leader : 0);
+            missing = 0;
+        }
+        if (missing && !(eligible & ~h.silent))
+            add_problem(&h.hopeless, i, eligible);
         else if (!leader)
             add_problem(&h.leaderless, i, p->replicas);
         else if (missing && (leader & (h.silent | k->unregistered)))
@@ -57,7 +78,8 @@ static struct health assess_partitions(const struct tracker *t)
             add_problem(&h.stuck, i, leader);
         else
             add_problem(&h.stalled, i, missing);
-        if (set_size(p->in_sync) < tracker_numeric_setting(t, p->leader, MIN_IN_SYNC))
+        if (!h.leader_suffices &&
+            set_size(p->in_sync) < tracker_setting(t, p->leader, "min_insync_replicas"))
             add_problem(&h.thin, i, leader);
         add_problem(&h.lagging, i, p->replicas & ~p->in_sync & present);
         add_problem(&h.absent, i, p->replicas & ~p->in_sync & ~present);
@@ -65,20 +87,83 @@ static struct health assess_partitions(const struct tracker *t)
     return h;
 }
 
-static void describe_lost_majority(const struct tracker *t, const struct incident *x,
-                                   const struct health *h, struct outlook *o)
+/* Makes a claim about those of `partitions` that are still in `unclaimed`, and removes them. */
+static void claim_writes(const struct tracker *t, const struct incident *x, struct outlook *o,
+                         uint64_t *unclaimed, struct claim claim)
 {
     const struct kafka_story *k = t->state;
-    uint64_t blocked = h->hopeless.partitions | h->leaderless.partitions | h->thin.partitions;
-    outlook_say(o, STATE(BLOCKED),
-                "Until %s can reach each other, no leader or in-sync replica can be replaced.",
-                COUNT(set_size(t->members) / 2 + 1, "broker", "brokers"));
-    if (blocked)
-        outlook_append(o, "Writes to %s with acks=all cannot be acknowledged.",
-                       PARTITIONS(blocked));
-    if (kafka_partitions_led_by(k, t->members) & ~blocked)
-        outlook_append(o, "Writes to %s are still accepted.",
-                       PARTITIONS(kafka_partitions_led_by(k, t->members) & ~blocked));
+    bool everywhere = !o->n_claims && !(*unclaimed & ~claim.partitions);
+    claim.partitions &= *unclaimed;
+    *unclaimed &= ~claim.partitions;
+    for (int i = 0; i < NARRATED_PARTITIONS; i++)
+        if (claim.partitions >> i & 1)
+            claim.nodes |= k->partitions[i].leader ? node_bit(k->partitions[i].leader)
+                                                   : k->partitions[i].replicas;
+    struct phrase scope =
+        phrase_of("%s%s%s", everywhere ? "" : PHRASE("to %s", PARTITIONS(claim.partitions)),
+                  !everywhere && claim.scope ? " " : "", claim.scope ? claim.scope : "");
+    claim.scope = scope.text;
+    claim.operations = OP(WRITE);
+    outlook_claim(t, x, o, claim);
+}
+
+/* Returns whether every partition has what it needs to accept writes. */
+static bool claim_partitions(const struct tracker *t, const struct incident *x,
+                             const struct health *h, struct outlook *o)
+{
+    const struct kafka_story *k = t->state;
+    const char *acks = h->leader_suffices ? NULL : "with acks=all";
+    uint64_t left = 0;
+    for (int i = 0; i < NARRATED_PARTITIONS; i++)
+        left |= (uint64_t)(k->partitions[i].replicas != 0) << i;
+#define WRITES(rule, mask, ...)                                                                    \
+    claim_writes(                                                                                  \
+        t, x, o, &left,                                                                            \
+        (struct claim){.verdict = VERDICT(rule), .partitions = (mask), .reason = __VA_ARGS__})
+    if (k->without_majority)
+        WRITES(BLOCKED,
+               h->hopeless.partitions | h->leaderless.partitions | h->stuck.partitions |
+                   h->stalled.partitions,
+               "a leader or an in-sync replica is unavailable", .scope = acks);
+    WRITES(BLOCKED, h->hopeless.partitions,
+           CLAUSE("only %s may become the leader, and %s unavailable",
+                  NAMES(t, h->hopeless.brokers), agree(h->hopeless.brokers, "it is", "they are")));
+    WRITES(BLOCKED, h->stuck.partitions,
+           CLAUSE("%s can send heartbeats but cannot work with a majority of the brokers",
+                  NAMES(t, h->stuck.brokers)),
+           .scope = acks);
+    WRITES(WAITING, h->leaderless.partitions, "a new leader takes over");
+    WRITES(WAITING, h->stalled.partitions,
+           CLAUSE("%s leaves the in-sync replicas",
+                  agree(h->stalled.brokers, NAMES(t, h->stalled.brokers),
+                        "each unreachable follower")),
+           .scope = acks);
+    WRITES(WAITING, k->without_majority ? 0 : h->thin.partitions & h->lagging.partitions,
+           "more replicas are in sync", .scope = acks);
+    WRITES(BLOCKED, h->thin.partitions,
+           "fewer replicas are in sync than min_insync_replicas requires", .scope = acks);
+    bool healthy = !o->n_claims;
+    WRITES(WORKS, UINT64_MAX,
+           healthy ? "every partition has a leader"
+                   : CLAUSE("%s %s a leader", PARTITIONS(left),
+                            left & (left - 1) ? "each have" : "has"));
+#undef WRITES
+    if (h->exposed.brokers)
+        outlook_append(o,
+                       "Without acks=all, %s %s not wait for unreachable followers, so a failover "
+                       "can lose records.",
+                       NAMES(t, h->exposed.brokers), agree(h->exposed.brokers, "does", "do"));
+    return healthy;
+}
+
+static void describe_lost_majority(const struct tracker *t, const struct incident *x,
+                                   struct outlook *o)
+{
+    const struct kafka_story *k = t->state;
+    o->state = STATE(BLOCKED);
+    outlook_append(o,
+                   "Until %s can reach each other, no leader or in-sync replica can be replaced.",
+                   COUNT(set_size(t->members) / 2 + 1, "broker", "brokers"));
     if (x->id != k->majority_lost_by)
         return;
     outlook_set_headline(o, "The brokers lost their majority");
@@ -101,15 +186,6 @@ static void describe_pending_failover(const struct tracker *t, const struct heal
     const struct kafka_story *k = t->state;
     node_set awaited = h->leaderless.brokers | h->stalled.brokers;
     node_set silent = awaited & h->silent & ~k->fenced, starting = awaited & k->unregistered;
-    outlook_say(o, STATE(UNFOLDING), "%s", "");
-    if (h->leaderless.partitions)
-        outlook_append(o, "Writes to %s must wait for a new leader.",
-                       PARTITIONS(h->leaderless.partitions));
-    if (h->stalled.partitions)
-        outlook_append(
-            o, "Writes to %s with acks=all must wait until %s leaves the in-sync replicas.",
-            PARTITIONS(h->stalled.partitions),
-            agree(h->stalled.brokers, NAMES(t, h->stalled.brokers), "each unreachable follower"));
     if (starting && !silent)
         outlook_append(o, "%s %s not registered with the cluster yet.", NAMES(t, starting),
                        agree(starting, "has", "have"));
@@ -128,8 +204,8 @@ static void describe_pending_failover(const struct tracker *t, const struct heal
                        "Heartbeats can still reach n%u, so this happens only after the follower "
                        "has lagged for at least %s.",
                        k->monitor,
-                       DURATION(MILLISECONDS(
-                           tracker_numeric_setting(t, set_next(t->members, 0), MAX_LAG_MS))));
+                       DURATION(MILLISECONDS(tracker_setting(t, set_next(t->members, 0),
+                                                             "replica_lag_time_max_ms"))));
 }
 
 static void describe_working_brokers(const struct tracker *t, const struct incident *x,
@@ -142,15 +218,13 @@ static void describe_working_brokers(const struct tracker *t, const struct incid
     FOR_NODES (node, t->all & ~t->members)
         if (k->clients[node].retrying & kafka_partitions_led_by(k, tracker_reachable(t, node)))
             retrying |= node_bit(node);
-    if (retrying)
-        outlook_say(o, STATE(UNFOLDING),
-                    "Every partition has a leader, but %s %s still retrying failed writes.",
-                    NAMES(t, retrying), agree(retrying, "is", "are"));
-    else if (!*k->topic.text)
+    if (!*k->topic.text)
         outlook_say(o, state_when_working(x), "There is no topic yet.");
-    else
-        outlook_say(o, lagging ? STATE(UNFOLDING) : state_when_working(x),
-                    "Every partition has a leader and accepts writes.");
+    if (outlook_works(o) && (retrying || lagging || k->election || k->controller_resigned))
+        o->state = STATE(UNFOLDING);
+    if (retrying)
+        outlook_append(o, "%s %s still retrying failed writes.", NAMES(t, retrying),
+                       agree(retrying, "is", "are"));
     if (lagging)
         outlook_append(o, "%s %s not fully in sync yet.", NAMES(t, lagging),
                        agree(lagging, "is", "are"));
@@ -164,10 +238,8 @@ static void describe_working_brokers(const struct tracker *t, const struct incid
                        NAMES(t, offline), agree(offline, "it", "they"), k->monitor);
     else if (offline)
         outlook_append(o, "%s %s still offline.", NAMES(t, offline), agree(offline, "is", "are"));
-    if (k->election || k->controller_resigned) {
-        o->state = STATE(UNFOLDING);
+    if (k->election || k->controller_resigned)
         outlook_append(o, "The brokers still have to elect a controller.");
-    }
 }
 
 /* Describes the running clients that cannot use a partition although it has a working leader. */
@@ -243,22 +315,10 @@ static bool fetches_or_writes(const struct tracker *t, uint32_t node, uint32_t b
     return used & kafka_partitions_led_by(k, node_bit(broker));
 }
 
-static bool has_reaction(const struct incident *x)
-{
-    for (size_t i = 1; i < x->n_steps; i++) {
-        const char *key = x->steps[i].key;
-        bool about_network = strcmp(key, "latency") == 0 || strcmp(key, "lost") == 0;
-        if (strcmp(key, "written") != 0 && (x->kind == KIND(REPAIR) || !about_network))
-            return true;
-    }
-    return false;
-}
-
 static void describe_missing_reaction(const struct tracker *t, const struct incident *x,
                                       struct outlook *o)
 {
-    const struct kafka_story *k = t->state;
-    const char *action = x->kind == KIND(REPAIR) ? "repair" : "fault";
+
     node_set stopped = 0, ends = 0;
     bool carries_records = false;
     FOR_NODES (node, t->all)
@@ -272,45 +332,24 @@ static void describe_missing_reaction(const struct tracker *t, const struct inci
         outlook_append(
             o, "%s exchange no records, because neither uses a partition that the other leads.",
             NAMES(t, ends));
-    if (has_reaction(x))
-        return;
-    if (ends && !(ends & t->members))
-        outlook_append(o, "No node noticed this %s, because clients talk only to brokers.", action);
-    else if (stopped && !ends)
-        outlook_append(o, "No node noticed this %s, because %s %s not running.", action,
-                       NAMES(t, stopped), agree(stopped, "is", "are"));
-    else if (x->delays)
-        outlook_append(o, "This fault has not caused a failed write or a failover so far.");
-    else if (x->kind == KIND(REPAIR) && k->awaits_contact == x->id)
-        outlook_append(o, "No %s.",
-                       ends ? "message has crossed a repaired link yet"
-                            : PHRASE("node has heard from %s yet", NAMES(t, x->nodes)));
-    else if (x->verb != VERB(KILL) || !x->blocked_before) /* The tracker covers that case. */
-        outlook_append(o, "No broker has reacted to this %s so far.", action);
+    if (x->outages || !step_find(x, "latency"))
+        outlook_explain_silence(t, x, o,
+                                ends && !(ends & t->members) ? "clients talk only to brokers"
+                                : stopped && !ends ? CLAUSE("%s %s not running", NAMES(t, stopped),
+                                                            agree(stopped, "is", "are"))
+                                                   : NULL);
 }
 
 void kafka_describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
     const struct kafka_story *k = t->state;
     struct health h = assess_partitions(t);
+    bool healthy = claim_partitions(t, x, &h, o);
     if (k->without_majority) {
-        describe_lost_majority(t, x, &h, o);
-    } else if (h.hopeless.partitions) {
-        outlook_say(o, STATE(BLOCKED),
-                    "No in-sync replica of %s is available, so clients must wait for %s to return.",
-                    PARTITIONS(h.hopeless.partitions), NAMES(t, h.hopeless.brokers));
-    } else if (h.stuck.partitions) {
-        outlook_say(o, STATE(BLOCKED),
-                    "%s can send heartbeats but cannot work with a majority of the brokers, so "
-                    "writes to %s with acks=all must wait for a repair.",
-                    NAMES(t, h.stuck.brokers), PARTITIONS(h.stuck.partitions));
+        describe_lost_majority(t, x, o);
     } else if (h.leaderless.partitions || h.stalled.partitions) {
         describe_pending_failover(t, &h, o);
-    } else if (h.thin.partitions) {
-        outlook_say(o, STATE(BLOCKED),
-                    "Writes to %s with acks=all are rejected until more replicas are in sync.",
-                    PARTITIONS(h.thin.partitions));
-    } else {
+    } else if (healthy) {
         describe_working_brokers(t, x, &h, o);
         describe_hindered_clients(t, o);
     }

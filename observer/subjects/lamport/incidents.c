@@ -10,6 +10,7 @@ struct process {
      * the fault that blocks the request, or 0. */
     uint32_t request, blocked;
     struct event_ref asked;
+    uint64_t timestamp;
 };
 
 struct story {
@@ -24,7 +25,8 @@ static void on_lock_requested(struct tracker *t, const void *trace)
     uint32_t node = t->now.node;
     struct incident *x = current_request_incident(t);
     x = x && x->verb ? x : request_open_incident(t, "Lock request");
-    story->processes[node] = (struct process){.request = incident_id(x), .asked = t->now};
+    story->processes[node] =
+        (struct process){.request = incident_id(x), .asked = t->now, .timestamp = m->number};
     story->waiting |= node_bit(node);
     if (!x)
         return;
@@ -58,14 +60,36 @@ static void describe_blocked_lock_request(struct tracker *t, const void *trace)
     incident_result(x, STATE(DETECTED), "%s could not acquire the lock", NAMES(t, s->nodes));
 }
 
+/* Says why the current node came before the next process in the queue. */
+static void append_priority(const struct tracker *t, struct incident_step *s, uint64_t timestamp)
+{
+    const struct story *story = t->state;
+    uint32_t next = 0;
+    FOR_NODES (node, story->waiting)
+        if (!next || story->processes[node].timestamp < story->processes[next].timestamp)
+            next = node;
+    uint64_t other = story->processes[next].timestamp;
+    if (next && timestamp < other)
+        step_append(s,
+                    "It came before n%u, because the lower timestamp wins (%" PRIu64
+                    " against %" PRIu64 ").",
+                    next, timestamp, other);
+    else if (next > t->now.node && timestamp == other)
+        step_append(s,
+                    "The lower timestamp wins, but n%u also had %" PRIu64
+                    ", so the lower node number broke the tie.",
+                    next, other);
+}
+
 static void describe_lock_acquired(struct tracker *t, struct incident *x, const Lamport__Entered *m)
 {
     static const char *const keys[] = {"entered first", "entered second", "entered third"};
     uint32_t node = t->now.node, place = step_add_event(x, "entries", t->now)->count;
     if (place > 3)
         return;
-    step_say(step_add_event(x, keys[place - 1], t->now),
-             "n%u acquired the lock after waiting for %s.", node, DURATION(m->waited_ns));
+    struct incident_step *s = step_add_event(x, keys[place - 1], t->now);
+    step_say(s, "n%u acquired the lock after waiting for %s.", node, DURATION(m->waited_ns));
+    append_priority(t, s, m->number);
     ARROW(t, x, tracker_input(t), .step = keys[place - 1]);
     band_set(x, node, BAND(LEADING), t->now.ns, 0, "holds the lock");
     if (place == 1)
@@ -82,7 +106,7 @@ static void on_lock_acquired(struct tracker *t, const void *trace)
                     *repair = find_reconnecting_repair(t, node, t->members, p->asked.ns + 1);
     story->waiting &= ~node_bit(node);
     story->holding |= node_bit(node);
-    request_count_outcome(t, request, true);
+    request_record(t, request, OP(LOCK), node, p->asked.ns, OUTCOME(SUCCEEDED));
     band_end_everywhere(t, node, BAND(WAITING));
     if (request)
         describe_lock_acquired(t, request, trace);
@@ -129,15 +153,17 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
     node_set running = tracker_running(t) & t->members, hindered = 0;
     FOR_NODES (node, running)
         hindered |= t->members & ~tracker_reachable(t, node) ? node_bit(node) : 0;
+    uint32_t holder = set_next(story->holding, 0);
     if (hindered)
-        outlook_say(
-            o, STATE(BLOCKED),
-            "A lock request needs a reply from every process, so %s until the fault is repaired.",
-            hindered == running ? "no new request can be granted"
-                                : PHRASE("new requests by %s must wait", NAMES(t, hindered)));
+        CLAIM(t, x, o, OP(LOCK), VERDICT(BLOCKED), hindered,
+              "a request needs a reply from every process", .noun = "new lock request",
+              .verb = "be granted");
+    else if (holder && !tracker_setting(t, holder, "inside_ms"))
+        CLAIM(t, x, o, OP(LOCK), VERDICT(WAITING), running,
+              PHRASE("n%u releases the lock", holder));
     else
-        outlook_say(o, state_when_working(x),
-                    "All processes can reach each other, so lock requests can be granted.");
+        CLAIM(t, x, o, OP(LOCK), VERDICT(WORKS), running, "all processes can reach each other",
+              .verb = "be granted");
     if (!(story->waiting | story->holding))
         outlook_suggest(o, PHRASE("Let n%u request the lock", set_next(running, 0)),
                         PHRASE("do n%u request", set_next(running, 0)));
@@ -155,6 +181,8 @@ static const struct trace_handler traces[] = {
 const struct narrator lamport_narrator = {
     .state_size = sizeof(struct story),
     .traces = traces,
+    .modeled_settings =
+        (const char *const[]){"inside_ms", "work_ms", "ahead_ms_max", "adds", "talk_ms", NULL},
     .opened = on_incident_opened,
     .outlook = describe_status,
 };

@@ -4,19 +4,20 @@
 #include "incidents/narrator.h"
 #include "limiter.pb-c.h"
 
-enum { ALGORITHMS = 5, OUTCOMES = 3 };
+enum { ALGORITHMS = 5, OUTCOMES = 3, BURSTS_MAX = 4 };
 
 static const char *const algorithms[ALGORITHMS] = {"token bucket", "leaky bucket", "fixed window",
                                                    "sliding log", "sliding window counter"};
 
 struct burst {
-    uint32_t incident, size;
+    uint32_t incident, size, source, boot;
     uint64_t first;
     uint32_t counts[ALGORITHMS][OUTCOMES];
 };
 
 struct story {
-    struct burst burst;
+    struct burst bursts[BURSTS_MAX];
+    size_t n_bursts;
     /* The incident ID of the user's latest command. A burst that starts later is added to this
      * incident. */
     uint32_t command;
@@ -28,8 +29,12 @@ static void on_burst(struct tracker *t, const void *trace)
     struct story *story = t->state;
     struct incident *x = incident_get(t, story->command);
     x = x && !x->has_result ? x : request_open_incident(t, "Burst");
-    story->burst =
-        (struct burst){.incident = incident_id(x), .size = m->requests, .first = m->first};
+    story->bursts[story->n_bursts++ % BURSTS_MAX] =
+        (struct burst){.source = t->now.node,
+                       .boot = t->nodes[t->now.node].boot,
+                       .incident = incident_id(x),
+                       .size = m->requests,
+                       .first = m->first};
     if (!x)
         return;
     x->label = "Burst";
@@ -58,25 +63,32 @@ static void summarize_burst(struct incident *x, const struct burst *b)
 static void on_counter_owner_timeout(struct tracker *t, const Limiter__Decision *m)
 {
     struct incident *x = cause_of_no_reply(t, t->now.node, node_bit(m->owner), t->now.ns);
-    struct incident_step *s = x ? step_add_event(x, "unchecked", t->now) : NULL;
+    const char *verb = m->outcome == LIMITER__OUTCOME__REFUSED ? "rejected" : "admitted";
+    struct incident *change = cause_of_setting(t, t->now.node, x ? "fail_open" : "ask_timeout_ms");
+    x = incident_id(change) > incident_id(x) ? change : x;
+    struct incident_step *s = x ? step_add_reaction(x, verb, t->now) : NULL;
     if (s)
         step_say(s,
                  "%s got no answer from the owner of the shared counter, and %s %s without "
                  "checking the limit.",
-                 NAMES(t, s->nodes),
-                 m->outcome == LIMITER__OUTCOME__REFUSED ? "rejected" : "admitted",
-                 COUNT(s->count, "request", "requests"));
+                 NAMES(t, s->nodes), verb, COUNT(s->count, "request", "requests"));
 }
 
-static void on_decision(struct tracker *t, const void *trace)
+static void append_limit(struct incident_step *s, const Limiter__Decision *m)
 {
-    const Limiter__Decision *m = trace;
-    struct burst *b = &((struct story *)t->state)->burst;
-    if (m->reason == LIMITER__REASON__OWNER_SILENT)
-        on_counter_owner_timeout(t, m);
-    if (m->client || m->number - b->first >= b->size || (unsigned)m->algorithm >= ALGORITHMS ||
-        (unsigned)m->outcome >= OUTCOMES)
-        return;
+    struct phrase rate =
+        phrase_of("%" PRIu64 " every %s", m->rule->count, DURATION(m->rule->period_ns));
+    if (m->algorithm == LIMITER__ALGORITHM__TOKEN_BUCKET)
+        step_append(s, "It holds up to %" PRIu64 " %s and gains %s.", m->rule->burst,
+                    m->rule->burst == 1 ? "token" : "tokens", rate.text);
+    else if (m->algorithm == LIMITER__ALGORITHM__LEAKY_BUCKET)
+        step_append(s, "It has room for %" PRIu64 " and drains %s.", m->rule->burst, rate.text);
+    else
+        step_append(s, "Its limit is %s.", rate.text);
+}
+
+static void add_to_burst(struct tracker *t, struct burst *b, const Limiter__Decision *m)
+{
     struct incident *x = incident_get(t, b->incident);
     const char *name = algorithms[m->algorithm];
     const struct incident_step *known = x ? step_find(x, name) : NULL;
@@ -84,14 +96,42 @@ static void on_decision(struct tracker *t, const void *trace)
         return;
     uint32_t *counts = b->counts[m->algorithm];
     counts[m->outcome]++;
-    step_say(step_add_event(x, name, t->now), "The %s on n%u admitted %u%s and rejected %u.", name,
-             t->now.node, counts[LIMITER__OUTCOME__ADMITTED],
+    struct incident_step *s = step_add_event(x, name, t->now);
+    step_say(s, "The %s on n%u admitted %u%s and rejected %u.", name, t->now.node,
+             counts[LIMITER__OUTCOME__ADMITTED],
              counts[LIMITER__OUTCOME__DELAYED]
                  ? PHRASE(", queued %u", counts[LIMITER__OUTCOME__DELAYED])
                  : "",
              counts[LIMITER__OUTCOME__REFUSED]);
+    if (counts[LIMITER__OUTCOME__REFUSED] && m->rule && !t->in_task)
+        append_limit(s, m);
     ARROW(t, x, tracker_input(t), .step = name, .count_repeats = true);
     summarize_burst(x, b);
+}
+
+static void on_decision(struct tracker *t, const void *trace)
+{
+    const Limiter__Decision *m = trace;
+    struct story *story = t->state;
+    bool checked = m->reason != LIMITER__REASON__OWNER_SILENT;
+    evidence_record(t, OP(REQUEST), m->gateway ? m->gateway : t->now.node, t->now.ns, checked);
+    if (!checked)
+        on_counter_owner_timeout(t, m);
+    if (!checked || m->client || (unsigned)m->algorithm >= ALGORITHMS ||
+        (unsigned)m->outcome >= OUTCOMES)
+        return;
+    for (struct burst *b = story->bursts; b < story->bursts + BURSTS_MAX; b++)
+        if (m->number - b->first < b->size && b->boot == t->nodes[b->source].boot)
+            add_to_burst(t, b, m);
+    struct incident *x = incident_get(t, t->latest);
+    if (!x || x->verb != VERB(SET) ||
+        !(x->nodes & (node_bit(t->now.node) | node_bit(t->nodes[t->now.node].input_from))))
+        return;
+    struct incident_step *s = step_add_event(x, "decisions", t->now);
+    s->total += m->outcome == LIMITER__OUTCOME__REFUSED;
+    step_say(s, "After the change, %s checked %s and rejected %s.", NAMES(t, s->nodes),
+             COUNT(s->count, "request", "requests"),
+             s->total ? COUNT(s->total, "of them", "of them") : "none");
 }
 
 static void on_incident_opened(struct tracker *t, struct incident *x)
@@ -103,15 +143,24 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
 static void describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
     uint32_t source = set_next(t->members, 0);
-    node_set absent = t->members & ~tracker_reachable(t, source);
-    if (!(t->members & ~absent & ~node_bit(source)) && absent)
-        outlook_say(o, STATE(BLOCKED), "No requests from n%u reach a gateway.", source);
-    else if (absent)
-        outlook_say(o, state_when_working(x),
-                    "Requests to %s go unanswered. The other gateways keep running.",
-                    NAMES(t, absent));
-    else
-        outlook_say(o, state_when_working(x), "Every gateway is reachable.");
+    node_set gateways = t->members & ~node_bit(source), sharing = 0, apart = 0;
+    node_set reached = set_has(tracker_running(t), source)
+                           ? gateways & tracker_running(t) & ~t->nodes[source].cut_to
+                           : 0;
+    FOR_NODES (node, gateways)
+        if (tracker_setting(t, node, "share") == LIMITER__SHARE__EXACT &&
+            node >= tracker_setting(t, node, "shared_from"))
+            sharing |= node_bit(node);
+    FOR_NODES (node, sharing & reached)
+        apart |= sharing & ~tracker_reachable(t, node);
+    o->state = state_when_working(x);
+    CLAIM(t, x, o, OP(REQUEST), VERDICT(BLOCKED), gateways & ~reached,
+          PHRASE("no traffic from n%u is received there", source), .verb = "be checked",
+          .tolerable = reached != 0, .scope = PHRASE("to %s", NAMES(t, gateways & ~reached)));
+    CLAIM(t, x, o, OP(REQUEST), VERDICT(WORKS), reached,
+          PHRASE("the %sgateways are reachable", reached == gateways ? "" : "other "),
+          .noun = "limit check", .verb = "continue", .scope = "",
+          .doubt = apart ? "those that share a limit cannot all reach each other" : NULL);
 }
 
 static const struct trace_handler traces[] = {
@@ -123,6 +172,9 @@ static const struct trace_handler traces[] = {
 const struct narrator limiter_narrator = {
     .state_size = sizeof(struct story),
     .traces = traces,
+    .modeled_settings =
+        (const char *const[]){"algorithm", "limit", "window_ms", "burst", "queue", "meter",
+                              "fail_open", "shape", "load", "volley", "every_ms", "gap_ms", NULL},
     .opened = on_incident_opened,
     .outlook = describe_status,
     .own_arrows = true,

@@ -1,30 +1,33 @@
 /* Explains quorum replication incidents to the user, such as requests that reach or miss their
  * quorum, hinted handoff, and read repair. */
+#include "subjects/quorum/incidents.h"
 #include "subjects/quorum/quorum.h"
 
 #include "base/crc32c.h"
-#include "incidents/narrator.h"
+#include "incidents/harms.h"
 #include "quorum.pb-c.h"
 
-/* Positions in the narrator's `settings` array. */
-enum { SETTING_N, SETTING_R, SETTING_W, SETTING_SLOPPY, SETTING_READ_FIRST };
 enum { CALLS_MAX = 32, KEYS_MAX = 64, DRAWN_FOR_MS = 3000 };
+
+struct key {
+    uint32_t hash;
+    uint64_t version; /* The newest acknowledged version. */
+    struct event_ref acknowledged;
+    bool written;
+};
 
 struct call {
     uint64_t number;
     uint32_t incident, needed;
     struct event_ref asked;
-    uint64_t acknowledged; /* The key's newest acknowledged version when the request began. */
+    struct key key; /* The key's state when the request began. */
+    uint32_t incarnation;
+    uint64_t counter; /* With `incarnation` and the coordinator, this identifies a written value. */
     bool reads, deletes, wrote;
     bool queued; /* The user sent the request while its coordinator was paused. */
     /* The fault or repair that shows this request as an example, and the step that describes it. */
     uint32_t example_in;
     const char *example_step;
-};
-
-struct key {
-    uint32_t hash;
-    uint64_t acknowledged;
 };
 
 struct story {
@@ -33,9 +36,8 @@ struct story {
     node_set replicas;
     uint32_t reader, writer; /* The coordinators of the latest background read and write. */
     node_set queued;         /* The resumed nodes that have yet to read a request from the user. */
-    /* The coordinators whose latest request failed. Only requests made since the latest fault or
-     * repair count. */
-    node_set timed_out;
+    struct call in_doubt;    /* The user's latest write with an unknown outcome. */
+    uint32_t defines_hint;   /* The incident that explains what a hint is. */
     /* Stop drawing messages after this time, because every displayed request should have finished
      * by then. */
     uint64_t drawn_until_ns;
@@ -63,8 +65,26 @@ static node_set replica_set(const struct tracker *t)
     if (set)
         return set;
     FOR_NODES (node, t->members)
-        set |= set_size(set) < tracker_numeric_setting(t, node, SETTING_N) ? node_bit(node) : 0;
+        set |= set_size(set) < tracker_setting(t, node, "n") ? node_bit(node) : 0;
     return set;
+}
+
+/* To report that a key does not exist, a read must overlap every write quorum. */
+static uint64_t replies_for_missing_key(const struct tracker *t, uint32_t node)
+{
+    return tracker_setting(t, node, "n") - tracker_setting(t, node, "w") + 1;
+}
+
+/* Returns the latest change to a node's quorum sizes or timing if it is the latest action. */
+static struct incident *find_quorum_change(const struct tracker *t, uint32_t node,
+                                           uint64_t before_ns)
+{
+    static const char *const keys[] = {"n", "r", "w", "sloppy", "timeout_ms", "store_ms", "legs"};
+    struct incident *x = latest_action_if_before(t, before_ns);
+    for (size_t i = 0; x && i < sizeof keys / sizeof *keys; i++)
+        if (cause_of_setting(t, node, keys[i]) == x)
+            return x;
+    return NULL;
 }
 
 /* Returns the request that a message belongs to, or NULL. */
@@ -125,7 +145,7 @@ static void describe_queued_write(struct tracker *t, const struct entry *receive
     if (!m || m->kind_case != QUORUM__MESSAGE__KIND_STORE ||
         m->store->purpose != QUORUM__PURPOSE__WRITE)
         return;
-    struct incident_step *s = step_add_event(x, "queued writes", t->now);
+    struct incident_step *s = step_add_reaction(x, "queued writes", t->now);
     step_say(s, "%s received %s that had been queued during the fault.", NAMES(t, s->nodes),
              COUNT(s->count, "write", "writes"));
     ARROW(t, x, t->now.ordinal, .step = "queued writes", .count_repeats = true);
@@ -198,7 +218,7 @@ static void on_request_started(struct tracker *t, const void *trace)
                        .incident = incident_id(x),
                        .needed = m->needed,
                        .asked = t->now,
-                       .acknowledged = find_or_reset_key_slot(t, m->key)->acknowledged,
+                       .key = *find_or_reset_key_slot(t, m->key),
                        .reads = m->verb == QUORUM__VERB__READ,
                        .deletes = m->verb == QUORUM__VERB__DELETE};
     if (!x)
@@ -210,8 +230,14 @@ static void on_request_started(struct tracker *t, const void *trace)
             ? PHRASE("SET %s %s", DATA(m->key), DATA(m->value))
             : PHRASE("%s %s", m->verb == QUORUM__VERB__READ ? "GET" : "DEL", DATA(m->key)),
         m->verb == QUORUM__VERB__READ);
-    outlook_append(&x->outlook, "n%u is waiting until %u of the %u replicas %s replied.",
-                   t->now.node, m->needed, m->n, m->needed == 1 ? "has" : "have");
+    outlook_append(&x->outlook, "n%u needs %s from %c = %u of the %u replicas%s.", t->now.node,
+                   c->reads ? "a reply" : "an acknowledgment", c->reads ? 'R' : 'W', m->needed,
+                   m->n, m->strict ? "" : " or their substitutes");
+    if (c->reads && replies_for_missing_key(t, t->now.node) > m->needed)
+        outlook_append(&x->outlook,
+                       "To report that the key does not exist, it needs N - W + 1 = %" PRIu64
+                       " replies.",
+                       replies_for_missing_key(t, t->now.node));
     if (x->background) {
         track_background_coordinator(t, x, c->reads);
     } else if (set_has(story->queued, t->now.node)) {
@@ -230,8 +256,12 @@ static void on_write_sent(struct tracker *t, const void *trace)
     struct call *c = find_request(t, t->now.node, m->call);
     struct incident *x = c ? incident_get(t, c->incident) : NULL;
     story->replicas = set_of(m->replicas, m->n_replicas);
-    if (c)
+    find_or_reset_key_slot(t, m->key)->written = true;
+    if (c && m->version) {
         c->wrote = true;
+        c->incarnation = m->version->life;
+        c->counter = m->version->counter;
+    }
     if (x)
         step_say(step_add_event(x, "sent", t->now), "n%u sent the write to the replicas (%s).",
                  t->now.node, NAMES(t, story->replicas));
@@ -249,8 +279,9 @@ static bool describe_waiting_request(struct tracker *t, struct call *c, node_set
         find_reconnecting_repair(t, t->now.node, peers, x->root.ns) != x ||
         (request->background && (!x->blocked_before || step_find(x, "waiting"))))
         return false;
-    step_say(step_replace(x, "waiting", t->now),
-             "%s request %s, which had been waiting on n%u, %s.",
+    struct incident_step *s = step_replace(x, "waiting", t->now);
+    s->reaction = true;
+    step_say(s, "%s request %s, which had been waiting on n%u, %s.",
              request->background ? "The background" : "The", request->request.text, t->now.node,
              outcome);
     draw_request(t, x, c, "waiting");
@@ -263,7 +294,7 @@ static void add_example_request(struct tracker *t, struct call *c, node_set answ
 {
     struct incident *x = incident_get(t, t->latest);
     const char *key = c->wrote ? "write" : "read";
-    ((struct story *)t->state)->timed_out &= ~node_bit(t->now.node);
+
     if (describe_waiting_request(t, c, answered,
                                  PHRASE("succeeded with replies from %s", NAMES(t, answered))))
         return;
@@ -304,10 +335,11 @@ static void on_write_acknowledged(struct tracker *t, const void *trace)
     struct incident *x = c ? incident_get(t, c->incident) : NULL;
     struct key *k = find_or_reset_key_slot(t, m->key);
     node_set stored = set_of(m->nodes, m->n_nodes) | set_of(m->substitutes, m->n_substitutes);
-    request_count_outcome(t, x, true);
+    request_record(t, x, OP(WRITE), t->now.node, tracker_ago(t, m->took_ns), OUTCOME(SUCCEEDED));
     /* Remember the key's latest acknowledged version. Use 0 after a deletion, because the version
      * numbers then restart. */
-    k->acknowledged = !c || c->deletes ? 0 : m->writes;
+    k->version = !c || c->deletes ? 0 : m->writes;
+    k->acknowledged = t->now;
     if (c)
         add_example_request(t, c, stored);
     if (!x)
@@ -320,20 +352,54 @@ static void on_write_acknowledged(struct tracker *t, const void *trace)
     request_draw_reply(t, x, "OK");
 }
 
+/* A deletion ends after its first phase if it finds no value. */
+static void describe_empty_deletion(struct tracker *t, const struct call *c,
+                                    const Quorum__Answered *m)
+{
+    struct incident *x = incident_get(t, c->incident);
+    for (size_t i = 0; i < m->n_versions; i++)
+        if (!m->versions[i]->deleted)
+            return;
+    request_record(t, x, 0, t->now.node, c->asked.ns, OUTCOME(SUCCEEDED));
+    if (!x)
+        return;
+    step_say(step_add_event(x, "reply", t->now), "The replies held no value for the key.");
+    incident_result(x, STATE(DONE), "%s found nothing to delete", x->request.text);
+    request_draw_reply(t, x, "0");
+}
+
+static void resolve_unknown_outcome(struct tracker *t, const Quorum__Answered *m)
+{
+    const struct call *c = &((struct story *)t->state)->in_doubt;
+    struct incident *x = incident_get(t, c->incident);
+    for (size_t i = 0; x && !x->effect && i < m->n_versions; i++)
+        if (m->versions[i]->node == c->asked.node && m->versions[i]->life == c->incarnation &&
+            m->versions[i]->counter == c->counter &&
+            find_or_reset_key_slot(t, m->key)->hash == c->key.hash)
+            step_say(request_resolve(t, x, true),
+                     "n%u later read this value, because a failed write is not rolled back.",
+                     t->now.node);
+}
+
 static void on_read_answered(struct tracker *t, const void *trace)
 {
     const Quorum__Answered *m = trace;
     struct call *c = find_request(t, t->now.node, m->call);
     struct incident *x = c ? incident_get(t, c->incident) : NULL;
     node_set answered = set_of(m->nodes, m->n_nodes) | set_of(m->substitutes, m->n_substitutes);
+    resolve_unknown_outcome(t, m);
+    if (c && c->deletes)
+        describe_empty_deletion(t, c, m);
     if (m->for_write)
         return;
-    request_count_outcome(t, x, true);
-    if (c)
-        add_example_request(t, c, answered);
-    if (!x)
+    request_record(t, x, OP(READ), t->now.node, tracker_ago(t, m->took_ns), OUTCOME(SUCCEEDED));
+    if (!c)
         return;
-    bool stale = m->writes < c->acknowledged;
+    bool stale = m->writes < c->key.version;
+    if (!stale)
+        add_example_request(t, c, answered);
+    if (!x && !stale)
+        return;
     struct phrase value = m->n_versions > 1
                               ? phrase_count(m->n_versions, "", "concurrent values")
                               : phrase_of("%s", m->n_versions && !m->versions[0]->deleted
@@ -342,13 +408,20 @@ static void on_read_answered(struct tracker *t, const void *trace)
     /* The picture labels replicas with versions, so name the version as well as the value. */
     struct phrase result =
         m->writes ? phrase_of("%s (version v%" PRIu64 ")", value.text, m->writes) : value;
-    step_say(
-        step_add_event(x, "reply", t->now), "%s replied%s, and n%u returned %s.%s",
-        NAMES(t, answered), m->differ ? " with different versions" : "", t->now.node, result.text,
-        stale ? " This is a stale read, because a newer write had already been acknowledged." : "");
-    incident_result(x, STATE(DONE), "%s returned %s in %s%s", x->request.text, result.text,
-                    DURATION(incident_age(t, x)), stale ? ", which was stale" : "");
-    request_draw_reply(t, x, value.text);
+    if (x) {
+        step_say(step_add_event(x, "reply", t->now), "%s replied%s, and n%u returned %s.",
+                 NAMES(t, answered), m->differ ? " with different versions" : "", t->now.node,
+                 result.text);
+        incident_result(x, STATE(DONE), "%s returned %s in %s", x->request.text, result.text,
+                        DURATION(incident_age(t, x)));
+        request_draw_reply(t, x, value.text);
+    }
+    if (!stale)
+        return;
+    struct event_ref write = c->key.acknowledged;
+    struct incident *fault = cause_of_no_reply(t, write.node, answered, write.ns),
+                    *change = find_quorum_change(t, t->now.node, c->asked.ns);
+    report_stale_read(t, x, change ? change : fault, DATA(m->key), result.text, write.node);
 }
 
 /* Adds a failed request to the fault that caused it, or to a repair that was not enough. */
@@ -364,7 +437,7 @@ static void add_failed_request(struct tracker *t, struct incident *x, struct cal
                  COUNT(s->count, "more request", "more requests"), NAMES(t, s->nodes));
         return;
     }
-    step_say(step_add_event(x, "failed", t->now), "n%u %s, so a %s%s failed after %s.%s", node,
+    step_say(step_add_reaction(x, "failed", t->now), "n%u %s, so a %s%s failed after %s.%s", node,
              shortfall, what,
              c->asked.ordinal < x->root.ordinal ? " that was already in progress" : "",
              DURATION(tracker_since(t, c->asked.ns)), note);
@@ -374,42 +447,59 @@ static void add_failed_request(struct tracker *t, struct incident *x, struct cal
         incident_result(x, STATE(DETECTED), "A %s on n%u failed for lack of a quorum", what, node);
 }
 
+static struct clause format_shortfall(const struct tracker *t, const struct call *c,
+                                      const Quorum__Failed *m, bool missing_key)
+{
+    uint32_t node = t->now.node;
+    node_set answered = set_of(m->nodes, m->n_nodes);
+    struct phrase needed =
+        missing_key ? phrase_of("N - W + 1 = %" PRIu64 " replies to report a missing key",
+                                replies_for_missing_key(t, node))
+        : c->wrote  ? phrase_count(m->needed, "acknowledgment", "acknowledgments")
+                    : phrase_count(m->needed, "reply", "replies");
+    if (!missing_key && m->n_nodes >= m->needed)
+        return clause_of("could not finish in time");
+    /* The event does not list the substitutes that replied. */
+    return clause_of("needed %s but %s", needed.text,
+                     tracker_setting(t, node, "sloppy") ? "got too few, even with substitutes"
+                     : !answered                        ? "got none in time"
+                     : answered == node_bit(node)
+                         ? "had only its own"
+                         : PHRASE("heard from only %s", NAMES(t, answered)));
+}
+
 static void on_request_failed(struct tracker *t, const void *trace)
 {
     const Quorum__Failed *m = trace;
     uint32_t node = t->now.node;
     struct call *c = find_request(t, node, m->call);
-    struct incident *x = c ? incident_get(t, c->incident) : NULL;
-    node_set answered = set_of(m->nodes, m->n_nodes);
-    const char *what = m->verb == QUORUM__VERB__READ ? "read" : "write";
-    struct phrase needed = c && c->wrote
-                               ? phrase_count(m->needed, "acknowledgment", "acknowledgments")
-                               : phrase_count(m->needed, "reply", "replies");
-    struct phrase shortfall =
-        set_size(answered) >= m->needed ? phrase_of("could not finish in time")
-        : !answered                     ? phrase_of("needed %s but got none", needed.text)
-        : answered == node_bit(node)
-            ? phrase_of("needed %s but had only its own", needed.text)
-            : phrase_of("needed %s but heard from only %s", needed.text, NAMES(t, answered));
+    unsigned operation = m->verb == QUORUM__VERB__READ ? OP(READ) : OP(WRITE);
+    if (!c) {
+        request_record(t, NULL, operation, node,
+                       tracker_ago(t, MILLISECONDS(tracker_setting(t, node, "timeout_ms"))),
+                       OUTCOME(UNKNOWN));
+        return;
+    }
+    struct incident *x = incident_get(t, c->incident);
+    /* With R > 1, a read that has its replies can also fail during read repair. */
+    bool missing_key = c->reads && m->n_nodes >= m->needed &&
+                       m->n_nodes < replies_for_missing_key(t, node) &&
+                       (m->needed == 1 || !c->key.written);
+    struct clause shortfall = format_shortfall(t, c, m, missing_key);
     const char *unsent =
-        c && !c->wrote && m->verb != QUORUM__VERB__READ
+        !c->wrote && !c->reads
             ? " A write must first read the current version, so no replica was sent the new value."
             : "";
-    request_count_outcome(t, x, false);
-    if (c && latest_action_if_before(t, c->asked.ns))
-        ((struct story *)t->state)->timed_out |= node_bit(node);
-    if (x) {
-        step_say(step_add_event(x, "reply", t->now), "n%u %s, so the %s failed.%s", node,
-                 shortfall.text, what,
-                 c->wrote ? " It is not rolled back, so a later read may still return it."
-                          : unsent);
-        incident_result(x, STATE(FAILED), "%s failed after %s", x->request.text,
-                        DURATION(incident_age(t, x)));
-        request_draw_reply(t, x, "error");
-    }
-    if (!c)
-        return;
-    x = cause_of_no_reply(t, node, replica_set(t) & ~answered, c->asked.ns);
+    Orrery__IncidentRequest__Outcome outcome = c->wrote ? OUTCOME(UNKNOWN) : OUTCOME(FAILED);
+    request_record(t, x, missing_key ? 0 : operation, node, c->asked.ns, outcome);
+    request_fail(t, x, outcome, CLAUSE("it %s", shortfall.text));
+    if (x && *unsent)
+        step_append(step_add_event(x, "reply", t->now), "%s", unsent + 1);
+    if (x && c->wrote && !x->background)
+        ((struct story *)t->state)->in_doubt = *c;
+    x = cause_of_no_reply(t, node, replica_set(t) & ~set_of(m->nodes, m->n_nodes), c->asked.ns);
+    struct incident *change = find_quorum_change(t, node, c->asked.ns);
+    x = change ? change : x;
     if (x)
         add_failed_request(t, x, c, shortfall.text, unsent);
     x = incident_get(t, c->incident);
@@ -426,16 +516,19 @@ static void describe_hint_or_repair(struct tracker *t, struct incident *x, const
     /* The sentence names one coordinator, so it covers only that coordinator's requests. */
     if (!x || (step_find(x, key) && step_find(x, key)->total != m->coordinator))
         return;
-    struct incident_step *s = step_add_event(x, key, t->now);
+    struct incident_step *s = step_add_reaction(x, key, t->now);
     s->total = m->coordinator;
     s->about |= node_bit(m->owner ? m->owner : m->coordinator);
+    struct story *story = t->state;
+    if (m->owner && !story->defines_hint && !x->background)
+        story->defines_hint = x->id;
     if (m->owner)
-        step_say(
-            s,
-            "n%u could not get a timely acknowledgment from %s, so %s stored %s. A hint is a copy "
-            "of a write, to be delivered later.",
-            m->coordinator, NAMES(t, s->about), NAMES(t, s->nodes),
-            s->count == 1 ? "a hint" : "hints");
+        step_say(s, "n%u could not get a timely acknowledgment from %s, so %s stored %s.%s",
+                 m->coordinator, NAMES(t, s->about), NAMES(t, s->nodes),
+                 s->count == 1 ? "a hint" : "hints",
+                 story->defines_hint == x->id
+                     ? " A hint is a copy of a write, to be delivered later."
+                     : "");
     else
         step_say(s,
                  "A read by %s found an old version on %s, so the newer version was sent there. "
@@ -475,7 +568,7 @@ static void on_hint_delivered(struct tracker *t, const void *trace)
         return;
     const struct incident_step *known = step_find(x, "handoff");
     bool first = !known || !set_has(known->nodes, t->now.node) || !set_has(known->about, m->owner);
-    struct incident_step *s = step_add_event(x, "handoff", t->now);
+    struct incident_step *s = step_add_reaction(x, "handoff", t->now);
     s->about |= node_bit(m->owner);
     step_say(s, "%s delivered the data that %s had kept for %s. This is hinted handoff.",
              NAMES(t, s->nodes), agree(s->nodes, "it", "they"), NAMES(t, s->about));
@@ -497,114 +590,30 @@ static void on_hint_delivered(struct tracker *t, const void *trace)
     ARROW(t, x, tracker_input(t), .step = "handoff");
 }
 
-static void append_missing_quorum_status(const struct tracker *t, struct outlook *o,
-                                         const char *requests, node_set nodes, uint64_t needed)
-{
-    bool everywhere = nodes == (tracker_running(t) & t->members);
-    if (nodes)
-        outlook_append(o, "%s%s will fail until %" PRIu64 " of the %u replicas %s reachable.",
-                       requests, everywhere ? "" : PHRASE(" coordinated by %s", NAMES(t, nodes)),
-                       needed, set_size(replica_set(t)), needed == 1 ? "is" : "are");
-}
-
-static void append_node_state(const struct tracker *t, struct outlook *o, node_set nodes,
-                              const char *state)
-{
-    if (nodes)
-        outlook_append(o, "%s %s %s.", NAMES(t, nodes), agree(nodes, "is", "are"), state);
-}
-
-/* Explains why an account shows no node reacting to its fault or repair. */
-static void append_lack_of_reaction(const struct tracker *t, const struct incident *x,
-                                    struct outlook *o)
-{
-    static const char *const reactions[] = {"closed",  "timed out", "hint",
-                                            "exit",    "contact",   "queued writes",
-                                            "handoff", "waiting",   "read repair"};
-    for (size_t i = 0; i < sizeof reactions / sizeof *reactions; i++)
-        if (step_find(x, reactions[i]))
-            return;
-    if (x->id != t->latest || x->kind == KIND(CHANGE) || (x->outages && step_find(x, "failed")))
-        return;
-    if (x->verb == VERB(DISK) || x->verb == VERB(CLOCK) || (!x->outages && step_find(x, "latency")))
-        return;
-    if (x->verb == VERB(RESTART) || x->verb == VERB(RESUME))
-        outlook_append(o, "No peer has received a new message from %s yet.", NAMES(t, x->nodes));
-    else if (!x->outages)
-        outlook_append(
-            o,
-            "No node has noticed this repair, because no message has crossed a repaired link yet.");
-    else if (step_find(x, "affected"))
-        outlook_append(o, "No node has reacted so far, because a coordinator reacts only when a "
-                          "request times out or a write goes unacknowledged.");
-    else
-        outlook_append(o, "No node has noticed this fault, because it has not held up any new "
-                          "message. These nodes send no heartbeats.");
-}
-
 static void describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
     const struct story *story = t->state;
-    node_set running = tracker_running(t) & t->members, all = replica_set(t), no_reads = 0,
-             no_writes = 0, isolated = 0;
-    uint32_t any = set_next(running, 0), fewest = set_size(all);
-    uint64_t r = tracker_numeric_setting(t, any, SETTING_R),
-             w = tracker_numeric_setting(t, any, SETTING_W);
-    bool sloppy = tracker_numeric_setting(t, any, SETTING_SLOPPY) != 0;
-    /* A write that first reads the current version needs a read quorum as well. */
-    uint64_t for_write = r > w && tracker_numeric_setting(t, any, SETTING_READ_FIRST) ? r : w;
-    FOR_NODES (node, running) {
-        uint32_t reached = set_size(tracker_reachable(t, node) & (sloppy ? t->members : all));
-        fewest = reached < fewest ? reached : fewest;
-        node_set severed = t->nodes[node].cut_from & t->nodes[node].cut_to;
-        isolated |= (t->members & ~severed) == node_bit(node) ? node_bit(node) : 0;
-        no_reads |= reached < r ? node_bit(node) : 0;
-        no_writes |= reached < for_write ? node_bit(node) : 0;
-    }
-    node_set failing = no_reads | no_writes;
-    if (failing) {
-        node_set in_use = node_bit(story->reader) | node_bit(story->writer) | story->timed_out;
-        bool blocked = failing == running || (failing & in_use);
-        outlook_say(o, blocked ? STATE(BLOCKED) : state_when_working(x), "%s", "");
-        append_missing_quorum_status(t, o, r == for_write ? "Reads and writes" : "Reads", no_reads,
-                                     r);
-        append_missing_quorum_status(t, o, "Writes", r == for_write ? 0 : no_writes, for_write);
-        if (failing != running)
-            outlook_append(o, "The other running nodes can still reach a quorum.");
-        append_node_state(t, o, t->down & all, "down");
-        append_node_state(t, o, t->paused & all, "paused");
-        append_node_state(t, o, isolated, "isolated");
-        uint32_t example = set_next(failing & ~isolated, 0);
-        node_set beyond = all & running & ~isolated & ~tracker_reachable(t, example);
-        if (example && beyond)
-            outlook_append(o, "n%u is cut off from %s.", example, NAMES(t, beyond));
-    } else if (story->timed_out) {
-        outlook_say(o, STATE(BLOCKED),
-                    "Enough replicas are reachable, but the latest %s on %s timed out.",
-                    agree(story->timed_out, "request", "requests"), NAMES(t, story->timed_out));
-    } else {
-        outlook_say(o, state_when_working(x),
-                    "Every running node can reach %s, which is enough for W = %" PRIu64
-                    " and R = %" PRIu64 ".",
-                    sloppy ? PHRASE("%u replicas or substitutes", fewest)
-                    : fewest == set_size(all)
-                        ? "all replicas"
-                        : PHRASE("at least %u of the %u replicas", fewest, set_size(all)),
-                    w, r);
-    }
-    append_lack_of_reaction(t, x, o);
+    node_set replicas = replica_set(t);
+    bool works = quorum_claim_availability(t, x, o, replicas,
+                                           node_bit(story->reader) | node_bit(story->writer));
+    if (x->verb != VERB(DISK) && x->verb != VERB(CLOCK) && (x->outages || !step_find(x, "latency")))
+        outlook_explain_silence(
+            t, x, o,
+            !x->outages ? NULL
+            : step_find(x, "affected")
+                ? "a coordinator reacts only when a reply is overdue"
+                : "it has held up no message, and these nodes send no heartbeats");
     if (t->asked_by_user & t->paused)
         outlook_append(o, "Your request is waiting for %s to resume.",
                        NAMES(t, t->asked_by_user & t->paused));
-    uint32_t next = set_next(all & running, 0);
-    if (!failing && x->verb == VERB(KILL) && next)
+    uint32_t next = set_next(replicas & tracker_running(t), 0);
+    if (works && x->verb == VERB(KILL) && next)
         outlook_suggest(o, PHRASE("Kill n%u as well", next), PHRASE("kill n%u", next));
 }
 
 static void on_incident_opened(struct tracker *t, struct incident *x)
 {
-    if (x->kind != KIND(REQUEST))
-        ((struct story *)t->state)->timed_out = 0;
+
     if (x->verb == VERB(RESUME))
         ((struct story *)t->state)->queued = t->asked_by_user & x->nodes;
     if (x->verb == VERB(SET))
@@ -631,7 +640,8 @@ static const struct trace_handler traces[] = {
 const struct narrator quorum_narrator = {
     .state_size = sizeof(struct story),
     .traces = traces,
-    .settings = {{"n", "3"}, {"r", "2"}, {"w", "2"}, {"sloppy", "false"}, {"read_first", "true"}},
+    .modeled_settings = (const char *const[]){"n", "r", "w", "sloppy", "read_first", "read_repair",
+                                              "hinted_handoff", "handoff_ms", NULL},
     .event = on_event,
     .opened = on_incident_opened,
     .outlook = describe_status,

@@ -1,0 +1,59 @@
+#include "incidents/harms.h"
+
+void report_stale_read(struct tracker *t, struct incident *read, struct incident *cause,
+                       const char *key, const char *value, uint32_t writer)
+{
+    if (read) {
+        struct incident_step *s =
+            step_add_harm(t, read, "stale", FACT(STALE), node_bit(t->now.node));
+        step_say(s, "This is a stale read, because %s had already acknowledged a newer write.",
+                 NAME(t, writer));
+        incident_harm_headline(read, s, "%s returned %s, which was stale", read->request.text,
+                               value);
+    }
+    if (!cause)
+        return;
+    struct incident_step *s = step_add_harm(t, cause, "stale", FACT(STALE), node_bit(t->now.node));
+    if (s->count == 1)
+        step_say(s,
+                 "%s answered a read of key %s with %s, although %s had already acknowledged a "
+                 "newer write.",
+                 NAMES(t, s->nodes), key, value, NAME(t, writer));
+    incident_harm_headline(cause, s, "%s served %s", NAMES(t, s->nodes),
+                           s->count == 1 ? "a stale read" : COUNT(s->count, "", "stale reads"));
+}
+
+static void describe_overwrite(struct tracker *t, struct incident *x, const struct overwrite *lost)
+{
+    if (!x)
+        return;
+    struct incident_step *s =
+        step_add_harm(t, x, "overwritten", FACT(LOST), node_bit(lost->writer));
+    const struct incident *write = incident_get(t, lost->incident);
+    /* The step gives one example, and prefers a write by the user. */
+    if (s->count == 1 || (write && !write->background)) {
+        s->first = t->now;
+        step_say(s,
+                 "%s had acknowledged %s = %s, but a concurrent write from %s overwrote it, "
+                 "because the later timestamp wins.",
+                 NAME(t, lost->writer), lost->key, lost->value, NAME(t, lost->winner));
+        ARROW(t, x, tracker_input(t), .step = "overwritten", .emphasis = EMPHASIS(NEGATIVE));
+    }
+    if (x == write)
+        incident_harm_headline(x, s, "%s was acknowledged, but a concurrent write overwrote it",
+                               x->request.text);
+    else
+        incident_harm_headline(x, s, "%s overwritten",
+                               s->count == 1 ? "An acknowledged write was"
+                                             : "Several acknowledged writes were");
+}
+
+void report_overwrite(struct tracker *t, struct overwrite lost)
+{
+    struct incident *x =
+        find_reconnecting_repair(t, t->now.node, node_bit(lost.winner), lost.written_ns);
+    describe_overwrite(
+        t, x ? x : cause_of_no_reply(t, lost.writer, node_bit(lost.winner), lost.written_ns),
+        &lost);
+    describe_overwrite(t, incident_get(t, lost.incident), &lost);
+}

@@ -1,0 +1,22 @@
+/* Describes the anomalies that several replicated stores have in common. */
+#ifndef ORRERY_INCIDENTS_HARMS_H
+#define ORRERY_INCIDENTS_HARMS_H
+
+#include "incidents/narrator.h"
+
+/* Reports that the current node returned `value`, although `writer` had acknowledged a newer write
+ * before the read began. `read` and `cause` are the incidents that show this, and may be NULL. */
+void report_stale_read(struct tracker *t, struct incident *read, struct incident *cause,
+                       const char *key, const char *value, uint32_t writer);
+
+struct overwrite {
+    const char *key, *value; /* The acknowledged write that was lost. */
+    uint32_t incident, writer;
+    uint64_t written_ns;
+    uint32_t winner; /* The node that wrote the surviving value without knowing the lost one. */
+};
+
+/* Reports that last-write-wins has discarded an acknowledged write on the current node. */
+void report_overwrite(struct tracker *t, struct overwrite lost);
+
+#endif

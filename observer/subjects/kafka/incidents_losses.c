@@ -1,0 +1,121 @@
+/* Finds the acknowledged records that a partition has lost. A record is lost as soon as the leader
+ * lacks it, even if the broker that acknowledged it never returns to truncate its log. */
+#include "subjects/kafka/incidents.h"
+
+#include "kafka.pb-c.h"
+
+#include <string.h>
+
+static void add_range(struct partition_story *p, struct acknowledged_range range)
+{
+    for (struct acknowledged_range *r = p->ranges; r < p->ranges + NARRATED_RANGES; r++)
+        if (r->broker == range.broker && r->lost == range.lost && r->to == range.from) {
+            r->to = range.to;
+            return;
+        }
+    p->ranges[p->n_ranges++ % NARRATED_RANGES] = range;
+}
+
+static void report_loss(struct tracker *t, struct partition_story *p,
+                        struct acknowledged_range range)
+{
+    struct kafka_story *k = t->state;
+    uint32_t partition = (uint32_t)(p - k->partitions);
+    uint32_t restart = t->nodes[p->acting_leader].down.repair;
+    struct incident *x = incident_get(t, restart > p->failover ? restart : p->failover);
+    x = x ? x : incident_open(t, KIND(PROTOCOL), "Lost records");
+    p->failover = x->id;
+    range.lost = true;
+    add_range(p, range);
+    struct incident_step *s =
+        step_add_harm(t, x, "lost records", FACT(LOST), node_bit(range.broker));
+    s->total += (uint64_t)(range.to - range.from);
+    s->about |= node_bit(p->acting_leader);
+    step_say(s, "%s acknowledged %s that %s did not have after taking over.", NAMES(t, s->subjects),
+             COUNT(s->total, "record", "records"), NAMES(t, s->about));
+    incident_harm_headline(x, s, "The cluster lost %s",
+                           COUNT(s->total, "acknowledged record", "acknowledged records"));
+    for (const struct batch_story *b = k->batches; b < k->batches + NARRATED_BATCHES; b++) {
+        x = incident_get(t, b->incident);
+        if (!x || b->partition != partition || b->appended_by != range.broker ||
+            b->offset < range.from || b->offset >= range.to)
+            continue;
+        s = step_add_harm(t, x, "lost records", FACT(LOST), node_bit(range.broker));
+        step_say(s, "n%u had taken over the partition without this batch.", p->acting_leader);
+        incident_harm_headline(x, s, "n%u acknowledged the write, but it was lost", range.broker);
+    }
+}
+
+void kafka_check_leader_log(struct tracker *t, struct partition_story *p, int64_t offset)
+{
+    if (p->acting_leader != t->now.node)
+        p->takeover = offset;
+    p->acting_leader = t->now.node;
+    for (struct acknowledged_range *r = p->ranges; r < p->ranges + NARRATED_RANGES; r++) {
+        struct acknowledged_range beyond = *r;
+        beyond.from = r->from > offset ? r->from : offset;
+        if (r->lost || beyond.from >= r->to)
+            continue;
+        r->to = beyond.from;
+        report_loss(t, p, beyond);
+    }
+}
+
+void kafka_track_acknowledgment(struct tracker *t, const void *trace)
+{
+    const Kafka__Confirmed *m = trace;
+    struct partition_story *p = kafka_find_partition(t, m->topic, m->partition);
+    if (!p || !is_offset(m->offset))
+        return;
+    for (size_t i = 0; m->again && i < NARRATED_RANGES; i++)
+        if (p->ranges[i].from <= m->offset && m->offset < p->ranges[i].to)
+            return;
+    struct acknowledged_range range = {m->offset, m->offset + m->count, t->now.node, false};
+    /* With acks=1, a former leader keeps acknowledging writes until it learns of its successor. */
+    if (m->acks == 1 && p->acting_leader && t->now.node != p->acting_leader &&
+        m->offset >= p->takeover)
+        report_loss(t, p, range);
+    else
+        add_range(p, range);
+}
+
+/* A new topic with the same name starts at offset 0 again. */
+void kafka_track_topic(struct tracker *t, const void *trace)
+{
+    const Kafka__Topic *m = trace;
+    struct kafka_story *k = t->state;
+    if (m->gone && strcmp(m->name, k->topic.text) == 0)
+        memset(k->partitions, 0, sizeof k->partitions);
+}
+
+void kafka_narrate_truncation(struct tracker *t, const void *trace)
+{
+    const Kafka__Cut *m = trace;
+    uint32_t node = t->now.node;
+    struct partition_story *p = kafka_find_partition(t, m->topic, m->partition);
+    if (!p || !m->count || !is_offset(m->from))
+        return;
+    uint64_t acknowledged = 0;
+    p->ends[node] = m->from;
+    for (struct acknowledged_range *r = p->ranges; r < p->ranges + NARRATED_RANGES; r++)
+        if (r->lost && r->broker == node && r->from >= m->from && r->to <= m->from + m->count) {
+            acknowledged += (uint64_t)(r->to - r->from);
+            *r = (struct acknowledged_range){0};
+        }
+    struct incident *failover = incident_get(t, p->failover);
+    if (!failover)
+        return;
+    struct incident *x = find_reconnecting_repair(t, node, node_bit(p->leader), failover->root.ns);
+    x = x ? x : failover;
+    bool harms = acknowledged && !t->hides_bug;
+    struct incident_step *s =
+        harms ? step_add_harm(t, x, "truncated acknowledged", FACT(LOST), node_bit(node))
+              : step_add_reaction(x, "truncated", t->now);
+    s->total += harms ? acknowledged : m->count;
+    struct phrase records =
+        harms ? phrase_count(s->total, "acknowledged record", "acknowledged records")
+              : phrase_count(s->total, "record", "records");
+    step_say(s, "%s truncated %s that the new leader did not have.", NAMES(t, s->nodes),
+             records.text);
+    incident_harm_headline(x, s, "%s discarded %s", NAMES(t, s->nodes), records.text);
+}

@@ -1,0 +1,74 @@
+/* Says through which coordinators reads and writes can reach their quorums. */
+#include "subjects/quorum/incidents.h"
+
+#include <string.h>
+
+/* One coordinator's quorum sizes, and the sets of operations that can and cannot meet them. Any
+ * other operation depends on substitutes. */
+struct prospects {
+    uint32_t r, w;
+    unsigned working, blocked;
+};
+
+static struct prospects assess(const struct tracker *t, uint32_t node, node_set replicas)
+{
+    struct prospects p = {.r = (uint32_t)tracker_setting(t, node, "r"),
+                          .w = (uint32_t)tracker_setting(t, node, "w")};
+    node_set present = tracker_reachable(t, node) & t->members;
+    uint32_t strict = set_size(present & replicas),
+             most = tracker_setting(t, node, "sloppy") ? set_size(present) : strict;
+    /* A write that first reads the current version needs a read quorum as well. */
+    uint32_t write = p.r > p.w && tracker_setting(t, node, "read_first") ? p.r : p.w;
+    p.working = (strict >= p.r ? OP(READ) : 0) | (strict >= write ? OP(WRITE) : 0);
+    p.blocked = (most < p.r ? OP(READ) : 0) | (most < write ? OP(WRITE) : 0);
+    return p;
+}
+
+static struct phrase format_sizes(struct prospects p, unsigned operations)
+{
+    return operations == OP(READ)    ? phrase_of("R = %u", p.r)
+           : operations == OP(WRITE) ? phrase_of("W = %u", p.w)
+                                     : phrase_of("W = %u and R = %u", p.w, p.r);
+}
+
+static void append_node_state(const struct tracker *t, struct outlook *o, node_set nodes,
+                              const char *state)
+{
+    if (nodes)
+        outlook_append(o, "%s %s %s.", NAMES(t, nodes), agree(nodes, "is", "are"), state);
+}
+
+bool quorum_claim_availability(const struct tracker *t, const struct incident *x, struct outlook *o,
+                               node_set replicas, node_set in_use)
+{
+    node_set running = tracker_running(t) & t->members, left = running, failing = 0, isolated = 0;
+    struct prospects all[NODE_SET_SIZE] = {0};
+    FOR_NODES (node, running) {
+        all[node] = assess(t, node, replicas);
+        failing |= all[node].blocked ? node_bit(node) : 0;
+        if ((t->members & ~(t->nodes[node].cut_from & t->nodes[node].cut_to)) == node_bit(node))
+            isolated |= node_bit(node);
+    }
+    while (left) { /* Coordinators with the same prospects share their claims. */
+        struct prospects p = all[set_next(left & failing ? left & failing : left, 0)];
+        unsigned sloppy = (OP(READ) | OP(WRITE)) & ~p.working & ~p.blocked;
+        node_set group = 0;
+        FOR_NODES (node, left)
+            group |= memcmp(&all[node], &p, sizeof p) == 0 ? node_bit(node) : 0;
+        left &= ~group;
+        CLAIM(t, x, o, p.blocked, VERDICT(BLOCKED), p.blocked ? group : 0,
+              PHRASE("too few replicas are reachable for %s", format_sizes(p, p.blocked).text),
+              .tolerable = failing != running && !(failing & in_use));
+        CLAIM(t, x, o, p.working, VERDICT(WORKS), p.working ? group : 0,
+              PHRASE("enough replicas are reachable for %s", format_sizes(p, p.working).text));
+        CLAIM(t, x, o, sloppy, VERDICT(WORKS), sloppy ? group : 0,
+              "a sloppy quorum counts substitutes",
+              .doubt = "a substitute may be unreachable or lack the key");
+    }
+    if (!failing)
+        return true;
+    append_node_state(t, o, t->down & replicas, "down");
+    append_node_state(t, o, t->paused & replicas, "paused");
+    append_node_state(t, o, isolated, "isolated");
+    return false;
+}

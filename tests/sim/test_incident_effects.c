@@ -1,0 +1,174 @@
+/* Checks that harmful effects lead an account, that steps belong to the right request, and that
+ * changed settings are linked to their results. */
+#include "sim/narrated_sandbox.h"
+
+#include "lab.h"
+
+enum { ACTIONS_MAX = 5, SETTINGS_MAX = 4 };
+
+struct story {
+    const char *protocol, *settings[SETTINGS_MAX];
+    struct {
+        const char *command;
+        uint64_t wait_ms;
+    } actions[ACTIONS_MAX];
+    /* The first step of the incident to check mentions `root`. The other texts are optional. */
+    const char *root, *headline, *expected, *forbidden;
+    uint32_t nodes;
+    bool harmless; /* No incident of the whole run may report harm. */
+};
+
+static void check_story(const struct story *story)
+{
+    struct scene s;
+    struct cluster_instance instance = {.protocol = story->protocol, .settings = story->settings};
+    while (instance.n_settings < SETTINGS_MAX && story->settings[instance.n_settings])
+        instance.n_settings++;
+    print_message("%s, seed 1: %s\n", story->protocol, story->root);
+    begin(&s, instance, story->nodes, (struct session_options){.seed = 1, .watchable = true});
+    simulate(&s, 4000);
+    for (size_t i = 0; i < ACTIONS_MAX && story->actions[i].command; i++) {
+        assert_true(act(&s, story->actions[i].command));
+        simulate(&s, story->actions[i].wait_ms);
+        update(&s);
+    }
+    end_run(&s);
+    s.view.incidents->focus = 0;
+    for (size_t i = 0; i < s.view.incidents->n_incidents; i++) {
+        const Orrery__Incident *x = s.view.incidents->incidents[i];
+        assert_false(story->harmless && x->state == ORRERY__INCIDENT__STATE__HARMED);
+        if (x->n_steps && strstr(x->steps[0]->sentence, story->root))
+            s.view.incidents->focus = x->id;
+    }
+    const Orrery__Incident *x = focus_of(s.view.incidents);
+    if (story->headline && !strstr(x->headline, story->headline))
+        fail_msg("the headline is '%s'", x->headline);
+    if (story->expected)
+        assert_displayed(&s.view, story->expected);
+    assert_false(story->forbidden && mentions(x, story->forbidden));
+    view_free(&s.view);
+}
+
+#define STORY(...) check_story(&(struct story){.protocol = __VA_ARGS__})
+
+static void a_lost_write_sets_the_headline(void **state)
+{
+    (void)state;
+    STORY("kafka", {"producer.acks=1"}, {{"cut n1,n4/others", 5000}, {"heal", 5000}}, "healed",
+          "acknowledged record", "n1 truncated");
+    STORY("kafka", {"producer.acks=1"}, {{"cut n1,n4/others", 5000}}, "n1 led", "The cluster lost");
+    STORY("kafka", {"default_replication_factor=2", "unclean_leader_election_enable=true"},
+          {{"kill n2", 5000}, {"kill n1", 3000}, {"restart n2", 6000}}, "restarted",
+          "The cluster lost", .forbidden = "of partitions 0", .nodes = 5);
+    STORY("cap", {"mode=always"},
+          {{"cut n1,n2/n3,n4,n5", 100},
+           {"ask n1 SET x 1", 500},
+           {"ask n3 SET x 2", 500},
+           {"heal", 3000}},
+          "healed", "overwritten", "n1 had acknowledged x = 1");
+    STORY("eventual", {0},
+          {{"isolate n3", 100}, {"ask n3 SET x a", 500}, {"ask n1 SET x b", 500}, {"heal", 3000}},
+          "SET x a", "a concurrent write overwrote it");
+    STORY("hashing", {0}, {{"remove n3", 3000}}, "removed", "Removing n3 lost");
+}
+
+static void a_safe_run_reports_no_harm(void **state)
+{
+    (void)state;
+    STORY("kafka", {0}, {{"cut n1,n4/others", 5000}, {"heal", 5000}}, "healed", .harmless = true);
+    STORY("eventual", {0},
+          {{"ask n3 SET x a", 500}, {"isolate n3", 100}, {"ask n1 SET x b", 500}, {"heal", 3000}},
+          "healed", .harmless = true);
+    STORY("cap", {0}, {{"cut n1,n2/n3,n4,n5", 4000}, {"heal", 3000}}, "healed", .harmless = true);
+    STORY("hashing", {"copies=2"}, {{"remove n3", 3000}}, "removed", .harmless = true);
+    STORY("heartbeat", {0}, {{"kill n2", 6000}}, "killed", .harmless = true);
+}
+
+static void a_stale_read_sets_the_headline(void **state)
+{
+    (void)state;
+    STORY("cap", {"mode=primary"},
+          {{"isolate n1", 100}, {"ask n2 SET y 1", 500}, {"ask n1 GET y", 500}}, "GET y",
+          "which was stale");
+    STORY("eventual", {0}, {{"isolate n3", 3000}, {"ask n3 GET likes", 500}}, "isolated",
+          "n3 served a stale read");
+    STORY("quorum", {"r=1", "w=1"}, {{"isolate n1", 3000}, {"ask n1 GET x", 500}}, "isolated",
+          "stale read");
+}
+
+static void a_false_death_sets_the_headline(void **state)
+{
+    (void)state;
+    STORY("gossip", {0}, {{"link all all --loss 30%", 30000}}, "30%", "declared dead, although",
+          .nodes = 12);
+    STORY("gossip", {0}, {{"isolate n2", 9000}}, "isolated", "n2 was declared dead, although");
+    STORY("heartbeat", {0}, {{"isolate n2", 6000}}, "isolated", "n2 was declared dead, although");
+}
+
+static void a_request_gets_its_own_steps_and_ends(void **state)
+{
+    (void)state;
+    STORY("eventual", {0}, {{"ask n2 INCR likes", 10}, {"ask n1 SET x a", 1000}}, "SET x a",
+          .expected = "The update reached n2 and n3.");
+    STORY("limiter", {0}, {{"do n1 burst 14", 20}, {"do n1 burst 3", 2000}}, "burst of three",
+          "of 3 requests");
+    STORY("breaker", {0}, {{"do n1 buy 1", 50}, {"do n1 look 1", 3000}}, "buy 1", "The purchase");
+    STORY("quorum", {0}, {{"ask n4 DEL y", 1000}}, "DEL y", "found nothing to delete");
+    STORY("cap", {"mode=primary"}, {{"kill n3", 500}, {"ask n1 SET y 1", 2000}}, "SET y 1",
+          "no known outcome", "the primary did not respond within 800 ms");
+    STORY("cap", {"mode=primary"},
+          {{"pause n3", 500}, {"ask n1 SET y 1", 2000}, {"resume n3", 1000}}, "SET y 1",
+          "took effect");
+    STORY("quorum", {"w=3"}, {{"kill n3", 500}, {"ask n4 SET y 1", 3000}, {"ask n5 GET y", 1000}},
+          "SET y 1", "took effect");
+    STORY("lamport", {0}, {{"do n1,n2 request", 3000}}, "request",
+          .expected = "lower timestamp wins");
+}
+
+static void sentences_use_the_settings_in_effect(void **state)
+{
+    (void)state;
+    STORY("quorum", {"r=1", "w=1"}, {{"isolate n1", 1000}, {"ask n2 GET y", 3000}}, "GET y",
+          .expected = "N - W + 1 = 3 replies");
+    STORY("heartbeat", {"watch=ring"}, {{"kill n2,n3,n4", 6000}}, "killed",
+          .expected = "No running node suspects n2", .forbidden = "n1", .nodes = 6);
+    STORY("kafka", {"default_replication_factor=2", "unclean_leader_election_enable=true"},
+          {{"kill n2", 5000}, {"kill n1", 3000}}, "killed n1",
+          .expected = "only n1 and n2 may become the leader", .nodes = 5);
+}
+
+static void a_changed_setting_is_linked_to_its_result(void **state)
+{
+    (void)state;
+    STORY("breaker", {0}, {{"set all database_errors=100", 8000}}, "errors=100", "breaker opened");
+    STORY("breaker", {0},
+          {{"set all database_errors=100", 8000}, {"set all database_errors=0", 12000}}, "errors=0",
+          "breaker closed");
+    STORY("limiter", {0}, {{"cut n7/n8", 5000}, {"set all fail_open=true", 4000}}, "fail_open",
+          .expected = "admitted three requests without", .nodes = 8);
+    STORY("quorum", {0}, {{"kill n2", 500}, {"set all w=3", 4000}}, "w=3", "lack of a quorum");
+    STORY("cap", {0}, {{"set n1-n5 timeout_ms=150", 5000}}, "150", .expected = "within 150 ms");
+    STORY("kafka", {0}, {{"kill n3", 4000}, {"set n1,n2 min_insync_replicas=3", 4000}}, "=3",
+          .expected = "NOT_ENOUGH_REPLICAS");
+    STORY("kafka", {"consumer.group_id=g"},
+          {{"set n6,n7 record_ms_max=900 record_ms_min=900 max_poll_interval_ms=400", 9000}},
+          "You set", "exceeded the poll interval");
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_lost_write_sets_the_headline),
+        cmocka_unit_test(a_safe_run_reports_no_harm),
+        cmocka_unit_test(a_stale_read_sets_the_headline),
+        cmocka_unit_test(a_false_death_sets_the_headline),
+        cmocka_unit_test(a_request_gets_its_own_steps_and_ends),
+        cmocka_unit_test(sentences_use_the_settings_in_effect),
+        cmocka_unit_test(a_changed_setting_is_linked_to_its_result),
+    };
+    struct lab lab = {0};
+    lab_home(&lab);
+    int failed = cmocka_run_group_tests(tests, NULL, NULL);
+    lab_leave(&lab);
+    return failed;
+}
