@@ -10,6 +10,7 @@ dependencies:
   - libuv>=1.44
   - libwebsockets
   - lz4-c
+  - minizip
   - ncurses
   - ninja
   - nodejs>=18

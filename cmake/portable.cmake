@@ -57,7 +57,7 @@ function(portable_program name like folders)
     target_link_directories(${target} PRIVATE ${UV_LIBRARY_DIRS})
     target_link_options(${target} PRIVATE -static -s)
     target_link_libraries(${target} PRIVATE ${UV_ARCHIVE} protobuf-c zstd z lz4 snappy sodium yajl_s yaml
-                                            utf8proc ncursesw tinfo stdc++ m)
+                                            minizip utf8proc ncursesw tinfo stdc++ m)
 endfunction()
 
 file(GLOB web_sources CONFIGURE_DEPENDS observer/web/*.c)

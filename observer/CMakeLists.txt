@@ -97,6 +97,10 @@ endif()
 observer_module(terminal observer_timeline PkgConfig::NCURSES)
 observer_module(web observer_runs PkgConfig::WEBSOCKETS PkgConfig::SODIUM PkgConfig::ZLIB)
 observer_module(cli observer_course observer_terminal observer_figure observer_web observer_page)
+# Minizip's folder has a crypt.h that would hide the system's, so only one file searches it.
+target_link_libraries(observer_cli INTERFACE $<LINK_ONLY:PkgConfig::MINIZIP>)
+list(TRANSFORM MINIZIP_INCLUDE_DIRS PREPEND -isystem OUTPUT_VARIABLE minizip_includes)
+set_source_files_properties(cli/classroom/zip_reader.c PROPERTIES COMPILE_OPTIONS "${minizip_includes}")
 
 add_executable(orrery-observer main.c)
 set_target_properties(orrery-observer PROPERTIES OUTPUT_NAME orrery

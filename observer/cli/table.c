@@ -212,17 +212,17 @@ static const struct cli_command commands[] = {
      "notebook --save mine.notebook\n"
      "notebook --add mine.notebook",
      notebook_opts, notebook_main, false, NULL},
-    {"grade", "Recordings", "FOLDER|FILE... [FLAGS]",
+    {"grade", "Recordings", "ZIP|FOLDER|FILE... [FLAGS]",
      "Grade students' notebooks by replaying their solutions",
      "grade handed-in\n"
      "grade handed-in --problem-set week1.yaml --csv > week1.csv\n"
-     "grade handed-in --problem-set week1.yaml --gradebook export.csv > import.csv\n"
+     "grade submissions.zip --problem-set week1.yaml --gradebook export.csv > import.csv\n"
      "grade handed-in --results results --csv > week2.csv",
      grade_opts, grade_main, false,
-     "FOLDER is an unpacked download from Canvas, Moodle or GitHub Classroom, or any folder with "
-     "one file or subfolder per student. Every submission gets a row, even if it is damaged or has "
-     "no notebook. The exit code is 1 if a submission could not be graded or could not be entered "
-     "in the gradebook."},
+     "Pass the download from your course platform, or any folder with one file, subfolder or Git "
+     "repository per student. A ZIP archive may have up to 100,000 entries and 1 GB of unpacked "
+     "data. The summary accounts for every file and student. A doubtful grade is left blank, and "
+     "the exit code is then 1."},
     {"gallery", "Recordings", "DIR [FILE...] [FLAGS]",
      "Build a static website from the labs, or from recordings and exported notebooks",
      "gallery site\n"

@@ -61,19 +61,18 @@ Orrery__Notebook *notebook_read(const char *path)
     orrery__notebook__init(book);
     book->entries = must_alloc(1, sizeof(void *));
     book->attempts = must_alloc(1, sizeof(void *));
-    notebook_read_more(book, path);
+    notebook_read_stream(book, fopen(path, "r"));
     return book;
 }
 
-void notebook_read_more(Orrery__Notebook *book, const char *path)
+void notebook_read_stream(Orrery__Notebook *book, FILE *in)
 {
     static char line[NOTEBOOK_LINE_MAX];
-    FILE *in = fopen(path, "r");
     size_t length = 0; /* Past the end of `line`: it is too long to be one of ours. */
     /* An editor or a submission form may drop the last newline or change the line endings, so
      * a carriage return and the end of the file also end a line. */
     for (int c = 0; in && c != EOF;) {
-        c = getc(in);
+        c = getc_unlocked(in);
         if (c != '\n' && c != '\r' && c != EOF) {
             if (length < sizeof line)
                 line[length] = (char)c;

@@ -8,14 +8,16 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdio.h>
 
 enum { NOTEBOOK_LINE_MAX = 1 << 20 };
 
 /* Oldest first. A notebook that is not there is empty. Free with
  * orrery__notebook__free_unpacked(). */
 Orrery__Notebook *notebook_read(const char *path);
-/* Both add to a notebook that notebook_read() returned. The second takes ownership of the entry. */
-void notebook_read_more(Orrery__Notebook *book, const char *path);
+/* Both add to a notebook that notebook_read() returned. The first closes the stream, which may be
+ * NULL. The second takes ownership of the entry. */
+void notebook_read_stream(Orrery__Notebook *book, FILE *in);
 void notebook_keep(Orrery__Notebook *book, Orrery__NotebookEntry *entry);
 /* Counts through the predictions and then through the attempts. */
 static inline const Orrery__NotebookEntry *notebook_at(const Orrery__Notebook *book, size_t i)

@@ -8,7 +8,7 @@ file                command:file
 
 # The packages of the libraries that cmake/portable.cmake links.
 bundled_libraries='libuv1-dev libprotobuf-c-dev libzstd-dev zlib1g-dev liblz4-dev libsnappy-dev libsodium-dev
-    libyajl-dev libyaml-dev libncurses-dev libutf8proc-dev libwebsockets-dev'
+    libyajl-dev libyaml-dev libncurses-dev libminizip-dev libutf8proc-dev libwebsockets-dev'
 
 debian_architecture() { # PROCESSOR
     case $1 in

@@ -44,7 +44,7 @@ class Case(unittest.TestCase):
         done = subprocess.run([self.program, *shlex.split(line)], cwd=self.folder, env={**os.environ, **state},
                               stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
         self.assertEqual(done.returncode, code, f"{line}\n{done.stdout}{done.stderr}")
-        return done.stdout + (done.stderr if code else "")
+        return done.stdout + (done.stderr if code and "--csv" not in line else "")
 
     def write(self, name, text):
         path = self.folder / name
@@ -79,8 +79,8 @@ class WithSolution(Case):
         (self.folder / "usr/bin").mkdir()
         self.program = shutil.copy(ORRERY, self.folder / "usr/bin")
 
-    def grade(self, words):
-        return {row["student"]: row for row in csv.DictReader(io.StringIO(self.orrery(0, f"grade --csv {words}", "teacher")))}
+    def grade(self, words, code=0):
+        return {row["student"]: row for row in csv.DictReader(io.StringIO(self.orrery(code, f"grade --csv {words}", "teacher")))}
 
 
 class Commands(WithSolution):
@@ -246,12 +246,12 @@ class Rules(WithSolution):
                    "gus": self.attempt(0, "easy/ids.yaml --json", home="container")}
         for name, text in results.items():
             self.write(f"results/{name}/ids.json", text)
-        rows = self.grade(f"{files} --results results")
+        rows = self.grade(f"{files} --results results", 1)
         for name, points, note in (("Anna", "5", "^$"), ("Ben", "0", "did not pass when it was tested again"), ("cleo", "5", "^$"),
                                    ("dan", "0", "is empty"), ("eve", "0", "is not the output"), ("fay", "0", "flags that change"),
                                    ("gus", "0", "a different assignment file")):
             row = rows.pop(name)
-            self.assertEqual((row[column], row["total"]), (points, points), name)
+            self.assertEqual((row[column], row["total"]), (points, points if name in ("Anna", "Ben", "cleo") else ""), name)
             self.assertRegex(row["notes"], note)
         self.assertEqual(rows, {})
         self.assertFalse((self.folder / "ran").exists())

@@ -1,5 +1,6 @@
 """Grades hand-made notebooks: honest, forged, copied, damaged and foreign ones."""
 
+import base64
 import csv
 import io
 import json
@@ -68,32 +69,39 @@ class Grading(unittest.TestCase):
     def test_a_copied_solution_does_not_fit(self):
         copier = next(name for name in map("student{}".format, range(50)) if link_to_cut(name) != link_to_cut("Ada"))
         _, rows = grade({"renamed": claim(copier, CAUSE, [link_to_cut("Ada")]), "merged": solved("Ada") + claim("Bo", TUNE)})
-        self.assertEqual([row["total"] for row in rows], ["0", "0"])
+        self.assertEqual([row["total"] for row in rows], ["0", ""])
         self.assertIn("under another name", rows[1]["notes"])
 
     def test_another_spelling_of_the_name_keeps_the_points(self):
         pairs = [("Élève Un", "élève un"), ("L'Eleve", "L’Eleve"), ("Студент А", "СТУДЕНТ\u00a0а"), ("é1", "e\u03011"),
                  ("ΜΑΘΗΤΉΣ", "μαθητής"), ("ÖĞRENCİ I", "öğrenci ı"), ("学生\u3000１", "学生1"), ("Élève 2", "Élève 3"), ("学生甲", "学生乙")]
         _, rows = grade({f"pair{i}": solved(first) + name_line(later) for i, (first, later) in enumerate(pairs)})
-        self.assertEqual([row["total"] for row in rows], ["1"] * 7 + ["0"] * 2)
+        self.assertEqual([row["total"] for row in rows], ["1"] * 7 + [""] * 2)
 
     def test_a_teacher_can_accept_other_names_but_not_a_classmates(self):
         files = {"unnamed": solved("") + name_line("s1"), "typo": solved("s22") + name_line("s2"), "copy": solved("s1") + name_line("s3")}
-        self.assertEqual([row["total"] for row in grade(files)[1]], ["0", "0", "0"])
-        self.assertEqual([row["total"] for row in grade(files, "--accept-other-names")[1]], ["1", "1", "0"])
+        self.assertEqual([(row[CAUSE], row["total"]) for row in grade(files)[1]], [("0", "")] * 3)
+        self.assertEqual([row["total"] for row in grade(files, "--accept-other-names")[1]], ["1", "1", ""])
 
     def test_a_long_notebook_keeps_its_oldest_solution(self):
         self.assertEqual(grade({"long": solved("s1") + name_line("s1") * 20000})[1][0]["total"], "1")
 
     def test_a_notebook_from_version_1_keeps_its_points(self):
-        _, [row] = grade({}, Path(__file__).with_name("ada01ae8.notebook"))
+        code, [row] = grade({}, Path(__file__).with_name("ada01ae8.notebook"))
+        self.assertEqual((code, row["notes"]), (0, ""))
         self.assertEqual([row[column] for column in (CAUSE, TUNE, "id-generator (self-reported)")], ["1", "1", "1"])
+
+    def test_a_notebook_from_a_newer_version_gets_no_zero(self):
+        code, [row] = grade({"newer": claim("a", CAUSE) + name_line("a", version="1.100.0")})
+        self.assertEqual((code, row["total"]), (1, ""))
+        self.assertIn("written by Orrery 1.100.0", row["notes"])
 
     def test_every_file_gets_a_row(self):
         whole = solved("Cy")
         files = {"torn": whole + whole[:40], "again": solved(" cy ").replace("\n", "\r\n"), "essay": "Dear teacher\n", "empty": ""}
         code, rows = grade(files)
-        self.assertEqual((code, [row["total"] for row in rows]), (1, ["1", "1", "0", "0"]))
+        self.assertEqual((code, [row[CAUSE] for row in rows]), (1, ["1", "1", "", ""]))
+        self.assertEqual({row["total"] for row in rows}, {""})
         for row, note in zip(rows, ["damaged.*duplicate", "duplicate", "not an Orrery notebook", "not an Orrery notebook"]):
             self.assertRegex(row["notes"], note)
 
@@ -152,6 +160,9 @@ class Tasks(unittest.TestCase):
             orrery("task", TUNE, "--headless", "--student", "s2", "--solution")
             for student in ("s2", "s1"):
                 orrery("notebook", "--student", student, "--save", student)
+        saved = b"".join(base64.b64decode(line[9:]) for line in Path("s1").read_text().splitlines())
+        for version_or_commit in orrery("--version").stdout.split()[1:]:
+            self.assertIn(version_or_commit.strip("()").encode(), saved)
         _, rows = grade({}, "s1", "s2")
         self.assertEqual([(row["total"], row["notes"]) for row in rows], [("1", ""), ("0", f"{TUNE} has no solution in the notebook")])
 

@@ -7,6 +7,7 @@ import os
 import subprocess
 import tempfile
 import unittest
+import zipfile
 from pathlib import Path
 
 from notebooks import name_line, passed_line
@@ -40,6 +41,14 @@ def as_csv(rows, **dialect):
     return text.getvalue()
 
 
+def zipped(files):
+    data = io.BytesIO()
+    with zipfile.ZipFile(data, "w") as archive:
+        for name, text in files.items():
+            archive.writestr(name, text)
+    return data.getvalue()
+
+
 class Course(unittest.TestCase):
     def setUp(self):
         os.chdir(tempfile.mkdtemp())
@@ -70,16 +79,37 @@ class Downloads(Course):
             for s, files in enumerate(students, 1):
                 write({f"{folder}/{layout.format(s=s, i=i, file=file)}": text for i, (file, text) in enumerate(files.items())})
             write({f"{folder}/.DS_Store": "", f"{folder}/__MACOSX/x": ""})
-            self.assertEqual(self.totals(folder), ["7.5", "0", "0"], folder)
-            self.assertEqual(self.totals(folder, "--results", "results"), ["0", "5", "0"], folder)
+            self.assertEqual(self.totals(folder), ["7.5", "0", ""], folder)
+            self.assertEqual(self.totals(folder, "--results", "results"), ["", "5", ""], folder)
 
     def test_numbers_in_ordinary_file_names_do_not_merge_students(self):
         write({f"in/week_1_2_{name}": passed_line(name, IDS) for name in "ab"})
         self.assertEqual(self.totals("in"), ["5", "5"])
 
     def test_an_archive_that_was_unpacked_stays_with_its_student(self):
-        write({"in/a_1_2_work.zip": "PK\3\4", "in/a_1_2_work/x": passed_line("a", IDS)})
+        write({"in/a_1_2_work.zip": zipped({"x": passed_line("a", IDS)}), "in/a_1_2_work/x": passed_line("a", IDS)})
         self.assertEqual(self.totals("in"), ["5"])
+
+    def test_names_in_an_archive_are_only_labels(self):
+        works = [passed_line(name, IDS, "// code") for name in "abcd"]
+        write({"in.zip": zipped({"../a": works[0], "x\\b.zip": zipped({"work": works[1]}), "..": works[2], "/d": works[3]})})
+        self.assertEqual(self.totals("in.zip", "--programs", "out"), ["5"] * 4)
+        self.assertEqual((sorted(os.listdir()), len(os.listdir("out"))), (["grades.html", "in.zip", "out", "set.yaml"], 4))
+
+    def test_an_unusable_archive_is_refused_but_does_not_stop_a_class(self):
+        good = zipped({"a": passed_line("a", IDS), "notes": "some text"})
+
+        def patched(at, value):
+            at += good.index(b"PK\1\2")  # The first entry of the central directory.
+            return good[:at] + value + good[at + len(value):]
+
+        for archive, cause in ((good[:-30], "damaged"), (good.replace(b"some", b"same"), "damaged"), (patched(24, b"\1"), "damaged"),
+                               (patched(27, b"\x7f"), "1 GB"), (patched(8, b"\1"), "password"), (patched(10, b"\x0e"), "Deflate")):
+            write({"bad.zip": archive, "in.zip": zipped({"a_1_2_work.zip": archive, "b_3_4_work": passed_line("b", IDS)})})
+            run = orrery("grade", "bad.zip")
+            self.assertEqual((run.returncode, run.stdout, self.totals("in.zip")), (2, "", ["", "5"]))
+            self.assertIn(cause, run.stderr)
+            self.assertIn(cause, self.rows[0]["notes"])
 
     def test_thousands_of_files(self):
         files = {f"in/s{i // 50}_{i // 50}_{i}_file": "" if i % 50 else passed_line(f"s{i // 50}", IDS) for i in range(5000)}
@@ -93,18 +123,19 @@ class Downloads(Course):
         Path("in/w-b/link").symlink_to("../w-a")
         for paths in (["in"], files):
             for flags in ([], ["--results", "results"], ["--accept-other-names"]):
-                self.assertEqual(self.totals(*paths, *flags), ["5", "0", "0", "0"], (paths, flags))
+                self.assertEqual(self.totals(*paths, *flags), ["5", "0", "", "0" if "results" in flags else ""], (paths, flags))
+                self.assertEqual([list(row.values())[2] for row in self.rows], ["5", "0", "0", "0"])
 
     def test_a_result_that_fits_two_students_goes_to_neither(self):
         write({"in/same_1_8_x": name_line("s1"), "in/same_2_9_x": name_line("s2"), "results/same/any.json": result()})
-        self.assertEqual(self.totals("in", "--results", "results"), ["0", "0", "5"])
+        self.assertEqual(self.totals("in", "--results", "results"), ["", "", "5"])
         os.rename("results/same", "results/same_2")
         self.assertEqual(self.totals("in", "--results", "results"), ["0", "5"])
 
     def test_results_in_other_encodings_and_inconclusive_ones(self):
         write({"r/a/x.json": result().encode("utf-16"), "r/b/x.json": result().encode("utf-8-sig"),
                "r/c/x.json": result("unknown", scenarios=[{"limit": "Out of threads."}])})
-        self.assertEqual(self.totals("--results", "r"), ["5", "5", "0"])
+        self.assertEqual(self.totals("--results", "r"), ["5", "5", ""])
         self.assertRegex(self.rows[2]["notes"], "Out of threads.*inconclusive")
 
     def test_the_checksum_ignores_the_folder_and_notices_every_zero(self):
@@ -120,6 +151,8 @@ class Downloads(Course):
             self.assertNotEqual(id_of("own", f", {key}: 0"), id_of("own"), key)
 
     def test_programs_are_extracted_and_stay_text(self):
+        write({"in/a_1_2_x": passed_line("a", IDS, "// old")})
+        self.totals("in", "--programs", "out")
         write({"in/a_1_2_x": passed_line("a", IDS, "// old") + passed_line("a", IDS, "// <script>")})
         self.totals("in", "--programs", "out")
         self.assertEqual(Path(f"out/a_1/{IDS}.js").read_text(), "// <script>")
@@ -148,7 +181,26 @@ class Gradebooks(Course):
                          "First name,Last name,Assignment: Week 1 (Real)\nStudent,B,\nStudent,A,-\n"):
             self.assertEqual([row[2:] for row in self.fill(exported)[1:]], [[""], ["2.5"]])
 
-    def test_github_classroom_and_a_table_of_your_own(self):
+    def test_groups_are_refused(self):
+        write({"in/Team 1_13_assignsubmission_file/x": passed_line("Student A", IDS), "in/team2_1002_5_x": passed_line("s2", IDS)})
+        worksheet = [["Identifier", "Full name", "Gruppe", "Grade"], ["Participant 11", "Student A", "Team 1", ""], ["Participant 13", "Student C", "", ""]]
+        for table in (worksheet, CANVAS):
+            self.assertEqual((self.fill(as_csv(table)), self.done.returncode), (table, 1))
+            self.assertIn("group submission", self.done.stderr)
+
+    def test_only_a_clearly_right_column_is_filled(self):
+        write({"in/x": passed_line("Eleve Un", IDS)})
+        filled, added = [["Élève Un", "5"]], [["Élève Un", "B+", "5"]]
+        for heading, rows in (("WEEK 1", filled), ("Week 1 [Total Pts: 7.5 Score] |66", filled), ("Grade", added), ("Week 11", added),
+                              ("Week 2", added), ("Week 01", []), ("Week 1 comments", []), ("Week 1 (2nd try)", []), ("score", [])):
+            self.assertEqual(self.fill(f"Name,{heading}\nÉlève Un,B+\n")[1:], rows, heading)
+            self.assertIn("replacing 1" if rows == filled else "replacing 0" if rows else f"  {heading}", self.done.stderr)
+
+    def test_a_typed_id_decides_between_namesakes(self):
+        write({"in/A B_11_assignsubmission_file/x": passed_line("7002", IDS), "in/A B_12_assignsubmission_file/x": passed_line("7001", LOCK)})
+        self.assertEqual([row[2] for row in self.fill("Name,ID number\nA B,7001\nA B,7002\n")[1:]], ["2.5", "5"])
+
+    def test_repositories_and_a_table_of_your_own(self):
         write({"in/week-a-b/x": passed_line("0042", IDS), "in/week-ab/x": passed_line("43", LOCK)})
         for exported in ("github_username,points_awarded\na-b,0\nab,0\n", "Number\n42\n43\n"):
             self.assertEqual([row[1:] for row in self.fill(exported, "--id-column", "number")[1:]], [["5"], ["2.5"]])

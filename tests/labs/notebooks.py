@@ -32,15 +32,16 @@ def solved_line(student, task, attempt):
     return line(field(1, task) + field(12, packed))  # NotebookEntry and TaskAttempt in proto/lab.proto
 
 
-def passed_line(student, assignment, program=""):
+def passed_line(student, assignment, program="", **stamp):
     """A line that says that a programming assignment was passed."""
     attempt = field(1, student) + field(6, 1)
-    return line(field(1, assignment) + field(2, "programming") + field(12, attempt) + field(13, student) + field(14, program))
+    return line(field(1, assignment) + field(2, "programming") + field(12, attempt) + field(13, student) + field(14, program), **stamp)
 
 
-def name_line(student):
-    return line(field(2, "name") + field(12, field(1, student)))
+def name_line(student, **stamp):
+    return line(field(2, "name") + field(12, field(1, student)), **stamp)
 
 
-def line(entry):
+def line(entry, wall_ns=0, version=""):
+    entry += field(7, wall_ns) + field(15, version)
     return f"{crc32c(entry):08x} {base64.b64encode(entry).decode()}\n"

@@ -51,6 +51,20 @@ completes() { # FOLDER LINE WORD: WORD is among what bash offers after LINE
         printf "%s\n" "${COMPREPLY[@]}" | tee /dev/stderr | grep -qxF -- "$3"' bash "$@"
 }
 
+# Saves a class as Canvas would, in the folder that later becomes the empty root.
+mkdir -p "$scratch/empty"
+printf 'Student,ID,Section,Orrery (7)\n"Un, Élève",101,A,\n' >"$scratch/empty/export.csv"
+python3 - "$scratch/empty/class.zip" "$root/tests/labs/ada01ae8.notebook" <<'PYTHON'
+import sys, zipfile
+with zipfile.ZipFile(sys.argv[1], "w", zipfile.ZIP_DEFLATED) as archive:
+    archive.write(sys.argv[2], "Week 1/unélève_101_9001_work.notebook")
+PYTHON
+
+grades_the_class() { # FOLDER COMMAND...
+    local table
+    table=$("${@:2}" grade "$1/class.zip" --gradebook "$1/export.csv" --page "$1/grades.html") && grep ',101,A,3$' <<<"$table"
+}
+
 test_installed() { # NAME FOLDER
     tried "$1: has its files, and no others" has_files "$2"
     tried "$1: has every lab" lists_the_labs "$2"
@@ -58,6 +72,7 @@ test_installed() { # NAME FOLDER
     if hidden true 2>/dev/null; then
         tried "$1: creates an assignment's starter, without the sources" hidden "$2/bin/orrery" new raft "$scratch/raft for $1"
         tried "$1: plays a lab under the simulator, without the sources" hidden "$2/bin/orrery" run heartbeat --headless --sim
+        tried "$1: grades a zipped class, without the sources" grades_the_class "$scratch/empty" hidden "$2/bin/orrery"
         tried "$1: starts real nodes, without the sources" hidden "$2/bin/orrery" sandbox heartbeat --headless --for 1s
     else
         echo "skip $1 without the sources: this user may not make namespaces"
@@ -98,9 +113,10 @@ tarball="$scratch/empty/my lab"
 mkdir -p "$tarball"
 tried "the tarball unpacks" tar -xzf "$scratch"/packages/orrery-*.tar.gz -C "$tarball" --strip-components=1
 test_installed "tarball" "$tarball"
-tried "tarball: has the licenses of what it bundles" ls "$tarball"/share/doc/orrery/licenses/{libc6,libuv1,libwebsockets,svelte,fonts}
+tried "tarball: has the licenses of what it bundles" ls "$tarball"/share/doc/orrery/licenses/{libc6,libminizip,libuv1,libwebsockets,svelte,fonts}
 if hidden true 2>/dev/null; then
     tried "tarball: starts real nodes in an empty root" in_empty_root sandbox raft --headless --for 1s
+    tried "tarball: grades a zipped class in an empty root" grades_the_class "" in_empty_root
     tried "tarball: serves the page in an empty root" serves_the_page exec_in_empty_root
     tried "tarball: finds its data in an empty root" in_empty_root run tokenization-embeddings --headless --sim --chapter core
     cp -r "$root/labs/wal" "$scratch/empty/wal"

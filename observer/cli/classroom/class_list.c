@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <utf8proc.h>
 
 enum { HASHES_MAX = 8, TEXT_MAX = 600 };
 
@@ -23,6 +24,18 @@ static size_t hash_name_variants(const char *name, uint64_t hashes[HASHES_MAX])
         free(folded);
     }
     return n > 1 ? n : 0;
+}
+
+static size_t hash_without_accents(const char *name, uint64_t hashes[HASHES_MAX])
+{
+    utf8proc_uint8_t *plain = NULL;
+    (void)utf8proc_map((const utf8proc_uint8_t *)name, 0, &plain,
+                       UTF8PROC_NULLTERM | UTF8PROC_DECOMPOSE | UTF8PROC_STRIPMARK);
+    size_t n = plain ? hash_name_variants((const char *)plain, hashes) : 0;
+    for (size_t i = 0; i < n; i++)
+        hashes[i] = ~hashes[i]; /* Keep these keys apart from those of the exact spelling. */
+    free(plain);
+    return n;
 }
 
 static uint64_t hash_student_id(enum origin service, const char *id)
@@ -43,6 +56,8 @@ void class_add_name(struct class_list *list, size_t entry, const char *name)
 {
     uint64_t hashes[HASHES_MAX];
     for (size_t i = hash_name_variants(name, hashes); i-- > 0;)
+        class_add_key(list, entry, hashes[i]);
+    for (size_t i = hash_without_accents(name, hashes); i-- > 0;)
         class_add_key(list, entry, hashes[i]);
 }
 
@@ -96,16 +111,58 @@ static size_t find_hash(struct class_list *list, uint64_t hash, size_t preferred
     return found;
 }
 
-size_t class_find(struct class_list *list, const char *name, size_t preferred)
+static size_t find_hashes(struct class_list *list, const uint64_t *hashes, size_t n,
+                          size_t preferred)
 {
-    uint64_t hashes[HASHES_MAX];
-    size_t n = hash_name_variants(name, hashes), first = CLASS_NONE;
+    size_t first = CLASS_NONE;
     for (size_t i = 0; i < n; i++) {
         size_t found = find_hash(list, hashes[i], preferred);
         if (first == CLASS_NONE || (found == preferred && found != CLASS_NONE))
             first = found;
     }
     return first;
+}
+
+size_t class_find(struct class_list *list, const char *name, size_t preferred)
+{
+    uint64_t hashes[HASHES_MAX];
+    if (list->n == 0)
+        return CLASS_NONE;
+    size_t found = find_hashes(list, hashes, hash_name_variants(name, hashes), preferred);
+    return found != CLASS_NONE
+               ? found
+               : find_hashes(list, hashes, hash_without_accents(name, hashes), preferred);
+}
+
+/* Looks up a part of a longer name. A short number there is more likely a week, a year or a time
+ * than a student's ID. */
+static size_t find_part(struct class_list *list, const char *part)
+{
+    enum { ID_DIGITS_MIN = 5 };
+    part += strspn(part, " ");
+    bool is_short_number =
+        !part[strspn(part, DIGITS " -.")] && strspn(part, DIGITS) < ID_DIGITS_MIN;
+    return is_short_number ? CLASS_NONE : class_find(list, part, CLASS_NONE);
+}
+
+size_t class_find_at_end(struct class_list *list, const char *text)
+{
+    size_t found = class_find(list, text, CLASS_NONE);
+    while (found == CLASS_NONE && (text = strchr(text, '-')))
+        found = find_part(list, ++text);
+    return found;
+}
+
+size_t class_find_inside(struct class_list *list, const char *text)
+{
+    char *copy = must_copy(text), *rest = copy;
+    size_t found = class_find(list, text, CLASS_NONE);
+    for (char *dash = copy; (dash = strstr(dash, " - "));)
+        dash[1] = '_';
+    for (const char *part; found == CLASS_NONE && (part = strsep(&rest, "_()"));)
+        found = find_part(list, part);
+    free(copy);
+    return found;
 }
 
 /* --- matching --- */
@@ -117,25 +174,39 @@ static void match_by_name(struct class_list *list, const char *name, enum eviden
         *m = (struct class_match){class_find(list, name, CLASS_NONE), evidence};
 }
 
-/* Matches a submission by the name of its folder or file. If the student could have chosen that
- * name, it must agree with the name in the notebook. */
+/* Matches a submission by the name of its file, or of the folder around that file. If the student
+ * could have chosen that name, it must agree with the name in the notebook. */
 static void match_by_path(struct class_list *list, const struct submission *s,
                           struct class_match *m)
 {
-    char *path = must_copy(s->path), *slash = strrchr(path, '/');
+    char *path = must_copy(*s->name && s->notebook ? s->notebook->path : s->path),
+         *slash = strrchr(path, '/');
     char *file = slash ? slash + 1 : path, *dot = strrchr(file, '.');
     if (dot)
         *dot = 0;
     if (slash)
         *slash = 0;
-    const char *const names[] = {slash ? submission_base_name(path) : "", file};
+    const char *const names[] = {slash ? path_base_name(path) : "", file};
     for (size_t i = 0; i < 2; i++)
-        if (!*s->name || student_same(names[i], s->student))
+        if (!*s->name || (!list->is_gradebook && student_same(names[i], s->student)))
             match_by_name(list, names[i], BY_FILE_NAME, m);
+    if (m->entry == CLASS_NONE && list->is_gradebook)
+        *m = (struct class_match){class_find_inside(list, *s->name ? s->name : file), BY_FILE_NAME};
     free(path);
 }
 
-static struct class_match match_submission(struct class_list *list, const struct submission *s)
+/* The name in the notebook decides if the path names nobody, or fits several rows. */
+static void match_by_typed_name(struct class_list *list, const struct submission *s,
+                                struct class_match *m)
+{
+    size_t typed = class_find(list, s->student, CLASS_NONE);
+    if (m->entry == CLASS_NONE ||
+        (m->entry == CLASS_AMBIGUOUS && typed < CLASS_AMBIGUOUS &&
+         (m->evidence == BY_FILE_NAME || class_find(list, s->name + s->prefix, typed) == typed)))
+        *m = (struct class_match){typed, BY_TYPED_NAME};
+}
+
+struct class_match class_match(struct class_list *list, const struct submission *s)
 {
     struct class_match m = {CLASS_NONE, BY_ID};
     if (list->has_ids[s->origin]) /* Match by ID alone, because names may not be unique. */
@@ -150,30 +221,30 @@ static struct class_match match_submission(struct class_list *list, const struct
     for (size_t i = 0; i <= s->prefix; i++)
         if (i == 0 || s->name[i - 1] == '-')
             match_by_name(list, s->name + i, i ? BY_USERNAME : BY_FOLDER, &m);
-    if (s->origin == ORIGIN_FILE)
+    if (!*s->id)
         match_by_path(list, s, &m);
     if (list->is_gradebook)
-        match_by_name(list, s->student, BY_TYPED_NAME, &m);
-    return m;
+        match_by_typed_name(list, s, &m);
+    return m.entry == CLASS_NONE ? (struct class_match){CLASS_NONE, BY_TYPED_NAME} : m;
 }
 
 struct class_match *class_match_all(struct class_list *list, const struct submissions *all)
 {
     struct class_match *claims = must_alloc(all->n, sizeof *claims);
     struct class_match *matches = must_alloc(all->n, sizeof *matches);
-    for (size_t i = 0; i < all->n; i++) {
-        /* Leave a standalone file unmatched if it is not a notebook. Otherwise, anna.pdf would make
-         * the match for anna.notebook ambiguous. */
-        bool stray = all->all[i].origin == ORIGIN_FILE && all->all[i].notebooks.n == 0;
-        claims[i] =
-            stray ? (struct class_match){CLASS_NONE, BY_ID} : match_submission(list, &all->all[i]);
-        matches[i] = claims[i];
-    }
     for (size_t i = 0; i < all->n; i++)
-        for (size_t k = 0; k < all->n && matches[i].entry < CLASS_AMBIGUOUS; k++)
+        matches[i] = claims[i] = class_match(list, &all->all[i]);
+    for (size_t k = 0; k < all->n; k++) {
+        /* A file such as anna.pdf does not compete with anna.notebook. */
+        const struct submission *rival = &all->all[k];
+        if (rival->origin == ORIGIN_FILE && !rival->notebook && !rival->files[0]->expected)
+            continue;
+        /* Students choose their file names, so a file name does not outrank a typed name. */
+        for (size_t i = 0; i < all->n && claims[k].entry < CLASS_AMBIGUOUS; i++)
             if (k != i && claims[k].entry == claims[i].entry &&
-                claims[k].evidence <= claims[i].evidence)
+                (claims[k].evidence <= claims[i].evidence || claims[i].evidence == BY_FILE_NAME))
                 matches[i].entry = CLASS_AMBIGUOUS;
+    }
     free(claims);
     return matches;
 }

@@ -43,18 +43,17 @@ bool csv_decode(struct bytes file, struct buf *into)
 static const char *read_cell(const char *at, char separator, struct buf *cell)
 {
     const char ends[] = {separator, '\r', '\n', 0};
-    at += strspn(at, " ");
-    if (*at == '"') {
-        for (at++; *at != '"' || *++at == '"'; at++) {
+    size_t spaces = strspn(at, " ");
+    if (at[spaces] == '"') {
+        for (at += spaces + 1; *at != '"' || *++at == '"'; at++) {
             if (!*at)
                 return NULL;
             buf_append(cell, bytes_of(at, 1));
         }
+        at += strspn(at, " ");
     }
     size_t n = strcspn(at, ends);
     buf_append(cell, bytes_of(at, n));
-    while (cell->len > 0 && cell->base[cell->len - 1] == ' ')
-        cell->len--;
     return at + n;
 }
 
@@ -63,7 +62,7 @@ const char *csv_read_row(const char *at, char separator, struct strings *cells)
     struct buf cell = {0};
     for (; (at = read_cell(at, separator, &cell)); at++) {
         buf_append(&cell, bytes_of("", 1));
-        strings_add(cells, (const char *)cell.base + strspn((const char *)cell.base, " "));
+        strings_add(cells, (const char *)cell.base);
         buf_clear(&cell);
         if (*at != separator)
             break;

@@ -3,12 +3,13 @@
 #define ORRERY_CLI_CSV_H
 
 #include "base/bytes.h"
-#include "cli/classroom/submissions.h"
+#include "cli/classroom/string_list.h"
 
 /* Appends the file as UTF-8 with a terminator and without a byte order mark. Returns false if it
  * was neither UTF-8 nor UTF-16, and was therefore read as Windows-1252. */
 bool csv_decode(struct bytes file, struct buf *into);
-/* Reads one row and returns where the next one starts, or NULL if a quote is not closed. */
+/* Reads one row and returns where the next one starts, or NULL if a quote is not closed. The
+ * cells keep their spaces. */
 const char *csv_read_row(const char *at, char separator, struct strings *cells);
 void csv_put_quoted(const char *text, struct buf *into);
 /* Appends a quoted cell, with a leading apostrophe if a spreadsheet would read it as a formula. */

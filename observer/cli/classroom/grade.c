@@ -16,6 +16,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+enum { LISTED_FILES_MAX = 10 };
+
 static struct {
     bool csv, accept_other_names;
     const char *problem_set, *page, *site, *results, *programs, *gradescope;
@@ -137,19 +139,19 @@ static bool write_file(const char *path, struct buf *text)
 
 static bool write_results(struct grades *g, struct gradebook *book)
 {
-    struct buf table = {0}, page = {0}, json = {0};
+    struct buf table = {0}, page = {0}, json = {0}, summary = {0};
     grades_format_html(g, given.site, &page);
-    bool done = write_file(given.page, &page);
+    grades_format_summary(g, LISTED_FILES_MAX, &summary);
+    bool has_page = write_file(given.page, &page), done = has_page;
     if (book) {
-        done &= gradebook_fill_and_print(book, g) == 0;
+        gradebook_fill_and_print(book, g, &summary);
     } else if (given.csv) {
         grades_format_csv(g, &table);
         csv_print(buf_bytes(&table));
     } else {
         grades_format_text(g, &table);
         (void)fwrite(table.base, 1, table.len, stdout);
-        if (done)
-            printf("\nThe full table is in %s.\n", cli_clean(given.page));
+        printf("\n");
     }
     buf_free(&table);
     if (given.gradescope) {
@@ -158,43 +160,59 @@ static bool write_results(struct grades *g, struct gradebook *book)
     }
     if (given.programs)
         done &= grade_extract_programs(g, given.programs);
-    size_t ungraded = 0;
+    if (has_page)
+        buf_printf(&summary, "The full table is in %s.\n", cli_clean(given.page));
+    done &= cli_flush();
+    (void)fwrite(summary.base, 1, summary.len, book || given.csv ? stderr : stdout);
+    buf_free(&summary);
     for (size_t i = 0; i < g->students.n; i++)
-        ungraded += !g->students.all[i].row->graded;
-    if (ungraded)
-        cli_fail(0, "%zu of %zu submissions could not be graded; their rows say why", ungraded,
-                 g->students.n);
-    return done && !ungraded;
+        done &= !grade_is_blank(g->students.all[i].row);
+    return done;
 }
 
 /* --- the command --- */
 
-static void find_submissions(struct grades *g, const char *const *paths, size_t n)
+/* Prints an error and returns false if there is nothing to grade. */
+static bool find_submissions(struct grades *g, struct class_list *roster, const char *const *paths,
+                             size_t n)
 {
-    (given.gradescope ? submissions_add_as_one : submissions_find)(&g->students, paths, n);
-    for (size_t i = 0; i < g->students.n; i++)
-        grade_read_notebooks(&g->students.all[i]);
-    if (given.results && given.gradescope)
-        strings_add_files(&g->students.all[0].results, given.results);
-    else if (given.results)
+    struct download *d = &g->download;
+    download_read(d, paths, n);
+    if (given.gradescope) {
+        struct submission *s = submissions_add(&g->students, n ? paths[0] : "");
+        s->origin = ORIGIN_FOLDER;
+        for (size_t i = 0; i < d->n; i++)
+            submission_add_file(s, &d->files[i]);
+    } else if (d->n == 1 && d->files[0].problem && path_has_extension(d->files[0].path, "zip")) {
+        cli_fail(0, "%s %s", d->files[0].path, d->files[0].problem);
+        return false;
+    } else {
+        submissions_find(&g->students, d, roster);
+        submissions_consolidate(&g->students, roster, &g->ignored);
+    }
+    if (given.results)
         grade_find_results(g, given.results);
+    if (g->students.n == 0 && n > 0)
+        cli_fail(
+            0, "%s contains no notebooks; give the ZIP archive or folder with the students' files",
+            paths[0]);
+    else if (g->students.n == 0)
+        cli_fail(0,
+                 "%s has no subfolders with results; save each result as FOLDER/STUDENT/NAME.json",
+                 given.results);
+    return g->students.n > 0;
 }
 
 static int grade_class(struct grades *g, const char *const *paths, size_t n)
 {
-    find_submissions(g, paths, n);
-    if (g->students.n == 0 && n > 0)
-        return cli_fail(EXIT_BAD_USAGE, "%s is empty; unpack the submissions into it",
-                        cli_clean(paths[0]));
-    if (g->students.n == 0)
-        return cli_fail(
-            EXIT_BAD_USAGE,
-            "%s has no subfolders with results; save each result as FOLDER/STUDENT/NAME.json",
-            cli_clean(given.results));
+    struct class_list nobody = {0};
     given.gradebook.title = *g->set->title ? g->set->title : "Orrery";
     struct gradebook *book = given.gradebook.path ? gradebook_read(&given.gradebook) : NULL;
-    if (given.gradebook.path && !book)
+    if ((given.gradebook.path && !book) ||
+        !find_submissions(g, book ? &book->roster : &nobody, paths, n)) {
+        gradebook_free(book);
         return EXIT_BAD_USAGE;
+    }
     if (book)
         gradebook_match(book, g);
     if (!given.problem_set)
@@ -209,7 +227,7 @@ static int grade_class(struct grades *g, const char *const *paths, size_t n)
 static const char *find_usage_error(size_t n_paths)
 {
     if (n_paths == 0 && !given.results)
-        return "grade needs the folder or the files that students handed in";
+        return "grade needs the ZIP archive, folder or files that students handed in";
     if (!problem_set_site_ok(given.site) || strchr(given.site, '#'))
         return "--site takes a full URL without a fragment, such as https://example.org/lab/";
     if (given.gradebook.path && (given.csv || given.gradescope))
@@ -237,9 +255,13 @@ static int grade_paths(const char *const *paths, size_t n)
                        .set = given.problem_set ? problem_set_read(&labs, given.problem_set)
                                                 : make_default_problem_set(&labs),
                        .programs_tested = given.results != NULL,
-                       .accept_other_names = given.accept_other_names};
+                       .accept_other_names = given.accept_other_names,
+                       .for_student = given.gradescope != NULL};
     int code = g.set ? grade_class(&g, paths, n) : EXIT_BAD_USAGE;
     submissions_free(&g.students);
+    download_free(&g.download);
+    strings_free(&g.ignored);
+    strings_free(&g.absent);
     class_free(&g.everyone);
     orrery__problem_set__free_unpacked(g.set, NULL);
     return code;

@@ -8,20 +8,22 @@
 struct grades {
     const struct labs *labs;
     Orrery__ProblemSet *set;
+    struct download download;
     struct submissions students;
+    struct strings ignored; /* The files that are part of no submission. */
+    struct strings absent;  /* The gradebook's students who were matched to no submission. */
     /* All students in the class. The first students.n entries are those who submitted work, and the
      * rest submitted nothing. */
     struct class_list everyone;
     bool programs_tested; /* If false, the results of programming assignments are self-reported. */
     bool accept_other_names;
+    bool for_student; /* The student reads the notes, so they do not mention the teacher's flags. */
 };
 
 /* The functions below are defined in grade_names.c. */
-/* Picks out the submission's notebooks, and reads the student's name from them. */
-void grade_read_notebooks(struct submission *s);
 /* Merges all of the submission's notebooks into one. */
 Orrery__Notebook *grade_merge_notebooks(const struct submission *s);
-/* Finds duplicate submissions, and notebooks that have another student's name. */
+/* Finds damaged files, duplicate submissions, and notebooks that have another student's name. */
 void grade_check_names(struct grades *g);
 /* Returns whether work that was done under `name` counts for the submission. */
 bool grade_accepts_name(struct grades *g, const struct submission *s, const char *name);
@@ -39,6 +41,12 @@ static inline bool grade_accepts_entry(struct grades *g, const struct submission
 void grade_submission(struct grades *g, const struct submission *s);
 __attribute__((format(printf, 2, 3))) void grade_add_note(Orrery__GradeRow *row, const char *format,
                                                           ...);
+/* Adds a note that says why the total is left blank. */
+#define grade_add_doubt(row, ...) ((row)->doubtful = true, grade_add_note((row), __VA_ARGS__))
+static inline bool grade_is_blank(const Orrery__GradeRow *row)
+{
+    return row->doubtful || !row->graded;
+}
 
 /* The functions below are defined in grade_jobs.c. */
 void grade_all(struct grades *g);
@@ -60,6 +68,10 @@ struct grade_totals {
 };
 struct grade_totals grade_totals(const Orrery__GradeRow *row);
 double grade_max_points(const Orrery__ProblemSet *set);
+/* Returns the row's notes as one string, which the caller frees. If `set` is not NULL, the string
+ * also explains each item that earned no points. */
+char *grade_join_notes(const Orrery__GradeRow *row, const Orrery__ProblemSet *set,
+                       const char *separator);
 /* The first bytes of the HTML and JSON output. They identify an earlier output file, which is safe
  * to overwrite. */
 extern const char grade_page_start[], grade_json_start[];
@@ -68,5 +80,9 @@ void grades_format_text(const struct grades *g, struct buf *into);
 void grades_format_html(const struct grades *g, const char *site, struct buf *into);
 /* Appends Gradescope's results.json, which covers only the first submission. */
 void grades_format_gradescope(const struct grades *g, struct buf *into);
+
+/* Accounts for every file and student. Lists of files are cut off after
+ * `list_max` entries. It is defined in grade_summary.c. */
+void grades_format_summary(const struct grades *g, size_t list_max, struct buf *into);
 
 #endif

@@ -9,7 +9,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { JOBS_MAX = 64, SECONDS_PER_SUBMISSION = 300 };
+enum { JOBS_MAX = 64, SECONDS_PER_SUBMISSION = 300, SUBMISSIONS_PER_LOG_LINE = 100 };
 
 struct job {
     struct child child; /* The grading process. Its pid is 0 if this job slot is free. */
@@ -73,6 +73,8 @@ void grade_all(struct grades *g)
             (void)child_start(&jobs[i].child, false, run_job, &jobs[i]);
         }
         progress("%zu of %zu submissions graded", done, g->students.n);
+        if (done > 0 && done % SUBMISSIONS_PER_LOG_LINE == 0 && !isatty(STDERR_FILENO))
+            (void)fprintf(stderr, "%zu of %zu submissions graded\n", done, g->students.n);
         collect_job(wait_for_job(jobs, slots));
     }
     progress_end();

@@ -15,6 +15,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 enum { FILE_MAX = 4 << 20 };
 
@@ -22,22 +23,25 @@ enum { FILE_MAX = 4 << 20 };
 
 static void move_result_files(struct submission *s, struct submission *folder)
 {
-    s->results = folder->files;
-    folder->files = (struct strings){0};
+    for (size_t i = 0; i < folder->n_files; i++)
+        strings_add(&s->results, folder->files[i]->path);
+    folder->n_files = folder->n_notebooks = 0;
+    folder->notebook = NULL;
+    folder->student = "";
 }
 
-void grade_find_results(struct grades *g, const char *folder)
+static void match_results(struct grades *g, struct download *results)
 {
     struct submissions found = {0};
     struct class_list list = {0};
-    submissions_find(&found, &folder, 1);
+    submissions_find(&found, results, &list);
     for (size_t i = 0; i < found.n; i++)
         class_add_submitter(&list, i, &found.all[i]);
     struct class_match *matches = class_match_all(&list, &g->students);
     for (size_t i = 0; i < g->students.n; i++) {
         struct submission *s = &g->students.all[i];
         if (matches[i].entry == CLASS_AMBIGUOUS)
-            grade_add_note(
+            grade_add_doubt(
                 s->row, "it is not clear which results belong to this submission, so it got none");
         if (matches[i].entry >= found.n)
             continue;
@@ -51,7 +55,7 @@ void grade_find_results(struct grades *g, const char *folder)
         move_result_files(s, own);
     }
     for (size_t i = 0; i < found.n; i++) {
-        if (found.all[i].origin == ORIGIN_FILE || found.all[i].files.n == 0)
+        if (found.all[i].origin == ORIGIN_FILE || found.all[i].n_files == 0)
             continue;
         struct submission *s = submissions_add(&g->students, found.all[i].path), blank = *s;
         *s = found.all[i];
@@ -63,22 +67,35 @@ void grade_find_results(struct grades *g, const char *folder)
     submissions_free(&found);
 }
 
+void grade_find_results(struct grades *g, const char *folder)
+{
+    struct download results = {0};
+    download_read(&results, &folder, 1);
+    for (size_t i = 0; g->for_student && i < results.n; i++)
+        strings_add(&g->students.all[0].results, results.files[i].path);
+    if (!g->for_student)
+        match_results(g, &results);
+    download_free(&results);
+}
+
 /* Returns the best result for assignment `id` in the submission's result files. Any problems are
  * added to `notes`, which may be NULL. */
 static enum result_kind best_result(const struct submission *s, const char *id,
-                                    Orrery__GradeRow *notes)
+                                    Orrery__GradeRow *notes, bool *unreadable)
 {
     enum result_kind best = RESULT_ABSENT;
     char *const ids[] = {(char *)(uintptr_t)id};
     for (size_t i = 0; i < s->results.n; i++) {
-        const char *name = submission_base_name(s->results.all[i]), *suffix = strrchr(name, '.');
+        const char *name = path_base_name(s->results.all[i]), *suffix = strrchr(name, '.');
         struct buf file = {0}, text = {0};
         char why[400];
         if (!suffix || strcasecmp(suffix, ".json") != 0)
             continue;
         (void)file_read(s->results.all[i], FILE_MAX, &file, why, sizeof why);
         saved_text_normalize(buf_bytes(&file), &text);
-        if (!results_read_json(buf_bytes(&text), ids, 1, &best) && notes)
+        bool read = results_read_json(buf_bytes(&text), ids, 1, &best);
+        *unreadable |= !read;
+        if (!read && notes)
             grade_add_note(notes, "%s %s", name,
                            text.len ? "is not the output of 'orrery try ASSIGNMENT --json'"
                                     : "is empty, so the test did not start or did not finish");
@@ -92,7 +109,8 @@ static enum result_kind best_result(const struct submission *s, const char *id,
 
 bool grade_results_mention(const struct submission *s, const char *id)
 {
-    return best_result(s, id, NULL) != RESULT_ABSENT;
+    bool unreadable = false;
+    return best_result(s, id, NULL, &unreadable) != RESULT_ABSENT;
 }
 
 /* --- the student's notebook --- */
@@ -159,12 +177,20 @@ void grade_program(struct grades *g, const struct submission *s, const Orrery__N
     size_t first = 0;
     while (!*g->set->items[first]->programming)
         first++;
-    enum result_kind kind = best_result(s, id, index == first ? s->row : NULL);
+    bool unreadable = false;
+    enum result_kind kind = best_result(s, id, index == first ? s->row : NULL, &unreadable);
     message_set_text(&cell->reason, g->programs_tested ? explain_tested_result(kind, c.pass != NULL)
                                                        : explain_self_reported_result(&c));
     message_set_text(&cell->status, *cell->reason ? "not passed" : "passed");
     message_set_text(&cell->work, c.program);
-    if (c.pass && *c.pass->attempt->student && !student_same(c.pass->attempt->student, s->student))
+    if (!g->programs_tested)
+        s->row->doubtful |= !c.pass && (c.other_name || c.other_version);
+    else if (kind == RESULT_ABSENT)
+        s->row->doubtful |= c.pass || *c.program || unreadable;
+    else
+        s->row->doubtful |= kind != RESULT_PASSED && kind != RESULT_FAILED;
+    if (g->accept_other_names && c.pass && *c.pass->attempt->student &&
+        !student_same(c.pass->attempt->student, s->student))
         grade_add_note(s->row, "%s was passed under the name %.200s", id, c.pass->attempt->student);
 }
 
@@ -174,7 +200,34 @@ static bool write_program(const char *folder, const char *name, struct bytes sou
 {
     char path[2 * PATH_MAX];
     (void)snprintf(path, sizeof path, "%s/%s.js", folder, name);
+    (void)unlink(path); /* Replace a symbolic link instead of writing through it. */
     return cli_write_file(path, source);
+}
+
+/* Creates a student's folder, or reuses the one from an earlier run. */
+static bool make_student_folder(const char *folder)
+{
+    struct stat info;
+    return mkdir(folder, 0777) == 0 ||
+           (errno == EEXIST && lstat(folder, &info) == 0 && S_ISDIR(info.st_mode));
+}
+
+static bool is_folder_name_unique(const struct grades *g, const struct submission *s,
+                                  const char *name)
+{
+    for (const struct submission *other = g->students.all; other < g->students.all + g->students.n;
+         other++) {
+        char taken[2 * NAME_MAX];
+        submission_folder_name(other, taken, sizeof taken);
+        if (other != s && other->notebook && strcmp(name, taken) == 0) {
+            cli_fail(0,
+                     "the programs of %s were not saved, because %s has the same name; rename one "
+                     "of them",
+                     s->path, other->path);
+            return false;
+        }
+    }
+    return true;
 }
 
 static bool extract_student_programs(const struct grades *g, const struct submission *s,
@@ -188,7 +241,9 @@ static bool extract_student_programs(const struct grades *g, const struct submis
         const char *id = g->set->items[i]->programming, *source = s->row->cells[i]->work;
         if (!*id || !*source)
             continue;
-        made = made || (mkdir(folder, 0777) == 0 && write_program(folder, "orrery", library));
+        if (!made && !is_folder_name_unique(g, s, name))
+            return false;
+        made = made || (make_student_folder(folder) && write_program(folder, "orrery", library));
         if (!made || !write_program(folder, id, bytes_str(source))) {
             cli_fail(0, "cannot write the programs of %s to %s: %s", cli_clean(s->path),
                      cli_clean(folder), strerror(errno));

@@ -8,6 +8,7 @@
 #include "lab/file/message.h"
 #include "lab/tasks/task_trial.h"
 #include "session/session.h"
+#include "sim/world/run_setup.h"
 
 #include <sodium.h>
 #include <stdarg.h>
@@ -84,11 +85,21 @@ static bool replay_attempt(const struct grading *w, const char *name,
     struct lab_file file;
     char why[1600];
     bool passed = false;
+    if (!run_setup_knows_edition(&(Orrery__SimulatedCluster){.edition = attempt->edition}, why,
+                                 sizeof why)) {
+        grade_add_doubt(w->s->row, "%s: %s", name, why);
+        return false;
+    }
     if (task_load(w->g->labs, name, &selection, &file, why, sizeof why)) {
         struct task_trial *trial =
             task_trial_new(&(struct task_trial_options){.lab = file.lab, .replay = attempt});
         task_trial_finish(trial);
         passed = task_trial_passed(trial);
+        if (!passed && attempt->revision > file.lab->task->revision)
+            grade_add_doubt(w->s->row,
+                            "%s was solved with a newer revision of the task's file; grade it with "
+                            "that revision",
+                            name);
         if (own_revision || passed) {
             Orrery__TaskAttempt replayed = *attempt;
             replayed.revision = file.lab->task->revision;
@@ -142,16 +153,21 @@ static void grade_task(const struct grading *w, const char *task, Orrery__GradeC
              * notebook that was written by a script may omit the revision. */
             passed = replay_attempt(w, task, attempt, true, cell) ||
                      (!attempt->revision && replay_attempt(w, task, attempt, false, cell));
-        if (passed && !student_same(attempt->student, w->s->student))
+        if (passed && w->g->accept_other_names && !student_same(attempt->student, w->s->student))
             grade_add_note(w->s->row, "%s was accepted, although it was solved %s%.200s", task,
                            *attempt->student ? "as " : "without a name", attempt->student);
     }
+    w->s->row->doubtful |= !passed && other;
+    if (!passed && replays && !w->s->incomplete)
+        grade_add_note(w->s->row, "the notebook may have been edited, or %s may have changed",
+                       task);
     char elsewhere[400] = "";
     if (other)
         (void)snprintf(elsewhere, sizeof elsewhere, "was solved %s%.200s%s",
                        *other ? "under another name, " : "without a name", cli_clean(other),
-                       w->g->accept_other_names || w->s->foreign ? ""
-                                                                 : " (see --accept-other-names)");
+                       w->g->accept_other_names || w->g->for_student || w->s->foreign
+                           ? ""
+                           : " (see --accept-other-names)");
     message_set_text(&cell->status, passed ? "solved" : replays ? "rejected" : "not solved");
     message_set_text(&cell->reason, passed    ? ""
                                     : replays ? "is marked as solved, but its replay does not pass"
@@ -189,6 +205,7 @@ static void grade_walkthrough(const struct grading *w, const char *lab, Orrery__
         counts[find_answer(w, lab, file.lab->exercises[i]->name)]++;
     (void)snprintf(status, sizeof status, "has answers to %zu of %zu questions", counts[ANSWERED],
                    asked);
+    w->s->row->doubtful |= counts[ANSWERED_BY_OTHER] && !counts[UNANSWERED];
     message_set_text(&cell->status, status);
     message_set_text(&cell->reason, asked == 0                  ? "has no questions to answer"
                                     : counts[ANSWERED_BY_OTHER] ? "was answered under another name"
@@ -208,12 +225,14 @@ static void grade_item(const struct grading *w, size_t i)
     orrery__grade_cell__init(cell);
     if (*item->programming)
         grade_program(w->g, w->s, w->notebook, i);
-    else if (w->s->notebooks.n == 0)
+    else if (w->s->n_notebooks == 0)
         message_set_text(&cell->reason, "needs a notebook, and none was found for this student");
     else if (*item->task)
         grade_task(w, item->task, cell);
     else
         grade_walkthrough(w, item->walkthrough, cell);
+    w->s->row->doubtful |=
+        *cell->reason && (w->s->incomplete || (!*item->programming && !w->s->notebook));
     if (!*cell->reason && !(item->points > 0))
         message_set_text(&cell->reason, "was completed, but is worth no points");
     cell->points = *cell->reason ? 0 : item->points;
@@ -224,12 +243,12 @@ void grade_submission(struct grades *g, const struct submission *s)
     Orrery__GradeRow *row = s->row;
     if (s->late)
         grade_add_note(row, "the submission was late");
-    if (s->notebooks.n + s->results.n == 0) {
+    if (s->n_notebooks + s->results.n == 0) {
         if (s->origin != ORIGIN_FILE)
             grade_add_note(row, "the submission contains no notebook");
         return;
     }
-    if (s->notebooks.n > 0 && !*s->student)
+    if (s->n_notebooks > 0 && !*s->student)
         grade_add_note(row, "the student entered no name, and so worked on the default variants");
     if (g->set->n_items == 0)
         grade_add_note(
@@ -239,6 +258,9 @@ void grade_submission(struct grades *g, const struct submission *s)
     row->cells = must_alloc(g->set->n_items, sizeof(void *));
     while (row->n_cells < g->set->n_items)
         grade_item(&(struct grading){g, s, notebook}, row->n_cells++);
+    row->doubtful |= s->incomplete && row->n_cells == 0;
+    /* An autograder must give a score, and the student can read the notes and submit again. */
+    row->doubtful &= !g->for_student;
     row->graded = true;
     orrery__notebook__free_unpacked(notebook, NULL);
 }

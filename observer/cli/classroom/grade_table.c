@@ -7,6 +7,7 @@
 #include "timeline/schema/text.h"
 #include "web/gallery.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -44,6 +45,14 @@ double grade_max_points(const Orrery__ProblemSet *set)
     return sum;
 }
 
+/* The result is valid until the next call. */
+static const char *format_total(const Orrery__GradeRow *row, const char *blank)
+{
+    static char text[40];
+    (void)snprintf(text, sizeof text, "%.10g", grade_totals(row).points);
+    return grade_is_blank(row) ? blank : text;
+}
+
 static const char *student_display_name(const struct submission *s)
 {
     return *s->student && !s->foreign ? s->student : cli_clean(s->name);
@@ -51,13 +60,11 @@ static const char *student_display_name(const struct submission *s)
 
 static const char *submission_display_path(const struct submission *s)
 {
-    return cli_clean(s->notebooks.n ? s->notebooks.all[0] : s->path);
+    return cli_clean(s->notebook ? s->notebook->path : s->path);
 }
 
-/* Returns the row's notes as one string, which the caller frees. If `set` is not NULL, the string
- * also explains each item that earned no points. */
-static char *join_notes(const Orrery__GradeRow *row, const Orrery__ProblemSet *set,
-                        const char *separator)
+char *grade_join_notes(const Orrery__GradeRow *row, const Orrery__ProblemSet *set,
+                       const char *separator)
 {
     struct buf text = {0};
     for (size_t i = 0; i < row->n_notes; i++)
@@ -96,13 +103,16 @@ void grades_format_csv(const struct grades *g, struct buf *into)
     for (size_t k = 0; k < g->students.n; k++) {
         const struct submission *s = &g->students.all[k];
         const struct grade_totals sum = grade_totals(s->row);
-        char *notes = join_notes(s->row, set, "; ");
+        char *notes = grade_join_notes(s->row, set, "; ");
         csv_put_text(student_display_name(s), into);
         buf_printf(into, ",");
         csv_put_text(submission_display_path(s), into);
         for (size_t i = 0; i < set->n_items; i++)
-            buf_printf(into, ",%.10g", i < s->row->n_cells ? s->row->cells[i]->points : 0);
-        buf_printf(into, ",%.10g,%u,", sum.points, sum.hints);
+            if (i < s->row->n_cells)
+                buf_printf(into, ",%.10g", s->row->cells[i]->points);
+            else
+                buf_printf(into, ",");
+        buf_printf(into, ",%s,%u,", format_total(s->row, ""), sum.hints);
         csv_put_text(notes, into);
         buf_printf(into, ",%u\n", sum.wrong_diagnoses);
         free(notes);
@@ -115,21 +125,14 @@ void grades_format_text(const struct grades *g, struct buf *into)
     for (size_t k = 0; k < g->students.n; k++) {
         const struct submission *s = &g->students.all[k];
         const struct grade_totals sum = grade_totals(s->row);
-        char *notes = join_notes(s->row, g->set, indent);
-        buf_printf(into, "%4.10g of %.10g  %s%s%s", sum.points, grade_max_points(g->set),
-                   student_display_name(s), *student_display_name(s) ? ", " : "",
-                   submission_display_path(s));
+        char *notes = grade_join_notes(s->row, g->set, indent);
+        buf_printf(into, "%4s of %.10g  %s%s%s", format_total(s->row, "?"),
+                   grade_max_points(g->set), student_display_name(s),
+                   *student_display_name(s) ? ", " : "", submission_display_path(s));
         put_hint_counts(sum.hints, sum.wrong_diagnoses, into);
         buf_printf(into, "%s%s\n", *notes ? indent : "", notes);
         free(notes);
     }
-    for (size_t i = 0; i < g->set->n_items && !g->programs_tested; i++)
-        if (*g->set->items[i]->programming) {
-            buf_printf(into,
-                       "\nThe results of programming assignments are self-reported. To verify "
-                       "them, use --results.\n");
-            break;
-        }
 }
 
 /* Appends the "output" field and marks it as plain text, because Gradescope could otherwise render
@@ -143,7 +146,7 @@ static void put_gradescope_output(struct bytes text, struct buf *into)
 void grades_format_gradescope(const struct grades *g, struct buf *into)
 {
     const struct submission *s = &g->students.all[0];
-    char *notes = join_notes(s->row, NULL, "\n");
+    char *notes = grade_join_notes(s->row, NULL, "\n");
     struct buf text = {0};
     if (*s->student)
         buf_printf(&text, "The name in the notebook is %s.\n", s->student);
@@ -204,12 +207,12 @@ static void put_cell(const Orrery__GradeCell *cell, const char *task, const char
 static void put_row(const struct grades *g, const struct submission *s, const char *site,
                     struct buf *into)
 {
-    char *notes = join_notes(s->row, NULL, "; ");
+    char *notes = grade_join_notes(s->row, NULL, "; ");
     buf_printf(into, "<tbody><tr><th scope=\"row\" rowspan=\"0\">");
     html_put_text(student_display_name(s), into);
     buf_printf(into, "<small>");
     html_put_text(submission_display_path(s), into);
-    buf_printf(into, "</small><td rowspan=\"0\"><b>%.10g</b>", grade_totals(s->row).points);
+    buf_printf(into, "</small><td rowspan=\"0\"><b>%s</b>", format_total(s->row, "?"));
     for (size_t i = 0; i < s->row->n_cells; i++)
         put_cell(s->row->cells[i], g->set->items[i]->task, site, into);
     if (*notes)
@@ -233,7 +236,7 @@ void grades_format_html(const struct grades *g, const char *site, struct buf *in
                "<th>Total<small>of %.10g</small>",
                grade_max_points(set));
     for (size_t i = 0; i < set->n_items; i++) {
-        const char *name = problem_set_item_name(set->items[i]), *last = submission_base_name(name);
+        const char *name = problem_set_item_name(set->items[i]), *last = path_base_name(name);
         buf_printf(into, "<th>%.*s<wbr>%s<small>of %.10g%s</small>", (int)(last - name), name, last,
                    set->items[i]->points,
                    is_self_reported(g, set->items[i]) ? ", self-reported" : "");
@@ -241,5 +244,13 @@ void grades_format_html(const struct grades *g, const char *site, struct buf *in
     buf_printf(into, "\n");
     for (size_t k = 0; k < g->students.n; k++)
         put_row(g, &g->students.all[k], site, into);
-    buf_printf(into, "</table></main>\n");
+    struct buf summary = {0};
+    grades_format_summary(g, SIZE_MAX, &summary);
+    buf_append(&summary, bytes_of("", 1));
+    buf_printf(
+        into,
+        "</table></main><h2>Summary</h2><p style=\"white-space:pre-wrap;overflow-wrap:anywhere\">");
+    html_put_text((const char *)summary.base, into);
+    buf_printf(into, "</p>\n");
+    buf_free(&summary);
 }

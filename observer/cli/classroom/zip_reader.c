@@ -1,0 +1,93 @@
+#include "cli/classroom/zip_reader.h"
+
+#include <limits.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <unistd.h>
+#include <unzip.h>
+
+enum { FLAG_ENCRYPTED = 1, METHOD_STORED = 0, METHOD_DEFLATED = 8 };
+
+static const char damaged[] =
+    "is a damaged or incomplete ZIP archive; download it again, or try to unpack it yourself";
+
+/* Reads only the archive's directory, so that an oversized archive is refused at once. */
+static const char *check_directory(unzFile zip, uint64_t entries, struct zip_usage *used)
+{
+    uint64_t bytes = used->bytes;
+    if (entries > ZIP_ENTRIES_MAX - used->entries)
+        return "exceeds the limit of 100,000 entries in an archive; unpack it yourself";
+    for (uint64_t i = 0; i < entries; i++) {
+        unz_file_info64 info;
+        if ((i ? unzGoToNextFile(zip) : unzGoToFirstFile(zip)) != UNZ_OK ||
+            unzGetCurrentFileInfo64(zip, &info, NULL, 0, NULL, 0, NULL, 0) != UNZ_OK ||
+            info.size_filename >= PATH_MAX)
+            return damaged;
+        if (info.flag & FLAG_ENCRYPTED)
+            return "is protected by a password; unpack it yourself";
+        if (info.compression_method != METHOD_STORED && info.compression_method != METHOD_DEFLATED)
+            return "uses a compression method other than Deflate; unpack it yourself";
+        if (info.uncompressed_size > ZIP_BYTES_MAX - bytes)
+            return "exceeds the limit of 1 GB of unpacked data in an archive; unpack it yourself";
+        bytes += info.uncompressed_size;
+    }
+    *used = (struct zip_usage){used->entries + entries, bytes};
+    return NULL;
+}
+
+static bool read_entry(const struct zip_reader *reader, unzFile zip)
+{
+    unz_file_info64 info;
+    char name[PATH_MAX] = "", chunk[16384];
+    if (unzGetCurrentFileInfo64(zip, &info, name, sizeof name - 1, NULL, 0, NULL, 0) != UNZ_OK ||
+        unzOpenCurrentFile(zip) != UNZ_OK)
+        return false;
+    struct buf contents = {0};
+    uint64_t size = 0;
+    int n = 0;
+    while (size <= info.uncompressed_size &&
+           (n = unzReadCurrentFile(zip, chunk, sizeof chunk)) > 0) {
+        if (size <= reader->file_max)
+            buf_append(&contents, bytes_of(chunk, (size_t)n));
+        size += (uint64_t)n;
+    }
+    /* Closing the entry verifies its checksum. */
+    bool whole = unzCloseCurrentFile(zip) == UNZ_OK && n == 0 && size == info.uncompressed_size;
+    for (char *at = name; (at = strchr(at, '\\'));)
+        *at = '/'; /* Some Windows programs write backslashes. */
+    if (whole)
+        reader->each(reader->ctx, name, buf_bytes(&contents));
+    buf_free(&contents);
+    return whole;
+}
+
+const char *zip_read_file(const struct zip_reader *reader, const char *path)
+{
+    unz_global_info64 info = {0};
+    unzFile zip = unzOpen64(path);
+    if (!zip)
+        return damaged;
+    const char *problem = unzGetGlobalInfo64(zip, &info) == UNZ_OK
+                              ? check_directory(zip, info.number_entry, reader->used)
+                              : damaged;
+    for (uint64_t i = 0; !problem && i < info.number_entry; i++)
+        if ((i ? unzGoToNextFile(zip) : unzGoToFirstFile(zip)) != UNZ_OK ||
+            !read_entry(reader, zip))
+            problem = damaged;
+    (void)unzClose(zip);
+    return problem;
+}
+
+const char *zip_read_bytes(const struct zip_reader *reader, struct bytes archive)
+{
+    char path[40];
+    int fd = memfd_create("archive", MFD_CLOEXEC);
+    bool copied = fd >= 0 && write(fd, archive.base, archive.len) == (ssize_t)archive.len;
+    (void)snprintf(path, sizeof path, "/proc/self/fd/%d", fd);
+    const char *problem =
+        copied ? zip_read_file(reader, path) : "does not fit into memory; unpack it yourself";
+    if (fd >= 0)
+        (void)close(fd);
+    return problem;
+}
