@@ -1,7 +1,7 @@
 """Plays random and destructive commands in every cause and diagnosis task, and expects that none is solved by accident.
 
 Each run mixes the task's own scripts and controls with faults and setting changes, but lacks something that every real
-solution needs. A diagnosis task runs without its bug, and a cause task runs without the commands listed in ESSENTIAL.
+solution needs. A diagnosis task runs without its bug, and a cause task runs without its `essential` commands.
 A run that still solves its task is shortened and printed, so that it can be added to the task's `mistakes`.
 """
 
@@ -22,29 +22,6 @@ import yaml
 Step = dict[str, Any]
 
 ORRERY = f"{os.environ['ORRERY_BIN']}/orrery"
-NETWORK_FAULT = "^(cut|link|hold)"
-ESSENTIAL = {
-    "attention/identical-words": "positions=false",
-    "backpropagation/vanishing-gradient": "hidden=|activation=|rate=",
-    "cap/errors-without-a-partition": "--delay|^hold",
-    "circuit-breaker/unnoticed-cascade": "database_ms|--delay",
-    "consistent-hashing/hot-spot": "leave",
-    "consumer-groups/processed-twice": NETWORK_FAULT + "|^pause|^disk",
-    "eventual-consistency/older-write-wins": "^clock",
-    "exactly-once/seen-twice-counted-once": "^(break|kill|power|restart|stop) n[13]",
-    "gossip/back-from-the-dead": NETWORK_FAULT + "|^pause",
-    "heartbeat/mutual-suspicion": NETWORK_FAULT,
-    "kafka-partitioning/lamp-stays-on": "partitions",
-    "lamport-clock/jump-and-lag": "send",
-    "log-compaction/erase-a-price": r"3\.00",
-    "producer-acks/lose-a-safe-write": "unclean",
-    "quorum/sloppy-quorum": NETWORK_FAULT + "|^(kill|pause|power|stop|remove|disk)",
-    "raft/split-vote": "election_ms|campaign|--delay",
-    "rate-limiting/twice-the-limit": "burst|load=",
-    "tokenization-embeddings/one-token-or-many": "encode",
-    "two-phase-commit/block-everyone": "^(break|kill|power|stop) n1",
-    "wal/unknown-outcome": "power|^disk",
-}
 # These bugs are wrong settings, so removing the injected bugs is not enough.
 CORRECT_VALUES = {
     "log-compaction/missed-deletion": {"policy": "compact", "bytes": "-1", "keep": "86400000"},
@@ -140,7 +117,7 @@ def solved_by_accident(file: Path, seed: int, folder: Path) -> bool:
     for group in lab["groups"]:
         group.pop("flaws", None)
     if lab["task"]["kind"] == "cause":
-        steps = [step for step in steps if not re.search(ESSENTIAL[name], step["do"])]
+        steps = [step for step in steps if not re.search(lab["task"]["essential"], step["do"])]
     if not solves(name, lab, steps, folder):
         return False
     print(f"{name} ({lab['task']['variants'][0]}) was solved with seed {seed}: {json.dumps(shortened(name, lab, steps, folder))}", flush=True)

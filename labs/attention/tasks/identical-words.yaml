@@ -53,6 +53,7 @@ task:
   lesson: >-
     Attention itself ignores word order, because equal keys get equal scores wherever they are.
     A transformer learns about order from its positional encoding, and also from the causal mask, which shows each word a different part of the text.
+  essential: 'positions=false'
   solution:
     steps: [{do: set n1 positions=false, wait_ms: 1000}, {do: set n1 $fix}]
   mistakes:

@@ -41,6 +41,7 @@ task:
   lesson: >-
     The chain rule multiplies one slope per layer, so small slopes make the gradient shrink exponentially with depth.
     This is the vanishing gradient problem, and it is one reason why deep networks use ReLU instead of the sigmoid.
+  essential: 'hidden=|activation=|rate='
   solution:
     steps: [{do: set n1 activation=sigmoid, wait_ms: 3000}, {do: "set n1 hidden=6,6,6,6,6,6"}]
   mistakes:

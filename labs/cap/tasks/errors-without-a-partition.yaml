@@ -49,6 +49,7 @@ task:
   lesson: >-
     A replica cannot tell a slow network from a partition, because in both cases no reply arrives before its timeout.
     A CP system therefore also loses availability when links are congested, although a majority with fast links can keep working.
+  essential: '--delay|^hold'
   solution:
     steps: [{do: link all all --delay 600ms, wait_ms: 5000}, {do: heal, wait_ms: 2000}, {do: link all n$victim_at --delay $delay}]
   mistakes:

@@ -60,6 +60,7 @@ task:
   lesson: >-
     At $rate purchases per second, a latency above $needed ms fills all 8 threads even though every call succeeds.
     To contain a slow dependency, configure the breaker to count slow calls too, or add a bulkhead.
+  essential: 'database_ms|--delay'
   solution:
     steps: [{do: set n5 database_ms=$slow}]
   mistakes:

@@ -42,6 +42,7 @@ task:
   lesson: >-
     When each server has one position, a departing server hands its whole range to its successor, which can become a hot spot.
     With virtual nodes, those keys would be spread across all the remaining servers.
+  essential: 'leave'
   solution:
     steps: [{do: do n$a leave, wait_ms: 2000}, {do: do n$b leave}]
   mistakes:

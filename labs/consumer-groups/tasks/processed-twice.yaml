@@ -56,6 +56,7 @@ task:
   lesson: >-
     A consumer that stalls for longer than the session timeout loses its partitions before it can commit, just as if it had crashed.
     A long garbage collection pause is therefore enough to cause duplicates, so processing must be idempotent.
+  essential: '^(cut|link|hold)|^pause|^disk'
   solution:
     steps: [{wait_ms: 11000}, {do: pause n$owner}]
   mistakes:

@@ -42,6 +42,7 @@ task:
   lesson: >-
     The last-write-wins rule keeps the write with the highest timestamp, which is not always the write that came last.
     When two replicas accept writes while they cannot reach each other, a fast clock can make them silently discard the newer one.
+  essential: '^clock'
   solution:
     steps:
       - {do: [clock n$a --skew 600s, link n$a all --cut], wait_ms: 2000}

@@ -71,6 +71,7 @@ task:
   lesson: >-
     Aborting a transaction does not remove its records from the log; it only adds a marker that tells read_committed consumers to skip them.
     Exactly-once processing therefore works only if every downstream consumer uses read_committed, which is not the Java client's default.
+  essential: '^(break|kill|power|restart|stop) n[13]'
   solution:
     steps:
       - {do: do n3 work 1, wait_ms: 2000}

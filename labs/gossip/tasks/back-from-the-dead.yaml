@@ -41,6 +41,7 @@ task:
   lesson: >-
     When neither direct nor indirect pings are answered, a node declares its peer dead, even if the real problem is its own connection.
     The peer rejoins by gossiping a higher incarnation number, which is a version number that overrides older claims about the node.
+  essential: '^(cut|link|hold)|^pause'
   solution:
     steps:
       - {do: link n$target n$a --cut, wait_ms: 3000}

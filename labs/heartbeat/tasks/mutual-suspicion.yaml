@@ -45,6 +45,7 @@ task:
   lesson: >-
     A failure detector reports only what its own node can hear. When a single link fails, healthy nodes
     disagree about which nodes are alive, so a single suspicion should not trigger a failover.
+  essential: '^(cut|link|hold)'
   solution:
     steps: [{do: cut n$a n$b}]
   mistakes:

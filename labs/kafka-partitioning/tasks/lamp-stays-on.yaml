@@ -62,6 +62,7 @@ task:
   lesson: >-
     Adding partitions changes where many keys go, but the records that were already written stay where they are.
     To keep each key's records in order, stop the producers and let the consumers catch up before you add partitions.
+  essential: 'partitions'
   solution:
     steps:
       - {do: pause n$owner, wait_ms: 2000}

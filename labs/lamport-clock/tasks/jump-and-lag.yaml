@@ -46,6 +46,7 @@ task:
   lesson: >-
     The clock jumped because a receiver sets its clock to max(its own clock, the message's timestamp) + 1.
     A node that has not heard about the jump keeps its low clock, so a later event can have a smaller timestamp, but only if the two events are concurrent.
+  essential: 'send'
   solution:
     steps:
       - {do: [do n$busy note work, do n$busy note work, do n$busy note work], wait_ms: 2000}

@@ -62,6 +62,7 @@ task:
   lesson: >-
     The cleaner never reads the active segment, so an old value stays in the log until the segment with its replacement has closed.
     Consumers of a compacted topic must therefore expect several records for the same key.
+  essential: '3\.00'
   solution:
     steps:
       - {do: do n2 send $item 3.00, wait_ms: 2000}

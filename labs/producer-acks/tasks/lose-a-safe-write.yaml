@@ -53,6 +53,7 @@ task:
   lesson: >-
     With acks=all, an acknowledged record is safe only as long as each new leader comes from the ISR.
     Unclean leader election gives up that guarantee to keep the partition available, which is why Kafka disables it by default.
+  essential: 'unclean'
   solution:
     steps:
       - {do: kill n$stale, wait_ms: 3000}

@@ -57,6 +57,7 @@ task:
   lesson: >-
     A sloppy quorum keeps accepting writes when most replicas are unreachable, but R + W > N no longer guarantees that the quorums overlap.
     Reads can be stale until the network heals and the substitutes pass the write on to the replicas, which is called hinted handoff.
+  essential: '^(cut|link|hold)|^(kill|pause|power|stop|remove|disk)'
   solution:
     steps:
       - {do: [cut n4-n6/n$b, cut n4-n6/n$c], wait_ms: 3000}

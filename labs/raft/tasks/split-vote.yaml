@@ -51,6 +51,7 @@ task:
   lesson: >-
     Servers with equal timeouts become candidates together and vote for themselves, so the tie can repeat indefinitely.
     Random election timeouts usually let one candidate collect a majority before the other servers time out.
+  essential: 'election_ms|campaign|--delay'
   solution:
     steps:
       - {do: set all election_ms_max=$shortest, wait_ms: 2000}

@@ -63,6 +63,7 @@ task:
   lesson: >-
     A fixed window counter resets at each boundary, so a client can use two windows' allowances in quick succession.
     A sliding window log rejects the excess because it always counts the most recent 10 seconds.
+  essential: 'burst|load='
   solution:
     steps: [{wait_ms: 16000}, {do: do n3 burst $limit, wait_ms: 6000}, {do: do n3 burst $limit}]
   mistakes:

@@ -40,6 +40,7 @@ task:
   lesson: >-
     A vocabulary reflects the text from which its merges were learned. The same input can therefore take several times as many
     tokens in one model as in another, which makes it slower and more expensive to process.
+  essential: 'encode'
   solution:
     steps:
       - {do: do n1 encode $example, wait_ms: 2000}

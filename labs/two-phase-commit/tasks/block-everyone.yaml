@@ -56,6 +56,7 @@ task:
   lesson: >-
     A crash just before the commit point and a crash just after it look the same to the participants, but the outcomes are opposite.
     Only the coordinator's log can tell the two apart, so the participants must keep their locks and wait.
+  essential: '^(break|kill|power|stop) n1'
   solution:
     steps:
       - {do: ["break n1 --at '$wrong' --then kill", do n5 pay Amy Bob=2 Cleo=1], wait_ms: 6000}

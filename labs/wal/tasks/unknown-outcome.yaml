@@ -61,6 +61,7 @@ task:
   lesson: >-
     A write becomes durable when fsync finishes, before the client receives the reply.
     A client that receives no reply cannot know whether its write took effect, so retrying an increment may apply it twice.
+  essential: 'power|^disk'
   solution:
     steps:
       - {do: "break n1 --at 'written log=wal' --then power", wait_ms: 2000}
