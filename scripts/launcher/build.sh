@@ -17,11 +17,12 @@ choose_build_folder() {
     [ -x "$build/bin/orrery" ] || say "$root is read-only, so Orrery is built in $build"
 }
 
-need_room() {
-    local free
+need_room() { # FOLDER CMAKE-OPTION...
+    local free needed_mb=200
+    case "$*" in *-DORRERY_TESTS=ON* | *-DORRERY_BENCH=ON*) needed_mb=1500 ;; esac
     free=$(df -Pk "$1" 2>/dev/null | awk 'NR == 2 { print $4 }')
-    [ "${free:-1000000}" -ge 200000 ] ||
-        refuse "only $((free / 1024)) MB are free for $1, but a build needs up to 200 MB. Free some space first."
+    [ -z "$free" ] || [ "$free" -ge $((needed_mb * 1024)) ] ||
+        refuse "only $((free / 1024)) MB are free for $1, but this build needs about $needed_mb MB. Free some space first."
 }
 
 # One build at a time in one folder. The lock is file 9, and ends with end_of_build().
@@ -76,7 +77,7 @@ configure_and_build() {
         rm -rf "$folder/CMakeCache.txt" "$folder/CMakeFiles" "$folder/build.ninja"
     fi
     if ! is_configured "$folder" "$@"; then
-        need_room "$folder"
+        need_room "$folder" "$@"
         cmake -S "$root" -B "$folder" -G Ninja "$@" >"$folder/configure.log" 2>&1 9>&- || {
             explain_failure "$folder" "$folder/configure.log"
             end_of_build

@@ -43,6 +43,8 @@ SLOW = {
     "cluster/test_soak",
     "sim/test_attention",
     "sim/test_damage",
+    "sim/test_led_labs",
+    "sim/test_why",
 }
 SLOW_FIGURES = {"heartbeat"}  # Too slow even for the extended suite.
 
@@ -268,7 +270,7 @@ class Catalog:
             yield Test(f"labs/{task}/more-variants", [*check, "--variants", str(TASK_VARIANTS_IN_CI)], Suite.EXTENDED)
             yield Test(f"labs/{task}/all-variants", check, Suite.EXHAUSTIVE)
         for script in self.find("tests/labs/causes.py"):
-            yield Test("labs/causes", [sys.executable, "-B", script], Suite.DEFAULT)
+            yield Test("labs/causes", [sys.executable, "-B", script], Suite.EXTENDED)
         for script in self.find("tests/labs/hands_on.py"):
             for file in self.find("labs/*/lab.yaml"):
                 lab = file.parent.name
@@ -278,6 +280,9 @@ class Catalog:
             yield Test("labs/grading", [sys.executable, "-B", script], Suite.DEFAULT)
         for script in self.find("tests/labs/gradebook.py"):
             yield Test("labs/gradebook", [sys.executable, "-B", script], Suite.DEFAULT)
+        for script in self.find("tests/labs/downloads.py"):
+            yield Test("labs/downloads/first-seeds", [sys.executable, "-B", script], Suite.DEFAULT)
+            yield Test("labs/downloads/more-seeds", [sys.executable, "-B", script, "300"], Suite.EXTENDED)
         for script in self.find("tests/labs/trials.py"):
             yield Test("labs/trials/first-seeds", [sys.executable, "-B", script, "5"], Suite.DEFAULT)
             yield Test("labs/trials/all-seeds", [sys.executable, "-B", script], Suite.EXHAUSTIVE)
