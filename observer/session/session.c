@@ -10,6 +10,7 @@
 #include "registry/preset.h"
 #include "registry/version.h"
 #include "sim/world/modules.h"
+#include "sim/world/program.h"
 #include "sim/world/run_setup.h"
 #include "sim/world/settings.h"
 #include "timeline/view/view.h"
@@ -368,6 +369,8 @@ static bool make_cluster(struct session *s, char *why, size_t why_size)
                                 .kept = s->files.kept};
     s->cluster = o->simulated ? cluster_sim_new(&spec, &sink, s, why, why_size)
                               : cluster_agent_new(s->viewers.loop, &spec, &sink, s, why, why_size);
+    if (s->cluster && o->simulated && o->programs && s->files.recording[0])
+        cluster_sim_save_steps(s->cluster, s->timeline);
     return s->cluster != NULL;
 }
 

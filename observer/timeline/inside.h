@@ -5,6 +5,7 @@
 #include "timeline/landmarks.h"
 #include "timeline/lives.h"
 #include "timeline/order.h"
+#include "timeline/program_steps.h"
 #include "timeline/pyramid.h"
 #include "timeline/recent.h"
 #include "timeline/recording/reading.h"
@@ -31,6 +32,7 @@ struct timeline {
     bool landmarks_known;      /* Of an opened recording: they were in it, or it was walked over. */
     struct recorder *recorder; /* NULL: nothing is recorded. */
     struct reading *reading;   /* Of the recording being written, or of the one that was opened. */
+    struct program_steps_writer steps;
     Orrery__RunInfo *info;
 
     uint64_t causes_kept; /* This many events can be causes even if they have left `recent`. */

@@ -83,6 +83,7 @@ void timeline_free(struct timeline *t)
 {
     if (!t)
         return;
+    program_steps_flush(t);
     if (t->recorder)
         recorder_end(t->recorder, t->pyramid, &t->landmarks, t->holes);
     else if (t->reading)
@@ -212,6 +213,7 @@ void timeline_flush(struct timeline *t)
 
 void timeline_settle(struct timeline *t)
 {
+    program_steps_flush(t);
     if (t->recorder)
         recorder_settle(t->recorder);
 }

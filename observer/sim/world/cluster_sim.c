@@ -155,6 +155,12 @@ struct cluster *cluster_sim_new(const struct cluster_spec *spec, const struct cl
     return &c->face;
 }
 
+void cluster_sim_save_steps(struct cluster *c, struct timeline *t)
+{
+    CHECK(c->ops == &ops);
+    world_of(c)->saves_steps = t;
+}
+
 void cluster_sim_run(struct cluster *c, uint64_t until)
 {
     CHECK(c->ops == &ops);

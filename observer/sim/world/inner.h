@@ -190,6 +190,7 @@ struct node_program {
     uint32_t boot;               /* The incarnation for which it was started. */
     uint64_t seed;
     nsec wake;
+    uint64_t saved_events; /* sim_node.emitted at the end of the last saved step. */
     nsec load_done; /* Replies from the disk wait until this time, so that they stay in order. */
 };
 
@@ -209,6 +210,7 @@ struct sim_node {
     char name[16];
     enum node_state state;
     uint32_t boot;
+    uint64_t emitted;  /* The number of events in this incarnation. */
     struct host *host; /* While it lives. */
     bool paused;
     bool doomed;        /* Ends when the host returns, */
@@ -282,9 +284,10 @@ struct world {
     uint64_t events;
     struct clients *clients;
     struct program_traffic traffic;
-    bool handles_duplicate; /* The current happening has `from_duplicate` set. */
-    bool programs_stopped;  /* One has exceeded a limit, so none takes another step. */
-    bool traffic_off;       /* The user has told the clients to send nothing. */
+    bool handles_duplicate;       /* The current happening has `from_duplicate` set. */
+    struct timeline *saves_steps; /* Where the programs' steps are recorded, or NULL. */
+    bool programs_stopped;        /* One has exceeded a limit, so none takes another step. */
+    bool traffic_off;             /* The user has told the clients to send nothing. */
     struct happening *pool[4];
 };
 

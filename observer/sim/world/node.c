@@ -128,6 +128,7 @@ void node_spawn(struct sim_node *n, uint64_t because)
     struct world *w = n->world;
     CHECK(!n->host);
     n->boot++;
+    n->emitted = 0;
     n->state = NODE_STARTING;
     n->words[0] = 0;
     n->next_connection = 0;

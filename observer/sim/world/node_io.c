@@ -32,6 +32,7 @@ static void tell(struct sim_node *n, struct bytes event)
 static void io_event(void *ctx, struct bytes event)
 {
     struct sim_node *n = ctx;
+    n->emitted++;
     if (n->stashing)
         stash_add(n, event)->kind = STASH_EVENT;
     else

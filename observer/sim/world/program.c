@@ -4,6 +4,7 @@
 
 #include "base/roster.h"
 #include "core/stop_reason.h"
+#include "timeline/program_steps.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -182,38 +183,65 @@ static void end_program(struct sim_node *n, const struct program_step *s)
         sim_fail(n, exited ? "the program has exited" : "the simulator has stopped the program");
 }
 
-static void step_program(struct sim_node *n, struct bytes line)
+static void start_program(struct sim_node *n, Orrery__ProgramStep *saved)
 {
     struct world *w = n->world;
     struct sim_programs *programs = w->options.programs;
+    if (n->program.lost_files)
+        host_program_log(n->host, sim_moment(n), bytes_str(PROGRAM_LOST_FILES "\n"));
+    struct random r = concern_random(w, CONCERN_PROGRAM, (uint64_t)n->id << 24 | n->boot);
+    n->program =
+        (struct node_program){.running = programs->start(programs, n->program.running),
+                              .boot = n->boot,
+                              /* Use 53 bits, so that a double can hold the seed exactly. */
+                              .seed = random_u64(&r) >> 11,
+                              .wake = NSEC_NEVER};
+    saved->seed = n->program.seed;
+    saved->empty_folder =
+        w->saves_steps && !(programs->has_files && programs->has_files(n->program.running));
+}
+
+static void save_step(struct sim_node *n, const struct program_input *in,
+                      Orrery__ProgramStep *saved)
+{
+    saved->node = n->id;
+    saved->boot = n->boot;
+    saved->wall_offset_us = in->wall_ns / 1000 - (int64_t)(in->now / 1000);
+    saved->events = n->emitted - n->program.saved_events - saved->events_before;
+    saved->message = (ProtobufCBinaryData){in->line.len, (uint8_t *)(uintptr_t)in->line.base};
+    n->program.saved_events = n->emitted;
+    program_steps_save(n->world->saves_steps, in->now / 1000, saved);
+}
+
+static void step_program(struct sim_node *n, struct bytes line)
+{
+    struct world *w = n->world;
+    Orrery__ProgramStep saved = ORRERY__PROGRAM_STEP__INIT;
     if (w->programs_stopped)
         return;
-    if (n->program.boot != n->boot) {
-        if (n->program.lost_files)
-            host_program_log(n->host, sim_moment(n), bytes_str(PROGRAM_LOST_FILES "\n"));
-        struct random r = concern_random(w, CONCERN_PROGRAM, (uint64_t)n->id << 24 | n->boot);
-        n->program = (struct node_program){.running = programs->start(programs, n->program.running),
-                                           .boot = n->boot,
-                                           /* Use 53 bits, so that a double can hold the seed
-                                            * exactly. */
-                                           .seed = random_u64(&r) >> 11,
-                                           .wake = NSEC_NEVER};
-    }
+    if (n->program.boot != n->boot)
+        start_program(n, &saved);
+    saved.events_before = n->emitted - n->program.saved_events;
     const struct moment at = sim_moment(n);
+    const struct program_input in = {
+        .now = at.now, .wall_ns = at.wall_ns, .seed = n->program.seed, .line = line};
     struct program_step s = {.wake = NSEC_NEVER};
-    programs->step(n->program.running,
-                   &(struct program_input){at.now, at.wall_ns, n->program.seed, line}, &s);
+    w->options.programs->step(n->program.running, &in, &s);
     if (s.end == STEP_DONE)
         enforce_traffic_limits(n, line, &s);
     host_program_log(n->host, at, s.log);
     if (s.end <= STEP_EXITED)
         report_lines(n, s.lines);
-    if (s.end != STEP_DONE) {
+    saved.exited = s.end == STEP_EXITED;
+    saved.interrupted = s.end > STEP_EXITED || n->doomed || n->stashing;
+    if (s.end == STEP_DONE) {
+        set_timer(n, s.wake);
+        node_settle(n);
+    } else {
         end_program(n, &s);
-        return;
     }
-    set_timer(n, s.wake);
-    node_settle(n);
+    if (w->saves_steps)
+        save_step(n, &in, &saved);
 }
 
 void program_stop(struct sim_node *n)

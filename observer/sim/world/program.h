@@ -15,6 +15,7 @@ struct program_input {
     uint64_t seed;
     /* The incoming message as a JSON object, or empty if this step handles a timer. */
     struct bytes line;
+    bool untimed; /* Wait for the program without a time limit. */
 };
 
 enum step_end {
@@ -59,5 +60,10 @@ struct sim_programs {
     /* The simulator sets this to the most severe outcome of any step. */
     enum step_end worst;
 };
+
+struct cluster;
+struct timeline;
+/* Saves the steps of a simulated cluster's programs in the timeline's recording. */
+void cluster_sim_save_steps(struct cluster *c, struct timeline *t);
 
 #endif
