@@ -519,8 +519,10 @@ static void explain_failures(void *state, struct timeline *t)
         p->trace(r, p, t);
         copy_events(p, f->events, &f->n_events);
     }
-    if (!r->explained)
+    if (!r->explained) {
+        stderr_explain_failure(r, t);
         explain_lost_files(r);
+    }
     r->explained = true;
 }
 
@@ -541,6 +543,7 @@ static void list_property(struct run *r, int i, int rank)
     struct report_property *into = &r->report.properties[r->report.n_properties++];
     *into = (struct report_property){.name = invariants[i].name,
                                      .verdict = f->verdict,
+                                     .pattern = p->pattern,
                                      .warning = warning,
                                      .summary = stands ? terminate_text(&p->summary) : f->sentence,
                                      .explanation = stands ? terminate_text(&p->explanation) : ""};

@@ -114,6 +114,7 @@ struct property {
     bool used, warning;
     enum verdict verdict;
     uint64_t judged, failed;
+    const char *pattern; /* As in struct report_property. */
     struct buf summary, explanation;
     uint64_t events[FINDING_EVENTS_MAX];
     uint32_t n_events;
@@ -287,6 +288,9 @@ static inline bool call_rejected(const struct call *c)
 
 /* These functions report protocol violations (see check_protocol.c). `body` is the encoded message
  * inside the trace event `e`. */
+/* Adds a program's lines to the explanation, without the middle of a long stack trace. */
+void property_quote_lines(struct property *p, const char *whole, const char *indent);
+void stderr_explain_failure(struct run *r, struct timeline *t);
 void protocol_handle_mistake(struct run *r, const struct entry *e, struct bytes body);
 void protocol_handle_setup_failure(struct run *r, const struct entry *e, struct bytes body);
 void protocol_handle_ignored(struct run *r, const struct entry *e, struct bytes body);

@@ -34,7 +34,7 @@ static size_t shorten_traces(const char *text, struct buf *into)
     return lines;
 }
 
-static void quote_lines(struct property *p, const char *whole, const char *indent)
+void property_quote_lines(struct property *p, const char *whole, const char *indent)
 {
     struct buf shortened = {0};
     size_t left = shorten_traces(whole, &shortened);
@@ -103,8 +103,8 @@ void protocol_handle_mistake(struct run *r, const struct entry *e, struct bytes 
     if (!m)
         return;
     struct property *p = report_mistake(r, e->node, m->kind);
-    quote_lines(p, m->text, "");
-    quote_lines(p, m->line, "  ");
+    property_quote_lines(p, m->text, "");
+    property_quote_lines(p, m->line, "  ");
     if (m->kind == EXTERNAL__MISTAKE_KIND__EXITED && r->phase == WORKLOAD__PHASE__WAITING &&
         reports_missing_file(m->line))
         property_explain(
@@ -126,7 +126,7 @@ void protocol_handle_setup_failure(struct run *r, const struct entry *e, struct 
         struct property *p =
             property_fail(r, PROPERTY_REPLIES, "%s did not accept the topology request",
                           phrase_node(r, m->node).text);
-        quote_lines(p, m->why, "");
+        property_quote_lines(p, m->why, "");
         property_cite_event(p, e->ordinal);
     }
     workload__setup_failed__free_unpacked(m, NULL);
@@ -141,7 +141,7 @@ void protocol_handle_ignored(struct run *r, const struct entry *e, struct bytes 
         struct property *p = property_fail_if_strict(
             r, PROPERTY_REPLIES, "%s sent a message to a client that answers no request",
             phrase_node(r, m->node).text);
-        quote_lines(p, m->why, "");
+        property_quote_lines(p, m->why, "");
         property_explain(p, "  %s", phrase_text(bytes_of(m->body.data, m->body.len)).text);
         property_cite_event(p, e->ordinal);
     }

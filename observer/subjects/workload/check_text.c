@@ -31,6 +31,7 @@ report_problem(struct property *p, bool warning, const char *format, va_list arg
     p->trace = NULL;
     p->used = true;
     p->warning = warning;
+    p->pattern = format;
     p->verdict = warning ? VERDICT_NOTHING : VERDICT_REFUTED;
     append_formatted(&p->summary, format, args);
     return p;

@@ -1,0 +1,104 @@
+/* Explains failures by what the programs wrote to stderr: events that Orrery could not recognize,
+ * and exceptions that did not end the process. */
+#include "subjects/workload/check_internal.h"
+
+#include "base/lines.h"
+#include "base/wire.h"
+#include "timeline/merged_log.h"
+
+enum { LOG_TEXT = 1, TRACE_LINES_MAX = 200, HEADING_EVENTS_MAX = 50 };
+
+struct findings {
+    uint64_t prefixed_event, first_frame;
+    bool has_valid_event;
+};
+
+static bool read_log_line(struct timeline *t, uint64_t ordinal, struct entry *e, struct bytes *text)
+{
+    if (!timeline_get(t, ordinal, e) || e->head.body != ORRERY__EVENT__BODY_LOG_LINE)
+        return false;
+    *text = wire_bytes(e->head.payload, LOG_TEXT);
+    return true;
+}
+
+static struct findings search_log(struct timeline *t, uint64_t until)
+{
+    struct findings f = {0};
+    struct entry e;
+    struct bytes text;
+    for (uint64_t i = timeline_oldest(t); i <= timeline_newest(t); i++) {
+        if (!read_log_line(t, i, &e, &text))
+            continue;
+        if (line_starts_with(text, "@event "))
+            f.has_valid_event = true;
+        else if (!f.prefixed_event &&
+                 (line_contains(text, "@event {") || line_contains(text, "@event{")))
+            f.prefixed_event = i;
+        else if (!f.first_frame && i <= until && log_line_is_stack_frame(text))
+            f.first_frame = i;
+    }
+    return f;
+}
+
+/* Appends the line before the first frame, the indented lines, and the line with Python's error. */
+static void read_stack_trace(struct timeline *t, const struct entry *frame, struct buf *into)
+{
+    struct entry e = *frame;
+    struct bytes text = {0};
+    for (int i = 0; i < HEADING_EVENTS_MAX && !read_log_line(t, e.previous, &e, &text); i++) {
+    }
+    bool error_follows = line_contains(text, "Traceback");
+    buf_append(into, text);
+    for (uint64_t i = frame->ordinal, n = 0; i <= timeline_newest(t) && n < TRACE_LINES_MAX; i++) {
+        if (!read_log_line(t, i, &e, &text) || e.node != frame->node)
+            continue;
+        bool indented = line_starts_with(text, " ");
+        if (indented || error_follows) {
+            buf_printf(into, "\n");
+            buf_append(into, text);
+        }
+        n = indented ? n + 1 : TRACE_LINES_MAX;
+    }
+    buf_append(into, bytes_of("", 1));
+}
+
+static void explain_stack_trace(struct run *r, struct property *p, struct timeline *t,
+                                const struct entry *frame)
+{
+    struct buf trace = {0};
+    read_stack_trace(t, frame, &trace);
+    /* The report prints equal explanations only once, but this one is about to differ. */
+    for (struct property *other = p + 1; other < r->properties + PROPERTIES; other++)
+        if (bytes_equal(buf_bytes(&other->explanation), buf_bytes(&p->explanation)))
+            buf_clear(&other->explanation);
+    property_explain(p, "At %s, %s printed this stack trace, which may show the cause:",
+                     phrase_time(frame->head.mono_ns).text, phrase_node(r, frame->node).text);
+    property_quote_lines(p, (const char *)trace.base, "  ");
+    buf_free(&trace);
+}
+
+void stderr_explain_failure(struct run *r, struct timeline *t)
+{
+    struct property *p = r->properties;
+    while (p < r->properties + PROPERTIES && p->verdict != VERDICT_REFUTED)
+        p++;
+    if (p == r->properties + PROPERTIES)
+        return;
+    const struct findings f = search_log(t, p->n_events ? p->events[p->n_events - 1] : UINT64_MAX);
+    bool broke_protocol = p == &r->properties[PROPERTY_PROTOCOL];
+    struct entry e;
+    struct bytes text;
+    if (r->reports && !broke_protocol && read_log_line(t, f.prefixed_event, &e, &text)) {
+        /* Without any events, advice about the algorithm has no basis. */
+        for (int i = 0; !f.has_valid_event && i < PROPERTIES; i++)
+            buf_clear(&r->properties[i].explanation);
+        property_explain(p,
+                         "Orrery did not read this line from %s as an event, because the line does "
+                         "not begin with \"@event \". Write events directly to stderr, without a "
+                         "logger's prefix.\n  %s",
+                         phrase_node(r, e.node).text, phrase_text(text).text);
+    }
+    bool quoted = broke_protocol && log_has_stack_trace(buf_bytes(&p->explanation));
+    if (!quoted && timeline_get(t, f.first_frame, &e))
+        explain_stack_trace(r, p, t, &e);
+}
