@@ -4,7 +4,7 @@
 #include "cli/common/cli.h"
 #include "cli/common/export_html.h"
 
-#include "check/check.h"
+#include "check/report.h"
 #include "cluster/units.h"
 #include "history/formats/history_read.h"
 #include "timeline/export/export.h"
@@ -101,16 +101,34 @@ static int write_history(struct history *h, FILE *out)
     return code;
 }
 
+static void write_text(void *out, struct bytes text)
+{
+    (void)fwrite(text.base, 1, text.len, out);
+}
+
+/* The history of a user's program has already been written, as Maelstrom's history.edn. */
+static int finish_workload_history(const struct report *r, FILE *out)
+{
+    if (fflush(out) != 0 || ferror(out))
+        return cli_fail(EXIT_RUN_FAILED, "cannot write %s: %s", given.out, strerror(errno));
+    fprintf(stderr, "Exported %llu operations of the %s workload in Maelstrom's format\n",
+            (unsigned long long)r->total.count, r->workload);
+    return EXIT_DONE;
+}
+
 static int write_jepsen(struct timeline *t, FILE *out)
 {
     char why[300];
     uint64_t entries;
     struct check *c = check_new();
     check_keep_history(c);
+    check_stream_history(c, write_text, out);
     (void)check_feed_timeline(c, t, 0, 0, NULL, &entries);
     struct history *h = check_history(c, why, sizeof why);
-    int code =
-        h ? write_history(h, out) : cli_fail(EXIT_RUN_FAILED, "cannot export a history: %s", why);
+    const struct report *r = check_report(c);
+    int code = r && r->total.count ? finish_workload_history(r, out)
+               : h                 ? write_history(h, out)
+                                   : cli_fail(EXIT_RUN_FAILED, "cannot export a history: %s", why);
     check_free(c);
     return code;
 }
