@@ -4,6 +4,7 @@
 #include "cli/common/cli.h"
 #include "cli/programs/assignments.h"
 
+#include "base/lines.h"
 #include "base/must.h"
 #include "cluster/installed.h"
 #include "cluster/units.h"
@@ -27,13 +28,14 @@ struct language {
     /* The command that compiles the program, or NULL for an interpreted language. */
     const char *build;
     const char *command;
+    const char *manifest; /* A file that the language's tools need, or NULL. */
 };
 
 static const struct language languages[] = {
-    {"python", "node.py", "orrery.py", NULL, "python3 @node.py"},
-    {"javascript", "node.js", "orrery.js", NULL, "node @node.js"},
-    {"c", "node.c", "orrery.h", "cc -o @node @node.c", "@node"},
-    {"go", "node.go", "orrery.go", "go build -o @node @node.go @orrery.go", "@node"},
+    {"python", "node.py", "orrery.py", NULL, "python3 @node.py", NULL},
+    {"javascript", "node.js", "orrery.js", NULL, "node @node.js", NULL},
+    {"c", "node.c", "orrery.h", "cc -g -o @node @node.c", "@node", NULL},
+    {"go", "node.go", "orrery.go", NULL, "go run @node.go @orrery.go", "go.mod"},
 };
 
 static const char *language_name;
@@ -177,6 +179,12 @@ static bool add_starter_files(struct project *p)
         read_starter_file(".", "workloads.txt", &workloads) &&
         read_starter_file(language->name, "template.txt", &template) &&
         read_starter_file(language->name, language->library, add_file(p, language->library, ""));
+    char manifest[2 * PATH_ROOM];
+    (void)snprintf(manifest, sizeof manifest, "%s/%s", p->folder,
+                   language->manifest ? language->manifest : "");
+    if (read && language->manifest && !file_is_there(manifest))
+        read = read_starter_file(language->name, language->manifest,
+                                 add_file(p, language->manifest, ""));
     const char *section = read ? find_section(buffer_text(&workloads), name) : NULL;
     (void)snprintf(purpose, sizeof purpose, "%s %s", project_name(p),
                    p->stages.n ? "assignment" : "workload");
@@ -238,8 +246,8 @@ static int create_files(const struct project *p)
                         strerror(errno));
     for (size_t i = 0; i < p->n_files; i++) {
         snprintf(path, sizeof path, "%s/%s", p->folder, p->files[i].name);
-        int code =
-            create_file(path, &p->files[i].contents, i == 0 && !p->language->build ? 0777 : 0666);
+        bool starts_with_shebang = line_starts_with(buf_bytes(&p->files[i].contents), "#!");
+        int code = create_file(path, &p->files[i].contents, starts_with_shebang ? 0777 : 0666);
         if (code == EXIT_DONE)
             continue;
         while (i-- > 0) {
@@ -332,7 +340,7 @@ static int create_project(const char *word, const char *folder, const struct lan
     if (!find_stages(&p))
         return EXIT_BAD_USAGE;
     p.folder = folder ? folder : project_name(&p);
-    p.files = must_alloc(2 + p.stages.n, sizeof *p.files);
+    p.files = must_alloc(3 + p.stages.n, sizeof *p.files);
     int code = add_starter_files(&p) && add_statements(&p) ? create_files(&p) : EXIT_BAD_USAGE;
     if (code == EXIT_DONE)
         print_next_steps(&p);
