@@ -423,6 +423,7 @@ function whenIdle() {
 
 if (process.env.ORRERY_STEP) {
     delete process.env.ORRERY_STEP;
+    if (process.env.ORRERY_REPLAY) require('./replay.cjs');
     replaceTimers();
     replaceClocks();
     replaceRandomness();

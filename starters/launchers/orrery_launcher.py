@@ -236,6 +236,7 @@ def replace_randomness() -> None:
 
 
 def refuse_outside_calls() -> None:
+    import bdb
     import socket
     import subprocess
 
@@ -248,6 +249,8 @@ def refuse_outside_calls() -> None:
     forbid(os, "starts another process", "fork", "system", "posix_spawn")
     forbid(socket.socket, "opens a network socket", "bind", "connect")
     forbid(signal, "sets a timer signal", "alarm", "setitimer")
+    if not os.environ.get("ORRERY_REPLAY"):
+        replace(bdb.Bdb, set_trace=refusal("The program starts a debugger with breakpoint() or set_trace()."))
     replace(signal, pause=lambda: world.wait(None, until_input=False))
 
 
@@ -265,7 +268,7 @@ def fork_runs(fork: Callable[[], int]) -> None:
 
 
 def launch() -> None:
-    fork = os.fork
+    fork, terminal = os.fork, (sys.stdin, sys.stdout)
     # These come first, because other modules copy the functions when they are imported.
     replace_clocks()
     replace_datetime()
@@ -278,7 +281,12 @@ def launch() -> None:
     importlib.import_module("orrery_asyncio").replace_asyncio()
     for name in PRELOADED:
         importlib.import_module(name)
-    fork_runs(fork)
+    replay = importlib.import_module("orrery_replay") if os.environ.get("ORRERY_REPLAY") else None
+    steps = os.environ.get("ORRERY_DEBUG_STEPS")
+    if replay and steps:
+        replay.Session(steps, int(os.environ["ORRERY_DEBUG_STOP"]), terminal).install()
+    else:
+        fork_runs(fork)
     adopt_main_thread()
 
     world.flush(b'{"step":1,"reset":true}\n')
@@ -289,4 +297,8 @@ def launch() -> None:
     # Programs put the process ID into identifiers. This one is above Linux's limit, so it names no real process.
     pid = world.entropy.randrange(1 << 23, 1 << 24)
     replace(os, getpid=lambda: pid)
+    if replay:
+        replay.divert_prints()
+    if replay and not steps:
+        replay.report_stacks()
     atexit.register(world.flush)

@@ -9,7 +9,8 @@ function refuse(reason) {
     process.exit(2);
 }
 
-if (process.env.ORRERY_STEP) {
+// `node inspect` is itself a Node.js program, which starts the user's program.
+if (process.env.ORRERY_STEP && process.argv[1] !== 'inspect') {
     const version = process.versions.node;
     if (parseInt(version, 10) < 18) refuse(`The simulator needs Node.js 18 or later, but this is ${version}.`);
     try {

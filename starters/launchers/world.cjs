@@ -17,21 +17,41 @@ const world = {
 let outbox = '';
 let buffer = Buffer.alloc(1 << 16);
 
-function writeAll(fd, text) {
+function readLine() {
+    let length = 0;
+    do {
+        if (length === buffer.length) buffer = Buffer.concat([buffer], 2 * length);
+        const count = readSync(0, buffer, length, buffer.length - length, null);
+        if (count === 0) return '';
+        length += count;
+    } while (buffer[length - 1] !== 10);
+    return buffer.toString(world.encoding, 0, length);
+}
+
+function writeText(fd, text) {
     let done = writeSync(fd, text, null, world.encoding);
     if (done === Buffer.byteLength(text, world.encoding)) return;
     const bytes = Buffer.from(text, world.encoding);
     while (done < bytes.length) done += writeSync(fd, bytes, done);
 }
 
+// replay.cjs replaces these functions. `observe` sees the program's output as it is written.
+const link = { read: readLine, write: writeText, observe: null };
+
+function writeAll(fd, text) {
+    link.observe?.(fd, text);
+    link.write(fd, text);
+}
+
 // Sends all complete lines. An unfinished line stays behind, as it would in a pipe.
 function flush(ending = '') {
     const end = outbox.lastIndexOf('\n') + 1;
-    writeAll(1, outbox.slice(0, end) + ending);
+    link.write(1, outbox.slice(0, end) + ending);
     outbox = outbox.slice(end);
 }
 
 function writeOut(text) {
+    link.observe?.(1, text);
     outbox += text;
     if (outbox.length > 1 << 20) flush(); // The simulator can stop a flood only if it sees the output.
 }
@@ -59,14 +79,8 @@ function seedRandom(seed) {
 
 // Waits for the next step. Returns false if the simulator asks for a reset instead.
 function receive() {
-    let length = 0;
-    do {
-        if (length === buffer.length) buffer = Buffer.concat([buffer], 2 * length);
-        const count = readSync(0, buffer, length, buffer.length - length, null);
-        if (count === 0) exit(0);
-        length += count;
-    } while (buffer[length - 1] !== 10);
-    const line = buffer.toString(world.encoding, 0, length);
+    const line = link.read();
+    if (!line) exit(0);
     const step = STEP.exec(line);
     if (!step) return false;
     world.spins = 0;
@@ -97,4 +111,4 @@ function block(ms) {
     return true;
 }
 
-module.exports = { world, block, endStep, exit, flush, greet, random32, refuse, writeAll, writeOut };
+module.exports = { world, block, endStep, exit, flush, greet, link, random32, refuse, writeAll, writeOut };

@@ -1,5 +1,7 @@
 #include "sim/program/program_answer.h"
 
+#include "base/lines.h"
+
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
@@ -7,6 +9,8 @@
 enum { LINES_MAX = 50000, OUTPUT_MAX = 32 << 20 };
 
 static const char use_real_processes[] = "Run it with --real and without --seeds or --sim";
+static const char use_replay[] =
+    "Test it without the debugger, and then run 'orrery debug' on the test's recording";
 
 void answer_give_up(struct answer *a, enum step_end end, const char *format, ...)
 {
@@ -62,7 +66,7 @@ static void parse_line(struct answer *a, struct bytes line)
             line.len--;
         answer_give_up(a, STEP_UNSUPPORTED, "cannot run in the simulator: %.*s. %s.",
                        line.len < 280 ? (int)line.len : 280, (const char *)line.base,
-                       use_real_processes);
+                       line_contains(line, "debugger") ? use_replay : use_real_processes);
     } else if (a->greeting) {
         a->over = true;
         a->resets = bytes_equal(line, bytes_str("{\"step\":1,\"reset\":true}"));

@@ -47,6 +47,7 @@ struct sim_program {
     /* True if the program can reset its state, which is cheaper than starting a new process. */
     bool resets;
     bool fresh; /* True if the next step is the first since the node started or restarted. */
+    bool untimed;
     struct buf input, output, log;
 };
 
@@ -163,7 +164,8 @@ static void poll_and_service_program(struct exchange *x)
     if (!x->answer.over && (due || x->out_closed) && program_process_has_exited(process)) {
         handle_exit(x);
     } else if (due) {
-        check_time_limits(x);
+        if (x->answer.greeting || !x->p->untimed)
+            check_time_limits(x);
         x->next_sample_ns = now_awake() + SAMPLE_MS * NSEC_PER_MS;
     }
 }
@@ -250,6 +252,17 @@ static void reset_or_start_process(struct sim_program *p, struct program_step *s
         (void)snprintf(step->why, sizeof step->why, "could not be started: %s.", strerror(error));
 }
 
+void program_input_print(const struct program_input *in, bool first, struct buf *into)
+{
+    buf_printf(into, "{\"now\":%" PRIu64 ",\"wall\":%" PRId64, in->now / 1000, in->wall_ns / 1000);
+    if (first)
+        buf_printf(into, ",\"seed\":%" PRIu64, in->seed);
+    buf_append(into, bytes_str(in->line.len ? "," : "}"));
+    if (in->line.len)
+        buf_append(into, bytes_of(in->line.base + 1, in->line.len - 1));
+    buf_append(into, bytes_str("\n"));
+}
+
 static void run_program_step(struct sim_program *p, const struct program_input *in,
                              struct program_step *out)
 {
@@ -260,13 +273,8 @@ static void run_program_step(struct sim_program *p, const struct program_input *
         if (out->end != STEP_DONE)
             return;
     }
-    buf_printf(&p->input, "{\"now\":%" PRIu64 ",\"wall\":%" PRId64, now_us, in->wall_ns / 1000);
-    if (p->fresh)
-        buf_printf(&p->input, ",\"seed\":%" PRIu64, in->seed);
-    buf_append(&p->input, bytes_str(in->line.len ? "," : "}"));
-    if (in->line.len)
-        buf_append(&p->input, bytes_of(in->line.base + 1, in->line.len - 1));
-    buf_append(&p->input, bytes_str("\n"));
+    program_input_print(in, p->fresh, &p->input);
+    p->untimed = in->untimed;
     send_input_and_await_reply(p, false, out);
     p->fresh = false;
     if (out->wake <= in->now)
@@ -301,15 +309,30 @@ static bool has_files(const struct sim_program *p)
     return p->folder[0] && program_folder_has_files(p->folder);
 }
 
-struct sim_programs *program_pipes_new(const char *const *argv)
+static struct sim_programs *new_pipes(const char *const *argv, bool replay)
 {
     struct pipes *all = must_alloc(1, sizeof *all);
     (void)signal(SIGPIPE, SIG_IGN); /* Survive a write to a program that has exited. */
     all->interface = (struct sim_programs){acquire_program, run_program_step,
                                            return_program_to_pool, has_files, STEP_DONE};
     all->argv = argv;
-    all->environment = program_environment();
+    all->environment = program_environment(replay);
     return &all->interface;
+}
+
+struct sim_programs *program_pipes_new(const char *const *argv)
+{
+    return new_pipes(argv, false);
+}
+
+struct sim_programs *program_pipes_for_replay(const char *const *argv)
+{
+    return new_pipes(argv, true);
+}
+
+const char *program_pipes_folder(const struct sim_program *p)
+{
+    return p->folder;
 }
 
 void program_pipes_free(struct sim_programs *programs)

@@ -9,7 +9,14 @@
 /* Prepares to run a program, without starting a process yet. `argv` comes from program_resolve()
  * and must outlive the result. */
 struct sim_programs *program_pipes_new(const char *const *argv);
+/* The same for a replay, in which the launchers report stacks and ignore breakpoints. */
+struct sim_programs *program_pipes_for_replay(const char *const *argv);
+/* Returns the program's working directory. */
+const char *program_pipes_folder(const struct sim_program *p);
 /* Stops the processes and frees `programs`. First free every simulation that uses them. */
 void program_pipes_free(struct sim_programs *programs);
+
+/* Appends the line of the step protocol. Only an incarnation's `first` step has the seed. */
+void program_input_print(const struct program_input *in, bool first, struct buf *into);
 
 #endif

@@ -26,16 +26,17 @@ static bool is_overridden_variable(const char *variable, char *const *own, size_
     return false;
 }
 
-char **program_environment(void)
+char **program_environment(bool replay)
 {
     char starters[PATH_MAX];
     const char *node = getenv("NODE_OPTIONS"), *python = getenv("PYTHONPATH");
     size_t inherited = 0, own = 0;
     while (environ[inherited])
         inherited++;
-    char **all = must_alloc(inherited + 7, sizeof *all);
+    char **all = must_alloc(inherited + 8, sizeof *all);
     installed_folder("starters", starters, sizeof starters);
     all[own++] = must_copy("ORRERY_STEP=1");
+    all[own++] = must_copy(replay ? "ORRERY_REPLAY=1" : "ORRERY_REPLAY=");
     all[own++] = must_copy("PYTHONHASHSEED=0");
     /* Keep Node.js from loading extra certificates, which is slow and useless without a network. */
     all[own++] = must_copy("NODE_EXTRA_CA_CERTS=");

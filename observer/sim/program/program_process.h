@@ -15,8 +15,8 @@ struct program_process {
 };
 
 /* Returns a simulated program's environment as a NULL-terminated list. The caller frees each string
- * and the list. */
-char **program_environment(void);
+ * and the list. With `replay`, the launchers support `orrery debug`. */
+char **program_environment(bool replay);
 
 /* Starts the program in `folder`, in a new process group. Returns 0 or an errno value. */
 int program_process_start(struct program_process *p, const char *const *argv, char **environment,
