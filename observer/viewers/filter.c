@@ -3,6 +3,7 @@
 #include "base/check.h"
 #include "base/must.h"
 #include "core/pattern.h"
+#include "timeline/merged_log.h"
 #include "timeline/pattern/pattern.h"
 #include "timeline/sentence.h"
 #include "timeline/view/view.h"
@@ -23,6 +24,7 @@ struct filter {
     size_t n_nodes;
     char *text;  /* Of the pattern; NULL: there is none. */
     char *words; /* That an event's own must have in them; NULL: any will do. */
+    bool only_log;
     struct kind *kinds;
     size_t n_kinds;
     uint32_t *kind_of; /* By node: index in kinds, from 1; 0: not known yet. */
@@ -179,6 +181,11 @@ void filter_by_words(struct filter *f, const char *words)
     f->words = *words ? strdup(words) : NULL;
 }
 
+void filter_by_log(struct filter *f, bool only_log)
+{
+    f->only_log = only_log;
+}
+
 static bool has_words(const struct filter *f, const struct entry *e)
 {
     struct buf described = {0};
@@ -204,6 +211,8 @@ bool filter_passes(struct filter *f, const struct entry *e)
 {
     if (!f)
         return true;
+    if (f->only_log && !merged_log_kind(f->timeline, e))
+        return false;
     bool wanted = f->n_nodes == 0;
     for (size_t i = 0; i < f->n_nodes && !wanted; i++)
         wanted = is_on(e, f->nodes[i]);

@@ -125,6 +125,7 @@ static void ask_query(struct viewer *v, uint64_t ask, const Orrery__Query *query
     if (!job)
         return;
     filter_by_words(job->filter, query->text);
+    filter_by_log(job->filter, query->log);
     job->sentences = true;
     job->at = query->from ? query->from : timeline_oldest(t);
     job->to = query->to && query->to < timeline_newest(t) ? query->to : timeline_newest(t);
@@ -137,6 +138,7 @@ static void ask_follow(struct viewer *v, uint64_t ask, const Orrery__Follow *fol
     struct job *job = filtered_job(v, ask, follow->pattern, follow->nodes, follow->n_nodes);
     if (!job)
         return;
+    filter_by_log(job->filter, follow->log);
     job->at = follow->from ? follow->from : timeline_newest(v->of->timeline) + 1;
     job->to = UINT64_MAX;
     job->past_done = follow->from == 0;

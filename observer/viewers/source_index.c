@@ -6,13 +6,15 @@
 #include "registry/subject.h"
 #include "storage/files.h"
 #include "timeline/pattern/pattern.h"
+#include "timeline/schema/clean.h"
 
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-enum { INDEX_BYTES_MAX = 16 << 20 };
+enum { INDEX_BYTES_MAX = 16 << 20, SITE_BYTES_MAX = 64 << 10 };
+static const uint64_t first_site_blob = UINT64_C(1) << 32;
 
 Orrery__SourceIndex *source_index_read(const char *protocol)
 {
@@ -87,10 +89,40 @@ static bool comes_from_runtime(const struct entry *e)
            e->head.body == ORRERY__EVENT__BODY_TORN;
 }
 
+void source_save_program_site(struct timeline *t, uint64_t event, const Orrery__SourceSite *site)
+{
+    struct buf packed = {0};
+    orrery__source_site__pack(site,
+                              buf_extend(&packed, orrery__source_site__get_packed_size(site)));
+    (void)timeline_put_blob(t, first_site_blob + event, site->base.descriptor->name,
+                            buf_bytes(&packed));
+    buf_free(&packed);
+}
+
+static bool find_program_site(struct source_lookup *lookup, struct timeline *t, uint64_t event)
+{
+    struct buf type = {0}, body = {0};
+    if (timeline_blob(t, first_site_blob + event, &type, &body) == 0 && body.len < SITE_BYTES_MAX)
+        lookup->saved = orrery__source_site__unpack(NULL, body.len, body.base);
+    buf_free(&type);
+    buf_free(&body);
+    bool valid = lookup->saved && lookup->saved->n_frames > 0;
+    for (size_t i = 0; valid && i < lookup->saved->n_frames; i++)
+        valid = lookup->saved->frames[i]->function != NULL;
+    if (!valid)
+        return false;
+    clean_message(&lookup->saved->base);
+    lookup->source.sites = must_alloc(1, sizeof(Orrery__SourceSite *));
+    lookup->source.sites[lookup->source.n_sites++] = lookup->saved;
+    return true;
+}
+
 /* Finds the source locations that match the event, and returns the note to show with them. */
 static const char *find_source_locations(struct source_lookup *lookup, struct timeline *t,
                                          const struct entry *e)
 {
+    if (find_program_site(lookup, t, e->ordinal))
+        return "This is the code behind the event, as your program was at the time of the test.";
     if (e->node == 0)
         return "This event comes from a command or from the observer, so no protocol code "
                "produced it.";
@@ -98,7 +130,8 @@ static const char *find_source_locations(struct source_lookup *lookup, struct ti
     if (!instance || comes_from_runtime(e))
         return "This event comes from the node's runtime, so no protocol code produced it.";
     if (strcmp(instance->protocol, "external") == 0)
-        return "This node runs your own program, and Orrery does not have its source code.";
+        return "This node runs your own program. To find the code behind this event in a simulated "
+               "run, use 'orrery debug'.";
     const Orrery__SourceIndex *index = lookup->index = source_index_read(instance->protocol);
     if (!index)
         return "The source code of this protocol could not be loaded.";
@@ -126,10 +159,11 @@ void source_lookup_event(struct source_lookup *lookup, struct timeline *t, const
 
 void source_lookup_free(struct source_lookup *lookup)
 {
-    for (size_t i = 0; i < lookup->source.n_sites; i++)
+    for (size_t i = 0; lookup->index && i < lookup->source.n_sites; i++)
         for (size_t k = 0; k < lookup->source.sites[i]->n_frames; k++)
             lookup->source.sites[i]->frames[k]->function = NULL;
     free(lookup->source.sites);
     free(lookup->source.note);
+    orrery__source_site__free_unpacked(lookup->saved, NULL);
     orrery__source_index__free_unpacked(lookup->index, NULL);
 }

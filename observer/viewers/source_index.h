@@ -9,6 +9,7 @@
 struct source_lookup {
     Orrery__Source source; /* The result, which points into the index. */
     Orrery__SourceIndex *index;
+    Orrery__SourceSite *saved; /* A place in a user's program, from the recording. */
 };
 
 /* Reads the protocol's source index, or returns NULL if this build has none. The caller frees the
@@ -19,5 +20,9 @@ Orrery__SourceIndex *source_index_read(const char *protocol);
  * note explains why. */
 void source_lookup_event(struct source_lookup *lookup, struct timeline *t, const struct entry *e);
 void source_lookup_free(struct source_lookup *lookup);
+
+/* Adds the place in a user's program that caused the event to the recording, if one is being
+ * written. Exports do not copy it. */
+void source_save_program_site(struct timeline *t, uint64_t event, const Orrery__SourceSite *site);
 
 #endif

@@ -498,7 +498,7 @@ export class Session {
     }
 
     /** Rejects with the observer's sentence where the pattern cannot be read. */
-    find(what: { nodes: number[]; pattern: string; text: string; from?: bigint }, limit: number): Promise<Finding> {
+    find(what: { nodes: number[]; pattern: string; text: string; from?: bigint; log?: boolean }, limit: number): Promise<Finding> {
         return this.gather({ case: 'query', value: create(QuerySchema, { ...what, limit }) }, this.generation);
     }
 

@@ -636,8 +636,10 @@
     <Walk {session} {walker} {staged} onopen={openInstrument} onagain={() => void again()} ontry={tryIt} {onguide} />
 {:else if Timeline}
     <div class="runviews">
-        <ViewTabs bind:view hasSettings={session.canAct && !session.lab?.task} />
+        <ViewTabs bind:view hasLog={session.testsProgram} hasSettings={session.canAct && !session.lab?.task} />
         {#if view === 'details'}{@render details(session.run)}
+        {:else if view === 'log'}
+            {#await import('../log/LogView.svelte') then { default: LogView }}<LogView {session} onjump={jump} />{/await}
         {:else if settled === session.run}
             {#await import('../live/LiveView.svelte') then { default: LiveView }}
                 <LiveView bind:this={liveView} bind:target bind:typing {session} {looking} {staged} {paper} {controls} {phone} showsSettings={view === 'settings'} onjump={jump} onreset={() => void again()} {pinned} {overlay} checks={judged} settings={sliders} />

@@ -12,6 +12,7 @@ type Told = MessageInitShape<typeof TellSchema>['kind'];
 const shuffledNs = 50e6; // causality may have moved events by about that
 const causesShown = 40;
 const queryMost = 100_000;
+const logKinds = new Set(['log_line', 'operator', 'external.Event', 'external.Mistake']);
 const clients = 65536; // their lane: see Query
 const ofClients = new Set(['request', 'reply', 'disconnect']);
 const closedPolicy = 1008; // as the observer says that one is not let in
@@ -114,6 +115,7 @@ export class FileSocket implements Socket {
         const words = query.text.toLowerCase();
         const nodes = new Set(query.nodes);
         const found = run.entries.map((_, i) => i).filter(i =>
+            (!query.log || (logKinds.has(this.kind(i)) && (run.entries[i]?.ordinal ?? 0n) >= query.from)) &&
             (ofKind === '' || this.kind(i) === ofKind) && (nodes.size === 0 || nodes.has(run.entries[i]?.node ?? -1) || (nodes.has(clients) && ofClients.has(this.kind(i)))) && (run.entryText[i] ?? '').toLowerCase().includes(words));
         const most = Math.min(query.limit || queryMost, queryMost);
         this.entries(run, id, found.slice(0, most), { truncated: found.length > most });
