@@ -100,6 +100,15 @@ static const struct cli_command commands[] = {
      "shortens its tests. The program runs with your permissions and without a sandbox. The exit "
      "code is 0 if the "
      "test passes, 1 if it fails, and 3 if it is inconclusive."},
+    {"debug", "Writing your own node", "FILE EVENT -- COMMAND...",
+     "Replay one node of a simulated test, and stop at an event in a debugger",
+     "debug run.orr e874 -- python3 node.py\n"
+     "debug run.orr e874 --no-debugger -- ./node",
+     debug_opts, debug_main, false,
+     "The node receives its recorded inputs, without a time limit. Python programs stop in pdb, "
+     "JavaScript programs in Node's inspector, and C programs in gdb. Other programs are only "
+     "replayed. You can add prints and breakpoints. If a message or a reported event differs from "
+     "the recording, the replay ends there and the exit code is 1."},
     {"maelstrom", "Writing your own node", "test --bin FILE [FLAGS] | serve",
      "Test your own program using a Maelstrom-compatible command line",
      "maelstrom test -w broadcast --bin ./node --node-count 5 --time-limit 20 --rate 10\n"
@@ -147,10 +156,15 @@ static const struct cli_command commands[] = {
      "a crash. If you specify a node, only events that involve that node are considered. "
      "In an active run, you can also specify the node by its role, such as 'leader'. FILE is a "
      "recording. If you omit it, the active run is used."},
-    {"log", "Inspecting a run", "NODE [--follow]", "Show what a node has printed to standard error",
-     "log n2\n"
-     "log n2 --follow",
-     log_opts, log_main, false, NULL},
+    {"log", "Inspecting a run", "[NODE] [FILE] [--follow]",
+     "Show what the nodes have printed to standard error",
+     "log\n"
+     "log n2 --follow\n"
+     "log run.orr",
+     log_opts, log_main, false,
+     "For your own program, the log merges the lines of all nodes with their reported events and "
+     "the faults. It also works on a recording. For a built-in protocol, name a node of a live "
+     "run."},
     {"runs", "Inspecting a run", "", "List the active runs",
      "runs\n"
      "runs --json",

@@ -1,13 +1,17 @@
 #include "course/try_case.h"
 
-#include "course/try_notice.h"
+#include "course/try_faults.h"
 
+#include "base/lines.h"
 #include "base/must.h"
 #include "base/now.h"
 #include "base/roster.h"
+#include "base/wire.h"
 #include "runs/runs.h"
-#include "sim/campaign/adversary.h"
+#include "timeline/merged_log.h"
 
+#include <ctype.h>
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -24,12 +28,10 @@ struct player {
     struct buf line;
     struct session_options session_options;
     const struct try_options *options;
-    struct trial plan;
-    struct adversary *adversary;
-    struct trial_line *lines;
-    size_t n_lines, played, aimed_commands;
-    nsec started_ns;
-    bool started, recovering, done, keeps_output;
+    struct try_faults faults;
+    nsec stopped_ns; /* When the clients stopped, or 0. */
+    uint64_t exit_status;
+    bool done, keeps_output, mistaken;
 };
 
 static void record_output(struct player *p, const struct entry *e)
@@ -48,34 +50,71 @@ static void record_output(struct player *p, const struct entry *e)
     orrery__output__free_unpacked(o, NULL);
 }
 
-void try_start_adversary(struct adversary *a, const struct try_options *o, nsec started_ns)
+/* Adds a crash's frames and the type of its exception, but no values, which differ between runs. */
+static void sign_stack_trace(struct try_case *c, struct bytes log)
 {
-    bool directs_clients =
-        strcmp(o->workload, "raft-kv") == 0 || strcmp(o->workload, "lin-kv") == 0;
-    adversary_start(a, (struct adversary_options){.start = started_ns,
-                                                  .programs = true,
-                                                  .clients = directs_clients ? o->nodes + 1 : 0});
+    struct bytes previous = {0};
+    bool inside = false, python = false;
+    for (struct bytes line; lines_next(&log, &line); previous = line) {
+        bool frame = log_line_is_stack_frame(line), indented = line_starts_with(line, " ");
+        python = frame ? line_contains(line, "File \"") : python;
+        /* Python names the exception after the frames, and other languages before them. */
+        struct bytes error = python ? line : previous;
+        if (python ? inside && !indented : frame && !inside)
+            for (size_t i = 0; i < error.len && isalpha(error.base[i]); i++)
+                buf_append(&c->signature, bytes_of(error.base + i, 1));
+        /* Node.js loads a program differently after a reset, which changes its own frames. */
+        if ((frame && !line_contains(line, "node:") && !line_contains(line, "/launchers/")) ||
+            line_contains(line, ": Assertion "))
+            buf_append(&c->signature, line);
+        inside = frame || (inside && indented);
+        c->has_stack_trace = c->has_stack_trace || frame;
+    }
+}
+
+static void sign_mistake(struct player *p, const struct entry *e, const struct notice *n)
+{
+    struct try_case *c = p->result;
+    if (e->head.body == ORRERY__EVENT__BODY_OUTPUT && !p->done) {
+        enum { CODE = 4, SIGNAL = 5 };
+        p->exit_status =
+            wire_number(e->head.payload, CODE) << 8 | wire_number(e->head.payload, SIGNAL);
+    }
+    /* The first mistake fails the test, so later ones need not survive shrinking. */
+    if (n->kind < NOTICE_MISTAKE || p->mistaken || e->node > p->roster.nodes)
+        return;
+    p->mistaken = true;
+    buf_printf(&c->signature, "%s %" PRIu64, n->category, p->exit_status);
+    sign_stack_trace(c, n->line);
+}
+
+static void note_operation(struct player *p, const struct entry *e)
+{
+    const struct notice_operation op = notice_read_operation(session_timeline(p->session), e);
+    struct try_extent *x = &p->result->extent;
+    if (!op.starts || op.final)
+        return;
+    x->last_request = e->head.mono_ns - p->faults.started_ns;
+    x->operations = op.index < x->operations ? x->operations : try_count(op.index + 1);
 }
 
 static void on_entry(void *ctx, const struct entry *e)
 {
     struct player *p = ctx;
     check_entry(p->result->check, e);
-    adversary_observe(p->adversary, e->node, &e->head);
     if (p->keeps_output && e->head.body == ORRERY__EVENT__BODY_OUTPUT)
         record_output(p, e);
     const struct notice n = notice_read(session_timeline(p->session), e);
-    if (n.kind == NOTICE_STARTED && !p->started) {
-        p->started = true;
-        p->started_ns = try_simulated_start(e->head.mono_ns);
-        try_start_adversary(p->adversary, p->options, p->started_ns);
-    }
+    try_faults_observe(&p->faults, e, n.kind);
+    sign_mistake(p, e, &n);
+    note_operation(p, e);
     if (n.kind == NOTICE_LIMIT && !p->done)
         (void)snprintf(p->result->refusal, sizeof p->result->refusal, "%.*s", (int)n.text.len,
                        (const char *)n.text.base);
     if (n.kind == NOTICE_FATAL && p->result->fatal.len == 0)
         notice_put_text(n.text, &p->result->fatal);
-    p->recovering = p->recovering || n.kind == NOTICE_RECOVERY;
+    if (n.kind == NOTICE_RECOVERY)
+        p->stopped_ns = e->head.mono_ns;
     p->done = p->done || n.kind == NOTICE_DONE || n.kind >= NOTICE_FATAL;
 }
 
@@ -88,25 +127,11 @@ static void record_startup_failure(void *ctx, bool up, const char *sentence)
     p->done = true;
 }
 
-static void inject_fault(struct player *p, const char *line, nsec now)
+static void list_fault(void *ctx, const char *description)
 {
-    char why[600];
-    uint64_t seq;
-    if (session_act(p->session, line, NULL, &seq, why, sizeof why) != 0 || !notice_is_fault(line))
-        return;
-    buf_printf(&p->result->faults, "%9.3f s  ", (double)now / 1e9);
-    notice_put_fault(&p->roster, line, &p->result->faults);
-    buf_printf(&p->result->faults, "\n");
-}
-
-static void inject_due_faults(struct player *p, nsec now)
-{
-    while (p->started && !p->done && p->played < p->n_lines &&
-           p->started_ns + p->lines[p->played].at <= now)
-        inject_fault(p, p->lines[p->played++].line, now);
-    for (const char *line; !p->done && (line = adversary_next_command(p->adversary, now));
-         p->aimed_commands++)
-        inject_fault(p, line, now);
+    struct player *p = ctx;
+    buf_printf(&p->result->faults, "%9.3f s  %s\n",
+               (double)cluster_now(session_cluster(p->session)) / 1e9, description);
 }
 
 static void run_until_done(struct player *p, const struct try_options *o, uint64_t give_up_ns)
@@ -115,7 +140,34 @@ static void run_until_done(struct player *p, const struct try_options *o, uint64
     while (!p->done && now < last && (!give_up_ns || now_awake() < give_up_ns)) {
         session_advance(p->session, NSEC_NEVER);
         now = cluster_now(session_cluster(p->session));
-        inject_due_faults(p, now);
+        if (!p->done)
+            (void)try_faults_advance(&p->faults);
+    }
+}
+
+const struct report_property *try_first_failure(const struct check *c)
+{
+    const struct report *r = check_report(c);
+    return r && r->n_properties && r->properties[0].verdict == VERDICT_REFUTED ? r->properties
+                                                                               : NULL;
+}
+
+static void describe_failure(struct player *p, const struct report_property *failure)
+{
+    struct try_case *c = p->result;
+    struct timeline *t = session_timeline(p->session);
+    struct entry e;
+    (void)snprintf(c->property, sizeof c->property, "%s", failure->name);
+    buf_printf(&c->signature, "%s %s", failure->name, failure->pattern ? failure->pattern : "");
+    for (uint32_t i = 0; i < failure->n_events; i++) {
+        if (!timeline_get(t, failure->events[i], &e))
+            continue;
+        if (e.head.mono_ns > p->faults.started_ns &&
+            (!p->stopped_ns || e.head.mono_ns < p->stopped_ns))
+            c->extent.violation = e.head.mono_ns - p->faults.started_ns;
+        const struct notice_operation op = notice_read_operation(t, &e);
+        if (op.id && !op.final)
+            c->extent.cited[c->extent.n_cited++] = try_count(op.index);
     }
 }
 
@@ -126,16 +178,15 @@ static void decide_verdict(struct player *p, bool explain)
     check_end(c->check, 0);
     if (explain)
         check_explain(c->check, session_timeline(p->session));
-    const struct report *r = check_report(c->check);
+    const struct report_property *failure = try_first_failure(c->check);
     c->verdict = check_verdict(c->check);
     bool completed = p->done && !c->refusal[0];
-    if (completed && (c->fatal.len > 0 || !p->started))
+    if (completed && (c->fatal.len > 0 || !p->faults.started))
         c->verdict = VERDICT_REFUTED;
     else if (!completed || c->verdict == VERDICT_NOTHING)
         c->verdict = VERDICT_UNKNOWN;
-    if (c->verdict == VERDICT_REFUTED && r && r->n_properties > 0 &&
-        r->properties[0].verdict == VERDICT_REFUTED)
-        (void)snprintf(c->property, sizeof c->property, "%s", r->properties[0].name);
+    if (c->verdict == VERDICT_REFUTED && failure)
+        describe_failure(p, failure);
 }
 
 static void player_init(struct player *p, struct try_case *c, const struct try_options *o,
@@ -148,9 +199,6 @@ static void player_init(struct player *p, struct try_case *c, const struct try_o
     try_groups_make(&p->groups, o);
     try_options_print(o, &p->line);
     buf_append(&p->line, bytes_of("", 1));
-    nemesis_plan(&p->plan, &o->nemesis, o->nodes, o->duration, o->seed);
-    p->adversary = adversary_new(&p->plan);
-    p->lines = trial_lines(&p->plan, 0, NSEC_NEVER, &p->n_lines);
     p->session_options = (struct session_options){.groups = p->groups.groups,
                                                   .n_groups = TRY_GROUPS,
                                                   .seed = o->seed,
@@ -165,9 +213,7 @@ static void player_init(struct player *p, struct try_case *c, const struct try_o
 
 static void player_free(struct player *p)
 {
-    free(p->lines);
-    adversary_free(p->adversary);
-    trial_free(&p->plan);
+    try_faults_free(&p->faults);
     buf_free(&p->line);
     try_groups_free(&p->groups);
 }
@@ -176,6 +222,7 @@ static void subscribe_to_session(void *ctx, struct session *s)
 {
     struct player *p = ctx;
     p->session = s;
+    try_faults_init(&p->faults, p->options, s, list_fault, p);
     (void)timeline_follow(session_timeline(s), on_entry, p);
 }
 
@@ -192,6 +239,8 @@ void try_case_run(struct try_case *c, const struct try_options *o, struct sim_pr
         subscribe_to_session(&p, session);
         run_until_done(&p, o, options->give_up_ns);
         decide_verdict(&p, options->explain);
+        if (options->finished)
+            options->finished(options->ctx, c, session_timeline(session));
         session_discard(session);
     } else {
         (void)snprintf(c->refusal, sizeof c->refusal, "%s", why);
@@ -207,59 +256,27 @@ void try_case_free(struct try_case *c)
     buf_free(&c->output);
     buf_free(&c->faults);
     buf_free(&c->fatal);
+    buf_free(&c->signature);
     *c = (struct try_case){0};
 }
 
 /* --- running a test that the user watches in the browser --- */
-
-void try_undo_faults(struct session *s, uint32_t nodes, bool by_hand,
-                     void (*act)(void *ctx, const char *line), void *ctx)
-{
-    struct cluster *c = session_cluster(s);
-    char line[40];
-    if (by_hand)
-        act(ctx, "heal");
-    if (c->ops->held(c))
-        act(ctx, "hold --off");
-    for (uint32_t i = 1; by_hand && i <= nodes; i++) {
-        struct cluster_node n;
-        if (!c->ops->node(c, i, &n) || n.state == NODE_RUNNING || n.state == NODE_STARTING)
-            continue;
-        (void)snprintf(line, sizeof line, "%s n%u", n.state == NODE_PAUSED ? "resume" : "restart",
-                       i);
-        act(ctx, line);
-    }
-}
 
 struct watched {
     /* `player` must be the first member, so that a pointer to it can be cast to a pointer to this
      * struct. */
     struct player player;
     struct try_case result;
-    bool repaired;
     void (*finished)(const struct try_case *c, const char *recording);
 };
 
-static void run_session_command(void *ctx, const char *line)
-{
-    char why[600];
-    uint64_t seq;
-    (void)session_act(ctx, line, NULL, &seq, why, sizeof why);
-}
-
 static void advance_fault_schedule(void *ctx)
 {
-    struct watched *w = ctx;
-    struct player *p = &w->player;
-    inject_due_faults(p, cluster_now(session_cluster(p->session)));
-    if (p->done) {
+    struct player *p = ctx;
+    if (p->done)
         session_end(p->session);
-    } else if (p->recovering && !w->repaired) {
-        try_undo_faults(p->session, p->roster.nodes,
-                        session_commands(p->session) > p->played + p->aimed_commands,
-                        run_session_command, p->session);
-        w->repaired = true;
-    }
+    else
+        (void)try_faults_advance(&p->faults);
 }
 
 static void decide_verdict_on_close(void *ctx)

@@ -7,9 +7,22 @@
 #include "course/try_options.h"
 #include "sim/world/program.h"
 
+/* The part of a failed run that matters. Times count from the start of the clients. */
+struct try_extent {
+    nsec violation;      /* The last event that the checker cites before the clients stop. */
+    nsec last_request;   /* Final reads do not count. */
+    uint32_t operations; /* All operations that ran have lower indexes than this. */
+    uint32_t cited[FINDING_EVENTS_MAX], n_cited; /* The indexes of the cited operations. */
+};
+
 struct try_case {
     enum verdict verdict;
     char property[64]; /* The first property that failed, or "". */
+    /* Two runs fail in the same way if their signatures are equal. A signature consists of the
+     * property, the kind of violation, and the stack trace of a crash. */
+    struct buf signature;
+    bool has_stack_trace;
+    struct try_extent extent;
     struct check *check;
     /* Every line that the programs wrote to stdout, with its time and node. It is filled in only if
      * try_case_options.output is set. */
@@ -27,18 +40,19 @@ struct try_case_options {
      * early is inconclusive. */
     uint64_t give_up_ns;
     bool output; /* Keep what the programs write to stdout. */
+    /* Called with the verdict while the timeline is still open. It may be NULL. */
+    void (*finished)(void *ctx, const struct try_case *c, struct timeline *t);
+    void *ctx;
 };
 
 void try_case_run(struct try_case *c, const struct try_options *o, struct sim_programs *programs,
                   const struct try_case_options *options);
 void try_case_free(struct try_case *c);
 
-struct adversary;
-/* Lets the adversary start injecting faults. Call this when the test's clients start. */
-void try_start_adversary(struct adversary *a, const struct try_options *o, nsec started_ns);
+/* Returns the failed property that is most likely the root cause, or NULL. */
+const struct report_property *try_first_failure(const struct check *c);
 
 struct runs;
-struct session;
 
 /* Runs a simulated test in real time, so that a page can display it. `o` must stay valid until
  * `finished` is called. Returns the run's name, or NULL with an error message in `why`. */
@@ -47,24 +61,20 @@ const char *try_case_watch(struct runs *runs, const struct try_options *o,
                            void (*finished)(const struct try_case *c, const char *recording),
                            char *why, size_t why_size);
 
-/* Calls `act` with the commands that undo the user's faults, because the final reads need a healthy
- * cluster. `by_hand` is true if the user has issued commands during the run. */
-void try_undo_faults(struct session *s, uint32_t nodes, bool by_hand,
-                     void (*act)(void *ctx, const char *line), void *ctx);
-
 /* A minimized version of a failing test. Do not move this struct, because it contains pointers to
  * its own fields. */
 struct try_shrunk {
     struct try_options options;
     struct buf operations, faults;
+    char length[40];
     uint32_t runs;
     bool out_of_time;
 };
 
 /* Minimizes a failing test. It removes faults, operations and nodes, and keeps each removal only if
- * `property` still fails. */
+ * the test still fails like `failure`. */
 void try_shrink(struct try_shrunk *s, const struct try_options *o, struct sim_programs *programs,
-                const char *property);
+                const struct try_case *failure);
 void try_shrunk_free(struct try_shrunk *s);
 
 #endif

@@ -3,7 +3,9 @@
  * headers. */
 #include "course/try_notice.h"
 
+#include "base/lines.h"
 #include "base/wire.h"
+#include "codec/json.h"
 #include "sim/campaign/nemesis.h"
 #include "timeline/schema/text.h"
 
@@ -100,6 +102,62 @@ struct notice notice_read(struct timeline *t, const struct entry *e)
     if (text_equals(name, "workload.Progress"))
         return progress_notice(m);
     return text_equals(name, "external.Mistake") ? mistake_notice(m) : (struct notice){0};
+}
+
+struct notice_operation notice_read_operation(struct timeline *t, const struct entry *e)
+{
+    const struct schema_type *type =
+        e->head.body == ORRERY__EVENT__BODY_TRACE ? timeline_trace_type(t, e) : NULL;
+    if (!type || !text_equals(schema_name(type), "workload.Operation"))
+        return (struct notice_operation){0};
+    const struct message m = {type, trace_body(e->head.payload)};
+    return (struct notice_operation){.id = read_field(m, "id", NULL).value,
+                                     .index = read_field(m, "index", NULL).value,
+                                     .starts = text_equals(enum_field(m, "type"), "INVOKE"),
+                                     .answered = read_field(m, "reply", NULL).bytes.len > 0,
+                                     .final = read_field(m, "final", NULL).value != 0};
+}
+
+void notice_put_output(const struct entry *e, struct buf *into)
+{
+    enum { LOG_TEXT = 1, OUTPUT_TEXT = 3 };
+    bool logged = e->head.body == ORRERY__EVENT__BODY_LOG_LINE;
+    struct bytes line = wire_bytes(e->head.payload, logged ? LOG_TEXT : OUTPUT_TEXT);
+    size_t prefix = logged && line_starts_with(line, "@event ") ? strlen("@event ") : 0;
+    struct arena arena;
+    arena_init(&arena, 1 << 16);
+    const struct json *value =
+        line.len && (prefix || !logged)
+            ? json_parse(&arena, bytes_of(line.base + prefix, line.len - prefix), 2, NULL)
+            : NULL;
+    const struct json *type = json_get(logged ? value : json_get(value, "body"), "type");
+    const struct json *dest = logged ? NULL : json_get(value, "dest");
+    buf_printf(into, "%s", !type ? "wrote a line" : logged ? "reported " : "sent ");
+    if (type)
+        notice_put_text(type->raw, into);
+    if (type && json_is(dest, JSON_STRING)) {
+        buf_printf(into, " to ");
+        notice_put_text(dest->text, into);
+    }
+    arena_free(&arena);
+}
+
+void notice_put_differing_line(struct bytes line, struct bytes other, struct buf *into)
+{
+    enum { SHOWN_MAX = 400, HEAD = 60, BEFORE = 100 };
+    size_t same = 0;
+    while (same < line.len && same < other.len && line.base[same] == other.base[same])
+        same++;
+    if (same > SHOWN_MAX - BEFORE) {
+        notice_put_text(bytes_of(line.base, HEAD), into);
+        buf_printf(into, " ... ");
+        line = bytes_of(line.base + same - BEFORE, line.len - same + BEFORE);
+    }
+    notice_put_text(bytes_of(line.base, line.len < SHOWN_MAX ? line.len : SHOWN_MAX), into);
+    buf_printf(into, "%s\n",
+               line.len == 0          ? "no further output"
+               : line.len > SHOWN_MAX ? " ..."
+                                      : "");
 }
 
 void notice_message(struct timeline *t, const struct entry *e, struct buf *into)

@@ -24,6 +24,19 @@ struct notice {
 };
 
 struct notice notice_read(struct timeline *t, const struct entry *e);
+
+/* The start or the end of a client's operation. `id` is 0 for any other event. */
+struct notice_operation {
+    uint64_t id, index;
+    bool starts, answered, final;
+};
+struct notice_operation notice_read_operation(struct timeline *t, const struct entry *e);
+
+/* Describes a line that a program wrote, as in "sent read_ok to c2". */
+void notice_put_output(const struct entry *e, struct buf *into);
+/* Appends `line` and a newline. A long line is shortened around its first difference from `other`.
+ */
+void notice_put_differing_line(struct bytes line, struct bytes other, struct buf *into);
 /* Appends a program's message as "n1 -> n2 {...}", if `e` is a send or a receive event. */
 void notice_message(struct timeline *t, const struct entry *e, struct buf *into);
 /* Returns whether a command should be shown to the user as a fault. Commands that only prepare for

@@ -1,6 +1,6 @@
-/* Minimizes a failing test by removing faults and operations (delta debugging; Zeller and
- * Hildebrandt, 2002). Each fault or operation depends only on the seed and its own index, so
- * removing one does not change the others. */
+/* Minimizes a failing test. It first ends the test at the violation, and then removes nodes, faults
+ * and operations (delta debugging; Zeller and Hildebrandt, 2002). Each fault or operation depends
+ * only on the seed and its own index, so removing one does not change the others. */
 #include "course/try_case.h"
 
 #include "base/comma_list.h"
@@ -8,37 +8,49 @@
 #include "base/now.h"
 #include "cluster/progress.h"
 
+#include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 static const uint64_t time_allowed_ns = 20 * NSEC_PER_S;
-enum { OPERATIONS_MAX = 1 << 22 };
+/* A test is not cut below this length, so that a corrected program has time to pass it. */
+static const nsec shortest = NSEC_PER_S, cut_unit = 100 * NSEC_PER_MS;
+/* If a failure depends on exact timing, almost no removal keeps it. The search of a list therefore
+ * ends after this many attempts in a row have lost the failure. */
+enum { MISSES_MAX = 12 };
 
-/* These properties are statistics over a whole run. When one of them fails, no operations are
+/* These properties are statistics over a whole run. When one of them fails, only faults are
  * removed, because even a correct program can fail them in a very short run. */
 static const char statistical[] = "progress,availability,messages-per-op,message-rate,appends-per-"
                                   "write,stable-latency,reply-latency,load-balance";
+/* These properties fail whenever a program gets stuck. With one or two nodes, it may get stuck for
+ * an unrelated reason, such as waiting for a peer that does not exist. */
+static const char stuck[] = "liveness,grants,termination,final-reads";
 
 /* The indexes of the faults or operations that remain in the test, in ascending order. */
 struct indexes {
     uint32_t *all;
     size_t n;
+    bool reduced;
 };
 
 struct shrinker {
     struct try_shrunk *result;
     const struct try_options *original;
     struct sim_programs *programs;
-    const char *property;
+    const struct try_case *failure;
     uint64_t give_up_ns;
+    struct nemesis_episode *episodes;
     struct indexes faults, operations;
-    bool fewer_faults, fewer_operations;
     uint32_t nodes;
+    nsec length;
+    struct try_extent extent; /* Of the smallest failing run so far. */
 };
 
 static struct indexes indexes_below(size_t n)
 {
-    struct indexes list = {must_alloc(n, sizeof *list.all), n};
+    struct indexes list = {must_alloc(n, sizeof *list.all), n, false};
     for (size_t i = 0; i < n; i++)
         list.all[i] = (uint32_t)i;
     return list;
@@ -62,14 +74,18 @@ static const char *print_indexes(const struct indexes *list, const char *prefix,
 
 static void build_shrunk_options(struct shrinker *s)
 {
-    struct try_options *o = &s->result->options;
+    struct try_shrunk *r = s->result;
+    struct try_options *o = &r->options;
     *o = *s->original;
     o->nodes = s->nodes;
-    if (s->fewer_faults)
-        o->nemesis.only = print_indexes(&s->faults, "", &s->result->faults);
-    if (s->fewer_operations)
-        o->settings[o->n_settings++] =
-            print_indexes(&s->operations, "only=", &s->result->operations);
+    if (s->faults.reduced)
+        o->nemesis.only = print_indexes(&s->faults, "", &r->faults);
+    if (s->operations.reduced)
+        o->settings[o->n_settings++] = print_indexes(&s->operations, "only=", &r->operations);
+    /* A shorter --for would change the fault plan, so only the clients stop earlier. */
+    (void)snprintf(r->length, sizeof r->length, "time_limit_ms=%" PRIu64, s->length / NSEC_PER_MS);
+    if (s->length < o->duration)
+        o->settings[o->n_settings++] = r->length;
 }
 
 static bool has_time_left(struct shrinker *s)
@@ -81,53 +97,104 @@ static bool has_time_left(struct shrinker *s)
 static bool still_fails(struct shrinker *s)
 {
     struct try_case c;
+    if (!has_time_left(s))
+        return false;
     build_shrunk_options(s);
     progress("Shrinking the failure: attempt %u", ++s->result->runs);
     try_case_run(&c, &s->result->options, s->programs,
                  &(struct try_case_options){.give_up_ns = s->give_up_ns});
-    bool fails = c.verdict == VERDICT_REFUTED && strcmp(c.property, s->property) == 0;
+    bool fails = c.verdict == VERDICT_REFUTED &&
+                 bytes_equal(buf_bytes(&c.signature), buf_bytes(&s->failure->signature));
+    if (fails)
+        s->extent = c.extent;
     try_case_free(&c);
     return fails;
 }
 
-static bool remove_range_if_still_failing(struct shrinker *s, struct indexes *list, bool *fewer,
-                                          size_t at, size_t n)
+/* Stops the clients just after `time`, if that saves at least a tenth of the test. */
+static bool cut_after(struct shrinker *s, nsec time)
+{
+    nsec before = s->length, length = time < shortest ? shortest : (time / cut_unit + 1) * cut_unit;
+    if (length > before - before / 10)
+        return false;
+    s->length = length;
+    if (!still_fails(s))
+        s->length = before;
+    return s->length < before;
+}
+
+static void shorten_run(struct shrinker *s)
+{
+    while (cut_after(s, s->extent.violation) || cut_after(s, s->extent.last_request) ||
+           cut_after(s, s->length / 2)) {
+    }
+    /* Whatever comes after the end can go without an attempt. */
+    while (s->faults.n > 0 && s->episodes[s->faults.all[s->faults.n - 1]].at > s->length + cut_unit)
+        s->faults.n--;
+    while (s->operations.n > 1 && s->operations.all[s->operations.n - 1] >= s->extent.operations)
+        s->operations.n--;
+}
+
+/* Keeps `smaller` instead of `list` if the test still fails, and frees the other one. */
+static bool replace_if_still_failing(struct shrinker *s, struct indexes *list,
+                                     struct indexes smaller)
 {
     const struct indexes before = *list;
-    bool was_fewer = *fewer;
-    *list = (struct indexes){must_alloc(before.n, sizeof *list->all), before.n - n};
-    memcpy(list->all, before.all, at * sizeof *list->all);
-    memcpy(list->all + at, before.all + at + n, (list->n - at) * sizeof *list->all);
-    *fewer = true;
+    *list = smaller;
+    list->reduced = true;
     bool fails = still_fails(s);
-    free(fails ? before.all : list->all);
-    if (!fails) {
+    free(fails ? before.all : smaller.all);
+    if (!fails)
         *list = before;
-        *fewer = was_fewer;
-    }
     return fails;
 }
 
-/* Removes the entries that the failure does not need. It starts at the end of the list, because
- * late entries are the least likely to matter. */
-static bool remove_unneeded_entries(struct shrinker *s, struct indexes *list, bool *fewer,
-                                    size_t least)
+static struct indexes without_range(const struct indexes *list, size_t at, size_t n)
 {
-    size_t before = list->n;
-    for (size_t size = list->n; size > 0 && has_time_left(s); size = size > 1 ? (size + 1) / 2 : 0)
-        for (size_t end = list->n; end > 0 && has_time_left(s);) {
+    struct indexes rest = indexes_below(list->n - n);
+    for (size_t i = 0; i < rest.n; i++)
+        rest.all[i] = list->all[i < at ? i : i + n];
+    return rest;
+}
+
+/* Removes the entries that the failure does not need, in ranges of decreasing size. */
+static bool remove_unneeded_entries(struct shrinker *s, struct indexes *list, size_t least)
+{
+    size_t before = list->n, misses = 0;
+    for (size_t size = list->n; size > 0; size = size > 1 ? (size + 1) / 2 : 0)
+        for (size_t end = list->n; end > 0 && misses < MISSES_MAX;) {
             size_t n = size < end ? size : end;
             end -= n;
-            if (list->n - n >= least)
-                (void)remove_range_if_still_failing(s, list, fewer, end, n);
+            bool tried = n == list->n && size < before; /* The empty list comes first. */
+            if (list->n - n >= least && !tried)
+                misses =
+                    replace_if_still_failing(s, list, without_range(list, end, n)) ? 0 : misses + 1;
         }
     return list->n < before;
 }
 
+/* The operations that the checker cites are often enough, which saves the search for them. */
+static void keep_cited_operations(struct shrinker *s)
+{
+    struct indexes cited = {must_alloc(FINDING_EVENTS_MAX, sizeof *cited.all), 0, true};
+    for (size_t i = 0; i < s->operations.n; i++)
+        for (size_t k = 0; k < s->extent.n_cited; k++)
+            if (s->extent.cited[k] == s->operations.all[i]) {
+                cited.all[cited.n++] = s->operations.all[i];
+                break;
+            }
+    if (cited.n > 0 && cited.n < s->operations.n)
+        (void)replace_if_still_failing(s, &s->operations, cited);
+    else
+        free(cited.all);
+}
+
 static bool remove_nodes(struct shrinker *s)
 {
+    const struct try_case *f = s->failure;
+    bool vague = comma_list_matches(stuck, f->property) || (f->fatal.len && !f->has_stack_trace);
     uint32_t before = s->nodes;
-    for (s->nodes = 1; s->nodes < before && !s->original->names && has_time_left(s);
+    for (s->nodes = vague ? 3 : 1; s->nodes < before && !s->original->names;
          s->nodes += s->nodes < 5 ? 1 : s->nodes)
         if (still_fails(s))
             return true;
@@ -135,30 +202,45 @@ static bool remove_nodes(struct shrinker *s)
     return false;
 }
 
+static void shrink_everything(struct shrinker *s)
+{
+    shorten_run(s);
+    if (remove_nodes(s))
+        shorten_run(s);
+    if (remove_unneeded_entries(s, &s->faults, 0))
+        shorten_run(s);
+    keep_cited_operations(s);
+    (void)remove_unneeded_entries(s, &s->operations, 1);
+    if (!s->operations.reduced)
+        return;
+    shorten_run(s);
+    (void)remove_nodes(s);
+    (void)remove_unneeded_entries(s, &s->faults, 0);
+}
+
 void try_shrink(struct try_shrunk *result, const struct try_options *o,
-                struct sim_programs *programs, const char *property)
+                struct sim_programs *programs, const struct try_case *failure)
 {
     size_t faults;
-    free(nemesis_draw(&o->nemesis, o->duration, o->seed, &faults));
-    /* Estimate an upper bound on the number of operations, since their timing is random. */
-    double operations = 50 + 1.5 * o->rate * (double)o->duration / 1e9;
-    bool has_list = operations < OPERATIONS_MAX && o->n_settings < TRY_SETTINGS_MAX &&
-                    !comma_list_matches(statistical, property);
+    struct nemesis_episode *episodes = nemesis_draw(&o->nemesis, o->duration, o->seed, &faults);
     struct shrinker s = {.result = result,
                          .original = o,
                          .programs = programs,
-                         .property = property,
+                         .failure = failure,
                          .give_up_ns = now_awake() + time_allowed_ns,
+                         .episodes = episodes,
                          .faults = indexes_below(o->nemesis.only ? 0 : faults),
-                         .operations = indexes_below(has_list ? (size_t)operations : 0),
-                         .nodes = o->nodes};
+                         .operations = indexes_below(failure->extent.operations),
+                         .nodes = o->nodes,
+                         .length = o->duration,
+                         .extent = failure->extent};
     *result = (struct try_shrunk){0};
-    for (bool smaller = true; smaller && has_time_left(&s);) {
-        smaller = has_list && remove_nodes(&s);
-        smaller |= remove_unneeded_entries(&s, &s.faults, &s.fewer_faults, 0);
-        smaller |= remove_unneeded_entries(&s, &s.operations, &s.fewer_operations, 1);
-    }
+    if (o->n_settings + 2 > TRY_SETTINGS_MAX || comma_list_matches(statistical, failure->property))
+        (void)remove_unneeded_entries(&s, &s.faults, 0);
+    else
+        shrink_everything(&s);
     build_shrunk_options(&s);
+    free(episodes);
     free(s.faults.all);
     free(s.operations.all);
 }

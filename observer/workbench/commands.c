@@ -134,7 +134,7 @@ void workbench_explain(uint32_t scenario, uint32_t seed, bool shrink)
     /* Reduce a failing test to a smaller one, unless the program crashed, because then its stack
      * trace already points to the cause. */
     if (shrink && c.verdict == VERDICT_REFUTED && c.fatal.len == 0) {
-        try_shrink(&shrunk, &whole, &workbench_programs, c.property);
+        try_shrink(&shrunk, &whole, &workbench_programs, &c);
         try_case_free(&c);
         (void)remove(explained);
         try_case_run(&c, &shrunk.options, &workbench_programs, &case_options);

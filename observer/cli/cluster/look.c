@@ -1,4 +1,4 @@
-/* status, log, runs, end: questions to a run. */
+/* status, runs, end: questions to a run. */
 #include "cli/common/cli.h"
 #include "cli/common/client.h"
 
@@ -12,7 +12,7 @@
 
 static struct {
     const char *run;
-    bool json, follow;
+    bool json;
 } given;
 
 #define RUN_OPT                                                                                    \
@@ -27,11 +27,6 @@ static struct {
 const struct opt status_opts[] = {RUN_OPT, JSON_OPT, {NULL, 0, NULL, NULL, NULL}};
 const struct opt end_opts[] = {RUN_OPT, {NULL, 0, NULL, NULL, NULL}};
 const struct opt runs_opts[] = {JSON_OPT, {NULL, 0, NULL, NULL, NULL}};
-const struct opt log_opts[] = {
-    {"--follow", OPT_FLAG, &given.follow, NULL, "Keep printing new lines as they appear"},
-    RUN_OPT,
-    JSON_OPT,
-    {NULL, 0, NULL, NULL, NULL}};
 
 /* The answer to a question, or NULL after it was said what went wrong. */
 static Orrery__Tell *answer(struct client *client, Orrery__Ask *ask)
@@ -270,54 +265,6 @@ int end_main(const struct cli_command *c, int argc, char **argv)
     /* Over when it hangs up: its nodes are gone then. */
     while ((tell = client_hear(&client)))
         orrery__tell__free_unpacked(tell, NULL);
-    client_close(&client);
-    return code;
-}
-
-static void print_log(const Orrery__Log *log)
-{
-    for (size_t i = 0; i < log->n_lines; i++) {
-        if (given.json) {
-            text_json_print(log->lines[i]);
-            putchar('\n');
-        } else {
-            printf("%s\n", cli_clean(log->lines[i]));
-        }
-    }
-}
-
-int log_main(const struct cli_command *c, int argc, char **argv)
-{
-    struct client client;
-    struct opt_words words;
-    Orrery__LogAsk log = ORRERY__LOG_ASK__INIT;
-    Orrery__Ask ask = ORRERY__ASK__INIT;
-    int code = begin(c, log_opts, argc, argv, 1, &words, NULL);
-    if (code != EXIT_DONE)
-        return code;
-    char why[600] = "log needs one node, as in 'orrery log n2'";
-    const struct role_finder roles = {client_find_role, &given.run};
-    if (words.n == 0 || !node_word_parse(words.words[0], &roles, &log.node, why, sizeof why) ||
-        log.node == 0)
-        return cli_bad_usage(c, why);
-    if (!client_open(&client, given.run, why, sizeof why))
-        return cli_fail(EXIT_BAD_USAGE, "%s", why);
-    log.follow = given.follow;
-    ask.kind_case = ORRERY__ASK__KIND_LOG;
-    ask.log = &log;
-    Orrery__Tell *tell = answer(&client, &ask);
-    code = tell ? EXIT_DONE : EXIT_RUN_FAILED;
-    if (tell && tell->kind_case == ORRERY__TELL__KIND_LOG && !tell->log->n_lines && !given.json)
-        cli_fail(
-            0,
-            "n%u has printed nothing so far. To see its events, run 'orrery timeline --nodes n%u'.",
-            log.node, log.node);
-    while (tell) {
-        if (tell->kind_case == ORRERY__TELL__KIND_LOG)
-            print_log(tell->log);
-        orrery__tell__free_unpacked(tell, NULL);
-        tell = cli_flush() && given.follow ? client_hear(&client) : NULL;
-    }
     client_close(&client);
     return code;
 }

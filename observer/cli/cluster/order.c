@@ -147,12 +147,17 @@ int wait_for_command_effect(struct client *client, const Orrery__Do *order, uint
      * OrderRefused event. */
     w.refused_query = subscribe_to_events(client, "OrderRefused", NULL, from);
     while (now_ms() - began < DEADLINE_MS) {
-        if (!poll_replies(&w))
+        bool running = poll_replies(&w);
+        /* A test may end so soon after `finish` that the node's acceptance is never reported. */
+        bool accepted = w.accepted >= order->n_nodes || strcmp(order->verb, "finish") == 0;
+        if (!running && !w.refused && (slow ? w.fulfilled : accepted))
+            return EXIT_DONE;
+        if (!running && !w.refused)
             return cli_fail(EXIT_RUN_FAILED, "the run %s ended before the command was carried out",
                             client->run);
         /* Report a rejection only if the cluster is not already in the requested state. For
          * example, transferring leadership to the current leader counts as a success. */
-        if (w.refused && !w.fulfilled && (!slow || w.status_queries > 1))
+        if (w.refused && !w.fulfilled && (!slow || !running || w.status_queries > 1))
             return cli_fail(EXIT_RUN_FAILED, "%s rejected the command: %s", w.who, w.why);
         if (w.accepted < order->n_nodes)
             continue;

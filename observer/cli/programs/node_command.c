@@ -1,6 +1,7 @@
 #include "cli/programs/node_command.h"
 
 #include "base/check.h"
+#include "base/comma_list.h"
 #include "base/must.h"
 #include "cluster/installed.h"
 #include "cluster/program.h"
@@ -177,10 +178,36 @@ static int build_go(const char *const *argv, bool simulated, char *why, size_t w
     return -1;
 }
 
+/* Returns the word that would make every node wait for a debugger, or NULL. */
+static const char *find_debugger(const char *const *argv)
+{
+    const char *name = basename(argv[0]);
+    if (comma_list_matches("gdb,gdbserver,lldb,dlv,pdb,pdb3", name))
+        return name;
+    bool node = comma_list_matches("node,nodejs", name);
+    for (size_t i = 1; argv[i] && (i == 1 || argv[i - 1][0] == '-'); i++)
+        if (node ? strcmp(argv[i], "inspect") == 0 || strncmp(argv[i], "--inspect-brk", 13) == 0 ||
+                       strncmp(argv[i], "--inspect-wait", 14) == 0
+                 : strcmp(argv[i - 1], "-m") == 0 &&
+                       comma_list_matches("pdb,ipdb,pudb,debugpy", argv[i]))
+            return argv[i];
+    return NULL;
+}
+
 char **node_command_prepare(const char *const *argv, bool simulated, char *why, size_t why_size)
 {
     static int built = -1;
     char path[64];
+    const char *debugger = simulated ? find_debugger(argv) : NULL;
+    if (debugger) {
+        (void)snprintf(
+            why, why_size,
+            "the simulator cannot wait for a debugger, so remove '%.60s' from the "
+            "command. After a test, 'orrery debug FILE EVENT -- COMMAND' replays one node "
+            "and starts the debugger for you",
+            debugger);
+        return NULL;
+    }
     bool is_go = strcmp(argv[0], "go") == 0 || ends_with(argv[0], "/go");
     if (!is_go || !argv[1] || strcmp(argv[1], "run") != 0)
         return resolve_command(argv, simulated, why, why_size);

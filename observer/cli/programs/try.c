@@ -4,6 +4,7 @@
 #include "cli/programs/assignments.h"
 #include "cli/programs/dashes.h"
 #include "cli/programs/try_assignment.h"
+#include "cli/programs/try_leads.h"
 #include "cli/programs/try_report.h"
 #include "cli/programs/try_run.h"
 #include "cli/programs/try_seeds.h"
@@ -116,7 +117,8 @@ const struct opt try_opts[] = {
     {"--record", OPT_TEXT, &given.record, "FILE", "Write the recording to this file"},
     {"--no-record", OPT_FLAG, &given.no_record, NULL, "Do not record the run"},
     {"--log-stderr", OPT_FLAG, &given.log_stderr, NULL,
-     "Print the lines that the program writes to standard error"},
+     "Print the lines that the program writes to standard error; with several seeds, print those "
+     "of the failing run, or of the first seed if none fails"},
     {"--headless", OPT_FLAG, &given.headless, NULL, "Do not show the run in the browser"},
     {"--no-open", OPT_FLAG, &given.no_open, NULL, "Print the page's URL without opening a browser"},
     {"--port", OPT_WHOLE, &given.port, "NUMBER",
@@ -290,16 +292,21 @@ static int report_result(void *ctx, const struct try_result *result)
 {
     const struct once *once = ctx;
     const struct try_options *o = once->options;
+    struct buf leads = {0};
+    try_leads_put(result->timeline, result->check, o, result->recording, &leads);
     if (o->json) {
         put_json(o, result, once->json);
     } else {
         putchar('\n');
         try_report_print(result->check);
         printf("\n%s\n", try_result_sentence(result));
+        if (leads.len > 0)
+            printf("\n%.*s", (int)leads.len, (const char *)leads.base);
         try_report_print_replay(result->check, result->recording);
         if (!o->simulated && try_result_verdict(result) == VERDICT_REFUTED)
             print_repeat_command(o, result->seed);
     }
+    buf_free(&leads);
     return try_exit_code(try_result_verdict(result));
 }
 

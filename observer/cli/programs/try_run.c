@@ -2,17 +2,16 @@
 
 #include "cli/common/cli.h"
 #include "cli/common/page.h"
+#include "cli/programs/log.h"
 #include "cli/programs/node_command.h"
 #include "cli/programs/try_page.h"
-#include "course/try_case.h"
-#include "course/try_notice.h"
+#include "course/try_faults.h"
 
 #include "base/check.h"
 #include "base/roster.h"
 #include "cluster/program.h"
 #include "cluster/units.h"
 #include "io/ending.h"
-#include "sim/campaign/adversary.h"
 #include "sim/program/program_pipes.h"
 
 #include <inttypes.h>
@@ -35,14 +34,10 @@ struct run {
     struct check *check;
     struct roster roster;
 
-    struct trial plan;
-    struct adversary *adversary;
-    struct trial_line *lines;
-    size_t n_lines, played, aimed_commands;
+    struct try_faults faults;
     enum notice_kind phase;
-    nsec started_ns;
     uint32_t recovery_ms;
-    bool up, repaired, broken, at_limit;
+    bool up, broken, at_limit;
     const char *categories[CATEGORIES_MAX]; /* The kinds of mistakes that have been printed. */
     size_t n_categories;
     /* The output of a program that failed. It is printed only if the run ends without a report. */
@@ -122,20 +117,18 @@ static void print_mistake(struct run *r, const struct notice *n)
 
 static void handle_log_line(const struct run *r, const struct entry *e)
 {
-    char name[ROSTER_NAME_SIZE];
     Orrery__LogLine *line =
         orrery__log_line__unpack(NULL, e->head.payload.len, e->head.payload.base);
     if (!line)
         return;
     struct buf text = {0};
-    roster_name(&r->roster, e->node, name);
     if (line->skipped)
         buf_printf(&text, "[Orrery dropped %" PRIu64 " lines] ", line->skipped);
     notice_put_text(bytes_str(line->text), &text);
     if (r->client->logged)
         r->client->logged(r->client->ctx, e->node, buf_bytes(&text));
     if (r->options->log_stderr)
-        (void)fprintf(stderr, "%s: %.*s\n", name, (int)text.len, text.len ? (char *)text.base : "");
+        log_echo_stderr(session_timeline(r->session), e);
     buf_free(&text);
     orrery__log_line__free_unpacked(line, NULL);
 }
@@ -177,7 +170,7 @@ static void print_heading(const struct run *r)
 
 /* --- following the run --- */
 
-static void handle_notice(struct run *r, const struct entry *e, const struct notice *n)
+static void handle_notice(struct run *r, const struct notice *n)
 {
     if (n->kind >= NOTICE_MISTAKE) {
         r->at_limit = r->at_limit || n->kind == NOTICE_LIMIT;
@@ -193,8 +186,6 @@ static void handle_notice(struct run *r, const struct entry *e, const struct not
         r->recovery_ms = n->lasts_ms;
     if (n->kind != NOTICE_STARTED)
         return;
-    r->started_ns = r->options->simulated ? try_simulated_start(e->head.mono_ns) : e->head.mono_ns;
-    try_start_adversary(r->adversary, r->options, r->started_ns);
     print_progress(r, "all nodes are ready, and the clients start");
     /* Open the browser only after all nodes are ready. If the program cannot start, there is
      * nothing to show. */
@@ -216,7 +207,8 @@ static void on_entry(void *ctx, const struct entry *e)
 {
     struct run *r = ctx;
     check_entry(r->check, e);
-    adversary_observe(r->adversary, e->node, &e->head);
+    const struct notice n = notice_read(session_timeline(r->session), e);
+    try_faults_observe(&r->faults, e, n.kind);
     if (e->head.body == ORRERY__EVENT__BODY_LOG_LINE) {
         handle_log_line(r, e);
     } else if (e->head.body == ORRERY__EVENT__BODY_EXIT) {
@@ -226,48 +218,23 @@ static void on_entry(void *ctx, const struct entry *e)
     } else if (e->head.body == ORRERY__EVENT__BODY_RECEIVE && r->client->log_receives) {
         print_message(r, e, "recv");
     } else {
-        const struct notice n = notice_read(session_timeline(r->session), e);
-        handle_notice(r, e, &n);
+        handle_notice(r, &n);
     }
 }
 
-/* Injects a planned fault. A rejected command is ignored, because the user may have changed the
- * node's state in the meantime. */
-static void run_fault_command(void *ctx, const char *line)
+static void print_fault(void *ctx, const char *description)
 {
-    struct run *r = ctx;
-    char why[600];
-    uint64_t seq;
-    if (session_act(r->session, line, NULL, &seq, why, sizeof why) < 0 || !notice_is_fault(line))
-        return;
-    struct buf text = {0};
-    notice_put_fault(&r->roster, line, &text);
-    buf_append(&text, bytes_of("", 1));
-    print_progress(r, (const char *)text.base);
-    buf_free(&text);
+    print_progress(ctx, description);
 }
 
-static void inject_due_faults(struct run *r, nsec elapsed)
-{
-    while (r->played < r->n_lines && r->lines[r->played].at <= elapsed)
-        run_fault_command(r, r->lines[r->played++].line);
-    nsec now = cluster_now(session_cluster(r->session));
-    for (const char *line; (line = adversary_next_command(r->adversary, now)); r->aimed_commands++)
-        run_fault_command(r, line);
-}
-
-static void end_all_faults(struct run *r)
+static void print_recovery(const struct run *r)
 {
     char line[120];
-    bool by_hand = session_commands(r->session) > r->played + r->aimed_commands;
-    inject_due_faults(r, NSEC_NEVER);
-    try_undo_faults(r->session, r->options->nodes, by_hand, run_fault_command, r);
     (void)snprintf(line, sizeof line,
                    "waiting %g s for the nodes to converge before the final reads",
                    r->recovery_ms / 1e3);
     if (r->recovery_ms)
         print_progress(r, line);
-    r->repaired = true;
 }
 
 /* Returns the reason why the clients can never finish, or NULL if they still can. */
@@ -280,7 +247,7 @@ static const char *find_stuck_reason(const struct run *r)
         (n.boot > 1 || (n.state != NODE_RUNNING && n.state != NODE_PAUSED)))
         return "the process of the clients has ended, so the test cannot continue";
     if (o->duration && timeline_holes(session_timeline(r->session)) &&
-        cluster_now(c) > r->started_ns + o->duration + o->recovery + overdue)
+        cluster_now(c) > r->faults.started_ns + o->duration + o->recovery + overdue)
         return "events were lost, and the clients have not reported the end of the test";
     return NULL;
 }
@@ -295,10 +262,8 @@ static void on_tick(void *ctx)
         cli_fail(0, "%s", stuck);
     if (stuck || r->broken || r->at_limit || r->phase == NOTICE_DONE)
         session_end(r->session);
-    else if (r->phase == NOTICE_STARTED)
-        inject_due_faults(r, cluster_now(session_cluster(r->session)) - r->started_ns);
-    else if (r->phase == NOTICE_RECOVERY && !r->repaired)
-        end_all_faults(r);
+    else if (try_faults_advance(&r->faults))
+        print_recovery(r);
 }
 
 static void on_session_started(void *ctx, struct session *s)
@@ -307,9 +272,7 @@ static void on_session_started(void *ctx, struct session *s)
     const struct try_options *o = r->options;
     r->session = s;
     (void)timeline_follow(session_timeline(s), on_entry, r);
-    nemesis_plan(&r->plan, &o->nemesis, o->nodes, o->duration, session_seed(s));
-    r->adversary = adversary_new(&r->plan);
-    r->lines = trial_lines(&r->plan, 0, NSEC_NEVER, &r->n_lines);
+    try_faults_init(&r->faults, o, s, print_fault, r);
 }
 
 static void on_ready(void *ctx, bool up, const char *sentence)
@@ -339,6 +302,7 @@ static void finish_check_and_report(void *ctx)
                                       .seed = session_seed(r->session),
                                       .recording = session_recording(r->session),
                                       .check = r->check,
+                                      .timeline = session_timeline(r->session),
                                       .finished = r->phase == NOTICE_DONE,
                                       .broken = r->broken};
     r->code = r->client->report(r->client->ctx, &result);
@@ -450,9 +414,7 @@ int try_run(const struct try_options *options, const struct try_client *client)
     run_loop(&r, &session);
     if (programs)
         program_pipes_free(programs);
-    free(r.lines);
-    adversary_free(r.adversary);
-    trial_free(&r.plan);
+    try_faults_free(&r.faults);
     check_free(r.check);
     buf_free(&r.deferred_quote);
     buf_free(&line);

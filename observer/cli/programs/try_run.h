@@ -11,6 +11,7 @@ struct try_result {
     uint64_t seed;
     const char *recording; /* The path of the recording, or "" if there is none. */
     const struct check *check;
+    struct timeline *timeline;
     bool finished; /* The workload reached its end. */
     bool broken;   /* A program crashed, or it never became ready. */
 };

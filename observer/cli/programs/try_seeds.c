@@ -1,10 +1,13 @@
 #include "cli/programs/try_seeds.h"
 
 #include "cli/common/cli.h"
+#include "cli/programs/log.h"
+#include "cli/programs/try_leads.h"
 #include "cli/programs/try_report.h"
 #include "course/try_case.h"
 #include "course/try_notice.h"
 
+#include "base/lines.h"
 #include "cluster/progress.h"
 #include "course/assignment.h"
 #include "storage/paths.h"
@@ -13,8 +16,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
-
-enum { SHOWN_BYTES_MAX = 400 };
+#include <unistd.h>
 
 struct campaign {
     struct try_options options; /* The test's options, with the first seed filled in. */
@@ -67,37 +69,18 @@ static int report_simulator_error(const struct campaign *c, uint64_t seed,
 
 /* --- nondeterminism --- */
 
-/* Appends the output line that begins at offset `start`. A long line is shortened so that the byte
- * at offset `differs` stays visible. */
-static void put_differing_line(const struct buf *output, size_t start, size_t differs,
-                               struct buf *into)
+static void put_difference(struct bytes a, struct bytes b, struct buf *into)
 {
-    enum { HEAD = 60, BEFORE = 100 };
-    if (start >= output->len) {
-        buf_printf(into, "no further output\n");
-        return;
-    }
-    if (differs - start > SHOWN_BYTES_MAX - BEFORE) {
-        notice_put_text(bytes_of(output->base + start, HEAD), into);
-        buf_printf(into, " ... ");
-        start = differs - BEFORE;
-    }
-    const uint8_t *end = memchr(output->base + start, '\n', output->len - start);
-    size_t len = (size_t)(end - output->base) - start;
-    notice_put_text(bytes_of(output->base + start, len < SHOWN_BYTES_MAX ? len : SHOWN_BYTES_MAX),
-                    into);
-    buf_printf(into, "%s\n", len > SHOWN_BYTES_MAX ? " ..." : "");
-}
-
-static void put_difference(const struct buf *a, const struct buf *b, struct buf *into)
-{
-    size_t at = 0, start = 0;
-    for (; at < a->len && at < b->len && a->base[at] == b->base[at]; at++)
-        start = a->base[at] == '\n' ? at + 1 : start;
+    struct bytes first, second;
+    do {
+        first = second = bytes_of("", 0);
+        (void)lines_next(&a, &first);
+        (void)lines_next(&b, &second);
+    } while (first.len > 0 && bytes_equal(first, second));
     buf_printf(into, "The first line that differs is:\n  first run:  ");
-    put_differing_line(a, start, at, into);
+    notice_put_differing_line(first, second, into);
     buf_printf(into, "  second run: ");
-    put_differing_line(b, start, at, into);
+    notice_put_differing_line(second, first, into);
 }
 
 static int report_nondeterminism(const struct campaign *c, uint64_t seed, struct buf *text)
@@ -140,7 +123,7 @@ static int check_seed_is_deterministic(struct campaign *c, uint64_t seed, struct
     if (second.refusal[0]) {
         code = report_simulator_error(c, seed, &second);
     } else if (!bytes_equal(buf_bytes(&first->output), buf_bytes(&second.output))) {
-        put_difference(&first->output, &second.output, &text);
+        put_difference(buf_bytes(&first->output), buf_bytes(&second.output), &text);
         code = report_nondeterminism(c, seed, &text);
     } else if (recovered && c->tally.disturbed) {
         code = report_limit(
@@ -213,8 +196,32 @@ static void print_faults(struct bytes lines)
         printf("  and %zu more, which the replay shows\n", count - FAULTS_SHOWN);
 }
 
+struct run_report {
+    const struct try_options *options;
+    const char *recording;
+    struct buf leads;
+};
+
+static void read_timeline(void *ctx, const struct try_case *result, struct timeline *t)
+{
+    struct run_report *report = ctx;
+    struct entry e;
+    progress_clear();
+    for (uint64_t i = timeline_oldest(t); report->options->log_stderr && timeline_get(t, i, &e);
+         i++)
+        log_echo_stderr(t, &e);
+    try_leads_put(t, result->check, report->options, report->recording, &report->leads);
+}
+
+/* Scripts match "N seeds, F failed", so only a terminal gets the singular. */
+static void print_tally(uint64_t seeds, int failed)
+{
+    printf("%" PRIu64 " seed%s, %d failed\n", seeds, seeds == 1 && isatty(STDOUT_FILENO) ? "" : "s",
+           failed);
+}
+
 static void print_failure(const struct try_shrunk *s, const struct try_case *original,
-                          const struct try_case *result, const char *recording)
+                          const struct try_case *result, const struct run_report *report)
 {
     const struct try_options *o = &s->options;
     uint64_t n = count_operations(result);
@@ -230,7 +237,9 @@ static void print_failure(const struct try_shrunk *s, const struct try_case *ori
     putchar('\n');
     try_report_print(result->check);
     putchar('\n');
-    try_report_print_replay(result->check, recording);
+    if (report->leads.len > 0)
+        (void)fwrite(report->leads.base, 1, report->leads.len, stdout);
+    try_report_print_replay(result->check, report->recording);
     try_report_print_repeat("To run exactly this test again after a fix, run:", o);
 }
 
@@ -244,24 +253,40 @@ static int report_failure(struct campaign *c, const struct try_case *original)
         printf("Seed %" PRIu64 " failed.\n", whole.seed);
     (void)fflush(stdout);
     if (!whole.no_shrink && original->worst != STEP_STOPPED && count_operations(original) > 0)
-        try_shrink(&shrunk, &whole, c->workers->programs, original->property);
+        try_shrink(&shrunk, &whole, c->workers->programs, original);
     choose_recording_path(&whole, &path);
     const char *recording = (const char *)path.base;
-    try_case_run(
-        &result, &shrunk.options, c->workers->programs,
-        &(struct try_case_options){.recording = *recording ? recording : NULL, .explain = true});
+    struct run_report report = {&whole, recording, {0}};
+    try_case_run(&result, &shrunk.options, c->workers->programs,
+                 &(struct try_case_options){.recording = *recording ? recording : NULL,
+                                            .explain = true,
+                                            .finished = read_timeline,
+                                            .ctx = &report});
     progress_clear();
     int code = result.refusal[0] ? report_simulator_error(c, whole.seed, &result) : EXIT_RUN_FAILED;
     if (code == EXIT_RUN_FAILED && whole.json) {
         put_failure_json(c, &shrunk.options, &result, recording);
     } else if (code == EXIT_RUN_FAILED) {
-        print_failure(&shrunk, original, &result, recording);
-        printf("%" PRIu64 " seeds, 1 failed\n", whole.seed - c->options.seed + 1);
+        print_failure(&shrunk, original, &result, &report);
+        print_tally(whole.seed - c->options.seed + 1, 1);
     }
     try_case_free(&result);
     try_shrunk_free(&shrunk);
+    buf_free(&report.leads);
     buf_free(&path);
     return code;
+}
+
+static void echo_first_seed(const struct campaign *c)
+{
+    const struct try_options o = options_for_seed(c, c->options.seed);
+    struct run_report report = {&o, "", {0}};
+    struct try_case result;
+    cli_fail(0, "no seed failed, so --log-stderr shows seed %" PRIu64, o.seed);
+    try_case_run(&result, &o, c->workers->programs,
+                 &(struct try_case_options){.finished = read_timeline, .ctx = &report});
+    try_case_free(&result);
+    buf_free(&report.leads);
 }
 
 static int report_no_failure(const struct campaign *c)
@@ -269,6 +294,8 @@ static int report_no_failure(const struct campaign *c)
     const struct try_tally *t = &c->tally;
     bool enough = c->options.assignment ? assignment_enough_passed(t->passed, t->inconclusive)
                                         : t->passed > 0;
+    if (c->options.log_stderr)
+        echo_first_seed(c);
     enum verdict verdict = enough ? VERDICT_PROVEN : VERDICT_UNKNOWN;
     if (c->options.json) {
         put_json_start(c);
@@ -282,7 +309,7 @@ static int report_no_failure(const struct campaign *c)
     } else {
         puts(t->passed == 1 ? "The seed passed." : "Every seed passed.");
     }
-    printf("%" PRIu64 " seeds, 0 failed\n", t->passed + t->inconclusive);
+    print_tally(t->passed + t->inconclusive, 0);
     return try_exit_code(verdict);
 }
 

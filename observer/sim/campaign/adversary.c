@@ -388,6 +388,30 @@ const char *adversary_next_command(struct adversary *a, nsec now)
     return a->current.line;
 }
 
+/* Returns whether command `i` is a pending power failure, or a restart that follows one. */
+static bool belongs_to_pending_failure(const struct adversary *a, size_t i)
+{
+    const char *node = strchr(a->queue[i].line, ' ');
+    for (size_t k = 0; k <= i; k++)
+        if (strncmp(a->queue[k].line, "power", 5) == 0 && strcmp(a->queue[k].line + 5, node) == 0)
+            return true;
+    return false;
+}
+
+void adversary_finish(struct adversary *a)
+{
+    if (!a)
+        return;
+    if (a->partitions.active)
+        end_partitions(a);
+    a->partitions = a->power = (struct episode){.next = a->plan->n_faults};
+    for (size_t i = a->n_queued; i-- > 0;) {
+        a->queue[i].at = 0;
+        if (belongs_to_pending_failure(a, i))
+            memmove(a->queue + i, a->queue + i + 1, (--a->n_queued - i) * sizeof *a->queue);
+    }
+}
+
 struct adversary *adversary_new(const struct trial *plan)
 {
     for (size_t i = 0; i < plan->n_faults; i++) {

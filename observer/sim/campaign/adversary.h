@@ -33,5 +33,7 @@ void adversary_observe(struct adversary *a, uint32_t node, const struct event_he
  * returns NULL. Calls at other times have no effect, so the playback speed cannot change the
  * run. */
 const char *adversary_next_command(struct adversary *a, nsec now);
+/* Cancels all further faults. The commands that repair the current ones become due. */
+void adversary_finish(struct adversary *a);
 
 #endif

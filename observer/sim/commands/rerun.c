@@ -179,6 +179,10 @@ static void report(struct life *l, struct rerun *r, uint64_t asked, bool json)
         (void)printf("]}\n");
     else
         (void)printf("%" PRIu64 " events re-executed, all as recorded\n", at);
+    if (!json && host_has_program(h))
+        (void)puts(
+            "Your program did not run; its output came from the recording. To replay it, use "
+            "'orrery debug'.");
     if (!json && figures > 0)
         (void)printf("except for the last digits of %" PRIu64
                      " numbers, which an older version or its C library rounded differently\n",

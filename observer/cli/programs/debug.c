@@ -1,0 +1,173 @@
+/* orrery debug FILE EVENT -- COMMAND: replays one node twice. The first replay checks that the
+ * program still behaves as recorded, and the second runs under a debugger. */
+#include "cli/common/cli.h"
+#include "cli/programs/dashes.h"
+#include "cli/programs/debuggers.h"
+#include "cli/programs/node_command.h"
+#include "cli/programs/try_leads.h"
+#include "course/try_notice.h"
+
+#include "cluster/program.h"
+#include "cluster/units.h"
+#include "sim/program/program_pipes.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+enum { INPUT_SHOWN_MAX = 600 };
+
+static bool no_debugger;
+
+const struct opt debug_opts[] = {
+    {"--no-debugger", OPT_FLAG, &no_debugger, NULL,
+     "Only replay the node, and show what it prints up to the event"},
+    {NULL, 0, NULL, NULL, NULL},
+};
+
+struct debug {
+    struct replay replay;
+    struct replay_pass pass;
+    char **argv;
+    struct buf target_prints;
+};
+
+static double step_seconds(const struct replay *r, size_t step)
+{
+    return (double)r->steps[step].input.now / 1e9;
+}
+
+static void print_and_free(struct buf *text)
+{
+    if (text->len > 0)
+        (void)fwrite(text->base, 1, text->len, stdout);
+    buf_free(text);
+}
+
+static void show_print(void *ctx, size_t step, struct bytes line)
+{
+    struct debug *d = ctx;
+    if (step > d->replay.target)
+        return;
+    buf_printf(&d->target_prints, "%9.3f s  ", step_seconds(&d->replay, step));
+    notice_put_text(line, &d->target_prints);
+    buf_printf(&d->target_prints, "\n");
+    if (step < d->replay.target)
+        print_and_free(&d->target_prints);
+}
+
+static void print_step(const struct replay *r, size_t step)
+{
+    struct bytes line = r->steps[step].input.line;
+    struct buf text = {0};
+    buf_printf(&text, "At %.3f s, %s handles %s", step_seconds(r, step),
+               timeline_lane(r->timeline, r->node), line.len ? "this message:\n  " : "a timer.");
+    notice_put_text(bytes_of(line.base, line.len < INPUT_SHOWN_MAX ? line.len : INPUT_SHOWN_MAX),
+                    &text);
+    buf_printf(&text, "%s\n", line.len > INPUT_SHOWN_MAX ? " ..." : "");
+    print_and_free(&text);
+}
+
+static void print_difference(struct debug *d)
+{
+    printf("Your program behaves differently than in the recording.\n");
+    print_step(&d->replay, d->replay.begin + d->pass.taken);
+    print_and_free(&d->pass.difference);
+    printf("The replay ends with that step, because the later inputs depend on the old behavior.\n"
+           "To test the changed program, run 'orrery try' again.\n");
+}
+
+/* Leaves the files of the earlier incarnations in the program's folder, and starts the debugger. */
+static int start_debugger(struct debug *d, enum debugger debugger, size_t until)
+{
+    struct sim_programs *programs = d->pass.programs;
+    replay_pass_free(&d->pass);
+    d->pass = (struct replay_pass){
+        .programs = programs, .untimed = true, .program = programs->start(programs, NULL)};
+    if (replay_advance(&d->replay, &d->pass, d->replay.incarnation))
+        return debugger_run(debugger, d->argv, &d->replay, until,
+                            program_pipes_folder(d->pass.program));
+    print_difference(d);
+    return EXIT_RUN_FAILED;
+}
+
+static int replay_and_debug(struct debug *d)
+{
+    const struct replay *r = &d->replay;
+    bool same = replay_advance(r, &d->pass, r->end);
+    size_t reached = r->begin + d->pass.taken;
+    if (d->pass.unsupported)
+        return cli_fail(EXIT_BAD_USAGE, "%.*s", (int)d->pass.difference.len - 3,
+                        (const char *)d->pass.difference.base + 2);
+    if (same)
+        printf("Replayed %zu step%s of %s. Its messages and events match the recording.\n",
+               d->pass.taken, d->pass.taken == 1 ? "" : "s", timeline_lane(r->timeline, r->node));
+    else
+        print_difference(d);
+    if (reached < r->target)
+        return EXIT_RUN_FAILED;
+
+    const char *advice = NULL;
+    enum debugger debugger =
+        no_debugger ? DEBUGGER_NONE : debugger_choose(d->pass.launcher, d->argv, &advice);
+    putchar('\n');
+    if (reached > r->target)
+        print_step(r, r->target);
+    if (debugger == DEBUGGER_NONE)
+        print_and_free(&d->target_prints);
+    struct buf stack = {0};
+    try_leads_put_source(r, &d->pass, &stack);
+    print_and_free(&stack);
+    if (advice)
+        printf("%s\n", advice);
+    int code = debugger ? start_debugger(d, debugger, same ? reached : reached + 1) : EXIT_DONE;
+    return code == EXIT_DONE && !same ? EXIT_RUN_FAILED : code;
+}
+
+static int debug_event(struct timeline *t, uint64_t event, const char *const *program)
+{
+    struct debug d = {0};
+    char why[600];
+    if (replay_open(&d.replay, t, event, why, sizeof why))
+        d.argv = node_command_prepare(program, true, why, sizeof why);
+    if (!d.argv) {
+        replay_free(&d.replay);
+        return cli_fail(EXIT_BAD_USAGE, "%s", why);
+    }
+    struct sim_programs *programs = program_pipes_for_replay((const char *const *)d.argv);
+    d.pass = (struct replay_pass){
+        .programs = programs, .untimed = true, .printed = show_print, .ctx = &d};
+    int code = replay_and_debug(&d);
+    buf_free(&d.target_prints);
+    replay_pass_free(&d.pass);
+    program_pipes_free(programs);
+    program_argv_free(d.argv);
+    replay_free(&d.replay);
+    return code;
+}
+
+int debug_main(const struct cli_command *c, int argc, char **argv)
+{
+    struct opt_words words;
+    char why[600];
+    uint64_t event = 0;
+    int end = 1;
+    dashes_repair(argc, argv);
+    while (end < argc && strcmp(argv[end], "--") != 0)
+        end++;
+    if (!options_parse(debug_opts, end, argv, OPT_WORDS_MAX, &words, why, sizeof why))
+        return cli_bad_usage(c, why);
+    if (words.n != 2 || end + 1 >= argc)
+        return cli_bad_usage(c, "debug needs a recording, an event and your program, as in 'orrery "
+                                "debug run.orr e874 -- python3 node.py'");
+    if (!whole_parse(words.words[1] + (words.words[1][0] == 'e'), &event) || event == 0)
+        return cli_fail(EXIT_BAD_USAGE, "'%.60s' is not an event; events are written like e874",
+                        words.words[1]);
+    struct timeline *t = timeline_open(cli_recording(words.words[0]), why, sizeof why);
+    if (!t)
+        return cli_fail(EXIT_BAD_USAGE, "%s", why);
+    cli_tell_trouble(t);
+    int code = debug_event(t, event, (const char *const *)argv + end + 1);
+    timeline_free(t);
+    return code;
+}

@@ -1,0 +1,189 @@
+#include "cli/programs/debuggers.h"
+
+#include "base/lines.h"
+#include "base/must.h"
+#include "cli/common/cli.h"
+#include "cluster/installed.h"
+#include "cluster/program.h"
+#include "cluster/units.h"
+#include "course/try_notice.h"
+#include "sim/program/program_pipes.h"
+#include "sim/program/program_process.h"
+#include "storage/files.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/mman.h>
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+enum { EXECUTABLE_MAX = 64 << 20, NOT_STARTED = 127 };
+
+static const char *find_obstacle_to_gdb(const char *program)
+{
+    struct buf file = {0};
+    char why[600];
+    (void)file_read(program, EXECUTABLE_MAX, &file, why, sizeof why);
+    struct bytes code = buf_bytes(&file);
+    bool is_c = line_starts_with(code, "\177ELF") && line_contains(code, "orrery_choose_clock");
+    bool has_lines = is_c && line_contains(code, ".debug_info");
+    buf_free(&file);
+    if (!is_c)
+        return "Orrery cannot start a debugger for this program, but you can add prints to it.";
+    if (!has_lines)
+        return "To stop in gdb, compile the program with -g and without optimization.";
+    char **gdb = program_resolve((const char *[]){"gdb", NULL}, why, sizeof why);
+    if (!gdb)
+        return "To stop in a debugger, install gdb.";
+    program_argv_free(gdb);
+    return NULL;
+}
+
+enum debugger debugger_choose(enum replay_launcher launcher, char *const *argv, const char **advice)
+{
+    if (launcher == REPLAY_PYTHON) {
+        *advice =
+            "In pdb, 'n' runs a line, 's' enters a call, 'p NAME' prints a value, and 'q' quits.";
+        return DEBUGGER_PDB;
+    }
+    if (launcher == REPLAY_NODE) {
+        const char *name = basename(argv[0]);
+        bool direct = argv[1] && (strcmp(name, "node") == 0 || strcmp(name, "nodejs") == 0);
+        *advice = direct ? "In the inspector, 'n' runs a line, 's' enters a call, 'exec NAME' "
+                           "prints a value, and '.exit' quits."
+                         : "To stop in Node's inspector, give the command as 'node FILE'.";
+        return direct ? DEBUGGER_NODE : DEBUGGER_NONE;
+    }
+    *advice = find_obstacle_to_gdb(argv[0]);
+    if (*advice)
+        return DEBUGGER_NONE;
+    *advice = "In gdb, 'n' runs a line, 's' enters a call, 'p NAME' prints a value, and 'q' quits.";
+    return DEBUGGER_GDB;
+}
+
+/* Writes the steps to an in-memory file and names it in the environment. Returns -1 on failure. */
+static int share_steps(const struct replay *r, size_t until)
+{
+    struct buf lines = {0};
+    char text[64];
+    int fd = memfd_create("steps", MFD_CLOEXEC);
+    if (fd < 0)
+        return -1;
+    for (size_t i = r->incarnation; i < until; i++)
+        program_input_print(&r->steps[i].input, r->steps[i].first, &lines);
+    bool written = write(fd, lines.base, lines.len) == (ssize_t)lines.len;
+    buf_free(&lines);
+    (void)snprintf(text, sizeof text, "/proc/%d/fd/%d", (int)getpid(), fd);
+    (void)setenv("ORRERY_DEBUG_STEPS", text, 1);
+    (void)snprintf(text, sizeof text, "%zu", r->target - r->incarnation);
+    (void)setenv("ORRERY_DEBUG_STOP", text, 1);
+    if (!written)
+        close(fd);
+    return written ? fd : -1;
+}
+
+static void exec_gdb(char *const *argv, const char *output)
+{
+    struct buf arguments = {0};
+    char starters[PATH_ROOM], script[PATH_ROOM + 40];
+    installed_folder("starters", starters, sizeof starters);
+    (void)snprintf(script, sizeof script, "%s/launchers/orrery_gdb.py", starters);
+    for (size_t i = 1; argv[i]; i++) {
+        word_quote(argv[i], &arguments);
+        buf_printf(&arguments, " ");
+    }
+    buf_append(&arguments, bytes_of("", 1));
+    (void)setenv("ORRERY_DEBUG_ARGUMENTS", (const char *)arguments.base, 1);
+    (void)setenv("ORRERY_DEBUG_OUTPUT", output, 1);
+    (void)setenv("SHELL", "/bin/sh", 1); /* gdb leaves the quotes and redirections to this shell. */
+    (void)execlp("gdb", "gdb", "-q", "-x", script, argv[0], (char *)NULL);
+    buf_free(&arguments);
+}
+
+static void exec_with_launcher(enum debugger debugger, char *const *argv)
+{
+    static char inspect[] = "inspect", free_port[] = "--port=0"; /* It listens on 127.0.0.1. */
+    size_t n = 0, at = 0;
+    while (argv[n])
+        n++;
+    char **command = must_alloc(n + 3, sizeof *command);
+    command[at++] = argv[0];
+    if (debugger == DEBUGGER_NODE) {
+        command[at++] = inspect;
+        command[at++] = free_port;
+        (void)setenv("NODE_INSPECT_RESUME_ON_START", "1", 1);
+    }
+    memcpy(command + at, argv + 1, n * sizeof *command);
+    (void)execvpe(command[0], command, program_environment(true));
+    free(command);
+}
+
+/* Shows what a program prints under gdb, from the marker that orrery_gdb.py writes at the target.
+ * The output comes through a pseudoterminal, so that printf() is not buffered. */
+static void relay_prints(FILE *output)
+{
+    char *text = NULL;
+    size_t room = 0;
+    bool reached = false;
+    for (ssize_t n; (n = getline(&text, &room, output)) > 0;) {
+        struct bytes line = line_trim(bytes_of(text, (size_t)n));
+        struct buf shown = {0};
+        if (reached && !line_starts_with(line, "{\"")) {
+            notice_put_text(line, &shown);
+            buf_printf(&shown, "\n");
+            (void)fwrite(shown.base, 1, shown.len, stdout);
+            (void)fflush(stdout);
+        }
+        reached = reached || line_contains(line, "@target");
+        buf_free(&shown);
+    }
+    free(text);
+}
+
+/* Returns the master side of a new pseudoterminal, or NULL. */
+static FILE *open_terminal(int *slave)
+{
+    FILE *master = fopen("/dev/ptmx", "r+e");
+    const char *name = master && unlockpt(fileno(master)) == 0 ? ptsname(fileno(master)) : NULL;
+    *slave = name ? open(name, O_RDWR | O_NOCTTY) : -1;
+    if (master && *slave < 0)
+        (void)fclose(master);
+    return *slave < 0 ? NULL : master;
+}
+
+int debugger_run(enum debugger debugger, char *const *argv, const struct replay *r, size_t until,
+                 const char *folder)
+{
+    int steps = share_steps(r, until), slave = -1, status = 0;
+    FILE *output = debugger == DEBUGGER_GDB ? open_terminal(&slave) : NULL;
+    (void)fflush(NULL);
+    pid_t pid = steps < 0 || (debugger == DEBUGGER_GDB && !output) ? -1 : fork();
+    if (pid == 0) {
+        (void)prctl(PR_SET_PDEATHSIG, SIGTERM);
+        (void)signal(SIGPIPE, SIG_DFL);
+        bool moved = chdir(folder) == 0;
+        if (moved && output)
+            exec_gdb(argv, ttyname(slave));
+        else if (moved)
+            exec_with_launcher(debugger, argv);
+    }
+    if (pid <= 0)
+        cli_fail(0, "cannot start the debugger: %s", strerror(errno));
+    if (pid == 0)
+        _exit(NOT_STARTED);
+    (void)signal(SIGINT, SIG_IGN); /* Ctrl-C belongs to the debugger. */
+    if (output) {
+        close(slave);
+        relay_prints(output);
+        (void)fclose(output);
+    }
+    while (pid > 0 && waitpid(pid, &status, 0) < 0 && errno == EINTR) {
+    }
+    if (steps >= 0)
+        close(steps);
+    return pid < 0 || WEXITSTATUS(status) == NOT_STARTED ? EXIT_BAD_USAGE : EXIT_DONE;
+}

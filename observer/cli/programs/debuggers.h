@@ -1,0 +1,19 @@
+/* Runs a replay under pdb, Node's inspector or gdb. The program reads its steps from a file, which
+ * leaves the terminal to the debugger. */
+#ifndef ORRERY_CLI_PROGRAMS_DEBUGGERS_H
+#define ORRERY_CLI_PROGRAMS_DEBUGGERS_H
+
+#include "course/replay.h"
+
+enum debugger { DEBUGGER_NONE, DEBUGGER_PDB, DEBUGGER_NODE, DEBUGGER_GDB };
+
+/* Sets `advice` to the debugger's main commands, or to the reason why there is no debugger. */
+enum debugger debugger_choose(enum replay_launcher launcher, char *const *argv,
+                              const char **advice);
+
+/* Replays the target's incarnation in `folder`, up to but not including step `until`, and stops in
+ * the target. Returns an exit code when the user quits. */
+int debugger_run(enum debugger debugger, char *const *argv, const struct replay *r, size_t until,
+                 const char *folder);
+
+#endif

@@ -1,0 +1,18 @@
+/* The part of a failure's report that leads into the user's program: the last lines of the log, the
+ * source line, and the commands that show more. */
+#ifndef ORRERY_CLI_PROGRAMS_TRY_LEADS_H
+#define ORRERY_CLI_PROGRAMS_TRY_LEADS_H
+
+#include "check/report.h"
+#include "course/replay.h"
+#include "course/try_options.h"
+
+/* Appends the text, or nothing if no property has failed. It replays one node to find the source
+ * line, and adds that to the recording. `recording` is the path of `t`, or "". */
+void try_leads_put(struct timeline *t, const struct check *c, const struct try_options *o,
+                   const char *recording, struct buf *into);
+/* Appends the place in the source that wrote the replay's output, if the pass has found it. If the
+ * timeline is being recorded, the place is saved for the page. */
+void try_leads_put_source(const struct replay *r, const struct replay_pass *pass, struct buf *into);
+
+#endif

@@ -1,0 +1,231 @@
+/* Loads a node's saved steps and finds the one to which an event belongs. */
+#include "course/replay.h"
+
+#include "base/lines.h"
+#include "base/must.h"
+#include "base/wire.h"
+#include "course/try_notice.h"
+#include "timeline/program_steps.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+enum { RECEIVE_BODY = 6, MESSAGE_SRC = 1, MESSAGE_DEST = 2, MESSAGE_BODY = 4 };
+
+static bool runs_program(struct timeline *t, uint32_t node)
+{
+    const Orrery__Start *start = node ? timeline_start(t, node) : NULL;
+    return start && start->n_instances && strcmp(start->instances[0]->protocol, "external") == 0;
+}
+
+/* Moves to an earlier event. A damaged recording could otherwise lead in a cycle. */
+static bool go_back(struct timeline *t, uint64_t ordinal, struct entry *e)
+{
+    return ordinal < e->ordinal && timeline_get(t, ordinal, e);
+}
+
+static bool go_to_receive(struct timeline *t, struct entry *e)
+{
+    for (uint64_t send = e->ordinal, i = send + 1; timeline_get(t, i, e); i++)
+        if (e->head.body == ORRERY__EVENT__BODY_RECEIVE && e->cause == send)
+            return true;
+    return false;
+}
+
+/* Moves from the start or the timeout of a client's operation to the sending of its request. */
+static bool go_to_request(struct timeline *t, const struct notice_operation *op, struct entry *e)
+{
+    struct notice_operation other = *op;
+    while (other.id != op->id || !other.starts) {
+        if (!go_back(t, e->previous, e))
+            return false;
+        other = notice_read_operation(t, e);
+    }
+    uint32_t clients = e->node;
+    for (uint64_t i = e->ordinal + 1; timeline_get(t, i, e); i++)
+        if (e->node == clients && e->head.body == ORRERY__EVENT__BODY_SEND)
+            return true;
+    return false;
+}
+
+/* Moves from an event of the network, a client or a service to the program's part in it. */
+static bool go_to_program(struct timeline *t, struct entry *e)
+{
+    if (e->head.body == ORRERY__EVENT__BODY_DROP && !go_back(t, e->cause, e))
+        return false;
+    if (runs_program(t, e->node))
+        return true;
+    const struct notice_operation op = notice_read_operation(t, e);
+    if (op.id && !op.answered && !go_to_request(t, &op, e))
+        return false;
+    while (e->head.body == ORRERY__EVENT__BODY_TRACE)
+        if (!go_back(t, e->previous, e))
+            return false;
+    bool found = e->head.body == ORRERY__EVENT__BODY_SEND
+                     ? go_to_receive(t, e)
+                     : e->head.body == ORRERY__EVENT__BODY_RECEIVE && go_back(t, e->cause, e);
+    return found && runs_program(t, e->node);
+}
+
+static void add_step(void *ctx, uint64_t now_us, const Orrery__ProgramStep *saved)
+{
+    struct replay *r = ctx;
+    r->saved_until_us = now_us;
+    if (saved->node != r->node)
+        return;
+    if (r->n == r->capacity) {
+        r->capacity = 2 * r->capacity + 256;
+        r->steps = must_grow(r->steps, r->n, r->capacity, sizeof *r->steps);
+    }
+    uint8_t *line = saved->message.len ? must_alloc(saved->message.len, 1) : NULL;
+    if (line)
+        memcpy(line, saved->message.data, saved->message.len);
+    bool first = r->n == 0 || r->steps[r->n - 1].boot != saved->boot;
+    uint64_t previous_seq = (first ? 0 : r->steps[r->n - 1].last_seq) + saved->events_before;
+    r->steps[r->n++] = (struct replay_step){
+        .input = {.now = now_us * 1000,
+                  .wall_ns = (int64_t)((now_us + (uint64_t)saved->wall_offset_us) * 1000),
+                  .seed = saved->seed,
+                  .line = bytes_of(line, saved->message.len)},
+        .boot = saved->boot,
+        .first = first,
+        .empty_folder = first && saved->empty_folder,
+        .exited = saved->exited,
+        .interrupted = saved->interrupted,
+        .previous_seq = previous_seq,
+        .last_seq = previous_seq + saved->events};
+}
+
+/* Finds the events of each step. Returns how many steps have all their events in the recording. */
+static size_t find_events(struct replay *r)
+{
+    struct entry e;
+    size_t at = 0;
+    for (uint64_t i = 1; at < r->n && timeline_get(r->timeline, i, &e); i++) {
+        if (e.node != r->node)
+            continue;
+        while (at < r->n && r->steps[at].boot < e.boot)
+            at++;
+        for (; at < r->n && r->steps[at].boot == e.boot; at++) {
+            struct replay_step *s = &r->steps[at];
+            if (e.head.seq > s->previous_seq && e.head.seq <= s->last_seq) {
+                s->first_event = s->first_event ? s->first_event : i;
+                s->last_event = i;
+            }
+            if (e.head.seq < s->last_seq)
+                break;
+        }
+    }
+    return at;
+}
+
+/* Returns the step that emitted the event or delivered its message, or `n`. */
+static size_t find_step(const struct replay *r, size_t n, const struct entry *e)
+{
+    struct buf ending = {0};
+    if (e->head.body == ORRERY__EVENT__BODY_RECEIVE) {
+        struct bytes message = wire_bytes(e->head.payload, RECEIVE_BODY);
+        const struct bytes parts[] = {bytes_str("\""),
+                                      wire_bytes(message, MESSAGE_SRC),
+                                      bytes_str("\",\"dest\":\""),
+                                      wire_bytes(message, MESSAGE_DEST),
+                                      bytes_str("\",\"body\":"),
+                                      wire_bytes(message, MESSAGE_BODY),
+                                      bytes_str("}")};
+        for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)
+            buf_append(&ending, parts[i]);
+    }
+    size_t i = 0;
+    for (; i < n; i++) {
+        const struct replay_step *s = &r->steps[i];
+        struct bytes line = s->input.line;
+        if (s->boot != e->boot || s->last_seq < e->head.seq)
+            continue;
+        if (ending.len ? line.len > ending.len &&
+                             memcmp(line.base + line.len - ending.len, ending.base, ending.len) == 0
+                       : s->previous_seq < e->head.seq)
+            break;
+    }
+    buf_free(&ending);
+    return i;
+}
+
+static void find_range_and_output(struct replay *r, size_t n, struct entry *e)
+{
+    for (r->incarnation = r->target; !r->steps[r->incarnation].first;)
+        r->incarnation--;
+    for (r->begin = r->incarnation; r->begin > 0 && !r->steps[r->begin].empty_folder;)
+        r->begin--;
+    for (r->end = r->target + 1; r->end < n && !r->steps[r->end].first;)
+        r->end++;
+    while (e->head.seq > r->steps[r->target].previous_seq && !r->output) {
+        if (e->head.body == ORRERY__EVENT__BODY_OUTPUT ||
+            e->head.body == ORRERY__EVENT__BODY_LOG_LINE)
+            r->output = e->ordinal;
+        else if (!go_back(r->timeline, e->previous, e))
+            break;
+    }
+}
+
+static bool refuse_recording(const char *reason, char *why, size_t why_size)
+{
+    (void)snprintf(why, why_size,
+                   "this recording cannot be debugged, because %s. To make one that can, run "
+                   "'orrery try NAME --seeds 20 -- COMMAND' or use --sim",
+                   reason);
+    return false;
+}
+
+static bool refuse_event(uint64_t event, char *why, size_t why_size)
+{
+    (void)snprintf(why, why_size,
+                   "your program did not cause or handle e%" PRIu64 ". Choose a message or a log "
+                   "line of one of your nodes; 'orrery replay FILE --all' lists the events",
+                   event);
+    return false;
+}
+
+bool replay_open(struct replay *r, struct timeline *t, uint64_t event, char *why, size_t why_size)
+{
+    struct entry e;
+    *r = (struct replay){.timeline = t, .event = event};
+    if (!runs_program(t, 1))
+        return refuse_recording("its nodes did not run your own program", why, why_size);
+    if (!timeline_info(t)->simulated)
+        return refuse_recording("it was made on real processes", why, why_size);
+    if (!timeline_get(t, event, &e)) {
+        (void)snprintf(why, why_size,
+                       "cannot read e%" PRIu64 "; the recording contains e1 to e%" PRIu64, event,
+                       timeline_newest(t));
+        return false;
+    }
+    r->node = go_to_program(t, &e) ? e.node : 0;
+    program_steps_read(t, add_step, r);
+    if (r->saved_until_us == 0)
+        return refuse_recording("it has no saved steps. It was cut short, or an older version of "
+                                "Orrery made it",
+                                why, why_size);
+    size_t n = find_events(r);
+    if (!r->node || !timeline_get(t, e.ordinal, &e))
+        return refuse_event(event, why, why_size);
+    r->target = find_step(r, n, &e);
+    if (r->target < n) {
+        find_range_and_output(r, n, &e);
+        return true;
+    }
+    if (e.head.mono_ns / 1000 <= r->saved_until_us)
+        return refuse_event(event, why, why_size);
+    (void)snprintf(why, why_size,
+                   "the saved steps end at %.3f s, before e%" PRIu64 ". A recording keeps at most "
+                   "%d MiB of steps, so choose an earlier event or record a shorter test",
+                   (double)r->saved_until_us / 1e6, event, PROGRAM_STEPS_MIB_MAX);
+    return false;
+}
+
+void replay_free(struct replay *r)
+{
+    for (size_t i = 0; i < r->n; i++)
+        free((void *)(uintptr_t)r->steps[i].input.line.base);
+    free(r->steps);
+}
