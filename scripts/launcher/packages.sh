@@ -70,6 +70,11 @@ packages_of_go='
 golang-go           command:go
 '
 
+# The extended suite stops a C program in gdb, as `orrery debug` does for a user.
+packages_to_debug='
+gdb                 command:gdb
+'
+
 # The container test starts its own Docker engine, in a private network namespace.
 packages_of_containers='
 docker.io           command:dockerd

@@ -228,6 +228,10 @@ class Catalog:
             for part, suite in (("quick", Suite.DEFAULT), ("limits", Suite.EXTENDED)):
                 command = [sys.executable, "-B", script, self.orrery, part]
                 yield Test(f"sim/programs/simulator-{part}", command, suite, Load.COMPILES, report=Report.LINES)
+        for script in self.find("tests/programs/debugging.py"):
+            for part in ("Reports", "Replays", "Debuggers"):
+                needed = ("gdb",) if part == "Debuggers" else ()
+                yield Test(f"sim/programs/{part.lower()}", [sys.executable, "-B", script, part], Suite.EXTENDED, Load.COMPILES, needed)
 
     def assignments(self) -> Iterator[Test]:
         for script in self.find("tests/assignments/commands.py"):

@@ -1,0 +1,194 @@
+"""Tests the way from a failed test to its cause: shrinking, the report, `orrery log` and `orrery debug`."""
+
+import json
+import os
+import re
+import select
+import shlex
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+ORRERY = Path(os.environ["ORRERY_BIN"], "orrery")
+SEED = os.environ.get("ORRERY_SEED", "1")
+PYTHON = f"{shlex.quote(sys.executable)} node.py"
+
+# Each program answers its third request wrongly.
+ECHO_PY = """from orrery import Node
+node = Node()
+count = 0
+@node.on("echo")
+def answer(request):
+    global count
+    count += 1
+    node.log("request", count)
+    node.reply(request, {"echo": "secret" + "ly wrong" if count == 3 else request.body["echo"]})
+node.run()
+"""
+ECHO_JS = """const node = require('./orrery');
+let count = 0;
+node.on('echo', function answer(request) {
+    count += 1;
+    node.reply(request, { echo: count === 3 ? 'wrong' : request.body.echo });
+});
+node.run();
+"""
+ECHO_C = r"""#include "orrery.h"
+static int count;
+static void answer(const struct message *request) {
+    count += 1;
+    node_reply(request, "{\"echo\":%.*s}", JSON_ARG(json_get(request->body, count == 3 ? "type" : "echo")));
+}
+int main(void) { node_on("echo", answer); return node_run(); }
+"""
+
+
+class Case(unittest.TestCase):
+    def setUp(self):
+        scratch = tempfile.TemporaryDirectory()
+        self.addCleanup(scratch.cleanup)
+        os.chdir(scratch.name)
+        os.environ["XDG_STATE_HOME"] = os.environ["XDG_RUNTIME_DIR"] = scratch.name
+        for library in ("python/orrery.py", "javascript/orrery.js", "c/orrery.h"):
+            shutil.copy(ROOT / "starters" / library, ".")
+
+    def orrery(self, line, code=0, pattern="", typed=""):
+        done = subprocess.run([ORRERY, *shlex.split(line)], input=typed, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+                              text=True, timeout=280, check=False)
+        self.assertIn(done.returncode, code if isinstance(code, tuple) else (code,), f"{line}\n{done.stdout}")
+        self.assertRegex(done.stdout, f"(?s){pattern}")
+        return done.stdout
+
+    def fail_echo(self, command, pattern=""):
+        """Returns the debug command from the report."""
+        report = self.orrery(f"try echo --nodes 1 --for 3s --sim --seed 1 --headless --record run.orr -- {command}", 1, pattern)
+        return re.search(r"orrery'? (debug run.orr .*)", report)[1]
+
+    def events(self):
+        return [json.loads(line) for line in self.orrery("replay run.orr --all --json").splitlines()]
+
+
+class Reports(Case):
+    def test_shrinking_keeps_the_crash(self):
+        Path("node.py").write_text(ECHO_PY.replace("count += 1", "count += 1; node.peers[0]; assert count < 2"))
+        report = self.orrery(f"try echo --nodes 3 --seeds 1 -- {PYTHON}", 1, "AssertionError")
+        self.assertNotIn("IndexError", report)
+
+    def test_shrinking_ends_the_run_and_its_faults(self):
+        Path("node.js").write_text(ECHO_JS)
+        result = json.loads(self.orrery("try echo --nodes 2 --for 60s --faults partition --only-faults 0-99 --seeds 1 --json "
+                                        "--record run.orr -- node node.js", 1))
+        self.assertLess(self.events()[-1]["mono_ns"], 5e9)
+        self.assertNotIn(" s  partition", self.orrery(result["replay"].split(" ", 1)[1], 1))
+
+    def test_an_early_end_repairs_every_fault(self):
+        subprocess.run(["cc", ROOT / "tests/programs/broadcast.c", "-o", "node"], check=True)
+        self.orrery(f"try broadcast --nodes 3 --faults partition,pause,loss,aimed-partition --for 10s --set time_limit_ms=3500 "
+                    f"--seeds 5 --seed {SEED} -- ./node")
+        Path("node.py").write_text(ECHO_PY.replace("count == 3", "False"))
+        out = self.orrery(f"try echo --faults pause --for 30s --set time_limit_ms=1000 --sim --headless --seed 1 -- {PYTHON}")
+        self.assertNotIn(" s  pause", out)
+
+    def test_a_surviving_exception_is_quoted(self):
+        Path("node.js").write_text("process.on('uncaughtException', console.error);\n" + ECHO_JS.replace(
+            "count += 1;", "return setTimeout(function late() { request.typo.field; }, 1);"))
+        self.fail_echo("node node.js", r"stack trace.*TypeError[^\n]*\n +at [^\n]*late")
+        Path("node.py").write_text("import threading\n" + ECHO_PY.replace(
+            "count += 1", "return threading.Thread(target=lambda: typo).start()"))
+        self.fail_echo(PYTHON, r"stack trace.*Traceback.*\n +NameError")
+
+    def test_an_event_after_a_prefix_is_explained(self):
+        Path("node.py").write_text(ECHO_PY.replace("count = 0", """node.log('INFO: @event {"type": "voted"}')"""))
+        report = self.orrery(f"try raft-election --scenario no-faults --sim --seed 1 --headless -- {PYTHON}", 1, "logger's\\s+prefix")
+        self.assertNotIn("must time out", report)
+
+    def test_the_log_and_the_source(self):
+        Path("node.py").write_text(ECHO_PY)
+        debug = self.fail_echo(PYTHON, r"n1: request 3\n\n.*node.py:9 in answer\n +node.reply")
+        self.orrery("log run.orr", 0, r"^e\d+ +\d\.\d{3} s  n1: request 1\n")
+        self.assertEqual(json.loads(self.orrery("log n1 run.orr --json").splitlines()[1])["text"], "request 2")
+        self.orrery("log n2 run.orr", 2, "no node called 'n2'")
+        self.orrery(f"try echo --nodes 1 --seeds 2 --no-shrink --log-stderr -- {PYTHON}", 1, "s  n1: request 5")
+        Path("node.py").unlink()
+        self.orrery(f"show {debug.split()[2]} run.orr --source", 0, '> +9 +node.reply.*"secret"')
+        self.orrery("export run.orr --to jepsen -o -", 0, ":type :invoke.*:f :echo")
+
+    def test_a_test_does_not_wait_for_a_debugger(self):
+        Path("node.py").write_text(ECHO_PY.replace("count += 1", "breakpoint()"))
+        for command in (PYTHON, "python3 -m pdb node.py", "node --inspect-brk node.js"):
+            self.orrery(f"try echo --seeds 1 -- {command}", 2, "orrery debug")
+
+
+class Replays(Case):
+    def replay_every_incarnation(self, test, command):
+        self.orrery(f"try {test} --sim --seed {SEED} --headless --record run.orr -- {command}", (0, 1, 3))
+        outputs = {(e["node"], e["boot"]): e["ordinal"] for e in self.events() if e["kind"] == "output"}
+        self.assertTrue(outputs)
+        for event in outputs.values():
+            self.orrery(f"debug run.orr e{event} --no-debugger -- {command}", 0, "match the recording")
+
+    def test_the_reference_solutions(self):
+        for source in sorted(ROOT.glob("tests/assignments/*/solution.c")):
+            name = source.parent.name.replace("raft-election", "raft-persistence")
+            scenario = re.findall(r"- +\{?name: ([\w-]+)", (ROOT / "assignments" / name / "assignment.yaml").read_text())[0]
+            subprocess.run(["cc", source, "-o", "solution"], check=True)
+            with self.subTest(name):
+                self.replay_every_incarnation(f"{name} --scenario {scenario} --nodes 3 --for 3s --recovery 1s --rate 20 --fault-interval 400ms "
+                                              "--faults partition,power,pause,clock,duplication,late", "./solution")
+
+    def test_the_launchers(self):
+        test = "unique-ids --nodes 1 --for 3s --rate 20 --faults kill,pause,clock --fault-interval 1s"
+        for runner, file in ((sys.executable, "threads.py"), ("node", "ids.js")):
+            self.replay_every_incarnation(test, shlex.join([runner, str(ROOT / "tests/programs" / file)]))
+
+    def test_files_of_earlier_incarnations(self):
+        Path("node.py").write_text(ECHO_PY.replace("count += 1", "f = open('f', 'a'); f.write('x'); count = f.tell(); f.close()"))
+        self.replay_every_incarnation("echo --nodes 1 --for 4s --rate 30 --concurrency 40 --faults kill --fault-interval 1s", PYTHON)
+
+    def test_prints_and_changes(self):
+        Path("node.py").write_text(ECHO_PY)
+        debug = self.fail_echo(PYTHON).replace(" -- ", " --no-debugger -- ")
+        for old, new, code, pattern in (
+            ("count += 1", "count += 1; print('now', count); breakpoint()", 0, "now 2.*match the recording.*now 3"),
+            ("count == 3", "count == 1", 1, "differently.*recorded: .*replayed: [^\n]*secretly"),
+            ("count += 1", "count += 1; node.event('new')", 1, "recorded: no further output"),
+            ("count += 1", "typo", 1, "NameError.*now exits"),
+        ):
+            Path("node.py").write_text(ECHO_PY.replace(old, new))
+            self.orrery(debug, code, pattern)
+        self.orrery(f"debug run.orr e1 -- {PYTHON}", 2, "did not cause or handle")
+        self.orrery(f"debug run.orr e999999 -- {PYTHON}", 2, "the recording contains")
+        self.orrery("debug run.orr e20", 2, "your program")
+
+
+class Debuggers(Case):
+    def test_pdb(self):
+        Path("node.py").write_text(ECHO_PY)
+        self.orrery(self.fail_echo(PYTHON), 0, r"node.py\(7\)answer.*2000.*3000", "p count * 1000\nn\np count * 1000\nq\n")
+
+    def test_gdb(self):
+        Path("node.c").write_text(ECHO_C)
+        subprocess.run(["cc", "-g", "node.c", "-o", "node"], check=True)
+        self.orrery(self.fail_echo("./node"), 0, r"answer \(.*node.c:4.*= 2\n.*= 3\n", "p count\nn\np count\nq\n")
+
+    def test_the_inspector(self):
+        Path("node.js").write_text(ECHO_JS)
+        command = shlex.split(self.fail_echo("node node.js", "node.js:5 in answer"))
+        with subprocess.Popen([ORRERY, *command], stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0) as debugger:
+            seen = b""
+            for pattern, answer in ((rb"ws://127\.0\.0\.1:.*> 4 +count", b"exec 'count is ' + count\n"), (b"count is 2", b".exit\n")):
+                while not re.search(pattern, seen, re.S):
+                    more = select.select([debugger.stdout], [], [], 120)[0] and debugger.stdout.read(4096)
+                    self.assertTrue(more, seen)
+                    seen += more
+                debugger.stdin.write(answer)
+            self.assertEqual(debugger.wait(120), 0)
+
+
+if __name__ == "__main__":
+    print("seed", SEED)
+    unittest.main()
