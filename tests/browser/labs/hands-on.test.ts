@@ -58,7 +58,7 @@ it('takes a click on a node, offers a chapter after a wrong answer, and keeps te
 
     await page.keyboard.press(' ');
     await page.locator('.say[data-phase="asking"]').waitFor();
-    await page.keyboard.press('a');
+    await page.keyboard.press('b'); // The page shows the file's first choice in second place.
     await page.locator('.offer').waitFor();
     await expectDrawn(page, 'hands-on-offer');
     const [chapter] = await Promise.all([

@@ -22,6 +22,19 @@ export function whyWrong(exercise: Exercise, state: ExerciseState, said: Predict
 
 export const letters = 'ABCDEFGH';
 
+/** Returns the indexes of a question's choices in the order in which the page shows them. Authors tend to put the
+ * correct answer late, so the question's name rotates the list. Quantities stay sorted, and can only be reversed. */
+export function choiceOrder({ name, choices }: Pick<Exercise, 'name' | 'choices'>): number[] {
+    const turn = new TextEncoder().encode(name).reduce((sum, byte) => sum + byte, 0);
+    const sorted = choices.every(choice => /^(About |At )?(\d|(None|One|Two|Three)$)/.test(choice));
+    return choices.map((_, i) => (!sorted ? (i + turn) % choices.length : turn % 2 ? choices.length - 1 - i : i));
+}
+
+/** The index of the choice that a letter key selects. */
+export function choiceForKey(exercise: Exercise | undefined, key: string): number | undefined {
+    return exercise && choiceOrder(exercise)[letters.indexOf(key.toUpperCase())];
+}
+
 /* Of measures whose name is not what is counted. */
 const sayings: Record<string, (n: number) => string> = {
     'at-once': n => `${n} at once`,

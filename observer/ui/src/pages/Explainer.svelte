@@ -6,6 +6,7 @@
     import { Incident_Kind, type Incident } from '../wire/gen/incident_pb';
     import type { RunInfo } from '../wire/gen/recording_pb';
     import type { Deed } from '../model/keys';
+    import { choiceForKey } from '../model/answer';
     import { Fold } from '../model/fold';
     import { copyLine } from '../model/copy';
     import type { Happening } from '../model/happening';
@@ -486,11 +487,10 @@
         const k = event.key;
         const deed = keys.deedOf(event);
         const times = event.shiftKey ? 10 : 1;
-        const choices = session.lab?.exercises[open]?.choices.length ?? 0; // of a question that is open
-        const letter = 'abcdefgh'.indexOf(k.toLowerCase());
+        const choice = choiceForKey(session.lab?.exercises[open], k);
         if (liveView?.handle(deed)) return event.preventDefault();
         if (detailsKeys.has(deed)) view = 'details';
-        if (letter >= 0 && letter < choices && !session.recorded) lock(open, letter);
+        if (choice !== undefined && !session.recorded) lock(open, choice);
         else if (deed === 'play') play();
         else if (deed === 'later') step(true, times);
         else if (deed === 'earlier') step(false, times);

@@ -1,6 +1,6 @@
 <script lang="ts">
     import { AnswerState, type Exercise, type ExerciseState } from '../wire/gen/lab_pb';
-    import { isMet, letters, measuredWords, questionOf, whyWrong } from '../model/answer';
+    import { choiceOrder, isMet, letters, measuredWords, questionOf, whyWrong } from '../model/answer';
     import Caption from './Caption.svelte';
     import CommandWords from './CommandWords.svelte';
     import EventLink from './EventLink.svelte';
@@ -40,12 +40,12 @@
         </div>
     {:else}
         <ul>
-            {#each words.choices as choice, i (choice)}
+            {#each choiceOrder(exercise) as i, place (i)}
                 {@const mine = its.mine === i && !open}
                 {@const right = measured && its.measured === i}
                 <li>
-                    <button class="choice" class:mine class:right type="button" disabled={!open} onclick={() => onlock(i)} aria-keyshortcuts={letters[i]}>
-                        <span class="k" aria-hidden="true">{letters[i]}</span><span class="tx">{choice}</span>
+                    <button class="choice" class:mine class:right type="button" disabled={!open} onclick={() => onlock(i)} aria-keyshortcuts={letters[place]}>
+                        <span class="k" aria-hidden="true">{letters[place]}</span><span class="tx">{words.choices[i]}</span>
                         <span class="tag">{#if right}<span class="okt"><Icon name="check" /> Correct</span>{/if}{#if mine}<span>{recorded ? 'Chosen' : 'Your answer'}</span>{/if}</span>
                     </button>
                 </li>

@@ -2,7 +2,7 @@
 <script lang="ts">
     import type { Action } from 'svelte/action';
     import { AnswerState, type Exercise, type ExerciseState } from '../wire/gen/lab_pb';
-    import { letters, measuredWords, questionOf, type Prediction } from '../model/answer';
+    import { choiceOrder, letters, measuredWords, questionOf, type Prediction } from '../model/answer';
     import { unbroken } from '../model/format';
     import Icon from '../shell/Icon.svelte';
 
@@ -65,7 +65,7 @@
                 {range.unit}. {@render reason()}
             </p>{/if}
     {:else}
-        {#each words.choices as choice, i (i)}
+        {#each choiceOrder(exercise) as i, place (i)}
             {@const isWrong = measured && correctChoice >= 0 && i !== correctChoice && i === mine?.choice}
             <button
                 class="answer"
@@ -75,10 +75,10 @@
                 class:cost={measured && exercise.costs.length > 0}
                 type="button"
                 disabled={!asking}
-                aria-keyshortcuts={letters[i]}
+                aria-keyshortcuts={letters[place]}
                 onclick={() => onanswer(i, 0)}
             >
-                <i aria-hidden="true">{letters[i]}</i><span>{unbroken(choice)}</span>
+                <i aria-hidden="true">{letters[place]}</i><span>{unbroken(words.choices[i] ?? '')}</span>
                 <small
                     >{#if measured && exercise.costs[i]}<span class="not">{exercise.costs[i]}</span
                         >{/if}{#if measured && i === correctChoice}<span class="okt"><Icon name="check" /> Correct</span

@@ -3,7 +3,7 @@
     import type { Action } from 'svelte/action';
     import type { Turn } from '../wire/gen/session_pb';
     import type { Session } from '../model/session.svelte';
-    import { letters } from '../model/answer';
+    import { choiceForKey, letters } from '../model/answer';
     import { parentLabName } from '../model/chapters';
     import { routeText } from '../model/route';
     import { clock, instant } from '../model/format';
@@ -286,8 +286,8 @@
     }
     function handleKey(event: KeyboardEvent): void {
         if (isForOthers(event)) return;
-        const letter = 'abcdefgh'.indexOf(event.key.toLowerCase());
-        if (asking && letter >= 0 && letter < (exercise?.choices.length ?? 0)) walker.answer(letter);
+        const choice = choiceForKey(exercise, event.key);
+        if (asking && choice !== undefined) walker.answer(choice);
         else if (event.key === ' ') runPrimaryAction();
         else if (event.key === 'ArrowRight') walker.stepCaption(true);
         else if (event.key === 'ArrowLeft') walker.stepCaption(false);
