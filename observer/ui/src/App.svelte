@@ -86,8 +86,8 @@
     <main class="alone" id="main"><h1>There is nothing to show.</h1><p>{session.refusal}</p></main>
 {:else if session.line === 'refused'}
     <main class="alone" id="main">
-        <h1>Access was denied.</h1>
-        <p>{session.refusal || 'The observer rejected this page’s access token.'}</p>
+        <h1>{session.version ? 'Orrery was restarted.' : 'Access was denied.'}</h1>
+        <p>{session.version ? 'Your earlier runs have ended, and their recordings are listed under Recordings.' : session.refusal || 'The observer rejected this page’s access token.'}</p>
         <p>Each time the observer starts, it prints a URL with a new access token. Open that URL, or run <code>./orrery</code> again.</p>
     </main>
 {:else}

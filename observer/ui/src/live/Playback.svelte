@@ -91,11 +91,13 @@
             <span class="pulse"
                 >{session.ended
                     ? 'Ended'
-                    : viewer.frozen
-                      ? 'Frozen'
-                      : session.status?.held
-                        ? 'Messages are held'
-                        : 'Live'}</span
+                    : session.unresponsive || session.line !== 'open'
+                      ? 'No response'
+                      : viewer.frozen
+                        ? 'Frozen'
+                        : session.status?.held
+                          ? 'Messages are held'
+                          : 'Live'}</span
             >
         {:else}
             <button class="b pri" type="button" onclick={() => viewer.close()}>Back to live</button>

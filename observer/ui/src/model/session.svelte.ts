@@ -48,6 +48,7 @@ export interface Finding {
     more: boolean;
 }
 
+const unansweredPollsMax = 12;
 const toastMs = 6000;
 const visibleErrorNs = 300e6;
 const refusedWithinMs = 250;
@@ -103,6 +104,7 @@ export class Session {
     private readonly wire: Wire;
     private asking: ReturnType<typeof setInterval> | undefined;
     private waiting: { done: () => void; failed: (why: Error) => void }[] = [];
+    private unansweredPolls = $state(0);
     private watching = 0;
     private incidentsRequest = 0;
     private kinds: string[] = [];
@@ -137,7 +139,17 @@ export class Session {
 
     start(): void {
         this.wire.start();
-        if (!this.carried) this.asking = setInterval(() => this.askStatus(), 500);
+        if (!this.carried) this.asking = setInterval(() => this.poll(), 500);
+    }
+
+    private poll(): void {
+        this.unansweredPolls = this.run && !this.ended && !this.between ? this.unansweredPolls + 1 : 0;
+        this.askStatus();
+    }
+
+    /** The connection is open, but the observer's process has not answered for several seconds. */
+    get unresponsive(): boolean {
+        return this.unansweredPolls > unansweredPollsMax && !this.simulatesOnly;
     }
 
     stop(): void {
@@ -176,6 +188,7 @@ export class Session {
     }
 
     private told(answer: Answer, id: number): void {
+        this.unansweredPolls = 0;
         if (answer.case === 'hailed') this.hailed(answer.value);
         else if (answer.case === 'runs') this.runs = answer.value.runs;
         else if (answer.case === 'lab') this.takeLabState(answer.value);

@@ -82,7 +82,9 @@
     </div>
 </header>
 {#if session.line === 'gone'}
-    <p class="banner bad" role="alert">The connection to the observer was lost. This page shows the last known state and will reconnect automatically.</p>
+    <p class="banner bad" role="alert">The connection to the observer was lost. This page shows the last known state while it tries to reconnect. If you stopped Orrery, start it again and open the new URL that it prints.</p>
+{:else if session.unresponsive}
+    <p class="banner bad" role="status">Orrery has stopped responding, so this page may be out of date. Check whether it is suspended in its terminal.</p>
 {/if}
 {#if session.unkept}
     <p class="banner" role="status">{session.unkept}</p>
@@ -95,7 +97,7 @@
 {/if}
 {@render children()}
 {#if exporting && session.run?.name === exporting}<ExportSheet {session} recording={endedFile} name={exporting} onclose={() => (exporting = '')} />{/if}
-{#if sharing && session.run?.name === sharing}<ShareSheet {session} onclose={() => (sharing = '')} />{/if}
+{#if sharing && session.run?.name === sharing}<ShareSheet {session} onexport={() => ([exporting, sharing] = [sharing, ''])} onclose={() => (sharing = '')} />{/if}
 {#if here && explaining}<SimulatedSheet seed={here.seed} onclose={() => (explaining = false)} />{/if}
 {#if session.said}
     <p class="toast" class:bad={session.said.bad} role="status">{session.said.text}</p>

@@ -6,7 +6,7 @@
     import { requestShareLink, shareOptions } from '../model/share';
     import { inTab } from '../tab/here';
 
-    let { session, onclose }: { session: Session; onclose: () => void } = $props();
+    let { session, onexport, onclose }: { session: Session; onexport: () => void; onclose: () => void } = $props();
     let dialog: HTMLDialogElement;
     let link = $state('');
     let statusText = $state('');
@@ -15,6 +15,7 @@
     const name = untrack(() => session.run?.name ?? '');
     onMount(() => {
         dialog.showModal();
+        if (!session.run?.simulated) return;
         requestShareLink((q) => session.ask(q)).then(
             (text) => (link = text),
             (error: unknown) => ([failed, statusText] = [true, error instanceof Error ? error.message : String(error)]),
@@ -38,6 +39,20 @@
                 <span><b>{option.name}</b> {option.description}<code class="mono">{option.text}</code></span>
             {/each}
         </div>
+    {:else if !session.run?.simulated}
+        {@const recording = session.status?.recording}
+        <p>A link can replay only a simulated run, and this run uses real processes.</p>
+        {#if recording}
+            <div class="ways">
+                <button class="b" type="button" onclick={onexport}>Export</button>
+                <span><b>Web page</b> Export the run as one file that opens in any browser.</span>
+                <button class="b" type="button" onclick={() => void copyLink('Path', recording)}>Copy</button>
+                <span
+                    ><b>Recording</b> Send this file to someone who has Orrery.<code class="mono">{recording}</code
+                    ></span
+                >
+            </div>
+        {/if}
     {/if}
     <p class="said" class:badtext={failed} role="status">{statusText}</p>
     <form method="dialog"><button class="b">Close <kbd>Esc</kbd></button></form>
