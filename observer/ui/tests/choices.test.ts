@@ -2,10 +2,11 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { create } from '@bufbuild/protobuf';
 import { describe, expect, it } from 'vitest';
+import { choiceOrder } from '../src/model/answer';
 import { choiceLabel } from '../src/model/choices';
 import { commandsFor, slidersFor } from '../src/model/commands';
-import { sandboxControls, sandboxes } from '../src/model/sandbox';
-import { ControlSchema, type Control } from '../src/wire/gen/lab_pb';
+import { sandboxControls } from '../src/model/sandbox';
+import { ControlSchema, LabSchema, type Control } from '../src/wire/gen/lab_pb';
 import { NodeStatusSchema } from '../src/wire/gen/session_pb';
 
 const labs = join(process.env.ORRERY_ROOT ?? '', 'labs');
@@ -17,7 +18,10 @@ const files = readdirSync(labs).flatMap((lab) => [
 /** The controls and dials of a lab or task file. A dial is read as a setting. */
 function controlsIn(file: string): Control[] {
     const lists = readFileSync(join(labs, file), 'utf8').matchAll(/^( *)(?:controls|dials):\n((?:\1 +.*\n)+)/gm);
-    const items = [...lists].flatMap((list) => (list[2] ?? '').split(/^ *- /m).slice(1));
+    // A sandbox's dials, which have the key `as`, spell out their own labels.
+    const items = [...lists]
+        .filter((list) => !/[ {]as: /.test(list[0]))
+        .flatMap((list) => (list[2] ?? '').split(/^ *- /m).slice(1));
     return items.map((item) => {
         const field = (key: string): string => new RegExp(`\\b${key}: "?([^,}"\\n]*)`).exec(item)?.[1] ?? '';
         const choices = /choices: \[(.*)\]/.exec(item)?.[1]?.match(/"[^"]*"|[^,\s][^,]*/g) ?? [];
@@ -53,14 +57,27 @@ describe('controls and their choices have plain labels', () => {
     it.each(files)('in %s', (file) => {
         check(controlsIn(file));
     });
-    it.each(Object.keys(sandboxes))('in the %s sandbox', (name) => {
+    it.each(['raft', 'twopc'])('in a custom %s cluster', (name) => {
         const nodes = ['clients', 'producer'].map((group) => create(NodeStatusSchema, { name: 'n1', group }));
-        check(sandboxControls(name, [], [], nodes));
+        check(sandboxControls(name, [], [create(LabSchema, { groups: [{ protocol: name }] })], nodes));
     });
     it('that depend on the setting', () => {
         expect(choiceLabel('silent', '', 'shape')).toBe('Off');
         expect(choiceLabel('by-chain', '', 'breaker')).toBe('At the database');
         expect(choiceLabel('round-robin', '', 'partitioner')).toBe('Round robin');
         expect(choiceLabel('all', '', 'acks')).not.toBe(choiceLabel('all', '', 'lose'));
+    });
+});
+
+describe('the choices of a question', () => {
+    const names = ['a', 'b', 'c'];
+    it('appear once each, and any of them can come first', () => {
+        const orders = names.map((name) => choiceOrder({ name, choices: ['It falls', 'It rises', 'It stays'] }));
+        for (const order of orders) expect(order.toSorted()).toEqual([0, 1, 2]);
+        expect(orders.map((order) => order[0]).sort()).toEqual([0, 1, 2]);
+    });
+    it('stay sorted if they are quantities', () => {
+        const orders = names.map((name) => choiceOrder({ name, choices: ['None', 'About 8', '12'] }).join(''));
+        expect(new Set(orders)).toEqual(new Set(['012', '210']));
     });
 });

@@ -4,11 +4,16 @@ import { choiceLabel } from '../src/model/choices';
 import { commandsFor, slidersFor, type SliderSpec } from '../src/model/commands';
 import { learnLine } from '../src/model/faults';
 import { sandboxControls } from '../src/model/sandbox';
-import { LabSchema } from '../src/wire/gen/lab_pb';
+import { changeOf, mergeResults, noResults } from '../src/model/sandbox-results';
+import { LabSchema, SandboxStateSchema, type SandboxState } from '../src/wire/gen/lab_pb';
 import { NodeStatusSchema } from '../src/wire/gen/session_pb';
 
 const lab = create(LabSchema, {
     name: 'two-phase-commit',
+    groups: [
+        { name: 'bank', protocol: 'twopc' },
+        { name: 'clients', protocol: 'teller' },
+    ],
     controls: [
         { kind: 'do', title: 'Send a payment', setting: 'pay Amy Bob=20', group: 'clients' },
         { kind: 'setting', title: 'Variant', setting: 'way', choices: ['basic'], group: 'bank' },
@@ -28,7 +33,7 @@ describe('the controls of a sandbox', () => {
     });
     it('leave out a command that only fits the cluster of the lab', () => {
         const lines = commandsFor(controls, 'n1', 'running', members).map((c) => c.line);
-        expect(lines.filter((line) => line.includes(' pay '))).toEqual(['do n3 pay a b=2 c=1']);
+        expect(lines.filter((line) => line.includes(' pay '))).toEqual([]);
     });
     it('switch the traffic of a store, and show its state', () => {
         const first = (protocol: string, settings: Record<string, string>): SliderSpec | undefined =>
@@ -40,5 +45,32 @@ describe('the controls of a sandbox', () => {
     });
     it('have plain labels', () => {
         expect([choiceLabel('0', 'interval'), choiceLabel('twopc.Voted vote=YES', '')]).toEqual(['Off', 'Voting yes']);
+    });
+});
+
+describe('the results of a sandbox', () => {
+    const stateWith = (values: number[], fromNs: number, met: boolean[] = []): SandboxState =>
+        create(SandboxStateSchema, {
+            met,
+            attempts: values.map((value, i) => ({
+                number: i + 1,
+                fromNs,
+                disturbed: value < 0,
+                cells: [{ text: value.toFixed(0), value, comparable: true }],
+            })),
+        });
+
+    it('keep the last five rows and the finished experiments across a reset and a reload', () => {
+        const second = stateWith([5, 6], 2, [false, true]);
+        const results = mergeResults(mergeResults(noResults, stateWith([1, 2, 3, 4], 1, [true, false])), second);
+        expect(results.rows.map(({ cells }) => cells[0]?.value)).toEqual([2, 3, 4, 5, 6]);
+        expect(results.met).toEqual([true, true]);
+        expect(mergeResults(results, second)).toEqual(results);
+    });
+    it('are compared with the last undisturbed row, and only if they read differently', () => {
+        const { rows } = mergeResults(noResults, stateWith([7, -1, 3, 3.2, 9], 1));
+        const verdicts = rows.map((_, i) => changeOf(rows, i, 0, 'lower')?.verdict);
+        expect(verdicts).toEqual([undefined, 'better', 'better', undefined, 'worse']);
+        expect(changeOf(rows, 4, 0, 'higher')).toEqual({ rose: true, verdict: 'better' });
     });
 });

@@ -2,8 +2,9 @@
      it. -->
 <script lang="ts">
     import { onMount, untrack, type Snippet } from 'svelte';
+    import { MediaQuery } from 'svelte/reactivity';
     import type { Deed } from '../model/keys';
-    import { isToolbarControl, sandboxes } from '../model/sandbox';
+    import { isToolbarControl, labAbout } from '../model/sandbox';
     import type { Session } from '../model/session.svelte';
     import { typed } from '../model/typed.svelte';
     import Icon from '../shell/Icon.svelte';
@@ -73,11 +74,14 @@
     );
     const rewound = $derived(!looking.live && !holdsOutcome);
     const toolbarControls = $derived(attempts && session.canAct ? controls.filter(isToolbarControl) : []);
-    const stepEvent = $derived(viewer.diagram && !looking.live ? incident?.steps[viewer.step - 1]?.event : 0);
+    const stepEvent = $derived(incident?.steps[viewer.step - 1]?.event);
     const isCommand = $derived(
         stepEvent === incident?.event && (incident?.kind === Kind.FAULT || incident?.kind === Kind.REPAIR),
     );
     const task = $derived(session.lab?.task);
+    // A task's goal and answers need the whole left column.
+    const wide = new MediaQuery('min-width: 1200px');
+    const recapBesideChart = $derived(task !== undefined && hasChart && wide.current);
     const suggests = $derived(session.canAct && !task);
     const actions = $derived(suggests && !session.lab ? session.actions : []);
     const untouched = $derived(!session.incidents?.incidents.some(({ kind }) => kind === Kind.FAULT));
@@ -92,10 +96,9 @@
             .slice(0, viewer.step)
             .flatMap((step, i) => step.nodes.map((node) => ({ node, n: i + 1, now: i + 1 === viewer.step }))),
     );
-    const terms = $derived.by(() => {
-        const name = sandboxes[session.run?.protocol.split('+')[0] ?? '']?.lab;
-        return [session.labs.find((lab) => lab.name === name), session.lab].flatMap((lab) => lab?.terms ?? []);
-    });
+    const terms = $derived(
+        [labAbout(session.run?.protocol ?? '', session.labs), session.lab].flatMap((lab) => lab?.terms ?? []),
+    );
 
     // While an account does not fit, a sandbox first folds its introduction, and then hides its oldest results.
     const rowsByCrowding = [5, 5, 4, 3, 2, 1];
@@ -192,6 +195,72 @@
     </span>
 {/snippet}
 
+{#snippet recap()}
+    <div class="recap">
+        <div class="reading" bind:this={reading}>
+            {#if attempts && !session.recorded}<Progress {attempts} nowNs={looking.now} />{/if}
+            {#if incident}
+                {#key incident.id}
+                    <Account
+                        {incident}
+                        current={viewer.step}
+                        {terms}
+                        told={attempts?.told}
+                        kicker={viewer.showsAttempt ? attemptKicker : undefined}
+                        onstep={(step) => viewer.open(incident, step)}
+                    >
+                        {@render firstStep()}
+                        {#each suggests ? incident.actions : [] as { label, command }, i (i)}
+                            <button
+                                class="b"
+                                class:pri={i === 0 &&
+                                    firstSteps.length === 0 &&
+                                    looking.live &&
+                                    incident.state !== State.RECOVERED}
+                                type="button"
+                                title={typed.line(command)}
+                                onclick={() => void session.act(command)}>{label}</button
+                            >
+                        {/each}
+                        {#if !viewer.diagram && !session.module && incident.toNs > incident.fromNs}
+                            <button class="b" type="button" onclick={() => viewer.replay()}
+                                ><Icon name="resume" fill /> Replay this</button
+                            >
+                        {/if}
+                        {#if stepEvent && !(attempts && !rewound) && !isCommand && !task && !session.carried && !session.testsProgram}<SourceButton
+                                {session}
+                                event={stepEvent}
+                            />{/if}
+                    </Account>
+                {/key}
+            {:else if !task && !attempts}
+                <div class="account">
+                    <h2>
+                        {session.incidents || session.unexplained ? 'Nothing to report yet' : 'Reading the events…'}
+                    </h2>
+                    <p class="outlook">
+                        {session.unexplained || 'The effects of your actions will be explained here.'}
+                    </p>
+                    <div class="offers">{@render firstStep()}</div>
+                </div>
+            {/if}
+            {@render checks()}
+            {#if attempts?.state?.commandNs && session.incidents && !viewer.showsAttempt && !session.module}
+                <details class="history">
+                    <summary>Other incidents</summary>
+                    <Earlier all={session.incidents} open={incident} onopen={(other) => viewer.open(other)} />
+                </details>
+            {/if}
+        </div>
+        {#if attempts}<Results {attempts} maxRows={rowsByCrowding[crowding] ?? 1} />
+        {:else if session.incidents}<Earlier
+                all={session.incidents}
+                open={incident}
+                onopen={(other) => viewer.open(other)}
+            />{/if}
+    </div>
+{/snippet}
+
 <main
     class="liveview"
     class:tasked={task}
@@ -213,71 +282,7 @@
                     canAct={session.canAct}
                     folded={crowding > 0 || (phone && attempts.results.rows.length > 0)}
                 />{/if}
-            <div class="recap">
-                <div class="reading" bind:this={reading}>
-                    {#if attempts && !session.recorded}<Progress {attempts} nowNs={looking.now} />{/if}
-                    {#if incident}
-                        {#key incident.id}
-                            <Account
-                                {incident}
-                                current={viewer.step}
-                                {terms}
-                                told={attempts?.told}
-                                kicker={viewer.showsAttempt ? attemptKicker : undefined}
-                                onstep={(step) => viewer.open(incident, step)}
-                            >
-                                {@render firstStep()}
-                                {#each suggests ? incident.actions : [] as { label, command }, i (i)}
-                                    <button
-                                        class="b"
-                                        class:pri={i === 0 &&
-                                            firstSteps.length === 0 &&
-                                            looking.live &&
-                                            incident.state !== State.RECOVERED}
-                                        type="button"
-                                        title={typed.line(command)}
-                                        onclick={() => void session.act(command)}>{label}</button
-                                    >
-                                {/each}
-                                {#if !viewer.diagram && !session.module && incident.toNs > incident.fromNs}
-                                    <button class="b" type="button" onclick={() => viewer.replay()}
-                                        ><Icon name="resume" fill /> Replay this</button
-                                    >
-                                {/if}
-                                {#if stepEvent && !holdsOutcome && !isCommand && !task && !session.carried && !session.testsProgram}<SourceButton
-                                        {session}
-                                        event={stepEvent}
-                                    />{/if}
-                            </Account>
-                        {/key}
-                    {:else if !task && !attempts}
-                        <div class="account">
-                            <h2>
-                                {session.incidents || session.unexplained
-                                    ? 'Nothing to report yet'
-                                    : 'Reading the events…'}
-                            </h2>
-                            <p class="outlook">
-                                {session.unexplained || 'The effects of your actions will be explained here.'}
-                            </p>
-                            <div class="offers">{@render firstStep()}</div>
-                        </div>
-                    {/if}
-                    {@render checks()}
-                    {#if attempts?.state?.commandNs && session.incidents && !viewer.showsAttempt && !session.module}
-                        <details class="history">
-                            <summary>Other incidents</summary>
-                            <Earlier all={session.incidents} open={incident} onopen={(other) => viewer.open(other)} />
-                        </details>
-                    {/if}
-                </div>
-                {#if attempts}<Results {attempts} maxRows={rowsByCrowding[crowding] ?? 1} />
-                {:else if session.incidents}<Earlier
-                        all={session.incidents}
-                        open={incident}
-                        onopen={(other) => viewer.open(other)}
-                    />{/if}
-            </div>
+            {#if !recapBesideChart}{@render recap()}{/if}
         {/if}
     </div>
     <div class="scenery">
@@ -347,5 +352,6 @@
                 {onjump}
             />
         {/if}
+        {#if recapBesideChart}{@render recap()}{/if}
     </div>
 </main>

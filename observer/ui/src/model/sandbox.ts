@@ -1,80 +1,35 @@
-// Builds the controls of a sandbox (a run that is not part of a lab). It reuses the controls of the lab that teaches
-// the same protocol.
-import { create, type MessageInitShape } from '@bufbuild/protobuf';
+// Builds the controls of a custom cluster from those of the lab that teaches its protocol.
+import { create } from '@bufbuild/protobuf';
 import { ControlSchema, type Control, type Lab } from '../wire/gen/lab_pb';
 import type { NodeStatus, Protocol } from '../wire/gen/session_pb';
 import { usualControls } from './commands';
 
-type ControlInit = MessageInitShape<typeof ControlSchema>;
-
-interface Sandbox {
-    lab: string;
-    /**
-     * Maps each node group of the lab to a group of the sandbox, where '' means all nodes. Controls for unmapped groups
-     * are dropped.
-     */
-    groups?: Readonly<Record<string, string>>;
-    /** Returns additional controls that are specific to the sandbox. `client` is the first client's name. */
-    own?: (client: string) => ControlInit[];
-}
-
-const traffic = { kind: 'setting', title: 'Background traffic' };
-const clientTraffic = {
+const traffic = { title: 'Background traffic' };
+const clientTraffic = create(ControlSchema, {
     ...traffic,
+    kind: 'setting',
     group: 'clients',
     setting: 'every_ms',
     unit: 'interval',
     choices: ['0', '300', '2000'],
-};
-
-const storeTraffic = { ...traffic, kind: 'command', line: 'traffic VALUE', choices: ['on', 'off'] };
+});
+const storeTraffic = create(ControlSchema, {
+    ...traffic,
+    kind: 'command',
+    line: 'traffic VALUE',
+    choices: ['on', 'off'],
+});
 // These stores have built-in clients, which the `traffic` command controls.
 const stores = new Set(['eventual', 'hashing', 'kv', 'quorum', 'raft']);
 
-export const sandboxes: Readonly<Record<string, Sandbox>> = {
-    attention: { lab: 'attention' },
-    backpropagation: { lab: 'backpropagation' },
-    breaker: {
-        lab: 'circuit-breaker',
-        groups: { load: '', with: '' },
-        own: () => [
-            { kind: 'command', title: 'Stop traffic', line: 'set all buys=0 looks=0' },
-            { kind: 'command', title: 'Start traffic', line: 'set all buys=25 looks=25' },
-        ],
-    },
-    cap: { lab: 'cap', own: () => [clientTraffic] },
-    eventual: { lab: 'eventual-consistency', groups: { alone: '' } },
-    gossip: { lab: 'gossip' },
-    hashing: { lab: 'consistent-hashing', groups: { ring: '' } },
-    heartbeat: { lab: 'heartbeat' },
-    kafka: {
-        lab: 'producer-acks',
-        groups: { brokers: 'kafka', producer: 'producer' },
-        own: () => [{ ...traffic, group: 'producer', setting: 'by_itself', choices: ['true', 'false'] }],
-    },
-    kv: { lab: 'wal' },
-    lamport: { lab: 'lamport-clock', own: () => [{ ...clientTraffic, group: '', setting: 'talk_ms' }] },
-    limiter: {
-        lab: 'rate-limiting',
-        groups: { shared: '' },
-        own: () => [
-            { kind: 'command', title: 'Send a burst of 8', line: 'do n1 burst 8' },
-            { ...traffic, setting: 'shape', choices: ['steady', 'uneven', 'bursts', 'boundary', 'tenants', 'silent'] },
-            { kind: 'setting', title: 'Request rate', setting: 'load', min: 1, max: 40, step: 1, unit: '/s' },
-        ],
-    },
-    quorum: { lab: 'quorum' },
-    raft: { lab: 'raft' },
-    tokenization: { lab: 'tokenization-embeddings' },
-    twopc: {
-        lab: 'two-phase-commit',
-        groups: { bank: 'twopc' },
-        own: (client) => [
-            { kind: 'command', title: 'Send a payment', line: `do ${client} pay a b=2 c=1` },
-            clientTraffic,
-        ],
-    },
-};
+/** In a list such as "twopc+teller", the first protocol is the main one, and the others are its clients. */
+const mainProtocol = (running: string): string => running.split('+')[0] ?? '';
+
+/** Finds the lab about a run's main protocol. If there are several, it prefers one with a sandbox and a simple cluster. */
+export const labAbout = (running: string, labs: readonly Lab[]): Lab | undefined =>
+    labs
+        .filter(({ groups }) => groups[0]?.protocol === mainProtocol(running))
+        .sort((a, b) => Number(!a.sandbox) - Number(!b.sandbox) || a.groups.length - b.groups.length)[0];
 
 // The kinds of control to reuse from the lab. The sandbox's default controls cover all other kinds.
 const borrowedKinds = new Set(['setting', 'do', 'command', 'break', 'clock', 'power']);
@@ -86,28 +41,30 @@ export function sandboxControls(
     labs: readonly Lab[],
     nodes: readonly NodeStatus[],
 ): Control[] {
-    const names = running.split('+');
     const serves = nodes.some((n) => n.clientPort > 0);
     const usual = usualControls(
         protocols.find((p) => p.name === running),
         nodes.length,
         serves,
     );
-    // Look up the sandbox by the run's first protocol, which is the main one. For example, "twopc+teller" is two-phase
-    // commit with a client.
-    const sandbox = sandboxes[names[0] ?? ''];
-    if (!sandbox) return usual;
-
-    const client = nodes.find((n) => n.group === 'clients')?.name ?? 'NODE';
-    const switches: ControlInit[] = stores.has(names[0] ?? '') ? [storeTraffic] : [];
-    const own = [...switches, ...(sandbox.own?.(client) ?? [])].map((c) => create(ControlSchema, c));
-    const borrowed = (labs.find((lab) => lab.name === sandbox.lab)?.controls ?? []).flatMap((c) => {
-        const group = c.group === '' ? '' : sandbox.groups?.[c.group];
-        const replaced = c.kind === 'setting' && own.some((other) => other.setting === c.setting);
-        return group === undefined || replaced || !borrowedKinds.has(c.kind) ? [] : [{ ...c, group }];
-    });
-    const fitting = [...own, ...borrowed].filter((c) => c.group === '' || nodes.some((n) => n.group === c.group));
-    return [...fitting, ...usual];
+    const lab = labAbout(running, labs);
+    const hasGroup = (name: string): boolean => nodes.some(({ group }) => group === name);
+    const borrowed = (lab?.controls ?? [])
+        .filter(({ kind }) => borrowedKinds.has(kind))
+        .flatMap((control) => {
+            if (!control.group) return [control];
+            if (control.kind !== 'setting') return []; // A group's commands depend on the lab's own cluster.
+            // A custom cluster names its groups after their protocols.
+            const protocol = lab?.groups.find(({ name }) => name === control.group)?.protocol ?? '';
+            if (protocol === running) return [{ ...control, group: '' }];
+            return hasGroup(protocol) ? [{ ...control, group: protocol }] : [];
+        });
+    const switches = stores.has(mainProtocol(running))
+        ? [storeTraffic]
+        : lab && hasGroup('clients')
+          ? [clientTraffic]
+          : [];
+    return [...switches, ...borrowed, ...usual];
 }
 
 /** A lab's sandbox shows its plain commands above the picture, and its other controls under Settings. */

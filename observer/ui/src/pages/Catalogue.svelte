@@ -84,7 +84,7 @@
             <span>~{lab.seconds} s{lab.chapters.length > 0 ? ` + ${many(lab.chapters.length, 'chapter')}` : ''}</span>
         </div>
     </a>
-    {#if lab.sandbox}<a class="lnk" href={toRun('lab', sandboxName(lab.name))} aria-label="Open the sandbox of {lab.title}">Open the sandbox</a>{/if}</div>
+    {#if lab.sandbox}<a class="lnk" href={toRun('lab', sandboxName(lab.name))} title="{lab.title}: sandbox">Open the sandbox</a>{/if}</div>
 {/snippet}
 
 <main id="main">
@@ -97,7 +97,7 @@
                     <a href={toRun('sandbox', 'heartbeat')}><Icon name="kill" /><span class="tx"><b>Kill a node</b><span class="sub">Start a cluster and watch it detect the crash</span></span><Icon name="to" /></a>
                     <a href={routeText({ page: 'tasks' })}><Icon name="check" /><span class="tx"><b>Tasks</b><span class="sub">Cause a failure, tune a system or find a bug</span></span><Icon name="to" /></a>
                     <a href={routeText({ page: 'assignments' })}><Icon name="code" /><span class="tx"><b>Programming assignments</b><span class="sub">Write your own node and test it under faults</span></span><Icon name="to" /></a>
-                    <a href={routeText({ page: 'choose' })}><Icon name="nodes" /><span class="tx"><b>Sandbox</b><span class="sub">Change the settings and measure the results</span></span><Icon name="to" /></a>
+                    <a href={routeText({ page: 'choose' })}><Icon name="nodes" /><span class="tx"><b>Sandbox</b><span class="sub">Experiment freely and measure the results</span></span><Icon name="to" /></a>
                     <a href={routeText({ page: 'recordings' })}><Icon name="tape" /><span class="tx"><b>Recordings</b><span class="sub">Replay and check earlier runs</span></span><Icon name="to" /></a>
                     <a href={routeText({ page: 'glossary' })}><Icon name="search" /><span class="tx"><b>Glossary</b><span class="sub">Look up a term and see it in action</span></span><Icon name="to" /></a>
                     <a href={routeText({ page: 'notebook' })}><Icon name="book" /><span class="tx"><b>Notebook</b><span class="sub">Compare your predictions with the results</span></span><Icon name="to" /></a>

@@ -75,6 +75,15 @@
         hint.scrollIntoView({ block: 'nearest' });
     }
 
+    // The status follows the causes, so this brings both into view when there is something to answer or to read.
+    let outcome = $state<HTMLElement>();
+    const news = $derived(
+        passed || progress?.canDiagnose || (phase === TaskPhase.TASK_FAILED && !isBaseline) ? `${phase} ${status}` : '',
+    );
+    $effect(() => {
+        if (news) outcome?.scrollIntoView({ block: 'nearest' });
+    });
+
     const failure = $derived(progress?.conditions.find((c) => c.result === CheckResult.CHECK_REFUTED)?.events[0]);
     $effect(() => {
         if (failure && route.page === 'task' && route.seed) untrack(() => onjump(Number(failure)));
@@ -132,7 +141,12 @@
                 {/each}
             </fieldset>
         {/if}
-        <div role="status" class:result={passed} class:badtext={phase === TaskPhase.TASK_FAILED && !isBaseline}>
+        <div
+            bind:this={outcome}
+            role="status"
+            class:result={passed}
+            class:badtext={phase === TaskPhase.TASK_FAILED && !isBaseline}
+        >
             {#if passed}<h2><Icon name="check" /> Solved</h2>{/if}
             {#if status}<p>{status}</p>{/if}
             {#if passed}<p>{progress?.lesson}</p>{/if}
@@ -258,7 +272,8 @@
         gap: 6px;
         color: var(--ink-2);
     }
-    .hints li {
+    .hints li,
+    [role='status'] {
         scroll-margin-bottom: 64px;
     }
     @media (min-width: 900px) {
@@ -269,6 +284,23 @@
             padding: 8px 0;
             border-top: 1px solid var(--line);
             background: var(--bg-1);
+        }
+    }
+    @media (min-width: 900px) and (max-height: 820px) {
+        .task {
+            gap: 7px;
+            padding-top: 4px;
+        }
+        .task h1 {
+            font-size: 22px;
+        }
+        .goal-text {
+            font-size: 16px;
+            line-height: 1.25;
+        }
+        fieldset .b {
+            min-height: 30px;
+            padding-block: 4px;
         }
     }
     .hints b {

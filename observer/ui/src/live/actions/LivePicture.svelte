@@ -135,11 +135,24 @@
     {#each (scope.access === 'controls' && liveView?.taskButtons?.(stageState, target)) || [] as { label, line }, i (i)}
         <button class="b" type="button" title={typed.line(line)} onclick={() => act(line)}>{label}</button>
     {/each}
+    {#each scope.access === 'controls' && anchors.restarts.length === 0 ? scope.nodes : [] as node (node)}
+        {@const restart = restartAction(scope, node)}
+        {#if restart}<button class="b" type="button" onclick={() => act(restart.line)}>Restart {nameOf(node)}</button
+            >{/if}
+    {/each}
     {@render buttons?.()}
 {/snippet}
 
 <div class="live-picture">
-    <Toolbar {scope} {hint} {notice} buttons={allButtons} onact={act} bind:side />
+    <Toolbar
+        splits={!scene || scope.nodes.length > 2}
+        {scope}
+        {hint}
+        {notice}
+        buttons={allButtons}
+        onact={act}
+        bind:side
+    />
     <div class="picture-frame" bind:this={frame} bind:clientWidth={width} bind:clientHeight={height}>
         {#if compact}
             <div class="compact-view">

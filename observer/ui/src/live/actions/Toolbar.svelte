@@ -8,13 +8,14 @@
     interface Props {
         scope: Scope;
         hint: string;
+        splits: boolean; // Whether to offer a partition.
         side: number[] | undefined; // the nodes chosen so far for one side of a partition
         notice: Snippet | undefined;
         buttons: Snippet | undefined;
         onact: (line: string) => void;
     }
 
-    let { scope, hint, side = $bindable(), notice, buttons, onact }: Props = $props();
+    let { scope, hint, splits, side = $bindable(), notice, buttons, onact }: Props = $props();
     const split = $derived(side && partitionAction(scope, side));
     const heal = $derived(healAction(scope));
 
@@ -41,7 +42,7 @@
             ><Icon name="heal" /> Heal</button
         >
     {/if}
-    {#if side ?? canPartition(scope)}
+    {#if side ?? (splits && canPartition(scope))}
         <button
             class="b"
             type="button"

@@ -41,7 +41,7 @@
             {/if}
         {/each}
     </ol>
-    {#if current < 0}<p class="complete" role="status">You have completed every experiment. Now try your own.</p>{/if}
+    {#if current < 0}<p class="complete" role="status">Every experiment is done. Now try your own.</p>{/if}
 </section>
 
 <style>
@@ -89,6 +89,7 @@
     }
     button {
         margin: -12px -10px;
+        min-height: 42px;
         padding: 12px 10px;
         border: 0;
         background: none;

@@ -1,6 +1,6 @@
 <!-- Draws the sandbox's limiter, and below it the fate of each request on a time axis. -->
 <script lang="ts">
-    import { duration } from '../../../model/format';
+    import { duration, many } from '../../../model/format';
     import Numeral from '../../../walk/Numeral.svelte';
     import type { Bead, PictureProps } from '../../../walk/picture';
     import { processLabel } from '../../shared/cluster';
@@ -41,7 +41,7 @@
     const requests = $derived(track?.requests.filter((v) => v.at >= since) ?? []);
     const length = $derived(Math.max(span, ...requests.map((v) => (Math.max(v.at, v.out) - since) * 1.03)));
 
-    const flow = $derived(layoutFlow({ ...page, h: page.h * 0.56 }, scale, queues));
+    const flow = $derived(layoutFlow({ ...page, y: page.y + 4 * unit, h: page.h * 0.55 }, scale, queues));
     const axis = $derived.by(() => {
         const y = flow.gate.y + 46 * unit;
         const box = { ...page, y, h: page.y + page.h - font * 1.3 - y };
@@ -69,7 +69,7 @@
     function markerPosition(bead: Bead): Point {
         const { machine, rejects } = flow;
         if (bead.at === 'burst') return { x: x(since) + r + 20, y: axis.top + 18 };
-        if (bead.at === 'busiest') return { x: x(busiest.from) + font * 19, y: axis.top - font * 0.85 };
+        if (bead.at === 'busiest') return { x: x(busiest.from) + font * 19.6, y: axis.top - font * 0.85 };
         if (bead.at === 'rejected') return { x: rejects.x + flow.r * 1.8 + font * 6.2, y: rejects.y };
         return { x: machine.x - 18, y: machine.y + machine.h * 0.6 };
     }
@@ -93,6 +93,8 @@
             width={box.w}
             height={box.h}
             fill="var(--bg-1)"
+            stroke="var(--bg-1)"
+            stroke-width="4"
             opacity={fault ? 0.85 : 0}
         />
         <text
@@ -153,6 +155,20 @@
             />
             <circle class="arrival" cx={from} cy={waitY(i)} r={r * 0.35} />
         {/each}
+        {#if track.limiter === 'bucket' && beads.length > 0}
+            {@const saved = passed.filter((ns) => ns - since < togetherNs).length}
+            {@const empty = rejections.find(({ ns }) => ns > since)?.ns}
+            <text class="note" x={x(since) + r + 40} y={axis.top + 18 + font * 0.35}
+                >the burst: {many(saved, 'saved token')}</text
+            >
+            {#if empty}
+                {@const right = x(requests.at(-1)?.at ?? empty) + r}
+                <path class="message" d="M{x(empty) - r} {rowY(1) + r * 0.6}v{-r * 0.7}H{right}v{r * 0.7}" />
+                <text class="note" x={x(since + period) - r * 2} y={rowY(1) - font * 0.6} text-anchor="end"
+                    >afterward: limited by the refill rate</text
+                >
+            {/if}
+        {/if}
         {#if slowest}
             <text
                 class="note halo"

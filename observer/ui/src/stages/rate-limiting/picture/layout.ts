@@ -10,10 +10,10 @@ export const interpolateClamped = (from: Point, to: Point, share: number): Point
 export function layoutSlots(limiter: Limiter, box: Box, count: number): (Point & { r: number })[] {
     const [middle, bottom] = [box.x + box.w / 2, box.y + box.h];
     if (limiter !== 'bucket') {
-        const columns = limiter === 'leaky' ? Math.ceil(count / 8) : 1;
+        const columns = limiter === 'leaky' && count > 8 ? Math.ceil(count / 5) : 1;
         const pitch = (box.h - 6) / Math.ceil(count / columns);
         return Array.from({ length: count }, (_, i) => ({
-            x: middle + ((i % columns) - (columns - 1) / 2) * box.w * 0.17,
+            x: middle + ((i % columns) - (columns - 1) / 2) * box.w * 0.125,
             y: bottom - 3 - (Math.floor(i / columns) + 0.5) * pitch,
             r: pitch / 2,
         }));
