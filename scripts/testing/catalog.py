@@ -60,6 +60,7 @@ SIM_SEEDS_TO_CATCH_A_BUG = 1000
 SIM_SEEDS_SANITIZED = 25
 SIM_SEEDS_SANITIZED_IN_CI = 5
 TASK_VARIANTS_IN_CI = 4
+SANDBOX_ON_REAL_PROCESSES_IN_CI = "rate-limiting"
 
 
 class Suite(enum.Enum):
@@ -273,6 +274,13 @@ class Catalog:
             yield Test(f"labs/{task}/first-variant", [*check, "--variants", "1"], Suite.DEFAULT)
             yield Test(f"labs/{task}/more-variants", [*check, "--variants", str(TASK_VARIANTS_IN_CI)], Suite.EXTENDED)
             yield Test(f"labs/{task}/all-variants", check, Suite.EXHAUSTIVE)
+        for script in self.find("tests/labs/sandboxes.py"):
+            yield Test("labs/sandbox-rules", [sys.executable, "-B", script], Suite.DEFAULT)
+            for lab in (file.parent.name for file in self.find("labs/*/lab.yaml") if "\nsandbox:" in file.read_text()):
+                simulated, real = play(f"{lab}/sandbox", lab, "--chapter=sandbox")
+                yield simulated
+                yield real if lab == SANDBOX_ON_REAL_PROCESSES_IN_CI else dataclasses.replace(real, suite=Suite.EXHAUSTIVE)
+                yield Test(f"labs/{lab}/sandbox/random", [sys.executable, "-B", script, lab], Suite.EXTENDED)
         for script in self.find("tests/labs/causes.py"):
             yield Test("labs/causes", [sys.executable, "-B", script], Suite.EXTENDED)
         for script in self.find("tests/labs/hands_on.py"):

@@ -72,3 +72,10 @@ export async function heapMb(page) {
     await devtools.detach();
     return usedSize / 2 ** 20;
 }
+
+/** Returns a function that reads the processor time of the page's main thread, in milliseconds. */
+export async function processorClock(page) {
+    const devtools = await page.context().newCDPSession(page);
+    await devtools.send('Performance.enable', { timeDomain: 'threadTicks' });
+    return async () => 1000 * (await devtools.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration').value;
+}

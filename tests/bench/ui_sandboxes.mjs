@@ -2,7 +2,7 @@
 // a frame, and the delay from an event to its sentence. The nodes and the page read the same wall clock.
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
-import { quantile, say, sayLoad, startBrowser, startObserver } from './ui_observer.mjs';
+import { processorClock, quantile, say, sayLoad, startBrowser, startObserver } from './ui_observer.mjs';
 
 const seconds = Number(process.env.ORRERY_BENCH_UI_SECONDS ?? 20);
 const protocols = process.env.ORRERY_BENCH_QUICK ? ['heartbeat'] : ['heartbeat', 'raft', 'twopc', 'gossip', 'quorum'];
@@ -26,9 +26,7 @@ async function watch(durationMs) {
 
 async function measure(browser, address, protocol) {
     const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
-    const devtools = await page.context().newCDPSession(page);
-    await devtools.send('Performance.enable', { timeDomain: 'threadTicks' });
-    const busyMs = async () => 1000 * (await devtools.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration').value;
+    const busyMs = await processorClock(page);
     await page.goto(`${address}&/sandbox/${protocol}?seed=7`);
     await page.locator('.earlier li').first().waitFor();
     await page.waitForFunction(() => document.querySelector('.playback select').value < 1);

@@ -49,11 +49,13 @@ static void print_hands_on_json(const Orrery__Lab *lab)
     print_control_json(control_of_lab(lab));
 }
 
-static void print_sandbox_json(const Orrery__Sandbox *sandbox)
+static void print_sandbox_json(const Orrery__Lab *lab)
 {
+    const Orrery__Sandbox *sandbox = lab->sandbox;
     if (!sandbox)
         return;
-    printf(",\"sandbox\":{\"experiments\":%zu,\"actions\":[", sandbox->n_experiments);
+    const Orrery__Lab own = {.groups = sandbox->groups, .n_groups = sandbox->n_groups};
+    printf(",\"sandbox\":{\"nodes\":%u,\"actions\":[", lab_nodes(own.n_groups ? &own : lab));
     for (size_t i = 0; i < sandbox->n_actions; i++) {
         fputs(i ? "," : "", stdout);
         text_json_print(sandbox->actions[i]->name);
@@ -105,7 +107,7 @@ static void print_json(const char *path, const Orrery__Lab *lab, bool first)
     put_json("group", lab->group, false);
     put_json("promise", lab->promise, false);
     print_hands_on_json(lab);
-    print_sandbox_json(lab->sandbox);
+    print_sandbox_json(lab);
     printf(",\"seconds\":%u,\"nodes\":%u,\"beats\":%zu,\"exercises\":%zu,\"goals\":%zu,\"flaws\":[",
            lab->seconds, lab_nodes(lab), lab->n_beats, lab->n_exercises, lab->n_goals);
     for (size_t i = 0; i < lab->n_flaws; i++)

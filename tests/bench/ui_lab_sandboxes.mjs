@@ -1,0 +1,58 @@
+// Each lab's sandbox on real processes: the time until it is usable, and for each experiment's Show me the time to the
+// first response and to the result. It also reports the processor time of a frame. Arguments select labs.
+import { execFileSync } from 'node:child_process';
+import { join } from 'node:path';
+import { processorClock, say, sayLoad, startBrowser, startObserver } from './ui_observer.mjs';
+
+const orrery = (...words) => execFileSync(join(process.env.ORRERY_BIN, 'orrery'), words, { encoding: 'utf8' });
+
+/** Runs in the page. Opens the sandbox, and plays its experiments. */
+async function play(name) {
+    const find = selector => document.querySelector(selector);
+    const seen = { frames: 0, responses: [], attempts: [] };
+    let began = performance.now();
+    async function until(done) {
+        do {
+            if (performance.now() - began > 60_000) throw new Error(`The ${name} sandbox did not respond.`);
+            await new Promise(requestAnimationFrame);
+            seen.frames++;
+        } while (!done());
+        return performance.now() - began;
+    }
+    const waiting = () => find('.attempt-progress .waiting');
+    location.hash = `#/lab/${name}/chapter/sandbox?seed=7`;
+    seen.usable = await until(() => find('.picture-frame > svg') && !waiting());
+    for (let left = find('.experiments ol').children.length; left > 0 && find('.experiments button'); left--) {
+        began = performance.now();
+        find('.experiments button').click();
+        seen.responses.push(await until(waiting));
+        seen.attempts.push(await until(() => !waiting()));
+    }
+    return seen;
+}
+
+const names = process.argv.slice(2);
+const labs = JSON.parse(orrery('labs', '--json')).filter(lab => lab.sandbox && (names.length === 0 || names.includes(lab.name)));
+const observer = await startObserver();
+let browser;
+try {
+    browser = await startBrowser();
+    const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+    const busyMs = await processorClock(page);
+    await page.goto(observer.url);
+    for (const { name } of labs) {
+        await page.locator('.card').first().waitFor();
+        const before = await busyMs();
+        const { usable, responses, attempts, frames } = await page.evaluate(play, name);
+        say(`${name} lab's sandbox: time until it is usable`, usable, 'ms', 2000);
+        say(`${name} lab's sandbox: slowest response to a click`, Math.max(...responses), 'ms', 100);
+        say(`${name} lab's sandbox: longest attempt`, Math.max(...attempts), 'ms', 5000);
+        say(`${name} lab's sandbox: mean processor time of a frame`, ((await busyMs()) - before) / frames, 'ms', 16);
+        orrery('end');
+        await page.goBack();
+    }
+    sayLoad("the labs' sandboxes");
+} finally {
+    await browser?.close();
+    await observer.stop();
+}

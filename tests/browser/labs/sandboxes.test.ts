@@ -1,0 +1,76 @@
+// The labs' sandboxes in the page. tests/labs/sandboxes.py covers their measurements and captions.
+import type { Page } from 'playwright-core';
+import { afterAll, expect, it } from 'vitest';
+import { ownObserver } from '../support/observer';
+import { browse, expectDrawn, go, hand, open, runOf, unsound, visitLive } from '../support/page';
+
+const [own, browser] = await Promise.all([ownObserver(), browse()]);
+afterAll(() => browser.close());
+
+const laptop = { width: 1366, height: 768 };
+const polling = { timeout: 120_000 };
+const routeOf = (lab: string): string => `#/lab/${lab}/chapter/sandbox/sim`;
+const press = (page: Page, name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
+const rows = (page: Page): Promise<string[]> => page.locator('.attempt-results .label').allTextContents();
+
+it('keeps its cluster, faults and results until Reset, which keeps only the results', async () => {
+    const { page, complaints } = await open(browser, laptop, 'light');
+    await visitLive(page, own.address, routeOf('rate-limiting'));
+    await page.getByRole('button', { name: 'Send a burst' }).dblclick();
+    await page.getByText('Experiment 2 of 3').waitFor();
+    await page.getByRole('slider', { name: 'Capacity' }).fill('12');
+    await press(page, 'Send a burst');
+    await page.getByRole('row', { name: /Token bucket, 12 3 better 16 worse/ }).waitFor();
+    await page.locator('svg').getByText('17 accepted').waitFor();
+    const [run, results] = [await runOf(page), await rows(page)];
+    expect(results).toHaveLength(2);
+    await page.setViewportSize(hand);
+    await expectDrawn(page, 'sandbox-phone');
+    expect(await unsound(page)).toEqual([]);
+    await page.setViewportSize(laptop);
+
+    await press(page, 'Details');
+    await page.goBack();
+    await page.getByText('Experiment 3 of 3').waitFor();
+    await go(page, '#/sandbox/heartbeat/sim');
+    await expect.poll(() => own.orrery('status'), polling).toContain('heartbeat');
+    await page.goBack();
+    await expect.poll(() => runOf(page), polling).toBe(run);
+    await page.reload();
+    await press(page, 'What happened');
+    await page.getByText('Experiment 3 of 3').waitFor();
+    expect([await runOf(page), await rows(page)]).toEqual([run, results]);
+
+    expect(own.orrery('kill', 'n2')).toContain('kill n2');
+    await page.getByText('You killed the limiter').waitFor();
+    await press(page, 'Send a burst');
+    await page.getByRole('row', { name: /with your changes No result/ }).waitFor();
+    await press(page, 'Reset');
+    await expect.poll(() => runOf(page), polling).not.toBe(run);
+    await press(page, 'Send a burst');
+    await page.getByRole('heading', { name: /The server got 12/ }).waitFor();
+    expect(await rows(page)).toHaveLength(4);
+    expect(complaints).toEqual([]);
+});
+
+it('shows the picture, the controls and the first result together in every lab', async () => {
+    const { page, complaints } = await open(browser, laptop, 'dark');
+    await visitLive(page, own.address, '#/sandbox');
+    const links = page.getByRole('navigation', { name: 'Sandboxes of the labs' }).getByRole('link');
+    await links.first().waitFor();
+    for (const href of await links.evaluateAll((all) => all.map((link) => link.getAttribute('href') ?? ''))) {
+        await go(page, `${href}/sim`);
+        await press(page, 'Show me');
+        own.orrery('pace', '20');
+        await page.locator('.experiments .met').first().waitFor({ state: 'attached' });
+        own.orrery('pace', '0');
+        await page.locator('.account li').first().waitFor();
+        await expectDrawn(page, `sandbox-${href}`);
+        for (const part of ['.picture-frame > svg', '.sandbox-dials', '.account ol', '.attempt-results']) {
+            const box = await page.locator(part).boundingBox();
+            expect(box && box.y + box.height, `${href} ${part}`).toBeLessThan(laptop.height + 1);
+        }
+        expect(complaints, href).toEqual([]);
+        own.orrery('end');
+    }
+});

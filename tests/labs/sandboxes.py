@@ -1,0 +1,126 @@
+"""Tests sandboxes in the simulator: the engine's rules, or random settings, attempts and faults in one lab.
+
+A headless run fails if a caption cannot be filled in, if none applies, or if one of its claims is false.
+"""
+
+import json
+import os
+import random
+import re
+import shlex
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+ORRERY = f"{os.environ['ORRERY_BIN']}/orrery"
+LABS = Path(__file__).resolve().parents[2] / "labs"
+SEED = os.environ.get("ORRERY_SEED", "1")
+AWKWARD_TEXTS = ["x", "it's \"a\"", "$a {b} [c] <b>;\\ **", "é 日本語 👍", "a b " * 14]
+FAULTS = [
+    ("kill {}", "restart {}"),
+    ("pause {}", "restart {}"),
+    ("link {} all --cut", "link {} all --no-cut"),
+    ("link {} all --loss 50%", "heal"),
+]
+
+
+def orrery(*words: str) -> subprocess.CompletedProcess[str]:
+    return subprocess.run([ORRERY, *words], capture_output=True, text=True, check=False)
+
+
+def play(lab: str, *lines: str) -> subprocess.CompletedProcess[str]:
+    options = ["--chapter", "sandbox", "--sim", "--headless", "--no-record", "--seed", SEED]
+    return orrery("run", lab, *options, *(f"--try={line}" for line in lines))
+
+
+def rows_of(lab: str, *lines: str) -> list[str]:
+    run = play(lab, *lines)
+    print(shlex.join(run.args), run.stdout, sep="\n")
+    assert run.returncode == 0, run.stderr
+    return re.findall(r"^> Attempt .*", run.stdout, re.M)
+
+
+def play_at_random(lab: str) -> None:
+    sandbox = next(one for one in json.loads(orrery("labs", "--json").stdout) if one["name"] == lab)["sandbox"]
+    dials = {name: dial["values"] + AWKWARD_TEXTS * dial["text"] for name, dial in sandbox["dials"].items()}
+    chance = random.Random(f"{SEED} {lab}")
+
+    def attempt(position: int | None = None) -> str:
+        chosen = (f"{name}={chance.choice(values) if position is None else values[position]}" for name, values in dials.items())
+        return shlex.join([chance.choice(sandbox["actions"]), *chosen])
+
+    repeated = attempt()
+    lines = [attempt(0), attempt(-1), repeated, repeated]
+    disturbed = [False] * len(lines)
+    for fault, repair in chance.sample(FAULTS if sandbox["nodes"] > 1 else FAULTS[:2], 2):
+        node = f"n{chance.randint(1, sandbox['nodes'])}"
+        # The previous attempt may have left the node down.
+        lines += [f"restart {node}", fault.format(node), attempt(), repair.format(node), attempt()]
+        disturbed += [True, False]
+    assert ["with your own changes" in row for row in rows_of(lab, *lines)] == disturbed
+
+
+class Rules(unittest.TestCase):
+    def variant(self, old: str, new: str) -> tuple[str, int]:
+        """Copies the rate-limiting lab with a change to its sandbox. Returns the path and the line of the change."""
+        text = (LABS / "rate-limiting/lab.yaml").read_text()
+        at = text.index(old, text.index("\nsandbox:"))
+        path = Path(tempfile.mkdtemp()) / "lab.yaml"
+        path.write_text(re.sub(r"^chapters:.*", "", text[:at], flags=re.M) + new + text[at + len(old):])
+        return str(path), text.count("\n", 0, at) + 1
+
+    def test_setup_leaves_the_learners_faults_in_place(self) -> None:
+        lab, _ = self.variant("do: restart n2", "do: [heal, restart all]")
+        for fault, repair in FAULTS[:3]:
+            rows = rows_of(lab, fault.format("n2"), "burst", "burst", repair.format("n2"), "burst")
+            self.assertEqual(["own changes. No result" in row for row in rows], [True, True, False])
+            self.assertIn("Rejected: 7.", rows[2])
+
+    def test_a_disturbed_attempt_gets_no_caption_and_meets_no_experiment(self) -> None:
+        printed = play("rate-limiting", "set n2 limit=2", "burst").stdout
+        self.assertIn("with your own changes. Rejected: 10.", printed)
+        self.assertNotRegex(printed, "The server got|Experiment 2")
+
+    def test_a_refused_request_ends_the_attempt(self) -> None:
+        lab, _ = self.variant("do n1 burst 10", "do n1 burst many")
+        self.assertIn("No result. The request was refused", rows_of(lab, "burst")[0])
+
+    def test_captions_quote_text_and_choose_plurals(self) -> None:
+        lab, _ = self.variant("{peak} requests in", "{last.key}, {attempt|try|tries}, {algorithm} in")
+        printed = play(lab, "burst", "burst").stdout
+        self.assertEqual(re.findall("got (.*), Token bucket", printed), ["a, 1 try", "a, 2 tries"])
+
+    def test_a_missed_goal_or_an_unfilled_caption_fails_the_run(self) -> None:
+        for old, new, message in [("capacity=12", "capacity=2", "did not reach"), ("got {peak}", "got {drained}", "never got a value")]:
+            run = play(self.variant(old, new)[0])
+            self.assertEqual((run.returncode, message in run.stderr), (1, True), run.stderr)
+
+    def test_invalid_attempts_are_refused(self) -> None:
+        for line in ("capacity=21", "capacity=", "size=3", "bust", "'burst"):
+            self.assertEqual(play("rate-limiting", line).returncode, 2, line)
+
+    def test_mistakes_are_reported_with_their_lines(self) -> None:
+        mistakes = {
+            "start: 8": "start: 80",
+            "burst=$capacity": "burst=$size",
+            "restart n2": "restart n3",
+            "{peak} requests": "{peek} requests",
+            "as: passed": "as: capacity",
+            "better: lower": "better: less",
+            "capacity=12": "size=12",
+            "experiments:": "experiment:",
+            "invariant: no-needless": "invariant: needless",
+        }
+        for old, new in mistakes.items():
+            lab, line = self.variant(old, new)
+            run = orrery("labs", "check", lab)
+            self.assertEqual((run.returncode, f"lab.yaml:{line}:" in run.stderr), (1, True), run.stderr)
+
+
+if __name__ == "__main__":
+    if len(sys.argv) > 1:
+        play_at_random(sys.argv[1])
+    else:
+        unittest.main()
