@@ -58,15 +58,18 @@ static const struct cli_command commands[] = {
      "task heartbeat/fast-and-accurate --terminal --set timeout_ms=450\n"
      "task heartbeat/mutual-suspicion --headless --solution",
      task_opts, task_main, false, NULL},
-    {"sandbox", "Getting started", "PROTOCOL [--nodes N] [FLAGS]",
+    {"sandbox", "Getting started", "PROTOCOL [--nodes N] [FLAGS] [-- COMMAND]",
      "Start a cluster for your own experiments, and show its timeline in this terminal",
      "sandbox heartbeat --nodes 5\n"
      "sandbox raft\n"
      "sandbox heartbeat --nodes 8 --set detector=phi-accrual --pace 0.2\n"
-     "sandbox heartbeat --sim --seed 7",
+     "sandbox heartbeat --sim --seed 7\n"
+     "sandbox raft -- python3 node.py",
      sandbox_opts, sandbox_main, true,
      "PROTOCOL can also be the name of a lab. 'orrery sandbox PROTOCOL --help' lists the "
-     "protocol's settings and commands, along with the bugs that you can inject."},
+     "protocol's settings and commands, along with the bugs that you can inject. With a COMMAND, "
+     "name an assignment, a workload or a challenge instead. Your own program then runs in the "
+     "simulator and is shown in a browser, and --for counts simulated time."},
     {"assignments", "Writing your own node", "[NAME] [--json]",
      "List the programming assignments, or print the statement of one",
      "assignments\n"

@@ -4,6 +4,22 @@
 #include <stdio.h>
 #include <string.h>
 
+static void format_invalid_list(const char *text, char *why, size_t why_size)
+{
+    (void)snprintf(why, why_size,
+                   "'%s' is not a node or a list of nodes; write n2, n1,n3, n1-n5 or all", text);
+}
+
+/* Returns whether the first `n` bytes of `text` can only be a role, or a name that a user's program
+ * has for a node, such as "n0". */
+static bool needs_lookup(const char *text, size_t n)
+{
+    const struct bytes word = bytes_of(text, n);
+    bool is_numbered = text[0] == 'n' && isdigit((unsigned char)text[1]);
+    return bytes_equal(word, bytes_str("n0")) || (isalpha((unsigned char)text[0]) && !is_numbered &&
+                                                  !bytes_equal(word, bytes_str("all")));
+}
+
 /* Copies `text` to `names`, replacing bare numbers ("2") and roles ("leader") with node names
  * ("n2"). */
 static bool expand_node_names(const char *text, const struct role_finder *roles, struct buf *names,
@@ -12,12 +28,14 @@ static bool expand_node_names(const char *text, const struct role_finder *roles,
     while (*text) {
         size_t n = strcspn(text, ", ");
         char role[40];
-        if (roles && n > 1 && n < sizeof role && strspn(text, "abcdefghijklmnopqrstuvwxyz-") == n &&
-            !bytes_equal(bytes_of(text, n), bytes_str("all"))) {
+        if (roles && n < sizeof role && needs_lookup(text, n)) {
             struct node_list found;
             (void)snprintf(role, sizeof role, "%.*s", (int)n, text);
-            if (!roles->find(roles->ctx, role, &found, why, why_size))
+            if (!roles->find(roles->ctx, role, &found, why, why_size)) {
+                if (n == 1 || strspn(role, "abcdefghijklmnopqrstuvwxyz-") < n)
+                    format_invalid_list(role, why, why_size);
                 return false;
+            }
             node_list_print(found.nodes, found.n, names);
             node_list_free(&found);
         } else {
@@ -40,9 +58,7 @@ bool node_words_parse(const char *text, const struct role_finder *roles, struct 
     bool parsed = expand_node_names(text, roles, &names, why, why_size);
     buf_append(&names, bytes_of("", 1));
     if (parsed && !node_list_parse((const char *)names.base, into)) {
-        (void)snprintf(why, why_size,
-                       "'%s' is not a node or a list of nodes; write n2, n1,n3, n1-n5 or all",
-                       text);
+        format_invalid_list(text, why, why_size);
         parsed = false;
     }
     buf_free(&names);

@@ -197,6 +197,12 @@ static void put_command(const char *orrery, const struct try_options *o, bool wi
     const struct assignment *a = o->assignment;
     struct try_options preset;
     char why[200];
+    if (o->sandbox) {
+        buf_printf(into, "%s sandbox ", orrery);
+        word_quote(a ? a->name : o->challenge ? o->challenge : o->workload, into);
+        buf_printf(into, " --nodes %u", o->nodes);
+        return;
+    }
     buf_printf(into, "%s try ", orrery);
     if (a) {
         preset = a->tests[o->scenario];

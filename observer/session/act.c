@@ -325,6 +325,8 @@ static int carry_out(struct session *s, const Orrery__Command *command, uint64_t
 {
     if (command->verb_case == ORRERY__COMMAND__VERB_TRAFFIC)
         return automatic_switch_traffic(s, command, seq, why, why_size);
+    if (command->verb_case == ORRERY__COMMAND__VERB_ASK && s->program_nodes)
+        return program_send_request(s, command->ask, seq, why, why_size);
     return s->cluster->ops->command(s->cluster, command, seq, why, why_size);
 }
 
@@ -368,6 +370,7 @@ static int act(struct session *s, const char *line, const Orrery__Command *given
         snprintf(why, why_size, "%s", (const char *)printed.base);
     if (error == 0 && command->verb_case == ORRERY__COMMAND__VERB_SET)
         note_deferred_settings(s, command->set, &sentence);
+    program_rename_nodes(s, why, why_size);
     buf_free(&printed);
     orrery__command__free_unpacked(command, NULL);
     return error;

@@ -7,8 +7,8 @@
 
 static bool has_role(const Orrery__NodeStatus *n, struct bytes role)
 {
-    bool has =
-        bytes_equal(role, bytes_str("all")) || (n->leads && bytes_equal(role, bytes_str("leader")));
+    bool has = bytes_equal(role, bytes_str("all")) || bytes_equal(role, bytes_str(n->label)) ||
+               (n->leads && bytes_equal(role, bytes_str("leader")));
     for (size_t i = 0; i < n->n_roles; i++)
         has = has || bytes_equal(role, bytes_str(n->roles[i]));
     return has && strcmp(n->state, "removed") != 0;

@@ -3,10 +3,13 @@
 
 #include "base/must.h"
 #include "base/wire.h"
+#include "check/program_text.h"
 #include "registry/subject.h"
 #include "timeline/view/view.h"
 
+#include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 static void clear_voters(struct voters *v)
 {
@@ -40,10 +43,31 @@ static void update_roles(struct session *s, const struct entry *e)
                  timeline_start_of(s->timeline, e->node, e->boot), e);
 }
 
+/* Gives the role "leader" to the node of a user's program that has won the latest term. No required
+ * event says that a leader has stepped down, so the other nodes get no role. */
+static void update_reported_leader(struct session *s, const struct entry *e)
+{
+    struct program_event event;
+    if (e->node >= s->n_roles || !program_event_of(s->timeline, e, true, &event))
+        return;
+    struct roles *own = &s->roles[e->node];
+    if (program_event_ends_term(&event, own->won_term))
+        roles_clear_elected(own);
+    if (event.kind != PROGRAM_ELECTED)
+        return;
+    own->won_term = event.term;
+    (void)snprintf(own->elected, sizeof own->elected, "leader");
+    for (struct roles *other = s->roles; other < s->roles + s->n_roles; other++)
+        if (other->won_term != own->won_term)
+            roles_clear_elected(other->won_term < own->won_term ? other : own);
+}
+
 void node_roles_update(struct session *s, const struct entry *e)
 {
     bool trace = e->head.body == ORRERY__EVENT__BODY_TRACE;
     update_roles(s, e);
+    if (trace && e->node <= s->program_nodes)
+        update_reported_leader(s, e);
     if (!trace && e->head.body != ORRERY__EVENT__BODY_VIEW)
         return;
     const Orrery__Instance *i = timeline_instance(s->timeline, e);

@@ -2,9 +2,12 @@
  * services, so a command affects them only if it names them explicitly. */
 #include "session/session_internal.h"
 
+#include "base/must.h"
 #include "cluster/command.h"
+#include "timeline/program_names.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 
 void program_expand_all_nodes(const struct session *s, Orrery__Command *command)
 {
@@ -17,6 +20,9 @@ static const char *rejection_reason(const struct session *s, const Orrery__Comma
     if (c->verb_case == ORRERY__COMMAND__VERB_ADD || c->verb_case == ORRERY__COMMAND__VERB_REMOVE)
         return "your program learns the list of nodes when it starts, so nodes cannot be added or "
                "removed; start another test with --nodes";
+    if (c->verb_case == ORRERY__COMMAND__VERB_ASK &&
+        (c->ask->n_nodes != 1 || c->ask->nodes[0] > s->program_nodes))
+        return "a request goes to one of your program's nodes, so name exactly one of them";
     if (s->options.simulated)
         return NULL;
     if (c->verb_case == ORRERY__COMMAND__VERB_PACE && (c->pace->factor < 1 || c->pace->factor > 1))
@@ -43,4 +49,37 @@ const char *program_hold_warning(const struct session *s, const Orrery__Command 
     return holds && s->program_nodes && !s->options.simulated
                ? ", but your program's own timers keep running"
                : "";
+}
+
+int program_send_request(struct session *s, const Orrery__AskNode *ask, uint64_t seq, char *why,
+                         size_t why_size)
+{
+    char verb[] = "ask";
+    uint32_t clients = s->program_nodes + 1;
+    Orrery__Do order = ORRERY__DO__INIT;
+    order.nodes = &clients;
+    order.n_nodes = 1;
+    order.verb = verb;
+    order.has_number = true;
+    order.number = seq;
+    order.words = must_alloc(ask->n_words + 1, sizeof *order.words);
+    order.words[order.n_words++] = (char *)(uintptr_t)timeline_lane(s->timeline, ask->nodes[0]);
+    for (size_t i = 0; i < ask->n_words; i++)
+        order.words[order.n_words++] = ask->words[i];
+    Orrery__Command command = ORRERY__COMMAND__INIT;
+    command.verb_case = ORRERY__COMMAND__VERB_DO;
+    command.do_ = &order;
+    int error = s->cluster->ops->command(s->cluster, &command, seq, why, why_size);
+    free(order.words);
+    return error;
+}
+
+void program_rename_nodes(const struct session *s, char *text, size_t size)
+{
+    struct buf renamed = {0};
+    if (s->program_nodes)
+        timeline_rename_nodes(s->timeline, text, &renamed);
+    if (renamed.len > 0)
+        (void)snprintf(text, size, "%.*s", (int)renamed.len, (const char *)renamed.base);
+    buf_free(&renamed);
 }

@@ -4,6 +4,7 @@
 
 #include "base/check.h"
 #include "base/errors.h"
+#include "timeline/program_names.h"
 #include "timeline/view/view.h"
 
 #include <stdio.h>
@@ -72,7 +73,7 @@ static bool node(const struct cluster *c, uint32_t number, struct cluster_node *
         .group = start && start->group ? start->group : "",
         .words = "",
     };
-    snprintf(into->name, sizeof into->name, "%s", timeline_lane(r->timeline, number));
+    snprintf(into->name, sizeof into->name, "%s", timeline_internal_name(r->timeline, number));
     return true;
 }
 

@@ -129,6 +129,11 @@ void program_expand_all_nodes(const struct session *s,
                               Orrery__Command *command); /* Replaces "all". */
 bool program_allows_command(const struct session *s, const Orrery__Command *command, char *why,
                             size_t why_size);
+/* Makes the workload's clients send the request of an `ask` command. */
+int program_send_request(struct session *s, const Orrery__AskNode *ask, uint64_t seq, char *why,
+                         size_t why_size);
+/* Rewrites the node names in `text` as the user's program knows them. */
+void program_rename_nodes(const struct session *s, char *text, size_t size);
 const char *program_hold_warning(const struct session *s,
                                  const Orrery__Command *command); /* Or "". */
 

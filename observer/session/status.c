@@ -5,6 +5,7 @@
 #include "base/check.h"
 #include "base/must.h"
 #include "cluster/cluster.h"
+#include "timeline/program_names.h"
 #include "timeline/sentence.h"
 
 #include <stdlib.h>
@@ -35,6 +36,7 @@ static Orrery__NodeStatus *node_status(struct session *s, uint32_t number)
     CHECK(s->cluster->ops->node(s->cluster, number, &n));
     into->node = number;
     into->name = must_copy(n.name);
+    into->label = must_copy(timeline_lane(s->timeline, number));
     into->group = must_copy(n.group);
     into->pid = n.pid;
     into->boot = n.boot;
@@ -107,6 +109,17 @@ static void add_parting(const struct session *s, Orrery__Status *status)
     status->parted_ns = ns;
 }
 
+static void rename_nodes(const struct session *s, char **texts, size_t n)
+{
+    for (size_t i = 0; i < n; i++) {
+        struct buf renamed = {0};
+        timeline_rename_nodes(s->timeline, texts[i], &renamed);
+        buf_append(&renamed, bytes_of("", 1));
+        free(texts[i]);
+        texts[i] = (char *)renamed.base;
+    }
+}
+
 Orrery__Status *session_status(struct session *s)
 {
     Orrery__Status *status = must_alloc(1, sizeof *status);
@@ -130,5 +143,7 @@ Orrery__Status *session_status(struct session *s)
     add_held(s, status);
     if (s->cluster->ops->faults)
         s->cluster->ops->faults(s->cluster, add_fault, status);
+    for (uint32_t i = 0; i < s->program_nodes && i < status->n_nodes; i++)
+        rename_nodes(s, status->nodes[i]->fault_labels, status->nodes[i]->n_fault_labels);
     return status;
 }

@@ -610,9 +610,7 @@ static void tell_short(const struct telling *w)
         text_put(bytes_str(v->stop->why), w->into);
         break;
     case ORRERY__EVENT__BODY_OPERATOR:
-        buf_append(w->into,
-                   bytes_str(w->display && v->operator_->automatic ? "Orrery: " : "you: "));
-        text_put(bytes_str(v->operator_->line), w->into);
+        command_put_line(w->t, v->operator_, w->display, w->into);
         break;
     default:
         buf_printf(w->into, "%s: an event of a kind that this version does not recognize", w->lane);

@@ -4,6 +4,7 @@
 
 #include "base/wire.h"
 #include "timeline/inside.h"
+#include "timeline/program_names.h"
 #include "timeline/schema/text.h"
 #include "timeline/sentence.h"
 
@@ -85,7 +86,7 @@ void timeline_json(struct timeline *t, const struct entry *e, struct buf *into)
     struct buf text = {0};
     buf_printf(into,
                "{\"ordinal\":%" PRIu64 ",\"lane\":\"%s\",\"node\":%" PRIu32 ",\"boot\":%" PRIu32,
-               e->ordinal, timeline_lane(t, e->node), e->node, e->boot);
+               e->ordinal, timeline_internal_name(t, e->node), e->node, e->boot);
     buf_printf(into, ",\"seq\":%" PRIu64 ",\"mono_ns\":%" PRIu64 ",\"wall_ns\":%" PRId64,
                e->head.seq, e->head.mono_ns, e->head.wall_ns);
     buf_printf(into, ",\"lamport\":%" PRIu64 ",\"instance\":%" PRIu32, e->head.lamport,

@@ -6,6 +6,7 @@
 #include "base/check.h"
 #include "base/must.h"
 #include "command.pb-c.h"
+#include "timeline/program_names.h"
 #include "timeline/schema/clean.h"
 
 enum { SETS_MAX = 256 };
@@ -140,8 +141,11 @@ bool lives_start(struct lives *l, struct schema *schema, uint32_t node, uint32_t
     if (life->start)
         orrery__start__free_unpacked(life->start, NULL);
     life->start = start;
-    if (life == l->lanes[node]->newest)
-        lane_name(l->lanes[node], node, start->name);
+    char room[ROSTER_NAME_SIZE];
+    const char *own_name = program_node_name(start, room);
+    l->lanes[node]->named_by_program = own_name != NULL;
+    if (own_name || life == l->lanes[node]->newest)
+        lane_name(l->lanes[node], node, own_name ? own_name : start->name);
     return ok;
 }
 
@@ -153,7 +157,8 @@ void lives_spawn(struct lives *l, struct bytes payload, uint64_t ordinal)
     struct life *life = spawn->node > 0 ? lives_get(l, spawn->node, spawn->boot) : NULL;
     if (life)
         life->spawned = ordinal;
-    if (life && !life->start && life == l->lanes[spawn->node]->newest)
+    if (life && !life->start && life == l->lanes[spawn->node]->newest &&
+        !l->lanes[spawn->node]->named_by_program)
         lane_name(l->lanes[spawn->node], spawn->node, spawn->name);
     orrery__spawn__free_unpacked(spawn, NULL);
 }

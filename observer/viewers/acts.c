@@ -2,6 +2,7 @@
 
 #include "base/now.h"
 #include "base/wire.h"
+#include "cluster/units.h"
 #include "timeline/sentence.h"
 #include "viewers/redis_answer.h"
 
@@ -120,8 +121,33 @@ static void handle_node_reply(struct viewers *all, struct bytes reply)
         }
 }
 
+/* Completes an `ask` command to a user's program, which the workload's clients have carried out. */
+static void handle_clients_answer(struct viewers *all, const struct entry *e)
+{
+    enum { TEXT = 1, NUMBER = 2, REFUSED = 3 };
+    const struct schema_type *type = timeline_trace_type(all->timeline, e);
+    if (!type || strcmp(schema_name(type), "workload.Answered") != 0)
+        return;
+    const struct bytes answer = trace_body(e->head.payload);
+    char text[600];
+    text_clean(text, sizeof text, wire_bytes(answer, TEXT));
+    for (size_t i = 0; i < all->n_waiting; i++) {
+        struct act_waiting *w = &all->waiting[i];
+        if (!w->asks || w->seq != wire_number(answer, NUMBER))
+            continue;
+        if (w->viewer && wire_number(answer, REFUSED)) {
+            viewer_send_error(w->viewer, w->ask, text);
+            w->viewer = NULL;
+        }
+        complete_command(all, i, text, w->ordinal, no_reply);
+        return;
+    }
+}
+
 void viewers_complete_commands_on_event(struct viewers *all, const struct entry *e)
 {
+    if (all->n_waiting > 0 && e->head.body == ORRERY__EVENT__BODY_TRACE)
+        handle_clients_answer(all, e);
     if (all->n_waiting > 0 && e->head.body == ORRERY__EVENT__BODY_REPLY)
         handle_node_reply(all, e->head.payload);
     if (e->node != 0 || e->head.body != ORRERY__EVENT__BODY_OPERATOR)

@@ -13,7 +13,7 @@ struct bank {
 
 static const struct shape balances = {
     .kind = SHAPE_MAP, .name = "an object with each node's balance", .element = &shape_integer};
-static const struct rpc transfer = {.type = "transfer"};
+static const struct rpc transfer = {.type = "transfer", .arguments = "FROM TO AMOUNT"};
 static const struct rpc read = {
     .type = "read", .fields = {{"balances", &balances}}, .errors = ERRORS_ALL_FAIL};
 

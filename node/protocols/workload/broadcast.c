@@ -5,7 +5,7 @@
 #include <inttypes.h>
 
 static const struct rpc topology = {.type = "topology"};
-static const struct rpc broadcast = {.type = "broadcast"};
+static const struct rpc broadcast = {.type = "broadcast", .arguments = "MESSAGE"};
 static const struct rpc read = {
     .type = "read", .fields = {{"messages", &shape_list}}, .errors = ERRORS_ALL_FAIL};
 
@@ -73,6 +73,7 @@ static const struct rpc *final_read_request(struct clients *c, struct worker *w,
 }
 
 const struct workload workload_broadcast = {.size = sizeof(uint64_t),
+                                            .poll = &read,
                                             .setup = build_topology_request,
                                             .generate = generate_request,
                                             .final = final_read_request};

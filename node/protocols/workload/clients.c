@@ -24,6 +24,7 @@ enum {
     LATE_MAX_MS = 100,    /* How long an operation waits for an idle worker. */
     PLAN_PER_STEP = 4096, /* The maximum number of operations that one step starts or drops. */
     VIEW_EVERY_MS = 250,  /* How often to report the operation counts that the UI shows. */
+    POLL_EVERY_MS = 100,
     REPLY_MAX = 1 << 20,
     REPLY_LEVELS = 5,
     EXCERPT_MAX = 400,
@@ -157,6 +158,7 @@ static void emit_operation(const struct clients *c, const struct worker *w, stru
     m.final = c->phase == WORKLOAD__PHASE__FINAL;
     m.auxiliary = w->rpc->auxiliary;
     m.index = w->index;
+    m.manual = w->manual;
     if (o) {
         m.type = o->type;
         m.reply = to_protobuf_bytes(o->reply);
@@ -175,8 +177,8 @@ static void assign_new_client_id(struct worker *w)
     w->msg_id = 0;
 }
 
-static void send_request(struct clients *c, struct worker *w, const struct rpc *rpc,
-                         const struct buf *fields, struct out *out)
+void clients_send_request(struct clients *c, struct worker *w, const struct rpc *rpc,
+                          const struct buf *fields, struct out *out)
 {
     if (rpc->new_client && w->msg_id > 0) {
         w->process += c->n_workers;
@@ -237,6 +239,10 @@ static void complete_request(struct clients *c, struct worker *w, struct outcome
     }
     const struct rpc *rpc = w->rpc;
     emit_operation(c, w, o, out);
+    if (w->manual)
+        clients_answer_ask(w->command, o->reply.len ? o->reply : bytes_str("the request timed out"),
+                           false, out);
+    w->manual = false;
     w->rpc = NULL;
     c->open--;
     c->ended[o->type] += !rpc->auxiliary;
@@ -263,7 +269,7 @@ static void complete_request(struct clients *c, struct worker *w, struct outcome
         c->open++;
         set_worker_deadline(c, w, c->now + rpc->delay_ms * NSEC_PER_MS);
     } else if (rpc) {
-        send_request(c, w, rpc, &fields, out);
+        clients_send_request(c, w, rpc, &fields, out);
     }
     buf_free(&fields);
 }
@@ -354,7 +360,7 @@ static void on_node_started(struct clients *c, node_id node, struct out *out)
     }
     struct buf fields = {0};
     const struct rpc *rpc = c->workload->setup(c, &fields);
-    send_request(c, &c->workers[c->n_workers + node - 1], rpc, &fields, out);
+    clients_send_request(c, &c->workers[c->n_workers + node - 1], rpc, &fields, out);
     buf_free(&fields);
 }
 
@@ -405,7 +411,7 @@ static void send_final_request(struct clients *c, struct worker *w, struct out *
     w->index = 0;
     w->final_requests++;
     if (rpc)
-        send_request(c, w, rpc, &fields, out);
+        clients_send_request(c, w, rpc, &fields, out);
     else
         c->n_finished++;
     buf_free(&fields);
@@ -414,7 +420,7 @@ static void send_final_request(struct clients *c, struct worker *w, struct out *
 static void send_delayed_request(struct clients *c, struct worker *w, struct out *out)
 {
     c->open--;
-    send_request(c, w, w->delayed, &(struct buf){0}, out);
+    clients_send_request(c, w, w->delayed, &(struct buf){0}, out);
     w->delayed = NULL;
 }
 
@@ -462,7 +468,7 @@ static void run_next_operation(struct clients *c, bool late, struct out *out)
         w->index = index;
         if (c->leader)
             w->node = pick_random_target_node(c, &r);
-        send_request(c, w, rpc, &fields, out);
+        clients_send_request(c, w, rpc, &fields, out);
     }
     buf_free(&fields);
     schedule_next_operation(c, c->next_at);
@@ -478,9 +484,25 @@ static void run_due_operations(struct clients *c, struct out *out)
     }
 }
 
+static bool is_polling(const struct clients *c)
+{
+    return c->settings.sandbox && c->workload->poll && c->phase == WORKLOAD__PHASE__STARTED;
+}
+
+/* Polls each node through its first worker, which leaves the other workers free for the user. */
+static void poll_nodes(struct clients *c, struct out *out)
+{
+    for (uint32_t i = 0; i < c->roster.nodes && i < c->n_workers && out_has_room(out); i++)
+        if (!c->workers[i].rpc)
+            clients_send_request(c, &c->workers[i], c->workload->poll, &(struct buf){0}, out);
+    c->next_poll_at = c->now + POLL_EVERY_MS * NSEC_PER_MS;
+}
+
 void clients_advance(struct clients *c, struct out *out)
 {
     run_due_workers(c, out);
+    if (is_polling(c) && c->now >= c->next_poll_at)
+        poll_nodes(c, out);
     if (c->phase == WORKLOAD__PHASE__STARTED && c->now >= phase_end(c))
         clients_stop_new_operations(c, out);
     if (c->phase == WORKLOAD__PHASE__STARTED)
@@ -502,5 +524,5 @@ nsec clients_deadline(const struct clients *c)
         due = c->next_at;
     if ((running || (c->phase == WORKLOAD__PHASE__RECOVERY && c->open == 0)) && phase_end(c) < due)
         due = phase_end(c);
-    return due;
+    return is_polling(c) && c->next_poll_at < due ? c->next_poll_at : due;
 }

@@ -29,6 +29,9 @@ struct rpc {
     const char *f; /* The operation's name in the history, or NULL to use `type`. */
     struct field fields[REPLY_FIELDS_MAX]; /* The fields of the reply. */
     enum errors errors;
+    /* The usage of `ask`, such as "KEY VALUE", if the user may choose the request's fields. Each
+     * word is a field's name in capitals. */
+    const char *arguments;
     /* True for a supporting request, such as an unlock, that is left out of the test's
      * statistics. */
     bool auxiliary;
@@ -54,6 +57,8 @@ struct worker {
     struct bytes request;  /* The pending request's JSON body, NUL-terminated. */
     uint64_t id, index;
     nsec since;
+    bool manual; /* The pending request comes from the `ask` command numbered `command`. */
+    uint64_t command;
 };
 
 /* A cursor over a list of ranges, such as "0-4,17". */
@@ -74,6 +79,8 @@ struct workload {
     /* If nonzero, the default timeout is this value or 10 times the network latency, whichever is
      * larger. */
     uint32_t timeout_ms;
+    /* Optional. A request without fields or side effects, which a sandbox sends regularly. */
+    const struct rpc *poll;
     void (*init)(struct clients *c); /* Optional. Initializes clients.state. */
     /* Optional. Returns a request to send to a node each time it starts, such as `topology`. */
     const struct rpc *(*setup)(struct clients *c, struct buf *fields);
@@ -117,6 +124,7 @@ struct clients {
 
     uint64_t next_index; /* The index of the next operation to start. */
     nsec next_at;        /* When the next operation starts. */
+    nsec next_poll_at;
     struct ranges only, skip;
     uint64_t invoked;
     nsec view_due;
@@ -124,6 +132,12 @@ struct clients {
 };
 
 void clients_handle_message(struct clients *c, const struct input *in, struct out *out);
+void clients_send_request(struct clients *c, struct worker *w, const struct rpc *rpc,
+                          const struct buf *fields, struct out *out);
+/* Carries out the command `ask NODE TYPE [ARGUMENT...]` (see ask.c). */
+void clients_handle_ask(struct clients *c, const struct input *in, struct out *out);
+/* Reports the result of an `ask` command, or with `refused`, why no request was sent. */
+void clients_answer_ask(uint64_t command, struct bytes text, bool refused, struct out *out);
 /* Handles timeouts, starts the operations that are due, and advances the phase. */
 void clients_advance(struct clients *c, struct out *out);
 /* Starts to end the test early, as if its time limit had passed. */

@@ -3,7 +3,7 @@
  * operations are reads. */
 #include "clients.h"
 
-static const struct rpc add = {.type = "add", .errors = ERRORS_ALL_INFO};
+static const struct rpc add = {.type = "add", .arguments = "DELTA", .errors = ERRORS_ALL_INFO};
 static const struct rpc read = {
     .type = "read", .fields = {{"value", &shape_integer}}, .errors = ERRORS_ALL_INFO};
 

@@ -26,4 +26,4 @@ static const struct rpc *generate_request(struct clients *c, const struct worker
 /* Use a short timeout, so that a client that was waiting for a crashed node queries it again soon
  * after the restart. */
 const struct workload workload_detector = {
-    .keeps_client = true, .timeout_ms = 1000, .generate = generate_request};
+    .keeps_client = true, .timeout_ms = 1000, .poll = &suspects, .generate = generate_request};

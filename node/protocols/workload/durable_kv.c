@@ -9,9 +9,11 @@
  * number so that they are not mistaken for keys or counters. */
 enum { FIRST_VALUE = 10000 };
 
-static const struct rpc read = {
-    .type = "read", .fields = {{"value", &shape_any}}, .errors = ERRORS_ALL_FAIL};
-static const struct rpc write = {.type = "write"};
+static const struct rpc read = {.type = "read",
+                                .arguments = "KEY",
+                                .fields = {{"value", &shape_any}},
+                                .errors = ERRORS_ALL_FAIL};
+static const struct rpc write = {.type = "write", .arguments = "KEY"};
 
 static const struct rpc *generate_request(struct clients *c, const struct worker *w,
                                           struct random *r, struct buf *fields)

@@ -20,10 +20,12 @@ struct registers {
     int64_t acknowledged; /* The value of the last successful write or compare-and-set. */
 };
 
-static const struct rpc read = {
-    .type = "read", .fields = {{"value", &shape_any}}, .errors = ERRORS_ALL_FAIL};
-static const struct rpc write = {.type = "write"};
-static const struct rpc cas = {.type = "cas"};
+static const struct rpc read = {.type = "read",
+                                .arguments = "KEY",
+                                .fields = {{"value", &shape_any}},
+                                .errors = ERRORS_ALL_FAIL};
+static const struct rpc write = {.type = "write", .arguments = "KEY VALUE"};
+static const struct rpc cas = {.type = "cas", .arguments = "KEY FROM TO"};
 
 static void init(struct clients *c)
 {

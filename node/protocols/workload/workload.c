@@ -2,6 +2,7 @@
  * settings and the table of workloads. */
 #include "base/check.h"
 #include "clients.h"
+#include "codec/resp.h"
 #include "core/settings.h"
 #include "schema_workload.h"
 
@@ -137,6 +138,8 @@ static void step(void *core, const struct input *in, struct out *out)
     c->now = in->now;
     if (in->kind == INPUT_MESSAGE)
         clients_handle_message(c, in, out);
+    else if (in->kind == INPUT_ORDER && resp_word_is(in->order.verb, "ask"))
+        clients_handle_ask(c, in, out);
     else if (in->kind == INPUT_ORDER)
         clients_stop_new_operations(c, out);
     else if (in->kind == INPUT_SETTINGS)
@@ -172,13 +175,11 @@ static void check(const void *core)
 }
 
 static const ProtobufCMessageDescriptor *const traces[] = {
-    &workload__operation__descriptor,
-    &workload__progress__descriptor,
-    &workload__setup_failed__descriptor,
-    &workload__ignored__descriptor,
-    NULL,
+    &workload__operation__descriptor,    &workload__progress__descriptor,
+    &workload__setup_failed__descriptor, &workload__ignored__descriptor,
+    &workload__answered__descriptor,     NULL,
 };
-static const char *const orders[] = {"finish", NULL};
+static const char *const orders[] = {"finish", "ask", NULL};
 
 const struct core_ops workload_ops = {
     .name = "workload",

@@ -4,6 +4,7 @@
 
 #include "base/check.h"
 #include "cluster/units.h"
+#include "timeline/program_names.h"
 #include "timeline/schema/text.h"
 
 #include <stdio.h>
@@ -136,15 +137,15 @@ static void status_place(const Orrery__NodeStatus *n)
     buf_free(&clock);
 }
 
-static void status_node(const Orrery__NodeStatus *n, bool has_voters)
+static void status_node(const Orrery__NodeStatus *n, bool has_voters, bool runs_program)
 {
     char pid[16] = "-";
     if (n->pid)
         snprintf(pid, sizeof pid, "%d", n->pid);
     const char *role = n->n_roles ? n->roles[0] : "-";
     struct buf line = {0};
-    buf_printf(&line, "%-6s %-9s %7s %11u  %-13s", n->name, n->state, pid, n->boot,
-               cli_clean(role));
+    buf_printf(&line, "%-6s %-9s %7s %11u  %-13s", *n->label ? n->label : n->name, n->state, pid,
+               n->boot, cli_clean(role));
     if (*n->group && strcmp(n->group, role) != 0)
         buf_printf(&line, "  group %s", cli_clean(n->group));
     if (*n->client_line)
@@ -164,7 +165,8 @@ static void status_node(const Orrery__NodeStatus *n, bool has_voters)
     if (*n->host)
         status_place(n);
     for (size_t i = 0; i < n->n_faults; i++)
-        printf("         %s\n", cli_clean(n->faults[i]));
+        printf("         %s\n", cli_clean(runs_program && i < n->n_fault_labels ? n->fault_labels[i]
+                                                                                : n->faults[i]));
     bool failed = strcmp(n->state, "failed") == 0;
     if (failed && *n->words)
         printf("         %s\n", cli_clean(n->words));
@@ -184,15 +186,17 @@ static void status_text(const Orrery__Status *s)
     struct buf time = {0};
     duration_print((double)s->now_ns, &time);
     buf_append(&time, bytes_of("", 1));
+    size_t nodes = run_program_nodes(s->run) ? run_program_nodes(s->run) : s->n_nodes;
     printf("%s: %s on %zu node%s%s, running for %s at pace %.10g, %llu events\n", s->run->name,
-           s->run->protocol, s->n_nodes, s->n_nodes == 1 ? "" : "s",
+           s->run->protocol, nodes, nodes == 1 ? "" : "s",
            s->run->simulated ? " in the simulator" : "", (const char *)time.base, s->pace,
            (unsigned long long)s->newest);
     buf_free(&time);
     printf("\n%-6s %-9s %7s %11s  %-13s  %s\n", "node", "state", "pid", "incarnation", "role",
            "details");
     for (size_t i = 0; i < s->n_nodes; i++)
-        status_node(s->nodes[i], group_has_voters(s, s->nodes[i]->group));
+        status_node(s->nodes[i], group_has_voters(s, s->nodes[i]->group),
+                    run_program_nodes(s->run) > 0);
     for (size_t i = 0; i < s->n_links; i++)
         printf("%s%s\n", i ? "" : "\n", cli_clean(s->links[i]));
     if (s->held)

@@ -8,6 +8,7 @@
 
 #include "base/check.h"
 #include "base/now.h"
+#include "cli/programs/try_sandbox.h"
 #include "cluster/units.h"
 #include "io/ending.h"
 #include "registry/subject.h"
@@ -410,11 +411,44 @@ static int run_with_page(struct sandbox *b, struct session_options *options)
     return b->failure[0] ? cli_fail(b->code, "%s", b->failure) : code;
 }
 
+/* Runs `orrery sandbox NAME [FLAGS] -- COMMAND`, in which argv[dashes] is the "--". */
+static int run_program(const struct cli_command *c, int dashes, char **argv)
+{
+    struct opt_words words;
+    char why[400];
+    if (!options_parse(sandbox_opts, dashes, argv, 1, &words, why, sizeof why))
+        return cli_bad_usage(c, why);
+    if (words.n == 0 || !argv[dashes + 1])
+        return cli_bad_usage(c, "name an assignment or a workload, and put your program after "
+                                "'--', as in 'orrery sandbox raft -- python3 node.py'");
+    if (given.flaws.n || given.level || given.disk || given.json)
+        return cli_bad_usage(c,
+                             "--bug, --level, --disk and --json apply only to built-in protocols");
+    if (given.pace < 0 || given.pace > 1000)
+        return cli_bad_usage(c, "--pace must be between 0 and 1000");
+    const struct sandbox_request request = {.name = words.words[0],
+                                            .program = (const char *const *)argv + dashes + 1,
+                                            .nodes = given.nodes,
+                                            .seed = given.seed,
+                                            .port = given.port,
+                                            .pace = given.pace,
+                                            .length_ns = given.length_ns,
+                                            .settings = &given.settings,
+                                            .record = given.record,
+                                            .no_record = given.no_record,
+                                            .headless = given.headless || given.no_timeline,
+                                            .no_open = given.no_open};
+    return try_sandbox_main(c, &request);
+}
+
 int sandbox_main(const struct cli_command *c, int argc, char **argv)
 {
     static struct sandbox sandbox; /* Large, and there is one. */
     struct opt_words words;
     char why[400];
+    for (int i = 1; i < argc; i++)
+        if (strcmp(argv[i], "--") == 0)
+            return run_program(c, i, argv);
     for (int i = 1; i < argc; i++)
         if (strcmp(argv[i], "--help") == 0 || strcmp(argv[i], "-h") == 0) {
             bool named = argc > 2 && argv[1][0] != '-';

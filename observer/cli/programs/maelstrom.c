@@ -260,8 +260,12 @@ static int run_once(struct try_options *o)
 {
     struct store store;
     char why[400];
-    const struct try_client client = {report_result, write_history,   write_log,
-                                      &store,        given.log_sends, given.log_receives};
+    const struct try_client client = {.report = report_result,
+                                      .history = write_history,
+                                      .logged = write_log,
+                                      .ctx = &store,
+                                      .log_sends = given.log_sends,
+                                      .log_receives = given.log_receives};
     o->record = store.recording;
     int code =
         store_open(&store, o, why, sizeof why) ? try_run(o, &client) : cli_fail(ABORTED, "%s", why);

@@ -236,7 +236,8 @@ static const char *find_flag_conflict(const struct try_options *o)
     if (o->nemesis.only && !nemesis_only_is_valid(o->nemesis.only))
         return "--only-faults needs a list of numbers, such as 0-2,7, or the word none";
     if (!o->duration && o->simulated)
-        return "a simulation needs a length, so --for must not be 0";
+        return "a simulation needs a length, so --for must not be 0; for an endless one, use "
+               "'orrery sandbox'";
     if (!o->duration && given.faults && o->nemesis.faults)
         return "faults can be planned only for a run of known length; with --for 0, inject them "
                "from the page or from another terminal";

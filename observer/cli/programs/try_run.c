@@ -153,12 +153,6 @@ static void print_heading(const struct run *r)
     nemesis_print(try_effective_faults(o), &line);
     printf("%.*s; seed %" PRIu64 "; run %s)\n", (int)line.len, (const char *)line.base,
            session_seed(r->session), session_name(r->session));
-    bool interactive = !o->headless || !o->duration;
-    if (interactive && o->from_zero)
-        printf("In commands that you type, refer to the node n0 as n%u.\n", o->nodes);
-    else if (interactive && o->names)
-        printf("In commands that you type, refer to the nodes %s as n1 to n%u.\n",
-               cli_clean(o->names), o->nodes);
     if (!o->headless)
         printf("Watch the run at %s\n", r->page.url);
     if (!o->duration)
@@ -257,6 +251,8 @@ static void on_tick(void *ctx)
     struct run *r = ctx;
     if (!r->up)
         return;
+    if (r->client->ticked)
+        r->client->ticked(r->client->ctx, r->session, r->phase > NOTICE_STARTED);
     const char *stuck = find_stuck_reason(r);
     if (stuck)
         cli_fail(0, "%s", stuck);
@@ -284,7 +280,9 @@ static void on_ready(void *ctx, bool up, const char *sentence)
     /* End a headless session that failed to start. Other sessions end when their page closes. */
     if (!up && r->options->headless)
         session_end(r->session);
-    if (up && !r->options->json)
+    if (up && r->client->heading)
+        r->client->heading(r->client->ctx, r->session, r->page.url);
+    else if (up && !r->options->json)
         print_heading(r);
 }
 
@@ -403,7 +401,8 @@ int try_run(const struct try_options *options, const struct try_client *client)
                                             .program = (const char *const *)program,
                                             .programs = programs,
                                             .simulated = options->simulated,
-                                            .rushed = options->simulated && options->headless,
+                                            .rushed = options->simulated && options->headless &&
+                                                      !options->sandbox,
                                             .line = (const char *)line.base,
                                             .began = on_session_started,
                                             .ready = on_ready,

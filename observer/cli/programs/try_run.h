@@ -6,6 +6,8 @@
 #include "check/report.h"
 #include "course/try_options.h"
 
+struct session;
+
 struct try_result {
     const char *run; /* The name of the run. */
     uint64_t seed;
@@ -28,6 +30,10 @@ struct try_client {
     /* The following callbacks may be NULL. */
     void (*history)(void *ctx, struct bytes text);
     void (*logged)(void *ctx, uint32_t node, struct bytes line);
+    /* Replaces the lines that introduce a test. */
+    void (*heading)(void *ctx, struct session *session, const char *url);
+    /* Called regularly. `finishing` is true once the clients have stopped sending requests. */
+    void (*ticked)(void *ctx, struct session *session, bool finishing);
     void *ctx;
     /* Whether to print every sent message and every received message. */
     bool log_sends, log_receives;

@@ -3,6 +3,7 @@
  *
  * In a pattern, $about is a field of the event being explained. In a sentence, {node} is the
  * event's node, {about} is a field's value, and {about as node} shows the value as node names.
+ * {sentence} is the event's sentence on the timeline.
  *
  * If a rule applies several times in a row, as when a rumor spreads, it yields one sentence.
  * {nodes} then lists the nodes, and {path} lists them in order. A detail with {path} is omitted if

@@ -4,12 +4,14 @@
 
 #include "timeline/schema/text.h"
 #include "timeline/schema/types.h"
+#include "timeline/sentence.h"
 
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+/* Keys and values are shortened. Strings are sentences, so they are limited only by the line. */
 enum { TEXT_MAX = 40 };
 
 struct fields {
@@ -151,7 +153,9 @@ static void put_display_value(const struct fields *fields, const struct schema_f
     size_t n = strlen(f->name);
     double value = f->repeated ? 0 : read_number(fields, f->name);
     struct bytes text = is_text(f) ? wire_bytes(fields->body, f->number) : bytes_of(NULL, 0);
-    if (is_text(f))
+    if (f->type == FIELD_TYPE(STRING))
+        text_put(text, into);
+    else if (is_text(f))
         text_put(bytes_of(text.base, text.len < TEXT_MAX ? text.len : TEXT_MAX), into);
     else if (f->type == FIELD_TYPE(ENUM))
         schema_words(fields->type, fields->body, f->name, words, sizeof words);
@@ -204,6 +208,8 @@ static void put_field(const struct why_search *w, const struct entry *e, const s
         buf_printf(into, "%s", why_node_name(w, e->node));
     else if (strcmp(name, "nodes") == 0 && !node)
         put_group_nodes(w, g, into);
+    else if (strcmp(name, "sentence") == 0)
+        timeline_sentence(w->t, e, into);
     else if (strcmp(name, "path") == 0)
         put_node_path(w, g, into);
     else if (find_field(&fields, name, &f))

@@ -2,6 +2,7 @@
 #include "timeline/wording/internal.h"
 
 #include "base/wire.h"
+#include "timeline/program_names.h"
 #include "timeline/schema/text.h"
 #include "timeline/wording/template.h"
 
@@ -135,10 +136,21 @@ void command_sentence(struct timeline *t, const struct entry *e, struct buf *int
     const struct template_input in = {.type = schema_find(timeline_schema(t), "orrery.Command"),
                                       .body = wire_bytes(e->head.payload, OPERATOR_COMMAND),
                                       .timeline = t};
-    buf_printf(into, "%s ", o->automatic ? "Orrery" : "You");
+    const char *automatic = run_tests_program(timeline_info(t)) ? "The test" : "Orrery";
+    buf_printf(into, "%s ", o->automatic ? automatic : "You");
     if (!o->command || !put_verb_phrase(&in, o->command, into)) {
         buf_printf(into, "gave the command: ");
         text_put(bytes_str(o->line), into);
     }
     orrery__operator__free_unpacked(o, NULL);
+}
+
+void command_put_line(struct timeline *t, const Orrery__Operator *o, bool display, struct buf *into)
+{
+    const char *automatic = run_tests_program(timeline_info(t)) ? "test" : "Orrery";
+    struct buf renamed = {0};
+    timeline_rename_nodes(t, o->line, &renamed);
+    buf_printf(into, "%s: ", display && o->automatic ? automatic : "you");
+    text_put(display ? buf_bytes(&renamed) : bytes_str(o->line), into);
+    buf_free(&renamed);
 }

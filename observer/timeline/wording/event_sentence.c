@@ -115,6 +115,9 @@ const struct event_wording *event_wording_find(const struct template_input *in)
 static bool put_protocol_event_sentence(struct timeline *t, const struct entry *e, struct buf *into)
 {
     const struct template_input in = trace_template_input(t, e);
+    const struct wording *wording = wording_find(in.protocol);
+    if (in.type && wording && wording->describe && wording->describe(&in, into))
+        return true;
     const struct event_wording *row = event_wording_find(&in);
     if (row)
         template_render(&in, row->sentence, into);

@@ -12,4 +12,9 @@ void command_sentence(struct timeline *t, const struct entry *e, struct buf *int
 /* Like timeline_describe(), but uses the display names of messages. */
 void describe_for_display(struct timeline *t, const struct entry *e, struct buf *into);
 
+/* Appends a command as it was typed, as in "you: kill n1". With `display`, the text also says who
+ * gave an automatic command, and uses the node names of a user's program. */
+void command_put_line(struct timeline *t, const Orrery__Operator *o, bool display,
+                      struct buf *into);
+
 #endif

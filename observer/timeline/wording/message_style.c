@@ -39,6 +39,21 @@ static unsigned program_message_flags(const char *type)
     return suffix && strcmp(suffix, "_ok") == 0 ? SHOWN_REPLY : 0;
 }
 
+static bool names_client(struct bytes name)
+{
+    return name.len > 1 && name.base[0] == 'c' && name.base[1] >= '0' && name.base[1] <= '9';
+}
+
+/* Chooses the color of a message of a user's program, so that the traffic between its nodes stands
+ * out from the clients' requests. */
+static enum category program_message_category(const char *type, struct bytes message)
+{
+    enum { SRC = 1, DEST = 2 };
+    if (names_client(wire_bytes(message, SRC)) || names_client(wire_bytes(message, DEST)))
+        return CATEGORY_REQUEST;
+    return strstr(type, "vote") || strstr(type, "prepare") ? CATEGORY_VOTE : CATEGORY_DATA;
+}
+
 void message_style(const struct schema_type *type, uint32_t kind, struct bytes body,
                    struct display_style *style, struct buf *phrase)
 {
@@ -55,6 +70,8 @@ void message_style(const struct schema_type *type, uint32_t kind, struct bytes b
         label = type && !label ? schema_label(type, body, room) : label;
         *style = (struct display_style){.category = CATEGORY_REQUEST,
                                         .flags = label ? program_message_flags(label) : 0};
+        if (label && strcmp(protocol, "external") == 0)
+            style->category = program_message_category(label, body);
     }
     (void)snprintf(style->label, sizeof style->label, "%s", label ? label : "message");
     if (phrase)

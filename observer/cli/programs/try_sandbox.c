@@ -1,0 +1,161 @@
+#include "cli/programs/try_sandbox.h"
+
+#include "cli/common/page.h"
+#include "cli/programs/assignments.h"
+#include "cli/programs/try_report.h"
+#include "cli/programs/try_run.h"
+#include "session/session.h"
+
+#include <inttypes.h>
+#include <math.h>
+#include <stdio.h>
+#include <string.h>
+
+enum {
+    USUAL_NODES_MAX = 5,
+    CLIENTS_PER_NODE = 4,
+    LATENCY_MIN_MS = 10, /* Without any latency, no message would be visible in flight. */
+    FORMING_MS = 1500,   /* The cluster runs at full speed for this long, so that it can form. */
+    FINISHING_PACE = 10,
+};
+
+struct sandbox {
+    struct try_options options;
+    double pace;
+    bool slowed_down, sped_up;
+};
+
+/* Starts from the assignment's first scenario, and takes the most nodes and the longest recovery of
+ * any scenario, because the user will inject faults. */
+static struct try_options assignment_options(const struct assignment *a)
+{
+    struct try_options o = a->tests[0];
+    for (size_t i = 1; i < a->file->n_scenarios; i++) {
+        o.nodes = a->tests[i].nodes > o.nodes ? a->tests[i].nodes : o.nodes;
+        o.recovery = a->tests[i].recovery > o.recovery ? a->tests[i].recovery : o.recovery;
+    }
+    o.nodes = o.nodes < USUAL_NODES_MAX ? o.nodes : USUAL_NODES_MAX;
+    return o;
+}
+
+static void apply_request(struct try_options *o, const struct sandbox_request *request)
+{
+    o->sandbox = o->simulated = true;
+    o->seeds = o->nemesis.faults = 0;
+    o->rate = 0;
+    o->duration = try_time(request->length_ns);
+    o->nodes = request->nodes ? try_count(request->nodes) : o->nodes;
+    if (o->latency < LATENCY_MIN_MS * NSEC_PER_MS)
+        o->latency = LATENCY_MIN_MS * NSEC_PER_MS;
+    /* A lock's node may assume the number of clients that its assignment states. */
+    if (strcmp(o->workload, "lock") != 0) {
+        o->clients = 0;
+        o->clients_per_node = CLIENTS_PER_NODE;
+    }
+    o->program = request->program;
+    o->seed = request->seed;
+    o->port = request->port;
+    o->record = request->record;
+    o->no_record = request->no_record;
+    o->headless = request->headless;
+    o->no_open = request->no_open;
+    o->settings[o->n_settings++] = "sandbox=true";
+    o->settings[o->n_settings++] = "unique_values=true";
+    for (size_t i = 0; i < request->settings->n; i++)
+        o->settings[o->n_settings++] = request->settings->items[i];
+}
+
+/* The program's timeouts are fixed, so the playback is slowed down instead of the network. */
+static double usual_pace(const struct try_options *o)
+{
+    if (o->headless)
+        return 1;
+    return strcmp(o->workload, "detector") == 0 || strcmp(o->workload, "broadcast") == 0 ? 0.25
+                                                                                         : 0.1;
+}
+
+static void set_pace(struct session *session, double pace)
+{
+    char line[40], why[200];
+    (void)snprintf(line, sizeof line, "pace %g", pace);
+    (void)session_act_automatically(session, line, why, sizeof why);
+}
+
+static void adjust_pace(void *ctx, struct session *session, bool finishing)
+{
+    struct sandbox *b = ctx;
+    struct cluster *c = session_cluster(session);
+    if (finishing && !b->sped_up) {
+        b->sped_up = b->slowed_down = true;
+        set_pace(session, FINISHING_PACE);
+    } else if (!b->slowed_down && cluster_now(c) >= FORMING_MS * NSEC_PER_MS) {
+        bool user_chose_pace = islessgreater(c->ops->pace(c), 1.0);
+        b->slowed_down = true;
+        if (!user_chose_pace && islessgreater(b->pace, 1.0))
+            set_pace(session, b->pace);
+    }
+}
+
+static void print_heading(void *ctx, struct session *session, const char *url)
+{
+    const struct try_options *o = &((const struct sandbox *)ctx)->options;
+    printf("%s: your program on %u simulated node%s (workload %s, seed %" PRIu64 ")\n",
+           session_name(session), o->nodes, o->nodes == 1 ? "" : "s", o->workload,
+           session_seed(session));
+    if (!o->headless)
+        printf("Open the sandbox at %s\n", url);
+    printf("In another terminal, type 'orrery' followed by a command, such as 'pause', 'ask' or "
+           "'incidents'.\n"
+           "To repair all faults and check the run, use '%s do clients finish'. Ctrl-C ends it at "
+           "once.\n",
+           cli_invocation());
+    (void)fflush(stdout);
+}
+
+static int report_result(void *ctx, const struct try_result *result)
+{
+    (void)ctx;
+    bool failed = try_result_verdict(result) == VERDICT_REFUTED;
+    putchar('\n');
+    try_report_print(result->check);
+    printf("\n%s Sandbox runs are not graded.\n", failed ? "A check failed." : "No check failed.");
+    try_report_print_replay(result->check, result->recording);
+    return failed ? EXIT_RUN_FAILED : EXIT_DONE;
+}
+
+static int run_sandbox(const struct cli_command *c, struct sandbox *b,
+                       const struct sandbox_request *request)
+{
+    char why[600];
+    if (b->options.n_settings + request->settings->n + 2 > TRY_SETTINGS_MAX)
+        return cli_bad_usage(c, "--set is given too many times");
+    if (request->record && request->no_record)
+        return cli_bad_usage(c, "--record and --no-record cannot be used together");
+    apply_request(&b->options, request);
+    if (!try_options_check(&b->options, why, sizeof why) ||
+        !page_port_ok(request->port, why, sizeof why))
+        return cli_bad_usage(c, why);
+    b->pace = isnan(request->pace) ? usual_pace(&b->options) : request->pace;
+    const struct try_client client = {
+        .report = report_result, .heading = print_heading, .ticked = adjust_pace, .ctx = b};
+    int code = try_run(&b->options, &client);
+    return code < 0 ? EXIT_BAD_USAGE : code;
+}
+
+int try_sandbox_main(const struct cli_command *c, const struct sandbox_request *request)
+{
+    struct sandbox b = {0};
+    struct assignments stages = {0};
+    char why[600];
+    if (try_options_init(&b.options, request->name, why, sizeof why))
+        return run_sandbox(c, &b, request);
+    if (!assignments_open(&stages, request->name))
+        return EXIT_BAD_USAGE;
+    if (stages.n > 0)
+        b.options = assignment_options(stages.all[stages.n - 1]);
+    else
+        assignments_format_unknown_name(request->name, true, why, sizeof why);
+    int code = stages.n > 0 ? run_sandbox(c, &b, request) : cli_bad_usage(c, why);
+    assignments_free(&stages);
+    return code;
+}
