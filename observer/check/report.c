@@ -25,15 +25,21 @@ const struct report *check_report(const struct check *c)
     return j ? j->subject->checker->report(j->state) : NULL;
 }
 
-const char *check_explanation(const struct check *c, const struct finding *f)
+const struct report_property *check_property(const struct check *c, const struct finding *f)
 {
     const struct subject_checker *j = find_reporting_checker(c);
     const struct report *r =
         j && strcmp(j->subject->name, f->checker) == 0 ? check_report(c) : NULL;
     for (uint32_t i = 0; r && i < r->n_properties; i++)
         if (strcmp(f->invariant, r->properties[i].name) == 0)
-            return r->properties[i].explanation;
-    return "";
+            return &r->properties[i];
+    return NULL;
+}
+
+const char *check_explanation(const struct check *c, const struct finding *f)
+{
+    const struct report_property *p = check_property(c, f);
+    return p ? p->explanation : "";
 }
 
 void check_write_results(const struct check *c, struct buf *into)

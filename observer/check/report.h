@@ -91,6 +91,8 @@ void check_explain(struct check *c, struct timeline *t);
 
 /* Returns the report, which `c` owns, or NULL if no workload ran. Call this after check_end(). */
 const struct report *check_report(const struct check *c);
+/* Returns the report's entry for a finding, or NULL. */
+const struct report_property *check_property(const struct check *c, const struct finding *f);
 /* Returns the report's detailed explanation of a finding, or an empty string. */
 const char *check_explanation(const struct check *c, const struct finding *f);
 /* Appends the contents of Maelstrom's results.edn. Appends nothing if no workload ran. */

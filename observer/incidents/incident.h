@@ -164,6 +164,9 @@ struct incident {
 
     bool changed; /* The incident has changed since it was last serialized into `packed`. */
     struct buf packed;
+    /* A checker's account of a violation (check/account.h), as a packed Incident. Its fields are
+     * merged into the message that viewers receive. */
+    struct buf account;
     uint64_t revision;
 };
 

@@ -318,12 +318,14 @@ static void put_outlook(struct builder *b)
 }
 
 /* Packs the message into `stored`, and returns true if it differs from what was there. */
-static bool repack_and_detect_change(struct buf *stored, const ProtobufCMessage *message)
+static bool repack_and_detect_change(struct buf *stored, const ProtobufCMessage *message,
+                                     struct bytes more_fields)
 {
     struct buf packed = {0};
     buf_reserve(&packed, 1);
     (void)protobuf_c_message_pack(message,
                                   buf_extend(&packed, protobuf_c_message_get_packed_size(message)));
+    buf_append(&packed, more_fields);
     bool differs = !bytes_equal(buf_bytes(&packed), buf_bytes(stored));
     buf_free(stored);
     *stored = packed;
@@ -350,7 +352,7 @@ static void pack_incident(struct tracker *t, struct incident *x)
         put_lane(&b, node, t->nodes[node].roles.fixed);
     if (b.has_clients)
         put_lane(&b, INCIDENT_CLIENT_LANE, "");
-    if (repack_and_detect_change(&x->packed, &b.message.base))
+    if (repack_and_detect_change(&x->packed, &b.message.base, buf_bytes(&x->account)))
         x->revision = ++t->revision;
     /* Keep an active incident marked as changed, because any later event can affect its status. */
     x->changed = incident_is_current(t, x) || incident_is_request_after_action(t, x);
@@ -405,7 +407,7 @@ Orrery__Incidents *incidents_changes_since(struct tracker *t, uint64_t *revision
     summary.unlisted_requests = (double)(t->unlisted.succeeded + t->unlisted.failed);
     summary.unlisted_failures = (double)t->unlisted.failed;
     summary.discarded = (double)t->discarded;
-    t->revision += repack_and_detect_change(&t->summary, &summary.base);
+    t->revision += repack_and_detect_change(&t->summary, &summary.base, bytes_str(""));
     buf_append(&packed, buf_bytes(&t->summary));
     Orrery__Incidents *update =
         *revision == t->revision ? NULL : orrery__incidents__unpack(NULL, packed.len, packed.base);

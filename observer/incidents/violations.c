@@ -2,6 +2,7 @@
 #include "incidents/internal.h"
 
 #include "base/must.h"
+#include "check/account.h"
 #include "check/report.h"
 
 #include <ctype.h>
@@ -14,7 +15,7 @@ enum { INPUT_SEARCH_MAX = 8 };
 
 struct violations {
     struct check *check;
-    bool bounded;
+    bool bounded, ended;
     uint64_t second, events_in_second;
     /* For each checked invariant, the ID of the incident that reports its violation, or 0. */
     uint32_t incidents[FINDINGS_MAX];
@@ -98,12 +99,43 @@ static void add_evidence(struct tracker *t, struct incident *x, const struct fin
     }
 }
 
+static void attach_account(struct incident *x, const Orrery__Incident *account)
+{
+    x->nodes = 0;
+    x->n_bands = 0;
+    x->root = (struct event_ref){(uint64_t)account->event, (uint64_t)account->at_ns, 0};
+    (void)orrery__incident__pack(
+        account, buf_extend(&x->account, orrery__incident__get_packed_size(account)));
+}
+
+/* Shows the accounts of a failure in a user's program. Returns false if there are none. */
+static bool describe_program_failure(struct tracker *t, struct incident *x, const struct finding *f)
+{
+    const struct report_property *p =
+        t->violations->ended ? check_property(t->violations->check, f) : NULL;
+    for (uint32_t i = 0; p && i < p->n_accounts; i++) {
+        struct incident *example = i ? incident_open(t, KIND(VIOLATION), "Violation") : x;
+        example->background = i > 0;
+        attach_account(example, p->accounts[i]);
+        incident_result(example, STATE(FAILED), "%s", p->accounts[i]->headline);
+    }
+    return p && p->n_accounts > 0;
+}
+
 static void describe_violation(struct tracker *t, struct incident *x, const struct finding *f)
 {
     const char *text = f->sentence;
     bool starts_with_name = !text[0] || isdigit((unsigned char)text[1]);
     x->n_steps = x->n_arrows = 0;
-    add_evidence(t, x, f);
+    buf_clear(&x->account);
+    if (describe_program_failure(t, x, f))
+        return;
+    Orrery__Incident *account = account_of_store(t->timeline, f);
+    if (account)
+        attach_account(x, account);
+    else
+        add_evidence(t, x, f);
+    orrery__incident__free_unpacked(account, NULL);
     incident_result(x, STATE(FAILED), "The check %s/%s failed", f->checker, f->invariant);
     if (*text)
         outlook_say(&x->outlook, STATE(FAILED), "%c%s.",
@@ -121,15 +153,16 @@ void violations_report(struct tracker *t)
         if (failed == (v->incidents[i] != 0) && !t->finished)
             continue;
         struct incident *x = incident_get(t, v->incidents[i]);
+        v->incidents[i] = 0;
         if (failed) {
             x = x ? x : incident_open(t, KIND(VIOLATION), "Violation");
+            v->incidents[i] = x->id;
             describe_violation(t, x, f);
         } else if (x) {
             incident_result(x, STATE(ENDED), "The check %s/%s is inconclusive", f->checker,
                             f->invariant);
             outlook_say(&x->outlook, STATE(ENDED), "Some of the events that it needs were lost.");
         }
-        v->incidents[i] = failed ? x->id : 0;
     }
 }
 
@@ -137,6 +170,7 @@ void violations_finish(struct tracker *t)
 {
     check_end(t->violations->check, 0);
     check_explain(t->violations->check, t->timeline);
+    t->violations->ended = true;
     violations_report(t);
     violations_stop(t);
 }

@@ -22,14 +22,12 @@ static const Orrery__CheckResult results[] = {
     [VERDICT_REFUTED] = ORRERY__CHECK_RESULT__CHECK_REFUTED,
 };
 
-/* The finding's sentence, followed by its explanation on the same line. */
+/* The finding's sentence, followed by the lines of its explanation. */
 static char *sentence_of(const struct finding *f, const char *explanation)
 {
     struct buf text = {0};
-    buf_printf(&text, "%s%s%s", f->sentence, *explanation ? ". " : "", explanation);
-    for (size_t i = 0; i < text.len; i++)
-        if (*explanation && text.base[i] == '\n')
-            text.base[i] = i + 1 < text.len ? ' ' : 0;
+    buf_printf(&text, "%s%s%s", f->sentence, *explanation ? ".\n" : "", explanation);
+    text.len -= *explanation && text.base[text.len - 1] == '\n';
     buf_append(&text, bytes_of("", 1));
     return (char *)text.base;
 }

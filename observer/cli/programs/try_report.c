@@ -2,6 +2,7 @@
 
 #include "cli/common/cli.h"
 #include "cluster/units.h"
+#include "incident.pb-c.h"
 #include "timeline/schema/text.h"
 
 #include <inttypes.h>
@@ -129,12 +130,27 @@ static bool was_explained_earlier(const struct report *r, uint32_t i)
     return false;
 }
 
+/* Prints the steps that led to a failure. A single step would only repeat the explanation. */
+static void print_account(const Orrery__Incident *account)
+{
+    if (account->n_steps < 2)
+        return;
+    putchar('\n');
+    print_wrapped(bytes_str(account->headline), 0);
+    for (size_t i = 0; i < account->n_steps; i++) {
+        printf("%*s  ", LABEL_COLUMNS - 2, account->steps[i]->offset);
+        print_wrapped(bytes_str(account->steps[i]->sentence), LABEL_COLUMNS);
+    }
+}
+
 void try_report_print(const struct check *c)
 {
     const struct report *r = check_report(c);
     if (r && r->total.count)
         print_statistics(r);
     print_verdicts(c, r);
+    if (r && r->n_properties && r->properties[0].n_accounts)
+        print_account(r->properties[0].accounts[0]);
     for (uint32_t i = 0; r && i < r->n_properties; i++)
         if (*r->properties[i].explanation && !was_explained_earlier(r, i))
             print_explanation(r->properties[i].explanation);

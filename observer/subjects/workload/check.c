@@ -4,6 +4,8 @@
 #include "base/must.h"
 #include "base/wire.h"
 #include "cluster/units.h"
+#include "incident.pb-c.h"
+#include "subjects/workload/check_fields.h"
 #include "subjects/workload/workload.h"
 
 #include <ctype.h>
@@ -105,10 +107,13 @@ static void checker_free(void *state)
     for (int i = 0; i < PROPERTIES; i++) {
         buf_free(&r->properties[i].summary);
         buf_free(&r->properties[i].explanation);
+        for (uint32_t k = 0; k < r->properties[i].n_accounts; k++)
+            orrery__incident__free_unpacked(r->properties[i].accounts[k], NULL);
     }
     if (r->met)
         arena_free(&r->arena);
     set_free(r->set);
+    fields_free(r->fields);
     detector_free(r->detector);
     reports_free(r->reports);
     buf_free(&r->texts);
@@ -157,6 +162,7 @@ static void read_settings(struct run *r, uint32_t lane, const Orrery__Instance *
     r->models = must_copy(models && *models ? models : "strict-serializable");
     r->roster = roster_parse(lane - 1, r->names);
     r->strict = read_bool_setting(x, "strict", true);
+    r->sandbox = read_bool_setting(x, "sandbox", false);
     r->expect_faults = read_bool_setting(x, "expect_faults", false);
     r->availability = instance_number(x, "availability", 0);
     r->max_messages = instance_number(x, "max_msgs_per_op", 0);
@@ -268,6 +274,7 @@ static void record_invocation(struct run *r, const struct entry *e, const Worklo
     *c = (struct call){.invoke_event = e->ordinal,
                        .invoke_ns = e->head.mono_ns,
                        .request = store_text(r, bytes_str(m->request)),
+                       .traffic_before = r->report.servers.received,
                        .process = m->process,
                        .node = m->node,
                        .f = f,
@@ -300,6 +307,7 @@ static void record_completion(struct run *r, const struct entry *e, const Worklo
     c->boot = check_witness(r->check, c->node)->boot;
     c->node_down = r->members[c->node].down_until > c->invoke_event;
     c->disturbed = r->faulty || (r->any_fault && r->calm_ns + settling_ns > c->invoke_ns);
+    overload_record_reply(r, c);
     if (r->set)
         set_complete(r, (uint32_t)m->id - 1, reply);
     if (r->detector)
@@ -443,6 +451,10 @@ static void check_workload(struct run *r)
         checks[r->workload](r);
     check_common_properties(r);
     overload_check(r);
+    /* In a sandbox, the user decides which requests are sent and whether they can succeed. */
+    for (int i = 0; r->sandbox && i < PROPERTIES; i++)
+        if (i >= PROPERTY_PROGRESS || i == PROPERTY_GRANTS)
+            r->properties[i].used = false;
 }
 
 static const char *terminate_text(struct buf *b)
@@ -523,6 +535,11 @@ static void explain_failures(void *state, struct timeline *t)
         stderr_explain_failure(r, t);
         explain_lost_files(r);
     }
+    for (int i = 0; i < PROPERTIES && !r->explained; i++) {
+        const struct finding *f = find_finding(r, i);
+        if (f && f->verdict == VERDICT_REFUTED)
+            property_build_accounts(r, (enum property_id)i, t, f);
+    }
     r->explained = true;
 }
 
@@ -549,6 +566,9 @@ static void list_property(struct run *r, int i, int rank)
                                      .explanation = stands ? terminate_text(&p->explanation) : ""};
     if (stands)
         copy_events(p, into->events, &into->n_events);
+    into->accounts = p->accounts;
+    into->n_accounts = p->n_accounts;
+    into->culprit = p->n_accounts ? (uint64_t)p->accounts[0]->evidence->culprit : 0;
 }
 
 static const struct report *build_report(void *state)

@@ -1,6 +1,9 @@
 #include "subjects/workload/check_fields.h"
 
+#include "base/must.h"
+
 #include <ctype.h>
+#include <stdlib.h>
 
 /* Limits on the bytes read and the passes made while inferring which message fields carry values.
  * The start of a long run is enough for this. */
@@ -112,7 +115,7 @@ static bool run_learning_pass(struct fields *f, struct timeline *timeline)
 
 /* Repeats the scan until no more fields are ruled out. One scan is not enough, because ruling out a
  * sequence number can also rule out the field that acknowledges it. */
-bool fields_learn(struct fields *f, struct run *r, struct timeline *timeline)
+static bool learn_until_stable(struct fields *f, struct run *r, struct timeline *timeline)
 {
     f->r = r;
     words_init(&f->ruled_out);
@@ -126,9 +129,20 @@ bool fields_learn(struct fields *f, struct run *r, struct timeline *timeline)
     return false;
 }
 
+struct fields *fields_learn(struct run *r, struct timeline *timeline)
+{
+    if (!r->fields) {
+        r->fields = must_alloc(1, sizeof *r->fields);
+        r->fields->reliable = learn_until_stable(r->fields, r, timeline);
+    }
+    return r->fields->reliable ? r->fields : NULL;
+}
+
 void fields_free(struct fields *f)
 {
-    words_free(&f->ruled_out);
+    if (f)
+        words_free(&f->ruled_out);
+    free(f);
 }
 
 static void visit_wanted(struct scan *s, struct bytes field, struct bytes number)

@@ -13,12 +13,13 @@ struct fields {
     struct words ruled_out;
     /* True if some message between nodes contained one of the set's values as a plain number. */
     bool any_carrier;
+    bool reliable; /* The fields explain every value that a node returned. */
 };
 
-/* Learns which message fields carry the set's values. Returns false if a node returned a value that
- * none of those fields had delivered to it, for example because the program compresses its
- * messages. Call fields_free() in either case. */
-bool fields_learn(struct fields *f, struct run *r, struct timeline *timeline);
+/* Learns which message fields carry the set's values, once per run. Returns NULL if a node returned
+ * a value that none of those fields had delivered to it, for example because the program compresses
+ * its messages. The run owns the result. */
+struct fields *fields_learn(struct run *r, struct timeline *timeline);
 void fields_free(struct fields *f);
 
 enum mention {

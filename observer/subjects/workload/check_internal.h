@@ -100,6 +100,7 @@ struct call {
     /* The number of nodes that the target node could reach during the operation (register workload
      * only). */
     uint32_t reachable;
+    uint64_t traffic_before; /* How many messages the servers had received at its invocation. */
     enum function f;
     Workload__Type type;
     Workload__Failure failure;
@@ -107,6 +108,8 @@ struct call {
     bool node_down; /* The target node was down, paused or starting during the operation. */
     bool disturbed; /* A fault was active during the operation or shortly before it. */
 };
+
+enum { ACCOUNTS_MAX = 6 };
 
 struct run;
 
@@ -124,6 +127,8 @@ struct property {
     const struct call *subject; /* The client operation that the `trace` callback investigates. */
     /* An operation that conflicts with `subject`, if `trace` needs one. */
     const struct call *other;
+    struct Orrery__Incident *accounts[ACCOUNTS_MAX];
+    uint32_t n_accounts;
 };
 
 /* Records when a node's process exited or was killed. */
@@ -156,11 +161,13 @@ struct delays {
         /* The send events of recent requests, indexed by sequence number modulo DELAYS_PENDING. */
     } sends[DELAYS_PENDING];
     uint64_t n, late, very_late, longest_ns;
+    uint64_t
+        backlog_ns; /* The slowest successful reply while the nodes were flooded with messages. */
 };
 
 struct run {
     struct check *check;
-    bool met, explained, strict, expect_faults, used_weak_store;
+    bool met, explained, sandbox, strict, expect_faults, used_weak_store;
     Workload__Workload workload;
     char *names, *models;
     struct roster roster;
@@ -192,6 +199,7 @@ struct run {
     uint64_t calm_ns; /* When the last fault ended. */
 
     struct set_check *set;
+    struct fields *fields; /* Which message fields carry the set's values, once that is needed. */
     /* For each pair of nodes, the last event at which one could not reach the other (register
      * workload only). */
     uint64_t *unreachable_until;
@@ -299,6 +307,7 @@ void protocol_handle_ignored(struct run *r, const struct entry *e, struct bytes 
  * all other checks, because it may change their failures to inconclusive. */
 /* Measures how long a client's request took to arrive. `e` is its send or receive event. */
 void overload_record_request(struct run *r, const struct entry *e);
+void overload_record_reply(struct run *r, const struct call *c);
 void overload_check(struct run *r);
 
 /* Computes the statistics and checks the properties that all workloads share. */
@@ -400,6 +409,10 @@ void explain_repeated_value(struct run *r, struct property *p, struct timeline *
 void diagnose_request(struct run *r, struct property *p, struct timeline *t);
 void diagnose_counter(struct run *r, struct property *p, struct timeline *t);
 void diagnose_excess_traffic(struct run *r, struct property *p, struct timeline *t);
+
+/* Builds the accounts of a failed property, after its explanation (see check_account.c). */
+void property_build_accounts(struct run *r, enum property_id id, struct timeline *t,
+                             const struct finding *f);
 
 /* The functions below are defined in check_edn.c. */
 void edn_write_operation(struct run *r, const struct call *c, struct bytes reply);

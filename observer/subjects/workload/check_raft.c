@@ -460,11 +460,13 @@ static void explain_history(struct run *r, struct property *p, const struct sele
 {
     const struct call *c = p->subject;
     const struct reported *own = NULL, *newest = NULL;
+    size_t elections = 0;
     if (!p->used || p->verdict != VERDICT_REFUTED || !c || run_find_refused_write(r, c))
         return;
     for (size_t i = 0; i < leaders->n; i++) {
         const struct reported *x = &leaders->all[i];
         newest = x->event < c->complete_event ? x : newest;
+        elections += x->event < c->complete_event;
         own = x->event < c->complete_event && x->node == c->node ? x : own;
     }
     if (own && own != newest) {
@@ -474,11 +476,26 @@ static void explain_history(struct run *r, struct property *p, const struct sele
             newest->term, phrase_time(newest->ns).text);
         property_cite_event(p, newest->event);
     }
-    property_explain(
-        p, "Check whether a leader answers reads from its own state, which is stale if it has been "
-           "replaced or has not committed an entry in its term yet. Other common causes are a "
-           "forwarded request that takes effect twice, and a reply with the result of an entry "
-           "that has replaced the client's entry at the same index.");
+    if (own != newest || elections > 1)
+        property_explain(p, "%s",
+                         elections > 1
+                             ? "Check whether a leader answers reads from its own state, which is "
+                               "stale if it has been "
+                               "replaced or has not committed an entry in its term yet. Other "
+                               "common causes are a "
+                               "forwarded request that takes effect twice, and a reply with the "
+                               "result of an entry "
+                               "that has replaced the client's entry at the same index."
+                             : "This node was not the leader. Check whether it answers from its "
+                               "own state, or forwards a request that then takes effect twice.");
+    if (newest && elections == 1)
+        property_explain(
+            p,
+            "%s had been the only leader so far. Check the code that applies a command to the "
+            "store and computes its result, and that a reply is sent only after that code has run.",
+            phrase_node(r, newest->node).text);
+    else if (!own || own == newest)
+        property_explain(p, "Also check the code that applies a command to the store.");
 }
 
 void raft_check_reports(struct run *r)

@@ -2,14 +2,14 @@
  * read that contained it and the last read that lacked it. Reads are processed in the order of
  * invocation and then discarded. To avoid visiting every value on every read, a value's absence is
  * recorded only when the value next appears, or at the end. */
-#include "subjects/workload/check_internal.h"
+#include "subjects/workload/check_account.h"
 
 #include "base/must.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
 
-enum { LISTED_MAX = 1000, DISTINCTIVE_VALUE = 10 };
+enum { LISTED_MAX = 1000, DISTINCTIVE_VALUE = 10, DRAWN_VALUES_MAX = 200 };
 
 /* One value of the set. The fields refer to operations by index + 1, so 0 means none. */
 struct element {
@@ -287,6 +287,28 @@ static void compute_statistics(struct run *r)
 
 /* --- properties --- */
 
+static bool read_contains(const struct read *read, uint32_t element)
+{
+    for (uint32_t k = 0; k < read->n; k++)
+        if (read->ranges[k].first <= element && element <= read->ranges[k].last)
+            return true;
+    return false;
+}
+
+/* Returns whether a client saw the element before the final reads, which must then contain it. */
+static bool is_required(const struct run *r, const struct element *e)
+{
+    return e->known && !r->calls[e->known - 1].final;
+}
+
+static uint32_t count_final_reads(const struct run *r)
+{
+    uint32_t reads = 0;
+    for (uint32_t i = 0; i < r->n_calls; i++)
+        reads += r->calls[i].final && call_ok(&r->calls[i]);
+    return reads;
+}
+
 /* Marks the nodes whose final read lacks an element, and returns the first such read. */
 static const struct call *find_nodes_missing_value(const struct run *r, uint32_t element,
                                                    bool *lacking)
@@ -294,10 +316,7 @@ static const struct call *find_nodes_missing_value(const struct run *r, uint32_t
     const struct call *first = NULL;
     for (uint32_t i = 0; i < r->n_calls; i++) {
         const struct call *c = &r->calls[i];
-        const struct read *read = &r->set->reads[i];
-        bool has = !c->final || !call_ok(c);
-        for (uint32_t k = 0; k < read->n && !has; k++)
-            has = read->ranges[k].first <= element && element <= read->ranges[k].last;
+        bool has = !c->final || !call_ok(c) || read_contains(&r->set->reads[i], element);
         lacking[c->node] |= !has;
         first = first || has ? first : c;
     }
@@ -312,6 +331,79 @@ static void diagnose_lost_value(struct run *r, struct property *p, struct timeli
     explain_lost_value(r, p, t, &r->calls[s->elements[s->lost].add - 1], s->values.all[s->lost + 1],
                        lacking);
     free(lacking);
+}
+
+/* Summarizes a node's final reads, and lists what they lacked among the elements from `first` on.
+ */
+static void add_final_read(const struct run *r, uint32_t node, uint32_t first,
+                           Orrery__LostValue *into)
+{
+    const struct set_check *s = r->set;
+    uint32_t *returned_by = must_alloc(s->n, sizeof *returned_by), reads = 0;
+    for (uint32_t i = 0; i < r->n_calls; i++) {
+        if (!r->calls[i].final || !call_ok(&r->calls[i]) || r->calls[i].node != node)
+            continue;
+        reads++;
+        for (uint32_t k = 0; k < s->reads[i].n; k++)
+            for (uint32_t e = s->reads[i].ranges[k].first; e <= s->reads[i].ranges[k].last; e++)
+                returned_by[e]++;
+    }
+    if (reads > 0) {
+        Orrery__FinalRead *row =
+            account_append(&into->reads, &into->n_reads, &orrery__final_read__descriptor);
+        row->node = node;
+        row->missing = must_alloc(DRAWN_VALUES_MAX, sizeof *row->missing);
+        for (uint32_t e = 0; e < s->n; e++) {
+            if (!is_required(r, &s->elements[e]))
+                continue;
+            row->returned += returned_by[e] == reads;
+            if (returned_by[e] < reads && e >= first && e < first + DRAWN_VALUES_MAX)
+                row->missing[row->n_missing++] = (double)s->elements[e].value;
+        }
+    }
+    free(returned_by);
+}
+
+static Orrery__LostValue *describe_final_reads(const struct run *r, uint32_t lost)
+{
+    const struct set_check *s = r->set;
+    uint32_t first = lost - lost % DRAWN_VALUES_MAX;
+    Orrery__LostValue *m = must_alloc(1, sizeof *m);
+    orrery__lost_value__init(m);
+    m->value = (double)s->elements[lost].value;
+    m->origin = r->calls[s->elements[lost].add - 1].node;
+    m->values = must_alloc(DRAWN_VALUES_MAX, sizeof *m->values);
+    for (uint32_t e = 0; e < s->n; e++) {
+        m->total += is_required(r, &s->elements[e]);
+        if (is_required(r, &s->elements[e]) && e >= first && e < first + DRAWN_VALUES_MAX)
+            m->values[m->n_values++] = (double)s->elements[e].value;
+    }
+    for (uint32_t i = 0; i < r->roster.nodes; i++)
+        add_final_read(r, roster_node_at_index(&r->roster, i), first, m);
+    return m;
+}
+
+bool set_find_lost_value(const struct run *r, uint32_t n, struct lost_value *into)
+{
+    const struct set_check *s = r->set;
+    uint32_t reads = count_final_reads(r);
+    for (uint32_t i = 0; i < s->n && !s->altered; i++) {
+        uint32_t index = (s->lost + i) % s->n;
+        const struct element *e = &s->elements[index];
+        if (!is_required(r, e) || e->final_reads == reads || n-- > 0)
+            continue;
+        *into = (struct lost_value){.text = s->values.all[index + 1],
+                                    .add = &r->calls[e->add - 1],
+                                    .lacking =
+                                        must_alloc(roster_services(&r->roster) + 1, sizeof(bool))};
+        into->read = find_nodes_missing_value(r, index, into->lacking);
+        if (into->read)
+            into->evidence = describe_final_reads(r, index);
+        else
+            free(into->lacking);
+        return into->read != NULL;
+    }
+    return false;
 }
 
 void set_diagnose_slowest_value(struct run *r, struct property *p, struct timeline *t)
@@ -363,12 +455,10 @@ static void report_lost(struct run *r, uint32_t missing, uint32_t required)
 static void check_delivery(struct run *r)
 {
     struct set_check *s = r->set;
-    uint32_t reads = 0, required = 0, missing = 0;
-    for (uint32_t i = 0; i < r->n_calls; i++)
-        reads += r->calls[i].final && call_ok(&r->calls[i]);
+    uint32_t reads = count_final_reads(r), required = 0, missing = 0;
     for (uint32_t i = 0; i < s->n; i++) {
         const struct element *e = &s->elements[i];
-        if (!e->known || r->calls[e->known - 1].final)
+        if (!is_required(r, e))
             continue;
         required++;
         if (e->final_reads == reads)

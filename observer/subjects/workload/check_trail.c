@@ -1,6 +1,6 @@
 /* Follows one value through the messages between nodes. If it is unclear which messages carry the
  * value, the explanation leaves out the cause. */
-#include "subjects/workload/check_fields.h"
+#include "subjects/workload/check_trail.h"
 
 #include "base/must.h"
 #include "base/wire.h"
@@ -10,45 +10,6 @@
 #include <stdlib.h>
 
 enum { HOPS_NAMED_MAX = 10 };
-
-struct copy {
-    uint32_t from, to;
-    uint64_t event, ns;
-    uint64_t drop_event;
-    Orrery__DropReason reason;
-    bool arrived;
-    /* The message's type. It is NULL unless this message was the first to bring the value to its
-     * receiver. */
-    struct phrase *type;
-};
-
-struct holder {
-    bool has, ever;
-    /* True if the node was sent a message that may have carried the value in a form that the
-     * checker does not recognize. */
-    bool doubtful;
-    /* 1 + the index in trail.copies of the first message that brought the value since the node last
-     * started, or 0. */
-    uint32_t copy;
-    uint64_t got_event, got_ns;
-    uint64_t lost_event, lost_ns; /* When the node last crashed while holding the value. */
-    uint64_t read_event, read_ns; /* When the node last returned the value to a client. */
-};
-
-struct trail {
-    struct run *r;
-    struct bytes value;
-    struct phrase name;
-    struct fields fields;
-    /* True if some node had the value although no known message had brought it there. */
-    bool unexplained;
-    uint32_t origin, lanes;
-    struct holder *holders; /* For each node, whether and when it had the value. */
-    struct copy *copies;
-    uint32_t n, cap;
-    /* The node, incarnation and sequence number of each message that carried the value. */
-    struct words sends;
-};
 
 bool entry_read_message(const struct entry *e, struct message *into)
 {
@@ -90,9 +51,9 @@ static void record_send(struct trail *t, const struct entry *e, const struct mes
     uint32_t clients = roster_clients(&t->r->roster);
     if (m->from == clients || (m->to == clients && !bytes_equal(m->type, bytes_str("read_ok"))))
         return;
-    enum mention mention = fields_find(&t->fields, m, t->value);
+    enum mention mention = fields_find(t->fields, m, t->value);
     t->holders[m->to].doubtful |=
-        sender->has && (mention == MENTION_DOUBTFUL || !t->fields.any_carrier);
+        sender->has && (mention == MENTION_DOUBTFUL || !t->fields->any_carrier);
     if (mention != MENTION_VALUE)
         return;
     t->unexplained |= !sender->ever;
@@ -127,7 +88,7 @@ static void record_receive(struct trail *t, const struct entry *e, const struct 
     struct holder *h = &t->holders[m->to];
     uint32_t copy = find_copy(t, e);
     bool request = m->to == t->origin && m->from == roster_clients(&t->r->roster) && !h->ever &&
-                   fields_find(&t->fields, m, t->value) == MENTION_VALUE;
+                   fields_find(t->fields, m, t->value) == MENTION_VALUE;
     if (copy)
         t->copies[copy - 1].arrived = true;
     if (h->has || (!copy && !request))
@@ -161,17 +122,16 @@ static void record_entry(struct trail *t, const struct entry *e)
     }
 }
 
-/* Collects the messages that carried the value. Returns false if events are missing or the value's
- * path is unclear. Free the trail in either case. */
-static bool follow_value(struct trail *t, struct timeline *timeline, const struct call *add,
-                         uint64_t until)
+bool trail_follow(struct trail *t, struct timeline *timeline, const struct call *add,
+                  uint64_t until)
 {
     t->name = phrase_text(t->value);
     t->origin = add->node;
     t->lanes = roster_services(&t->r->roster) + 1;
     t->holders = must_alloc(t->lanes, sizeof *t->holders);
     words_init(&t->sends);
-    if (!fields_learn(&t->fields, t->r, timeline))
+    t->fields = fields_learn(t->r, timeline);
+    if (!t->fields)
         return false;
     struct entry e;
     for (uint64_t i = add->invoke_event; i <= until; i++) {
@@ -182,12 +142,11 @@ static bool follow_value(struct trail *t, struct timeline *timeline, const struc
     return t->r->check->holes == 0 && !t->unexplained;
 }
 
-static void trail_free(struct trail *t)
+void trail_free(struct trail *t)
 {
     for (uint32_t i = 0; i < t->n; i++)
         free(t->copies[i].type);
     words_free(&t->sends);
-    fields_free(&t->fields);
     free(t->copies);
     free(t->holders);
 }
@@ -353,7 +312,7 @@ void explain_lost_value(struct run *r, struct property *p, struct timeline *time
                         const struct call *add, struct bytes value, const bool *lacking)
 {
     struct trail t = {.r = r, .value = value};
-    if (!follow_value(&t, timeline, add, p->subject->complete_event) ||
+    if (!trail_follow(&t, timeline, add, p->subject->complete_event) ||
         !t.holders[add->node].ever) {
         trail_free(&t);
         return;
@@ -390,7 +349,7 @@ void explain_slow_value(struct run *r, struct property *p, struct timeline *time
 {
     struct trail t = {.r = r, .value = value};
     uint32_t node = p->subject->node, hops = 0, path[HOPS_NAMED_MAX];
-    if (!follow_value(&t, timeline, add, timeline_newest(timeline)) || !t.holders[node].copy) {
+    if (!trail_follow(&t, timeline, add, timeline_newest(timeline)) || !t.holders[node].copy) {
         trail_free(&t);
         return;
     }
@@ -426,7 +385,7 @@ void explain_repeated_value(struct run *r, struct property *p, struct timeline *
 {
     struct trail t = {.r = r, .value = value};
     uint32_t node = p->subject->node, received = node == add->node;
-    bool complete = follow_value(&t, timeline, add, p->subject->complete_event);
+    bool complete = trail_follow(&t, timeline, add, p->subject->complete_event);
     for (uint32_t i = 0; complete && i < t.n; i++) {
         if (t.copies[i].to != node || !t.copies[i].arrived)
             continue;

@@ -4,6 +4,7 @@
 
 #include "history/formats/history_read.h"
 #include "history/transactions/isolation.h"
+#include "incident.pb-c.h"
 
 #define TEST(name) static void name(void **state __attribute__((unused)))
 
@@ -129,6 +130,41 @@ TEST(overload_excuses_slowness_but_not_wrong_answers)
             fails("integrity", "99");
         else
             expect(VERDICT_UNKNOWN, "machine", "overloaded");
+    }
+}
+
+TEST(a_slow_reply_shows_overload_only_amid_heavy_traffic)
+{
+    for (int flooded = 0; flooded < 2; flooded++) {
+        struct request slow;
+        broadcast_17("workload=broadcast", ARRIVES);
+        invoke(&slow, 1, "read", "{}");
+        run.now += 1200 * MS;
+        for (int i = 0; flooded && i < 1000; i++) {
+            run.now -= 2 * MS;
+            message(1, 2, "retry", "{}", ARRIVES);
+        }
+        complete(&slow, has_17);
+        final_reads(has_17, has_17, empty);
+        if (flooded)
+            expect(VERDICT_UNKNOWN, "machine", "lacked processor time");
+        else
+            fails("delivery", "missing");
+    }
+}
+
+TEST(a_read_is_called_stale_only_if_no_other_write_explains_it)
+{
+    const char *const replies[] = {"{'value':1}", "{'value':9}"};
+    for (size_t i = 0; i < 2; i++) {
+        begin("workload=lin-kv");
+        call(1, "write", "{'key':0,'value':1}", "{}");
+        call(2, "write", "{'key':0,'value':2}", "{}");
+        call(1, "read", "{'key':0}", replies[i]);
+        const struct report_property *p = finish()->properties;
+        assert_int_equal(p->n_accounts, 1);
+        assert_string_equal(p->accounts[0]->label, i == 0 ? "Stale read" : "");
+        assert_true(i > 0 || p->accounts[0]->n_steps == 3);
     }
 }
 
@@ -474,6 +510,8 @@ int main(void)
         cmocka_unit_test(other_numbers_are_not_taken_for_values),
         cmocka_unit_test(an_unclear_trail_gives_no_cause),
         cmocka_unit_test(overload_excuses_slowness_but_not_wrong_answers),
+        cmocka_unit_test(a_slow_reply_shows_overload_only_amid_heavy_traffic),
+        cmocka_unit_test(a_read_is_called_stale_only_if_no_other_write_explains_it),
         cmocka_unit_test(reports_name_storms_errors_and_default_values),
         cmocka_unit_test(reads_of_sets),
         cmocka_unit_test(unfair_runs_are_inconclusive),

@@ -1,0 +1,23 @@
+/* The parts from which the accounts of a program's failures are built (see check/account.h). */
+#ifndef ORRERY_SUBJECTS_WORKLOAD_CHECK_ACCOUNT_H
+#define ORRERY_SUBJECTS_WORKLOAD_CHECK_ACCOUNT_H
+
+#include "check/account.h"
+#include "subjects/workload/check_internal.h"
+
+/* A value of a set that some final read lacked. */
+struct lost_value {
+    struct bytes text;
+    const struct call *add, *read; /* `read` is the first final read that lacked the value. */
+    bool *lacking;                 /* Indexed by node. The caller frees it. */
+    Orrery__LostValue *evidence;
+};
+
+/* Finds example number `n` of a lost value. Example 0 is the one that the explanation describes. */
+bool set_find_lost_value(const struct run *r, uint32_t n, struct lost_value *into);
+/* Follows a lost value through the run. The account takes over `lost->evidence`. */
+void account_add_lost_value(struct account *a, struct run *r, const struct lost_value *lost);
+/* Returns the event in which the node sent its reply to the operation, or 0. */
+uint64_t call_reply_event(struct timeline *t, const struct call *c);
+
+#endif
