@@ -77,6 +77,12 @@ static void undo_manual_faults(struct try_faults *f)
         struct cluster_node n;
         if (!c->ops->node(c, i, &n) || n.state == NODE_RUNNING || n.state == NODE_STARTING)
             continue;
+        /* Only the last stage of Raft must survive a restart, so a sandbox leaves that to the user.
+         */
+        if (f->options->sandbox && n.state != NODE_PAUSED &&
+            (strcmp(f->options->workload, "raft-kv") == 0 ||
+             strcmp(f->options->workload, "leader-election") == 0))
+            continue;
         (void)snprintf(line, sizeof line, "%s n%u", n.state == NODE_PAUSED ? "resume" : "restart",
                        i);
         inject(f, line);
