@@ -146,6 +146,9 @@ void host_leave(struct host *h, struct instance *in, const struct effect *e)
     case EFFECT_SNAPSHOT:
         h->io.snapshot(h->ctx, in->number, e->snapshot.log, e->snapshot.at,
                        flatten(h, in, &e->body));
+        /* Recovery starts at the snapshot, so the segments before it only take up space. */
+        if (h->config.edition >= 3)
+            h->io.truncate(h->ctx, in->number, e->snapshot.log, e->snapshot.at, false);
         break;
     case EFFECT_READ:
         h->io.read(h->ctx, in->number, e->read.log, e->read.at, e->read.count, e->read.tag);

@@ -172,6 +172,25 @@ static void a_link_of_a_future_edition_is_rejected(void **state)
     buf_free(&link);
 }
 
+static void a_fork_can_start_at_a_command_that_ended_the_run_or_after_a_failure(void **state)
+{
+    static const struct todo endings[][2] = {{{2000, "do n1 checkpoint"}},
+                                             {{500, "disk n1 --full"}}};
+    (void)state;
+    for (size_t i = 0; i < 2; i++) {
+        char why[400];
+        struct run r = {.todo = endings[i], .until_ms = i ? 4000 : 2000}, copy = {.until_ms = 4100};
+        run_sandbox(&r, "kv", NULL, 0, true);
+        struct source source = open_source(r.path);
+        struct past *past = past_new(source.view, r.until_ms * MS, "",
+                                     (struct past_end){r.until_ms * MS, 0}, why, sizeof why);
+        run(&copy, &(struct session_options){.past = past}, "copy");
+        assert_string_equal(copy.sentence, "");
+        past_free(past);
+        close_source(&source);
+    }
+}
+
 static void traffic_can_be_switched(void **state)
 {
     const struct todo todo[] = {{1000, "traffic off"}, {3000, "traffic on"}, {0, NULL}};
@@ -230,6 +249,7 @@ int main(void)
         cmocka_unit_test(every_preset_and_button_works),
         cmocka_unit_test(latency_and_traffic_survive_heal_restart_fork_and_link),
         cmocka_unit_test(a_link_of_a_future_edition_is_rejected),
+        cmocka_unit_test(a_fork_can_start_at_a_command_that_ended_the_run_or_after_a_failure),
         cmocka_unit_test(traffic_can_be_switched),
         cmocka_unit_test(latency_and_small_delays_hide_no_bug)};
     struct lab lab = {0};
