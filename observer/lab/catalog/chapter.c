@@ -195,10 +195,24 @@ bool chapter_read(const char *core_path, const Orrery__Lab *core, const char *ch
         return false;
     }
     lab_part_path(core_path, "chapters", chapter, path);
-    if (!lab_read_file(into, sandbox ? core_path : path, why, why_size))
+    /* The browser version moves the section to a file of its own, to download it on demand. */
+    bool in_core = sandbox && (*core->sandbox->intro || !file_is_there(path));
+    if (!lab_read_file(into, in_core ? core_path : path, why, why_size))
         return false;
     if (sandbox && into->lab->sandbox)
         extract_sandbox(into);
+    chapter_inherit(into, core, chapter);
+    return true;
+}
+
+/* The browser version has summaries, so that it can list chapters without downloading them. */
+static bool read_for_listing(const char *core_path, const Orrery__Lab *core, const char *chapter,
+                             struct lab_file *into)
+{
+    char path[LAB_PATH_MAX], why[200];
+    lab_part_path(core_path, "summaries", chapter, path);
+    if (!lab_name_ok(chapter) || !lab_read_file(into, path, why, sizeof why))
+        return chapter_read(core_path, core, chapter, into, why, sizeof why);
     chapter_inherit(into, core, chapter);
     return true;
 }
@@ -207,10 +221,8 @@ void chapters_each(const char *core_path, const Orrery__Lab *core,
                    void (*each)(void *ctx, const Orrery__Lab *chapter), void *ctx)
 {
     struct lab_file file;
-    char why[200];
     for (size_t i = 0; i < core->n_chapters; i++) {
-        if (chapter_read(core_path, core, core->chapters[i], &file, why, sizeof why) &&
-            file.n_faults == 0)
+        if (read_for_listing(core_path, core, core->chapters[i], &file) && file.n_faults == 0)
             each(ctx, file.lab);
         lab_file_free(&file);
     }

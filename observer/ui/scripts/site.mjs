@@ -44,8 +44,21 @@ function summarizeTask(task) {
     return `${keys.join('')}task: {kind: ${/^ +kind: (cause|tune|diagnose)\b/m.exec(task)?.[1] ?? 'cause'}}\n`;
 }
 
+/** Reduces a chapter's YAML to what the catalog shows, and the texts in which the glossary looks for [terms]. */
+function summarizeChapter(chapter) {
+    const section = key => new RegExp(`^${key}:.*\\n(( .*)?\\n)*`, 'm').exec(chapter.replace(/^ *#.*\n/gm, ''))?.[0] ?? '';
+    const isNeeded = key => /^ +(after_beat:|(say|tell|hands_on|situation|ask|found|because|choices|wrong):.*(?<!: )\[)/s.test(key);
+    const steps = (section('beats') + section('exercises')).replace(/^ {4}\w+:.*\n( {5}.*\n)*/gm, key => (isNeeded(key) ? key : ''));
+    return ['title', 'promise', 'seconds', 'terms'].map(section).join('') + steps;
+}
+
+const sandboxSection = /^sandbox:\n(([ #].*)?\n)*/m;
+const labTexts = Object.entries(readFromEachLab('lab.yaml'));
+const cores = Object.fromEntries(labTexts.map(([name, text]) => [name, text.replace(sandboxSection, 'sandbox: {}\n')]));
+const sandboxes = labTexts.map(([name, text]) => [`${name}/chapters/sandbox.yaml`, sandboxSection.exec(text)?.[0]]).filter(([, text]) => text);
+
 const readChapters = () => Object.fromEntries([
-    ...listLabFiles('chapters').map(path => [path, readLabFile(path)]),
+    ...listLabFiles('chapters').map(path => [path.replace('/chapters/', '/summaries/'), summarizeChapter(readLabFile(path))]),
     ...listLabFiles('tasks').map(path => [path.replace('/tasks/', '/summaries/'), summarizeTask(readLabFile(path))]),
 ]);
 
@@ -57,9 +70,10 @@ async function mapAssignments(read) {
 }
 const assignmentSummaries = await mapAssignments((_, text) => text('assignment.yaml').match(/^(title|summary|order|series|explainer):.*\n( +\S.*\n)*/gm).join(''));
 
-/* Guides and tasks are downloaded on demand, because a first visit needs at most one guide. */
-const onDemand = [...Object.keys(readFromEachLab('guide.md')).map(name => join(name, 'guide.md')), ...listLabFiles('tasks')]
-    .map(name => ({ name, to: `data/${name.replaceAll('/', '.')}`, bytes: readFileSync(join(labs, name)) }));
+/* Guides, chapters, tasks and sandboxes are downloaded on demand, because a first visit needs at most one guide. */
+const onDemand = [...Object.keys(readFromEachLab('guide.md')).map(name => join(name, 'guide.md')), ...listLabFiles('chapters'), ...listLabFiles('tasks')]
+    .map(name => [name, readLabFile(name)]).concat(sandboxes)
+    .map(([name, text]) => ({ name, to: `data/${name.replaceAll('/', '.')}`, bytes: Buffer.from(text) }));
 
 /** Lists the data files. The .gz suffix is replaced, because some servers would make the browser decompress such
  * files. */
@@ -71,7 +85,7 @@ function dataFiles() {
 const dataFile = (name, bytes) => ({ name, to: `data/${name.replace(/\.gz$/, '.packed')}`, bytes });
 
 const downloadIndex = files => Object.fromEntries(files.map(({ name, to, bytes }) => [name, { size: bytes.length, url: to + versionQuery(bytes) }]));
-const buildManifest = () => ({ mark, labs: readFromEachLab('lab.yaml'), chapters: readChapters(), assignments: assignmentSummaries, onDemand: downloadIndex(onDemand), data: downloadIndex(texts) });
+const buildManifest = () => ({ mark, labs: cores, chapters: readChapters(), assignments: assignmentSummaries, onDemand: downloadIndex(onDemand), data: downloadIndex(texts) });
 
 const folder = mkdtempSync(join(tmpdir(), 'orrery-site-'));
 process.on('exit', () => rmSync(folder, { recursive: true }));

@@ -323,6 +323,19 @@ describe.runIf(site !== '')('the static site', () => {
             .waitFor();
     });
 
+    it('downloads a sandbox and a chapter on demand', async () => {
+        const { page, complaints } = await visitor();
+        await page.goto(`${served.address}#/sandbox`);
+        await page.getByRole('link', { name: 'Rate Limiting Algorithms' }).click();
+        await page.getByRole('button', { name: 'What happened' }).click();
+        await page.getByRole('button', { name: 'Show me' }).click();
+        await page.getByText('Experiment 2 of 3').waitFor();
+        await go(page, '#/glossary');
+        await page.locator('a[href*="/rate-limiting/chapter/"]').first().click();
+        await page.locator('.say[data-scene]').waitFor();
+        expect(complaints).toEqual([]);
+    });
+
     it('lets a student solve tasks and hand in a file that the installed program grades', async () => {
         const { page, complaints } = await visitor();
         const solved = page.getByRole('heading', { name: 'Solved' });

@@ -11,7 +11,7 @@ export interface SiteAssets {
     // Chapters and task summaries, keyed by a path such as raft/chapters/majority.yaml.
     chapters?: Record<string, string>;
     assignments?: Record<string, string>; // The text of each assignment.yaml, keyed by assignment name.
-    onDemand?: Record<string, { size: number; url: string }>; // Guides and tasks, keyed by path.
+    onDemand?: Record<string, { size: number; url: string }>; // Guides, chapters, tasks and sandboxes, keyed by path.
     data: Record<string, { size: number; url: string }>; // Data files that only some labs read.
     base: string; // The base URL for the downloads in `onDemand` and `data`.
 }
