@@ -294,7 +294,7 @@ sandbox:
     - name: burst
       label: Send a burst
       setup: # A restart empties the limiter's state.
-        - {do: restart n2, until: [{event: start node=n2}], within_ms: 3000}
+        - {do: restart n2, until: [{event: start node=n2}]}
         - {wait_ms: 200}
       steps:
         - do: do n1 burst 10
@@ -325,7 +325,8 @@ sandbox:
         - {at: rejected, if: "{algorithm} = 2 and {rejected} > 0", say: "The limiter rejected {rejected|request|requests} that found the queue full."}
         - {at: bucket, if: "{algorithm} = 2 and {rejected} = 0", say: "The queue had room for every later request, so none was rejected."}
         - {at: rejected, if: "{algorithm} = 3", say: "The limiter rejected {rejected|request|requests} while the log held 5 timestamps from the past second."}
-        - {at: busiest, if: "{algorithm} = 1", say: "A larger [capacity] rejects fewer requests, but the server must absorb a higher peak."}
+        - {at: busiest, if: "{algorithm} = 1 and {rejected} = 0", say: "With this [capacity], the server had to absorb the client's whole peak."}
+        - {at: busiest, if: "{algorithm} = 1 and {rejected} > 0", say: "A larger [capacity] rejects fewer requests, but the server must absorb a higher peak."}
         - {at: busiest, if: "{algorithm} = 3", check: "{peak} <= 5", say: "The server never got more than 5 requests in any second, and no request waited."}
         - {of: drained, at: busiest, if: "{algorithm} = 2", say: "The queue released one request every 200 ms, so a longer queue means a longer wait."}
   results:
@@ -337,4 +338,4 @@ sandbox:
     - {goal: Reject fewer than 5 requests., reached: "{rejected} < 5", show_me: capacity=12}
     - goal: Reject nothing, but let at most 5 requests per second reach the server. What does that cost?
       reached: "{rejected} = 0 and {peak} <= 5"
-      show_me: algorithm=leaky-bucket capacity=16
+      show_me: algorithm=leaky-bucket capacity=18

@@ -37,6 +37,12 @@ static void on_burst(struct tracker *t, const void *trace)
                        .first = m->first};
     if (!x)
         return;
+    if (m->requests == 1) {
+        x->label = "Request";
+        step_say(step_replace(x, "root", t->now), "n%u sent one request.", t->now.node);
+        incident_result(x, STATE(DONE), "n%u sent one request", t->now.node);
+        return;
+    }
     x->label = "Burst";
     step_say(step_replace(x, "root", t->now), "n%u sent a burst of %s to the gateways%s.",
              t->now.node, COUNT(m->requests, "request", "requests"),
@@ -56,8 +62,11 @@ static void summarize_burst(struct incident *x, const struct burst *b)
         fewest = accepted < fewest ? accepted : fewest;
         most = accepted > most ? accepted : most;
     }
-    incident_result(x, STATE(DONE), "The limiters accepted %s%u of %u requests",
-                    fewest < most ? PHRASE("%u to ", fewest) : "", most, b->size);
+    if (b->size == 1 && fewest == most)
+        incident_result(x, STATE(DONE), "The request was %s", most ? "accepted" : "rejected");
+    else
+        incident_result(x, STATE(DONE), "The limiters accepted %s%u of %u requests",
+                        fewest < most ? PHRASE("%u to ", fewest) : "", most, b->size);
 }
 
 static void on_counter_owner_timeout(struct tracker *t, const Limiter__Decision *m)
@@ -97,12 +106,18 @@ static void add_to_burst(struct tracker *t, struct burst *b, const Limiter__Deci
     uint32_t *counts = b->counts[m->algorithm];
     counts[m->outcome]++;
     struct incident_step *s = step_add_event(x, name, t->now);
-    step_say(s, "The %s on n%u admitted %u%s and rejected %u.", name, t->now.node,
-             counts[LIMITER__OUTCOME__ADMITTED],
-             counts[LIMITER__OUTCOME__DELAYED]
-                 ? PHRASE(", queued %u", counts[LIMITER__OUTCOME__DELAYED])
-                 : "",
-             counts[LIMITER__OUTCOME__REFUSED]);
+    if (b->size == 1)
+        step_say(s, "n%u checked its %s and %s the request.", t->now.node, name,
+                 m->outcome == LIMITER__OUTCOME__REFUSED   ? "rejected"
+                 : m->outcome == LIMITER__OUTCOME__DELAYED ? "queued"
+                                                           : "accepted");
+    else
+        step_say(s, "The %s on n%u admitted %u%s and rejected %u.", name, t->now.node,
+                 counts[LIMITER__OUTCOME__ADMITTED],
+                 counts[LIMITER__OUTCOME__DELAYED]
+                     ? PHRASE(", queued %u", counts[LIMITER__OUTCOME__DELAYED])
+                     : "",
+                 counts[LIMITER__OUTCOME__REFUSED]);
     if (counts[LIMITER__OUTCOME__REFUSED] && m->rule && !t->in_task)
         append_limit(s, m);
     ARROW(t, x, tracker_input(t), .step = name, .count_repeats = true);
