@@ -385,8 +385,9 @@ void run_left(struct run *run)
 {
     if (run->ending || run_has_viewers(run))
         return;
-    const char *chapter = strchr(run->open->lab, '/');
-    bool in_sandbox = chapter && strcmp(chapter, "/sandbox") == 0;
+    /* A sandbox stays for a while, so that the browser's Back button can return to it. */
+    const Orrery__Lab *played = session_viewers(run->session)->lab.lab;
+    bool in_sandbox = played && played->sandbox && played->n_beats == 0;
     if (((run->play && !in_sandbox) || run->replay) && !run->keep)
         end_run(run);
     else if (!run->replay)

@@ -45,11 +45,17 @@ it('keeps its cluster, faults and results until Reset, which keeps only the resu
     await page.getByText('You killed the limiter').waitFor();
     await press(page, 'Send a burst');
     await page.getByRole('row', { name: /with your changes No result/ }).waitFor();
+    const link = own.orrery('share', run).trim();
     await press(page, 'Reset');
     await expect.poll(() => runOf(page), polling).not.toBe(run);
     await press(page, 'Send a burst');
     await page.getByRole('heading', { name: /The server got 12/ }).waitFor();
     expect(await rows(page)).toHaveLength(4);
+
+    // A link replays the attempts. The browser version relies on this after a reload.
+    await go(page, `#/link/${link}`);
+    await page.getByText('Attempt 3 has no result').waitFor();
+    expect(await rows(page)).toHaveLength(3);
     expect(complaints).toEqual([]);
 });
 

@@ -4,6 +4,7 @@
     import { download } from '../model/copy';
     import { duration, many } from '../model/format';
     import { roleLabel } from '../model/choices';
+    import { labelOf } from '../model/roles';
     import type { Session } from '../model/session.svelte';
     import { isIsolated, processLabel, type ClusterState } from '../stages/shared/cluster';
     import { clientsLane } from '../timeline/clients';
@@ -14,6 +15,7 @@
     import type { Control } from '../wire/gen/lab_pb';
     import NodeMenu from './actions/NodeMenu.svelte';
     import {
+        attemptArrows,
         incidentBands,
         chooseLanes,
         markCutMessagesLost,
@@ -78,8 +80,7 @@
     const distracting = $derived(recounting && brightCount > maxBrightArrows / 2);
     const arrows = $derived.by((): Arrow[] => {
         const { own, others } = messages;
-        if (viewer.showsAttempt)
-            return others.filter(({ sentNs }) => sentNs >= (opened?.fromNs ?? 0)).sort((a, b) => a.sentNs - b.sentNs);
+        if (viewer.showsAttempt) return attemptArrows(others, opened?.fromNs ?? 0);
         if (opened && !showsAll) return own;
         const rest =
             opened || busy || distracting ? others.map((arrow): Arrow => ({ ...arrow, tone: 'faint' })) : others;
@@ -151,6 +152,12 @@
         return `${limits} ${latency ? `A message normally takes ${latency / 1e6} ms.` : ''} ${faint}`;
     });
 
+    /** A shortened role would lose the letter that tells "replica A" from "replica B". */
+    function laneName(node: number): string {
+        const name = session.labelOf(node);
+        return (session.sandbox && name.length > (upright ? 7 : 12) && labelOf(session.lab, node)) || name;
+    }
+
     function buildLane(node: number): Lane {
         const fault =
             processLabel(cluster.processes[node]) ||
@@ -161,10 +168,10 @@
         const informative = rolesDiffer || new Set(listed.map((lane) => lane.role)).size > 1;
         const fixed = informative ? listed.find((lane) => lane.node === node)?.role : '';
         const role =
-            session.testsProgram || (session.sandbox && session.labelOf(node).length > 3) ? '' : current || fixed;
+            session.testsProgram || (session.sandbox && session.labelOf(node).length > 2) ? '' : current || fixed;
         return {
             node,
-            name: node === clientsLane ? 'clients' : session.labelOf(node),
+            name: node === clientsLane ? 'clients' : laneName(node),
             role: fault || roleLabel(role ?? ''),
             faulty: fault !== '',
         };

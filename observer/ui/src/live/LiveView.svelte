@@ -153,6 +153,12 @@
         viewer.open(chosen);
     }
 
+    /** The account explains the command, so no notification repeats it. */
+    function runQuietly(line: string): void {
+        goLive();
+        void session.act(line, true);
+    }
+
     function request(action: SandboxAction): void {
         goLive(); // Return to the present before sending the command, so that the user can watch it run.
         void performAction(session, action, target);
@@ -311,7 +317,7 @@
                         <button class="b" type="button" onclick={() => request(action)}>{action.label}</button>
                     {/each}
                     {#each toolbarControls as { title, line }, i (i)}
-                        <button class="b" type="button" title={typed.line(line)} onclick={() => void session.act(line)}
+                        <button class="b" type="button" title={typed.line(line)} onclick={() => runQuietly(line)}
                             >{title}</button
                         >
                     {/each}

@@ -58,7 +58,7 @@
         <button class="b" type="button" aria-label="Save as SVG" onclick={onsave}
             ><span><span class="only-desk">Save as</span> SVG</span></button
         >
-        <button class="b" class:pri={!looking.live} type="button" onclick={() => viewer.close()}
+        <button class="b" class:pri={!looking.live && !session.sandbox} type="button" onclick={() => viewer.close()}
             >{session.recorded ? 'Timeline' : 'Back to live'}</button
         >
     {:else}

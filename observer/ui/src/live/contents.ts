@@ -50,6 +50,13 @@ export function collectTraffic(
     return arrows;
 }
 
+/** Returns the messages of a sandbox's attempt. If a few routine messages are all that happened, they are not faint. */
+export function attemptArrows(traffic: readonly Arrow[], fromNs: number): Arrow[] {
+    const arrows = traffic.filter(({ sentNs }) => sentNs >= fromNs).sort((a, b) => a.sentNs - b.sentNs);
+    const onlyRoutine = arrows.length <= 40 && arrows.every(({ tone }) => tone === 'faint');
+    return onlyRoutine ? arrows.map((arrow) => ({ ...arrow, tone: 'normal' })) : arrows;
+}
+
 const tones: Partial<Record<Emphasis, Arrow['tone']>> = {
     [Emphasis.FAINT]: 'faint',
     [Emphasis.POSITIVE]: 'positive',

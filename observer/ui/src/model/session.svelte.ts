@@ -19,7 +19,7 @@ import { learnLine } from './faults';
 import { Lives, type Happening } from './happening';
 import { judge, protocols } from './library';
 import { laneLabel } from './program';
-import { roleOf } from './roles';
+import { roleOf, withRoles } from './roles';
 import type { ViewPosition } from './share';
 import type { Glance } from './travel';
 import { typed } from './typed.svelte';
@@ -535,7 +535,7 @@ export class Session {
     async act(line: string, quiet = false): Promise<void> {
         try {
             const { sentence, notice } = await this.give(line, quiet);
-            if (!quiet) this.say(notice || sentence);
+            if (!quiet) this.say(withRoles(this.sandbox && this.lab, notice || sentence));
         } catch (error) {
             this.say(error instanceof Error ? error.message : String(error), true);
         }

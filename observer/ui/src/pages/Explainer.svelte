@@ -110,7 +110,7 @@
         const left = addressed && !session.ended ? addressValue(location.hash, 'run') : '';
         const rejoined = left && runInAddress(location.hash, session.runs);
         if (left && !rejoined) session.say(`The run ${left} has ended, so this is a new one.`);
-        if (addressed && route.page === 'lab' && !left && !session.ended) saveResults(route.name, noResults);
+        const isNewVisit = route.page !== 'run' && !left && !session.ended;
         const ok = await session.open(
             rejoined ? { run: rejoined }
             : route.page === 'run' && session.sandbox ? { lab: session.lab?.name ?? '', simulated: session.run?.simulated ?? false }
@@ -123,6 +123,7 @@
             : { run: route.page === 'run' ? route.name : '' },
         );
         if (!ok) return;
+        if (isNewVisit && session.sandbox) saveResults(session.lab?.name ?? '', noResults);
         const of = session.run?.forked;
         if (route.page === 'link' && !session.said) session.say(`Simulated, seed ${session.run?.seed ?? 0n}. The first ${instant(Number(session.run?.linkedNs ?? 0n))} s replay the shared run exactly. After that, you are in control.`);
         if (route.page === 'fork') rewriteAddress({ page: 'run', name: session.run?.name ?? '' });

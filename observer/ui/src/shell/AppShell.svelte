@@ -35,8 +35,8 @@
     const all = $derived(session.status?.nodes.length ?? 0);
     const running = $derived(session.status?.nodes.filter(n => n.state === 'running').length ?? 0);
     const recorded = $derived(`recorded from ${many(all, 'node', 'nodes')}${session.run?.simulated ? ', simulated' : ''}`);
-    const where = $derived(session.run?.simulated && !here ? ', simulated' : '');
-    const alive = $derived(session.recorded ? recorded : `${running < all ? `${running} of ` : ''}${many(all, session.run?.simulated ? 'node' : 'process', session.run?.simulated ? 'nodes' : 'processes')}${where}`);
+    const where = $derived(session.run?.simulated && !here && !session.module ? ', simulated' : '');
+    const alive = $derived(session.recorded ? recorded : session.module ? many(all, 'model') : `${running < all ? `${running} of ` : ''}${many(all, session.run?.simulated ? 'node' : 'process', session.run?.simulated ? 'nodes' : 'processes')}${where}`);
 </script>
 
 {#snippet tools()}

@@ -8,6 +8,7 @@
     interface Props {
         scope: Scope;
         hint: string;
+        heals: boolean; // False if the only network faults are those that a sandbox has set up.
         splits: boolean; // Whether to offer a partition.
         side: number[] | undefined; // the nodes chosen so far for one side of a partition
         notice: Snippet | undefined;
@@ -15,7 +16,7 @@
         onact: (line: string) => void;
     }
 
-    let { scope, hint, splits, side = $bindable(), notice, buttons, onact }: Props = $props();
+    let { scope, hint, heals, splits, side = $bindable(), notice, buttons, onact }: Props = $props();
     const split = $derived(side && partitionAction(scope, side));
     const heal = $derived(healAction(scope));
 
@@ -37,7 +38,7 @@
     </div>
     {#if side}
         <button class="b pri" type="button" disabled={!split} onclick={applyPartition}>Split</button>
-    {:else if heal}
+    {:else if heals && heal}
         <button class="b" type="button" title={typed.line(heal.line)} onclick={() => onact(heal.line)}
             ><Icon name="heal" /> Heal</button
         >
