@@ -6,7 +6,7 @@ void report_stale_read(struct tracker *t, struct incident *read, struct incident
     if (read) {
         struct incident_step *s =
             step_add_harm(t, read, "stale", FACT(STALE), node_bit(t->now.node));
-        step_say(s, "This is a stale read, because %s had already acknowledged a newer write.",
+        step_say(s, "The read was stale, because %s had already acknowledged a newer write.",
                  NAME(t, writer));
         incident_harm_headline(read, s, "%s returned %s, which was stale", read->request.text,
                                value);
@@ -16,9 +16,9 @@ void report_stale_read(struct tracker *t, struct incident *read, struct incident
     struct incident_step *s = step_add_harm(t, cause, "stale", FACT(STALE), node_bit(t->now.node));
     if (s->count == 1)
         step_say(s,
-                 "%s answered a read of key %s with %s, although %s had already acknowledged a "
-                 "newer write.",
-                 NAMES(t, s->nodes), key, value, NAME(t, writer));
+                 "A read of key %s on %s returned %s, although %s had already acknowledged a newer "
+                 "write.",
+                 key, NAMES(t, s->nodes), value, NAME(t, writer));
     incident_harm_headline(cause, s, "%s served %s", NAMES(t, s->nodes),
                            s->count == 1 ? "a stale read" : COUNT(s->count, "", "stale reads"));
 }

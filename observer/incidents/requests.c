@@ -163,6 +163,7 @@ void request_report_rejection(struct tracker *t, node_set peers, uint64_t waited
     uint32_t node = t->now.node;
     struct incident *x =
         cause_of_no_reply(t, node, peers & ~node_bit(node), tracker_ago(t, waited_ns));
+    x = x ? x : cause_of_setting(t, node, "timeout_ms");
     if (!x)
         return;
     struct incident_step *s = step_add_reaction(x, "rejected", t->now);
@@ -171,8 +172,8 @@ void request_report_rejection(struct tracker *t, node_set peers, uint64_t waited
     if (s->count > 1)
         return;
     band_set(x, node, BAND(WAITING), tracker_ago(t, waited_ns), t->now.ns, "waiting for a reply");
-    incident_result(x, STATE(DETECTED), "%s rejected a request %s after the fault", NAME(t, node),
-                    DURATION(incident_age(t, x)));
+    incident_result(x, STATE(DETECTED), "%s rejected a request %s after the %s", NAME(t, node),
+                    DURATION(incident_age(t, x)), x->kind == KIND(CHANGE) ? "change" : "fault");
 }
 
 struct incident *latest_action_if_before(const struct tracker *t, uint64_t ns)

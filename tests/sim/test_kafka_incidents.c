@@ -16,20 +16,20 @@ static const struct story {
     const char *expected, *forbidden;
 } stories[] = {
     /* Detection names the timeout, and a proposal is not presented as a decision. */
-    {{{"pause n1", 100}}, "must wait for a new leader", "accepts writes"},
+    {{{"pause n1", 100}}, "must wait until a new leader", "can succeed"},
     {{{"kill n1", 6000}}, "from n1 within the 800 ms session timeout, so it marked", "proposed"},
     {{{"kill n1,n2", 6000}}, "Until two brokers can reach each other", "so it marked"},
     {{{"kill n2", 6000}, {"pause n3", 6000}, {"restart n2", 9000}},
      "so it marked n3 offline",
      "must wait"},
-    {{{"link n1 n2 --cut", 20000}}, "Every partition has a leader", "No broker has reacted"},
+    {{{"link n1 n2 --cut", 20000}}, "every partition has a leader", "No node has reacted"},
     /* A repair lets a stalled failover finish. */
     {{{"link n1 n2 --delay 540ms", 3000}, {"kill n3", 4000}, {"heal", 9000}},
      "n3 is still offline",
      "must first elect"},
     {{{"kill n3", 6000}, {"kill n1", 6000}, {"restart n3", 9000}}, "moved to n2", "proposed"},
     /* A restarted leader cannot serve requests until it has registered. */
-    {{{"kill n1", 50}, {"restart n1", 50}}, "n1 has not registered", "Every partition has"},
+    {{{"kill n1", 50}, {"restart n1", 50}}, "n1 has not registered", "every partition has"},
     /* Only the brokers that lead a partition are said to do so. */
     {{{"cut n1,n4/n2,n3,n5,n6,n7", 6000}}, "n1 led partition 0", "n4 led"},
     /* A consumer depends only on the leaders of its own partitions. */
@@ -95,7 +95,7 @@ static void no_wait_is_reported_after_everything_is_repaired(void **state)
             assert_true(act(&s, PHRASE("restart n%u", node)));
         run(&s, 15000);
         assert_string_equal(focus_of(s.view.incidents)->waiting,
-                            "Every partition has a leader and accepts writes.");
+                            "Writes can succeed, because every partition has a leader.");
         end_run(&s);
         view_free(&s.view);
     }

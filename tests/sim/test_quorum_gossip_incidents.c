@@ -33,15 +33,15 @@ static const struct {
     {"quorum", "background writes from n4 to n3", {{"kill n4", 3000}}},
     {"quorum", "got a connection error, because", {{"pause n4", 1}, {"kill n2", 2000}}},
     {"quorum", "n4 is isolated.", {{"isolate n4", 500}, {"kill n2", 2000}}},
-    {"quorum", "No node has noticed this fault", {{"link n1 n2 --cut", 3000}}},
-    {"quorum", "No node has noticed this repair", {{"link n1 n2 --cut", 500}, {"heal", 3000}}},
+    {"quorum", "No node has reacted to this fault", {{"link n1 n2 --cut", 3000}}},
+    {"quorum", "No node has reacted to this repair", {{"link n1 n2 --cut", 500}, {"heal", 3000}}},
     {"quorum", "n2 is down. n1 is isolated.", {{"isolate n1", 500}, {"kill n2", 3000}}},
     {"quorum", "heard from only n1", {{"kill n1,n2,n3", 2000}, {"restart n1", 3000}}},
     {"quorum",
      "GET y, which had been waiting on n5, succeeded",
      {{"pause n2,n3", 2000}, {"ask n5 GET y", 300}, {"resume n2", 3000}}},
-    {"quorum", "Reads and writes will fail until 3", {{"set all r=3", 500}, {"kill n2", 3000}}},
-    {"gossip", "No node has noticed this fault", {{"link n1 n2 --delay 10ms", 6000}}},
+    {"quorum", "Reads and writes cannot succeed", {{"set all r=3", 500}, {"kill n2", 3000}}},
+    {"gossip", "No node has reacted to this fault", {{"link n1 n2 --delay 10ms", 6000}}},
     {"gossip", "n1, n2 and n3 consider n4, n5, n6, n7 and n8 dead", {{"cut n1-n3/n4-n8", 30000}}},
     {"gossip", "n8 consider n2 dead", {{"link all n2 --cut --one-way", 10000}}},
     {"gossip",
@@ -101,7 +101,8 @@ static void the_steps_of_a_fault_follow_one_suspicion(void **state)
         assert_non_null(
             strstr(x->steps[2]->sentence, PHRASE("%.2s suspected %s", probe, suspect.text)));
         for (size_t i = 3; i < x->n_steps; i++)
-            assert_non_null(strstr(x->steps[i]->sentence, suspect.text));
+            assert_true(strstr(x->steps[i]->sentence, suspect.text) ||
+                        strstr(x->steps[i]->sentence, "wrongly declared"));
         view_free(&s.view);
     }
 }

@@ -32,5 +32,5 @@ const struct subject subject_cap = {
     .role = "replica",
     .aliases = aliases,
     .first_step = "Try 'cut n1,n2 n3,n4,n5' and see which side of the partition still answers.",
-    .read_at_start = "way",
+    .read_at_start = "way,primary",
 };

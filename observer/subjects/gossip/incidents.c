@@ -302,7 +302,7 @@ static void describe_other_false_death(struct tracker *t, struct incident *x, ui
     step_say(s, "%s wrongly declared %s dead.", NAMES(t, s->nodes),
              set_size(s->nodes) == 1 || set_size(s->about) == 1
                  ? NAMES(t, s->about)
-                 : COUNT(set_size(s->about), "", "running nodes"));
+                 : COUNT(set_size(s->about), "", "nodes"));
 }
 
 static void on_member_dead(struct tracker *t, struct incident *x, const Gossip__Belief *m,

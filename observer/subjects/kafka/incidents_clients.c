@@ -460,7 +460,10 @@ void kafka_narrate_membership_change(struct tracker *t, const void *trace)
     s->about |= node_bit(member);
     struct phrase who =
         member ? phrase_names(t->timeline, s->about) : phrase_untrusted(bytes_str(m->client), 32);
-    if (expired)
+    if (expired && m->silent_ns < MILLISECONDS(tracker_setting(t, member, "session_timeout_ms")))
+        step_say(s, "The group coordinator, n%u, removed %s for not rejoining in time.",
+                 t->now.node, who.text);
+    else if (expired)
         step_say(
             s, "The group coordinator, n%u, removed %s from the group %s after the last heartbeat.",
             t->now.node, who.text, DURATION(m->silent_ns));

@@ -354,6 +354,10 @@ void kafka_describe_status(const struct tracker *t, const struct incident *x, st
         describe_hindered_clients(t, o);
     }
     describe_lost_clients(t, x, o);
+    if (x->id == k->overruns && outlook_works(o)) {
+        o->state = STATE(DEGRADED);
+        outlook_append(o, "Each slow record makes the consumer group rebalance again.");
+    }
     if (x->id == t->latest && x->kind != KIND(CHANGE) && x->verb != VERB(DISK) &&
         x->verb != VERB(CLOCK))
         describe_missing_reaction(t, x, o);

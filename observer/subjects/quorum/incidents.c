@@ -36,8 +36,9 @@ struct story {
     node_set replicas;
     uint32_t reader, writer; /* The coordinators of the latest background read and write. */
     node_set queued;         /* The resumed nodes that have yet to read a request from the user. */
-    struct call in_doubt;    /* The user's latest write with an unknown outcome. */
-    uint32_t defines_hint;   /* The incident that explains what a hint is. */
+    /* The latest writes with an unknown outcome: the user's, and a background one. */
+    struct call in_doubt[2];
+    uint32_t defines_hint; /* The incident that explains what a hint is. */
     /* Stop drawing messages after this time, because every displayed request should have finished
      * by then. */
     uint64_t drawn_until_ns;
@@ -368,9 +369,9 @@ static void describe_empty_deletion(struct tracker *t, const struct call *c,
     request_draw_reply(t, x, "0");
 }
 
-static void resolve_unknown_outcome(struct tracker *t, const Quorum__Answered *m)
+static void resolve_unknown_outcome(struct tracker *t, const struct call *c,
+                                    const Quorum__Answered *m)
 {
-    const struct call *c = &((struct story *)t->state)->in_doubt;
     struct incident *x = incident_get(t, c->incident);
     for (size_t i = 0; x && !x->effect && i < m->n_versions; i++)
         if (m->versions[i]->node == c->asked.node && m->versions[i]->life == c->incarnation &&
@@ -387,7 +388,8 @@ static void on_read_answered(struct tracker *t, const void *trace)
     struct call *c = find_request(t, t->now.node, m->call);
     struct incident *x = c ? incident_get(t, c->incident) : NULL;
     node_set answered = set_of(m->nodes, m->n_nodes) | set_of(m->substitutes, m->n_substitutes);
-    resolve_unknown_outcome(t, m);
+    for (size_t i = 0; i < 2; i++)
+        resolve_unknown_outcome(t, &((struct story *)t->state)->in_doubt[i], m);
     if (c && c->deletes)
         describe_empty_deletion(t, c, m);
     if (m->for_write)
@@ -495,8 +497,8 @@ static void on_request_failed(struct tracker *t, const void *trace)
     request_fail(t, x, outcome, CLAUSE("it %s", shortfall.text));
     if (x && *unsent)
         step_append(step_add_event(x, "reply", t->now), "%s", unsent + 1);
-    if (x && c->wrote && !x->background)
-        ((struct story *)t->state)->in_doubt = *c;
+    if (x && c->wrote)
+        ((struct story *)t->state)->in_doubt[x->background] = *c;
     x = cause_of_no_reply(t, node, replica_set(t) & ~set_of(m->nodes, m->n_nodes), c->asked.ns);
     struct incident *change = find_quorum_change(t, node, c->asked.ns);
     x = change ? change : x;
