@@ -12,7 +12,7 @@ struct story {
         const char *command;
         uint64_t wait_ms;
     } actions[ACTIONS_MAX];
-    /* The first step of the incident to check mentions `root`. The other texts are optional. */
+    /* The opening step of the incident to check mentions `root`. The other texts are optional. */
     const char *root, *headline, *expected, *forbidden;
     uint32_t nodes;
     bool harmless; /* No incident of the whole run may report harm. */
@@ -37,8 +37,9 @@ static void check_story(const struct story *story)
     for (size_t i = 0; i < s.view.incidents->n_incidents; i++) {
         const Orrery__Incident *x = s.view.incidents->incidents[i];
         assert_false(story->harmless && x->state == ORRERY__INCIDENT__STATE__HARMED);
-        if (x->n_steps && strstr(x->steps[0]->sentence, story->root))
-            s.view.incidents->focus = x->id;
+        for (size_t k = 0; k < x->n_steps; k++)
+            if ((k == 0 || !*x->steps[k]->offset) && strstr(x->steps[k]->sentence, story->root))
+                s.view.incidents->focus = x->id;
     }
     const Orrery__Incident *x = focus_of(s.view.incidents);
     if (story->headline && !strstr(x->headline, story->headline))
@@ -121,6 +122,8 @@ static void a_request_gets_its_own_steps_and_ends(void **state)
           "took effect");
     STORY("quorum", {"w=3"}, {{"kill n3", 500}, {"ask n4 SET y 1", 3000}, {"ask n5 GET y", 1000}},
           "SET y 1", "took effect");
+    STORY("lamport", {0}, {{"do n1 order", 100}, {"do n2 order", 3000}}, "\"order\" to n2",
+          "with timestamp", "n1 sent \"shipped\"");
     STORY("lamport", {0}, {{"do n1,n2 request", 3000}}, "request",
           .expected = "lower timestamp wins");
 }

@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-enum { KEYS_MAX = 64, WRITES_MAX = 48 };
+enum { KEYS_MAX = 64, WRITES_MAX = 48, READS_MAX = 16 };
 
 struct key {
     uint32_t hash;
@@ -28,7 +28,15 @@ struct write {
     bool superseded; /* A later write knew of this one, or its loss has been reported. */
 };
 
+/* A read that has not been answered, and the latest acknowledged write that its replica lacked. */
+struct read {
+    uint32_t incident, node, key;
+    struct write missed;
+};
+
 struct story {
+    struct read reads[READS_MAX];
+    size_t n_reads;
     struct write writes[WRITES_MAX];
     size_t n_writes;
     struct key keys[KEYS_MAX];
@@ -206,26 +214,46 @@ static bool replicas_differ(const struct story *story, uint32_t key, uint32_t a,
     return false;
 }
 
+/* A reply can wait for the disk, so staleness is decided when the read arrives. */
+static void track_read(struct tracker *t, const struct incident *x)
+{
+    struct story *story = t->state;
+    const char *name = strchr(x->request.text, ' ');
+    if (!name)
+        return;
+    struct read *r = &story->reads[story->n_reads++ % READS_MAX];
+    *r = (struct read){
+        .incident = x->id, .node = t->now.node, .key = crc32c(0, name + 1, strlen(name + 1))};
+    for (const struct write *w = story->writes; w < story->writes + story->n_writes; w++)
+        if (w->key == r->key && w->acknowledged && !set_has(w->informed, r->node) &&
+            w->made_ns > r->missed.made_ns && replicas_differ(story, r->key, r->node, w->node))
+            r->missed = *w;
+}
+
 /* Only counters and registers are checked, because a read of a set or a map may not concern the
  * element that is missing. */
-static void on_read(struct tracker *t, const void *trace)
+static void on_read_answered(struct tracker *t, const void *trace)
 {
-    const Eventual__Holds *now = ((const Eventual__Told *)trace)->now;
-    const struct story *story = t->state;
-    if (!now || (now->kind != EVENTUAL__KIND__COUNTER && now->kind != EVENTUAL__KIND__LATEST))
-        return;
-    uint32_t node = t->now.node, key = hash_key(now);
-    for (const struct write *w = story->writes; w < story->writes + story->n_writes; w++) {
-        if (w->key != key || !w->acknowledged || set_has(w->informed, node) ||
-            (w->timestamp && now->n_places && now->places[0]->time >= w->timestamp) ||
-            !replicas_differ(story, key, node, w->node))
+    const Eventual__Told *m = trace;
+    const Eventual__Holds *now = m->now;
+    struct story *story = t->state;
+    for (size_t i = 0; now && i < READS_MAX; i++) {
+        struct read *r = &story->reads[(story->n_reads + i) % READS_MAX];
+        struct incident *x = r->node == t->now.node ? incident_get(t, r->incident) : NULL;
+        if (!x || x->outcome != OUTCOME(PENDING) || r->key != hash_key(now))
             continue;
-        report_stale_read(t, current_request_incident(t),
-                          cause_of_silence(t, w->node, node, w->made_ns), DATA(now->key),
-                          now->absent                           ? "no value"
-                          : now->kind == EVENTUAL__KIND__LATEST ? DATA(now->value)
-                                                                : PHRASE("%" PRId64, now->number),
-                          w->node);
+        const struct write *w = &r->missed;
+        bool outdated = now->kind == EVENTUAL__KIND__LATEST
+                            ? !now->n_places || now->places[0]->time < w->timestamp
+                            : now->absent || now->kind == EVENTUAL__KIND__COUNTER;
+        r->incident = 0;
+        if (w->node && outdated && !m->waited_ns)
+            report_stale_read(
+                t, x, cause_of_silence(t, w->node, r->node, w->made_ns), DATA(now->key),
+                now->absent                           ? "no value"
+                : now->kind == EVENTUAL__KIND__LATEST ? DATA(now->value)
+                                                      : PHRASE("%" PRId64, now->number),
+                w->node);
         return;
     }
 }
@@ -267,6 +295,8 @@ static void on_update_merged(struct tracker *t, const void *trace)
 static void on_incident_opened(struct tracker *t, struct incident *x)
 {
     struct story *story = t->state;
+    if (x->reads)
+        track_read(t, x);
     if (x->kind == KIND(REQUEST))
         return;
     story->repair =
@@ -303,7 +333,7 @@ static const struct trace_handler traces[] = {
     {&eventual__merged__descriptor, on_update_merged, NULL},
     {&eventual__confirmed__descriptor, on_write_acknowledged, NULL},
     {&eventual__heard__descriptor, on_dots_seen, NULL},
-    {&eventual__told__descriptor, on_read, NULL},
+    {&eventual__told__descriptor, on_read_answered, NULL},
     {0},
 };
 

@@ -174,10 +174,10 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
         alike |= missing && missing == beyond ? node_bit(node) : 0;
     }
     CLAIM(t, x, o, operations, VERDICT(BLOCKED), stopped ? running : 0,
-          "a node stays on the ring when it stops",
+          "a stopped node keeps its place on the ring",
           .scope = CLAUSE("of the keys on %s", NAMES(t, stopped)), .partitions = (uint64_t)stopped);
-    CLAIM(t, x, o, operations, VERDICT(BLOCKED), alike, "a request cannot cross the partition",
-          .scope = CLAUSE("through %s of the keys owned by %s", NAMES(t, alike), NAMES(t, beyond)),
+    CLAIM(t, x, o, operations, VERDICT(BLOCKED), alike, "the network between them is cut",
+          .scope = CLAUSE("that %s must forward to %s", NAMES(t, alike), NAMES(t, beyond)),
           .partitions = (uint64_t)beyond);
     if (stopped)
         outlook_append(o, "%s %s %s.", NAMES(t, stopped), agree(stopped, "stores", "store"),

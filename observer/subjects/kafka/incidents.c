@@ -80,7 +80,8 @@ static void describe_first_contact(struct tracker *t, const struct entry *e)
 
 static void on_event(struct tracker *t, const struct entry *e)
 {
-    const struct kafka_story *k = t->state;
+    struct kafka_story *k = t->state;
+    k->has_external_clients |= e->head.body == BODY(REQUEST) && e->head.instance == 1;
     kafka_narrate_client_event(t, e);
     if (k->awaits_contact && e->head.body == BODY(RECEIVE))
         describe_first_contact(t, e);

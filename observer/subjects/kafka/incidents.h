@@ -21,7 +21,8 @@ struct acknowledged_range {
 
 struct partition_story {
     struct acknowledged_range ranges[NARRATED_RANGES];
-    size_t n_ranges;
+    struct acknowledged_range in_flight[NARRATED_RANGES]; /* No producer has received these yet. */
+    size_t n_ranges, n_in_flight;
     int64_t ends[NODE_SET_SIZE]; /* Each broker's log end offset. */
     uint32_t acting_leader;      /* The latest leader that knows of its election. */
     int64_t takeover;            /* Where that leader's log ended at the time. */
@@ -110,7 +111,7 @@ struct kafka_story {
     /* The incidents of the current controller election and group rebalance. */
     uint32_t election, rebalance;
     uint32_t overruns; /* The incident about consumers that exceed their poll interval. */
-    bool rebalancing, without_majority, controller_resigned;
+    bool has_external_clients, rebalancing, without_majority, controller_resigned;
     struct batch_story batches[NARRATED_BATCHES];
     size_t n_batches;
 };
@@ -137,6 +138,8 @@ struct partition_story *kafka_find_partition(struct tracker *t, const char *topi
  * partition and its log ends there. */
 void kafka_check_leader_log(struct tracker *t, struct partition_story *p, int64_t offset);
 void kafka_track_acknowledgment(struct tracker *t, const void *trace);
+void kafka_deliver_acknowledgment(struct tracker *t, uint32_t partition, uint32_t broker,
+                                  int64_t offset);
 void kafka_track_topic(struct tracker *t, const void *trace);
 void kafka_narrate_truncation(struct tracker *t, const void *trace);
 

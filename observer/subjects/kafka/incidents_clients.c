@@ -238,8 +238,7 @@ void kafka_narrate_acknowledged(struct tracker *t, const void *trace)
 {
     const Producer__Confirmed *m = trace;
     const struct batch_story *b = find_batch(t, m->numbers, m->n_numbers);
-    struct incident *x = b ? incident_get(t, b->incident) : NULL,
-                    *fault = b ? incident_get(t, b->stalled) : NULL;
+    struct incident *x = b ? incident_get(t, b->incident) : NULL;
     request_record(t, x, OP(WRITE), t->nodes[t->now.node].input_from,
                    b ? b->sent.ns : tracker_ago(t, m->took_ns), OUTCOME(SUCCEEDED));
     current_client(t)->retrying &= ~partition_bit(m->partition);
@@ -251,8 +250,10 @@ void kafka_narrate_acknowledged(struct tracker *t, const void *trace)
                         COUNT(m->n_numbers, "record", "records"), m->partition,
                         DURATION(incident_age(t, x)));
     }
+    kafka_deliver_acknowledgment(t, m->partition, t->nodes[t->now.node].input_from, m->offset);
     if (!b)
         return;
+    struct incident *fault = incident_get(t, b->stalled);
     x = fault ? cause_of_successful_retry(t, b, fault) : latest_action_if_before(t, b->sent.ns);
     if (!x || step_find(x, "retried") || (!fault && !is_new_write_relevant(t, x)))
         return;

@@ -61,22 +61,38 @@ void kafka_check_leader_log(struct tracker *t, struct partition_story *p, int64_
     }
 }
 
+void kafka_deliver_acknowledgment(struct tracker *t, uint32_t partition, uint32_t broker,
+                                  int64_t offset)
+{
+    struct kafka_story *k = t->state;
+    struct partition_story *p = &k->partitions[partition % NARRATED_PARTITIONS];
+    for (struct acknowledged_range *r = p->in_flight; broker && r < p->in_flight + NARRATED_RANGES;
+         r++) {
+        if (r->broker != broker || r->from != offset)
+            continue;
+        /* With acks=1, a former leader acknowledges writes until it learns of its successor. */
+        if (p->acting_leader && broker != p->acting_leader && offset >= p->takeover)
+            report_loss(t, p, *r);
+        else
+            add_range(p, *r);
+        r->broker = 0;
+        return;
+    }
+}
+
+/* An acknowledgment counts once it arrives, because the producer would otherwise retry. External
+ * clients report no events, so their acknowledgments are assumed to arrive. */
 void kafka_track_acknowledgment(struct tracker *t, const void *trace)
 {
     const Kafka__Confirmed *m = trace;
+    const struct kafka_story *k = t->state;
     struct partition_story *p = kafka_find_partition(t, m->topic, m->partition);
     if (!p || !is_offset(m->offset))
         return;
-    for (size_t i = 0; m->again && i < NARRATED_RANGES; i++)
-        if (p->ranges[i].from <= m->offset && m->offset < p->ranges[i].to)
-            return;
-    struct acknowledged_range range = {m->offset, m->offset + m->count, t->now.node, false};
-    /* With acks=1, a former leader keeps acknowledging writes until it learns of its successor. */
-    if (m->acks == 1 && p->acting_leader && t->now.node != p->acting_leader &&
-        m->offset >= p->takeover)
-        report_loss(t, p, range);
-    else
-        add_range(p, range);
+    p->in_flight[p->n_in_flight++ % NARRATED_RANGES] =
+        (struct acknowledged_range){m->offset, m->offset + m->count, t->now.node, false};
+    if (k->has_external_clients && !m->again)
+        kafka_deliver_acknowledgment(t, (uint32_t)m->partition, t->now.node, m->offset);
 }
 
 /* A new topic with the same name starts at offset 0 again. */

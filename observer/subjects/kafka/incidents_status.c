@@ -18,6 +18,7 @@ struct health {
     struct problem absent;  /* A replica is out of sync and cannot reach the leader. */
     node_set silent;        /* The brokers whose sessions have expired or will expire. */
     node_set hasty;         /* The producers that do not use acks=all. */
+    uint64_t unreached;     /* The partitions whose leaders no producer can reach. */
     bool leader_suffices;   /* No producer uses acks=all. */
 };
 
@@ -38,24 +39,26 @@ static node_set find_silent_brokers(const struct tracker *t)
     return silent;
 }
 
-/* Returns the producers that do not use acks=all. */
-static node_set find_hasty_producers(const struct tracker *t, bool *all)
+static void survey_producers(const struct tracker *t, struct health *h)
 {
     const struct kafka_story *k = t->state;
-    node_set hasty = 0, producers = 0;
+    node_set producers = 0, reached = 0;
     FOR_NODES (node, tracker_running(t) & ~t->members) {
-        producers |= k->clients[node].produces ? node_bit(node) : 0;
-        hasty |= k->clients[node].skips_followers ? node_bit(node) : 0;
+        if (!k->clients[node].produces)
+            continue;
+        producers |= node_bit(node);
+        reached |= tracker_reachable(t, node);
+        h->hasty |= k->clients[node].skips_followers ? node_bit(node) : 0;
     }
-    *all = hasty && hasty == producers;
-    return hasty;
+    h->leader_suffices = producers && h->hasty == producers;
+    h->unreached = producers ? kafka_partitions_led_by(k, t->members & ~reached) : 0;
 }
 
 static struct health assess_partitions(const struct tracker *t)
 {
     const struct kafka_story *k = t->state;
     struct health h = {.silent = find_silent_brokers(t)};
-    h.hasty = find_hasty_producers(t, &h.leader_suffices);
+    survey_producers(t, &h);
     bool unclean = tracker_setting(t, k->monitor, "unclean_leader_election_enable");
     for (int i = 0; i < NARRATED_PARTITIONS; i++) {
         const struct partition_story *p = &k->partitions[i];
@@ -143,6 +146,7 @@ static bool claim_partitions(const struct tracker *t, const struct incident *x,
     WRITES(BLOCKED, h->thin.partitions,
            "fewer replicas are in sync than min_insync_replicas requires", .scope = acks);
     bool healthy = !o->n_claims;
+    WRITES(BLOCKED, h->unreached, "no producer can reach the leader");
     WRITES(WORKS, UINT64_MAX,
            healthy ? "every partition has a leader"
                    : CLAUSE("%s %s a leader", PARTITIONS(left),

@@ -16,6 +16,10 @@ struct process {
 struct story {
     struct process processes[NODE_SET_SIZE];
     node_set waiting, holding;
+    /* The latest book order that each process was told to place. */
+    struct {
+        uint32_t incident, round;
+    } orders[NODE_SET_SIZE];
 };
 
 static void on_lock_requested(struct tracker *t, const void *trace)
@@ -137,6 +141,32 @@ static void on_timestamp_rejected(struct tracker *t, const void *trace)
     ARROW(t, x, tracker_input(t), .step = "ignored");
 }
 
+/* Follows a book order, which its origin and its round identify. */
+static void on_event(struct tracker *t, const struct entry *e)
+{
+    static const char *const stages[] = {"ordered", "paid", "shipped"};
+    struct story *story = t->state;
+    if (e->head.body != BODY(SEND) || e->head.kind != LAMPORT__MESSAGE__KIND_ORDER)
+        return;
+    const Lamport__Message *m = tracker_unpack_message(t, &lamport__message__descriptor, e);
+    if (!m || m->kind_case != LAMPORT__MESSAGE__KIND_ORDER || !m->stamp ||
+        !node_bit(m->order->by) || m->order->step - 1 >= 3)
+        return;
+    if (m->order->step == 1) {
+        story->orders[m->order->by].incident = incident_id(current_request_incident(t));
+        story->orders[m->order->by].round = m->order->round;
+    }
+    struct incident *x = incident_get(t, story->orders[m->order->by].incident);
+    const char *stage = stages[m->order->step - 1];
+    if (!x || story->orders[m->order->by].round != m->order->round || set_size(x->nodes) > 1)
+        return;
+    step_say(step_add_event(x, stage, t->now), "n%u sent \"%s\" to %s with timestamp %" PRIu64 ".",
+             e->node, stage, NAMES(t, send_recipients(e)), m->stamp->number);
+    ARROW(t, x, e->ordinal, .step = stage);
+    incident_result(x, STATE(DONE), "The book was %s with timestamp %" PRIu64,
+                    m->order->step == 2 ? "paid for" : stage, m->stamp->number);
+}
+
 static void on_incident_opened(struct tracker *t, struct incident *x)
 {
     struct story *story = t->state;
@@ -183,6 +213,7 @@ const struct narrator lamport_narrator = {
     .traces = traces,
     .modeled_settings =
         (const char *const[]){"inside_ms", "work_ms", "ahead_ms_max", "adds", "talk_ms", NULL},
+    .event = on_event,
     .opened = on_incident_opened,
     .outlook = describe_status,
 };

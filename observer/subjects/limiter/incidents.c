@@ -5,6 +5,8 @@
 #include "limiter.pb-c.h"
 
 enum { ALGORITHMS = 5, OUTCOMES = 3, BURSTS_MAX = 4 };
+/* The traffic generator reports no timeouts, so only a recent answer is evidence. */
+enum { EVIDENCE_MS = 4000 };
 
 static const char *const algorithms[ALGORITHMS] = {"token bucket", "leaky bucket", "fixed window",
                                                    "sliding log", "sliding window counter"};
@@ -129,7 +131,7 @@ static void on_decision(struct tracker *t, const void *trace)
     const Limiter__Decision *m = trace;
     struct story *story = t->state;
     bool checked = m->reason != LIMITER__REASON__OWNER_SILENT;
-    evidence_record(t, OP(REQUEST), m->gateway ? m->gateway : t->now.node, t->now.ns, checked);
+
     if (!checked)
         on_counter_owner_timeout(t, m);
     if (!checked || m->client || (unsigned)m->algorithm >= ALGORITHMS ||
@@ -149,6 +151,15 @@ static void on_decision(struct tracker *t, const void *trace)
              s->total ? COUNT(s->total, "of them", "of them") : "none");
 }
 
+static void on_event(struct tracker *t, const struct entry *e)
+{
+    struct entry answer;
+    if (t->latest && e->head.body == BODY(RECEIVE) &&
+        e->head.kind == LIMITER__MESSAGE__KIND_ANSWER &&
+        timeline_get(t->timeline, e->cause, &answer))
+        evidence_record(t, OP(REQUEST), answer.node, answer.head.mono_ns, true);
+}
+
 static void on_incident_opened(struct tracker *t, struct incident *x)
 {
     if (x->verb == VERB(DO))
@@ -159,23 +170,31 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
 {
     uint32_t source = set_next(t->members, 0);
     node_set gateways = t->members & ~node_bit(source), sharing = 0, apart = 0;
-    node_set reached = set_has(tracker_running(t), source)
-                           ? gateways & tracker_running(t) & ~t->nodes[source].cut_to
-                           : 0;
+    node_set reached = gateways & tracker_reachable(t, source);
     FOR_NODES (node, gateways)
         if (tracker_setting(t, node, "share") == LIMITER__SHARE__EXACT &&
             node >= tracker_setting(t, node, "shared_from"))
             sharing |= node_bit(node);
     FOR_NODES (node, sharing & reached)
-        apart |= sharing & ~tracker_reachable(t, node);
+        apart |= sharing & ~tracker_reachable(t, node) ? node_bit(node) : 0;
     o->state = state_when_working(x);
     CLAIM(t, x, o, OP(REQUEST), VERDICT(BLOCKED), gateways & ~reached,
-          PHRASE("no traffic from n%u is received there", source), .verb = "be checked",
-          .tolerable = reached != 0, .scope = PHRASE("to %s", NAMES(t, gateways & ~reached)));
+          set_has(tracker_running(t), source)
+              ? agree(gateways & ~reached, "that gateway is unreachable",
+                      "those gateways are unreachable")
+              : "the traffic generator is not running",
+          .verb = "be answered", .tolerable = reached != 0,
+          .scope = PHRASE("to %s", NAMES(t, gateways & ~reached)));
     CLAIM(t, x, o, OP(REQUEST), VERDICT(WORKS), reached,
           PHRASE("the %sgateways are reachable", reached == gateways ? "" : "other "),
           .noun = "limit check", .verb = "continue", .scope = "",
-          .doubt = apart ? "those that share a limit cannot all reach each other" : NULL);
+          .since_ns = tracker_ago(t, MILLISECONDS(EVIDENCE_MS)));
+    if (apart)
+        outlook_append(
+            o, "A gateway that cannot reach the owner of the shared counter %s every request.",
+            tracker_setting(t, set_next(apart, 0), "fail_open") ? "admits" : "rejects");
+    if (apart && outlook_works(o))
+        o->state = STATE(DEGRADED);
 }
 
 static const struct trace_handler traces[] = {
@@ -190,6 +209,7 @@ const struct narrator limiter_narrator = {
     .modeled_settings =
         (const char *const[]){"algorithm", "limit", "window_ms", "burst", "queue", "meter",
                               "fail_open", "shape", "load", "volley", "every_ms", "gap_ms", NULL},
+    .event = on_event,
     .opened = on_incident_opened,
     .outlook = describe_status,
     .own_arrows = true,

@@ -38,10 +38,26 @@ static void append_node_state(const struct tracker *t, struct outlook *o, node_s
         outlook_append(o, "%s %s %s.", NAMES(t, nodes), agree(nodes, "is", "are"), state);
 }
 
+/* Whether a substitute can answer differs from key to key, so this makes no claim. */
+static void describe_sloppy_quorum(const struct tracker *t, const struct incident *x,
+                                   struct outlook *o, node_set nodes)
+{
+    if (!o->n_claims)
+        o->state = t->requests.failed > x->requests_before.failed         ? STATE(DEGRADED)
+                   : t->requests.succeeded > x->requests_before.succeeded ? state_when_working(x)
+                                                                          : STATE(UNTESTED);
+    outlook_append(o,
+                   "%s can form a quorum only with substitutes, and a substitute counts for a read "
+                   "only if it has the key.",
+                   NAMES(t, nodes));
+    outlook_append_requests(t, x, o);
+}
+
 bool quorum_claim_availability(const struct tracker *t, const struct incident *x, struct outlook *o,
                                node_set replicas, node_set in_use)
 {
     node_set running = tracker_running(t) & t->members, left = running, failing = 0, isolated = 0;
+    node_set improvising = 0;
     struct prospects all[NODE_SET_SIZE] = {0};
     FOR_NODES (node, running) {
         all[node] = assess(t, node, replicas);
@@ -61,10 +77,10 @@ bool quorum_claim_availability(const struct tracker *t, const struct incident *x
               .tolerable = failing != running && !(failing & in_use));
         CLAIM(t, x, o, p.working, VERDICT(WORKS), p.working ? group : 0,
               PHRASE("enough replicas are reachable for %s", format_sizes(p, p.working).text));
-        CLAIM(t, x, o, sloppy, VERDICT(WORKS), sloppy ? group : 0,
-              "a sloppy quorum counts substitutes",
-              .doubt = "a substitute may be unreachable or lack the key");
+        improvising |= sloppy ? group : 0;
     }
+    if (improvising)
+        describe_sloppy_quorum(t, x, o, improvising);
     if (!failing)
         return true;
     append_node_state(t, o, t->down & replicas, "down");

@@ -184,11 +184,20 @@ static inline bool check_final_records(struct truth_case *c)
         return false;
     assert_true(give(c, "kill producers") && give(c, "restart consumers"));
     memset(w->consumed, 0, sizeof w->consumed);
-    pass_time(c, 4000);
+    do {
+        w->records_read = 0;
+        pass_time(c, 2000);
+    } while (w->records_read);
+    /* Both producers write the same contents, so also look for an offset that was given out twice.
+     */
+    bool taken[PARTITIONS][RECORDS_MAX] = {0};
     for (size_t i = 0; i < (size_t)WITNESS_NODES * RECORDS_MAX; i++) {
         const struct produced_record *r = &w->produced[i / RECORDS_MAX][i % RECORDS_MAX];
+        if (!r->acknowledged || r->offset < 0 || r->offset >= RECORDS_MAX)
+            continue;
         lost |=
-            r->acknowledged && r->offset >= 0 && w->consumed[r->partition][r->offset] != r->content;
+            taken[r->partition][r->offset] || w->consumed[r->partition][r->offset] != r->content;
+        taken[r->partition][r->offset] = true;
     }
     check_loss(c, lost, true);
     return true;

@@ -19,18 +19,37 @@ static inline bool await_success(struct truth_case *c, uint32_t of, const char *
     return c->witness.successes[of] > before;
 }
 
+/* In consistent hashing, a claim's partitions are the owners of the keys that it covers. */
+static inline unsigned find_covered_key(struct truth_case *c, const Orrery__IncidentClaim *claim,
+                                        uint32_t node)
+{
+    for (unsigned key = 1000; key < 1200; key++) {
+        (void)give(c, PHRASE("do n%u where k%u", node, key));
+        pass_time(c, 1);
+        if (set_has(set_of(claim->partitions, claim->n_partitions), c->witness.owner))
+            return key;
+    }
+    return 0;
+}
+
 /* `i` selects one of the claim's nodes, or one of its partitions. */
 static inline bool try_once(struct truth_case *c, const Orrery__IncidentClaim *claim, size_t i)
 {
     if (c->protocol->service == BROKERS) /* The producers write to each partition all the time. */
         return await_success(c, claim->n_partitions ? claim->partitions[i] : (uint32_t)i, NULL);
     uint32_t node = claim->nodes[i];
+    bool writes = claim->operation != ORRERY__INCIDENT_CLAIM__OPERATION__READ;
     if (c->protocol->service == STORE) {
-        bool writes = claim->operation != ORRERY__INCIDENT_CLAIM__OPERATION__READ;
-        return await_reply(c, send_request(c, node, writes, writes ? ++c->keys : 0));
+        unsigned key = claim->n_partitions ? find_covered_key(c, claim, node)
+                       : writes            ? ++c->keys
+                                           : 0;
+        return await_reply(c, send_request(c, node, writes, key));
     }
-    if (c->protocol->service == COMMANDS)
-        return await_success(c, node, expand(c, c->protocol->request, node).text);
+    c->witness.counted_calls = writes ? BREAKER__KIND__BUY : BREAKER__KIND__LOOK;
+    if (c->protocol->service == COMMANDS) /* The breaker's page views need no command. */
+        return await_success(
+            c, node,
+            writes && c->protocol->request ? expand(c, c->protocol->request, node).text : NULL);
     /* n2, n3 and n4 hold the accounts a, b and c. */
     uint32_t payee = claim->n_nodes > 1 ? claim->nodes[(i + 1) % claim->n_nodes]
                      : node == 2        ? 3

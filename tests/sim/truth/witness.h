@@ -7,6 +7,7 @@
 
 #include "breaker.pb-c.h"
 #include "consumer.pb-c.h"
+#include "hashing.pb-c.h"
 #include "producer.pb-c.h"
 #include "teller.pb-c.h"
 
@@ -34,8 +35,11 @@ struct witness {
     uint64_t read;
     struct sent_request requests[REQUESTS_MAX];
     size_t n_requests;
-    /* Commits, locks or purchases by node, and acknowledged batches by partition. */
+    /* Commits, locks, answers or calls by node, and acknowledged batches by partition. */
     unsigned successes[WITNESS_NODES];
+    unsigned records_read;
+    uint32_t owner; /* The answer to the latest `where` command. */
+    Breaker__Kind counted_calls;
     struct produced_record produced[WITNESS_NODES][RECORDS_MAX];
     uint64_t consumed[PARTITIONS][RECORDS_MAX];
     node_set suspected_by[WITNESS_NODES], declared_dead_by[WITNESS_NODES];
@@ -103,7 +107,11 @@ static inline void witness_trace(struct witness *w, uint32_t node, const char *t
     if ((payment && payment->outcome == TELLER__OUTCOME__COMMITTED) ||
         strcmp(type, "lamport.Entered") == 0)
         w->successes[node]++;
-    if (call && call->kind == BREAKER__KIND__BUY && call->outcome == BREAKER__OUTCOME__ANSWERED)
+    const Hashing__Where *lookup = trace_as(&hashing__where__descriptor, type, body);
+    if (lookup && lookup->n_owners)
+        w->owner = lookup->owners[0];
+    w->records_read += read != NULL;
+    if (call && call->kind == w->counted_calls && call->outcome == BREAKER__OUTCOME__ANSWERED)
         w->successes[call->edge]++;
     if (record && record->number < RECORDS_MAX)
         w->produced[node][record->number].content = hash_record(record->key, record->value);
@@ -135,6 +143,9 @@ static inline void witness_event(struct witness *w, struct timeline *t, const st
         timeline_get(t, e->cause, &send) && send.node != e->node &&
         send.head.mono_ns > w->total_loss_ns)
         w->delivered_under_total_loss = e->ordinal;
+    if (body == ORRERY__EVENT__BODY_RECEIVE && e->node == 1 &&
+        strcmp(timeline_start(t, 1)->instances[0]->protocol, "limiter") == 0)
+        w->successes[e->head.peer]++;
     if (body != ORRERY__EVENT__BODY_REPLY && body != ORRERY__EVENT__BODY_MOVE &&
         body != ORRERY__EVENT__BODY_EXIT)
         return;
