@@ -158,9 +158,14 @@ static void record_unexpected_exit(struct tracker *t, const Orrery__Exit *exit)
 {
     const Orrery__DiskFault *disk = &t->faults.disks[exit->node - 1];
     bool disk_failed = disk_fails(disk) && !exit->signal && exit->code;
-    struct incident *x = disk_failed ? incident_get(t, t->nodes[exit->node].disk.fault) : NULL;
+    struct incident *x = incident_get(t, t->latest);
     node_set node = node_bit(exit->node);
-    if (x) {
+    if (disk_failed) {
+        /* After other actions, the shutdown needs its own incident in order to be displayed. */
+        bool follows = x && (x->id == t->nodes[exit->node].disk.fault || step_find(x, "exit"));
+        x = follows ? x : action_open_incident(t, KIND(FAULT), "Disk error", node);
+        x->verb = VERB(DISK);
+        x->nodes |= node;
         struct incident_step *s = step_add_reaction(x, "exit", t->now);
         s->nodes |= node;
         step_say(s, "%s could not write to the disk and shut down.", NAMES(t, s->nodes));

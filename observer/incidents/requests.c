@@ -59,6 +59,7 @@ void request_describe_start(struct tracker *t, struct incident *x, const char *t
 {
     const char *node = timeline_lane(t->timeline, t->now.node);
     uint32_t client = t->nodes[t->now.node].input_from;
+    x->nodes = node_bit(t->now.node); /* The command may have gone to a client. */
     x->reads = reads;
     x->operations = reads ? OP(READ) : OP(WRITE);
     x->label = reads ? "Read" : "Write";
@@ -197,6 +198,8 @@ static struct phrase format_request(const History__Invoke *m)
         *c = (char)toupper((unsigned char)*c);
     if (op->key.len)
         p = phrase_of("%s %s", p.text, DATA(op->key));
+    if (strcmp(op->f, "incr") == 0 && op->number != 1)
+        return phrase_of("INCRBY %s %" PRId64, DATA(op->key), op->number);
     return op->value.len ? phrase_of("%s %s", p.text, DATA(op->value)) : p;
 }
 
@@ -298,7 +301,10 @@ static void describe_reply(struct tracker *t, struct incident *x, const History_
         incident_result(x, STATE(DONE), "%s returned %s in %s", request, answer.text, took.text);
     } else {
         answer = phrase_of("OK");
-        step_say(s, "%s %s.", node, x->reads ? "returned the values" : "acknowledged the write");
+        step_say(s, "%s %s.", node,
+                 x->reads             ? "returned the values"
+                 : op && !op->key.len ? "acknowledged the request"
+                                      : "acknowledged the write");
         incident_result(x, STATE(DONE), "%s was %s in %s", request,
                         x->reads ? "answered" : "acknowledged", took.text);
     }

@@ -117,6 +117,8 @@ static void changes_and_commands_show_their_results(void **state)
         {"raft", "at most 16 voters", {{"add 12", 100}}},
         {"raft", "are untested", {{"disk all --full", 500}}},
         {"twopc", "did not get a vote", {{"set n1 vote_timeout_ms=100", 6000}}},
+        {"twopc", "n3 is no longer in the cluster", {{"remove n3", 100}}},
+        {"kv", "after a disk error", {{"disk n1 --full", 3000}, {"restart n1", 2000}}},
         {"kv", "must restart", {{"set n1 sync=never", 100}}},
         {"kv", "finished a checkpoint", {{"do n1 checkpoint", 500}}},
         {"tokenization", "encoded \"strawberry\" as", {{"do n1 encode strawberry", 3000}}},

@@ -471,6 +471,8 @@ static void on_stepped_down(struct tracker *t, const void *trace)
     bool lonely = m->why == RAFT__RESIGNATION__NO_QUORUM;
     const struct raft_server_story *from = &r->servers[node_bit(m->from) ? m->from : 0];
     struct incident *x = incident_get(t, r->servers[node].rejoins);
+    if (m->why == RAFT__RESIGNATION__NOT_A_MEMBER)
+        x = incident_get(t, r->reconfiguration);
     if (!x && lonely)
         x = cause_of_no_reply(t, node, voting_members(t),
                               tracker_ago(t, r->servers[node].timeout_ns));

@@ -579,6 +579,7 @@ static void on_event(struct tracker *t, const struct entry *e)
     if (e->head.body == BODY(START)) {
         story->disconnected[e->node] = t->all & t->down;
         story->vetoes[e->node] = 0;
+        story->servers |= t->nodes[e->node].down.repair ? 0 : node_bit(e->node);
     }
     if (e->head.body == BODY(ORDER))
         on_veto_command(t);
@@ -651,7 +652,7 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
         if (!stopped || !txn->in_doubt || txn->decided.ordinal)
             continue;
         set_blocking_fault(t, txn, x);
-        if (txn->blocked == x->id && select_as_example(t, x, txn))
+        if (txn->blocked == x->id && select_as_example(t, x, txn) && x->verb != VERB(DISK))
             step_append(x->steps, "It had not announced a decision.");
     }
 }

@@ -49,6 +49,9 @@ struct client_story {
 struct story {
     struct transaction transactions[TRANSACTIONS_MAX];
     uint32_t next_slot;
+    /* The first members. An added node gets no accounts, and a removed node takes its own with it.
+     */
+    node_set servers;
     uint32_t newest_id;       /* The transaction that the coordinator began last. */
     uint32_t previous_action; /* The incident that the next fault or repair will follow. */
     struct client_story clients[NODE_SET_SIZE];
@@ -64,7 +67,7 @@ struct story {
 
 static inline uint32_t coordinator_of(const struct tracker *t)
 {
-    return set_next(t->members, 0);
+    return set_next(((const struct story *)t->state)->servers, 0);
 }
 
 /* The nodes whose communication with the coordinator a fault or repair has changed. */

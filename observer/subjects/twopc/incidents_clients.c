@@ -138,7 +138,7 @@ void twopc_on_request_completed(struct tracker *t, const void *trace)
     if (!x || m->n_ops != 1)
         return;
     if (m->outcome != HISTORY__OUTCOME__OK || m->ops[0]->failed) {
-        request_fail(t, x, OUTCOME(FAILED), NULL);
+        request_fail(t, x, OUTCOME(FAILED), "it could not complete the transaction");
         return;
     }
     struct phrase value = phrase_of("%s", m->ops[0]->absent ? "no value" : DATA(m->ops[0]->value));

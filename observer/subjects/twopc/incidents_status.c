@@ -38,7 +38,8 @@ static struct clause list_faults(const struct tracker *t, node_set nodes)
         node_set nodes;
         struct phrase state;
     } causes[] = {
-        {nodes & t->down, {"down"}},
+        {nodes & t->down & t->all, {"down"}},
+        {nodes & ~t->all, {"no longer in the cluster"}},
         {nodes & t->paused, {"paused"}},
         {nodes & from & to, phrase_of("cut off from n%u", coordinator)},
         {nodes & (from ^ to), phrase_of("cut off from n%u in one direction", coordinator)},
@@ -64,13 +65,13 @@ static void describe_availability(const struct tracker *t, const struct incident
 {
     uint32_t coordinator = coordinator_of(t);
     node_set usable = tracker_reachable(t, coordinator);
-    node_set all = t->members & ~node_bit(coordinator), clients = t->all & ~t->members & ~usable;
-    bool can_decide = !uses_raft(t) || 2 * set_size(usable & t->members) > set_size(t->members);
+    node_set servers = ((const struct story *)t->state)->servers;
+    node_set all = servers & ~node_bit(coordinator), clients = t->all & ~t->members & ~usable;
+    bool can_decide = !uses_raft(t) || 2 * set_size(usable & servers) > set_size(servers);
     node_set working =
         can_decide && (set_size(all & usable) >= 2 || !(all & ~usable)) ? all & usable : 0;
-    CLAIM(t, x, o, OP(TRANSACTION), VERDICT(BLOCKED), all & ~working,
-          list_faults(t, t->members).text, .verb = "commit",
-          .noun = working ? NULL : "distributed transaction",
+    CLAIM(t, x, o, OP(TRANSACTION), VERDICT(BLOCKED), all & ~working, list_faults(t, servers).text,
+          .verb = "commit", .noun = working ? NULL : "distributed transaction",
           .scope = working ? PHRASE("that involve %s", NAMES(t, all & ~working)) : "");
     CLAIM(t, x, o, OP(TRANSACTION), VERDICT(WORKS), working,
           working == all ? "the coordinator can reach every participant"
