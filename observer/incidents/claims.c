@@ -6,6 +6,8 @@
 enum { SETTLING_MS = 3000 };
 /* On an unreliable network, one success after a failure may be luck. */
 enum { SUCCESSES_AFTER_FAILURE = 3 };
+/* A typical client has given up by this time. */
+enum { TOO_SLOW_MS = 5000 };
 
 void evidence_record(struct tracker *t, unsigned operations, uint32_t node, uint64_t started_ns,
                      bool succeeded)
@@ -15,7 +17,9 @@ void evidence_record(struct tracker *t, unsigned operations, uint32_t node, uint
         if (!(operations >> op & 1))
             continue;
         t->ever_succeeded |= succeeded;
-        if (!succeeded) {
+        if (!succeeded ||
+            (t->ever_degraded && tracker_since(t, started_ns) > MILLISECONDS(TOO_SLOW_MS))) {
+            e->slow = succeeded;
             e->failure = t->now.ordinal;
             e->failure_ns = started_ns > e->failure_ns ? started_ns : e->failure_ns;
             e->successes = 0;
@@ -152,12 +156,17 @@ static bool state_evidence(const struct tracker *t, struct outlook *o, const str
                            Orrery__IncidentClaim__Verdict verdict, bool doubtful)
 {
     struct clause list = {""};
+    bool slow = false, failed = false;
     bool works = verdict == VERDICT(WORKS), untested = verdict == VERDICT(UNTESTED);
     for (unsigned op = 0; op < OPERATION_COUNT; op++) {
         struct claim part = select_part(t, c, op, verdict, doubtful);
         const struct evidence *e = &t->evidence[set_next(part.nodes, 0)][op];
         if (!part.nodes)
             continue;
+        FOR_NODES (node, part.nodes) {
+            slow |= t->evidence[node][op].slow;
+            failed |= !t->evidence[node][op].slow;
+        }
         store_claim(o, &part,
                     untested || (works && !doubtful) ? 0
                     : works                          ? e->success
@@ -168,7 +177,10 @@ static bool state_evidence(const struct tracker *t, struct outlook *o, const str
     if (*list.text && works && doubtful)
         outlook_append(o, "The latest %s succeeded.", list.text);
     else if (*list.text && verdict == VERDICT(FAILING))
-        outlook_append(o, "Some recent %s have failed.", list.text);
+        outlook_append(o, "Some recent %s have %s.", list.text,
+                       slow ? PHRASE("%staken more than %s", failed ? "failed or " : "",
+                                     DURATION(MILLISECONDS(TOO_SLOW_MS)))
+                            : "failed");
     return *list.text;
 }
 

@@ -144,6 +144,7 @@ struct evidence {
     uint64_t success, failure;       /* The events in which they ended. */
     uint64_t success_ns, failure_ns; /* When they began. */
     uint64_t successes;              /* The number of successes since the failure. */
+    bool slow;                       /* The failure was a success that took too long. */
 };
 
 struct node_settings {

@@ -16,6 +16,7 @@ struct log_story {
      * record is reported as durable although it has not been synced. */
     uint64_t appended, durable, acknowledged;
     uint64_t checkpointed;       /* The data pages may contain the records up to this LSN. */
+    uint64_t checkpoints;        /* The number of records that are not writes. */
     uint64_t appended_in;        /* The input event that caused the latest record. */
     uint32_t writes[WRITES_MAX]; /* The incidents of the latest records, by LSN. */
 };
@@ -37,6 +38,7 @@ static void on_append(struct tracker *t, struct log_story *log, struct bytes app
     log->appended = wire_number(append, FIELD_LSN);
     log->appended_in = tracker_input(t);
     log->checkpointed = changes ? log->checkpointed : log->appended;
+    log->checkpoints += !changes;
     if (!x || step_find(x, "appended"))
         return;
     struct incident_step *s = step_add_event(x, "appended", t->now);
@@ -80,13 +82,13 @@ static void on_event(struct tracker *t, const struct entry *e)
 }
 
 /* Tells each recent write whether its record survived. No page contains a record above `kept`. */
-static void settle_writes(struct tracker *t, const struct log_story *log, uint64_t last,
-                          uint64_t kept)
+static void settle_writes(struct tracker *t, struct log_story *log, uint64_t last, uint64_t kept)
 {
     for (size_t i = 0; i < WRITES_MAX && !t->in_task; i++) {
         struct incident *x = incident_get(t, log->writes[i]);
         const struct incident_step *record = x && !x->reads ? step_find(x, "appended") : NULL;
         struct incident_step *s = NULL;
+        log->writes[i] = record && record->index <= last ? x->id : 0;
         if (record && x->outcome == OUTCOME(UNKNOWN) &&
             (record->index <= last || record->index > kept))
             s = request_resolve(t, x, record->index <= last);
@@ -122,10 +124,16 @@ static void on_recovered(struct tracker *t, const void *trace)
     const struct outage *down = &t->nodes[node].down;
     struct incident *x = incident_get(t, down->repair);
     uint64_t lost = log.appended > m->last_lsn ? log.appended - m->last_lsn : 0;
-    uint64_t kept = log.checkpointed > m->last_lsn ? log.checkpointed : m->last_lsn;
-    *node_log_state(t, node) = (struct log_story){
-        .appended = m->last_lsn, .durable = m->last_lsn, .checkpointed = m->last_lsn};
-    settle_writes(t, &log, m->last_lsn, kept);
+    bool covered = log.checkpointed > m->last_lsn;
+    uint64_t kept = covered && m->pages ? log.checkpointed : m->last_lsn;
+    /* Keep the surviving writes, because a later power failure may still lose them. */
+    struct log_story *next = node_log_state(t, node);
+    next->appended = next->durable = m->last_lsn;
+    next->appended_in = 0;
+    next->acknowledged = log.acknowledged < m->last_lsn ? log.acknowledged : m->last_lsn;
+    next->checkpointed = covered ? m->last_lsn : log.checkpointed;
+    settle_writes(t, next, m->last_lsn, kept);
+    kept += covered && !m->pages ? log.checkpoints : 0;
     if (x && !step_find(x, "replayed")) {
         struct incident_step *s = step_add_event(x, "replayed", t->now);
         step_say(s, "n%u %sreplayed %s from its write-ahead log.", node,
@@ -141,10 +149,9 @@ static void on_recovered(struct tracker *t, const void *trace)
     }
     if (log.acknowledged <= kept)
         return;
-    describe_loss(t, x, log.acknowledged - kept, kept == m->last_lsn);
+    describe_loss(t, x, log.acknowledged - kept, !covered);
     if (down->fault != down->repair)
-        describe_loss(t, incident_get(t, down->fault), log.acknowledged - kept,
-                      kept == m->last_lsn);
+        describe_loss(t, incident_get(t, down->fault), log.acknowledged - kept, !covered);
 }
 
 static void on_checkpoint(struct tracker *t, const void *trace)
@@ -185,11 +192,19 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
 static void describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
     node_set running = t->members & tracker_running(t), stopped = t->members & ~running;
-    CLAIM(t, x, o, OP(READ) | OP(WRITE), VERDICT(WORKS), running,
+    /* Near the memory limit, one write says nothing about the next. */
+    node_set limited = 0;
+    FOR_NODES (node, running)
+        if (cause_of_setting(t, node, "memory_bytes") && tracker_setting(t, node, "memory_bytes"))
+            limited |= node_bit(node);
+    CLAIM(t, x, o, OP(READ) | (limited ? 0 : OP(WRITE)), VERDICT(WORKS), running,
           PHRASE("%s %s running", NAMES(t, running), agree(running, "is", "are")),
           .scope = stopped ? PHRASE("on %s", NAMES(t, running)) : NULL);
     CLAIM(t, x, o, OP(READ) | OP(WRITE), VERDICT(BLOCKED), stopped,
           "each node has its own store, which no other node can serve");
+    if (limited)
+        outlook_append(o, "A write to %s fails if it adds data beyond the memory limit.",
+                       NAMES(t, limited));
     outlook_append_requests(t, x, o);
 }
 
@@ -198,7 +213,8 @@ const struct narrator kv_narrator = {
     .traces = (const struct trace_handler[]){{&kv__recovery_done__descriptor, on_recovered, NULL},
                                              {&kv__checkpoint__descriptor, on_checkpoint, NULL},
                                              {0}},
-    .modeled_settings = (const char *const[]){"sync", "checkpoint_bytes", "segment_bytes", NULL},
+    .modeled_settings =
+        (const char *const[]){"sync", "memory_bytes", "checkpoint_bytes", "segment_bytes", NULL},
     .event = on_event,
     .opened = on_incident_opened,
     .outlook = describe_status,
