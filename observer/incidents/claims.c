@@ -144,9 +144,17 @@ static struct claim select_part(const struct tracker *t, const struct claim *c, 
     part.operations &= 1u << op;
     part.verdict = verdict;
     part.nodes = 0;
-    FOR_NODES (node, part.operations ? c->nodes : 0)
-        if (weigh_evidence(&t->evidence[node][op], c->since_ns, doubtful) == verdict)
-            part.nodes |= node_bit(node);
+    FOR_NODES (node, part.operations ? c->nodes : 0) {
+        const struct evidence *writes =
+            &t->evidence[node][ORRERY__INCIDENT_CLAIM__OPERATION__WRITE];
+        Orrery__IncidentClaim__Verdict found =
+            weigh_evidence(&t->evidence[node][op], c->since_ns, doubtful);
+        /* The next read may have to wait behind a growing queue of slow writes. */
+        if (found == VERDICT(WORKS) && doubtful && writes->slow &&
+            weigh_evidence(writes, c->since_ns, true) == VERDICT(FAILING))
+            found = VERDICT(UNTESTED);
+        part.nodes |= found == verdict ? node_bit(node) : 0;
+    }
     part.scope = part.nodes == c->nodes ? c->scope : NULL;
     return part;
 }

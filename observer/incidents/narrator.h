@@ -2,8 +2,8 @@
  *
  * The tracker opens an incident for every fault, repair and client request, and it knows which
  * nodes and links are out of service. A narrator reads its protocol's events, asks the tracker
- * which incident explains each of them, and adds a sentence there. subjects/lamport/incidents.c
- * is a short example.
+ * which incident explains each of them, and adds a sentence there. docs/protocols.md
+ * has a short example.
  *
  * A narrator reports only what the events show. It never looks at injected bugs. Recordings are
  * untrusted, so check a node number from a message with node_bit() before using it as an index. */
@@ -22,7 +22,6 @@
 #define MILLISECONDS(n) ((uint64_t)(n)*UINT64_C(1000000))
 
 enum {
-    NARRATOR_SETTINGS_MAX = 8,
     TRACKED_COMMANDS_MAX = 16,
     TRACKED_TRACES_MAX = 128,
     TRACKED_INCIDENTS_MAX = 200,
@@ -44,10 +43,6 @@ struct model_result {
     const char *type; /* The full name of the event's type. */
 };
 
-struct narrator_setting {
-    const char *key, *usual;
-};
-
 /* The callbacks and options with which a protocol describes its incidents. All members are
  * optional. A narrator also receives the events of its protocol's clients. */
 struct narrator {
@@ -55,7 +50,6 @@ struct narrator {
     /* The handlers for the protocol's trace events. The array ends with an entry whose type is
      * NULL. */
     const struct trace_handler *traces;
-    struct narrator_setting settings[NARRATOR_SETTINGS_MAX];
     /* The settings that `outlook` takes into account, or that cannot make a request fail. After a
      * change to any other setting, a claim needs evidence. The list ends with NULL. */
     const char *const *modeled_settings;
@@ -126,8 +120,6 @@ struct tracked_node {
     struct roles roles;
     bool has_view;
     uint8_t handlers[TRACKED_TRACES_MAX];
-    /* The node's values for narrator.settings, in the same order. */
-    char settings[NARRATOR_SETTINGS_MAX][24];
 };
 
 struct tracked_request {
@@ -243,8 +235,6 @@ static inline uint64_t tracker_input(const struct tracker *t)
 /* Returns the value of a node's integer, boolean or enum setting, or 0 if it has no such setting.
  * `key` is the field's name in the protocol's schema. */
 uint64_t tracker_setting(const struct tracker *t, uint32_t node, const char *key);
-/* Returns a node's integer or boolean setting. `index` refers to narrator.settings. */
-uint64_t tracker_numeric_setting(const struct tracker *t, uint32_t node, size_t index);
 /* The two functions below unpack a protobuf message, or return NULL if it is malformed. The result
  * is valid until the next event. */
 const void *tracker_unpack(struct tracker *t, const ProtobufCMessageDescriptor *type,

@@ -4,7 +4,6 @@
 #include "base/must.h"
 #include "registry/subject.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -77,27 +76,6 @@ const void *tracker_unpack_message(struct tracker *t, const ProtobufCMessageDesc
         t, type, wire_bytes(head->payload, head->body == BODY(SEND) ? SEND_BODY : RECEIVE_BODY));
 }
 
-uint64_t tracker_numeric_setting(const struct tracker *t, uint32_t node, size_t index)
-{
-    const char *text = t->nodes[node].settings[index];
-    bool yes = strcmp(text, "true") == 0 || strcmp(text, "yes") == 0 || strcmp(text, "on") == 0;
-    return yes ? 1 : strtoull(text, NULL, 10);
-}
-
-static void store_settings(struct tracker *t, Orrery__KeyValue *const *settings, size_t n)
-{
-    struct tracked_node *node = &t->nodes[t->now.node];
-    for (size_t i = 0; i < n; i++) {
-        struct phrase key = phrase_of("%s", settings[i]->key);
-        for (char *dash = strchr(key.text, '-'); dash; dash = strchr(dash, '-'))
-            *dash = '_';
-        for (size_t k = 0; k < NARRATOR_SETTINGS_MAX && t->narrator->settings[k].key; k++)
-            if (strcmp(key.text, t->narrator->settings[k].key) == 0)
-                (void)snprintf(node->settings[k], sizeof node->settings[k], "%s",
-                               settings[i]->value);
-    }
-}
-
 static uint8_t find_handler(const struct narrator *narrator, const char *type)
 {
     const char *dot = strchr(type, '.');
@@ -157,9 +135,6 @@ static void register_incarnation(struct tracker *t, const struct entry *e)
     t->actor_unknown |= t->scripted && start->edition < EDITION_WITH_ACTORS;
     assign_trace_handlers(t, e->node);
     settings_on_start(t, start->instances[0]);
-    for (size_t k = 0; k < NARRATOR_SETTINGS_MAX && t->narrator->settings[k].key; k++)
-        (void)snprintf(n->settings[k], sizeof n->settings[k], "%s", t->narrator->settings[k].usual);
-    store_settings(t, start->instances[0]->settings, start->instances[0]->n_settings);
 }
 
 static void dispatch_trace_event(struct tracker *t, const struct entry *e)
@@ -205,9 +180,6 @@ static void track_node_input(struct tracker *t, const struct entry *e)
         requests_receive_command(t);
     } else if (e->head.body == BODY(SETTING)) {
         settings_on_change(t, e);
-        const Orrery__Setting *m = tracker_unpack(t, &orrery__setting__descriptor, e->head.payload);
-        if (m && e->head.instance == 1)
-            store_settings(t, m->settings, m->n_settings);
     }
 }
 
