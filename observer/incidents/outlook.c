@@ -2,6 +2,7 @@
 #include "incidents/internal.h"
 
 #include "cluster/units.h"
+#include "timeline/program_names.h"
 
 #include <string.h>
 
@@ -98,7 +99,7 @@ static node_set node_if_affected(const struct outage *o, const struct incident *
 static void suggest_repair(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
     node_set down = 0, paused = 0, disks = 0, clocks = 0;
-    if (!x->outages || (t->narrator->injects_faults && !x->by_user))
+    if (!x->outages || run_tests_program(timeline_info(t->timeline)))
         return;
     FOR_NODES (node, x->nodes & t->all) {
         down |= node_if_affected(&t->nodes[node].down, x, node);

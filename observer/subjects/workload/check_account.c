@@ -293,8 +293,8 @@ static void add_cited_events(struct story *s, const struct property *p, enum pro
         add_leaders(s, p);
     account_add_faults(&s->a, s->first, s->last);
     if (s->n_calls)
-        account_set(&evidence->caption, "%s %u of %s.",
-                    s->n_calls == 1 ? "The bar is" : "The bars are", s->n_calls,
+        account_set(&evidence->caption,
+                    "This shows %u of %s. A bar runs from a request to its reply.", s->n_calls,
                     counted(s->r->n_calls, "operation").text);
 }
 

@@ -63,19 +63,26 @@ static void add_failed_copies(struct story *s)
 static uint64_t add_holders(struct story *s)
 {
     bool *reached = must_alloc(s->trail.lanes, sizeof *reached);
-    uint32_t last = s->trail.origin;
+    uint32_t last = s->trail.origin, n_reached = 0;
     for (uint32_t node = 1; node <= s->r->roster.nodes; node++) {
         const struct holder *h = &s->trail.holders[node];
         if (!h->ever)
             continue;
         reached[node] = node != s->trail.origin;
+        n_reached += reached[node];
         last = h->got_event > s->trail.holders[last].got_event ? node : last;
         draw_copy(s, h->got_event);
         if (!s->lost->lacking[node] || !h->has)
             account_add_band(s->a, node, ACCOUNT_BAND(INFORMED), h->got_ns,
-                             s->lost->lacking[node] ? h->lost_ns : 0, "");
+                             s->lost->lacking[node] ? h->lost_ns : 0, "received the value");
     }
-    if (last != s->trail.origin)
+    const struct holder *h = &s->trail.holders[last];
+    if (n_reached == 1 && reached[last] && h->copy)
+        account_add_step(s->a, h->got_event, last,
+                         "%s received %s in a message that had been sent at %s.",
+                         phrase_node(s->r, last).text, s->trail.name.text,
+                         phrase_time(s->trail.copies[h->copy - 1].ns).text);
+    else if (last != s->trail.origin)
         account_add_step(s->a, s->trail.holders[last].got_event, last, "%s received %s.",
                          phrase_nodes(s->r, reached).text, s->trail.name.text);
     free(reached);

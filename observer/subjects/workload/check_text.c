@@ -174,7 +174,8 @@ struct phrase phrase_nodes(const struct run *r, const bool *by_lane)
     uint32_t n = 0, named = 0;
     for (uint32_t lane = 1; lane <= r->roster.nodes; lane++)
         n += by_lane[lane];
-    for (uint32_t lane = 1; lane <= r->roster.nodes; lane++) {
+    for (uint32_t i = 0; i < r->roster.nodes; i++) {
+        uint32_t lane = roster_node_at_index(&r->roster, i);
         if (!by_lane[lane])
             continue;
         if (n > NAMED_MAX && named == NAMED_MAX - 1)
