@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { parseRoute, routeText } from '../src/model/route';
+import { Origins } from '../src/workbench/origins';
 import { Sandbox, type Step } from '../src/workbench/sandbox';
 import { SavedProgram } from '../src/workbench/saved';
 import { runSeeds } from '../src/workbench/seeds';
@@ -28,6 +29,17 @@ function handle(handler: string): Step {
 }
 
 describe('the sandbox', () => {
+    it('finds the line that wrote a message, unless two lines wrote the same one', () => {
+        const origins = new Origins();
+        const source = programWith(['a', 'b', 'b'].map((type) => `node.send('n2', { type: '${type}' });`).join('\n'));
+        const sandbox = new Sandbox({ engine, library, source }, seed, origins);
+        sandbox.step({ nowUs: 0, wallUs: epochUs, line: init });
+        sandbox.step({ nowUs: 1000, wallUs: epochUs, line: request });
+        expect(origins.find(1000.4, '"type":"a"')).toEqual([4]);
+        expect(origins.find(1000, '"type":"b"')).toEqual([]);
+        expect(origins.find(0, '"type":"a"')).toEqual([]);
+    });
+
     it('writes the same lines and sets the same timers as Node does under the simulator', () => {
         const source = programWith(`
             const say = (what) => node.send('n2', { type: 'say', what, now: node.now(), wall: node.wall() });

@@ -57,7 +57,13 @@ it("shows a program's state and log, and opens its failure", async () => {
     await page.getByRole('region', { name: 'Check results' }).locator('li.bad').first().waitFor();
     await page.locator('.insp .jsontree').getByText('"generate_ok"').first().waitFor();
     await page.getByRole('button', { name: 'What happened' }).click();
-    await page.getByRole('heading', { name: /^The check .* failed/ }).waitFor();
+    await page.getByRole('heading', { name: /\bID/ }).waitFor();
+    await page.getByRole('region', { name: 'Evidence' }).getByText('<b>handled</b> generate').last().waitFor();
+    await page
+        .getByRole('region', { name: 'Sequence diagram' })
+        .getByText(/generate → \d/)
+        .first()
+        .waitFor();
     await page.getByRole('region', { name: 'Sequence diagram' }).getByText('generate_ok').first().waitFor();
     expect(complaints).toEqual([]);
 });

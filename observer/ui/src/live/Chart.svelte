@@ -63,12 +63,17 @@
     const latency = $derived(Number(session.run?.baseLatencyNs ?? 0n));
     const pieces = $derived(opened ? surrounding : recent);
     const crowded = $derived(pieces.some(({ tile }) => !tile.exact || tile.count > maxArrows));
+    // In a program's sandbox, the user's requests have incidents, and all other client traffic is polling.
+    const poller = $derived(
+        session.testsProgram && session.run?.line.startsWith('orrery sandbox') && session.lanes.at(-2),
+    );
+    const isNoPoll = ({ from, to }: Arrow): boolean => from !== poller && to !== poller;
     const messages = $derived.by(() => {
         const sparse = pieces.every(({ tile }) => tile.count < 2 * maxBrightArrows);
         const affected = sparse && incident?.kind === Kind.FAULT && incident.nodes.length === 1 ? incident.nodes : [];
         return separateIncidentMessages(
             incident,
-            crowded ? [] : collectTraffic(pieces, { from: 0, to: Infinity }, latency, affected),
+            crowded ? [] : collectTraffic(pieces, { from: 0, to: Infinity }, latency, affected).filter(isNoPoll),
             latency,
         );
     });
@@ -103,9 +108,13 @@
         return ongoing ? Math.max(opened.toNs, looking.now) : last + 2 * padding;
     });
 
+    const operationLanes = $derived(opened?.lanes.filter(({ node }) => node > clientsLane) ?? []);
     const wanted = $derived.by(() => {
         hasClients ||= arrows.some((arrow) => arrow.from === clientsLane);
-        const all = [clientsLane, ...session.lanes.slice(1)];
+        const own = session.lanes.slice(1);
+        // A program's clients come first, as external clients do.
+        const ordered = session.testsProgram ? [...own.slice(-2, -1), ...own.slice(0, -2), ...own.slice(-1)] : own;
+        const all = [clientsLane, ...operationLanes.map(({ node }) => node), ...ordered];
         if (opened?.lanes.length && !showsAll)
             return all.filter((node) => opened.lanes.some((lane) => lane.node === node));
         return hasClients ? all : all.slice(1);
@@ -136,6 +145,7 @@
         if (viewer.showsAttempt)
             return `${limits} ${crowded ? 'This attempt has too many messages to draw.' : 'This attempt only.'}`;
         if (opened && showsAll) return `${limits} Faint lines are other messages.`;
+        if (opened?.evidence?.caption) return `${limits} ${opened.evidence.caption}`;
         const repeats = own.some((arrow) => arrow.repeats > 0) ? ', not counting repeats' : '';
         if (opened)
             return `${limits} This incident only: ${others.length === 0 ? '' : `${own.length} of `}${many(own.length + others.length, 'message')}${repeats}.`;
@@ -159,6 +169,8 @@
     }
 
     function buildLane(node: number): Lane {
+        const operation = operationLanes.find((lane) => lane.node === node);
+        if (operation) return { ...operation, faulty: false };
         const fault =
             processLabel(cluster.processes[node]) ||
             (node !== clientsLane && isIsolated(cluster, node) ? 'isolated' : '');
@@ -180,6 +192,7 @@
     function playheadLabel(): string {
         if (looking.live) return session.recorded ? 'end' : 'now';
         if (!opened) return `${(playheadNs / 1e9).toFixed(2)} s`;
+        if (opened.evidence) return `${(playheadNs / 1e9).toFixed(3)} s`;
         const offset = playheadNs - opened.atNs;
         if (offset === 0) return '0 ms';
         return (
@@ -267,7 +280,7 @@
             title={opened?.headline ?? 'Recent messages between the nodes'}
             onlabel={onLabelClick}
         />
-        {#each session.canAct ? nodes.filter((node) => node !== clientsLane) : [] as node (node)}
+        {#each session.canAct ? nodes.filter((node) => node < clientsLane) : [] as node (node)}
             {@const { x, y } = frame.point(upright ? -30 : -68, frame.across(node))}
             <button
                 class="lanename"

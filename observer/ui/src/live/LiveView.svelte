@@ -3,6 +3,8 @@
 <script lang="ts">
     import { onMount, untrack, type Snippet } from 'svelte';
     import { MediaQuery } from 'svelte/reactivity';
+    import Explanation from '../failure/Explanation.svelte';
+    import Failure from '../failure/Failure.svelte';
     import type { Deed } from '../model/keys';
     import { isToolbarControl, labAbout } from '../model/sandbox';
     import type { Session } from '../model/session.svelte';
@@ -66,6 +68,7 @@
     const viewer = untrack(() => new Viewer(session, looking, () => phone));
     const pick = (node: number): void => void (target = node);
     const incident = $derived(viewer.incident);
+    const failure = $derived(viewer.diagram && session.testsProgram && incident?.evidence ? incident : undefined);
     const attempts = untrack(() => session.sandbox && new Attempts(session.sandbox, session, looking, viewer));
     const hasChart = $derived(!session.module && !(attempts && session.lab?.strip === 'hide'));
     // The outcome of an attempt stays in the picture, but the learner has not asked to see the past.
@@ -96,8 +99,15 @@
             .slice(0, viewer.step)
             .flatMap((step, i) => step.nodes.map((node) => ({ node, n: i + 1, now: i + 1 === viewer.step }))),
     );
+    // A user's program borrows the glossary of its assignment's lab.
+    const assignment = $derived(
+        session.assignments.find(({ name }) => session.testsProgram && name === session.run?.line.split(' ')[2]),
+    );
     const terms = $derived(
-        [labAbout(session.run?.protocol ?? '', session.labs), session.lab].flatMap((lab) => lab?.terms ?? []),
+        [
+            labAbout(session.run?.protocol ?? '', session.labs),
+            session.lab ?? session.labs.find(({ name }) => name === assignment?.explainer),
+        ].flatMap((lab) => lab?.terms ?? []),
     );
 
     // While an account does not fit, a sandbox first folds its introduction, and then hides its oldest results.
@@ -142,8 +152,8 @@
     export function showEvidence(event: number): boolean {
         for (const violation of session.incidents?.incidents.filter(({ kind }) => kind === Kind.VIOLATION) ?? []) {
             const step = violation.steps.findIndex((one) => one.event === event) + 1;
-            if (step === 0) continue;
-            viewer.open(violation, step);
+            if (step === 0 && !violation.evidence?.events.includes(event)) continue;
+            viewer.open(violation, step || undefined);
             return true;
         }
         return false;
@@ -250,7 +260,10 @@
                     <div class="offers">{@render firstStep()}</div>
                 </div>
             {/if}
-            {@render checks()}
+            {#if failure}
+                <Explanation text={failure.evidence?.explanation ?? ''} />
+                <details class="all-checks"><summary>All checks</summary>{@render checks()}</details>
+            {:else}{@render checks()}{/if}
             {#if attempts?.state?.commandNs && session.incidents && !viewer.showsAttempt && !session.module}
                 <details class="history">
                     <summary>Other incidents</summary>
@@ -292,6 +305,9 @@
         {/if}
     </div>
     <div class="scenery">
+        {#if failure}
+            <Failure {session} incident={failure} at={looking.at} onopen={show} {onjump} />
+        {/if}
         <section class="figure" style:min-height={phone ? `${pictureHeight}px` : undefined} aria-label="Cluster">
             <LivePicture
                 {session}

@@ -60,7 +60,7 @@ export class Viewer {
     get pictureNs(): number {
         const { at, now } = this.looking;
         const steps = this.incident?.steps ?? [];
-        if (this.showsAttempt || steps[this.step - 1]?.atNs !== at) return at;
+        if (this.showsAttempt || steps[this.step - 1]?.atNs !== at || this.incident?.evidence) return at;
         return Math.max(at, Math.min(at + simultaneousNs, now, (steps[this.step]?.atNs ?? Infinity) - 1));
     }
 

@@ -9,7 +9,7 @@
         session: Session;
         onjump: (event: number) => void;
         until?: number; // The last event to show, which is highlighted.
-        marks?: { event: number; n: number }[];
+        marks?: (LogLine & { n: number })[]; // Numbered lines, which are added unless the log has their events.
         rows?: number; // How many lines to show at first.
         node?: number; // 0 shows all nodes.
         search?: string;
@@ -26,9 +26,10 @@
     let scroller = $state<HTMLElement>();
     let following = true;
 
+    const added = $derived(marks.filter((mark) => !lines.some((line) => line.event === mark.event)));
     const matching = $derived(
-        lines.filter(
-            line =>
+        (added.length > 0 ? [...lines, ...added].sort((a, b) => a.event - b.event) : lines).filter(
+            (line) =>
                 line.event <= until &&
                 (!node || !line.node || line.node === node) &&
                 line.text.toLowerCase().includes(search.toLowerCase()),
@@ -94,11 +95,17 @@
     <ol>
         {#each shown as line (line.event)}
             {@const name = line.node ? session.labelOf(line.node) : ''}
-            {@const mark = marks.find(one => one.event === line.event)}
+            {@const mark = marks.find((one) => one.event === line.event)}
             <li data-kind={line.kind} aria-current={line.event === until}>
-                <button type="button" title={`Show ${eventName(line.event)}`} onclick={() => onjump(line.event)}>{instant(line.ns)}</button>
+                <button type="button" title={`Show ${eventName(line.event)}`} onclick={() => onjump(line.event)}
+                    >{instant(line.ns)}</button
+                >
                 <b>{name}</b>
-                <span>{line.kind !== 'stderr' && line.text.startsWith(`${name} `) ? line.text.slice(name.length + 1) : line.text}</span>
+                <span
+                    >{line.kind !== 'stderr' && line.text.startsWith(`${name} `)
+                        ? line.text.slice(name.length + 1)
+                        : line.text}</span
+                >
                 {#if mark}<i>{mark.n}</i>{/if}
             </li>
         {/each}
@@ -109,7 +116,7 @@
         <p>Loading the log…</p>
     {:else if (search || node) && !shown.length}
         <p>No lines match.</p>
-    {:else if !lines.some(line => line.node && line.event <= until)}
+    {:else if !lines.some((line) => line.node && line.event <= until)}
         <p>Your program has logged nothing so far. Lines that it writes to stderr appear here.</p>
     {/if}
 </div>

@@ -1,5 +1,12 @@
 // Helpers that the shared UI needs to show a run of a user's program. The visualization itself is in stages/external.
+import { create } from '@bufbuild/protobuf';
 import type { Start } from '../wire/gen/event_pb';
+import {
+    SandboxAction_Place as Place,
+    SandboxActionSchema,
+    type NodeStatus,
+    type SandboxAction,
+} from '../wire/gen/session_pb';
 import type { Happening } from './happening';
 
 /** Returns the ID by which the user's program knows a node (see node/base/roster.h), to label the node on the timeline.
@@ -31,3 +38,67 @@ export function jsonFields(h: Happening): { name: string; text: string }[] {
         return typeof text === 'string' && text !== '' ? [{ name, text }] : [];
     });
 }
+
+export const isRecord = (value: unknown): value is Record<string, unknown> =>
+    typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** Parses a program's JSON. Anything but an object yields an empty object. */
+export function parseObject(text: string): Record<string, unknown> {
+    try {
+        const value: unknown = JSON.parse(text);
+        return isRecord(value) ? value : {};
+    } catch {
+        return {};
+    }
+}
+
+export const isRaftWorkload = (workload: string): boolean => workload === 'raft-kv' || workload === 'leader-election';
+
+const store = { Write: 'write', Read: 'read' };
+const accumulator = { Add: 'add', Read: 'read' };
+const transactions = { 'Run a transaction': 'txn' };
+/** Each workload's buttons, with the request types that they send. */
+const requestButtons: Record<string, Record<string, string>> = {
+    echo: { Echo: 'echo' },
+    'unique-ids': { 'Generate an ID': 'generate' },
+    broadcast: { Broadcast: 'broadcast', Read: 'read' },
+    'g-set': accumulator,
+    'g-counter': accumulator,
+    'pn-counter': accumulator,
+    'lin-kv': store,
+    'raft-kv': store,
+    'durable-kv': store,
+    register: store,
+    kafka: { Send: 'send', Poll: 'poll' },
+    'txn-list-append': transactions,
+    'txn-rw-register': transactions,
+    lock: { Lock: 'lock' },
+    'leader-election': { 'Ask for the leader': 'get_leader' },
+    bank: { Transfer: 'transfer', 'Read balances': 'read' },
+};
+
+/** Returns the buttons for a live run of a user's program. */
+export function programActions(nodes: readonly NodeStatus[]): SandboxAction[] {
+    const settings = nodes.at(-2)?.settings ?? [];
+    const workload = settings.find((setting) => setting.startsWith('workload='))?.split('=')[1] ?? '';
+    const action = (place: Place, label: string, command: string, role = ''): SandboxAction =>
+        create(SandboxActionSchema, { place, label, commands: [command], role });
+    const finish = action(Place.TOOLBAR, 'Finish and check', 'do clients finish');
+    if (!settings.includes('sandbox=true')) return [finish];
+    const hasLeader = nodes.some(({ roles }) => roles.includes('leader'));
+    return [
+        // Pausing comes first, because a Raft need not survive a restart before the assignment's last stage.
+        ...(hasLeader ? ['Pause', 'Kill'] : []).map((verb) =>
+            action(Place.FIRST_STEP, `${verb} the leader`, `${verb.toLowerCase()} leader`),
+        ),
+        ...Object.entries(requestButtons[workload] ?? {}).flatMap(([label, type]) => [
+            action(Place.TOOLBAR, label, `ask {node} ${type}`, 'leader'),
+            action(Place.NODE_MENU, `${label} here`, `ask {node} ${type}`),
+        ]),
+        finish,
+    ];
+}
+
+/** Splits an explanation into blocks. Consecutive indented lines form one table, and each remaining line is a
+ * paragraph. */
+export const splitIntoBlocks = (explanation: string): string[] => explanation.match(/(?:^ .*\n?)+|^.+/gm) ?? [];

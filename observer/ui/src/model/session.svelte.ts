@@ -18,7 +18,7 @@ import { Clock } from './clock';
 import { learnLine } from './faults';
 import { Lives, type Happening } from './happening';
 import { judge, protocols } from './library';
-import { laneLabel } from './program';
+import { laneLabel, programActions } from './program';
 import { roleOf, withRoles } from './roles';
 import type { ViewPosition } from './share';
 import type { Glance } from './travel';
@@ -93,7 +93,7 @@ export class Session {
     labels = $state.raw<ReadonlyMap<number, string>>(new Map()); // of the lanes that a user's program knows by other names
     said = $state.raw<{ text: string; bad: boolean } | undefined>();
     title = $state(''); // the protocol's full name
-    actions = $state.raw<SandboxAction[]>([]);
+    private presetActions = $state.raw<SandboxAction[]>([]);
     incidents = $state.raw<Incidents | undefined>(); // with every retained incident, not only the latest changes
     unexplained = $state(''); // why the observer cannot list the incidents
     narrating = $state(false); // the live view is shown
@@ -418,7 +418,7 @@ export class Session {
         this.run = opened.run;
         this.lab = opened.lab;
         this.title = opened.title;
-        this.actions = opened.actions;
+        this.presetActions = opened.actions;
         this.lives.hidesBugs = opened.lab?.task?.kind === 'diagnose';
         this.recorded = opened.recorded;
         this.story = opened.story;
@@ -621,9 +621,13 @@ export class Session {
 
     /** Its group in the cluster; empty where all nodes are alike. */
     roleOf(node: number): string {
-        if (this.testsProgram) return this.labels.has(node) ? this.nameOf(node) : '';
+        if (this.testsProgram) return '';
         const { group = '', roles = [] } = this.status?.nodes.find(n => n.node === node) ?? {};
         return group === this.run?.protocol.split('+')[0] ? roles[0] ?? group : group; // A protocol's name says nothing about a node.
+    }
+
+    get actions(): SandboxAction[] {
+        return this.testsProgram ? programActions(this.status?.nodes ?? []) : this.presetActions;
     }
 
     get canAct(): boolean {
@@ -649,6 +653,9 @@ export class Session {
     nameOf(node: number): string {
         if (node === 0) return 'you';
         if (node === Number(LinkEnd.CLIENTS)) return 'clients';
+        // Commands accept a program's own names, except for those that could also mean another node.
+        const label = this.labels.get(node) ?? '';
+        if (this.testsProgram && /^(?!n[1-9]|n0.|all$|clients$)[a-z]/i.test(label)) return label;
         return this.status?.nodes.find(n => n.node === node)?.name || `n${node}`;
     }
 }

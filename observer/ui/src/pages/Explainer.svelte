@@ -288,6 +288,14 @@
         introduced = first.kind;
         untrack(() => ('event' in route && liveView?.showEvidence(route.event ?? 0)) || liveView?.show(first));
     });
+    let awaited = $state(0);
+    $effect(() => {
+        const event = awaited;
+        if (!event || !liveView || !(session.incidents || session.unexplained)) return;
+        awaited = 0;
+        untrack(() => showEvidence(event));
+    });
+
     function showEvidence(ordinal: number): void {
         if (liveView?.showEvidence(ordinal)) return;
         jump(ordinal);
@@ -302,7 +310,9 @@
         looking.tick(performance.now(), 0);
         if (spot.at !== undefined) looking.goTo(spot.at * 1e9);
         else if (!spot.event) await toFirstDeed();
-        if (spot.event && (!panel || view === 'details')) (panel ? showEvidence : jump)(spot.event);
+        // The event of a program's failure is shown in its incident, once the incidents have arrived.
+        if (spot.event && session.testsProgram && session.recorded && spot.at === undefined && view !== 'details') awaited = spot.event;
+        else if (spot.event) (spot.at === undefined && session.testsProgram ? showEvidence : jump)(spot.event);
         spotted = true;
     }
     function spotHere(): Spot {

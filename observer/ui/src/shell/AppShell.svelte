@@ -32,8 +32,9 @@
     let explaining = $state(false);
     const here = $derived(inTab && !session.recorded ? session.run : undefined); // who came by a link has seen no catalogue that says so
     const endedFile = $derived(session.ended ? session.status?.recording.split('/').pop() ?? '' : '');
-    const all = $derived(session.status?.nodes.length ?? 0);
-    const running = $derived(session.status?.nodes.filter(n => n.state === 'running').length ?? 0);
+    const counted = $derived(session.status?.nodes.slice(0, session.testsProgram ? -2 : undefined) ?? []); // A program's clients and services do not count.
+    const all = $derived(counted.length);
+    const running = $derived(counted.filter(n => n.state === 'running').length);
     const recorded = $derived(`recorded from ${many(all, 'node', 'nodes')}${session.run?.simulated ? ', simulated' : ''}`);
     const where = $derived(session.run?.simulated && !here && !session.module ? ', simulated' : '');
     const alive = $derived(session.recorded ? recorded : session.module ? many(all, 'model') : `${running < all ? `${running} of ` : ''}${many(all, session.run?.simulated ? 'node' : 'process', session.run?.simulated ? 'nodes' : 'processes')}${where}`);

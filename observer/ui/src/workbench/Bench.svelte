@@ -2,9 +2,10 @@
      run. -->
 <script lang="ts">
     import { create } from '@bufbuild/protobuf';
-    import { onMount, tick, untrack } from 'svelte';
+    import { onMount, setContext, tick, untrack } from 'svelte';
     import { NotebookAskSchema, type AssignmentSummary } from '../wire/gen/session_pb';
     import Statement from '../assignment/Statement.svelte';
+    import { sourceProviderKey, type SourceProvider } from '../failure/source';
     import Guide from '../guide/Guide.svelte';
     import { download } from '../model/copy';
     import { routeText } from '../model/route';
@@ -97,6 +98,15 @@
         event.preventDefault();
         if (await tester.watch(source, scenario, seed)) location.hash = timelineHref;
     }
+    setContext<SourceProvider>(sourceProviderKey, {
+        async locate(event) {
+            const frames = await tester.locate(event);
+            if (source === tester.source) editor?.markLine(frames.at(-1)?.line ?? 0);
+            return frames;
+        },
+        edit: (line) => void showLine(line),
+    });
+
     function showEvent(event: number): void {
         tester.select(event);
         location.hash = timelineHref;
@@ -316,6 +326,10 @@
     .side {
         padding: 12px 16px;
         background: var(--bg-1);
+    }
+    /* The failure's own view already explains it. */
+    :global(.liveview:has(.failure)) .side :global(:is(.finding, .q, pre)) {
+        display: none;
     }
     .side > p {
         margin-bottom: 12px;

@@ -1,6 +1,7 @@
 <!-- Shows the progress or the result of a test. The program's output is never rendered as HTML. -->
 <script lang="ts">
     import { many } from '../model/format';
+    import { splitIntoBlocks } from '../model/program';
     import EventLink from '../shell/EventLink.svelte';
     import Icon from '../shell/Icon.svelte';
     import type { Finding, Verdict } from './protocol';
@@ -39,10 +40,6 @@
             (f) => f.explanation === finding.explanation || (countsReplies && f.invariant === 'replies'),
         );
     }
-
-    /** Splits an explanation into blocks. Consecutive indented lines form one table, and each remaining line is a
-     * paragraph. */
-    const splitIntoBlocks = (explanation: string): string[] => explanation.match(/(?:^ .*\n?)+|^.+/gm) ?? [];
 </script>
 
 {#snippet withLineLinks(text: string)}

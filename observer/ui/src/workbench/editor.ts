@@ -4,8 +4,8 @@ import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirro
 import { javascript } from '@codemirror/lang-javascript';
 import { bracketMatching, HighlightStyle, indentOnInput, indentUnit, syntaxHighlighting } from '@codemirror/language';
 import { searchKeymap } from '@codemirror/search';
-import { EditorState } from '@codemirror/state';
-import { EditorView, highlightActiveLineGutter, keymap, lineNumbers } from '@codemirror/view';
+import { EditorState, StateEffect, StateField } from '@codemirror/state';
+import { Decoration, EditorView, highlightActiveLineGutter, keymap, lineNumbers } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 
 const colors = HighlightStyle.define([
@@ -23,6 +23,7 @@ const theme = EditorView.theme({
     '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '1.55' },
     '.cm-content': { caretColor: 'var(--brass)', padding: '8px 0' },
     '.cm-gutters': { background: 'var(--bg-0)', color: 'var(--ink-3)', borderColor: 'var(--line)' },
+    '.cm-failure': { background: 'var(--brass-bg)', boxShadow: 'inset 3px 0 var(--brass)' },
     '.cm-activeLineGutter': { background: 'var(--bg-3)', color: 'var(--ink)' },
     '&.cm-focused .cm-matchingBracket, .cm-searchMatch': {
         background: 'var(--brass-bg)',
@@ -44,7 +45,23 @@ const replaceSelection = EditorView.domEventHandlers({
     },
 });
 
+const markFailure = StateEffect.define<number>();
+/** Highlights the line at which a failure appeared, until the program is edited. */
+const failureMark = StateField.define({
+    create: () => Decoration.none,
+    update(marks, { effects, docChanged, newDoc }) {
+        for (const effect of effects) {
+            if (!effect.is(markFailure)) continue;
+            if (effect.value < 1 || effect.value > newDoc.lines) return Decoration.none;
+            return Decoration.set(Decoration.line({ class: 'cm-failure' }).range(newDoc.line(effect.value).from));
+        }
+        return docChanged ? Decoration.none : marks;
+    },
+    provide: (field) => EditorView.decorations.from(field),
+});
+
 export interface Editor {
+    markLine: (line: number) => void; // Line 0 removes the mark.
     replace: (text: string) => void; // Replaces the text as an edit that can be undone.
     load: (text: string) => void; // Replaces the text and clears the undo history, without reporting a change.
     selectLine: (line: number) => void;
@@ -73,6 +90,7 @@ export function createEditor(
         syntaxHighlighting(colors),
         theme,
         replaceSelection,
+        failureMark,
         keymap.of([test, ...closeBracketsKeymap, ...defaultKeymap, ...searchKeymap, ...historyKeymap, indentWithTab]),
         EditorView.contentAttributes.of({
             'aria-label': 'Your program. To leave the editor, press Escape and then Tab.',
@@ -97,6 +115,7 @@ export function createEditor(
             });
             view.focus();
         },
+        markLine: (line) => view.dispatch({ effects: markFailure.of(line) }),
         destroy: () => view.destroy(),
     };
 }

@@ -120,8 +120,14 @@
             return '[cannot be printed]';
         }
     }
-    const writeOut = (text) => void (exitCode === null && (stdout += text));
-    const writeError = (text) => void (exitCode === null && (stderr += text));
+    // While a failure is being explained, this collects the stack of each write, to find the line behind a message.
+    let origins = null;
+    function trace(text) {
+        if (origins?.length < 1000) origins.push({ text: String(text), stack: String(new Error().stack) });
+        return text;
+    }
+    const writeOut = (text) => void (exitCode === null && (stdout += trace(text)));
+    const writeError = (text) => void (exitCode === null && (stderr += trace(text)));
     const printer =
         (write) =>
         (...values) =>
@@ -239,6 +245,13 @@
             spins = 0;
             if (line) inputs.push(line);
             polling = immediates.length > 0;
+        },
+
+        // Returns the writes since the last call as JSON, and collects them from now on.
+        origins() {
+            const collected = JSON.stringify(origins ?? []);
+            origins = [];
+            return collected;
         },
 
         // Runs one callback, so that its promises can settle before the next one. Returns false if none was due.

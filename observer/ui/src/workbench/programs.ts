@@ -1,5 +1,6 @@
 // Runs the learner's program for each simulated node in a separate JavaScript sandbox.
 import type { StepProgram } from '../tab/module';
+import type { Origins } from './origins';
 import { Sandbox, type Program, type Step } from './sandbox';
 
 const encoder = new TextEncoder();
@@ -31,10 +32,10 @@ function encodeStepResult({
 /**
  * Returns the function that runs one step of a node. Passing it a nonnegative seed restarts the node in a new sandbox.
  */
-export function createStepFunction(program: Program): StepProgram {
+export function createStepFunction(program: Program, currentOrigins?: () => Origins | undefined): StepProgram {
     const sandboxes: Sandbox[] = [];
     return (node, seed, nowUs, wallUs, line) => {
-        if (seed >= 0) sandboxes[node] = new Sandbox(program, seed);
+        if (seed >= 0) sandboxes[node] = new Sandbox(program, seed, currentOrigins?.());
         return encodeStepResult((sandboxes[node] as Sandbox).step({ nowUs, wallUs, line: decoder.decode(line) }));
     };
 }

@@ -60,6 +60,7 @@ export type ToWorker =
     | JobRequest
     | { kind: 'begin'; setup: Setup }
     | { kind: 'join'; port: MessagePort }
+    | { kind: 'locate'; nowUs: number; body: string }
     | { kind: 'command'; name: keyof Commands; args: number[] };
 
 export type FromWorker = { result: unknown } | { finished: Report } | { error: string } | { alive: true };

@@ -37,8 +37,17 @@ export class Runner {
     }
 
     call<Name extends keyof Commands>(name: Name, ...args: Commands[Name]['args']): Promise<Commands[Name]['result']> {
+        return this.request({ kind: 'command', name, args });
+    }
+
+    /** Returns the lines of the program that wrote a message or a report in the latest run, outermost first. */
+    locate(nowUs: number, body: string): Promise<number[]> {
+        return this.request({ kind: 'locate', nowUs, body });
+    }
+
+    private request<Result>(message: ToWorker): Promise<Result> {
         if (this.error) return Promise.reject(this.error);
-        this.post({ kind: 'command', name, args });
+        this.post(message);
         return new Promise((resolve, reject) => this.waiting.push({ resolve, reject }));
     }
 

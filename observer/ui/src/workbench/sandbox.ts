@@ -1,6 +1,7 @@
 // Runs the learner's program for one node, one step at a time, with limits on memory and running time. A restarted node
 // gets a new sandbox.
 import launcher from './launcher.js?raw';
+import type { Origins } from './origins';
 import { Engine, Uncaught, type Handle } from './quickjs';
 
 export interface Program {
@@ -42,7 +43,7 @@ const wrapAsCommonJs = (source: string): string =>
 
 export class Sandbox {
     private readonly engine: Engine;
-    private readonly launcher: Record<'crash' | 'cause' | 'load' | 'begin' | 'advance' | 'finish', Handle>;
+    private readonly launcher: Record<'crash' | 'cause' | 'load' | 'begin' | 'advance' | 'finish' | 'origins', Handle>;
     private loaded = false;
     private wallUs = 0;
     private polls = 0;
@@ -52,6 +53,7 @@ export class Sandbox {
     constructor(
         private readonly program: Program,
         private readonly seed: number,
+        private readonly origins?: Origins,
     ) {
         const host = { wallUs: () => this.wallUs, shouldInterrupt: () => this.chargeAndCheckBudget() };
         const engine = (this.engine = new Engine(program.engine, host));
@@ -64,8 +66,10 @@ export class Sandbox {
             begin: get('begin'),
             advance: get('advance'),
             finish: get('finish'),
+            origins: get('origins'),
         };
         engine.limitMemory(memoryMiB << 20);
+        if (origins) engine.call(this.launcher.origins);
     }
 
     /** Runs one step. If the program exits or is stopped, the caller must discard the sandbox. */
@@ -74,6 +78,7 @@ export class Sandbox {
         this.resetBudget();
         try {
             this.run(input);
+            this.origins?.add(input.nowUs, String(this.engine.call(this.launcher.origins)));
             return this.collectStepOutput();
         } catch (error) {
             return this.finalStepFromError(error);

@@ -1,7 +1,10 @@
 // Tests the learner's program and holds the latest result. Each test starts fresh workers and ends the previous ones.
+import { create } from '@bufbuild/protobuf';
 import type { Route } from '../model/route';
 import { Session } from '../model/session.svelte';
+import { SourceFrameSchema, type SourceFrame } from '../wire/gen/source_pb';
 import { loadSetup } from './course';
+import { linesInStack } from './origins';
 import type { Report, Scenario, Setup } from './protocol';
 import { Runner } from './runner';
 import { runSeeds } from './seeds';
@@ -24,6 +27,8 @@ export class Tester {
     /** The run that the timeline shows. */
     shown = $state.raw<{ session: Session; route: Route } | undefined>();
 
+    /** The version of the program that was last tested. */
+    source = '';
     private runners: Runner[] = [];
     private generation = 0;
 
@@ -76,6 +81,17 @@ export class Tester {
         });
     }
 
+    /** Returns the places in the program that wrote an event's message or report, or that threw its exception. */
+    async locate(event: number): Promise<SourceFrame[]> {
+        const happening = await this.shown?.session.peek(event);
+        if (!happening || happening.body === 'receive') return [];
+        const { body, line: stderr = '' } = (happening.message ?? {}) as { body?: string; line?: string };
+        const found = body ? await this.runners[0]?.locate(happening.ns / 1e3, body) : linesInStack(stderr);
+        const lines = this.source.split('\n').map((text) => ({ tokens: [{ text }] }));
+        const file = { path: 'node.js', name: 'node.js', firstLine: 1, lines };
+        return (found ?? []).map((line) => create(SourceFrameSchema, { line, function: file }));
+    }
+
     /** Makes the timeline open at an event of the recording. */
     select(event: number): void {
         const { shown } = this;
@@ -95,6 +111,7 @@ export class Tester {
         test: (runner: Runner, setup: Setup) => Promise<void>,
     ): Promise<void> {
         this.stop({ kind: 'busy', text: 'Starting the simulator…' });
+        this.source = source;
         const { generation } = this;
         const fail = (error: unknown): void => {
             if (generation !== this.generation) return;

@@ -4,11 +4,15 @@ import { runJob } from '../tab/jobs';
 import type { Observer } from '../tab/module';
 import { startSimulation, type Simulation } from '../tab/simulation';
 import { TurnStats } from '../tab/turns';
+import { Origins } from './origins';
 import { createStepFunction } from './programs';
 import type { FromWorker, Setup, ToWorker } from './protocol';
 
 const heartbeatMs = 1000;
 const post = (message: FromWorker): void => self.postMessage(message);
+
+// Stacks are collected only for the runs that the learner will look at.
+let origins: Origins | undefined;
 
 let lastHeartbeat = 0;
 function sendHeartbeat(): void {
@@ -34,7 +38,7 @@ function createJsonLineForwarder(): (bytes: Uint8Array) => void {
 }
 
 async function startWorkbench({ given, assignment, student, program }: Setup): Promise<Simulation> {
-    const step = createStepFunction(program);
+    const step = createStepFunction(program, () => origins);
     const createWorker = (): Worker => new Worker(self.location.href, { type: 'module' });
     const simulation = await startSimulation(
         given,
@@ -54,6 +58,7 @@ async function startWorkbench({ given, assignment, student, program }: Setup): P
 }
 
 function callWorkbench(observer: Observer, command: string, args: number[]): void {
+    origins = command === 'explain' || command === 'watch' ? new Origins() : undefined;
     (observer.exports[`workbench_${command}`] as (...args: number[]) => void)(...args);
 }
 
@@ -62,6 +67,7 @@ let simulation: Promise<Simulation> | undefined;
 self.onmessage = ({ data }: MessageEvent<ToWorker>) => {
     if (data.kind === 'work') void runJob(data, (answer) => self.postMessage(answer));
     else if (data.kind === 'begin') (simulation = startWorkbench(data.setup)).catch(reportCrash);
+    else if (data.kind === 'locate') post({ result: origins?.find(data.nowUs, data.body) ?? [] });
     else if (data.kind === 'join') void simulation?.then((it) => it.connect(data.port));
     else void simulation?.then((it) => it.call((observer) => callWorkbench(observer, data.name, data.args)));
 };

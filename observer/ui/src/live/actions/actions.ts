@@ -37,8 +37,7 @@ export function buildActionScope(session: Session, controls: readonly Control[])
     const task = session.lab?.task;
     const readOnly = session.recorded || session.looksOnly || session.ended !== '' || task?.kind === 'tune';
     const cluster = stagedOf.get(session)?.clusterAt(0, true) ?? clusterReducer.initial;
-    // When a user's program is under test, exclude the last two nodes, which run the test's clients and services.
-    const nodes = session.testsProgram ? clusterNodes(cluster).slice(0, -2) : clusterNodes(cluster);
+    const nodes = clusterNodes(cluster);
     return {
         access: readOnly ? 'none' : task ? 'controls' : 'all',
         controls,

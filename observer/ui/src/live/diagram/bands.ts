@@ -21,11 +21,15 @@ const looks: Partial<Record<Style, Look>> = {
     [Style.SUSPECTING]: { pen: { fill: 'bg-2', stroke: 'fault' }, half: 11, text: 'fault' },
     [Style.LEADING]: { pen: { fill: 'ink' }, half: 2.5, text: 'ink' },
     [Style.INFORMED]: { pen: { fill: 'k-control' }, half: 2, text: 'k-control' },
+    [Style.OPERATION]: { pen: { fill: 'bg-2', stroke: 'k-data', width: 1.6 }, half: 12, text: 'ink' },
+    [Style.WRONG_OPERATION]: { pen: { fill: 'fault-bg', stroke: 'fault', width: 2.2 }, half: 12, text: 'fault' },
     [Style.CUT_OFF]: { pen: { stroke: 'fault', dash: '7 4' }, half: 6, text: 'fault' },
 };
 
 const bandAppearance = (band: Band): Look =>
-    band.faint && band.style === Style.WAITING ? faint : (looks[band.style] ?? waiting);
+    band.faint && (band.style === Style.WAITING || band.style === Style.OPERATION)
+        ? faint
+        : (looks[band.style] ?? waiting);
 
 function bandExtent({ scale, sequence }: Sheet, band: Band): [number, number] {
     return [
@@ -78,7 +82,11 @@ export function labelBand(sheet: Sheet, band: Band): void {
         return;
     }
     const sides = upright ? [0, size.width / 2 - 12, 12 - size.width / 2] : inside ? [0] : [-16, 16];
-    const shares = inside ? [0.5, 0.65, 0.35, 0.8, 0.2, 0.95, 0.05] : [0.95, 0.5, 0.05];
+    const shares = inside
+        ? [0.5, 0.65, 0.35, 0.8, 0.2, 0.95, 0.05]
+        : band.style === Style.LEADING
+          ? [0.2, 0.05, 0.5, 0.95]
+          : [0.95, 0.5, 0.05];
     const coversAxisBreak = (px: number): number =>
         Number(sheet.scale.folds.some((fold) => Math.abs(fold.px - px) < half + 8));
     const centers = shares

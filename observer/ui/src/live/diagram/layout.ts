@@ -87,7 +87,22 @@ function placeStepNumbers(
             const arriving = node === undefined ? undefined : arrowInto(node);
             const away = arriving && frame.across(arriving.from) < lane ? 22 : -22;
             const sides = arriving && frame.pitch > 44 ? [away, -away, 0] : [0, away, -away];
-            const shifts = [arriving && frame.pitch <= 44 ? 14 : 0, 25, 50, 75, -25, -50, -75, 100, -100, 125, 150];
+            // On an operation's lane, the number follows the bar.
+            if (sequence.bands.some((band) => band.node === node && band.style >= Style.OPERATION))
+                sides.splice(0, 3, 0);
+            const shifts = [
+                sides.length === 1 ? 18 : arriving && frame.pitch <= 44 ? 14 : 0,
+                25,
+                50,
+                75,
+                -25,
+                -50,
+                -75,
+                100,
+                -100,
+                125,
+                150,
+            ];
             return labels.add(
                 {
                     key: `step ${number} ${i} ${step.atNs}`,

@@ -1,5 +1,6 @@
 // Maps cluster time to a distance along the diagram's time axis.
 import { lowerBound } from '../../timeline/geometry';
+import { IncidentBand_Style as Style } from '../../wire/gen/incident_pb';
 import { medianMessageDelay, type Sequence } from './sequence';
 
 export interface Scale {
@@ -58,13 +59,15 @@ export function idleCompressingScale(sequence: Sequence, length: number): Scale 
     const { fromNs, toNs, steps } = sequence;
     const arrows = sequence.arrows.filter((a) => a.tone !== 'faint');
     const moments = [fromNs, toNs, ...steps.map((s) => s.atNs), ...arrows.flatMap((a) => [a.sentNs, a.endNs])];
+    const operations = sequence.bands.filter(({ style }) => style >= Style.OPERATION);
+    moments.push(...operations.flatMap((band) => [band.fromNs, band.toNs]));
     const times = Float64Array.from(new Set(moments.filter((ns) => ns >= fromNs && ns <= toNs))).sort();
     const flight = medianMessageDelay(arrows) || (toNs - fromNs) / 10 || 1;
     const gaps = [...times].map((ns, i) => ({ i, end: ns, ns: ns - (times[i - 1] ?? ns) }));
     const folded = gaps
         .filter((gap) => gap.ns > quietFlights * flight)
         .sort((a, b) => b.ns - a.ns)
-        .slice(0, maxFolds);
+        .slice(0, maxFolds + Math.min(2, operations.length));
 
     const minimums = gaps.map((): { after: number; px: number }[] => []);
     const requireMinDistance = (from: number, to: number, px: number): void => {
@@ -72,7 +75,8 @@ export function idleCompressingScale(sequence: Sequence, length: number): Scale 
     };
     for (const arrow of arrows) requireMinDistance(arrow.sentNs, arrow.endNs, minFlightPx);
     steps.forEach((step, i) => requireMinDistance(steps[i - 1]?.atNs ?? step.atNs, step.atNs, minStepPx));
-    for (const gap of folded) requireMinDistance(gap.end - gap.ns, gap.end, length / 6);
+    for (const band of operations) requireMinDistance(band.fromNs, band.toNs, 50 + 8 * band.label.length);
+    for (const gap of folded) requireMinDistance(gap.end - gap.ns, gap.end, length / (operations.length > 0 ? 12 : 6));
 
     const places = new Float64Array(times.length);
     const assignPositions = (pxPerFlight: number, share: number): number => {

@@ -5,7 +5,7 @@
     import EventLink from '../../shell/EventLink.svelte';
     import LifeMark from '../shared/LifeMark.svelte';
     import type { StageProps } from '../stage';
-    import type { Test } from './external';
+    import { programList, type Test } from './external';
     import Tree from './Tree.svelte';
 
     let { state: s, at, target, nameOf, onjump, onpick, act }: StageProps<Test> = $props();
@@ -18,11 +18,7 @@
         'Finished',
     ];
     const running = 1;
-    const programs = $derived(
-        Object.values(s.nodes)
-            .filter((p) => p.name !== '')
-            .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true })),
-    );
+    const programs = $derived(programList(s));
     const used = $derived(s.services.list.filter((u) => u.requests > 0n));
     const phaseSeconds = $derived((s.progress?.phaseLastsMs ?? 0) / 1e3);
     const elapsed = $derived(Math.min(phaseSeconds, Math.max(0, (at - Number(s.progress?.phaseBeganNs ?? 0n)) / 1e9)));

@@ -2,7 +2,7 @@
 // elections, and the messages between them. All times in nanoseconds of cluster time.
 import { fromBinary } from '@bufbuild/protobuf';
 import {
-    SnapshotSchema, TermSchema, type Ballot, type Candidacy, type Committed, type Compacted, type Elected, type Members, type Membership,
+    SnapshotSchema, TermSchema, type Ballot, type Candidacy, type Committed, type Compacted, type Elected, type Membership,
     type Message, type NodeView, type SteppedDown, type Tally, type Timer,
 } from '../../wire/gen/raft_pb';
 import type { BodyOf } from '../shared/events';
@@ -10,79 +10,16 @@ import type { Command } from '../../wire/gen/command_pb';
 import type { Complete, Invoke } from '../../wire/gen/history_pb';
 import type { Happening } from '../../model/happening';
 import type { Reducer } from '../../model/fold';
-import { updateProcesses, processKinds, newProcess, type Process } from '../../model/processes';
-import { recordCompletion, recordInvocation, type ClientRequest } from './client-requests';
-import { counts, elects, ends, opens, votes, type Campaign } from './campaign';
+import { updateProcesses, processKinds } from '../../model/processes';
+import { recordCompletion, recordInvocation } from './client-requests';
+import { counts, elects, ends, opens, votes } from './campaign';
 import { depart, end, mannerOf, type Flight } from './flights';
-import { afterCommand, type Cuts } from '../shared/links';
-import { append, cutBefore, cutFrom, emptyLog, fromView, snapshotTo, type Log } from './log';
-import { recordReplicationArrival, recordReplicationSend, type Replication } from './replication';
+import { afterCommand } from '../shared/links';
+import { append, cutBefore, cutFrom, emptyLog, fromView, snapshotTo } from './log';
+import { recordReplicationArrival, recordReplicationSend } from './replication';
+import { follower, fresh, initial, leader, put, wonMax, type Member, type Raft, type Won } from './model';
 
-export const roles = ['follower', 'pre-candidate', 'candidate', 'leader'] as const;
-export const [follower, preCandidate, candidate, leader] = [0, 1, 2, 3];
-
-/** Nothing was heard since `began`; after `lasts` an election begins. */
-export interface Wait {
-    began: number;
-    lasts: number;
-}
-
-export interface Member extends Process {
-    node: number;
-    role: number;
-    term: number;
-    votedFor: number; // 0: nobody
-    leader: number; // 0: none is known
-    led: number; // the last term that it led
-    deposedBy: number; // the node whose higher term made it step down, or 0
-    wait: Wait | undefined;
-    log: Log;
-    logs: { vote: number; log: number }; // their indices among the instance's logs
-    members: Members | undefined;
-    keys: number;
-    waiting: number; // requests of its clients
-    carries: boolean; // entries came that it has not acknowledged
-    flaws: string[];
-}
-
-/** An election that somebody won. */
-export interface Won {
-    leader: number;
-    term: number;
-    granted: number[];
-    event: number;
-    at: number; // ns
-}
-
-export interface Raft {
-    nodes: Record<number, Member>;
-    campaigns: Campaign[];
-    won: Won[]; // the newest last
-    asks: ClientRequest[];
-    flights: Flight[];
-    replications: Replication[];
-    cuts: Cuts;
-    delays: Record<string, number>; // the delay that has been set for each link "a>b"
-    usual: number; // how long the last messages took
-    told: number; // when the newest happened that is known
-}
-
-const wonMax = 32;
-
-const initial: Raft = { nodes: {}, campaigns: [], won: [], asks: [], flights: [], replications: [], cuts: new Set(), delays: {}, usual: 1e6, told: 0 };
-
-function fresh(node: number): Member {
-    return {
-        ...newProcess, node, role: follower, term: 0, votedFor: 0, leader: 0, led: 0, deposedBy: 0, wait: undefined, log: emptyLog, logs: { vote: 0, log: 1 },
-        members: undefined, keys: 0, waiting: 0, carries: false, flaws: [],
-    };
-}
-
-export const memberList = (s: Raft): Member[] => Object.values(s.nodes).sort((a, b) => a.node - b.node);
-
-function put(s: Raft, node: number, change: Partial<Member>): Raft {
-    return { ...s, nodes: { ...s.nodes, [node]: { ...(s.nodes[node] ?? fresh(node)), ...change } } };
-}
+export * from './model';
 
 /* --- lives --- */
 

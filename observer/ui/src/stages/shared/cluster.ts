@@ -16,6 +16,7 @@ interface LinkRule {
 
 export interface ClusterState {
     processes: Record<number, Process>;
+    programNodes?: number; // How many nodes run a user's program. The later nodes are its clients and services.
     cuts: Cuts;
     baseLatency: number; // The latency of a link that has no injected delay.
     rules: readonly LinkRule[]; // A later rule overrides an earlier one.
@@ -46,10 +47,13 @@ function commandLinkRules(command: Command | undefined): LinkRule[] {
         .flatMap((rule) => (oneWay ? [rule] : inBothDirections(rule)));
 }
 
-export const clusterNodes = (cluster: ClusterState): number[] => Object.keys(cluster.processes).map(Number);
+export const clusterNodes = (cluster: ClusterState): number[] =>
+    Object.keys(cluster.processes).map(Number).slice(0, cluster.programNodes);
 
 function apply(cluster: ClusterState, h: Happening): ClusterState {
     const processes = updateProcesses(cluster.processes, h, () => newProcess);
+    if (h.event.body.case === 'start' && h.event.body.value.instances[0]?.protocol === 'external')
+        return { ...cluster, processes, programNodes: h.event.body.value.nodes - 2 };
     if (h.event.body.case === 'spawn')
         return { ...cluster, processes, baseLatency: Number(h.event.body.value.baseLatencyNs) };
     if (h.event.body.case !== 'operator') return { ...cluster, processes };

@@ -31,12 +31,14 @@
     {#each { length: layout.slots }, i (i)}
         {@const entry = shown[i]}
         <g
-            class:entry
-            class:committed={entry && knowsCommitted(s, server, entry)}
+            class:entry={entry && !entry.unknown}
+            class:committed={entry && !entry.unknown && knowsCommitted(s, server, entry)}
             transform={`translate(${i * step} 0)`}
         >
             {#if !endsEarlier}<rect {width} {height} rx={layout.small ? 3 : 5} />{/if}
-            {#if entry}
+            {#if entry?.unknown}
+                <text x={width / 2} y={height / 2 + 5} font-size="14" text-anchor="middle">{entry.short}</text>
+            {:else if entry}
                 {@const write = entry.short}
                 {@const detail = entry.repeats ? `${entry.repeats} times` : `term ${entry.term}`}
                 {#if layout.low}

@@ -47,6 +47,7 @@
     import { needOf } from '../campaign';
     import { isWrite } from '../entry';
     import { follower, leader, memberList, type Member, type Raft } from '../raft';
+    import { reportedEntry } from '../reported';
     import Arrows from './Arrows.svelte';
     import Client from './Client.svelte';
     import Elections from './Elections.svelte';
@@ -146,7 +147,9 @@
         if (!cluster) return mergedEntries(m).slice(scrolledEntries);
         const last = Math.min(windowOf(members, layout.slots).to, Math.max(...members.map(({ log }) => log.last)));
         const first = Math.max(1, last - layout.slots + 1);
-        return Array.from({ length: layout.slots }, (_, i) => cellAt(m.log, first + i));
+        return Array.from({ length: layout.slots }, (_, i) =>
+            s.reported && first + i <= last ? reportedEntry(m, first + i) : cellAt(m.log, first + i),
+        );
     }
 
     function serverStatus(m: Member): { text: string; kind?: string } {
@@ -235,14 +238,21 @@
                         name={nameOf(m.node)}
                         life={role === 'crashed' ? 'killed' : m.life}
                         role={m.role === leader ? 'leads' : m.role === follower ? '' : 'asks'}
-                        under={m.life === 'running' ? `term ${m.term}` : ''}
+                        under={m.life === 'running' && (m.term > 0 || !s.reported) ? `term ${m.term}` : ''}
                     />
                 </g>
                 {@const room = p.role.anchor === 'start' ? width - p.role.x : p.role.x}
                 <text class={`role halo ${role}`} x={p.role.x} y={p.role.y} text-anchor={p.role.anchor}
                     >{cluster ? fitText(room, small ? 13 : 17, ...roleLabels(s, m, at, nameOf)) : role}</text
                 >
-                <Log state={s} server={m} entries={entriesToDraw(m)} place={p} {layout} name={nameOf(m.node)} />
+                {#if !show.has('no-logs')}<Log
+                        state={s}
+                        server={m}
+                        entries={entriesToDraw(m)}
+                        place={p}
+                        {layout}
+                        name={nameOf(m.node)}
+                    />{/if}
                 <text class={`status ${status.kind ?? ''}`} x={p.status.x} y={p.status.y} text-anchor={p.status.anchor}
                     >{status.text}</text
                 >
@@ -264,7 +274,7 @@
                 {:else if scrolledEntries > 0}Green entries are committed. Older entries are hidden.
                 {:else if !isEmpty && show.has('no-op')}Green entries are committed. Earlier no-ops are hidden.
                 {:else if !isEmpty}A write turns green when the server learns it is committed.{/if}
-            </text>{:else if width > 900 && nodes.length % 2 === 1}
+            </text>{:else if !s.reported && width > 900 && nodes.length % 2 === 1}
             <text class="legend" x="24" y="20">A ring is an election timer.</text>
             <text class="legend" x="24" y="38">Dashed entries are not known to be committed.</text>
             <text class="legend" x="24" y="56"

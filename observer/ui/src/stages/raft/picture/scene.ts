@@ -9,6 +9,7 @@ import { isWrite, noOp } from '../entry';
 import type { Flight } from '../flights';
 import { cellAt, type Cell } from '../log';
 import { follower, leader, memberList, preCandidate, roles, type Member, type Raft } from '../raft';
+import { reportedLabels } from '../reported';
 
 /** How long the votes of an election stay in the picture after it has been won. */
 const votesLingerNs = 300e6;
@@ -36,6 +37,7 @@ export function visibleEntries(s: Raft, m: Member, withNoOp = false): Cell[] {
 }
 
 export interface DrawnEntry extends Cell {
+    unknown?: boolean; // True if a user's program has not reported the entry's contents.
     repeats?: number; // the number of identical entries that share this slot
 }
 
@@ -88,6 +90,7 @@ export function roleName(m: Member): string {
 
 /** Returns alternative labels for a server's role and its part in the current election, longest first. */
 export function roleLabels(s: Raft, m: Member, at: number, nameOf: (node: number) => string): string[] {
+    if (s.reported) return reportedLabels(m, Math.max(...memberList(s).map(({ led }) => led)), nameOf);
     const role = roles[m.role] ?? 'follower';
     const fault = processLabel(m);
     if (m.life === 'starting') return ['starting'];

@@ -1,0 +1,90 @@
+<!-- Shows the line of the user's program at which a failure appeared, and how to stop a debugger there. -->
+<script lang="ts">
+    import { getContext } from 'svelte';
+    import { copyLine } from '../model/copy';
+    import type { Session } from '../model/session.svelte';
+    import Listing from '../source/Listing.svelte';
+    import type { SourceFrame } from '../wire/gen/source_pb';
+    import { debugCommand, decidingFrame, recordedFrames, sourceProviderKey, type SourceProvider } from './source';
+
+    let { session, event }: { session: Session; event: number } = $props();
+
+    const workbench = getContext<SourceProvider | undefined>(sourceProviderKey);
+    let frames = $state.raw<SourceFrame[]>();
+    let chosen = $state.raw<SourceFrame>();
+    let sentence = $state('');
+    let box = $state<HTMLElement>();
+    const frame = $derived(chosen ?? decidingFrame(frames ?? []));
+    const command = $derived(debugCommand(session.status?.recording ?? '', event));
+
+    async function load(): Promise<void> {
+        frames = await (workbench ? workbench.locate(event) : recordedFrames(session, event)).catch(() => []);
+        sentence = (await session.peek(event))?.sentence ?? '';
+    }
+    void load();
+
+    $effect(() => {
+        const line = frame && box?.querySelector<HTMLElement>('[aria-current="true"]');
+        if (box && line) box.scrollTop = line.offsetTop - box.clientHeight * 0.65;
+    });
+
+    async function copy(): Promise<void> {
+        session.say((await copyLine(command)) ? 'Copied. Add the command that starts your program.' : command);
+    }
+</script>
+
+<header>
+    <h2>Source</h2>
+    {#each frames ?? [] as one (one)}
+        <button class="ev" type="button" aria-pressed={one === frame} onclick={() => (chosen = one)}
+            >{one.function?.path}:{one.line}</button
+        >
+    {/each}
+    <p>{sentence}</p>
+</header>
+<div class="code-box" bind:this={box}>
+    {#if frame?.function}<Listing code={frame.function} markedLine={frame.line} />
+    {:else if frames}<p class="qq">
+            No source line is known for this event. Orrery finds the lines that wrote a message or a report in simulated
+            Python and JavaScript programs.
+        </p>{/if}
+</div>
+{#if workbench}
+    {#if frame}<p>
+            <button class="b" type="button" onclick={() => workbench.edit(frame.line)}>Edit line {frame.line}</button>
+        </p>{/if}
+{:else if session.run?.simulated && !session.carried}
+    <p class="qq">To stop your program in a debugger at this step, run:</p>
+    <p class="command">
+        <code>{command}<i>COMMAND</i></code><button class="b" type="button" onclick={copy}>Copy</button>
+    </p>
+{/if}
+
+<style>
+    .code-box {
+        position: relative;
+        flex: 1;
+        min-height: 60px;
+        overflow-y: auto;
+        scrollbar-width: thin;
+    }
+    .code-box :global(.listing) {
+        font-size: 12px;
+    }
+    [aria-pressed='false'] {
+        color: var(--ink-3);
+    }
+    .command {
+        display: flex;
+        gap: 8px;
+        align-items: center;
+        justify-content: space-between;
+    }
+    code {
+        font: 400 12px/1.3 var(--mono);
+        overflow-wrap: anywhere;
+    }
+    .b {
+        flex: none;
+    }
+</style>

@@ -1,0 +1,51 @@
+// The pictures of a user's program must show only what it reported, even if the reports are wrong.
+import { expect, it } from 'vitest';
+import { columnsByDistance, toEdges } from '../src/failure/layout';
+import { debugCommand } from '../src/failure/source';
+import { nothingObserved, observeTransaction } from '../src/stages/external/observed';
+import { fresh, type Member } from '../src/stages/raft/model';
+import { applyReport, commandLabel, reportedEntry, reportedLabels } from '../src/stages/raft/reported';
+
+const after = (...reports: unknown[]): Member =>
+    reports.reduce<Member>(
+        (m, report) => applyReport(m, JSON.stringify(report), 1, (name) => (name === 'n2' ? 2 : 0)),
+        { ...fresh(1), life: 'running' },
+    );
+const label = (m: Member, latestTerm = 0): string | undefined => reportedLabels(m, latestTerm, (node) => `n${node}`)[0];
+const elected = { type: 'elected', term: 2 };
+const applied = (index: number, term = 1): object => ({ type: 'applied', index, entry_term: term, command: null });
+
+it('calls a node a follower only if it reports that role', () => {
+    expect(label(after(elected), 2)).toBe('leader of term 2');
+    expect(label(after(elected), 3)).toBe('won the older term 2');
+    expect(label(after(elected, { type: 'voted', term: 3, for: 'n2' }))).toBe('voted for n2');
+    expect(label(after(elected, applied(1, 3)))).toBe('no vote reported');
+    expect(label(after(elected, { type: 'role', role: 'follower', term: 2 }))).toBe('follower');
+});
+
+it('does not guess the entries that a node has not applied', () => {
+    const entries = (m: Member): unknown[] => [1, 2, 3].map((index) => reportedEntry(m, index)?.short);
+    expect(entries(after(applied(1)))).toEqual(['no-op', '?', '?']);
+    expect(entries(after(applied(1), applied(3))).slice(1)).toEqual(['?', 'no-op']);
+    expect(entries(after(applied(1), { type: 'stored', last_index: 2 }))).toEqual(['no-op', 'stored', undefined]);
+});
+
+it('ignores malformed reports, and labels any command', () => {
+    expect(after(null, [], { type: 'elected', term: '2' }, applied(-1), applied(1e300))).toEqual(after());
+    expect([{ type: 'write', key: 0, value: 1 }, ['x'], {}].map(commandLabel)).toEqual(['k0=1', '["x"]', 'entry']);
+});
+
+it('keeps a transaction in doubt from its first yes vote until its outcome', () => {
+    const prepared = '{"type":"prepared","txn":7}';
+    const twice = observeTransaction(observeTransaction(nothingObserved, prepared, 1), prepared, 2);
+    expect(twice.inDoubt).toEqual([{ txn: 7, sinceNs: 1 }]);
+    expect(observeTransaction(twice, '{"type":"aborted","txn":7}', 3).inDoubt).toEqual([]);
+});
+
+it('places every node on the path of a lost value, including unreachable ones', () => {
+    expect(columnsByDistance(2, [1, 2, 3, 4, 5], toEdges([1, 2, 1, 3, 1, 4]), 3)).toEqual([[2], [1], [3, 4], [5]]);
+});
+
+it('quotes the path of a recording in the debug command', () => {
+    expect(debugCommand("a b's.orr", 7)).toBe("orrery debug 'a b'\\''s.orr' e7 -- ");
+});
