@@ -238,6 +238,8 @@ class Catalog:
         for script in self.find("tests/assignments/commands.py"):
             yield Test("assignments/rules", [sys.executable, "-B", script, "Rules"], Suite.DEFAULT, Load.COMPILES)
             yield Test("assignments/commands", [sys.executable, "-B", script, "Commands"], Suite.EXTENDED, Load.HEAVY)
+        for script in self.find("tests/assignments/seeing.py"):
+            yield Test("assignments/seeing", [sys.executable, "-B", script], Suite.EXTENDED, Load.COMPILES)
         check: list[str | Path] = [sys.executable, "-B", self.root / "tests/assignments/check.py", self.orrery]
         for file in self.find("assignments/*/assignment.yaml"):
             name = file.parent.name

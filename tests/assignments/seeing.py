@@ -1,0 +1,102 @@
+"""Tests how a student sees their own program: the accounts of its failures, and its sandbox."""
+
+import json
+import os
+import re
+import shlex
+import subprocess
+import time
+import unittest
+
+from commands import ORRERY, ROOT, Case
+
+
+class Program(Case):
+    def build(self, assignment):
+        subprocess.run(["cc", ROOT / "tests/assignments" / assignment / "solution.c", "-o", self.folder / "node"], check=True)
+
+    def fail_with(self, test, mistake):
+        """Returns the report of a failing test, and the account of its first violation."""
+        report = self.orrery(1, f"try {test} --jobs 1 --no-shrink --record {mistake}.orr -- ./node {mistake}")
+        incidents = json.loads(self.orrery(0, f"incidents {mistake}.orr --json"))["incidents"]
+        account = next(incident for incident in incidents if incident.get("evidence"))
+        for step in account["steps"]:
+            self.assertIn(step["sentence"], " ".join(report.split()))
+            self.assertNotIn("{", step["sentence"])
+        self.assertTrue(account["messages"])
+        return report, account
+
+    def start(self, line):
+        (self.folder / "home").mkdir(mode=0o700, exist_ok=True)
+        state = dict.fromkeys(("XDG_STATE_HOME", "XDG_RUNTIME_DIR"), str(self.folder / "home"))
+        command = [ORRERY, "sandbox", "--headless", "--seed=1", "--for=5m", *shlex.split(line)]
+        self.sandbox = self.enterContext(subprocess.Popen(command, cwd=self.folder, env={**os.environ, **state},
+                                                          stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, text=True))
+        self.addCleanup(self.sandbox.terminate)
+        self.assertTrue(any("all nodes are ready" in printed for printed in self.sandbox.stdout))
+
+    def wait_for(self, pattern):
+        deadline = time.monotonic() + 60
+        while not (found := re.search(pattern, text := self.orrery(0, "incidents"))):
+            self.assertLess(time.monotonic(), deadline, text)
+            time.sleep(0.05)  # This polls the narration.
+        return found
+
+    def finish(self, code):
+        self.orrery(0, "do clients finish")
+        report = self.sandbox.stdout.read()
+        self.assertEqual(self.sandbox.wait(), code, report)
+        return report
+
+
+class Failures(Program):
+    def test_a_lost_value_is_followed_under_the_programs_own_names(self):
+        self.build("gossip-broadcast")
+        _, account = self.fail_with("broadcast --nodes ann,bo,cy --faults partition --seeds 5", "no-retry")
+        lost = account["evidence"]["lost_value"]
+        self.assertTrue(lost["followed"])
+        self.assertTrue(any(lost["value"] in read.get("missing", []) for read in lost["reads"]))
+        narration = self.orrery(0, "incidents no-retry.orr --messages")
+        self.assertRegex(narration, r"The test partitioned (ann|bo|cy)")
+        self.assertNotRegex(narration, r"\bn\d\b|\bYou\b")
+
+    def test_reported_events_become_sentences(self):
+        self.build("raft-election")
+        _, account = self.fail_with("raft-replication --scenario failover", "no-election-restriction")
+        culprit = int(account["evidence"]["culprit"])
+        self.assertRegex(self.orrery(0, f"why e{culprit} no-election-restriction.orr"), r"became the leader of term \d+")
+        self.assertNotIn("error 11", self.orrery(0, "incidents no-election-restriction.orr"))
+
+
+class Sandbox(Program):
+    def test_raft_serves_requests_and_replaces_its_leader(self):
+        self.build("raft-election")
+        self.start("raft-replication --nodes 3 -- ./node")
+        leader = self.wait_for(r"(n\d) won the first election")[1]
+        self.orrery(0, "ask leader write 4 7")
+        self.wait_for("answered the write request")
+        for request, error in [("SET x 1", "write [KEY VALUE]"), ("write 4", "wrong number"), ("read x", "an integer")]:
+            self.assertIn(error, self.orrery(1, f"ask leader {request}"))
+        self.orrery(0, "kill leader")
+        self.wait_for(rf"became the leader after .*\n.*You killed {leader}")
+        self.orrery(0, "ask leader read 4")
+        self.wait_for("returned 7")
+        report = self.finish(0)
+        self.assertIn("not graded", report)
+        self.assertNotIn(f"restart {leader}", report)
+
+    def test_a_challenge_takes_n0_and_checks_the_users_requests(self):
+        self.build("gossip-broadcast")
+        self.start("3c --nodes 2 -- ./node no-retry")
+        self.assertIn("n0", self.orrery(0, "cut n0"))
+        self.orrery(0, "ask n0 broadcast 42")
+        self.wait_for("n1 has not returned 42")
+        self.assertIn("The value 42 stopped at n0", self.finish(1))
+
+    def test_usage(self):
+        for line in ["raft --", "-- true", "no-such-thing -- true", "raft --bug x -- true", "echo --nodes 999 -- true"]:
+            self.orrery(2, f"sandbox {line}")
+
+
+if __name__ == "__main__":
+    unittest.main()
