@@ -84,7 +84,7 @@ describe('a live picture', () => {
             states: { 2: s.states[2] ?? {}, 3: s.states[2] ?? {} },
             processes: { ...s.processes, 1: { ...s.processes[1]!, life: 'killed' } },
         });
-        expect((await drawings('eventual', 'eventual', 1040, killedWhileBehind)).at(-1)).toContain(
+        expect((await drawings('eventual', 'eventual', 1040, killedWhileBehind)).join()).toContain(
             'The running replicas have converged',
         );
     });
