@@ -22,6 +22,8 @@ bool packet_reserve(struct packet *packet, const ProtobufCMessage *part)
 bool packet_add_update(struct gossip *node, struct packet *packet, const struct member *member,
                        struct out *out)
 {
+    if (!node->settings.membership)
+        return true; /* The node may still have records from before membership was turned off. */
     Gossip__Statement update = member_to_update(node, member);
     if (packet->message.n_members == UPDATES_PER_PACKET || !packet_reserve(packet, &update.base))
         return false;
