@@ -211,13 +211,6 @@ exercises:
       - {of: served, at: alice, pause: true, show: [quorums], say: "In the Raft protocol, each request needs a majority of the replicas, called a [quorum]. Only Alice can reach two of the three."}
     shot: {from: reads_again, to: served, pace: 0.2}
 
-goals:
-  - ask: Make the CP cluster refuse a request without cutting a link.
-    hint: A paused replica looks the same as an unreachable one.
-    until:
-      - {event: operator command.pause.nodes>0, as: goal_paused}
-      - {event: caller.Told replica>3 replica<7 outcome=REFUSED, unless: operator command.cut.a>0, as: goal_refused}
-
 invariants:
   - {text: The CP cluster is linearizable, checker: history, invariant: linearizable}
   - {text: All CP replicas apply the same writes in the same order, checker: raft, invariant: state-machine-safety}
@@ -261,3 +254,114 @@ controls:
   - {kind: setting, title: Bob's request interval, setting: every_ms, min: 0, max: 2000, step: 100, unit: ms, group: c2}
   - {kind: setting, title: Bob's share of writes, setting: saves, min: 0, max: 100, step: 10, unit: "%", group: c2}
   - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}
+
+sandbox:
+  intro: >-
+    Alice and Bob keep their meeting place on three replicas. Split the network, and choose whether an isolated replica
+    answers or refuses.
+  strip: show
+  groups:
+    - name: replicas
+      protocol: cap
+      count: 3
+      roles: [{name: replica 1}, {name: replica 2}, {name: replica 3}]
+      settings: [mode=always, timeout_ms=500, retry_ms=800]
+      peers: [replicas, alice, bob]
+    - name: alice
+      protocol: caller
+      count: 1
+      roles: [{name: Alice, label: Al}]
+      settings: [name=Alice, every_ms=0, timeout_ms=1200, nodes=n1]
+      peers: [replicas, alice, bob]
+    - name: bob
+      protocol: caller
+      count: 1
+      roles: [{name: Bob, label: Bob}]
+      settings: [name=Bob, every_ms=0, timeout_ms=1200, nodes=n3]
+      peers: [replicas, alice, bob]
+  breaks: [history/linearizable, cap/available]
+  controls:
+    - {kind: command, title: Alice writes “beach”, line: do n4 ask n1 SET x beach}
+    - {kind: command, title: Bob reads, line: do n5 ask n3 GET x}
+  show: [guarantees, recent]
+  prepare:
+    - wait_ms: 300
+    - {do: do n4 ask n1 SET x park, until: [{event: cap.Kept, count: 3}], within_ms: 1500, optional: true}
+    - do: [do n5 ask n3 GET x, link all all --delay 30ms]
+      wait_ms: 200
+  dials:
+    # A replica reads its mode only when it starts.
+    - as: design
+      label: Design
+      choices: [{label: Answer (AP), value: always}, {label: Refuse (CP), value: sure}]
+      do: [link all all --no-cut, set n1-n3 mode=$design, restart n1-n3]
+    - as: isolated
+      label: Isolate
+      choices:
+        - {label: None, value: 0}
+        - {label: Replica 1, value: 1, do: "cut n1/n2,n3"}
+        - {label: Replica 2, value: 2, do: "cut n2/n1,n3"}
+        - {label: Replica 3, value: 3, do: "cut n3/n1,n2"}
+  actions:
+    - name: write
+      label: Alice writes, then Bob reads
+      # The clients reconnect, and every replica stores "park" before the network splits again.
+      setup:
+        - {do: link all all --no-cut --delay 0, wait_ms: 300}
+        - {do: [do n4 ask n1 GET x, do n5 ask n3 GET x], until: [{event: caller.Told, count: 2}]}
+        - do: do n4 ask n1 SET x park
+          until:
+            - {event: caller.Told node=n4}
+            - {event: cap.Kept value=park from>0, count: 3, after: start}
+          within_ms: 1500
+          optional: true
+        - {do: do n5 ask n3 GET x, until: [{event: caller.Told node=n5}]}
+        - {if: "{isolated} = 1", do: "cut n1/n2,n3"}
+        - {if: "{isolated} = 2", do: "cut n2/n1,n3"}
+        - {if: "{isolated} = 3", do: "cut n3/n1,n2"}
+        - {do: link all all --delay 30ms, wait_ms: 50}
+      steps:
+        - do: do n4 ask n1 SET x zoo
+          until:
+            - {event: caller.Told node=n4, as: wrote, then: do n5 ask n3 GET x}
+            - {event: caller.Told node=n5, as: read}
+          within_ms: 3000
+        - {until: [{event: cap.Asked node=n3, after: wrote, as: asked}], within_ms: 100, optional: true}
+      readings:
+        - {as: acked, measure: "count event='caller.Told node=n4 outcome=answered'"}
+        - {as: answered, measure: "count event='caller.Told node=n5 outcome=answered'"}
+        - {as: old, measure: "count event='caller.Told node=n5 outcome=answered value!=zoo'"}
+        - {as: errors, measure: "count event='caller.Told outcome!=answered'"}
+      found:
+        - {if: "{acked} = 0", say: Alice could not write}
+        - {if: "{answered} = 0", say: Bob got an error instead of a stale read}
+        - {if: "{old} = 1", say: Bob got a stale read}
+        - Bob read the new value in {read.took_ns}
+      tell:
+        - {of: wrote, at: alice, if: "{acked} = 1 and {design} = 1", say: "Replica 1 acknowledged “zoo” without waiting for the other replicas."}
+        - {of: wrote, at: alice, if: "{acked} = 1 and {design} = 2", say: "Alice's write succeeded, because replica 1 reached a [quorum]."}
+        - {of: wrote, at: alice, if: "{acked} = 0", say: "Alice's write was not acknowledged. She got an error after {wrote.took_ns}."}
+        - {of: asked, if: "{design} = 1 and {old} = 1", say: "The update had not reached replica 3, which answered anyway."}
+        - {of: asked, if: "{design} = 1 and {old} = 0", say: "The update reached replica 3 before Bob's request did."}
+        - {of: asked, if: "{design} = 2 and {isolated} = 3", say: "Replica 3 asked the others for the latest value, but the [partition] blocked its messages."}
+        - {of: asked, if: "{design} = 2 and {isolated} != 3", say: "Replica 3 first asked the others for the latest value, which costs an extra round trip."}
+        - {of: read, at: bob, if: "{answered} = 0", say: "Bob got an error after {read.took_ns}, because replica 3 could not rule out a newer write."}
+        - {of: read, at: bob, if: "{acked} = 1 and {old} = 1", say: "Bob waited only {read.took_ns}, but “{read.value}” was a [stale read]."}
+        - {of: read, at: bob, if: "{acked} = 0 and {old} = 1", say: "Bob read “{read.value}”, which is still the latest acknowledged value."}
+        - {of: read, at: bob, if: "{answered} = 1 and {old} = 0", say: "Bob read “zoo” after {read.took_ns}."}
+      row:
+        - {if: "{design} = 1 and {isolated} = 0", say: "AP, no partition"}
+        - {if: "{isolated} = 0", say: "CP, no partition"}
+        - {if: "{design} = 1", say: "AP, {isolated} isolated"}
+        - "CP, {isolated} isolated"
+  results:
+    # The old value is stale only if the new one was acknowledged.
+    - {title: Stale reads, better: lower, say: [{if: "{acked} = 0", say: "{acked}"}, "{old}"]}
+    - {title: Errors, better: lower, say: "{errors}"}
+    - {title: Bob waited, better: lower, say: "{read.took_ns}"}
+  experiments:
+    - {goal: Give Bob a stale read., reached: "{acked} = 1 and {old} = 1", show_me: isolated=3}
+    - {goal: Prevent the stale read while replica 3 is isolated., reached: "{isolated} = 3 and {old} = 0", show_me: design=sure isolated=3}
+    - goal: Keep the CP design, but isolate no replica. What does consistency cost when nothing is broken?
+      reached: "{design} = 2 and {isolated} = 0 and {errors} = 0"
+      show_me: design=sure

@@ -216,21 +216,6 @@ exercises:
       - {of: opened, at: results, pause: true, say: "The calls wait concurrently. Once five have timed out, the breaker reaches its [failure threshold]."}
     shot: {from: crowded, to: opened, pace: 0.5}
 
-goals:
-  - ask: Make the breaker open even though no call fails.
-    hint: "Slow down the database, and lower the slow call threshold."
-    until:
-      - {event: breaker.Counted outcome=ANSWERED slow=true, count: 5, as: goal_slow}
-      - {event: breaker.Turned state=OPEN, unless: breaker.Counted outcome=LATE, as: goal_open}
-  - ask: Keep page views working without a breaker while the database hangs.
-    hint: "Use a bulkhead to limit how many threads can wait for the next service."
-    until:
-      - {event: breaker.Left node=n2 kind=BUY outcome=LATE, count: 10, as: goal_stall}
-      - event: breaker.Left node=n2 kind=LOOK outcome=ANSWERED
-        count: 75
-        unless: breaker.TurnedAway node=n2 kind=LOOK
-        as: goal_kept
-
 invariants:
   - {text: "A breaker changes state exactly when its thresholds require it", checker: breaker, invariant: threshold}
   - {text: "A half-open breaker allows only the permitted number of trial calls", checker: breaker, invariant: trials}
@@ -293,3 +278,76 @@ controls:
   - {kind: setting, title: Attempts, setting: max_attempts, min: 1, max: 5, step: 1}
   - {kind: setting, title: Count retries as one call, setting: retries_inside, choices: ["false", "true"]}
   - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}
+
+sandbox:
+  intro: >-
+    This store handles 25 purchases and 25 page views per second, with a timeout of 500 ms. Hang its database, and see
+    what a circuit breaker saves and what it costs.
+  groups:
+    - name: load
+      protocol: breaker
+      count: 1
+      roles: [{name: the client, label: C}]
+      settings: [purchase_rate=25, view_rate=25, timeout_ms=500]
+    - name: services
+      protocol: breaker
+      count: 4
+      roles:
+        - {name: the frontend, label: F}
+        - {name: the orders service, label: O}
+        - {name: the inventory service, label: I}
+        - {name: the database, label: D}
+      settings: [view_ms=30, database_ms=20, breaker=nowhere]
+  invariants:
+    - {text: No call holds a thread beyond its timeout, checker: breaker, invariant: seats}
+  controls:
+    - {kind: setting, group: services, title: Bulkhead, setting: max_concurrent_calls, min: 0, max: 8, step: 1}
+    - {kind: setting, group: services, title: Failure threshold, setting: failure_rate_threshold, min: 5, max: 100, step: 5, unit: "%"}
+  show: [plain, views]
+  dials:
+    - as: breaker
+      label: Circuit breaker
+      choices: [{label: "Off", value: nowhere}, {label: "On", value: in-stock}]
+      do: [set n2-n5 breaker=$breaker, link all all --delay 3ms]
+    - as: cooldown
+      label: Cooldown
+      if: "{breaker} = 2"
+      start: 4000
+      choices: [{label: 100 ms, value: 100}, {label: 1 s, value: 1000}, {label: 4 s, value: 4000}]
+      do: set n4 wait_duration_in_open_state_ms=$cooldown
+  actions:
+    - name: hang
+      label: Hang the database for 2.5 s
+      setup: {until: [{event: breaker.Ended kind=BUY outcome=ANSWERED, count: 12}], within_ms: 2000, optional: true}
+      steps:
+        - {do: pause n5, until: [{event: operator command.pause.nodes>0, as: hung}], wait_ms: 2500}
+        - until:
+            - {event: breaker.Ended kind=LOOK, as: outage}
+            - {event: breaker.Asked, then: resume n5}
+            - {event: operator command.resume.nodes>0, as: resumed}
+            - {event: breaker.Ended kind=BUY outcome=ANSWERED, as: recovered}
+      hold: outage
+      readings:
+        - {as: views, measure: "count event='breaker.Ended kind=LOOK outcome!=ANSWERED'", to: outage}
+        - {as: calls, measure: "count event='send Call node=n4'", to: outage}
+        - {as: trips, measure: "count event='breaker.Turned state=OPEN'", to: outage}
+        - {as: rejected, measure: "count event='breaker.Stopped'", from: resumed}
+      found: "{views|page view|page views} failed during the outage"
+      tell:
+        - {of: hung, at: database, say: "The inventory service sent {calls|call|calls} to the hung database. The picture shows the end of the outage."}
+        - {of: outage, at: views, if: "{trips} = 0 and {views} > 0", say: "Waiting purchases filled the frontend's [thread pool], which caused a [cascading failure]."}
+        - {of: outage, at: states, if: "{trips} = 1", say: "Once the breaker was [open], purchases could [fail fast] instead of holding threads."}
+        - {of: outage, at: states, if: "{trips} > 1", say: "The breaker opened {trips} times, because its trial calls failed while it was [half-open]."}
+        - {of: recovered, at: frontend, if: "{rejected} = 0", say: "Purchases worked again {recovered - resumed} after the database recovered."}
+        - {of: recovered, at: frontend, if: "{rejected} > 0", say: "After the database recovered, the breaker rejected {rejected|more purchase|more purchases}. Purchases worked again after {recovered - resumed}."}
+      row: [{if: "{breaker} = 1", say: No breaker}, "{cooldown} cooldown"]
+  results:
+    - {title: Failed views, better: lower, say: "{views}"}
+    - {title: Calls to hung DB, better: lower, say: "{calls}"}
+    - {title: Recovery time, better: lower, say: "{recovered - resumed}"}
+  experiments:
+    - {goal: Cause a cascading failure without a breaker., reached: "{breaker} = 1 and {views} > 0", show_me: hang}
+    - {goal: Send fewer than 17 calls to the hung database., reached: "{calls} < 17", show_me: breaker=in-stock}
+    - goal: Keep the breaker, but get purchases working within a second of the database's recovery.
+      reached: "{trips} > 0 and {recovered - resumed} < 1 s"
+      show_me: breaker=in-stock cooldown=100

@@ -212,13 +212,6 @@ exercises:
       - {at: bars, say: "D now holds the most keys and may become a [hot spot]."}
     shot: {from: inherited, to: inherited, still: true}
 
-goals:
-  - ask: Make a read fail without changing the ring.
-    hint: "Kill a server, and then read the keys."
-    until:
-      - {event: exit group=ring, as: died}
-      - {event: hashing.Refused group=ring, as: refused}
-
 invariants:
   - {text: "Every read returns the latest value, even during rebalancing", checker: hashing, invariant: reads}
   - {text: "After rebalancing, every key is stored on exactly the servers that own it", checker: hashing, invariant: copies}
@@ -280,3 +273,76 @@ controls:
   - {kind: setting, title: Algorithm, setting: way, choices: [ring, remainder, rendezvous, jump, maglev, bounded], group: ring}
   - {kind: link, title: Delay, setting: delay, min: 0, max: 200, step: 10, unit: ms}
   - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}
+
+sandbox:
+  intro: Five servers share 400 keys. Remove a server, and watch how many keys move and where they go.
+  hint: Click a server to remove it, add it back or kill it.
+  groups:
+    - name: servers
+      protocol: hashing
+      count: 5
+      roles: [{name: server A}, {name: server B}, {name: server C}, {name: server D}, {name: server E}]
+      settings: [algorithm=remainder, virtual_nodes=1]
+  invariants:
+    - {text: No key is lost, checker: hashing, invariant: lost}
+  controls:
+    - {kind: command, title: Read a key, line: "do n1 ask GET photo:14"}
+    - {kind: do, setting: join, title: Join}
+    - {kind: do, setting: leave, title: Leave}
+  prepare:
+    until:
+      - {event: hashing.Follows ring.number>0, count: 5, after: run, then: do n1 fill photo 400}
+      - {event: hashing.Answered verb=set, count: 400}
+    within_ms: 30000
+  dials:
+    - {as: algorithm, label: Algorithm, choices: [{label: Hash mod N, value: remainder}, {label: Hash ring, value: ring}]}
+    - as: points
+      label: Virtual nodes
+      if: "{algorithm} = 2"
+      choices: [{label: "1", value: 1}, {label: "3", value: 3}, {label: "10", value: 10}, {label: "30", value: 30}, {label: "100", value: 100}]
+      do: set all algorithm=$algorithm virtual_nodes=$points
+  actions:
+    - name: remove
+      label: Remove server C
+      setup: {wait_ms: 500}
+      steps:
+        do: do n3 leave
+        until:
+          - {event: hashing.Follows left=3, as: removed, catch: "version = ring.number"}
+          - {event: hashing.Settled number=$version, count: 5, as: settled}
+      readings:
+        - {as: moved, measure: moved, from: removed}
+        - {as: heirs, measure: heirs of=n3, from: removed}
+        - {as: fullest, measure: fullest}
+        - {as: emptiest, measure: emptiest}
+        - {as: entries, measure: ring-entries}
+      found:
+        - {if: "{algorithm} = 1", say: "Removing one server moved {moved} keys"}
+        - {if: "{fullest} > 115", say: "Only C's {moved} keys moved, but the load is uneven"}
+        - "Only C's {moved} keys moved, and no server is overloaded"
+      tell:
+        - {of: removed, at: departed, if: "{algorithm} = 1", say: "You removed server C, so [hash mod N] now divides by a smaller N."}
+        - {of: removed, at: departed, if: "{algorithm} = 2 and {points} = 1", say: "You removed server C, which had one position on the [hash ring]."}
+        - {of: removed, at: departed, if: "{algorithm} = 2 and {points} > 1", say: "You removed server C and its {points} [virtual nodes]."}
+        - {of: settled, at: moves, if: "{algorithm} = 1", say: "Every key whose remainder changed had to move, even if it was not on C."}
+        - {of: settled, at: moves, if: "{algorithm} = 2", say: "Each of C's keys went to the next server clockwise, so {heirs|server|servers} received keys."}
+        - {of: settled, at: bars, say: "The fullest server now holds {fullest} keys, and the emptiest holds {emptiest}."}
+      row:
+        - {if: "{algorithm} = 1", say: Hash mod N}
+        - "Ring, {points|virtual node|virtual nodes}"
+      restore:
+        do: do n3 join
+        until:
+          - {event: hashing.Follows joined=3, catch: "rejoined = ring.number"}
+          - {event: hashing.Settled number=$rejoined, count: 5}
+        within_ms: 3000
+  results:
+    - {title: Keys moved, better: lower, say: "{moved}"}
+    - {title: Fullest server, better: lower, say: "{fullest}"}
+    - {title: Ring entries, better: lower, say: "{entries}"}
+  experiments:
+    - {goal: Remove server C under hash mod N., reached: "{algorithm} = 1 and {moved} > 0", show_me: remove}
+    - {goal: Move fewer than 100 keys., reached: "{moved} < 100", show_me: algorithm=ring}
+    - goal: Move fewer than 100 keys, and leave no server with more than 115.
+      reached: "{moved} < 100 and {fullest} <= 115"
+      show_me: algorithm=ring points=30

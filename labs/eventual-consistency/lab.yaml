@@ -6,7 +6,7 @@ title: Eventual Consistency
 group: distributed-systems
 promise: How replicas that accept writes independently come to agree, and which writes survive.
 question: Three replicas count likes on their own. What do they agree on in the end?
-seconds: 107
+seconds: 110
 strip: hide
 
 groups:
@@ -319,3 +319,70 @@ controls:
   - {kind: setting, title: Anti-entropy method, setting: exchange, choices: [whole, tree], group: alone}
   - {kind: setting, title: Timestamp source, setting: clock, choices: [hybrid, lamport, wall]}
   - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}
+
+sandbox:
+  intro: >-
+    Three replicas accept likes independently and exchange their state at regular intervals. Choose how often they
+    synchronize and how they merge.
+  strip: show
+  groups:
+    - protocol: eventual
+      count: 3
+      settings: [changes=false]
+      roles: [{name: replica A}, {name: replica B}, {name: replica C}]
+  invariants:
+    - {text: Replicas that have received the same updates hold the same state, checker: eventual, invariant: converged}
+  dials:
+    # The picture shows the key that this dial selects.
+    - {as: key, label: Merge rule, choices: [{label: Last write wins, value: plain}, {label: G-counter, value: likes}]}
+    - as: interval
+      label: Sync every
+      start: 2000
+      choices: [{label: 100 ms, value: 100}, {label: 500 ms, value: 500}, {label: 2 s, value: 2000}]
+      do: [set all anti_entropy_ms=$interval, link all all --delay 50ms]
+  actions:
+    - name: like
+      label: Add six likes
+      # Both keys return to zero. Restarting anti-entropy aligns the rounds, so the likes arrive just after one.
+      setup:
+        - {do: set all anti_entropy_ms=40, until: [{event: receive Board node=n1 from=2}, {event: receive Board node=n1 from=3}], within_ms: 1500, optional: true}
+        - do: [do n1 ask DEL likes, do n1 ask SET plain 0]
+          until: [{event: eventual.Merged now.key=plain, count: 2}]
+          within_ms: 1500
+          optional: true
+        - {do: set all anti_entropy_ms=0, wait_ms: 150}
+        - {do: set all anti_entropy_ms=$interval, wait_ms: 70}
+      steps:
+        - {do: do n1 series INCR $key 3 20, until: [{event: eventual.Confirmed node=n1, count: 3, as: began}], within_ms: 1000}
+        - {do: do n2 series INCR $key 2 20, until: [{event: eventual.Confirmed node=n2, count: 2}], within_ms: 1000, optional: true}
+        - {do: do n3 ask INCR $key, until: [{event: eventual.Confirmed node=n3, as: liked}], within_ms: 1000, optional: true}
+        - if: "{key} = 1"
+          until: [{event: eventual.Merged now.key=plain added.node=3, count: 2, after: began, as: converged}]
+          wait_ms: 2500
+          within_ms: 3500
+        - if: "{key} = 2"
+          until: [{event: eventual.Merged now.key=likes now.number=6, count: 3, after: began, as: converged}]
+          wait_ms: 2500
+          within_ms: 3500
+      hold: converged
+      readings:
+        - {as: kept, measure: field of=converged name=now.number}
+        - {as: messages, measure: "count event='receive Board'", from: liked}
+      found:
+        - {if: "{kept} = 6", say: The replicas converged on all six likes}
+        - "The replicas converged, but kept only {kept} of 6 likes"
+      tell:
+        - {of: liked, at: n3, say: "Just after a synchronization, A accepted three likes, B accepted two and C accepted one."}
+        - {of: converged, at: n1, if: "{key} = 1", say: "Under [last write wins], C's total replaced the others, because it was written last."}
+        - {of: converged, at: n1, if: "{key} = 2", say: "The [G-counter] merged the three counts separately, so no like was overwritten."}
+        - {of: converged, at: status, say: "The replicas took {converged - liked} to [converge]. They exchanged {messages} messages in 2.5 seconds."}
+  results:
+    - {title: Likes kept, better: higher, say: "{kept}"}
+    - {title: Time to converge, better: lower, say: "{converged - liked}"}
+    - {title: Messages, better: lower, say: "{messages}"}
+  experiments:
+    - {goal: Make the replicas agree on the wrong total., reached: "{kept} < 6", show_me: like}
+    - {goal: Keep all six likes., reached: "{kept} = 6", show_me: key=likes}
+    - goal: Keep all six likes and converge within 1.2 seconds, using fewer than 60 messages.
+      reached: "{kept} = 6 and {converged - liked} < 1200 ms and {messages} < 60"
+      show_me: key=likes interval=500

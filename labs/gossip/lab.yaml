@@ -58,7 +58,6 @@ ending:
     Cassandra, Redis Cluster and Consul use gossip to track which nodes are alive.
   show: [update1, update2, chart, alone, scale]
   at: survived
-  try: {say: Split the cluster in two, hint: Watch each half conclude that the other half has crashed., do: ["cut n1-n8/n9-n16"]}
   next:
     - {say: Consistent Hashing, hint: Which node should store which key?, lab: consistent-hashing}
     - {say: Heartbeats and Failure Detection, hint: How long should a node wait before it suspects a peer?, lab: heartbeat}
@@ -207,14 +206,6 @@ exercises:
       - {of: survived, at: chart, pause: true, say: "Thanks to this [redundancy], the cluster still converges. This run took {lossy_rounds} rounds."}
     shot: {from: risky, to: survived, pace: 0.09}
 
-goals:
-  - ask: Get a running node declared dead, and then let it rejoin.
-    hint: Turn on membership. A paused node cannot refute a suspicion.
-    until:
-      - {event: gossip.Belief rank=SUSPECTED, as: goal_doubt, catch: ["goal_node = about"]}
-      - {event: gossip.Belief about=$goal_node rank=DEAD, unless: exit node=$goal_node, as: goal_dead}
-      - {event: gossip.Said node=$goal_node cause=REFUTED, as: goal_back}
-
 invariants:
   - {text: Only a node itself raises its incarnation number, checker: gossip, invariant: own-word}
   - {text: A restarted node never reuses an incarnation number, checker: gossip, invariant: new-numbers}
@@ -260,3 +251,62 @@ controls:
   - {kind: setting, title: Probe interval, setting: ping_ms, min: 50, max: 2000, step: 50, unit: ms, log_scale: true}
   - {kind: setting, title: Indirect probes, setting: helpers, min: 0, max: 5, step: 1}
   - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}
+
+sandbox:
+  intro: >-
+    Sixteen nodes spread an update by forwarding it to one random peer per round. Choose how many messages each node sends
+    before it stops.
+  groups:
+    - name: nodes
+      protocol: gossip
+      count: 16
+      settings: [mode=push, interval_ms=100, exchange_ms=0, seeds=0, ping_ms=1000, ping_timeout_ms=300, suspicion=2, suspicion_max=2]
+  controls:
+    - {kind: command, title: Kill n5, line: kill n5}
+  show: [newest, reach, chart, stale]
+  # Every node compares its state with a peer once when it starts, which must not help an update along.
+  prepare: {until: [{event: gossip.Compared, count: 16, after: run}], optional: true}
+  dials:
+    - as: limit
+      label: Messages per node
+      choices: [{label: "1", value: 1}, {label: "2", value: 2}, {label: "4", value: 4}, {label: "8", value: 8}, {label: "12", value: 12}, {label: "20", value: 20}]
+    - {as: loss, label: Message loss, choices: [{label: 0%, value: 0}, {label: 30%, value: 30}, {label: 60%, value: 60}]}
+  actions:
+    - name: publish
+      label: Publish an update
+      # The dials apply only to the update. Membership stops meanwhile, so that lost probes do not cause suspicions.
+      setup:
+        - {do: set all membership=false in_step=true retransmits=$limit, wait_ms: 100}
+        - do: link all all --delay 40ms --loss $loss%
+      steps:
+        # No event says that an update has stopped spreading, so an attempt lasts for a fixed number of rounds.
+        - do: do n1 tell update $attempt
+          until: [{event: gossip.Told node=1, as: published, catch: "update = number"}]
+          wait_ms: 2000
+        - {if: "{limit} > 2", wait_ms: 1000}
+        - {if: "{limit} > 2 and {loss} > 0", wait_ms: 1500}
+        - do: [link all all --loss 0%, set all membership=true in_step=false]
+          until: [{event: setting node=1, as: ended}]
+      readings:
+        - {as: missed, measure: unheard}
+        - {as: sent, measure: "count event='send Call news.number=$update'"}
+        - {as: arrived, measure: "count event='receive Call news.number=$update'"}
+        - {as: useful, measure: "count event='gossip.Heard number=$update'"}
+      found:
+        - {if: "{missed} = 0", say: The update reached all 16 nodes}
+        - The update missed {missed|node|nodes}
+      tell:
+        - {of: published, at: source, say: "The source published an update, and each informed node could forward it for {limit|round|rounds}."}
+        - {of: ended, at: round, if: "{loss} = 0", say: "The nodes sent {sent|message|messages}, and {useful} of them informed a new node."}
+        - {of: ended, at: round, if: "{loss} > 0", say: "The nodes sent {sent|message|messages}, of which {arrived} arrived and {useful} informed a new node."}
+        - {of: ended, at: legend, if: "{missed} > 0", say: "More [redundancy] or [anti-entropy] would help the update reach the rest of the cluster."}
+        - {of: ended, at: legend, if: "{missed} = 0", say: "Peers are chosen at random, so repeat the attempt to see whether this setting is reliable."}
+      row: "{limit} per node, {loss} loss"
+      restore: {do: [link all all --loss 0%, set all membership=true in_step=false]}
+  results:
+    - {title: Nodes missed, better: lower, say: "{missed}"}
+    - {title: Messages, better: lower, say: "{sent}"}
+  experiments:
+    - {goal: Let an update die out before it reaches every node., reached: "{missed} > 0", show_me: publish}
+    - {goal: Reach every node with fewer than 200 messages., reached: "{missed} = 0 and {sent} < 200", show_me: limit=12}
+    - {goal: Reach every node while the network loses messages., reached: "{missed} = 0 and {loss} > 0", show_me: limit=20 loss=30}

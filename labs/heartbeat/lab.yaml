@@ -61,7 +61,6 @@ ending:
     to recent heartbeats. Many databases prevent split brain with fencing, which blocks the old primary's writes.
   show: [n3, n4, second-monitor, silence, belief, detection, losses, rule]
   at: enough
-  try: {say: Pause server B, hint: Resume the server afterward and watch the monitor trust it again., do: [pause n3]}
   next:
     - {say: Write-Ahead Log, hint: How does a crashed server recover its data?, lab: wal}
 
@@ -241,26 +240,6 @@ exercises:
       - {of: enough, at: second-monitor, show: [n4, detection, rule], pause: true, say: "**A shorter timeout detects crashes sooner, but it causes more false positives.**"}
     shot: {from: lossy, to: enough, pace: 0.5}
 
-goals:
-  - ask: Make two running nodes suspect each other.
-    hint: A link can fail, too.
-    until:
-      - event: move machine=peer to=suspected
-        as: goal_one
-        catch: ["goal_a = node", "goal_b = of"]
-      - event: move machine=peer node=$goal_b of=$goal_a to=suspected
-        unless: move machine=peer node=$goal_a of=$goal_b to=trusted
-        as: goal_two
-  - ask: Cause a false positive without killing, pausing or isolating a node.
-    hint: Packet loss, delay and jitter can all make a heartbeat miss its timeout.
-    until:
-      - event: operator line
-        unless: operator line='heal'
-        as: goal_fault
-      - event: move machine=peer to=suspected
-        unless: exit signal>0
-        as: goal_accused
-
 invariants:
   - text: Every crashed node is eventually suspected by all nodes that monitor it
     checker: heartbeat
@@ -311,3 +290,58 @@ controls:
   - {kind: setting, title: Detector, setting: detector, choices: [fixed, phi-accrual, adaptive]}
   - {kind: clock, title: Clock skew, setting: skew, min: -10, max: 10, step: 1, unit: s}
   - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}
+
+sandbox:
+  intro: >-
+    Three servers send the monitor a heartbeat every 100 ms. Choose a timeout that detects a crash quickly but tolerates
+    a short pause.
+  strip: show
+  groups:
+    - name: nodes
+      protocol: heartbeat
+      count: 4
+      roles: [{name: the monitor, label: M}, {name: server A}, {name: server B}, {name: server C}]
+      settings: [interval_ms=100, dead_after_ms=6000]
+  controls:
+    - {kind: command, title: Kill server A, line: kill n2}
+  show: [n2, n3, n4, silence, belief, detection]
+  dials:
+    - as: timeout
+      label: Timeout
+      start: 2000
+      slider: {min: 200, max: 2000, step: 100, unit: ms}
+      do: [set all timeout_ms=$timeout, link all all --delay 40ms]
+    - {as: pause, label: B pauses for, choices: [{label: 0.4 s, value: 400}, {label: 1.5 s, value: 1500}]}
+  actions:
+    - name: crash
+      label: Crash C and pause B
+      setup: {until: [{event: heartbeat.Gap node=n1 peer=4, count: 4}], within_ms: 2000}
+      steps:
+        - {do: [kill n4, pause n3], until: [{event: exit node=4, as: crash}], wait_ms: 400}
+        - {if: "{pause} = 1500", wait_ms: 1100}
+        - do: resume n3
+          until:
+            - {event: heartbeat.Gap node=n1 peer=3, as: resumed}
+            - {event: heartbeat.Opinion node=n1 peer=4 detector=fixed suspected=true, after: crash, as: detected}
+          within_ms: 3000
+        - wait_ms: 200
+      readings:
+        - {as: mistakes, measure: "count event='heartbeat.Opinion node=n1 peer=3 detector=fixed suspected=true'"}
+      found:
+        - {if: "{mistakes} > 0", say: "The monitor detected the crash, but it also suspected B"}
+        - The monitor detected the crash after {detected - crash}
+      tell:
+        - {of: crash, at: n4, say: "Server C crashed and server B paused, so both fell silent."}
+        - {of: detected, at: crash, if: "{detected - crash} < {resumed - crash}", say: "The [detection time] for C's crash was {detected - crash}."}
+        - {of: resumed, at: n3, if: "{mistakes} = 0", say: "B was silent for {resumed.gap_ns}, and its next [heartbeat] arrived in time."}
+        - {of: resumed, at: n3, if: "{mistakes} > 0", say: "B was silent for {resumed.gap_ns}, so its [timeout] expired. This was a [false positive]."}
+        - {of: detected, at: crash, if: "{detected - crash} >= {resumed - crash}", say: "The [detection time] for C's crash was {detected - crash}."}
+      row: "{timeout}, {pause} pause"
+      restore: {do: restart n4}
+  results:
+    - {title: Detection time, better: lower, say: "{detected - crash}"}
+    - {title: False positives, better: lower, say: "{mistakes}"}
+  experiments:
+    - {goal: Detect the crash without suspecting server B., reached: "{mistakes} = 0", show_me: crash}
+    - {goal: Make the monitor suspect a server that has not crashed., reached: "{mistakes} > 0", show_me: timeout=200}
+    - {goal: Detect the crash within 1.2 seconds without a false positive., reached: "{mistakes} = 0 and {detected - crash} < 1200 ms", show_me: timeout=900}

@@ -182,13 +182,6 @@ exercises:
       - {at: sizes, show: [sizes], say: "A [vector clock] can detect concurrency, but its timestamps need one number per service."}
     shot: {still: true}
 
-goals:
-  - ask: Make two services wait for the lock while the third one holds it.
-    hint: Request the lock at each service. The queues show which request is next.
-    until:
-      - {event: lamport.Entered, as: goal_inside}
-      - {event: lamport.Asked, count: 2, as: goal_waiting, unless: lamport.Left}
-
 invariants:
   - {text: A cause always has a smaller timestamp than its effect, checker: lamport, invariant: clock-condition}
   - {text: Vector clocks capture the happens-before relation exactly, checker: lamport, invariant: vectors}
@@ -228,3 +221,58 @@ controls:
   - {kind: pause, title: Pause}
   - {kind: resume, title: Resume}
   - {kind: pace, title: Pace, min: 0.05, max: 2, step: 0.05, log_scale: true}
+
+sandbox:
+  intro: >-
+    An order travels from the store to Billing, on to Shipping and back. Skew Billing's wall clock, and compare the two
+    ways to sort the log.
+  invariants:
+    - {text: A cause always has a smaller timestamp than its effect, checker: lamport, invariant: clock-condition}
+  controls:
+    - {kind: command, title: Run a backup, line: do n1 note backup}
+    - {kind: command, title: Send an invoice, line: do n2 send n1 invoice}
+  show: [clocks, timestamps, skew, last-order, wall-log, lamport-log]
+  prepare: {do: do n1 order, until: [{event: lamport.Happened node=n1 word=shipped}], wait_ms: 1000}
+  dials:
+    - as: skew
+      label: Billing's clock
+      start: 0ms
+      choices:
+        - {label: 1 s slow, value: -1000ms}
+        - {label: 0.2 s slow, value: -200ms}
+        - {label: Exact, value: 0ms}
+        - {label: 0.2 s fast, value: 200ms}
+        - {label: 1 s fast, value: 1000ms}
+      do: clock n2 --skew $skew
+    - {as: delay, label: Message delay, choices: [{label: 40 ms, value: 40ms}, {label: 300 ms, value: 300ms}], do: link all all --delay $delay}
+  actions:
+    - name: order
+      label: Place an order
+      steps:
+        do: do n1 order
+        until:
+          - {event: lamport.Happened node=n1 word=ordered, as: ordered}
+          - {event: lamport.Happened node=n2 word=paid, as: paid}
+          - {event: lamport.Happened node=n3 word=shipped, as: shipped}
+          - {event: lamport.Happened node=n1 word=shipped, as: done}
+        within_ms: 3000
+      readings:
+        - {as: wall, measure: falls by=wall}
+        - {as: logical, measure: falls by=number}
+      found:
+        - {if: "{shipped.clock_ns} < {paid.clock_ns}", say: "By the wall clocks, the item shipped before it was paid for"}
+        - {if: "{paid.clock_ns} < {ordered.clock_ns}", say: "By the wall clocks, the payment came before the order"}
+        - Both logs put the causes first
+      tell:
+        - {of: paid, if: "{skew} = 3", say: "Billing recorded the payment with an exact wall clock."}
+        - {of: paid, if: "{skew} != 3", say: "Billing recorded the payment while its wall clock was {skew}."}
+        - {of: done, at: wall-log, if: "{wall} > 0", say: "The [clock skew] exceeded the message delay, so {wall|message|messages} seemed to travel back in time."}
+        - {of: done, at: wall-log, if: "{wall} = 0", say: "Each message took longer than the [clock skew], so the wall clocks gave the right order."}
+        - {of: done, at: lamport-log, check: "{logical} = 0", say: "The [Lamport clock] ignores skew. Its timestamps rose from {ordered.number} to {paid.number} to {shipped.number}."}
+  results:
+    - {title: Misordered by wall clock, better: lower, say: "{wall}"}
+    - {title: By Lamport clock, better: lower, say: "{logical}"}
+  experiments:
+    - {goal: Make the item seem to ship before it is paid for., reached: "{shipped.clock_ns} < {paid.clock_ns}", show_me: skew=1000ms}
+    - {goal: Make the payment seem to come before the order., reached: "{paid.clock_ns} < {ordered.clock_ns}", show_me: skew=-1000ms}
+    - {goal: Get the right order from the wall clocks although Billing's is wrong., reached: "{skew} != 3 and {wall} = 0", show_me: skew=200ms delay=300ms}

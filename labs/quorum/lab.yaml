@@ -225,14 +225,6 @@ exercises:
       - {at: single-copy, pause: true, show: [single-copy], say: "A single server would never go backward. Quorums alone do not guarantee single-server behavior, called [linearizability]."}
     shot: {from: first_asked, to: older, pace: 0.04}
 
-goals:
-  - ask: Get a write acknowledged while only one replica is running.
-    hint: Kill two replicas, and lower W.
-    until:
-      - {event: exit, as: goal_first}
-      - {event: exit, as: goal_second}
-      - {event: quorum.Confirmed, as: goal_confirmed}
-
 invariants:
   - {text: "If R + W > N, no read is stale", checker: quorum, invariant: regular}
   - {text: Every acknowledged write is stored on at least W replicas, checker: quorum, invariant: confirmed}
@@ -290,3 +282,66 @@ controls:
   - {kind: setting, title: Hinted handoff, setting: hinted_handoff, choices: ["false", "true"]}
   - {kind: setting, title: Read repair, setting: read_repair, choices: ["false", "true"]}
   - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}
+
+sandbox:
+  intro: >-
+    The writer is close to replica A, and the reader is close to replica C. Choose how many of the three replicas each
+    request waits for.
+  strip: show
+  groups:
+    - protocol: quorum
+      count: 5
+      settings: [n=3, r=1, w=1, read_first=false, read_repair=false, hinted_handoff=false, timeout_ms=2000]
+      roles: [{name: replica A}, {name: replica B}, {name: replica C}, {name: the writer, label: Wr}, {name: the reader, label: Rd}]
+  invariants:
+    - {text: Every acknowledged write is stored on at least W replicas, checker: quorum, invariant: confirmed}
+  controls:
+    - {kind: command, title: Kill replica B, line: kill n2}
+    - {kind: command, title: Write, line: do n4 ask SET x new}
+    - {kind: command, title: Read, line: do n5 ask GET x}
+  prepare:
+    do: do n4 ask SET x old W 3
+    until: [{event: quorum.Confirmed}]
+  dials:
+    # The delays are repeated here, because healing the network removes them.
+    - as: w
+      label: Write quorum (W)
+      choices: [{label: "1", value: 1}, {label: "2", value: 2}, {label: "3", value: 3}]
+      do: [set all w=$w, link n4 n1 --delay 20ms, link n4 n2 --delay 100ms, link n4 n3 --delay 400ms]
+    - as: r
+      label: Read quorum (R)
+      choices: [{label: "1", value: 1}, {label: "2", value: 2}, {label: "3", value: 3}]
+      do: [set all r=$r, link n5 n3 --delay 20ms, link n5 n2 --delay 100ms, link n5 n1 --delay 400ms]
+  actions:
+    - name: write
+      label: Write, then read
+      setup: {wait_ms: 400} # The previous write reaches every replica.
+      steps:
+        do: do n4 ask SET x new
+        until:
+          - {event: quorum.Confirmed node=n4, as: wrote, catch: "version = writes", then: do n5 ask GET x}
+          - {event: quorum.Answered node=n5, as: read}
+        within_ms: 3000
+      readings:
+        - {as: stale, measure: "count event='quorum.Answered node=n5 writes<$version'"}
+      found:
+        - {if: "{stale} > 0", say: The read missed an acknowledged write}
+        - The read returned the new version
+      tell:
+        - {of: wrote, at: writer, say: "The writer waited {wrote.took_ns} for {w|replica|replicas} to store version {wrote.writes}."}
+        - {of: read, at: reader, say: "The reader waited {read.took_ns} for {r|reply|replies} and got version {read.writes}."}
+        - {of: read, at: sizes, if: "{stale} > 0", say: "The two quorums had no replica in common, so this was a [stale read]."}
+        - {of: read, at: sizes, if: "{stale} = 0 and {w} = 1 and {r} < 3", say: "The timing was lucky. R + W is not greater than 3, so the quorums need not overlap."}
+        - {of: read, at: sizes, if: "{stale} = 0 and {w} = 2 and {r} = 1", say: "The timing was lucky. R + W is not greater than 3, so the quorums need not overlap."}
+        - {of: read, at: sizes, if: "{stale} = 0 and {w} = 2 and {r} = 2", say: "Two [majorities] always overlap, and neither needs the slowest replica."}
+        - {of: read, at: sizes, if: "{stale} = 0 and {w} = 3", say: "These quorums always overlap, but one crashed replica would block all writes."}
+        - {of: read, at: sizes, if: "{stale} = 0 and {w} < 3 and {r} = 3", say: "These quorums always overlap, but one crashed replica would block all reads."}
+      row: "W = {w}, R = {r}"
+  results:
+    - {title: Write latency, better: lower, say: "{wrote.took_ns}"}
+    - {title: Read latency, better: lower, say: "{read.took_ns}"}
+    - {title: Read result, better: lower, value: "{stale}", say: [{if: "{stale} = 0", say: fresh}, {if: "{stale} > 0", say: stale}]}
+  experiments:
+    - {goal: Cause a stale read., reached: "{stale} > 0", show_me: write}
+    - {goal: Guarantee a fresh read from a single reply., reached: "{stale} = 0 and {r} = 1 and {w} = 3", show_me: w=3}
+    - {goal: Guarantee a fresh read without ever waiting for all three replicas., reached: "{stale} = 0 and {w} = 2 and {r} = 2", show_me: w=2 r=2}

@@ -50,10 +50,6 @@ ending:
   real_systems: Consul, CockroachDB and etcd use Raft. Kubernetes stores its cluster state in etcd.
   show: [logs]
   at: repaired
-  try:
-    say: Kill three of the five servers
-    hint: Can the other two still commit a write?
-    do: ["kill n1,n2,n3", do n4 ask SET x 8]
   next:
     - {say: Two-Phase Commit, hint: "How do servers commit together when each one holds different data?", lab: two-phase-commit}
     - {say: Write-Ahead Log, hint: "How does a log on disk survive a crash?", lab: wal}
@@ -170,8 +166,7 @@ beats:
       - {event: raft.Committed node=3 term=2, after: won}
       - {event: raft.Committed node=4 term=2, after: won, then: [hold n3, hold n4, do n3 campaign, do n4 campaign]}
       - {event: raft.Candidacy, count: 2, after: start, as: rivals, then: [hold n3 --off, hold n4 --off]}
-      - {event: receive Vote, count: 4}
-      - {event: raft.Tally, count: 4, after: rivals, as: divided, then: do n2 campaign}
+      - {event: raft.Tally, count: 4, as: divided, then: do n2 campaign}
       - {event: raft.Elected node=2}
       - {event: raft.Committed node=2}
     within_ms: 20000
@@ -242,25 +237,6 @@ exercises:
       - {of: five_done, at: client, pause: true, say: "B can reach a majority, so it commits x=5."}
       - {of: five_known, at: partition, pause: true, say: "Server A reaches only E, so x=3 cannot commit. **At most one side of a partition can have a majority.**"}
     shot: {from: both_sent, pace: 0.09, explain: five_done}
-
-goals:
-  - ask: Make two servers act as leaders at the same time.
-    hint: A disconnected leader does not step down until it sees a higher term.
-    until:
-      - event: raft.Elected
-        as: goal_first
-        catch: ["goal_leader = node"]
-      - event: raft.Elected
-        unless: raft.SteppedDown node=$goal_leader
-        as: goal_second
-  - ask: Cause a split vote, so that an election ends without a leader.
-    hint: Make the range of election timeouts narrow, and then kill the leader.
-    until:
-      - event: raft.Candidacy pre=false
-        as: goal_stood
-      - event: raft.Candidacy pre=false
-        unless: raft.Elected
-        as: goal_stood_again
 
 invariants:
   - {text: Each term has at most one leader, checker: raft, invariant: election-safety}
@@ -429,3 +405,66 @@ controls:
   - {kind: setting, title: Messages in flight, setting: inflight, min: 1, max: 64, step: 1, log_scale: true}
   - {kind: setting, title: Pre-vote, setting: pre_vote, choices: ["true", "false"]}
   - {kind: pace, title: Pace, min: 0.05, max: 2, step: 0.05, log_scale: true}
+
+sandbox:
+  intro: >-
+    Five servers keep one log, and a follower starts an election when it stops hearing from the leader. Choose how long
+    the followers wait.
+  strip: show
+  groups:
+    - name: nodes
+      protocol: raft
+      count: 5
+      roles: [{name: server A}, {name: server B}, {name: server C}, {name: server D}, {name: server E}]
+      settings: [pre_vote=false, election_ms_min=1000, election_ms_max=2000]
+  invariants:
+    - {text: Each term has at most one leader, checker: raft, invariant: election-safety}
+  controls:
+    - {kind: command, title: Write, line: do leader ask SET x 9}
+    - {kind: command, title: Read, line: do leader ask GET x}
+    - {kind: do, title: Start an election, setting: campaign}
+  prepare:
+    do: do n1 campaign
+    until: [{event: raft.Committed, count: 5, after: run, then: do n1 ask SET x 7}, {event: history.Complete}]
+  dials:
+    - as: timeouts
+      label: Election timeout
+      choices:
+        - {label: 1–2 s, value: election_ms_min=1000 election_ms_max=2000}
+        - {label: 200–400 ms, value: election_ms_min=200 election_ms_max=400}
+        - {label: 300–310 ms, value: election_ms_min=300 election_ms_max=310}
+      do: set all $timeouts
+    - as: delay
+      label: Network delay
+      start: 20ms
+      choices: [{label: 2 ms, value: 2ms}, {label: 20 ms, value: 20ms}, {label: 60 ms, value: 60ms}]
+      do: link all all --delay $delay
+  actions:
+    # The action has no captions, so the page explains the election step by step.
+    - name: failover
+      label: Kill the leader
+      setup: {until: [{event: receive Appended refused=false, count: 16}]}
+      steps:
+        - {do: kill leader, until: [{event: exit, as: killed, catch: "victim = node"}]}
+        - {until: [{event: raft.Candidacy, after: killed, catch: "first_term = term"}]}
+        - {until: [{event: raft.Elected, after: killed, as: elected, catch: "winner = node"}], within_ms: 4000, optional: true}
+        - {if: "{elected.term} > 0", do: do n$winner ask SET x $attempt, until: [{event: history.Complete}], within_ms: 1000, optional: true}
+      readings:
+        - {as: leaders, measure: "count event='raft.Elected'"}
+        - {as: candidacies, measure: "count event='raft.Candidacy'"}
+        - {as: retries, measure: "count event='raft.Candidacy term>$first_term'"}
+      # The attempt may have ended without a leader, so a wide range of timeouts elects one.
+      restore:
+        do: [set all election_ms_min=600 election_ms_max=1200, restart n$victim]
+        until: [{event: raft.Committed node=$victim}]
+  results:
+    - {title: Failover time, better: lower, say: [{if: "{leaders} = 0", say: over 4 s}, "{elected - killed}"]}
+    - {title: Candidacies, better: lower, say: "{candidacies}"}
+  experiments:
+    - {goal: "Kill the leader, and watch the election.", reached: "{leaders} > 0", show_me: failover}
+    - goal: Replace the leader within 900 ms.
+      reached: "{elected - killed} < 900 ms"
+      show_me: "timeouts='election_ms_min=200 election_ms_max=400' delay=2ms"
+    - goal: Cause a split vote, so that the first election fails.
+      reached: "{retries} > 0"
+      show_me: "timeouts='election_ms_min=300 election_ms_max=310' delay=60ms"

@@ -68,10 +68,6 @@ ending:
   real_systems: PostgreSQL and MySQL can act as participants. Google Spanner combines 2PC with consensus.
   show: [sequence]
   at: acknowledged
-  try:
-    say: Make Bob's database vote no
-    hint: Does any money move when Amy tries to pay?
-    do: [do n3 veto, do n5 pay Amy Bob=2 Cleo=1]
   next:
     - {say: CAP Theorem, hint: "Should a node wait when it cannot reach the others?", lab: cap}
     - {say: Raft Consensus, hint: "How can a decision stay available when a node crashes?", lab: raft}
@@ -180,7 +176,7 @@ beats:
     within_ms: 20000
     tell:
       - {of: unlocked, pause: true, at: record, say: "The coordinator restarts, finds COMMIT in its log, and finishes the payment."}
-      - {at: tradeoff, show: [tradeoff], pause: true, say: "2PC loses no money, but it can block. If waiting is unacceptable, consider a [saga], which would refund the missing $10 afterward."}
+      - {at: tradeoff, show: [tradeoff], pause: true, say: "2PC loses no money, but it can block. If waiting is unacceptable, consider a [saga], which would undo the partial payment afterward."}
     shot: {from: unlocked, to: unlocked, pace: 0.5}
 
 exercises:
@@ -272,3 +268,119 @@ controls:
   - {kind: link, title: Network delay, setting: delay, min: 0, max: 500, step: 10, unit: ms}
   - {kind: setting, title: Variant, setting: way, choices: [presumed-abort, presumed-commit, basic], group: bank}
   - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}
+
+sandbox:
+  intro: >-
+    Amy pays Bob and Cleo, but Cleo's database has a slow disk and needs half a second to vote. Choose how long the
+    coordinator waits for votes.
+  strip: show
+  groups:
+    - name: bank
+      protocol: twopc
+      count: 4
+      roles:
+        - {name: the coordinator, label: Co}
+        - {name: "Amy's DB", label: A}
+        - {name: "Bob's DB", label: B}
+        - {name: "Cleo's DB", label: C}
+      settings: ["accounts=Amy:100 Bob:100 Cleo:100", inquiry_ms=700]
+      peers: [bank, clients]
+    - name: clients
+      protocol: teller
+      count: 1
+      roles: [{name: the client, label: Cl}]
+      settings: [every_ms=0, think_ms=0, timeout_ms=5000]
+      peers: [bank, clients]
+  invariants:
+    - {text: All participants of a transaction reach the same outcome, checker: twopc, invariant: alike}
+  controls:
+    - {kind: command, title: Kill the coordinator, line: kill n1}
+    - {kind: command, title: Send a payment, line: do n5 pay Amy Bob=2 Cleo=1}
+    - {kind: do, title: Vote no next time, setting: veto}
+    - kind: command
+      title: Kill the coordinator at
+      line: break n1 --at 'VALUE' --then kill
+      choices: [twopc.Logging record=COMMIT, send Commit, twopc.Logging record=END]
+  dials:
+    - as: timeout
+      label: Vote timeout
+      start: 2500
+      choices: [{label: 250 ms, value: 250}, {label: 1 s, value: 1000}, {label: 2.5 s, value: 2500}]
+      do: [set n1-n4 vote_timeout_ms=$timeout, link all all --delay 30ms, disk n4 --slow 500ms]
+  common:
+    # Resetting the balances keeps Amy from running out of money.
+    setup:
+      - do: [disk n4 --repair, link all all --delay 0, set n1 vote_timeout_ms=2500, do n1 ask MSET Amy 100 Bob 100 Cleo 100]
+        until:
+          - {event: twopc.Collecting node=1, catch: "reset = transaction"}
+          - {event: twopc.Ended node=1 transaction=$reset}
+        within_ms: 2500
+        optional: true
+      - do: [set n1 vote_timeout_ms=$timeout, link all all --delay 30ms, disk n4 --slow 500ms]
+    readings:
+      - {as: committed, measure: "count event='twopc.Finished node=2 outcome=COMMITTED'"}
+      - {as: late, measure: "count event='twopc.Decided why=NO_VOTE'"}
+  actions:
+    - name: pay
+      label: Pay
+      steps:
+        do: do n5 pay Amy Bob=20 Cleo=10
+        until:
+          - {event: twopc.Voted node=2, as: voted}
+          - {event: twopc.Decided node=1, after: start, as: decided}
+          - {event: twopc.Finished node=2, as: unlocked}
+          - {event: twopc.Finished, count: 3, after: start}
+          - {event: teller.Ends, after: start}
+      found:
+        - {if: "{committed} = 1", say: The payment committed everywhere}
+        - The payment aborted although nothing crashed
+      tell:
+        - {of: voted, say: "Amy's database voted, and then waited for the decision."}
+        - {of: decided, if: "{committed} = 1", say: "All three votes arrived within {timeout}, so the [coordinator] logged COMMIT."}
+        - {of: decided, if: "{late} > 0", say: "A vote was still missing after {timeout}, so the [coordinator] decided to [abort]."}
+        - {of: unlocked, say: "Amy's account was locked for {unlocked.locked_ns}."}
+      row: "No fault, {timeout}"
+    - name: hang
+      label: Pay and pause Cleo's DB
+      steps:
+        do: do n5 pay Amy Bob=20 Cleo=10
+        until:
+          - {event: receive Prepare node=4, as: asked, then: pause n4}
+          - {event: twopc.Decided node=1, as: decided}
+          - {event: twopc.Finished node=2, as: unlocked}
+          - {event: twopc.Finished node=3, after: start}
+          - {event: teller.Ends, after: start}
+      found: Amy's account was locked for {unlocked.locked_ns}
+      tell:
+        - {of: asked, say: "Cleo's database froze just after it was asked to vote."}
+        - {of: decided, if: "{late} > 0", say: "The [coordinator] cannot tell a frozen [participant] from a slow one, so it waited {timeout} before aborting."}
+        - {of: unlocked, say: "Amy's database could release its lock only when the decision arrived."}
+      row: "Pause, {timeout}"
+      restore: {do: resume n4}
+    - name: crash
+      label: Pay and crash the coordinator
+      steps:
+        - do: do n5 pay Amy Bob=20 Cleo=10
+          until:
+            - {event: receive Prepare, count: 3, then: kill n1}
+            - {event: exit node=1, as: crashed}
+        - {until: [{event: send Question node=2, as: inquired}], wait_ms: 3000, within_ms: 3000, optional: true}
+        - do: restart n1
+          until:
+            - {event: twopc.Finished node=2, after: crashed, as: unlocked}
+            - {event: twopc.Finished, count: 3, after: crashed}
+      found: Amy's account was locked for {unlocked.locked_ns}
+      tell:
+        - {of: crashed, at: coordinator, say: "The [coordinator] crashed during the vote and stayed down for three seconds."}
+        - {of: inquired, if: "{late} = 0", say: "Amy's database was [in doubt] for {unlocked.doubt_ns}. The timeout could not help, because only the coordinator may decide."}
+        - {of: unlocked, at: record, if: "{late} = 0 and {committed} = 0", say: "The restarted coordinator had no record of the payment, so it answered ABORT."}
+      row: "Crash, {timeout}"
+  results:
+    - {title: Outcome, better: higher, value: "{committed}", say: [{if: "{committed} = 1", say: committed}, {if: "{committed} = 0", say: aborted}]}
+    - {title: Amy's lock held, better: lower, say: "{unlocked.locked_ns}"}
+  experiments:
+    - {goal: Make a payment abort although no node fails., reached: "{action} = 1 and {late} > 0", show_me: pay timeout=250}
+    - goal: Pause Cleo's database under the shortest timeout that lets a normal payment commit.
+      reached: "{action} = 2 and {timeout} = 1000"
+      show_me: hang timeout=1000
+    - {goal: Keep Amy's database in doubt for longer than any timeout., reached: "{unlocked.doubt_ns} > 2700 ms and {action} = 3", show_me: crash timeout=1000}

@@ -154,6 +154,30 @@ static void measure_min_key_count(struct taking *t)
     measure_extreme_load(t, false);
 }
 
+/* Counts the entries of the table that a lookup searches, according to the newest ring. */
+static void measure_ring_entries(struct taking *t)
+{
+    uint32_t version = 0, entries = 0;
+    struct entry e;
+    for (uint64_t at = timeline_oldest(t->source->timeline); taking_step(t, &at, &e);) {
+        ProtobufCMessage *m =
+            unpack_trace_if_type(t, &e, "hashing.Follows", &hashing__follows__descriptor);
+        const Hashing__Ring *ring = m ? ((const Hashing__Follows *)m)->ring : NULL;
+        if (ring && ring->now && ring->number > version) {
+            const Hashing__Layout *layout = ring->now;
+            bool has_ring =
+                layout->way == HASHING__WAY__RING || layout->way == HASHING__WAY__BOUNDED;
+            version = ring->number;
+            entries = 0;
+            for (size_t i = 0; has_ring && i < layout->n_weights; i++)
+                entries += layout->points * layout->weights[i];
+        }
+        if (m)
+            protobuf_c_message_free_unpacked(m, NULL);
+    }
+    taking_is(t, entries, "the ring has %u virtual nodes", entries);
+}
+
 /* --- Reads --- */
 
 /* Counts the reads in the measured interval, or only the stale ones if `wrong` is set. It scans the
@@ -227,6 +251,12 @@ const struct measure hashing_measures[] = {
      measure_min_key_count,
      OF_THE_LIFE,
      "the smallest number of keys on any of these nodes"},
+    {"ring-entries",
+     "",
+     {{0}},
+     measure_ring_entries,
+     OF_THE_LIFE,
+     "the number of virtual nodes on the ring, or 0 if the algorithm has no ring"},
     {"reads",
      "",
      {{"nodes", 'l', false, NULL}},

@@ -52,6 +52,7 @@
         notice,
         buttons,
     }: Props = $props();
+    const numberedNodesMax = 16; // In a larger picture, the step numbers would cover the nodes' names.
     const rowHeight = 52; // The height in pixels of one row of buttons, such as the toolbar.
     const nameOf = (node: number): string => session.labelOf(node);
     const act = (line: string): void => void session.act(line);
@@ -116,7 +117,7 @@
     {@const life = cluster.processes[node]?.life ?? 'starting'}
     {@const network = networkLabels.get(node) ?? ''}
     {@const faults = [processLabel(cluster.processes[node]), network].filter(Boolean).join(', ')}
-    {@const own = numerals.filter((numeral) => numeral.node === node)}
+    {@const own = anchors.nodes.length > numberedNodesMax ? [] : numerals.filter((numeral) => numeral.node === node)}
     <NodeButton
         name={nameOf(node)}
         {life}

@@ -4,9 +4,19 @@
     import { rowHeight, type Layout } from './layout';
     import { checkGuarantees } from './verdicts';
 
-    let { state: s, store, layout }: { state: Cap; store: Store; layout: Layout } = $props();
+    interface Props {
+        state: Cap;
+        store: Store;
+        layout: Layout;
+        beside?: boolean;
+        fromNs?: number;
+    }
+
+    let { state: s, store, layout, beside = false, fromNs = 0 }: Props = $props();
     const k = $derived(layout.scale);
-    const verdicts = $derived(checkGuarantees(s, store));
+    const verdicts = $derived(checkGuarantees(s, store, fromNs));
+    const left = $derived(layout.x + (beside ? layout.clients[1].width / 2 + 30 : -56 * k));
+    const top = $derived(layout.footer - (beside ? 2.3 * rowHeight * k : 0));
     const rows = $derived([
         { name: 'Consistent', letter: 'C', kept: verdicts.consistent },
         { name: 'Available', letter: 'A', kept: verdicts.available },
@@ -17,7 +27,7 @@
     <g
         class="guarantee"
         data-kept={kept}
-        transform={`translate(${layout.x - 56 * k} ${layout.footer + (i + 0.6) * rowHeight * k}) scale(${k})`}
+        transform={`translate(${left} ${top + (i + 0.6) * rowHeight * k}) scale(${k})`}
     >
         <circle r="8.5" />
         {#if kept !== undefined}<path d={kept ? 'M-4 0l3 3.4l5.4 -6.6' : 'M-3.4 -3.4l6.8 6.8m0 -6.8l-6.8 6.8'} />{/if}

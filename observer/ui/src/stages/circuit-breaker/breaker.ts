@@ -217,6 +217,22 @@ function onLoadShed(s: Chains, h: Happening, n: Service, m: TurnedAway): Chains 
 
 /* --- The circuit breaker --- */
 
+/* A breaker that was added to a running service. It has the default settings until the node next reports its state. */
+const addedCircuit = (h: Happening): Circuit => ({
+    state: State.CLOSED,
+    since: h.ns,
+    until: 0,
+    event: h.ordinal,
+    results: [],
+    trials: false,
+    window: 10,
+    failureThreshold: 50,
+    permitted: 3,
+    rejected: 0,
+    rejectedAfterRecovery: 0,
+    rejectionTimes: [],
+});
+
 /* Adds a call's result to the sliding window. Results are ignored while the breaker is open, so that the picture keeps
  * showing the calls that tripped it. */
 function onOutcomeRecorded(s: Chains, h: Happening, g: Circuit, m: Counted): Chains {
@@ -398,7 +414,7 @@ function onTrace(s: Chains, h: Happening, n: Service): Chains {
         case 'breaker.Stopped':
             return n.circuit ? onCallRejected(s, h, n.circuit) : s;
         case 'breaker.Counted':
-            return n.circuit ? onOutcomeRecorded(s, h, n.circuit, message as Counted) : s;
+            return onOutcomeRecorded(s, h, n.circuit ?? addedCircuit(h), message as Counted);
         case 'breaker.Turned': {
             const marked = markTransition(s, h, message as Turned);
             return n.circuit ? onCircuitTransition(marked, h, n.circuit, message as Turned) : marked;
@@ -439,12 +455,11 @@ function onSetCommand(before: Chains, operator: Operator): Chains {
     const [errorPercent, latencyMs] = [numericSetting('database_errors'), numericSetting('database_ms')];
     const maxAttempts = numericSetting('max_attempts');
     const isTargeted = (n: Service): boolean => nodes.length === 0 || nodes.includes(n.node);
-    const s =
-        maxAttempts === undefined
-            ? before
-            : Object.values(before.nodes)
-                  .filter(isTargeted)
-                  .reduce((all, n) => updateService(all, n.node, { maxAttempts }), before);
+    const removesBreaker = settings.some(({ key, value }) => key === 'breaker' && value === 'nowhere');
+    const own = { ...(maxAttempts !== undefined && { maxAttempts }), ...(removesBreaker && { circuit: undefined }) };
+    const s = Object.values(before.nodes)
+        .filter(isTargeted)
+        .reduce((all, n) => updateService(all, n.node, own), before);
     const change = {
         ...(errorPercent === undefined ? {} : { errorPercent }),
         ...(latencyMs === undefined ? {} : { latencyMs }),

@@ -12,9 +12,10 @@
         to: Point;
         cluster: ClusterState | undefined;
         faint?: boolean;
+        labelAt?: Point | undefined; // By default, the delay and the loss are written on the link.
     }
 
-    let { a, b, from, to, cluster, faint = false }: Props = $props();
+    let { a, b, from, to, cluster, faint = false, labelAt }: Props = $props();
     const link = $derived(cluster && linkState(cluster, a, b));
     const mark = $derived(pointBetween(from, to, faultMarkShare));
     const label = $derived(
@@ -35,7 +36,9 @@
 {#if link?.cut}
     <path class="break" d={`M${mark.x - 6} ${mark.y + 6}l6 -12m0 12l6 -12`} />
 {:else if label}
-    <text class="halo" x={mark.x} y={mark.y + 4} font-size="12" text-anchor="middle">{label}</text>
+    <text class="halo" x={(labelAt ?? mark).x} y={(labelAt ?? mark).y + 4} font-size="12" text-anchor="middle"
+        >{label}</text
+    >
 {/if}
 
 <style>

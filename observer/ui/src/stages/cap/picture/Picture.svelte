@@ -73,6 +73,7 @@
         beads,
         asking,
         attempt,
+        sandbox,
         cluster,
         selected = 0,
         nameOf,
@@ -82,7 +83,9 @@
     const partNames = { [Way.ALWAYS]: 'ap', [Way.SURE]: 'cp', [Way.PRIMARY]: 'single-primary' };
     const twoCases = $derived(show.has('two-cases'));
     const showsAny = (...names: string[]): boolean => names.some((name) => show.has(name));
-    const footerRows = $derived(showsAny('guarantees', 'latency') ? 2 : twoCases ? 1 : 0);
+    // A sandbox has little height, so its verdicts go beside the cluster.
+    const beside = $derived(!!sandbox && width > 860);
+    const footerRows = $derived(beside ? 0 : showsAny('guarantees', 'latency') ? 2 : twoCases ? 1 : 0);
     const plainTitles = { ...titles, [Way.ALWAYS]: 'Option 1: answer', [Way.SURE]: 'Option 2: refuse' };
     const usesRaft = $derived(Object.keys(s.logs).length > 0);
     const names = $derived({
@@ -119,7 +122,7 @@
             height: height - (narrow ? 6 : 16),
             titled: views.some((view) => view.title),
             footerRows,
-            maxWidth: cluster && Math.min(620, width / views.length - (narrow ? 0 : 70)),
+            maxWidth: cluster && Math.min(beside ? 500 : 620, width / views.length - (narrow ? 0 : 70)),
         };
         return views.map((view, i) => ({
             ...view,
@@ -211,10 +214,13 @@
             {known}
             {nameOf}
             writesOnly={show.has('writes')}
-            identified={cluster !== undefined}
+            identified={!!cluster && !sandbox}
             {since}
             lowerOnly={show.has('hidden')}
-            quiet={asking || attempt?.value === '' || isLeftover || show.has('hidden')}
+            quiet={asking ||
+                (sandbox ? (request?.startedAt ?? 0) < since : attempt?.value === '') ||
+                isLeftover ||
+                show.has('hidden')}
         />
         {#if twoCases}
             {@const isolated = store.members.at(-1) ?? 0}
@@ -242,6 +248,8 @@
             )}
         {/if}
         {#if show.has('guarantees') && (!show.has('unnamed') || (request?.finishedAt && !request.isWrite))}<Guarantees
+                {beside}
+                fromNs={sandbox ? since : 0}
                 {state}
                 {store}
                 {layout}

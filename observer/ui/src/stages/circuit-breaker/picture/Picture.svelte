@@ -32,9 +32,9 @@
             const exists = (chain: number): boolean => chainServices(s, chain).length > 0;
             return exists(2) ? undefined : ['plain', 'views', ...(exists(1) ? ['protected'] : [])];
         },
-        describe: (_, node) => (node === 1 ? 'clients' : (serviceNames[positionInChain(node)] ?? '')),
+        describe: (_, node) => (node === 1 ? 'sends requests' : (serviceNames[positionInChain(node)] ?? '')),
         aboveDetails: true,
-        minHeight: (s) => (chainServices(s, 1).length > 0 ? 330 : 180),
+        minHeight: (s, _, parts) => (chainServices(s, 1).length > 0 || parts?.length ? 330 : 180),
         labelsProcesses: true,
     };
 </script>
@@ -49,24 +49,30 @@
     import { chainIndex, serviceNames, positionInChain, chainServices, viewsMax, type Chains } from '../breaker';
     import { chainHeight, chainLayout } from './layout';
     import SlidingWindow from './SlidingWindow.svelte';
+    import Outage from './Outage.svelte';
     import Results from './Results.svelte';
     import Services from './Services.svelte';
     import States from './States.svelte';
     import Timeline from './Timeline.svelte';
 
-    let { state: s, at, width, height, show, beads, cluster, nameOf, onbead }: PictureProps<Chains> = $props();
+    let { state: s, at, width, height, show, beads, cluster, sandbox, nameOf, onbead }: PictureProps<Chains> = $props();
 
     const scale = $derived(pictureScale(width, height));
     const { unit, font, page } = $derived(scale);
     const chains = $derived([0, 1].filter((chain) => show.has(chain === 0 ? 'plain' : 'protected')));
-    const circuit = $derived(chainServices(s, 1)[2]?.circuit);
-    const hasLegend = $derived(!show.has('states') && !show.has('rule') && (chains.length === 1 || height > 460));
+    const circuit = $derived(chainServices(s, sandbox ? 0 : 1)[2]?.circuit);
+    // A sandbox shows the breaker's transitions only if there is room for them.
+    const hasStates = $derived(sandbox ? !!circuit && height > 620 : show.has('trials') || show.has('rule'));
+    const hasLegend = $derived(
+        !hasStates && !show.has('states') && !show.has('rule') && (chains.length === 1 || height > 460),
+    );
 
     const hasTitles = $derived(chains.length > 1 || show.has('limit'));
 
     const poolHeight = $derived.by(() => {
         const crowded =
             chains.length > 1 || show.has('trials') || show.has('rule') || (show.has('views') && show.has('results'));
+        if (sandbox) return 62 * unit;
         if (cluster)
             return clamp(
                 54,
@@ -87,9 +93,10 @@
                     chainHeight(poolHeight, scale) +
                     (show.has('views') || show.has('calls') || show.has('held') ? strip : 0),
             ]),
+            ['outage', sandbox ? font * 7.4 : 0],
             ['results', show.has('results') || show.has('trials') ? strip + 6 * unit : 0],
             ['demand', show.has('demand') ? font * 3 : 0],
-            ['states', show.has('trials') || show.has('rule') ? font * 10.5 : show.has('states') ? font * 3.1 : 0],
+            ['states', hasStates ? font * 10.5 : show.has('states') || (sandbox && circuit) ? font * 3.1 : 0],
             ['cost', show.has('trials') ? font * 1.2 : 0],
             ['legend', hasLegend ? font * 1.2 : 0],
         ];
@@ -127,8 +134,8 @@
             };
         }),
     );
-    const [results, states, demand, cost, legend] = $derived(
-        ['results', 'states', 'demand', 'cost', 'legend'].map(insetBox),
+    const [results, states, demand, cost, legend, outage] = $derived(
+        ['results', 'states', 'demand', 'cost', 'legend', 'outage'].map(insetBox),
     );
 
     function chainTitle(chain: number): string {
@@ -201,7 +208,7 @@
             {layout}
             {scale}
             {at}
-            nameOf={cluster && nameOf}
+            nameOf={cluster && !sandbox ? nameOf : undefined}
             hasStopwatch={show.has('stopwatch')}
             bulkhead={show.has('limit') || (show.has('bulkhead') && chain === 1) ? 5 : 0}
         />
@@ -256,15 +263,9 @@
     {/each}
     {#if circuit && results && show.has('results')}<SlidingWindow {circuit} box={results} {font} />{/if}
     {#if circuit && states}
-        <States
-            box={states}
-            {font}
-            {circuit}
-            {at}
-            complete={show.has('trials') || show.has('rule')}
-            countsDown={!show.has('rule')}
-        />
+        <States box={states} {font} {circuit} {at} complete={hasStates} countsDown={!show.has('rule')} />
     {/if}
+    {#if outage}<Outage state={s} box={outage} {font} />{/if}
     {#if circuit && cost && show.has('cost')}
         <text class="bad" x={cost.x} y={cost.y + font} font-size={font}
             >Purchases rejected since the database recovered: {circuit.rejectedAfterRecovery}</text

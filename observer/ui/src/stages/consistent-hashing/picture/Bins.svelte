@@ -24,9 +24,12 @@
     const step = $derived(box.w / places);
     const [top, wide] = $derived([box.y + font * 1.6, step * 0.88]);
     const room = $derived(box.h - font * (example === undefined ? 1.6 : 3));
-    const rowsFor = (columns: number): number => Math.ceil(20 / columns);
+    const capacity = $derived(Math.max(20, ...cells.map(({ after }) => after + 1)));
+    const rowsFor = (columns: number): number => Math.ceil(capacity / columns);
     const pitchFor = (columns: number): number => Math.min((wide - 6) / columns, (room - 6) / rowsFor(columns));
-    const columns = $derived([3, 4, 5].reduce((best, n) => (pitchFor(n) > pitchFor(best) ? n : best)));
+    const columns = $derived(
+        [3, 4, 5, ...(capacity > 20 ? [6, 8, 10] : [])].reduce((best, n) => (pitchFor(n) > pitchFor(best) ? n : best)),
+    );
     const pitch = $derived(pitchFor(columns));
     const binCenterX = (node: number): number => box.x + (cluster.members.indexOf(node) + 0.5) * step;
     const cellPosition = (node: number, cell: number): Point => ({
@@ -44,7 +47,7 @@
         x={binCenterX(node)}
         y={top - font * 0.5}
         font-size={font}
-        text-anchor="middle">server {serverLetter(cluster, node)}</text
+        text-anchor="middle">{wide > font * 4 ? 'server ' : ''}{serverLetter(cluster, node)}</text
     >
     {#if example !== undefined}
         <text x={binCenterX(node)} y={top + room + font * 1.2} font-size={font - 1} text-anchor="middle"

@@ -6,7 +6,7 @@
     export const parts = [
         ...['modulo', 'hashring', 'replicated', 'formula', 'remainders', 'owners', 'successor'],
         ...['moves', 'bars', 'before', 'requests', 'available', 'shares'],
-        ...['totals', 'versus', 'average', 'lookup', 'division', 'servers', 'trials'],
+        ...['totals', 'versus', 'average', 'lookup', 'division', 'servers', 'departed', 'trials'],
     ];
 
     const largestClusterSize = (s: Hashing): number =>
@@ -51,6 +51,7 @@
         nameOf,
         onbead,
         goal,
+        attempt,
     }: PictureProps<Hashing> = $props();
 
     // The most keys that a server may hold in the hands-on scene.
@@ -183,11 +184,11 @@
             return { x: head.x + head.w / 2 - font * 12.8, y: head.y + font * (bead.at === 'formula' ? 3 : 0.7) };
         return { x: body.x + body.w / 2 - 14, y: body.y + body.h / 2 + font * 2.7 };
     }
-    const markers = $derived(placeMarkers(width, height, beads, markerPosition));
+    const markers = $derived(placeMarkers(width, height, current ? [] : beads, markerPosition));
 </script>
 
 <svg class="picture placement" {width} {height} aria-hidden="true">
-    {#if current}<Servers state={s} cluster={current} {width} {height} {nameOf} />{/if}
+    {#if current}<Servers state={s} cluster={current} {width} {height} {nameOf} {beads} {onbead} {attempt} />{/if}
     {#each panels as { cluster, later, keys, marksMoves, head, body } (cluster.members[0])}
         {@const middle = head.x + head.w / 2}
         {@const moved = keys.filter((key) => (usesModulo(cluster) ? key.moved > 0 : key.moved === 1)).length}

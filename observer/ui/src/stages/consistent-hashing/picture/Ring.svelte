@@ -70,9 +70,14 @@
     });
 
     const departed = $derived(
-        (marksMoves && slices.length <= 8 ? (cluster.before?.nodes ?? []) : [])
+        (marksMoves && slices.length <= (nameOf ? 40 : 8) ? (cluster.before?.nodes ?? []) : [])
             .filter((node) => !ringMembers(cluster).includes(node))
-            .map((node) => ({ node, ...pointForHash(cluster.positions.first[node] ?? 0, radius + font * 1.3) })),
+            .flatMap((node) =>
+                (cluster.positions.before[node] ?? []).map((hash) => ({
+                    node,
+                    ...pointForHash(hash, radius + font * 1.3),
+                })),
+            ),
     );
 
     // Place each key as a dot, and move it toward the center if it would cover another key.
@@ -83,7 +88,7 @@
             const free = lanes.findIndex((hash) => key.hash - hash > gap);
             const lane = free < 0 ? lanes.length : free;
             lanes[lane] = key.hash;
-            return { key, ...pointForHash(key.hash, radius - band - r * (1.2 + 2.3 * Math.min(lane, 4))) };
+            return { key, ...pointForHash(key.hash, radius - band - r * (1.2 + 2.3 * Math.min(lane, nameOf ? 8 : 4))) };
         });
     });
     const points = $derived(cluster.ring?.now?.points ?? 1);
@@ -128,7 +133,8 @@
         d={path}
     />
 {/each}
-{#each labels as { node, to, x, y }, i (i)}
+<!-- The many positions of a departed server take the place of the other labels. -->
+{#each departed.length > 1 ? [] : labels as { node, to, x, y }, i (i)}
     {@const color = serverColor(cluster, node)}
     {@const size = Math.max(12, disc * (isNumbered || nameOf ? 1 : 1.2))}
     <path
@@ -146,9 +152,9 @@
     >
     {#if isDown(node)}<path class="cross" d={crossPath({ x, y }, disc * 0.9)} />{/if}
 {/each}
-{#each departed as { node, x, y } (node)}
+{#each departed as { node, x, y }, i (i)}
     <circle class="before" cx={x} cy={y} r={disc} />
-    <text class="soft" {x} y={y + disc * 0.42} font-size={disc * 1.2} text-anchor="middle"
+    <text class="soft" {x} y={y + disc * 0.42} font-size={Math.max(12, disc * 1.2)} text-anchor="middle"
         >{positionLabel(node, 0)}</text
     >
 {/each}

@@ -1,42 +1,100 @@
-<!-- Draws a cluster for the live view. It shows the number of keys on each server, and the hash ring if the algorithm
-     uses one. -->
+<!-- Draws a cluster for the live view. It shows where the keys are, which of them moved, and how many each server has. -->
 <script lang="ts">
     import { many } from '../../../model/format';
     import Disc from '../../../walk/Disc.svelte';
+    import type { Bead, PictureProps } from '../../../walk/picture';
     import { processLabel } from '../../shared/cluster';
-    import { isNarrow } from '../../shared/geometry';
-    import { hasRing, placementAlgorithm, ringMembers, type Cluster, type Hashing } from '../hashing';
+    import { isNarrow, type Point } from '../../shared/geometry';
+    import Markers from '../../shared/Markers.svelte';
+    import { hasRing, placementAlgorithm, ringMembers, usesModulo, type Cluster, type Hashing } from '../hashing';
+    import { listKeys } from '../keys';
     import { keysPerServer, countUnavailableKeys, countMoves, describeAlgorithm, unlistedKeyCounts } from '../scene';
+    import Bins from './Bins.svelte';
     import { serverColor, placeKeys } from './placement';
     import Ring from './Ring.svelte';
 
-    interface Props {
-        state: Hashing;
-        cluster: Cluster;
-        width: number;
-        height: number;
-        nameOf: (node: number) => string;
-    }
+    type Props = Pick<
+        PictureProps<Hashing>,
+        'state' | 'width' | 'height' | 'nameOf' | 'beads' | 'onbead' | 'attempt'
+    > & { cluster: Cluster };
 
-    let { state: s, cluster, width, height, nameOf }: Props = $props();
-    const dotsMax = 300; // With more keys than this, the ring shows an evenly spaced sample.
+    let { state: s, cluster, width, height, nameOf, beads, onbead, attempt }: Props = $props();
+    const dotsMax = 400; // With more keys than this, the picture shows an evenly spaced sample.
+
     const narrow = $derived(isNarrow(width));
-    const font = $derived(narrow ? 12 : 15);
+    const tall = $derived(!narrow && height > 440);
+    const font = $derived(narrow ? 12 : tall ? 17 : 15);
+    const members = $derived(ringMembers(cluster));
     const keys = $derived(placeKeys(cluster, cluster, Infinity, 1));
     const dots = $derived(
         keys.filter((key, i) => i % Math.ceil(keys.length / dotsMax) === 0 || key.name === cluster.lookup?.key),
     );
-    const moved = $derived(countMoves(cluster).moved);
+    // A lab's sandbox hides the moves that only prepare the next attempt.
+    const isSetup = $derived(
+        !!attempt &&
+            (cluster.before?.nodes.length === members.length ||
+                !listKeys(cluster.keys).some((key) => key.arrived >= attempt.fromNs)),
+    );
+    const moved = $derived(isSetup ? 0 : countMoves(cluster).moved);
     const lost = $derived(countUnavailableKeys(s, cluster));
     const loads = $derived(keysPerServer(cluster, unlistedKeyCounts(s, cluster)));
-    const box = $derived({ x: narrow ? 0 : width * 0.08, y: 2, w: width * (narrow ? 0.6 : 0.42), h: height - 4 });
-    const pitch = $derived(Math.min(62, (height - 8) / cluster.members.length));
+    const total = $derived([...loads.values()].reduce((sum, count) => sum + count, 0));
+    // Earlier counts can be derived only if every key is known and has one replica.
+    const showsBefore = $derived(moved > 0 && total === keys.length);
+    const rows = $derived(
+        cluster.members.map((node) => {
+            const count = loads.get(node) ?? 0;
+            const own = keys.filter((key) => key.from === node);
+            return {
+                node,
+                count,
+                before: showsBefore ? own.length : count,
+                kept: showsBefore ? own.filter((key) => key.to === node).length : 0,
+            };
+        }),
+    );
+    const showsBins = $derived(!!attempt && usesModulo(cluster));
+
+    const box = $derived({
+        x: narrow ? 0 : width * 0.03,
+        y: 2,
+        w: width * (narrow || tall ? 0.6 : 0.5),
+        h: height - (tall ? 32 : 4),
+    });
+    const summary = $derived({ x: box.x + box.w / 2, y: showsBins ? font * 3.2 : box.y + box.h / 2 });
+    const pitch = $derived(Math.min(tall ? 72 : 62, (height - 8) / rows.length));
     const r = $derived(Math.min(pitch * 0.42, narrow ? 17 : 24));
     const left = $derived(box.x + box.w + 2 * r + (narrow ? 12 : 40));
-    const longest = $derived(Math.min(320, width - left - 12));
+    const longest = $derived(Math.min(320, width - left - 20));
+    const fullBar = $derived(
+        Math.max(1, (2 * total) / rows.length, ...rows.flatMap(({ count, before }) => [count, before])),
+    );
+    const barLength = (count: number): number => (longest * count) / fullBar;
+    const rowY = (row: number): number => height / 2 + (row + 0.5 - rows.length / 2) * pitch;
+
+    function markerPosition(bead: Bead): Point {
+        if (bead.at === 'moves')
+            return showsBins
+                ? { x: summary.x - font * 8.5, y: font * 1.4 }
+                : { x: summary.x, y: summary.y + font * 3.8 };
+        const row = rows.findIndex(({ count, before }) =>
+            bead.at === 'departed' ? count === 0 && before > 0 : count === Math.max(...loads.values()),
+        );
+        return { x: left - 2 * r - 14, y: rowY(row) - r * 0.8 };
+    }
 </script>
 
-{#if hasRing(placementAlgorithm(cluster))}
+{#if showsBins}
+    <Bins
+        {cluster}
+        keys={dots}
+        box={{ ...box, y: font * 6, h: box.h - font * 6.4 }}
+        {font}
+        places={rows.length}
+        marksMoves={moved > 0}
+        example={undefined}
+    />
+{:else if hasRing(placementAlgorithm(cluster))}
     <Ring
         state={s}
         {cluster}
@@ -50,29 +108,38 @@
         {nameOf}
     />
 {/if}
-<g transform="translate({box.x + box.w / 2} {height / 2})" font-size={font} text-anchor="middle">
-    <text class="strong" y={-font}>{describeAlgorithm(cluster).title}</text>
-    <text y={font * 0.4}>{moved > 0 ? `${moved} of ${keys.length} keys moved` : many(keys.length, 'key')}</text>
-    <text class={lost > 0 ? 'bad' : 'soft'} y={font * 1.8}
+<g transform="translate({summary.x} {summary.y})" font-size={font} text-anchor="middle">
+    <text class="strong" y={-font * 1.4}>{describeAlgorithm(cluster).title}</text>
+    <text class="halo" class:note={moved > 0} y={font * 0.4} font-size={font * (tall ? 1.4 : 1)}
+        >{moved > 0 ? `${moved} of ${keys.length} keys moved` : many(keys.length, 'key')}</text
+    >
+    <text class={lost > 0 ? 'bad' : 'soft'} y={font * 2}
         >{lost > 0 ? `${lost} unavailable` : narrow ? '' : describeAlgorithm(cluster).short}</text
     >
 </g>
-{#each cluster.members as node, i (node)}
-    {@const y = height / 2 + (i + 0.5 - cluster.members.length / 2) * pitch}
-    {@const count = loads.get(node) ?? 0}
+{#if tall && moved > 0}<text x={summary.x} y={height - 12} font-size="15" text-anchor="middle"
+        >Bright keys have moved. Dim keys have not.</text
+    >{/if}
+{#each rows as { node, count, before, kept }, i (node)}
+    {@const y = rowY(i)}
     {@const fault = processLabel(s.nodes[node])}
+    {@const bar = { x: left, y: y + 2, height: pitch / 4 }}
     <Disc x={left - r - 10} {y} {r} {node} name={nameOf(node)} life={s.nodes[node]?.life} />
-    <text class:bad={fault} x={left} y={y - 2} font-size={font}
-        >{fault ? `${fault}, ` : ''}{ringMembers(cluster).includes(node) || count > 0
-            ? many(count, 'key')
-            : 'not a member'}</text
-    >
-    <rect
-        style:fill={serverColor(cluster, node)}
-        x={left}
-        y={y + 4}
-        width={Math.max(4, (longest * count) / Math.max(1, ...loads.values()))}
-        height={pitch / 6}
-        rx="2"
-    />
+    <text class:bad={fault} x={left} y={y - 5} font-size={font}>
+        {fault ? `${fault}, ` : ''}{members.includes(node) || count + before > 0 ? many(count, 'key') : 'not a member'}
+        {#if before !== count && !fault}<tspan class="soft">(was {before})</tspan>{/if}
+    </text>
+    <g style:fill={serverColor(cluster, node)}>
+        <rect class="stayed" {...bar} width={barLength(kept)} />
+        <rect {...bar} x={left + barLength(kept)} width={barLength(count - kept)} />
+    </g>
+    {#if count < before}<rect class="before" {...bar} width={barLength(before)} />{/if}
 {/each}
+{#if tall && total > 0 && members.length > 0}
+    {@const x = left + barLength(total / members.length)}
+    <path class="pointer" d={rows.map((_, i) => `M${x} ${rowY(i)}v${pitch / 4 + 5}`).join('')} />
+    <text class="note" {x} y={rowY(rows.length - 0.4)} font-size="15" text-anchor="middle"
+        >even share: {Math.round(total / members.length)}</text
+    >
+{/if}
+<Markers {beads} {width} {height} spotOf={markerPosition} {onbead} />

@@ -41,10 +41,12 @@ export function placeKeys(now: Cluster, end: Cluster, at: number, travel: number
  */
 export function assignCells(keys: readonly PlacedKey[]): { before: number; after: number }[] {
     const settled = keys.toSorted((a, b) => Number(a.from !== a.to) - Number(b.from !== b.to));
-    return keys.map((key) => ({
-        before: keys.filter((other) => other.from === key.from).indexOf(key),
-        after: settled.filter((other) => other.to === key.to).indexOf(key),
-    }));
+    function numberWithinServer(ordered: readonly PlacedKey[], side: 'from' | 'to'): Map<PlacedKey, number> {
+        const last: Record<number, number> = {};
+        return new Map(ordered.map((key) => [key, (last[key[side]] = (last[key[side]] ?? -1) + 1)]));
+    }
+    const [before, after] = [numberWithinServer(keys, 'from'), numberWithinServer(settled, 'to')];
+    return keys.map((key) => ({ before: before.get(key) ?? 0, after: after.get(key) ?? 0 }));
 }
 
 const colors = ['--k-request', '--k-vote', '--k-control', '--k-data', '--ink'];

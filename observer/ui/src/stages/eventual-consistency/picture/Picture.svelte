@@ -31,17 +31,20 @@
     import type { Eventual, Flight } from '../eventual';
     import { heartPath } from '../layout';
     import Client from './Client.svelte';
-    import { countsPerReplica, currentKey, keys, clientReply, valueLabel, type View } from './labels';
+    import { convergenceNote, countsPerReplica, currentKey, keys, clientReply, valueLabel, type View } from './labels';
     import { layoutTriangle, linkEndpoints } from './layout';
     import Merge from './Merge.svelte';
     import MergeOrders from './MergeOrders.svelte';
     import Replica from './Replica.svelte';
     import Values from './Values.svelte';
 
-    let { state, at, width, height, show, beads, attempt, cluster, nameOf, onbead }: PictureProps<Eventual> = $props();
+    let { state, at, width, height, show, beads, attempt, sandbox, cluster, nameOf, onbead }: PictureProps<Eventual> =
+        $props();
 
     const s = $derived(show.has('second') ? { ...state, members: state.secondCluster } : state);
-    const view = $derived((Object.keys(keys) as View[]).find((name) => show.has(name)) ?? 'counter');
+    const view = $derived(
+        (Object.keys(keys) as View[]).find((name) => show.has(name) || keys[name] === sandbox?.dials.key) ?? 'counter',
+    );
     const key = $derived(keys[view]);
     const isStrong = $derived(view === 'majority' || view === 'coordinated');
     const nodes = $derived((isStrong ? s.majority.members : s.members).slice(0, 3));
@@ -60,7 +63,11 @@
     ]);
     // Reserve room for the count of likes in every scene of the main walkthrough, so that the replicas never move.
     const layout = $derived(
-        layoutTriangle(width, height, ['register', 'counter', 'tickets', 'coordinated'].includes(view) ? 2 : 0),
+        layoutTriangle(
+            width,
+            height,
+            !sandbox && ['register', 'counter', 'tickets', 'coordinated'].includes(view) ? 2 : 0,
+        ),
     );
     const font = $derived(layout.font);
     // Start each arrow at this fraction of its full length, so that it is long enough for its label from the beginning.
@@ -76,6 +83,7 @@
     const merging = $derived(cuts.some(Boolean) ? beads.slice(-1).find((bead) => bead.at === 'merge') : undefined);
 
     const status = $derived.by(() => {
+        if (sandbox) return convergenceNote(s, key);
         if (!attempt && cuts.filter(Boolean).length > 1) return { text: 'network partition', tone: 'bad' };
         if (isStrong || !s.states[nodes[0] ?? 0]?.[key]) return { text: '', tone: '' };
         if (view === 'tickets' && hasConverged(s, key) && Number(s.states[nodes[0] ?? 0]?.[key]?.value) > 1)
@@ -95,7 +103,7 @@
 
     // An attempt's message is drawn even if it carries nothing new, and it stays visible after it arrives.
     const updates = $derived(
-        attempt
+        attempt && !sandbox
             ? s.flights.filter((f) => f.sent >= attempt.fromNs && !f.lost).slice(0, 1)
             : updatesInFlight(s, key, at),
     );
@@ -115,6 +123,7 @@
         if (merging) return { x: width / 2, y: Math.max(font, height / 2 - font * 10.5) };
         if (show.has('orders'))
             return { x: Math.max(12, width / 2 - font * 14), y: font * (bead.at === 'repeat' ? 2.65 : 1.05) };
+        if (bead.at === 'status' && sandbox) return { x: layout.center.x, y: layout.center.y + font * 1.7 };
         if (bead.at === 'status') return { x: layout.center.x, y: layout.center.y - font * 2 };
         if (bead.at === 'tally') return { x: layout.tally.x + font * 27.4, y: layout.tally.y + font * 1.35 };
         if (bead.at === 'links') return { x: layout.center.x, y: layout.cards[1].y + layout.cards[1].height * 0.85 };
@@ -125,7 +134,7 @@
 
 <svg class="picture eventualpic" {width} {height} aria-hidden="true">
     <g font-size={font}>
-        {#if cluster}<Values state={s} {at} {width} {height} {cluster} {nameOf} />
+        {#if cluster && (!sandbox || s.members.length > 3)}<Values state={s} {at} {width} {height} {cluster} {nameOf} />
         {:else if merging}
             <Merge state={s} node={merging.node} {width} {height} {font} {nameOf} />
         {:else if show.has('orders')}
@@ -154,10 +163,16 @@
             {#each pairs as [a, b], i (i)}
                 {@const { from, to } = linkEndpoints(layout, a, b)}
                 {@const { x, y } = pointBetween(from, to, 0.5)}
-                <path class="wire" class:cut={cuts[i]} d={`M${from.x} ${from.y}L${to.x} ${to.y}`} />
+                <path
+                    class="wire"
+                    class:cut={cuts[i]}
+                    data-link="{nodes[a]} {nodes[b]}"
+                    d={`M${from.x} ${from.y}L${to.x} ${to.y}`}
+                />
                 {#if cuts[i]}<path class="cross" d={`M${x - 8} ${y - 8}l16 16m0 -16l-16 16`} />{/if}
             {/each}
-            <text class={status.tone} {...layout.center} font-size={font * 1.1} text-anchor="middle">{status.text}</text
+            <text class="halo {status.tone}" {...layout.center} font-size={font * 1.1} text-anchor="middle"
+                >{status.text}</text
             >
             {#each nodes as node, i (node)}
                 <Replica
@@ -167,7 +182,8 @@
                     box={layout.cards[i] ?? layout.cards[0]}
                     {font}
                     noteAbove={i === 0}
-                    timestamps={show.has('timestamps')}
+                    timestamps={show.has('timestamps') || !!sandbox}
+                    unscripted={!!sandbox}
                     latest={node === latest}
                     merged={!!attempt && updates.some((f) => f.to === node && f.arrived > 0)}
                     nameOf={shownName}

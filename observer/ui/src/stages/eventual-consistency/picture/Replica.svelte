@@ -1,11 +1,13 @@
 <!-- Draws one replica, with the value that it would return above its internal state. -->
 <script lang="ts">
+    import { processLabel } from '../../shared/cluster';
     import type { Eventual } from '../eventual';
     import Columns from './Columns.svelte';
     import {
         countsPerReplica,
         keys,
         mergeNote,
+        overwrittenNote,
         replicaNote,
         timestampLabel,
         displayedValue,
@@ -21,18 +23,35 @@
         font: number;
         noteAbove: boolean;
         timestamps: boolean;
+        unscripted: boolean; // Omits the notes that assume the walkthrough's order of events.
         latest: boolean; // Marks this replica's timestamp as the latest.
         merged: boolean; // Shows the effect of the last message that this replica received.
         nameOf: (node: number) => string;
     }
 
-    let { state: s, view, node, box, font, noteAbove, timestamps, latest, merged, nameOf }: Props = $props();
+    let {
+        state: s,
+        view,
+        node,
+        box,
+        font,
+        noteAbove,
+        timestamps,
+        unscripted,
+        latest,
+        merged,
+        nameOf,
+    }: Props = $props();
 
     const copy = $derived(s.states[node]?.[keys[view]]);
     const { value, unit } = $derived(displayedValue(s, view, node));
-    const note = $derived(
-        latest ? { text: 'latest timestamp', tone: 'good' } : merged ? mergeNote(s, node) : replicaNote(s, view, node),
-    );
+    const fault = $derived(processLabel(s.processes[node]));
+    const note = $derived.by(() => {
+        if (fault) return { text: fault, tone: 'bad' };
+        if (unscripted) return view === 'register' && value !== '0' ? overwrittenNote(s, node) : undefined;
+        if (latest) return { text: 'latest timestamp', tone: 'good' };
+        return merged ? mergeNote(s, node) : replicaNote(s, view, node);
+    });
     const hasState = $derived(timestamps || view === 'counter' || view === 'tickets' || view === 'set');
     const row = $derived({
         x: box.x + 5,
@@ -45,7 +64,7 @@
     const adds = $derived([...(copy?.removed ?? []), ...(copy?.entries ?? [])].slice(-2));
 </script>
 
-<rect class="replica" {...box} rx="8" />
+<rect class="replica" class:stopped={fault} data-anchor={node} {...box} rx="8" />
 <text x={middle} y={box.y + font * 1.25} text-anchor="middle">replica {nameOf(node)}</text>
 <text x={middle} y={box.y + box.height * (hasState ? 0.59 : 0.72)} text-anchor="middle">
     <tspan class="strong" class:bad={view === 'tickets' && Number(value) > 1} font-size={size}>{value}</tspan>{unit

@@ -49,7 +49,7 @@ export function valueLabel(s: Eventual, key: string, node: number): string {
     return value ? `${key} = ${value}` : 'no value';
 }
 
-/** Compares the running replicas, because the picture shows no value for a replica that is killed or paused. */
+/** Compares the running replicas, because a replica that is killed or paused cannot catch up. */
 export function convergenceNote(s: Eventual, key: string): Note {
     const running = s.members.filter((node) => !processLabel(s.processes[node]));
     const [first = 0] = running;
@@ -113,6 +113,14 @@ function likeCounterStatus(s: Eventual, key: string, node: number): Note | undef
     return before && added > 0 && s.cuts.size > 0
         ? { text: `accepted ${added} more ${added === 1 ? 'like' : 'likes'}`, tone: 'good' }
         : undefined;
+}
+
+/** Says which of a replica's own totals another replica has overwritten since the total was last reset to 0. */
+export function overwrittenNote(s: Eventual, node: number): Note | undefined {
+    const { entries = [], removed = [] } = s.states[node]?.[keys.register] ?? {};
+    const resetAt = Math.max(0, ...removed.filter((entry) => entry.word === '0').map((entry) => entry.time));
+    const own = removed.findLast((entry) => entry.by === node && entry.time > resetAt);
+    return own && entries[0]?.by !== node ? { text: `overwritten (was ${own.word})`, tone: 'bad' } : undefined;
 }
 
 /** Describes how the last message that a replica received changed its count of likes. */

@@ -100,7 +100,9 @@
     {#each informed.filter(({ from }) => places.has(from)) as { node, from } (node)}
         {@const line = lineBetween(from, node)}
         {@const labeled =
-            node === informed.at(-1)?.node && textWidth(news.text, 14) + 50 < distance(line.from, line.to)}
+            members.length <= meshMax &&
+            node === informed.at(-1)?.node &&
+            textWidth(news.text, 14) + 50 < distance(line.from, line.to)}
         <Message {...line} progress={1} color={news.color} label={labeled ? news.text : ''} filled />
     {/each}
 {/if}

@@ -43,9 +43,14 @@
     import Spread from './Spread.svelte';
 
     const props: PictureProps<Gossip> = $props();
+    // After the learner's own fault or repair, the news is about membership instead of an update.
+    const followsFault = $derived(!!props.sandbox && !props.attempt?.value && !!props.action?.nodes.length);
     const View = $derived(
-        Object.entries({ latest: Latest, members: Members, cost: Cost }).find(([part]) => props.show.has(part))?.[1] ??
-            Spread,
+        followsFault
+            ? Latest
+            : (Object.entries({ latest: Latest, members: Members, cost: Cost }).find(([part]) =>
+                  props.show.has(part),
+              )?.[1] ?? Spread),
     );
 </script>
 

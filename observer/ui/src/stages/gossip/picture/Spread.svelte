@@ -5,6 +5,7 @@
     import { placeCaptionMarkers, nearbySpots } from '../../../walk/beads';
     import Numeral from '../../../walk/Numeral.svelte';
     import type { Bead, PictureProps } from '../../../walk/picture';
+    import { processLabel } from '../../shared/cluster';
     import { clamp, isNarrow, textWidth, type Point } from '../../shared/geometry';
     import Trials from '../../shared/Trials.svelte';
     import { trialResults } from '../../shared/trials';
@@ -13,7 +14,20 @@
     import { layoutRing, partialArc } from '../layout';
     import { expectedRounds, informedByRound, roundAt } from './rounds';
 
-    let { state: s, at, end, width, height, show, beads, asking, attempt, onbead }: PictureProps<Gossip> = $props();
+    let {
+        state: s,
+        at,
+        end,
+        width,
+        height,
+        show,
+        beads,
+        asking,
+        attempt,
+        sandbox,
+        nameOf,
+        onbead,
+    }: PictureProps<Gossip> = $props();
     const source = 1;
     const colors = ['var(--k-vote)', 'var(--k-data)', 'var(--k-control)'];
     const small = $derived(isNarrow(width));
@@ -27,7 +41,7 @@
     const focus = $derived(shown.at(-1) ?? 0);
     const updateColor = (i: number): string | undefined => colors[show.has('newest') ? 1 : i];
     const update = $derived(
-        asking || attempt?.value === ''
+        asking || (sandbox ? (s.rumors.at(-1)?.at ?? 0) < (attempt?.fromNs ?? 0) : attempt?.value === '')
             ? undefined
             : s.rumors.find(({ key }) => key === final.state.rumors[focus]?.key),
     );
@@ -37,7 +51,9 @@
     const showsTrials = $derived(show.has('trials'));
     // Show the chart only once it has an update to plot.
     const charted = $derived(
-        showsTrials || (show.has('chart') && shown.some((i) => (i === focus ? update : s.rumors[i]))),
+        sandbox
+            ? !small
+            : showsTrials || (show.has('chart') && shown.some((i) => (i === focus ? update : s.rumors[i]))),
     );
     const area = $derived.by(() => {
         if (small) return { top: 0, width, height: charted ? height * 0.5 : height };
@@ -57,13 +73,15 @@
             ? nodes.slice(1).flatMap((node) => arrowBetween(source, node, 1) ?? [])
             : [],
     );
-    const stale = $derived(show.has('stale') && informed < nodes.length);
+    const stale = $derived(show.has('stale') && !!update && !sandbox?.running && informed < nodes.length);
     // An arrow to each node that has the update, from the peer that sent it. The first two updates omit these
     // arrows, so that the messages of each round stand out.
     const deliveries = $derived(
         Object.entries(update?.deliveries ?? {}).flatMap(([node, delivery]) => {
             const way = arrowBetween(delivery.from, Number(node), 1);
-            return way && focus >= 2 && nodes.length <= 20 ? [{ ...way, repaired: delivery.repaired }] : [];
+            return way && (focus >= 2 || sandbox) && nodes.length <= 20
+                ? [{ ...way, repaired: delivery.repaired }]
+                : [];
         }),
     );
     // When the picture counts messages, the duplicates of all rounds stay visible.
@@ -110,7 +128,23 @@
         }),
     );
 
-    const curves = $derived(
+    // A sandbox compares the latest update with those of the previous attempts.
+    const earlierCurves = $derived(
+        (sandbox?.earlier ?? []).slice(-2).flatMap(({ label, fromNs, toNs }, i) => {
+            const one = s.rumors.find((rumor) => rumor.at >= fromNs && rumor.at <= toNs);
+            return one
+                ? [
+                      {
+                          color: colors[2 * i],
+                          counts: informedByRound(one, nodes.length, toNs, interval),
+                          repairedFrom: Infinity,
+                          label,
+                      },
+                  ]
+                : [];
+        }),
+    );
+    const ownCurves = $derived(
         shown.flatMap((i) => {
             const one = i === focus ? update : s.rumors[i];
             if (!one) return [];
@@ -131,6 +165,7 @@
             return [{ color: updateColor(i), counts, repairedFrom, label: result ? `${text}: ${result}` : text }];
         }),
     );
+    const curves = $derived([...earlierCurves, ...ownCurves]);
     const directLabel = $derived(`direct: ${nodes.length - 1} rounds (calculated)`);
     const legend = $derived([
         ...curves.map(({ color, label, repairedFrom }) => ({
@@ -146,14 +181,14 @@
             .map((i) => final.state.rumors[i])
             .map((one) => (one && !asking ? informedByRound(one, nodes.length, final.at, interval).length : 0));
         const head = small ? area.height + font : area.top + font * 1.6;
-        const lines = shown.length + Number(show.has('alone'));
+        const lines = shown.length + earlierCurves.length + Number(show.has('alone'));
         return {
             head,
             left: small ? 40 : area.width + 56,
             right: width - (small ? 14 : 30),
             top: head + font * (small ? lines * 1.25 + 0.4 : lines * 1.5 + 2.4),
             bottom: small ? height - font * 1.7 : area.top + area.height - font * 3,
-            rounds: Math.max(16, ...lengths),
+            rounds: Math.max(16, ...lengths, ...earlierCurves.map(({ counts }) => counts.length)),
         };
     });
     const x = (k: number): number =>
@@ -315,8 +350,11 @@
                 </g>
             {/each}
             {#each ring.places as [node, place] (node)}
+                {@const fault = sandbox && processLabel(s.nodes[node])}
                 <circle
                     class="node"
+                    data-anchor={node}
+                    class:stopped={fault}
                     class:informed={node === source || update?.deliveries[node]}
                     class:stale={stale && !update?.deliveries[node]}
                     class:repaired={update?.deliveries[node]?.repaired}
@@ -324,7 +362,22 @@
                     cy={place.y}
                     r={ring.r}
                 />
-                {#if stale && !update?.deliveries[node] && ring.r >= 15}
+                {#if sandbox}
+                    <text
+                        class={!fault && (node === source || update?.deliveries[node]) ? 'inverse' : 'old'}
+                        x={place.x}
+                        y={place.y + 4}
+                        font-size="12"
+                        text-anchor="middle">{nameOf(node)}</text
+                    >
+                    {#if fault}<text
+                            class="halo"
+                            x={place.x}
+                            y={place.y + ring.r + 14}
+                            font-size="12"
+                            text-anchor="middle">{fault}</text
+                        >{/if}
+                {:else if stale && !update?.deliveries[node] && ring.r >= 15}
                     <text class="old" x={place.x} y={place.y + 4} font-size="13" text-anchor="middle">stale</text>
                 {/if}
                 {#if node === source}<text x={place.x} y={place.y - ring.r - font * 0.45} text-anchor="middle"
@@ -336,7 +389,8 @@
             {@const keys = [
                 messages.some((way) => way.lost) && '× lost',
                 duplicates.length === 0 && messages.some((way) => way.duplicate) && 'gray arrow: duplicate',
-                duplicates.length > 0 && `gray: ${many(duplicates.length, 'duplicate')}`,
+                duplicates.length > 0 &&
+                    (sandbox ? 'gray: duplicate' : `gray: ${many(duplicates.length, 'duplicate')}`),
                 comparisons.length > 0 && 'dashed: comparison',
                 deliveries.some((way) => way.repaired) && (small ? 'blue: repaired' : 'blue: repaired by anti-entropy'),
             ].filter(Boolean)}
@@ -444,6 +498,14 @@
     .node.stale {
         fill: var(--fault-bg);
         stroke: var(--fault);
+    }
+    .node.stopped {
+        fill: var(--fault-bg);
+        stroke: var(--fault);
+        stroke-dasharray: 4 3;
+    }
+    g .inverse {
+        fill: var(--bg-1);
     }
     g .old {
         fill: var(--ink);

@@ -19,6 +19,7 @@
         visiblePeers,
         visiblePeriod,
         suspicionReportTime,
+        sandboxPeriod,
         silentPeriods,
         suspicionPeriods,
         faultLabel,
@@ -26,6 +27,7 @@
         type Period,
         type Row,
     } from './lanes';
+    import { isDeclaredDead } from './suspicions';
 
     let {
         state: s,
@@ -38,6 +40,7 @@
         ruler,
         asking,
         attempt,
+        sandbox,
         nameOf,
         roleOf,
         onbead,
@@ -47,20 +50,22 @@
     // is only an illustration, because the nodes just send heartbeats.
     const footnoteHeight = $derived(show.has('primary') || show.has('failover') ? 14 : 0);
     const layout = $derived(
-        layoutLanes(width, height - footnoteHeight, visibleDetectors(s, show), visiblePeers(s, show)),
+        layoutLanes(width, height - footnoteHeight, visibleDetectors(s, show), visiblePeers(s, show), !!sandbox),
     );
     const { small, roomy, font, disc, box, left, right, half } = $derived(layout);
     const isRule = $derived(show.has('rule'));
     // When counting false positives, start zoomed in on the first heartbeats and zoom out as time passes.
     const zooms = $derived(show.has('false-positives') && !asking);
     const sharedPeriod = $derived(
-        zooms
-            ? visiblePeriod(s, show, at)
-            : visiblePeriod(
-                  last.state,
-                  asking && (show.has('false-positives') || show.has('losses')) ? new Set() : show,
-                  last.at,
-              ),
+        sandbox
+            ? sandboxPeriod(at, attempt?.value ? attempt.fromNs : undefined)
+            : zooms
+              ? visiblePeriod(s, show, at)
+              : visiblePeriod(
+                    last.state,
+                    asking && (show.has('false-positives') || show.has('losses')) ? new Set() : show,
+                    last.at,
+                ),
     );
     const textWidth = (text: string): number => text.length * font * 0.5;
     const capitalize = (text: string): string =>
@@ -70,13 +75,13 @@
         const { timeout, phi } = rulesOf(s, watcher);
         if (show.has('both-detectors'))
             return kind === 0 ? `Fixed timeout of ${formatDuration(timeout)}` : `Phi accrual with threshold ${phi}`;
-        if (attempt?.value === '') return 'Your monitor';
+        if (attempt?.value === '' && !sandbox) return 'Your monitor';
         if (show.has('own-monitor')) return `Your monitor, ${formatDuration(timeout)} timeout`;
         if (show.has('choice'))
             return timeout < rulesOf(s, monitor).timeout
                 ? 'Short timeout: faster recovery'
                 : 'Long timeout: fewer false positives';
-        if (show.has('second-monitor') || show.has('failover') || show.has('timers'))
+        if (sandbox || show.has('second-monitor') || show.has('failover') || show.has('timers'))
             return `Monitor with a ${formatDuration(timeout)} timeout`;
         return roleOf(watcher) === 'the monitor' ? 'Monitor' : `Monitor (${roleOf(watcher)})`;
     }
@@ -105,6 +110,8 @@
         const suspicions = suspicionPeriods(s, row, upTo).filter(
             (one) =>
                 inView(one) &&
+                // An earlier gap may have had another timeout, or may have been a real crash.
+                (!sandbox || !one.over || (!!attempt?.value && one.from > attempt.fromNs)) &&
                 (!earlier || upTo >= one.lastBeat + timeout) &&
                 (dead || !zooms || one.from > s.degradedAt),
         );
@@ -112,23 +119,25 @@
         const detectedAt = open ? suspicionReportTime(belief, row.kind, open) : at;
         const gap = show.has('losses') && !dead && !asking ? findLossGap(s, row, at) : undefined;
         const counts = (zooms || !!gap?.length) && !dead;
-        const wasMistaken = show.has('own-monitor') && suspicions.some((one) => one.over);
+        const isAttempt = show.has('own-monitor') || !!attempt?.value;
+        const wasMistaken = isAttempt && suspicions.some((one) => one.over);
         const overdue = !!belief?.heardAt && (dead || at - belief.heardAt > 1.8 * interval);
         const timed = show.has('silence') && (gap ? !isRule : !counts) && !asking && row.kind === 0;
         const silences = show.has('silence') ? silentPeriods(belief, upTo, interval).filter(inView) : [];
         // Keep a finished pause and its timeout on screen, so that the reader can compare their lengths.
-        const pause =
-            show.has('own-monitor') && !dead ? silences.slice(0, -1).find((one) => one.from >= period.from) : undefined;
+        const pause = isAttempt && !dead ? silences.slice(0, -1).findLast((one) => one.from >= period.from) : undefined;
         const timerFrom =
             gap?.from ??
             suspicions.at(-1)?.lastBeat ??
             pause?.from ??
             (show.has('timers') || overdue ? belief?.heardAt : undefined);
-        const killedAt = show.has('detection') && dead && !isRule ? truth?.since : undefined;
+        const showsCrash = show.has('detection') && dead && (!sandbox || (truth?.since ?? 0) >= period.from);
+        const killedAt = showsCrash && !isRule ? truth?.since : undefined;
         const mistakes = suspicions.length;
 
         let status = open ? 'suspected' : belief?.heardAt && !earlier ? 'presumed alive' : '';
         if (counts || wasMistaken) status = `${mistakes} false positive${mistakes === 1 ? '' : 's'}`;
+        else if (sandbox && isDeclaredDead(belief)) status = 'declared dead';
         else if (isRule) status = open && truth ? `detected after ${formatDuration(detectedAt - truth.since)}` : '';
         let measure: (Period & { text: string }) | undefined;
         if (killedAt !== undefined) {
@@ -150,7 +159,7 @@
             status,
             counts,
             measure,
-            crashedAt: show.has('detection') && dead ? truth?.since : undefined,
+            crashedAt: showsCrash ? truth?.since : undefined,
             note: isRule ? '' : gap ? '× = lost heartbeat' : crashNote(killedAt, belief?.heardAt ?? 0),
             name:
                 capitalize(roleOf(row.peer)) +
@@ -276,14 +285,23 @@
 <g font-size={font} class:small>
     {#each layout.panels as panel, i (i)}
         <rect class="panel" x={box.left} y={panel.top} width={box.right - box.left} height={panel.height} rx="8" />
-        <text class="title" x={left} y={panel.top + (small ? 19 : 35)} font-size={font * 1.15}>{panelTitle(panel)}</text
+        {#if sandbox}<rect
+                data-anchor={monitor}
+                x={box.left}
+                y={panel.top}
+                width={Math.min(320, right - left)}
+                height="30"
+                fill="none"
+            />{/if}
+        <text class="title" x={left} y={panel.top + (small ? 19 : sandbox ? 24 : 35)} font-size={font * 1.15}
+            >{panelTitle(panel)}</text
         >
     {/each}
 
     {#each lanes as lane, i (i)}
         {@const [start, stop, flight] = [pointOnLink(lane, 0), pointOnLink(lane, 1), heartbeatInFlight(lane)]}
         {@const top = lane.y - half}
-        <path class="wire" d={`M${start.x} ${start.y}L${stop.x} ${stop.y}`} />
+        <path class="wire" data-link="{lane.watcher} {lane.peer}" d={`M${start.x} ${start.y}L${stop.x} ${stop.y}`} />
         {#if flight?.lost}
             <path class="lost" d={`M${flight.spot.x - 6} ${flight.spot.y - 6}l12 12m0 -12l-12 12`} />
         {:else if flight}
@@ -343,14 +361,14 @@
             {#if lane.timer}
                 {@const { from, to, text } = lane.timer}
                 {@const isCrowded = lane.lost.length > 0 || to - from <= textWidth(text) + 4}
-                {@const isOutside = !!lane.pause || (isCrowded && show.has('second-monitor') && !isRule)}
+                {@const isOutside = (!!lane.pause && !sandbox) || (isCrowded && show.has('second-monitor') && !isRule)}
                 {@const label = [text, 'timeout'].find((one) => to - from > textWidth(one) + 4)}
                 {@const free = lane.lost.length > 0 ? lane.x(lane.lost.at(-1) ?? 0) + font : from}
                 <rect class="timer" x={from} y={top} width={to - from} height={2 * half} />
                 {#if isOutside}
                     <text class="measured" x={from} y={yAboveLane(lane) - font * 1.65}>{text}</text>
                     <path class="measure" d={`M${from} ${yAboveLane(lane) - font * 1.05}v-4H${to}v4`} />
-                {:else if label}
+                {:else if label && !lane.pause}
                     <text class="timer-label" x={(free + to) / 2} y={lane.y + font * 0.35} text-anchor="middle"
                         >{label}</text
                     >
@@ -375,7 +393,7 @@
             {#if lane.crashedAt !== undefined}
                 <path class="crash" d={`M${lane.x(lane.crashedAt)} ${top + 6}l-6 -10h12Z`} />
             {/if}
-            {#if lane.note && roomy && (i === 0 || show.has('own-monitor'))}
+            {#if lane.note && !sandbox && roomy && (i === 0 || show.has('own-monitor'))}
                 <text class="note" x={right} y={yBelowLane(lane) + font * 2.1} text-anchor="end">{lane.note}</text>
             {/if}
             {#if lane.measure && roomy}
@@ -419,7 +437,7 @@
     {#each layout.servers as { peer, y } (peer)}
         {@const isRival = show.has('two-primaries') && peer === former && !isDead(s.truth[peer]?.life)}
         {@const trouble = faultLabel(s, peer)}
-        <Disc x={disc.x} {y} r={disc.r} name={nameOf(peer)} life={s.truth[peer]?.life} />
+        <Disc x={disc.x} {y} r={disc.r} node={peer} name={nameOf(peer)} life={s.truth[peer]?.life} />
         {#if roomy}
             <text class="trouble" x={disc.x} y={y + disc.r + font * 1.15} text-anchor="middle">{trouble}</text>
             {#if peer === primary || isRival}

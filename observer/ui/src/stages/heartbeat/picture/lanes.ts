@@ -61,15 +61,22 @@ export function visibleDetectors(s: Heartbeats, show: ReadonlySet<string>): Dete
     return watchers.map((watcher) => ({ watcher, kind: rulesOf(s, watcher).decides }));
 }
 
-export function layoutLanes(width: number, height: number, detectors: Detector[], peers: number[]): Layout {
+/** Set `low` for a picture with little height, to get smaller margins. */
+export function layoutLanes(
+    width: number,
+    height: number,
+    detectors: Detector[],
+    peers: number[],
+    low = false,
+): Layout {
     const small = isNarrow(width);
-    const [margin, gap, title] = small ? [6, 8, 26] : [24, 24, 50];
+    const [margin, gap, title] = small ? [6, 8, 26] : low ? [6, 8, 34] : [24, 24, 50];
     const count = Math.max(1, peers.length);
     const room = height - 2 * margin - gap * (detectors.length - 1);
     const pitch = Math.min((room / detectors.length - title) / count, small ? 170 : 270);
     const panelHeight = title + pitch * count;
     const first = margin + (room - panelHeight * detectors.length) / 2;
-    const roomy = pitch >= (small ? 72 : 110);
+    const roomy = pitch >= (small || low ? 72 : 110);
     const panels = detectors.map((detector, i) => {
         const top = first + i * (panelHeight + gap);
         const rows = peers.map((peer, k) => ({
@@ -123,6 +130,13 @@ export function visiblePeriod(s: Heartbeats, show: ReadonlySet<string>, end: num
     if (show.has('timers')) return periodNearEnd(2.5 * timeout, 1.05 * timeout);
     if (show.has('detection')) return periodNearEnd(1.6 * timeout, 0.12 * timeout);
     return show.has('silence') ? periodNearEnd(2.8 * timeout, 0.05 * timeout) : periodNearEnd(12 * interval, interval);
+}
+
+/** Returns the time range to draw in a sandbox. Every attempt has the same scale, so that they can be compared. */
+export function sandboxPeriod(at: number, attemptStart: number | undefined): Period {
+    const span = 3000 * ms;
+    const to = Math.max(at + 100 * ms, attemptStart === undefined ? 0 : attemptStart + span - 400 * ms);
+    return { from: to - span, to };
 }
 
 /** Returns the period around a server's earlier crash, shifted so that it lines up with the other lanes. */

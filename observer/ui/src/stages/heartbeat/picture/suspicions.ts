@@ -2,7 +2,7 @@
 import { list, many } from '../../../model/format';
 import { Detector } from '../../../wire/gen/heartbeat_pb';
 import { roundDuration } from '../../shared/labels';
-import { rulesOf, silenceOf, type Heartbeats, type Rules } from '../heartbeat';
+import { rulesOf, silenceOf, type Belief, type Heartbeats, type Rules } from '../heartbeat';
 
 const [suspected, dead] = [2, 3]; // values of Belief.state
 
@@ -12,6 +12,8 @@ export interface PeerRow {
     text: string;
     suspected: boolean;
 }
+
+export const isDeclaredDead = (belief: Belief | undefined): boolean => belief?.state === dead;
 
 export const suspectedPeers = (s: Heartbeats, node: number): number[] =>
     s.nodes.filter((peer) => (s.beliefs[node]?.[peer]?.state ?? 0) >= suspected);

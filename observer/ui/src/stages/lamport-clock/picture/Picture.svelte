@@ -36,7 +36,8 @@
                 .filter((to) => to !== from)
                 .map((to) => ({ label: `Send from n${from} to n${to}`, line: `do n${from} send n${to}` })),
         ],
-        minHeight: (s, width) => (showsQueues(s, width) ? 150 : 60) + 44 * s.nodes.length,
+        minHeight: (s, width, parts) =>
+            parts?.includes('wall-log') ? 400 : (showsQueues(s, width) ? 150 : 60) + 44 * s.nodes.length,
     };
 </script>
 
@@ -62,15 +63,18 @@
         beads,
         asking,
         cluster,
+        sandbox,
         roleOf,
         onbead,
     }: PictureProps<LamportClock> = $props();
-    const nameOf = (node: number): string => (cluster ? roleOf(node) : roleTitle(roleOf(node)));
+    // A lab's sandbox keeps the walkthrough's names and layout.
+    const generic = $derived(!!cluster && !sandbox);
+    const nameOf = (node: number): string => (generic ? roleOf(node) : roleTitle(roleOf(node)));
 
     /** The events of the scene, including those that the replay has not reached yet. */
     const marks = $derived.by(() => {
         const all = end?.()?.state.events ?? s.events;
-        if (cluster) return all.slice(-Math.floor(width / 56));
+        if (generic) return all.slice(-Math.floor(width / 56));
         const sinceLast = (word: string): typeof all =>
             all.slice(
                 Math.max(
@@ -78,7 +82,7 @@
                     all.findLastIndex((m) => m.word === word && m.kind !== 'receive'),
                 ),
             );
-        if (show.has('last-order')) return sinceLast('ordered');
+        if (show.has('last-order')) return sinceLast('ordered').slice(-10);
         if (show.has('last-backup')) return sinceLast('backup');
         return show.has('since-release')
             ? all.slice(all.findLastIndex((m) => m.word === 'leaves') + 1)
@@ -128,7 +132,8 @@
         const skew = s.skews[node] ?? 0;
         if (show.has('vectors')) return '';
         if (show.has('total-order')) return `ID ${node}`;
-        if (show.has('skew')) return skew > 0 ? `${small ? '' : 'clock '}${skew / 1e9} s fast` : '';
+        if (show.has('skew'))
+            return skew ? `${small ? '' : 'clock '}${Math.abs(skew) / 1e9} s ${skew > 0 ? 'fast' : 'slow'}` : '';
         return show.has('timestamps') ? `counter ${counterAt(s.events, node, at)}` : '';
     }
 
@@ -149,7 +154,9 @@
             return { x: small ? 2 : 20, y: lane - font * 1.5, width: left - (small ? 6 : 24), height: font * 3.2 };
         if (!isAtEvent(bead) || !spot)
             return padBox(
-                show.has('queues') || bead.at.startsWith('compare') ? panel : rowBox(Math.max(0, rows.length - 1)),
+                show.has('queues') || bead.at.startsWith('compare')
+                    ? panel
+                    : rowBox(bead.at === 'wall-log' ? 0 : Math.max(0, rows.length - 1)),
                 small ? 1 : 5,
                 small ? 6 : 10,
             );
@@ -165,7 +172,17 @@
         {@const note = laneSubtitle(node)}
         <g style:color={laneColor(s.nodes, node)}>
             <path class="lane" d={`M${left} ${y}H${width - panel.x}`} />
-            {#if cluster}
+            {#if sandbox}<rect
+                    data-anchor={node}
+                    x={small ? 2 : 18}
+                    y={y - font * 1.5}
+                    width={left - (small ? 4 : 14)}
+                    height={font * 3.2}
+                    rx="6"
+                    fill="var(--bg-2)"
+                    stroke="currentColor"
+                />{/if}
+            {#if generic && cluster}
                 <Disc x={left / 2} {y} r={17} {node} name={nameOf(node)} life={cluster.processes[node]?.life} />
             {:else}
                 <text class="service" x={small ? 6 : 30} y={y + (note ? -3 : font * 0.35)} font-size={font + 2}

@@ -2,7 +2,7 @@
 <script lang="ts">
     import { isDead } from '../../../model/processes';
     import Disc from '../../../walk/Disc.svelte';
-    import { linkState, processLabel, type ClusterState } from '../../shared/cluster';
+    import { linkState, processLabel, travelTime, type ClusterState } from '../../shared/cluster';
     import { fitText } from '../../shared/labels';
     import Link from '../../shared/Link.svelte';
     import type { End, PictureProps } from '../../../walk/picture';
@@ -27,12 +27,13 @@
         layout: Layout;
         show: ReadonlySet<string>;
         asking: boolean;
+        named: boolean; // True if the nodes have the names that the lab gave them.
         attempt: PictureProps<Quorum>['attempt'];
         cluster: ClusterState | undefined;
         nameOf: (node: number) => string;
     }
 
-    let { state: s, end, at, layout, show, asking, attempt, cluster, nameOf }: Props = $props();
+    let { state: s, end, at, layout, show, asking, attempt, cluster, named, nameOf }: Props = $props();
 
     const { font, radius } = $derived(layout);
     const replicas = $derived(replicaNodes(s));
@@ -45,8 +46,8 @@
         return latest && latest.startedAt >= (attempt?.fromNs ?? 0) ? latest : undefined;
     });
     const reads = $derived(s.requests.filter((r) => !r.write && r.key === key && r.finishedAt > 0));
-    // A walkthrough hides the first write of a key, which only sets the initial value.
-    const current = $derived(write && (cluster || write.writes > 1) ? write : undefined);
+    // A lab hides the first write of a key, which only sets the initial value.
+    const current = $derived(write && (!named || write.writes > 1) ? write : undefined);
     const shared = $derived(show.has('overlap') ? quorumOverlap(write, read) : []);
     const hasSucceeded = (r: Request | undefined): r is Request => r !== undefined && r.finishedAt > 0 && !r.failed;
     // The nodes that store no replica. Before the first requests, the last two of them are drawn as the coordinators.
@@ -129,21 +130,22 @@
             (r) => r.startedAt === request.startedAt && r.coordinator === request.coordinator,
         );
         const known = full?.exchanges.find((l) => l.node === leg.node) ?? leg;
+        const latency = (cluster && travelTime(cluster, request.coordinator, leg.node)) || s.latency;
         const elapsedFraction = (from: number, to: number): number => clamp(0, (at - from) / Math.max(1, to - from), 1);
         if (!request.write && isLate(request, leg.node)) return { share: 0.53, text: 'late', tone: 'late' };
         if (cluster && linkState(cluster, request.coordinator, leg.node).cut) return undefined;
         if (!leg.arrived) {
-            if (at > leg.sent + 2 * s.latency || isDead(s.processes[leg.node]?.life ?? 'running')) return undefined;
+            if (at > leg.sent + 2 * latency || isDead(s.processes[leg.node]?.life ?? 'running')) return undefined;
             const text = request.write ? versionLabel(request.writes) : 'read';
             return {
-                share: 0.2 + 0.6 * elapsedFraction(leg.sent, known.arrived || leg.sent + s.latency),
+                share: 0.2 + 0.6 * elapsedFraction(leg.sent, known.arrived || leg.sent + latency),
                 text,
                 tone: '',
             };
         }
         if (!leg.done) return undefined;
         const counts = (full ?? request).finishedAt === 0 || (full ?? request).counted.includes(leg.node);
-        if (!counts || (cluster && !leg.replyReceivedAt && at > leg.done + 2 * s.latency)) return undefined;
+        if (!counts || (cluster && !leg.replyReceivedAt && at > leg.done + 2 * latency)) return undefined;
         const text = request.write ? 'ack' : versionLabel(leg.writes);
         const arrival = Math.max(known.replyReceivedAt, leg.done + 1);
         const share =
@@ -151,7 +153,7 @@
             0.27 *
                 (leg.replyReceivedAt
                     ? 1
-                    : elapsedFraction(leg.done, known.replyReceivedAt ? arrival : leg.done + s.latency));
+                    : elapsedFraction(leg.done, known.replyReceivedAt ? arrival : leg.done + latency));
         return { share, text, tone: !request.write && leg.writes < (write?.writes ?? 0) ? 'old' : '' };
     }
 </script>
@@ -218,7 +220,8 @@
             y={above ? outer.y - font * 0.5 : outer.y + outer.height + font * 1.2}
             text-anchor="middle"
         >
-            {cluster ? 'latest ' : ''}{side} quorum{cluster || (frames.length > 1 && !show.has('sizes'))
+            {cluster && !attempt?.value ? 'latest ' : ''}{side} quorum{cluster ||
+            (frames.length > 1 && !show.has('sizes'))
                 ? `: ${[...request.counted, ...request.substitutes]
                       .sort((a, b) => a - b)
                       .map(nameOf)
@@ -255,7 +258,18 @@
             {@const { from, to } = linkEndpoints(side, box)}
             {@const request = side === 'write' ? current : read}
             {@const replica = replicas[i] ?? 0}
-            {#if cluster && coordinators[side]}<Link a={coordinators[side]} b={replica} {from} {to} {cluster} />{/if}
+            {@const labelAt = {
+                x: to.x + Math.sign(from.x - to.x) * (font + 28),
+                y: to.y + (to.y > from.y + 1 ? 1 : -1) * (font < 14 ? 20 : 12),
+            }}
+            {#if cluster && coordinators[side]}<Link
+                    a={coordinators[side]}
+                    b={replica}
+                    {labelAt}
+                    {from}
+                    {to}
+                    {cluster}
+                />{/if}
             {#if !cluster || (request?.counted.includes(replica) && !linkState(cluster, coordinators[side], replica).cut)}<path
                     class={`wire ${side}`}
                     class:used={request?.counted.includes(replicas[i] ?? 0)}
@@ -286,7 +300,7 @@
             >
                 <rect {...box} rx="6" data-anchor={node} />
                 <text class="strong" x={box.x + font * 0.6} y={y + font * (twoLines ? -0.2 : 0.35)}
-                    >{cluster
+                    >{!named || (cluster && !twoLines && processLabel(s.processes[node]))
                         ? `${nameOf(node)}, ${(!twoLines && processLabel(s.processes[node])) || 'replica'}`
                         : `replica ${nameOf(node)}`}</text
                 >

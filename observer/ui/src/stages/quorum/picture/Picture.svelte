@@ -47,6 +47,7 @@
         beads,
         asking,
         attempt,
+        sandbox,
         cluster,
         nameOf,
         onbead,
@@ -88,7 +89,18 @@
     {:else if table}
         <Trials state={s} {table} />
     {:else}
-        <Cluster state={s} end={end?.()} {at} {layout} {show} {asking} {attempt} {cluster} {nameOf} />
+        <Cluster
+            state={s}
+            end={end?.()}
+            {at}
+            {layout}
+            {show}
+            {asking}
+            {attempt}
+            {cluster}
+            {nameOf}
+            named={!cluster || !!sandbox}
+        />
     {/if}
     <Markers {beads} {width} {height} spotOf={markerPosition} {onbead} />
 </svg>

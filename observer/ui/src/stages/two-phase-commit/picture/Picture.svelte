@@ -91,6 +91,7 @@
         beads,
         asking,
         attempt,
+        sandbox,
         cluster: network,
         selected = 0,
         nameOf,
@@ -250,7 +251,7 @@
                 prepared={show.has('prepared') && !show.has('blocked')}
                 quiet={guessing}
                 {network}
-                nameOf={network && nameOf}
+                nameOf={network && !sandbox ? nameOf : undefined}
             />
             {#if network && cluster.coordinator}<Clients
                     state={s}
