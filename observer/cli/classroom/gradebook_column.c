@@ -144,14 +144,14 @@ static size_t detect_platform_column(struct gradebook *b)
     const struct strings *headings = &b->rows[0];
     size_t identifier = gradebook_find_cell(headings, "identifier");
     b->maximum_column = gradebook_find_cell(headings, "maximumgrade,pointsavailable");
-    size_t first = identifier == CLASS_NONE ? 0 : identifier;
-    b->is_worksheet = gradebook_identifies_students(b, headings->all[first]) &&
-                      gradebook_has_participants(b, first);
+    for (size_t i = 0; i < headings->n; i++)
+        b->is_worksheet |= gradebook_has_participants(b, i);
     if (!b->is_worksheet)
         return gradebook_find_cell(headings, "pointsawarded");
     if (identifier != CLASS_NONE || b->maximum_column != CLASS_NONE)
         return gradebook_find_cell(headings, "grade");
-    b->maximum_column = find_translated_maximum(b);
+    if (gradebook_has_participants(b, 0)) /* Otherwise, the columns were rearranged. */
+        b->maximum_column = find_translated_maximum(b);
     return b->maximum_column == CLASS_NONE ? CLASS_NONE : b->maximum_column - 1;
 }
 

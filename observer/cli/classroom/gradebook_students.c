@@ -55,13 +55,19 @@ static bool normalize_numeric_id(char *text)
  * followed by a number. */
 bool gradebook_has_participants(const struct gradebook *b, size_t column)
 {
-    const char *first = b->n > 1 ? gradebook_cell(b, 1, column) : "";
-    size_t word = strcspn(first, DIGITS);
-    return word >= 9 && first[word] &&
-           (column == 0 || gradebook_is_one_of(gradebook_cell(b, 0, column), "identifier")) &&
-           !first[word + strspn(first + word, DIGITS " ")] &&
-           !gradebook_is_one_of(gradebook_cell(b, 0, column),
-                                "student,name,fullname,username,githubusername");
+    const char *heading = gradebook_cell(b, 0, column);
+    if (!gradebook_is_one_of(heading, "identifier,id") &&
+        (column > 0 || !is_identity_heading(b, heading) ||
+         gradebook_is_one_of(heading, full_names) ||
+         gradebook_is_one_of(heading, "username,githubusername")))
+        return false;
+    size_t participants = 0;
+    for (size_t row = 1; row < b->n; row++) {
+        const char *text = gradebook_cell(b, row, column);
+        size_t word = strcspn(text, DIGITS);
+        participants += word >= 9 && text[word] && !text[word + strspn(text + word, DIGITS " ")];
+    }
+    return 2 * participants >= b->n; /* This is a majority of the rows below the headings. */
 }
 
 static void index_identity_column(struct gradebook *b, size_t column, struct class_list *list)
@@ -118,7 +124,7 @@ void gradebook_index_students(struct gradebook *b)
     /* A worksheet begins with the participant's number and name in every language. */
     for (size_t column = 0; column < b->rows[0].n; column++)
         if (is_identity_heading(b, gradebook_cell(b, 0, column)) ||
-            (b->is_worksheet && column < 2 && column != b->column))
+            (column == 1 && column != b->column && gradebook_has_participants(b, 0)))
             index_identity_column(b, column, &b->roster);
     for (size_t row = 1; row < b->n; row++) {
         char name[TEXT_MAX];
