@@ -38,11 +38,28 @@ forbid() { # FILE FUNCTION CALL
     edit "$1" "/^func ([a-z]* \*$2(.*{\$/a syscall.Write(1, append([]byte(\`$line\`), 10)); syscall.Exit(2)"
 }
 
+# Prints an overlay entry that makes a function begin with a statement, and adds declarations to its file.
+override() { # FILE FUNCTION STATEMENT [DECLARATIONS]
+    edit "$1" "/^func $2(.*{\$/a $3"$'\n'"\$a ${4:-//}"
+}
+
+# WASI has no process ID, executable, user, network interface or time zone database. The process ID comes from the
+# seed, because programs put it into identifiers. The other values are the same for all nodes, as on one real machine.
+print_machine_overlay() {
+    local draw='if pid[3] == 0 { RandomGet(pid[:3]); pid[3] = 1 }; return 1<<23 | int(pid[0])<<16 | int(pid[1])<<8 | int(pid[2])'
+    printf '%s,' "$(override syscall/syscall_wasip1.go Getpid "$draw" 'var pid [4]byte')" \
+        "$(override os/executable.go Executable 'return "/node", nil')" \
+        "$(override os/user/lookup.go Current 'return &User{Uid: "1", Gid: "1", Username: "node", HomeDir: "/"}, nil')" \
+        "$(override net/interface_stub.go interfaceTable 'return []Interface{{1, 1500, "eth0", HardwareAddr{2, 0, 0, 0, 0, 1}, FlagUp}}, nil')" \
+        "$(edit time/embed.go '/^..go:build/d')"
+}
+
 # Under WASI, Go waits for signals in a busy loop, and it fails to start processes or to connect
 # without ever calling the host. Go allows no overlay for a toolchain in its module cache.
 print_overlay() {
     printf '{"Replace":{'
     if [[ $root != "$("$go" env GOMODCACHE)"/* ]]; then
+        print_machine_overlay
         printf '%s,%s,%s' "$(edit os/signal/signal.go '/go watchSignalLoop()/d; /^\tsignalWaitUntilIdle()/d')" \
             "$(forbid os/exec/exec.go 'Cmd) Start' 'exec.Cmd.Start()')" \
             "$(forbid net/dial.go 'Dialer) DialContext' 'net.Dial()')"

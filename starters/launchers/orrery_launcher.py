@@ -16,6 +16,7 @@ import select
 import selectors
 import signal
 import sys
+import threading
 import time
 from typing import Any, Callable, Optional
 
@@ -201,6 +202,20 @@ def replace_clocks() -> None:
             strftime=lambda pattern, moment=None: strftime(pattern, moment or time.localtime()))
 
 
+def explain_equal_times() -> None:
+    """A program that relies on distinct times crashes only in the simulator, so its traceback gets a hint."""
+    def with_hint(hook: Callable[..., Any], error_of: Callable[..., Any]) -> Callable[..., None]:
+        def report(*args: Any) -> None:
+            error = error_of(*args)
+            if world.clock_reads > 1 and (isinstance(error, ZeroDivisionError) or "'<' not supported" in str(error)):
+                print("Simulated clocks stand still while a program runs, so two readings can be equal.", file=sys.stderr)
+            hook(*args)
+        return report
+
+    replace(sys, excepthook=with_hint(sys.excepthook, lambda kind, error, trace: error))
+    replace(threading, excepthook=with_hint(threading.excepthook, lambda failure: failure.exc_value))
+
+
 def replace_datetime() -> None:
     import datetime
 
@@ -276,6 +291,7 @@ def launch() -> None:
     replace_blocking_mode()
     replace_randomness()
     replace_threads()
+    explain_equal_times()
     order_thread_futures()
     refuse_outside_calls()
     importlib.import_module("orrery_asyncio").replace_asyncio()

@@ -185,8 +185,8 @@ const fileCalls = {
     // Descriptor 3 is the only preopened directory, and its name has one byte.
     fd_prestat_get: (fd, at) => (fd === 3 ? set64(at, 2 ** 32) : ERRNO.EBADF),
     fd_prestat_dir_name: (_, at) => void heap().write('/', at),
-    path_open: (fd, _, at, length, how, _rights, _inherited, flags, result) =>
-        set32(result, files.open(path(fd, at, length), how, flags)),
+    path_open: (fd, _, at, length, how, rights, _inherited, flags, result) =>
+        set32(result, files.open(path(fd, at, length), how, flags, rights)),
     path_filestat_get: (fd, _, at, length, result) => writeFileStatus(result, files.statusOf(path(fd, at, length))),
     path_create_directory: (...name) => files.change('mkdirSync', path(...name)),
     path_remove_directory: (...name) => files.change('rmdirSync', path(...name)),

@@ -18,6 +18,7 @@ const ERRNO = {
 };
 const [TYPE_DEVICE, TYPE_DIRECTORY, TYPE_FILE] = [2, 3, 4];
 const APPEND = 1;
+const [MAY_READ, MAY_WRITE] = [2n, 64n];
 const { O_CREAT, O_DIRECTORY, O_EXCL, O_TRUNC, O_RDONLY, O_RDWR } = fs.constants;
 const OPEN_FLAGS = [O_CREAT, O_DIRECTORY, O_EXCL, O_TRUNC]; // In the order of WASI's bits.
 
@@ -45,7 +46,7 @@ class FileTable {
         return path;
     }
 
-    open(path, how, flags) {
+    open(path, how, flags, rights = MAY_READ | MAY_WRITE) {
         const file = { path, flags, position: 0, ...this.devices[path] };
         if (!this.devices[path]) {
             const mode = OPEN_FLAGS.reduce((all, flag, bit) => (how & (1 << bit) ? all | flag : all), 0);
@@ -59,6 +60,8 @@ class FileTable {
                 return this.move(fs.writeSync, file, ...range);
             };
         }
+        if (!(rights & MAY_READ)) delete file.read;
+        if (!(rights & MAY_WRITE)) delete file.write;
         return this.entries.push(file) - 1;
     }
 

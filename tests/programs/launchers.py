@@ -65,6 +65,7 @@ def check_python():
     ends("result.py", "import concurrent.futures as f; f.Future().result()", 1, "result.py.*line 1.*Deadlock")
     ends("daemon.py", "import threading as t; t.Thread(target=t.Event().wait, daemon=True).start()", 1, "exited")
     ends("raises.py", "import threading; threading.Thread(target=lambda: typo).start()", 1, "NameError")
+    ends("elapsed.py", "import time; 1 / (time.time() - time.time())", 1, "clocks stand still")
     ends("pipe.py", "import os, select, threading as t; t.Timer(1, id).start(); select.select(os.pipe(), [], [])", 2, r"select\(\)")
     ends("process.py", "import os; os.system('true')", 2, r"os\.system\(\)")
 
@@ -103,12 +104,14 @@ def check_go():
         simulate("an old Go is explained", IDS, goroutines, 2, r"Install Go 1\.21")
         return
     repeats("goroutines", goroutines)
+    simulate("the process ID and other facts about the machine", IDS, [go, "run", HERE / "machine.go"])
     simulate("goroutines across restarts", RESTARTS, goroutines)
     for name, package, call, code, pattern in (
         ("process", "os/exec", 'exec.Command("true").Run()', 2, r"exec\.Cmd\.Start\(\)"),
         ("socket", "net", 'net.Dial("unix", "missing")', 2, r"net\.Dial\(\)"),
         ("unportable", "syscall", "syscall.Gettid()", 2, "Gettid.*does not build for WASI"),
         ("typo", "os", "os.Typo()", 2, "Typo.*could not build"),
+        ("poll", "os", "for len(os.Args) > 0 {}", 3, "other goroutines"),
         ("panic", "os", "_ = os.Args[9]", 1, "index out of range"),
     ):
         ends(f"{name}.go", f'package main\nimport "{package}"\nfunc main() {{ {call} }}', code, pattern)

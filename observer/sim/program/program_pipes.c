@@ -123,8 +123,8 @@ static void check_time_limits(struct exchange *x)
             &x->answer, STEP_LIMIT,
             "reached the simulator's limit of %" PRIu64
             " s of processor time on one input. Look for an endless "
-            "loop. Simulated time does not pass while a program runs, so a loop that waits "
-            "for the clock never ends.",
+            "loop. The simulator does not preempt a program, so a loop that polls without sleeping "
+            "keeps other goroutines, threads and timers from running.",
             x->processor_ms_max / 1000);
     else
         answer_give_up(
