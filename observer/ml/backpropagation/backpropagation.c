@@ -5,6 +5,7 @@
 #include "ml/backpropagation/tell.h"
 #include "schema_backpropagation.h"
 
+#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -31,6 +32,8 @@ struct module {
     bool told_broken;
     enum goal goal;
     uint64_t goal_at; /* The layer, or the step that is under way then. */
+    bool summarizing; /* True while a `train` command collects `summary`. */
+    Backpropagation__Trained summary;
     struct trainer trainer;
     struct net scratch;
 };
@@ -106,6 +109,7 @@ static void make_network(struct module *m, struct out *out)
     memset(&m->trainer, 0, sizeof m->trainer);
     m->untold = 0;
     m->told_broken = false;
+    m->summarizing = false;
     trainer_init(&m->trainer, &m->settings, m->seed);
     tell_network(&m->trainer, m->settings.seed ? m->settings.seed : m->seed, out);
 }
@@ -167,6 +171,18 @@ static bool goal_reached(const struct module *m)
     }
 }
 
+static void update_summary(struct module *m)
+{
+    double accuracy, loss = trainer_set_loss(&m->trainer, &m->scratch, &accuracy);
+    if (!isfinite(loss))
+        return;
+    m->summary.steps = m->trainer.step - 1;
+    m->summary.final_loss = loss;
+    m->summary.mistakes = (uint32_t)lround((1 - accuracy) * m->trainer.data.n);
+    if (loss > m->summary.highest_loss)
+        m->summary.highest_loss = loss;
+}
+
 /* `ordered`: somebody asked for just these, and wants to know what they did. */
 static void go(struct module *m, Backpropagation__Grain grain, uint32_t count, bool ordered,
                struct out *out)
@@ -184,13 +200,21 @@ static void go(struct module *m, Backpropagation__Grain grain, uint32_t count, b
             continue;
         bool end = i + 1 == count || t->broken || there;
         bool told = end || grain != BACKPROPAGATION__GRAIN__STEP;
+        if (told && m->summarizing)
+            update_summary(m);
         if (told)
-            tell_step(t, m->untold, end && (ordered || there) ? &m->scratch : NULL, out);
+            tell_step(t, m->untold,
+                      end && (ordered || there || m->summarizing) ? &m->scratch : NULL, out);
         m->untold = told ? 0 : m->untold + 1;
     }
     if (t->broken && !m->told_broken) {
         m->told_broken = true;
         tell_broken(t, out);
+    }
+    if (m->summarizing && (there || t->broken)) {
+        m->summarizing = false;
+        m->goal = t->broken ? GOAL_NONE : m->goal;
+        out_trace(out, &m->summary.base);
     }
 }
 
@@ -250,10 +274,27 @@ static const char *lead(struct module *m, enum goal goal, const struct input *in
     return NULL;
 }
 
-/* The first four as their grains, at once; the last three tick by tick. */
-static const char *const orders[] = {"multiply", "phase", "example", "step", "nudge",
-                                     "forward",  "back",  "update",  NULL};
-enum { ORDER_NUDGE = 4, ORDER_FORWARD };
+/* Handles `train [STEPS]`. It starts from the initial weights, so that runs are comparable. */
+static const char *train(struct module *m, const struct input *in, struct out *out)
+{
+    uint32_t steps = 300;
+    if (!arguments_parse_numbers(in, &steps, 1))
+        return "train takes a number of steps, for example: train 300";
+    make_network(m, out);
+    backpropagation__trained__init(&m->summary);
+    update_summary(m);
+    m->summary.first_loss = m->summary.final_loss;
+    m->summarizing = true;
+    m->goal = GOAL_UPDATE;
+    m->goal_at = m->trainer.step + steps;
+    go_on(m, in->now);
+    return NULL;
+}
+
+/* The first four as their grains, at once; the last four tick by tick. */
+static const char *const orders[] = {"multiply", "phase", "example", "step",  "nudge",
+                                     "forward",  "back",  "update",  "train", NULL};
+enum { ORDER_NUDGE = 4, ORDER_FORWARD, ORDER_TRAIN = 8 };
 
 /* Returns why the command is refused, or NULL. */
 static const char *take_order(struct module *m, const struct input *in, struct out *out)
@@ -263,6 +304,8 @@ static const char *take_order(struct module *m, const struct input *in, struct o
         i++;
     if (!orders[i])
         return "unknown command";
+    if (i == ORDER_TRAIN)
+        return train(m, in, out);
     if (i >= ORDER_FORWARD)
         return lead(m, (enum goal)(GOAL_FORWARD + i - ORDER_FORWARD), in);
     if (i == ORDER_NUDGE)
@@ -340,17 +383,12 @@ static void module_check(const void *core)
 }
 
 static const ProtobufCMessageDescriptor *const traces[] = {
-    &backpropagation__network__descriptor,
-    &backpropagation__multiply__descriptor,
-    &backpropagation__example__descriptor,
-    &backpropagation__layer__descriptor,
-    &backpropagation__loss__descriptor,
-    &backpropagation__step__descriptor,
-    &backpropagation__nudge__descriptor,
-    &backpropagation__batch__descriptor,
-    &backpropagation__broken__descriptor,
-    &backpropagation__order_refused__descriptor,
-    NULL,
+    &backpropagation__network__descriptor, &backpropagation__multiply__descriptor,
+    &backpropagation__example__descriptor, &backpropagation__layer__descriptor,
+    &backpropagation__loss__descriptor,    &backpropagation__step__descriptor,
+    &backpropagation__nudge__descriptor,   &backpropagation__batch__descriptor,
+    &backpropagation__broken__descriptor,  &backpropagation__order_refused__descriptor,
+    &backpropagation__trained__descriptor, NULL,
 };
 
 const struct core_ops backpropagation_ops = {

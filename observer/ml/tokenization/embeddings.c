@@ -253,6 +253,16 @@ uint32_t embeddings_find_row(const struct embeddings *w, uint32_t id)
     return row;
 }
 
+void embeddings_look_up(const struct embeddings *w, uint32_t id, uint64_t seed,
+                        float into[EMBEDDING_SIZE])
+{
+    uint32_t row = embeddings_find_row(w, id);
+    struct random random;
+    random_seed(&random, seed << 32 | id);
+    for (int k = 0; k < EMBEDDING_SIZE; k++)
+        into[k] = row < w->n ? w->vectors[row][k] : (float)(random_unit(&random) - 0.5);
+}
+
 void embeddings_mean(const struct embeddings *w, float mean[EMBEDDING_SIZE])
 {
     memset(mean, 0, EMBEDDING_SIZE * sizeof *mean);

@@ -70,6 +70,10 @@ void embeddings_pull_toward(struct embeddings *w, uint32_t row, uint32_t neighbo
 /* Returns the token's row, or w->n if the token has no embedding. */
 uint32_t embeddings_find_row(const struct embeddings *w, uint32_t id);
 
+/* Copies any token's embedding. A rare token is never trained, so its random initial vector is
+ * derived from `seed` instead of being stored. */
+void embeddings_look_up(const struct embeddings *w, uint32_t id, uint64_t seed,
+                        float into[EMBEDDING_SIZE]);
 /* Computes the mean embedding, which is subtracted before two embeddings are compared. */
 void embeddings_mean(const struct embeddings *w, float mean[EMBEDDING_SIZE]);
 /* Returns the cosine similarity of `a` and `b` after subtracting `mean` from both. */

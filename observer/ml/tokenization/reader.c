@@ -7,10 +7,12 @@
 
 enum {
     BYTES_A_STEP = 96 << 10,
-    MIN_COUNT = 20, /* Tokens that occur fewer times than this get no embedding. */
+    MIN_COUNT = 20, /* Tokens that occur fewer times than this are not trained. */
     NEIGHBORS_SHOWN = 30,
     ANALOGIES_SHOWN = 8,
     ROWS_SHOWN = 4,
+    TOKENS_SHOWN = 120,
+    TOKEN_NEIGHBORS_SHOWN = 3,
     CONTEXT_WORDS_SHOWN = 8,
     OTHERS = 100,
     WORD_MAX = 64,
@@ -227,6 +229,62 @@ void reader_emit_neighbors(const struct reader *r, struct bytes word, const stru
     m.beside = beside_alike;
     m.others = others;
     m.rows = rows;
+    out_trace(out, &m.base);
+}
+
+struct token_report {
+    Tokenization__TokenEmbedding message;
+    float values[EMBEDDING_SIZE];
+    char *neighbors[TOKEN_NEIGHBORS_SHOWN];
+    float similarities[TOKEN_NEIGHBORS_SHOWN];
+};
+
+static Tokenization__TokenEmbedding *describe_token(const struct reader *r, uint32_t id,
+                                                    uint64_t seed, const float *mean,
+                                                    struct out *out)
+{
+    struct token_report *report = out_alloc(out, sizeof *report);
+    CHECK(report);
+    Tokenization__TokenEmbedding *m = &report->message;
+    uint32_t row = embeddings_find_row(&r->embeddings, id);
+    tokenization__token_embedding__init(m);
+    m->id = id;
+    m->rare = row == r->embeddings.n;
+    m->n_values = EMBEDDING_SIZE;
+    m->values = report->values;
+    m->neighbors = report->neighbors;
+    m->similarities = report->similarities;
+    embeddings_look_up(&r->embeddings, id, seed, m->values);
+    for (int k = 0; k < EMBEDDING_SIZE; k++)
+        m->values[k] -= mean[k];
+    if (m->rare)
+        return m;
+    struct neighbor near[TOKEN_NEIGHBORS_SHOWN];
+    m->n_neighbors = m->n_similarities = embeddings_nearest(&r->embeddings, row_vector(r, row),
+                                                            &row, 1, near, TOKEN_NEIGHBORS_SHOWN);
+    for (size_t i = 0; i < m->n_neighbors; i++) {
+        m->neighbors[i] = printable_token(r, near[i].row, out);
+        m->similarities[i] = near[i].similarity;
+    }
+    return m;
+}
+
+void reader_emit_text_embeddings(const struct reader *r, struct bytes text, uint64_t seed,
+                                 struct out *out)
+{
+    Tokenization__Embedded m = TOKENIZATION__EMBEDDED__INIT;
+    Tokenization__TokenEmbedding *tokens[TOKENS_SHOWN];
+    float mean[EMBEDDING_SIZE];
+    uint32_t *ids = out_alloc(out, (text.len + 1) * sizeof *ids);
+    CHECK(ids);
+    size_t n = tokenizer_encode(r->tokenizer, text, false, ids);
+    embeddings_mean(&r->embeddings, mean);
+    for (; m.n_tokens < n && m.n_tokens < TOKENS_SHOWN; m.n_tokens++) {
+        tokens[m.n_tokens] = describe_token(r, ids[m.n_tokens], seed, mean, out);
+        m.rare += tokens[m.n_tokens]->rare != 0;
+    }
+    m.tokens = tokens;
+    m.read = r->embeddings.read;
     out_trace(out, &m.base);
 }
 

@@ -39,6 +39,9 @@ bool reader_demonstrate_update(struct reader *r, const struct bytes words[3], ui
 void reader_emit_neighbors(const struct reader *r, struct bytes word, const struct named *beside,
                            struct out *out);
 void reader_emit_context_words(const struct reader *r, struct bytes word, struct out *out);
+/* Encodes `text` and emits the embedding of each token. `seed` determines those of rare tokens. */
+void reader_emit_text_embeddings(const struct reader *r, struct bytes text, uint64_t seed,
+                                 struct out *out);
 /* Emits the words that are closest to words[0] - words[1] + words[2]. */
 void reader_emit_analogy(const struct reader *r, const struct bytes words[3], struct out *out);
 

@@ -26,8 +26,7 @@ enum {
     BYTES_PER_TICK = 64 << 10,
     MERGES_PER_TICK = 4,
     TRAIN_PER_TICK = 1000, /* The number of tokens that embedding training processes per step. */
-    /* Training pauses after this many tokens, until the settings are applied again. */
-    TRAIN_LIMIT = 1300000,
+    TRAIN_LIMIT = 1300000, /* Training pauses after this many tokens, until the next `set`. */
     /* During training, the nearest neighbors of the word in the `watch` setting are reported each
      * time this many tokens have been processed. */
     NEAR_EVERY = 50000,
@@ -76,13 +75,14 @@ struct module {
     bool open; /* True once encoding of the texts in `rows` has started. */
     struct reader reader;
     uint64_t read_until;
+    bool embed_pending; /* An `embed` command waits until training has seen embed_after tokens. */
+    uint32_t embed_after;
     char watch[WATCH_MAX];
     char beside[WATCH_MAX];
     /* The arguments of `pull`: two words, followed by their shared context words. */
     char pulled[PULL_WORDS_MAX][WATCH_MAX];
     uint32_t n_pulled;
-    /* The number of steps of the `pull` demonstration that have been emitted so far. */
-    uint32_t pulls;
+    uint32_t pulls;     /* The number of steps that `pull` has emitted so far. */
     uint32_t companies; /* The number of words whose context words have been emitted. */
     /* A copy of an input text that is too long to encode step by step. The module frees it. */
     struct bytes long_text;
@@ -368,7 +368,12 @@ static void job_train_embeddings(struct module *m, nsec now, struct out *out)
     if (!ensure_embeddings_ready(m, JOB_TRAIN, now))
         return;
     uint64_t before = m->reader.embeddings.read;
-    bool reads = m->settings.read && before < m->read_until;
+    if (m->embed_pending && before >= m->embed_after) {
+        m->embed_pending = false;
+        reader_emit_text_embeddings(&m->reader, bytes_of(m->rows[0].text, m->rows[0].len), m->seed,
+                                    out);
+    }
+    bool reads = m->embed_pending || (m->settings.read && before < m->read_until);
     struct named beside = parse_word_list(m->beside);
     if (!reads || before % NEAR_EVERY == 0)
         reader_emit_neighbors(&m->reader, bytes_str(m->watch), &beside, out);
@@ -485,10 +490,24 @@ static const char *handle_analogy_command(const struct module *m, const struct i
     return NULL;
 }
 
+/* Handles `embed [TOKENS]`, which first trains until the model has seen that many tokens. */
+static const char *handle_embed_command(struct module *m, const struct input *in, struct out *out)
+{
+    uint32_t tokens = 0;
+    if (!arguments_parse_numbers(in, &tokens, 1) || tokens > TRAIN_LIMIT)
+        return "embed takes a number of training tokens up to 1300000, for example: embed 500000";
+    if (m->n_rows == 0)
+        return "embed needs an encoded text of at most 480 bytes; first run: encode TEXT";
+    m->embed_pending = true;
+    m->embed_after = tokens;
+    request_embeddings(m, JOB_TRAIN, in->now, out);
+    return NULL;
+}
+
 static void clear_texts_to_encode(struct module *m)
 {
     m->n_rows = 0;
-    m->open = false;
+    m->open = m->embed_pending = false;
     free_long_text(m);
 }
 
@@ -506,8 +525,8 @@ static const char *handle_encode_command(struct module *m, const struct input *i
     return NULL;
 }
 
-static const char *const orders[] = {"learn", "encode", "languages", "pull",
-                                     "near",  "like",   "company",   NULL};
+static const char *const orders[] = {"learn", "encode",  "languages", "pull", "near",
+                                     "like",  "company", "embed",     NULL};
 
 static bool verb_is(const struct input *in, const char *verb)
 {
@@ -521,6 +540,8 @@ static const char *dispatch_command(struct module *m, const struct input *in, st
         return handle_learn_command(m, in);
     if (verb_is(in, "encode"))
         return handle_encode_command(m, in, out);
+    if (verb_is(in, "embed"))
+        return handle_embed_command(m, in, out);
     if (verb_is(in, "pull"))
         return handle_pull_command(m, in, out);
     if (verb_is(in, "like"))
@@ -638,14 +659,23 @@ static void module_check(const void *core)
 }
 
 static const ProtobufCMessageDescriptor *const traces[] = {
-    &tokenization__ready__descriptor,         &tokenization__missing__descriptor,
-    &tokenization__text__descriptor,          &tokenization__count__descriptor,
-    &tokenization__join__descriptor,          &tokenization__open__descriptor,
-    &tokenization__pair__descriptor,          &tokenization__merge__descriptor,
-    &tokenization__encoded__descriptor,       &tokenization__vector__descriptor,
-    &tokenization__pull__descriptor,          &tokenization__near__descriptor,
-    &tokenization__like__descriptor,          &tokenization__company__descriptor,
-    &tokenization__order_refused__descriptor, NULL,
+    &tokenization__ready__descriptor,
+    &tokenization__missing__descriptor,
+    &tokenization__text__descriptor,
+    &tokenization__count__descriptor,
+    &tokenization__join__descriptor,
+    &tokenization__open__descriptor,
+    &tokenization__pair__descriptor,
+    &tokenization__merge__descriptor,
+    &tokenization__encoded__descriptor,
+    &tokenization__vector__descriptor,
+    &tokenization__pull__descriptor,
+    &tokenization__near__descriptor,
+    &tokenization__like__descriptor,
+    &tokenization__company__descriptor,
+    &tokenization__order_refused__descriptor,
+    &tokenization__embedded__descriptor,
+    NULL,
 };
 
 const struct core_ops tokenization_ops = {

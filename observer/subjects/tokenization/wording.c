@@ -18,6 +18,7 @@ static const struct event_wording events[] = {
     {"Merge", "Merge", 0, "The tokenizer merged a pair into \"{piece}\" (token {number})"},
     {"Encoded", "Text encoded", 0, "The tokenizer encoded \"{text}\" as {count token/tokens}"},
     {"Vector", "Embedding", 0, "The model looked up the embedding of \"{word}\""},
+    {"Embedded", "Text embedded", 0, "The model looked up {tokens embedding/embeddings}"},
     {"Pull", "Embedding update", 0,
      "Training moved the embedding of \"{word}\" toward its context word \"{neighbour}\""},
     {"Near", "Nearest neighbors", 0, "The nearest neighbors of \"{word}\" are {words as quoted}"},
