@@ -89,7 +89,7 @@ beats:
     tell:
       - {of: all, at: signal, say: "The last two slopes multiply to give the neuron's [error signal], which its four weights share."}
       - {at: weights, show: [weights], say: "Each weight's gradient is its input times that signal."}
-      - {at: reused, show: [reused], say: "Going backward, we multiply the signal by the weight and the earlier neuron's activation slope."}
+      - {at: reused, show: [reused], say: "Going backward, we multiply the signal by the weight and the slope of the earlier neuron's activation, tanh."}
     shot: {from: all, to: all, still: true}
 
   - title: One backward pass
@@ -141,7 +141,7 @@ beats:
 exercises:
   - name: negative-weight
     after_beat: 3
-    ask: What happens to the loss if weight w increases?
+    ask: What happens to the loss if weight v increases?
     choices: [It falls, It rises, It stays the same]
     show: [signal, reused, other-neuron, result]
     hide: [result]
@@ -158,7 +158,7 @@ exercises:
       - ""
       - That would require one of the factors to be zero.
     tell:
-      - {of: other, at: result, say: "The negative weight flips the error signal's sign, so the gradient of w is positive.", check: "{other.slope} > 0"}
+      - {of: other, at: result, say: "The negative weight flips the error signal's sign, so the gradient of v is positive.", check: "{other.slope} > 0"}
     shot: {from: other, to: other, still: true}
 
 goals:

@@ -269,7 +269,7 @@ exercises:
 
   - name: emails-after-abort
     after_beat: 4
-    situation: Suppose that the transaction also emails the customer just before writing the bill.
+    situation: Suppose that the worker also emails the customer just before writing the bill.
     ask: How many emails does the customer get for the cake order?
     choices: [None, One, Two]
     show: [transactional-worker, name, emails]

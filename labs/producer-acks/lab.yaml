@@ -2,7 +2,7 @@
 # alive when two brokers are down. The links between the replicas are slow, so a leader can crash before a follower has
 # its newest records.
 name: producer-acks
-revision: 4
+revision: 5
 title: Producer Acknowledgments
 group: kafka
 promise: When a producer can trust that a write will survive a crash, and how long it has to wait.
@@ -175,16 +175,16 @@ beats:
     do: [set n1-n5 session_ms=800, link all all --delay 30ms, link n1 n2 --delay 150ms, link n2 n3 --delay 150ms, link n1 n3 --delay 150ms, set n6 acks=all]
     until:
       - event: setting node=n6
-        then: do n6 send - F
-      - {event: producer.Sent node=n6, as: sent_f}
-      - {event: kafka.Appended follower=true, count: 2, as: copied_f}
+        then: do n6 send - E
+      - {event: producer.Sent node=n6, as: sent_e}
+      - {event: kafka.Appended follower=true, count: 2, as: copied_e}
       # The crash that the question is about. The hold keeps the records from the followers even if the kill is late.
       - event: producer.Confirmed node=n6
-        as: acked_f
-        then: [hold n$leader n$next, hold n$leader n3, do n6 send - G - H]
-      - {event: producer.Chose node=n6 value=H, catch: ["h = number"]}
-      - event: kafka.Record node=n$leader value=H
-        after: acked_f
+        as: acked_e
+        then: [hold n$leader n$next, hold n$leader n3, do n6 send - F - G]
+      - {event: producer.Chose node=n6 value=G, catch: ["g = number"]}
+      - event: kafka.Record node=n$leader value=G
+        after: acked_e
         then: kill n$leader
       - event: exit node=n$leader
         as: crashed_again
@@ -192,35 +192,35 @@ beats:
       - {event: wake} # The question's picture must come after the crash.
     within_ms: 20000
     tell:
-      - {of: copied_f, at: isr, say: "With acks=all, the leader waits for all in-sync followers to fetch record F."}
-      - {of: acked_f, at: ack, pause: true, say: "Their next Fetch requests confirm receipt, so the leader acknowledges F."}
-    shot: {from: sent_f, to: acked_f, pace: 0.14}
+      - {of: copied_e, at: isr, say: "With acks=all, the leader waits for all in-sync followers to fetch record E."}
+      - {of: acked_e, at: ack, pause: true, say: "Their next Fetch requests confirm receipt, so the leader acknowledges E."}
+    shot: {from: sent_e, to: acked_e, pace: 0.14}
 
   - title: Durability or latency?
     show: [compare]
     tell:
-      - {of: acked_h, at: risk, say: "**A record is at risk if the producer discards its copy before the followers have theirs.**", check: "{lost_later} = 0"}
-      - {at: latency, show: [latency], say: "Using acks=all improves [durability] but adds [latency]. Choose acks=1 if you need speed and can tolerate losses.", check: "{acked_c - sent_c} < {acked_f - sent_f}"}
-    shot: {to: acked_h, still: true, stand_ms: 7000}
+      - {of: acked_g, at: risk, say: "**A record is at risk if the producer discards its copy before the followers have theirs.**", check: "{lost_later} = 0"}
+      - {at: latency, show: [latency], say: "Using acks=all improves [durability] but adds [latency]. Choose acks=1 if you need speed and can tolerate losses.", check: "{acked_c - sent_c} < {acked_e - sent_e}"}
+    shot: {to: acked_g, still: true, stand_ms: 7000}
 
 exercises:
   - name: crash-before-ack
     after_beat: 5
-    situation: "With acks=all, the leader stores records G and H but crashes before the followers copy them."
-    ask: What happens to G and H?
+    situation: "With acks=all, the leader stores records F and G but crashes before the followers copy them."
+    ask: What happens to F and G?
     choices: [The producer resends them, They are lost silently, "They are lost, but the producer gets an error"]
     show: [replicas, isr, acks, buffer, crash]
     hide: [buffer]
     until:
       - {event: kafka.Led node=n$next leader=$next, after: crashed_again, as: reelected}
       - {event: producer.Sent node=n6 broker!=$leader, after: crashed_again, as: retried}
-      - {event: producer.Confirmed node=n6 numbers=$h, as: acked_h}
+      - {event: producer.Confirmed node=n6 numbers=$g, as: acked_g}
     within_ms: 20000
     readings:
-      - {as: lost_later, measure: forgotten, from: crashed_again, to: acked_h}
-    measure: between a=crashed_again b=acked_h
+      - {as: lost_later, measure: forgotten, from: crashed_again, to: acked_g}
+    measure: between a=crashed_again b=acked_g
     when: [">= 0 ms", "< 0 ms", "< 0 ms"]
-    prove: [crashed_again, retried, acked_h]
+    prove: [crashed_again, retried, acked_g]
     found: The producer resends them
     wrong:
       - ""
@@ -228,10 +228,10 @@ exercises:
       - The producer reports an error only if its retries keep failing.
     offers: [{choice: B, say: Lose them with an injected bug, chapter: trusting-the-leader}]
     tell:
-      - {of: reelected, at: producer, show: [controller], pause: true, say: "The old leader never acknowledged G and H. An in-sync follower takes over."}
-      - {of: acked_h, at: produce, pause: true, say: "The producer resends both, and the new leader acknowledges them."}
+      - {of: reelected, at: producer, show: [controller], pause: true, say: "The old leader never acknowledged F and G. An in-sync follower takes over."}
+      - {of: acked_g, at: produce, pause: true, say: "The producer resends both, and the new leader acknowledges them."}
     # The replay must begin after the crash. Before it, the `crash` part would draw an earlier crash.
-    shot: {from: reelected, to: acked_h, pace: 0.9}
+    shot: {from: reelected, to: acked_g, pace: 0.9}
 
 invariants:
   - {text: "All replicas hold the same record at each committed offset", checker: kafka, invariant: log-matching}

@@ -2,7 +2,7 @@
 name: tokenization-embeddings
 title: Tokenization & Embeddings
 group: ai
-revision: 4
+revision: 5
 promise: How a language model splits text into tokens, and why related tokens end up with similar vectors.
 question: How does text become numbers?
 seconds: 99
@@ -53,7 +53,7 @@ beats:
       - event: tokenization.Encoded
         as: phrase
         after: start
-        then: set n1 read=true # The embeddings train during the next scenes, so that the reader need not wait for them.
+        then: [do n1 embed, set n1 read=true] # The embeddings train during the next scenes, so that the reader need not wait for them.
     within_ms: 60000
     tell:
       - {of: phrase, at: splits, say: "A language model reads text in pieces called [tokens], which come from a fixed [vocabulary]."}
@@ -119,7 +119,7 @@ beats:
       - event: tokenization.Near read>=1000000
         as: read
         after: run
-        then: ["set n1 read=false beside=four,water,gold,ox,eat", do n1 company]
+        then: ["set n1 read=false beside=four,water,gold,ox,eat", do n1 embed, do n1 company]
       - {event: tokenization.Company word=four, as: trained}
       - event: tokenization.Company word=eat # The extra words let time pass, so that the next ones do not appear in this scene.
         then: ["set n1 watch=south beside=north,mouth", do n1 company]

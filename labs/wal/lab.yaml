@@ -93,7 +93,7 @@ beats:
       - {event: history.Complete ops.f=set, as: first_ok}
     within_ms: 30000
     tell:
-      - {of: cached, at: log, pause: true, say: "Saving whole pages is slow, so the database appends a record of each change to a [write-ahead log] (WAL)."}
+      - {of: cached, at: log, pause: true, say: "Saving a whole page of rows is slow, so the database appends a small record to a [write-ahead log] (WAL)."}
       - {at: cache, pause: true, say: "The record first reaches the operating system's [page cache], which is in memory."}
       - {of: first_ok, at: fsync, pause: true, show: [fsync], say: "Calling [fsync] forces the record to disk, which commits the write. **Only then does the client receive OK.**"}
     shot: {from: cached, to: first_ok, pace: 0.15}
@@ -172,7 +172,7 @@ beats:
       - {event: halt}
     within_ms: 30000
     tell:
-      - {of: second_ok, at: fsync, pause: true, show: [order], say: "The write-ahead rule says that **a log record must reach the disk before its page.**"}
+      - {of: second_ok, at: fsync, pause: true, show: [order], say: "We reset x and repeat the write. The write-ahead rule says that **a log record must reach the disk before its page.**"}
       - {of: flushed, at: flush, pause: true, show: [checkpoint], say: "Later, a [checkpoint] saves the dirty pages, so their log records are no longer needed."}
     shot: {from: second_ok, to: flushed, pace: 0.15}
 

@@ -3,9 +3,9 @@ import type { Reducer } from '../../model/fold';
 import type { Happening } from '../../model/happening';
 import type { Began, GaveBack, Read } from '../../wire/gen/consumer_pb';
 import { Group_State as State, type Group as Transition } from '../../wire/gen/kafka_pb';
-import { delayLabel } from '../kafka/delay';
 import { isActiveMember, findProgress, type Group } from '../kafka/groups';
 import { topics, type Topics } from '../kafka/topics';
+import { clusterReducer, linkFault, type ClusterState } from '../shared/cluster';
 
 /** A period during which one consumer owned one partition. */
 export interface Tenure {
@@ -23,7 +23,7 @@ export interface Tenure {
 export interface Ownership extends Topics {
     tenures: readonly Tenure[]; // Oldest first.
     rounds: readonly { group: string; ns: number }[]; // When each round of a rebalance began.
-    delay: string; // The latest injected network delay as text, such as "50 ms", or '' if there is none.
+    network: ClusterState;
 }
 
 const HISTORY_LIMIT = 256;
@@ -57,10 +57,7 @@ function apply(before: Ownership, h: Happening): Ownership {
             ? updateCurrentOwners(s, body.value.node, undefined, { to: h.ns, crashed: true })
             : s;
     }
-    if (h.body === 'operator') {
-        const body = h.event.body;
-        return body.case === 'operator' ? { ...s, delay: delayLabel(body.value.command) ?? s.delay } : s;
-    }
+    if (h.body === 'operator') return { ...s, network: clusterReducer.apply(s.network, h) };
     if (h.type === 'kafka.Group') {
         const { group, state } = h.message as Transition;
         return state === State.PREPARING
@@ -79,7 +76,7 @@ const unused = /^producer\.|\.(Watermark|Confirmed|InSync|Refused)$/;
 
 export const ownership: Reducer<Ownership> = {
     kinds: [...topics.kinds.filter((kind) => !unused.test(kind)), 'consumer.Began', 'consumer.GaveBack'],
-    initial: { ...topics.initial, tenures: [], rounds: [], delay: '' },
+    initial: { ...topics.initial, tenures: [], rounds: [], network: clusterReducer.initial },
     apply,
 };
 
@@ -90,6 +87,12 @@ export const findConsumerNode = (s: Topics, client: string): number =>
 export const groupNames = (s: Topics): string[] => [
     ...new Set([...Object.values(s.members).map((m) => m.group), ...s.groups.all.map((g) => g.name)].filter(Boolean)),
 ];
+
+/** Returns the delay that was injected between the broker and the groups' consumers, or 0 if their links differ. */
+export function consumerDelay(s: Ownership, names: readonly string[]): number {
+const delays = Object.entries(s.members).filter(([, member]) => names.includes(member.group)).map(([node]) => linkFault(s.network, 'delayNs', Number(node), s.partitions[0]?.leader ?? 0));
+return new Set(delays).size === 1 ? (delays[0] ?? 0) : 0;
+}
 
 /** Returns the current ownership period if an external Kafka client owns the partition. External clients emit no
  * events, so this uses the assignment and fetch offset that the broker reports. */

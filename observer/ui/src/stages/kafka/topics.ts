@@ -185,6 +185,7 @@ const consumedMax = 512;
 const rejectionsMax = 32;
 const responsesMax = 3 * producedMax; // Each record has an acknowledgment and usually two Fetch responses.
 const attemptsMax = 16;
+const defaultSessionMs = 2000;
 const defaultTopic = 'lamps';
 const initial: Topics = {
     members: {},
@@ -585,7 +586,7 @@ function onStart(s: Topics, h: Happening, start: BodyOf<'start'>): Topics {
         topic: getSetting('topic') || defaultTopic,
         results: getSetting('results'),
         group: getSetting('group_id'),
-        sessionMs: Number(getSetting('session_timeout_ms')),
+        sessionMs: Number(getSetting('session_timeout_ms') || defaultSessionMs),
     };
     return { ...s, members: { ...s.members, [h.node]: member } };
 }

@@ -14,6 +14,7 @@ export interface Acks extends Topics {
     drops: readonly number[]; // When the network dropped a message from the producer.
     epochs: Readonly<Record<string, number>>; // The leader epoch of each batch, keyed by "broker/offset".
     network: ClusterState;
+holder: number; // The node whose outgoing messages the lab is holding back, or 0.
     outages: Readonly<Record<number, number>>; // When each broker last lost power.
     flushedSince: number; // When the topic began to sync every record to disk.
     crash?: { state: Acks; at: number }; // The state at the latest crash, which is shown during a prediction question.
@@ -26,9 +27,10 @@ function withSettings(s: Acks, pairs: readonly { key: string; value: string }[])
     return { ...s, settings: { ...s.settings, ...changes } };
 }
 
-function recordFlushEnabled(s: Acks, command: Command | undefined, ns: number): Acks {
+function recordCommand(s: Acks, command: Command | undefined, ns: number): Acks {
     const verb = command?.verb;
-    if (verb?.case === 'do') return verb.value.words.includes('flush.messages=1') ? { ...s, flushedSince: ns } : s;
+    if (verb?.case === 'hold') return { ...s, holder: verb.value.off ? 0 : (verb.value.from ?? 0) };
+if (verb?.case === 'do') return verb.value.words.includes('flush.messages=1') ? { ...s, flushedSince: ns } : s;
     return s;
 }
 
@@ -51,7 +53,7 @@ function apply(before: Acks, h: Happening): Acks {
     if (body.case === 'exit') return { ...s, crash: { state: { ...s, crash: undefined }, at: h.ns } };
     if (body.case === 'setting') return withSettings(s, body.value.settings);
     if (body.case === 'operator')
-        return recordFlushEnabled({ ...s, network: clusterReducer.apply(s.network, h) }, body.value.command, h.ns);
+        return recordCommand({ ...s, network: clusterReducer.apply(s.network, h) }, body.value.command, h.ns);
     const dropped = body.case === 'drop' && body.value.reason === DropReason.DROP_LOSS;
     return dropped && s.members[h.node]?.role === 'producer'
         ? { ...s, drops: [...s.drops, h.ns].slice(-HISTORY_LIMIT) }
@@ -76,7 +78,8 @@ export const acks: Reducer<Acks> = {
         drops: [],
         epochs: {},
         network: clusterReducer.initial,
-        outages: {},
+        holder: 0,
+outages: {},
         flushedSince: Infinity,
     },
     apply,

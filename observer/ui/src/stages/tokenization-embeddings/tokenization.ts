@@ -3,8 +3,7 @@
 import type { Message } from '@bufbuild/protobuf';
 import type {
     Company,
-    Count,
-    Encoded,
+    Count, Embedded, Encoded,
     Join,
     Like,
     Merge,
@@ -14,8 +13,7 @@ import type {
     Pair,
     Pull,
     Ready,
-    Text,
-    Vector,
+    Text, TokenEmbedding, Vector,
 } from '../../wire/gen/tokenization_pb';
 import type { Reducer } from '../../model/fold';
 import type { Happening } from '../../model/happening';
@@ -47,6 +45,7 @@ export interface Encoding {
     ids: readonly number[]; // The final token IDs. Empty until encoding has finished.
     tokens: readonly string[];
     vocabulary?: string;
+embeddings?: readonly TokenEmbedding[]; // One for each token, once the model has looked them up.
     event: number;
 }
 
@@ -388,7 +387,9 @@ function onMessage(s: Tokenization, message: Message, event: number): Tokenizati
             return updateEncoding(s, (message as Merge).row, (r) => applyMerge(r, message as Merge, event));
         case 'tokenization.Encoded':
             return onEncoded(s, message as Encoded, event);
-        case 'tokenization.Vector':
+        case 'tokenization.Embedded':
+return updateEncoding(s, 1, (r) => ({ ...r, embeddings: (message as Embedded).tokens }));
+case 'tokenization.Vector':
             return onVector(s, message as Vector, event);
         case 'tokenization.Pull':
             return onEmbeddingUpdated(s, message as Pull, event);
@@ -463,8 +464,7 @@ export const tokenization: Reducer<Tokenization> = {
             'Open',
             'Pair',
             'Merge',
-            'Encoded',
-            'Vector',
+            'Encoded', 'Embedded', 'Vector',
             'Pull',
             'Near',
             'Company',

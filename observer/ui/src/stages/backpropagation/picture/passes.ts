@@ -145,7 +145,7 @@ export function drawChainPanel(s: Sketch, net: Net, front: number): (index: numb
     ['weight', 'sum', 'p(green)', 'loss'].forEach((name, i) =>
         s.chip(centeredBox(spot(i), width, 1.7 * f), name, i <= front ? 'blue' : 'faint'),
     );
-    const slopeNames = ['slope = input', 'activation slope', 'loss slope'];
+    const slopeNames = ['slope = input', 'sigmoid slope', 'loss slope'];
     const functionNames = ['weight × input + …', 'sigmoid(sum)', '−ln p'];
     const plotWidth = 0.7 * (spot(1).x - spot(0).x);
     const chain = chainFromWeightToLoss(net, 0);

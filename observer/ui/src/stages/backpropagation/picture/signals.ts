@@ -2,7 +2,7 @@
 // pass costs.
 import { center, formatFixed, inset, sliceColumns, sliceRows, type Sketch } from '../../shared/sketch/sketch';
 import type { Net } from '../backpropagation';
-import { edgesOf, offsetOf, steepness } from '../network';
+import { activations, edgesOf, offsetOf, steepness } from '../network';
 import { outputLayer } from './diagrams';
 import {
     drawConclusion,
@@ -18,6 +18,8 @@ import { drawChainPanel } from './passes';
 
 const heading = 'Blue values flow forward. Gold error signals flow backward.';
 const gradientRule = 'gradient = input × error signal';
+
+const slopeName = (net: Net): string => `${activations[net.activation] ?? 'activation'} slope`;
 
 const isSame = (a: Connection, b: Connection | undefined): boolean =>
     a.layer === b?.layer && a.from === b.from && a.to === b.to;
@@ -47,8 +49,7 @@ function drawOutputSignal(s: Sketch, net: Net): void {
     if (s.reveal('weights')) {
         drawProduct(s, gradientTerms(net, { layer: last, from: 0, to: 0 }, 'gradient'));
         net.values[last - 1]?.forEach((input, from) =>
-            labelEdge(s, layout, { layer: last, from, to: 0 }, formatSigned(input * signal)),
-        );
+            labelEdge(s, layout, { layer: last, from, to: 0 }, `${s.small ? 'grad.' : 'gradient'} ${formatSigned(input * signal)}`, 'ink'));
         return drawConclusion(s, 'weights', 'One error signal gives all four gradients.');
     }
     const spot = drawChainPanel(s, net, 3);
@@ -78,24 +79,24 @@ function drawHiddenSignal(s: Sketch, net: Net, progress: number): void {
     const [next, own] = [net.blame[last]?.[0], net.blame[last - 1]?.[neuron]];
     if (next === undefined || own === undefined) return;
     const weight = formatFixed(net.weights[offsetOf(net.sizes, last) + neuron] ?? 0);
-    labelEdge(s, layout, outgoing, weight, 'faint');
+    labelEdge(s, layout, outgoing, `weight ${weight}`, 'faint');
     const terms: Term[] = [
         ['error signal', formatFixed(next), 'accent'],
         [asked ? 'next weight' : 'weight', weight, 'ink'],
-        ['activation slope', formatFixed(steepness(net.activation, net.values[last - 1]?.[neuron] ?? 0)), 'ink'],
+        [slopeName(net), formatFixed(steepness(net.activation, net.values[last - 1]?.[neuron] ?? 0)), 'ink'],
         ['new signal', known ? formatFixed(own) : '?', 'accent'],
     ];
     drawProduct(s, terms);
     if (!incoming) return drawConclusion(s, 'reused', 'The earlier neuron gets its own error signal.');
-    labelEdge(s, layout, incoming, 'w');
+    labelEdge(s, layout, incoming, 'v');
     const [input, signal, gradient] = gradientTerms(net, incoming, '').map(([, value]) => value);
     if (net.push && s.has('checked'))
-        drawConclusion(s, 'checked', `Nudging w also gives a slope of ${formatSigned(net.push.slope)}.`);
+        drawConclusion(s, 'checked', `Nudging v also gives a slope of ${formatSigned(net.push.slope)}.`);
     else
         drawConclusion(
             s,
             'result',
-            known ? `gradient of w = ${input} × ${signal} = ${gradient}` : 'gradient of w = its input × new signal',
+            known ? `gradient of v = ${input} × ${signal} = ${gradient}` : 'gradient of v = its input × new signal',
         );
 }
 
@@ -131,7 +132,7 @@ function drawErrorSignalSum(s: Sketch, net: Net, progress: number): void {
     s.text(s.width / 2, panelBox(s).y + s.font, `paths: ${contributions}`, { tone: 'accent' });
     drawProduct(s, [
         [`sum of ${terms.length} paths`, formatFixed(terms.reduce((sum, term) => sum + term, 0)), 'accent'],
-        ['activation slope', formatFixed(slope), 'ink'],
+        [slopeName(net), formatFixed(slope), 'ink'],
         ['error signal', formatFixed(own), 'accent'],
     ]);
     drawConclusion(s, 'paths', 'Each path carries an error signal times a weight.');

@@ -6,7 +6,7 @@
     import { formatRoughDuration } from '../../kafka/diagram/shapes';
     import type { Frame } from '../../kafka/partition/frame';
     import { clamp, textWidth } from '../../shared/geometry';
-    import { ownershipHistory, type Ownership } from '../ownership';
+    import { consumerDelay, ownershipHistory, type Ownership } from '../ownership';
     import { failoverTimes, findPauses, rebalanceRounds } from './pauses';
 
     interface Props {
@@ -37,7 +37,8 @@
         onbead,
     }: Props = $props();
     const { small, width, height } = $derived(frame);
-    const fontSize = $derived(small ? 12 : 15);
+    const delay = $derived(consumerDelay(s, names));
+const fontSize = $derived(small ? 12 : 15);
     const [left, right] = $derived([small ? 28 : 96, width - 8]);
     const panel = $derived(Math.min(small ? 260 : 300, (height - 20) / Math.max(1, names.length)));
     const margin = $derived((height - 20 - panel * names.length) / 2);
@@ -145,8 +146,8 @@
             <text x={x + 5} y={bottom + fontSize + 2}>rebalance</text>
         {/if}
     {/each}
-    {#if s.delay}<text x="4" y={height - 6} font-size="12"
-            >We delay each message by {s.delay} to lengthen the pauses.</text
+    {#if delay}<text x="4" y={height - 6} font-size="12"
+            >We delay each message by {formatRoughDuration(delay)} to lengthen the pauses.</text
         >{/if}
     <text x={right} y={height - 6} text-anchor="end">time →</text>
 </Canvas>

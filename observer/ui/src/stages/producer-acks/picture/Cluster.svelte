@@ -13,7 +13,7 @@
     import { clamp } from '../../shared/geometry';
     import { describeDelays, type Acks } from '../acks';
     import { latestBurst, replicaRecords, replicaNodes, producerStatus, reconstructWriteTiming } from '../writes';
-    import { produceRequestPath, fetchResponsePath, layoutCluster, isrOutlines } from './layout';
+    import { produceRequestPath, fetchRequestPath, fetchResponsePath, layoutCluster, isrOutlines } from './layout';
 
     interface Props {
         state: Acks;
@@ -118,9 +118,12 @@
             return [`timeout: ${Number(s.settings.session_ms ?? 0) / 1000} s`, '(default: 9 s)'];
         return [`elected broker ${p.leader}`];
     });
-    const footnote = $derived(
-        show.has('memory') ? 'The record labels are inferred from the flush setting.' : describeDelays(s),
-    );
+    const footnote = $derived.by(() => {
+if (show.has('memory')) return 'The record labels are inferred from the flush setting.';
+return nodes.includes(s.holder) ? `We hold back broker ${s.holder}’s messages to its followers.` : describeDelays(s);
+});
+// With acks=all, each follower's next Fetch request reports its new log end offset, and the last one releases the ack.
+const confirmations = $derived(record?.acks === -1 ? fetches.filter((copy) => (copy.appended ?? Infinity) < at) : []);
     const spots = $derived.by((): MarkerPositions => {
         const corners = brokers.map(({ node, box }) => [node, { x: box.x + 2, y: box.y + 2 }] as const);
         const stale = brokers.find(({ row }) => row.slots.some((slot) => slot.record?.state === 'lost'));
@@ -264,11 +267,13 @@
                 {fontSize}
             />
         {/each}
-        {#if fetches.length > 0}
-            {@const x = leader.x + leader.width + (small ? 23 : 46)}
+        {#each confirmations as copy (copy.node)}
+<Wire points={fetchRequestPath(layout, leader, brokerBox(copy.node) ?? leader)} progress={travelProgress(copy.appended ?? at, write.replied, at)} />
+{/each}
+{#if fetches.length > 0} {@const x = leader.x + leader.width + (small ? 26 : 50)}
             {@const tops = [leader.y, ...fetches.map((copy) => brokerBox(copy.node)?.y ?? leader.y)]}
             {@const y = (Math.min(...tops) + Math.max(...tops) + leader.height) / 2}
-            <text class="fetch" {x} {y} text-anchor="middle" transform="rotate(90 {x} {y})">Fetch responses</text>
+            <text class="fetch" {x} {y} text-anchor="middle" transform="rotate(90 {x} {y})">Fetch responses{#if confirmations.length > 0}<tspan class="request" dx="12">Next Fetch requests</tspan>{/if}</text>
         {/if}
     {/if}
     {#if footnote}
@@ -282,7 +287,8 @@
 </Canvas>
 
 <style>
-    text.fetch {
+    .request { fill: var(--k-request); }
+text.fetch {
         fill: var(--k-data);
         font-weight: 500;
     }

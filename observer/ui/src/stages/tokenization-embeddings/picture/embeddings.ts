@@ -14,11 +14,11 @@ import {
     type Sketch,
     type Tone,
 } from '../../shared/sketch/sketch';
+import { displayToken } from '../layout';
 import type { SimilarTokens, Encoding, Tokenization } from '../tokenization';
 import { drawIds, drawTokens } from './tokens';
 
-const rareTokensNote = 'Our small model skips tokens that are rare in the book.';
-const colorLegend = 'Each cell is a number: blue is positive, orange is negative.';
+export const colorLegend = 'Each cell is a number: blue is positive, orange is negative.';
 const heading = { tone: 'ink', bold: true, size: 1.1 } as const;
 
 interface Dial {
@@ -72,44 +72,28 @@ function drawRow(s: Sketch, box: Box, { word, values }: SimilarTokens['rows'][nu
     s.vector(inset(box, 0, 0, 0, 4 * s.font), values);
 }
 
-/** Draws the embedding table, sorted by token ID, and the lookup of one token. */
+/** Draws one row of the embedding matrix for each token of a text. Older recordings report only some of the rows. */
+function drawTokenRows(s: Sketch, box: Box, text: Encoding, reported: SimilarTokens['rows']): void {
+const f = s.font;
+text.ids.forEach((id, i, { length }) => {
+const line = sliceRows(box, i / length, (i + 0.75) / length);
+const { y } = center(line);
+const values = (text.embeddings?.[i] ?? reported.find((row) => row.number === id))?.values;
+if (!values) return;
+s.text(line.x, y, String(id), { align: 'start', mono: true, tone: 'accent' });
+s.text(line.x + 3.8 * f, y, displayToken(text.tokens[i] ?? ''), { align: 'start', mono: true, tone: 'ink' });
+s.vector(inset(line, 0, 0, 0, 8.8 * f), values);
+});
+}
+
 function drawTable(s: Sketch, phrase: Encoding, vectors: SimilarTokens['rows']): void {
-    const f = s.font;
-    const [own] = vectors;
-    const place = phrase.ids.indexOf(own?.number ?? -1);
-    const chips = drawTokens(s, { ...s.area, height: 2.4 * f }, phrase.tokens, (i) => (i === place ? 'blue' : 'faint'));
-    drawIds(s, chips, phrase.ids, s.area.y + 4.8 * f);
-    const table = inset(s.area, 10 * f, 0, 3 * f);
-    s.text(s.width / 2, bottom(s.area) - 1.9 * f, rareTokensNote);
-    const title = `our model’s embedding matrix (${own?.values.length ?? 0} dimensions)`;
-    s.text(right(table), table.y - 1.2 * f, title, { align: 'end', tone: 'ink' });
-    s.text(s.width / 2, bottom(s.area) - 0.5 * f, colorLegend);
-    [...vectors]
-        .sort((a, b) => a.number - b.number)
-        .forEach((vector, i) => {
-            const line = inset(sliceRows(table, i / vectors.length, (i + 1) / vectors.length), 0, 0, 0, 2 * f);
-            const row = { ...inset(line, 0, 0, 0, 4 * f), height: 2.2 * f };
-            const { y } = center(row);
-            const numbers = vector.values.slice(0, 3).map((value) => formatFixed(value));
-            s.text(line.x, y, String(vector.number), { align: 'start', mono: true, tone: 'accent', size: 1.1 });
-            s.text(line.x + 1.2 * f, line.y + line.height / 2 + 1.1 * f, '⋮');
-            drawRow(s, row, { ...vector, word: `␣${vector.word}` }, vector === own ? 'blue' : 'soft');
-            s.text(row.x + 4 * f, bottom(row) + f, `[${numbers.join(', ')}, …]`, { align: 'start', mono: true });
-            if (vector !== own) return;
-            const [from, turn] = [center(chips[place] ?? table).x, s.area.y + 7 * f];
-            const style = { tone: 'accent', stroke: 2 } as const;
-            s.line(
-                [
-                    { x: from, y: turn - 1.2 * f },
-                    { x: from, y: turn },
-                    { x: table.x, y: turn },
-                    { x: table.x, y },
-                ],
-                style,
-            );
-            s.arrow({ x: table.x, y }, { x: line.x - 0.4 * f, y }, style);
-            s.marker('table', table.x + 1.2 * f, turn + 1.2 * f);
-        });
+const f = s.font;
+const chips = drawTokens(s, { ...s.area, height: 2.4 * f }, phrase.tokens, () => 'green');
+drawIds(s, chips, phrase.ids, s.area.y + 4.8 * f);
+const title = `Each ID selects a row of ${vectors[0]?.values.length ?? 0} numbers.`;
+s.note('table', s.width / 2, s.area.y + 8 * f, title, heading);
+drawTokenRows(s, inset(s.area, 10 * f, 0, 2 * f), phrase, vectors);
+s.text(s.width / 2, bottom(s.area) - 0.5 * f, colorLegend);
 }
 
 export function drawEmbeddings(s: Sketch, { near, encodings: [phrase] }: Tokenization): void {
@@ -232,7 +216,7 @@ export function drawAntonymSimilarity(s: Sketch, state: Tokenization): void {
     s.marker('spelling', third.alike < 0 ? rhyme.x - 7.4 * f : rhyme.x + 7.4 * f, rhyme.y);
 }
 
-/** Draws the summary scene, which leads from text to tokens, token IDs and an embedding. */
+/** Draws the summary scene, which leads from text to tokens, token IDs and embeddings. */
 export function drawPipeline(s: Sketch, state: Tokenization): void {
     const [row] = state.encodings;
     if (!row) return;
@@ -241,21 +225,14 @@ export function drawPipeline(s: Sketch, state: Tokenization): void {
     const body = inset(s.area, 0, 0, 0, 6 * f);
     const steps = [
         ['text', 0.06],
-        ['tokens', 0.3],
-        ['token IDs', 0.55],
-        ['embedding', 0.8],
+        ['tokens', 0.27],
+        ['token IDs', 0.48],
+        ['embeddings', 0.6],
     ] as const;
     for (const [name, share] of steps) s.text(s.area.x, y(share), name, { align: 'start', tone: 'ink', bold: true });
     s.text(center(body).x, y(0.06), `“${row.text}”`, { tone: 'ink', size: 1.6 });
-    s.arrow({ x: center(body).x, y: y(0.06) + 1.3 * f }, { x: center(body).x, y: y(0.3) - 1.5 * f });
-    const chips = drawTokens(s, { ...body, y: y(0.3) - 1.3 * f, height: 2.6 * f }, row.tokens, () => 'green');
-    drawIds(s, chips, row.ids, y(0.55));
-    const vector = state.near?.rows[0];
-    const chip = chips[row.ids.indexOf(vector?.number ?? -1)];
-    if (!vector || !chip) return;
-    const { x } = center(chip);
-    s.arrow({ x, y: y(0.55) + f }, { x, y: y(0.8) - f - 4 }, { tone: 'accent' });
-    s.vector({ ...body, y: y(0.8) - f, height: 2 * f }, vector.values);
-    s.text(center(body).x, y(0.8) + 2.2 * f, `These ${vector.values.length} numbers represent “${vector.word}”.`);
-    s.text(s.width / 2, bottom(s.area) - 0.5 * f, rareTokensNote, { size: 0.9 });
+    s.arrow({ x: center(body).x, y: y(0.06) + 1.3 * f }, { x: center(body).x, y: y(0.27) - 1.5 * f });
+    const chips = drawTokens(s, { ...body, y: y(0.27) - 1.3 * f, height: 2.6 * f }, row.tokens, () => 'green');
+    drawIds(s, chips, row.ids, y(0.48));
+    drawTokenRows(s, sliceRows(s.area, 0.66, 1), row, state.near?.rows ?? []);
 }

@@ -8,12 +8,13 @@
         box: Box;
         font: number;
         entry: Entry | undefined;
-        tone: 'clean' | 'dirty' | 'safe' | 'lost' | 'discarded';
-        note?: string;
+        tone: 'clean' | 'dirty' | 'safe' | 'lost' | 'discarded' | 'corrupt';
+        page?: boolean; // Adds lines that stand for the rest of a page.
+note?: string;
         noteTone?: string;
     }
 
-    let { box, font, entry, tone, note = '', noteTone = tone }: Props = $props();
+    let { box, font, entry, tone, page = false, note = '', noteTone = tone }: Props = $props();
 
     const text = $derived(entry ? `${entry.key} = ${entry.value}` : '');
     const size = $derived(Math.max(12, Math.min(font * 1.7, box.height * 0.6, (box.width * 1.85) / text.length)));
@@ -22,6 +23,9 @@
 
 <g class={`card ${tone}`} style:transform={`translate(${box.x}px, ${box.y}px)`}>
     <rect width={box.width} height={box.height} rx="5" />
+{#if page && box.height > 2 * size}
+{#each [0.1, 0.2, 0.8, 0.9] as share (share)}<path class="rows" d="M8 {share * box.height}H{box.width - 8}" />{/each}
+{/if}
     <text class="strong" x={box.width / 2} y={box.height / 2 + size * 0.35} font-size={size} text-anchor="middle">
         {fitted}
     </text>

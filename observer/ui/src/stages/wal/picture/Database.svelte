@@ -5,8 +5,7 @@
     import {
         arrowPosition,
         currentFailure,
-        isLost,
-        newestChanges,
+        isLost, isPartlyWritten, newestChanges,
         visiblePages,
         slotBox,
         slots,
@@ -27,7 +26,8 @@
     const { font, client, memory, disk } = $derived(layout);
     const hasPages = $derived(layout.pages.width > 0);
     const hasLog = $derived(layout.log.width > 0);
-    const down = $derived(currentFailure(store) !== undefined);
+    const wide = $derived(layout.log.width > font * 22.4); // Whether a card has room for a two-word note.
+const down = $derived(currentFailure(store) !== undefined);
     const powerless = $derived(currentFailure(store)?.how === 'powerless');
     const records = $derived(
         newestChanges(store).filter(
@@ -60,24 +60,28 @@
         return down || isLost(record) || record.survived ? 'no reply' : 'waiting';
     }
 
-    function pageNote(page: PageState): { note: string; noteTone: string } {
+    const isCorrupt = (page: PageState): boolean => store.records.some((r) => r.torn && r.lsn === page.held[0]?.lsn);
+
+function pageNote(page: PageState): { note: string; noteTone: string } {
         if (loading) return { note: '', noteTone: 'clean' };
         if (down) return { note: page.dirty ? 'lost' : '', noteTone: 'lost' };
-        const lost = hasLog ? undefined : records.find((r) => isLost(r) && r.change?.key === page.held[0]?.key);
+        if (isCorrupt(page)) return { note: 'corrupt value', noteTone: 'corrupt' };
+const lost = hasLog ? undefined : records.find((r) => isLost(r) && r.change?.key === page.held[0]?.key);
         if (lost) return { note: `${lost.change?.key} = ${lost.change?.value} is lost`, noteTone: 'lost' };
         if (redone >= 0 && page.dirty) return { note: `was ${page.copy[0]?.value}`, noteTone: 'safe' };
-        if (page.dirty) return { note: hasLog ? 'dirty' : 'dirty page', noteTone: 'dirty' };
+        if (page.dirty) return { note: hasLog && !wide ? 'dirty' : 'dirty page', noteTone: 'dirty' };
         return { note: hasLog ? '' : 'page', noteTone: 'clean' };
     }
 
     function recordNote(tone: ReturnType<typeof recordTone>): string {
         if (asking) return 'record';
-        const state = { lost: 'lost', discarded: 'obsolete', safe: 'durable', dirty: 'unsynced' }[tone];
-        if (slotBox(layout, layout.log, disk, 0).width > font * 7.2) return `${state} record`;
-        return hasPages && tone !== 'lost' ? 'record' : state;
+        const state = { lost: 'lost', corrupt: 'torn', discarded: 'obsolete', safe: 'durable', dirty: 'unsynced' }[tone];
+        if (wide) return `${state} record`;
+        return hasPages && tone !== 'lost' && tone !== 'corrupt' ? 'record' : state;
     }
 
-    function recordTone(record: LogRecord): 'lost' | 'discarded' | 'safe' | 'dirty' {
+    function recordTone(record: LogRecord): 'lost' | 'discarded' | 'safe' | 'dirty' | 'corrupt' {
+if (record.torn || isPartlyWritten(record)) return 'corrupt';
         if (isLost(record)) return 'lost';
         if (record.lsn < store.replayFrom) return 'discarded';
         return record.floor === 'disk' ? 'safe' : 'dirty';
@@ -146,15 +150,15 @@
                 <Card
                     box={slotBox(layout, layout.pages, memory, i)}
                     {font}
-                    entry={loading ? page.copy[0] : page.held[0]}
-                    tone={down ? 'lost' : page.dirty && !loading ? 'dirty' : 'clean'}
+                    page entry={loading ? page.copy[0] : page.held[0]}
+                    tone={down ? 'lost' : isCorrupt(page) ? 'corrupt' : page.dirty && !loading ? 'dirty' : 'clean'}
                     {...pageNote(page)}
                 />
             {/if}
             <Card
                 box={slotBox(layout, layout.pages, disk, i)}
                 {font}
-                entry={page.copy[0]}
+                page entry={page.copy[0]}
                 tone="clean"
                 note={page.dirty && !down && !loading ? 'outdated' : hasLog ? '' : 'page'}
             />
@@ -185,7 +189,7 @@
     {#if hasLog}
         {#if !comparing}<text x={layout.log.x} y={memory.label}>OS page cache</text>{/if}
         <!-- The label moves aside if the redo arrow starts from the first slot. -->
-        <text x={slotBox(layout, layout.log, disk, first === 0 && redone === 0 ? 1 : 0).x} y={disk.label}
+        <text x={layout.log.x + (first === 0 && redone === 0 ? layout.log.width / slots : 0)} y={disk.label}
             >Write-ahead log</text
         >
         {#if comparing}
@@ -213,7 +217,7 @@
         {#each drawn.slice(0, slots - first) as record, i (record.lsn)}
             {@const tone = recordTone(record)}
             <Card
-                box={slotBox(layout, layout.log, record.floor === 'disk' ? disk : memory, first + i)}
+                box={slotBox(layout, layout.log, record.floor === 'disk' || tone === 'corrupt' ? disk : memory, first + i)}
                 {font}
                 entry={record.change}
                 tone={asking ? 'clean' : tone}
