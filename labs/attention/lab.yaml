@@ -30,10 +30,6 @@ ending:
   real_systems: GPT and Llama models apply causal self-attention to tokens (words or parts of words). The first version of Mistral 7B used a sliding window.
   show: [formula]
   at: source
-  try:
-    say: Give the model another text
-    hint: Type any words. This toy model predicts well only if the last word also appears earlier.
-    do: [do n1 read the cat sat on a mat and the cat]
   next:
     - {say: Backpropagation, hint: "How does training find the matrices?", lab: backpropagation}
     - {say: Tokenization & Embeddings, hint: "Where does each word's vector come from?", lab: tokenization-embeddings}
@@ -169,18 +165,6 @@ exercises:
       - {of: both, at: split, show: [split], say: "Both names follow “aunt”, so both keys match. The weights always total 100%, so “zora” now gets less.", check: "{both.shares.2} > 0.1 and {both.shares.5} > 0.1"}
     shot: {from: both, to: both, still: true}
 
-goals:
-  - ask: Give the model a text of your own in which it predicts the next word with a probability above 50%.
-    hint: "The last word must have occurred before. For example: orrery do n1 read the cat sat on a mat and the cat"
-    until:
-      - {event: attention.Text, as: goal_text, catch: ["goal_reader = node"]}
-      - {event: attention.Guess node=$goal_reader after_share>0.5, as: goal_found}
-  - ask: Train a model with two heads in each layer to 90% accuracy on repeated words.
-    hint: "orrery set n1 heads=2 learn=1000"
-    until:
-      - {event: attention.Text heads=2, as: goal_heads, catch: ["goal_learner = node"]}
-      - {event: attention.Step node=$goal_learner again>0.9, as: goal_learnt}
-
 invariants:
   - text: Each word's attention weights add up to 1
     checker: attention
@@ -236,3 +220,58 @@ controls:
   - {kind: setting, title: Temperature, setting: temperature, min: 0.1, max: 5, step: 0.1}
   - {kind: setting, title: Training steps, setting: learn, min: 0, max: 3000, step: 100}
   - {kind: restart, title: Restart}
+
+sandbox:
+  intro: This small transformer knows no English, but it has learned to copy from earlier in a text. End your text with a repeated word, and watch where the model looks.
+  hint: The model reads the last 24 words and ignores punctuation.
+  groups:
+    - name: model
+      protocol: attention
+      count: 1
+      settings: [text=my aunt zora made pie so we thank aunt, seed=28, learn=420, every_ms=1, slow_ms=20, check_every=1000]
+      roles: [{name: the model, label: M}]
+  show: [sandbox]
+  controls:
+    - {kind: command, title: Generate a word, line: do n1 write 1}
+    - {kind: setting, title: Temperature, setting: temperature, min: 0.1, max: 5, step: 0.1}
+  prepare: {until: [{event: attention.Guess step=420, after: run}], within_ms: 60000}
+  dials:
+    - as: text
+      label: Text
+      start: my aunt zora made pie so we thank aunt
+      text: {max_length: 120, examples: [so we thank aunt, uno dos tres cuatro uno dos]}
+    - as: disabled
+      label: Disable
+      do: set n1 cut=$disabled
+      choices: [{label: Nothing, value: 0}, {label: Layer 1, value: 1}, {label: Layer 2, value: 2}]
+  actions:
+    - name: predict
+      label: Predict
+      steps:
+        do: do n1 predict $text
+        until:
+          - {event: attention.Word}
+          - {event: attention.Guess, as: guess, then: do n1 look}
+          - {event: attention.Look, as: look}
+      row:
+        - {if: "{disabled} = 0", say: "{guess.place} words"}
+        - "{guess.place} words, {disabled} off"
+      found:
+        - {if: "{guess.after} = 0", say: "The last word is new, so there is nothing to copy"}
+        - {if: "{guess.after_share} >= {guess.share} and {disabled} = 0 and {look.after} >= {look.most_share}", say: "The model looked back and copied “{guess.word}”"}
+        - {if: "{guess.after_share} >= {guess.share}", say: "The model gave “{guess.word}” a probability of {guess.share as percent}"}
+        - "The model predicted “{guess.word}” instead of “{guess.after}”"
+      tell:
+        - {of: guess, at: query, if: "{disabled} = 0", say: "In layer 2, the [query] of “{look.word}” was compared with the [key] of every word."}
+        - {of: guess, at: query, if: "{disabled} = 1", say: "Without layer 1, a word's [key] says nothing about the word before it."}
+        - {of: guess, at: query, if: "{disabled} = 2", say: "Layer 2 normally finds the word to copy, but you disabled it."}
+        - {of: look, at: softmax, if: "{disabled} < 2", say: "The word “{look.most_word}” matched best, so [softmax] gave it {look.most_share as percent} of the weight."}
+        - {of: look, at: prediction, if: "{guess.after} > 0", say: "Last time, “{look.word}” was followed by “{guess.after}”, which now has a probability of {guess.after_share as percent}."}
+        - {of: look, at: prediction, if: "{guess.after} = 0", say: "The model found no earlier “{look.word}”, so “{guess.word}” is only a guess."}
+  results:
+    - {title: Chance of a correct copy, better: higher, value: "{guess.after_share}", say: "{guess.after_share as percent}"}
+    - {title: Scores per layer, better: lower, say: "{guess.matches}"}
+  experiments:
+    - {goal: Shorten the text until there is nothing to copy., reached: "{guess.after} = 0", show_me: "text='so we thank aunt'"}
+    - {goal: Get a word copied in a text of 14 words or more. How many scores does that take?, reached: "{guess.place} >= 14 and {guess.after_share} >= {guess.share}", show_me: "text='my aunt zora made a big warm pie for us so we thank aunt'"}
+    - {goal: "Disable layer 1, which tells each word what came before it. Can the model still copy?", reached: "{disabled} = 1 and {guess.after} > 0", show_me: disabled=1}

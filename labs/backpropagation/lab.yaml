@@ -30,10 +30,6 @@ ending:
   real_systems: PyTorch runs backpropagation when you call loss.backward(). Its gradcheck function tests the results against finite differences.
   show: [rule]
   at: wrong
-  try:
-    say: Restart training with the first two layers frozen
-    hint: Can the last layer separate the classes on its own?
-    do: [set n1 seed=12 cut=2 burst=4 every_ms=100 by_hand=false]
   next:
     - {say: Tokenization & Embeddings, hint: "How does text become numbers that a network can use?", lab: tokenization-embeddings}
     - {say: Attention, hint: "How does a language model decide which earlier words matter?", lab: attention}
@@ -161,22 +157,6 @@ exercises:
       - {of: other, at: result, say: "The negative weight flips the error signal's sign, so the gradient of v is positive.", check: "{other.slope} > 0"}
     shot: {from: other, to: other, still: true}
 
-goals:
-  - ask: Train a network to classify more than 95% of the points in the spirals data set.
-    hint: "Use more neurons and the Adam optimizer: orrery set n1 data=spirals hidden=16,16 optimizer=adam rate=0.02 burst=20 by_hand=false"
-    until:
-      - event: backpropagation.Network data=spirals
-        as: goal_spirals
-        catch: ["goal_learner = node"]
-      - event: backpropagation.Batch node=$goal_learner set_accuracy>0.95
-        unless: backpropagation.Network node=$goal_learner
-        as: goal_learnt
-  - ask: Make training diverge until a number overflows.
-    hint: "A linear activation function puts no limit on a neuron's output. Combine it with a high learning rate: orrery set n1 activation=linear rate=100 by_hand=false"
-    until:
-      - event: backpropagation.Broken
-        as: goal_broken
-
 invariants:
   - text: Every gradient matches its finite-difference estimate
     checker: backpropagation
@@ -233,3 +213,62 @@ controls:
   - {kind: setting, title: Optimizer, setting: optimizer, choices: [sgd, momentum, adam]}
   - {kind: restart, title: Restart}
   - {kind: pace, title: Speed, min: 0.05, max: 4, step: 0.05, log_scale: true}
+
+sandbox:
+  intro: This network learns to label points green or orange. Every attempt restarts training with the same random seed, so only your settings change the result.
+  hint: Gray curves are your earlier attempts on the same data.
+  groups:
+    - name: network
+      protocol: backpropagation
+      count: 1
+      settings: [seed=685868448, "hidden=4,4", rate=0.5, batch=16, by_hand=true, every_ms=8, check_every=1000]
+      roles: [{name: the model, label: M}]
+  show: [sandbox]
+  controls:
+    - {kind: setting, title: Hidden layers, setting: hidden, choices: ["2", "4,4", "8,8", "6,6,6"]}
+    - {kind: setting, title: Optimizer, setting: optimizer, choices: [sgd, momentum, adam]}
+    - {kind: setting, title: Batch size, setting: batch, min: 1, max: 64, step: 1}
+  dials:
+    - as: rate
+      label: Learning rate
+      choices: [{label: "0.05", value: 0.05}, {label: "0.5", value: 0.5}, {label: "2", value: 2}, {label: "10", value: 10}]
+    - as: activation
+      label: Activation
+      choices: [{label: tanh, value: tanh}, {label: ReLU, value: relu}, {label: Sigmoid, value: sigmoid}, {label: None, value: linear}]
+    - as: data
+      label: Data
+      do: set n1 data=$data
+      choices: [{label: Moons, value: moons}, {label: Circles, value: circles}, {label: XOR, value: xor}]
+  actions:
+    - name: train
+      label: Train
+      setup: {do: set n1 rate=$rate activation=$activation, until: [{event: setting}]}
+      steps:
+        do: do n1 train 300
+        until:
+          - {event: backpropagation.Step, as: begun}
+          - {event: backpropagation.Trained, as: end}
+        within_ms: 30000
+      row: [{if: "{activation} = 4", say: "{data}, linear, rate {rate}"}, "{data}, {activation}, rate {rate}"]
+      found:
+        - {if: "{end.steps} < 300", say: Training diverged until a number overflowed}
+        - {if: "{end.mistakes} = 0", say: The network labels every point correctly}
+        - {if: "{end.highest_loss} > 3", say: "The steps were too large, so the loss jumped"}
+        - {if: "{activation} = 4", say: "Without an activation function, the boundary stays straight"}
+        - "The network still mislabels {end.mistakes|point|points}"
+      tell:
+        - {of: begun, at: first-loss, say: "Training began with a [loss] of {end.first_loss}."}
+        - {of: end, at: curve, if: "{end.highest_loss} > 1000", say: "With a [learning rate] of {rate}, the updates overshot, and the loss rose above 1,000."}
+        - {of: end, at: curve, if: "{end.highest_loss} > 1.5 and {end.highest_loss} <= 1000", say: "With a [learning rate] of {rate}, some updates overshot, and the loss peaked at {end.highest_loss}."}
+        - {of: end, at: curve, if: "{end.highest_loss} <= 1.5", say: "With a [learning rate] of {rate}, [gradient descent] ended at a loss of {end.final_loss}."}
+        - {of: end, at: boundary, if: "{end.steps} < 300", say: "After {end.steps|update|updates}, the numbers became too large to represent."}
+        - {of: end, at: boundary, if: "{end.steps} = 300 and {activation} = 4", say: "Linear layers can only draw a straight line, so the network mislabels {end.mistakes|point|points}."}
+        - {of: end, at: boundary, if: "{end.steps} = 300 and {activation} < 4 and {end.mistakes} > 0", say: "After 300 updates, the network mislabels {end.mistakes} of the 200 points."}
+        - {of: end, at: boundary, if: "{end.steps} = 300 and {activation} < 4 and {end.mistakes} = 0", say: "The [activation function] lets the network bend its boundary between the two colors."}
+  results:
+    - {title: Final loss, better: lower, value: "{end.final_loss}", say: [{if: "{end.steps} < 300", say: overflow}, {if: "{end.final_loss} > 1000", say: "over 1,000"}, "{end.final_loss}"]}
+    - {title: Highest loss, better: lower, value: "{end.highest_loss}", say: [{if: "{end.highest_loss} > 1000", say: "over 1,000"}, "{end.highest_loss}"]}
+  experiments:
+    - {goal: Find a learning rate at which every point is labeled correctly., reached: "{end.mistakes} = 0", show_me: rate=0.5}
+    - {goal: Raise the learning rate until the loss jumps above 3., reached: "{end.highest_loss} > 3", show_me: rate=10}
+    - {goal: "Remove the activation function, and use a rate of 0.5 or less. What shape can the network still learn?", reached: "{activation} = 4 and {rate} <= 0.5", show_me: rate=0.5 activation=linear}

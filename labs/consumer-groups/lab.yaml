@@ -308,13 +308,6 @@ invariants:
   - {text: "An assignment gives each partition to only one consumer in the group", checker: kafka, invariant: owners}
   - {text: "Committed offsets never move backward", checker: kafka, invariant: bookmarks}
 
-goals:
-  - ask: Move a partition to another consumer without waiting for the session timeout.
-    hint: "A consumer can tell the coordinator that it is leaving."
-    until:
-      - {event: kafka.Member what=LEFT, as: goes}
-      - {event: kafka.Plan, unless: kafka.Member what=EXPIRED}
-
 figure:
   name: consumer-groups
   caption: "How long a partition pauses when the membership changes, with eager and with cooperative rebalancing."
@@ -333,3 +326,81 @@ controls:
   - {kind: setting, title: Longest processing time, setting: record_ms_max, min: 160, max: 1000, step: 10, unit: ms, group: readers}
   - {kind: setting, title: Records per second, setting: rate, min: 1, max: 300, step: 1, log_scale: true, group: producer}
   - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}
+
+sandbox:
+  intro: A consumer group shares three partitions. Change its members, and watch which partitions stop while the group rebalances.
+  hint: Click a consumer to kill or pause it. Each attempt forms a new group with your settings.
+  groups:
+    - name: consumers
+      protocol: consumer
+      count: 3
+      settings: [topic=clicks, group_id=analytics, session_timeout_ms=3000, record_ms_min=40, record_ms_max=40, by_itself=false]
+      peers: [consumers, broker]
+      roles: [{name: consumer 1, label: C1}, {name: consumer 2, label: C2}, {name: consumer 3, label: C3}]
+    - {name: broker, protocol: kafka, count: 1, settings: [num_partitions=3, default_replication_factor=1], peers: [broker, consumers, producer], roles: [{name: the broker, label: B}]}
+    - {name: producer, protocol: producer, count: 1, settings: [topic=clicks, partitioner=round-robin, rate=6, "keys=", values=click], peers: [broker, producer], roles: [{name: the producer, label: P}]}
+  show: [partitions, coordinator, heartbeats, commits, repeats]
+  controls:
+    - {kind: setting, title: Records per second, setting: rate, min: 1, max: 60, step: 1, group: producer}
+  prepare: {do: ["set n1,n2 by_itself=true", "do n1,n2 join"], until: [{event: consumer.Began, count: 3}], within_ms: 20000}
+  dials:
+    - {as: strategy, label: Rebalance, choices: [{label: Eager, value: range}, {label: Cooperative, value: cooperative-sticky}]}
+    - {as: timeout, label: Session timeout, start: 3000, slider: {min: 1000, max: 6000, step: 500, unit: ms}}
+  common:
+    # All members must agree on the strategy, so the group dissolves before it changes.
+    setup:
+      - {do: [link all all --delay 0ms, do n1 leave, do n2 leave, do n3 leave], until: [{event: kafka.Group state=EMPTY}], within_ms: 8000, optional: true}
+      - do: [set n1-n3 partition_assignment_strategy=$strategy session_timeout_ms=$timeout, do n1 join, do n2 join]
+      - {if: "{action} = 1", until: [{event: consumer.Began, count: 3}], optional: true}
+      - {if: "{action} = 2", do: do n3 join, until: [{event: consumer.Began node=n3, catch: "orphan = partition"}, {event: consumer.Began, count: 3, after: start}]}
+      - do: link all all --delay 70ms
+    readings:
+      - {as: paused, measure: "count event='consumer.Began'", from: cause}
+      - {as: takeover, measure: between a=cause b=resumed}
+  actions:
+    - name: add
+      label: Add C3
+      steps:
+        - wait_ms: 400
+        - do: do n3 join
+          until:
+            - {event: order node=n3, as: cause}
+            - {event: consumer.GaveBack, as: revoked, catch: "giver = node"}
+            - {event: consumer.Began node=n3, as: resumed}
+          within_ms: 10000
+        - wait_ms: 500
+      row: "Add C3: {strategy}"
+      found: "{paused|partition|partitions} paused, and C3 took over after {takeover}"
+      tell:
+        - {of: cause, at: cause, if: "{strategy} = 1", say: "You added consumer 3, which started an [eager] rebalance."}
+        - {of: cause, at: cause, if: "{strategy} = 2", say: "You added consumer 3, which started a [cooperative] rebalance."}
+        - {of: revoked, at: revoked, if: "{strategy} = 1", say: "The other consumers gave up all their partitions before they rejoined."}
+        - {of: revoked, at: revoked, if: "{strategy} = 2", say: "After round 1, {giver} gave up only partition {revoked.partition}."}
+        - {of: resumed, at: resumed, if: "{strategy} = 1", say: "The group reassigned every partition, and consumer 3 got partition {resumed.partition}."}
+        - {of: resumed, at: resumed, if: "{strategy} = 2", say: "Consumer 3 had to wait for a second round to get that partition."}
+    - name: crash
+      label: Crash C3
+      steps:
+        - wait_ms: 400
+        - do: kill n3
+          until:
+            - {event: exit node=n3, as: cause}
+            - {event: kafka.Member client=n3 what=EXPIRED, as: removed}
+            - {event: consumer.Began partition=$orphan, as: resumed, catch: "heir = node"}
+          within_ms: 12000
+        - wait_ms: 500
+      restore: {do: restart n3, until: [{event: start node=n3}]}
+      row: "Crash C3: {strategy}, {timeout}"
+      found: "Partition {resumed.partition} had no consumer for {takeover}"
+      tell:
+        - {of: cause, at: cause, say: "Consumer 3 crashed, so its [heartbeats] stopped."}
+        - {of: removed, at: revoked, say: "The coordinator waited for the [session timeout] of {timeout}. A shorter timeout risks removing a consumer that is only slow."}
+        - {of: resumed, at: resumed, if: "{paused} > 1", say: "The [rebalance] gave the partition to {heir}, but it also paused the healthy consumers."}
+        - {of: resumed, at: resumed, if: "{paused} = 1", say: "The [rebalance] gave the partition to {heir} without pausing the other partitions."}
+  results:
+    - {title: Partitions paused, better: lower, say: "{paused}"}
+    - {title: Time to take over, better: lower, say: "{takeover}"}
+  experiments:
+    - {goal: Add a consumer to an eager group., reached: "{action} = 1 and {strategy} = 1", show_me: add}
+    - {goal: "Add a consumer, but pause only one partition.", reached: "{action} = 1 and {paused} = 1", show_me: add strategy=cooperative-sticky}
+    - {goal: "Crash C3, and get its partition to another consumer within 3 seconds.", reached: "{action} = 2 and {takeover} < 3 s", show_me: crash strategy=cooperative-sticky timeout=1000}

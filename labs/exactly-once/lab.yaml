@@ -316,12 +316,6 @@ flaws:
       - {event: exit node=n5, then: do n9 work 1}
       - {event: consumer.Read node=n8 key=0/0, count: 2, after: start}
 
-goals:
-  - ask: Make the broker reject a worker that never crashed.
-    hint: "Two workers share a transactional ID."
-    until:
-      - {event: writer.Fenced}
-
 figure:
   name: exactly-once
   caption: The records that a repeatedly crashing worker loses or duplicates under each guarantee, and the cost of each.
@@ -335,3 +329,74 @@ controls:
   - {kind: setting, title: Isolation level, setting: isolation_level, choices: [read-committed, read-uncommitted], group: committed}
   - {kind: link, title: Delay on all links, setting: delay, group: all, min: 0, max: 200, step: 10, unit: ms}
   - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}
+
+sandbox:
+  intro: A worker reads an order, writes a bill and saves its offset. Choose its processing guarantee and when it crashes, and then count the bills.
+  hint: The consumer uses read_committed. We delay each message by 30 ms.
+  groups:
+    - {name: broker, protocol: kafka, count: 1, settings: [num_partitions=1, default_replication_factor=1], peers: [broker, shop, worker, consumer], roles: [{name: the broker, label: B}]}
+    - {name: shop, protocol: producer, count: 1, settings: [topic=orders, by_itself=false, rate=50], peers: [broker, shop], roles: [{name: the producer, label: P}]}
+    - name: worker
+      protocol: worker
+      count: 1
+      settings: [topic=orders, results=bills, group_id=billing, first_partition=true, transactional_id=billing, by_itself=false, record_ms=150, retry_backoff_ms=20]
+      peers: [broker, worker]
+      roles: [{name: the worker, label: W}]
+    - {name: consumer, protocol: consumer, count: 1, settings: [topic=bills, isolation_level=read-committed, record_ms_min=0, record_ms_max=0], peers: [broker, consumer], roles: [{name: the consumer, label: C}]}
+  show: [crashes]
+  prepare: {until: [{event: consumer.Began, after: run}, {event: producer.Learned partitions=1, after: run}], within_ms: 20000}
+  dials:
+    - as: guarantee
+      label: Guarantee
+      start: at-least-once
+      choices: [{label: At most once, value: at-most-once}, {label: At least once, value: at-least-once}, {label: Exactly once, value: exactly-once}]
+    - as: crash
+      label: Crash
+      choices: [{label: Never, value: never}, {label: Before billing, value: before}, {label: After billing, value: after}]
+  actions:
+    - name: order
+      label: Place an order
+      setup:
+        - do: [link all all --delay 0ms, set n3 processing_guarantee=$guarantee, restart n3]
+          until: [{event: start node=n3, then: do n3 work 100}, {event: worker.Began}]
+          wait_ms: 600 # The worker bills any order that a disturbed attempt left behind.
+        - do: link all all --delay 30ms
+        - {if: "{crash} = 2", do: break n3 --at worker.Sent}
+        - {if: "{crash} = 3", do: break n3 --at worker.Wrote}
+      steps:
+        - {do: do n2 send - pie, until: [{event: worker.Took, as: took}]}
+        - if: "{crash} > 1"
+          until:
+            - {event: exit node=n3, after: took, then: restart n3}
+            - {event: start node=n3, then: do n3 work 1}
+            - {event: worker.Began}
+        - until: [{event: kafka.Bookmark, after: took}]
+        - {until: [{event: consumer.Read, after: took, as: billed}], within_ms: 1000, optional: true}
+        - {wait_ms: 300, until: [{event: wake, as: end}]}
+      readings:
+        - {as: bills, measure: "count event='consumer.Read'"}
+      row:
+        - {if: "{crash} = 1", say: "{guarantee}, no crash"}
+        - {if: "{crash} = 2", say: "{guarantee}, crash before"}
+        - "{guarantee}, crash after"
+      found:
+        - {if: "{bills} = 0", say: The order was never billed}
+        - {if: "{bills} = 1", say: The order was billed once}
+        - The order was billed twice
+      tell:
+        - {of: took, at: first-run, if: "{crash} = 1 and {guarantee} < 3", say: "The bill and the offset were separate writes, but no crash came between them."}
+        - {of: took, at: first-run, if: "{crash} = 1 and {guarantee} = 3", say: "The worker wrote the bill and the offset in one [transaction], which takes extra round trips."}
+        - {of: took, at: first-run, if: "{crash} = 2", say: "The worker crashed just before it sent the bill."}
+        - {of: took, at: first-run, if: "{crash} = 3", say: "The worker crashed just after the broker had stored the bill."}
+        - {of: end, at: second-run, if: "{crash} > 1 and {guarantee} = 1", say: "It had already saved its offset, so it skipped the order after the restart."}
+        - {of: end, at: second-run, if: "{crash} > 1 and {guarantee} > 1", say: "Its [committed offset] had not moved, so it processed the order again."}
+        - {of: end, at: log, if: "{crash} = 3 and {guarantee} = 3", say: "The first bill was [aborted], so the [read_committed] consumer skipped it."}
+        - {of: end, at: committed, if: "{bills} = 0", say: "The consumer received no bill."}
+        - {of: end, at: committed, if: "{bills} > 0", say: "The consumer received {bills|bill|bills} for this order."}
+  results:
+    - {title: Bills, say: "{bills}"}
+    - {title: Time to the first bill, better: lower, say: [{if: "{bills} > 0", say: "{billed - took}"}]}
+  experiments:
+    - {goal: Crash the worker so that the order is billed twice., reached: "{bills} = 2", show_me: crash=after}
+    - {goal: Crash the worker so that the order is never billed., reached: "{bills} = 0", show_me: guarantee=at-most-once crash=before}
+    - {goal: "Make the worker write the bill twice, but let the consumer receive it only once.", reached: "{guarantee} = 3 and {crash} = 3 and {bills} = 1", show_me: guarantee=exactly-once crash=after}

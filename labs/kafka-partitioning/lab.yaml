@@ -278,15 +278,6 @@ flaws:
     until:
       - {event: kafka.Record, count: 80}
 
-goals:
-  - ask: Make a lamp stay on even though its last command was “off”.
-    hint: Choose the round-robin partitioner and pause one consumer. Send “on” and “off” for a lamp, and then resume the consumer.
-    until:
-      - {event: "producer.Chose value=on", as: told, catch: "lamp = key"}
-      - {event: "producer.Chose value=off key=$lamp"}
-      - {event: "consumer.Read value=off key=$lamp"}
-      - {event: "consumer.Read value=on key=$lamp"}
-
 figure:
   name: kafka-partitioning
   caption: Throughput and the share of the busiest partition, with evenly distributed keys and with a hot key.
@@ -303,3 +294,54 @@ controls:
   - {kind: restart, title: Restart}
   - {kind: pause, title: Pause}
   - {kind: resume, title: Resume}
+
+sandbox:
+  intro: A producer sends records for three lamps to three partitions. Choose how it picks a partition, and see what that does to speed and order.
+  hint: Each record takes 50 to 250 ms to process. Click a consumer to kill or pause it.
+  groups:
+    - {name: broker, protocol: kafka, count: 1, settings: [num_partitions=3, default_replication_factor=1], peers: [broker, producer, consumers], roles: [{name: the broker, label: B}]}
+    - {name: producer, protocol: producer, count: 1, settings: [by_itself=false, rate=40, "keys=hall porch attic", "values="], peers: [broker, producer], roles: [{name: the producer, label: P}]}
+    - name: consumers
+      protocol: consumer
+      count: 3
+      settings: [assignment=place, record_ms_min=50, record_ms_max=250, metadata_max_age_ms=200]
+      peers: [broker, consumers]
+      roles: [{name: consumer 1, label: C1}, {name: consumer 2, label: C2}, {name: consumer 3, label: C3}]
+  show: [topic, group, partitioner, lag, history]
+  controls:
+    - {kind: command, title: Send one record, line: do n2 send 1}
+  prepare: {until: [{event: consumer.Began, count: 3, after: run}, {event: producer.Learned partitions=3, after: run}], within_ms: 20000}
+  dials:
+    - {as: partitioner, label: Partitioner, do: set n2 partitioner=$partitioner, choices: [{label: Hash the key, value: murmur2}, {label: Round-robin, value: round-robin}]}
+    - {as: hot, label: Traffic redirected to “hall”, do: set n2 hot_key_percent=$hot, start: 0, slider: {min: 0, max: 100, step: 10, unit: "%"}}
+  actions:
+    - name: send
+      label: Send 18 records
+      steps:
+        do: do n2 send 18
+        until:
+          - {event: producer.Chose, as: first}
+          - {event: consumer.Read, count: 18, as: last, catch: ["slowest = node", "partition = partition"]}
+        within_ms: 7000
+      readings:
+        - {as: time, measure: between a=first b=last}
+        - {as: reordered, measure: swapped}
+        - {as: load, measure: "count event='producer.Chose partition=$partition'"}
+      found:
+        - {if: "{reordered} > 0", say: "The load was even, but {reordered|key was|keys were} processed out of order"}
+        - {if: "{load} >= 12", say: "One consumer had to process {load} of the 18 records"}
+        - Every key was processed in order
+      tell:
+        - {of: first, at: producer, if: "{partitioner} = 1", say: "The [partitioner] hashed each [key], so records with the same key shared a partition."}
+        - {of: first, at: producer, if: "{partitioner} = 2", say: "The [round-robin] partitioner ignored the keys and used the partitions in turn."}
+        - {of: last, at: consumer, say: "The last to finish was {slowest}, which processed {load|record|records} in {time}."}
+        - {of: last, at: order, if: "{partitioner} = 1 and {reordered} = 0", say: "Each key had only one consumer, so its records stayed in order."}
+        - {of: last, at: order, if: "{partitioner} = 2 and {reordered} = 0", say: "No record overtook another with the same key, but that was luck."}
+        - {of: last, at: order, if: "{reordered} > 0", say: "Several consumers worked on the same key, so newer records overtook older ones."}
+  results:
+    - {title: Time to finish, better: lower, say: "{time}"}
+    - {title: Keys out of order, better: lower, say: "{reordered}"}
+  experiments:
+    - {goal: Send the records so that every key is sure to stay in order., reached: "{partitioner} = 1 and {reordered} = 0", show_me: send}
+    - {goal: "Create a hot key, so that one consumer gets at least 15 records.", reached: "{load} >= 15", show_me: hot=100}
+    - {goal: "Redirect at least 70% of the traffic, but spread the load evenly. What do you give up?", reached: "{hot} >= 70 and {partitioner} = 2", show_me: hot=100 partitioner=round-robin}

@@ -236,15 +236,6 @@ flaws:
       - {event: kafka.Record key=soup tombstone=true, then: do n2 send coffee 2.60 tea 2.20 coffee 2.70 tea 2.30 coffee 2.80 tea 2.40 coffee 2.90 tea 2.50 coffee 3.00 tea 2.60}
       - {event: kafka.Replaced}
 
-goals:
-  - ask: Make consumer 1 miss a deletion.
-    hint: Take it offline, let the producer send prices and tombstones, and bring it back after a tombstone has expired.
-    until:
-      - {event: operator line='set n3 paused=true'}
-      - {event: kafka.Record tombstone=true, unless: operator line='set n3 paused=false', catch: "stone = offset"}
-      - {event: kafka.Cleaned why=DELETED offset>=$stone, unless: operator line='set n3 paused=false'}
-      - {event: consumer.Read node=n3 offset>$stone}
-
 figure:
   name: log-compaction
   caption: The number of records that remain after compaction, for different numbers of keys.
@@ -263,3 +254,65 @@ controls:
   - {kind: kill, title: Kill}
   - {kind: restart, title: Restart}
   - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}
+
+sandbox:
+  intro: The producer deletes soup from a price list while the consumer is offline, and then updates other prices for four seconds. Choose how long the broker keeps the tombstone.
+  hint: Here, each record starts a new segment. By default, Kafka keeps tombstones for a day.
+  groups:
+    - name: broker
+      protocol: kafka
+      count: 1
+      settings: [default_replication_factor=1, num_partitions=1, cleanup_policy=compact, segment_bytes=100, min_cleanable_dirty_ratio=0.1]
+      peers: [broker, producer, consumer]
+      roles: [{name: the broker, label: B}]
+    - {name: producer, protocol: producer, count: 1, settings: [topic=prices, by_itself=false, rate=4, batch_size=1, keys=tea cake, key_distribution=in-turn, values=2 3 4 6 7], peers: [broker, producer], roles: [{name: the producer, label: P}]}
+    - {name: consumer, protocol: consumer, count: 1, settings: [client_id=consumer, topic=prices, assignment=all, record_ms_min=20, record_ms_max=20, fetch_max_wait_ms=100], peers: [broker, consumer], roles: [{name: the consumer, label: C}]}
+  show: [lanes, segments, tombstone, table, mistakes, offline]
+  controls:
+    - {kind: command, title: Update a price, line: do n2 send 1}
+  prepare:
+    until:
+      - {event: producer.Learned partitions=1, after: run, then: do n2 send soup 5 tea 2 cake 4}
+      - {event: consumer.Read key=cake}
+    within_ms: 20000
+  dials:
+    - {as: retention, label: Keep tombstones for, start: 500, do: set n1 delete_retention_ms=$retention, slider: {min: 0, max: 6000, step: 500, unit: ms}}
+    # Each value is the number of updates that the consumer misses, at four per second.
+    - {as: offline, label: Consumer offline for, start: 12, choices: [{label: 1 s, value: 4}, {label: 2 s, value: 8}, {label: 3 s, value: 12}]}
+  actions:
+    - name: delete
+      label: Delete soup
+      setup:
+        - {do: do n2 send soup 5, until: [{event: consumer.Read key=soup value=5}]}
+        - {do: set n3 paused=true, wait_ms: 400} # A pending fetch would still deliver the tombstone.
+      steps:
+        do: [do n2 delete soup, do n2 send 16]
+        until:
+          - {event: kafka.Record key=soup, as: deleted, catch: "tombstone = offset"}
+          - {event: kafka.Record, count_from: offline, as: returned, then: set n3 paused=false}
+          - {event: kafka.Record key!=soup, count: 16, after: start, catch: "newest = offset"}
+          - {event: consumer.Read offset=$newest, as: end}
+        within_ms: 8000
+      restore: {do: set n3 paused=false}
+      readings:
+        - {as: seen, measure: "count event='consumer.Read tombstone=true'"}
+        - {as: freed, measure: "count event='kafka.Cleaned why=DELETED offset=$tombstone'"}
+      row: "Keep {retention}, offline {offline}"
+      found:
+        - {if: "{seen} = 0", say: The consumer missed the deletion and still lists soup}
+        - {if: "{freed} = 0", say: "The consumer saw the deletion, but the tombstone still takes up space"}
+        - "The consumer saw the deletion, and the tombstone is gone"
+      tell:
+        - {of: deleted, at: tombstone, say: "The producer wrote a [tombstone] for soup at offset {deleted.offset}."}
+        - {of: returned, at: position, if: "{seen} = 0", say: "When the consumer returned after {offline}, the [log cleaner] had already removed the tombstone."}
+        - {of: returned, at: table, if: "{seen} > 0", say: "The consumer returned after {offline}, read the tombstone and removed soup from its table."}
+        - {of: end, at: mistakes, if: "{seen} = 0", say: "Nothing in the log mentions soup now, so the consumer keeps the stale price."}
+        - {of: end, at: position, if: "{seen} > 0 and {freed} = 0", say: "The tombstone stays for at least {retention} after the [log cleaner] first reaches it."}
+        - {of: end, at: position, if: "{seen} > 0 and {freed} > 0", say: "The [log cleaner] removed the tombstone after the consumer had fetched it."}
+  results:
+    - {title: Deletion, better: higher, value: "{seen}", say: [{if: "{seen} = 0", say: missed}, seen]}
+    - {title: Tombstone after 4 s, better: higher, value: "{freed}", say: [{if: "{freed} = 0", say: kept}, removed]}
+  experiments:
+    - {goal: Make the consumer miss the deletion., reached: "{seen} = 0", show_me: delete}
+    - {goal: Let a consumer that is offline for 3 seconds see the deletion., reached: "{seen} = 1 and {offline} = 12", show_me: retention=6000}
+    - {goal: "Let the consumer see the deletion, and still have the tombstone removed within 4 seconds.", reached: "{seen} = 1 and {freed} = 1", show_me: retention=1500 offline=4}

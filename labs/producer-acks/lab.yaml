@@ -125,7 +125,7 @@ beats:
           until:
             - {event: producer.Sent node=n6, as: sent_d}
             - {event: exit node=n$leader, as: crashed}
-            - {event: kafka.Led node=n$next leader=$next, catch: "epoch = epoch"}
+            - {event: kafka.Led node=n$next leader=$next}
             - {event: producer.Confirmed node=n6, as: outcome}
         - label: Right after the ack
           value: acknowledged
@@ -134,7 +134,7 @@ beats:
             - {event: producer.Sent node=n6, as: sent_d}
             - {event: producer.Confirmed node=n6, then: kill n$leader}
             - {event: exit node=n$leader, as: crashed}
-            - {event: kafka.Led node=n$next leader=$next, catch: "epoch = epoch", as: outcome}
+            - {event: kafka.Led node=n$next leader=$next, as: outcome}
         - label: After replication
           value: fetched
           until:
@@ -142,15 +142,15 @@ beats:
             - {event: producer.Confirmed node=n6}
             - {event: kafka.Appended follower=true, count: 2, after: start, then: kill n$leader}
             - {event: exit node=n$leader, as: crashed}
-            - {event: kafka.Led node=n$next leader=$next, catch: "epoch = epoch", as: outcome}
+            - {event: kafka.Led node=n$next leader=$next, as: outcome}
       show_me: acknowledged
       reached: "{lost} = 1"
       # Faster links and a shorter session timeout speed up the failover. Broker 5 takes over the metadata log, so that
-      # the crash does not also cause a Raft election. The leader epoch gives each attempt's record its own name.
+      # the crash does not also cause a Raft election.
       prepare:
         do: [link all all --delay 10ms, set n1-n5 session_ms=400, do n1-n4 transfer n5 --instance 2]
         until:
-          - {event: kafka.Led node=n2, after: run, catch: ["leader = leader", "next = node", "epoch = epoch"]}
+          - {event: kafka.Led node=n2, after: run, catch: ["leader = leader", "next = node"]}
         wait_ms: 200
       # Brokers 1 and 2 swap roles after each attempt.
       restore:
@@ -158,7 +158,7 @@ beats:
         until:
           - {event: start, catch: "next = node"}
           - {event: kafka.InSync in_sync=1 in_sync=2 in_sync=3, catch: "leader = node"}
-    do: do n6 send - D$epoch
+    do: do n6 send - D$attempt
     within_ms: 20000
     readings:
       - {as: lost, measure: forgotten}
@@ -262,12 +262,6 @@ flaws:
       - {event: kafka.Led leader=2, then: "do n6 send - d"}
       - {event: producer.Confirmed node=n6}
 
-goals:
-  - ask: Make the leader reject a write while the leader itself is healthy.
-    hint: "With acks=all, this cluster requires two in-sync replicas."
-    until:
-      - {event: kafka.Refused name=NOT_ENOUGH_REPLICAS}
-
 figure:
   name: producer-acks
   caption: The producer's latency and the number of records lost per leader crash, for acks=0, 1 and all.
@@ -288,3 +282,92 @@ controls:
   - {kind: link, title: Link delay of, setting: delay, min: 0, max: 1500, step: 10, unit: ms}
   - {kind: link, title: Delay on all links, setting: delay, group: all, min: 0, max: 200, step: 10, unit: ms}
   - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}
+
+sandbox:
+  intro: A producer sends three records to a partition with three replicas. Choose how long it waits for them, and then crash the leader or the followers.
+  hint: Click a broker to kill or pause it. Brokers 4 and 5 hold no replica.
+  groups:
+    - name: brokers
+      protocol: kafka
+      count: 5
+      settings: [session_ms=1000, alive_ms=100, replica_fetch_wait_max_ms=2000, auto_create_topics_enable=false, auto_leader_rebalance_enable=true]
+      peers: [brokers, producer]
+      roles: [{name: broker 1, label: B1}, {name: broker 2, label: B2}, {name: broker 3, label: B3}, {name: broker 4, label: B4}, {name: broker 5, label: B5}]
+    - name: producer
+      protocol: producer
+      count: 1
+      settings: [topic=notes, by_itself=false, rate=50, batch_size=1, "keys=", "values=", enable_idempotence=false, metadata_max_age_ms=200, request_timeout_ms=2500, delivery_timeout_ms=2500]
+      peers: [brokers, producer]
+      roles: [{name: the producer, label: P}]
+  show: [replicas, isr, acks, buffer, controller, minimum]
+  controls:
+    - {kind: command, title: Send one record, line: do n6 send 1}
+  prepare:
+    until:
+      - {event: kafka.Broker node=n1, count: 5, after: run, then: do n1 topic notes 1 3}
+      - {event: producer.Learned partitions=1}
+    within_ms: 20000
+  dials:
+    - {as: acks, label: acks, start: 1, do: set n6 acks=$acks, choices: [{label: "0", value: 0}, {label: "1", value: 1}, {label: all, value: all}]}
+    - {as: minimum, label: min.insync.replicas, if: "{acks} > 1", do: set n1-n5 min_insync_replicas=$minimum, choices: [{label: "1", value: 1}, {label: "2", value: 2}]}
+  common:
+    # Broker 5 leads the metadata log, so that a crash does not also cause a Raft election.
+    setup:
+      - {do: [link all all --delay 10ms, do n1-n4 transfer n5 --instance 2], wait_ms: 400}
+      - do: [link n1 n2 --delay 250ms, link n1 n3 --delay 250ms]
+    readings:
+      - {as: latency, measure: confirm-time}
+      - {as: kept, measure: "count event='kafka.Appended topic=notes node=n$survivor'"}
+  actions:
+    - name: leader
+      label: Send, then crash the leader
+      steps:
+        - do: do n6 send k$attempt A k$attempt B k$attempt C
+          until: [{event: producer.Sent, as: sent}, {event: kafka.Record topic=notes, count: 3, as: stored, catch: "victim = node"}]
+        - {if: "{acks} > 0", until: [{event: producer.Confirmed, count: 3, after: sent}]}
+        - do: kill n$victim
+          until: [{event: exit, as: crashed}, {event: kafka.Led topic=notes leader!=$victim leader>0, as: elected, catch: "survivor = leader"}]
+        - wait_ms: 200
+      restore: {do: [link all all --delay 10ms, restart n$victim], until: [{event: kafka.Led node=n1 leader=1}, {event: producer.Learned leaders=1}], within_ms: 10000}
+      row: "acks={acks}, leader crash"
+      found:
+        - {if: "{kept} = 3", say: All three records survived the crash}
+        - {if: "{kept} = 0", say: All three records were lost}
+        - "Only {kept} of the 3 records survived"
+      tell:
+        - {of: stored, at: producer, if: "{acks} = 0", say: "The producer discarded its copies without waiting for an [acknowledgment]."}
+        - {of: stored, at: producer, if: "{acks} = 1", say: "The leader replied without waiting for the [followers], so a write took {latency} on average."}
+        - {of: stored, at: producer, if: "{acks} > 1", say: "The leader waited for the [in-sync replicas], so a write took {latency} on average."}
+        - {of: crashed, at: controller, say: "The leader crashed, and the [controller] elected broker {elected.leader}."}
+        - {of: elected, at: watermark, if: "{kept} = 3", say: "The new leader had already fetched every record."}
+        - {of: elected, at: watermark, if: "{kept} = 0", say: "The new leader had none of the records, and the producer has no copies to resend."}
+        - {of: elected, at: watermark, if: "{kept} > 0 and {kept} < 3", say: "The new leader had fetched {kept} of the records, and the producer has no copies to resend."}
+    - name: followers
+      label: Crash the followers, then send
+      steps:
+        - do: "kill n2,n3"
+          until: [{event: exit, count: 2, as: crashed}]
+          wait_ms: 1600
+        - {do: do n6 send k$attempt A k$attempt B k$attempt C, until: [{event: producer.Sent, as: sent, catch: "survivor = broker"}], wait_ms: 400}
+        - {if: "{acks} > 1 and {minimum} = 2", until: [{event: kafka.Refused name=NOT_ENOUGH_REPLICAS, after: sent}, {event: producer.GaveUp, count: 3}]}
+      restore: {do: [link all all --delay 10ms, "restart n2,n3"], until: [{event: kafka.InSync in_sync=1 in_sync=2 in_sync=3}], within_ms: 10000}
+      row:
+        - {if: "{acks} > 1", say: "acks=all, minimum {minimum}, no followers"}
+        - "acks={acks}, no followers"
+      found:
+        - {if: "{kept} = 0", say: The leader rejected the writes}
+        - The records are stored on only one broker
+      tell:
+        - {of: crashed, at: isr, say: "Both [followers] crashed, so the [ISR] shrank to the leader alone."}
+        - {of: sent, at: broker-1, if: "{kept} = 0", say: "You required two in-sync replicas, so the leader answered NOT_ENOUGH_REPLICAS."}
+        - {of: sent, at: broker-1, if: "{kept} > 0 and {acks} > 1", say: "Even with acks=all, the leader had no other replica to wait for."}
+        - {of: sent, at: broker-1, if: "{kept} > 0 and {acks} < 2", say: "The leader accepted the records. It checks min.insync.replicas only with acks=all."}
+        - {of: sent, at: producer, if: "{kept} = 0", say: "The producer retried and then reported an error, so nothing was lost silently."}
+        - {of: sent, at: producer, if: "{kept} > 0", say: "The producer discarded its copies, so one disk failure would now lose the records."}
+  results:
+    - {title: Wait for an ack, better: lower, value: "{latency}", say: [{if: "{acks} = 0", say: no wait}, {if: "{latency} > 0 ms", say: "{latency}"}, rejected]}
+    - {title: Records on the leader, better: higher, say: "{kept} of 3"}
+  experiments:
+    - {goal: Lose a record that the leader has acknowledged., reached: "{action} = 1 and {acks} > 0 and {kept} < 3", show_me: leader}
+    - {goal: Make every record survive the leader's crash. What does that cost?, reached: "{action} = 1 and {kept} = 3", show_me: leader acks=all}
+    - {goal: Make the leader reject writes that it cannot replicate., reached: "{action} = 2 and {kept} = 0", show_me: followers acks=all minimum=2}

@@ -30,10 +30,6 @@ ending:
   real_systems: GPT models use BPE, and they learn their embeddings by predicting the next token. BERT's tokenizer, WordPiece, is similar to BPE. ByT5 reads raw bytes.
   show: [pipeline]
   at: trained
-  try:
-    say: Tokenize your own name
-    hint: Type your name and see how many tokens it takes.
-    do: [do n1 encode your name]
   next:
     - {say: Attention, hint: "How does each token's vector gather information from other tokens?", lab: attention}
 
@@ -213,3 +209,56 @@ controls:
   - {kind: setting, title: Train embeddings, setting: read, choices: ["false", "true"]}
   - {kind: setting, title: Merges per tick, setting: burst, min: 1, max: 20, step: 1}
   - {kind: pace, title: Speed, min: 0.05, max: 4, step: 0.05, log_scale: true}
+
+sandbox:
+  intro: A tokenizer merges bytes into the tokens of its vocabulary. Type any text, compare how three real vocabularies split it, and look up its embeddings.
+  hint: ␣ stands for a space. Parts of a character are shown in hexadecimal.
+  groups:
+    - {protocol: tokenization, count: 1, settings: [list=r50k, every_ms=25, watch=the], roles: [{name: the model, label: M}]}
+  show: [sandbox]
+  prepare: {do: do n1 encode eat three gooseberries, until: [{event: tokenization.Encoded}], within_ms: 60000}
+  dials:
+    - as: text
+      label: Text
+      start: hola a todos ustedes
+      text: {max_length: 120, examples: [the king had three sons, こんにちは 👍]}
+    - as: vocabulary
+      label: Vocabulary
+      choices: [{label: GPT-2, value: r50k}, {label: GPT-4, value: cl100k}, {label: GPT-4o, value: o200k}]
+  common:
+    steps:
+      - do: [set n1 list=$vocabulary, do n1 encode $text]
+        until:
+          - {event: order}
+          - {event: tokenization.Open, as: opened}
+          - {event: tokenization.Encoded, as: encoded}
+          - {event: tokenization.Ready list=$vocabulary, after: run, as: loaded}
+        within_ms: 30000
+      - {if: "{action} = 2", do: do n1 embed 1000000, until: [{event: tokenization.Embedded, as: embedded}], within_ms: 60000}
+    readings:
+      - {as: merges, measure: "count event='tokenization.Merge'", from: opened}
+    row: "{vocabulary}, “{text}”"
+  actions:
+    - name: tokenize
+      label: Tokenize
+      found: "Your text became {encoded.count|token|tokens}"
+      tell:
+        - {of: opened, at: characters, say: "The tokenizer began with one [token] for each byte of your text."}
+        - {of: encoded, at: merged, if: "{merges} > 0", say: "It made {merges|merge|merges}, until its [vocabulary] had no token for any pair within a word."}
+        - {of: encoded, at: merged, if: "{merges} = 0", say: "It found no pair that it could merge."}
+        - {of: encoded, at: ids, say: "The model reads {encoded.count|token ID|token IDs}, and this vocabulary requires {loaded.pieces as count} [embeddings]."}
+    - name: embed
+      label: Embed
+      found: "Your text became {encoded.count|vector|vectors} of 48 numbers"
+      tell:
+        - {of: encoded, at: ids, say: "Each [token ID] selects one [embedding] in our small [word2vec] model."}
+        - {of: embedded, at: table, if: "{embedded.rare} > 0", say: "Training skipped {embedded.rare} of your tokens, because it ignores those that are rare in the book."}
+        - {of: embedded, at: table, if: "{embedded.rare} = 0", say: "Every token occurs often enough in the book to be trained."}
+        - {of: embedded, at: similarity, if: "{embedded.rare} < {encoded.count}", say: "Tokens that occur in similar contexts tend to have a high [cosine similarity]."}
+  results:
+    - {title: Tokens, better: lower, say: "{encoded.count}"}
+    - {title: Vocabulary size, better: lower, say: "{loaded.pieces as count}"}
+  experiments:
+    - {goal: "Tokenize the Spanish greeting, or your own text, with GPT-2.", reached: "{vocabulary} = 1", show_me: tokenize}
+    - {goal: "The greeting has 20 bytes. Encode that much text in at most 4 tokens with a larger vocabulary.", reached: "{vocabulary} > 1 and {text} >= 20 and {encoded.count} <= 4", show_me: tokenize vocabulary=o200k}
+    - {goal: Find a text of 20 bytes or more that even GPT-2 encodes in at most 4 tokens. Which language works?, reached: "{vocabulary} = 1 and {text} >= 20 and {encoded.count} <= 4", show_me: "tokenize text='thanks for your help'"}

@@ -245,25 +245,6 @@ exercises:
       - {of: recovered, at: redo, pause: true, show: [load, redo], say: "Recovery loads the saved pages, and [redo] replays x = 3 from the log."}
     shot: {from: unplugged, to: recovered, pace: 0.09}
 
-goals:
-  - ask: Lose an acknowledged write without injecting a bug.
-    hint: Set the sync policy to "never" and restart the database. Then write a value and cut the power.
-    until:
-      - event: setting settings.key=sync settings.value=never
-        catch: ["goal_loser = node"]
-      - event: history.Complete node=$goal_loser
-        as: goal_promised
-      - event: exit node=$goal_loser lost_bytes>0
-        as: goal_lost
-  - ask: Crash the database so that recovery has nothing to redo.
-    hint: Take a checkpoint, and write nothing before the crash.
-    until:
-      - event: kv.Checkpoint done=true
-        as: goal_checkpoint
-        catch: ["goal_node = node"]
-      - event: kv.RecoveryDone replayed=0 node=$goal_node
-        as: goal_replayed
-
 invariants:
   - {text: "With fsync, every acknowledged write survives a crash", checker: history, invariant: durability}
   - {text: Every read returns the result of the writes before it, checker: history, invariant: reads}
@@ -326,3 +307,65 @@ controls:
   - {kind: do, title: Checkpoint, setting: checkpoint}
   - {kind: setting, title: Sync policy, setting: sync, choices: [group, each, never]}
   - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}
+
+sandbox:
+  intro: This database logs nine writes and fails right after it has acknowledged the last one. Choose when it calls fsync, and see which writes it recovers.
+  hint: We slowed the disk. On a real SSD, an fsync takes about a millisecond.
+  show: [log, lost]
+  controls:
+    - {kind: command, title: Increment x, line: do n1 ask INCR x}
+    - {kind: command, title: Checkpoint, line: do n1 checkpoint}
+  prepare:
+    - until: [{event: kv.RecoveryDone, after: run}]
+    - {do: [do n1 ask MSET x 0 y 0 z 0, do n1 checkpoint], until: [{event: kv.Checkpoint done=true}, {event: durable log=wal}]}
+  dials:
+    - {as: sync, label: Call fsync, choices: [{label: Per write, value: each}, {label: Per group, value: group}, {label: Never, value: never}]}
+    - {as: fsync, label: Fsync time, start: 150ms, choices: [{label: 50 ms, value: 50ms}, {label: 150 ms, value: 150ms}, {label: 300 ms, value: 300ms}]}
+  common:
+    # The sync policy takes effect at a restart, and the initial values must be durable under every policy.
+    setup:
+      do: [disk n1 --repair, set n1 sync=group, restart n1]
+      until:
+        - {event: kv.RecoveryDone, then: [do n1 ask MSET x 0 y 0 z 0, do n1 checkpoint]}
+        - {event: kv.Checkpoint done=true}
+        - {event: durable log=wal, then: [set n1 sync=$sync, restart n1]}
+        - {event: kv.RecoveryDone, then: disk n1 --slow $fsync}
+      within_ms: 10000
+    steps:
+      - do: [do n1 ask SET x 1, do n1 ask SET y 1, do n1 ask SET z 1, do n1 ask SET x 2, do n1 ask SET y 2, do n1 ask SET z 2, do n1 ask SET x 3, do n1 ask SET y 3, do n1 ask SET z 3]
+        until:
+          - {event: append log=wal type=1, as: first}
+          - {event: history.Complete ops.f=set, count: 9, after: start, as: last}
+        wait_ms: 600
+        within_ms: 10000
+      - {if: "{action} = 1", do: power n1, wait_ms: 600}
+      - {if: "{action} = 2", do: kill n1, wait_ms: 600}
+      - {until: [{event: exit, after: last, as: failed, then: restart n1}, {event: kv.RecoveryDone, as: recovered}], within_ms: 10000}
+    readings:
+      - {as: time, measure: between a=first b=last}
+      - {as: syncs, measure: "count event='durable log=wal'", from: first, to: failed}
+      - {as: lost, measure: lost on=n1}
+    row:
+      - {if: "{action} = 1", say: "{sync}, {fsync}, power cut"}
+      - "{sync}, {fsync}, crash"
+    found:
+      - {if: "{lost} > 0", say: "The database lost {lost|acknowledged write|acknowledged writes}"}
+      - "The nine writes took {time}, and all of them survived"
+    tell:
+      - {of: last, at: waits, if: "{sync} = 1", say: "Each write waited for its own [fsync], so the last OK came after {time}."}
+      - {of: last, at: waits, if: "{sync} = 2", say: "The nine writes shared {syncs|call|calls} to [fsync]. This is called group commit."}
+      - {of: last, at: waits, if: "{sync} = 3", say: "The database replied without calling [fsync], so the nine writes took only {time}."}
+      - {of: failed, at: cache, if: "{action} = 1", say: "The power failure erased the [buffer pool] and the [page cache]."}
+      - {of: failed, at: cache, if: "{action} = 2", say: "The crash erased the [buffer pool], but the operating system kept its [page cache]."}
+      - {of: recovered, at: outcomes, if: "{lost} = 0", say: "Recovery found every record in the log, and [redo] restored the pages."}
+      - {of: recovered, at: outcomes, if: "{lost} > 0", say: "Recovery could not replay {lost|record|records} that had never reached the disk."}
+  actions:
+    - {name: power, label: "Write, then cut power"}
+    - {name: crash, label: "Write, then crash"}
+  results:
+    - {title: Time for nine writes, better: lower, say: "{time}"}
+    - {title: Writes lost, better: lower, say: "{lost}"}
+  experiments:
+    - {goal: Cut the power without losing a write., reached: "{action} = 1 and {lost} = 0", show_me: power}
+    - {goal: Lose a write that the database has acknowledged., reached: "{lost} > 0", show_me: power sync=never}
+    - {goal: Make all nine writes survive a power failure with fewer than nine calls to fsync., reached: "{action} = 1 and {lost} = 0 and {syncs} < 9", show_me: power sync=group}

@@ -60,7 +60,7 @@ EXPERIMENTS = [
         {"then: [kill n3,": "then: [do n3 leave,", "within_ms: 20000": "within_ms: 6000"},
         lambda run: max(Counter(read["offset"] for read in run.find("consumer.Read", partition=2) if read["node"] <= 3).values()), 2, 1),
     Experiment(
-        "producer-acks", "acks=all makes both followers store record F before it is acknowledged",
+        "producer-acks", "acks=all makes both followers store record E before it is acknowledged",
         {"set n6 acks=all": "set n6 acks=1", "within_ms: 20000": "within_ms: 8000"},
         lambda run: len(run.before("producer.Confirmed", numbers=[5]).find("kafka.Appended", follower=True, offset=2)), 2, 0),
     Experiment(

@@ -307,8 +307,10 @@ static void apply_settings(struct module *m, const Attention__Settings *s, nsec 
 }
 
 /* Handles `read [WORDS]`, which steps through the given words or the configured text. Only the end
- * of a long text is used. */
-static const char *handle_read_command(struct module *m, const struct input *in, struct out *out)
+ * of a long text is used. If the text is too short, `read` keeps the previous one, but `predict` is
+ * strict and refuses it. */
+static const char *handle_read_command(struct module *m, const struct input *in, bool strict,
+                                       struct out *out)
 {
     char prompt[2 * TEXT_BYTES];
     size_t n = 0, room = sizeof prompt;
@@ -323,7 +325,8 @@ static const char *handle_read_command(struct module *m, const struct input *in,
         n += in->order.words[i].len;
         prompt[n++] = ' ';
     }
-    (void)set_prompt(m, n ? bytes_of(prompt, n - 1) : bytes_str(m->prompt), out);
+    if (!set_prompt(m, n ? bytes_of(prompt, n - 1) : bytes_str(m->prompt), out) && strict)
+        return "the model needs at least two words, with a space between them";
     start_job(m, JOB_READ, 0, in->now);
     return NULL;
 }
@@ -344,8 +347,17 @@ static const char *handle_look_command(struct module *m, const struct input *in)
     return NULL;
 }
 
-enum { COMMAND_READ, COMMAND_LOOK, COMMAND_GUESS, COMMAND_LEARN, COMMAND_WRITE, COMMAND_TEST };
-static const char *const orders[] = {"read", "look", "guess", "learn", "write", "test", NULL};
+enum {
+    COMMAND_READ,
+    COMMAND_LOOK,
+    COMMAND_GUESS,
+    COMMAND_LEARN,
+    COMMAND_WRITE,
+    COMMAND_TEST,
+    COMMAND_PREDICT
+};
+static const char *const orders[] = {"read",  "look", "guess",   "learn",
+                                     "write", "test", "predict", NULL};
 
 /* Runs a user's command. Returns an error message, or NULL on success. */
 static const char *dispatch_command(struct module *m, const struct input *in, struct out *out)
@@ -356,7 +368,8 @@ static const char *dispatch_command(struct module *m, const struct input *in, st
         i++;
     switch (i) {
     case COMMAND_READ:
-        return handle_read_command(m, in, out);
+    case COMMAND_PREDICT:
+        return handle_read_command(m, in, i == COMMAND_PREDICT, out);
     case COMMAND_LOOK:
         return handle_look_command(m, in);
     case COMMAND_GUESS:

@@ -51,6 +51,8 @@ export interface Update {
     after: readonly number[];
 }
 
+export type TrainingRun = Pick<Net, 'curve' | 'rate' | 'activation' | 'data'>;
+
 export interface Net {
     node: number;
     sizes: number[];
@@ -76,6 +78,8 @@ export interface Net {
     first: Update | undefined;
     newest: Update | undefined;
     rate: number;
+    trainedRate: number; // The learning rate of the latest step.
+    earlier: TrainingRun[]; // The runs before the weights were last reset, oldest first.
     health: Health[];
     setLoss: number;
     accuracy: number;
@@ -98,7 +102,7 @@ function blank(node: number): Net {
     return {
         node, sizes: [], activation: 0, data: 0, points: [], labels: [], weights: [], gradient: [], values: [], sums: [], blame: [],
         batch: [], index: -1, label: 0, phase: 0, layer: 0, product: undefined, loss: NaN, lossEvent: 0, step: 0, curve: [],
-        first: undefined, newest: undefined, rate: 0, health: [],
+        first: undefined, newest: undefined, rate: 0, trainedRate: 0, earlier: [], health: [],
         setLoss: NaN, accuracy: NaN, cut: 0, push: undefined, broken: 0, untold: 0, flaws: [], event: 0,
     };
 }
@@ -116,9 +120,11 @@ function grow(curve: readonly LossPoint[], point: LossPoint): LossPoint[] {
 }
 
 function onNetwork(n: Net, m: Network): Net {
+    const run = { curve: n.curve, rate: n.trainedRate, activation: n.activation, data: n.data };
     return {
         ...blank(n.node), rate: n.rate, flaws: n.flaws, cut: n.cut, sizes: m.sizes, activation: m.activation, data: m.data,
         points: m.points, labels: m.labels, weights: m.weights,
+        earlier: n.curve.length > 0 ? [...n.earlier.slice(-2), run] : n.earlier,
     };
 }
 
@@ -183,7 +189,7 @@ function onStep(n: Net, m: Step, ns: number): Net {
     const looked = m.setLoss > 0;
     const newest = { before: n.weights, gradient: m.gradient, after: m.weights };
     return {
-        ...n, step, phase: 4, untold: m.untold, product: undefined,
+        ...n, step, phase: 4, untold: m.untold, trainedRate: n.rate, product: undefined,
         weights: m.weights.length > 0 ? m.weights : n.weights,
         gradient: m.gradient.length > 0 ? m.gradient : n.gradient,
         values: stream ? [] : n.values, blame: stream ? [] : n.blame, index: stream ? -1 : n.index,

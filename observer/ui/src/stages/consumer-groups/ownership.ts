@@ -48,6 +48,14 @@ function onPartitionAssigned(s: Ownership, h: Happening, { partition, offset }: 
     };
 }
 
+function onSettings(s: Ownership, { node, event: { body } }: Happening): Ownership {
+    const timeout = body.case === 'setting' && body.value.settings.find(({ key }) => key === 'session_timeout_ms');
+    const member = s.members[node];
+    return timeout && member
+        ? { ...s, members: { ...s.members, [node]: { ...member, sessionMs: Number(timeout.value) } } }
+        : s;
+}
+
 function apply(before: Ownership, h: Happening): Ownership {
     const after = topics.apply(before, h);
     const s = after === before ? before : { ...before, ...after };
@@ -58,6 +66,7 @@ function apply(before: Ownership, h: Happening): Ownership {
             : s;
     }
     if (h.body === 'operator') return { ...s, network: clusterReducer.apply(s.network, h) };
+    if (h.body === 'setting') return onSettings(s, h);
     if (h.type === 'kafka.Group') {
         const { group, state } = h.message as Transition;
         return state === State.PREPARING
@@ -75,7 +84,7 @@ function apply(before: Ownership, h: Happening): Ownership {
 const unused = /^producer\.|\.(Watermark|Confirmed|InSync|Refused)$/;
 
 export const ownership: Reducer<Ownership> = {
-    kinds: [...topics.kinds.filter((kind) => !unused.test(kind)), 'consumer.Began', 'consumer.GaveBack'],
+    kinds: [...topics.kinds.filter((kind) => !unused.test(kind)), 'consumer.Began', 'consumer.GaveBack', 'setting'],
     initial: { ...topics.initial, tenures: [], rounds: [], network: clusterReducer.initial },
     apply,
 };
@@ -90,8 +99,10 @@ export const groupNames = (s: Topics): string[] => [
 
 /** Returns the delay that was injected between the broker and the groups' consumers, or 0 if their links differ. */
 export function consumerDelay(s: Ownership, names: readonly string[]): number {
-const delays = Object.entries(s.members).filter(([, member]) => names.includes(member.group)).map(([node]) => linkFault(s.network, 'delayNs', Number(node), s.partitions[0]?.leader ?? 0));
-return new Set(delays).size === 1 ? (delays[0] ?? 0) : 0;
+    const delays = Object.entries(s.members)
+        .filter(([, member]) => names.includes(member.group))
+        .map(([node]) => linkFault(s.network, 'delayNs', Number(node), s.partitions[0]?.leader ?? 0));
+    return new Set(delays).size === 1 ? (delays[0] ?? 0) : 0;
 }
 
 /** Returns the current ownership period if an external Kafka client owns the partition. External clients emit no

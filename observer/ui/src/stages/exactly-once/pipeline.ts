@@ -68,7 +68,7 @@ function onTrace(s: Pipeline, h: Happening): Pipeline {
     }
 }
 
-const STEPS_MAX = 32;
+const STEPS_MAX = 128;
 const stepOfEvent: Record<string, WorkerStep> = {
     'worker.Began': 'resume',
     'worker.Took': 'read',

@@ -159,3 +159,21 @@ export function latestProduced(s: History, burst: Burst, node: number, key: stri
     const own = s.produced.filter((c) => c.node === node && c.ns >= burst.from);
     return own.findLast((c) => key !== '' && c.key === key) ?? own.at(-1);
 }
+
+export interface KeyOrder {
+    key: string;
+    records: { number: number; late: boolean }[]; // A record is late if a newer one with its key was processed first.
+}
+
+/** Returns a record's position among those that were sent with its key in the burst, counting from 1. Its value must
+ * be unique. */
+export const numberWithinKey = (s: History, burst: Burst, { key, value }: { key: string; value: string }): number =>
+    s.produced.filter((one) => one.key === key && one.ns >= burst.from).findIndex((one) => one.value === value) + 1;
+
+export function processingOrder(s: History, burst: Burst, key: string): KeyOrder {
+    const numbers = s.consumed
+        .filter((one) => one.key === key && one.to >= burst.from)
+        .map((one) => numberWithinKey(s, burst, one))
+        .filter(Boolean);
+    return { key, records: numbers.map((number, i) => ({ number, late: number < Math.max(...numbers.slice(0, i)) })) };
+}

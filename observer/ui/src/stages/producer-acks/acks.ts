@@ -14,7 +14,7 @@ export interface Acks extends Topics {
     drops: readonly number[]; // When the network dropped a message from the producer.
     epochs: Readonly<Record<string, number>>; // The leader epoch of each batch, keyed by "broker/offset".
     network: ClusterState;
-holder: number; // The node whose outgoing messages the lab is holding back, or 0.
+    holder: number; // The node whose outgoing messages the lab is holding back, or 0.
     outages: Readonly<Record<number, number>>; // When each broker last lost power.
     flushedSince: number; // When the topic began to sync every record to disk.
     crash?: { state: Acks; at: number }; // The state at the latest crash, which is shown during a prediction question.
@@ -30,7 +30,7 @@ function withSettings(s: Acks, pairs: readonly { key: string; value: string }[])
 function recordCommand(s: Acks, command: Command | undefined, ns: number): Acks {
     const verb = command?.verb;
     if (verb?.case === 'hold') return { ...s, holder: verb.value.off ? 0 : (verb.value.from ?? 0) };
-if (verb?.case === 'do') return verb.value.words.includes('flush.messages=1') ? { ...s, flushedSince: ns } : s;
+    if (verb?.case === 'do') return verb.value.words.includes('flush.messages=1') ? { ...s, flushedSince: ns } : s;
     return s;
 }
 
@@ -79,7 +79,7 @@ export const acks: Reducer<Acks> = {
         epochs: {},
         network: clusterReducer.initial,
         holder: 0,
-outages: {},
+        outages: {},
         flushedSince: Infinity,
     },
     apply,

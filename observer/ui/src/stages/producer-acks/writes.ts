@@ -3,7 +3,7 @@
 import { isDead } from '../../model/processes';
 import { isRecordLost, isSameRecord } from '../kafka/lost-records';
 import type { RowRecord } from '../kafka/partition/layout';
-import type { ProducedRecord } from '../kafka/topics';
+import { logEndOffset, type ProducedRecord } from '../kafka/topics';
 import type { Acks } from './acks';
 
 /** The times of one attempt to write a record, in ns. A step that has not happened is undefined. */
@@ -24,7 +24,7 @@ const BURST_MAX_RECORDS = 3;
 /** Returns the brokers that have a replica, including ISR members that have no records yet. */
 export function replicaNodes(s: Acks): number[] {
     const p = s.partitions[0];
-    const nodes = [...Object.keys(p?.replicas ?? {}).map(Number), ...(p?.inSync ?? [])];
+    const nodes = [...Object.keys(p?.replicas ?? {}).map(Number), ...(p?.inSync ?? []), ...(p?.assigned ?? [])];
     return [...new Set(nodes)].sort((a, b) => a - b);
 }
 
@@ -107,5 +107,22 @@ export function producerStatus(s: Acks, record: ProducedRecord): { text: string;
         text: record.attempts > 1 ? 'retrying, copy kept' : 'waiting, copy kept',
         tone: 'accent-text',
         kept: true,
+    };
+}
+
+/** Forgets the records that were produced before `fromNs`. `start` is the first offset of the remaining ones. */
+export function withWritesSince(s: Acks, fromNs: number): { recent: Acks; start: number } {
+    const produced = s.produced.filter((record) => record.ns >= fromNs);
+    const p = s.partitions[0];
+    const stored = Object.values(p?.replicas ?? {})
+        .flatMap((replica) => replica.entries)
+        .filter((entry) => entry.at >= fromNs && produced.some((record) => isSameRecord(record, entry)));
+    const partitions = s.partitions.map((one) => ({
+        ...one,
+        truncated: one.truncated.filter((entry) => entry.at >= fromNs),
+    }));
+    return {
+        recent: { ...s, produced, partitions },
+        start: Math.min(p ? logEndOffset(p) : 0, ...stored.map((entry) => entry.offset)),
     };
 }

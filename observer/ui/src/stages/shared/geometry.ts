@@ -47,7 +47,16 @@ export function lineBetweenDiscs(
 /** Estimates the width of sans-serif text without measuring it in the DOM. The estimate tends to be slightly too
  * wide. */
 export function textWidth(text: string, fontSize: number): number {
+    const firstWideLetter = '\u2e80'; // Chinese, Japanese and Korean characters and most emoji come after this one.
     const ems = (letter: string): number =>
-        /[ .,:;'!|()iIjl]/.test(letter) ? 0.29 : /[mwMW%]/.test(letter) ? 0.84 : /[A-Z]/.test(letter) ? 0.64 : 0.55;
+        /[ .,:;'!|()iIjl]/.test(letter)
+            ? 0.29
+            : /[mwMW%]/.test(letter)
+              ? 0.84
+              : /[A-Z]/.test(letter)
+                ? 0.64
+                : letter >= firstWideLetter
+                  ? 1.05
+                  : 0.55;
     return [...text].reduce((sum, letter) => sum + ems(letter), 0) * fontSize;
 }

@@ -3,7 +3,9 @@
 import type { Message } from '@bufbuild/protobuf';
 import type {
     Company,
-    Count, Embedded, Encoded,
+    Count,
+    Embedded,
+    Encoded,
     Join,
     Like,
     Merge,
@@ -13,7 +15,9 @@ import type {
     Pair,
     Pull,
     Ready,
-    Text, TokenEmbedding, Vector,
+    Text,
+    TokenEmbedding,
+    Vector,
 } from '../../wire/gen/tokenization_pb';
 import type { Reducer } from '../../model/fold';
 import type { Happening } from '../../model/happening';
@@ -45,7 +49,7 @@ export interface Encoding {
     ids: readonly number[]; // The final token IDs. Empty until encoding has finished.
     tokens: readonly string[];
     vocabulary?: string;
-embeddings?: readonly TokenEmbedding[]; // One for each token, once the model has looked them up.
+    embeddings?: readonly TokenEmbedding[]; // One for each token, once the model has looked them up.
     event: number;
 }
 
@@ -96,6 +100,7 @@ export interface Tokenization {
     topPairs: readonly LearnedMerge[]; // The most frequent pairs of adjacent tokens.
     encodings: readonly Encoding[];
     former: Encoding | undefined; // The previous text, for comparison.
+    earlier: readonly Encoding[]; // The last few distinct texts that were fully encoded, oldest first.
     vectors: Readonly<Record<string, TrackedEmbedding>>;
     near: SimilarTokens | undefined;
     // The typical context words of each word. A hyphen marks a token that continues a word.
@@ -124,6 +129,7 @@ export const initial: Tokenization = {
     topPairs: [],
     encodings: [],
     former: undefined,
+    earlier: [],
     vectors: {},
     near: undefined,
     contexts: {},
@@ -171,6 +177,12 @@ function onMergeLearned(s: Tokenization, m: Join, event: number): Tokenization {
     };
 }
 
+function rememberEncoding(earlier: readonly Encoding[], newest: Encoding | undefined): readonly Encoding[] {
+    if (!newest?.ids.length) return earlier;
+    const others = earlier.filter((one) => one.text !== newest.text || one.vocabulary !== newest.vocabulary);
+    return [...others.slice(-3), newest];
+}
+
 function onEncodingStarted(s: Tokenization, m: Open, event: number): Tokenization {
     const text = toByteString(m.text);
     const roots = Array.from(text, (_, i) => ({
@@ -186,6 +198,7 @@ function onEncodingStarted(s: Tokenization, m: Open, event: number): Tokenizatio
     return {
         ...s,
         phrase: s.mergeCount ? s.phrase : Array.from(text),
+        earlier: first ? rememberEncoding(s.earlier, s.encodings[0]) : s.earlier,
         former: first ? s.encodings[0] : s.former,
         encodings: [...(first ? [] : s.encodings), row],
     };
@@ -388,8 +401,8 @@ function onMessage(s: Tokenization, message: Message, event: number): Tokenizati
         case 'tokenization.Encoded':
             return onEncoded(s, message as Encoded, event);
         case 'tokenization.Embedded':
-return updateEncoding(s, 1, (r) => ({ ...r, embeddings: (message as Embedded).tokens }));
-case 'tokenization.Vector':
+            return updateEncoding(s, 1, (r) => ({ ...r, embeddings: (message as Embedded).tokens }));
+        case 'tokenization.Vector':
             return onVector(s, message as Vector, event);
         case 'tokenization.Pull':
             return onEmbeddingUpdated(s, message as Pull, event);
@@ -464,7 +477,9 @@ export const tokenization: Reducer<Tokenization> = {
             'Open',
             'Pair',
             'Merge',
-            'Encoded', 'Embedded', 'Vector',
+            'Encoded',
+            'Embedded',
+            'Vector',
             'Pull',
             'Near',
             'Company',

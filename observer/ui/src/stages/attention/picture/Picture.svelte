@@ -1,4 +1,5 @@
 <script module lang="ts">
+    export { modelLiveView as liveView } from '../../shared/sketch/sketch';
     export { parts } from './choose-scene';
 </script>
 

@@ -5,6 +5,7 @@ import { drawScoreCountMatrix, drawMasks } from './weight-matrix';
 import { drawAccuracy, drawUnmaskedModel, drawLayers, drawRotation, drawScaling } from './models';
 import { drawNextWordTask, drawAttentionBars, drawLastWordChoice } from './sentence';
 import { drawDotProducts, drawFormula, drawProjections, drawFirstLayerVectors, drawWeightedSum } from './steps';
+import { drawSandbox } from './sandbox';
 
 /**
  * The names of the picture's parts. Each line lists a scene, followed by the elements that captions can reveal or point
@@ -26,13 +27,15 @@ export const parts = [
     ['masks', 'unmasked'],
     ['cheating', 'last-word'],
     ['scaling', 'unscaled', 'unscaled-weights'],
+    ['sandbox'],
 ].flat();
 
 export function drawScene(s: Sketch, state: Attention): Sketch {
     const nets = Object.values(state.nets).filter((net) => net.words.length > 0);
     const [net] = nets;
     if (!net) return s;
-    if (s.has('problem')) drawNextWordTask(s, net);
+    if (s.has('sandbox')) drawSandbox(s, net);
+    else if (s.has('problem')) drawNextWordTask(s, net);
     else if (s.has('projections')) drawProjections(s, net);
     else if (s.has('vectors')) drawFirstLayerVectors(s, net);
     else if (s.has('dot-product')) drawDotProducts(s, net);

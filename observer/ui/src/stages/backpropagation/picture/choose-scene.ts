@@ -7,6 +7,7 @@ import type { Cue } from './flow';
 import { drawForward, drawFiniteDifference, drawNudgePropagation } from './passes';
 import { drawBackward, drawCandidates, drawSignal } from './signals';
 import { drawBatch, drawDescent, drawLearningRateComparison, drawLossAlongGradient } from './training';
+import { drawSandbox } from './sandbox';
 
 /**
  * The names of the picture's parts. Each line lists a scene, followed by the elements that captions can reveal or point
@@ -28,13 +29,15 @@ export const parts = [
     ['rates', 'slow', 'fast'],
     ['activations', 'steepest', 'flat', 'relu'],
     ['depth', 'bars', 'others', 'tanh'],
+    ['sandbox', 'first-loss', 'curve'],
 ].flat();
 
 export function drawScene(s: Sketch, state: Backpropagation, cue: Cue): Sketch {
     const nets = Object.values(state.nets).filter((net) => net.sizes.length > 1);
     const [net] = nets;
     if (!net) return s;
-    if (s.has('forward')) drawForward(s, net, cue);
+    if (s.has('sandbox')) drawSandbox(s, net);
+    else if (s.has('forward')) drawForward(s, net, cue);
     else if (s.has('ripple')) drawNudgePropagation(s, net, cue.progress);
     else if (s.has('nudge')) drawFiniteDifference(s, net);
     else if (s.has('candidates')) drawCandidates(s, net);

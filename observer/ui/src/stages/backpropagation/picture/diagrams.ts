@@ -48,13 +48,14 @@ export function drawNetwork(s: Sketch, net: Net, box: Box, style: NetworkStyle =
     return { r, at };
 }
 
+type Resolution = readonly [across: number, down: number];
+
 const xs = [-1.8, 1.8] as const;
 const ys = [-1.2, 1.2] as const;
 
 /** Returns an SVG path that covers the region where the network predicts `label`. The path consists of thin vertical
  * strips. */
-function decisionRegionPath(plot: Plot, net: Net, label: number): string {
-    const [across, down] = [110, 24];
+function decisionRegionPath(plot: Plot, net: Net, label: number, [across, down]: Resolution): string {
     const sum = (x: number, y: number): number =>
         (label ? 1 : -1) * lastSum(net.sizes, net.activation, net.weights, [x, y]);
     let path = '';
@@ -65,7 +66,7 @@ function decisionRegionPath(plot: Plot, net: Net, label: number): string {
         const edges: number[] = before > 0 ? [ys[0]] : [];
         for (let row = 1; row <= down; row++) {
             const now = sum(x, ys[0] + row * step);
-            if (now > 0 !== before > 0) edges.push(ys[0] + (row - now / (now - before)) * step);
+            if (now > 0 !== before > 0) edges.push(ys[0] + (row - (now / (now - before) || 0)) * step);
             before = now;
         }
         const width = plot.box.width / across;
@@ -77,6 +78,14 @@ function decisionRegionPath(plot: Plot, net: Net, label: number): string {
     return path;
 }
 
+/** Frames a box and shades it with the color that the network predicts at each point. */
+export function drawDecisionRegions(s: Sketch, net: Net, box: Box, fill: number, resolution: Resolution): void {
+    s.rect(box, { tone: 'faint', stroke: 0.8 });
+    if (fill === 0 || net.broken) return;
+    for (const [label, tone] of (['orange', 'green'] as const).entries())
+        s.path(decisionRegionPath(new Plot(s, box, xs, ys), net, label, resolution), { tone, fill, stroke: 0 });
+}
+
 export const examplePosition = (plot: Plot, net: Net, index: number): Point =>
     plot.at(net.points[2 * index] ?? 0, net.points[2 * index + 1] ?? 0);
 
@@ -85,9 +94,8 @@ export const examplePosition = (plot: Plot, net: Net, index: number): Point =>
 export function drawPoints(s: Sketch, net: Net, box: Box, shaded: boolean): Plot {
     const plot = new Plot(s, box, xs, ys);
     const r = Math.max(1.8, Math.min(4.5, box.width / 130));
-    s.rect(box, { tone: 'faint', stroke: 0.8 });
+    drawDecisionRegions(s, net, box, shaded ? 0.2 : 0, [110, 24]);
     for (const [label, tone] of (['orange', 'green'] as const).entries()) {
-        if (shaded) s.path(decisionRegionPath(plot, net, label), { tone, fill: 0.2, stroke: 0 });
         const dots = net.labels.map((exampleLabel, i) => {
             if (exampleLabel !== label) return '';
             const { x, y } = examplePosition(plot, net, i);

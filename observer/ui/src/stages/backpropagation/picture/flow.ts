@@ -60,9 +60,9 @@ export function drawFlow(s: Sketch, net: Net, flow: Flow): Layout {
 
 export function labelEdge(s: Sketch, { at }: Layout, edge: Connection, text: string, tone: Tone = 'accent'): void {
     const [from, to] = [at(edge.layer - 1, edge.from), at(edge.layer, edge.to)];
-const { x, y } = pointBetween(from, to, 0.5);
-const size = Math.min(1, (0.55 * (to.x - from.x)) / s.textWidth(text));
-const width = s.textWidth(text, { size }) + 0.5 * s.font;
+    const { x, y } = pointBetween(from, to, 0.5);
+    const size = Math.min(1, (0.55 * (to.x - from.x)) / s.textWidth(text));
+    const width = s.textWidth(text, { size }) + 0.5 * s.font;
     s.chip({ x: x - width / 2, y: y - 0.65 * s.font, width, height: 1.3 * s.font }, text, tone, { bold: true, size });
 }
 

@@ -49,7 +49,14 @@ function drawOutputSignal(s: Sketch, net: Net): void {
     if (s.reveal('weights')) {
         drawProduct(s, gradientTerms(net, { layer: last, from: 0, to: 0 }, 'gradient'));
         net.values[last - 1]?.forEach((input, from) =>
-            labelEdge(s, layout, { layer: last, from, to: 0 }, `${s.small ? 'grad.' : 'gradient'} ${formatSigned(input * signal)}`, 'ink'));
+            labelEdge(
+                s,
+                layout,
+                { layer: last, from, to: 0 },
+                `${s.small ? 'grad.' : 'gradient'} ${formatSigned(input * signal)}`,
+                'ink',
+            ),
+        );
         return drawConclusion(s, 'weights', 'One error signal gives all four gradients.');
     }
     const spot = drawChainPanel(s, net, 3);

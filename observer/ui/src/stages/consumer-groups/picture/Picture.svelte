@@ -15,6 +15,7 @@
         ...['first-only', 'until-crash', 'rounds'],
         // These parts draw nothing. Captions use them to point at a place in the picture.
         ...['lag', 'assignment', 'idle', 'commit', 'crashed', 'removal', 'first', 'second', 'orphan'],
+        ...['cause', 'revoked', 'resumed'], // These mark the time of a caption's event on the sandbox's timeline.
     ];
 
     export const liveView: LiveView<Ownership> = {
@@ -29,9 +30,10 @@
 <script lang="ts">
     import type { PictureProps } from '../../../walk/picture';
     import { canvasFrame } from '../../kafka/diagram/shapes';
+    import Stack from '../../shared/Stack.svelte';
     import { groupNames, type Ownership } from '../ownership';
     import Members from './Members.svelte';
-    import { joinTimeRange, crashTimeRange } from './pauses';
+    import { joinTimeRange, crashTimeRange, sandboxPeriods } from './pauses';
     import Timeline from './Timeline.svelte';
 
     let {
@@ -45,6 +47,8 @@
         live,
         beads,
         selected = 0,
+        attempt,
+        sandbox,
         nameOf,
         onbead,
     }: PictureProps<Ownership> = $props();
@@ -53,7 +57,29 @@
     const common = $derived({ state, at, frame: canvasFrame(width, height), nameOf, beads, onbead });
 </script>
 
-{#if show.has('timeline')}
+{#if sandbox}
+    {@const periods = sandboxPeriods({ attempt, sandbox, at }).slice(attempt?.value && height >= 660 ? -2 : -1)}
+    {@const split = height - (common.frame.small ? 20 : 36) - 124 * periods.length}
+    {@const span = Math.max(3e9, ...periods.map(({ from, until }) => until - from))}
+    <Stack {width} {height} {split}>
+        {#snippet upper()}<Members
+                {...common}
+                frame={canvasFrame(width, split + (common.frame.small ? 0 : 40))}
+                beads={[]}
+                last={state}
+                {show}
+                {names}
+            />{/snippet}
+        {#snippet lower()}<Timeline
+                {...common}
+                frame={canvasFrame(width, height - split + (common.frame.small ? 0 : 18))}
+                from={0}
+                to={span}
+                {periods}
+                names={periods.map(() => names[0] ?? '')}
+            />{/snippet}
+    </Stack>
+{:else if show.has('timeline')}
     {@const compared = names.slice(-2)}
     <Timeline
         {...common}

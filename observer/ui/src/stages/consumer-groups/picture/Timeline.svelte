@@ -7,7 +7,7 @@
     import type { Frame } from '../../kafka/partition/frame';
     import { clamp, textWidth } from '../../shared/geometry';
     import { consumerDelay, ownershipHistory, type Ownership } from '../ownership';
-    import { failoverTimes, findPauses, rebalanceRounds } from './pauses';
+    import { failoverTimes, findPauses, rebalanceRounds, type Period } from './pauses';
 
     interface Props {
         state: Ownership;
@@ -17,6 +17,7 @@
         names: readonly string[];
         concealed?: string; // The name of a group whose timeline is drawn only up to its consumer's crash.
         showRounds?: boolean;
+        periods?: readonly Period[]; // Gives each entry in `names` its own start and end, on a common time scale.
         frame: Frame;
         nameOf: (node: number) => string;
         beads: readonly Bead[];
@@ -31,6 +32,7 @@
         names,
         concealed,
         showRounds = false,
+        periods,
         frame,
         nameOf,
         beads,
@@ -38,13 +40,13 @@
     }: Props = $props();
     const { small, width, height } = $derived(frame);
     const delay = $derived(consumerDelay(s, names));
-const fontSize = $derived(small ? 12 : 15);
+    const fontSize = $derived(small ? 12 : periods ? 14 : 15);
     const [left, right] = $derived([small ? 28 : 96, width - 8]);
     const panel = $derived(Math.min(small ? 260 : 300, (height - 20) / Math.max(1, names.length)));
     const margin = $derived((height - 20 - panel * names.length) / 2);
-    const head = $derived(small ? 32 : 48);
+    const head = $derived(small || periods ? 34 : 48);
     const pitch = $derived((panel - head - 16) / Math.max(1, s.partitions.length));
-    const bar = $derived(Math.min(58, pitch - 7));
+    const bar = $derived(Math.min(58, pitch - (periods ? 3 : 7)));
     const timeToX = (ns: number): number => left + clamp(0, (ns - from) / (to - from), 1) * (right - left);
     const firstThatFits = (texts: string[], room: number): string =>
         texts.find((text) => textWidth(text, fontSize) * 0.92 <= room) ?? '';
@@ -53,19 +55,31 @@ const fontSize = $derived(small ? 12 : 15);
     const groups = $derived(
         names.map((name, g) => {
             const top = margin + g * panel;
-            const { crash, rebalance } = failoverTimes(s, name, from);
+            const period = periods?.[g];
+            const start = period?.from ?? from;
             const hidden = name === concealed;
-            const until = hidden ? (crash ?? at) : at;
+            const failover = failoverTimes(s, name, start);
+            const until = period?.until ?? (hidden ? (failover.crash ?? at) : at);
+            const [crash, rebalance] = [failover.crash, failover.rebalance].map((ns) =>
+                ns && ns <= until ? ns : undefined,
+            );
             const lanes = s.partitions.map(({ index }, i) => {
                 const tenures = ownershipHistory(s, name, index).filter((t) => t.from <= until);
-                const pauses = findPauses(s, tenures, until).filter((pause) => pause.to > from);
+                const pauses = findPauses(s, tenures, until).filter((pause) => pause.to > start);
                 const shown = tenures
                     .map((t) => ({ ...t, to: Math.min(t.to || until, until) }))
-                    .filter((t) => t.to > from);
+                    .filter((t) => t.to > start);
                 return { index, y: top + head + i * pitch, tenures: shown, pauses };
             });
-            const rounds = showRounds ? rebalanceRounds(s, name, from, at) : [];
-            return { name, top, hidden, crash, rebalance: hidden ? undefined : rebalance, lanes, rounds };
+            const past = {
+                ...s,
+                tenures: s.tenures.filter((t) => t.from <= until),
+                rounds: s.rounds.filter((round) => round.ns <= until),
+            };
+            const rounds = showRounds || (period?.isAttempt && !crash) ? rebalanceRounds(past, name, start, until) : [];
+            const title = period?.title ?? `${groupTitle(name)} group`;
+            const toX = (ns: number): number => timeToX(ns - start + from);
+            return { title, toX, top, hidden, crash, rebalance: hidden ? undefined : rebalance, lanes, rounds };
         }),
     );
     const spots = $derived.by(() => {
@@ -75,20 +89,27 @@ const fontSize = $derived(small ? 12 : 15);
         });
         const lane = groups[0]?.lanes.find((one) => one.pauses.some((pause) => pause.orphaned));
         const orphan = lane && { x: timeToX(lane.pauses[0]?.from ?? from), y: lane.y };
+        const newest = groups.at(-1);
+        const moments = beads.map(
+            ({ at: part, ns }) => [part, { x: newest?.toX(ns) ?? 0, y: (newest?.top ?? 0) + head - 6 }] as const,
+        );
+        if (periods) return Object.fromEntries(moments);
         return { first: besideTitle(0), second: besideTitle(1), orphan };
     });
 </script>
 
 <Canvas {frame} {spots} {beads} {onbead}>
-    {#each groups as { name, top, hidden, lanes, crash, rebalance, rounds } (name)}
+    {#each groups as { title, toX, top, hidden, lanes, crash, rebalance, rounds } (title)}
         {@const bottom = (lanes.at(-1)?.y ?? top) + bar}
         {@const paused = lanes.filter((lane) => lane.pauses.length > 0).length}
-        <text class="title" x="4" y={top + head - (small ? 12 : 16)}>{groupTitle(name)} group</text>
-        {#if paused > 0}
+        <text class="title" x="4" y={top + head - (small ? 12 : 16)}>{title}</text>
+        {#if paused > 0 && !(periods && small)}
             {@const elapsed = (rounds.at(-1)?.to ?? 0) - (rounds[0]?.from ?? 0)}
             <text class="accent-text" x={right} y={top + head - (small ? 12 : 16)} text-anchor="end"
                 >{paused} of {lanes.length}
-                {elapsed > 0 ? `paused; rebalance: ${(elapsed / 1e9).toFixed(1)} s` : 'partitions paused'}</text
+                {elapsed > 0 && !periods
+                    ? `paused; rebalance: ${(elapsed / 1e9).toFixed(1)} s`
+                    : 'partitions paused'}</text
             >
         {/if}
         {#each lanes as { index, y, tenures, pauses } (index)}
@@ -96,14 +117,14 @@ const fontSize = $derived(small ? 12 : 15);
             <text x="4" y={baseline}>{small ? 'P' : 'Partition '}{index}</text>
             <rect class="track" x={left} {y} width={right - left} height={bar} rx="3" />
             {#each tenures as tenure, i (i)}
-                {@const [x, room] = [timeToX(tenure.from), timeToX(tenure.to) - timeToX(tenure.from)]}
+                {@const [x, room] = [toX(tenure.from), toX(tenure.to) - toX(tenure.from)]}
                 {@const owner = tenure.node ? nameOf(tenure.node) : tenure.client}
                 <rect class="owned" {x} {y} width={Math.max(0, room - 1)} height={bar} rx="3" />
                 <text class="inside" x={x + 6} y={baseline}>{firstThatFits([`${owner} reads`, owner], room - 8)}</text>
             {/each}
-            {#if hidden && crash}<text x={(timeToX(crash) + right) / 2} y={baseline}>?</text>{/if}
+            {#if hidden && crash}<text x={(toX(crash) + right) / 2} y={baseline}>?</text>{/if}
             {#each pauses as pause, i (i)}
-                {@const [x, room] = [timeToX(pause.from), timeToX(pause.to) - timeToX(pause.from)]}
+                {@const [x, room] = [toX(pause.from), toX(pause.to) - toX(pause.from)]}
                 {@const time = formatRoughDuration(pause.to - pause.from)}
                 {@const seconds = `${((pause.to - pause.from) / 1e9).toFixed(1)} s`}
                 {@const label =
@@ -123,7 +144,7 @@ const fontSize = $derived(small ? 12 : 15);
             {/each}
         {/each}
         {#each rounds as round, i (i)}
-            {@const [x1, x2] = [timeToX(round.from), timeToX(round.to) - 2]}
+            {@const [x1, x2] = [toX(round.from), toX(round.to) - 2]}
             <path class="round" d="M{x1} {bottom + 1}v4H{x2}v-4" />
             <text x={Math.max(x1 + 2 * fontSize, (x1 + x2) / 2)} y={bottom + fontSize + 6} text-anchor="middle"
                 >round {i + 1}</text
@@ -133,16 +154,14 @@ const fontSize = $derived(small ? 12 : 15);
                 >{/if}
         {/each}
         {#if crash}
-            {@const x = timeToX(crash)}
+            {@const x = toX(crash)}
             <path class="milestone" d="M{x} {bottom}v{fontSize + 5}" />
             <text class="fault-text" x={x - 5} y={bottom + fontSize + 2} text-anchor="end">crash</text>
         {/if}
         {#if rebalance}
-            {@const x = timeToX(rebalance)}
+            {@const x = toX(rebalance)}
             <path class="milestone" d="M{x} {bottom}v{fontSize + 5}" />
-            <text x={(timeToX(crash ?? from) + x) / 2} y={bottom + fontSize + 2} text-anchor="middle"
-                >session timeout</text
-            >
+            <text x={(toX(crash ?? from) + x) / 2} y={bottom + fontSize + 2} text-anchor="middle">session timeout</text>
             <text x={x + 5} y={bottom + fontSize + 2}>rebalance</text>
         {/if}
     {/each}

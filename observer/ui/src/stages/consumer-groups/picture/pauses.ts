@@ -1,5 +1,6 @@
 // Finds the periods during which a group's partitions had no consumer, and chooses the time range to display.
 import { isDead } from '../../../model/processes';
+import type { PictureProps } from '../../../walk/picture';
 import { Member_What as What } from '../../../wire/gen/kafka_pb';
 import type { Ownership, Tenure } from '../ownership';
 
@@ -69,4 +70,34 @@ export function joinTimeRange(s: Ownership, names: readonly string[]): { from: n
     const members = Object.values(s.members).filter((member) => names.includes(member.group));
     const from = Math.max(0, ...members.map((member) => member.since)) - JOIN_LEAD_NS;
     return { from, to: Math.max(from + JOIN_SPAN_NS, lastAssignmentTime(s, names) + JOIN_LEAD_NS) };
+}
+
+/** A stretch of one group's history that is drawn as its own timeline. */
+export interface Period {
+    title: string;
+    from: number;
+    until: number;
+    isAttempt?: boolean;
+}
+
+/** Returns the periods that a sandbox compares: the previous attempt, and the current one or the last few seconds. */
+export function sandboxPeriods({
+    attempt,
+    sandbox,
+    at,
+}: Pick<PictureProps<Ownership>, 'attempt' | 'sandbox' | 'at'>): Period[] {
+    const previous = (sandbox?.earlier ?? [])
+        .slice(-1)
+        .map(({ number, label, fromNs, toNs }) => ({
+            title: `Attempt ${number} (${label})`,
+            from: fromNs,
+            until: toNs,
+            isAttempt: true,
+        }));
+    return [
+        ...previous,
+        attempt?.value
+            ? { title: 'This attempt', from: attempt.fromNs, until: at, isAttempt: true }
+            : { title: 'The last few seconds', from: at - 2 * SPAN_NS, until: at },
+    ];
 }

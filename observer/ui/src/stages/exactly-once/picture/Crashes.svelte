@@ -6,48 +6,48 @@
     import { layoutRow, type RowRecord } from '../../kafka/partition/layout';
     import PartitionRow from '../../kafka/partition/PartitionRow.svelte';
     import { logRecords, topicPartitions } from '../../kafka/topics';
-    import { findWorkers, topicRecords, type Pipeline } from '../pipeline';
+    import { topicRecords, type Pipeline } from '../pipeline';
     import { withTransactionNote } from './labels';
+    import { plannedSteps, type WorkPeriod } from './work-periods';
 
     interface Props {
         state: Pipeline;
         frame: Frame;
-        fromNs: number; // Earlier steps and bills are left out.
+        periods: readonly WorkPeriod[]; // At most two.
         beads: readonly Bead[];
         onbead: (n: number) => void;
     }
 
-    let { state: s, frame, fromNs, beads, onbead }: Props = $props();
+    let { state: s, frame, periods, beads, onbead }: Props = $props();
     const LABELS = { read: 'read order', write: 'write bill', save: 'save offset', commit: 'commit' };
-    const WORKERS = [
-        { guarantee: 'at-least-once', title: 'Without a transaction', plan: ['read', 'write', 'save'] },
-        { guarantee: 'exactly-once', title: 'With a transaction', plan: ['read', 'write', 'save', 'commit'] },
-    ] as const;
     const { small, width, height } = $derived(frame);
     const left = $derived(small ? 58 : 110);
     const pitch = $derived((width - left - (small ? 8 : 50)) / 4);
     const line = $derived((height / 2 - 18) / 4);
     const cell = $derived(line - (small ? 14 : 21));
 
-    function newBills(node: number): RowRecord[] {
+    function newBills({ node, fromNs, toNs }: WorkPeriod): RowRecord[] {
         const topic = s.members[node]?.results ?? '';
-        const first = topicPartitions(s, topic)
-            .flatMap(logRecords)
-            .find((entry) => entry.at >= fromNs);
+        const entries = topicPartitions(s, topic).flatMap(logRecords);
+        const [first = Infinity, end = Infinity] = [fromNs, toNs].map(
+            (ns) => entries.find((entry) => entry.at >= ns)?.offset,
+        );
         return topicRecords(s, topic)
-            .filter((record) => first && record.offset >= first.offset)
+            .filter((record) => record.offset >= first && record.offset < end)
             .map((record) =>
                 withTransactionNote(record.kind ? record : { ...record, value: `${record.value ?? ''} bill` }),
             );
     }
 
     const workers = $derived(
-        WORKERS.map((worker, i) => {
-            const node = findWorkers(s, worker.guarantee)[0] ?? 0;
-            const steps = s.steps.filter((one) => one.node === node && one.ns >= fromNs).map((one) => one.step);
+        periods.map((worker, i) => {
+            const { node, fromNs, toNs } = worker;
+            const steps = s.steps
+                .filter((one) => one.node === node && one.ns >= fromNs && one.ns <= toNs)
+                .map((one) => one.step);
             const crash = steps.indexOf('crash');
             const runs = crash < 0 ? [steps, []] : [steps.slice(0, crash + 1), steps.slice(crash + 1)];
-            const bills = newBills(node);
+            const bills = newBills(worker);
             const billed = bills.filter(({ kind, state }) => !kind && (!state || state === 'duplicate')).length;
             const top = (i * height) / 2;
             const end = (bills[0]?.offset ?? 0) + 4;
@@ -60,17 +60,28 @@
                 maxPitch: pitch,
                 offsets: false,
             });
-            return { ...worker, top, runs, billed, row, aborted: bills[0]?.state === 'aborted' };
+            return {
+                ...worker,
+                plan: plannedSteps(worker.guarantee),
+                top,
+                runs,
+                billed,
+                row,
+                aborted: bills[0]?.state === 'aborted',
+            };
         }),
     );
     const spots = $derived({
+        'first-run': { x: left - 16, y: line + cell / 2 },
+        'second-run': { x: left - 16, y: 2 * line + cell / 2 },
+        log: { x: width - 16, y: 3 * line + cell / 2 },
         worker: { x: small ? 164 : 204, y: line / 2 },
         transaction: { x: small ? 144 : 180, y: (height + line) / 2 },
     });
 </script>
 
 <Canvas {frame} {spots} {beads} {onbead}>
-    <path class="rule" d="M0 {height / 2}H{width}" />
+    {#if periods.length > 1}<path class="rule" d="M0 {height / 2}H{width}" />{/if}
     {#each workers as { title, plan, top, runs, billed, row, aborted } (title)}
         <text class="title" x="4" y={top + line / 2 + 5}>{title}</text>
         {#if billed > 0}

@@ -10,7 +10,7 @@
         ...['name', 'orders', 'readers', 'delay', 'emails'], // These add details to the transactional worker.
         // These parts draw nothing. Captions use them to point at a place in the picture.
         ...['producer', 'ack', 'log', 'sequences', 'offset', 'worker', 'abort', 'uncommitted', 'committed'],
-        ...['transaction', 'coordinator', 'zombie', 'successor'],
+        ...['transaction', 'coordinator', 'zombie', 'successor', 'first-run', 'second-run'],
     ];
 
     export const liveView: LiveView<Pipeline> = {
@@ -25,16 +25,21 @@
     import Canvas from '../../kafka/diagram/Canvas.svelte';
     import { canvasFrame, type MarkerPositions } from '../../kafka/diagram/shapes';
     import { findNodes, findWorkers, type Pipeline } from '../pipeline';
+    import { attemptStart } from '../../shared/attempt-start';
+    import Stack from '../../shared/Stack.svelte';
     import Consumers from './Consumers.svelte';
     import Crashes from './Crashes.svelte';
     import Fencing from './Fencing.svelte';
     import Guarantees from './Guarantees.svelte';
     import { layoutPanels, retryLayout, workerLayout } from './panels';
     import Retry from './Retry.svelte';
+    import Route from './Route.svelte';
+    import { bothWorkers, latestAttempts } from './work-periods';
     import Transaction from './Transaction.svelte';
     import Worker from './Worker.svelte';
 
-    let { state, end, at, width, height, show, beads, asking, attempt, onbead }: PictureProps<Pipeline> = $props();
+    let { state, end, at, width, height, show, beads, asking, attempt, sandbox, onbead }: PictureProps<Pipeline> =
+        $props();
     const frame = $derived(canvasFrame(width, height));
     const { small } = $derived(frame);
     const last = $derived(end?.()?.state ?? state);
@@ -70,12 +75,36 @@
     });
 </script>
 
-{#if show.has('consumers')}
+{#if sandbox}
+    {@const split = small ? 80 : 130}
+    <Stack {width} {height} {split}>
+        {#snippet upper()}<Route
+                {state}
+                frame={canvasFrame(width, split)}
+                fromNs={attemptStart({ attempt, sandbox })}
+                beads={beads.filter((bead) => bead.at === 'committed')}
+                {onbead}
+            />{/snippet}
+        {#snippet lower()}<Crashes
+                {state}
+                frame={canvasFrame(width, height - split)}
+                periods={latestAttempts(state, { attempt, sandbox })}
+                beads={beads.filter((bead) => bead.at !== 'committed')}
+                {onbead}
+            />{/snippet}
+    </Stack>
+{:else if show.has('consumers')}
     <Consumers {state} {last} {frame} stable={show.has('stable')} {beads} {onbead} />
 {:else if show.has('transactional-worker')}
     <Transaction {state} {frame} {show} {asking} {beads} {onbead} />
 {:else if show.has('crashes')}
-    <Crashes {state} {frame} fromNs={attempt?.value ? attempt.fromNs : Infinity} {beads} {onbead} />
+    <Crashes
+        {state}
+        {frame}
+        periods={bothWorkers(state, attempt?.value ? attempt.fromNs : Infinity)}
+        {beads}
+        {onbead}
+    />
 {:else if show.has('fencing')}
     <Fencing {state} {frame} {beads} {onbead} />
 {:else}

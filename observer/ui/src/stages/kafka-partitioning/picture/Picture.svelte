@@ -19,6 +19,7 @@
         'peak', // Freezes the picture when the last record has been appended.
         'other-topic', // Adds the previous experiment for comparison.
         'lamps',
+        'order', // Lets a caption point at the sandbox's list of processed records.
         'trade-off', // Also shows the topic's previous experiment, to compare two partitioners.
         'history', // Shows all records instead of only those of the latest experiment.
     ] as const;
@@ -51,19 +52,42 @@
         lastAppendTime,
         findEventRecord,
         wholeTopicAsBurst,
+        numberWithinKey,
+        processingOrder,
         type Burst,
         type Lane,
     } from '../scene';
     import Lamps from './Lamps.svelte';
+    import { attemptStart } from '../../shared/attempt-start';
+    import Order from './Order.svelte';
     import Producer from './Producer.svelte';
     import Topic from './Topic.svelte';
 
-    let { state: s, end, at, width, height, show, beads, asking, attempt, onbead }: PictureProps<History> = $props();
+    let {
+        state: s,
+        end,
+        at,
+        width,
+        height,
+        show,
+        beads,
+        asking,
+        attempt,
+        sandbox,
+        onbead,
+    }: PictureProps<History> = $props();
+    const SANDBOX_SLOTS = 18;
+    const ORDER_HEIGHT = 136;
+    const showsKeys = $derived(!!attempt && !sandbox);
     const frame = $derived(scaledFrame(width, height));
     // Compute the layout from the scene's final state, so that nothing moves while records arrive.
     const last = $derived(end?.()?.state ?? s);
     const bursts = $derived(show.has('history') ? [] : findBursts(last));
-    const burst = $derived(bursts.at(-1) ?? wholeTopicAsBurst(last));
+    const burst = $derived(
+        sandbox
+            ? { ...wholeTopicAsBurst(s), from: attemptStart({ attempt, sandbox }) }
+            : (bursts.at(-1) ?? wholeTopicAsBurst(last)),
+    );
     const tradeOff = $derived(show.has('trade-off'));
     const previous = $derived(bursts.slice(0, -1).findLast((one) => !tradeOff || one.topic === burst.topic));
     const compared = $derived(
@@ -80,6 +104,12 @@
             lane.entries.map((entry): RowRecord => {
                 const { offset } = entry;
                 const { key, value } = lampCommand(entry);
+                if (sandbox)
+                    return {
+                        offset,
+                        value: key.slice(0, 1) + (frame.small ? '' : numberWithinKey(s, one, entry) || ''),
+                        color: colorForKey(key),
+                    };
                 const read = !attempt && (show.has('peak') || show.has('lamps')) && offset < lane.position;
                 return {
                     offset,
@@ -93,8 +123,8 @@
         const counts = [...compared, burst].flatMap((b) => partitionLanes(last, b));
         return {
             lanes,
-            notes: !!attempt,
-            slots: Math.max(4, ...counts.map((lane) => lane.entries.length)),
+            notes: showsKeys,
+            slots: Math.max(sandbox ? 10 : 4, ...counts.map((lane) => lane.entries.length)),
             laneRecords,
         };
     }
@@ -111,16 +141,22 @@
     ]);
     const producers = $derived(topicClients(s, 'producer', burst.topic).slice(0, 2));
     const lamps = $derived(show.has('lamps') ? lampStates(s, burst, keys) : []);
+    const orderBox = $derived({ x: 12, y: frame.height - ORDER_HEIGHT, width: frame.width - 24, height: ORDER_HEIGHT });
     const layout = $derived.by(() => {
         const [topic] = topics;
         const lane = topics.length === 1 && topic?.lanes.length === 1 ? topic.lanes[0] : undefined;
         if (topic && lane) return layoutSinglePartition(frame, topic, lane, show.has('bracket'));
-        return layoutTopics(frame, topics, producers.length, lamps.length > 0);
+        return layoutTopics(
+            sandbox ? { ...frame, height: orderBox.y } : frame,
+            topics,
+            producers.length,
+            lamps.length > 0,
+        );
     });
     function topicTitle(index: number): string {
         if (!show.has('topic')) return '';
         const earlier = compared[index];
-        if (attempt?.value && frame.small) return 'Each key is shown below its record.';
+        if (showsKeys && attempt?.value && frame.small) return 'Each key is shown below its record.';
         if (tradeOff)
             return earlier ? 'hashing: uneven load, ordered per key' : 'round-robin: even load, order can change';
         const count = partitionLanes(s, earlier ?? burst).length;
@@ -145,6 +181,7 @@
         !show.has('peak') && (asking || (partitionerName(node) === 'round-robin' && at > lastAppendTime(last, burst)));
 
     function markerPosition(bead: Bead): Point {
+        if (bead.at === 'order') return { x: orderBox.x + 11, y: orderBox.y + 10 };
         const main = layout.topics.at(-1);
         const record = findEventRecord(last, bead.event);
         const own = main?.rows[record?.partition ?? -1] ?? main?.rows.at(-1);
@@ -206,6 +243,7 @@
     {#each layout.topics as topic, i (i)}
         <Topic
             layout={topic}
+            consumers={sandbox ? topicClients(s, 'consumer', burst.topic) : []}
             title={topicTitle(i)}
             small={frame.small}
             showLag={show.has('lag')}
@@ -231,6 +269,13 @@
         {/if}
     {/each}
     {#if layout.lamps}<Lamps {lamps} box={layout.lamps} {colorForKey} small={frame.small} />{/if}
+    {#if sandbox}<Order
+            orders={keys.slice(0, 4).map((key) => processingOrder(s, burst, key))}
+            box={orderBox}
+            slots={SANDBOX_SLOTS}
+            {colorForKey}
+            small={frame.small}
+        />{/if}
     {#if control}<path d={control} fill="none" stroke="var(--ink-2)" stroke-width="1.5" />{/if}
     {#each numerals as { x, y, bead } (bead.n)}<Numeral {x} {y} {bead} r={10.5} {onbead} />{/each}
 </svg>

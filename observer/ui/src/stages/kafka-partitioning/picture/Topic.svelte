@@ -12,9 +12,10 @@
         showPace: boolean; // Labels the consumers that are slow or paused.
         showFast: boolean; // Adds the label "fast" to consumers that are neither slow nor paused.
         showGroup: boolean;
+        consumers: readonly number[]; // The node that reads each partition.
     }
 
-    let { layout, title, small, showLag, showPace, showFast, showGroup }: Props = $props();
+    let { layout, title, small, showLag, showPace, showFast, showGroup, consumers }: Props = $props();
     const OVERLOADED = 4; // A consumer with this much lag is highlighted.
     const box = $derived(layout.box);
 </script>
@@ -61,7 +62,7 @@
                         consumer.height}"
                 />{/if}
             <path class="head" d="M{x} {row.y + row.height - 2}l-5 8h10z" />
-            <rect {...consumer} rx="8" />
+            <rect {...consumer} data-anchor={consumers[lane.partition]} rx="8" />
             {#each lines as line, i (i)}
                 <text
                     class:note={line !== name}

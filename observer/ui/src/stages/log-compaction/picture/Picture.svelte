@@ -63,7 +63,20 @@
     import Log from './Log.svelte';
     import Table from './Table.svelte';
 
-    let { state, end, at, width, height, show, beads, attempt, onbead }: PictureProps<History> = $props();
+    let {
+        state,
+        end,
+        at,
+        width,
+        height,
+        show,
+        beads,
+        attempt: anyAttempt,
+        sandbox,
+        onbead,
+    }: PictureProps<History> = $props();
+    // The walkthrough's hands-on step, in which the reader chooses a start offset.
+    const attempt = $derived(sandbox ? undefined : anyAttempt);
     const s = $derived(attempt?.value ? withReadsSince(state, attempt.fromNs) : state);
     const startOffset = $derived(Number(attempt?.value ?? 0));
     const ONE_RECORD_BYTES = 100; // A segment size so small that each segment holds only one batch.
@@ -79,7 +92,12 @@
     // Returns the consumers to draw. When two topics are compared, only the newest consumer of each is drawn.
     const visibleConsumers = (p: Partition) => topicConsumers(last, p.topic).slice(compares ? -1 : 0);
 
-    const deletion = $derived(allWrittenRecords(topicLogs(last)[0]).find((entry) => entry.tombstone));
+    const deletion = $derived.by(() => {
+        const written = allWrittenRecords(topicLogs(last)[0]);
+        const newest = written.findLast((entry) => entry.tombstone);
+        // A tombstone no longer matters once its key has been written again.
+        return written.findLast((entry) => entry.key === newest?.key) === newest ? newest : undefined;
+    });
     const history = $derived(
         show.has('history') && main && other
             ? logRecords(other)
@@ -100,7 +118,9 @@
                     tone: 'accent',
                 },
             ];
-        const tombstone = show.has('tombstone') ? records.find((record) => record.kind === 'tombstone') : undefined;
+        const tombstone = show.has('tombstone')
+            ? records.find((record) => record.offset === deletion?.offset)
+            : undefined;
         if (!tombstone) return [];
         const label = tombstone.state === 'deleted' ? 'expired tombstone (removed)' : 'tombstone';
         return [{ from: tombstone.offset, to: tombstone.offset + 1, label }];
@@ -155,7 +175,7 @@
                 state: record.state === 'deleted' ? 'removed' : returned ? 'highlighted' : undefined,
             };
         }
-        if (show.has('tombstone') && record.key === deletion?.key)
+        if (show.has('tombstone') && (sandbox ? record.offset === deletion?.offset : record.key === deletion?.key))
             return { ...record, color, collapse: 0, state: record.state === 'deleted' ? 'deleted' : undefined };
         if (show.has('gaps') && record.state === 'deleted')
             return { ...record, color, collapse: 0, state: record.collapse === 1 ? 'removed' : 'deleted' };
@@ -212,6 +232,7 @@
             return [buildLog(main, title), { ...plain, title: "The cleaner's new file", records }];
         }
         const shrunk =
+            !sandbox &&
             show.has('tombstone') &&
             [s, last].some(({ settings }) => Number(settings[main.leader]?.segment_bytes) <= ONE_RECORD_BYTES);
         return [buildLog(main, shrunk ? 'In this scene, each new record starts a new segment.' : '')];
@@ -300,8 +321,7 @@
             if (free !== undefined) return { x: segment.x + segment.width / 2, y: free };
             return { x: segment.x - 15, y: segment.y + 14 };
         }
-        const tombstone =
-            bead.at === 'tombstone' ? allWrittenRecords(main).find((entry) => entry.tombstone) : undefined;
+        const tombstone = bead.at === 'tombstone' ? deletion : undefined;
         const offset = tombstone?.offset ?? findEventOffset(last, topicLogs(last)[0] ?? main, bead.event) ?? 0;
         const slot = row.slots.find((one) => one.offset === offset);
         const lane = lanes[keys.indexOf(slot?.record?.key ?? '')];

@@ -19,6 +19,7 @@
         state: Acks;
         last: Acks;
         at: number;
+        start?: number; // The first offset to draw.
         frame: Frame;
         show: ReadonlySet<string>;
         // If given, brokers are labeled with their node names, which the user types in commands.
@@ -27,7 +28,7 @@
         onbead: (n: number) => void;
     }
 
-    let { state: s, last, at, frame, show, nameOf, beads, onbead }: Props = $props();
+    let { state: s, last, at, start = 0, frame, show, nameOf, beads, onbead }: Props = $props();
     const { small } = $derived(frame);
     const fontSize = $derived(small ? 12 : 15);
     const p = $derived(s.partitions[0]);
@@ -59,17 +60,20 @@
             const offsets = noted ? box.height > 64 : show.has('watermark') || show.has('minimum');
             const [above, below] = [show.has('watermark') ? 22 : 0, noted && offsets ? 33 : noted || offsets ? 18 : 4];
             const height = clamp(18, box.height - above - below - 14, 70);
-            const row = layoutRow(replicaRecords(s, node, show), {
-                x: box.x + layout.labelWidth,
-                y: box.y + above + (box.height - height - above - below) / 2 + 2,
-                width: box.width - layout.labelWidth - 8,
-                height,
-                start: 0,
-                end: Math.max(noted ? 3 : 5, logEnd),
-                maxPitch: 96,
-                pointers,
-                offsets,
-            });
+            const row = layoutRow(
+                replicaRecords(s, node, show).filter((one) => one.offset >= start),
+                {
+                    x: box.x + layout.labelWidth,
+                    y: box.y + above + (box.height - height - above - below) / 2 + 2,
+                    width: box.width - layout.labelWidth - 8,
+                    height,
+                    start,
+                    end: Math.max(start + (noted ? 3 : 5), logEnd),
+                    maxPitch: 96,
+                    pointers,
+                    offsets,
+                },
+            );
             return { node, box, row, role: brokerStatus(node) };
         }),
     );
@@ -119,11 +123,15 @@
         return [`elected broker ${p.leader}`];
     });
     const footnote = $derived.by(() => {
-if (show.has('memory')) return 'The record labels are inferred from the flush setting.';
-return nodes.includes(s.holder) ? `We hold back broker ${s.holder}’s messages to its followers.` : describeDelays(s);
-});
-// With acks=all, each follower's next Fetch request reports its new log end offset, and the last one releases the ack.
-const confirmations = $derived(record?.acks === -1 ? fetches.filter((copy) => (copy.appended ?? Infinity) < at) : []);
+        if (show.has('memory')) return 'The record labels are inferred from the flush setting.';
+        return nodes.includes(s.holder)
+            ? `We hold back broker ${s.holder}’s messages to its followers.`
+            : describeDelays(s);
+    });
+    // With acks=all, each follower's next Fetch request reports its new log end offset, and the last one releases the ack.
+    const confirmations = $derived(
+        record?.acks === -1 ? fetches.filter((copy) => (copy.appended ?? Infinity) < at) : [],
+    );
     const spots = $derived.by((): MarkerPositions => {
         const corners = brokers.map(({ node, box }) => [node, { x: box.x + 2, y: box.y + 2 }] as const);
         const stale = brokers.find(({ row }) => row.slots.some((slot) => slot.record?.state === 'lost'));
@@ -147,7 +155,12 @@ const confirmations = $derived(record?.acks === -1 ? fetches.filter((copy) => (c
 </script>
 
 <Canvas {frame} {spots} {beads} {onbead}>
-    <rect class="box" {...producer} rx="6" />
+    <rect
+        class="box"
+        {...producer}
+        data-anchor={Object.entries(s.members).find(([, one]) => one.role === 'producer')?.[0]}
+        rx="6"
+    />
     <text class="title" x={producer.x + 10} y={producer.y + (small ? 19 : 26)}>Producer</text>
     {#if show.has('acks')}
         <text
@@ -268,12 +281,19 @@ const confirmations = $derived(record?.acks === -1 ? fetches.filter((copy) => (c
             />
         {/each}
         {#each confirmations as copy (copy.node)}
-<Wire points={fetchRequestPath(layout, leader, brokerBox(copy.node) ?? leader)} progress={travelProgress(copy.appended ?? at, write.replied, at)} />
-{/each}
-{#if fetches.length > 0} {@const x = leader.x + leader.width + (small ? 26 : 50)}
+            <Wire
+                points={fetchRequestPath(layout, leader, brokerBox(copy.node) ?? leader)}
+                progress={travelProgress(copy.appended ?? at, write.replied, at)}
+            />
+        {/each}
+        {#if fetches.length > 0}
+            {@const x = leader.x + leader.width + (small ? 26 : 50)}
             {@const tops = [leader.y, ...fetches.map((copy) => brokerBox(copy.node)?.y ?? leader.y)]}
             {@const y = (Math.min(...tops) + Math.max(...tops) + leader.height) / 2}
-            <text class="fetch" {x} {y} text-anchor="middle" transform="rotate(90 {x} {y})">Fetch responses{#if confirmations.length > 0}<tspan class="request" dx="12">Next Fetch requests</tspan>{/if}</text>
+            <text class="fetch" {x} {y} text-anchor="middle" transform="rotate(90 {x} {y})"
+                >Fetch responses{#if confirmations.length > 0}<tspan class="request" dx="12">Next Fetch requests</tspan
+                    >{/if}</text
+            >
         {/if}
     {/if}
     {#if footnote}
@@ -287,8 +307,10 @@ const confirmations = $derived(record?.acks === -1 ? fetches.filter((copy) => (c
 </Canvas>
 
 <style>
-    .request { fill: var(--k-request); }
-text.fetch {
+    .request {
+        fill: var(--k-request);
+    }
+    text.fetch {
         fill: var(--k-data);
         font-weight: 500;
     }

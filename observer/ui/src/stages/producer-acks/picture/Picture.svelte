@@ -23,12 +23,28 @@
 <script lang="ts">
     import type { PictureProps } from '../../../walk/picture';
     import { canvasFrame } from '../../kafka/diagram/shapes';
+    import { attemptStart } from '../../shared/attempt-start';
     import type { Acks } from '../acks';
+    import { withWritesSince } from '../writes';
     import Cluster from './Cluster.svelte';
     import Comparison from './Comparison.svelte';
 
-    let { state, end, at, width, height, show, beads, asking, live, cluster, nameOf, onbead }: PictureProps<Acks> =
-        $props();
+    let {
+        state,
+        end,
+        at,
+        width,
+        height,
+        show,
+        beads,
+        asking,
+        live,
+        cluster,
+        attempt,
+        sandbox,
+        nameOf,
+        onbead,
+    }: PictureProps<Acks> = $props();
     const frame = $derived(canvasFrame(width, height));
     // Freeze the picture at the crash during a prediction question, because the cluster's recovery would reveal the
     // answer.
@@ -37,6 +53,9 @@
 
 {#if show.has('compare')}
     <Comparison {state} {frame} latency={show.has('latency')} {beads} {onbead} />
+{:else if sandbox}
+    {@const { recent, start } = withWritesSince(state, attemptStart({ attempt, sandbox }))}
+    <Cluster state={recent} last={recent} {start} {at} {frame} {show} {beads} {onbead} />
 {:else if crash}
     <Cluster state={crash.state} last={crash.state} at={crash.at} {frame} {show} {beads} {onbead} />
 {:else}

@@ -73,8 +73,10 @@ export function fetchResponsePath({ small }: Layout, leader: Rect, follower: Rec
 
 /** Returns the path of a Fetch request from a follower to the leader. It runs around the response's path. */
 export function fetchRequestPath(layout: Layout, leader: Rect, follower: Rect): Point[] {
-const [dx, dy] = [layout.small ? 6 : 14, Math.sign(follower.y - leader.y) * (layout.small ? 11 : 18)];
-return fetchResponsePath(layout, leader, follower).map(({ x, y }, i) => ({ x: i === 1 || i === 2 ? x + dx : x, y: i < 2 ? y - dy : y + dy })).reverse();
+    const [dx, dy] = [layout.small ? 6 : 14, Math.sign(follower.y - leader.y) * (layout.small ? 11 : 18)];
+    return fetchResponsePath(layout, leader, follower)
+        .map(({ x, y }, i) => ({ x: i === 1 || i === 2 ? x + dx : x, y: i < 2 ? y - dy : y + dy }))
+        .reverse();
 }
 
 /** Returns an outline around each group of adjacent brokers that are in-sync replicas (the ISR). */

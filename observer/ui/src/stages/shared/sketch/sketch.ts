@@ -1,5 +1,6 @@
 // Defines Sketch, a picture stored as a list of shapes. The AI labs draw their diagrams and plots with plain functions
 // that add shapes to a sketch, so tests can check a layout without a browser.
+import type { LiveView } from '../../../walk/picture';
 import { isNarrow, textWidth, type Point } from '../geometry';
 
 export type Tone = 'ink' | 'soft' | 'faint' | 'accent' | 'blue' | 'green' | 'orange' | 'fault';
@@ -31,6 +32,8 @@ export interface PathStyle {
 export type Label = Point & TextStyle & { text: string; px: number };
 export type Shape = Label | (PathStyle & { d: string });
 
+export const titleStyle: TextStyle = { tone: 'ink', bold: true, size: 1.05 };
+
 const smallestFont = 12;
 const formatPoint = (p: Point): string => `${p.x.toFixed(1)} ${p.y.toFixed(1)}`;
 
@@ -51,7 +54,8 @@ export class Sketch {
         private readonly parts: ReadonlySet<string>,
     ) {
         this.small = isNarrow(width) || height < 420;
-        this.font = this.small ? 13 : Math.max(14, Math.min(21, width / 50, height / 33));
+        // A sandbox combines several diagrams, so its text is smaller.
+        this.font = this.small ? 13 : Math.max(14, Math.min(parts.has('sandbox') ? 16 : 21, width / 50, height / 33));
         const [x, y] = this.small ? [12, 6] : [32, 16];
         this.area = { x, y, width: width - 2 * x, height: height - 2 * y };
     }
@@ -178,3 +182,6 @@ export function formatFixed(value: number, places = 2): string {
 export function formatPercent(share: number): string {
     return share > 0 && share < 0.005 ? '<1%' : `${Math.round(100 * share)}%`;
 }
+
+/** The live view of the AI labs. Their tasks keep the stage's view component, whose inputs they need. */
+export const modelLiveView: LiveView<unknown> = { parts: () => ['sandbox'], minHeight: () => 460, sandboxOnly: true };

@@ -1,4 +1,5 @@
 <script module lang="ts">
+    export { modelLiveView as liveView } from '../../shared/sketch/sketch';
     export { parts } from './choose-scene';
 </script>
 
@@ -9,8 +10,8 @@
     import type { Tokenization } from '../tokenization';
     import { drawScene } from './choose-scene';
 
-    let { state, width, height, show, beads, term, onbead }: PictureProps<Tokenization> = $props();
-    const sketch = $derived(drawScene(new Sketch(width, height, show), state));
+    let { state, width, height, show, beads, term, attempt, onbead }: PictureProps<Tokenization> = $props();
+    const sketch = $derived(drawScene(new Sketch(width, height, show), state, attempt?.value));
 </script>
 
 <Drawing {sketch} {beads} {term} {onbead} />

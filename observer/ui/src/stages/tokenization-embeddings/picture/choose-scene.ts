@@ -12,6 +12,7 @@ import {
     drawWordMerges,
 } from './tokens';
 import { drawSimilarityAfterUpdates, drawSkipGram, drawUpdates } from './word2vec';
+import { drawSandbox } from './sandbox';
 
 /** Each row names a scene, followed by the parts of that scene that a caption can reveal or point at. */
 export const parts = [
@@ -29,10 +30,12 @@ export const parts = [
     ['skip-gram', 'score', 'negatives'],
     ['updates', 'first-word', 'second-word'],
     ['angle', 'formula'],
+    ['sandbox'],
 ].flat();
 
-export function drawScene(s: Sketch, state: Tokenization): Sketch {
-    if (s.has('splits')) drawCharacterAndWordTokens(s, state);
+export function drawScene(s: Sketch, state: Tokenization, action = ''): Sketch {
+    if (s.has('sandbox')) drawSandbox(s, state, action === 'embed');
+    else if (s.has('splits')) drawCharacterAndWordTokens(s, state);
     else if (s.has('merges')) drawMerges(s, state);
     else if (s.has('encodings')) drawEncodings(s, state);
     else if (s.has('word-merges')) drawWordMerges(s, state);

@@ -74,26 +74,26 @@ function drawRow(s: Sketch, box: Box, { word, values }: SimilarTokens['rows'][nu
 
 /** Draws one row of the embedding matrix for each token of a text. Older recordings report only some of the rows. */
 function drawTokenRows(s: Sketch, box: Box, text: Encoding, reported: SimilarTokens['rows']): void {
-const f = s.font;
-text.ids.forEach((id, i, { length }) => {
-const line = sliceRows(box, i / length, (i + 0.75) / length);
-const { y } = center(line);
-const values = (text.embeddings?.[i] ?? reported.find((row) => row.number === id))?.values;
-if (!values) return;
-s.text(line.x, y, String(id), { align: 'start', mono: true, tone: 'accent' });
-s.text(line.x + 3.8 * f, y, displayToken(text.tokens[i] ?? ''), { align: 'start', mono: true, tone: 'ink' });
-s.vector(inset(line, 0, 0, 0, 8.8 * f), values);
-});
+    const f = s.font;
+    text.ids.forEach((id, i, { length }) => {
+        const line = sliceRows(box, i / length, (i + 0.75) / length);
+        const { y } = center(line);
+        const values = (text.embeddings?.[i] ?? reported.find((row) => row.number === id))?.values;
+        if (!values) return;
+        s.text(line.x, y, String(id), { align: 'start', mono: true, tone: 'accent' });
+        s.text(line.x + 3.8 * f, y, displayToken(text.tokens[i] ?? ''), { align: 'start', mono: true, tone: 'ink' });
+        s.vector(inset(line, 0, 0, 0, 8.8 * f), values);
+    });
 }
 
 function drawTable(s: Sketch, phrase: Encoding, vectors: SimilarTokens['rows']): void {
-const f = s.font;
-const chips = drawTokens(s, { ...s.area, height: 2.4 * f }, phrase.tokens, () => 'green');
-drawIds(s, chips, phrase.ids, s.area.y + 4.8 * f);
-const title = `Each ID selects a row of ${vectors[0]?.values.length ?? 0} numbers.`;
-s.note('table', s.width / 2, s.area.y + 8 * f, title, heading);
-drawTokenRows(s, inset(s.area, 10 * f, 0, 2 * f), phrase, vectors);
-s.text(s.width / 2, bottom(s.area) - 0.5 * f, colorLegend);
+    const f = s.font;
+    const chips = drawTokens(s, { ...s.area, height: 2.4 * f }, phrase.tokens, () => 'green');
+    drawIds(s, chips, phrase.ids, s.area.y + 4.8 * f);
+    const title = `Each ID selects a row of ${vectors[0]?.values.length ?? 0} numbers.`;
+    s.note('table', s.width / 2, s.area.y + 8 * f, title, heading);
+    drawTokenRows(s, inset(s.area, 10 * f, 0, 2 * f), phrase, vectors);
+    s.text(s.width / 2, bottom(s.area) - 0.5 * f, colorLegend);
 }
 
 export function drawEmbeddings(s: Sketch, { near, encodings: [phrase] }: Tokenization): void {

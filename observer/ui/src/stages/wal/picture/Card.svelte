@@ -10,7 +10,7 @@
         entry: Entry | undefined;
         tone: 'clean' | 'dirty' | 'safe' | 'lost' | 'discarded' | 'corrupt';
         page?: boolean; // Adds lines that stand for the rest of a page.
-note?: string;
+        note?: string;
         noteTone?: string;
     }
 
@@ -23,9 +23,12 @@ note?: string;
 
 <g class={`card ${tone}`} style:transform={`translate(${box.x}px, ${box.y}px)`}>
     <rect width={box.width} height={box.height} rx="5" />
-{#if page && box.height > 2 * size}
-{#each [0.1, 0.2, 0.8, 0.9] as share (share)}<path class="rows" d="M8 {share * box.height}H{box.width - 8}" />{/each}
-{/if}
+    {#if page && box.height > 2 * size}
+        {#each [0.1, 0.2, 0.8, 0.9] as share (share)}<path
+                class="rows"
+                d="M8 {share * box.height}H{box.width - 8}"
+            />{/each}
+    {/if}
     <text class="strong" x={box.width / 2} y={box.height / 2 + size * 0.35} font-size={size} text-anchor="middle">
         {fitted}
     </text>

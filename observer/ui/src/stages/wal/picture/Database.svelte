@@ -5,7 +5,9 @@
     import {
         arrowPosition,
         currentFailure,
-        isLost, isPartlyWritten, newestChanges,
+        isLost,
+        isPartlyWritten,
+        newestChanges,
         visiblePages,
         slotBox,
         slots,
@@ -27,7 +29,7 @@
     const hasPages = $derived(layout.pages.width > 0);
     const hasLog = $derived(layout.log.width > 0);
     const wide = $derived(layout.log.width > font * 22.4); // Whether a card has room for a two-word note.
-const down = $derived(currentFailure(store) !== undefined);
+    const down = $derived(currentFailure(store) !== undefined);
     const powerless = $derived(currentFailure(store)?.how === 'powerless');
     const records = $derived(
         newestChanges(store).filter(
@@ -62,11 +64,11 @@ const down = $derived(currentFailure(store) !== undefined);
 
     const isCorrupt = (page: PageState): boolean => store.records.some((r) => r.torn && r.lsn === page.held[0]?.lsn);
 
-function pageNote(page: PageState): { note: string; noteTone: string } {
+    function pageNote(page: PageState): { note: string; noteTone: string } {
         if (loading) return { note: '', noteTone: 'clean' };
         if (down) return { note: page.dirty ? 'lost' : '', noteTone: 'lost' };
         if (isCorrupt(page)) return { note: 'corrupt value', noteTone: 'corrupt' };
-const lost = hasLog ? undefined : records.find((r) => isLost(r) && r.change?.key === page.held[0]?.key);
+        const lost = hasLog ? undefined : records.find((r) => isLost(r) && r.change?.key === page.held[0]?.key);
         if (lost) return { note: `${lost.change?.key} = ${lost.change?.value} is lost`, noteTone: 'lost' };
         if (redone >= 0 && page.dirty) return { note: `was ${page.copy[0]?.value}`, noteTone: 'safe' };
         if (page.dirty) return { note: hasLog && !wide ? 'dirty' : 'dirty page', noteTone: 'dirty' };
@@ -75,13 +77,15 @@ const lost = hasLog ? undefined : records.find((r) => isLost(r) && r.change?.key
 
     function recordNote(tone: ReturnType<typeof recordTone>): string {
         if (asking) return 'record';
-        const state = { lost: 'lost', corrupt: 'torn', discarded: 'obsolete', safe: 'durable', dirty: 'unsynced' }[tone];
+        const state = { lost: 'lost', corrupt: 'torn', discarded: 'obsolete', safe: 'durable', dirty: 'unsynced' }[
+            tone
+        ];
         if (wide) return `${state} record`;
         return hasPages && tone !== 'lost' && tone !== 'corrupt' ? 'record' : state;
     }
 
     function recordTone(record: LogRecord): 'lost' | 'discarded' | 'safe' | 'dirty' | 'corrupt' {
-if (record.torn || isPartlyWritten(record)) return 'corrupt';
+        if (record.torn || isPartlyWritten(record)) return 'corrupt';
         if (isLost(record)) return 'lost';
         if (record.lsn < store.replayFrom) return 'discarded';
         return record.floor === 'disk' ? 'safe' : 'dirty';
@@ -150,7 +154,8 @@ if (record.torn || isPartlyWritten(record)) return 'corrupt';
                 <Card
                     box={slotBox(layout, layout.pages, memory, i)}
                     {font}
-                    page entry={loading ? page.copy[0] : page.held[0]}
+                    page
+                    entry={loading ? page.copy[0] : page.held[0]}
                     tone={down ? 'lost' : isCorrupt(page) ? 'corrupt' : page.dirty && !loading ? 'dirty' : 'clean'}
                     {...pageNote(page)}
                 />
@@ -158,7 +163,8 @@ if (record.torn || isPartlyWritten(record)) return 'corrupt';
             <Card
                 box={slotBox(layout, layout.pages, disk, i)}
                 {font}
-                page entry={page.copy[0]}
+                page
+                entry={page.copy[0]}
                 tone="clean"
                 note={page.dirty && !down && !loading ? 'outdated' : hasLog ? '' : 'page'}
             />
@@ -217,7 +223,12 @@ if (record.torn || isPartlyWritten(record)) return 'corrupt';
         {#each drawn.slice(0, slots - first) as record, i (record.lsn)}
             {@const tone = recordTone(record)}
             <Card
-                box={slotBox(layout, layout.log, record.floor === 'disk' || tone === 'corrupt' ? disk : memory, first + i)}
+                box={slotBox(
+                    layout,
+                    layout.log,
+                    record.floor === 'disk' || tone === 'corrupt' ? disk : memory,
+                    first + i,
+                )}
                 {font}
                 entry={record.change}
                 tone={asking ? 'clean' : tone}

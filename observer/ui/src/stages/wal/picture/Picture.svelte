@@ -8,6 +8,7 @@
         ...['cost', 'crashes', 'checksums', 'batches', 'grouped'], // These parts select other views.
         // Places that a caption can point at.
         ...['pool', 'dirty', 'power', 'page', 'cache', 'flush', 'record', 'unsynced', 'left', 'right', 'torn'],
+        ...['waits', 'outcomes'],
     ] as const;
 
     export const liveView: LiveView<Wal> = {
@@ -21,8 +22,11 @@
     import './picture.css';
     import type { Bead, PictureProps } from '../../../walk/picture';
     import Disc from '../../../walk/Disc.svelte';
+    import { attemptStart } from '../../shared/attempt-start';
     import { isNarrow, type Point } from '../../shared/geometry';
     import Markers from '../../shared/Markers.svelte';
+    import Drawing from '../../shared/sketch/Drawing.svelte';
+    import { Sketch } from '../../shared/sketch/sketch';
     import type { Wal } from '../wal';
     import Batches from './Batches.svelte';
     import Checksums from './Checksums.svelte';
@@ -36,21 +40,27 @@
         type Box,
     } from './layout';
     import Database from './Database.svelte';
+    import { drawWrites } from './writes';
 
     let {
         state: s,
+        at,
+        sandbox,
         width,
-        height,
+        height: fullHeight,
         show,
         beads,
         asking,
         attempt,
         cluster,
         selected = 0,
+        nameOf,
         roleOf,
         onbead,
     }: PictureProps<Wal> = $props();
 
+    const height = $derived(sandbox ? Math.max(285, 0.6 * fullHeight) : fullHeight);
+    const isOnTimeline = (bead: Bead): boolean => bead.at === 'waits' || bead.at === 'outcomes';
     const stores = $derived(
         cluster
             ? [s.stores[selected] ?? Object.values(s.stores)[0] ?? []].flat().map(keepRecentPages)
@@ -91,7 +101,7 @@
     }
 </script>
 
-<svg class="picture walpic" {width} {height} aria-hidden="true">
+<svg class="picture walpic" {width} height={fullHeight} aria-hidden="true">
     {#each stores as store, i (store.node)}
         {#if view === 'batches'}
             {#if i === 0 || show.has('grouped')}<Batches {store} box={halfPanelBox(i)} {font} />{/if}
@@ -115,10 +125,22 @@
                 {layout}
                 {show}
                 {asking}
-                recovered={!!attempt && (store.death?.at ?? 0) > attempt.fromNs}
+                recovered={!!attempt && store.death?.how === 'powerless' && store.death.at > attempt.fromNs}
             />
-            {#if cluster}<Disc {...process} node={store.node} name={roleOf(store.node)} life={store.life} />{/if}
+            {#if cluster}<Disc {...process} node={store.node} name={nameOf(store.node)} life={store.life} />{/if}
         {/if}
     {/each}
-    <Markers {beads} {width} {height} spotOf={markerPosition} {onbead} />
+    {#if sandbox && stores[0]}
+        {@const sketch = drawWrites(
+            new Sketch(width - inset / 2, fullHeight - height, show),
+            stores[0],
+            attemptStart({ attempt, sandbox }),
+            at,
+            1e6 * parseFloat(sandbox.dials.fsync ?? '100'),
+        )}
+        <g transform="translate({inset / 4} {height})"
+            ><Drawing {sketch} beads={beads.filter(isOnTimeline)} term="" {onbead} /></g
+        >
+    {/if}
+    <Markers beads={beads.filter((bead) => !isOnTimeline(bead))} {width} {height} spotOf={markerPosition} {onbead} />
 </svg>

@@ -69,11 +69,11 @@ export function slotBox(layout: Layout, column: Column, band: Band, index: numbe
     const gap = layout.font * 0.4;
     const width = (column.width - (slots - 1) * gap) / slots;
     const x = column.x + index * (width + gap);
-if (column !== layout.log) return { x, y: band.cards, width, height: layout.cardHeight };
-// Draw log records smaller than pages, to show that they hold much less data.
-const height = layout.font * 1.7;
-const narrow = Math.min(width, Math.max(layout.font * 3.2, width * 0.62));
-return { x: x + (width - narrow) / 2, y: band.cards + (layout.cardHeight - height) / 2, width: narrow, height };
+    if (column !== layout.log) return { x, y: band.cards, width, height: layout.cardHeight };
+    // Draw log records smaller than pages, to show that they hold much less data.
+    const height = layout.font * 1.7;
+    const narrow = Math.min(width, Math.max(layout.font * 3.2, width * 0.62));
+    return { x: x + (width - narrow) / 2, y: band.cards + (layout.cardHeight - height) / 2, width: narrow, height };
 }
 
 /** Returns the midpoint of a column's arrow from memory to disk. */
@@ -156,8 +156,8 @@ export const isLost = (record: LogRecord): boolean => record.fate === 'lost' || 
 
 /** Whether a power failure destroyed only some of the record's bytes, and recovery has not read it yet. */
 export function isPartlyWritten({ fate, taken, size }: LogRecord): boolean {
-const destroyed = taken.reduce((sum, [from, to]) => sum + to - from, 0);
-return fate === 'doubtful' && destroyed > 0 && destroyed < size;
+    const destroyed = taken.reduce((sum, [from, to]) => sum + to - from, 0);
+    return fate === 'doubtful' && destroyed > 0 && destroyed < size;
 }
 
 /** Formats a latency in whole milliseconds, so that compared values have the same unit. */

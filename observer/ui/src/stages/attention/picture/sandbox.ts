@@ -1,0 +1,126 @@
+// Draws one forward pass over the learner's text: the last word's attention, each layer's weights, and the prediction.
+import { fitText } from '../../shared/labels';
+import {
+    bottom,
+    center,
+    formatPercent,
+    inset,
+    right,
+    sliceColumns,
+    sliceRows,
+    titleStyle,
+} from '../../shared/sketch/sketch';
+import type { Box, Sketch } from '../../shared/sketch/sketch';
+import { argmax, currentPrediction, isHeadDisabled, predictionWeights, reportedWeights, type Net } from '../attention';
+
+const CANDIDATES = 4;
+
+function drawText(s: Sketch, net: Net, box: Box): void {
+    const f = s.font;
+    const [last, layer] = [net.words.length - 1, net.layers - 1];
+    const prediction = currentPrediction(net);
+    const weights = (prediction ? predictionWeights : reportedWeights)(net, layer, 0, last);
+    const title =
+        net.trainingProbabilities.length > 0
+            ? `The model is training (step ${net.step})`
+            : isHeadDisabled(net, layer, 0)
+              ? `Attention is disabled in layer ${net.layers}`
+              : `Attention weights of the last word in layer ${net.layers}`;
+    s.note('query', center(box).x, box.y + 0.7 * f, title, titleStyle);
+    const words = [...net.words, prediction?.word ?? '?'];
+    const lines = Math.ceil(words.length / Math.floor(box.width / (3.8 * f)));
+    const columns = Math.ceil(words.length / lines);
+    words.forEach((word, i) => {
+        const [line, column] = [Math.floor(i / columns), i % columns];
+        const cell = sliceColumns(
+            sliceRows(inset(box, 1.8 * f, 0, 0), line / lines, (line + 1) / lines),
+            column / columns,
+            (column + 1) / columns,
+        );
+        const chip = inset(cell, cell.height - (s.small ? 1.5 : 2.2) * f, 2, 0);
+        const { x, y } = center(chip);
+        const size = s.textWidth(word) < chip.width - 4 ? 1 : 12 / f;
+        const label = fitText(chip.width - 2, size * f, word);
+        if (i > last) {
+            s.rect(chip, { tone: 'accent', dashed: true });
+            return s.text(x, y, label, { tone: 'accent', bold: true, size });
+        }
+        const best = i === argmax(weights);
+        s.chip(chip, i < net.read ? label : '', i === last ? 'blue' : best ? 'accent' : 'faint', { size });
+        const weight = weights[i];
+        if (weight === undefined) return;
+        const height = 1 + weight * Math.max(4, chip.y - cell.y - 1.6 * f);
+        const [top, tone] = [chip.y - 3 - height, best ? 'accent' : 'soft'] as const;
+        s.rect({ x: x - f, y: top, width: 2 * f, height }, { tone, fill: 1, stroke: 0 });
+        if (weight >= 0.01) s.text(x, top - 0.6 * f, formatPercent(weight), { tone, size: 0.9 });
+        if (best) s.marker('softmax', x + 2.1 * f, top - 0.5 * f);
+    });
+}
+
+function drawMatrix(s: Sketch, net: Net, layer: number, box: Box): void {
+    const f = s.font;
+    const n = net.words.length;
+    const room = (margin: number): number => Math.min(box.width - margin, box.height - 2 * f - margin) / n;
+    const margin = room(3.4 * f) >= 11 ? 3.4 * f : 0;
+    const pitch = room(margin);
+    const grid = { x: center(box).x + (margin - n * pitch) / 2, y: box.y + 2 * f, width: n * pitch, height: n * pitch };
+    s.text(
+        center(grid).x,
+        box.y + 0.7 * f,
+        `Layer ${layer + 1}${isHeadDisabled(net, layer, 0) ? ' (disabled)' : ''}`,
+        titleStyle,
+    );
+    net.words.forEach((word, from) => {
+        const weights = predictionWeights(net, layer, 0, from);
+        for (let to = 0; to < (net.mask ? from + 1 : n); to++) {
+            const cell = { x: grid.x + to * pitch, y: grid.y + from * pitch, width: pitch - 1, height: pitch - 1 };
+            s.rect(cell, {
+                tone: weights.length ? 'accent' : 'faint',
+                fill: 0.08 + 0.92 * (weights[to] ?? 0),
+                stroke: 0,
+            });
+        }
+        if (!margin) return;
+        const [label, middle] = [fitText(margin - 4, 12, word), (from + 0.5) * pitch];
+        const style = { align: 'end', size: 0.75 } as const;
+        s.text(grid.x - 5, grid.y + middle, label, { ...style, tone: from === n - 1 ? 'blue' : 'soft' });
+        s.text(grid.x + middle, bottom(grid) + 5, label, { ...style, upright: true });
+    });
+    if (layer === net.layers - 1) s.rect(sliceRows(grid, 1 - 1 / n, 1), { tone: 'blue' });
+    if (net.mask && margin) s.text(right(grid), grid.y + f, 'masked', { align: 'end', size: 0.85 });
+}
+
+function drawCandidates(s: Sketch, net: Net, box: Box): void {
+    const f = s.font;
+    s.note('prediction', center(box).x, box.y + 0.7 * f, 'Most likely next word', titleStyle);
+    const ranked = (currentPrediction(net)?.probabilities ?? net.trainingProbabilities)
+        .map((share, id) => ({ share, word: net.vocabulary[id] ?? '' }))
+        .sort((a, b) => b.share - a.share);
+    const rest = ranked.splice(CANDIDATES);
+    if (rest.length > 0)
+        ranked.push({ word: `${rest.length} others`, share: rest.reduce((sum, one) => sum + one.share, 0) });
+    const bars = inset(box, 2 * f, 2.8 * f, s.small ? 0 : 2 * f, 5.4 * f);
+    ranked.forEach(({ word, share }, i) => {
+        const bar = sliceColumns(sliceRows(bars, i / ranked.length, (i + 0.62) / ranked.length), 0, share);
+        const tone = i === 0 ? 'accent' : 'soft';
+        s.rect(bar, { tone, fill: 1, stroke: 0 });
+        s.text(bar.x - 6, center(bar).y, fitText(5 * f, f, word), { align: 'end', tone: 'ink' });
+        s.text(right(bar) + 6, center(bar).y, formatPercent(share), { align: 'start', tone });
+    });
+}
+
+export function drawSandbox(s: Sketch, net: Net): void {
+    drawText(s, net, sliceRows(s.area, 0, s.small ? 0.45 : 0.38));
+    const lower = inset(sliceRows(s.area, s.small ? 0.47 : 0.43, 1), 0, 0, 1.5 * s.font);
+    const matrices = s.small ? sliceRows(lower, 0.47, 1) : sliceColumns(lower, 0, 0.68);
+    for (let layer = 0; layer < net.layers; layer++)
+        drawMatrix(s, net, layer, sliceColumns(matrices, layer / net.layers, (layer + 0.96) / net.layers));
+    drawCandidates(s, net, s.small ? sliceRows(lower, 0, 0.45) : sliceColumns(lower, 0.7, 1));
+    const legend = `Each row shows where one word attends${net.heads > 1 ? ' in head 1' : ''}.`;
+    s.text(
+        center(matrices).x,
+        bottom(s.area) - 0.4 * s.font,
+        legend + (s.small ? '' : ' A stronger color means more weight.'),
+        { size: 0.85 },
+    );
+}

@@ -1,0 +1,129 @@
+// Draws a training run: what each neuron has learned, the decision boundary, and the loss beside that of earlier runs.
+import { clamp, type Point } from '../../shared/geometry';
+import { Plot } from '../../shared/sketch/plot';
+import {
+    bottom,
+    center,
+    centeredBox,
+    inset,
+    right,
+    sliceColumns,
+    sliceRows,
+    titleStyle,
+} from '../../shared/sketch/sketch';
+import type { Box, Sketch } from '../../shared/sketch/sketch';
+import type { Net, TrainingRun } from '../backpropagation';
+import { edgesOf, lastSum, offsetOf } from '../network';
+import { drawDecisionRegions, drawPoints, examplePosition, outputLayer } from './diagrams';
+
+const activationNames = ['tanh', 'sigmoid', 'ReLU', 'linear'];
+
+/** Returns the part of the network that computes one neuron's weighted sum. */
+export function networkUpTo(net: Net, layer: number, neuron: number): Net {
+    const [start, inputs, units] = [offsetOf(net.sizes, layer), net.sizes[layer - 1] ?? 0, net.sizes[layer] ?? 0];
+    const own = net.weights.slice(start + neuron * inputs, start + (neuron + 1) * inputs);
+    const bias = net.weights[start + units * inputs + neuron] ?? 0;
+    return {
+        ...net,
+        sizes: [...net.sizes.slice(0, layer), 1],
+        weights: [...net.weights.slice(0, start), ...own, bias],
+    };
+}
+
+function drawNeurons(s: Sketch, net: Net, box: Box): void {
+    const pitch = box.height / Math.max(...net.sizes);
+    const side = Math.min(0.74 * pitch, box.width / net.sizes.length / 1.8);
+    const at = (layer: number, neuron: number, shift = 0): Point => ({
+        x: box.x + ((1 + shift) * side) / 2 + (layer * (box.width - side)) / outputLayer(net),
+        y: center(box).y + (neuron - ((net.sizes[layer] ?? 1) - 1) / 2) * pitch,
+    });
+    for (const edge of edgesOf(net.sizes)) {
+        const weight = net.weights[edge.at] || 0;
+        const stroke = Math.min(0.35 * s.font, 0.3 + 0.12 * s.font * Math.log1p(Math.abs(weight)));
+        s.line([at(edge.layer - 1, edge.from, 1), at(edge.layer, edge.to, -1)], {
+            tone: 'blue',
+            stroke,
+            dashed: weight < 0,
+        });
+    }
+    net.sizes.forEach((size, layer) => {
+        for (let neuron = 0; neuron < size; neuron++) {
+            const tile = centeredBox(at(layer, neuron), side, side);
+            if (layer === 0) s.chip(tile, neuron ? 'y' : 'x', 'blue');
+            else drawDecisionRegions(s, networkUpTo(net, layer, neuron), tile, 0.55, [18, 5]);
+        }
+    });
+}
+
+function drawBoundary(s: Sketch, net: Net, box: Box): void {
+    const plot = drawPoints(s, net, box, true);
+    const wrong = [...net.labels.keys()].filter(
+        (i) =>
+            Number(lastSum(net.sizes, net.activation, net.weights, net.points.slice(2 * i, 2 * i + 2)) > 0) !==
+            net.labels[i],
+    );
+    const updates = net.curve.at(-1)?.made ?? 0;
+    if (updates > 0 && !net.broken)
+        for (const i of wrong) s.circle(examplePosition(plot, net, i), s.small ? 4 : 7.5, { tone: 'ink', stroke: 0.9 });
+    const score = `${net.labels.length - wrong.length} of ${net.labels.length}`;
+    const title = s.small
+        ? `${score} correct`
+        : `${updates ? `Update ${updates}` : 'Before training'}: ${score} points are correct`;
+    s.note('boundary', center(box).x, box.y - 1.1 * s.font, net.broken ? 'A number overflowed' : title, titleStyle);
+}
+
+function drawLosses(s: Sketch, net: Net, box: Box): void {
+    const f = s.font;
+    const current: TrainingRun = { ...net, rate: net.trainedRate };
+    const earlier = net.earlier.filter((run) => run.data === net.data);
+    const runs = [...earlier, current].map((run) => ({ run, curve: run.curve.filter((p) => Number.isFinite(p.set)) }));
+    const powers = runs.flatMap(({ curve }) => curve.map((p) => Math.log10(p.set)));
+    const [low, high] = [clamp(-4, Math.floor(Math.min(...powers)), -2), clamp(0, Math.ceil(Math.max(...powers)), 3)];
+    const updates = Math.max(300, ...runs.map(({ curve }) => curve.at(-1)?.made ?? 0));
+    const plot = new Plot(s, inset(box, 2.2 * f, 8 * f, 1.5 * f, 3.2 * f), [0, updates], [low, high]);
+    const clipped = powers.some((power) => power > high || power < low);
+    s.text(center(box).x, box.y + 0.7 * f, `Loss on all points (log scale${clipped ? ', clipped' : ''})`, titleStyle);
+    for (let power = low; power <= high; power++) {
+        s.line([plot.at(0, power), plot.at(updates, power)], { tone: 'faint', stroke: 0.4 });
+        s.text(plot.box.x - 6, plot.at(0, power).y, String(Number(`1e${power}`)), { align: 'end', size: 0.85 });
+    }
+    for (const update of [0, Math.round(updates / 2), updates])
+        s.text(plot.at(update, 0).x, bottom(box) - 0.4 * f, `update ${update}`, { size: 0.85 });
+    const labels = runs.flatMap(({ run, curve }) => {
+        const points = curve.map((p) => plot.at(p.made, Math.log10(p.set)));
+        const [first, last] = [points[0], points.at(-1)];
+        if (!first || !last) return [];
+        const tone = run === current ? ('accent' as const) : ('soft' as const);
+        s.line(points, { tone, stroke: run === current ? 2 : 1.1, opacity: run === current ? 1 : 0.6 });
+        const peak = points.reduce((a, b) => (b.y < a.y ? b : a));
+        const turn = peak.y < first.y - f ? peak : (points[points.length >> 1] ?? last);
+        s.marker('first-loss', first.x + f, first.y + 2 * f);
+        s.marker('curve', turn.x, turn.y - f);
+        return [{ y: last.y, tone, text: `rate ${run.rate}, ${activationNames[run.activation] ?? ''}` }];
+    });
+    let y = -Infinity;
+    labels
+        .sort((a, b) => a.y - b.y)
+        .forEach((label, i) => {
+            y = Math.min(Math.max(label.y, y + f), bottom(plot.box) - (labels.length - 1 - i) * f);
+            s.text(right(plot.box) + 6, y, label.text, { tone: label.tone, align: 'start', size: 0.9 });
+        });
+}
+
+export function drawSandbox(s: Sketch, net: Net): void {
+    const f = s.font;
+    const upper = inset(sliceRows(s.area, 0, 0.64), 1.8 * f, 0, 3.4 * f);
+    const [network, plane] = [sliceColumns(upper, 0, 0.42), sliceColumns(upper, 0.46, 1)];
+    drawLosses(s, net, sliceRows(s.area, 0.64, 1));
+    if (net.points.length === 0) return s.text(s.width / 2, center(upper).y, 'Open Details to see this data set.');
+    s.text(center(network).x, upper.y - 1.1 * f, 'Neurons and weights', titleStyle);
+    drawNeurons(s, net, network);
+    drawBoundary(s, net, plane);
+    const legend = (box: Box, lines: string[]): void =>
+        lines.forEach((line, i) => s.text(center(box).x, bottom(upper) + (1 + 1.2 * i) * f, line, { size: 0.85 }));
+    const tiles = 'A tile is green where the neuron’s weighted sum is positive.';
+    const shading = 'The shading shows the prediction. Mistakes are circled.';
+    if (s.width < 860) return legend(upper, [tiles, shading]);
+    legend(network, [tiles, 'Thick lines are large weights. Dashed ones are negative.']);
+    legend(plane, [shading]);
+}

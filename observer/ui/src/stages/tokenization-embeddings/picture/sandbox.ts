@@ -1,0 +1,173 @@
+// Draws the learner's text as bytes that merge into tokens, or as tokens with their embeddings.
+import { fitText } from '../../shared/labels';
+import {
+    bottom,
+    center,
+    formatFixed,
+    inset,
+    right,
+    sliceColumns,
+    sliceRows,
+    titleStyle,
+} from '../../shared/sketch/sketch';
+import type { Box, Sketch, Tone } from '../../shared/sketch/sketch';
+import { displayToken } from '../layout';
+import type { Encoding, MergeNode, Tokenization } from '../tokenization';
+import { colorLegend } from './embeddings';
+
+const BYTE_WIDTH_MIN = 17; // Room for two hexadecimal digits.
+const modelNames: Record<string, string> = { r50k: 'GPT-2', cl100k: 'GPT-4', o200k: 'GPT-4o' };
+const idStyle = { mono: true, tone: 'accent', size: 0.85 } as const;
+const count = (n: number, noun: string): string => `${n} ${noun}${n === 1 ? '' : 's'}`;
+const tokenLabel = (token: string): string => displayToken(token).replaceAll(' ', '');
+
+function drawHeading(s: Sketch, part: string, box: Box, text: string): Box {
+    s.marker(part, box.x + 12, box.y + 0.7 * s.font);
+    s.text(box.x + 32, box.y + 0.7 * s.font, text, { ...titleStyle, align: 'start' });
+    return inset(box, 1.9 * s.font, 0, 0);
+}
+
+function drawToken(s: Sketch, box: Box, token: string, tone: Tone): void {
+    const label = tokenLabel(token);
+    const size = Math.min(1.15, (box.width - 4) / s.textWidth(label, { mono: true }), (0.8 * box.height) / s.font);
+    s.chip(box, label, tone, { mono: true, size });
+}
+
+/** Draws each merge below the two tokens that it joined. A long text is cut off on the right. */
+function drawMerges(s: Sketch, text: Encoding, area: Box): void {
+    const bytes = Math.min(text.text.length, Math.floor(area.width / BYTE_WIDTH_MIN));
+    const box = drawHeading(
+        s,
+        'characters',
+        area,
+        `${count(text.text.length, 'byte')}${bytes < text.text.length ? ` (the first ${bytes} are shown)` : ''}`,
+    );
+    const pitch = Math.min(4 * s.font, box.width / bytes);
+    const step = box.height / (1 + Math.max(4, ...text.roots.map((root) => root.level)));
+    const place = ({ from, to, level }: MergeNode): Box => ({
+        x: box.x + from * pitch,
+        y: box.y + level * step,
+        width: (Math.min(to, bytes) - from) * pitch - 2,
+        height: 0.68 * step,
+    });
+    const draw = (node: MergeNode, parent?: MergeNode): void => {
+        if (node.from >= bytes) return;
+        const chip = place(node);
+        const { x } = center(chip);
+        if (parent)
+            s.line(
+                [
+                    { x, y: bottom(chip) },
+                    { x, y: place(parent).y },
+                ],
+                { tone: 'faint', stroke: 1 },
+            );
+        const tone = !parent && text.ids.length > 0 ? 'accent' : node.level > 0 ? 'green' : 'faint';
+        drawToken(s, chip, text.text.slice(node.from, Math.min(node.to, bytes)), tone);
+        for (const child of node.children) draw(child, node);
+    };
+    for (const root of text.roots) draw(root);
+    const merges = count(text.merges.length, 'merge');
+    s.note('merged', right(area) - s.textWidth(merges) / 2 - s.font, area.y + 0.7 * s.font, merges, {
+        tone: 'green',
+        bold: true,
+    });
+}
+
+/** Wraps tokens into lines, and counts those that do not fit. Returns the y coordinate below the last line. */
+function drawTokenLines(s: Sketch, { tokens, ids }: Encoding, box: Box, withIds: boolean): number {
+    const f = s.font;
+    const natural = tokens.map((token, i) =>
+        Math.min(
+            box.width,
+            0.6 * f +
+                Math.max(
+                    s.textWidth(tokenLabel(token), { mono: true }),
+                    s.textWidth(tokenLabel(token)),
+                    withIds ? s.textWidth(String(ids[i]), idStyle) : 0,
+                ),
+        ),
+    );
+    // Where there is room, a token is as wide as its bytes, so that it lines up with the merges above it.
+    const pitch = Math.min(4 * f, box.width / tokens.join('').length);
+    const aligned = tokens.every((token, i) => token.length * pitch >= (natural[i] ?? 0) - 0.6 * f);
+    const line = (withIds ? 3.6 : 2.2) * f;
+    let { x, y } = box;
+    for (const [i, token] of tokens.entries()) {
+        const width = aligned ? token.length * pitch : (natural[i] ?? 0);
+        const isLastLine = y + 2 * line > bottom(box);
+        if (!aligned && x + width > right(box) - (isLastLine && i < tokens.length - 1 ? 4.6 * f : 0)) {
+            if (isLastLine) {
+                s.text(x + 4, y + f, `${tokens.length - i} more`, { align: 'start' });
+                break;
+            }
+            [x, y] = [box.x, y + line];
+        }
+        drawToken(s, { x, y, width: width - 2, height: 2 * f }, token, withIds ? 'accent' : 'faint');
+        if (withIds) s.text(x + width / 2, y + 2.7 * f, String(ids[i]), idStyle);
+        x += width;
+    }
+    return y + line;
+}
+
+function drawEmbeddingRows(s: Sketch, text: Encoding, area: Box): void {
+    const f = s.font;
+    const all = text.embeddings ?? [];
+    const shown = all.slice(0, Math.floor((area.height - 3.6 * f) / ((s.small ? 2.8 : 1.7) * f)));
+    const box = inset(
+        drawHeading(
+            s,
+            'table',
+            area,
+            shown.length < all.length ? `The first ${shown.length} embeddings` : 'Embeddings in our small model',
+        ),
+        0,
+        0,
+        1.7 * f,
+    );
+    const pitch = Math.min(4 * f, box.height / shown.length);
+    if (s.small) s.marker('similarity', right(box) - 12, area.y + 0.7 * f);
+    else drawHeading(s, 'similarity', sliceColumns(area, 0.6, 1), 'Nearest tokens, by cosine similarity');
+    shown.forEach(({ values, rare, neighbors, similarities }, i) => {
+        const row = { ...box, y: box.y + i * pitch, height: (s.small ? 0.45 : 0.7) * pitch };
+        s.text(row.x, center(row).y, fitText(6.5 * f, f, tokenLabel(text.tokens[i] ?? '')), {
+            align: 'start',
+            tone: 'ink',
+        });
+        s.vector(inset(sliceColumns(row, 0, s.small ? 1 : 0.58), 0, 0, 0, 7 * f), values, rare ? 0.35 : 1);
+        const nearest = neighbors.map((word, k) => `${word.replaceAll(' ', '␣')} ${formatFixed(similarities[k] ?? 0)}`);
+        const note = s.small ? { ...row, y: bottom(row) } : sliceColumns(row, 0.6, 1);
+        const label = rare
+            ? 'untrained, so still random'
+            : fitText(note.width, 0.95 * f, nearest.join(', '), nearest.slice(0, 2).join(', '));
+        s.text(note.x, center(note).y, label, { align: 'start', tone: rare ? 'soft' : 'green', size: 0.95 });
+    });
+    s.text(s.width / 2, bottom(area) - 0.5 * f, colorLegend, { size: 0.85 });
+}
+
+const describe = ({ vocabulary = '', ids }: Encoding): string =>
+    `${count(ids.length, 'token')} with ${modelNames[vocabulary] ?? vocabulary}`;
+
+/** `embedding` is true if the learner has asked for embeddings, which may still be in training. */
+export function drawSandbox(s: Sketch, { encodings: [text], earlier, near }: Tokenization, embedding: boolean): void {
+    const f = s.font;
+    if (!text) return s.text(s.width / 2, s.height / 2, 'The vocabulary is loading.');
+    const lookup = text.ids.length > 0 && (embedding || text.embeddings !== undefined);
+    if (!lookup) drawMerges(s, text, sliceRows(s.area, 0, 0.52));
+    if (text.ids.length === 0) return;
+    const box = lookup ? sliceRows(s.area, 0, 0.3) : sliceRows(s.area, 0.53, 1);
+    let y = drawTokenLines(s, text, drawHeading(s, 'ids', box, describe(text)), true) + f;
+    if (text.embeddings) return drawEmbeddingRows(s, text, inset(s.area, y - s.area.y, 0, 0));
+    if (lookup)
+        return s.text(
+            s.width / 2,
+            s.height / 2,
+            `Training has read ${(near?.read ?? 0).toLocaleString('en-US')} tokens of the book.`,
+        );
+    for (const other of earlier.toReversed()) {
+        if (y + 3.4 * f > bottom(s.area)) break;
+        if (other.text === text.text && other.vocabulary === text.vocabulary) continue;
+        s.text(box.x, y + 0.5 * f, `Earlier: ${describe(other)}`, { align: 'start', size: 0.9 });
+        y = drawTokenLines(s, other, { ...box, y: y + 1.4 * f, height: 0 }, false) + 0.6 * f;
+    }
+}
