@@ -144,6 +144,7 @@ struct result {
      * read the record. */
     int64_t position;
     uint64_t read;
+    bool may_be_lost; /* An at-most-once worker fetched the input, whatever its setting is now. */
 };
 
 struct worker_pipeline { /* The output records that workers produced from one input partition. */
@@ -200,6 +201,8 @@ void kafka_record_worker_input(struct kafka_check *c, const struct entry *e, con
             find_or_add_result(find_or_add_pipeline(c, by->results, m->partition), m->offsets[i]);
         if (r && !r->input_event)
             r->input_event = e->ordinal;
+        if (r && !by->all)
+            r->may_be_lost = true;
     }
 }
 
@@ -236,7 +239,7 @@ static void check_lost_results(struct kafka_check *c, const struct entry *e,
     struct finding *f = kafka_count_check(c, "results");
     for (; w->checked_below < offset; w->checked_below++) {
         const struct result *r = &w->results[w->checked_below];
-        if (r->input_event && !r->position)
+        if (r->input_event && !r->position && !r->may_be_lost)
             finding_refute(
                 f, (uint64_t[]){r->input_event, e->ordinal}, 2,
                 "a worker read record %u of partition %u, but its result is missing from %s "
