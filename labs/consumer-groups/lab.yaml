@@ -339,7 +339,7 @@ sandbox:
       roles: [{name: consumer 1, label: C1}, {name: consumer 2, label: C2}, {name: consumer 3, label: C3}]
     - {name: broker, protocol: kafka, count: 1, settings: [num_partitions=3, default_replication_factor=1], peers: [broker, consumers, producer], roles: [{name: the broker, label: B}]}
     - {name: producer, protocol: producer, count: 1, settings: [topic=clicks, partitioner=round-robin, rate=6, "keys=", values=click], peers: [broker, producer], roles: [{name: the producer, label: P}]}
-  show: [partitions, coordinator, heartbeats, commits, repeats]
+  show: [partitions, coordinator, heartbeats, commits, timeline]
   controls:
     - {kind: setting, title: Records per second, setting: rate, min: 1, max: 60, step: 1, group: producer}
   prepare: {do: ["set n1,n2 by_itself=true", "do n1,n2 join"], until: [{event: consumer.Began, count: 3}], within_ms: 20000}
@@ -370,12 +370,12 @@ sandbox:
           within_ms: 10000
         - wait_ms: 500
       row: "Add C3: {strategy}"
-      found: "{paused|partition|partitions} paused, and C3 took over after {takeover}"
+      found: "The rebalance paused {paused|partition|partitions}, and C3 took over after {takeover}"
       tell:
         - {of: cause, at: cause, if: "{strategy} = 1", say: "You added consumer 3, which started an [eager] rebalance."}
         - {of: cause, at: cause, if: "{strategy} = 2", say: "You added consumer 3, which started a [cooperative] rebalance."}
         - {of: revoked, at: revoked, if: "{strategy} = 1", say: "The other consumers gave up all their partitions before they rejoined."}
-        - {of: revoked, at: revoked, if: "{strategy} = 2", say: "After round 1, {giver} gave up only partition {revoked.partition}."}
+        - {of: revoked, at: revoked, if: "{strategy} = 2", say: "In round 1, {giver} gave up only partition {revoked.partition}."}
         - {of: resumed, at: resumed, if: "{strategy} = 1", say: "The group reassigned every partition, and consumer 3 got partition {resumed.partition}."}
         - {of: resumed, at: resumed, if: "{strategy} = 2", say: "Consumer 3 had to wait for a second round to get that partition."}
     - name: crash
@@ -393,7 +393,7 @@ sandbox:
       row: "Crash C3: {strategy}, {timeout}"
       found: "Partition {resumed.partition} had no consumer for {takeover}"
       tell:
-        - {of: cause, at: cause, say: "Consumer 3 crashed, so its [heartbeats] stopped."}
+        - {of: cause, at: cause, show: [repeats], say: "Consumer 3 crashed, so its [heartbeats] stopped."}
         - {of: removed, at: revoked, say: "The coordinator waited for the [session timeout] of {timeout}. A shorter timeout risks removing a consumer that is only slow."}
         - {of: resumed, at: resumed, if: "{paused} > 1", say: "The [rebalance] gave the partition to {heir}, but it also paused the healthy consumers."}
         - {of: resumed, at: resumed, if: "{paused} = 1", say: "The [rebalance] gave the partition to {heir} without pausing the other partitions."}

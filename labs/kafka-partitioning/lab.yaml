@@ -307,7 +307,7 @@ sandbox:
       settings: [assignment=place, record_ms_min=50, record_ms_max=250, metadata_max_age_ms=200]
       peers: [broker, consumers]
       roles: [{name: consumer 1, label: C1}, {name: consumer 2, label: C2}, {name: consumer 3, label: C3}]
-  show: [topic, group, partitioner, lag, history]
+  show: [topic, group, partitioner, lag, history, order]
   controls:
     - {kind: command, title: Send one record, line: do n2 send 1}
   prepare: {until: [{event: consumer.Began, count: 3, after: run}, {event: producer.Learned partitions=3, after: run}], within_ms: 20000}
@@ -317,6 +317,9 @@ sandbox:
   actions:
     - name: send
       label: Send 18 records
+      setup: # The consumers quickly clear any backlog, so that it does not count toward this attempt.
+        - {do: set n3-n5 record_ms_min=0 record_ms_max=0, wait_ms: 300}
+        - do: set n3-n5 record_ms_min=50 record_ms_max=250
       steps:
         do: do n2 send 18
         until:

@@ -265,9 +265,9 @@ sandbox:
       settings: [default_replication_factor=1, num_partitions=1, cleanup_policy=compact, segment_bytes=100, min_cleanable_dirty_ratio=0.1]
       peers: [broker, producer, consumer]
       roles: [{name: the broker, label: B}]
-    - {name: producer, protocol: producer, count: 1, settings: [topic=prices, by_itself=false, rate=4, batch_size=1, keys=tea cake, key_distribution=in-turn, values=2 3 4 6 7], peers: [broker, producer], roles: [{name: the producer, label: P}]}
+    - {name: producer, protocol: producer, count: 1, settings: [topic=prices, by_itself=false, rate=4, batch_size=1, keys=tea cake, values=2 3 4 6 7], peers: [broker, producer], roles: [{name: the producer, label: P}]}
     - {name: consumer, protocol: consumer, count: 1, settings: [client_id=consumer, topic=prices, assignment=all, record_ms_min=20, record_ms_max=20, fetch_max_wait_ms=100], peers: [broker, consumer], roles: [{name: the consumer, label: C}]}
-  show: [lanes, segments, tombstone, table, mistakes, offline]
+  show: [segments, tombstone, table, mistakes, offline]
   controls:
     - {kind: command, title: Update a price, line: do n2 send 1}
   prepare:
@@ -304,11 +304,11 @@ sandbox:
         - "The consumer saw the deletion, and the tombstone is gone"
       tell:
         - {of: deleted, at: tombstone, say: "The producer wrote a [tombstone] for soup at offset {deleted.offset}."}
-        - {of: returned, at: position, if: "{seen} = 0", say: "When the consumer returned after {offline}, the [log cleaner] had already removed the tombstone."}
+        - {of: returned, at: race, if: "{seen} = 0", say: "When the consumer returned after {offline}, the [log cleaner] had already removed the tombstone."}
         - {of: returned, at: table, if: "{seen} > 0", say: "The consumer returned after {offline}, read the tombstone and removed soup from its table."}
         - {of: end, at: mistakes, if: "{seen} = 0", say: "Nothing in the log mentions soup now, so the consumer keeps the stale price."}
-        - {of: end, at: position, if: "{seen} > 0 and {freed} = 0", say: "The tombstone stays for at least {retention} after the [log cleaner] first reaches it."}
-        - {of: end, at: position, if: "{seen} > 0 and {freed} > 0", say: "The [log cleaner] removed the tombstone after the consumer had fetched it."}
+        - {of: end, at: race, if: "{seen} > 0 and {freed} = 0", say: "The tombstone stays for at least {retention} after the [log cleaner] first reaches it."}
+        - {of: end, at: race, if: "{seen} > 0 and {freed} > 0", say: "The [log cleaner] removed the tombstone after the consumer had fetched it."}
   results:
     - {title: Deletion, better: higher, value: "{seen}", say: [{if: "{seen} = 0", say: missed}, seen]}
     - {title: Tombstone after 4 s, better: higher, value: "{freed}", say: [{if: "{freed} = 0", say: kept}, removed]}

@@ -314,7 +314,7 @@ sandbox:
     # Broker 5 leads the metadata log, so that a crash does not also cause a Raft election.
     setup:
       - {do: [link all all --delay 10ms, do n1-n4 transfer n5 --instance 2], wait_ms: 400}
-      - do: [link n1 n2 --delay 250ms, link n1 n3 --delay 250ms]
+      - do: [link n1 n2 --delay 250ms, link n1 n3 --delay 250ms, link n2 n3 --delay 250ms]
     readings:
       - {as: latency, measure: confirm-time}
       - {as: kept, measure: "count event='kafka.Appended topic=notes node=n$survivor'"}
@@ -346,9 +346,10 @@ sandbox:
       label: Crash the followers, then send
       steps:
         - do: "kill n2,n3"
-          until: [{event: exit, count: 2, as: crashed}]
-          wait_ms: 1600
+          until: [{event: exit, count: 2, as: crashed}, {event: kafka.InSync node=n1}]
+        - wait_ms: 400 # The two sessions expire up to one heartbeat apart.
         - {do: do n6 send k$attempt A k$attempt B k$attempt C, until: [{event: producer.Sent, as: sent, catch: "survivor = broker"}], wait_ms: 400}
+        - {if: "{acks} > 1 and {minimum} = 1", until: [{event: producer.Confirmed, count: 3, after: sent}]}
         - {if: "{acks} > 1 and {minimum} = 2", until: [{event: kafka.Refused name=NOT_ENOUGH_REPLICAS, after: sent}, {event: producer.GaveUp, count: 3}]}
       restore: {do: [link all all --delay 10ms, "restart n2,n3"], until: [{event: kafka.InSync in_sync=1 in_sync=2 in_sync=3}], within_ms: 10000}
       row:

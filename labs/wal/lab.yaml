@@ -309,9 +309,9 @@ controls:
   - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}
 
 sandbox:
-  intro: This database logs nine writes and fails right after it has acknowledged the last one. Choose when it calls fsync, and see which writes it recovers.
+  intro: This database logs nine writes and fails soon after it has acknowledged them. Choose when it calls fsync, and see which writes it recovers.
   hint: We slowed the disk. On a real SSD, an fsync takes about a millisecond.
-  show: [log, lost]
+  show: [log, lost, waits]
   controls:
     - {kind: command, title: Increment x, line: do n1 ask INCR x}
     - {kind: command, title: Checkpoint, line: do n1 checkpoint}

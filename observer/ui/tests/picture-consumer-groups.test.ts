@@ -6,7 +6,14 @@ import Picture, { parts } from '../src/stages/consumer-groups/picture/Picture.sv
 import { buildProgressRow } from '../src/stages/consumer-groups/picture/rows';
 import { lagCurves } from '../src/stages/consumer-groups/lag';
 import { BeganSchema, GaveBackSchema, ReadSchema } from '../src/wire/gen/consumer_pb';
-import { BookmarkSchema, FetchedSchema, Member_What, MemberSchema, PlanSchema } from '../src/wire/gen/kafka_pb';
+import {
+    BookmarkSchema,
+    FetchedSchema,
+    LedSchema,
+    Member_What,
+    MemberSchema,
+    PlanSchema,
+} from '../src/wire/gen/kafka_pb';
 import { Script, sizes } from './kafka-script';
 import { ms } from './kafka-events';
 
@@ -135,4 +142,19 @@ it.each(sizes)('draws every part and marker at %i by %i', (...size) => {
             expect(svg).not.toMatch(/NaN|Infinity|undefined|(width|height)="-/);
             expect(svg.match(/data-bead/g)).toHaveLength(parts.length);
         }
+});
+
+it('states the delay of the links that it draws, not of the latest link command', () => {
+    const t = takeover();
+    t.emit(1, LedSchema, { topic, leader: 1 });
+    const delay = (from: number, delayNs: bigint) =>
+        t.event(0, {
+            case: 'operator',
+            value: { command: { verb: { case: 'link', value: { from, to: 1, delayNs } } } },
+        });
+    delay(2, 100_000_000n);
+    expect(t.draw(Picture, ['timeline'], sizes[0])).not.toContain('We delay');
+    delay(3, 100_000_000n);
+    delay(9, 40_000_000n);
+    expect(t.draw(Picture, ['timeline'], sizes[0])).toContain('each message by 100 ms');
 });

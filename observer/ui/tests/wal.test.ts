@@ -1,5 +1,6 @@
 import { fromBinary } from '@bufbuild/protobuf';
 import { describe, expect, it } from 'vitest';
+import { isPartlyWritten } from '../src/stages/wal/picture/layout';
 import { apply, wal, type Wal } from '../src/stages/wal/wal';
 import { crc32c, encodeRecord, hex } from '../src/stages/wal/record';
 import { PageSchema, type NodeView } from '../src/wire/gen/kv_pb';
@@ -138,6 +139,7 @@ describe('one store that is killed, loses its power twice, and comes back', () =
         const [from, to] = torn?.taken[0] ?? [0, 0];
         expect(from).toBeGreaterThan(500);
         expect(to).toBe(torn?.size);
+        expect(store(exit + 1)?.records.filter(isPartlyWritten)).toEqual([torn]);
         const half = store(restarted(exit))?.half;
         expect(half?.lsn).toBe(torn?.lsn);
         expect(half?.checksum).not.toBe(half?.computed);

@@ -16,6 +16,7 @@ export interface Box {
 export interface TopicInput {
     lanes: readonly Lane[];
     slots: number; // The most records that any row will hold.
+    minPitch?: number | undefined; // The narrowest slot, if the records have short labels.
     notes?: boolean; // True if each record has a note in place of its offset.
     laneRecords: (lane: Lane) => RowRecord[];
 }
@@ -118,7 +119,7 @@ export function layoutTopics(frame: Frame, topics: readonly TopicInput[], produc
                 start: lane.start,
                 older: offsets && !topic.notes,
                 end: lane.start + topic.slots,
-                minPitch: lane.entries.some((entry) => entry.key) ? (small ? 28 : 42) : 18,
+                minPitch: topic.minPitch ?? (lane.entries.some((entry) => entry.key) ? (small ? 28 : 42) : 18),
                 maxPitch: 84,
                 offsets: offsets && !topic.notes,
             });

@@ -11,7 +11,15 @@ import {
     titleStyle,
 } from '../../shared/sketch/sketch';
 import type { Box, Sketch } from '../../shared/sketch/sketch';
-import { argmax, currentPrediction, isHeadDisabled, predictionWeights, reportedWeights, type Net } from '../attention';
+import {
+    argmax,
+    currentPrediction,
+    isHeadDisabled,
+    mostAttendedInFirstLayer,
+    predictionWeights,
+    reportedWeights,
+    type Net,
+} from '../attention';
 
 const CANDIDATES = 4;
 
@@ -26,14 +34,25 @@ function drawText(s: Sketch, net: Net, box: Box): void {
             : isHeadDisabled(net, layer, 0)
               ? `Attention is disabled in layer ${net.layers}`
               : `Attention weights of the last word in layer ${net.layers}`;
-    s.note('query', center(box).x, box.y + 0.7 * f, title, titleStyle);
+    const explained = !s.small && prediction?.whole && net.layers > 1;
+    if (explained) {
+        const query = { ...sliceColumns(box, 0.62, 1), height: 1.7 * f };
+        s.text(box.x, center(query).y, title, { ...titleStyle, align: 'start' });
+        s.chip(query, fitText(query.width, f, `query: What came after “${net.words[last] ?? ''}”?`), 'blue');
+        s.marker('query', query.x - 1.2 * f, center(query).y);
+        s.text(right(s.area), bottom(s.area) - 0.4 * f, 'The wording of queries and keys is ours.', {
+            align: 'end',
+            size: 0.85,
+        });
+    } else s.note('query', center(box).x, box.y + 0.7 * f, title, titleStyle);
     const words = [...net.words, prediction?.word ?? '?'];
-    const lines = Math.ceil(words.length / Math.floor(box.width / (3.8 * f)));
+    const lines = Math.ceil(words.length / Math.floor(box.width / (3.6 * f)));
+    const keys = explained && lines === 1 ? mostAttendedInFirstLayer(net) : [];
     const columns = Math.ceil(words.length / lines);
     words.forEach((word, i) => {
         const [line, column] = [Math.floor(i / columns), i % columns];
         const cell = sliceColumns(
-            sliceRows(inset(box, 1.8 * f, 0, 0), line / lines, (line + 1) / lines),
+            sliceRows(inset(box, 2 * f, 0, keys.length > 0 ? 2.2 * f : 0), line / lines, (line + 1) / lines),
             column / columns,
             (column + 1) / columns,
         );
@@ -47,6 +66,13 @@ function drawText(s: Sketch, net: Net, box: Box): void {
         }
         const best = i === argmax(weights);
         s.chip(chip, i < net.read ? label : '', i === last ? 'blue' : best ? 'accent' : 'faint', { size });
+        const key = keys.length === 0 ? [] : i === 0 ? ['keys:'] : ['after', net.words[keys[i] ?? 0] ?? ''];
+        key.forEach((text, k) =>
+            s.text(x, bottom(chip) + (0.9 + k) * f, fitText(chip.width, 0.85 * f, text), {
+                tone: best ? 'accent' : 'green',
+                size: 0.85,
+            }),
+        );
         const weight = weights[i];
         if (weight === undefined) return;
         const height = 1 + weight * Math.max(4, chip.y - cell.y - 1.6 * f);
@@ -110,8 +136,8 @@ function drawCandidates(s: Sketch, net: Net, box: Box): void {
 }
 
 export function drawSandbox(s: Sketch, net: Net): void {
-    drawText(s, net, sliceRows(s.area, 0, s.small ? 0.45 : 0.38));
-    const lower = inset(sliceRows(s.area, s.small ? 0.47 : 0.43, 1), 0, 0, 1.5 * s.font);
+    drawText(s, net, sliceRows(s.area, 0, s.small ? 0.45 : 0.43));
+    const lower = inset(sliceRows(s.area, 0.47, 1), 0, 0, 1.5 * s.font);
     const matrices = s.small ? sliceRows(lower, 0.47, 1) : sliceColumns(lower, 0, 0.68);
     for (let layer = 0; layer < net.layers; layer++)
         drawMatrix(s, net, layer, sliceColumns(matrices, layer / net.layers, (layer + 0.96) / net.layers));

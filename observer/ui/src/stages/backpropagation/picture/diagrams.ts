@@ -53,6 +53,13 @@ type Resolution = readonly [across: number, down: number];
 const xs = [-1.8, 1.8] as const;
 const ys = [-1.2, 1.2] as const;
 
+/** Bisects an interval. Interpolation would draw steps, because a saturated network's output jumps at the boundary. */
+function findSignChange(f: (y: number) => number, from: number, length: number, startsPositive: boolean): number {
+    let low = from;
+    for (let step = length / 2; step > length / 64; step /= 2) if (f(low + step) > 0 === startsPositive) low += step;
+    return low;
+}
+
 /** Returns an SVG path that covers the region where the network predicts `label`. The path consists of thin vertical
  * strips. */
 function decisionRegionPath(plot: Plot, net: Net, label: number, [across, down]: Resolution): string {
@@ -66,7 +73,8 @@ function decisionRegionPath(plot: Plot, net: Net, label: number, [across, down]:
         const edges: number[] = before > 0 ? [ys[0]] : [];
         for (let row = 1; row <= down; row++) {
             const now = sum(x, ys[0] + row * step);
-            if (now > 0 !== before > 0) edges.push(ys[0] + (row - (now / (now - before) || 0)) * step);
+            if (now > 0 !== before > 0)
+                edges.push(findSignChange((y) => sum(x, y), ys[0] + (row - 1) * step, step, before > 0));
             before = now;
         }
         const width = plot.box.width / across;
@@ -94,7 +102,7 @@ export const examplePosition = (plot: Plot, net: Net, index: number): Point =>
 export function drawPoints(s: Sketch, net: Net, box: Box, shaded: boolean): Plot {
     const plot = new Plot(s, box, xs, ys);
     const r = Math.max(1.8, Math.min(4.5, box.width / 130));
-    drawDecisionRegions(s, net, box, shaded ? 0.2 : 0, [110, 24]);
+    drawDecisionRegions(s, net, box, shaded ? 0.2 : 0, [130, 14]);
     for (const [label, tone] of (['orange', 'green'] as const).entries()) {
         const dots = net.labels.map((exampleLabel, i) => {
             if (exampleLabel !== label) return '';

@@ -37,9 +37,10 @@ function drawNeurons(s: Sketch, net: Net, box: Box): void {
         x: box.x + ((1 + shift) * side) / 2 + (layer * (box.width - side)) / outputLayer(net),
         y: center(box).y + (neuron - ((net.sizes[layer] ?? 1) - 1) / 2) * pitch,
     });
+    const largest = Math.max(3, ...net.weights.map(Math.abs).filter(Number.isFinite));
     for (const edge of edgesOf(net.sizes)) {
         const weight = net.weights[edge.at] || 0;
-        const stroke = Math.min(0.35 * s.font, 0.3 + 0.12 * s.font * Math.log1p(Math.abs(weight)));
+        const stroke = 0.4 + 0.26 * s.font * Math.min(1, Math.abs(weight) / largest);
         s.line([at(edge.layer - 1, edge.from, 1), at(edge.layer, edge.to, -1)], {
             tone: 'blue',
             stroke,

@@ -22,7 +22,8 @@
         parts: (s) => (s.partitions.length <= 4 ? ['coordinator', 'heartbeats', 'commits', 'repeats'] : undefined),
         describe: describeRole,
         aboveDetails: true,
-        minHeight: (s) => 130 + 70 * Math.max(3, s.partitions.length),
+        minHeight: (s, _width, shown) =>
+            (shown?.includes('timeline') ? 280 : 130) + 70 * Math.max(3, s.partitions.length),
         labelsProcesses: true,
     };
 </script>
@@ -53,18 +54,22 @@
         onbead,
     }: PictureProps<Ownership> = $props();
     const last = $derived(end?.() ?? { state, at });
-    const names = $derived(state.members[selected]?.group ? [state.members[selected].group] : groupNames(last.state));
-    const common = $derived({ state, at, frame: canvasFrame(width, height), nameOf, beads, onbead });
+    const lastState = $derived(last.state);
+    const names = $derived(state.members[selected]?.group ? [state.members[selected].group] : groupNames(lastState));
+    // `at` changes in every frame, so it is passed separately. Otherwise, every row would be laid out again.
+    const frame = $derived(canvasFrame(width, height));
+    const common = $derived({ state, frame, nameOf, beads, onbead });
 </script>
 
 {#if sandbox}
     {@const periods = sandboxPeriods({ attempt, sandbox, at }).slice(attempt?.value && height >= 660 ? -2 : -1)}
-    {@const split = height - (common.frame.small ? 20 : 36) - 124 * periods.length}
-    {@const span = Math.max(3e9, ...periods.map(({ from, until }) => until - from))}
+    {@const split = height - (frame.small ? 20 : 36) - 132 * periods.length}
+    {@const span = Math.max(2.5e9, ...periods.map(({ from, until }) => until - from))}
     <Stack {width} {height} {split}>
         {#snippet upper()}<Members
                 {...common}
-                frame={canvasFrame(width, split + (common.frame.small ? 0 : 40))}
+                {at}
+                frame={canvasFrame(width, split + (frame.small ? 0 : 32))}
                 beads={[]}
                 last={state}
                 {show}
@@ -72,7 +77,8 @@
             />{/snippet}
         {#snippet lower()}<Timeline
                 {...common}
-                frame={canvasFrame(width, height - split + (common.frame.small ? 0 : 18))}
+                {at}
+                frame={canvasFrame(width, height - split + (frame.small ? 0 : 18))}
                 from={0}
                 to={span}
                 {periods}
@@ -83,6 +89,7 @@
     {@const compared = names.slice(-2)}
     <Timeline
         {...common}
+        {at}
         {...show.has('rounds') ? joinTimeRange(last.state, compared) : crashTimeRange(last.state, compared, last.at)}
         names={show.has('first-only') ? compared.slice(0, 1) : compared}
         concealed={(asking || live) && show.has('until-crash') ? compared[1] : undefined}
@@ -91,7 +98,8 @@
 {:else}
     <Members
         {...common}
-        last={last.state}
+        {at}
+        last={lastState}
         {show}
         rewound={asking && show.has('takeover')}
         names={names.slice(0, show.has('both-groups') ? 2 : 1)}

@@ -44,7 +44,7 @@
     const [left, right] = $derived([small ? 28 : 96, width - 8]);
     const panel = $derived(Math.min(small ? 260 : 300, (height - 20) / Math.max(1, names.length)));
     const margin = $derived((height - 20 - panel * names.length) / 2);
-    const head = $derived(small || periods ? 34 : 48);
+    const head = $derived(periods ? 42 : small ? 32 : 48);
     const pitch = $derived((panel - head - 16) / Math.max(1, s.partitions.length));
     const bar = $derived(Math.min(58, pitch - (periods ? 3 : 7)));
     const timeToX = (ns: number): number => left + clamp(0, (ns - from) / (to - from), 1) * (right - left);

@@ -88,6 +88,8 @@
             <text class={billed > 1 ? 'fault-text' : 'ok-text'} x={row.right} y={top + line / 2 + 5} text-anchor="end"
                 >billed {billed > 1 ? 'twice' : 'once'}</text
             >
+        {:else if runs[0]?.includes('save') && runs[1]?.includes('resume') && plan.at(-1) === 'write'}
+            <text class="fault-text" x={row.right} y={top + line / 2 + 5} text-anchor="end">never billed</text>
         {/if}
         {#each runs as run, i (i)}
             {@const y = top + (i + 1) * line}

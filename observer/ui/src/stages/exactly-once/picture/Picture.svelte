@@ -16,7 +16,7 @@
     export const liveView: LiveView<Pipeline> = {
         parts: () => ['consumers', 'stable'],
         describe: describeRole,
-        minHeight: () => 316,
+        minHeight: (_state, _width, shown) => (shown?.includes('crashes') ? 400 : 316),
     };
 </script>
 

@@ -28,7 +28,7 @@
         parts: () => ['history', 'lag', 'lamps', 'partitioner'],
         describe: describeRole,
         aboveDetails: true,
-        minHeight: () => 320,
+        minHeight: (_state, _width, shown) => (shown?.includes('order') ? 370 : 320),
     };
 </script>
 
@@ -79,7 +79,7 @@
     const SANDBOX_SLOTS = 18;
     const ORDER_HEIGHT = 136;
     const showsKeys = $derived(!!attempt && !sandbox);
-    const frame = $derived(scaledFrame(width, height));
+    const frame = $derived({ ...scaledFrame(width, height), ...(sandbox && { scale: 1, width, height }) });
     // Compute the layout from the scene's final state, so that nothing moves while records arrive.
     const last = $derived(end?.()?.state ?? s);
     const bursts = $derived(show.has('history') ? [] : findBursts(last));
@@ -124,7 +124,8 @@
         return {
             lanes,
             notes: showsKeys,
-            slots: Math.max(sandbox ? 10 : 4, ...counts.map((lane) => lane.entries.length)),
+            minPitch: sandbox && 13,
+            slots: Math.max(sandbox ? SANDBOX_SLOTS : 4, ...counts.map((lane) => lane.entries.length)),
             laneRecords,
         };
     }
@@ -141,7 +142,7 @@
     ]);
     const producers = $derived(topicClients(s, 'producer', burst.topic).slice(0, 2));
     const lamps = $derived(show.has('lamps') ? lampStates(s, burst, keys) : []);
-    const orderBox = $derived({ x: 12, y: frame.height - ORDER_HEIGHT, width: frame.width - 24, height: ORDER_HEIGHT });
+    const orderBox = $derived({ x: 16, y: frame.height - ORDER_HEIGHT, width: frame.width - 32, height: ORDER_HEIGHT });
     const layout = $derived.by(() => {
         const [topic] = topics;
         const lane = topics.length === 1 && topic?.lanes.length === 1 ? topic.lanes[0] : undefined;

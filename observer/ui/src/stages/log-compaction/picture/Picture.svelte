@@ -21,6 +21,7 @@
         'hops', // Draws the newest consumer's path from record to record.
         'history', // Highlights the records that retention has kept but compaction has removed.
         'offline', // Labels the consumers that have stopped reading.
+        'race', // Lets a caption point at the sandbox's timeline.
         'offset-map',
         'new-segment', // Shows what the cleaner has copied so far.
         'fetch', // Shows where a new consumer starts, and the gap that it skips.
@@ -30,7 +31,7 @@
         parts: () => ['lanes', 'segments', 'table', 'mistakes'],
         describe: describeRole,
         aboveDetails: true,
-        minHeight: () => 320,
+        minHeight: (_state, _width, shown) => (shown?.includes('tombstone') ? 380 : 320),
     };
 </script>
 
@@ -61,6 +62,7 @@
         type TableRow,
     } from '../scene';
     import Log from './Log.svelte';
+    import Race from './Race.svelte';
     import Table from './Table.svelte';
 
     let {
@@ -270,9 +272,13 @@
     });
     // Reserve a row for each table that a consumer will rebuild, so that the layout does not shift.
     const reserved = $derived(rows.length + Object.keys(last.discarded).length - Object.keys(s.discarded).length);
-    const layout = $derived(layoutLogsAndTable(frame, logs, keys.length, reserved));
+    const raceBox = $derived({ x: 16, y: frame.height - 96, width: frame.width - 32, height: 96 });
+    const layout = $derived(
+        layoutLogsAndTable(sandbox ? { ...frame, height: raceBox.y } : frame, logs, keys.length, reserved),
+    );
 
     function markerPosition(bead: Bead): Point {
+        if (bead.at === 'race') return { x: raceBox.x + raceBox.width - 14, y: raceBox.y + 39 };
         const { table } = layout;
         const log = layout.logs[bead.at === 'other-topic' || bead.at === 'new-segment' ? 1 : 0];
         if (bead.at === 'table' || bead.at === 'offset-map' || bead.at === 'mistakes') {
@@ -352,5 +358,12 @@
         <Log layout={log} {keys} {cleaner} namesDirty={show.has('dirty')} small={frame.small} />
     {/each}
     {#if rows.length > 0}<Table layout={layout.table} {keys} {rows} small={frame.small} />{/if}
+    {#if sandbox}<Race
+            {state}
+            tombstone={anyAttempt?.value ? deletion : undefined}
+            {at}
+            box={raceBox}
+            small={frame.small}
+        />{/if}
     {#each numerals as { x, y, bead } (bead.n)}<Numeral {x} {y} {bead} r={10.5} {onbead} />{/each}
 </svg>

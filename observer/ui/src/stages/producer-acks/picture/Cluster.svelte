@@ -68,6 +68,7 @@
                     width: box.width - layout.labelWidth - 8,
                     height,
                     start,
+                    older: start > 0,
                     end: Math.max(start + (noted ? 3 : 5), logEnd),
                     maxPitch: 96,
                     pointers,

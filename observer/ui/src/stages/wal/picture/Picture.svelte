@@ -14,7 +14,7 @@
     export const liveView: LiveView<Wal> = {
         parts: () => ['log', 'lost'],
         describe: () => 'database',
-        minHeight: () => 285,
+        minHeight: (_state, _width, shown) => (shown?.includes('waits') ? 470 : 285),
     };
 </script>
 

@@ -1,0 +1,94 @@
+import { create, type Message } from '@bufbuild/protobuf';
+import { describe, expect, it } from 'vitest';
+import type { Reducer } from '../src/model/fold';
+import type { Happening } from '../src/model/happening';
+import { attention } from '../src/stages/attention/attention';
+import { drawScene as drawAttention } from '../src/stages/attention/picture/choose-scene';
+import { backpropagation } from '../src/stages/backpropagation/backpropagation';
+import { lastSum } from '../src/stages/backpropagation/network';
+import { drawSandbox as drawTraining, networkUpTo } from '../src/stages/backpropagation/picture/sandbox';
+import { Sketch } from '../src/stages/shared/sketch/sketch';
+import { drawScene as drawTokens } from '../src/stages/tokenization-embeddings/picture/choose-scene';
+import { tokenization } from '../src/stages/tokenization-embeddings/tokenization';
+import { TextSchema } from '../src/wire/gen/attention_pb';
+import { BrokenSchema, NetworkSchema, StepSchema } from '../src/wire/gen/backpropagation_pb';
+import { EmbeddedSchema, EncodedSchema, OpenSchema } from '../src/wire/gen/tokenization_pb';
+
+const replay = <S>(reducer: Reducer<S>, ...messages: Message[]): S =>
+    messages.reduce(
+        (state, message, ordinal) =>
+            reducer.apply(state, { ordinal, node: 1, ns: 0, body: 'trace', message, event: { body: {} } } as Happening),
+        reducer.initial,
+    );
+
+function encode(text: string): Message[] {
+    const bytes = new TextEncoder().encode(text);
+    const pieces = Array.from(bytes, (byte) => Uint8Array.of(byte));
+    return [
+        create(OpenSchema, { row: 1, text: bytes }),
+        create(EncodedSchema, { row: 1, text: bytes, pieces, numbers: [...bytes] }),
+    ];
+}
+
+const network = create(NetworkSchema, {
+    sizes: [2, 2, 1],
+    weights: [1, 2, 3, 4, 5, 6, 7, 8, 9],
+    points: [1, 0],
+    labels: [1],
+});
+
+it('shades a neuron by its own weighted sum', () => {
+    const { sizes, weights } = networkUpTo(replay(backpropagation, network).nets[1]!, 1, 1);
+    expect(lastSum(sizes, 0, weights, [10, 100])).toBe(3 * 10 + 4 * 100 + 6);
+});
+
+describe.each([
+    [390, 460],
+    [1040, 740],
+])('the AI pictures at %i by %i', (width, height) => {
+    /** Returns the labels of a picture, after checking that every shape has a valid position. */
+    function labels(draw: (s: Sketch) => unknown, part = 'sandbox'): string[] {
+        const sketch = new Sketch(width, height, new Set([part]));
+        draw(sketch);
+        const shapes = [...sketch.layers.values()].flat();
+        expect(
+            shapes.filter((one) =>
+                'd' in one
+                    ? /NaN|Infinity/.test(one.d)
+                    : !(one.x >= 0 && one.x <= width && one.y >= 0 && one.y <= height),
+            ),
+        ).toEqual([]);
+        return shapes.flatMap((one) => ('text' in one ? one.text : []));
+    }
+
+    it('keep the earlier loss curve when training overflows', () => {
+        const step = create(StepSchema, { step: 1n, setLoss: 0.5 });
+        const overflow = create(StepSchema, { step: 2n, setLoss: Infinity, weights: Array<number>(9).fill(NaN) });
+        const net = replay(backpropagation, network, step, network, step, overflow, create(BrokenSchema)).nets[1]!;
+        const texts = labels((s) => drawTraining(s, net));
+        expect(texts).toContain('A number overflowed');
+        expect(texts.filter((text) => text.startsWith('rate'))).toHaveLength(2);
+    });
+
+    it.each([2, 24])('fit a text of %i words', (count) => {
+        const state = replay(
+            attention,
+            create(TextSchema, { words: Array<string>(count).fill('こんにちは'), layers: 2, heads: 1 }),
+        );
+        expect(labels((s) => drawAttention(s, state))).toContain('Layer 2');
+    });
+
+    it.each([
+        ['a', '1 token'],
+        ['👍'.repeat(30), '120 tokens'],
+    ])('count the tokens of %s', (text, count) => {
+        const state = replay(tokenization, ...encode('earlier'), ...encode(text));
+        expect(labels((s) => drawTokens(s, state))).toContain(`${count} with GPT-4`);
+    });
+
+    it('give every token an embedding in the summary', () => {
+        const embedded = create(EmbeddedSchema, { tokens: [{ values: [1] }, { values: [-1], rare: true }] });
+        const texts = labels((s) => drawTokens(s, replay(tokenization, ...encode('ab'), embedded)), 'pipeline');
+        expect(texts.filter((text) => /^9[78]$/.test(text))).toEqual(['97', '98', '97', '98']);
+    });
+});
