@@ -276,13 +276,14 @@ sandbox:
       - {event: consumer.Read key=cake}
     within_ms: 20000
   dials:
-    - {as: retention, label: Keep tombstones for, start: 500, do: set n1 delete_retention_ms=$retention, slider: {min: 0, max: 6000, step: 500, unit: ms}}
+    - {as: retention, label: Keep tombstones for, start: 500, do: set n1 delete_retention_ms=$retention, slider: {min: 500, max: 6000, step: 500, unit: ms}}
     # Each value is the number of updates that the consumer misses, at four per second.
     - {as: offline, label: Consumer offline for, start: 12, choices: [{label: 1 s, value: 4}, {label: 2 s, value: 8}, {label: 3 s, value: 12}]}
   actions:
     - name: delete
       label: Delete soup
       setup:
+        - {do: set n3 paused=false, wait_ms: 100}
         - {do: do n2 send soup 5, until: [{event: consumer.Read key=soup value=5}]}
         - {do: set n3 paused=true, wait_ms: 400} # A pending fetch would still deliver the tombstone.
       steps:
@@ -303,11 +304,11 @@ sandbox:
         - {if: "{freed} = 0", say: "The consumer saw the deletion, but the tombstone still takes up space"}
         - "The consumer saw the deletion, and the tombstone is gone"
       tell:
-        - {of: deleted, at: tombstone, say: "The producer wrote a [tombstone] for soup at offset {deleted.offset}."}
+        - {of: deleted, at: tombstone, say: "The producer wrote a [tombstone] for soup at offset {deleted.offset}. It can expire {retention} after the cleaner first reaches it."}
         - {of: returned, at: race, if: "{seen} = 0", say: "When the consumer returned after {offline}, the [log cleaner] had already removed the tombstone."}
         - {of: returned, at: table, if: "{seen} > 0", say: "The consumer returned after {offline}, read the tombstone and removed soup from its table."}
         - {of: end, at: mistakes, if: "{seen} = 0", say: "Nothing in the log mentions soup now, so the consumer keeps the stale price."}
-        - {of: end, at: race, if: "{seen} > 0 and {freed} = 0", say: "The tombstone stays for at least {retention} after the [log cleaner] first reaches it."}
+        - {of: end, at: race, if: "{seen} > 0 and {freed} = 0", say: "After four seconds, the [log cleaner] had not yet removed the tombstone."}
         - {of: end, at: race, if: "{seen} > 0 and {freed} > 0", say: "The [log cleaner] removed the tombstone after the consumer had fetched it."}
   results:
     - {title: Deletion, better: higher, value: "{seen}", say: [{if: "{seen} = 0", say: missed}, seen]}

@@ -221,7 +221,7 @@ sandbox:
     - as: text
       label: Text
       start: hola a todos ustedes
-      text: {max_length: 120, examples: [the king had three sons, こんにちは 👍]}
+      text: {max_length: 120, examples: [My father had three sons, こんにちは 👍]}
     - as: vocabulary
       label: Vocabulary
       choices: [{label: GPT-2, value: r50k}, {label: GPT-4, value: cl100k}, {label: GPT-4o, value: o200k}]
@@ -252,7 +252,7 @@ sandbox:
       found: "Your text became {encoded.count|vector|vectors} of 48 numbers"
       tell:
         - {of: encoded, at: ids, say: "Each [token ID] selects one [embedding] in our small [word2vec] model."}
-        - {of: embedded, at: table, if: "{embedded.rare} > 0", say: "Training skipped {embedded.rare} of your tokens, because it ignores those that are rare in the book."}
+        - {of: embedded, at: table, if: "{embedded.rare} > 0", say: "Training skips tokens that are rare in our English book, including {embedded.rare} of yours. Even “the” is rare without a leading space."}
         - {of: embedded, at: table, if: "{embedded.rare} = 0", say: "Every token occurs often enough in the book to be trained."}
         - {of: embedded, at: similarity, if: "{embedded.rare} < {encoded.count}", say: "Tokens that occur in similar contexts tend to have a high [cosine similarity]."}
   results:

@@ -43,7 +43,8 @@ def rows_of(lab: str, *lines: str) -> list[str]:
 
 
 def play_at_random(lab: str) -> None:
-    sandbox = next(one for one in json.loads(orrery("labs", "--json").stdout) if one["name"] == lab)["sandbox"]
+    listed = next(one for one in json.loads(orrery("labs", "--json").stdout) if one["name"] == lab)
+    sandbox = listed["sandbox"]
     dials = {name: dial["values"] + AWKWARD_TEXTS * dial["text"] for name, dial in sandbox["dials"].items()}
     chance = random.Random(f"{SEED} {lab}")
 
@@ -54,7 +55,8 @@ def play_at_random(lab: str) -> None:
     repeated = attempt()
     lines = [attempt(0), attempt(-1), repeated, repeated]
     disturbed = [False] * len(lines)
-    for fault, repair in chance.sample(FAULTS if sandbox["nodes"] > 1 else FAULTS[:2], 2):
+    faults = chance.sample(FAULTS if sandbox["nodes"] > 1 else FAULTS[:2], 2)
+    for fault, repair in faults if listed["group"] != "ai" else []:  # A model has no process to kill.
         node = f"n{chance.randint(1, sandbox['nodes'])}"
         # The previous attempt may have left the node down.
         lines += [f"restart {node}", fault.format(node), attempt(), repair.format(node), attempt()]

@@ -47,11 +47,11 @@ function drawMerges(s: Sketch, text: Encoding, area: Box): void {
     const place = ({ from, to, level }: MergeNode): Box => ({
         x: box.x + from * pitch,
         y: box.y + level * step,
-        width: (Math.min(to, bytes) - from) * pitch - 2,
+        width: (to - from) * pitch - 2,
         height: 0.68 * step,
     });
     const draw = (node: MergeNode, parent?: MergeNode): void => {
-        if (node.from >= bytes) return;
+        if (node.to > bytes) return node.children.forEach((child) => draw(child));
         const chip = place(node);
         const { x } = center(chip);
         if (parent)
@@ -62,8 +62,8 @@ function drawMerges(s: Sketch, text: Encoding, area: Box): void {
                 ],
                 { tone: 'faint', stroke: 1 },
             );
-        const tone = !parent && text.ids.length > 0 ? 'accent' : node.level > 0 ? 'green' : 'faint';
-        drawToken(s, chip, text.text.slice(node.from, Math.min(node.to, bytes)), tone);
+        const tone = text.roots.includes(node) && text.ids.length > 0 ? 'accent' : node.level > 0 ? 'green' : 'faint';
+        drawToken(s, chip, text.text.slice(node.from, node.to), tone);
         for (const child of node.children) draw(child, node);
     };
     for (const root of text.roots) draw(root);
