@@ -8,6 +8,7 @@ enum { SETTLING_MS = 3000 };
 enum { SUCCESSES_AFTER_FAILURE = 3 };
 /* A typical client has given up by this time. */
 enum { TOO_SLOW_MS = 5000 };
+enum { SETUP_DELAY_MS_MAX = 100 };
 
 void evidence_record(struct tracker *t, unsigned operations, uint32_t node, uint64_t started_ns,
                      bool succeeded)
@@ -32,10 +33,17 @@ void evidence_record(struct tracker *t, unsigned operations, uint32_t node, uint
     }
 }
 
+/* A lab's sandbox adds short delays to make its messages visible. They are not faults. */
+static bool is_setup(const struct tracker *t, const struct outage *o, uint64_t delay_ns)
+{
+    const struct incident *x = t->in_lab_sandbox ? incident_get(t, o->fault) : NULL;
+    return x && x->hidden && delay_ns <= MILLISECONDS(SETUP_DELAY_MS_MAX);
+}
+
 /* A message or a sync that was delayed before a repair still takes its full time. */
 static bool causes_delay(const struct tracker *t, const struct outage *o)
 {
-    return o->active ? o->delay_ns > 0
+    return o->active ? o->delay_ns > 0 && !is_setup(t, o, o->delay_ns)
                      : o->delay_ns != UINT64_MAX && o->delay_ns >= MILLISECONDS(1000) &&
                            tracker_since(t, o->to_ns) < o->delay_ns;
 }
@@ -45,7 +53,10 @@ static struct phrase find_degradation(const struct tracker *t)
     node_set disks = 0;
     FOR_NODES (from, t->ever_degraded ? tracker_running(t) : 0) {
         const struct outage *disk = &t->nodes[from].disk;
-        disks |= disk->active || causes_delay(t, disk) ? node_bit(from) : 0;
+        const Orrery__DiskFault *fault = &t->faults.disks[from - 1];
+        if (disk->active ? disk_fails(fault) || !is_setup(t, disk, fault->slow_ns)
+                         : causes_delay(t, disk))
+            disks |= node_bit(from);
         if (t->links[from][0].cut.active || causes_delay(t, &t->links[from][0].degraded))
             return phrase_of("the link between %s and its clients is faulty", NAME(t, from));
         FOR_NODES (to, tracker_reachable(t, from)) {

@@ -99,7 +99,7 @@ static node_set node_if_affected(const struct outage *o, const struct incident *
 static void suggest_repair(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
     node_set down = 0, paused = 0, disks = 0, clocks = 0;
-    if (!x->outages || run_tests_program(timeline_info(t->timeline)))
+    if (!x->outages || x->hidden || run_tests_program(timeline_info(t->timeline)))
         return;
     FOR_NODES (node, x->nodes & t->all) {
         down |= node_if_affected(&t->nodes[node].down, x, node);
@@ -178,7 +178,7 @@ static void add_caveats(const struct tracker *t, const struct incident *x, struc
 {
     bool degraded = false;
     for (size_t i = 0; i < t->n_incidents; i++)
-        degraded |= t->incidents[i]->outages && t->incidents[i]->delays;
+        degraded |= t->incidents[i]->outages && t->incidents[i]->delays && !t->incidents[i]->hidden;
     if (o->state == STATE(BLOCKED) && x->blocked_before && x->kind == KIND(FAULT))
         outlook_append(o, "An earlier fault was already blocking some work.");
     if (o->state == STATE(BLOCKED) && x->kind == KIND(REPAIR) &&
