@@ -242,7 +242,7 @@ static void dispatch_command(struct tracker *t, const Orrery__Operator *o, node_
         t->asked_by_user = o->automatic ? t->asked_by_user & ~nodes : t->asked_by_user | nodes;
         break;
     default:
-        handle_process_command(t, c, nodes, actor);
+        record_process_action(t, c->verb_case, nodes, actor);
     }
 }
 

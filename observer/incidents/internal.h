@@ -54,8 +54,8 @@ void action_report_no_effect(struct incident *x, const char *reason);
 void model_narrate_trace(struct tracker *t, const struct entry *e);
 
 /* The functions below are defined in process_faults.c. */
-void handle_process_command(struct tracker *t, const Orrery__Command *c, node_set nodes,
-                            const char *actor);
+void record_process_action(struct tracker *t, Orrery__Command__VerbCase verb, node_set named,
+                           const char *actor);
 void handle_breakpoint_halt(struct tracker *t, const struct entry *e);
 void handle_process_exit(struct tracker *t, const struct entry *e);
 void handle_process_spawn(struct tracker *t, uint32_t node);

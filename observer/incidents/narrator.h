@@ -296,9 +296,6 @@ void request_fail(struct tracker *t, struct incident *x, Orrery__IncidentRequest
                   const char *reason);
 /* Records whether an unacknowledged write took effect, and returns the step that should say why. */
 struct incident_step *request_resolve(struct tracker *t, struct incident *x, bool took_effect);
-/* Counts a request as succeeded or failed. `x` is its incident, or NULL if request_open_incident()
- * did not create one. */
-void request_count_outcome(struct tracker *t, const struct incident *x, bool succeeded);
 /* Reports that the current node rejected a request after waiting for `peers`. This adds a step to
  * the incident of the fault that caused the wait. `because` is the reason to display. */
 void request_report_rejection(struct tracker *t, node_set peers, uint64_t waited_ns,

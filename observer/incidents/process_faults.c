@@ -106,8 +106,8 @@ static void note_isolation(const struct tracker *t, struct incident *x)
                     NAMES(t, x->nodes), x->kind == KIND(REPAIR) ? "still" : "already");
 }
 
-static void record_process_action(struct tracker *t, Orrery__Command__VerbCase verb, node_set named,
-                                  const char *actor)
+void record_process_action(struct tracker *t, Orrery__Command__VerbCase verb, node_set named,
+                           const char *actor)
 {
     const struct process_verb *v = verbs, *end = verbs + sizeof verbs / sizeof *verbs;
     while (v < end && v->verb != verb)
@@ -133,12 +133,6 @@ static void record_process_action(struct tracker *t, Orrery__Command__VerbCase v
         apply_process_action(t, x, node);
     action_set_latest_and_notify(t, x);
     note_isolation(t, x);
-}
-
-void handle_process_command(struct tracker *t, const Orrery__Command *c, node_set nodes,
-                            const char *actor)
-{
-    record_process_action(t, c->verb_case, nodes, actor);
 }
 
 void handle_breakpoint_halt(struct tracker *t, const struct entry *e)

@@ -85,19 +85,14 @@ void request_draw_reply(struct tracker *t, struct incident *x, const char *answe
         arrow_add_client(t, x, true, answer);
 }
 
-void request_count_outcome(struct tracker *t, const struct incident *x, bool succeeded)
-{
-    t->requests.succeeded += succeeded;
-    t->requests.failed += !succeeded;
-    t->unlisted.succeeded += !x && succeeded;
-    t->unlisted.failed += !x && !succeeded;
-}
-
 void request_record(struct tracker *t, struct incident *x, unsigned operations, uint32_t node,
                     uint64_t started_ns, Orrery__IncidentRequest__Outcome outcome)
 {
     bool succeeded = outcome == OUTCOME(SUCCEEDED);
-    request_count_outcome(t, x, succeeded);
+    t->requests.succeeded += succeeded;
+    t->requests.failed += !succeeded;
+    t->unlisted.succeeded += !x && succeeded;
+    t->unlisted.failed += !x && !succeeded;
     evidence_record(t, operations, node, started_ns, succeeded);
     if (!x)
         return;

@@ -9,7 +9,8 @@
 enum { REQUEST_BODY = 4, COMMAND_CALLS = 4, CALL_FRAME = 1 };
 
 #define FOR_REQUESTS(q, r)                                                                         \
-    for (struct raft_request_story *q = (r)->requests; (q) < (r)->requests + (r)->n_requests; (q)++)
+    for (struct raft_request_story * (q) = (r)->requests; (q) < (r)->requests + (r)->n_requests;   \
+         (q)++)
 
 static const char session_purpose[] = "which keeps a retried write from being applied twice";
 
