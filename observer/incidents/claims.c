@@ -186,6 +186,7 @@ static bool state_evidence(const struct tracker *t, struct outlook *o, const str
             slow |= t->evidence[node][op].slow;
             failed |= !t->evidence[node][op].slow;
         }
+        part.verdict = works && doubtful && c->caveat ? VERDICT(UNTESTED) : verdict;
         store_claim(o, &part,
                     untested || (works && !doubtful) ? 0
                     : works                          ? e->success
@@ -194,7 +195,8 @@ static bool state_evidence(const struct tracker *t, struct outlook *o, const str
                          format_subject(t, &part).text);
     }
     if (*list.text && works && doubtful)
-        outlook_append(o, "The latest %s succeeded.", list.text);
+        outlook_append(o, "The latest %s succeeded%s%s.", list.text, c->caveat ? ", but " : "",
+                       c->caveat ? c->caveat : "");
     else if (*list.text && verdict == VERDICT(FAILING))
         outlook_append(o, "Some recent %s have %s.", list.text,
                        slow ? PHRASE("%staken more than %s", failed ? "failed or " : "",

@@ -27,6 +27,8 @@ struct claim {
     const char *scope; /* Replaces "through n1" with words such as "to partition 0", or with "". */
     uint64_t partitions; /* The partitions that `scope` names, with one bit for each. */
     const char *doubt; /* A clause that says why WORKS needs evidence even on a healthy network. */
+    /* A clause that says why a success does not show that the next request will succeed. */
+    const char *caveat;
     bool tolerable;    /* The system as a whole works even if these requests do not. */
     uint64_t since_ns; /* Requests that began earlier are not evidence. */
 };

@@ -187,7 +187,7 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
     if (stopped || hindered)
         return;
     CLAIM(t, x, o, OP(READ) | OP(WRITE), VERDICT(WORKS), running,
-          "every node on the ring is reachable",
+          "every node on the ring is reachable", .caveat = "other keys have other owners",
           .doubt = story->migration ? "some keys are still moving" : NULL);
     if (story->migration)
         o->state = STATE(UNFOLDING);

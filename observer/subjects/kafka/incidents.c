@@ -243,6 +243,8 @@ static void on_partition_leader(struct tracker *t, const void *trace)
     struct partition_story *p = kafka_find_partition(t, m->topic, m->partition);
     if (!p)
         return;
+    p->claimants =
+        (p->claimants & ~node_bit(t->now.node)) | (node_bit(m->leader) & node_bit(t->now.node));
     update_leader(t, p, m);
     if (t->now.node == m->leader && m->epoch == p->epoch && !t->events_missing_ns)
         kafka_check_leader_log(t, p, p->ends[m->leader] > m->start ? p->ends[m->leader] : m->start);
@@ -312,6 +314,8 @@ static void on_node_spawned(struct tracker *t, struct incident *x, uint32_t node
     c->retrying = c->uses = 0;
     memset(c->leaders, 0, sizeof c->leaders);
     memset(c->queued, 0, sizeof c->queued);
+    for (int i = 0; i < NARRATED_PARTITIONS; i++)
+        k->partitions[i].claimants &= ~node_bit(node);
     k->unregistered |= node_bit(node) & t->members;
     k->brokers[node].registration.pending = false;
     k->controller_resigned |= node == k->controller;

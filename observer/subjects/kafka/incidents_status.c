@@ -13,6 +13,7 @@ struct health {
     struct problem stuck; /* The leader keeps its session but cannot shrink the in-sync replicas. */
     struct problem stalled; /* The leader cannot reach an in-sync replica. */
     struct problem exposed; /* The leader acknowledges writes that it cannot replicate. */
+    struct problem deposed; /* A former leader does not know that it has been replaced. */
     struct problem thin;    /* There are fewer in-sync replicas than min.insync.replicas. */
     struct problem lagging; /* A replica is out of sync, but it can reach the leader. */
     struct problem absent;  /* A replica is out of sync and cannot reach the leader. */
@@ -49,6 +50,10 @@ static void survey_producers(const struct tracker *t, struct health *h)
         producers |= node_bit(node);
         reached |= tracker_reachable(t, node);
         h->hasty |= k->clients[node].skips_followers ? node_bit(node) : 0;
+        for (int i = 0; k->clients[node].skips_followers && i < NARRATED_PARTITIONS; i++)
+            add_problem(&h->deposed, i,
+                        k->partitions[i].claimants & tracker_reachable(t, node) &
+                            ~node_bit(k->partitions[i].leader));
     }
     h->leader_suffices = producers && h->hasty == producers;
     h->unreached = producers ? kafka_partitions_led_by(k, t->members & ~reached) : 0;
@@ -95,13 +100,15 @@ static void claim_writes(const struct tracker *t, const struct incident *x, stru
                          uint64_t *unclaimed, struct claim claim)
 {
     const struct kafka_story *k = t->state;
-    bool everywhere = !o->n_claims && !(*unclaimed & ~claim.partitions);
+    bool everywhere = true;
     claim.partitions &= *unclaimed;
     *unclaimed &= ~claim.partitions;
     for (int i = 0; i < NARRATED_PARTITIONS; i++)
         if (claim.partitions >> i & 1)
             claim.nodes |= k->partitions[i].leader ? node_bit(k->partitions[i].leader)
                                                    : k->partitions[i].replicas;
+        else
+            everywhere &= !k->partitions[i].replicas;
     struct phrase scope =
         phrase_of("%s%s%s", everywhere ? "" : PHRASE("to %s", PARTITIONS(claim.partitions)),
                   !everywhere && claim.scope ? " " : "", claim.scope ? claim.scope : "");
@@ -119,6 +126,9 @@ static bool claim_partitions(const struct tracker *t, const struct incident *x,
     uint64_t left = 0;
     for (int i = 0; i < NARRATED_PARTITIONS; i++)
         left |= (uint64_t)(k->partitions[i].replicas != 0) << i;
+    /* A write to a former leader is neither blocked nor safe. */
+    left &= ~h->deposed.partitions;
+    o->state = STATE(DEGRADED);
 #define WRITES(rule, mask, ...)                                                                    \
     claim_writes(                                                                                  \
         t, x, o, &left,                                                                            \
@@ -157,6 +167,12 @@ static bool claim_partitions(const struct tracker *t, const struct incident *x,
                        "Without acks=all, %s %s not wait for unreachable followers, so a failover "
                        "can lose records.",
                        NAMES(t, h->exposed.brokers), agree(h->exposed.brokers, "does", "do"));
+    if (h->deposed.brokers)
+        outlook_append(o,
+                       "%s still %s as the leader of %s, and the writes that %s there can be lost.",
+                       NAMES(t, h->deposed.brokers), agree(h->deposed.brokers, "acts", "act"),
+                       PARTITIONS(h->deposed.partitions),
+                       agree(h->deposed.brokers, "it accepts", "they accept"));
     return healthy;
 }
 

@@ -183,6 +183,9 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
     node_set running = tracker_running(t) & t->members, hindered = 0;
     FOR_NODES (node, running)
         hindered |= t->members & ~tracker_reachable(t, node) ? node_bit(node) : 0;
+    bool faulty_disk = false;
+    FOR_NODES (node, running)
+        faulty_disk |= t->nodes[node].disk.active;
     uint32_t holder = set_next(story->holding, 0);
     if (hindered)
         CLAIM(t, x, o, OP(LOCK), VERDICT(BLOCKED), hindered,
@@ -193,7 +196,8 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
               PHRASE("n%u releases the lock", holder));
     else
         CLAIM(t, x, o, OP(LOCK), VERDICT(WORKS), running, "all processes can reach each other",
-              .verb = "be granted");
+              .verb = "be granted",
+              .caveat = faulty_disk ? "a process writes to its disk only now and then" : NULL);
     if (!(story->waiting | story->holding))
         outlook_suggest(o, PHRASE("Let n%u request the lock", set_next(running, 0)),
                         PHRASE("do n%u request", set_next(running, 0)));

@@ -58,8 +58,13 @@ bool quorum_claim_availability(const struct tracker *t, const struct incident *x
 {
     node_set running = tracker_running(t) & t->members, left = running, failing = 0, isolated = 0;
     node_set improvising = 0;
+    uint32_t stalling = 0; /* The replicas whose disks may hold up a reply beyond the timeout. */
     struct prospects all[NODE_SET_SIZE] = {0};
     FOR_NODES (node, running) {
+        const struct outage *disk = &t->nodes[node].disk;
+        stalling += set_has(replicas, node) && disk->active &&
+                    (!disk->delay_ns ||
+                     2 * disk->delay_ns >= MILLISECONDS(tracker_setting(t, node, "timeout_ms")));
         all[node] = assess(t, node, replicas);
         failing |= all[node].blocked ? node_bit(node) : 0;
         if ((t->members & ~(t->nodes[node].cut_from & t->nodes[node].cut_to)) == node_bit(node))
@@ -76,7 +81,11 @@ bool quorum_claim_availability(const struct tracker *t, const struct incident *x
               PHRASE("too few replicas are reachable for %s", format_sizes(p, p.blocked).text),
               .tolerable = failing != running && !(failing & in_use));
         CLAIM(t, x, o, p.working, VERDICT(WORKS), p.working ? group : 0,
-              PHRASE("enough replicas are reachable for %s", format_sizes(p, p.working).text));
+              PHRASE("enough replicas are reachable for %s", format_sizes(p, p.working).text),
+              .caveat = stalling && stalling + p.r > set_size(replicas & tracker_reachable(
+                                                                             t, set_next(group, 0)))
+                            ? "a read can get stuck behind a write to a faulty disk"
+                            : NULL);
         improvising |= sloppy ? group : 0;
     }
     if (improvising)
